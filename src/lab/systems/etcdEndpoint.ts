@@ -34,8 +34,12 @@ export class EtcdEndpoint {
   /** @throws Error when it does not answer, or is not etcd */
   async status(): Promise<NonNullable<MemberAnswer> & { readonly version: string }> {
     const answer = await this.#ask('POST', '/v3/maintenance/status', '{}');
-    const { header, leader = '0', raftTerm, version } = statusSchema.parse(JSON.parse(answer));
-    return { id: header.member_id, leader: leader === '0' ? null : leader, term: raftTerm, version };
+    try {
+      const { header, leader = '0', raftTerm, version } = statusSchema.parse(JSON.parse(answer));
+      return { id: header.member_id, leader: leader === '0' ? null : leader, term: raftTerm, version };
+    } catch (cause) {
+      throw new Error('its answer is not a status of etcd', { cause });
+    }
   }
 
   /** In Prometheus' text format. @throws Error when it does not answer */

@@ -41,26 +41,36 @@ export class LeadershipWatch {
     }
     const wasLost = this.#isLost;
     this.#isLost = false;
-    this.#last = { ...now, seenMs: atMs };
+    // A leader that hangs, or whose machine is off, refuses nothing: its last answer stands until the next is given up.
+    const isSeen = this.#isWatched(now.leader) ? answer?.id === now.leader : answer?.leader === now.leader;
+    if (isSeen || wasLost || last?.term !== now.term) this.#last = { ...now, seenMs: atMs };
     if (last === null) return { type: 'leads', ...now };
     const waitedMs = atMs - last.seenMs;
     if (last.term !== now.term) return { type: 'elected', ...now, waitedMs };
     return wasLost ? { type: 'back', leader: now.leader, waitedMs } : null;
   }
 
-  /** Of the highest term. A leader that is watched itself must answer: the others believe in it for a timeout longer. */
+  /** Since when nobody leads, on the clock of `observe`; -Infinity: nobody ever did; null: somebody leads. */
+  get leaderlessSinceMs(): number | null {
+    if (this.#last === null) return -Infinity;
+    return this.#isLost ? this.#last.seenMs : null;
+  }
+
+  /**
+   * Of the highest term that has one: a member that is cut off counts terms alone, and disturbs nobody. A leader that is
+   * watched itself must answer: the others believe in it for a timeout longer.
+   */
   #leader(): Leader | null {
     const answers = [...this.#answers.values()].filter((answer) => answer !== null);
-    const latest = answers.reduce<MemberAnswer>(
-      (best, answer) => (best === null || answer.term > best.term ? answer : best),
-      null,
-    );
-    if (latest === null) return null;
-    const { term } = latest;
-    const leader = answers.find((answer) => answer.term === term && answer.leader !== null)?.leader ?? null;
-    if (leader === null) return null;
-    const isWatched = [...this.#ids.values()].includes(leader);
-    const leads = answers.some((answer) => answer.id === leader && answer.leader === leader);
-    return isWatched && !leads ? null : { leader, term };
+    const [latest] = answers
+      .flatMap(({ leader, term }) => (leader === null ? [] : [{ leader, term }]))
+      .sort((a, b) => b.term - a.term);
+    if (latest === undefined) return null;
+    const leads = answers.some(({ id, leader }) => id === latest.leader && leader === id);
+    return leads || !this.#isWatched(latest.leader) ? latest : null;
+  }
+
+  #isWatched(member: string): boolean {
+    return [...this.#ids.values()].includes(member);
   }
 }

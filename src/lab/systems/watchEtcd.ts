@@ -1,7 +1,7 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { delayWithTail } from '../../shared/delays/delayTail';
 import type { Distribution } from '../../shared/delays/distribution';
 import { monotonicMs } from '../../shared/basics/time';
-import { sleepUntil } from '../basics/wait';
 import type { EtcdEndpoint } from './etcdEndpoint';
 import { LeadershipWatch, type MemberAnswer, type WatchEvent } from './leadershipWatch';
 import { histogramIn, histogramQuantile, together, type Histogram } from './promHistogram';
@@ -10,24 +10,41 @@ export interface WatchOptions {
   readonly endpoints: readonly EtcdEndpoint[];
   /** How often each is asked, ms: outages are known that well. */
   readonly everyMs: number;
+  /** How long to watch, ms; absent: until the signal aborts. */
+  readonly forMs?: number | undefined;
   readonly signal: AbortSignal;
   readonly onEvent: (event: WatchEvent) => void;
 }
 
-/** Asks all endpoints again and again who leads, until the signal aborts. */
-export async function watchEtcd({ endpoints, everyMs, signal, onEvent }: WatchOptions): Promise<void> {
+/**
+ * Asks all endpoints again and again who leads.
+ *
+ * @returns how long nobody has led at the end, ms; null when somebody leads
+ */
+export async function watchEtcd({
+  endpoints,
+  everyMs,
+  forMs = Infinity,
+  signal,
+  onEvent,
+}: WatchOptions): Promise<number | null> {
+  const startedMs = monotonicMs();
+  const endMs = startedMs + forMs;
   const watch = new LeadershipWatch();
   await Promise.all(
     endpoints.map(async (endpoint) => {
-      while (!signal.aborted) {
+      do {
         const askedMs = monotonicMs();
         const answer = await endpoint.status().catch((): MemberAnswer => null);
         const event = watch.observe(endpoint.url.href, answer, monotonicMs());
         if (event !== null) onEvent(event);
-        await sleepUntil(askedMs + everyMs);
-      }
+        const leftMs = Math.min(askedMs + everyMs, endMs) - monotonicMs();
+        await pause(Math.max(0, Math.ceil(leftMs)), null, { signal }).catch(() => null);
+      } while (!signal.aborted && monotonicMs() < endMs);
     }),
   );
+  const sinceMs = watch.leaderlessSinceMs;
+  return sinceMs === null ? null : monotonicMs() - Math.max(startedMs, sinceMs);
 }
 
 /** What the members have measured since they started: medians and 99th percentiles, ms; null where there are none. */

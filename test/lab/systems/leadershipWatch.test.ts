@@ -32,3 +32,20 @@ it('a leader that is not watched itself leads for as long as the others know it'
   expect(watch.observe('b', says('B', 'A', 4), 0)).toMatchObject({ type: 'leads', leader: 'A' });
   expect(watch.observe('b', says('B', null, 4), 100)).toMatchObject({ type: 'lost' });
 });
+
+it('clients wait for a leader that hangs from its last answer on, not from when the next is given up', () => {
+  const watch = new LeadershipWatch();
+  watch.observe('a', says('A', 'A', 4), 100);
+  watch.observe('b', says('B', 'A', 4), 1100);
+  watch.observe('a', null, 1200);
+  expect(watch.leaderlessSinceMs).toBe(100);
+  expect(watch.observe('b', says('B', 'B', 5), 1500)).toMatchObject({ type: 'elected', waitedMs: 1400 });
+  expect(watch.leaderlessSinceMs).toBeNull();
+});
+
+it('a member that is cut off and counts terms alone makes no client wait', () => {
+  const watch = new LeadershipWatch();
+  watch.observe('a', says('A', 'A', 4), 0);
+  watch.observe('b', says('B', 'A', 4), 0);
+  expect(watch.observe('c', says('C', null, 9), 100)).toBeNull();
+});

@@ -1,7 +1,8 @@
 import { EtcdEndpoint, type Credentials } from '../../../lab/systems/etcdEndpoint';
 import type { WatchEvent } from '../../../lab/systems/leadershipWatch';
 import { etcdEnvironment, watchEtcd } from '../../../lab/systems/watchEtcd';
-import { LabError } from '../../../shared/basics/errors';
+import { LabError, messageOf } from '../../../shared/basics/errors';
+import { plainLine } from '../../../shared/basics/plainLine';
 import { command, nothing } from '../commandLine/command';
 import {
   choice,
@@ -52,35 +53,31 @@ async function watchUntilInterrupted(flags: Values<typeof FLAGS>): Promise<numbe
   const takeOff = onInterrupt(() => {
     stop.abort();
   });
-  const timer =
-    flags.for === undefined
-      ? undefined
-      : setTimeout(() => {
-          stop.abort();
-        }, flags.for);
   const startedMs = Date.now();
   const events: (WatchEvent & { readonly at: string })[] = [];
-  try {
-    await watchEtcd({
-      endpoints,
-      everyMs: flags.every,
-      signal: stop.signal,
-      onEvent: (event) => {
-        const at = new Date().toISOString();
-        events.push({ ...event, leader: names.get(event.leader) ?? event.leader, at });
-        if (!flags.json) print(watchEventInWords(event, at, names));
-      },
-    });
-  } finally {
-    clearTimeout(timer);
-    takeOff();
-  }
+  const stillWaitingMs = await watchEtcd({
+    endpoints,
+    everyMs: flags.every,
+    forMs: flags.for,
+    signal: stop.signal,
+    onEvent: (event) => {
+      const at = new Date().toISOString();
+      events.push({ ...event, leader: names.get(event.leader) ?? event.leader, at });
+      if (!flags.json) print(watchEventInWords(event, at, names));
+    },
+  }).finally(takeOff);
   const watched: Watched = {
     watchedMs: Date.now() - startedMs,
     everyMs: flags.every,
     events,
+    stillWaitingMs,
     environment: await etcdEnvironment(endpoints),
   };
+  if (watched.environment.members > endpoints.length) {
+    note(
+      'Give --endpoints of all members: where a leader is not watched itself, clients wait an election timeout longer than is seen.',
+    );
+  }
   print(flags.json ? JSON.stringify(watched, null, 2) : watchedAsText(watched));
   return 0;
 }
@@ -94,9 +91,7 @@ async function namesOf(endpoints: readonly EtcdEndpoint[]): Promise<ReadonlyMap<
       try {
         names.set((await endpoint.status()).id, endpoint.url.host);
       } catch (error) {
-        problems.push(
-          `${endpoint.url.href} is not there, or is no etcd (${error instanceof Error ? (error.message.split('\n')[0] ?? '') : ''})`,
-        );
+        problems.push(`${endpoint.url.href} is not there, or is no etcd (${plainLine(messageOf(error))})`);
       }
     }),
   );

@@ -10,6 +10,8 @@ export interface Watched {
   readonly watchedMs: number;
   readonly everyMs: number;
   readonly events: readonly WatchEvent[];
+  /** How long nobody has led at the end; null: somebody leads. */
+  readonly stillWaitingMs: number | null;
   readonly environment: EtcdEnvironment;
 }
 
@@ -32,8 +34,7 @@ function inWords(event: WatchEvent): string {
   }
 }
 
-export function watchedAsText({ watchedMs, everyMs, events, environment }: Watched): string {
-  const waits = events.flatMap((event) => ('waitedMs' in event ? [event.waitedMs] : []));
+export function watchedAsText({ watchedMs, everyMs, events, stillWaitingMs, environment }: Watched): string {
   const elections = events.filter(({ type }) => type === 'elected').length;
   const { members, roundTripMs, roundTripP99Ms, fsyncMs, fsyncP99Ms } = environment;
   const delays = (median: number | null, p99: number | null): string =>
@@ -42,13 +43,20 @@ export function watchedAsText({ watchedMs, everyMs, events, environment }: Watch
     '',
     row('Watched', `${plural(members, 'member')} for ${seconds(watchedMs)}, every ${everyMs} ms`),
     row('Elections', String(elections)),
-    row('Clients waited', waits.length === 0 ? 'never' : `${seconds(Math.max(...waits))} at most`),
+    row('Clients waited', waitsInWords(events, stillWaitingMs)),
     row('Round trip, ms', delays(roundTripMs, roundTripP99Ms)),
     row('Durable write, ms', delays(fsyncMs, fsyncP99Ms)),
     '',
     'Which settings suit these delays:',
     `  ${adviseCommand(environment)}`,
   ].join('\n');
+}
+
+function waitsInWords(events: Watched['events'], stillWaitingMs: number | null): string {
+  const waits = events.flatMap((event) => ('waitedMs' in event ? [event.waitedMs] : []));
+  const longest = waits.length === 0 ? null : `${seconds(Math.max(...waits))} at most`;
+  if (stillWaitingMs === null) return longest ?? 'never';
+  return `${seconds(stillWaitingMs)}, and still do: nobody leads${longest === null ? '' : ` · before, ${longest}`}`;
 }
 
 /** The advisor's command line with what the members measured. */
