@@ -4,11 +4,7 @@ import type { LinkRule } from '../../shared/cluster/control/toNode';
 import { medianOf } from '../../shared/delays/delayTail';
 import type { Random } from '../../node/random';
 import { drawDelayMs } from '../../node/transport/delay';
-
-/** Linux sends a segment again after this time at the earliest (TCP_RTO_MIN), and doubles it each time, ms. */
-const RETRANSMISSION_MS = 200;
-/** A segment that is lost again and again is not followed further. */
-const MOST_LOSSES = 8;
+import { drawRetransmissionsMs } from '../basics/retransmission';
 
 /** The directed links between the members of one cluster, whose connections are TCP: nothing is ever lost for good. */
 export class Links {
@@ -44,17 +40,19 @@ export class Links {
     const rule = this.#rules.get(key(from, to));
     if (rule === undefined) return 0;
     if (rule.cut || rule.loss === 1) return Infinity;
-    let ms = drawDelayMs(rule.delay, this.#random);
-    for (let lost = 0; lost < MOST_LOSSES && rule.loss > 0 && this.#random() < rule.loss; lost += 1) {
-      ms += RETRANSMISSION_MS * 2 ** lost;
-    }
-    return ms;
+    return drawDelayMs(rule.delay, this.#random) + drawRetransmissionsMs(rule.loss, this.#random);
   }
 
-  /** Half of what is sent takes longer, ms. */
-  medianMs(from: NodeId, to: NodeId): number {
+  /** How long all that is sent on a link takes, ms; null where that is drawn. */
+  fixedMs(from: NodeId, to: NodeId): number | null {
     const rule = this.#rules.get(key(from, to));
-    return rule === undefined ? 0 : medianOf(rule.delay);
+    if (rule === undefined) return 0;
+    return rule.delay.kind === 'fixed' && rule.loss === 0 ? rule.delay.ms : null;
+  }
+
+  /** The median delay of the slowest link, one way, ms. */
+  get slowestMs(): number {
+    return Math.max(0, ...Array.from(this.#rules.values(), ({ delay }) => medianOf(delay)));
   }
 
   /** Calls back after each change. Returns what ends that. */

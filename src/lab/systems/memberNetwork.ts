@@ -56,17 +56,20 @@ export class MemberNetwork {
     return { ...fact, term: Math.max(fact.term, this.#termsLed.get(fact.leader) ?? 0) };
   }
 
-  /** Votes whose time under way is known with this fact: when the link let them arrive, and when they were handled. */
+  /**
+   * Votes whose time under way is known with this fact: when the link let them arrive, and when they were handled. None
+   * of links with jitter or loss, whose share would be taken for the machine's.
+   */
   votesCompletedBy(
     member: NodeId,
     fact: Fact,
     atMs: number,
     members: readonly NodeId[],
   ): Telemetry['samples']['votes'] {
-    return this.#votes.observe(member, fact, atMs, members).map(({ from, to, sentMs, arrivedMs }) => ({
-      dueMs: sentMs + this.links.medianMs(from, to),
-      handledMs: arrivedMs,
-    }));
+    return this.#votes.observe(member, fact, atMs, members).flatMap(({ from, to, sentMs, arrivedMs }) => {
+      const linkMs = this.links.fixedMs(from, to);
+      return linkMs === null ? [] : [{ dueMs: sentMs + linkMs, handledMs: arrivedMs }];
+    });
   }
 
   async #open(id: NodeId, port: number): Promise<Relay> {

@@ -17,8 +17,10 @@ export interface MemberReportsOptions {
   readonly tell: (telemetry: Telemetry) => void;
 }
 
-/** A member that has just found its leader has yet to connect to all others; until then the cluster is not stable, ms. */
-const SETTLES_MS = 400;
+/** A member that has just found its leader has yet to connect to all others, ms. */
+const CONNECTS_MS = 400;
+/** And to catch up. NATS learns that it has from the heartbeat after that, and does not stand for election before. */
+const CATCH_UP_ROUND_TRIPS = 4;
 /** How often it reports while its log says nothing, ms: whoever waits for a stable cluster looks at each report. */
 const REPORT_MS = 20;
 const DROPPED = Object.fromEntries(dropReasonSchema.options.map((reason) => [reason, 0])) as Readonly<
@@ -29,8 +31,8 @@ const DROPPED = Object.fromEntries(dropReasonSchema.options.map((reason) => [rea
 export class MemberReports {
   readonly #options: MemberReportsOptions;
   #status: MemberStatus;
-  /** Since when its process knows a leader, monotonic ms; Infinity while it has not known any. */
-  #knowsLeaderMs = Infinity;
+  /** From when on its process counts for a stable cluster, monotonic ms; Infinity while it has not known any leader. */
+  #settledMs = Infinity;
   #stop: (() => void) | null = null;
 
   constructor(options: MemberReportsOptions) {
@@ -49,7 +51,7 @@ export class MemberReports {
   /** A process begins: it knows only what is on its disk. */
   begin(): void {
     this.#status = new MemberStatus(this.#options.id, this.currentTerm);
-    this.#knowsLeaderMs = Infinity;
+    this.#settledMs = Infinity;
     if (this.#stop !== null) return;
     const unwatch = this.#options.lateness.use();
     const reports = setInterval(() => {
@@ -68,25 +70,28 @@ export class MemberReports {
   /** Its process is about to end: nobody may take the cluster for stable. */
   leaderForgotten(): void {
     this.#status.leaderLost();
-    this.#knowsLeaderMs = Infinity;
+    this.#settledMs = Infinity;
     this.#tell();
   }
 
   /**
    * @param atMs the log's time, monotonic ms
-   * @param tickMs how often it looks at its timers: only the last look decides when one fires
+   * @param heartbeatMs is also how often it looks at its timers: only the last look decides when one fires
    */
-  report({ facts, leaderLost = false }: LogReport, atMs: number, tickMs: number): void {
+  report({ facts, leaderLost = false }: LogReport, atMs: number, heartbeatMs: number): void {
     const { id, servers, network, lateness } = this.#options;
     if (leaderLost) this.#status.leaderLost();
     const whole = facts.map((fact): Fact => {
       if (fact.type === 'timerFired') {
-        return { ...fact, deadlineMs: atMs, lateMs: lateness.worstSince(atMs - tickMs) };
+        return { ...fact, deadlineMs: atMs, lateMs: lateness.worstSince(atMs - heartbeatMs) };
       }
       return network.withTerm(id, fact);
     });
     for (const fact of whole) this.#status.observe(fact);
-    if (this.#status.now.leader !== null) this.#knowsLeaderMs = Math.min(this.#knowsLeaderMs, monotonicMs());
+    if (this.#status.now.leader !== null && this.#settledMs === Infinity) {
+      const catchUpMs = CATCH_UP_ROUND_TRIPS * 2 * network.links.slowestMs + heartbeatMs;
+      this.#settledMs = monotonicMs() + CONNECTS_MS + catchUpMs;
+    }
     this.#tell(
       whole.map((fact) => ({ atMs, fact })),
       whole.flatMap((fact) => network.votesCompletedBy(id, fact, atMs, servers)),
@@ -94,7 +99,7 @@ export class MemberReports {
   }
 
   #tell(facts: Telemetry['facts'] = [], votes: Telemetry['samples']['votes'] = []): void {
-    const isSettled = monotonicMs() - this.#knowsLeaderMs > SETTLES_MS;
+    const isSettled = monotonicMs() > this.#settledMs;
     const status = this.#status.now;
     this.#options.tell({
       type: 'telemetry',

@@ -1,0 +1,55 @@
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { LatenessWatch } from '../../../src/lab/systems/latenessWatch';
+import { MemberNetwork } from '../../../src/lab/systems/memberNetwork';
+import { MemberReports } from '../../../src/lab/systems/memberReports';
+import * as time from '../../../src/shared/basics/time';
+import type { Telemetry } from '../../../src/shared/cluster/control/toLab';
+import type { LinkRule } from '../../../src/shared/cluster/control/toNode';
+import type { Fact } from '../../../src/shared/cluster/facts';
+
+const SERVERS = [1, 2, 3];
+const HEARTBEAT_MS = 1000;
+
+/** Member 2, 50 ms behind member 1. `logs` returns what it reports of a line of its log. */
+function member(link: Partial<LinkRule> = {}) {
+  const clock = vi.spyOn(time, 'monotonicMs').mockReturnValue(0);
+  onTestFinished(() => {
+    clock.mockRestore();
+  });
+  const network = new MemberNetwork(1, () => undefined);
+  network.links.schedule(1, [{ to: 2, cut: false, loss: 0, delay: { kind: 'fixed', ms: 50 }, ...link }]);
+  const told: Telemetry[] = [];
+  const reports = new MemberReports({
+    id: 2,
+    servers: SERVERS,
+    currentTerm: 3,
+    network,
+    lateness: new LatenessWatch(),
+    tell: (telemetry) => told.push(telemetry),
+  });
+  const logs = (atMs: number, ...facts: Fact[]): Telemetry => {
+    clock.mockReturnValue(atMs);
+    reports.report({ wallMs: atMs, facts }, atMs, HEARTBEAT_MS);
+    return told.at(-1)!;
+  };
+  return { network, logs };
+}
+
+it('a member that has just started follows its leader only when it has had time to catch up, and a heartbeat since', () => {
+  const { logs } = member();
+  logs(0, { type: 'leaderRecognised', leader: 1, term: 4 });
+  expect(logs(HEARTBEAT_MS + 500).status.leader).toBeNull();
+  expect(logs(2 * HEARTBEAT_MS).status.leader).toBe(1);
+});
+
+it.each<[Partial<LinkRule>, Telemetry['samples']['votes']]>([
+  [{}, [{ dueMs: 150, handledMs: 153 }]],
+  [{ loss: 0.05 }, []],
+  [{ delay: { kind: 'uniform', minMs: 40, maxMs: 60 } }, []],
+])('what the machine adds to a vote is known only where the link’s share is: %j', (link, votes) => {
+  const { network, logs } = member(link);
+  const stands: Fact = { type: 'roleChanged', role: 'candidate', term: 4, reason: 'electionTimeout' };
+  network.votesCompletedBy(1, stands, 100, SERVERS);
+  const answer = { candidate: 1, term: 4, preVote: false, granted: true, reason: 'granted' } as const;
+  expect(logs(153, { type: 'voteAnswered', ...answer }).samples.votes).toEqual(votes);
+});
