@@ -6,6 +6,8 @@ import { perDay } from '../../shared/basics/format';
 import type { ExpectedSpurious } from '../../shared/predict/prediction';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import { labElections, type ElectionRules } from '../../shared/systems/elections';
+import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
+import { systemSetting } from '../../shared/systems/measured';
 import { SpuriousRates } from './spuriousModel';
 import { heartbeatDelay, type RunningCluster } from './machineModel';
 
@@ -46,14 +48,33 @@ export function expectedSpurious(
   };
 }
 
+/** The same for members of another system, by its own rules. They do not tell how long their heartbeats take. */
+export function expectedSpuriousOf(system: MeasuredSystem, settings: ClusterSettings): ExpectedSpurious {
+  const setting = systemSetting(system, settings);
+  if ('problem' in setting) return { rate: null, basis: [setting.problem] };
+  if (settings.loss > 0) {
+    return {
+      rate: null,
+      basis: ['Not known with loss: over TCP one lost heartbeat holds up all that follow.'],
+    };
+  }
+  return expectedSpurious(settings, null, setting.elections);
+}
+
 /**
  * The spurious elections a day to expect of an experiment's settings. Null where servers or links differ or are
  * missing, or loss comes in bursts: that cannot be calculated. The delays of a real machine are not included.
  */
-export function expectedSpuriousPerDay({ cluster, environment, conditions }: Experiment): number | null {
+export function expectedSpuriousPerDay({
+  system,
+  cluster,
+  environment,
+  conditions,
+}: Experiment): number | null {
   const { nodeTimeouts, links, down } = conditions;
   const alike = nodeTimeouts.length + links.length + down.length === 0;
   if (!alike || environment.lossBursts !== null) return null;
+  if (system !== undefined) return expectedSpuriousOf(system, cluster).rate?.perDay ?? null;
   const delays = [...distinctLinkDelays(cluster), environment.ownLatency];
   return spuriousRate(cluster, labElections(cluster), delays)?.perDay ?? null;
 }

@@ -9,7 +9,7 @@ import { systemSetting } from '../../shared/systems/measured';
 import { Failovers } from '../simulation/failover';
 import { SortedSamples } from '../statistics/sortedSamples';
 import { downtimeQuantiles } from '../trial/downtimeQuantiles';
-import { expectedSpurious } from './expectedSpurious';
+import { expectedSpuriousOf } from './expectedSpurious';
 import type { RunningCluster } from './machineModel';
 
 /** Members sleep in whole milliseconds, so their timers are up to one late: evenly spaced samples, ms. */
@@ -28,8 +28,8 @@ export function predictSystem(
 ): Prediction {
   const theory = { splitProbability: null, meanDowntimeMs: null, floorMs: null };
   const setting = systemSetting(system, settings);
+  const spurious = expectedSpuriousOf(system, settings);
   if ('problem' in setting) {
-    const spurious = { rate: null, basis: [setting.problem] };
     return { theory, assumptions: [setting.problem], spurious, simulated: null };
   }
   const { nodes, latency, places, loss } = settings;
@@ -47,6 +47,7 @@ export function predictSystem(
     latency,
     places,
     loss,
+    retransmits: true,
     clientLoadPerSecond,
     // From a member's decision until another handles the message, beyond the link's delay.
     persist: delayOf(votesMs),
@@ -58,8 +59,7 @@ export function predictSystem(
   return {
     theory,
     assumptions: [`${setting.inShort}, as ${SYSTEMS[system].name} elects with them`],
-    // Its members do not tell how long their heartbeats take.
-    spurious: expectedSpurious(settings, null, setting.elections),
+    spurious,
     simulated: elections === 0 ? null : simulate(failovers, elections),
   };
 }

@@ -5,6 +5,7 @@ import type { NodeId } from '../../shared/basics/ids';
 import type { ElectionRules } from '../../shared/systems/elections';
 import type { Random } from '../../node/random';
 import { drawDelayMs } from '../../node/transport/delay';
+import { drawRetransmissionsMs, retransmissionsMs } from '../basics/retransmission';
 
 /** The environment of a failover; the system's rules come on top. */
 export interface FailoverEnvironment {
@@ -21,6 +22,8 @@ export interface FailoverEnvironment {
   readonly handling?: Distribution;
   /** Independent probability that a message vanishes; below 1. */
   readonly loss: number;
+  /** As over TCP: what is lost comes later. */
+  readonly retransmits?: boolean;
   /** Servers that take no part, not counting the dead leader; absent: none. */
   readonly absent?: number;
   /** Evenly spaced commands, which followers hear of besides heartbeats; absent: none. */
@@ -56,8 +59,9 @@ export class FailoverDelays {
     environment: FailoverEnvironment,
     random: Random,
   ) {
-    const { clientLoadPerSecond = 0 } = environment;
-    const slowMs = delayQuantile(0.999, slowestLink(environment));
+    const { clientLoadPerSecond = 0, retransmits = false, loss } = environment;
+    const againMs = retransmits && loss > 0 ? retransmissionsMs(2) : 0;
+    const slowMs = delayQuantile(0.999, slowestLink(environment)) + againMs;
     const train = (everyMs: number, apart: boolean): Train => ({
       everyMs,
       underWay: Math.min(MOST_UNDER_WAY, Math.ceil(slowMs / everyMs)),
@@ -87,22 +91,27 @@ export class FailoverDelays {
   }
 
   #lastArrivalMs({ everyMs, underWay, apart, sinceLastMs }: Train, latency: Distribution): number {
-    const { loss } = this.#environment;
+    const { loss, retransmits = false } = this.#environment;
     const sinceMs = apart ? everyMs * this.#random() : sinceLastMs;
     let lastMs = -Infinity;
     for (let before = 0; before <= underWay || lastMs === -Infinity; before++) {
-      if (this.#random() < loss) continue;
+      if (this.#random() < loss && !retransmits) continue;
       const sentMs = -sinceMs - before * everyMs;
-      lastMs = Math.max(lastMs, sentMs + drawDelayMs(latency, this.#random));
+      lastMs = Math.max(lastMs, sentMs + this.#underWayMs(latency));
     }
     return lastMs;
   }
 
   /** From when a message is sent until its receiver acts upon it; Infinity when it is lost. */
   messageMs(type: FailoverMessage, from: NodeId, to: NodeId): number {
-    const { loss } = this.#environment;
-    if (loss > 0 && this.#random() < loss) return Infinity;
-    return drawDelayMs(this.#linkDelay(from, to), this.#random) + this.#handlingMs(type);
+    const { loss, retransmits = false } = this.#environment;
+    if (!retransmits && loss > 0 && this.#random() < loss) return Infinity;
+    return this.#underWayMs(this.#linkDelay(from, to)) + this.#handlingMs(type);
+  }
+
+  #underWayMs(latency: Distribution): number {
+    const { loss, retransmits = false } = this.#environment;
+    return drawDelayMs(latency, this.#random) + (retransmits ? drawRetransmissionsMs(loss, this.#random) : 0);
   }
 
   /** Of a vote it is part of the write. */

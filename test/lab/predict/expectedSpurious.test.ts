@@ -5,6 +5,7 @@ import type { RunningCluster } from '../../../src/lab/predict/machineModel';
 import { ASSUMED_STALLS } from '../../../src/shared/predict/advice';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
+import { usualSettings } from '../../../src/shared/systems/measured';
 import { labElections } from '../../../src/shared/systems/elections';
 
 const settingsWith = (further: Partial<ClusterSettings>): ClusterSettings => ({
@@ -97,4 +98,14 @@ describe('those of an experiment', () => {
     expect(perDayOf({ engine: 'simulation', environment: { lossBursts } })).toBeNull();
     expect(perDayOf({})).toBeGreaterThan(0);
   });
+});
+
+it('a cell of a sweep over etcd has them by etcd’s rules: a tick of the timeout may be gone already', () => {
+  const keys = { ...usualSettings('etcd'), electionTimeoutMinMs: 100, heartbeatMs: 20 };
+  const etcd = experimentSchema.parse({ system: 'etcd', cluster: keys });
+  const { cluster } = etcd;
+  expect(expectedSpuriousPerDay(etcd)).toBeGreaterThan(
+    expectedSpuriousPerDay(experimentSchema.parse({ cluster }))!,
+  );
+  expect(expectedSpuriousPerDay({ ...etcd, cluster: { ...cluster, loss: 0.01 } })).toBeNull();
 });

@@ -76,6 +76,18 @@ describe('etcd', () => {
     expect(late.lost).toBeCloseTo(crash(rules, { nodes: 3, latency: fixed(18) }).lost, 1);
   });
 
+  it('loses no term by a lost vote where TCP sends it again', () => {
+    const rules = elections('etcd', 'heartbeat-interval=1000 election-timeout=30000');
+    expect(crash(rules, { nodes: 3, loss: 0.1 }).lost).toBeGreaterThan(0.15);
+    expect(crash(rules, { nodes: 3, loss: 0.1, retransmits: true }).lost).toBeLessThan(0.02);
+  });
+
+  it('waits for retransmissions, of the dead leader’s last heartbeats too', () => {
+    const rules = elections('etcd', 'heartbeat-interval=50 election-timeout=500');
+    const lossy = crash(rules, { nodes: 3, loss: 0.1, retransmits: true });
+    expect(lossy.at(0.5)).toBeGreaterThan(crash(rules, { nodes: 3 }).at(0.5) + 100);
+  });
+
   const REFERENCE = new URL('../../../../shared/reference/etcd-3.4-failover.csv', import.meta.url);
   it.runIf(existsSync(REFERENCE)).each([
     [100, 1000],
