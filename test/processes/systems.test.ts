@@ -146,5 +146,6 @@ it('a program that is not there, or is another, is refused in a sentence that sa
   await expect(findProgram({ ...etcd, program: 'no-such-etcd' })).rejects.toThrow(
     /^no-such-etcd was not found on the PATH: install it .* or give its path with --binary\.$/,
   );
+  await expect(findProgram(etcd, join(folder.path, 'etcd'))).rejects.toThrow('There is no program');
   await expect(findProgram(etcd, process.execPath)).rejects.toThrow('is not etcd');
 });

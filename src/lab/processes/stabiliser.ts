@@ -44,7 +44,7 @@ export class Stabiliser {
     if (leadership !== null) return leadership;
     throw new LabError(
       'node-failed',
-      'The cluster does not become stable, even after all its nodes were restarted: heal its links, lower the loss, or choose a longer election timeout.',
+      'The cluster does not become stable, even after all its nodes were restarted: heal its links, lower the loss or the load, or choose a longer election timeout.',
     );
   }
 

@@ -2,7 +2,7 @@ import { LabError } from '../../shared/basics/errors';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { ExperimentKind } from '../../shared/experiment/experimentKinds';
 import type { Cluster } from '../cluster/cluster';
-import { requireEnoughNodes } from '../trial/requireQuorum';
+import { requireBearableLoad, requireEnoughNodes } from '../trial/requireQuorum';
 import type { FinishedTrial } from '../trial/finishedTrial';
 import { experimentSetup, type ExperimentSetup } from '../trial/trialContext';
 import type { SetAlarm } from './alarmClock';
@@ -50,13 +50,14 @@ export class TrialRunner {
   readonly #stabiliser: Stabiliser;
   readonly #replacements: ReplacementProcesses;
 
-  /** @throws LabError `bad-argument` when too few of the cluster's nodes take part for this kind of trial */
+  /** @throws LabError `bad-argument` when too few nodes take part for this kind of trial, or the load is too much */
   constructor(options: TrialRunnerOptions) {
     const { cluster, experiment } = options;
     this.#options = options;
     this.#conditions = new ClusterConditions(cluster, experiment);
     const { participants } = this.#conditions;
     requireEnoughNodes(experiment.kind, cluster.servers.length, participants.length);
+    requireBearableLoad(experiment);
     this.#setup = experimentSetup(experiment);
     this.#stabiliser = new Stabiliser(cluster, participants, experiment.conditions.leader);
     this.#replacements = new ReplacementProcesses(cluster);

@@ -3,7 +3,9 @@ import { LabError } from '../../shared/basics/errors';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { cellInWords, cellOf, gridSize, valuesOf } from '../../shared/sweep/grid';
 import type { Sweep } from '../../shared/sweep/sweep';
-import { requireQuorum } from '../trial/requireQuorum';
+import { SETTINGS } from '../../shared/settings/settings';
+import { whyNotSetAt } from '../../shared/systems/measured';
+import { requireBearableLoad, requireQuorum } from '../trial/requireQuorum';
 
 /** One cell of a sweep before its first trial. */
 export interface PlannedCell {
@@ -32,6 +34,22 @@ export function planCells(sweep: Sweep): PlannedCell[] {
     }
     return { cell, values: valuesOf(sweep.axes, cell), experiment };
   });
+}
+
+/**
+ * The same for a sweep that is about to begin. One that is stored opens whatever it varied.
+ *
+ * @throws LabError as `planCells`, and `bad-argument` for an axis or a load that the measured system does not take
+ */
+export function planNewSweep(sweep: Sweep): PlannedCell[] {
+  for (const { parameter } of sweep.axes) {
+    const { label, path } = SETTINGS[parameter];
+    const why = whyNotSetAt(path, sweep.base.system);
+    if (why !== null) throw new LabError('bad-argument', `${label} cannot be varied: ${why}`);
+  }
+  const cells = planCells(sweep);
+  for (const { experiment } of cells) requireBearableLoad(experiment);
+  return cells;
 }
 
 /**

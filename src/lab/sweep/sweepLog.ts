@@ -15,7 +15,7 @@ import { CellFolder } from './cellFolder';
 import { CellLog, type Batch, withCalculated } from './cellLog';
 import { formatCells } from './cellsCsv';
 import { Pace } from './pace';
-import { planCells, type PlannedCell } from './plan';
+import { planCells, planNewSweep, type PlannedCell } from './plan';
 import {
   cellRunId,
   CELLS_FOLDER,
@@ -92,7 +92,7 @@ export class SweepLog {
     version: string,
     system?: string,
   ): Promise<SweepLog> {
-    const plan = planCells(sweep);
+    const plan = planNewSweep(sweep);
     const startedAt = new Date();
     return await beginRunFolder(sweepsFolder, startedAt, sweep.name, async ({ runId: sweepId, folder }) => {
       const file: SweepFile = {

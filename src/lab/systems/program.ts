@@ -28,6 +28,9 @@ export async function findProgram(adapter: SystemAdapter, given?: string): Promi
       `${program} was not found on the PATH: ${howToGet}, or give its path with --binary.`,
     );
   }
+  if (!(await isExecutable(path))) {
+    throw new LabError('unsupported', `There is no program ${path}: check --binary, or ${howToGet}.`);
+  }
   const answer = await promisify(execFile)(path, [versionFlag], { timeout: ANSWER_MS }).catch(() => null);
   const version = answer && versionIn(answer.stdout + answer.stderr);
   if (version === null) {

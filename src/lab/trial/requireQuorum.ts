@@ -3,6 +3,7 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import type { ExperimentKind } from '../../shared/experiment/experimentKinds';
 import { majorityOf } from '../../shared/basics/ids';
 import { participants, whyNoLeader } from '../../shared/experiment/participants';
+import { whyOverloaded } from '../../shared/systems/measured';
 
 /** What a kind does to one node, and why the others need a majority. Null: all nodes stay. */
 const TAKEN: Readonly<Record<ExperimentKind, { readonly what: string; readonly why: string } | null>> = {
@@ -45,10 +46,17 @@ export function requireQuorum({ kind, cluster, conditions }: Experiment): void {
 
 /**
  * As `requireQuorum`, and messages must be able to arrive. A run needs this; a sweep may have cells without it.
- * @throws LabError `bad-argument` when nobody could lead
+ * @throws LabError `bad-argument` when nobody could lead, or keep up
  */
 export function requireLeader(experiment: Experiment): void {
   requireQuorum(experiment);
+  requireBearableLoad(experiment);
   const why = whyNoLeader(experiment.kind, experiment.cluster);
+  if (why !== null) throw new LabError('bad-argument', why);
+}
+
+/** @throws LabError `bad-argument` when another system's leader could not keep up with its clients */
+export function requireBearableLoad({ system, cluster }: Experiment): void {
+  const why = whyOverloaded(system, cluster);
   if (why !== null) throw new LabError('bad-argument', why);
 }

@@ -3,6 +3,8 @@ import { LabError } from '../basics/errors';
 import type { Action } from '../cluster/action';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../cluster/settings';
 import type { MeasuredSystem } from '../cluster/wantedCluster';
+import { medianOf } from '../delays/delayTail';
+import { slowestLink } from '../delays/places';
 import { waitQuantile, type ElectionRules } from './elections';
 import type { SystemSetting } from './system';
 
@@ -19,6 +21,8 @@ interface Keys {
   /** Whether the system has PreVote, and CheckQuorum: null where that is a setting. */
   readonly preVote: boolean | null;
   readonly checkQuorum: boolean;
+  /** It begins a write only when the one before is committed. */
+  readonly writesOneByOne?: boolean;
   /** Settings of the lab's own nodes that its members do not take, and why. */
   readonly notTaken: Partial<Record<keyof ClusterSettings, string>>;
 }
@@ -50,9 +54,9 @@ const KEYS: Readonly<Record<MeasuredSystem, Keys>> = {
       electionTimeoutMinMs: 1000,
       electionTimeoutMaxMs: 2000,
       heartbeatMs: 333,
-      // It writes one at a time.
       clientLoadPerSecond: 10,
     },
+    writesOneByOne: true,
     preVote: false,
     checkQuorum: true,
     notTaken: {
@@ -154,6 +158,24 @@ export function asSystemHasThem(system: MeasuredSystem, settings: ClusterSetting
 /** Why this cannot be set for members of a system; null where it can. */
 export function whyNotSet(setting: keyof ClusterSettings, system: MeasuredSystem | undefined): string | null {
   return system === undefined ? null : (KEYS[system].notTaken[setting] ?? null);
+}
+
+/** The same by a setting's path in an experiment, such as `cluster.heartbeatMs`. */
+export function whyNotSetAt(path: string, system: MeasuredSystem | undefined): string | null {
+  if (system === undefined) return null;
+  return Object.entries(KEYS[system].notTaken).find(([key]) => path === `cluster.${key}`)?.[1] ?? null;
+}
+
+/** A leader that is busy for more of its time hardly gets through what came while nobody led. */
+const MOST_BUSY = 0.8;
+
+/** Why members cannot keep up with the load, so that no trial would begin; null where nothing says so. */
+export function whyOverloaded(system: MeasuredSystem | undefined, settings: ClusterSettings): string | null {
+  if (system === undefined || KEYS[system].writesOneByOne !== true) return null;
+  const roundTripMs = 2 * medianOf(slowestLink(settings));
+  const most = Math.floor((MOST_BUSY * 1000) / roundTripMs);
+  if (settings.clientLoadPerSecond <= most) return null;
+  return `${SYSTEMS[system].name} writes one command in a round trip, here ${Math.round(roundTripMs)} ms: choose a load of at most ${most} a second, not ${settings.clientLoadPerSecond}.`;
 }
 
 /** What takes the lab's own code in a node: its timers, its disk, its clock, its configuration. */

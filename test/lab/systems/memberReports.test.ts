@@ -17,7 +17,9 @@ function member(link: Partial<LinkRule> = {}) {
     clock.mockRestore();
   });
   const network = new MemberNetwork(1, () => undefined);
-  network.links.schedule(1, [{ to: 2, cut: false, loss: 0, delay: { kind: 'fixed', ms: 50 }, ...link }]);
+  network.links.schedule(1, [
+    { to: 2, cut: false, loss: 0, lossBursts: null, duplicate: 0, delay: { kind: 'fixed', ms: 50 }, ...link },
+  ]);
   const told: Telemetry[] = [];
   const reports = new MemberReports({
     id: 2,
@@ -38,8 +40,8 @@ function member(link: Partial<LinkRule> = {}) {
 it('a member that has just started follows its leader only when it has had time to catch up, and a heartbeat since', () => {
   const { logs } = member();
   logs(0, { type: 'leaderRecognised', leader: 1, term: 4 });
-  expect(logs(HEARTBEAT_MS + 500).status.leader).toBeNull();
-  expect(logs(2 * HEARTBEAT_MS).status.leader).toBe(1);
+  expect(logs(HEARTBEAT_MS + 500).status?.leader).toBeNull();
+  expect(logs(2 * HEARTBEAT_MS).status?.leader).toBe(1);
 });
 
 it.each<[Partial<LinkRule>, Telemetry['samples']['votes']]>([

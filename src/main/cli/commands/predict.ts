@@ -4,7 +4,7 @@ import { remarksOn } from '../../../shared/cluster/remarks';
 import { command, nothing } from '../commandLine/command';
 import { integer, withDefault } from '../commandLine/flag';
 import { CLUSTER_FLAGS } from '../flags/cluster';
-import { clusterOf, seed } from '../flags/experiment';
+import { CELL_FLAGS, clusterOf, seed } from '../flags/experiment';
 import { json } from '../flags/output';
 import { predictionAsJson, predictionAsText } from '../printed/predict';
 import { note, print } from '../terminal/output';
@@ -15,6 +15,11 @@ export const predict = command({
   takes: nothing,
   flags: {
     ...CLUSTER_FLAGS,
+    electionTimeout: CELL_FLAGS.electionTimeout,
+    system: {
+      ...CELL_FLAGS.system,
+      about: 'Predict for members of this system, which need not be installed',
+    },
     trials: withDefault(
       integer({ min: 0, max: MOST_ELECTIONS }, 'Simulated elections, 0 for theory alone'),
       20_000,
@@ -22,12 +27,18 @@ export const predict = command({
     seed: withDefault(seed, 1),
     json,
   },
-  examples: ['predict --nodes 5 --election-timeout 150-300 --latency 15'],
-  run(flags) {
-    const request = { settings: clusterOf(flags), elections: flags.trials, seed: flags.seed };
+  examples: [
+    'predict --nodes 5 --election-timeout 150-300 --latency 15',
+    'predict --system etcd --election-timeout 500 --latency 10',
+  ],
+  run({ trials, ...flags }) {
+    const { system } = flags;
+    const request = { settings: clusterOf(flags), system, elections: trials, seed: flags.seed };
     const { nodes } = request.settings;
     requireEnoughNodes('leader-crash', nodes, nodes);
-    for (const { level, text } of remarksOn(request.settings)) if (level === 'warning') note(text);
+    if (system === undefined) {
+      for (const { level, text } of remarksOn(request.settings)) if (level === 'warning') note(text);
+    }
     // No slider waits for this: all elections, however long they take.
     const prediction = computePrediction(request, null, Infinity);
     print(flags.json ? predictionAsJson(prediction, request) : predictionAsText(prediction, request));

@@ -14,6 +14,7 @@ import { measuredSystemSchema } from '../../../shared/cluster/wantedCluster';
 import { DEFAULT_MAX_TRIALS } from '../../../shared/experiment/precision';
 import type { ExperimentFrame } from '../../../shared/settings/setting';
 import { SETTING_IDS, SETTINGS } from '../../../shared/settings/settings';
+import { whyNotSetAt } from '../../../shared/systems/measured';
 import {
   choice,
   flag,
@@ -27,7 +28,7 @@ import {
 import { typedName } from '../commandLine/words';
 import { CLUSTER_FLAGS } from './cluster';
 import { precision, within } from './precision';
-import { settingDelay, settingFlag, withSettings, type SettingFlag } from './settings';
+import { settingDelay, settingFlag, withSettings, type SettingFlag, type SettingTexts } from './settings';
 
 const MOST_CLUSTERS = 16;
 
@@ -113,11 +114,10 @@ export const EXPERIMENT_FLAGS = {
 } satisfies Flags;
 
 /** @throws LabError `bad-argument` where flags do not go together */
-export function experimentOf(
-  flags: Values<typeof CELL_FLAGS> & Partial<Values<typeof EXPERIMENT_FLAGS>>,
-): Experiment {
+export function experimentOf(flags: Partial<Values<typeof EXPERIMENT_FLAGS>>): Experiment {
   const { engine = 'processes', system, name, trials, precision: wanted } = flags;
-  const given = { ...withSettings(withTimeout(flags), system), engine, system };
+  const settings = withTimeout(flags);
+  const given = { ...withSettings(settings, system), engine, system };
   const parsed = experimentSchema.safeParse({
     ...given,
     name,
@@ -126,13 +126,26 @@ export function experimentOf(
     concurrency: flags.concurrency,
     seed: flags.seed,
   });
-  if (parsed.success) return parsed.data;
-  throw refusal(parsed.error.issues, given);
+  if (!parsed.success) throw refusal(parsed.error.issues, given);
+  requireTaken(settings, given, parsed.data);
+  return parsed.data;
+}
+
+/** @throws LabError `bad-argument` for a flag that the measured system would not follow */
+function requireTaken(flags: SettingTexts, given: Experiment, taken: Experiment): void {
+  for (const id of SETTING_IDS) {
+    const { path, read } = SETTINGS[id];
+    const why = whyNotSetAt(path, taken.system);
+    if (why === null || flags[id] === undefined || read(given) === read(taken)) continue;
+    const name = typedName(id === 'electionTimeoutMin' ? 'electionTimeout' : id);
+    throw new LabError('bad-argument', `${name}: ${why} It would be ${read(taken)}, not ${read(given)}.`);
+  }
 }
 
 /** @throws LabError `bad-argument` where flags do not go together */
-export function clusterOf(flags: Values<typeof CLUSTER_FLAGS>): ClusterSettings {
-  const given = withSettings(flags);
+export function clusterOf(flags: Values<typeof CLUSTER_FLAGS> & Pick<Experiment, 'system'>): ClusterSettings {
+  if (flags.system !== undefined) return experimentOf(flags).cluster;
+  const given = withSettings(withTimeout(flags));
   const parsed = clusterSettingsSchema.safeParse(given.cluster);
   if (parsed.success) return parsed.data;
   const issues = parsed.error.issues.map((issue) => ({ ...issue, path: ['cluster', ...issue.path] }));

@@ -11,6 +11,7 @@ import { delay, oneWayDelay } from './delay';
 
 /** Settings as flags: the table of settings has their words, limits and defaults. Each value is the setting's text. */
 export type SettingFlag = Flag<string | undefined>;
+export type SettingTexts = Partial<Readonly<Record<SettingId, string | undefined>>>;
 
 const DEFAULTS = experimentSchema.parse({});
 const HALF = '50%';
@@ -52,10 +53,7 @@ export function settingDelay(id: SettingId): SettingFlag {
  * @param system whose defaults hold; absent: those of the lab's own nodes
  * @throws LabError `bad-argument` for two kinds of load
  */
-export function withSettings(
-  flags: Partial<Readonly<Record<SettingId, string | undefined>>>,
-  system?: MeasuredSystem,
-): Experiment {
+export function withSettings(flags: SettingTexts, system?: MeasuredSystem): Experiment {
   if (Number(flags.load ?? 0) > 0 && Number(flags.clients ?? 0) > 0)
     throw new LabError('bad-argument', 'A load is open or closed: give --load or --clients, not both.');
   const own = system === undefined;

@@ -10,16 +10,20 @@ import { decimal, percent, proportion, quantileNames, quantiles, row, UNKNOWN } 
 /** The prediction for people: theory, the simulation, and what the former takes for granted. */
 export function predictionAsText(
   { theory, assumptions, simulated, spurious }: Prediction,
-  { settings, seed }: PredictRequest,
+  { settings, system, seed }: PredictRequest,
 ): string {
   const { splitProbability, meanDowntimeMs, floorMs } = theory;
   const lines = [
     '',
     `${colors.bold('A leader crash')}  ${colors.dim(clusterInWords(settings).join(' · '))}`,
     '',
-    colors.bold('Theory'),
-    row('Split votes in a term', splitProbability === null ? UNKNOWN : percent(splitProbability)),
-    row('Downtime, ms', `mean ${decimal(meanDowntimeMs, 1)} · at least ${decimal(floorMs, 1)}`),
+    ...(system === undefined
+      ? [
+          colors.bold('Theory'),
+          row('Split votes in a term', splitProbability === null ? UNKNOWN : percent(splitProbability)),
+          row('Downtime, ms', `mean ${decimal(meanDowntimeMs, 1)} · at least ${decimal(floorMs, 1)}`),
+        ]
+      : []),
     row('Assumes', colors.dim(assumptions[0] ?? '')),
     ...assumptions.slice(1).map((assumption) => row('', colors.dim(assumption))),
   ];
@@ -59,9 +63,10 @@ function ideals({ electionTimeoutMinMs, electionTimeoutMaxMs, latency }: Cluster
 /** The same for machines, with the keys of a measurement's summary. */
 export function predictionAsJson(
   { theory, assumptions, simulated, spurious }: Prediction,
-  { settings, seed }: PredictRequest,
+  { settings, system, seed }: PredictRequest,
 ): string {
   const result = {
+    system,
     cluster: settings,
     theory: { ...theory, assumptions },
     simulated: simulated && {

@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { planCells, planNewSweep } from '../../../src/lab/sweep/plan';
+import { raftLab, sweepIn } from './raftLab';
+
+it('predicts by a system’s own key and rules: etcd loses terms without any delay', async () => {
+  const { out } = await raftLab('predict --system etcd --election-timeout 500 --heartbeat 50 --trials 5000');
+  expect(out).toContain('election-timeout 500 ms, heartbeat-interval 50 ms, no pre-vote, as etcd elects');
+  expect(Number(/Split-vote rate +([\d.]+)%/.exec(out)?.[1]) / 100).toBeCloseTo(0.1, 1);
+});
+
+it.each([
+  ['predict --election-timeout 500', '--election-timeout takes'],
+  ['measure --system nats --election-timeout 500', '--election-timeout: NATS has no setting for this.'],
+  ['measure --system etcd --election-timeout 500-700', 'It would be 500-900, not 500-700.'],
+  ['measure --system ovsdb --pre-vote', '--pre-vote: OVSDB has no PreVote.'],
+  ['measure --system ovsdb --latency 50', 'choose a load of at most 8 a second, not 10.'],
+])('refuses at once: %s', async (line, why) => {
+  const { code, err } = await raftLab(line);
+  expect(err).toContain(why);
+  expect(code).toBe(2);
+});
+
+it.each([
+  ['--system nats --vary heartbeat=100,200', 'cannot be varied: NATS has no setting for this.'],
+  ['--system ovsdb --vary latency=1,50', 'choose a load of at most 8'],
+])('a sweep with %s does not begin, and a stored one still opens', (line, why) => {
+  expect(() => planNewSweep(sweepIn(line))).toThrow(why);
+  expect(planCells(sweepIn(line))).toHaveLength(2);
+});
