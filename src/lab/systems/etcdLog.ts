@@ -18,6 +18,8 @@ type Translation = readonly [
 interface MemberState {
   role: Role;
   term: number;
+  /** The last that its log has named, unless it has lost it. */
+  leader: NodeId | null;
   /** It has just heard no majority for a timeout. */
   quorumLost: boolean;
   readonly nodeOf: (id: string) => NodeId | null;
@@ -32,15 +34,19 @@ export function etcdLogReader(members: ReadonlyMap<string, NodeId>): LogReader {
   const state: MemberState = {
     role: 'follower',
     term: 0,
+    leader: null,
     quorumLost: false,
     nodeOf: (id) => members.get(id) ?? null,
   };
   return (text) => {
-    if (!/raft\.node|MsgVote|MsgPreVote|became|new election|stepped down/.test(text)) return null;
+    if (!/raft\.node|MsgVote|MsgPreVote|became|new election|stepped down|higher term/.test(text)) return null;
     const line = lineOf(text);
     if (line === null) return null;
     const { wallMs, message } = line;
-    if (/^raft\.node: \S+ lost leader /.test(message)) return { wallMs, facts: [], leaderLost: true };
+    if (/^raft\.node: \S+ lost leader /.test(message)) {
+      state.leader = null;
+      return { wallMs, facts: [], leaderLost: true };
+    }
     if (message.includes('stepped down to follower since quorum is not active')) {
       state.quorumLost = true;
       return null;
@@ -76,10 +82,20 @@ const TRANSLATIONS: readonly Translation[] = [
   ],
   [
     new RegExp(`^raft\\.node: \\S+ (?:elected leader|changed leader from ${ID} to) ${ID} at term (\\d+)`),
-    ([, leader = '', term], { nodeOf, role }) => {
-      const node = nodeOf(leader);
-      if (node === null || role === 'leader') return [];
-      return [{ type: 'leaderRecognised', leader: node, term: Number(term) }];
+    ([, leader = '', term], state) => {
+      state.leader = state.nodeOf(leader);
+      if (state.leader === null || state.role === 'leader') return [];
+      return [{ type: 'leaderRecognised', leader: state.leader, term: Number(term) }];
+    },
+  ],
+  [
+    // Its leader was elected again without its vote. The log names a leader only when that is another.
+    new RegExp(` received a Msg(?:App|Heartbeat|Snap) message with higher term from ${ID} \\[term: (\\d+)`),
+    ([sender = '', named], state) => {
+      const { leader, nodeOf } = state;
+      const term = Number(named);
+      if (leader === null || leader !== nodeOf(sender)) return [];
+      return [...changeRole(state, 'follower', term), { type: 'leaderRecognised', leader, term }];
     },
   ],
   [

@@ -98,3 +98,19 @@ describe('etcd’s log', () => {
     expect(etcdLogReader(MEMBERS)(text)).toBeNull();
   });
 });
+
+it.each([
+  ['the same as before, of which it says nothing', C, []],
+  ['another', B, [`raft.node: ${A} changed leader from ${C} to ${B} at term 7`]],
+])('a follower that has missed an election recognises its winner once: %s', (_, winner, named) => {
+  const facts = factsOf(
+    `raft.node: ${A} elected leader ${C} at term 3`,
+    `${A} [term: 3] received a MsgApp message with higher term from ${winner} [term: 7]`,
+    `${A} became follower at term 7`,
+    ...named,
+  );
+  expect(facts.slice(1)).toEqual([
+    { type: 'termAdvanced', term: 7 },
+    { type: 'leaderRecognised', leader: MEMBERS.get(winner), term: 7 },
+  ]);
+});
