@@ -4,17 +4,26 @@ import type { LinkRule } from '../../shared/cluster/control/toNode';
 import { medianOf } from '../../shared/delays/delayTail';
 import type { Random } from '../../node/random';
 import { drawDelayMs } from '../../node/transport/delay';
-import { drawRetransmissionsMs } from '../basics/retransmission';
+import { BurstyLinks } from '../../node/transport/burstyLinks';
+import { drawRetransmissionsMs, retransmissionsMs } from '../basics/retransmission';
+
+/** Logs are read a little after they were written: so many delays of each link are remembered for them. */
+const MOST_RECENT = 100;
+/** Logs and the relay's timers have whole ms. */
+const ROUNDING_MS = 1.5;
 
 /** The directed links between the members of one cluster, whose connections are TCP: nothing is ever lost for good. */
 export class Links {
-  readonly #rules = new Map<string, LinkRule>();
+  readonly #rules = new Map<number, LinkRule>();
+  readonly #recent = new Map<number, { readonly atMs: number; readonly heldMs: number }[]>();
+  readonly #bursts: BurstyLinks;
   readonly #listeners = new Set<() => void>();
   readonly #timers = new Set<NodeJS.Timeout>();
   readonly #random: Random;
 
   constructor(random: Random) {
     this.#random = random;
+    this.#bursts = new BurstyLinks(random);
   }
 
   /** Sets rules for what a member sends. @param applyAtMs monotonic ms */
@@ -37,17 +46,34 @@ export class Links {
 
   /** How long bytes that are sent now are under way, ms; Infinity while the link is cut. */
   holdMs(from: NodeId, to: NodeId): number {
-    const rule = this.#rules.get(key(from, to));
-    if (rule === undefined) return 0;
-    if (rule.cut || rule.loss === 1) return Infinity;
-    return drawDelayMs(rule.delay, this.#random) + drawRetransmissionsMs(rule.loss, this.#random);
+    const link = key(from, to);
+    const rule = this.#rules.get(link);
+    const atMs = monotonicMs();
+    const heldMs = rule === undefined ? 0 : this.#drawMs(link, rule, atMs);
+    const recent = this.#recent.get(link) ?? [];
+    if (recent.push({ atMs, heldMs }) > MOST_RECENT) recent.shift();
+    this.#recent.set(link, recent);
+    return heldMs;
   }
 
-  /** How long all that is sent on a link takes, ms; null where that is drawn. */
-  fixedMs(from: NodeId, to: NodeId): number | null {
-    const rule = this.#rules.get(key(from, to));
-    if (rule === undefined) return 0;
-    return rule.delay.kind === 'fixed' && rule.loss === 0 ? rule.delay.ms : null;
+  #drawMs(link: number, { cut, delay, loss, lossBursts }: LinkRule, atMs: number): number {
+    if (cut || loss === 1) return Infinity;
+    const random = this.#random;
+    // Only a first try is lost to a burst: how long that lasts is not known ahead.
+    const inBurst = lossBursts !== null && this.#bursts.loses(link, lossBursts, atMs);
+    const againMs = inBurst ? retransmissionsMs(1) : drawRetransmissionsMs(loss, random);
+    return drawDelayMs(delay, random) + againMs;
+  }
+
+  /**
+   * How long the link held a message, ms: the longest of what it carried between these times of two members' logs
+   * (monotonic ms). Null where that is not known any more.
+   */
+  heldMs(from: NodeId, to: NodeId, sentMs: number, arrivedMs: number): number | null {
+    const carried = (this.#recent.get(key(from, to)) ?? []).filter(
+      ({ atMs, heldMs }) => atMs > sentMs - ROUNDING_MS && atMs + heldMs < arrivedMs + ROUNDING_MS,
+    );
+    return carried.length === 0 ? null : Math.max(...carried.map(({ heldMs }) => heldMs));
   }
 
   /** The median delay of the slowest link, one way, ms. */
@@ -69,6 +95,6 @@ export class Links {
   }
 }
 
-function key(from: NodeId, to: NodeId): string {
-  return `${from}>${to}`;
+function key(from: NodeId, to: NodeId): number {
+  return (from << 16) | to;
 }

@@ -56,10 +56,7 @@ export class MemberNetwork {
     return { ...fact, term: Math.max(fact.term, this.#termsLed.get(fact.leader) ?? 0) };
   }
 
-  /**
-   * Votes whose time under way is known with this fact: when the link let them arrive, and when they were handled. None
-   * of links with jitter or loss, whose share would be taken for the machine's.
-   */
+  /** Votes whose time under way is known with this fact: when the link let them arrive, and when they were handled. */
   votesCompletedBy(
     member: NodeId,
     fact: Fact,
@@ -67,7 +64,7 @@ export class MemberNetwork {
     members: readonly NodeId[],
   ): Telemetry['samples']['votes'] {
     return this.#votes.observe(member, fact, atMs, members).flatMap(({ from, to, sentMs, arrivedMs }) => {
-      const linkMs = this.links.fixedMs(from, to);
+      const linkMs = this.links.heldMs(from, to, sentMs, arrivedMs);
       return linkMs === null ? [] : [{ dueMs: sentMs + linkMs, handledMs: arrivedMs }];
     });
   }

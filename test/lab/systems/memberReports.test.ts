@@ -44,14 +44,17 @@ it('a member that has just started follows its leader only when it has had time 
   expect(logs(2 * HEARTBEAT_MS).status?.leader).toBe(1);
 });
 
-it.each<[Partial<LinkRule>, Telemetry['samples']['votes']]>([
-  [{}, [{ dueMs: 150, handledMs: 153 }]],
-  [{ loss: 0.05 }, []],
-  [{ delay: { kind: 'uniform', minMs: 40, maxMs: 60 } }, []],
-])('what the machine adds to a vote is known only where the link’s share is: %j', (link, votes) => {
-  const { network, logs } = member(link);
-  const stands: Fact = { type: 'roleChanged', role: 'candidate', term: 4, reason: 'electionTimeout' };
-  network.votesCompletedBy(1, stands, 100, SERVERS);
-  const answer = { candidate: 1, term: 4, preVote: false, granted: true, reason: 'granted' } as const;
-  expect(logs(153, { type: 'voteAnswered', ...answer }).samples.votes).toEqual(votes);
-});
+it.each<Partial<LinkRule>>([{}, { loss: 0.9 }, { delay: { kind: 'uniform', minMs: 10, maxMs: 90 } }])(
+  'a vote is due when its link lets it go, so that only the rest counts as the machine’s: %j',
+  (link) => {
+    const { network, logs } = member(link);
+    const stands: Fact = { type: 'roleChanged', role: 'candidate', term: 4, reason: 'electionTimeout' };
+    network.votesCompletedBy(1, stands, 0, SERVERS);
+    const dueMs = network.links.holdMs(1, 2);
+    const handledMs = dueMs + 3;
+    const answer = { candidate: 1, term: 4, preVote: false, granted: true, reason: 'granted' } as const;
+    expect(logs(handledMs, { type: 'voteAnswered', ...answer }).samples.votes).toEqual([
+      { dueMs, handledMs },
+    ]);
+  },
+);

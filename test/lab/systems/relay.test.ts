@@ -82,3 +82,9 @@ it('a lost segment is late by a retransmission, and all is lost for as long as l
   expect(links.holdMs(1, 2)).toBe(Infinity);
   expect(links.holdMs(2, 1)).toBe(0);
 });
+
+it('what a burst loses comes with a retransmission', () => {
+  const links = new Links(seededRandom(1));
+  links.schedule(1, [{ ...OPEN, to: 2, lossBursts: { meanGapMs: 1, meanLengthMs: 60_000, loss: 1 } }]);
+  expect([links.holdMs(1, 2), links.holdMs(2, 1)]).toEqual([200, 0]);
+});
