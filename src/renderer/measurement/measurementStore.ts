@@ -79,9 +79,12 @@ export const useMeasurementStore = defineStore('measurement', () => {
     return gapInWords(cluster.nodes) ?? unfit(wanted, cluster.settings);
   }
 
-  /** @param wanted what to measure; by default the chosen options */
+  /**
+   * @param wanted what to measure; by default the chosen options. The lab itself judges others: they may be for a
+   *   cluster that has just started, and that no frame has shown yet
+   */
   async function start(wanted: MeasurementOptions = options): Promise<void> {
-    if (whyNot(wanted) !== null || running.value || starting.value) return;
+    if ((wanted === options && blocked.value !== null) || running.value || starting.value) return;
     starting.value = true;
     await lab.attempt((api) => api.measure(requestOf(wanted)));
     starting.value = false;

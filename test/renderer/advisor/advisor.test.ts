@@ -251,6 +251,14 @@ describe('the advisor screen', () => {
     expect(open.lab.calls.at(-1)).toMatchObject({ name: 'measure', argument: { trials: 100 } });
   });
 
+  it('measures them even when no frame has shown their members yet', async () => {
+    await openAdvisor();
+    await open.lab.stopCluster();
+    await open.pass(66);
+    await click(open.button('Measure these keys on etcd'));
+    expect(open.lab.calls.at(-1)).toMatchObject({ name: 'measure' });
+  });
+
   it('tries just the keys of the chosen system live', async () => {
     await openAdvisor();
     const keysLive = document.querySelector<HTMLElement>('.systems .live .button')!;
