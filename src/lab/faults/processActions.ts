@@ -42,10 +42,12 @@ export async function restart(cluster: Cluster, id: NodeId): Promise<void> {
   const { currentTerm, lastLogIndex, tornBytes } = await cluster.startNode(id);
   const entries = lastLogIndex === 1 ? '1 entry' : `${lastLogIndex} entries`;
   const torn = tornBytes > 0 ? `; a torn write of ${tornBytes} bytes was cut off` : '';
+  // Members of other systems do not tell of their entries.
+  const found = cluster.system === undefined ? `, ${entries}${torn}` : '';
   cluster.events.report({
     kind: 'fault',
     node: id,
-    text: `${who} restarts from its log: term ${currentTerm}, ${entries}${torn}`,
+    text: `${who} restarts from its log: term ${currentTerm}${found}`,
     marker: `restart ${who}`,
   });
 }

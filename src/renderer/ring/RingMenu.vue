@@ -66,7 +66,7 @@ const links = computed(() =>
           <DropdownMenuSeparator v-if="item.apart" class="menu-line" />
           <DropdownMenuItem
             class="menu-item"
-            :class="{ danger: item.danger && !blocked }"
+            :class="{ danger: item.danger && !(blocked ?? item.blocked) }"
             :disabled="(blocked ?? item.blocked) !== null"
             @select="emit('choose', item.choice)"
           >

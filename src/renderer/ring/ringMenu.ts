@@ -150,7 +150,8 @@ export function nodeMenu(
   ];
   return items.map((item) => ({
     ...item,
-    blocked: whyNotDone(actionOf(item.choice), cluster.system) ?? item.blocked,
+    blocked:
+      whyNotDone(actionOf(item.choice), cluster.system) === null ? item.blocked : 'Only the lab’s own nodes.',
   }));
 }
 
