@@ -1,12 +1,15 @@
-import { afterEach, expect, it } from 'vitest';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterEach, expect, it, onTestFinished } from 'vitest';
 import { perform } from '../../src/lab/faults/actions';
 import type { Cluster } from '../../src/lab/cluster/cluster';
 import { etcd } from '../../src/lab/systems/etcd';
+import { findProgram } from '../../src/lab/systems/program';
 import { systemSpawner } from '../../src/lab/systems/systemSpawner';
 import { startScratchCluster } from '../../src/main/cluster/scratchCluster';
 import type { StartedCluster } from '../../src/main/cluster/liveCluster';
 import { usualSettings } from '../../src/shared/systems/measured';
-import { isInstalled, until } from './support';
+import { isInstalled, scratchFolder, until } from './support';
 
 let started: StartedCluster<Cluster> | null = null;
 afterEach(async () => {
@@ -58,3 +61,22 @@ it.runIf(isInstalled(etcd))(
     );
   },
 );
+
+it.runIf(isInstalled(etcd))('a member whose port was taken meanwhile starts again with another', async () => {
+  const folder = await scratchFolder();
+  onTestFinished(folder.remove);
+  const program = join(folder.path, 'etcd');
+  // The first time, it is told to take its port for peers for metrics too.
+  const script = `#!/bin/sh
+for word; do case $word in --listen-peer-urls=*) mkdir "$0.once" && taken=--listen-metrics-urls=\${word#*=};; esac; done
+exec '${(await findProgram(etcd)).path}' "$@" $taken
+`;
+  await writeFile(program, script, { mode: 0o755 });
+  started = await startScratchCluster(await systemSpawner('etcd', program), {
+    ...usualSettings('etcd'),
+    nodes: 1,
+  });
+  const { cluster } = started;
+  await until('a leader that has settled', () => cluster.snapshot().nodes[0]?.leader === 1);
+  expect(cluster.snapshot().nodes[0]?.process).toBe('running');
+});

@@ -19,6 +19,9 @@ import { MemberProcess } from './memberProcess';
 import { MemberReports } from './memberReports';
 import type { Program } from './program';
 
+/** A port that was free may be taken before a process listens on it. So often it starts again, with other ports. */
+const PORT_RETRIES = 3;
+
 /** What the members of all clusters share. */
 export interface MemberHost {
   readonly adapter: SystemAdapter;
@@ -45,6 +48,7 @@ export class Member implements ForkedProcess, RelayedMember {
   #reports: MemberReports | null = null;
   /** Its process ends in order to start with other settings. */
   #restarts = false;
+  #portRetries = 0;
   #hasExited = false;
   /** Aborts when it no longer leads: etcd would let clients wait for seconds longer. */
   #leadership = leadership();
@@ -171,7 +175,7 @@ export class Member implements ForkedProcess, RelayedMember {
         },
         onEnd: (code, signal, lastWords) => {
           this.#process = null;
-          if (this.#restarts) {
+          if (this.#restarts || (signal === null && this.#triesOtherPorts(lastWords))) {
             this.#restarts = false;
             this.#startSoon();
             return;
@@ -183,6 +187,12 @@ export class Member implements ForkedProcess, RelayedMember {
       words,
     );
     adapter.started?.(setup).catch(() => undefined);
+  }
+
+  #triesOtherPorts(lastWords: string): boolean {
+    if (!lastWords.includes('address already in use')) return false;
+    this.#portRetries += 1;
+    return this.#portRetries <= PORT_RETRIES;
   }
 
   /** Other systems read their timing once, at their start. */
