@@ -1,8 +1,8 @@
 # Five members of etcd, 5 ms apart, with a fifth of its usual timeouts.
 system: etcd
 name: etcd-five
-trials: 400
-concurrency: 2
+trials: 1000
+concurrency: 4
 cluster:
   nodes: 5
   heartbeatMs: 20

@@ -1,7 +1,7 @@
 # PreVote, which etcd has on by itself since 3.5, between sites 20 ms apart.
 system: etcd
 name: etcd-pre-vote
-trials: 300
+trials: 1000
 concurrency: 4
 cluster:
   nodes: 3

@@ -1,8 +1,8 @@
 # etcd without PreVote, between sites 15 ms apart.
 system: etcd
 name: etcd-regions
-trials: 400
-concurrency: 3
+trials: 1000
+concurrency: 4
 cluster:
   nodes: 3
   heartbeatMs: 30
