@@ -158,7 +158,8 @@ export class ElectionReporter {
 
   #voteCounted(term: Term, candidate: NodeId, voter: NodeId): void {
     const { counted } = this.#election(term);
-    counted.set(candidate, (counted.get(candidate) ?? 0) + 1);
+    // Its own is the first, and not every system's log tells of it.
+    if (voter !== candidate) counted.set(candidate, (counted.get(candidate) ?? 1) + 1);
     this.#voteGiven(term, candidate, voter);
   }
 

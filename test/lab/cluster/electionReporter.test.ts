@@ -53,6 +53,13 @@ describe('the story of a cluster', () => {
     expect(becomes(9001, C, 'leader', 43)).toEqual(['C elected in term 43 with 3 of 5 votes']);
   });
 
+  it('counts a candidate’s own vote, of which the logs of NATS and OVSDB say nothing', () => {
+    const { becomes, counts } = teller(3);
+    becomes(100, B, 'candidate', 2);
+    counts(101, B, C, 2);
+    expect(becomes(101, B, 'leader', 2)).toEqual(['B elected in term 2 with 2 of 3 votes']);
+  });
+
   it('tells that votes were split once a later term has begun and late facts have had their time', () => {
     const { becomes, answers, verdicts } = teller();
     becomes(100, B, 'candidate', 7);
