@@ -7,8 +7,8 @@ import './styles/media.css';
 import { createPinia } from 'pinia';
 import { createApp, type App as VueApp } from 'vue';
 import App from './App.vue';
-import type { Connect } from './connection';
-import { useLabStore } from './live/labStore';
+import type { Connect } from './state/cluster/connection';
+import { useLabStore } from './state/cluster/labStore';
 
 /** The window, talking to the lab that `connect` reaches. */
 export function createLabWindow(connect: Connect): VueApp {

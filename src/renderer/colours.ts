@@ -1,7 +1,7 @@
 import { onScopeDispose, shallowRef, watch, type ShallowRef } from 'vue';
 import { dashOfSeries } from '../shared/figures/look';
 import type { NodeId } from '../shared/basics/ids';
-import { useViewStore } from './shell/viewStore';
+import { useViewStore } from './state/view/viewStore';
 
 /** Node colours there are; from the ninth node on they come again, with another dash. */
 export const NODE_COLOURS = 8;

@@ -1,4 +1,4 @@
 import { createLabWindow } from './app';
-import { connectToLab } from './connection';
+import { connectToLab } from './state/cluster/connection';
 
 createLabWindow(connectToLab).mount('#app');

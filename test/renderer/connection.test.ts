@@ -2,7 +2,12 @@ import { createBirpc } from 'birpc';
 import { describe, expect, it } from 'vitest';
 import { decodeMessage, encodeMessage } from '../../src/shared/contract/bridge';
 import type { LabApi, LabFrame, WindowApi } from '../../src/shared/contract/contract';
-import { connectOver, retryDelayMs, type Channel, type ConnectionState } from '../../src/renderer/connection';
+import {
+  connectOver,
+  retryDelayMs,
+  type Channel,
+  type ConnectionState,
+} from '../../src/renderer/state/cluster/connection';
 import { FakeLab } from './fakeLab';
 
 /** Both ends of a line in memory; the lab's end serves `api`. */

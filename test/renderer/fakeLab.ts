@@ -38,7 +38,7 @@ import type {
 import { expectedSpurious } from '../../src/lab/predict/expectedSpurious';
 import { REFERENCES } from '../../src/lab/reproduce/referenceCalls';
 import { agreementOfRun } from '../../src/lab/predict/runAgreement';
-import type { Connect, ConnectionListener } from '../../src/renderer/connection';
+import type { Connect, ConnectionListener } from '../../src/renderer/state/cluster/connection';
 import type { ScenarioChoice, ScenarioList } from '../../src/shared/scenario/scenarioInfo';
 import type { TrialTrace } from '../../src/shared/results/trace';
 import type { TraceRequest } from '../../src/shared/contract/calls';

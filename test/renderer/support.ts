@@ -3,7 +3,7 @@ import { createPinia } from 'pinia';
 import { nextTick } from 'vue';
 import { afterEach, beforeEach, vi } from 'vitest';
 import App from '../../src/renderer/App.vue';
-import { useLabStore } from '../../src/renderer/live/labStore';
+import { useLabStore } from '../../src/renderer/state/cluster/labStore';
 import { FakeLab, type FakeOptions } from './fakeLab';
 
 /**

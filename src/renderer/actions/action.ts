@@ -1,5 +1,5 @@
 import type { Component } from 'vue';
-import { useToastStore } from '../shell/toastStore';
+import { useToastStore } from '../state/view/toastStore';
 
 /** Something a person can do, wherever it is offered: button, menu, key, palette or application menu. */
 export interface LabAction {

@@ -10,9 +10,9 @@ import {
 } from '@lucide/vue';
 import { MAX_NODES } from '../../shared/basics/ids';
 import { whyNotDone } from '../../shared/systems/measured';
-import { useLabStore } from '../live/labStore';
-import { useMeasurementStore } from '../measurement/measurementStore';
-import { useViewStore } from '../shell/viewStore';
+import { useLabStore } from '../state/cluster/labStore';
+import { useMeasurementStore } from '../state/measurement/measurementStore';
+import { useViewStore } from '../state/view/viewStore';
 import type { LabAction } from './action';
 
 /** What is done to the cluster as a whole. One node or link has its own menu in the ring. */

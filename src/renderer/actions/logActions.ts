@@ -1,6 +1,6 @@
 import { ArrowRightToLine, ListOrdered, ScanSearch, SendHorizontal } from '@lucide/vue';
-import { useLogsStore } from '../logs/logsStore';
-import { useViewStore } from '../shell/viewStore';
+import { useLogsStore } from '../state/logs/logsStore';
+import { useViewStore } from '../state/view/viewStore';
 import type { LabAction } from './action';
 
 /** What is done in the logs of the running cluster. */

@@ -1,11 +1,11 @@
 import { ChartGantt, Download, FlaskConical, Play, Square, StepForward, Undo2 } from '@lucide/vue';
-import { useDraftStore } from '../experiments/draftStore';
-import { useSweepStore } from '../experiments/sweepStore';
-import { useExportStore } from '../measurement/exportStore';
-import { useMeasurementStore } from '../measurement/measurementStore';
-import { useViewStore } from '../shell/viewStore';
-import { slowestTrials, traced, useTimelineStore } from '../timeline/timelineStore';
-import { useTuningStore } from '../tuning/tuningStore';
+import { useDraftStore } from '../state/experiments/draftStore';
+import { useSweepStore } from '../state/experiments/sweepStore';
+import { useExportStore } from '../state/measurement/exportStore';
+import { useMeasurementStore } from '../state/measurement/measurementStore';
+import { useViewStore } from '../state/view/viewStore';
+import { slowestTrials, traced, useTimelineStore } from '../state/timeline/timelineStore';
+import { useTuningStore } from '../state/tuning/tuningStore';
 import type { LabAction } from './action';
 
 /** What is measured, and what is done with what came of it. */

@@ -1,7 +1,7 @@
 import { Clapperboard, Play, StepForward } from '@lucide/vue';
-import { useLabStore } from '../live/labStore';
-import { useScenarioStore } from '../scenario/scenarioStore';
-import { useViewStore } from '../shell/viewStore';
+import { useLabStore } from '../state/cluster/labStore';
+import { useScenarioStore } from '../state/scenario/scenarioStore';
+import { useViewStore } from '../state/view/viewStore';
 import type { LabAction } from './action';
 
 /** Scenarios: faults step by step, with what is expected of the cluster. */

@@ -1,9 +1,9 @@
 import { ChevronLeft, ChevronRight, ChevronsLeft, ChevronsRight, History, Pause, Snail } from '@lucide/vue';
 import { SLOW_MOTIONS } from '../../shared/cluster/slowMotion';
 import { whyNotDone } from '../../shared/systems/measured';
-import { useLabStore } from '../live/labStore';
-import { useMomentStore } from '../live/momentStore';
-import { useMeasurementStore } from '../measurement/measurementStore';
+import { useLabStore } from '../state/cluster/labStore';
+import { useMomentStore } from '../state/cluster/momentStore';
+import { useMeasurementStore } from '../state/measurement/measurementStore';
 import type { LabAction } from './action';
 
 /** How fast the cluster runs, and which moment of it is looked at. */

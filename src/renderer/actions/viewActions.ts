@@ -1,6 +1,6 @@
 import { BookOpenCheck, Command, Compass, Grid3x3, History, Keyboard, Radio } from '@lucide/vue';
 import type { Component } from 'vue';
-import { useViewStore, type Screen } from '../shell/viewStore';
+import { useViewStore, type Screen } from '../state/view/viewStore';
 import type { LabAction } from './action';
 
 /** What is looked at. None of it touches the cluster. */

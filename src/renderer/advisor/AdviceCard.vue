@@ -3,14 +3,14 @@ import { CircleCheck, CircleHelp, CircleX } from '@lucide/vue';
 import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui';
 import { computed } from 'vue';
 import type { Advice } from '../../shared/predict/advice';
-import { count, duration, threeDigits } from '../format';
+import { count, duration, threeDigits } from '../basics/format';
 import UiTip from '../ui/UiTip.vue';
-import { useAdvisorStore } from './advisorStore';
+import { useAdvisorStore } from '../state/advisor/advisorStore';
 import LeaderTable from './LeaderTable.vue';
 import LiveButtons from './LiveButtons.vue';
 import LiveCheck from './LiveCheck.vue';
 import OtherGoals from './OtherGoals.vue';
-import { goalRows, rangeInWords } from './outcome';
+import { goalRows, rangeInWords } from '../state/advisor/outcome';
 
 /** The recommended setting, its result for each goal, and the reasons. */
 const props = defineProps<{ advice: Advice }>();

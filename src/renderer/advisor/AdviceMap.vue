@@ -2,15 +2,15 @@
 import { computed, useTemplateRef, watch } from 'vue';
 import type { Advice, AdvicePoint } from '../../shared/predict/advice';
 import { adviceFigure, along, HATCHED, type Miss } from '../../shared/figures/adviceFigure';
-import type { SavableChart } from '../export/chartFile';
+import type { SavableChart } from '../state/export/chartFile';
 import ChartMenu from '../export/ChartMenu.vue';
-import { threeDigits } from '../format';
+import { threeDigits } from '../basics/format';
 import { useSize } from '../ui/useSize';
 import AdviceHatches from './AdviceHatches.vue';
 import AdviceMapAxes from './AdviceMapAxes.vue';
 import { advicePoints } from './advicePoints';
 import { cornerOf, mapGrid, middleOf, type GridCell } from './mapGrid';
-import { inUnit, missOf, rangeInWords } from './outcome';
+import { inUnit, missOf, rangeInWords } from '../state/advisor/outcome';
 import { useMapCursor } from './useMapCursor';
 
 /**

@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import type { Advice } from '../../shared/predict/advice';
 import { BOTTOM_PX, middleOf, type MapGrid } from './mapGrid';
-import { threeDigits } from '../format';
+import { threeDigits } from '../basics/format';
 
 /** The values along the map's two sides, and what they are. */
 const props = defineProps<{ map: Advice['map']; grid: MapGrid }>();

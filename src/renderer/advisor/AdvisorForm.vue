@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { RefreshCw, Square } from '@lucide/vue';
-import { useAdvisorStore } from './advisorStore';
+import { useAdvisorStore } from '../state/advisor/advisorStore';
 import EnvironmentFields from './EnvironmentFields.vue';
 import GoalFields from './GoalFields.vue';
 

@@ -4,9 +4,9 @@ import { onMounted } from 'vue';
 import AdviceCard from './AdviceCard.vue';
 import AdviceMap from './AdviceMap.vue';
 import AdvisorForm from './AdvisorForm.vue';
-import { useAdvisorStore } from './advisorStore';
+import { useAdvisorStore } from '../state/advisor/advisorStore';
 import SystemTabs from './SystemTabs.vue';
-import { useMeasurementStore } from '../measurement/measurementStore';
+import { useMeasurementStore } from '../state/measurement/measurementStore';
 
 /** From goals and an environment to a range and a heartbeat, with the evidence and in each system's own keys. */
 const advisor = useAdvisorStore();

@@ -2,12 +2,17 @@
 import { Radio } from '@lucide/vue';
 import { computed, shallowRef } from 'vue';
 import { MAX_NODES } from '../../shared/basics/ids';
-import { useLabStore } from '../live/labStore';
+import { useLabStore } from '../state/cluster/labStore';
 import NumberField from '../ui/NumberField.vue';
 import PlacesButton from '../ui/PlacesButton.vue';
 import SwitchRow from '../ui/SwitchRow.vue';
 import UiTip from '../ui/UiTip.vue';
-import { ENVIRONMENTS, environmentOfCluster, unmeasuredTails, type EnvironmentForm } from './environment';
+import {
+  ENVIRONMENTS,
+  environmentOfCluster,
+  unmeasuredTails,
+  type EnvironmentForm,
+} from '../state/advisor/environment';
 
 /** Where the timeouts are to hold: known environments, the live cluster's, or one's own. */
 const form = defineModel<EnvironmentForm>({ required: true });

@@ -2,7 +2,7 @@
 import { Crown } from '@lucide/vue';
 import { nodeLetter } from '../../shared/basics/ids';
 import type { LeaderOutlook } from '../../shared/predict/advice';
-import { duration, percent } from '../format';
+import { duration, percent } from '../basics/format';
 import UiTip from '../ui/UiTip.vue';
 
 /** What to expect while each site has the leader, the best first. */

@@ -3,7 +3,7 @@ import { FlaskConical, Radio } from '@lucide/vue';
 import { computed } from 'vue';
 import type { Timing } from '../../shared/cluster/settings';
 import UiTip from '../ui/UiTip.vue';
-import { useAdvisorStore } from './advisorStore';
+import { useAdvisorStore } from '../state/advisor/advisorStore';
 
 /** Gives a timing to the live cluster, and measures it there. */
 const props = defineProps<{ timing: Timing; small?: boolean }>();

@@ -2,10 +2,10 @@
 import { CircleCheck, CircleHelp, CircleX, Radio } from '@lucide/vue';
 import { computed } from 'vue';
 import type { AdviceRequest, GoalVerdict } from '../../shared/predict/advice';
-import type { Measurement } from '../measurement/measurement';
-import { useViewStore } from '../shell/viewStore';
+import type { Measurement } from '../state/measurement/measurement';
+import { useViewStore } from '../state/view/viewStore';
 import UiTip from '../ui/UiTip.vue';
-import { checkedGoals, crashesInWords } from './liveCheck';
+import { checkedGoals, crashesInWords } from '../state/advisor/liveCheck';
 
 /** What real crashes say of the goals, as soon as there are some. */
 const props = defineProps<{ of: Measurement | null; request: AdviceRequest }>();

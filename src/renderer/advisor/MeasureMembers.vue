@@ -4,7 +4,7 @@ import { computed } from 'vue';
 import { SYSTEMS, type SystemId } from '../../shared/systems';
 import type { SystemSetting } from '../../shared/systems/system';
 import UiTip from '../ui/UiTip.vue';
-import { CHECK_TRIALS, useAdvisorStore } from './advisorStore';
+import { CHECK_TRIALS, useAdvisorStore } from '../state/advisor/advisorStore';
 
 /** Crashes leaders of the system itself with these keys; nothing for systems that the lab cannot start. */
 const props = defineProps<{ system: SystemId; setting: SystemSetting }>();

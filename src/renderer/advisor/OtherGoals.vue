@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { Advice } from '../../shared/predict/advice';
-import { threeDigits } from '../format';
-import { rangeInWords } from './outcome';
+import { threeDigits } from '../basics/format';
+import { rangeInWords } from '../state/advisor/outcome';
 
 /** What another goal would lead to, where it leads elsewhere. */
 const props = defineProps<{ advice: Advice }>();

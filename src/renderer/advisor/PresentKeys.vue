@@ -2,9 +2,9 @@
 import { computed, onMounted, useId } from 'vue';
 import type { AdviceGoal, SystemAdvice } from '../../shared/predict/advice';
 import { SYSTEMS } from '../../shared/systems';
-import { useAdvisorStore } from './advisorStore';
+import { useAdvisorStore } from '../state/advisor/advisorStore';
 import ChangeSteps from './ChangeSteps.vue';
-import { loadReader, understoodKeys } from './presentKeys';
+import { loadReader, understoodKeys } from '../state/advisor/presentKeys';
 import SettingOutcome from './SettingOutcome.vue';
 
 /** A system's present keys: the defaults until somebody pastes their own. */

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { CircleCheck, CircleX } from '@lucide/vue';
 import type { AdviceGoal, AdvicePoint } from '../../shared/predict/advice';
-import { duration, perDay, percent, threeDigits } from '../format';
-import { missesInWords, rangeInWords } from './outcome';
+import { duration, perDay, percent, threeDigits } from '../basics/format';
+import { missesInWords, rangeInWords } from '../state/advisor/outcome';
 
 /** The result of a system's keys here, and whether it meets the goals. */
 defineProps<{ point: AdvicePoint; goal: AdviceGoal }>();

@@ -1,6 +1,6 @@
 import type { Advice } from '../../shared/predict/advice';
-import type { ChartPoints } from '../export/chartFile';
-import { missOf } from './outcome';
+import type { ChartPoints } from '../state/export/chartFile';
+import { missOf } from '../state/advisor/outcome';
 
 /** Every setting that was looked at, a row each, with what it costs and the goal that it misses most. */
 export function advicePoints({ map, request: { goal } }: Pick<Advice, 'map' | 'request'>): ChartPoints {

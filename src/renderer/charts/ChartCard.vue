@@ -2,7 +2,7 @@
 import { ChartLine, Table2 } from '@lucide/vue';
 import { DropdownMenuItem } from 'reka-ui';
 import { onBeforeUnmount, ref, shallowRef, watch } from 'vue';
-import type { ChartPoints, TableData } from '../export/chartFile';
+import type { ChartPoints, TableData } from '../state/export/chartFile';
 import ChartMenu from '../export/ChartMenu.vue';
 
 /**

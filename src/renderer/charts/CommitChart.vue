@@ -2,12 +2,12 @@
 import { computed, ref } from 'vue';
 import { nodeLetter } from '../../shared/basics/ids';
 import { colourOf, faded, type Colours } from '../colours';
-import { count, duration, UNKNOWN } from '../format';
+import { count, duration, UNKNOWN } from '../basics/format';
 import { SYSTEMS } from '../../shared/systems';
 import { linesFigure } from '../../shared/figures/linesFigure';
-import { useLabStore } from '../live/labStore';
-import { SHOWN_MS } from '../live/liveBuffers';
-import type { ChartPoints, TableData } from '../export/chartFile';
+import { useLabStore } from '../state/cluster/labStore';
+import { SHOWN_MS } from '../state/cluster/liveBuffers';
+import type { ChartPoints, TableData } from '../state/export/chartFile';
 import SegmentedField from '../ui/SegmentedField.vue';
 import { rangeOf } from './bucket';
 import ChartCard from './ChartCard.vue';

@@ -6,16 +6,16 @@ import { KIND_WORDS } from '../../shared/experiment/experimentKinds';
 import { titleOfRun } from '../../shared/results/runs/title';
 import { NO_SPREAD } from '../../shared/results/spread';
 import { colourOf, dashOf, faded } from '../colours';
-import type { PinnedRun } from '../runs/pinStore';
+import type { PinnedRun } from '../state/runs/pinStore';
 import type { RunAgreement } from '../../shared/predict/agreement';
-import { count, duration, percent, percentTick, plural } from '../format';
-import { madeWord, type Measurement } from '../measurement/measurement';
-import type { Predicted } from '../measurement/predicted';
+import { count, duration, percent, percentTick, plural } from '../basics/format';
+import { madeWord, type Measurement } from '../state/measurement/measurement';
+import type { Predicted } from '../state/measurement/predicted';
 import UiTip from '../ui/UiTip.vue';
-import { traced, useTimelineStore } from '../timeline/timelineStore';
+import { traced, useTimelineStore } from '../state/timeline/timelineStore';
 import ChartCard from './ChartCard.vue';
 import { axis, baseOptions, type LabDataset } from './chartjs';
-import { downtimeView, shareAt, trialsAt } from './downtime';
+import { downtimeView, shareAt, trialsAt } from '../state/measurement/downtime';
 import {
   downtimeFigure,
   downtimePoints,

@@ -2,11 +2,11 @@
 import { computed } from 'vue';
 import { nodeLetter } from '../../shared/basics/ids';
 import { colourOf, dashOf, type Colours } from '../colours';
-import { count, UNKNOWN } from '../format';
+import { count, UNKNOWN } from '../basics/format';
 import { linesFigure } from '../../shared/figures/linesFigure';
-import { useLabStore } from '../live/labStore';
-import { SHOWN_MS } from '../live/liveBuffers';
-import type { ChartPoints, TableData } from '../export/chartFile';
+import { useLabStore } from '../state/cluster/labStore';
+import { SHOWN_MS } from '../state/cluster/liveBuffers';
+import type { ChartPoints, TableData } from '../state/export/chartFile';
 import { minMaxBuckets, rangeOf } from './bucket';
 import ChartCard from './ChartCard.vue';
 import { secondsAgo, TABLE_SECONDS, timePoints, valuesAt } from './timeReadings';

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { onBeforeUnmount, onMounted, useTemplateRef } from 'vue';
 import { useColours, type Colours } from '../colours';
-import { drawLoop } from '../drawLoop';
-import { useLabStore } from '../live/labStore';
-import { SHOWN_MS } from '../live/liveBuffers';
+import { drawLoop } from '../basics/drawLoop';
+import { useLabStore } from '../state/cluster/labStore';
+import { SHOWN_MS } from '../state/cluster/liveBuffers';
 import { useSize } from '../ui/useSize';
 import { marksOf, timeCursor } from './timeMarks';
 import { drawTimePlot, type Area, type TimePicture } from './timePlot';

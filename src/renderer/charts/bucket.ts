@@ -1,4 +1,4 @@
-import type { Series } from '../live/series';
+import type { Series } from '../state/cluster/series';
 
 export interface Point {
   x: number;

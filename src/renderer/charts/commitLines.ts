@@ -1,6 +1,6 @@
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { dashOf } from '../colours';
-import type { LiveSamples, NodeSeries } from '../live/liveBuffers';
+import type { LiveSamples, NodeSeries } from '../state/cluster/liveBuffers';
 import { minMaxBuckets, type Point } from './bucket';
 
 /** How far each node has committed, how fast, how far behind the foremost it is, or how long a command waits. */

@@ -1,12 +1,12 @@
 import { dashOf } from '../colours';
-import type { ChartPoints, TableData } from '../export/chartFile';
-import { percent, plural } from '../format';
-import type { Predicted } from '../measurement/predicted';
-import type { PinnedRun } from '../runs/pinStore';
+import type { ChartPoints, TableData } from '../state/export/chartFile';
+import { percent, plural } from '../basics/format';
+import type { Predicted } from '../state/measurement/predicted';
+import type { PinnedRun } from '../state/runs/pinStore';
 import { spreadFigure } from '../../shared/figures/downtimeFigure';
 import { seriesColour } from '../../shared/figures/look';
 import type { DowntimeSpread } from '../../shared/results/spread';
-import { shareAt, type DowntimeView } from './downtime';
+import { shareAt, type DowntimeView } from '../state/measurement/downtime';
 
 /** What the downtime chart draws, to be saved as a figure or points, and shown as a table. */
 export interface DrawnDowntime {

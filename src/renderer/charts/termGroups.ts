@@ -1,5 +1,5 @@
 import type { NodeId } from '../../shared/basics/ids';
-import type { NodeSeries } from '../live/liveBuffers';
+import type { NodeSeries } from '../state/cluster/liveBuffers';
 import type { Point } from './bucket';
 
 /** Of more nodes than this, lines that are set apart where they coincide look like one band. */

@@ -1,6 +1,6 @@
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
-import type { ChartPoints } from '../export/chartFile';
-import { SHOWN_MS, type NodeSeries } from '../live/liveBuffers';
+import type { ChartPoints } from '../state/export/chartFile';
+import { SHOWN_MS, type NodeSeries } from '../state/cluster/liveBuffers';
 import type { Point } from './bucket';
 
 /** "42: A B C · 41: D": who had which value at a time, highest first; empty before the first sample. */

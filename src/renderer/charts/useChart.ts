@@ -1,6 +1,6 @@
 import { onBeforeUnmount, onMounted, watch, type ShallowRef } from 'vue';
 import { useColours, type Colours } from '../colours';
-import { drawLoop } from '../drawLoop';
+import { drawLoop } from '../basics/drawLoop';
 import type { Point } from './bucket';
 import { Chart, type LabChart, type LabDataset, type LabOptions } from './chartjs';
 

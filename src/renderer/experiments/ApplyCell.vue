@@ -3,12 +3,12 @@ import { Radio } from '@lucide/vue';
 import { computed } from 'vue';
 import { cellOf } from '../../shared/sweep/grid';
 import type { Sweep } from '../../shared/sweep/sweep';
-import { useLabStore } from '../live/labStore';
-import { useMeasurementStore } from '../measurement/measurementStore';
-import { useToastStore } from '../shell/toastStore';
-import { useTuningStore } from '../tuning/tuningStore';
+import { useLabStore } from '../state/cluster/labStore';
+import { useMeasurementStore } from '../state/measurement/measurementStore';
+import { useToastStore } from '../state/view/toastStore';
+import { useTuningStore } from '../state/tuning/tuningStore';
 import UiTip from '../ui/UiTip.vue';
-import { retuneOf } from '../tuning/draft';
+import { retuneOf } from '../state/cluster/draft';
 
 /** Gives the live cluster the settings of a cell, as far as it takes them without a restart. */
 const props = defineProps<{ sweep: Sweep; cell: number }>();

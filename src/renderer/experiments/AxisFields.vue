@@ -2,10 +2,10 @@
 import { X } from '@lucide/vue';
 import { computed, useId } from 'vue';
 import { SETTINGS, type SettingId } from '../../shared/settings/settings';
-import { plural } from '../format';
+import { plural } from '../basics/format';
 import SelectField from '../ui/SelectField.vue';
 import UiTip from '../ui/UiTip.vue';
-import type { AxisDraft, AxisReading } from './draft';
+import type { AxisDraft, AxisReading } from '../state/experiments/draft';
 
 /** One parameter of a sweep, and its values in short form, read while they are typed. */
 const props = defineProps<{

@@ -11,7 +11,7 @@ import NumberField from '../ui/NumberField.vue';
 import PlacesButton from '../ui/PlacesButton.vue';
 import { settingField, settingNumberField } from '../ui/settingField';
 import SwitchRow from '../ui/SwitchRow.vue';
-import { withRange } from '../tuning/draft';
+import { withRange } from '../state/cluster/draft';
 
 /** The settings that all cells share. Those that an axis varies have no field here. */
 const props = defineProps<{

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { SweepCell } from '../../shared/sweep/sweepData';
-import { count, plural } from '../format';
+import { count, plural } from '../basics/format';
 import ApplyCell from './ApplyCell.vue';
 import BaseFacts from './BaseFacts.vue';
 import type { Metric } from '../../shared/results/metrics';
 import { summaryWords } from '../../shared/results/metricWords';
 import { settingsOf, type AxisLook } from '../../shared/sweep/readings';
-import { useSweepStore } from './sweepStore';
-import type { SweepView } from './sweepView';
+import { useSweepStore } from '../state/experiments/sweepStore';
+import type { SweepView } from '../state/experiments/sweepView';
 
 /** All that is known of the cell under the pointer, or of the one that the keyboard is on. */
 const props = defineProps<{

@@ -4,7 +4,7 @@ import RunningSweep from './RunningSweep.vue';
 import SweepForm from './SweepForm.vue';
 import SweepList from './SweepList.vue';
 import SweepQueue from './SweepQueue.vue';
-import { useSweepStore } from './sweepStore';
+import { useSweepStore } from '../state/experiments/sweepStore';
 
 /** Where sweeps begin: questions that one click answers, the form for one's own, and those from before. */
 const sweeps = useSweepStore();

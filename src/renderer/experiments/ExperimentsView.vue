@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { watch } from 'vue';
-import { useLabStore } from '../live/labStore';
+import { useLabStore } from '../state/cluster/labStore';
 import ExperimentsHome from './ExperimentsHome.vue';
 import SweepCellView from './SweepCellView.vue';
 import SweepResult from './SweepResult.vue';
-import { useSweepStore } from './sweepStore';
+import { useSweepStore } from '../state/experiments/sweepStore';
 
 /** Sweeps: presets, the form and what there is on disk; one that is open; one of its cells. */
 const sweeps = useSweepStore();

@@ -3,9 +3,9 @@ import { FolderOpen } from '@lucide/vue';
 import { useTemplateRef } from 'vue';
 import { messageOf } from '../../shared/basics/errors';
 import { textOfFile } from '../../shared/basics/decodeText';
-import { useToastStore } from '../shell/toastStore';
+import { useToastStore } from '../state/view/toastStore';
 import UiTip from '../ui/UiTip.vue';
-import { useDraftStore } from './draftStore';
+import { useDraftStore } from '../state/experiments/draftStore';
 
 /** A sweep's or an experiment's file, put into the form. */
 const form = useDraftStore();

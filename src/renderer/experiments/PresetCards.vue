@@ -2,11 +2,11 @@
 import { PencilLine, Play } from '@lucide/vue';
 import { gridSize } from '../../shared/sweep/grid';
 import { sweepSchema } from '../../shared/sweep/sweep';
-import { plural } from '../format';
+import { plural } from '../basics/format';
 import UiTip from '../ui/UiTip.vue';
-import { useDraftStore } from './draftStore';
-import { SWEEP_PRESETS } from './sweepPresets';
-import { useSweepStore } from './sweepStore';
+import { useDraftStore } from '../state/experiments/draftStore';
+import { SWEEP_PRESETS } from '../state/experiments/sweepPresets';
+import { useSweepStore } from '../state/experiments/sweepStore';
 
 /** Questions with the sweep that answers each: a click runs it. */
 const sweeps = useSweepStore();

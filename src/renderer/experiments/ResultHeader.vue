@@ -19,18 +19,18 @@ import {
 } from 'reka-ui';
 import { computed, ref } from 'vue';
 import { useActions } from '../actions/useActions';
-import type { SavableChart } from '../export/chartFile';
-import { useSaving } from '../export/saving';
-import { count, plural } from '../format';
+import type { SavableChart } from '../state/export/chartFile';
+import { useSaving } from '../state/export/saving';
+import { count, plural } from '../basics/format';
 import ActionButton from '../ui/ActionButton.vue';
 import UiTip from '../ui/UiTip.vue';
-import { useDraftStore } from './draftStore';
+import { useDraftStore } from '../state/experiments/draftStore';
 import SweepFileDialog from './SweepFileDialog.vue';
 import SweepLabelsDialog from './SweepLabelsDialog.vue';
 import SweepHeader from './SweepHeader.vue';
 import SweepProgressBar from './SweepProgressBar.vue';
-import { useSweepStore } from './sweepStore';
-import type { SweepView } from './sweepView';
+import { useSweepStore } from '../state/experiments/sweepStore';
+import type { SweepView } from '../state/experiments/sweepView';
 
 /** The open sweep: its name, its progress, and what can be done with it. */
 const props = defineProps<{ view: SweepView; chart: SavableChart }>();

@@ -3,8 +3,8 @@ import { useActions } from '../actions/useActions';
 import ActionButton from '../ui/ActionButton.vue';
 import SweepName from './SweepName.vue';
 import SweepProgressBar from './SweepProgressBar.vue';
-import { useSweepStore } from './sweepStore';
-import type { SweepView } from './sweepView';
+import { useSweepStore } from '../state/experiments/sweepStore';
+import type { SweepView } from '../state/experiments/sweepView';
 
 /** The sweep that runs while something else is looked at. */
 defineProps<{ view: SweepView }>();

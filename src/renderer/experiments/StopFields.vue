@@ -6,7 +6,7 @@ import HalfWidthField from '../ui/HalfWidthField.vue';
 import NumberField from '../ui/NumberField.vue';
 import SelectField from '../ui/SelectField.vue';
 import SegmentedField from '../ui/SegmentedField.vue';
-import type { StopDraft } from './draft';
+import type { StopDraft } from '../state/experiments/draft';
 
 /** When a cell has trials enough. */
 const props = defineProps<{

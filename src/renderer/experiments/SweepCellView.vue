@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { RunData } from '../../shared/results/runs/run';
-import { measurementOf } from '../measurement/measurement';
+import { measurementOf } from '../state/measurement/measurement';
 import RunDetail from '../runs/RunDetail.vue';
 import ApplyCell from './ApplyCell.vue';
 import SweepHeader from './SweepHeader.vue';
-import { useSweepStore } from './sweepStore';
-import type { SweepView } from './sweepView';
+import { useSweepStore } from '../state/experiments/sweepStore';
+import type { SweepView } from '../state/experiments/sweepView';
 
 /** The trials of one cell, as those of any run. */
 const props = defineProps<{ view: SweepView; number: number; run: RunData }>();

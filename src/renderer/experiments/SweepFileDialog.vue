@@ -2,8 +2,8 @@
 import { Copy, Download } from '@lucide/vue';
 import { ref, watch } from 'vue';
 import type { SweepInput } from '../../shared/sweep/sweep';
-import { useSaving } from '../export/saving';
-import { useToastStore } from '../shell/toastStore';
+import { useSaving } from '../state/export/saving';
+import { useToastStore } from '../state/view/toastStore';
 import UiDialog from '../ui/UiDialog.vue';
 import { fileNameOf, sweepFile } from './sweepFile';
 

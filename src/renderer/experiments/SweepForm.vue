@@ -7,18 +7,18 @@ import type { Engine } from '../../shared/experiment/experiment';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import { mostClientLoad } from '../../shared/sweep/grid';
 import { MAX_AXES } from '../../shared/sweep/sweep';
-import { useLabStore } from '../live/labStore';
+import { useLabStore } from '../state/cluster/labStore';
 import SegmentedField from '../ui/SegmentedField.vue';
 import UiTip from '../ui/UiTip.vue';
 import AxisFields from './AxisFields.vue';
 import BaseFields from './BaseFields.vue';
-import { freeParameters, kindsIn, variedBy } from './draft';
-import { useDraftStore } from './draftStore';
+import { freeParameters, kindsIn, variedBy } from '../state/experiments/draft';
+import { useDraftStore } from '../state/experiments/draftStore';
 import ParameterFields from './ParameterFields.vue';
 import StopFields from './StopFields.vue';
 import SweepFormFooter from './SweepFormFooter.vue';
 import TrialFields from './TrialFields.vue';
-import { useSweepStore } from './sweepStore';
+import { useSweepStore } from '../state/experiments/sweepStore';
 import WhereFields from './WhereFields.vue';
 
 /** The form of a sweep: it edits the sweep's file. */

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { FileCode, Play } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { count, plural, UNKNOWN } from '../format';
+import { count, plural, UNKNOWN } from '../basics/format';
 import UiTip from '../ui/UiTip.vue';
-import { inputOf } from './draft';
-import { useDraftStore } from './draftStore';
+import { inputOf } from '../state/experiments/draft';
+import { useDraftStore } from '../state/experiments/draftStore';
 import { estimateInWords } from './estimate';
 import LoadFile from './LoadFile.vue';
 import SweepFileDialog from './SweepFileDialog.vue';
-import { useSweepStore } from './sweepStore';
+import { useSweepStore } from '../state/experiments/sweepStore';
 
 /** How large the sweep in the form is and how long it may take; its file, and its start. The form is submitted here. */
 const form = useDraftStore();

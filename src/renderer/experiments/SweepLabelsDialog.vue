@@ -2,7 +2,7 @@
 import type { SweepInfo } from '../../shared/sweep/sweepData';
 import LabelFields from '../labels/LabelFields.vue';
 import UiDialog from '../ui/UiDialog.vue';
-import { useSweepStore } from './sweepStore';
+import { useSweepStore } from '../state/experiments/sweepStore';
 
 /** What people say of a sweep, to read and to change. */
 defineProps<{ info: SweepInfo }>();

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
 import type { SweepInfo } from '../../shared/sweep/sweepData';
-import { count, dayAndTime } from '../format';
+import { count, dayAndTime } from '../basics/format';
 import { axisLook } from '../../shared/sweep/readings';
 import { searchSweeps, progressInWords } from '../../shared/sweep/sweepList';
 import KeepTools from '../labels/KeepTools.vue';
 import LabelMarks from '../labels/LabelMarks.vue';
-import { useSweepStore } from './sweepStore';
+import { useSweepStore } from '../state/experiments/sweepStore';
 
 /** Every sweep kept on disk: pinned ones first, then the newest. */
 const sweeps = useSweepStore();

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { machinesInWords } from '../../shared/sweep/machines';
-import { count, plural } from '../format';
-import type { SweepView } from './sweepView';
+import { count, plural } from '../basics/format';
+import type { SweepView } from '../state/experiments/sweepView';
 
 /** The machines that share a sweep: who works on what, who cannot, and afterwards whether they differ. */
 const props = defineProps<{ view: SweepView }>();

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { useSweepStore } from './sweepStore';
+import { useSweepStore } from '../state/experiments/sweepStore';
 
 /** The name of a sweep that runs or waits; a click opens it. */
 defineProps<{ sweepId: string; name: string }>();

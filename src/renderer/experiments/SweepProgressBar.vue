@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { count, timeLeft } from '../format';
+import { count, timeLeft } from '../basics/format';
 import ProgressLine from '../ui/ProgressLine.vue';
-import type { SweepView } from './sweepView';
+import type { SweepView } from '../state/experiments/sweepView';
 
 /** How far a sweep is, how fast it goes, and how long it will take. */
 const props = defineProps<{ view: SweepView }>();

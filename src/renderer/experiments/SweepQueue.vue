@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { ArrowUpToLine, X } from '@lucide/vue';
 import { computed } from 'vue';
-import { count, plural } from '../format';
-import { useMeasurementStore } from '../measurement/measurementStore';
+import { count, plural } from '../basics/format';
+import { useMeasurementStore } from '../state/measurement/measurementStore';
 import UiTip from '../ui/UiTip.vue';
 import { estimateInWords, trialsLeft } from './estimate';
 import SweepName from './SweepName.vue';
-import { useSweepStore } from './sweepStore';
+import { useSweepStore } from '../state/experiments/sweepStore';
 
 /** The sweeps that wait for their turn, in their order. */
 const sweeps = useSweepStore();

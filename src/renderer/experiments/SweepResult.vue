@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue';
 import { arrange, type Arrangement } from '../../shared/sweep/arrangement';
-import type { SavableChart } from '../export/chartFile';
+import type { SavableChart } from '../state/export/chartFile';
 import { sweepFigure, sweepPoints, type SweepFigure } from '../../shared/figures/sweepFigure';
 import CellReadout from './CellReadout.vue';
 import { kneeLook } from '../../shared/sweep/kneeLook';
@@ -15,8 +15,8 @@ import { scaleOf } from '../../shared/figures/mapScale';
 import SweepLine from './SweepLine.vue';
 import SweepMachines from './SweepMachines.vue';
 import SweepMap from './SweepMap.vue';
-import { useSweepStore } from './sweepStore';
-import type { SweepView } from './sweepView';
+import { useSweepStore } from '../state/experiments/sweepStore';
+import type { SweepView } from '../state/experiments/sweepView';
 
 /** A sweep's result so far: one metric of all cells as a map, and all metrics of one cell beside it. */
 const props = defineProps<{ view: SweepView }>();

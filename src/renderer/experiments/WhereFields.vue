@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref, useId, useTemplateRef, watch } from 'vue';
-import { useLabStore } from '../live/labStore';
+import { useLabStore } from '../state/cluster/labStore';
 import SegmentedField from '../ui/SegmentedField.vue';
-import { useMachinesStore } from './machinesStore';
+import { useMachinesStore } from '../state/experiments/machinesStore';
 
 /** Whether this machine does all sweeps, or several do. */
 const machines = useMachinesStore();

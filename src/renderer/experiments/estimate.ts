@@ -1,8 +1,8 @@
 import type { SweepInfo } from '../../shared/sweep/sweepData';
 import { gridSize } from '../../shared/sweep/grid';
 import type { Sweep } from '../../shared/sweep/sweep';
-import { timeLeft } from '../format';
-import type { SweepView } from './sweepView';
+import { timeLeft } from '../basics/format';
+import type { SweepView } from '../state/experiments/sweepView';
 
 /** An election with its recovery, ms, where nothing better is known: of real nodes, and of five simulated ones. */
 const TYPICAL_TRIAL_MS = { processes: 900, simulation: 0.06 } as const;

@@ -7,8 +7,8 @@ import {
   DropdownMenuRoot,
   DropdownMenuTrigger,
 } from 'reka-ui';
-import type { ChartFormat, SavableChart } from './chartFile';
-import { useSaving } from './saving';
+import type { ChartFormat, SavableChart } from '../state/export/chartFile';
+import { useSaving } from '../state/export/saving';
 
 /** What can be done with any chart: take it along as a picture or as numbers; and what the slot adds. */
 defineProps<{ title: string; chart: SavableChart }>();

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { plural } from '../format';
+import { plural } from '../basics/format';
 
 /** What a row says behind a name: what is particular about it, and its tags; of more than a few, how many. */
 defineProps<{ marks?: readonly string[]; tags: readonly string[] }>();

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { LowerRow } from '../shell/viewStore';
+import type { LowerRow } from '../state/view/viewStore';
 import SegmentedField from '../ui/SegmentedField.vue';
 
 /** Charts or logs: upright beside them, so that it stays in its place and takes no height. */

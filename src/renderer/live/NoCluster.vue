@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { LoaderCircle, Play } from '@lucide/vue';
 import { computed, onMounted } from 'vue';
-import { useSweepStore } from '../experiments/sweepStore';
-import { plural } from '../format';
-import { useMeasuredStore } from '../reference/measuredStore';
-import { useReferenceStore } from '../reference/referenceStore';
-import { useViewStore } from '../shell/viewStore';
-import { useTuningStore } from '../tuning/tuningStore';
-import { useLabStore } from './labStore';
+import { useSweepStore } from '../state/experiments/sweepStore';
+import { plural } from '../basics/format';
+import { useMeasuredStore } from '../state/reference/measuredStore';
+import { useReferenceStore } from '../state/reference/referenceStore';
+import { useViewStore } from '../state/view/viewStore';
+import { useTuningStore } from '../state/tuning/tuningStore';
+import { useLabStore } from '../state/cluster/labStore';
 
 /**
  * Stands in the ring's place while there is no cluster: it is on its way, others have the machine for themselves, or

@@ -2,9 +2,9 @@
 import { Snail } from '@lucide/vue';
 import { computed } from 'vue';
 import { leastSlowLinkMs } from '../../shared/cluster/slowMotion';
-import { duration } from '../format';
+import { duration } from '../basics/format';
 import UiTip from '../ui/UiTip.vue';
-import { useLabStore } from './labStore';
+import { useLabStore } from '../state/cluster/labStore';
 
 /** Says that the cluster runs slower than its settings say; nothing at full speed. */
 const lab = useLabStore();

@@ -2,8 +2,8 @@
 import { Check, CircleHelp, LoaderCircle, LocateFixed, X } from '@lucide/vue';
 import { computed } from 'vue';
 import { nodeLetter } from '../../shared/basics/ids';
-import type { SentCommand } from './clientStore';
-import { useLogsStore } from './logsStore';
+import type { SentCommand } from '../state/logs/clientStore';
+import { useLogsStore } from '../state/logs/logsStore';
 import { outcomeInWords } from '../../shared/cluster/outcomeWords';
 
 /** What became of a command: one word that counts, then its parts. */

@@ -2,12 +2,12 @@
 import { CornerDownLeft, History } from '@lucide/vue';
 import { computed, useId, useTemplateRef } from 'vue';
 import { nodeLetter } from '../../shared/basics/ids';
-import { useLabStore } from '../live/labStore';
+import { useLabStore } from '../state/cluster/labStore';
 import SelectField from '../ui/SelectField.vue';
 import PopoverButton from '../ui/PopoverButton.vue';
 import UiTip from '../ui/UiTip.vue';
 import ClientAnswer from './ClientAnswer.vue';
-import { useClientStore, type OperationType } from './clientStore';
+import { useClientStore, type OperationType } from '../state/logs/clientStore';
 import { commandInWords } from '../../shared/cluster/commandWords';
 import { useFocus } from './useFocus';
 

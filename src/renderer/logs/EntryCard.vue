@@ -5,13 +5,13 @@ import { computed, shallowRef, watch } from 'vue';
 import { nodeLetter } from '../../shared/basics/ids';
 import type { EntryHolders } from '../../shared/cluster/logView';
 import { colourToken } from '../colours';
-import { count, timeOfDay } from '../format';
-import { useLabStore } from '../live/labStore';
-import { useClientStore } from './clientStore';
+import { count, timeOfDay } from '../basics/format';
+import { useLabStore } from '../state/cluster/labStore';
+import { useClientStore } from '../state/logs/clientStore';
 import { commandInWords } from '../../shared/cluster/commandWords';
 import { entryAt, holdersOf, type Holder } from './entryHolders';
-import { useLogsStore } from './logsStore';
-import type { EntryPlace } from './logWindow';
+import { useLogsStore } from '../state/logs/logsStore';
+import type { EntryPlace } from '../state/logs/logWindow';
 
 /** The selected entry: its whole command, who has it on disk and since when, and who has committed it. */
 const props = defineProps<{ boxOf: (place: EntryPlace) => DOMRect }>();

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { nodeLetter } from '../../shared/basics/ids';
 import { colourToken } from '../colours';
-import { UNKNOWN } from '../format';
+import { UNKNOWN } from '../basics/format';
 import type { LogRow } from './logRows';
 
 /** Whose log is in which row, and the values that each node has applied. */

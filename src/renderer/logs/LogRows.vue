@@ -1,19 +1,19 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, onMounted, shallowRef, useTemplateRef, watch } from 'vue';
 import { colourOf, useColours } from '../colours';
-import { drawLoop } from '../drawLoop';
-import { useLabStore } from '../live/labStore';
-import { share } from '../live/share';
+import { drawLoop } from '../basics/drawLoop';
+import { useLabStore } from '../state/cluster/labStore';
+import { share } from '../basics/share';
 import { useSize } from '../ui/useSize';
-import { useClientStore } from './clientStore';
+import { useClientStore } from '../state/logs/clientStore';
 import { drawLogs, drawNumbers } from './drawLogs';
 import EntryCard from './EntryCard.vue';
 import { entryInWords } from './entryWords';
 import LogNodes from './LogNodes.vue';
 import { isStill, leadersView, rowsOf, type LogRow } from './logRows';
 import { layoutOf } from './logsLayout';
-import { useLogsStore } from './logsStore';
-import type { EntryPlace } from './logWindow';
+import { useLogsStore } from '../state/logs/logsStore';
+import type { EntryPlace } from '../state/logs/logWindow';
 import { TermColours } from './termColours';
 import { useEntriesHands } from './useEntriesHands';
 

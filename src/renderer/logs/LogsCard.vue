@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { SYSTEMS } from '../../shared/systems';
-import { useLabStore } from '../live/labStore';
+import { useLabStore } from '../state/cluster/labStore';
 import ClientBar from './ClientBar.vue';
 import LogRows from './LogRows.vue';
 import LogsFoot from './LogsFoot.vue';

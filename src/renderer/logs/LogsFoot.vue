@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { onBeforeUnmount, onMounted, ref, useId, useTemplateRef } from 'vue';
-import { drawLoop } from '../drawLoop';
-import { count } from '../format';
-import { useLabStore } from '../live/labStore';
+import { drawLoop } from '../basics/drawLoop';
+import { count } from '../basics/format';
+import { useLabStore } from '../state/cluster/labStore';
 import UiTip from '../ui/UiTip.vue';
-import { useLogsStore } from './logsStore';
+import { useLogsStore } from '../state/logs/logsStore';
 import { useFocus } from './useFocus';
 
 /** What the signs in the logs mean, which entries are in view, and the way to others. */

@@ -1,10 +1,10 @@
 import type { LogIndex, NodeId } from '../../shared/basics/ids';
 import type { EntryView, FollowerProgress, LogsView, NodeLog } from '../../shared/cluster/logView';
 import type { Colours } from '../colours';
-import { count } from '../format';
+import { count } from '../basics/format';
 import { EntryPen, NUMBER_PX } from './entryPen';
 import { GAP_PX, type LogsLayout } from './logsLayout';
-import { cellAt, type EntryPlace } from './logWindow';
+import { cellAt, type EntryPlace } from '../state/logs/logWindow';
 import type { TermColours } from './termColours';
 
 export interface LogsPicture {

@@ -1,7 +1,7 @@
 import type { LogIndex, NodeId } from '../../shared/basics/ids';
 import type { EntryHolders, EntryView, LogsView } from '../../shared/cluster/logView';
 import { shortCommand } from '../../shared/cluster/commandWords';
-import { cellAt, type EntryPlace } from './logWindow';
+import { cellAt, type EntryPlace } from '../state/logs/logWindow';
 
 /** What one node has of an entry. */
 export interface Holder {

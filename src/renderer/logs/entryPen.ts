@@ -1,11 +1,11 @@
 import { inRoom } from '../../shared/basics/characters';
 import type { LogIndex } from '../../shared/basics/ids';
 import { faded, type Colours } from '../colours';
-import { count } from '../format';
+import { count } from '../basics/format';
 import { isOfLoad, shortCommand } from '../../shared/cluster/commandWords';
 import { GAP_PX, type LogsLayout } from './logsLayout';
 import type { NodeLog } from '../../shared/cluster/logView';
-import type { Cell } from './logWindow';
+import type { Cell } from '../state/logs/logWindow';
 import type { TermColours } from './termColours';
 import { Tiles } from './tiles';
 

@@ -1,8 +1,8 @@
 import { nodeLetter } from '../../shared/basics/ids';
 import type { LogsView } from '../../shared/cluster/logView';
-import { count } from '../format';
+import { count } from '../basics/format';
 import { commandInWords } from '../../shared/cluster/commandWords';
-import { cellAt, type EntryPlace } from './logWindow';
+import { cellAt, type EntryPlace } from '../state/logs/logWindow';
 
 const STATES = {
   committed: 'committed',

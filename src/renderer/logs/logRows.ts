@@ -3,7 +3,7 @@ import type { NodeId } from '../../shared/basics/ids';
 import type { ClusterSnapshot, NodeSnapshot } from '../../shared/cluster/clusterSnapshot';
 import { isLoadKey } from '../../shared/cluster/loadKeys';
 import type { FollowerProgress, LogsView, NodeLog } from '../../shared/cluster/logView';
-import { count, UNKNOWN } from '../format';
+import { count, UNKNOWN } from '../basics/format';
 import { nodeState, stateWord, type NodeState } from '../ring/nodeLook';
 import { plainLine } from '../../shared/basics/plainLine';
 

@@ -1,6 +1,6 @@
 import type { LogIndex } from '../../shared/basics/ids';
 import type { LogsView } from '../../shared/cluster/logView';
-import type { EntryPlace } from './logWindow';
+import type { EntryPlace } from '../state/logs/logWindow';
 
 /** Where the entries are on the canvas, px. */
 export interface LogsLayout {

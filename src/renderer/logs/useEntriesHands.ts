@@ -1,5 +1,5 @@
 import type { ComputedRef, ShallowRef } from 'vue';
-import { useLogsStore } from './logsStore';
+import { useLogsStore } from '../state/logs/logsStore';
 import { placeAt, type LogsLayout } from './logsLayout';
 
 /** A pointer that moves less than this clicks, px. */

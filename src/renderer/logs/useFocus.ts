@@ -1,5 +1,5 @@
 import { nextTick, watch, type ShallowRef } from 'vue';
-import { useLogsStore, type FocusedField } from './logsStore';
+import { useLogsStore, type FocusedField } from '../state/logs/logsStore';
 
 /** Gives a field the focus when an action asks for it, be it before the field is there. */
 export function useFocus(name: FocusedField, field: Readonly<ShallowRef<HTMLInputElement | null>>): void {

@@ -1,9 +1,9 @@
 import { onBeforeUnmount, watch } from 'vue';
 import type { LogRange } from '../../shared/cluster/logView';
-import { useLabStore } from '../live/labStore';
-import { same } from '../same';
-import { useLogsStore } from './logsStore';
-import { rangeFor } from './logWindow';
+import { useLabStore } from '../state/cluster/labStore';
+import { same } from '../basics/same';
+import { useLogsStore } from '../state/logs/logsStore';
+import { rangeFor } from '../state/logs/logWindow';
 
 /** Has the lab send the entries that are in view, for as long as the component is there. */
 export function useLogWatch(): void {

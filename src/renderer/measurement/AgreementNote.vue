@@ -3,7 +3,7 @@ import { CircleCheck, CircleHelp, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import type { Agreement, RunAgreement, Verdict } from '../../shared/predict/agreement';
 import { machineFacts } from '../../shared/delays/machineDelays';
-import { count, duration } from '../format';
+import { count, duration } from '../basics/format';
 import UiTip from '../ui/UiTip.vue';
 
 /** How a run compares with the model, in words: its clean trials, and all of them in the tooltip. */

@@ -10,7 +10,7 @@ import {
 import type { ExportKind } from '../../shared/results/export';
 import { useActions } from '../actions/useActions';
 import ActionButton from '../ui/ActionButton.vue';
-import { EXPORTS, useExportStore } from './exportStore';
+import { EXPORTS, useExportStore } from '../state/measurement/exportStore';
 
 /** Export: trials as CSV at one click, the rest in its menu. */
 const exports = useExportStore();

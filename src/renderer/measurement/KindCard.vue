@@ -3,9 +3,9 @@ import { computed } from 'vue';
 import { KIND_WORDS } from '../../shared/experiment/experimentKinds';
 import { metricsOfRun } from '../../shared/results/metrics';
 import { summaryWords } from '../../shared/results/metricWords';
-import { plural } from '../format';
+import { plural } from '../basics/format';
 import UiTip from '../ui/UiTip.vue';
-import type { Measurement } from './measurement';
+import type { Measurement } from '../state/measurement/measurement';
 
 /** The metrics of a kind without elections, as its trials come in. */
 const props = defineProps<{ run: Measurement }>();

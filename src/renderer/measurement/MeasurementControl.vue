@@ -8,8 +8,8 @@ import { DEFAULT_MIN_TRIALS } from '../../shared/experiment/precision';
 import { MAX_TRIAL_MS } from '../../shared/experiment/faultSchedule';
 import { nonDefaultConditions } from '../../shared/settings/describe';
 import { useActions } from '../actions/useActions';
-import { count, timeLeft } from '../format';
-import { useLabStore } from '../live/labStore';
+import { count, timeLeft } from '../basics/format';
+import { useLabStore } from '../state/cluster/labStore';
 import ActionButton from '../ui/ActionButton.vue';
 import HalfWidthField from '../ui/HalfWidthField.vue';
 import NumberField from '../ui/NumberField.vue';
@@ -17,8 +17,8 @@ import ProgressLine from '../ui/ProgressLine.vue';
 import SelectField from '../ui/SelectField.vue';
 import SegmentedField from '../ui/SegmentedField.vue';
 import UiTip from '../ui/UiTip.vue';
-import { useMeasurementStore } from './measurementStore';
-import { precisionOf, taskInWords, type Until } from './options';
+import { useMeasurementStore } from '../state/measurement/measurementStore';
+import { precisionOf, taskInWords, type Until } from '../state/measurement/options';
 import { participationOf } from './participation';
 
 /** Measure: the button, its options, and its progress while it runs. */

@@ -4,9 +4,9 @@ import { lineName, STATISTICS } from '../../shared/reference/figure16';
 import { figure16Figure } from '../../shared/figures/figure16Figure';
 import ChartCard from '../charts/ChartCard.vue';
 import { axis, baseOptions } from '../charts/chartjs';
-import type { ChartPoints, TableData } from '../export/chartFile';
+import type { ChartPoints, TableData } from '../state/export/chartFile';
 import { useChart } from '../charts/useChart';
-import { count, percent, percentTick } from '../format';
+import { count, percent, percentTick } from '../basics/format';
 import LineSwatch from './LineSwatch.vue';
 import { datasetsOf, nearestLine, publishedPoints, type PanelLine } from './figure16Chart';
 

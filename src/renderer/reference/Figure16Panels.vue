@@ -2,12 +2,12 @@
 import { computed, ref } from 'vue';
 import { FIGURE_16_LINES, lineName } from '../../shared/reference/figure16';
 import type { Figure16Comparison } from '../../shared/reference/reference';
-import { count, UNKNOWN } from '../format';
+import { count, UNKNOWN } from '../basics/format';
 import Figure16Chart from './Figure16Chart.vue';
 import type { PanelLine } from './figure16Chart';
 import LineSwatch from './LineSwatch.vue';
 import { lookOf } from './lineLook';
-import { useReferenceStore } from './referenceStore';
+import { useReferenceStore } from '../state/reference/referenceStore';
 import VerdictMark from './VerdictMark.vue';
 import { differenceInWords, figure16Verdict } from './words';
 

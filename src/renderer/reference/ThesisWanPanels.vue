@@ -4,9 +4,9 @@ import { THESIS_WAN_SETTINGS } from '../../shared/reference/reference';
 import { FAILED, thesisWanFigure } from '../../shared/figures/thesisWanFigure';
 import ChartCard from '../charts/ChartCard.vue';
 import StillFigure from '../charts/StillFigure.vue';
-import type { ChartPoints, TableData } from '../export/chartFile';
-import { count, UNKNOWN } from '../format';
-import { useReferenceStore } from './referenceStore';
+import type { ChartPoints, TableData } from '../state/export/chartFile';
+import { count, UNKNOWN } from '../basics/format';
+import { useReferenceStore } from '../state/reference/referenceStore';
 import VerdictMark from './VerdictMark.vue';
 import { differenceInWords, thesisWanVerdict } from './words';
 

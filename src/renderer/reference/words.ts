@@ -7,7 +7,7 @@ import {
   type ThesisWanComparison,
 } from '../../shared/reference/reference';
 import { lineName } from '../../shared/reference/figure16';
-import { count, plural, timeLeft } from '../format';
+import { count, plural, timeLeft } from '../basics/format';
 
 /** "+3.1%", "−0.4%". */
 export function differenceInWords(ratio: number): string {

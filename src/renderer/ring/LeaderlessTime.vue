@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, onMounted, useTemplateRef } from 'vue';
-import { drawLoop } from '../drawLoop';
-import { useLabStore } from '../live/labStore';
+import { drawLoop } from '../basics/drawLoop';
+import { useLabStore } from '../state/cluster/labStore';
 
 /** How long there has been no leader, counting up in the middle of the ring. */
 const lab = useLabStore();

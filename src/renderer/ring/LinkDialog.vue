@@ -2,7 +2,7 @@
 import { computed, reactive, ref, watch } from 'vue';
 import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
-import { useLabStore } from '../live/labStore';
+import { useLabStore } from '../state/cluster/labStore';
 import DistributionField from '../ui/DistributionField.vue';
 import NumberField from '../ui/NumberField.vue';
 import SegmentedField from '../ui/SegmentedField.vue';

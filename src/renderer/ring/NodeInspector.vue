@@ -6,7 +6,7 @@ import { delayInWords } from '../../shared/delays/delayWords';
 import { siteOf } from '../../shared/delays/places';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { colourToken } from '../colours';
-import { count, megabytes, UNKNOWN } from '../format';
+import { count, megabytes, UNKNOWN } from '../basics/format';
 import type { InspectorPlace } from './inspectorPlace';
 import { learnt, nodeState, percent, stateWord, votesOf } from './nodeLook';
 

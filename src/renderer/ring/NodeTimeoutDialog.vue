@@ -2,7 +2,7 @@
 import { computed, reactive, watch } from 'vue';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { NUMBER_FIELDS } from '../../shared/settings/numberFields';
-import { useLabStore } from '../live/labStore';
+import { useLabStore } from '../state/cluster/labStore';
 import NumberField from '../ui/NumberField.vue';
 import OwnConditionsDialog from './OwnConditionsDialog.vue';
 

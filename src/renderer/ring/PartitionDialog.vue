@@ -2,8 +2,8 @@
 import { computed, nextTick, shallowRef, useTemplateRef, watch } from 'vue';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { colourToken } from '../colours';
-import { useLabStore } from '../live/labStore';
-import { useViewStore } from '../shell/viewStore';
+import { useLabStore } from '../state/cluster/labStore';
+import { useViewStore } from '../state/view/viewStore';
 import UiDialog from '../ui/UiDialog.vue';
 import { groupsOf } from './linkFaults';
 import {

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { onBeforeUnmount, onMounted, useTemplateRef } from 'vue';
 import { useColours } from '../colours';
-import { drawLoop } from '../drawLoop';
-import { useLabStore } from '../live/labStore';
-import { useMomentStore } from '../live/momentStore';
-import { prefersReducedMotion } from '../motion';
+import { drawLoop } from '../basics/drawLoop';
+import { useLabStore } from '../state/cluster/labStore';
+import { useMomentStore } from '../state/cluster/momentStore';
+import { prefersReducedMotion } from '../basics/motion';
 import { drawRing } from './drawRing';
 import { isCrowded } from './inspectorPlace';
 import type { RingLayout } from './layout';

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { prefersReducedMotion } from '../motion';
+import { prefersReducedMotion } from '../basics/motion';
 import UiTip from '../ui/UiTip.vue';
 
 /** What the small shapes mean. */

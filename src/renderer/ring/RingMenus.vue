@@ -2,8 +2,8 @@
 import { shallowRef } from 'vue';
 import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
-import { useLabStore } from '../live/labStore';
-import { useToastStore } from '../shell/toastStore';
+import { useLabStore } from '../state/cluster/labStore';
+import { useToastStore } from '../state/view/toastStore';
 import LinkDialog from './LinkDialog.vue';
 import NodeTimeoutDialog from './NodeTimeoutDialog.vue';
 import RingMenu from './RingMenu.vue';

@@ -3,7 +3,7 @@ import { Crown, HardDrive, LoaderCircle, Pause, Unplug, X } from '@lucide/vue';
 import { computed } from 'vue';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { colourToken } from '../colours';
-import { count } from '../format';
+import { count } from '../basics/format';
 import { ARC_GAP_PX, isLarge } from './layout';
 import { stateWord, type NodeState } from './nodeLook';
 import RingBadge from './RingBadge.vue';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { inRoom } from '../../shared/basics/characters';
-import { count } from '../format';
+import { count } from '../basics/format';
 import { TOP_WORDS_UP_PX, WORDS_GAP_PX } from './layout';
 import type { NodeState } from './nodeLook';
 

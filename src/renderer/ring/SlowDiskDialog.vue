@@ -2,7 +2,7 @@
 import { computed, shallowRef, watch } from 'vue';
 import type { Distribution } from '../../shared/delays/distribution';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
-import { useLabStore } from '../live/labStore';
+import { useLabStore } from '../state/cluster/labStore';
 import DistributionField from '../ui/DistributionField.vue';
 import OwnConditionsDialog from './OwnConditionsDialog.vue';
 

@@ -2,9 +2,9 @@
 import { computed } from 'vue';
 import { SLOW_MOTIONS } from '../../shared/cluster/slowMotion';
 import { useActions } from '../actions/useActions';
-import { ordinal } from '../format';
-import { useLabStore } from '../live/labStore';
-import { useMomentStore } from '../live/momentStore';
+import { ordinal } from '../basics/format';
+import { useLabStore } from '../state/cluster/labStore';
+import { useMomentStore } from '../state/cluster/momentStore';
 import ActionButton from '../ui/ActionButton.vue';
 import SegmentedField from '../ui/SegmentedField.vue';
 

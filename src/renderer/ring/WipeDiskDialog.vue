@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
-import { useLabStore } from '../live/labStore';
+import { useLabStore } from '../state/cluster/labStore';
 import UiDialog from '../ui/UiDialog.vue';
 
 /** Asks once more: what a wiped disk held does not come back. */

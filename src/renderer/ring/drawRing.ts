@@ -2,7 +2,7 @@ import type { NodeSnapshot } from '../../shared/cluster/clusterSnapshot';
 import type { MessageKind } from '../../shared/cluster/control/toLab';
 import type { NodeId } from '../../shared/basics/ids';
 import { colourOf, faded, type Colours } from '../colours';
-import type { DrawnMessage } from '../live/messagesInFlight';
+import type { DrawnMessage } from '../state/cluster/messagesInFlight';
 import { learnt, nodeState } from './nodeLook';
 import { ARC_GAP_PX, type Place, type RingLayout } from './layout';
 

@@ -2,7 +2,7 @@ import type { ClusterSnapshot, NodeSnapshot } from '../../shared/cluster/cluster
 import { siteOf } from '../../shared/delays/places';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { majorityOf, nodeLetter, type NodeId } from '../../shared/basics/ids';
-import { count } from '../format';
+import { count } from '../basics/format';
 
 export type NodeState =
   | 'starting'

@@ -1,6 +1,6 @@
 import { shallowRef, type ShallowRef } from 'vue';
 import type { NodeId } from '../../shared/basics/ids';
-import { useViewStore } from '../shell/viewStore';
+import { useViewStore } from '../state/view/viewStore';
 import type { RingLayout } from './layout';
 import type { MenuSubject } from './ringMenu';
 

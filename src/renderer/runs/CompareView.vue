@@ -9,9 +9,9 @@ import type {
   ComparisonRequest,
   Estimate,
 } from '../../shared/results/runs/comparison';
-import { count, duration, UNKNOWN } from '../format';
-import { useExportStore } from '../measurement/exportStore';
-import { useLabStore } from '../live/labStore';
+import { count, duration, UNKNOWN } from '../basics/format';
+import { useExportStore } from '../state/measurement/exportStore';
+import { useLabStore } from '../state/cluster/labStore';
 import UiTip from '../ui/UiTip.vue';
 import SegmentedField from '../ui/SegmentedField.vue';
 import SelectField from '../ui/SelectField.vue';

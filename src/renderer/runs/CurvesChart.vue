@@ -2,11 +2,11 @@
 import { computed } from 'vue';
 import { comparedAxis, comparedFigure } from '../../shared/figures/comparedFigure';
 import type { ComparedRun } from '../../shared/results/runs/comparison';
-import { shareAt } from '../charts/downtime';
+import { shareAt } from '../state/measurement/downtime';
 import ChartCard from '../charts/ChartCard.vue';
 import StillFigure from '../charts/StillFigure.vue';
-import type { ChartPoints, TableData } from '../export/chartFile';
-import { percent } from '../format';
+import type { ChartPoints, TableData } from '../state/export/chartFile';
+import { percent } from '../basics/format';
 
 /** The distribution functions of several runs over one axis, each with its 95% band, in a colour and a dash of its own. */
 const props = defineProps<{ runs: readonly ComparedRun[] }>();

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { RunInfo } from '../../shared/results/runs/run';
-import { plural } from '../format';
+import { plural } from '../basics/format';
 
 /** A run whose trials are being read for the first time. */
 defineProps<{

@@ -4,12 +4,12 @@ import { computed, watch } from 'vue';
 import type { RunInfo } from '../../shared/results/runs/run';
 import DowntimeChart from '../charts/DowntimeChart.vue';
 import SplitVoteChart from '../charts/SplitVoteChart.vue';
-import { count, duration, rate, UNKNOWN } from '../format';
-import { EXPORTS, useExportStore } from '../measurement/exportStore';
+import { count, duration, rate, UNKNOWN } from '../basics/format';
+import { EXPORTS, useExportStore } from '../state/measurement/exportStore';
 import AgreementNote from '../measurement/AgreementNote.vue';
 import KindCard from '../measurement/KindCard.vue';
-import type { Measurement } from '../measurement/measurement';
-import { useMeasurementStore } from '../measurement/measurementStore';
+import type { Measurement } from '../state/measurement/measurement';
+import { useMeasurementStore } from '../state/measurement/measurementStore';
 import type { TrialsOf } from '../../shared/contract/calls';
 import { runSafetyInWords } from '../../shared/safety/safetyReport';
 import { failedTermsInWords } from '../../shared/results/failedTerms';
@@ -19,8 +19,8 @@ import { summaryWords } from '../../shared/results/metricWords';
 import { whyNotCompared } from '../../shared/predict/unpredicted';
 import { describeSettings, inSentence } from '../../shared/settings/describe';
 import LabelFields from '../labels/LabelFields.vue';
-import { slowestTrials, useTimelineStore } from '../timeline/timelineStore';
-import { useRunsStore } from './runsStore';
+import { slowestTrials, useTimelineStore } from '../state/timeline/timelineStore';
+import { useRunsStore } from '../state/runs/runsStore';
 
 /** One run from disk: what it was, what came out, and the way to take it along. */
 const props = defineProps<{

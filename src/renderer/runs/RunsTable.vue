@@ -5,13 +5,13 @@ import { delayInShort } from '../../shared/delays/delayWords';
 import { linksInWords } from '../../shared/delays/placesText';
 import { KIND_TRAITS, whyNoSplitRate } from '../../shared/experiment/experimentKinds';
 import type { RunSummary } from '../../shared/results/runStatistics';
-import { count, dayAndTime, duration, interval, percent, UNKNOWN } from '../format';
+import { count, dayAndTime, duration, interval, percent, UNKNOWN } from '../basics/format';
 import KeepTools from '../labels/KeepTools.vue';
 import LabelMarks from '../labels/LabelMarks.vue';
-import { useMeasurementStore } from '../measurement/measurementStore';
+import { useMeasurementStore } from '../state/measurement/measurementStore';
 import UiTip from '../ui/UiTip.vue';
-import { useRunsStore } from './runsStore';
-import type { SortKey } from './sorting';
+import { useRunsStore } from '../state/runs/runsStore';
+import type { SortKey } from '../state/runs/sorting';
 
 /** The runs that were found, pinned ones first; a row opens its run. */
 const emit = defineEmits<{ open: [run: RunInfo] }>();

@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { ArrowLeft, GitCompareArrows, RefreshCw, Search, Upload } from '@lucide/vue';
 import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue';
-import { useLabStore } from '../live/labStore';
-import { useMeasurementStore } from '../measurement/measurementStore';
+import { useLabStore } from '../state/cluster/labStore';
+import { useMeasurementStore } from '../state/measurement/measurementStore';
 import UiTip from '../ui/UiTip.vue';
 import CompareView from './CompareView.vue';
 import RunDetail from './RunDetail.vue';
 import OpeningRun from './OpeningRun.vue';
 import RunsTable from './RunsTable.vue';
 import TagsMenu from './TagsMenu.vue';
-import { useRunsStore } from './runsStore';
+import { useRunsStore } from '../state/runs/runsStore';
 
 /** Every run kept on disk: search, order, labels, trash; one opened, or several beside each other. */
 const lab = useLabStore();

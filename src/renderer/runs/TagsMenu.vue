@@ -9,8 +9,8 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui';
 import { computed } from 'vue';
-import { count, plural } from '../format';
-import { useRunsStore } from './runsStore';
+import { count, plural } from '../basics/format';
+import { useRunsStore } from '../state/runs/runsStore';
 
 /** The tags there are: those that are ticked are words of the search. */
 const store = useRunsStore();

@@ -2,7 +2,7 @@
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import { inRoom } from '../../shared/basics/characters';
 import { colourToken } from '../colours';
-import { plural } from '../format';
+import { plural } from '../basics/format';
 import { useSize } from '../ui/useSize';
 import { lanesOf, placeInWords, type TraceEvent } from './eventLanes';
 

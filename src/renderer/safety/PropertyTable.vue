@@ -3,7 +3,7 @@ import { Check, CircleHelp, Minus, X } from '@lucide/vue';
 import { computed } from 'vue';
 import { resultsOf, VERDICT_WORDS, type SafetyReport } from '../../shared/safety/safetyReport';
 import { PROPERTIES } from '../../shared/safety/violation';
-import { plural } from '../format';
+import { plural } from '../basics/format';
 
 /** Each property with its verdict, and what it was held against. */
 const props = defineProps<{ report: SafetyReport }>();

@@ -11,11 +11,11 @@ import {
 } from 'reka-ui';
 import { computed, onBeforeUnmount, ref, useTemplateRef, watch } from 'vue';
 import { MAX_NODES, nodeLetter, serverIds } from '../../shared/basics/ids';
-import { count, plural } from '../format';
+import { count, plural } from '../basics/format';
 import EventDiagram from './EventDiagram.vue';
 import { nodesIn } from './eventLanes';
 import PropertyTable from './PropertyTable.vue';
-import { useSafetyStore } from './safetyStore';
+import { useSafetyStore } from '../state/safety/safetyStore';
 import ViolationCard from './ViolationCard.vue';
 
 /** What was checked: of the running cluster, or of a trace that was written elsewhere. */

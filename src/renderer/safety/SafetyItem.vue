@@ -2,9 +2,9 @@
 import { ShieldAlert, ShieldCheck } from '@lucide/vue';
 import { computed } from 'vue';
 import { PROPERTIES, type SafetyProperty } from '../../shared/safety/violation';
-import { count, plural } from '../format';
+import { count, plural } from '../basics/format';
 import UiTip from '../ui/UiTip.vue';
-import { useSafetyStore } from './safetyStore';
+import { useSafetyStore } from '../state/safety/safetyStore';
 
 /** How much of the cluster was checked, and whether anything was violated. */
 const safety = useSafetyStore();

@@ -4,7 +4,7 @@ import { ref } from 'vue';
 import { PROPERTIES, type Violation } from '../../shared/safety/violation';
 import UiTip from '../ui/UiTip.vue';
 import EventDiagram from './EventDiagram.vue';
-import { useSafetyStore } from './safetyStore';
+import { useSafetyStore } from '../state/safety/safetyStore';
 
 /** A violation with the few events that show it. */
 const props = defineProps<{

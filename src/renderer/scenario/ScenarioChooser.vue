@@ -4,7 +4,7 @@ import { computed, useTemplateRef } from 'vue';
 import { textOfFile } from '../../shared/basics/decodeText';
 import { MAX_SCENARIO_BYTES } from '../../shared/scenario/scenarioInfo';
 import UiTip from '../ui/UiTip.vue';
-import { useScenarioStore } from './scenarioStore';
+import { useScenarioStore } from '../state/scenario/scenarioStore';
 
 /** All scenarios that can be played: shipped ones, people's own, and any file. */
 const scenarios = useScenarioStore();

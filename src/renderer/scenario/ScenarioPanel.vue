@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { useScenarioStore } from './scenarioStore';
+import { useScenarioStore } from '../state/scenario/scenarioStore';
 import ScenarioChooser from './ScenarioChooser.vue';
 import ScenarioSteps from './ScenarioSteps.vue';
 

@@ -5,7 +5,7 @@ import type { ScenarioProgress } from '../../shared/scenario/progress';
 import { useActions } from '../actions/useActions';
 import ActionButton from '../ui/ActionButton.vue';
 import UiTip from '../ui/UiTip.vue';
-import { useScenarioStore } from './scenarioStore';
+import { useScenarioStore } from '../state/scenario/scenarioStore';
 
 /** The open scenario's steps: what was done, why, and whether all was as expected. */
 const props = defineProps<{ progress: ScenarioProgress }>();

@@ -16,7 +16,7 @@ import { computed, ref, watch } from 'vue';
 import { keyCap, type LabAction } from '../actions/action';
 import { useActions } from '../actions/useActions';
 import { matching } from './matching';
-import { useViewStore } from './viewStore';
+import { useViewStore } from '../state/view/viewStore';
 
 /** Every action by its name. */
 const view = useViewStore();

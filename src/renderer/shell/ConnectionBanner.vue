@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { CloudOff } from '@lucide/vue';
-import { useLabStore } from '../live/labStore';
+import { useLabStore } from '../state/cluster/labStore';
 
 /** Says that the lab is gone, and what to do when it does not come back by itself. */
 const lab = useLabStore();

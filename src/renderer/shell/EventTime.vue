@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { timeOfDay, UNKNOWN } from '../format';
-import { useLabStore } from '../live/labStore';
+import { timeOfDay, UNKNOWN } from '../basics/format';
+import { useLabStore } from '../state/cluster/labStore';
 
 /** When something happened, by the clock on the wall. */
 const props = defineProps<{ atMs: number }>();

@@ -4,10 +4,10 @@ import { computed, nextTick, useTemplateRef, watch } from 'vue';
 import type { LabEventKind } from '../../shared/cluster/labEvent';
 import { nodeLetter } from '../../shared/basics/ids';
 import { colourToken } from '../colours';
-import { plural } from '../format';
-import { useLabStore } from '../live/labStore';
+import { plural } from '../basics/format';
+import { useLabStore } from '../state/cluster/labStore';
 import EventTime from './EventTime.vue';
-import { useViewStore } from './viewStore';
+import { useViewStore } from '../state/view/viewStore';
 
 /** All events, oldest first. */
 const lab = useLabStore();

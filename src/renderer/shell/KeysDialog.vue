@@ -3,7 +3,7 @@ import { keyCap, type LabAction } from '../actions/action';
 import { useActions } from '../actions/useActions';
 import UiDialog from '../ui/UiDialog.vue';
 import { PLACE_KEYS } from './placeKeys';
-import { useViewStore } from './viewStore';
+import { useViewStore } from '../state/view/viewStore';
 
 /** Every key there is. */
 const view = useViewStore();

@@ -3,7 +3,7 @@ import { Keyboard, Monitor, Moon, Sun } from '@lucide/vue';
 import { computed } from 'vue';
 import UiTip from '../ui/UiTip.vue';
 import { SCREENS } from './screens';
-import { useViewStore, type Theme } from './viewStore';
+import { useViewStore, type Theme } from '../state/view/viewStore';
 
 /** The screens there are, and the window's own settings. */
 const view = useViewStore();

@@ -2,14 +2,14 @@
 import { ChevronUp, TriangleAlert } from '@lucide/vue';
 import { computed, onBeforeUnmount, onMounted, ref } from 'vue';
 import { contaminationThresholdMs } from '../../shared/cluster/contamination';
-import { drawLoop } from '../drawLoop';
-import { count, duration } from '../format';
-import { useLabStore } from '../live/labStore';
-import { useMeasurementStore } from '../measurement/measurementStore';
+import { drawLoop } from '../basics/drawLoop';
+import { count, duration } from '../basics/format';
+import { useLabStore } from '../state/cluster/labStore';
+import { useMeasurementStore } from '../state/measurement/measurementStore';
 import SafetyItem from '../safety/SafetyItem.vue';
 import UiTip from '../ui/UiTip.vue';
 import EventTime from './EventTime.vue';
-import { useViewStore } from './viewStore';
+import { useViewStore } from '../state/view/viewStore';
 
 /** The last things that happened, and how far the instrument can be trusted. */
 const lab = useLabStore();

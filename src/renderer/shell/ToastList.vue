@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { CircleAlert, CircleCheck, X } from '@lucide/vue';
-import { useToastStore } from './toastStore';
+import { useToastStore } from '../state/view/toastStore';
 
 const store = useToastStore();
 </script>

@@ -5,7 +5,7 @@ import { nodeLetter } from '../../shared/basics/ids';
 import { SYSTEMS } from '../../shared/systems';
 import { useActions } from '../actions/useActions';
 import { colourToken } from '../colours';
-import { useLabStore } from '../live/labStore';
+import { useLabStore } from '../state/cluster/labStore';
 import ExportControl from '../measurement/ExportControl.vue';
 import MeasurementControl from '../measurement/MeasurementControl.vue';
 import ActionButton from '../ui/ActionButton.vue';

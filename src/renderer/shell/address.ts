@@ -1,4 +1,4 @@
-import { SCREEN_NAMES, type Screen } from './viewStore';
+import { SCREEN_NAMES, type Screen } from '../state/view/viewStore';
 
 /** Where the window is, as its address has it: a screen, and what is open there ("a run", "a sweep, a cell", "logs"). */
 export interface Place {

@@ -5,7 +5,7 @@ import ExperimentsView from '../experiments/ExperimentsView.vue';
 import LiveView from '../live/LiveView.vue';
 import ReferenceView from '../reference/ReferenceView.vue';
 import RunsView from '../runs/RunsView.vue';
-import type { Screen } from './viewStore';
+import type { Screen } from '../state/view/viewStore';
 
 export interface ScreenEntry {
   /** As the rail says it: one short word. */

@@ -1,9 +1,9 @@
 import { computed, nextTick, onBeforeUnmount, onMounted, watch } from 'vue';
-import { useSweepStore } from '../experiments/sweepStore';
-import { useLabStore } from '../live/labStore';
-import { useRunsStore } from '../runs/runsStore';
+import { useSweepStore } from '../state/experiments/sweepStore';
+import { useLabStore } from '../state/cluster/labStore';
+import { useRunsStore } from '../state/runs/runsStore';
 import { hashOf, placeOf, type Place } from './address';
-import { useViewStore } from './viewStore';
+import { useViewStore } from '../state/view/viewStore';
 
 /**
  * Keeps the window's address in step with what is open, so that Back and Forward lead through screens, runs and sweeps,

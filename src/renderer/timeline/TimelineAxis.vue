@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { TrialTrace } from '../../shared/results/trace';
-import { duration } from '../format';
+import { duration } from '../basics/format';
 import { phasesOf } from './lanes';
 import { tickWords, ticksOf, type Viewport } from './viewport';
 

@@ -11,11 +11,11 @@ import {
 } from 'reka-ui';
 import { computed, shallowRef } from 'vue';
 import { nodeLetter } from '../../shared/basics/ids';
-import { count, duration, plural } from '../format';
+import { count, duration, plural } from '../basics/format';
 import UiTip from '../ui/UiTip.vue';
 import TimelineLegend from './TimelineLegend.vue';
 import TimelinePlot from './TimelinePlot.vue';
-import { useTimelineStore } from './timelineStore';
+import { useTimelineStore } from '../state/timeline/timelineStore';
 import { useEvents } from './useEvents';
 import { panned, zoomed, type Viewport } from './viewport';
 

@@ -3,7 +3,7 @@ import { computed, shallowRef, useTemplateRef } from 'vue';
 import { nodeLetter, serverIds, type NodeId } from '../../shared/basics/ids';
 import type { TrialTrace } from '../../shared/results/trace';
 import { colourToken } from '../colours';
-import { ordinal } from '../format';
+import { ordinal } from '../basics/format';
 import { useSize } from '../ui/useSize';
 import { lookOf, messageWords, shownMessages } from './arrows';
 import type { TimelineEvent } from './events';

@@ -1,6 +1,6 @@
 import type { MessageKind } from '../../shared/cluster/control/toLab';
 import type { StampedFact } from '../../shared/cluster/facts';
-import { messageInWords } from './steps';
+import { messageInWords } from '../state/cluster/steps';
 import type { TracedMessage } from '../../shared/results/trace';
 import type { Viewport } from './viewport';
 

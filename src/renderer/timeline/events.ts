@@ -1,6 +1,6 @@
-import { isNotable, stepInWords, stepsOf, type Step } from './steps';
+import { isNotable, stepInWords, stepsOf, type Step } from '../state/cluster/steps';
 import type { TracedDisturbance, TrialTrace } from '../../shared/results/trace';
-import { capitalised } from '../format';
+import { capitalised } from '../basics/format';
 
 /** What one goes through in a trial, one after another: votes, new roles, and what was done to the cluster. */
 export type TimelineEvent = Step | { readonly atMs: number; readonly disturbance: TracedDisturbance };

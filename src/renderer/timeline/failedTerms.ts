@@ -1,7 +1,7 @@
 import { majorityOf, nodeLetter, serverIds } from '../../shared/basics/ids';
 import type { StampedFact } from '../../shared/cluster/facts';
 import type { TrialTrace } from '../../shared/results/trace';
-import { inSeries } from '../format';
+import { inSeries } from '../basics/format';
 import { missingVotes, type Candidacy } from './missingVotes';
 
 /** A term that had a candidate and no leader, from its first candidate to the next term's. */

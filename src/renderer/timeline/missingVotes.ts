@@ -1,8 +1,8 @@
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import type { FactOf } from '../../shared/cluster/facts';
-import { votedFor } from './voteRefusals';
+import { votedFor } from '../state/cluster/voteRefusals';
 import type { TrialTrace } from '../../shared/results/trace';
-import { inSeries } from '../format';
+import { inSeries } from '../basics/format';
 
 export interface Candidacy {
   readonly node: NodeId;

@@ -1,5 +1,5 @@
 import { nodeLetter } from '../../shared/basics/ids';
-import { duration } from '../format';
+import { duration } from '../basics/format';
 import type { Span } from './lanes';
 
 const NAMES: Readonly<Record<Span['state'], string>> = {

@@ -1,6 +1,6 @@
 import { computed, shallowRef, watch, type ShallowRef } from 'vue';
 import type { TrialTrace } from '../../shared/results/trace';
-import { duration } from '../format';
+import { duration } from '../basics/format';
 import { eventInWords, eventsOf, type TimelineEvent } from './events';
 import { failedTermsOf, type FailedTerm } from './failedTerms';
 import { within, type Viewport } from './viewport';

@@ -10,8 +10,8 @@ import { SYSTEMS } from '../../shared/systems';
 import { whyNotSet } from '../../shared/systems/measured';
 import { perform } from '../actions/action';
 import { useActions } from '../actions/useActions';
-import { useLabStore } from '../live/labStore';
-import { useMeasurementStore } from '../measurement/measurementStore';
+import { useLabStore } from '../state/cluster/labStore';
+import { useMeasurementStore } from '../state/measurement/measurementStore';
 import DistributionField from '../ui/DistributionField.vue';
 import NumberField from '../ui/NumberField.vue';
 import PlacesButton from '../ui/PlacesButton.vue';
@@ -25,7 +25,7 @@ import PredictionTable from './PredictionTable.vue';
 import PresetsMenu from './PresetsMenu.vue';
 import SettingsRemark from './SettingsRemark.vue';
 import TimeoutRange from './TimeoutRange.vue';
-import { useTuningStore } from './tuningStore';
+import { useTuningStore } from '../state/tuning/tuningStore';
 
 /** Everything about the cluster that can be set. All but its size and durability change it while it runs. */
 const tuning = useTuningStore();

@@ -4,7 +4,7 @@ import { computed } from 'vue';
 import { loadInFull, loadInWords } from '../../shared/cluster/load';
 import LoadFields from '../ui/LoadFields.vue';
 import PopoverButton from '../ui/PopoverButton.vue';
-import { useTuningStore } from './tuningStore';
+import { useTuningStore } from '../state/tuning/tuningStore';
 
 /** What the clients of the cluster do, besides their rate. */
 defineProps<{ disabled: boolean }>();

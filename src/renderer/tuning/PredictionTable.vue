@@ -3,14 +3,14 @@ import { computed } from 'vue';
 import { linksInWords } from '../../shared/delays/placesText';
 import { SYSTEMS } from '../../shared/systems';
 import { nonDefaultConditions } from '../../shared/settings/describe';
-import { plural } from '../format';
+import { plural } from '../basics/format';
 import AgreementNote from '../measurement/AgreementNote.vue';
-import { useMeasurementStore } from '../measurement/measurementStore';
-import { isAsMeasured } from '../measurement/predicted';
+import { useMeasurementStore } from '../state/measurement/measurementStore';
+import { isAsMeasured } from '../state/measurement/predicted';
 import UiTip from '../ui/UiTip.vue';
-import { sameSettings } from './draft';
+import { sameSettings } from '../state/cluster/draft';
 import { occasion, predictionRows, predictedWithout, spuriousRow } from './predictionRows';
-import { useTuningStore } from './tuningStore';
+import { useTuningStore } from '../state/tuning/tuningStore';
 
 /** What these settings should do, beside what was measured. */
 const tuning = useTuningStore();

@@ -12,10 +12,10 @@ import {
 import { medianOf } from '../../shared/delays/delayTail';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { PRESETS, SYSTEM_PRESETS, type Preset } from '../../shared/systems/presets';
-import { percent } from '../format';
-import { useToastStore } from '../shell/toastStore';
-import { retuneBetween } from './draft';
-import { useTuningStore } from './tuningStore';
+import { percent } from '../basics/format';
+import { useToastStore } from '../state/view/toastStore';
+import { retuneBetween } from '../state/cluster/draft';
+import { useTuningStore } from '../state/tuning/tuningStore';
 import { hasClients, loadInWords } from '../../shared/cluster/load';
 
 /** Known settings to start from, each with the sentence that says why. */

@@ -2,10 +2,10 @@
 import { CircleCheck, Info, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { SYSTEMS } from '../../shared/systems';
-import { plural } from '../format';
-import { useLabStore } from '../live/labStore';
-import { useMeasurementStore } from '../measurement/measurementStore';
-import { useTuningStore } from './tuningStore';
+import { plural } from '../basics/format';
+import { useLabStore } from '../state/cluster/labStore';
+import { useMeasurementStore } from '../state/measurement/measurementStore';
+import { useTuningStore } from '../state/tuning/tuningStore';
 
 /** What the chosen settings cause: a new cluster, a wait, or a warning, the most harmful first. */
 const tuning = useTuningStore();

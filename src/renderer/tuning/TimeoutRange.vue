@@ -5,8 +5,8 @@ import type { ClusterSettings } from '../../shared/cluster/settings';
 import { NUMBER_FIELDS } from '../../shared/settings/numberFields';
 import { whyNotSet } from '../../shared/systems/measured';
 import NumberField from '../ui/NumberField.vue';
-import { sliderEnd, sliderStep, withRange } from './draft';
-import { useTuningStore } from './tuningStore';
+import { sliderEnd, sliderStep, withRange } from '../state/cluster/draft';
+import { useTuningStore } from '../state/tuning/tuningStore';
 
 /** The election timeout's range: two thumbs and two exact fields, live on the running cluster. */
 const props = defineProps<{ disabled: boolean }>();

@@ -6,7 +6,7 @@ import type { RunSummary } from '../../shared/results/runStatistics';
 import { thresholdWords, DEFAULT_THRESHOLDS } from '../../shared/sweep/thresholds';
 import { participants } from '../../shared/experiment/participants';
 import { unpredicted } from '../../shared/predict/unpredicted';
-import { duration, perDay, percent, rate, UNKNOWN } from '../format';
+import { duration, perDay, percent, rate, UNKNOWN } from '../basics/format';
 
 /** One line of the table that holds prediction against measurement. */
 export interface PredictionRow {

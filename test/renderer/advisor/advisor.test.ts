@@ -7,11 +7,11 @@ import {
   environmentOfCluster,
   FIRST_ENVIRONMENT,
   unmeasuredTails,
-} from '../../../src/renderer/advisor/environment';
-import { useAdvisorStore } from '../../../src/renderer/advisor/advisorStore';
-import { checkedBy } from '../../../src/renderer/advisor/liveCheck';
-import { worstMiss } from '../../../src/renderer/advisor/outcome';
-import type { Measurement } from '../../../src/renderer/measurement/measurement';
+} from '../../../src/renderer/state/advisor/environment';
+import { useAdvisorStore } from '../../../src/renderer/state/advisor/advisorStore';
+import { checkedBy } from '../../../src/renderer/state/advisor/liveCheck';
+import { worstMiss } from '../../../src/renderer/state/advisor/outcome';
+import type { Measurement } from '../../../src/renderer/state/measurement/measurement';
 import type { Environment } from '../../../src/shared/experiment/environment';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { parsePlaces } from '../../../src/shared/delays/placesText';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { advicePoints } from '../../../src/renderer/advisor/advicePoints';
 import { cellAt, cornerOf, mapGrid, middleOf } from '../../../src/renderer/advisor/mapGrid';
-import { FIRST_ENVIRONMENT, environmentOf } from '../../../src/renderer/advisor/environment';
+import { FIRST_ENVIRONMENT, environmentOf } from '../../../src/renderer/state/advisor/environment';
 import { fakeAdvice } from '../fakeAdvice';
 
 describe('the map’s grid', () => {

@@ -2,15 +2,15 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LabEvent } from '../../../src/shared/cluster/labEvent';
 import { minMaxBuckets, thin } from '../../../src/renderer/charts/bucket';
-import { downtimeView, shareAt } from '../../../src/renderer/charts/downtime';
+import { downtimeView, shareAt } from '../../../src/renderer/state/measurement/downtime';
 import { lagOf } from '../../../src/renderer/charts/commitLines';
 import { secondsAgo, valuesAt } from '../../../src/renderer/charts/timeReadings';
 import { rateBand, rateCeiling, rateLine } from '../../../src/renderer/charts/splitVotes';
 import { termGroups } from '../../../src/renderer/charts/termGroups';
 import { marksOf } from '../../../src/renderer/charts/timeMarks';
 import { labelled } from '../../../src/renderer/charts/timePlot';
-import type { NodeSeries } from '../../../src/renderer/live/liveBuffers';
-import { Series } from '../../../src/renderer/live/series';
+import type { NodeSeries } from '../../../src/renderer/state/cluster/liveBuffers';
+import { Series } from '../../../src/renderer/state/cluster/series';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { spreadOf } from '../../../src/shared/results/spread';
 

@@ -1,5 +1,5 @@
 import { createLabWindow } from '../../../src/renderer/app';
-import { useLabStore } from '../../../src/renderer/live/labStore';
+import { useLabStore } from '../../../src/renderer/state/cluster/labStore';
 import { FakeLab } from '../fakeLab';
 import { scenes } from './scenes';
 

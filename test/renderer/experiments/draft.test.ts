@@ -9,10 +9,10 @@ import {
   withAxis,
   withFrame,
   type SweepDraft,
-} from '../../../src/renderer/experiments/draft';
+} from '../../../src/renderer/state/experiments/draft';
 import { estimateInWords, estimateMs } from '../../../src/renderer/experiments/estimate';
-import { SWEEP_PRESETS } from '../../../src/renderer/experiments/sweepPresets';
-import { retuneOf } from '../../../src/renderer/tuning/draft';
+import { SWEEP_PRESETS } from '../../../src/renderer/state/experiments/sweepPresets';
+import { retuneOf } from '../../../src/renderer/state/cluster/draft';
 import { fileNameOf, sweepFile } from '../../../src/renderer/experiments/sweepFile';
 import { formatDistribution } from '../../../src/shared/delays/distribution';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';

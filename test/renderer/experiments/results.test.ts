@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { searchSweeps } from '../../../src/shared/sweep/sweepList';
-import { reduceSweep, sweepViewOf } from '../../../src/renderer/experiments/sweepView';
+import { reduceSweep, sweepViewOf } from '../../../src/renderer/state/experiments/sweepView';
 import type { SweepCell, SweepProgress } from '../../../src/shared/sweep/sweepData';
 import { sweepSchema, type Sweep } from '../../../src/shared/sweep/sweep';
 import { base, cell, summary, sweep } from '../../shared/sweep/grid';

@@ -1,8 +1,8 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { chartFile, type SavableChart } from '../../../src/renderer/export/chartFile';
-import { useSaving } from '../../../src/renderer/export/saving';
-import { useToastStore } from '../../../src/renderer/shell/toastStore';
+import { chartFile, type SavableChart } from '../../../src/renderer/state/export/chartFile';
+import { useSaving } from '../../../src/renderer/state/export/saving';
+import { useToastStore } from '../../../src/renderer/state/view/toastStore';
 
 const chart: SavableChart = {
   fileName: 'Ünsplit =votes 🗳',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LabClock } from '../../../src/renderer/live/clock';
+import { LabClock } from '../../../src/renderer/state/cluster/clock';
 
 const STARTED_MS = 1_700_000_000_000;
 const said = (nowMs: number) => ({ nowMs, wallMs: STARTED_MS + nowMs });

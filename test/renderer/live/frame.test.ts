@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { LabFrame } from '../../../src/shared/contract/contract';
 import type { LabEvent } from '../../../src/shared/cluster/labEvent';
-import { EVENTS_KEPT, NOTHING_YET, reduceFrame } from '../../../src/renderer/live/frame';
-import { share } from '../../../src/renderer/live/share';
+import { EVENTS_KEPT, NOTHING_YET, reduceFrame } from '../../../src/renderer/state/cluster/frame';
+import { share } from '../../../src/renderer/basics/share';
 import { FakeLab } from '../fakeLab';
 
 const event = (sequence: number): LabEvent => ({

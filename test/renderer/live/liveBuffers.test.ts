@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { MessageTrace } from '../../../src/shared/cluster/control/toLab';
 import { COMMIT_MODES, commitLines } from '../../../src/renderer/charts/commitLines';
-import { LiveBuffers, SHOWN_MS, type LiveSamples } from '../../../src/renderer/live/liveBuffers';
+import { LiveBuffers, SHOWN_MS, type LiveSamples } from '../../../src/renderer/state/cluster/liveBuffers';
 import {
   DRAW_BEHIND_MS,
   MessagesInFlight,
   SHORTEST_TRAVEL_MS,
-} from '../../../src/renderer/live/messagesInFlight';
+} from '../../../src/renderer/state/cluster/messagesInFlight';
 import { FakeLab } from '../fakeLab';
 
 const trace = (part: Partial<MessageTrace>): MessageTrace => ({

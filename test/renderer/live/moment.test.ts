@@ -1,8 +1,8 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { useLabStore } from '../../../src/renderer/live/labStore';
-import { useMomentStore } from '../../../src/renderer/live/momentStore';
-import { drawLoop, type Drawing } from '../../../src/renderer/drawLoop';
+import { useLabStore } from '../../../src/renderer/state/cluster/labStore';
+import { useMomentStore } from '../../../src/renderer/state/cluster/momentStore';
+import { drawLoop, type Drawing } from '../../../src/renderer/basics/drawLoop';
 import { FakeLab } from '../fakeLab';
 
 const FRAME_MS = 33;

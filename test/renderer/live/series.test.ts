@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Series } from '../../../src/renderer/live/series';
+import { Series } from '../../../src/renderer/state/cluster/series';
 
 describe('a series of samples', () => {
   it('keeps the newest samples, oldest first', () => {

@@ -3,7 +3,7 @@ import type { CommandOutcome } from '../../../src/shared/cluster/clientCommand';
 import type { EntryView, LogsView, NodeLog } from '../../../src/shared/cluster/logView';
 import { isOperation, shortCommand } from '../../../src/shared/cluster/commandWords';
 import { holdersOf } from '../../../src/renderer/logs/entryHolders';
-import { cellAt, firstInView, rangeFor } from '../../../src/renderer/logs/logWindow';
+import { cellAt, firstInView, rangeFor } from '../../../src/renderer/state/logs/logWindow';
 import { outcomeInWords } from '../../../src/shared/cluster/outcomeWords';
 import { TermColours } from '../../../src/renderer/logs/termColours';
 

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { nodeLetter } from '../../../src/shared/basics/ids';
-import { useClientStore } from '../../../src/renderer/logs/clientStore';
-import { useLogsStore } from '../../../src/renderer/logs/logsStore';
+import { useClientStore } from '../../../src/renderer/state/logs/clientStore';
+import { useLogsStore } from '../../../src/renderer/state/logs/logsStore';
 import { click, oneWindow, settle, type OpenWindow } from '../support';
 
 const { start, lastCall } = oneWindow();

@@ -9,7 +9,7 @@ import {
   NO_MEASUREMENTS,
   reduceMeasurements,
   type Measurements,
-} from '../../../src/renderer/measurement/measurement';
+} from '../../../src/renderer/state/measurement/measurement';
 import { FakeLab } from '../fakeLab';
 
 /** Progress as a lab tells it, a frame every 100 ms, until the run is over. */

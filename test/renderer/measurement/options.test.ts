@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { requestOf, taskInWords, unfit, DEFAULT_OPTIONS } from '../../../src/renderer/measurement/options';
+import {
+  requestOf,
+  taskInWords,
+  unfit,
+  DEFAULT_OPTIONS,
+} from '../../../src/renderer/state/measurement/options';
 import { measurementRequestSchema } from '../../../src/shared/contract/measurement';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { EXPERIMENT_KINDS } from '../../../src/shared/experiment/experimentKinds';

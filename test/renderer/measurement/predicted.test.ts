@@ -4,8 +4,8 @@ import { DEFAULT_CONDITIONS } from '../../../src/shared/experiment/conditions';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { ownAmong, type OwnConditions } from '../../../src/shared/experiment/ownConditions';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
-import type { Measurement } from '../../../src/renderer/measurement/measurement';
-import { NOTHING_PREDICTED, predictedFor } from '../../../src/renderer/measurement/predicted';
+import type { Measurement } from '../../../src/renderer/state/measurement/measurement';
+import { NOTHING_PREDICTED, predictedFor } from '../../../src/renderer/state/measurement/predicted';
 import { fakePrediction } from '../fakeLab';
 
 const prediction = fakePrediction({ settings: DEFAULT_SETTINGS, elections: 5, seed: 1 }, true);

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { RunInfo } from '../../../src/shared/results/runs/run';
-import { sortedRuns } from '../../../src/renderer/runs/sorting';
+import { sortedRuns } from '../../../src/renderer/state/runs/sorting';
 import { click, oneWindow, settle, type OpenWindow } from '../support';
 
 const { start, opened, lastCall } = oneWindow();

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { menuActions } from '../../../src/shared/contract/bridge';
 import { keyCap } from '../../../src/renderer/actions/action';
 import { useActions } from '../../../src/renderer/actions/useActions';
-import { DrawLoop } from '../../../src/renderer/drawLoop';
+import { DrawLoop } from '../../../src/renderer/basics/drawLoop';
 import {
   count,
   duration,
@@ -15,7 +15,7 @@ import {
   plural,
   rate,
   timeLeft,
-} from '../../../src/renderer/format';
+} from '../../../src/renderer/basics/format';
 import { matching } from '../../../src/renderer/shell/matching';
 import { meaningOf, pressOf, type KeyPress } from '../../../src/renderer/shortcuts';
 import { wilson } from '../../../src/shared/basics/proportion';

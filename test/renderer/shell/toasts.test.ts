@@ -1,7 +1,7 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { useDeletions } from '../../../src/renderer/shell/deletions';
-import { useToastStore } from '../../../src/renderer/shell/toastStore';
+import { useDeletions } from '../../../src/renderer/state/view/deletions';
+import { useToastStore } from '../../../src/renderer/state/view/toastStore';
 
 const shown = (): string[] => useToastStore().toasts.map(({ text }) => text);
 

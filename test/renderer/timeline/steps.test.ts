@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Fact, StampedFact } from '../../../src/shared/cluster/facts';
-import { messageInWords, stepInWords, stepsOf } from '../../../src/renderer/timeline/steps';
+import { messageInWords, stepInWords, stepsOf } from '../../../src/renderer/state/cluster/steps';
 import type { TracedMessage } from '../../../src/shared/results/trace';
 
 const [B, C] = [2, 3];

@@ -9,10 +9,10 @@ import {
   sliderStep,
   withRange,
   type Draft,
-} from '../../../src/renderer/tuning/draft';
+} from '../../../src/renderer/state/cluster/draft';
 import { predictionRows, spuriousRow } from '../../../src/renderer/tuning/predictionRows';
 import { predictedSplitShare } from '../../../src/shared/predict/agreement';
-import { Predictor } from '../../../src/renderer/tuning/predictor';
+import { Predictor } from '../../../src/renderer/state/tuning/predictor';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { fakePrediction, summaryOf } from '../fakeLab';
 

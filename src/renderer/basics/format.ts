@@ -1,0 +1,26 @@
+/** Numbers as people read them: those of every page, and those of the window alone. */
+export * from '../../shared/basics/format';
+
+/** The time of day with milliseconds, local: "12:04:31.204". */
+export function timeOfDay(wallMs: number): string {
+  const date = new Date(wallMs);
+  const two = (n: number) => String(n).padStart(2, '0');
+  return `${two(date.getHours())}:${two(date.getMinutes())}:${two(date.getSeconds())}.${String(date.getMilliseconds()).padStart(3, '0')}`;
+}
+
+/** "2nd", "3rd", "14th". */
+export function ordinal(n: number): string {
+  const teens = n % 100 >= 11 && n % 100 <= 13;
+  const ending = teens ? 'th' : (['th', 'st', 'nd', 'rd'][n % 10] ?? 'th');
+  return `${n}${ending}`;
+}
+
+const DAY = { month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit' } as const;
+const thisYear = new Intl.DateTimeFormat(undefined, DAY);
+const earlier = new Intl.DateTimeFormat(undefined, { ...DAY, year: 'numeric' });
+
+/** When something began, with its year where that is another: "May 4, 10:00". @param startedAt ISO 8601 */
+export function dayAndTime(startedAt: string): string {
+  const date = new Date(startedAt);
+  return (date.getFullYear() === new Date().getFullYear() ? thisYear : earlier).format(date);
+}

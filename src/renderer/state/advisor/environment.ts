@@ -1,0 +1,147 @@
+import { ASSUMED_STALLS, type AdviceEnvironment } from '../../../shared/predict/advice';
+import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import { placesFor, type Places } from '../../../shared/delays/places';
+import { delayWithTail, medianOf, p99Of } from '../../../shared/delays/delayTail';
+
+/** The environment as the form has it: what operators know from their dashboards. */
+export interface EnvironmentForm {
+  readonly nodes: number;
+  /** In which site each node is; null: all links are alike. */
+  readonly places: Places | null;
+  /** With places, of links within a site. */
+  readonly roundTripMs: number;
+  readonly roundTripP99Ms: number;
+  readonly persistMs: number;
+  readonly persistP99Ms: number;
+  readonly lossPercent: number;
+  readonly stallsPerDay: number;
+  /** Mean; stalls are exponential. */
+  readonly stallMs: number;
+  readonly preVote: boolean;
+  readonly checkQuorum: boolean;
+}
+
+export interface EnvironmentPreset {
+  readonly id: string;
+  readonly name: string;
+  readonly about: string;
+  readonly form: Partial<EnvironmentForm>;
+}
+
+export const ENVIRONMENTS: readonly [EnvironmentPreset, ...EnvironmentPreset[]] = [
+  {
+    id: 'datacentre',
+    name: 'Data centre',
+    about: 'Servers of one data centre: half a millisecond there and back, local SSDs.',
+    form: { roundTripMs: 0.5, roundTripP99Ms: 2, persistMs: 1, persistP99Ms: 5, lossPercent: 0 },
+  },
+  {
+    id: 'zones',
+    name: 'Three zones',
+    about: 'Servers in zones of one cloud region, with network disks.',
+    form: { roundTripMs: 1.5, roundTripP99Ms: 5, persistMs: 3, persistP99Ms: 15, lossPercent: 0.01 },
+  },
+  {
+    id: 'wide-area',
+    name: 'Wide area',
+    about: 'Servers on one continent: 70 ms there and back, and a line that loses a packet now and then.',
+    form: { roundTripMs: 70, roundTripP99Ms: 110, persistMs: 3, persistP99Ms: 15, lossPercent: 0.1 },
+  },
+];
+
+export const FIRST_ENVIRONMENT: EnvironmentForm = {
+  nodes: 5,
+  places: null,
+  roundTripMs: 1.5,
+  roundTripP99Ms: 5,
+  persistMs: 3,
+  persistP99Ms: 15,
+  lossPercent: 0.01,
+  stallsPerDay: ASSUMED_STALLS.perDay,
+  stallMs: ASSUMED_STALLS.duration.meanMs,
+  preVote: true,
+  checkQuorum: true,
+};
+
+/** Tails that were not measured, in medians. */
+const ASSUMED_TAIL = { roundTrip: 2, persist: 5 };
+
+/** One-way delays are half the round trip's. */
+export function environmentOf(form: EnvironmentForm): AdviceEnvironment {
+  return {
+    nodes: form.nodes,
+    ...(form.places && { places: placesFor(form.places, form.nodes) }),
+    latency: delayWithTail(form.roundTripMs / 2, form.roundTripP99Ms / 2),
+    persist: delayWithTail(form.persistMs, form.persistP99Ms),
+    loss: form.lossPercent / 100,
+    stalls: { perDay: form.stallsPerDay, duration: { kind: 'exponential', meanMs: form.stallMs } },
+    preVote: form.preVote,
+    checkQuorum: form.checkQuorum,
+  };
+}
+
+type Cluster = Pick<ClusterSnapshot, 'settings' | 'measured'>;
+
+/** The running cluster's environment as measured; `unmeasuredTails` explains what is assumed. */
+export function environmentOfCluster(cluster: Cluster, form: EnvironmentForm): EnvironmentForm {
+  const { nodes, places = null, loss, preVote, checkQuorum } = cluster.settings;
+  return {
+    ...form,
+    ...roundTripsOf(cluster),
+    ...writesOf(cluster, form),
+    nodes: Math.max(3, nodes),
+    places,
+    lossPercent: rounded(100 * Math.min(0.5, loss)),
+    preVote,
+    checkQuorum,
+  };
+}
+
+function roundTripsOf({
+  settings: { latency, places },
+  measured,
+}: Cluster): Pick<EnvironmentForm, 'roundTripMs' | 'roundTripP99Ms'> {
+  // What was measured is of all links together.
+  if (places)
+    return { roundTripMs: rounded(2 * medianOf(latency)), roundTripP99Ms: rounded(2 * p99Of(latency)) };
+  const roundTripMs = measured.roundTripMs ?? 2 * medianOf(latency);
+  const ownMs = Math.max(0, roundTripMs - 2 * medianOf(latency));
+  const p99Ms = measured.roundTripP99Ms ?? 2 * p99Of(latency) + ASSUMED_TAIL.roundTrip * ownMs;
+  return {
+    roundTripMs: rounded(roundTripMs),
+    // Half of it is taken for one way, and there and back are seldom slow at once: the settings' own tail is known.
+    roundTripP99Ms: rounded(Math.max(p99Ms, 2 * p99Of(latency))),
+  };
+}
+
+function writesOf(
+  { settings: { durability }, measured }: Cluster,
+  form: EnvironmentForm,
+): Pick<EnvironmentForm, 'persistMs' | 'persistP99Ms'> {
+  if (durability === 'memory') return { persistMs: 0, persistP99Ms: 0 };
+  const { persistMs, persistP99Ms } = measured;
+  if (persistMs === null) return { persistMs: form.persistMs, persistP99Ms: form.persistP99Ms };
+  return {
+    persistMs: rounded(persistMs),
+    persistP99Ms: rounded(persistP99Ms ?? ASSUMED_TAIL.persist * persistMs),
+  };
+}
+
+/** What could not be measured yet and what is assumed instead, a sentence each. */
+export function unmeasuredTails({ settings, measured }: Cluster): readonly string[] {
+  const { roundTripP99Ms, persistMs, persistP99Ms } = measured;
+  const sentences: string[] = [];
+  if (roundTripP99Ms === null) {
+    sentences.push('There were too few round trips for a p99, so it is assumed. Try again in a few seconds.');
+  }
+  if (settings.durability !== 'memory' && persistP99Ms === null) {
+    sentences.push(
+      persistMs === null
+        ? 'There was no durable write yet, so that field is unchanged.'
+        : `There were too few durable writes for a p99, so ${ASSUMED_TAIL.persist} medians are assumed. With client load there are soon enough.`,
+    );
+  }
+  return sentences;
+}
+
+const rounded = (value: number): number => Number(value.toPrecision(3));

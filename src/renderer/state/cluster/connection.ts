@@ -1,0 +1,152 @@
+import { createBirpc } from 'birpc';
+import {
+  decodeMessage,
+  encodeMessage,
+  PORT_MESSAGE,
+  SOCKET_PATH,
+  type Bridge,
+} from '../../../shared/contract/bridge';
+import { labThrough, type LabApi } from '../../../shared/contract/calls';
+import type { LabFrame, WindowApi } from '../../../shared/contract/contract';
+
+export type ConnectionState =
+  | { readonly kind: 'connecting' }
+  | { readonly kind: 'connected' }
+  /** The lab went away or never answered; `attempt` counts the tries since. */
+  | { readonly kind: 'lost'; readonly attempt: number };
+
+export interface ConnectionListener {
+  /** The promise is the frame's acknowledgement. */
+  frame(frame: LabFrame): Promise<void>;
+  state(state: ConnectionState): void;
+}
+
+/** Opens the way to the lab and keeps it open. The API's calls reject while there is none. */
+export type Connect = (listener: ConnectionListener) => LabApi;
+
+/** A two-way line of texts. */
+export interface Channel {
+  post(text: string): void;
+  onMessage(listener: (text: unknown) => void): void;
+  onClose(listener: () => void): void;
+  close(): void;
+}
+
+const FIRST_RETRY_MS = 400;
+const LONGEST_RETRY_MS = 5000;
+
+/** How long to wait before the n-th try (from 1), ms. */
+export function retryDelayMs(attempt: number): number {
+  return Math.min(LONGEST_RETRY_MS, FIRST_RETRY_MS * 2 ** (attempt - 1));
+}
+
+/** The window's line to its lab: a MessagePort where a preload script offers one, else a WebSocket. */
+export const connectToLab: Connect = (listener) =>
+  connectOver(() => {
+    const bridge = window.raftLab;
+    return bridge === undefined ? openSocket() : openPort(bridge);
+  }, listener);
+
+/** Like `connectToLab`, over channels made by `open`; `later` waits between tries. */
+export function connectOver(
+  open: () => Promise<Channel>,
+  listener: ConnectionListener,
+  later: (run: () => void, ms: number) => void = (run, ms) => setTimeout(run, ms),
+): LabApi {
+  let lab: LabApi | null = null;
+  let attempt = 0;
+
+  const lost = () => {
+    lab = null;
+    attempt++;
+    listener.state({ kind: 'lost', attempt });
+    later(start, retryDelayMs(attempt));
+  };
+  const start = () => {
+    open().then((channel) => {
+      const windowApi: WindowApi = { frame: (frame) => listener.frame(frame) };
+      const rpc = createBirpc<LabApi, WindowApi>(windowApi, {
+        post: (message: string) => {
+          channel.post(message);
+        },
+        on: (receive) => {
+          channel.onMessage(receive);
+        },
+        serialize: encodeMessage,
+        deserialize: decodeMessage,
+        // Predictions and exports of long runs may take their time.
+        timeout: 120_000,
+      });
+      channel.onClose(() => {
+        rpc.$close(new Error('The lab went away before it answered.'));
+        lost();
+      });
+      lab = rpc;
+      attempt = 0;
+      listener.state({ kind: 'connected' });
+    }, lost);
+  };
+  listener.state({ kind: 'connecting' });
+  start();
+
+  return labThrough((name, given) =>
+    lab === null ? Promise.reject(new Error('The lab is not connected.')) : lab[name](...given),
+  );
+}
+
+function openSocket(): Promise<Channel> {
+  const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
+  const socket = new WebSocket(`${scheme}://${location.host}${SOCKET_PATH}`);
+  return new Promise((resolve, reject) => {
+    socket.addEventListener('error', () => {
+      reject(new Error('The lab does not answer.'));
+    });
+    socket.addEventListener('open', () => {
+      resolve({
+        post: (text) => {
+          socket.send(text);
+        },
+        onMessage: (listener) => {
+          socket.addEventListener('message', (event: MessageEvent<unknown>) => {
+            listener(event.data);
+          });
+        },
+        onClose: (listener) => {
+          socket.addEventListener('close', listener);
+        },
+        close: () => {
+          socket.close();
+        },
+      });
+    });
+  });
+}
+
+function openPort(bridge: Bridge): Promise<Channel> {
+  return new Promise((resolve) => {
+    const arrived = (event: MessageEvent<unknown>) => {
+      const [port] = event.ports;
+      if (event.source !== window || event.data !== PORT_MESSAGE || port === undefined) return;
+      window.removeEventListener('message', arrived);
+      resolve({
+        post: (text) => {
+          port.postMessage(text);
+        },
+        onMessage: (listener) => {
+          port.addEventListener('message', (message: MessageEvent<unknown>) => {
+            listener(message.data);
+          });
+          port.start();
+        },
+        onClose: (listener) => {
+          port.addEventListener('close', listener);
+        },
+        close: () => {
+          port.close();
+        },
+      });
+    };
+    window.addEventListener('message', arrived);
+    bridge.connect();
+  });
+}

@@ -1,0 +1,149 @@
+import { defineStore } from 'pinia';
+import { computed, markRaw, ref, shallowRef } from 'vue';
+import type { Action } from '../../../shared/cluster/action';
+import type { Hello, LabApi, LabFrame } from '../../../shared/contract/contract';
+import { messageOf } from '../../../shared/basics/errors';
+import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
+import type { Connect, ConnectionState } from './connection';
+import { useToastStore } from '../view/toastStore';
+import { NOTHING_YET, reduceFrame, type LabView } from './frame';
+import { History } from './history';
+import { LiveBuffers, type LiveSamples } from './liveBuffers';
+import type { MessagesToDraw } from './messagesInFlight';
+
+interface Shown {
+  readonly view: LabView;
+  readonly buffers: LiveSamples;
+}
+
+/** The lab as this window knows it: connection, cluster and events, and the calls that change them. */
+export const useLabStore = defineStore('lab', () => {
+  const toasts = useToastStore();
+  const connection = shallowRef<ConnectionState>({ kind: 'connecting' });
+  const hello = shallowRef<Hello | null>(null);
+  const newest = shallowRef<LabView>(NOTHING_YET);
+  const held = shallowRef<Shown | null>(null);
+  /** What a paused view showed first. */
+  let paused: Shown | null = null;
+  const restarting = ref(false);
+  const newestBuffers = markRaw(new LiveBuffers());
+  const history = markRaw(new History());
+  const frameListeners: ((frame: LabFrame) => void)[] = [];
+  let api: LabApi | null = null;
+
+  /** What is shown: the newest view, or the one held while the view is paused. */
+  const view = computed(() => held.value?.view ?? newest.value);
+  const buffers = computed((): LiveSamples => held.value?.buffers ?? newestBuffers);
+  const cluster = computed(() => view.value.cluster);
+  const events = computed(() => view.value.events);
+  /** What runs now, whether the view is paused or not. */
+  const running = computed(() => newest.value.cluster);
+  const viewPaused = computed(() => held.value !== null);
+
+  function connect(open: Connect): void {
+    api = open({
+      frame: (frame) => {
+        receive(frame, performance.now());
+        return Promise.resolve();
+      },
+      state: (state) => {
+        connection.value = state;
+        keepTime();
+        if (state.kind === 'connected')
+          lab()
+            .hello()
+            .then(
+              (answer) => (hello.value = answer),
+              (error: unknown) => {
+                toasts.problem(messageOf(error));
+              },
+            );
+      },
+    });
+  }
+
+  function lab(): LabApi {
+    if (api === null) throw new Error('The window is not connected to a lab yet.');
+    return api;
+  }
+
+  function receive(frame: LabFrame, localMs: number): void {
+    newestBuffers.take(frame, localMs);
+    newest.value = reduceFrame(newest.value, frame);
+    history.add(frame, newest.value);
+    for (const listener of frameListeners) listener(frame);
+  }
+
+  function onFrame(listener: (frame: LabFrame) => void): void {
+    frameListeners.push(listener);
+  }
+
+  /** Asks the lab for something; a refusal is shown to the person. Resolves to whether it was done. */
+  async function attempt(ask: (lab: LabApi) => Promise<unknown>): Promise<boolean> {
+    try {
+      await ask(lab());
+      return true;
+    } catch (error) {
+      toasts.problem(messageOf(error));
+      return false;
+    }
+  }
+
+  const act = (action: Action): Promise<boolean> => attempt((api) => api.act(action));
+
+  /** Resolves to whether it was started. */
+  async function startCluster(wanted: WantedCluster): Promise<boolean> {
+    restarting.value = true;
+    const started = await attempt((api) => api.startCluster(wanted));
+    restarting.value = false;
+    return started;
+  }
+
+  /** Stops and starts the view; the cluster goes on either way. */
+  function pauseView(): void {
+    paused = held.value === null ? { view: newest.value, buffers: markRaw(newestBuffers.copy()) } : null;
+    held.value = paused;
+    keepTime();
+  }
+
+  /** Shows another moment in a paused view. */
+  function showPast(view: LabView, messages: MessagesToDraw): void {
+    if (held.value !== null)
+      held.value = { view, buffers: markRaw({ ...held.value.buffers, messages: markRaw(messages) }) };
+  }
+
+  /** Shows in a paused view what it showed first. */
+  function showPaused(): void {
+    held.value = paused;
+  }
+
+  /** Time stands still in a paused view, and in one whose lab is gone. */
+  function keepTime(): void {
+    if (held.value !== null || connection.value.kind === 'lost')
+      newestBuffers.clock.freeze(performance.now());
+    else newestBuffers.clock.thaw();
+  }
+
+  return {
+    connection,
+    hello,
+    view,
+    running,
+    cluster,
+    events,
+    viewPaused,
+    restarting,
+    buffers,
+    connect,
+    lab,
+    receive,
+    onFrame,
+    attempt,
+    act,
+    startCluster,
+    pauseView,
+    history,
+    showPast,
+    showPaused,
+  };
+});

@@ -1,0 +1,205 @@
+import { defineStore } from 'pinia';
+import { computed, ref, shallowRef, watch } from 'vue';
+import type { StampedFact } from '../../../shared/cluster/facts';
+import { isNotable, stepInWords, stepsOf, type Step } from './steps';
+import { drawLoop } from '../../basics/drawLoop';
+import type { Past } from './history';
+import { useLabStore } from './labStore';
+import { isWon, lastElection } from './lastElection';
+import { viewAt } from './moment';
+import { PastMessages } from './pastMessages';
+
+/** While it is played each message is drawn this long at least, ms. */
+const DRAWN_FOR_MS = 500;
+
+/** The last minute, as one goes through it. */
+interface Walk extends Past {
+  readonly fromMs: number;
+  /** When the view was paused. */
+  readonly toMs: number;
+  /** In order of time. */
+  readonly facts: readonly StampedFact[];
+  readonly steps: readonly Step[];
+}
+
+/** The moment of the past that a paused view shows: one step after another, or the last election played again. */
+export const useMomentStore = defineStore('moment', () => {
+  const lab = useLabStore();
+  const walk = shallowRef<Walk | null>(null);
+  /** Of the step that is shown; null where the view is as it was when it was paused. */
+  const position = ref<number | null>(null);
+  const playing = ref(false);
+  /** Why the view was paused where it is; null where a person did that. */
+  const reason = ref<string | null>(null);
+  let stopDrawing: (() => void) | null = null;
+
+  watch(
+    () => lab.viewPaused,
+    (paused) => {
+      position.value = null;
+      reason.value = null;
+      walk.value = paused ? walkThrough(lab.history.copy(), nowMs()) : null;
+      halt();
+    },
+    { flush: 'sync' },
+  );
+
+  const nowMs = (): number => lab.buffers.clock.at(performance.now()) ?? 0;
+  const step = computed(() => (position.value === null ? null : (walk.value?.steps[position.value] ?? null)));
+  /** While it is played, what leaders always send is not worth a word. */
+  const words = computed(() => {
+    if (reason.value !== null) return reason.value;
+    if (walk.value === null || position.value === null) return null;
+    const { steps, facts } = walk.value;
+    const told = playing.value ? steps.slice(0, position.value + 1).findLast(isNotable) : step.value;
+    return told ? stepInWords(told, facts) : null;
+  });
+  const atMs = computed(() => step.value?.atMs ?? walk.value?.toMs ?? 0);
+  const isFirst = computed(() => position.value === 0 || (walk.value?.steps.length ?? 0) === 0);
+  const isLast = computed(
+    () => position.value === null || position.value === (walk.value?.steps.length ?? 0) - 1,
+  );
+
+  /** Shows the next step or the one before, of those that are wanted; a running view pauses first. */
+  function move(by: 1 | -1, isWanted: (step: Step) => boolean = () => true): void {
+    halt();
+    if (!lab.viewPaused) lab.pauseView();
+    const steps = walk.value?.steps ?? [];
+    let at = (position.value ?? steps.length) + by;
+    for (let next = steps[at]; next !== undefined && !isWanted(next); next = steps[at]) at += by;
+    show(at);
+  }
+
+  /** As `move`, past the heartbeats and entries of a leader. */
+  function skip(by: 1 | -1): void {
+    move(by, isNotable);
+  }
+
+  /** Shows the last step that was no later than this. */
+  function goTo(ms: number): void {
+    halt();
+    const at = walk.value === null ? -1 : indexAt(walk.value.steps, ms);
+    if (at >= 0) show(at);
+  }
+
+  /**
+   * Pauses the view at a moment of the last minute, the lab's time in ms, and says why: at the event that breaks a rule,
+   * for one. A view that is paused already moves there.
+   */
+  function pauseAt(ms: number, why: string): void {
+    const isKnown = walk.value !== null && ms <= walk.value.toMs;
+    if (lab.viewPaused && !isKnown) lab.pauseView();
+    if (!lab.viewPaused) lab.pauseView();
+    goTo(ms);
+    reason.value = why;
+  }
+
+  function show(index: number): void {
+    const through = walk.value;
+    const shown = through?.steps[index];
+    if (through === null || shown === undefined) return;
+    const view = viewAt(through, shown.atMs);
+    if (view === null) return;
+    position.value = index;
+    reason.value = null;
+    lab.buffers.clock.hold(shown.atMs);
+    const chosen = 'message' in shown ? shown.message : null;
+    lab.showPast(view, new PastMessages(through.messages, 0, chosen));
+  }
+
+  /** Is there an election to be played? Not reactive: to be asked when it matters. */
+  function hasElection(): boolean {
+    return lab.history.elected || (walk.value?.facts.some(isWon) ?? false);
+  }
+
+  /** Plays the last election; then the window shows again what it showed before. */
+  function replay(): void {
+    halt();
+    const wasLive = !lab.viewPaused;
+    const before = position.value;
+    if (wasLive) lab.pauseView();
+    const through = walk.value;
+    const clip = through && lastElection(through.facts, through.messages);
+    if (through === null || clip === null) {
+      if (wasLive) lab.pauseView();
+      return;
+    }
+    const near = through.messages.filter(
+      ({ sentMs }) => sentMs >= clip.fromMs - DRAWN_FOR_MS && sentMs <= clip.toMs,
+    );
+    const messages = new PastMessages(near, DRAWN_FOR_MS * clip.rate);
+    let shownAt = -1;
+    playing.value = true;
+    lab.buffers.clock.play(clip.fromMs, clip.rate, performance.now());
+    const draw = (): void => {
+      const ms = nowMs();
+      if (ms >= clip.toMs) {
+        halt();
+        if (wasLive) lab.pauseView();
+        else if (before === null) showPaused(through);
+        else show(before);
+        return;
+      }
+      const at = indexAt(through.steps, ms);
+      if (at === shownAt) return;
+      shownAt = at;
+      const view = viewAt(through, ms);
+      if (view !== null) lab.showPast(view, messages);
+      if (at >= 0) position.value = at;
+    };
+    stopDrawing = drawLoop.add({ intervalMs: 0, draw });
+  }
+
+  function showPaused({ toMs }: Walk): void {
+    position.value = null;
+    lab.buffers.clock.hold(toMs);
+    lab.showPaused();
+  }
+
+  /** Ends the replay where it is: from there one can go on step by step. */
+  function halt(): void {
+    if (!playing.value) return;
+    playing.value = false;
+    stopDrawing?.();
+    stopDrawing = null;
+    if (position.value !== null) show(position.value);
+  }
+
+  return {
+    walk,
+    position,
+    step,
+    words,
+    atMs,
+    isFirst,
+    isLast,
+    playing,
+    hasElection,
+    move,
+    skip,
+    goTo,
+    pauseAt,
+    replay,
+    halt,
+  };
+});
+
+function walkThrough(past: Past | null, toMs: number): Walk | null {
+  if (past === null) return null;
+  const facts = past.frames.flatMap((frame) => frame.facts).sort((a, b) => a.atMs - b.atMs);
+  const fromMs = past.frames[0]?.atMs ?? toMs;
+  const steps = stepsOf(past.messages, facts).filter(({ atMs }) => atMs >= fromMs && atMs <= toMs);
+  return { ...past, facts, steps, fromMs, toMs };
+}
+
+/** Of the last step no later than that; -1 before the first. */
+function indexAt(steps: readonly Step[], ms: number): number {
+  let low = 0;
+  let high = steps.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((steps[middle]?.atMs ?? Infinity) <= ms) low = middle + 1;
+    else high = middle;
+  }
+  return low - 1;
+}

@@ -1,0 +1,162 @@
+import type { MessageKind } from '../../../shared/cluster/control/toLab';
+import type { Fact, FactOf, RoleReason, StampedFact } from '../../../shared/cluster/facts';
+import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
+import { refusalInWords } from './voteRefusals';
+import type { TracedMessage } from '../../../shared/results/trace';
+
+/** One thing that happened in a cluster, to go through one after another: a message, or a change in a node. */
+export type Step = {
+  /** When it is to be looked at, on the facts' axis: a message is halfway then. */
+  readonly atMs: number;
+} & (MessageStep | { readonly node: NodeId; readonly change: NodeChange });
+
+type NodeChange = FactOf<'roleChanged' | 'snapshotInstalled'>;
+
+interface MessageStep {
+  readonly message: TracedMessage;
+}
+
+/** In order of time. A lost message counts as long under way as others are. */
+export function stepsOf(messages: readonly TracedMessage[], facts: readonly StampedFact[]): Step[] {
+  const usualMs = usualWayMs(messages);
+  const sent = messages.map((message): Step => {
+    const { sentMs, arrivedMs } = message;
+    return { atMs: (sentMs + (arrivedMs ?? sentMs + usualMs)) / 2, message };
+  });
+  const changes = facts.flatMap(({ atMs, node, fact }): Step[] =>
+    fact.type === 'roleChanged' || fact.type === 'snapshotInstalled' ? [{ atMs, node, change: fact }] : [],
+  );
+  return [...changes, ...sent].sort((a, b) => a.atMs - b.atMs);
+}
+
+/** How long a message is under way, ms: the median of those that arrived. */
+export function usualWayMs(messages: readonly TracedMessage[]): number {
+  const ways = messages.flatMap(({ sentMs, arrivedMs }) => (arrivedMs === null ? [] : [arrivedMs - sentMs]));
+  return ways.sort((a, b) => a - b)[Math.floor(ways.length / 2)] ?? 0;
+}
+
+/** @param facts of all nodes, in order of time: a question is told with its answer, and a refusal with its reason */
+export function stepInWords(step: Step, facts: readonly StampedFact[]): string {
+  return 'message' in step ? messageInWords(step.message, facts) : changeInWords(step.node, step.change);
+}
+
+/** @param facts as for `stepInWords` */
+export function messageInWords(message: TracedMessage, facts: readonly StampedFact[]): string {
+  if (message.arrivedMs === null) return `${said(message, facts)}; it never arrives`;
+  const { kind } = message;
+  return said(message, facts) + (kind === 'preVote' || kind === 'requestVote' ? reply(message, facts) : '');
+}
+
+function said(message: TracedMessage, facts: readonly StampedFact[]): string {
+  const { kind, from, to, term } = message;
+  const [a, b] = [nodeLetter(from), nodeLetter(to)];
+  switch (kind) {
+    case 'preVote':
+      return `${a} asks ${b} whether it would vote for it in term ${term}`;
+    case 'requestVote':
+      return `${a} asks ${b} for its vote in term ${term}`;
+    case 'voteGranted':
+      return causeOf(message, 'voteAnswered', facts)?.fact.preVote === true
+        ? `${a} would vote for ${b} in term ${term}`
+        : `${a} gives ${b} its vote in term ${term}`;
+    case 'voteRefused': {
+      const refused = causeOf(message, 'voteAnswered', facts);
+      const why = refused && refusalInWords(refused, facts);
+      return `${a} refuses ${b} its vote${why === null ? '' : `: ${why}`}`;
+    }
+    case 'heartbeat':
+      return `${a} sends ${b} a heartbeat of term ${term}`;
+    case 'append':
+      return `${a} sends ${b} entries in term ${term}`;
+    case 'appendOk':
+      return `${a} tells ${b} that its log agrees`;
+    case 'appendRefused': {
+      const refused = causeOf(message, 'appendRefused', facts);
+      if (refused === null) return `${a} refuses what ${b} sends: it is in a later term`;
+      return `${a} refuses entries of ${b}: their logs differ at entry ${refused.fact.prevLogIndex}`;
+    }
+    case 'snapshot':
+      return `${a} sends ${b} a part of its snapshot`;
+    case 'snapshotOk':
+      return `${a} tells ${b} that it has that part`;
+    case 'timeoutNow':
+      return `${a} asks ${b} to stand for election at once`;
+    case 'transferRequest':
+      return `${a} asks ${b} for its leadership`;
+  }
+}
+
+type Stamped<T extends Fact['type']> = StampedFact & { readonly fact: FactOf<T> };
+
+/** The fact at its sender that a message tells of. */
+function causeOf<T extends 'voteAnswered' | 'appendRefused'>(
+  { from, to, sentMs }: TracedMessage,
+  type: T,
+  facts: readonly StampedFact[],
+): Stamped<T> | null {
+  const isIt = (stamped: StampedFact): stamped is Stamped<T> => {
+    const { atMs, node, fact } = stamped;
+    if (node !== from || atMs > sentMs || fact.type !== type) return false;
+    return to === ('candidate' in fact ? fact.candidate : fact.leader);
+  };
+  return facts.findLast(isIt) ?? null;
+}
+
+/** What the one who is asked for its vote answers; nothing where that is not known. */
+function reply({ kind, from, to, term, sentMs }: TracedMessage, facts: readonly StampedFact[]): string {
+  const answer = facts.find(
+    ({ atMs, node, fact }) =>
+      atMs >= sentMs &&
+      node === to &&
+      fact.type === 'voteAnswered' &&
+      fact.candidate === from &&
+      fact.preVote === (kind === 'preVote') &&
+      fact.term === term,
+  );
+  if (answer === undefined) return '';
+  const why = refusalInWords(answer, facts);
+  const voter = nodeLetter(to);
+  if (why !== null) return `; ${voter} refuses: ${why}`;
+  return kind === 'preVote' ? `; ${voter} would` : `; ${voter} gives it`;
+}
+
+const WHY_STAND: Readonly<Partial<Record<RoleReason, string>>> = {
+  electionTimeout: 'hears no leader until its timeout ends, and ',
+  campaignRequested: 'is asked to, and ',
+  leadershipTransfer: 'is asked to by its leader, and ',
+  preVoteWon: 'would get a majority, and ',
+};
+
+function changeInWords(node: NodeId, change: NodeChange): string {
+  const who = nodeLetter(node);
+  if (change.type === 'snapshotInstalled')
+    return `${who} has its leader’s snapshot, in place of its log up to entry ${change.index}`;
+  const { role, term, reason } = change;
+  const why = WHY_STAND[reason] ?? '';
+  switch (role) {
+    case 'preCandidate':
+      return `${who} ${why}asks who would vote for it in term ${term + 1}`;
+    case 'candidate':
+      return `${who} ${why}stands for election in term ${term}`;
+    case 'leader':
+      return `${who} has a majority of the votes, and leads term ${term}`;
+    case 'follower':
+      if (reason === 'higherTerm') return `${who} hears of term ${term}, and follows`;
+      if (reason === 'quorumLost') return `${who} hears no majority, and leads no more`;
+      if (reason === 'electionLost') return `${who} is refused by a majority, and waits for its next timeout`;
+      return `${who} follows in term ${term}`;
+  }
+}
+
+const OF_LEADERS: ReadonlySet<MessageKind> = new Set<MessageKind>([
+  'heartbeat',
+  'append',
+  'appendOk',
+  'snapshot',
+  'snapshotOk',
+]);
+
+/** Is it more than what goes on all the time while a leader leads? */
+export function isNotable(step: Step): boolean {
+  return !('message' in step && OF_LEADERS.has(step.message.kind));
+}

@@ -1,0 +1,43 @@
+import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
+import type { StampedFact } from '../../../shared/cluster/facts';
+
+/**
+ * Why a vote was refused, as a clause: "it voted for B in this term". Null for another fact.
+ *
+ * @param facts of all nodes, in order of time
+ */
+export function refusalInWords(refused: StampedFact, facts: readonly StampedFact[]): string | null {
+  const { fact } = refused;
+  if (fact.type !== 'voteAnswered') return null;
+  switch (fact.reason) {
+    case 'granted':
+      return null;
+    case 'staleTerm':
+      return `term ${fact.term} is over for it`;
+    case 'logBehind':
+      return `its own log is more up to date than ${nodeLetter(fact.candidate)}’s`;
+    case 'leaderAlive':
+      return 'it still hears its leader';
+    case 'alreadyVoted': {
+      const voted = votedFor(refused.node, fact.term, refused.atMs, facts);
+      if (voted === null) return 'it has voted in this term';
+      return `it voted for ${voted === refused.node ? 'itself' : nodeLetter(voted)} in this term`;
+    }
+  }
+}
+
+/** Whom a node had voted for in that term by then; null where that is not known. A candidate votes for itself. */
+export function votedFor(
+  node: NodeId,
+  term: number,
+  byMs: number,
+  facts: readonly StampedFact[],
+): NodeId | null {
+  for (const { atMs, node: who, fact } of facts) {
+    if (who !== node || atMs > byMs) continue;
+    if (fact.type === 'roleChanged' && fact.role === 'candidate' && fact.term === term) return node;
+    if (fact.type === 'voteAnswered' && fact.term === term && fact.granted && !fact.preVote)
+      return fact.candidate;
+  }
+  return null;
+}

@@ -1,0 +1,251 @@
+import { defineStore } from 'pinia';
+import { computed, ref, shallowRef } from 'vue';
+import type { RunData } from '../../../shared/results/runs/run';
+import { messageOf } from '../../../shared/basics/errors';
+import type { RelabelSweep, SweepExportKind, SweepInfo } from '../../../shared/sweep/sweepData';
+import type { Sweep } from '../../../shared/sweep/sweep';
+import { useSaving } from '../export/saving';
+import { useLabStore } from '../cluster/labStore';
+import { share } from '../../basics/share';
+import { useMeasurementStore } from '../measurement/measurementStore';
+import { useDeletions } from '../view/deletions';
+import { useToastStore } from '../view/toastStore';
+import type { MetricId } from '../../../shared/results/metrics';
+import { headlinesOf } from '../../../shared/sweep/readings';
+import { reduceSweep, sweepViewOf, type SweepView } from './sweepView';
+
+/** The sweeps: the one that runs, those that wait, those on disk, the one that is open, and its cell whose trials are. */
+export const useSweepStore = defineStore('sweep', () => {
+  const lab = useLabStore();
+  const measuring = useMeasurementStore();
+  const toasts = useToastStore();
+  const saving = useSaving();
+
+  /** The one that runs or was the last to. */
+  const latest = shallowRef<SweepView | null>(null);
+  /** Ids of those that wait for their turn, the next one first. */
+  const queue = shallowRef<readonly string[]>([]);
+  const loaded = shallowRef<SweepView | null>(null);
+  const openId = ref<string | null>(null);
+  const openCell = shallowRef<{ readonly number: number; readonly run: RunData } | null>(null);
+  const list = shallowRef<readonly SweepInfo[] | null>(null);
+  const listProblem = ref<string | null>(null);
+  const starting = ref(false);
+  const metric = ref<MetricId>('split');
+
+  const running = computed(() => latest.value?.state === 'running');
+  const open = computed(() =>
+    openId.value === null
+      ? null
+      : ([latest.value, loaded.value].find((view) => view?.sweepId === openId.value) ?? null),
+  );
+  /** What is open, for the window's address: a sweep, and one of its cells. */
+  const shown = computed<readonly string[]>(() => {
+    if (open.value === null) return [];
+    return [open.value.sweepId, ...(openCell.value === null ? [] : [String(openCell.value.number)])];
+  });
+  /** Why no sweep can be started or resumed now, or null. */
+  const blocked = computed(() => {
+    if (lab.connection.kind !== 'connected') return 'The lab is not connected.';
+    return starting.value ? 'A sweep is starting.' : null;
+  });
+  /** What a sweep that is started now waits for, or null. */
+  const waitsFor = computed(() => {
+    if (running.value || queue.value.length > 0) return 'Waits in the queue: one sweep runs at a time.';
+    return measuring.running ? 'Waits in the queue until the measurement is over.' : null;
+  });
+
+  lab.onFrame(({ sweep, sweepQueue }) => {
+    const waiting = share(queue.value, sweepQueue);
+    if (waiting !== queue.value) {
+      queue.value = waiting;
+      if (waiting.some((sweepId) => infoOf(sweepId) === null)) void readList();
+    }
+    if (sweep === null) return;
+    const before = latest.value;
+    const known = [before, loaded.value].find((view) => view?.sweepId === sweep.sweepId) ?? null;
+    latest.value = reduceSweep(known, sweep);
+    const followed = before !== null && before.sweepId !== sweep.sweepId;
+    if (before?.state === 'running' && (followed || sweep.state !== 'running')) void readList();
+    // The open sweep stays open when another begins; its last cells are on disk.
+    if (followed && openId.value === before.sweepId) {
+      loaded.value = before;
+      void readOpen(before.sweepId);
+    }
+  });
+
+  async function readList(): Promise<void> {
+    try {
+      list.value = await lab.lab().listSweeps();
+      listProblem.value = null;
+    } catch (error) {
+      // The list stays when the lab is gone; a message above it says so.
+      if (list.value === null) listProblem.value = messageOf(error);
+      else if (lab.connection.kind === 'connected') toasts.problem(messageOf(error));
+    }
+  }
+
+  /** The open sweep's entry in the list, with its labels. */
+  const infoOf = (sweepId: string): SweepInfo | null =>
+    list.value?.find((info) => info.sweepId === sweepId) ?? null;
+
+  /** Its present name; until the list is read, the one that it began with. */
+  const nameOf = ({ sweepId, sweep }: Pick<SweepView, 'sweepId' | 'sweep'>): string =>
+    infoOf(sweepId)?.name ?? sweep.name;
+
+  async function relabel(change: RelabelSweep): Promise<void> {
+    await lab.attempt(async (api) => {
+      const changed = await api.relabelSweep(change);
+      list.value = (list.value ?? []).map((info) => (info.sweepId === changed.sweepId ? changed : info));
+    });
+  }
+
+  /** Starts a sweep and opens it; one that has to wait is shown in the queue. */
+  async function start(sweep: Sweep, show?: MetricId): Promise<void> {
+    if (blocked.value !== null) return;
+    const waits = waitsFor.value !== null;
+    starting.value = true;
+    await lab.attempt(async (api) => {
+      const { sweepId } = await api.startSweep(sweep);
+      if (waits) {
+        close();
+        return;
+      }
+      metric.value = show ?? headlinesOf(sweep)[0]?.id ?? 'split';
+      await openSweep(sweepId);
+      void readList();
+    });
+    starting.value = false;
+  }
+
+  const stop = (): Promise<boolean> => lab.attempt((api) => api.stopSweep());
+
+  async function resume(sweepId: string): Promise<void> {
+    if (blocked.value !== null) return;
+    starting.value = true;
+    await lab.attempt((api) => api.resumeSweep(sweepId));
+    starting.value = false;
+  }
+
+  const waits = (sweepId: string): boolean => queue.value.includes(sweepId);
+
+  const queueFirst = (sweepId: string): Promise<boolean> =>
+    lab.attempt((api) => api.queueSweepFirst(sweepId));
+
+  const unqueue = (sweepId: string): Promise<boolean> => lab.attempt((api) => api.unqueueSweep(sweepId));
+
+  /** The sweep that Resume continues: the open one, or else the last that ran here. */
+  const unfinished = computed(
+    () =>
+      [open.value, latest.value].find(
+        (view) => (view?.state === 'stopped' || view?.state === 'failed') && !waits(view.sweepId),
+      ) ?? null,
+  );
+
+  const tellDeleted = useDeletions('sweep', (undoTokens) => void restore(undoTokens));
+
+  async function restore(undoTokens: readonly string[]): Promise<void> {
+    for (const undoToken of undoTokens) await lab.attempt((api) => api.restoreSweep(undoToken));
+    await readList();
+  }
+
+  async function remove({ sweepId, name }: Pick<SweepInfo, 'sweepId' | 'name'>): Promise<void> {
+    await lab.attempt(async (api) => {
+      const { undoToken } = await api.deleteSweep(sweepId);
+      if (latest.value?.sweepId === sweepId) latest.value = null;
+      await readList();
+      tellDeleted(name, undoToken);
+    });
+  }
+
+  /** Reads the open sweep from disk again. */
+  async function readOpen(sweepId: string): Promise<void> {
+    await lab.attempt(async (api) => {
+      const view = sweepViewOf(await api.loadSweep(sweepId));
+      if (openId.value === sweepId) loaded.value = view;
+    });
+  }
+
+  /** Opens one that runs, or one from disk. */
+  async function openSweep(sweepId: string): Promise<void> {
+    await lab.attempt(async (api) => {
+      if (latest.value?.sweepId !== sweepId) loaded.value = sweepViewOf(await api.loadSweep(sweepId));
+      openId.value = sweepId;
+      openCell.value = null;
+    });
+  }
+
+  function close(): void {
+    openId.value = null;
+    openCell.value = null;
+    void readList();
+  }
+
+  async function showCell(number: number): Promise<void> {
+    const sweepId = openId.value;
+    if (sweepId === null) return;
+    const known = open.value?.cells[number] ?? null;
+    // The result of such a cell is beside the map.
+    if (known === null || known.summary.trials === 0) return;
+    await lab.attempt(async (api) => {
+      const run = await api.loadSweepCell({ sweepId, cell: number });
+      if (openId.value === sweepId) openCell.value = { number, run };
+    });
+  }
+
+  /** Opens what `shown` named. */
+  async function show([sweepId, cell]: readonly string[]): Promise<void> {
+    if (sweepId === undefined) {
+      if (openId.value !== null) close();
+      return;
+    }
+    if (openId.value !== sweepId) await openSweep(sweepId);
+    if (cell === undefined) closeCell();
+    else await showCell(Number(cell));
+  }
+
+  function closeCell(): void {
+    openCell.value = null;
+  }
+
+  async function exportAs(kind: SweepExportKind): Promise<void> {
+    const sweepId = openId.value;
+    if (sweepId === null) return;
+    await lab.attempt(async (api) => {
+      await saving.saveOffer(await api.exportSweep({ sweepId, kind }));
+    });
+  }
+
+  return {
+    latest,
+    queue,
+    running,
+    starting,
+    blocked,
+    waitsFor,
+    open,
+    openCell,
+    shown,
+    list,
+    listProblem,
+    metric,
+    readList,
+    infoOf,
+    nameOf,
+    relabel,
+    start,
+    stop,
+    waits,
+    queueFirst,
+    unqueue,
+    unfinished,
+    resume,
+    remove,
+    openSweep,
+    close,
+    show,
+    showCell,
+    closeCell,
+    exportAs,
+  };
+});

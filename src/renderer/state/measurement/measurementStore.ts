@@ -1,0 +1,96 @@
+import { defineStore } from 'pinia';
+import { computed, reactive, ref, shallowRef, watch } from 'vue';
+import type { RunAgreement } from '../../../shared/predict/agreement';
+import { gapInWords } from '../../../shared/cluster/gap';
+import { NOT_IN_SLOW_MOTION } from '../../../shared/cluster/slowMotion';
+import { ownAmong, ownConditionsOf, type OwnConditions } from '../../../shared/experiment/ownConditions';
+import { useLabStore } from '../cluster/labStore';
+import { share } from '../../basics/share';
+import { useScenarioStore } from '../scenario/scenarioStore';
+import { useToastStore } from '../view/toastStore';
+import { requestOf, unfit, DEFAULT_OPTIONS, type MeasurementOptions } from './options';
+import { isRunning, NO_MEASUREMENTS, reduceMeasurements, type Measurements } from './measurement';
+
+/** The measurement on the live cluster: its options, its progress, and the one before it. */
+export const useMeasurementStore = defineStore('measurement', () => {
+  const lab = useLabStore();
+  const scenarios = useScenarioStore();
+  const toasts = useToastStore();
+  const known = shallowRef<Measurements>(NO_MEASUREMENTS);
+  const options = reactive<MeasurementOptions>({ ...DEFAULT_OPTIONS });
+  const starting = ref(false);
+
+  lab.onFrame((frame) => {
+    if (frame.measure === null) return;
+    const wasRunning = isRunning(known.value.current);
+    known.value = reduceMeasurements(known.value, frame.measure);
+    const { current } = known.value;
+    if (wasRunning && current?.state === 'failed')
+      toasts.problem(`The measurement has ended: ${current.problem ?? 'for an unknown reason'}`);
+  });
+
+  /** Null for a run with nothing to compare it with. */
+  const agreements = shallowRef<ReadonlyMap<string, RunAgreement | null>>(new Map());
+
+  /** Holds a run against the model, once; not during a measurement, whose processors it would take. */
+  async function compare(runId: string): Promise<void> {
+    if (isRunning(known.value.current) || agreements.value.has(runId)) return;
+    await lab.attempt(async (api) => {
+      const agreement = await api.agreement(runId);
+      agreements.value = new Map(agreements.value).set(runId, agreement);
+    });
+  }
+
+  /** How a run compares with the model; null when that is not known, or not yet. */
+  const agreementOf = (runId: string | undefined): RunAgreement | null =>
+    runId === undefined ? null : (agreements.value.get(runId) ?? null);
+
+  watch(
+    () => {
+      const { current } = known.value;
+      return current === null || isRunning(current) || current.done === 0 ? null : current.runId;
+    },
+    (runId) => {
+      if (runId !== null) void compare(runId);
+    },
+  );
+
+  const current = computed(() => known.value.current);
+  const before = computed(() => known.value.before);
+  const running = computed(() => isRunning(known.value.current));
+  /**
+   * Conditions of single nodes and links, which a measurement keeps. While one runs, those that it began with: its own
+   * faults do not count. Null without a cluster.
+   */
+  const own = computed<OwnConditions | null>((last) => {
+    const run = known.value.current;
+    if (isRunning(run) && run !== null) return share(last, ownAmong(run.experiment.conditions));
+    return lab.running === null ? null : share(last, ownConditionsOf(lab.running));
+  });
+  /** Why nothing can be measured now, or null. */
+  const blocked = computed(() => whyNot(options));
+
+  function whyNot(wanted: MeasurementOptions): string | null {
+    if (lab.connection.kind !== 'connected') return 'The lab is not connected.';
+    const cluster = lab.running;
+    if (cluster === null) return 'No cluster is running.';
+    if (scenarios.progress !== null) return 'A scenario is open: leave it to measure.';
+    if (cluster.slowdown > 1) return NOT_IN_SLOW_MOTION;
+    return gapInWords(cluster.nodes) ?? unfit(wanted, cluster.settings);
+  }
+
+  /**
+   * @param wanted what to measure; by default the chosen options. The lab itself judges others: they may be for a
+   *   cluster that has just started, and that no frame has shown yet
+   */
+  async function start(wanted: MeasurementOptions = options): Promise<void> {
+    if ((wanted === options && blocked.value !== null) || running.value || starting.value) return;
+    starting.value = true;
+    await lab.attempt((api) => api.measure(requestOf(wanted)));
+    starting.value = false;
+  }
+
+  const stop = (): Promise<boolean> => lab.attempt((api) => api.stopMeasure());
+
+  return { options, current, before, running, starting, own, blocked, agreementOf, compare, start, stop };
+});

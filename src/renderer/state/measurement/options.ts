@@ -1,0 +1,93 @@
+import type { Distribution } from '../../../shared/delays/distribution';
+import type { MeasurementRequest } from '../../../shared/contract/measurement';
+import { DEFAULT_OBSERVE_MS, DEFAULT_OUTAGE_MS, type CrashMode } from '../../../shared/experiment/experiment';
+import { KIND_TRAITS, KIND_WORDS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
+import { plural } from '../../../shared/basics/format';
+import { whyNoLeader } from '../../../shared/experiment/participants';
+import {
+  halfWidthInWords,
+  DEFAULT_MIN_TRIALS,
+  type Precision,
+  type PrecisionOf,
+} from '../../../shared/experiment/precision';
+import type { ClusterSettings } from '../../../shared/cluster/settings';
+import { hasClients } from '../../../shared/cluster/load';
+
+/** When a measurement ends: after a number of trials, or once a result is precise enough. */
+export type Until = 'trials' | PrecisionOf;
+
+/** What to measure. The numbers of the other kinds are kept for changing back. */
+export interface MeasurementOptions {
+  kind: ExperimentKind;
+  until: Until;
+  trials: number;
+  /** With any end but a number of trials. */
+  mostTrials: number;
+  /** Of the split-vote rate's interval. */
+  halfWidth: number;
+  /** Of a quantile's interval. */
+  halfWidthMs: number;
+  crash: CrashMode;
+  outageMs: number;
+  observeMs: number;
+  seed: number;
+  /** What a durable write takes at least; absent: as long as the disk needs. */
+  persist?: Distribution;
+}
+
+export const DEFAULT_OPTIONS: Readonly<MeasurementOptions> = {
+  kind: 'leader-crash',
+  until: 'trials',
+  trials: 100,
+  mostTrials: 5000,
+  halfWidth: 0.02,
+  halfWidthMs: 5,
+  crash: 'kill',
+  outageMs: DEFAULT_OUTAGE_MS,
+  observeMs: DEFAULT_OBSERVE_MS,
+  seed: 1,
+};
+
+/** What one asks the lab for: only what the kind has. */
+export function requestOf(options: MeasurementOptions): MeasurementRequest {
+  const { kind, trials, mostTrials, crash, outageMs, observeMs, seed, persist } = options;
+  const { outage, observes } = KIND_TRAITS[kind];
+  const precision = precisionOf(options);
+  return {
+    kind,
+    ...(precision === null ? { trials } : { trials: mostTrials, precision }),
+    crash: kind === 'leader-crash' ? crash : 'kill',
+    seed,
+    ...(persist === undefined ? {} : { environment: { persist } }),
+    ...(outage ? { outageMs } : {}),
+    ...(observes ? { observeMs } : {}),
+  };
+}
+
+/** Null if a number of trials is the end, or without elections to be precise about. */
+export function precisionOf({ kind, until, halfWidth, halfWidthMs }: MeasurementOptions): Precision | null {
+  if (until === 'trials' || !KIND_TRAITS[kind].elects) return null;
+  const minTrials = DEFAULT_MIN_TRIALS;
+  return until === 'split' ? { halfWidth, minTrials } : { downtime: until, halfWidthMs, minTrials };
+}
+
+/** What to measure, in words: "100 leader crashes", "leader crashes to ± 2.0%". */
+export function taskInWords(options: MeasurementOptions): string {
+  const { trial } = KIND_WORDS[options.kind];
+  const precision = precisionOf(options);
+  return precision === null
+    ? plural(options.trials, ...trial)
+    : `${trial[1]} to ${halfWidthInWords(precision)}`;
+}
+
+/** Why a cluster cannot be measured so, or null. */
+export function unfit(
+  { kind }: Pick<MeasurementOptions, 'kind'>,
+  cluster: Pick<ClusterSettings, 'nodes' | 'loss' | 'clientLoadPerSecond' | 'clients'>,
+): string | null {
+  if (cluster.nodes < 3 && KIND_TRAITS[kind].struck)
+    return 'With fewer than three nodes no majority is left after a crash: measure cold starts, or a steady cluster.';
+  if (kind === 'workload' && !hasClients(cluster))
+    return 'A workload needs clients: set a client load first.';
+  return whyNoLeader(kind, cluster);
+}

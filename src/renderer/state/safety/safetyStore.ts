@@ -1,0 +1,103 @@
+import { defineStore } from 'pinia';
+import { computed, ref, shallowRef } from 'vue';
+import { textOfFile } from '../../../shared/basics/decodeText';
+import { messageOf } from '../../../shared/basics/errors';
+import type { SafetyCounts, SafetyReport } from '../../../shared/safety/safetyReport';
+import { asTrace } from '../../../shared/safety/traceFormat';
+import { MAX_TRACE_BYTES, type TraceView } from '../../../shared/safety/traceView';
+import { PROPERTIES, type Violation } from '../../../shared/safety/violation';
+import { useSaving } from '../export/saving';
+import { useLabStore } from '../cluster/labStore';
+import { useMomentStore } from '../cluster/momentStore';
+
+/** What is checked: the running cluster all the time, and traces that people open. */
+export const useSafetyStore = defineStore('safety', () => {
+  const lab = useLabStore();
+  const moment = useMomentStore();
+  const { saveFile } = useSaving();
+  const counts = shallowRef<SafetyCounts | null>(null);
+  const open = ref(false);
+  const ofCluster = shallowRef<SafetyReport | null>(null);
+  const trace = shallowRef<TraceView | null>(null);
+  const isReading = ref(false);
+  const problem = ref<string | null>(null);
+
+  const report = computed(() => trace.value?.report ?? ofCluster.value);
+
+  lab.onFrame(({ safety, nowMs }) => {
+    const before = counts.value?.violations ?? 0;
+    // Together with the other figures: each new number has the page laid out again.
+    if (lab.view.figuresAtMs === nowMs || safety?.violations !== counts.value?.violations)
+      counts.value = safety;
+    if ((safety?.violations ?? 0) > before) void stopAtNewest(before);
+  });
+
+  /** Asks for all that was checked of the cluster until now. */
+  async function renew(): Promise<void> {
+    ofCluster.value = await lab
+      .lab()
+      .safetyReport()
+      .catch(() => null);
+  }
+
+  /** The view stops where a violation is seen first; one that is paused already stays where a person wants it. */
+  async function stopAtNewest(known: number): Promise<void> {
+    await renew();
+    const violation = ofCluster.value?.violations[known];
+    if (violation !== undefined && !lab.viewPaused) showMoment(violation);
+  }
+
+  /** Null where that is more than the last minute ago, or not known. */
+  function momentOf({ events }: Violation): number | null {
+    const times = events.flatMap(({ atMs }) => (atMs === undefined ? [] : [atMs]));
+    return times.length === 0 ? null : Math.max(...times);
+  }
+
+  function showMoment(violation: Violation): void {
+    const atMs = momentOf(violation);
+    if (atMs === null) return;
+    open.value = false;
+    moment.pauseAt(atMs, `${PROPERTIES[violation.property].name} is violated: ${violation.text}.`);
+  }
+
+  async function checkFile(file: File): Promise<void> {
+    problem.value = null;
+    if (file.size > MAX_TRACE_BYTES) {
+      problem.value = `${file.name} has more than 16 MB. Check it in a terminal: raft-lab check ${file.name}`;
+      return;
+    }
+    isReading.value = true;
+    try {
+      trace.value = await lab.lab().checkTrace({ fileName: file.name, text: await textOfFile(file) });
+    } catch (error) {
+      problem.value = messageOf(error);
+    }
+    isReading.value = false;
+  }
+
+  function closeTrace(): void {
+    trace.value = null;
+    problem.value = null;
+  }
+
+  /** The events that show it, as a trace. */
+  function save({ property, events }: Violation): void {
+    const content = new Blob([asTrace(events)], { type: 'application/jsonl' });
+    saveFile(`${property}.jsonl`, content, null);
+  }
+
+  return {
+    counts,
+    open,
+    report,
+    trace,
+    isReading,
+    problem,
+    renew,
+    momentOf,
+    showMoment,
+    checkFile,
+    closeTrace,
+    save,
+  };
+});

@@ -1,0 +1,73 @@
+import { defineStore } from 'pinia';
+import { ref, watchEffect } from 'vue';
+import type { NodeId } from '../../../shared/basics/ids';
+
+export const SCREEN_NAMES = ['live', 'experiments', 'advisor', 'reference', 'runs'] as const;
+export type Screen = (typeof SCREEN_NAMES)[number];
+export type Theme = 'system' | 'light' | 'dark';
+
+/** What stands below the cluster on the Live screen. */
+export type LowerRow = 'charts' | 'logs';
+
+const THEME_KEY = 'raft-lab.theme';
+const LOWER_ROW_KEY = 'raft-lab.lower-row';
+
+/** What is open, selected and chosen in the window itself. */
+export const useViewStore = defineStore('view', () => {
+  const screen = ref<Screen>('live');
+  const selectedNode = ref<NodeId | null>(null);
+  const keysOpen = ref(false);
+  const paletteOpen = ref(false);
+  const eventsOpen = ref(false);
+  const partitionOpen = ref(false);
+  const theme = ref<Theme>(rememberedTheme());
+  const lowerRow = ref<LowerRow>(remembered(LOWER_ROW_KEY) === 'logs' ? 'logs' : 'charts');
+
+  watchEffect(() => {
+    if (theme.value === 'system') delete document.documentElement.dataset['theme'];
+    else document.documentElement.dataset['theme'] = theme.value;
+    remember(THEME_KEY, theme.value);
+  });
+  watchEffect(() => {
+    remember(LOWER_ROW_KEY, lowerRow.value);
+  });
+
+  /** A second time on the same node lets go of it. */
+  function selectNode(id: NodeId | null): void {
+    selectedNode.value = selectedNode.value === id ? null : id;
+  }
+
+  return {
+    screen,
+    selectedNode,
+    keysOpen,
+    paletteOpen,
+    eventsOpen,
+    partitionOpen,
+    theme,
+    lowerRow,
+    selectNode,
+  };
+});
+
+function rememberedTheme(): Theme {
+  const word = remembered(THEME_KEY);
+  return word === 'light' || word === 'dark' ? word : 'system';
+}
+
+/** Storage may be refused (private windows); a choice then lasts as long as the window. */
+function remembered(key: string): string | null {
+  try {
+    return localStorage.getItem(key);
+  } catch {
+    return null;
+  }
+}
+
+function remember(key: string, choice: string): void {
+  try {
+    localStorage.setItem(key, choice);
+  } catch {
+    // Nothing depends on it.
+  }
+}
