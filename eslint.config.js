@@ -1,10 +1,11 @@
+import { posix } from 'node:path';
 import prettier from 'eslint-config-prettier';
 import vue from 'eslint-plugin-vue';
 import tseslint from 'typescript-eslint';
 
 /**
  * The house's arrows (see docs/architecture.md): each part of src may import only itself and the parts named here, and
- * within src/shared and src/lab each folder only the folders before it.
+ * within src/shared, src/lab and src/renderer each folder only the folders before it.
  */
 const parts = {
   shared: [],
@@ -55,6 +56,39 @@ const folders = {
     'replay',
     'report',
   ],
+  renderer: [
+    'basics',
+    ...[
+      'view',
+      'cluster',
+      'export',
+      'scenario',
+      'logs',
+      'safety',
+      'measurement',
+      'timeline',
+      'tuning',
+      'runs',
+      'experiments',
+      'advisor',
+      'reference',
+    ].map((name) => `state/${name}`),
+    'actions',
+    ...[
+      'ui',
+      'labels',
+      'charts',
+      'measurement',
+      'ring',
+      'logs',
+      'timeline',
+      'safety',
+      'scenario',
+      'tuning',
+    ].map((name) => `widgets/${name}`),
+    ...['live', 'runs', 'experiments', 'advisor', 'reference'].map((name) => `screens/${name}`),
+    'shell',
+  ],
 };
 
 /**
@@ -79,15 +113,15 @@ const arrows = Object.entries(parts).flatMap(([part, allowed]) => {
   return [
     rule([`src/${part}/**/*.{ts,vue}`], outside),
     ...(folders[part] ?? []).flatMap((folder, place, all) => {
-      const later = all.slice(place + 1);
+      const later = all.slice(place + 1).map((other) => posix.relative(folder, other).replaceAll('.', '\\.'));
       const from = `src/${part}/${folder}`;
       const patterns = (up) => [
         ...outside,
         ...refused(from, later, 'may import only folders before it.', up),
       ];
       return [
-        rule([`${from}/*.ts`], patterns('\\.\\./')),
-        rule([`${from}/*/*.ts`], patterns('\\.\\./\\.\\./')),
+        rule([`${from}/*.{ts,vue}`], patterns('')),
+        rule([`${from}/*/*.{ts,vue}`], patterns('\\.\\./')),
       ];
     }),
   ];

@@ -3,7 +3,7 @@ import { X } from '@lucide/vue';
 import { computed, nextTick, useTemplateRef, watch } from 'vue';
 import type { LabEventKind } from '../../shared/cluster/labEvent';
 import { nodeLetter } from '../../shared/basics/ids';
-import { colourToken } from '../colours';
+import { colourToken } from '../widgets/ui/colours';
 import { plural } from '../basics/format';
 import { useLabStore } from '../state/cluster/labStore';
 import EventTime from './EventTime.vue';

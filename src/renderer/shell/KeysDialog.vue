@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { keyCap, type LabAction } from '../actions/action';
 import { useActions } from '../actions/useActions';
-import UiDialog from '../ui/UiDialog.vue';
+import UiDialog from '../widgets/ui/UiDialog.vue';
 import { PLACE_KEYS } from './placeKeys';
 import { useViewStore } from '../state/view/viewStore';
 

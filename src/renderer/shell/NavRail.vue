@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Keyboard, Monitor, Moon, Sun } from '@lucide/vue';
 import { computed } from 'vue';
-import UiTip from '../ui/UiTip.vue';
+import UiTip from '../widgets/ui/UiTip.vue';
 import { SCREENS } from './screens';
 import { useViewStore, type Theme } from '../state/view/viewStore';
 

@@ -6,8 +6,8 @@ import { drawLoop } from '../basics/drawLoop';
 import { count, duration } from '../basics/format';
 import { useLabStore } from '../state/cluster/labStore';
 import { useMeasurementStore } from '../state/measurement/measurementStore';
-import SafetyItem from '../safety/SafetyItem.vue';
-import UiTip from '../ui/UiTip.vue';
+import SafetyItem from '../widgets/safety/SafetyItem.vue';
+import UiTip from '../widgets/ui/UiTip.vue';
 import EventTime from './EventTime.vue';
 import { useViewStore } from '../state/view/viewStore';
 

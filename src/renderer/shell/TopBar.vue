@@ -4,13 +4,13 @@ import { computed } from 'vue';
 import { nodeLetter } from '../../shared/basics/ids';
 import { SYSTEMS } from '../../shared/systems';
 import { useActions } from '../actions/useActions';
-import { colourToken } from '../colours';
+import { colourToken } from '../widgets/ui/colours';
 import { useLabStore } from '../state/cluster/labStore';
-import ExportControl from '../measurement/ExportControl.vue';
-import MeasurementControl from '../measurement/MeasurementControl.vue';
-import ActionButton from '../ui/ActionButton.vue';
-import UiTip from '../ui/UiTip.vue';
-import SlowMotionBadge from '../live/SlowMotionBadge.vue';
+import ExportControl from '../widgets/measurement/ExportControl.vue';
+import MeasurementControl from '../widgets/measurement/MeasurementControl.vue';
+import ActionButton from '../widgets/ui/ActionButton.vue';
+import UiTip from '../widgets/ui/UiTip.vue';
+import SlowMotionBadge from './SlowMotionBadge.vue';
 import FaultsMenu from './FaultsMenu.vue';
 
 /** What runs, who leads, and the four things people do most. */

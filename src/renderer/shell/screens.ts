@@ -1,10 +1,10 @@
 import { BookOpenCheck, Compass, Grid3x3, History, Radio } from '@lucide/vue';
 import { type Component } from 'vue';
-import AdvisorView from '../advisor/AdvisorView.vue';
-import ExperimentsView from '../experiments/ExperimentsView.vue';
-import LiveView from '../live/LiveView.vue';
-import ReferenceView from '../reference/ReferenceView.vue';
-import RunsView from '../runs/RunsView.vue';
+import AdvisorView from '../screens/advisor/AdvisorView.vue';
+import ExperimentsView from '../screens/experiments/ExperimentsView.vue';
+import LiveView from '../screens/live/LiveView.vue';
+import ReferenceView from '../screens/reference/ReferenceView.vue';
+import RunsView from '../screens/runs/RunsView.vue';
 import type { Screen } from '../state/view/viewStore';
 
 export interface ScreenEntry {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { advicePoints } from '../../../src/renderer/advisor/advicePoints';
-import { cellAt, cornerOf, mapGrid, middleOf } from '../../../src/renderer/advisor/mapGrid';
+import { advicePoints } from '../../../src/renderer/screens/advisor/advicePoints';
+import { cellAt, cornerOf, mapGrid, middleOf } from '../../../src/renderer/screens/advisor/mapGrid';
 import { FIRST_ENVIRONMENT, environmentOf } from '../../../src/renderer/state/advisor/environment';
 import { fakeAdvice } from '../fakeAdvice';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Colours } from '../../../src/renderer/colours';
-import { drawTimePlot, type TimeLine, type TimePicture } from '../../../src/renderer/charts/timePlot';
+import type { Colours } from '../../../src/renderer/widgets/ui/colours';
+import { drawTimePlot, type TimeLine, type TimePicture } from '../../../src/renderer/widgets/charts/timePlot';
 
 const COLOURS: Colours = {
   surface: 'surface',

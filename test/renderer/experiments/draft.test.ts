@@ -10,10 +10,10 @@ import {
   withFrame,
   type SweepDraft,
 } from '../../../src/renderer/state/experiments/draft';
-import { estimateInWords, estimateMs } from '../../../src/renderer/experiments/estimate';
+import { estimateInWords, estimateMs } from '../../../src/renderer/screens/experiments/estimate';
 import { SWEEP_PRESETS } from '../../../src/renderer/state/experiments/sweepPresets';
 import { retuneOf } from '../../../src/renderer/state/cluster/draft';
-import { fileNameOf, sweepFile } from '../../../src/renderer/experiments/sweepFile';
+import { fileNameOf, sweepFile } from '../../../src/renderer/screens/experiments/sweepFile';
 import { formatDistribution } from '../../../src/shared/delays/distribution';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { EXPERIMENT_KINDS } from '../../../src/shared/experiment/experimentKinds';

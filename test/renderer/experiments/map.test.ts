@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { moveWithin } from '../../../src/renderer/experiments/mapKeys';
-import { fits, labelStep, mapLayout } from '../../../src/renderer/experiments/mapLayout';
-import { colourAt, inkAt } from '../../../src/renderer/experiments/cellLook';
+import { moveWithin } from '../../../src/renderer/screens/experiments/mapKeys';
+import { fits, labelStep, mapLayout } from '../../../src/renderer/screens/experiments/mapLayout';
+import { colourAt, inkAt } from '../../../src/renderer/screens/experiments/cellLook';
 
 describe('keys on a map', () => {
   const panels = [

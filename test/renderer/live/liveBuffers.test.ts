@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { MessageTrace } from '../../../src/shared/cluster/control/toLab';
-import { COMMIT_MODES, commitLines } from '../../../src/renderer/charts/commitLines';
+import { COMMIT_MODES, commitLines } from '../../../src/renderer/widgets/charts/commitLines';
 import { LiveBuffers, SHOWN_MS, type LiveSamples } from '../../../src/renderer/state/cluster/liveBuffers';
 import {
   DRAW_BEHIND_MS,

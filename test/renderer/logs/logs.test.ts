@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import type { CommandOutcome } from '../../../src/shared/cluster/clientCommand';
 import type { EntryView, LogsView, NodeLog } from '../../../src/shared/cluster/logView';
 import { isOperation, shortCommand } from '../../../src/shared/cluster/commandWords';
-import { holdersOf } from '../../../src/renderer/logs/entryHolders';
+import { holdersOf } from '../../../src/renderer/widgets/logs/entryHolders';
 import { cellAt, firstInView, rangeFor } from '../../../src/renderer/state/logs/logWindow';
 import { outcomeInWords } from '../../../src/shared/cluster/outcomeWords';
-import { TermColours } from '../../../src/renderer/logs/termColours';
+import { TermColours } from '../../../src/renderer/widgets/logs/termColours';
 
 const set = (key: string, value: string, term = 1): EntryView => ({
   term,

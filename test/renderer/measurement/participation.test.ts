@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { participationOf } from '../../../src/renderer/measurement/participation';
+import { participationOf } from '../../../src/renderer/widgets/measurement/participation';
 import { DEFAULT_CONDITIONS } from '../../../src/shared/experiment/conditions';
 
 describe('who takes part, beside Measure', () => {

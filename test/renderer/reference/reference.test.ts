@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from 'vitest';
 import { FIGURE_16_LINES } from '../../../src/shared/reference/figure16';
 import type { Figure16Comparison } from '../../../src/shared/reference/reference';
-import { lookOf } from '../../../src/renderer/reference/lineLook';
-import { figure16Verdict, overall, thesisWanVerdict } from '../../../src/renderer/reference/words';
+import { lookOf } from '../../../src/renderer/screens/reference/lineLook';
+import { figure16Verdict, overall, thesisWanVerdict } from '../../../src/renderer/screens/reference/words';
 import { click, oneWindow, settle, type OpenWindow } from '../support';
 
 const { start, opened } = oneWindow();

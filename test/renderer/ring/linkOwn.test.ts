@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LinkSnapshot } from '../../../src/shared/cluster/clusterSnapshot';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
-import { directionOf, linkValues, ownCondition } from '../../../src/renderer/ring/linkOwn';
+import { directionOf, linkValues, ownCondition } from '../../../src/renderer/widgets/ring/linkOwn';
 
 const settings = { ...DEFAULT_SETTINGS, latency: { kind: 'fixed', ms: 15 }, loss: 0.07 } as const;
 const fast = { kind: 'fixed', ms: 1 } as const;

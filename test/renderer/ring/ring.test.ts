@@ -1,13 +1,25 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterSnapshot, LinkSnapshot } from '../../../src/shared/cluster/clusterSnapshot';
 import { serverIds } from '../../../src/shared/basics/ids';
-import { shapeOf, timeoutLeft } from '../../../src/renderer/ring/drawRing';
-import { drawnLinks, groupsOf, isolatedNodes } from '../../../src/renderer/ring/linkFaults';
-import { inspectorCorner, inspectorPlace, ownRows } from '../../../src/renderer/ring/inspectorPlace';
-import { ARC_GAP_PX, ringBeside, ringLayout, wordsBox, type Corner } from '../../../src/renderer/ring/layout';
-import { cutSummary, linkLines } from '../../../src/renderer/ring/linkLines';
-import { describeNode, learnt, nodeState, votersOf, votesOf } from '../../../src/renderer/ring/nodeLook';
-import { dragAction, linkMenu, nodeLinksMenu, nodeMenu } from '../../../src/renderer/ring/ringMenu';
+import { shapeOf, timeoutLeft } from '../../../src/renderer/widgets/ring/drawRing';
+import { drawnLinks, groupsOf, isolatedNodes } from '../../../src/renderer/widgets/ring/linkFaults';
+import { inspectorCorner, inspectorPlace, ownRows } from '../../../src/renderer/widgets/ring/inspectorPlace';
+import {
+  ARC_GAP_PX,
+  ringBeside,
+  ringLayout,
+  wordsBox,
+  type Corner,
+} from '../../../src/renderer/widgets/ring/layout';
+import { cutSummary, linkLines } from '../../../src/renderer/widgets/ring/linkLines';
+import {
+  describeNode,
+  learnt,
+  nodeState,
+  votersOf,
+  votesOf,
+} from '../../../src/renderer/widgets/ring/nodeLook';
+import { dragAction, linkMenu, nodeLinksMenu, nodeMenu } from '../../../src/renderer/widgets/ring/ringMenu';
 import { FakeLab } from '../fakeLab';
 
 const nodes = (n: number) => serverIds(n).map((id) => ({ id }));

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { lanesOf } from '../../../src/renderer/safety/eventLanes';
+import { lanesOf } from '../../../src/renderer/widgets/safety/eventLanes';
 import type { ClientEvent } from '../../../src/shared/safety/clientEvent';
 import { click, oneWindow, settle } from '../support';
 

@@ -17,7 +17,7 @@ import {
   timeLeft,
 } from '../../../src/renderer/basics/format';
 import { matching } from '../../../src/renderer/shell/matching';
-import { meaningOf, pressOf, type KeyPress } from '../../../src/renderer/shortcuts';
+import { meaningOf, pressOf, type KeyPress } from '../../../src/renderer/actions/shortcuts';
 import { wilson } from '../../../src/shared/basics/proportion';
 
 describe('numbers for people', () => {

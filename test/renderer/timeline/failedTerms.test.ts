@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { replayTrial } from '../../../src/lab/replay/replayTrial';
-import { failedTermsOf } from '../../../src/renderer/timeline/failedTerms';
+import { failedTermsOf } from '../../../src/renderer/widgets/timeline/failedTerms';
 import type { StampedFact } from '../../../src/shared/cluster/facts';
 import type { TrialRecord } from '../../../src/shared/results/trialRecord';
 import type { TrialTrace } from '../../../src/shared/results/trace';

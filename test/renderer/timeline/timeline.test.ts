@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { nodeLetter } from '../../../src/shared/basics/ids';
-import { messageWords, shownMessages } from '../../../src/renderer/timeline/arrows';
-import { marksOf, phasesOf, spansOf } from '../../../src/renderer/timeline/lanes';
-import { panned, tickWords, ticksOf, zoomed } from '../../../src/renderer/timeline/viewport';
+import { messageWords, shownMessages } from '../../../src/renderer/widgets/timeline/arrows';
+import { marksOf, phasesOf, spansOf } from '../../../src/renderer/widgets/timeline/lanes';
+import { panned, tickWords, ticksOf, zoomed } from '../../../src/renderer/widgets/timeline/viewport';
 import { threeServers } from './trace';
 
 describe('a lane', () => {

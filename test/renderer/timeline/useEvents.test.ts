@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { shallowRef } from 'vue';
 import { replayTrial } from '../../../src/lab/replay/replayTrial';
-import { useEvents } from '../../../src/renderer/timeline/useEvents';
+import { useEvents } from '../../../src/renderer/widgets/timeline/useEvents';
 import type { TrialTrace } from '../../../src/shared/results/trace';
 import { simulated } from '../../lab/simulation/experiments';
 import { threeServers } from './trace';

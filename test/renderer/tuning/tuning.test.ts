@@ -10,7 +10,7 @@ import {
   withRange,
   type Draft,
 } from '../../../src/renderer/state/cluster/draft';
-import { predictionRows, spuriousRow } from '../../../src/renderer/tuning/predictionRows';
+import { predictionRows, spuriousRow } from '../../../src/renderer/widgets/tuning/predictionRows';
 import { predictedSplitShare } from '../../../src/shared/predict/agreement';
 import { Predictor } from '../../../src/renderer/state/tuning/predictor';
 import { wilson } from '../../../src/shared/basics/proportion';

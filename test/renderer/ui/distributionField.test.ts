@@ -1,6 +1,6 @@
 import { flushPromises, mount } from '@vue/test-utils';
 import { describe, expect, it } from 'vitest';
-import DistributionField from '../../../src/renderer/ui/DistributionField.vue';
+import DistributionField from '../../../src/renderer/widgets/ui/DistributionField.vue';
 import type { Distribution } from '../../../src/shared/delays/distribution';
 
 function field(modelValue: Distribution) {

@@ -1,7 +1,7 @@
 import { mount } from '@vue/test-utils';
 import { describe, expect, it } from 'vitest';
 import { defineComponent } from 'vue';
-import NumberField from '../../../src/renderer/ui/NumberField.vue';
+import NumberField from '../../../src/renderer/widgets/ui/NumberField.vue';
 
 const UiTip = defineComponent({
   inheritAttrs: false,

@@ -1,0 +1,39 @@
+<script setup lang="ts">
+import { RefreshCw, Square } from '@lucide/vue';
+import { useAdvisorStore } from '../../state/advisor/advisorStore';
+import EnvironmentFields from './EnvironmentFields.vue';
+import GoalFields from './GoalFields.vue';
+
+/** The goals and the environment. Every change asks for new advice. */
+const advisor = useAdvisorStore();
+</script>
+
+<template>
+  <section class="card form" aria-label="Goals and environment">
+    <GoalFields v-model="advisor.goal" />
+    <EnvironmentFields v-model="advisor.form" />
+    <span class="space"></span>
+    <button v-if="advisor.busy" type="button" class="button" @click="advisor.stop()">
+      <Square :size="13" aria-hidden="true" />Stop
+    </button>
+    <button v-else type="button" class="button" @click="advisor.ask()">
+      <RefreshCw :size="14" aria-hidden="true" />Ask again
+    </button>
+  </section>
+</template>
+
+<style scoped>
+.form {
+  --field-width: 104px;
+
+  display: flex;
+  flex-direction: column;
+  gap: clamp(7px, 1.1vh, 12px);
+  padding: 11px 14px 13px;
+  overflow-y: auto;
+}
+
+.space {
+  flex: 1;
+}
+</style>

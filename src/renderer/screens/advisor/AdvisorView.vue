@@ -1,0 +1,140 @@
+<script setup lang="ts">
+import { Compass, LoaderCircle } from '@lucide/vue';
+import { onMounted } from 'vue';
+import AdviceCard from './AdviceCard.vue';
+import AdviceMap from './AdviceMap.vue';
+import AdvisorForm from './AdvisorForm.vue';
+import { useAdvisorStore } from '../../state/advisor/advisorStore';
+import SystemTabs from './SystemTabs.vue';
+import { useMeasurementStore } from '../../state/measurement/measurementStore';
+
+/** From goals and an environment to a range and a heartbeat, with the evidence and in each system's own keys. */
+const advisor = useAdvisorStore();
+const measure = useMeasurementStore();
+onMounted(() => {
+  advisor.open();
+});
+</script>
+
+<template>
+  <div class="advisor">
+    <AdvisorForm />
+    <div class="result" :aria-busy="advisor.busy">
+      <p v-if="advisor.busy && advisor.advice !== null" class="floating busy" role="status">
+        <LoaderCircle :size="14" class="turning" aria-hidden="true" />Simulating elections…
+      </p>
+      <div v-if="advisor.advice !== null" class="answer" :class="{ stale: advisor.stale || advisor.busy }">
+        <AdviceCard :advice="advisor.advice" />
+        <AdviceMap :advice="advisor.advice" />
+        <SystemTabs :advice="advisor.advice" />
+      </div>
+      <section v-else class="card empty">
+        <template v-if="advisor.busy">
+          <LoaderCircle :size="26" class="turning" aria-hidden="true" />
+          <p role="status">Simulating elections over many ranges. This takes a few seconds.</p>
+        </template>
+        <template v-else>
+          <Compass :size="26" aria-hidden="true" />
+          <p v-if="measure.running">
+            A measurement is running, and simulating would disturb it. The answer comes when it is over, or
+            now when you press Ask again.
+          </p>
+          <p v-else>Set your goals and your environment on the left, then press Ask again.</p>
+        </template>
+      </section>
+      <p v-if="advisor.problem" class="floating problem" role="alert">{{ advisor.problem }}</p>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.advisor {
+  display: grid;
+  flex: 1;
+  grid-template-columns: clamp(280px, 23vw, 330px) minmax(0, 1fr);
+  gap: var(--gap);
+  min-height: 0;
+  padding: var(--gap);
+}
+
+.result {
+  position: relative;
+  display: flex;
+  min-width: 0;
+  min-height: 0;
+}
+
+.answer {
+  display: grid;
+  flex: 1;
+  grid-template: minmax(0, 1fr) clamp(190px, 31vh, 300px) / minmax(0, 1.42fr) minmax(0, 1fr);
+  grid-template-areas: 'advice map' 'systems systems';
+  gap: var(--gap);
+  min-width: 0;
+  min-height: 0;
+}
+
+.answer > :deep(*) {
+  transition: opacity var(--calm);
+}
+
+/* Text stays readable while it is typed. */
+.answer.stale > :deep(:not(:focus-within)) {
+  opacity: 0.55;
+}
+
+.answer :deep(.systems) {
+  grid-area: systems;
+}
+
+.empty {
+  display: grid;
+  flex: 1;
+  place-content: center;
+  justify-items: center;
+  gap: 12px;
+  padding: 20px;
+  color: var(--text-soft);
+}
+
+.empty p {
+  max-width: 60ch;
+  text-align: center;
+  text-wrap: balance;
+}
+
+.busy,
+.problem {
+  position: absolute;
+  top: 10px;
+  right: 12px;
+  z-index: 5;
+  display: flex;
+  align-items: center;
+  gap: 7px;
+  padding: 5px 11px;
+  font-size: 11.5px;
+}
+
+.problem {
+  top: auto;
+  bottom: 12px;
+  color: var(--bad);
+}
+
+.turning {
+  animation: turn 1.1s linear infinite;
+}
+
+@keyframes turn {
+  to {
+    transform: rotate(360deg);
+  }
+}
+
+@media (max-width: 1200px) {
+  .answer {
+    grid-template-columns: minmax(0, 1.75fr) minmax(0, 1fr);
+  }
+}
+</style>

@@ -1,0 +1,230 @@
+<script setup lang="ts">
+import { Radio } from '@lucide/vue';
+import { computed, shallowRef } from 'vue';
+import { MAX_NODES } from '../../../shared/basics/ids';
+import { useLabStore } from '../../state/cluster/labStore';
+import NumberField from '../../widgets/ui/NumberField.vue';
+import PlacesButton from '../../widgets/ui/PlacesButton.vue';
+import SwitchRow from '../../widgets/ui/SwitchRow.vue';
+import UiTip from '../../widgets/ui/UiTip.vue';
+import {
+  ENVIRONMENTS,
+  environmentOfCluster,
+  unmeasuredTails,
+  type EnvironmentForm,
+} from '../../state/advisor/environment';
+
+/** Where the timeouts are to hold: known environments, the live cluster's, or one's own. */
+const form = defineModel<EnvironmentForm>({ required: true });
+const lab = useLabStore();
+
+function field<K extends keyof EnvironmentForm>(key: K) {
+  return computed({
+    get: () => form.value[key],
+    set: (value: EnvironmentForm[K]) => {
+      form.value = { ...form.value, [key]: value };
+    },
+  });
+}
+const nodes = computed({
+  get: () => form.value.nodes,
+  set: (value) => {
+    form.value = { ...form.value, nodes: Math.round(value) };
+  },
+});
+const places = field('places');
+const roundTrip = field('roundTripMs');
+const roundTripP99 = field('roundTripP99Ms');
+const persist = field('persistMs');
+const persistP99 = field('persistP99Ms');
+const loss = field('lossPercent');
+const stallsPerDay = field('stallsPerDay');
+const stall = field('stallMs');
+const preVote = field('preVote');
+const checkQuorum = field('checkQuorum');
+
+const noCluster = computed(() => (lab.running === null ? 'No cluster is running.' : ''));
+
+/** The form as the cluster filled it in, with what was not measured. */
+const taken = shallowRef<{ readonly form: EnvironmentForm; readonly remarks: readonly string[] } | null>(
+  null,
+);
+const remarks = computed(() => (taken.value?.form === form.value ? taken.value.remarks : []));
+
+function takeCluster(): void {
+  if (lab.running === null) return;
+  const filled = environmentOfCluster(lab.running, form.value);
+  taken.value = { form: filled, remarks: unmeasuredTails(lab.running) };
+  form.value = filled;
+}
+</script>
+
+<template>
+  <header>
+    <h2>Environment</h2>
+    <UiTip
+      :text="
+        noCluster ||
+        'Takes nodes, loss, PreVote and CheckQuorum from the running cluster, with its latest measured round trips and durable writes, median and p99.'
+      "
+    >
+      <button
+        type="button"
+        class="button small-button"
+        :aria-disabled="noCluster !== ''"
+        @click="takeCluster"
+      >
+        <Radio :size="13" aria-hidden="true" />From the live cluster
+      </button>
+    </UiTip>
+  </header>
+  <p v-for="remark in remarks" :key="remark" class="remark" role="status">{{ remark }}</p>
+  <div class="presets" role="group" aria-label="Known environments">
+    <UiTip v-for="preset in ENVIRONMENTS" :key="preset.id" :text="preset.about">
+      <button type="button" class="button small-button" @click="form = { ...form, ...preset.form }">
+        {{ preset.name }}
+      </button>
+    </UiTip>
+    <PlacesButton v-model="places" :nodes="form.nodes" />
+  </div>
+  <div class="pairs">
+    <span></span><span class="head">median</span><span class="head">p99</span>
+    <span class="label">{{ form.places === null ? 'Round trip' : 'Within a site' }}</span>
+    <NumberField
+      v-model="roundTrip"
+      hide-label
+      label="Round trip, median"
+      unit="ms"
+      :min="0"
+      :max="10000"
+      :step="0.5"
+      tip="Between two servers, there and back. Each way takes half of it."
+    />
+    <NumberField
+      v-model="roundTripP99"
+      hide-label
+      label="Round trip, p99"
+      unit="ms"
+      :min="0"
+      :max="20000"
+      :step="1"
+      tip="One round trip in a hundred takes longer. The tail between and beyond is lognormal."
+    />
+    <span class="label">Durable write</span>
+    <NumberField
+      v-model="persist"
+      hide-label
+      label="Durable write, median"
+      unit="ms"
+      :min="0"
+      :max="10000"
+      :step="0.5"
+      tip="An fsync: the candidate pays one before it asks for votes, and each voter before it answers."
+    />
+    <NumberField
+      v-model="persistP99"
+      hide-label
+      label="Durable write, p99"
+      unit="ms"
+      :min="0"
+      :max="20000"
+      :step="1"
+      tip="One write in a hundred takes longer."
+    />
+  </div>
+  <div class="field-grid">
+    <NumberField
+      v-model="loss"
+      label="Lost messages"
+      unit="%"
+      :min="0"
+      :max="50"
+      :step="0.01"
+      tip="Each message is lost independently. Over TCP, count messages that a retransmission delays."
+    />
+    <NumberField
+      v-model="stallsPerDay"
+      label="Stalls a day, each node"
+      unit=""
+      :min="0"
+      :max="1000000"
+      :step="1"
+      tip="How often a node stalls: garbage collection, a full disk queue, a busy processor. Stalls depose most leaders."
+    />
+    <NumberField
+      v-model="stall"
+      label="Length of a stall, mean"
+      unit="ms"
+      :min="0"
+      :max="60000"
+      :step="5"
+      tip="The mean of an exponential distribution: one stall in a hundred is 4.6 times as long, one in a million 14 times."
+    />
+    <NumberField
+      v-model="nodes"
+      label="Nodes"
+      unit=""
+      whole
+      :min="3"
+      :max="MAX_NODES"
+      :step="1"
+      tip="Servers that vote."
+    />
+  </div>
+  <div class="switches">
+    <SwitchRow
+      v-model="preVote"
+      label="PreVote"
+      tip="Ask whether an election could be won before starting one. Guards the leader only together with CheckQuorum."
+    />
+    <SwitchRow
+      v-model="checkQuorum"
+      label="CheckQuorum"
+      tip="Voters that hear their leader ignore candidates; a leader that hears no majority steps down."
+    />
+  </div>
+</template>
+
+<style scoped>
+.remark {
+  color: var(--warn);
+  font-size: var(--size-small);
+  line-height: 1.4;
+}
+
+header {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+  margin-top: 4px;
+}
+
+.pairs {
+  display: grid;
+  grid-template-columns: minmax(max-content, 1fr) repeat(2, minmax(0, 82px));
+  align-items: center;
+  gap: 5px 8px;
+}
+
+.head {
+  color: var(--text-faint);
+  font-size: var(--size-small);
+  text-align: right;
+}
+
+.presets {
+  display: flex;
+  gap: 5px;
+}
+
+.presets .small-button {
+  flex: 1;
+  padding: 0 4px;
+}
+
+.switches {
+  display: grid;
+  grid-template-columns: 1fr 1fr;
+  gap: 18px;
+}
+</style>

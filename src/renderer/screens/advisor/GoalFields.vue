@@ -1,0 +1,76 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import type { AdviceGoal } from '../../../shared/predict/advice';
+import NumberField from '../../widgets/ui/NumberField.vue';
+
+/** What the timeouts are for. */
+const goal = defineModel<AdviceGoal>({ required: true });
+
+const p99 = computed({
+  get: () => goal.value.p99DowntimeMs,
+  set: (p99DowntimeMs) => {
+    goal.value = { ...goal.value, p99DowntimeMs };
+  },
+});
+const spurious = computed({
+  get: () => goal.value.spuriousPerDay,
+  set: (spuriousPerDay) => {
+    goal.value = { ...goal.value, spuriousPerDay };
+  },
+});
+const splitPercent = computed({
+  get: () => Number((100 * goal.value.splitVotes).toPrecision(6)),
+  set: (value) => {
+    goal.value = { ...goal.value, splitVotes: value / 100 };
+  },
+});
+/** 0 means no limit. */
+const heartbeats = computed({
+  get: () => goal.value.heartbeatsPerSecond ?? 0,
+  set: (value) => {
+    goal.value = { ...goal.value, heartbeatsPerSecond: value < 0.1 ? null : value };
+  },
+});
+</script>
+
+<template>
+  <h2>Goals</h2>
+  <div class="field-grid">
+    <NumberField
+      v-model="p99"
+      label="Downtime, p99"
+      unit="ms"
+      :min="5"
+      :max="120000"
+      :step="50"
+      tip="One leader crash in a hundred may leave the cluster without a leader for longer than this."
+    />
+    <NumberField
+      v-model="spurious"
+      label="Spurious elections"
+      unit="/day"
+      :min="0.001"
+      :max="100000"
+      :step="1"
+      tip="The most elections against a leader that is alive and connected. 0.0027 is one a year."
+    />
+    <NumberField
+      v-model="splitPercent"
+      label="Split votes"
+      unit="%"
+      :min="0.0001"
+      :max="100"
+      :step="0.5"
+      tip="The share of leader crashes after which votes may split, so that the first candidates all lose."
+    />
+    <NumberField
+      v-model="heartbeats"
+      label="Heartbeats (0: any)"
+      unit="/s"
+      :min="0"
+      :max="100000"
+      :step="10"
+      tip="The most heartbeats a second that the leader sends to all followers together. 0: no limit."
+    />
+  </div>
+</template>

@@ -1,0 +1,48 @@
+<script setup lang="ts">
+import { FlaskConical, Radio } from '@lucide/vue';
+import { computed } from 'vue';
+import type { Timing } from '../../../shared/cluster/settings';
+import UiTip from '../../widgets/ui/UiTip.vue';
+import { useAdvisorStore } from '../../state/advisor/advisorStore';
+
+/** Gives a timing to the live cluster, and measures it there. */
+const props = defineProps<{ timing: Timing; small?: boolean }>();
+const advisor = useAdvisorStore();
+const trials = computed(() => advisor.nextTrials(props.timing));
+const size = computed(() => (props.small ? 13 : 15));
+</script>
+
+<template>
+  <UiTip
+    :text="
+      advisor.blocked ??
+      'Gives the live cluster this timing with the environment’s link delay and loss. Its disk and processor are still this machine’s. Another number of nodes needs a new cluster.'
+    "
+  >
+    <button
+      type="button"
+      class="button"
+      :class="small ? 'small-button' : 'primary'"
+      :aria-disabled="advisor.blocked !== null"
+      @click="advisor.tryLive(timing)"
+    >
+      <Radio :size="size" aria-hidden="true" />Try it live
+    </button>
+  </UiTip>
+  <UiTip
+    :text="
+      advisor.uncheckable ??
+      `Tries it live, without clients and with the environment’s durable writes. Crashes the leader ${trials} times and times every election. The result is shown here and in Live.`
+    "
+  >
+    <button
+      type="button"
+      class="button"
+      :class="{ 'small-button': small }"
+      :aria-disabled="advisor.uncheckable !== null"
+      @click="advisor.measureLive(timing)"
+    >
+      <FlaskConical :size="size" aria-hidden="true" />Measure {{ trials }} crashes
+    </button>
+  </UiTip>
+</template>

@@ -1,0 +1,150 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import type { SweepCell } from '../../../shared/sweep/sweepData';
+import { count, plural } from '../../basics/format';
+import ApplyCell from './ApplyCell.vue';
+import BaseFacts from './BaseFacts.vue';
+import type { Metric } from '../../../shared/results/metrics';
+import { summaryWords } from '../../../shared/results/metricWords';
+import { settingsOf, type AxisLook } from '../../../shared/sweep/readings';
+import { useSweepStore } from '../../state/experiments/sweepStore';
+import type { SweepView } from '../../state/experiments/sweepView';
+
+/** All that is known of the cell under the pointer, or of the one that the keyboard is on. */
+const props = defineProps<{
+  view: SweepView;
+  axes: readonly AxisLook[];
+  cells: readonly (SweepCell | null)[];
+  metrics: readonly Metric[];
+  shown: Metric;
+  cell: number | null;
+  /** The one that the buttons are for. */
+  chosen: number | null;
+}>();
+
+const sweeps = useSweepStore();
+const settings = computed(() => (props.cell === null ? [] : settingsOf(props.axes, props.cell)));
+const summary = computed(() => {
+  const known = props.cell === null ? null : (props.cells[props.cell] ?? null);
+  return known === null || known.summary.trials === 0 ? null : known.summary;
+});
+const problem = computed(() => (props.cell === null ? null : (props.cells[props.cell]?.problem ?? null)));
+const rows = computed(() => {
+  const of = summary.value;
+  return of === null
+    ? []
+    : props.metrics.map((metric) => ({
+        id: metric.id,
+        name: metric.name,
+        words: summaryWords(metric, of),
+      }));
+});
+</script>
+
+<template>
+  <section class="card readout" aria-label="The cell" aria-live="polite">
+    <template v-if="cell !== null">
+      <h2>
+        <span v-for="[label, value] in settings" :key="label" class="setting">
+          {{ label }} <strong>{{ value }}</strong>
+        </span>
+      </h2>
+      <template v-if="summary !== null">
+        <dl>
+          <template v-for="row in rows" :key="row.id">
+            <dt :class="{ shown: row.id === shown.id }">{{ row.name }}</dt>
+            <dd class="selectable" :class="{ shown: row.id === shown.id }">{{ row.words }}</dd>
+          </template>
+        </dl>
+        <p class="faint small">
+          {{ plural(summary.trials, 'trial') }}, {{ count(summary.clean) }} clean,
+          {{ count(summary.capped) }} capped. In brackets: 95% intervals.
+        </p>
+        <p v-if="problem !== null" class="problem">{{ problem }}</p>
+        <footer v-if="chosen !== null">
+          <button type="button" class="button small-button" @click="sweeps.showCell(chosen)">
+            Its trials
+          </button>
+          <ApplyCell :sweep="view.sweep" :cell="chosen" />
+        </footer>
+        <p v-else class="faint small">A click opens its trials.</p>
+      </template>
+      <p v-else-if="problem !== null" class="problem">{{ problem }}</p>
+      <p v-else class="soft">Its first trial has not ended yet.</p>
+    </template>
+    <p v-else class="soft hint">
+      Point at a cell, or go there with Tab and the arrow keys, to read all its numbers. A click or Enter
+      opens its trials.
+    </p>
+    <BaseFacts :sweep="view.sweep" />
+  </section>
+</template>
+
+<style scoped>
+.readout {
+  display: flex;
+  flex-direction: column;
+  gap: 12px;
+  padding: 14px 16px;
+  overflow-y: auto;
+}
+
+h2 {
+  display: grid;
+  gap: 3px;
+  font-weight: 450;
+}
+
+.setting {
+  display: flex;
+  justify-content: space-between;
+  gap: 12px;
+  color: var(--text-soft);
+}
+
+strong {
+  color: var(--text);
+  font-weight: 620;
+  white-space: nowrap;
+}
+
+dl {
+  display: grid;
+  gap: 7px 12px;
+  padding-top: 11px;
+  border-top: 1px solid var(--line);
+}
+
+dt {
+  margin-bottom: -7px;
+  color: var(--text-faint);
+  font-size: 11.5px;
+}
+
+dd {
+  font-weight: 540;
+}
+
+dt.shown {
+  color: var(--accent);
+}
+
+dd.shown {
+  font-size: 16px;
+  font-weight: 620;
+}
+
+.problem {
+  color: var(--bad);
+}
+
+.hint {
+  text-wrap: pretty;
+}
+
+footer {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 6px;
+}
+</style>

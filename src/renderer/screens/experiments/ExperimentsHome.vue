@@ -1,0 +1,41 @@
+<script setup lang="ts">
+import PresetCards from './PresetCards.vue';
+import RunningSweep from './RunningSweep.vue';
+import SweepForm from './SweepForm.vue';
+import SweepList from './SweepList.vue';
+import SweepQueue from './SweepQueue.vue';
+import { useSweepStore } from '../../state/experiments/sweepStore';
+
+/** Where sweeps begin: questions that one click answers, the form for one's own, and those from before. */
+const sweeps = useSweepStore();
+</script>
+
+<template>
+  <div class="home">
+    <div class="side">
+      <RunningSweep v-if="sweeps.latest !== null && sweeps.running" :view="sweeps.latest" />
+      <SweepQueue v-if="sweeps.queue.length > 0" />
+      <PresetCards />
+      <SweepList />
+    </div>
+    <SweepForm />
+  </div>
+</template>
+
+<style scoped>
+.home {
+  display: grid;
+  flex: 1;
+  grid-template: minmax(0, 1fr) / minmax(0, 1fr) clamp(340px, 31vw, 420px);
+  gap: var(--gap);
+  min-height: 0;
+}
+
+.side {
+  display: flex;
+  flex-direction: column;
+  gap: var(--gap);
+  min-width: 0;
+  min-height: 0;
+}
+</style>

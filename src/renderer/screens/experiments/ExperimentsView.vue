@@ -1,0 +1,43 @@
+<script setup lang="ts">
+import { watch } from 'vue';
+import { useLabStore } from '../../state/cluster/labStore';
+import ExperimentsHome from './ExperimentsHome.vue';
+import SweepCellView from './SweepCellView.vue';
+import SweepResult from './SweepResult.vue';
+import { useSweepStore } from '../../state/experiments/sweepStore';
+
+/** Sweeps: presets, the form and what there is on disk; one that is open; one of its cells. */
+const sweeps = useSweepStore();
+
+const lab = useLabStore();
+watch(() => lab.connection.kind, sweeps.readList, { immediate: true });
+</script>
+
+<template>
+  <div class="experiments">
+    <SweepCellView
+      v-if="sweeps.open !== null && sweeps.openCell !== null"
+      :view="sweeps.open"
+      :number="sweeps.openCell.number"
+      :run="sweeps.openCell.run"
+    />
+    <SweepResult
+      v-if="sweeps.open !== null"
+      v-show="sweeps.openCell === null"
+      :key="sweeps.open.sweepId"
+      :view="sweeps.open"
+    />
+    <ExperimentsHome v-else />
+  </div>
+</template>
+
+<style scoped>
+.experiments {
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  gap: var(--gap);
+  min-height: 0;
+  padding: var(--gap);
+}
+</style>

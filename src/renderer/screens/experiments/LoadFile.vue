@@ -1,0 +1,45 @@
+<script setup lang="ts">
+import { FolderOpen } from '@lucide/vue';
+import { useTemplateRef } from 'vue';
+import { messageOf } from '../../../shared/basics/errors';
+import { textOfFile } from '../../../shared/basics/decodeText';
+import { useToastStore } from '../../state/view/toastStore';
+import UiTip from '../../widgets/ui/UiTip.vue';
+import { useDraftStore } from '../../state/experiments/draftStore';
+
+/** A sweep's or an experiment's file, put into the form. */
+const form = useDraftStore();
+const toasts = useToastStore();
+const input = useTemplateRef<HTMLInputElement>('input');
+
+async function load(): Promise<void> {
+  const file = input.value?.files?.[0];
+  if (file === undefined) return;
+  try {
+    const message = await form.load(await textOfFile(file), file.name);
+    toasts.done(message);
+  } catch (error) {
+    toasts.problem(messageOf(error));
+  }
+  if (input.value !== null) input.value.value = '';
+}
+</script>
+
+<template>
+  <UiTip
+    text="Loads a sweep’s file into the form, or an experiment’s file into the settings of all cells (YAML or JSON)."
+  >
+    <button type="button" class="button" @click="input?.click()">
+      <FolderOpen :size="15" aria-hidden="true" />Load
+    </button>
+  </UiTip>
+  <input
+    ref="input"
+    class="unseen"
+    type="file"
+    tabindex="-1"
+    aria-label="A sweep’s or an experiment’s file"
+    accept=".yaml,.yml,.json"
+    @change="load"
+  />
+</template>

@@ -1,0 +1,133 @@
+<script setup lang="ts">
+import { ArrowLeftRight } from '@lucide/vue';
+import { computed } from 'vue';
+import SegmentedField from '../../widgets/ui/SegmentedField.vue';
+import SelectField from '../../widgets/ui/SelectField.vue';
+import UiTip from '../../widgets/ui/UiTip.vue';
+import { axisIn, putAxis, type Arrangement, type Place } from '../../../shared/sweep/arrangement';
+import type { Metric, MetricId } from '../../../shared/results/metrics';
+import type { AxisLook } from '../../../shared/sweep/readings';
+import { THRESHOLDS, thresholdUnit, type Thresholds } from '../../../shared/sweep/thresholds';
+
+/** Which number the map shows, which axes lie where, and from when on a rate is good enough. */
+const props = defineProps<{
+  axes: readonly AxisLook[];
+  metrics: readonly Metric[];
+  shown: Metric;
+}>();
+const arrangement = defineModel<Arrangement>('arrangement', { required: true });
+const metric = defineModel<MetricId>('metric', { required: true });
+const thresholds = defineModel<Thresholds>('thresholds', { required: true });
+
+const options = computed(() => props.metrics.map(({ id, short }) => ({ value: id, name: short })));
+const axisOptions = computed(() => props.axes.map(({ label }, i) => ({ value: String(i), name: label })));
+const PLACES: readonly { readonly place: Place; readonly name: string }[] = [
+  { place: 'columns', name: 'across' },
+  { place: 'rows', name: 'upright' },
+  { place: 'panels', name: 'side by side' },
+  { place: 'held', name: 'held at' },
+];
+const places = computed(() =>
+  props.axes.length < 3
+    ? []
+    : PLACES.flatMap(({ place, name }) => {
+        const axis = axisIn(arrangement.value, place);
+        return axis === null ? [] : [{ place, name, axis: String(axis) }];
+      }),
+);
+const held = computed(() => {
+  const at = arrangement.value.held;
+  const values = at === null ? [] : (props.axes[at.axis]?.values ?? []);
+  return at === null
+    ? null
+    : {
+        value: String(at.value),
+        options: values.map((value, i) => ({ value: String(i), name: value })),
+      };
+});
+const kneeUnit = computed(() => thresholdUnit(props.shown));
+const knees = computed(() =>
+  kneeUnit.value === null
+    ? []
+    : THRESHOLDS[kneeUnit.value].map(({ value, words }) => ({
+        value: String(value),
+        name: `knee at ${words}`,
+      })),
+);
+
+function setThreshold(value: string): void {
+  if (kneeUnit.value !== null) thresholds.value = { ...thresholds.value, [kneeUnit.value]: Number(value) };
+}
+
+function put(place: Place, axis: string): void {
+  arrangement.value = putAxis(arrangement.value, place, Number(axis));
+}
+
+function swap(): void {
+  const { rows } = arrangement.value;
+  if (rows !== null) arrangement.value = putAxis(arrangement.value, 'columns', rows);
+}
+
+function hold(value: string): void {
+  const at = arrangement.value.held;
+  if (at !== null) arrangement.value = { ...arrangement.value, held: { ...at, value: Number(value) } };
+}
+</script>
+
+<template>
+  <div class="controls">
+    <UiTip :text="shown.about">
+      <div><SegmentedField v-model="metric" label="What the map shows" :options="options" /></div>
+    </UiTip>
+    <span class="space"></span>
+    <template v-for="one in places" :key="one.place">
+      <span class="faint">{{ one.name }}</span>
+      <SelectField
+        :model-value="one.axis"
+        :label="`Parameter ${one.name}`"
+        hide-label
+        :options="axisOptions"
+        @update:model-value="put(one.place, $event)"
+      />
+    </template>
+    <SelectField
+      v-if="held !== null"
+      :model-value="held.value"
+      label="Its value"
+      hide-label
+      :options="held.options"
+      @update:model-value="hold"
+    />
+    <UiTip v-if="axes.length === 2" text="Swaps the two axes.">
+      <button type="button" class="button small-button" @click="swap">
+        <ArrowLeftRight :size="13" aria-hidden="true" />Swap axes
+      </button>
+    </UiTip>
+    <SelectField
+      v-if="kneeUnit !== null"
+      :model-value="String(thresholds[kneeUnit])"
+      label="Knee"
+      hide-label
+      tip="The knee is the smallest value from which on the rate stays at or below this."
+      :options="knees"
+      @update:model-value="setThreshold"
+    />
+  </div>
+</template>
+
+<style scoped>
+.controls {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 6px 8px;
+}
+
+.space {
+  flex: 1;
+}
+
+.faint {
+  font-size: var(--size-small);
+}
+</style>

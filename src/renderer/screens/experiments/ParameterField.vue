@@ -1,0 +1,77 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue';
+import { messageOf } from '../../../shared/basics/errors';
+import type { Experiment } from '../../../shared/experiment/experiment';
+import { SETTINGS, type SettingId } from '../../../shared/settings/settings';
+import SelectField from '../../widgets/ui/SelectField.vue';
+import SwitchRow from '../../widgets/ui/SwitchRow.vue';
+import TextField from '../../widgets/ui/TextField.vue';
+
+/** One thing that an experiment has, in the short form in which a sweep would vary it. */
+const props = defineProps<{ id: SettingId; experiment: Experiment }>();
+const emit = defineEmits<{ change: [experiment: Experiment] }>();
+
+const text = ref('');
+const parameter = computed(() => SETTINGS[props.id]);
+const value = computed(() => parameter.value.read(props.experiment));
+const isSwitch = computed(() => parameter.value.options?.join() === 'off,on');
+const options = computed(() => (parameter.value.options ?? []).map((one) => ({ value: one, name: one })));
+const tip = computed(() => `${parameter.value.label} takes ${parameter.value.allowed}.`);
+const problem = computed(() => {
+  try {
+    parameter.value.canonical(text.value);
+    return '';
+  } catch (error) {
+    return messageOf(error);
+  }
+});
+
+watch(value, giveUp, { immediate: true });
+
+function giveUp(): void {
+  text.value = value.value;
+}
+
+function take(written = text.value): void {
+  if (problem.value !== '' && written === text.value) return;
+  if (parameter.value.canonical(written) !== value.value) {
+    emit('change', parameter.value.apply(written, props.experiment));
+  }
+}
+</script>
+
+<template>
+  <div v-if="isSwitch" class="row">
+    <SwitchRow
+      :model-value="value === 'on'"
+      :label="parameter.label"
+      :tip="tip"
+      @update:model-value="take($event ? 'on' : 'off')"
+    />
+  </div>
+  <SelectField
+    v-else-if="options.length > 0"
+    :model-value="value"
+    :label="parameter.label"
+    :options="options"
+    :tip="tip"
+    @update:model-value="take($event)"
+  />
+  <TextField
+    v-else
+    v-model="text"
+    :label="parameter.label"
+    :unit="parameter.unit ?? ''"
+    :tip="tip"
+    :problem="problem"
+    @take="take()"
+    @give-up="giveUp"
+    @keydown.enter.prevent
+  />
+</template>
+
+<style scoped>
+.row {
+  grid-column: 1 / -1;
+}
+</style>

@@ -1,0 +1,29 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import type { Experiment } from '../../../shared/experiment/experiment';
+import type { SettingId } from '../../../shared/settings/settings';
+import ParameterField from './ParameterField.vue';
+
+/** Fields for some of what an experiment has, but for what it cannot have and what an axis varies. */
+const props = defineProps<{
+  ids: readonly SettingId[];
+  /** What is free to be given. */
+  free: ReadonlySet<SettingId>;
+  experiment: Experiment;
+}>();
+const emit = defineEmits<{ change: [experiment: Experiment] }>();
+
+const shown = computed(() => props.ids.filter((id) => props.free.has(id)));
+</script>
+
+<template>
+  <div v-if="shown.length > 0" class="field-grid">
+    <ParameterField
+      v-for="id in shown"
+      :id="id"
+      :key="id"
+      :experiment="experiment"
+      @change="emit('change', $event)"
+    />
+  </div>
+</template>

@@ -1,0 +1,143 @@
+<script setup lang="ts">
+import { PencilLine, Play } from '@lucide/vue';
+import { gridSize } from '../../../shared/sweep/grid';
+import { sweepSchema } from '../../../shared/sweep/sweep';
+import { plural } from '../../basics/format';
+import UiTip from '../../widgets/ui/UiTip.vue';
+import { useDraftStore } from '../../state/experiments/draftStore';
+import { SWEEP_PRESETS } from '../../state/experiments/sweepPresets';
+import { useSweepStore } from '../../state/experiments/sweepStore';
+
+/** Questions with the sweep that answers each: a click runs it. */
+const sweeps = useSweepStore();
+const form = useDraftStore();
+
+const presets = SWEEP_PRESETS.map((preset) => {
+  const sweep = sweepSchema.parse(preset.sweep);
+  const cells = gridSize(sweep.axes);
+  const trials = 'trials' in sweep.stop ? cells * sweep.stop.trials : null;
+  const grid = sweep.axes.map(({ values }) => values.length).join(' × ');
+  const size =
+    trials === null ? plural(cells, 'cell') : `${plural(cells, 'cell')}, ${plural(trials, 'trial')}`;
+  return { ...preset, sweep, size, grid: sweep.axes.length > 1 ? `${grid} = ` : '' };
+});
+</script>
+
+<template>
+  <section class="presets" aria-label="Questions">
+    <article v-for="preset in presets" :key="preset.id" class="card preset">
+      <UiTip
+        :text="
+          sweeps.blocked ??
+          sweeps.waitsFor ??
+          'Runs in virtual time, in a few seconds; the live cluster is left alone.'
+        "
+      >
+        <button
+          type="button"
+          class="run"
+          :aria-disabled="sweeps.blocked !== null"
+          @click="sweeps.start(preset.sweep, preset.metric)"
+        >
+          <strong>{{ preset.question }}</strong>
+          <span class="about">{{ preset.about }}</span>
+          <span class="size"
+            ><Play :size="12" fill="currentColor" aria-hidden="true" /><span
+              ><span class="grid">{{ preset.grid }}</span
+              >{{ preset.size }}</span
+            ></span
+          >
+        </button>
+      </UiTip>
+      <UiTip text="Puts this sweep into the form, to change it first.">
+        <button
+          type="button"
+          class="button quiet icon-only"
+          :aria-label="`Change “${preset.question}” first`"
+          @click="form.write(preset.sweep)"
+        >
+          <PencilLine :size="14" aria-hidden="true" />
+        </button>
+      </UiTip>
+    </article>
+  </section>
+</template>
+
+<style scoped>
+.presets {
+  display: grid;
+  grid-template-columns: repeat(auto-fill, minmax(max(180px, 30%), 1fr));
+  gap: var(--gap);
+}
+
+.preset {
+  container: preset / inline-size;
+  position: relative;
+  transition: border-color var(--quick);
+}
+
+.preset:hover {
+  border-color: var(--accent);
+}
+
+.run {
+  display: grid;
+  grid-template-rows: auto 1fr auto;
+  gap: 4px;
+  width: 100%;
+  height: 100%;
+  padding: 12px 14px 11px;
+  border: 0;
+  border-radius: var(--radius-card);
+  background: none;
+  text-align: left;
+  cursor: pointer;
+}
+
+.run:focus-visible {
+  outline-offset: -3px;
+}
+
+.run[aria-disabled='true'] {
+  color: var(--text-faint);
+  cursor: not-allowed;
+}
+
+strong {
+  padding-right: 22px;
+  font-size: var(--size-title);
+  font-weight: 620;
+  text-wrap: balance;
+}
+
+.about {
+  color: var(--text-soft);
+  font-size: 11.5px;
+  line-height: 1.42;
+}
+
+.size {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+  margin-top: 3px;
+  color: var(--text-faint);
+  font-size: var(--size-small);
+}
+
+@container preset (width < 220px) {
+  .grid {
+    display: none;
+  }
+}
+
+.preset:hover .size {
+  color: var(--accent);
+}
+
+.icon-only {
+  position: absolute;
+  top: 7px;
+  right: 7px;
+}
+</style>

@@ -1,0 +1,156 @@
+<script setup lang="ts">
+import {
+  ChevronDown,
+  FileCode,
+  FileSpreadsheet,
+  FileText,
+  ImageDown,
+  PencilLine,
+  StepForward,
+  Tag,
+  X,
+} from '@lucide/vue';
+import {
+  DropdownMenuContent,
+  DropdownMenuItem,
+  DropdownMenuPortal,
+  DropdownMenuRoot,
+  DropdownMenuTrigger,
+} from 'reka-ui';
+import { computed, ref } from 'vue';
+import { useActions } from '../../actions/useActions';
+import type { SavableChart } from '../../state/export/chartFile';
+import { useSaving } from '../../state/export/saving';
+import { count, plural } from '../../basics/format';
+import ActionButton from '../../widgets/ui/ActionButton.vue';
+import UiTip from '../../widgets/ui/UiTip.vue';
+import { useDraftStore } from '../../state/experiments/draftStore';
+import SweepFileDialog from './SweepFileDialog.vue';
+import SweepLabelsDialog from './SweepLabelsDialog.vue';
+import SweepHeader from './SweepHeader.vue';
+import SweepProgressBar from './SweepProgressBar.vue';
+import { useSweepStore } from '../../state/experiments/sweepStore';
+import type { SweepView } from '../../state/experiments/sweepView';
+
+/** The open sweep: its name, its progress, and what can be done with it. */
+const props = defineProps<{ view: SweepView; chart: SavableChart }>();
+
+const sweeps = useSweepStore();
+const form = useDraftStore();
+const actions = useActions();
+const fileOpen = ref(false);
+const labelsOpen = ref(false);
+const info = computed(() => sweeps.infoOf(props.view.sweepId));
+const { saveChart } = useSaving();
+
+const running = computed(() => props.view.state === 'running');
+const waits = computed(() => !running.value && sweeps.waits(props.view.sweepId));
+const words = computed(() => {
+  const { state, cells, cellsDone, trialsDone, problem } = props.view;
+  const failed = cells.filter((cell) => cell?.state === 'failed').length;
+  const done = `${plural(trialsDone, 'trial')}${failed === 0 ? '' : `, ${plural(failed, 'cell')} failed`}`;
+  if (waits.value) return `waits for its turn${trialsDone === 0 ? '' : `: ${done}`}`;
+  switch (state) {
+    case 'running':
+      return '';
+    case 'done':
+      return `${plural(cells.length, 'cell')}, ${done}`;
+    case 'stopped':
+      return `stopped: ${count(cellsDone)} of ${plural(cells.length, 'cell')} done, ${done}`;
+    case 'failed':
+      return `failed after ${done}: ${problem ?? 'for an unknown reason'}`;
+  }
+});
+
+function change(): void {
+  form.write(props.view.sweep);
+  sweeps.close();
+}
+</script>
+
+<template>
+  <SweepHeader back="All experiments" :name="sweeps.nameOf(view)" @back="sweeps.close()">
+    <template #state>
+      <SweepProgressBar v-if="running" :view="view" />
+      <span v-else class="faint words" :class="{ bad: view.state === 'failed' }" role="status">{{
+        words
+      }}</span>
+    </template>
+    <ActionButton v-if="running" :action="actions.stopSweep" label="Stop" small />
+    <UiTip
+      v-else-if="waits"
+      text="Takes it out of the queue. Finished trials are kept, and it can be resumed."
+    >
+      <button type="button" class="button small-button" @click="sweeps.unqueue(view.sweepId)">
+        <X :size="13" aria-hidden="true" />Leave the queue
+      </button>
+    </UiTip>
+    <UiTip
+      v-else-if="view.state !== 'done'"
+      :text="sweeps.blocked ?? sweeps.waitsFor ?? 'Continues where it stopped; finished trials are kept.'"
+    >
+      <button
+        type="button"
+        class="button small-button primary"
+        :aria-disabled="sweeps.blocked !== null"
+        @click="sweeps.resume(view.sweepId)"
+      >
+        <StepForward :size="13" aria-hidden="true" />Resume
+      </button>
+    </UiTip>
+    <UiTip v-if="info !== null" text="Changes the sweep’s name, tags and note.">
+      <button type="button" class="button small-button" @click="labelsOpen = true">
+        <Tag :size="13" aria-hidden="true" />Label
+      </button>
+    </UiTip>
+    <UiTip text="Loads this sweep into the form, to change it and run it again.">
+      <button type="button" class="button small-button" @click="change">
+        <PencilLine :size="13" aria-hidden="true" />Change
+      </button>
+    </UiTip>
+    <DropdownMenuRoot>
+      <DropdownMenuTrigger class="button small-button">
+        Save <ChevronDown :size="13" aria-hidden="true" />
+      </DropdownMenuTrigger>
+      <DropdownMenuPortal>
+        <DropdownMenuContent class="floating menu" align="end" :side-offset="4" :collision-padding="8">
+          <DropdownMenuItem class="menu-item" @select="sweeps.exportAs('cells')">
+            <FileSpreadsheet :size="15" aria-hidden="true" />Cells, CSV
+          </DropdownMenuItem>
+          <DropdownMenuItem class="menu-item" @select="sweeps.exportAs('trials')">
+            <FileSpreadsheet :size="15" aria-hidden="true" />All trials, CSV
+          </DropdownMenuItem>
+          <DropdownMenuItem class="menu-item" @select="saveChart(chart, 'csv')">
+            <FileSpreadsheet :size="15" aria-hidden="true" />What is drawn, CSV
+          </DropdownMenuItem>
+          <DropdownMenuItem class="menu-item" @select="saveChart(chart, 'png')">
+            <ImageDown :size="15" aria-hidden="true" />Picture, PNG
+          </DropdownMenuItem>
+          <DropdownMenuItem class="menu-item" @select="saveChart(chart, 'svg')">
+            <ImageDown :size="15" aria-hidden="true" />Picture, SVG
+          </DropdownMenuItem>
+          <DropdownMenuItem class="menu-item" @select="sweeps.exportAs('report')">
+            <FileText :size="15" aria-hidden="true" />Report, HTML
+          </DropdownMenuItem>
+          <DropdownMenuItem class="menu-item" @select="fileOpen = true">
+            <FileCode :size="15" aria-hidden="true" />The sweep as a file…
+          </DropdownMenuItem>
+        </DropdownMenuContent>
+      </DropdownMenuPortal>
+    </DropdownMenuRoot>
+    <SweepLabelsDialog v-if="info !== null" v-model:open="labelsOpen" :info="info" />
+    <SweepFileDialog v-model:open="fileOpen" :sweep="view.sweep" />
+  </SweepHeader>
+</template>
+
+<style scoped>
+.words {
+  overflow: hidden;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+
+.bad {
+  color: var(--bad);
+}
+</style>

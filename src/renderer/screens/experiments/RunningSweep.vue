@@ -1,0 +1,31 @@
+<script setup lang="ts">
+import { useActions } from '../../actions/useActions';
+import ActionButton from '../../widgets/ui/ActionButton.vue';
+import SweepName from './SweepName.vue';
+import SweepProgressBar from './SweepProgressBar.vue';
+import { useSweepStore } from '../../state/experiments/sweepStore';
+import type { SweepView } from '../../state/experiments/sweepView';
+
+/** The sweep that runs while something else is looked at. */
+defineProps<{ view: SweepView }>();
+const sweeps = useSweepStore();
+const actions = useActions();
+</script>
+
+<template>
+  <section class="card running" aria-label="The running sweep">
+    <SweepName :sweep-id="view.sweepId" :name="sweeps.nameOf(view)" />
+    <SweepProgressBar :view="view" />
+    <ActionButton :action="actions.stopSweep" label="Stop" small />
+  </section>
+</template>
+
+<style scoped>
+.running {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: 14px;
+  padding: 9px 14px;
+}
+</style>

@@ -1,0 +1,99 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { MAX_TRIALS } from '../../../shared/experiment/experiment';
+import type { PrecisionOf } from '../../../shared/experiment/precision';
+import HalfWidthField from '../../widgets/ui/HalfWidthField.vue';
+import NumberField from '../../widgets/ui/NumberField.vue';
+import SelectField from '../../widgets/ui/SelectField.vue';
+import SegmentedField from '../../widgets/ui/SegmentedField.vue';
+import type { StopDraft } from '../../state/experiments/draft';
+
+/** When a cell has trials enough. */
+const props = defineProps<{
+  stop: StopDraft;
+  /** Why there is nothing to be precise about, or null. */
+  imprecise: string | null;
+}>();
+const emit = defineEmits<{ change: [part: Partial<StopDraft>] }>();
+
+const RULES = computed(() => [
+  { value: 'trials' as const, name: 'after so many trials' },
+  { value: 'precision' as const, name: 'when precise enough', blocked: props.imprecise },
+]);
+const PRECISE = [
+  { value: 'split', name: 'split-vote rate' },
+  { value: 'p50', name: 'median downtime' },
+  { value: 'p99', name: 'p99 downtime' },
+] as const satisfies readonly { readonly value: PrecisionOf; readonly name: string }[];
+</script>
+
+<template>
+  <div class="stop">
+    <SegmentedField
+      :model-value="stop.rule"
+      label="When a cell ends"
+      :options="RULES"
+      @update:model-value="emit('change', { rule: $event })"
+    />
+    <div v-if="stop.rule === 'trials'" class="field-grid">
+      <NumberField
+        :model-value="stop.trials"
+        label="Trials a cell"
+        unit=""
+        whole
+        :min="1"
+        :max="MAX_TRIALS"
+        :step="100"
+        tip="Four times as many halve the interval."
+        @update:model-value="emit('change', { trials: $event })"
+      />
+    </div>
+    <div v-else class="field-grid">
+      <SelectField
+        :model-value="stop.of"
+        label="Metric"
+        :options="PRECISE"
+        @update:model-value="emit('change', { of: $event })"
+      />
+      <HalfWidthField
+        :of="stop.of"
+        :half-width="stop.halfWidth"
+        :half-width-ms="stop.halfWidthMs"
+        ends="A cell"
+        @update:half-width="emit('change', { halfWidth: $event })"
+        @update:half-width-ms="emit('change', { halfWidthMs: $event })"
+      />
+      <NumberField
+        :model-value="stop.minTrials"
+        label="Trials, at least"
+        unit=""
+        whole
+        :min="1"
+        :max="MAX_TRIALS"
+        :step="50"
+        tip="No cell ends earlier: quantiles need trials, even if the rate is precise."
+        @update:model-value="emit('change', { minTrials: $event })"
+      />
+      <NumberField
+        :model-value="stop.maxTrials"
+        label="Trials, at most"
+        unit=""
+        whole
+        :min="1"
+        :max="MAX_TRIALS"
+        :step="1000"
+        tip="A cell ends here even if it is not precise enough."
+        @update:model-value="emit('change', { maxTrials: $event })"
+      />
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.stop {
+  --field-width: 160px;
+
+  display: grid;
+  gap: 8px;
+}
+</style>

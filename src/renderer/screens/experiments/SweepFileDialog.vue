@@ -1,0 +1,71 @@
+<script setup lang="ts">
+import { Copy, Download } from '@lucide/vue';
+import { ref, watch } from 'vue';
+import type { SweepInput } from '../../../shared/sweep/sweep';
+import { useSaving } from '../../state/export/saving';
+import { useToastStore } from '../../state/view/toastStore';
+import UiDialog from '../../widgets/ui/UiDialog.vue';
+import { fileNameOf, sweepFile } from './sweepFile';
+
+/** A sweep as the file that repeats it, here or in a terminal. */
+const props = defineProps<{ sweep: SweepInput }>();
+const open = defineModel<boolean>('open', { required: true });
+
+const toasts = useToastStore();
+const { saveFile } = useSaving();
+const text = ref('');
+
+watch(open, async (shown) => {
+  if (shown) text.value = await sweepFile(props.sweep);
+});
+
+async function copy(): Promise<void> {
+  try {
+    await navigator.clipboard.writeText(text.value);
+    toasts.done('The file is on the clipboard');
+  } catch {
+    toasts.problem('The browser does not let the window copy: select the text instead.');
+  }
+}
+
+function download(): void {
+  saveFile(fileNameOf(props.sweep), new Blob([text.value], { type: 'application/yaml' }), null);
+}
+</script>
+
+<template>
+  <UiDialog
+    v-model:open="open"
+    wide
+    title="The sweep as a file"
+    :about="`raft-lab sweep ${fileNameOf(sweep)} runs it in a terminal.`"
+  >
+    <pre class="selectable" tabindex="0">{{ text }}</pre>
+    <footer>
+      <button type="button" class="button" @click="copy"><Copy :size="14" aria-hidden="true" />Copy</button>
+      <button type="button" class="button primary" @click="download">
+        <Download :size="14" aria-hidden="true" />Save
+      </button>
+    </footer>
+  </UiDialog>
+</template>
+
+<style scoped>
+pre {
+  max-height: min(440px, 60vh);
+  margin: 12px 0;
+  padding: 12px 14px;
+  overflow: auto;
+  border-radius: var(--radius);
+  background: var(--inset);
+  font-family: var(--mono);
+  font-size: 11.5px;
+  line-height: 1.5;
+}
+
+footer {
+  display: flex;
+  justify-content: flex-end;
+  gap: 8px;
+}
+</style>

@@ -1,0 +1,253 @@
+<script setup lang="ts">
+import { Plus, Radio } from '@lucide/vue';
+import { computed, useId } from 'vue';
+import { mostPerSecond } from '../../../shared/cluster/load';
+import { crowdedRemark } from '../../../shared/experiment/concurrency';
+import type { Engine } from '../../../shared/experiment/experiment';
+import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
+import { mostClientLoad } from '../../../shared/sweep/grid';
+import { MAX_AXES } from '../../../shared/sweep/sweep';
+import { useLabStore } from '../../state/cluster/labStore';
+import SegmentedField from '../../widgets/ui/SegmentedField.vue';
+import UiTip from '../../widgets/ui/UiTip.vue';
+import AxisFields from './AxisFields.vue';
+import BaseFields from './BaseFields.vue';
+import { freeParameters, kindsIn, variedBy } from '../../state/experiments/draft';
+import { useDraftStore } from '../../state/experiments/draftStore';
+import ParameterFields from './ParameterFields.vue';
+import StopFields from './StopFields.vue';
+import SweepFormFooter from './SweepFormFooter.vue';
+import TrialFields from './TrialFields.vue';
+import { useSweepStore } from '../../state/experiments/sweepStore';
+import WhereFields from './WhereFields.vue';
+
+/** The form of a sweep: it edits the sweep's file. */
+const form = useDraftStore();
+const sweeps = useSweepStore();
+const lab = useLabStore();
+const nameId = useId();
+
+const ENGINES: readonly { readonly value: Engine; readonly name: string }[] = [
+  { value: 'simulation', name: 'virtual time' },
+  { value: 'processes', name: 'real processes' },
+];
+const MACHINE = ['ownLatency', 'lossBursts', 'timerQuantum', 'timerPhase', 'clockDrift'] as const;
+const varied = computed(() => variedBy(form.draft));
+/** Where processes cannot be paused, a crash is a kill. */
+const free = computed(() => {
+  const ids = new Set(freeParameters(form.draft));
+  if (form.draft.base.engine === 'processes' && lab.hello?.pauseUnavailable != null) ids.delete('crash');
+  return ids;
+});
+const imprecise = computed(() =>
+  kindsIn(form.draft).every((kind) => KIND_TRAITS[kind].elects)
+    ? null
+    : 'Only kinds with elections can end by precision.',
+);
+/** Only a file says how many clusters are side by side. */
+const crowded = computed(() => {
+  const { base } = form.draft;
+  const load = form.reading.sweep === null ? mostPerSecond(base.cluster) : mostClientLoad(form.reading.sweep);
+  return crowdedRemark(base, load);
+});
+const blocked = computed(() => sweeps.blocked ?? form.unready);
+
+function start(): void {
+  const { sweep } = form.reading;
+  if (blocked.value === null && sweep !== null) void sweeps.start(sweep);
+}
+
+function rename(event: Event): void {
+  if (event.target instanceof HTMLInputElement) form.edit({ name: event.target.value });
+}
+</script>
+
+<template>
+  <form class="card form" aria-label="Your own sweep" @submit.prevent="start">
+    <header>
+      <h2>Your own sweep</h2>
+      <label :for="nameId" class="unseen">Name</label>
+      <span class="field name">
+        <input
+          :id="nameId"
+          type="text"
+          maxlength="80"
+          autocomplete="off"
+          spellcheck="false"
+          placeholder="Name"
+          :value="form.draft.name"
+          @input="rename"
+        />
+      </span>
+    </header>
+    <div class="fields">
+      <section aria-label="Vary">
+        <h3>
+          Vary
+          <UiTip text="One more parameter: every combination of values is a cell.">
+            <button
+              type="button"
+              class="button quiet small-button"
+              :disabled="form.draft.axes.length >= MAX_AXES"
+              @click="form.addAxis()"
+            >
+              <Plus :size="13" aria-hidden="true" />Add a parameter
+            </button>
+          </UiTip>
+        </h3>
+        <ul>
+          <AxisFields
+            v-for="(axis, i) in form.draft.axes"
+            :key="axis.key"
+            :axis="axis"
+            :number="i + 1"
+            :reading="form.reading.axes[i] ?? { values: [], problem: null }"
+            :parameters="freeParameters(form.draft, axis.key)"
+            @parameter="form.setParameter(axis.key, $event)"
+            @values="form.setValues(axis.key, $event)"
+            @remove="form.removeAxis(axis.key)"
+          />
+        </ul>
+        <p v-if="form.reading.problem" class="problem" role="alert">{{ form.reading.problem }}</p>
+      </section>
+      <section aria-label="A trial">
+        <h3>A trial</h3>
+        <TrialFields
+          :base="form.draft.base"
+          :free="free"
+          @kind="form.setKind($event)"
+          @change="form.editBase($event)"
+        />
+      </section>
+      <section aria-label="Each cell ends">
+        <h3>Each cell ends</h3>
+        <StopFields :stop="form.draft.stop" :imprecise="imprecise" @change="form.setStop($event)" />
+      </section>
+      <section aria-label="The same in all cells">
+        <h3>
+          The same in all cells
+          <UiTip
+            :text="form.live === null ? 'No cluster is running.' : 'Copies the settings of the live cluster.'"
+          >
+            <button
+              type="button"
+              class="button quiet small-button"
+              :aria-disabled="form.live === null"
+              @click="form.takeLive()"
+            >
+              <Radio :size="13" aria-hidden="true" />As the live cluster
+            </button>
+          </UiTip>
+        </h3>
+        <SegmentedField
+          :model-value="form.draft.base.engine"
+          label="Engine"
+          :options="ENGINES"
+          @update:model-value="form.setEngine($event)"
+        />
+        <p v-if="form.draft.base.engine === 'processes'" class="note">
+          Real nodes take about a second a trial, more with long outages or observations. The live cluster
+          ends first, and a new one with its settings starts afterwards.
+        </p>
+        <p v-if="crowded" class="note warning">
+          {{ crowded }}
+          <button
+            type="button"
+            class="button quiet small-button"
+            @click="form.editBase({ concurrency: 'auto' })"
+          >
+            Take auto
+          </button>
+        </p>
+        <BaseFields
+          :base="form.draft.base"
+          :varied="varied"
+          @cluster="form.editCluster($event)"
+          @base="form.editBase($event)"
+        />
+        <details v-if="MACHINE.some((id) => free.has(id))">
+          <summary>{{ form.draft.base.engine === 'simulation' ? 'Clocks and network' : 'Network' }}</summary>
+          <ParameterFields
+            :ids="MACHINE"
+            :free="free"
+            :experiment="form.draft.base"
+            @change="form.editBase($event)"
+          />
+        </details>
+      </section>
+      <WhereFields />
+    </div>
+    <SweepFormFooter :blocked="blocked" />
+  </form>
+</template>
+
+<style scoped>
+.form {
+  display: flex;
+  flex-direction: column;
+  overflow: hidden;
+}
+
+header {
+  display: flex;
+  align-items: center;
+  gap: 12px;
+  padding: 10px 14px 9px;
+}
+
+h2 {
+  white-space: nowrap;
+}
+
+.name {
+  flex: 1;
+}
+
+.name input {
+  text-align: left;
+}
+
+.fields {
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  gap: 15px;
+  padding: 2px 14px 14px;
+  overflow-y: auto;
+}
+
+section,
+ul {
+  display: grid;
+  gap: 8px;
+}
+
+h3 {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+  min-height: 26px;
+  color: var(--text-soft);
+  font-size: var(--size-body);
+}
+
+summary {
+  margin-bottom: 6px;
+  color: var(--text-soft);
+  cursor: pointer;
+}
+
+.note {
+  color: var(--text-faint);
+  font-size: var(--size-small);
+}
+
+.warning {
+  color: var(--warn);
+}
+
+.problem {
+  color: var(--bad);
+  font-size: 11.5px;
+}
+</style>

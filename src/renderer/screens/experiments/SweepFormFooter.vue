@@ -1,0 +1,94 @@
+<script setup lang="ts">
+import { FileCode, Play } from '@lucide/vue';
+import { computed, ref } from 'vue';
+import { count, plural, UNKNOWN } from '../../basics/format';
+import UiTip from '../../widgets/ui/UiTip.vue';
+import { inputOf } from '../../state/experiments/draft';
+import { useDraftStore } from '../../state/experiments/draftStore';
+import { estimateInWords } from './estimate';
+import LoadFile from './LoadFile.vue';
+import SweepFileDialog from './SweepFileDialog.vue';
+import { useSweepStore } from '../../state/experiments/sweepStore';
+
+/** How large the sweep in the form is and how long it may take; its file, and its start. The form is submitted here. */
+const form = useDraftStore();
+const sweeps = useSweepStore();
+defineProps<{
+  /** Why it cannot be started, or null. */
+  blocked: string | null;
+}>();
+const fileOpen = ref(false);
+
+const size = computed(() => {
+  const { cells, trials } = form.reading;
+  if (cells === null || trials === null) return UNKNOWN;
+  const most = form.draft.stop.rule === 'precision' ? 'up to ' : '';
+  return `${plural(cells, 'cell')}, ${most}${plural(trials, 'trial')}`;
+});
+const time = computed(() => {
+  const { sweep, trials } = form.reading;
+  if (sweep === null || trials === null) return '';
+  return estimateInWords(sweep, trials, sweeps.latest);
+});
+</script>
+
+<template>
+  <footer>
+    <p class="size">
+      <strong>{{ size }}</strong> <span class="faint">{{ time }}</span>
+    </p>
+    <LoadFile />
+    <UiTip text="This sweep as a file, to keep or to run in a terminal.">
+      <button
+        type="button"
+        class="button"
+        :aria-disabled="form.reading.sweep === null"
+        @click="fileOpen = true"
+      >
+        <FileCode :size="15" aria-hidden="true" />File
+      </button>
+    </UiTip>
+    <UiTip
+      :text="
+        blocked ??
+        sweeps.waitsFor ??
+        `Runs ${count(form.reading.cells ?? 0)} cells in turns and fills in the map.`
+      "
+    >
+      <button type="submit" class="button primary" :aria-disabled="blocked !== null">
+        <Play :size="13" fill="currentColor" aria-hidden="true" />{{
+          sweeps.waitsFor === null ? 'Start sweep' : 'Queue sweep'
+        }}
+      </button>
+    </UiTip>
+    <SweepFileDialog v-model:open="fileOpen" :sweep="inputOf(form.draft)" />
+  </footer>
+</template>
+
+<style scoped>
+footer {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px;
+  padding: 10px 14px;
+  border-top: 1px solid var(--line);
+}
+
+/* On a line of its own, it takes the full width. */
+.primary {
+  flex: 1 0 auto;
+  justify-content: center;
+}
+
+.size {
+  display: grid;
+  flex: 1000 0 72px;
+  font-size: 11.5px;
+  line-height: 1.35;
+}
+
+.size strong {
+  font-weight: 560;
+}
+</style>

@@ -1,0 +1,34 @@
+<script setup lang="ts">
+import type { SweepInfo } from '../../../shared/sweep/sweepData';
+import LabelFields from '../../widgets/labels/LabelFields.vue';
+import UiDialog from '../../widgets/ui/UiDialog.vue';
+import { useSweepStore } from '../../state/experiments/sweepStore';
+
+/** What people say of a sweep, to read and to change. */
+defineProps<{ info: SweepInfo }>();
+const open = defineModel<boolean>('open', { required: true });
+const sweeps = useSweepStore();
+</script>
+
+<template>
+  <UiDialog
+    v-model:open="open"
+    title="Name, tags, note"
+    about="The list of sweeps shows them, and its search finds them."
+  >
+    <LabelFields
+      class="fields"
+      what="sweep"
+      :labels="info"
+      @change="sweeps.relabel({ sweepId: info.sweepId, ...$event })"
+    >
+      {{ info.sweepId }}
+    </LabelFields>
+  </UiDialog>
+</template>
+
+<style scoped>
+.fields {
+  margin-top: 12px;
+}
+</style>

@@ -1,0 +1,212 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue';
+import type { SweepInfo } from '../../../shared/sweep/sweepData';
+import { count, dayAndTime } from '../../basics/format';
+import { axisLook } from '../../../shared/sweep/readings';
+import { searchSweeps, progressInWords } from '../../../shared/sweep/sweepList';
+import KeepTools from '../../widgets/labels/KeepTools.vue';
+import LabelMarks from '../../widgets/labels/LabelMarks.vue';
+import { useSweepStore } from '../../state/experiments/sweepStore';
+
+/** Every sweep kept on disk: pinned ones first, then the newest. */
+const sweeps = useSweepStore();
+
+function stateOf(info: SweepInfo): string {
+  if (sweeps.running && sweeps.latest?.sweepId === info.sweepId) return 'running';
+  return sweeps.waits(info.sweepId) ? 'waiting' : progressInWords(info);
+}
+
+const query = ref('');
+const found = computed(() =>
+  searchSweeps(sweeps.list ?? [], query.value).toSorted((a, b) => Number(b.pinned) - Number(a.pinned)),
+);
+const rows = computed(() =>
+  found.value.map((info) => ({
+    info,
+    axes: info.sweep.axes.map((axis) => `${axisLook(axis).label} (${axis.values.length})`).join(' × '),
+    engine: info.sweep.base.engine,
+    trials: count(info.trialsDone),
+    started: dayAndTime(info.startedAt),
+    state: stateOf(info),
+  })),
+);
+</script>
+
+<template>
+  <section class="card list" aria-label="Earlier sweeps">
+    <header>
+      <h2>Earlier sweeps</h2>
+      <label v-if="(sweeps.list?.length ?? 0) > 1" class="field search">
+        <span class="unseen">Find sweeps</span>
+        <input v-model="query" type="search" placeholder="Find by name, tag or kind…" />
+      </label>
+    </header>
+    <p v-if="sweeps.listProblem" class="message" role="alert">{{ sweeps.listProblem }}</p>
+    <p v-else-if="sweeps.list === null" class="message soft" role="status">Reading the sweeps…</p>
+    <p v-else-if="rows.length === 0 && query.trim() !== ''" class="message soft">
+      No sweep has all these words.
+    </p>
+    <p v-else-if="rows.length === 0" class="message soft">
+      None yet. Click a question above, or write your own sweep; each is kept here with all its trials.
+    </p>
+    <table v-else>
+      <thead>
+        <tr>
+          <th scope="col">sweep</th>
+          <th scope="col">varied</th>
+          <th scope="col" class="engine">engine</th>
+          <th scope="col" class="number">trials</th>
+          <th scope="col">started</th>
+          <th scope="col">state</th>
+          <th scope="col"><span class="unseen">pin, delete</span></th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr v-for="row in rows" :key="row.info.sweepId" @click="sweeps.openSweep(row.info.sweepId)">
+          <th scope="row">
+            <div class="called">
+              <button
+                type="button"
+                class="name"
+                :title="row.info.name"
+                @click.stop="sweeps.openSweep(row.info.sweepId)"
+              >
+                {{ row.info.name }}
+              </button>
+              <LabelMarks :marks="row.info.damage === null ? [] : ['damaged']" :tags="row.info.tags" />
+            </div>
+          </th>
+          <td class="axes" :title="row.axes">{{ row.axes }}</td>
+          <td class="engine">{{ row.engine }}</td>
+          <td class="number">{{ row.trials }}</td>
+          <td>{{ row.started }}</td>
+          <td class="faint">{{ row.state }}</td>
+          <td class="last" @click.stop>
+            <KeepTools
+              :name="row.info.name"
+              :pinned="row.info.pinned"
+              :undeletable="row.state === 'running'"
+              @pin="sweeps.relabel({ sweepId: row.info.sweepId, pinned: $event })"
+              @delete="sweeps.remove(row.info)"
+            />
+          </td>
+        </tr>
+      </tbody>
+    </table>
+  </section>
+</template>
+
+<style scoped>
+.list {
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  overflow: auto;
+  container: sweeps / inline-size;
+}
+
+header {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+  min-height: 40px;
+  padding: 5px 8px 3px 14px;
+}
+
+.search {
+  width: 220px;
+}
+
+.search input {
+  text-align: left;
+}
+
+.message {
+  padding: 34px 24px;
+  text-align: center;
+  text-wrap: balance;
+}
+
+table {
+  width: 100%;
+}
+
+th,
+td {
+  padding: 6px 8px;
+  text-align: left;
+  white-space: nowrap;
+}
+
+thead th {
+  position: sticky;
+  top: 0;
+  background: var(--surface);
+  color: var(--text-faint);
+  font-size: var(--size-small);
+  font-weight: 450;
+  box-shadow: inset 0 -1px var(--line);
+}
+
+th:first-child {
+  padding-left: 14px;
+}
+
+td.last {
+  width: 1px;
+  padding: 2px 8px 2px 0;
+}
+
+.number {
+  text-align: right;
+}
+
+/* Words share what the numbers leave, so that a sweep's state and tools are always in view. */
+tbody th,
+.axes {
+  width: 60%;
+  max-width: 0;
+  overflow: hidden;
+  text-overflow: ellipsis;
+}
+
+.axes {
+  width: 40%;
+}
+
+.called {
+  display: flex;
+  align-items: center;
+}
+
+/* The map says it, too. */
+@container sweeps (width < 640px) {
+  .engine {
+    display: none;
+  }
+}
+
+.axes {
+  color: var(--text-soft);
+}
+
+tbody tr {
+  cursor: pointer;
+}
+
+tbody tr:hover {
+  background: var(--inset);
+}
+
+.name {
+  flex: 0 1 auto;
+  min-width: 0;
+  padding: 0;
+  overflow: hidden;
+  text-overflow: ellipsis;
+  border: 0;
+  background: none;
+  font-weight: 560;
+  cursor: pointer;
+}
+</style>

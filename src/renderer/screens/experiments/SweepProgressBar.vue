@@ -1,0 +1,33 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { count, timeLeft } from '../../basics/format';
+import ProgressLine from '../../widgets/ui/ProgressLine.vue';
+import type { SweepView } from '../../state/experiments/sweepView';
+
+/** How far a sweep is, how fast it goes, and how long it will take. */
+const props = defineProps<{ view: SweepView }>();
+
+const share = computed(() => {
+  const { trialsDone, trialsTotal } = props.view;
+  return trialsTotal === null || trialsTotal === 0 ? 0 : Math.min(1, trialsDone / trialsTotal);
+});
+const words = computed(() => {
+  const { trialsDone, trialsTotal, trialsPerSecond, remainingMs } = props.view;
+  const left = timeLeft(remainingMs);
+  return [
+    `${count(trialsDone)} of ${trialsTotal === null ? '…' : count(trialsTotal)} trials`,
+    ...(trialsPerSecond === null ? [] : [`${count(trialsPerSecond)} a second`]),
+    ...(left === '' ? [] : [`${left} left`]),
+  ].join(' · ');
+});
+</script>
+
+<template>
+  <ProgressLine class="sweep" label="Sweeping" :share="share" :words="words" />
+</template>
+
+<style scoped>
+.sweep {
+  min-width: 240px;
+}
+</style>

@@ -1,0 +1,103 @@
+<script setup lang="ts">
+import { ArrowUpToLine, X } from '@lucide/vue';
+import { computed } from 'vue';
+import { count, plural } from '../../basics/format';
+import { useMeasurementStore } from '../../state/measurement/measurementStore';
+import UiTip from '../../widgets/ui/UiTip.vue';
+import { estimateInWords, trialsLeft } from './estimate';
+import SweepName from './SweepName.vue';
+import { useSweepStore } from '../../state/experiments/sweepStore';
+
+/** The sweeps that wait for their turn, in their order. */
+const sweeps = useSweepStore();
+const measuring = useMeasurementStore();
+
+const rows = computed(() =>
+  sweeps.queue.flatMap((sweepId) => {
+    const info = sweeps.infoOf(sweepId);
+    if (info === null) return [];
+    const trials = trialsLeft(info);
+    return [
+      {
+        sweepId,
+        name: info.name,
+        size: `${plural(info.cells, 'cell')}, ${count(trials)} trials`,
+        time: estimateInWords(info.sweep, trials, sweeps.latest),
+      },
+    ];
+  }),
+);
+</script>
+
+<template>
+  <section class="card queue" aria-label="Waiting sweeps">
+    <h2>{{ measuring.running ? 'Next, when the measurement is over' : 'Next' }}</h2>
+    <ol>
+      <li v-for="(row, i) in rows" :key="row.sweepId">
+        <span class="faint">{{ i + 1 }}</span>
+        <SweepName :sweep-id="row.sweepId" :name="row.name" />
+        <span class="soft">{{ row.size }}</span>
+        <span class="time faint">{{ row.time }}</span>
+        <UiTip v-if="i > 0" text="Run it next">
+          <button
+            type="button"
+            class="button quiet icon-only"
+            :aria-label="`Run ${row.name} next`"
+            @click="sweeps.queueFirst(row.sweepId)"
+          >
+            <ArrowUpToLine :size="13" aria-hidden="true" />
+          </button>
+        </UiTip>
+        <UiTip text="Take it out of the queue; it stays in the list below">
+          <button
+            type="button"
+            class="button quiet icon-only out"
+            :aria-label="`Take ${row.name} out of the queue`"
+            @click="sweeps.unqueue(row.sweepId)"
+          >
+            <X :size="13" aria-hidden="true" />
+          </button>
+        </UiTip>
+      </li>
+    </ol>
+  </section>
+</template>
+
+<style scoped>
+.queue {
+  flex: none;
+  max-height: 168px;
+  padding: 7px 8px 7px 14px;
+  overflow-y: auto;
+}
+
+h2 {
+  color: var(--text-faint);
+  font-size: var(--size-small);
+  font-weight: 450;
+}
+
+ol {
+  display: grid;
+  grid-template-columns: auto minmax(0, 1fr) repeat(4, auto);
+  column-gap: 10px;
+  padding: 0;
+  margin: 0;
+  list-style: none;
+}
+
+li {
+  display: grid;
+  grid-template-columns: subgrid;
+  grid-column: 1 / -1;
+  align-items: center;
+}
+
+.out {
+  grid-column: -2;
+}
+
+.time {
+  text-align: right;
+}
+</style>

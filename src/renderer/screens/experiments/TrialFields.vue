@@ -1,0 +1,80 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { DEFAULT_CONDITIONS } from '../../../shared/experiment/conditions';
+import type { Experiment } from '../../../shared/experiment/experiment';
+import {
+  EXPERIMENT_KINDS,
+  KIND_WORDS,
+  type ExperimentKind,
+} from '../../../shared/experiment/experimentKinds';
+import { nonDefaultConditions } from '../../../shared/settings/describe';
+import type { SettingId } from '../../../shared/settings/settings';
+import SelectField from '../../widgets/ui/SelectField.vue';
+import ParameterFields from './ParameterFields.vue';
+
+/** What is done in a trial, and under which conditions (§9.3). */
+const props = defineProps<{ base: Experiment; free: ReadonlySet<SettingId> }>();
+const emit = defineEmits<{ kind: [kind: ExperimentKind]; change: [experiment: Experiment] }>();
+
+const kinds = EXPERIMENT_KINDS.map((value) => ({ value, name: KIND_WORDS[value].title }));
+/** What no field here can say. */
+const faults = computed(() => {
+  const { slowDisks, links, down, timeline } = props.base.conditions;
+  return nonDefaultConditions({ slowDisks, links, down, timeline }, props.base.cluster.nodes);
+});
+const TRIAL: readonly SettingId[] = ['crash', 'outage', 'observe', 'trialCap'];
+const CONDITIONS: readonly SettingId[] = [
+  'synchronisedHeartbeat',
+  'crashOffset',
+  'candidateTimeout',
+  'nodeTimeouts',
+  'extraEntries',
+];
+
+function withoutFaults(): void {
+  const { slowDisks, links, down, timeline } = DEFAULT_CONDITIONS;
+  const conditions = { ...props.base.conditions, slowDisks, links, down, timeline };
+  emit('change', { ...props.base, conditions });
+}
+</script>
+
+<template>
+  <template v-if="free.has('kind')">
+    <div class="field-grid kind">
+      <SelectField
+        :model-value="base.kind"
+        label="Kind"
+        :options="kinds"
+        @update:model-value="emit('kind', $event)"
+      />
+    </div>
+    <p class="note">{{ KIND_WORDS[base.kind].about }}</p>
+  </template>
+  <ParameterFields :ids="TRIAL" :free="free" :experiment="base" @change="emit('change', $event)" />
+  <details>
+    <summary>Conditions</summary>
+    <ParameterFields :ids="CONDITIONS" :free="free" :experiment="base" @change="emit('change', $event)" />
+    <p v-if="faults.length > 0" class="note">
+      {{ faults.join(', ') }}, from the file.
+      <button type="button" class="button quiet small-button" @click="withoutFaults">Leave out</button>
+    </p>
+  </details>
+</template>
+
+<style scoped>
+.kind {
+  --field-width: 170px;
+}
+
+.note {
+  color: var(--text-faint);
+  font-size: var(--size-small);
+  text-wrap: pretty;
+}
+
+summary {
+  margin-bottom: 6px;
+  color: var(--text-soft);
+  cursor: pointer;
+}
+</style>

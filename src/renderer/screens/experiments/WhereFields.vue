@@ -1,0 +1,137 @@
+<script setup lang="ts">
+import { computed, ref, useId, useTemplateRef, watch } from 'vue';
+import { useLabStore } from '../../state/cluster/labStore';
+import SegmentedField from '../../widgets/ui/SegmentedField.vue';
+import { useMachinesStore } from '../../state/experiments/machinesStore';
+
+/** Whether this machine does all sweeps, or several do. */
+const machines = useMachinesStore();
+const lab = useLabStore();
+const id = useId();
+
+type Where = 'here' | 'machines';
+const WHERE: readonly { readonly value: Where; readonly name: string }[] = [
+  { value: 'here', name: 'this machine' },
+  { value: 'machines', name: 'several machines' },
+];
+const address = ref('redis://127.0.0.1');
+const connected = computed(() => machines.queue !== null);
+/** The queue's address is asked for. */
+const asking = ref(false);
+const where = computed<Where>(() => (connected.value || asking.value ? 'machines' : 'here'));
+
+watch(
+  () => lab.connection.kind,
+  (kind) => {
+    if (kind === 'connected') void machines.read();
+  },
+  { immediate: true },
+);
+watch(
+  () => machines.queue,
+  (queue) => {
+    if (queue !== null) address.value = queue;
+  },
+  { immediate: true },
+);
+
+/** What is said here would come below the edge of a small window. */
+const section = useTemplateRef<HTMLElement>('section');
+watch(
+  [where, connected, () => machines.problem],
+  () => {
+    section.value?.scrollIntoView({ block: 'nearest' });
+  },
+  { flush: 'post' },
+);
+
+function choose(chosen: Where): void {
+  asking.value = chosen === 'machines';
+  if (chosen === 'here' && connected.value) void machines.use(null);
+}
+
+/** The form around it would start its sweep at Enter. */
+function connect(): void {
+  void machines.use(address.value.trim());
+}
+</script>
+
+<template>
+  <section ref="section" aria-label="Where it runs">
+    <h3>Where it runs</h3>
+    <SegmentedField
+      :model-value="where"
+      label="Where it runs"
+      :options="WHERE"
+      @update:model-value="choose"
+    />
+    <template v-if="where === 'machines'">
+      <div class="queue">
+        <label :for="id" class="unseen">Address of the queue</label>
+        <span class="field" :class="{ wrong: machines.problem !== '' }">
+          <input
+            :id="id"
+            v-model="address"
+            type="text"
+            maxlength="500"
+            autocomplete="off"
+            spellcheck="false"
+            placeholder="redis://127.0.0.1"
+            :aria-invalid="machines.problem !== ''"
+            @keydown.enter.prevent="connect"
+          />
+        </span>
+        <button type="button" class="button" :aria-disabled="machines.connecting" @click="connect">
+          {{ machines.connecting ? 'Connecting…' : 'Connect' }}
+        </button>
+      </div>
+      <p v-if="machines.problem" class="problem" role="alert">{{ machines.problem }}</p>
+      <p v-else-if="connected" class="note">
+        Sweeps are shared out there. On each machine that is to help:
+        <code>raft-lab worker {{ machines.queue }}</code>
+      </p>
+      <p v-else class="note">A Redis shares the work out. Until you connect, sweeps run on this machine.</p>
+    </template>
+  </section>
+</template>
+
+<style scoped>
+section {
+  display: grid;
+  gap: 8px;
+}
+
+h3 {
+  color: var(--text-soft);
+  font-size: var(--size-body);
+}
+
+.queue {
+  display: flex;
+  gap: 8px;
+}
+
+.field {
+  flex: 1;
+}
+
+.field input {
+  text-align: left;
+}
+
+.note {
+  color: var(--text-faint);
+  font-size: var(--size-small);
+}
+
+code {
+  color: var(--text-soft);
+  overflow-wrap: anywhere;
+  user-select: all;
+}
+
+.problem {
+  color: var(--bad);
+  font-size: 11.5px;
+}
+</style>

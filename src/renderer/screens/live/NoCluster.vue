@@ -1,0 +1,108 @@
+<script setup lang="ts">
+import { LoaderCircle, Play } from '@lucide/vue';
+import { computed, onMounted } from 'vue';
+import { useSweepStore } from '../../state/experiments/sweepStore';
+import { plural } from '../../basics/format';
+import { useMeasuredStore } from '../../state/reference/measuredStore';
+import { useReferenceStore } from '../../state/reference/referenceStore';
+import { useViewStore } from '../../state/view/viewStore';
+import { useTuningStore } from '../../state/tuning/tuningStore';
+import { useLabStore } from '../../state/cluster/labStore';
+
+/**
+ * Stands in the ring's place while there is no cluster: it is on its way, others have the machine for themselves, or
+ * there is none and this starts one.
+ */
+const lab = useLabStore();
+const tuning = useTuningStore();
+
+const measured = useMeasuredStore();
+const reference = useReferenceStore();
+const sweeps = useSweepStore();
+const view = useViewStore();
+onMounted(() => measured.follow());
+
+const waiting = computed(
+  () => lab.restarting || lab.connection.kind !== 'connected' || lab.view.frames === 0,
+);
+const words = computed(() =>
+  lab.connection.kind === 'connecting'
+    ? 'Reaching the lab…'
+    : lab.connection.kind === 'lost'
+      ? 'No cluster to show until the lab is back.'
+      : `Starting ${plural(tuning.settings.nodes, 'node process', 'node processes')}…`,
+);
+/** What real nodes are measured for meanwhile, and how to see it; null when it is nothing. */
+const instead = computed(() => {
+  if (measured.running)
+    return {
+      what: 'Figure 16 is being measured on real nodes',
+      where: 'Reference',
+      open: () => {
+        reference.open = 'figure-16';
+        reference.engine = 'processes';
+        view.screen = 'reference';
+      },
+    };
+  const { latest } = sweeps;
+  if (!sweeps.running || latest?.sweep.base.engine !== 'processes') return null;
+  return {
+    what: `The sweep “${sweeps.nameOf(latest)}” is running on real nodes`,
+    where: 'Experiments',
+    open: () => {
+      void sweeps.openSweep(latest.sweepId);
+      view.screen = 'experiments';
+    },
+  };
+});
+</script>
+
+<template>
+  <section class="card none" aria-label="The cluster">
+    <template v-if="waiting">
+      <LoaderCircle class="turning" :size="26" :stroke-width="1.6" aria-hidden="true" />
+      <p class="soft" role="status">{{ words }}</p>
+    </template>
+    <template v-else-if="instead">
+      <h2>{{ instead.what }}</h2>
+      <p class="soft">It has the machine for itself. A cluster like the last one starts when it is over.</p>
+      <button type="button" class="button" @click="instead.open()">Open {{ instead.where }}</button>
+    </template>
+    <template v-else>
+      <h2>No cluster is running</h2>
+      <p class="soft">Start one: real Raft processes that talk UDP on this machine.</p>
+      <button type="button" class="button primary" @click="tuning.restart()">
+        <Play :size="15" aria-hidden="true" />Start {{ plural(tuning.settings.nodes, 'node') }}
+      </button>
+    </template>
+  </section>
+</template>
+
+<style scoped>
+.none {
+  display: grid;
+  place-content: center;
+  justify-items: center;
+  gap: 8px;
+  text-align: center;
+}
+
+h2 {
+  font-size: 16px;
+}
+
+.button {
+  margin-top: 6px;
+}
+
+.turning {
+  color: var(--text-faint);
+  animation: turn 1.1s linear infinite;
+}
+
+@keyframes turn {
+  to {
+    transform: rotate(1turn);
+  }
+}
+</style>

@@ -1,0 +1,236 @@
+<script setup lang="ts">
+import { Download, FlaskConical, Square } from '@lucide/vue';
+import { computed, onMounted } from 'vue';
+import { csvRows } from '../../../shared/basics/csv';
+import type { Engine } from '../../../shared/experiment/experiment';
+import { FIGURE_16_RANDOMISED } from '../../../shared/reference/reference';
+import { figure16Rows, thesisWanRows } from '../../../shared/reference/referenceRows';
+import { count } from '../../basics/format';
+import { useSaving } from '../../state/export/saving';
+import SegmentedField from '../../widgets/ui/SegmentedField.vue';
+import UiTip from '../../widgets/ui/UiTip.vue';
+import Figure16Panels from './Figure16Panels.vue';
+import { useMeasuredStore } from '../../state/reference/measuredStore';
+import { useReferenceStore, type ReferenceName } from '../../state/reference/referenceStore';
+import ThesisWanPanels from './ThesisWanPanels.vue';
+import VerdictMark from './VerdictMark.vue';
+import { figure16Verdict, overall, progressInWords, thesisWanVerdict } from './words';
+
+/** Published experiments beside ours, on demand: simulated, or on real nodes. */
+const reference = useReferenceStore();
+const measured = useMeasuredStore();
+const { saveFile } = useSaving();
+onMounted(() => measured.follow());
+
+const WHICH: readonly { readonly value: ReferenceName; readonly name: string }[] = [
+  { value: 'figure-16', name: 'Figure 16' },
+  { value: 'thesis-wan', name: 'Wide area' },
+];
+const ENGINES: readonly { readonly value: Engine; readonly name: string }[] = [
+  { value: 'simulation', name: 'Simulated' },
+  { value: 'processes', name: 'Real nodes' },
+];
+const TRIALS = computed(() =>
+  (reference.real ? ['100', '1000'] : ['1000', '10000']).map((value) => ({
+    value,
+    name: count(Number(value)),
+  })),
+);
+const trials = computed({
+  get: () => String(reference.trials),
+  set: (value) => (reference.trials = Number(value)),
+});
+const ABOUT: Readonly<Record<ReferenceName, string>> = {
+  'figure-16':
+    'Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (extended), §9.3: five servers, the leader crashed after a synchronised heartbeat, logs of four lengths so that two of the four survivors cannot win; 0.4 ms one way, writes of 0 to 7.4 ms.',
+  'thesis-wan':
+    'Ongaro, Consensus: Bridging Theory and Practice, chapter 9: five servers, one way 30–40 ms, timeouts 300–600 ms that start together, no disk; the mean time until a leader is elected.',
+};
+const verdict = computed(() => {
+  const { trialsALine } = reference;
+  if (trialsALine === null) return null;
+  const lines =
+    reference.open === 'figure-16'
+      ? reference.figure16
+          // Lines that real nodes do not run are not missing.
+          .filter((_, i) => !reference.real || measured.measurement?.request.lines.includes(i) === true)
+          .map((line) => (line === null ? null : figure16Verdict(line.comparison)))
+      : reference.thesisWan.map((setting) => (setting === null ? null : thesisWanVerdict(setting)));
+  return overall(lines, trialsALine);
+});
+const running = computed(() => reference.running === reference.open);
+const action = computed(() => (reference.trialsALine === null ? 'Reproduce' : 'Reproduce again'));
+const progress = computed(() =>
+  measured.running && measured.measurement?.progress ? progressInWords(measured.measurement.progress) : null,
+);
+/** The other experiment runs: this one waits for it. */
+const elsewhere = computed(() => {
+  const other = WHICH.find(({ value }) => value === reference.running);
+  return other === undefined ? null : `${other.name} is being simulated: wait for its end, or stop it there.`;
+});
+const tip = computed(
+  () =>
+    reference.blocked ??
+    elsewhere.value ??
+    (reference.real
+      ? `Crashes real leaders, ${count(reference.trials)} times on each of the ${FIGURE_16_RANDOMISED.length} lines with randomness, with the fitted delays injected: minutes a line. The live cluster ends first, and a new one with its settings starts afterwards.`
+      : `Simulates ${count(reference.trials)} elections for each with the same Raft core, on all processors: a few seconds.`),
+);
+
+function saveCsv(): void {
+  const rows =
+    reference.open === 'figure-16'
+      ? figure16Rows(reference.figure16.flatMap((line) => line?.comparison ?? []))
+      : thesisWanRows(reference.thesisWan.flatMap((setting) => setting ?? []));
+  const content = new Blob([csvRows(rows)], { type: 'text/csv;charset=utf-8' });
+  saveFile(`${reference.open}.csv`, content, rows.length - 1);
+}
+</script>
+
+<template>
+  <div class="reference">
+    <header class="on-ground">
+      <h2>Reference</h2>
+      <SegmentedField v-model="reference.open" class="which" label="Published experiment" :options="WHICH" />
+      <SegmentedField
+        v-if="reference.open === 'figure-16'"
+        v-model="reference.engine"
+        class="which"
+        label="Engine"
+        :options="ENGINES"
+      />
+      <div class="stand">
+        <VerdictMark v-if="verdict" :verdict="verdict" role="status" />
+        <span v-if="progress" class="faint small">{{ progress }}</span>
+      </div>
+      <span class="trials-of faint small">{{
+        reference.open === 'figure-16' ? 'crashes a line' : 'elections each'
+      }}</span>
+      <SegmentedField
+        v-model="trials"
+        class="trials"
+        label="Trials a line"
+        :options="TRIALS"
+        :disabled="reference.running !== null"
+      />
+      <button
+        v-if="running"
+        type="button"
+        class="button"
+        :disabled="reference.stopping"
+        @click="reference.stop()"
+      >
+        <Square :size="12" fill="currentColor" aria-hidden="true" />Stop
+      </button>
+      <UiTip v-else :text="tip">
+        <button
+          type="button"
+          class="button primary"
+          :aria-disabled="reference.blocked !== null || reference.running !== null"
+          @click="reference.reproduce()"
+        >
+          <FlaskConical :size="15" aria-hidden="true" />{{ action }}
+        </button>
+      </UiTip>
+      <UiTip text="Saves the published numbers beside ours as CSV.">
+        <button
+          type="button"
+          class="button"
+          :aria-disabled="reference.done === 0"
+          @click="reference.done > 0 && saveCsv()"
+        >
+          <Download :size="15" aria-hidden="true" />CSV
+        </button>
+      </UiTip>
+    </header>
+    <p class="about soft small selectable">{{ ABOUT[reference.open] }}</p>
+    <Figure16Panels v-if="reference.open === 'figure-16'" />
+    <ThesisWanPanels v-else />
+  </div>
+</template>
+
+<style scoped>
+.reference {
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  gap: var(--gap);
+  min-height: 0;
+  padding: var(--gap);
+  overflow-y: auto;
+}
+
+header {
+  display: flex;
+  align-items: center;
+  gap: 12px;
+  padding: 0 4px;
+}
+
+header > * {
+  flex: none;
+}
+
+/* The progress takes the room that the controls leave; in a narrow window it has a line of its own. */
+header > .stand {
+  display: flex;
+  flex: 1;
+  flex-wrap: wrap;
+  gap: 0 12px;
+  align-items: center;
+  min-width: 0;
+}
+
+.stand .small {
+  white-space: normal;
+}
+
+h2 {
+  font-size: 15px;
+}
+
+.small {
+  white-space: nowrap;
+}
+
+.about {
+  white-space: normal;
+}
+
+.which {
+  width: clamp(150px, 15vw, 190px);
+}
+
+.trials {
+  width: 104px;
+}
+
+@media (max-width: 1120px) {
+  header {
+    flex-wrap: wrap;
+    gap: 6px 8px;
+  }
+
+  .which {
+    width: 140px;
+  }
+
+  header > .stand {
+    flex-basis: 100%;
+    order: 1;
+  }
+
+  header > .stand:empty {
+    display: none;
+  }
+
+  header > .trials-of {
+    margin-left: auto;
+  }
+}
+
+.about {
+  max-width: 1000px;
+  padding: 0 4px;
+}
+</style>

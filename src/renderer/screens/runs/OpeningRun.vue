@@ -1,0 +1,36 @@
+<script setup lang="ts">
+import type { RunInfo } from '../../../shared/results/runs/run';
+import { plural } from '../../basics/format';
+
+/** A run whose trials are being read for the first time. */
+defineProps<{
+  info: RunInfo;
+  /** 0 to 1. */
+  share: number;
+}>();
+</script>
+
+<template>
+  <section class="card opening" role="status">
+    <p>
+      Reading {{ plural(info.experiment.trials, 'trial') }} of <strong>{{ info.name }}</strong>
+    </p>
+    <progress :value="share" max="1" :aria-label="`Reading ${info.name}`"></progress>
+    <p class="faint small">The result is stored with the run: next time it opens at once.</p>
+  </section>
+</template>
+
+<style scoped>
+.opening {
+  display: grid;
+  flex: 1;
+  place-content: center;
+  gap: 10px;
+  text-align: center;
+}
+
+p {
+  max-width: 52ch;
+  overflow-wrap: anywhere;
+}
+</style>

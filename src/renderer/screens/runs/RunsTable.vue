@@ -1,0 +1,246 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import type { RunInfo } from '../../../shared/results/runs/run';
+import { delayInShort } from '../../../shared/delays/delayWords';
+import { linksInWords } from '../../../shared/delays/placesText';
+import { KIND_TRAITS, whyNoSplitRate } from '../../../shared/experiment/experimentKinds';
+import type { RunSummary } from '../../../shared/results/runStatistics';
+import { count, dayAndTime, duration, interval, percent, UNKNOWN } from '../../basics/format';
+import KeepTools from '../../widgets/labels/KeepTools.vue';
+import LabelMarks from '../../widgets/labels/LabelMarks.vue';
+import { useMeasurementStore } from '../../state/measurement/measurementStore';
+import UiTip from '../../widgets/ui/UiTip.vue';
+import { useRunsStore } from '../../state/runs/runsStore';
+import type { SortKey } from '../../state/runs/sorting';
+
+/** The runs that were found, pinned ones first; a row opens its run. */
+const emit = defineEmits<{ open: [run: RunInfo] }>();
+const store = useRunsStore();
+const measurement = useMeasurementStore();
+
+const HEAD: readonly { readonly title: string; readonly sort?: SortKey; readonly tip: string }[] = [
+  { title: 'run', sort: 'name', tip: '' },
+  { title: 'started', sort: 'started', tip: '' },
+  { title: 'timeouts, ms', tip: 'The range from which election timeouts are drawn.' },
+  { title: 'delay', tip: 'One way, on every link.' },
+  { title: 'trials', sort: 'trials', tip: '' },
+  { title: 'split votes', sort: 'split', tip: 'With the 95% Wilson interval.' },
+  { title: 'downtime p50', sort: 'p50', tip: '' },
+  { title: 'p99', sort: 'p99', tip: 'n/a below 100 trials: there it would be the maximum.' },
+];
+
+/** The current run has no summary on disk yet; its numbers come with the frames. */
+const underWay = computed(() => (measurement.running ? measurement.current : null));
+
+function summaryOf(run: RunInfo): RunSummary | null {
+  const now = underWay.value;
+  if (now?.runId !== run.runId) return run.summary;
+  return now.done === 0 ? null : now.summary;
+}
+
+function trialsOf(run: RunInfo): string {
+  const { trials, precision } = run.experiment;
+  const now = underWay.value;
+  if (now?.runId === run.runId) return `${count(now.done)} of ${count(now.total)}`;
+  if (run.summary === null) return UNKNOWN;
+  const done = count(run.summary.trials);
+  // One that is precise enough has all that it needs.
+  return run.summary.trials === trials || precision !== null ? done : `${done} of ${count(trials)}`;
+}
+
+/** Which of a row's cells is in words, and which may have no meaning. */
+const DELAY = 2;
+const SPLITS = 4;
+
+function cellsOf(run: RunInfo): readonly string[] {
+  const { startedAt, experiment } = run;
+  const { cluster: c } = experiment;
+  const summary = summaryOf(run);
+  return [
+    dayAndTime(startedAt),
+    `${c.electionTimeoutMinMs}–${c.electionTimeoutMaxMs}`,
+    c.places ? `${new Set(c.places.sites).size} sites` : delayInShort(c.latency),
+    trialsOf(run),
+    summary === null || !KIND_TRAITS[experiment.kind].elects
+      ? UNKNOWN
+      : `${percent(summary.splitVoteRate.value)} · ${interval(summary.splitVoteRate)}`,
+    duration(summary?.downtimeMs.p50 ?? null),
+    duration(summary?.downtimeMs.p99 ?? null),
+  ];
+}
+
+function marksOf({ runId, experiment, imported, damage }: RunInfo): readonly string[] {
+  return [
+    ...(underWay.value?.runId === runId ? ['running'] : []),
+    ...(damage === null ? [] : ['damaged']),
+    ...(experiment.engine === 'simulation' ? ['simulated'] : []),
+    ...(imported === null ? [] : ['imported']),
+  ];
+}
+
+function sortBy(by: SortKey): void {
+  store.order = { by, descending: store.order.by === by ? !store.order.descending : by !== 'name' };
+}
+
+function directionOf(by: SortKey | undefined): 'ascending' | 'descending' | undefined {
+  if (by === undefined || store.order.by !== by) return undefined;
+  return store.order.descending ? 'descending' : 'ascending';
+}
+</script>
+
+<template>
+  <table>
+    <thead>
+      <tr>
+        <th scope="col"><span class="unseen">compare</span></th>
+        <th v-for="head in HEAD" :key="head.title" scope="col" :aria-sort="directionOf(head.sort)">
+          <UiTip :text="head.tip">
+            <button v-if="head.sort" type="button" class="plain" @click="sortBy(head.sort)">
+              {{ head.title }}
+              <span aria-hidden="true">{{
+                directionOf(head.sort) === undefined ? '' : store.order.descending ? '↓' : '↑'
+              }}</span>
+            </button>
+            <span v-else>{{ head.title }}</span>
+          </UiTip>
+        </th>
+        <th scope="col"><span class="unseen">pin, delete</span></th>
+      </tr>
+    </thead>
+    <tbody>
+      <tr v-for="run in store.found" :key="run.runId" @click="emit('open', run)">
+        <td @click.stop>
+          <input
+            type="checkbox"
+            :checked="store.chosen.includes(run.runId)"
+            :aria-label="`Compare ${run.name}`"
+            @change="store.choose(run.runId, !store.chosen.includes(run.runId))"
+          />
+        </td>
+        <th scope="row">
+          <div class="called">
+            <button type="button" class="plain name" :title="run.name" @click.stop="emit('open', run)">
+              {{ run.name }}
+            </button>
+            <LabelMarks :marks="marksOf(run)" :tags="run.tags" />
+          </div>
+        </th>
+        <td v-for="(cell, i) in cellsOf(run)" :key="i" :class="{ delay: i === DELAY }">
+          <UiTip
+            v-if="i === SPLITS && !KIND_TRAITS[run.experiment.kind].elects"
+            :text="whyNoSplitRate(run.experiment.kind) ?? ''"
+          >
+            <span class="cell" tabindex="0">{{ cell }}</span>
+          </UiTip>
+          <span v-else class="cell" :title="i === DELAY ? linksInWords(run.experiment.cluster) : cell">{{
+            cell
+          }}</span>
+        </td>
+        <td class="tools" @click.stop>
+          <KeepTools
+            :name="run.name"
+            :pinned="run.pinned"
+            @pin="store.relabel({ runId: run.runId, pinned: $event })"
+            @delete="store.remove(run)"
+          />
+        </td>
+      </tr>
+    </tbody>
+  </table>
+</template>
+
+<style scoped>
+table {
+  width: 100%;
+}
+
+th,
+td {
+  padding: 6px 10px;
+  text-align: right;
+  white-space: nowrap;
+}
+
+th:nth-child(-n + 3),
+td:nth-child(-n + 3) {
+  text-align: left;
+}
+
+th:first-child,
+td:first-child {
+  width: 1px;
+  padding-right: 0;
+}
+
+thead th {
+  position: sticky;
+  top: 0;
+  z-index: 1;
+  background: var(--surface);
+  color: var(--text-faint);
+  font-size: var(--size-small);
+  font-weight: 450;
+  box-shadow: inset 0 -1px var(--line);
+}
+
+tbody tr {
+  cursor: pointer;
+}
+
+tbody tr:hover {
+  background: var(--inset);
+}
+
+.plain {
+  padding: 0;
+  border: 0;
+  background: none;
+  color: inherit;
+  font: inherit;
+  cursor: pointer;
+}
+
+/* What a run is called has what the numbers leave. */
+tbody th {
+  width: 100%;
+  max-width: 0;
+}
+
+.called {
+  display: flex;
+  align-items: center;
+  overflow: hidden;
+}
+
+.name {
+  flex: 0 1 auto;
+  min-width: 0;
+  overflow: hidden;
+  font-weight: 560;
+  text-overflow: ellipsis;
+}
+
+/* Of the columns after the name only the delay's words may be cut short: numbers stay whole. */
+.delay .cell {
+  display: inline-block;
+  max-width: 130px;
+  overflow: hidden;
+  text-overflow: ellipsis;
+  vertical-align: bottom;
+}
+
+.tools {
+  padding: 0 8px;
+}
+
+@media (max-width: 1120px) {
+  th,
+  td {
+    padding: 6px;
+  }
+
+  .delay .cell {
+    max-width: 84px;
+  }
+}
+</style>

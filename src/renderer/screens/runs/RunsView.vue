@@ -1,0 +1,186 @@
+<script setup lang="ts">
+import { ArrowLeft, GitCompareArrows, RefreshCw, Search, Upload } from '@lucide/vue';
+import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue';
+import { useLabStore } from '../../state/cluster/labStore';
+import { useMeasurementStore } from '../../state/measurement/measurementStore';
+import UiTip from '../../widgets/ui/UiTip.vue';
+import CompareView from './CompareView.vue';
+import RunDetail from '../../widgets/measurement/RunDetail.vue';
+import OpeningRun from './OpeningRun.vue';
+import RunsTable from './RunsTable.vue';
+import TagsMenu from './TagsMenu.vue';
+import { useRunsStore } from '../../state/runs/runsStore';
+
+/** Every run kept on disk: search, order, labels, trash; one opened, or several beside each other. */
+const lab = useLabStore();
+const store = useRunsStore();
+const measurement = useMeasurementStore();
+const dropping = ref(false);
+const picker = useTemplateRef<HTMLInputElement>('picker');
+
+function picked(event: Event): void {
+  if (!(event.target instanceof HTMLInputElement)) return;
+  void store.importFiles([...(event.target.files ?? [])]);
+  event.target.value = '';
+}
+
+/** Not from one part of the screen to another. */
+function left({ currentTarget, relatedTarget }: DragEvent): void {
+  const within =
+    currentTarget instanceof Node && relatedTarget instanceof Node && currentTarget.contains(relatedTarget);
+  if (!within) dropping.value = false;
+}
+
+function dropped(event: DragEvent): void {
+  dropping.value = false;
+  void store.importFiles([...(event.dataTransfer?.files ?? [])]);
+}
+
+const compareBlocked = computed(() =>
+  store.chosen.length < 2 ? 'Tick two or more runs to see them beside each other.' : '',
+);
+
+function compare(): void {
+  if (compareBlocked.value === '') store.compared = store.chosen;
+}
+
+// The list is read again when a run begins or ends, and when the lab is back.
+watch([() => measurement.running, () => lab.connection.kind], store.list);
+onMounted(store.list);
+onBeforeUnmount(store.close);
+</script>
+
+<template>
+  <div
+    class="runs"
+    :class="{ dropping }"
+    @dragover.prevent="dropping = true"
+    @dragleave="left"
+    @drop.prevent="dropped"
+  >
+    <template v-if="store.opened !== null || store.opening !== null || store.compared !== null">
+      <header>
+        <button type="button" class="button small-button" @click="store.close">
+          <ArrowLeft :size="14" aria-hidden="true" />All runs
+        </button>
+      </header>
+      <RunDetail v-if="store.opened !== null" :info="store.opened.info" :run="store.opened.run" />
+      <OpeningRun v-else-if="store.opening !== null" v-bind="store.opening" />
+      <CompareView v-else-if="store.compared !== null" :run-ids="store.compared" />
+    </template>
+    <template v-else>
+      <header class="on-ground">
+        <h2>Runs</h2>
+        <span class="field search">
+          <Search :size="14" aria-hidden="true" />
+          <input
+            v-model="store.query"
+            type="search"
+            aria-label="Search runs"
+            placeholder="name, tag, 150-300, pre-vote, simulation…"
+            @keydown.esc="store.query = ''"
+          />
+        </span>
+        <TagsMenu />
+        <span class="space"></span>
+        <UiTip :text="compareBlocked">
+          <button
+            type="button"
+            class="button small-button"
+            :class="{ primary: compareBlocked === '' }"
+            :aria-disabled="compareBlocked !== ''"
+            @click="compare"
+          >
+            <GitCompareArrows :size="13" aria-hidden="true" />Compare{{
+              store.chosen.length === 0 ? '' : ` ${store.chosen.length}`
+            }}
+          </button>
+        </UiTip>
+        <UiTip text="Imports a trials CSV as a run. Dropping the file here does the same.">
+          <button type="button" class="button small-button" @click="picker?.click()">
+            <Upload :size="13" aria-hidden="true" />Import
+          </button>
+        </UiTip>
+        <input ref="picker" type="file" accept=".csv,text/csv" multiple hidden @change="picked" />
+        <UiTip :text="`Read ${lab.hello?.runsFolder ?? 'the folder'} again`">
+          <button
+            type="button"
+            class="button small-button icon-only"
+            aria-label="Read again"
+            @click="store.list"
+          >
+            <RefreshCw :size="13" aria-hidden="true" />
+          </button>
+        </UiTip>
+      </header>
+      <section class="card list">
+        <p v-if="store.problem" class="message" role="alert">{{ store.problem }}</p>
+        <p v-else-if="store.all === null" class="message soft" role="status">Reading the runs…</p>
+        <p v-else-if="store.all.length === 0" class="message soft">
+          No runs yet. Go to Live and press M to measure, or drop a trials CSV here; every run is kept.
+        </p>
+        <p v-else-if="store.found.length === 0" class="message soft">
+          No run has all of these words. Escape clears the search.
+        </p>
+        <RunsTable v-else @open="store.open" />
+      </section>
+    </template>
+  </div>
+</template>
+
+<style scoped>
+.runs {
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+  gap: var(--gap);
+  min-height: 0;
+  padding: var(--gap);
+}
+
+header {
+  display: flex;
+  align-items: center;
+  gap: 8px;
+  min-height: 28px;
+  padding: 0 4px;
+}
+
+h2 {
+  font-size: 15px;
+}
+
+.search {
+  width: 330px;
+}
+
+.search svg {
+  flex: none;
+  margin-left: 8px;
+  color: var(--text-faint);
+}
+
+.search input {
+  width: 100%;
+  text-align: left;
+}
+
+.space {
+  flex: 1;
+}
+
+.list {
+  flex: 1;
+  overflow: auto;
+}
+
+.dropping {
+  outline: 2px dashed var(--accent);
+  outline-offset: -6px;
+}
+
+.message {
+  padding: 60px 20px;
+  text-align: center;
+}
+</style>

@@ -1,0 +1,46 @@
+<script setup lang="ts">
+import { Snail } from '@lucide/vue';
+import { computed } from 'vue';
+import { leastSlowLinkMs } from '../../shared/cluster/slowMotion';
+import { duration } from '../basics/format';
+import UiTip from '../widgets/ui/UiTip.vue';
+import { useLabStore } from '../state/cluster/labStore';
+
+/** Says that the cluster runs slower than its settings say; nothing at full speed. */
+const lab = useLabStore();
+const slowdown = computed(() => lab.running?.slowdown ?? 1);
+const about = computed(() => {
+  const least = lab.running === null ? 0 : leastSlowLinkMs(lab.running.settings) * slowdown.value;
+  return `Timeouts, heartbeats, links, disks and clients take ${slowdown.value} times as long as the settings say, and a message ${duration(least)} at least, so that it can be seen. Charts show the time on the clock; predictions are for full speed.`;
+});
+</script>
+
+<template>
+  <UiTip v-if="slowdown > 1" :text="about">
+    <span class="slow"
+      ><Snail :size="13" aria-hidden="true" />{{ slowdown }} ×<span class="word">slower</span></span
+    >
+  </UiTip>
+</template>
+
+<style scoped>
+.slow {
+  display: inline-flex;
+  flex: none;
+  align-items: center;
+  gap: 5px;
+  height: 25px;
+  padding: 0 10px;
+  border-radius: 13px;
+  background: var(--warn-soft);
+  color: var(--warn);
+  font-weight: 600;
+  white-space: nowrap;
+}
+
+@media (max-width: 1120px) {
+  .word {
+    display: none;
+  }
+}
+</style>

@@ -1,0 +1,307 @@
+<script setup lang="ts">
+import { CircleCheck, CircleHelp, PinOff, TriangleAlert } from '@lucide/vue';
+import { computed, ref, useTemplateRef } from 'vue';
+import type { TrialsOf } from '../../../shared/contract/calls';
+import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
+import { titleOfRun } from '../../../shared/results/runs/title';
+import { NO_SPREAD } from '../../../shared/results/spread';
+import { colourOf, dashOf, faded } from '../ui/colours';
+import type { PinnedRun } from '../../state/runs/pinStore';
+import type { RunAgreement } from '../../../shared/predict/agreement';
+import { count, duration, percent, percentTick, plural } from '../../basics/format';
+import { madeWord, type Measurement } from '../../state/measurement/measurement';
+import type { Predicted } from '../../state/measurement/predicted';
+import UiTip from '../ui/UiTip.vue';
+import { traced, useTimelineStore } from '../../state/timeline/timelineStore';
+import ChartCard from './ChartCard.vue';
+import { axis, baseOptions, type LabDataset } from './chartjs';
+import { downtimeView, shareAt, trialsAt } from '../../state/measurement/downtime';
+import {
+  downtimeFigure,
+  downtimePoints,
+  downtimeTable,
+  FIRST_LOOK,
+  type DrawnDowntime,
+} from './downtimeExport';
+import { useChart } from './useChart';
+
+/** How long crashes left the cluster without a leader: bins, and the share at or below each duration. */
+const props = defineProps<{
+  current: Measurement | null;
+  before: Measurement | null;
+  /** Runs from the library, laid under it by name. */
+  pinned?: readonly PinnedRun[];
+  predicted: Pick<Predicted, 'downtimesMs' | 'name'>;
+  /** Of the current measurement with the model, once they have been compared. */
+  agreement: RunAgreement | null;
+  empty: string;
+  /** Where its trials' timelines are, if not with a run of its id; null: there are none. */
+  timelines?: TrialsOf | null;
+}>();
+
+const emit = defineEmits<{ unpin: [runId: string] }>();
+const timeline = useTimelineStore();
+const canvas = useTemplateRef<HTMLCanvasElement>('canvas');
+// Compared by identity: progress comes often, new trials only now and then.
+const spread = computed(() => props.current?.spread ?? NO_SPREAD);
+const spreadBefore = computed(() => props.before?.spread ?? NO_SPREAD);
+const view = computed(() =>
+  downtimeView(
+    spread.value,
+    spreadBefore.value,
+    props.predicted.downtimesMs,
+    (props.pinned ?? []).map((run) => run.spread),
+  ),
+);
+const hoverMs = ref<number | null>(null);
+let drawn: unknown = null;
+/** The bars' width is worked out from it, px. */
+let drawnWidth = 0;
+
+const { chart } = useChart({
+  canvas,
+  intervalMs: 80,
+  options: (c) => {
+    drawn = null;
+    return baseOptions({
+      x: axis(c, { grid: false, ticks: { maxTicksLimit: 6, callback: (value) => count(Number(value)) } }),
+      y: axis(c, { min: 0, ticks: { precision: 0, maxTicksLimit: 4 } }),
+      share: {
+        ...axis(c, {
+          min: 0,
+          max: 1.02,
+          grid: false,
+          ticks: {
+            stepSize: 0.5,
+            callback: (value) => (Number(value) > 1 ? '' : percentTick(Number(value))),
+          },
+        }),
+        position: 'right',
+      },
+    });
+  },
+  data: (options, c) => {
+    const width = chart()?.chartArea.width ?? 200;
+    if (drawn === view.value && drawnWidth === width) return null;
+    drawn = view.value;
+    drawnWidth = width;
+    const { bins, measured, before, predicted, pinned, minMs, maxMs } = view.value;
+    const { x, y } = options.scales ?? {};
+    if (x !== undefined) [x.min, x.max] = [minMs, maxMs];
+    if (y !== undefined) {
+      y.max = Math.max(1, ...(bins?.counts ?? [])) * 1.08;
+      y.display = bins !== null;
+    }
+    const curve = (data: typeof measured, colour: string, dash: number[], thick: number): LabDataset => ({
+      type: 'line',
+      data: [...data],
+      yAxisID: 'share',
+      borderColor: colour,
+      borderDash: dash,
+      borderWidth: thick,
+      stepped: data.length < 60 ? 'before' : false,
+    });
+    return [
+      curve(predicted, c.soft, [4, 3], 1.4),
+      curve(before, faded(c.faint, 0.75), [], 1.2),
+      ...pinned.map((steps, i) => curve(steps, colourOf(c, FIRST_LOOK + i), dashOf(FIRST_LOOK + i), 1.5)),
+      curve(measured, c.accent, [], 2),
+      {
+        type: 'bar',
+        data:
+          bins === null ? [] : bins.counts.map((n, i) => ({ x: bins.start + (i + 0.5) * bins.width, y: n })),
+        backgroundColor: faded(c.accent, 0.34),
+        barThickness: bins === null ? 1 : Math.max(1, (width * bins.width) / (maxMs - minMs) - 1),
+      },
+    ];
+  },
+});
+
+const name = computed(() => madeWord(props.current));
+/** Words in place of a picture; empty if there is one. */
+const nothing = computed(() => {
+  const { current, empty } = props;
+  if (current === null || current.done === 0) return empty;
+  const longest = spread.value.steps.at(-1)?.x;
+  if (longest === undefined)
+    return current.done === 1
+      ? 'The one trial so far did not end by the time cap.'
+      : `None of the ${plural(current.done, 'trial')} ended by the time cap: no downtime is known.`;
+  return longest === 0 ? 'No downtime: a leader was there all the time.' : '';
+});
+const hasTrials = computed(() => (props.current?.done ?? 0) > 0);
+const hasKey = computed(
+  () => hasTrials.value || props.predicted.downtimesMs.length > 0 || (props.pinned ?? []).length > 0,
+);
+const quantiles = computed(() => props.current?.summary.downtimeMs ?? null);
+const ICONS = { agrees: CircleCheck, differs: TriangleAlert, 'too-few': CircleHelp } as const;
+const verdict = computed(() => {
+  const { clean, all } = props.agreement ?? {};
+  const shown = clean !== undefined && clean.trials > 0 ? clean : all;
+  if (shown === undefined) return null;
+  return {
+    icon: ICONS[shown.verdict],
+    look: shown.verdict,
+    text: `Measured against predicted: ${shown.downtimeInWords}.`,
+  };
+});
+const reading = computed(() => {
+  const at = hoverMs.value;
+  if (at === null) return null;
+  const words = [
+    [name.value, shareAt(view.value.measured, at)],
+    [props.predicted.name, shareAt(view.value.predicted, at)],
+  ] as const;
+  const known = words.flatMap(([name, share]) => (share === null ? [] : `${name} ${percent(share)}`));
+  return `≤ ${duration(at)}: ${known.join(', ')}`;
+});
+
+function hover(event: PointerEvent): void {
+  const x = chart()?.scales['x'];
+  if (x !== undefined)
+    hoverMs.value = Math.min(x.max, Math.max(x.min, x.getValueForPixel(event.offsetX) ?? 0));
+}
+
+/** A bar opens its trials. */
+function openTrials(event: PointerEvent): void {
+  hover(event);
+  const { current } = props;
+  const { bins } = view.value;
+  if (current === null || hoverMs.value === null || bins === null) return;
+  const { timelines: of = { runId: current.runId } } = props;
+  if (of === null) return;
+  const trials = trialsAt(traced(current), bins, hoverMs.value);
+  if (trials.length === 0) return;
+  const fromMs = bins.start + Math.floor((hoverMs.value - bins.start) / bins.width) * bins.width;
+  const about = `downtime ${duration(fromMs)} to ${duration(fromMs + bins.width)}`;
+  void timeline.open({ of, runName: titleOfRun(current.experiment), trials, about });
+}
+
+const drawnNow = computed<DrawnDowntime>(() => ({
+  name: name.value,
+  spread: spread.value,
+  before: props.before === null ? null : spreadBefore.value,
+  pinned: props.pinned ?? [],
+  predicted: props.predicted,
+  view: view.value,
+}));
+</script>
+
+<template>
+  <ChartCard
+    title="Downtime"
+    about="How many trials had which downtime, and the share at or below it."
+    :label="
+      current === null
+        ? 'Downtime: nothing measured yet.'
+        : `Downtime after ${plural(current.done, ...KIND_WORDS[current.experiment.kind].trial)}: median ${duration(quantiles?.p50 ?? null)}, 99th percentile ${duration(quantiles?.p99 ?? null)}.`
+    "
+    :table="() => downtimeTable(drawnNow)"
+    :figure="() => downtimeFigure(drawnNow)"
+    :points="() => downtimePoints(drawnNow)"
+    file-name="downtime"
+  >
+    <template #reading>
+      <span v-if="reading" class="hovered">{{ reading }}</span>
+      <template v-else-if="hasTrials">
+        <span
+          >p50 <strong>{{ duration(quantiles?.p50 ?? null) }}</strong></span
+        >
+        <span class="more"
+          >p99 <strong>{{ duration(quantiles?.p99 ?? null) }}</strong></span
+        >
+        <UiTip v-if="verdict" :text="verdict.text">
+          <span class="verdict" :class="verdict.look" role="img" tabindex="0" :aria-label="verdict.text">
+            <component :is="verdict.icon" :size="13" aria-hidden="true" />
+          </span>
+        </UiTip>
+      </template>
+      <template v-else>ms</template>
+    </template>
+    <template #key>
+      <ul v-if="hasKey">
+        <li v-if="hasTrials" class="measured">{{ name }}</li>
+        <li v-if="predicted.downtimesMs.length > 0" class="predicted">{{ predicted.name }}</li>
+        <li v-if="before !== null" class="before">run before</li>
+        <li v-for="(run, i) in pinned ?? []" :key="run.runId" class="pinned" :class="`look-${i}`">
+          <span class="name" :title="run.name">{{ run.name }}</span>
+          <button type="button" :aria-label="`Unpin ${run.name}`" @click="emit('unpin', run.runId)">
+            <PinOff :size="10" aria-hidden="true" />
+          </button>
+        </li>
+      </ul>
+    </template>
+    <canvas ref="canvas" @pointermove="hover" @pointerleave="hoverMs = null" @click="openTrials"></canvas>
+    <p v-if="nothing" class="empty" :class="{ beside: predicted.downtimesMs.length > 0 }">{{ nothing }}</p>
+  </ChartCard>
+</template>
+
+<style scoped src="./measured.css"></style>
+
+<style scoped>
+/* Clear of the shares on the right. */
+.empty {
+  left: 43%;
+  max-width: 62%;
+}
+
+/* Below a curve that rises on the left. */
+.empty.beside {
+  top: auto;
+  right: 44px;
+  bottom: 24px;
+  left: auto;
+  max-width: 56%;
+  font-size: 11px;
+  text-align: right;
+  text-wrap: pretty;
+  transform: none;
+}
+
+.pinned .name {
+  overflow: hidden;
+  max-width: 120px;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+
+.pinned button {
+  display: inline-flex;
+  padding: 2px;
+  border: 0;
+  border-radius: 3px;
+  background: none;
+  color: var(--text-soft);
+  cursor: pointer;
+}
+
+.pinned button:hover {
+  background: var(--inset-strong);
+  color: var(--text);
+}
+
+.key .look-0::before {
+  border-top: 1.5px dashed var(--node-5);
+}
+
+.key .look-1::before {
+  border-top: 1.5px dashed var(--node-6);
+}
+
+.key .look-2::before {
+  border-top: 1.5px dotted var(--node-7);
+}
+
+.verdict {
+  align-self: center;
+  display: inline-flex;
+}
+
+.agrees {
+  color: var(--good);
+}
+
+.differs {
+  color: var(--warn);
+}
+</style>

@@ -1,0 +1,67 @@
+<script setup lang="ts">
+import { plural } from '../../basics/format';
+
+/** What a row says behind a name: what is particular about it, and its tags; of more than a few, how many. */
+defineProps<{ marks?: readonly string[]; tags: readonly string[] }>();
+
+const MOST_SHOWN = 2;
+</script>
+
+<template>
+  <span v-for="mark in marks" :key="mark" class="mark">{{ mark }}</span>
+  <template v-if="tags.length <= MOST_SHOWN">
+    <span v-for="tag in tags" :key="tag" class="mark tag one" :title="tag">{{ tag }}</span>
+  </template>
+  <span
+    v-if="tags.length > 0"
+    class="mark tag"
+    :class="{ few: tags.length <= MOST_SHOWN }"
+    :title="tags.join(', ')"
+  >
+    {{ plural(tags.length, 'tag') }}
+  </span>
+</template>
+
+<style scoped>
+.mark {
+  flex: none;
+  margin-left: 6px;
+  padding: 1px 6px;
+  border: 1px solid var(--line-strong);
+  border-radius: 9px;
+  color: var(--text-faint);
+  font-size: 10.5px;
+  font-weight: 450;
+}
+
+.tag {
+  border-color: transparent;
+  background: var(--accent-soft);
+  color: var(--accent-strong);
+}
+
+/* A tag gives way before the name does. */
+.one {
+  flex: 0 4 auto;
+  min-width: 28px;
+  max-width: 96px;
+  overflow: hidden;
+  text-align: center;
+  text-overflow: ellipsis;
+}
+
+.few {
+  display: none;
+}
+
+/* Where there is no room to read them they are counted. */
+@media (max-width: 1120px) {
+  .one {
+    display: none;
+  }
+
+  .few {
+    display: inline;
+  }
+}
+</style>

@@ -1,0 +1,116 @@
+<script setup lang="ts">
+import { Check, CircleHelp, LoaderCircle, LocateFixed, X } from '@lucide/vue';
+import { computed } from 'vue';
+import { nodeLetter } from '../../../shared/basics/ids';
+import type { SentCommand } from '../../state/logs/clientStore';
+import { useLogsStore } from '../../state/logs/logsStore';
+import { outcomeInWords } from '../../../shared/cluster/outcomeWords';
+
+/** What became of a command: one word that counts, then its parts. */
+const props = defineProps<{ sent: SentCommand }>();
+const logs = useLogsStore();
+
+const ICONS = { committed: Check, read: Check, refused: X, unknown: CircleHelp } as const;
+const words = computed(() => {
+  const { command, outcome, nodes } = props.sent;
+  if (outcome === null) return null;
+  return typeof outcome === 'string'
+    ? { word: 'unknown' as const, rest: outcome }
+    : outcomeInWords(command, outcome, nodes);
+});
+const asked = computed(() => {
+  const { through } = props.sent.command;
+  return through === null ? 'the leader' : nodeLetter(through);
+});
+const index = computed(() => {
+  const { command, outcome } = props.sent;
+  // Reads have no entry.
+  if (outcome === null || typeof outcome === 'string' || command.operation.type === 'get') return null;
+  return outcome.status === 'committed' ? outcome.index : null;
+});
+</script>
+
+<template>
+  <p class="answer" :title="words?.rest">
+    <template v-if="words === null">
+      <LoaderCircle class="turning" :size="13" aria-hidden="true" />
+      <span class="rest">sent to {{ asked }}, no answer yet</span>
+    </template>
+    <template v-else>
+      <component
+        :is="ICONS[words.word]"
+        :class="words.word"
+        :size="14"
+        :stroke-width="2.3"
+        aria-hidden="true"
+      />
+      <span class="rest">
+        <strong :class="words.word">{{ words.word }}</strong> {{ words.rest }}
+      </span>
+      <button
+        v-if="index !== null"
+        type="button"
+        class="button quiet icon-only"
+        :aria-label="`Go to entry ${index}`"
+        :title="`Go to entry ${index}`"
+        @click="logs.goTo(index)"
+      >
+        <LocateFixed :size="13" aria-hidden="true" />
+      </button>
+    </template>
+  </p>
+</template>
+
+<style scoped>
+.answer {
+  display: flex;
+  align-items: center;
+  gap: 5px;
+  min-width: 0;
+  font-size: 11.5px;
+}
+
+svg {
+  flex: none;
+}
+
+.rest {
+  display: -webkit-box;
+  overflow: hidden;
+  color: var(--text-soft);
+  line-height: 1.15;
+  overflow-wrap: anywhere;
+  user-select: text;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 2;
+}
+
+.committed,
+.read {
+  color: var(--good);
+}
+
+.refused {
+  color: var(--bad);
+}
+
+.unknown {
+  color: var(--warn);
+}
+
+.button {
+  width: 20px;
+  height: 20px;
+}
+
+.turning {
+  color: var(--text-faint);
+  animation: turn 1.1s linear infinite;
+}
+
+@keyframes turn {
+  to {
+    transform: rotate(1turn);
+  }
+}
+</style>

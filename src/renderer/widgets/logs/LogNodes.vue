@@ -1,0 +1,118 @@
+<script setup lang="ts">
+import { nodeLetter } from '../../../shared/basics/ids';
+import { colourToken } from '../ui/colours';
+import { UNKNOWN } from '../../basics/format';
+import type { LogRow } from './logRows';
+
+/** Whose log is in which row, and the values that each node has applied. */
+defineProps<{ rows: readonly LogRow[] }>();
+</script>
+
+<template>
+  <table>
+    <caption class="unseen">
+      Logs of all nodes
+    </caption>
+    <thead>
+      <tr>
+        <th v-for="name in ['Node', 'Log', 'Applied values']" :key="name" scope="col">
+          <span class="unseen">{{ name }}</span>
+        </th>
+      </tr>
+    </thead>
+    <tbody>
+      <tr v-for="row in rows" :key="row.id" :style="{ '--node': colourToken(row.id) }">
+        <th scope="row" :title="row.about">
+          <span class="letter" :class="row.state">{{ nodeLetter(row.id) }}</span>
+          <span class="word">{{ row.word }}</span>
+        </th>
+        <td class="log">
+          <span class="unseen">{{ row.about }}</span>
+        </td>
+        <td class="values selectable" :title="row.values?.join('\n')">
+          <span v-if="row.values === null" class="faint">{{ UNKNOWN }}</span>
+          <span v-else-if="row.values.length === 0" class="faint">none</span>
+          <template v-else>{{ row.values.join(' ') }}</template>
+        </td>
+      </tr>
+    </tbody>
+  </table>
+</template>
+
+<style scoped>
+table {
+  width: 100%;
+  table-layout: fixed;
+}
+
+tbody tr {
+  height: var(--row);
+}
+
+thead th:first-child {
+  width: var(--head);
+}
+
+thead th:last-child {
+  width: var(--values);
+}
+
+th,
+td {
+  padding: 0;
+  overflow: hidden;
+  line-height: 1;
+  text-align: left;
+  white-space: nowrap;
+}
+
+tbody th {
+  font-weight: 400;
+}
+
+.letter {
+  display: inline-grid;
+  place-items: center;
+  width: 18px;
+  height: 18px;
+  margin-right: 5px;
+  border: 1.75px solid var(--node);
+  border-radius: 50%;
+  font-weight: 680;
+  font-size: 10px;
+}
+
+.low .letter {
+  width: 13px;
+  height: 13px;
+  border-width: 1.25px;
+  font-size: 8.5px;
+}
+
+.letter.leader {
+  background: var(--node);
+  color: var(--surface);
+}
+
+.letter.crashed,
+.letter.paused {
+  border-style: dashed;
+}
+
+.word {
+  color: var(--text-soft);
+  font-size: 11px;
+}
+
+.log {
+  position: relative;
+}
+
+.values {
+  padding-left: 8px;
+  font-family: var(--mono);
+  font-size: 10.5px;
+  text-align: right;
+  text-overflow: ellipsis;
+}
+</style>

@@ -1,0 +1,205 @@
+<script setup lang="ts">
+import { onBeforeUnmount, onMounted, ref, useId, useTemplateRef } from 'vue';
+import { drawLoop } from '../../basics/drawLoop';
+import { count } from '../../basics/format';
+import { useLabStore } from '../../state/cluster/labStore';
+import UiTip from '../ui/UiTip.vue';
+import { useLogsStore } from '../../state/logs/logsStore';
+import { useFocus } from './useFocus';
+
+/** What the signs in the logs mean, which entries are in view, and the way to others. */
+const lab = useLabStore();
+const store = useLogsStore();
+const id = useId();
+
+/** Nobody reads faster, ms. */
+const INTERVAL_MS = 200;
+/** From so many a second on, it is said that the window shows only some. */
+const MANY_PER_SECOND = 1;
+
+const SIGNS = [
+  { sign: 'committed', name: 'committed', about: 'as far as this node knows' },
+  { sign: 'open', name: 'not yet', about: 'in the log, not known to be committed' },
+  { sign: 'doomed', name: 'will be replaced', about: 'another entry is committed in its place' },
+  { sign: 'commit', name: 'commit index', about: 'of this node' },
+  { sign: 'match', name: 'leader knows', about: 'matchIndex; the dot is nextIndex, which it sends next' },
+  { sign: 'mine', name: 'yours', about: 'sent from this window' },
+] as const;
+
+const where = ref('');
+function tell(): void {
+  const { logs, columns } = store;
+  if (logs === null || logs.lastIndex === 0) {
+    where.value = '';
+    return;
+  }
+  const first = store.first();
+  const last = Math.min(logs.lastIndex, first + columns - 1);
+  const perSecond = lab.view.cluster?.commitsPerSecond ?? 0;
+  const parts = [
+    `entries ${count(first)}–${count(last)}${last < logs.lastIndex ? ` of ${count(logs.lastIndex)}` : ''}`,
+    ...(perSecond >= MANY_PER_SECOND ? [`${count(perSecond)} new a second`] : []),
+  ];
+  where.value = parts.join(' · ');
+}
+let stop: (() => void) | null = null;
+onMounted(() => {
+  stop = drawLoop.add({ intervalMs: INTERVAL_MS, draw: tell });
+});
+onBeforeUnmount(() => stop?.());
+
+const wanted = ref('');
+const field = useTemplateRef<HTMLInputElement>('field');
+useFocus('goTo', field);
+function goTo(): void {
+  const index = Number(wanted.value.replace(/[\s,.'’]/g, ''));
+  if (!Number.isInteger(index) || index < 1) return;
+  store.goTo(Math.min(index, Math.max(1, store.logs?.lastIndex ?? 1)));
+  wanted.value = '';
+}
+</script>
+
+<template>
+  <div class="foot">
+    <ul aria-label="Signs">
+      <li v-for="{ sign, name, about } in SIGNS" :key="sign" :title="about">
+        <i :class="sign" aria-hidden="true"></i>{{ name }}
+      </li>
+      <li class="colour">colour: term</li>
+    </ul>
+    <span class="where">{{ where }}</span>
+    <form @submit.prevent="goTo">
+      <label class="unseen" :for="id">Go to entry</label>
+      <span class="field">
+        <input
+          :id="id"
+          ref="field"
+          v-model="wanted"
+          inputmode="numeric"
+          autocomplete="off"
+          placeholder="go to entry"
+        />
+      </span>
+    </form>
+    <UiTip text="Keeps the newest entries in view (End).">
+      <button
+        type="button"
+        class="button small-button"
+        :aria-pressed="store.following"
+        @click="store.following ? store.scrollTo(store.first()) : store.follow()"
+      >
+        Follow newest
+      </button>
+    </UiTip>
+  </div>
+</template>
+
+<style scoped>
+.foot {
+  display: flex;
+  align-items: center;
+  gap: 10px;
+  min-height: 24px;
+  padding-top: 2px;
+  color: var(--text-faint);
+  font-size: 10.5px;
+  white-space: nowrap;
+}
+
+/* A sign without room goes to a second line, which is not seen. */
+ul {
+  display: flex;
+  flex: 1;
+  flex-wrap: wrap;
+  gap: 11px;
+  min-width: 0;
+  height: 15px;
+  overflow: hidden;
+}
+
+li {
+  display: flex;
+  align-items: center;
+  gap: 5px;
+  height: 15px;
+}
+
+i {
+  position: relative;
+  width: 15px;
+  height: 11px;
+  border-radius: 3px;
+  background: var(--term-1);
+}
+
+.open {
+  border: 1px dashed var(--text-soft);
+  background: repeating-linear-gradient(
+    -45deg,
+    var(--line-strong) 0 1px,
+    color-mix(in srgb, var(--term-1) 40%, transparent) 1px 4px
+  );
+}
+
+.doomed {
+  border: 1.5px solid var(--bad);
+  background: linear-gradient(var(--bad), var(--bad)) center / 8px 1px no-repeat;
+}
+
+.commit {
+  width: 2px;
+  height: 13px;
+  border-radius: 0;
+  background: var(--accent);
+}
+
+.match {
+  height: 1.5px;
+  border-radius: 0;
+  background: var(--text-soft);
+}
+
+.mine {
+  clip-path: polygon(100% 0, 100% 100%, 0 0);
+  width: 9px;
+  height: 9px;
+  border-radius: 0;
+  background: var(--accent);
+}
+
+.where {
+  font-variant-numeric: tabular-nums;
+}
+
+.field {
+  width: 78px;
+  height: 22px;
+}
+
+.field input {
+  text-align: left;
+}
+
+.button {
+  height: 22px;
+  font-size: 10.5px;
+}
+
+.button[aria-pressed='true'] {
+  border-color: var(--accent);
+  background: var(--accent-soft);
+  color: var(--accent);
+}
+
+@media (forced-colors: active) {
+  i {
+    forced-color-adjust: none;
+  }
+}
+
+@media (max-width: 1150px) {
+  .colour {
+    display: none;
+  }
+}
+</style>

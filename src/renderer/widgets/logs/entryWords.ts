@@ -1,0 +1,23 @@
+import { nodeLetter } from '../../../shared/basics/ids';
+import type { LogsView } from '../../../shared/cluster/logView';
+import { count } from '../../basics/format';
+import { commandInWords } from '../../../shared/cluster/commandWords';
+import { cellAt, type EntryPlace } from '../../state/logs/logWindow';
+
+const STATES = {
+  committed: 'committed',
+  open: 'not known to be committed',
+  doomed: 'will be replaced',
+} as const;
+
+/** One entry in a sentence, for a screen reader: "Entry 96 on B: set x to 5, term 3, committed". */
+export function entryInWords(logs: LogsView, { node, index }: EntryPlace): string {
+  const where = `Entry ${count(index)} on ${nodeLetter(node)}`;
+  const log = logs.nodes.find(({ id }) => id === node);
+  const cell = log === undefined ? null : cellAt(logs, log, index);
+  if (cell === null) return `${where}: the log ends before`;
+  if (cell === 'unknown') return `${where}: not in view yet`;
+  const { command, term } = cell.entry;
+  if (command.type === 'snapshot') return `${where}: ${commandInWords(command)}`;
+  return `${where}: ${commandInWords(command)}, term ${term}, ${STATES[cell.state]}`;
+}

@@ -1,0 +1,88 @@
+import { inRoom } from '../../../shared/basics/characters';
+import type { NodeId } from '../../../shared/basics/ids';
+import type { ClusterSnapshot, NodeSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import { isLoadKey } from '../../../shared/cluster/loadKeys';
+import type { FollowerProgress, LogsView, NodeLog } from '../../../shared/cluster/logView';
+import { count, UNKNOWN } from '../../basics/format';
+import { nodeState, stateWord, type NodeState } from '../ring/nodeLook';
+import { plainLine } from '../../../shared/basics/plainLine';
+
+/** Longer keys and values are cut. */
+const VALUE_LENGTH = 10;
+
+/** A node's log in words, beside its entries. */
+export interface LogRow {
+  readonly id: NodeId;
+  readonly state: NodeState;
+  readonly word: string;
+  /**
+   * "x=5", those that changed last, by key, then how many more there are; null: its process has ended, and what it had
+   * applied with it.
+   */
+  readonly values: readonly string[] | null;
+  /** For a screen reader, and where a pointer rests. */
+  readonly about: string;
+}
+
+/** What the leader knows of its followers' logs; empty without one. */
+export function leadersView(logs: LogsView, cluster: ClusterSnapshot | null): readonly FollowerProgress[] {
+  return logs.nodes.find(({ id }) => id === cluster?.leader)?.followers ?? [];
+}
+
+/** Nodes whose process does not run: their logs are as they were. */
+export function isStill({ process }: NodeSnapshot): boolean {
+  return process !== 'running';
+}
+
+export function rowsOf(logs: LogsView, cluster: ClusterSnapshot): readonly LogRow[] {
+  const progress = leadersView(logs, cluster);
+  return logs.nodes.flatMap((log) => {
+    const node = cluster.nodes.find(({ id }) => id === log.id);
+    if (node === undefined) return [];
+    const state = nodeState(node, cluster.leader);
+    const gone = state === 'crashed' || state === 'starting';
+    return {
+      id: log.id,
+      state,
+      word: stateWord(state),
+      values: gone ? null : valuesOf(log),
+      about: aboutLog(
+        log,
+        isStill(node),
+        progress.find(({ id }) => id === log.id),
+      ),
+    };
+  });
+}
+
+/** People's keys first: those of the steady load always change. */
+function valuesOf({ values, keys }: NodeLog): readonly string[] {
+  const loads = values.filter(({ key }) => isLoadKey(key));
+  const others = values.filter(({ key }) => !isLoadKey(key));
+  const told = [others, loads].flatMap((some) =>
+    some.map(({ key, value }) => `${short(key)}=${short(value)}`).sort(),
+  );
+  return keys > values.length ? [...told, `and ${count(keys - values.length)} more`] : told;
+}
+
+function short(text: string): string {
+  return inRoom(plainLine(text), VALUE_LENGTH);
+}
+
+function aboutLog(log: NodeLog, still: boolean, known: FollowerProgress | undefined): string {
+  if (log.lastIndex === 0) return 'No entries.';
+  const parts = [
+    `ends with entry ${count(log.lastIndex)}`,
+    `commit index ${still && log.commitIndex === 0 ? UNKNOWN : count(log.commitIndex)}`,
+    ...(log.compactedIndex === 0
+      ? []
+      : [`entries up to ${count(log.compactedIndex)} are gone: a snapshot has what they did`]),
+    ...(log.replacedFrom === null ? [] : [`from entry ${count(log.replacedFrom)} on it will be replaced`]),
+    ...(known === undefined
+      ? []
+      : [
+          `the leader knows of ${count(known.matchIndex)} (matchIndex) and sends ${count(known.nextIndex)} next (nextIndex)`,
+        ]),
+  ];
+  return `The log ${parts.join('; ')}.`;
+}

@@ -1,0 +1,106 @@
+import type { ComputedRef, ShallowRef } from 'vue';
+import { useLogsStore } from '../../state/logs/logsStore';
+import { placeAt, type LogsLayout } from './logsLayout';
+
+/** A pointer that moves less than this clicks, px. */
+const CLICK_PX = 4;
+
+type Element<E extends HTMLElement> = Readonly<ShallowRef<E | null>>;
+
+/** How pointer, wheel and keys go through the entries, and open them. */
+export function useEntriesHands(
+  entries: Element<HTMLElement>,
+  scroller: Element<HTMLElement>,
+  layout: ComputedRef<LogsLayout>,
+) {
+  const store = useLogsStore();
+
+  /** While a pointer is down: where it began, and the entry that was first in view then. */
+  let held: { readonly x: number; readonly first: number; moved: boolean } | null = null;
+
+  function grasp(event: PointerEvent): void {
+    if (event.button !== 0) return;
+    held = { x: event.clientX, first: store.first(), moved: false };
+    entries.value?.setPointerCapture(event.pointerId);
+  }
+
+  function drag(event: PointerEvent): void {
+    if (held === null) return;
+    const byPx = held.x - event.clientX;
+    held.moved ||= Math.abs(byPx) >= CLICK_PX;
+    if (held.moved) store.scrollTo(held.first + Math.round(byPx / layout.value.columnPx));
+  }
+
+  function release(event: PointerEvent): void {
+    const clicked = held !== null && !held.moved;
+    held = null;
+    const { logs } = store;
+    if (!clicked || logs === null) return;
+    const place = placeAt(layout.value, logs, store.first(), event.offsetX, event.offsetY);
+    if (place !== null) store.open(place);
+  }
+
+  function letGo(): void {
+    held = null;
+  }
+
+  /** Parts of an entry that the wheel has turned and that were not scrolled yet. */
+  let turned = 0;
+
+  function turn(event: WheelEvent): void {
+    const element = scroller.value;
+    const sideways = event.deltaX !== 0 || event.shiftKey;
+    const overflows = element !== null && element.scrollHeight > element.clientHeight + 1;
+    // Where there are more logs than fit, the wheel scrolls through those.
+    if (overflows && !sideways) return;
+    event.preventDefault();
+    turned += (event.deltaX || event.deltaY) / layout.value.columnPx;
+    const whole = Math.trunc(turned);
+    turned -= whole;
+    if (whole !== 0) store.scrollBy(whole);
+  }
+
+  function press(event: KeyboardEvent): void {
+    if (event.metaKey || event.ctrlKey || event.altKey || !pressed(event.key)) return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
+  /** Whether the key means something here. */
+  function pressed(key: string): boolean {
+    const page = Math.max(1, layout.value.columns - 1);
+    const steps: Readonly<Record<string, readonly [entries: number, logs: number]>> = {
+      ArrowLeft: [-1, 0],
+      ArrowRight: [1, 0],
+      ArrowUp: [0, -1],
+      ArrowDown: [0, 1],
+      PageUp: [-page, 0],
+      PageDown: [page, 0],
+      Home: [-Infinity, 0],
+      End: [Infinity, 0],
+    };
+    const step = steps[key];
+    if (step !== undefined) {
+      store.move(...step);
+      reveal();
+      return true;
+    }
+    if (store.selected === null) return false;
+    if (key === 'Escape') store.selected = null;
+    else if (key === 'Enter') store.open(store.selected);
+    else return false;
+    return true;
+  }
+
+  /** Scrolls to the selected log, where there are more than fit. */
+  function reveal(): void {
+    const row = store.logs?.nodes.findIndex(({ id }) => id === store.selected?.node) ?? -1;
+    const element = scroller.value;
+    if (row < 0 || element === null) return;
+    const top = row * layout.value.rowPx;
+    const lowest = top + layout.value.rowPx - element.clientHeight;
+    element.scrollTop = Math.min(top, Math.max(lowest, element.scrollTop));
+  }
+
+  return { grasp, drag, release, letGo, turn, press };
+}

@@ -1,0 +1,111 @@
+<script setup lang="ts">
+import { CircleCheck, CircleHelp, TriangleAlert } from '@lucide/vue';
+import { computed } from 'vue';
+import type { Agreement, RunAgreement, Verdict } from '../../../shared/predict/agreement';
+import { machineFacts } from '../../../shared/delays/machineDelays';
+import { count, duration } from '../../basics/format';
+import UiTip from '../ui/UiTip.vue';
+
+/** How a run compares with the model, in words: its clean trials, and all of them in the tooltip. */
+const props = defineProps<{
+  agreement: RunAgreement;
+  /** In one line: the figures are in the tooltip. */
+  brief?: boolean;
+}>();
+
+const ICONS: Readonly<Record<Verdict, typeof CircleCheck>> = {
+  agrees: CircleCheck,
+  differs: TriangleAlert,
+  'too-few': CircleHelp,
+};
+/** Clean trials, if there are any. */
+const shown = computed(() =>
+  props.agreement.clean.trials > 0 ? props.agreement.clean : props.agreement.all,
+);
+const rows = computed(() =>
+  rowsOf(shown.value).map((row) => (props.brief ? { ...row, words: row.inBrief } : row)),
+);
+const tip = computed(() => {
+  const { all, clean, machine, predicted } = props.agreement;
+  const inFull = (agreement: Agreement) => rowsOf(agreement).map(({ what, words }) => `${what} ${words}`);
+  const rest = inFull(all);
+  const clipped = props.brief ? ` ${inFull(shown.value).join('; ')}.` : '';
+  const trials =
+    clean.trials === all.trials
+      ? 'All trials are clean.'
+      : `These are the ${count(shown.value.trials)} clean trials; all ${count(all.trials)}: ${rest.join('; ')}.`;
+  const measured = machineFacts(machine).map(([what, ms]) => `${what} ${duration(ms)}`);
+  const machineTold = measured.length === 0 ? '' : ` on a machine like this one (${measured.join(', ')})`;
+  return `${trials}${clipped} Compared with ${count(predicted.elections)} simulated elections${machineTold}. KS is the greatest difference between the two curves; chance exceeds its limit one time in twenty.`;
+});
+
+function rowsOf({ verdict, downtimeInWords, splitVoteRate, splitVotesInWords }: Agreement) {
+  return [
+    {
+      what: 'Downtime',
+      verdict,
+      words: downtimeInWords,
+      inBrief: { agrees: 'agrees', differs: 'differs', 'too-few': 'too few' }[verdict],
+    },
+    {
+      what: 'Split votes',
+      verdict: splitVoteRate.verdict,
+      words: splitVotesInWords,
+      inBrief: { agrees: 'agree', differs: 'differ', 'too-few': 'too few' }[splitVoteRate.verdict],
+    },
+  ];
+}
+</script>
+
+<template>
+  <UiTip :text="tip" side="left">
+    <ul class="agreement selectable" :class="{ brief }" tabindex="0" aria-label="Measured against predicted">
+      <li v-for="row in rows" :key="row.what" :class="row.verdict">
+        <component :is="ICONS[row.verdict]" :size="13" aria-hidden="true" />
+        <span
+          ><strong>{{ row.what }}</strong> {{ row.words }}</span
+        >
+      </li>
+    </ul>
+  </UiTip>
+</template>
+
+<style scoped>
+.agreement {
+  display: grid;
+  gap: 3px;
+  font-size: 11px;
+  line-height: 1.35;
+}
+
+.brief {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 3px 14px;
+}
+
+li {
+  display: flex;
+  gap: 6px;
+  color: var(--text-soft);
+}
+
+li svg {
+  flex: none;
+  margin-top: 1px;
+  color: var(--text-faint);
+}
+
+li strong {
+  color: var(--text);
+  font-weight: 560;
+}
+
+.agrees svg {
+  color: var(--good);
+}
+
+.differs svg {
+  color: var(--warn);
+}
+</style>

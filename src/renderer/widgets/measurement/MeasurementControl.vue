@@ -1,0 +1,248 @@
+<script setup lang="ts">
+import { ChevronDown, Square } from '@lucide/vue';
+import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui';
+import { computed, ref } from 'vue';
+import { DEFAULT_TRIAL_CAP_MS, MAX_SEED, MAX_TRIALS } from '../../../shared/experiment/experiment';
+import { EXPERIMENT_KINDS, KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKinds';
+import { DEFAULT_MIN_TRIALS } from '../../../shared/experiment/precision';
+import { MAX_TRIAL_MS } from '../../../shared/experiment/faultSchedule';
+import { nonDefaultConditions } from '../../../shared/settings/describe';
+import { useActions } from '../../actions/useActions';
+import { count, timeLeft } from '../../basics/format';
+import { useLabStore } from '../../state/cluster/labStore';
+import ActionButton from '../ui/ActionButton.vue';
+import HalfWidthField from '../ui/HalfWidthField.vue';
+import NumberField from '../ui/NumberField.vue';
+import ProgressLine from '../ui/ProgressLine.vue';
+import SelectField from '../ui/SelectField.vue';
+import SegmentedField from '../ui/SegmentedField.vue';
+import UiTip from '../ui/UiTip.vue';
+import { useMeasurementStore } from '../../state/measurement/measurementStore';
+import { precisionOf, taskInWords, type Until } from '../../state/measurement/options';
+import { participationOf } from './participation';
+
+/** Measure: the button, its options, and its progress while it runs. */
+const measurement = useMeasurementStore();
+const lab = useLabStore();
+const actions = useActions();
+const open = ref(false);
+/** What lasts must be over before a trial is capped. */
+const MAX_OUTAGE_MS = DEFAULT_TRIAL_CAP_MS - 1;
+const UNTIL = [
+  { value: 'trials', name: 'number of trials' },
+  { value: 'split', name: 'precise split rate' },
+  { value: 'p50', name: 'precise median' },
+  { value: 'p99', name: 'precise p99' },
+] as const satisfies readonly { readonly value: Until; readonly name: string }[];
+const kinds = EXPERIMENT_KINDS.map((value) => ({ value, name: KIND_WORDS[value].title }));
+const kind = computed(() => KIND_WORDS[measurement.options.kind]);
+const traits = computed(() => KIND_TRAITS[measurement.options.kind]);
+
+const share = computed(() => {
+  const run = measurement.current;
+  return run === null || run.total === 0 ? 0 : run.done / run.total;
+});
+const words = computed(() => {
+  const run = measurement.current;
+  if (run === null) return '';
+  const left = timeLeft(run.remainingMs);
+  return `${count(run.done)} of ${count(run.total)}${left === '' ? '' : ` · ${left} left`}`;
+});
+const precision = computed(() => precisionOf(measurement.options));
+const HOW =
+  'Kill: SIGKILL, and a fresh process recovers from the log. Pause: SIGSTOP, and the process goes on when the trial is over, which is quicker.';
+const modes = computed(() => [
+  { value: 'kill' as const, name: 'kill' },
+  { value: 'pause' as const, name: 'pause', blocked: lab.hello?.pauseUnavailable ?? null },
+]);
+const participation = computed(() =>
+  measurement.own === null || lab.running === null
+    ? null
+    : participationOf(measurement.options.kind, measurement.own, lab.running.settings.nodes),
+);
+/** Conditions of single nodes and links, which a measurement keeps. */
+const inForce = computed(() =>
+  measurement.own === null || lab.running === null
+    ? []
+    : nonDefaultConditions(measurement.own, lab.running.settings.nodes),
+);
+
+function start(): void {
+  open.value = false;
+  void measurement.start();
+}
+</script>
+
+<template>
+  <div v-if="measurement.running" class="running">
+    <ProgressLine class="progress" label="Measuring" :share="share" :words="words" />
+    <UiTip :text="actions.stopMeasure.about">
+      <button type="button" class="button" @click="measurement.stop()">
+        <Square :size="12" fill="currentColor" aria-hidden="true" />Stop
+      </button>
+    </UiTip>
+  </div>
+  <UiTip v-if="!measurement.running && participation" :text="participation.inFull">
+    <span class="participation" tabindex="0">{{ participation.inShort }}</span>
+  </UiTip>
+  <div v-if="!measurement.running" class="split">
+    <ActionButton :action="actions.measure" look="primary" />
+    <PopoverRoot v-model:open="open">
+      <PopoverTrigger class="button primary" aria-label="Measurement options">
+        <ChevronDown :size="14" aria-hidden="true" />
+      </PopoverTrigger>
+      <PopoverPortal>
+        <PopoverContent class="floating" align="end" :side-offset="6" :collision-padding="8">
+          <form class="options" @submit.prevent="start">
+            <div class="grid">
+              <SelectField v-model="measurement.options.kind" label="What is measured" :options="kinds" />
+            </div>
+            <p class="soft">{{ kind.about }}</p>
+            <div class="grid">
+              <SelectField
+                v-if="traits.elects"
+                v-model="measurement.options.until"
+                label="Until"
+                :options="UNTIL"
+              />
+              <NumberField
+                v-if="precision === null"
+                v-model="measurement.options.trials"
+                label="Trials"
+                unit=""
+                whole
+                :min="1"
+                :max="MAX_TRIALS"
+                :step="50"
+                tip="How often it is done. Each begins with a stable cluster; more trials, narrower interval."
+              />
+              <template v-else>
+                <HalfWidthField
+                  v-model:half-width="measurement.options.halfWidth"
+                  v-model:half-width-ms="measurement.options.halfWidthMs"
+                  :of="'halfWidth' in precision ? 'split' : precision.downtime"
+                  ends="It"
+                />
+                <NumberField
+                  v-model="measurement.options.mostTrials"
+                  label="Trials, at most"
+                  unit=""
+                  whole
+                  :min="DEFAULT_MIN_TRIALS"
+                  :max="MAX_TRIALS"
+                  :step="500"
+                  tip="It ends after this many trials, precise or not."
+                />
+              </template>
+              <template v-if="measurement.options.kind === 'leader-crash'">
+                <UiTip :text="HOW" side="left"><span>How</span></UiTip>
+                <SegmentedField
+                  v-model="measurement.options.crash"
+                  label="How the leader is crashed"
+                  :options="modes"
+                />
+              </template>
+              <NumberField
+                v-if="traits.outage"
+                v-model="measurement.options.outageMs"
+                label="It lasts"
+                unit="ms"
+                :min="1"
+                :max="MAX_OUTAGE_MS"
+                :step="100"
+                tip="How long the cut or the pause of each trial lasts."
+              />
+              <NumberField
+                v-if="traits.observes"
+                v-model="measurement.options.observeMs"
+                label="Each is watched for"
+                unit="ms"
+                :min="100"
+                :max="MAX_TRIAL_MS"
+                :step="1000"
+                tip="How long one trial lasts. For rare events the total time of all trials counts."
+              />
+              <NumberField
+                v-model="measurement.options.seed"
+                label="Seed"
+                unit=""
+                whole
+                :min="0"
+                :max="MAX_SEED"
+                :step="1"
+                tip="The times of the crashes are drawn from it: the same seed gives the same schedule."
+              />
+            </div>
+            <p v-if="inForce.length > 0" class="soft in-force">
+              Stays as it is, and is recorded: {{ inForce.join(', ') }}.
+            </p>
+            <p v-if="measurement.blocked" class="why">{{ measurement.blocked }}</p>
+            <button type="submit" class="button primary" :disabled="measurement.blocked !== null">
+              Measure {{ taskInWords(measurement.options) }}
+            </button>
+          </form>
+        </PopoverContent>
+      </PopoverPortal>
+    </PopoverRoot>
+  </div>
+</template>
+
+<style scoped>
+.running {
+  display: flex;
+  align-items: center;
+  gap: 8px;
+}
+
+.progress {
+  width: 158px;
+  text-align: right;
+}
+
+.participation {
+  flex: none;
+  color: var(--warn);
+  font-size: var(--size-small);
+  white-space: nowrap;
+}
+
+.in-force {
+  margin-bottom: 8px;
+}
+
+.options {
+  width: 300px;
+  padding: 14px;
+}
+
+.soft {
+  font-size: 11.5px;
+}
+
+.grid {
+  display: grid;
+  grid-template-columns: 1fr 140px;
+  align-items: center;
+  gap: 8px;
+  margin: 12px 0;
+}
+
+.why {
+  margin-bottom: 8px;
+  color: var(--warn);
+  font-size: 11.5px;
+}
+
+.options > .grid:first-child {
+  margin-top: 0;
+}
+
+.options > .button {
+  width: 100%;
+  height: auto;
+  min-height: 32px;
+  padding: 5px 11px;
+  line-height: 1.3;
+  white-space: normal;
+}
+</style>

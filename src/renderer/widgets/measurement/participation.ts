@@ -1,0 +1,30 @@
+import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
+import { nodeLetter, serverIds } from '../../../shared/basics/ids';
+import type { OwnConditions } from '../../../shared/experiment/ownConditions';
+import { participants } from '../../../shared/experiment/participants';
+
+/** How many take part in a measurement, in short and in full. */
+export interface Participation {
+  readonly inShort: string;
+  readonly inFull: string;
+}
+
+/** Null where all nodes take part. */
+export function participationOf(
+  kind: ExperimentKind,
+  own: OwnConditions,
+  nodes: number,
+): Participation | null {
+  const taking = participants(nodes, own);
+  if (taking.length === nodes) return null;
+  const away = serverIds(nodes).filter((id) => !taking.includes(id));
+  const who = `${away.map(nodeLetter).join(', ')} ${away.length === 1 ? 'is' : 'are'} down or cut off`;
+  const left = Math.max(0, taking.length - 1);
+  const votes = KIND_TRAITS[kind].struck && KIND_TRAITS[kind].elects;
+  return {
+    inShort: `${taking.length} of ${nodes} take part`,
+    inFull: votes
+      ? `${who}: without the leader, ${left} of ${nodes} are left to vote in each trial.`
+      : `${who}, and left so in all trials.`,
+  };
+}

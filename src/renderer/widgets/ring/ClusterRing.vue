@@ -1,0 +1,272 @@
+<script setup lang="ts">
+import { computed, useTemplateRef } from 'vue';
+import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import { majorityOf, type NodeId } from '../../../shared/basics/ids';
+import { useActions } from '../../actions/useActions';
+import { ordinal } from '../../basics/format';
+import { useLabStore } from '../../state/cluster/labStore';
+import { useMomentStore } from '../../state/cluster/momentStore';
+import { useMeasurementStore } from '../../state/measurement/measurementStore';
+import { prefersReducedMotion } from '../../basics/motion';
+import { useViewStore } from '../../state/view/viewStore';
+import ActionButton from '../ui/ActionButton.vue';
+import { useSize } from '../ui/useSize';
+import { groupsOf, isolatedNodes } from './linkFaults';
+import { inspectorCorner, inspectorPlace, isCrowded, ownRows } from './inspectorPlace';
+import { ARC_GAP_PX, ringBeside, ringLayout } from './layout';
+import LeaderlessTime from './LeaderlessTime.vue';
+import { cutSummary, linkLines } from './linkLines';
+import NodeInspector from './NodeInspector.vue';
+import { votersOf } from './nodeLook';
+import PartitionDialog from './PartitionDialog.vue';
+import RingCanvas from './RingCanvas.vue';
+import RingHint from './RingHint.vue';
+import RingLegend from './RingLegend.vue';
+import RingLinkLabels from './RingLinkLabels.vue';
+import RingLinks from './RingLinks.vue';
+import { dragAction } from './ringMenu';
+import RingMenus from './RingMenus.vue';
+import RingNode from './RingNode.vue';
+import { ringNodes } from './ringNodes';
+import TimeBar from './TimeBar.vue';
+import { useLinkDrag } from './useLinkDrag';
+import { useRingMenu } from './useRingMenu';
+
+/** The cluster as a ring: who leads, whose time runs out, what is said, and what is broken. */
+const props = defineProps<{ cluster: ClusterSnapshot }>();
+
+const lab = useLabStore();
+const view = useViewStore();
+const measurement = useMeasurementStore();
+const moment = useMomentStore();
+const actions = useActions();
+/** In a paused view, too, menus and drags act on the cluster as it is now. */
+const running = computed(() => lab.running ?? props.cluster);
+const stage = useTemplateRef<HTMLDivElement>('stage');
+const size = useSize(stage);
+
+/** As one string, which frames do not change while nodes neither come nor go. */
+const ids = computed(() => props.cluster.nodes.map((node) => node.id).join());
+const crowded = computed(() => isCrowded(props.cluster.nodes.length));
+const wholeRing = computed(() =>
+  ringLayout(ids.value.split(',').map(Number), size.value.width, size.value.height),
+);
+const place = computed(() => inspectorPlace(wholeRing.value.places, view.selectedNode));
+/** As a number, which frames do not change either: the ring is laid out anew only where there is cause. */
+const inspectorRows = computed(() => {
+  const node = props.cluster.nodes.find(({ id }) => id === view.selectedNode);
+  return node === undefined ? null : ownRows(node);
+});
+const corner = computed(() =>
+  inspectorRows.value === null ? null : inspectorCorner(place.value, inspectorRows.value),
+);
+const layout = computed(() => ringBeside(wholeRing.value, corner.value));
+const voters = computed(() => votersOf(props.cluster));
+const isolated = computed(() => isolatedNodes(props.cluster.nodes, props.cluster.links));
+const groups = computed(() => groupsOf(props.cluster.nodes, props.cluster.links));
+const lines = computed(() => linkLines(layout.value, props.cluster.links, isolated.value));
+const cuts = computed(() => cutSummary(groups.value, lines.value));
+const faultsBlocked = computed(() =>
+  measurement.running ? 'A measurement is running: faults would spoil it.' : null,
+);
+const nodes = computed(() => ringNodes(props.cluster, layout.value.places, isolated.value));
+
+const menu = useRingMenu(stage, () => layout.value);
+const { drag, press, move, release, cancel, swallowClick } = useLinkDrag({
+  places: () => layout.value.places,
+  reachPx: () => layout.value.radius + ARC_GAP_PX + 6,
+  toLocal: (event) => {
+    const box = stage.value?.getBoundingClientRect();
+    return { x: event.clientX - (box?.left ?? 0), y: event.clientY - (box?.top ?? 0) };
+  },
+  drop: (from, to, oneWay) => {
+    if (faultsBlocked.value === null) void lab.act(dragAction(running.value, from, to, oneWay));
+  },
+});
+const inspectorInMiddle = computed(() => crowded.value && view.selectedNode !== null);
+/**
+ * Of the messages that are sent; the lab samples, and so does this window when there are many. With reduced motion none
+ * is drawn, which the legend says.
+ */
+const drawnEvery = computed(() => {
+  // Of the past nothing is left out that is known; the time bar says what is not.
+  if (prefersReducedMotion() || moment.step !== null) return 1;
+  return lab.view.traceEvery * (lab.view.frames > 0 ? lab.buffers.messages.every : 1);
+});
+const dragStart = computed(() => layout.value.places.find((place) => place.id === drag.value?.from));
+
+function click(node: NodeId, event: MouseEvent): void {
+  if (!swallowClick()) menu.openNode(node, event);
+}
+</script>
+
+<template>
+  <section class="card ring" aria-label="The cluster">
+    <header>
+      <ActionButton :action="actions.partitionLeader" label="Partition" small />
+      <ActionButton :action="actions.partition" label="Groups…" small />
+      <ActionButton :action="actions.heal" small />
+      <ActionButton :action="actions.alignTimers" label="Align" small />
+      <span class="space"></span>
+      <RingLegend />
+    </header>
+
+    <div
+      ref="stage"
+      class="stage"
+      :class="{ dragging: drag !== null }"
+      @pointermove="move"
+      @pointerup="release"
+      @pointerleave="cancel"
+    >
+      <svg v-if="layout.width > 0" :width="layout.width" :height="layout.height" aria-hidden="true">
+        <RingLinks :lines="lines" :leader="cluster.leader" :crowded="crowded" @open="menu.openLink" />
+        <line
+          v-if="drag !== null && dragStart !== undefined"
+          class="drag-line"
+          :x1="dragStart.x"
+          :y1="dragStart.y"
+          :x2="drag.x"
+          :y2="drag.y"
+        />
+      </svg>
+      <RingCanvas :layout="layout" />
+      <svg
+        v-if="layout.width > 0"
+        class="above"
+        :width="layout.width"
+        :height="layout.height"
+        role="group"
+        aria-label="Nodes"
+      >
+        <defs>
+          <pattern
+            id="paused-hatch"
+            width="6"
+            height="6"
+            patternUnits="userSpaceOnUse"
+            patternTransform="rotate(45)"
+          >
+            <line class="hatch-line" x1="0" y1="0" x2="0" y2="6" />
+          </pattern>
+        </defs>
+        <RingLinkLabels :lines="lines" />
+        <RingNode
+          v-for="node in nodes"
+          v-bind="node"
+          :key="node.id"
+          :radius="layout.radius"
+          :words="layout.words"
+          :selected="view.selectedNode === node.id"
+          :target="drag?.over === node.id"
+          :votes-needed="majorityOf(voters)"
+          :cluster-size="voters"
+          @pointerdown="press(node.id, $event)"
+          @click="click(node.id, $event)"
+          @contextmenu.prevent="menu.openNode(node.id, $event)"
+          @keydown.enter.prevent="menu.openNodeByKey(node.id)"
+          @keydown.space.prevent.stop="menu.openNodeByKey(node.id)"
+        />
+      </svg>
+      <p v-if="view.selectedNode === null && cluster.nodes.length > 1" class="corner arcs">
+        arc: election timeout left
+      </p>
+      <p v-if="drawnEvery > 1" class="corner sampled">every {{ ordinal(drawnEvery) }} message drawn</p>
+      <LeaderlessTime
+        v-if="cluster.leader === null && cluster.nodes.length > 1 && !inspectorInMiddle"
+        :style="{ left: `${layout.middleX}px` }"
+      />
+      <RingHint :cluster="running" :drag="drag" :blocked="faultsBlocked" :cuts="cuts" />
+      <NodeInspector
+        v-if="view.selectedNode !== null && inspectorRows !== null"
+        :cluster="cluster"
+        :node="view.selectedNode"
+        :isolated="isolated.has(view.selectedNode)"
+        :place="place"
+        @close="view.selectedNode = null"
+        @menu="menu.openNode(view.selectedNode, $event)"
+      />
+    </div>
+
+    <TimeBar />
+    <PartitionDialog />
+    <RingMenus
+      :cluster="running"
+      :subject="menu.subject.value"
+      :blocked="faultsBlocked"
+      @close="menu.close"
+    />
+  </section>
+</template>
+
+<style scoped>
+.ring {
+  display: flex;
+  flex-direction: column;
+  overflow: hidden;
+}
+
+header {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 6px;
+  padding: 10px 12px 0;
+}
+
+.stage {
+  position: relative;
+  flex: 1;
+  min-height: 0;
+  touch-action: none;
+}
+
+.stage.dragging,
+.stage.dragging :deep(.node) {
+  cursor: grabbing;
+}
+
+svg {
+  position: absolute;
+  inset: 0;
+  display: block;
+}
+
+.space {
+  flex: 1;
+}
+
+svg.above {
+  will-change: transform;
+  pointer-events: none;
+}
+
+.corner {
+  position: absolute;
+  bottom: 9px;
+  max-width: 150px;
+  color: var(--text-faint);
+  font-size: var(--size-small);
+  line-height: 1.35;
+  pointer-events: none;
+}
+
+.arcs {
+  left: 12px;
+}
+
+.sampled {
+  right: 12px;
+}
+
+.hatch-line {
+  stroke: var(--line-strong);
+  stroke-width: 3;
+}
+
+.drag-line {
+  stroke: var(--accent);
+  stroke-width: 2;
+  stroke-dasharray: 4 4;
+}
+</style>

@@ -1,0 +1,173 @@
+<script setup lang="ts">
+import { X } from '@lucide/vue';
+import { computed } from 'vue';
+import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import { delayInWords } from '../../../shared/delays/delayWords';
+import { siteOf } from '../../../shared/delays/places';
+import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
+import { colourToken } from '../ui/colours';
+import { count, megabytes, UNKNOWN } from '../../basics/format';
+import type { InspectorPlace } from './inspectorPlace';
+import { learnt, nodeState, percent, stateWord, votesOf } from './nodeLook';
+
+/** Everything that is known of the selected node. */
+const props = defineProps<{
+  cluster: ClusterSnapshot;
+  node: NodeId;
+  isolated: boolean;
+  place: InspectorPlace;
+}>();
+const emit = defineEmits<{ close: []; menu: [event: MouseEvent] }>();
+
+const letterOr = (id: NodeId | null): string => (id === null ? 'none' : nodeLetter(id));
+const snapshot = computed(() => props.cluster.nodes.find((candidate) => candidate.id === props.node));
+const rows = computed<readonly (readonly [string, string])[]>(() => {
+  const node = snapshot.value;
+  if (node === undefined) return [];
+  const votes = votesOf(node, props.cluster);
+  const share = learnt(node, props.cluster.nodes);
+  const highest = Math.max(...props.cluster.nodes.map((other) => other.commitIndex));
+  const { places } = props.cluster.settings;
+  const isOwn = props.cluster.system === undefined;
+  return [
+    ...(places ? ([['site', siteOf(places, node.id)]] as const) : []),
+    ['term', String(node.currentTerm)],
+    ['voted for', letterOr(node.votedFor)],
+    votes === null
+      ? ['follows', node.role === 'leader' ? 'itself' : letterOr(node.leader)]
+      : ['votes', `${votes.granted.map(nodeLetter).join(' ')} (${votes.granted.length} of ${votes.needed})`],
+    // Members of other systems tell neither their logs nor their memory.
+    ...(isOwn
+      ? ([
+          [
+            'commit index',
+            count(node.commitIndex) +
+              (node.commitIndex < highest ? ` −${count(highest - node.commitIndex)}` : ''),
+          ],
+          ['last log index', count(node.lastLogIndex) + (share === null ? '' : ` (${percent(share)})`)],
+        ] as const)
+      : []),
+    ...(node.ownRange === null
+      ? []
+      : ([['own timeouts', `${node.ownRange.minMs}–${node.ownRange.maxMs} ms`]] as const)),
+    ...(node.ownPersist === null ? [] : ([['own writes', delayInWords(node.ownPersist)]] as const)),
+    ['process', node.pid === null ? 'none' : String(node.pid)],
+    ...(isOwn ? ([['memory', megabytes(node.rssBytes)]] as const) : []),
+    [isOwn ? 'UDP port' : 'peer port', node.port === null ? UNKNOWN : String(node.port)],
+  ];
+});
+</script>
+
+<template>
+  <aside
+    v-if="snapshot"
+    class="inspector"
+    :class="place"
+    :aria-label="`Node ${nodeLetter(node)}`"
+    :style="{ '--node': colourToken(node) }"
+  >
+    <header>
+      <span class="letter">{{ nodeLetter(node) }}</span>
+      <span class="state"
+        >{{ stateWord(nodeState(snapshot, cluster.leader)) }}{{ isolated ? ', isolated' : '' }}</span
+      >
+      <button
+        type="button"
+        class="button quiet icon-only"
+        aria-label="Let go of the node"
+        @click="emit('close')"
+      >
+        <X :size="14" aria-hidden="true" />
+      </button>
+    </header>
+    <dl>
+      <template v-for="[name, value] in rows" :key="name">
+        <dt>{{ name }}</dt>
+        <dd class="selectable">{{ value }}</dd>
+      </template>
+    </dl>
+    <button type="button" class="button small-button actions" @click="emit('menu', $event)">Actions</button>
+  </aside>
+</template>
+
+<style scoped>
+.inspector {
+  position: absolute;
+  bottom: 12px;
+  width: 160px;
+  padding: 6px 10px 9px;
+  border: 1px solid var(--line);
+  border-radius: 10px;
+  background: var(--surface-raised);
+  box-shadow: var(--shadow-card);
+  animation: appear var(--quick) ease-out;
+}
+
+.inspector.left {
+  left: 12px;
+}
+
+.inspector.right {
+  right: 12px;
+}
+
+.inspector.middle {
+  top: 50%;
+  bottom: auto;
+  left: 50%;
+  transform: translate(-50%, -50%);
+  animation: fade var(--quick) ease-out;
+}
+
+header {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+  min-height: 30px;
+  margin: 0 -6px 4px 0;
+}
+
+.letter {
+  display: grid;
+  flex: none;
+  place-items: center;
+  width: 22px;
+  height: 22px;
+  border: 1.75px solid var(--node);
+  border-radius: 50%;
+  font-weight: 680;
+  font-size: 11.5px;
+}
+
+.state {
+  flex: 1;
+  min-width: 0;
+  font-weight: 560;
+  line-height: 1.15;
+}
+
+dl {
+  display: grid;
+  grid-template-columns: auto 1fr;
+  gap: 1px 8px;
+  font-size: 11.5px;
+}
+
+dt {
+  color: var(--text-faint);
+}
+
+dd {
+  text-align: right;
+  font-weight: 520;
+  white-space: nowrap;
+  overflow: hidden;
+  text-overflow: ellipsis;
+}
+
+.actions {
+  justify-content: center;
+  width: 100%;
+  margin-top: 6px;
+}
+</style>

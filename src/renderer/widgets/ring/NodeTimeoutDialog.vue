@@ -1,0 +1,65 @@
+<script setup lang="ts">
+import { computed, reactive, watch } from 'vue';
+import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
+import { NUMBER_FIELDS } from '../../../shared/settings/numberFields';
+import { useLabStore } from '../../state/cluster/labStore';
+import NumberField from '../ui/NumberField.vue';
+import OwnConditionsDialog from './OwnConditionsDialog.vue';
+
+/** One node's own timeout range: a shorter one makes it the likely next leader. */
+const props = defineProps<{ node: NodeId | null }>();
+const emit = defineEmits<{ close: [] }>();
+
+const lab = useLabStore();
+const range = reactive({ minMs: 150, maxMs: 300 });
+const letter = computed(() => (props.node === null ? '' : nodeLetter(props.node)));
+
+watch(
+  () => props.node,
+  (node) => {
+    const cluster = lab.running;
+    if (node === null || cluster === null) return;
+    const own = cluster.nodes.find((candidate) => candidate.id === node)?.ownRange;
+    range.minMs = own?.minMs ?? cluster.settings.electionTimeoutMinMs;
+    range.maxMs = own?.maxMs ?? cluster.settings.electionTimeoutMaxMs;
+  },
+);
+
+function apply(own: boolean): void {
+  const { node } = props;
+  if (node === null) return;
+  emit('close');
+  const { minMs, maxMs } = range;
+  void lab.act({
+    type: 'nodeTimeout',
+    node,
+    range: own ? { minMs: Math.min(minMs, maxMs), maxMs: Math.max(minMs, maxMs) } : null,
+  });
+}
+</script>
+
+<template>
+  <OwnConditionsDialog
+    :open="node !== null"
+    :title="`Election timeout of ${letter}`"
+    :about="`Only ${letter} draws its timeouts from this range. A shorter one makes it the likely next leader.`"
+    @close="emit('close')"
+    @own="apply(true)"
+    @usual="apply(false)"
+  >
+    <NumberField
+      v-model="range.minMs"
+      v-bind="NUMBER_FIELDS.electionTimeoutMin"
+      label="From"
+      :step="5"
+      :tip="`The shortest timeout that ${letter} may draw.`"
+    />
+    <NumberField
+      v-model="range.maxMs"
+      v-bind="NUMBER_FIELDS.electionTimeoutMax"
+      label="To"
+      :step="5"
+      :tip="`The longest timeout that ${letter} may draw.`"
+    />
+  </OwnConditionsDialog>
+</template>

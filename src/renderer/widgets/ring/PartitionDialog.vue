@@ -1,0 +1,190 @@
+<script setup lang="ts">
+import { computed, nextTick, shallowRef, useTemplateRef, watch } from 'vue';
+import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
+import { colourToken } from '../ui/colours';
+import { useLabStore } from '../../state/cluster/labStore';
+import { useViewStore } from '../../state/view/viewStore';
+import UiDialog from '../ui/UiDialog.vue';
+import { groupsOf } from './linkFaults';
+import {
+  groupsFrom,
+  inWords,
+  membersOf,
+  moved,
+  neighbour,
+  prospects,
+  SIDES,
+  sidesOf,
+  type Side,
+  type Sides,
+} from './partition';
+
+/** Parts the cluster: nodes are dragged, or sent with the arrow keys, to one of three sides. */
+const lab = useLabStore();
+const view = useViewStore();
+
+const board = useTemplateRef<HTMLDivElement>('board');
+const sides = shallowRef<Sides>(new Map());
+const dragged = shallowRef<NodeId | null>(null);
+const over = shallowRef<Side | null>(null);
+const columns = computed(() =>
+  SIDES.map((side) => {
+    const members = membersOf(sides.value, side);
+    return { side, members, prospects: prospects(members, sides.value.size) };
+  }),
+);
+const whole = computed(() => groupsFrom(sides.value).length < 2);
+const parted = shallowRef(false);
+
+watch(
+  () => view.partitionOpen,
+  (open) => {
+    const cluster = lab.running;
+    if (!open || cluster === null) return;
+    const groups = groupsOf(cluster.nodes, cluster.links);
+    sides.value = sidesOf(groups);
+    parted.value = groups.length > 1;
+  },
+);
+
+function move(node: NodeId, side: Side): void {
+  sides.value = moved(sides.value, node, side);
+  void nextTick(() => {
+    board.value?.querySelector<HTMLButtonElement>(`[data-chip="${node}"]`)?.focus();
+  });
+}
+
+function drop(side: Side): void {
+  if (dragged.value !== null) move(dragged.value, side);
+  dragged.value = null;
+  over.value = null;
+}
+
+function apply(): void {
+  view.partitionOpen = false;
+  void lab.act({ type: 'partition', groups: groupsFrom(sides.value) });
+}
+</script>
+
+<template>
+  <UiDialog
+    v-model:open="view.partitionOpen"
+    title="Partition"
+    about="Drag nodes to a side, or send one with the arrow keys. Nodes on different sides no longer hear each other."
+    wide
+  >
+    <form @submit.prevent="apply">
+      <div ref="board" class="board">
+        <section
+          v-for="column in columns"
+          :key="column.side"
+          class="side"
+          :class="{ over: over === column.side }"
+          :aria-label="`Side ${column.side + 1}`"
+          @dragover.prevent="over = column.side"
+          @dragleave="over = null"
+          @drop.prevent="drop(column.side)"
+        >
+          <h3>Side {{ column.side + 1 }}</h3>
+          <div class="chips">
+            <button
+              v-for="node in column.members"
+              :key="node"
+              type="button"
+              class="chip"
+              draggable="true"
+              :data-chip="node"
+              :style="{ '--node': colourToken(node) }"
+              :aria-label="`Node ${nodeLetter(node)}, side ${column.side + 1}`"
+              @dragstart="dragged = node"
+              @dragend="dragged = null"
+              @keydown.right.prevent="move(node, neighbour(column.side, 1))"
+              @keydown.left.prevent="move(node, neighbour(column.side, -1))"
+            >
+              {{ nodeLetter(node) }}
+            </button>
+            <span v-if="column.members.length === 0" class="faint">nobody</span>
+          </div>
+          <p class="faint">{{ column.prospects }}</p>
+        </section>
+      </div>
+      <footer>
+        <span class="soft words">{{ whole ? 'All nodes hear each other.' : inWords(sides) }}</span>
+        <button type="button" class="button" @click="view.partitionOpen = false">Cancel</button>
+        <button type="submit" class="button primary" :disabled="whole && !parted">
+          {{ whole && parted ? 'Mend' : 'Partition' }}
+        </button>
+      </footer>
+    </form>
+  </UiDialog>
+</template>
+
+<style scoped>
+.board {
+  display: grid;
+  grid-template-columns: repeat(3, 1fr);
+  gap: 10px;
+  margin-top: 14px;
+}
+
+.side {
+  display: flex;
+  flex-direction: column;
+  gap: 8px;
+  min-height: 150px;
+  padding: 9px 11px;
+  border: 1px dashed var(--line-strong);
+  border-radius: var(--radius);
+  background: var(--inset);
+}
+
+.side.over {
+  border-color: var(--accent);
+  background: var(--accent-soft);
+}
+
+h3 {
+  color: var(--text-soft);
+  font-weight: 520;
+  font-size: var(--size-small);
+}
+
+.chips {
+  display: flex;
+  flex: 1;
+  flex-wrap: wrap;
+  align-content: flex-start;
+  gap: 6px;
+}
+
+.chip {
+  width: 34px;
+  height: 34px;
+  border: 2px solid var(--node);
+  border-radius: 50%;
+  background: var(--surface);
+  color: var(--text);
+  font-weight: 620;
+  cursor: grab;
+}
+
+.chip:active {
+  cursor: grabbing;
+}
+
+.faint {
+  color: var(--text-faint);
+  font-size: var(--size-small);
+}
+
+footer {
+  display: flex;
+  align-items: center;
+  gap: 8px;
+  margin-top: 14px;
+}
+
+.words {
+  flex: 1;
+}
+</style>

@@ -1,0 +1,70 @@
+<script setup lang="ts">
+import { onBeforeUnmount, onMounted, useTemplateRef } from 'vue';
+import { useColours } from '../ui/colours';
+import { drawLoop } from '../../basics/drawLoop';
+import { useLabStore } from '../../state/cluster/labStore';
+import { useMomentStore } from '../../state/cluster/momentStore';
+import { prefersReducedMotion } from '../../basics/motion';
+import { drawRing } from './drawRing';
+import { isCrowded } from './inspectorPlace';
+import type { RingLayout } from './layout';
+
+/** All of the ring that moves with time: deadlines that drain and messages on their way. */
+const props = defineProps<{ layout: RingLayout }>();
+
+/** With reduced motion the arcs are drawn this often, and messages are not, ms. */
+const CALM_INTERVAL_MS = 250;
+/** Of many nodes a frame costs more, and their processes want the processors: every second one is drawn, ms. */
+const CROWDED_INTERVAL_MS = 30;
+
+const lab = useLabStore();
+const moment = useMomentStore();
+const colours = useColours();
+const canvas = useTemplateRef<HTMLCanvasElement>('canvas');
+
+function draw(localMs: number): void {
+  const element = canvas.value;
+  const context = element?.getContext('2d') ?? null;
+  const nowMs = lab.buffers.clock.at(localMs);
+  const cluster = lab.view.latest;
+  if (element === null || context === null || nowMs === null || cluster === null) return;
+  const width = Math.round(props.layout.width * window.devicePixelRatio);
+  const height = Math.round(props.layout.height * window.devicePixelRatio);
+  if (element.width !== width || element.height !== height) {
+    element.width = width;
+    element.height = height;
+  }
+  // In a paused view they stand still.
+  const still = lab.viewPaused && !moment.playing;
+  const messages = prefersReducedMotion() && !still ? [] : lab.buffers.messages.at(nowMs);
+  drawRing(context, props.layout, cluster.nodes, cluster.leader, messages, nowMs, colours.value);
+}
+
+let stop: (() => void) | null = null;
+onMounted(() => {
+  stop = drawLoop.add({
+    get intervalMs() {
+      if (prefersReducedMotion()) return CALM_INTERVAL_MS;
+      return isCrowded(props.layout.places.length) ? CROWDED_INTERVAL_MS : 0;
+    },
+    draw,
+  });
+});
+onBeforeUnmount(() => {
+  stop?.();
+});
+</script>
+
+<template>
+  <canvas ref="canvas" aria-hidden="true"></canvas>
+</template>
+
+<style scoped>
+canvas {
+  position: absolute;
+  inset: 0;
+  width: 100%;
+  height: 100%;
+  pointer-events: none;
+}
+</style>

@@ -1,0 +1,52 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import { nodeLetter } from '../../../shared/basics/ids';
+import { dragAction } from './ringMenu';
+import type { LinkDrag } from './useLinkDrag';
+
+/** One line below the ring: what letting go would do while a link is dragged, else what is cut. */
+const props = defineProps<{
+  cluster: ClusterSnapshot;
+  drag: LinkDrag | null;
+  /** Why nothing may be cut now, or null. */
+  blocked: string | null;
+  cuts: string | null;
+}>();
+
+const ofDrag = computed(() => {
+  if (props.drag === null) return null;
+  if (props.blocked !== null) return props.blocked;
+  const { from, over, oneWay } = props.drag;
+  if (over === null) return 'Drop on another node to cut or mend their link. Shift: this direction only.';
+  const { type } = dragAction(props.cluster, from, over, oneWay);
+  return `${type === 'cut' ? 'Cut' : 'Mend'} ${nodeLetter(from)} ${oneWay ? '→' : '↔'} ${nodeLetter(over)}`;
+});
+</script>
+
+<template>
+  <p v-if="ofDrag !== null" class="hint">{{ ofDrag }}</p>
+  <p v-else-if="cuts !== null" class="hint warn">{{ cuts }}</p>
+</template>
+
+<style scoped>
+.hint {
+  position: absolute;
+  bottom: 10px;
+  left: 50%;
+  padding: 3px 11px;
+  border-radius: 12px;
+  background: var(--accent-soft);
+  color: var(--accent);
+  font-weight: 520;
+  font-size: 11.5px;
+  white-space: nowrap;
+  transform: translateX(-50%);
+  pointer-events: none;
+}
+
+.hint.warn {
+  background: var(--warn-soft);
+  color: var(--warn);
+}
+</style>

@@ -1,0 +1,73 @@
+<script setup lang="ts">
+import { prefersReducedMotion } from '../../basics/motion';
+import UiTip from '../ui/UiTip.vue';
+
+/** What the small shapes mean. */
+const still = prefersReducedMotion();
+</script>
+
+<template>
+  <UiTip
+    text="Each shape is a real datagram in its sender’s colour. It is drawn for a quarter of a second at least: on loopback it takes a twentieth of a millisecond. A cross is a refusal, or a datagram lost on its way."
+  >
+    <ul class="legend" aria-label="Shapes of messages">
+      <li>
+        <svg viewBox="-6 -6 12 12" aria-hidden="true"><circle class="fill" r="3.6" /></svg>heartbeat
+      </li>
+      <li>
+        <svg viewBox="-6 -6 12 12" aria-hidden="true">
+          <rect class="fill" x="-3.7" y="-3.7" width="7.4" height="7.4" /></svg
+        >entries
+      </li>
+      <li>
+        <svg viewBox="-6 -6 12 12" aria-hidden="true">
+          <rect class="line" x="-4.8" y="-4.8" width="9.6" height="9.6" />
+          <rect class="fill" x="-2.2" y="-2.2" width="4.4" height="4.4" /></svg
+        >snapshot
+      </li>
+      <li>
+        <svg viewBox="-6 -6 12 12" aria-hidden="true"><circle class="line" r="3.3" /></svg>reply
+      </li>
+      <li>
+        <svg viewBox="-6 -6 12 12" aria-hidden="true"><path class="fill" d="M0-5 5 0 0 5-5 0Z" /></svg>vote
+        asked
+      </li>
+      <li>
+        <svg viewBox="-6 -6 12 12" aria-hidden="true"><path class="line" d="M0-4.5 4.5 0 0 4.5-4.5 0Z" /></svg
+        >given
+      </li>
+      <li v-if="still">not animated</li>
+    </ul>
+  </UiTip>
+</template>
+
+<style scoped>
+.legend {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 1px 10px;
+  color: var(--text-faint);
+  font-size: var(--size-small);
+}
+
+li {
+  display: flex;
+  align-items: center;
+  gap: 4px;
+}
+
+svg {
+  width: 12px;
+  height: 12px;
+}
+
+.fill {
+  fill: var(--text-soft);
+}
+
+.line {
+  fill: none;
+  stroke: var(--text-soft);
+  stroke-width: 1.5;
+}
+</style>

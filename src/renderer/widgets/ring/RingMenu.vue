@@ -1,0 +1,108 @@
+<script setup lang="ts">
+import { ChevronRight, Link2Off } from '@lucide/vue';
+import {
+  DropdownMenuContent,
+  DropdownMenuItem,
+  DropdownMenuLabel,
+  DropdownMenuPortal,
+  DropdownMenuRoot,
+  DropdownMenuSeparator,
+  DropdownMenuSub,
+  DropdownMenuSubContent,
+  DropdownMenuSubTrigger,
+} from 'reka-ui';
+import { computed } from 'vue';
+import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import { nodeLetter } from '../../../shared/basics/ids';
+import { linkMenu, nodeLinksMenu, nodeMenu, type MenuChoice, type MenuSubject } from './ringMenu';
+
+/** The menu of a node or a link, where it was opened (`x`, `y`: window pixels). */
+const props = defineProps<{
+  subject: MenuSubject | null;
+  cluster: ClusterSnapshot;
+  pauseUnavailable: string | null;
+  blocked: string | null;
+}>();
+const emit = defineEmits<{ choose: [choice: MenuChoice]; close: [] }>();
+
+const reference = computed(() => {
+  const { x, y } = props.subject ?? { x: 0, y: 0 };
+  return { getBoundingClientRect: () => new DOMRect(x, y, 0, 0) };
+});
+const title = computed(() => {
+  const subject = props.subject;
+  if (subject === null) return '';
+  return subject.kind === 'node'
+    ? `Node ${nodeLetter(subject.node)}`
+    : `Link ${nodeLetter(subject.a)} – ${nodeLetter(subject.b)}`;
+});
+const items = computed(() => {
+  const subject = props.subject;
+  if (subject === null) return [];
+  return subject.kind === 'node'
+    ? nodeMenu(props.cluster, subject.node, props.pauseUnavailable)
+    : linkMenu(props.cluster, subject.a, subject.b);
+});
+const links = computed(() =>
+  props.subject?.kind === 'node' ? nodeLinksMenu(props.cluster, props.subject.node) : [],
+);
+</script>
+
+<template>
+  <DropdownMenuRoot :open="subject !== null" @update:open="(open) => !open && emit('close')">
+    <DropdownMenuPortal>
+      <DropdownMenuContent
+        class="floating menu"
+        :reference="reference"
+        align="start"
+        :side-offset="4"
+        :collision-padding="8"
+        :aria-label="title"
+        @close-auto-focus.prevent
+      >
+        <DropdownMenuLabel class="menu-label">{{ title }}</DropdownMenuLabel>
+        <DropdownMenuLabel v-if="blocked" class="menu-label why">{{ blocked }}</DropdownMenuLabel>
+        <template v-for="item in items" :key="item.title">
+          <DropdownMenuSeparator v-if="item.apart" class="menu-line" />
+          <DropdownMenuItem
+            class="menu-item"
+            :class="{ danger: item.danger && !(blocked ?? item.blocked) }"
+            :disabled="(blocked ?? item.blocked) !== null"
+            @select="emit('choose', item.choice)"
+          >
+            <component :is="item.icon" :size="15" :stroke-width="1.9" aria-hidden="true" />
+            <span class="grow">{{ item.title }}</span>
+            <span class="faint small">{{ item.blocked ?? item.hint }}</span>
+          </DropdownMenuItem>
+        </template>
+        <DropdownMenuSub v-if="links.length > 0">
+          <DropdownMenuSubTrigger class="menu-item" :disabled="blocked !== null">
+            <Link2Off :size="15" :stroke-width="1.9" aria-hidden="true" />
+            <span class="grow">Links</span>
+            <ChevronRight :size="14" aria-hidden="true" />
+          </DropdownMenuSubTrigger>
+          <DropdownMenuPortal>
+            <DropdownMenuSubContent class="floating menu" :side-offset="4" :collision-padding="8">
+              <DropdownMenuItem
+                v-for="link in links"
+                :key="link.title"
+                class="menu-item"
+                @select="emit('choose', link.choice)"
+              >
+                <component :is="link.icon" :size="15" :stroke-width="1.9" aria-hidden="true" />
+                <span class="grow">{{ link.title }}</span>
+              </DropdownMenuItem>
+            </DropdownMenuSubContent>
+          </DropdownMenuPortal>
+        </DropdownMenuSub>
+      </DropdownMenuContent>
+    </DropdownMenuPortal>
+  </DropdownMenuRoot>
+</template>
+
+<style scoped>
+.why {
+  color: var(--warn);
+  max-width: 240px;
+}
+</style>

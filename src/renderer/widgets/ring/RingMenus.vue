@@ -1,0 +1,70 @@
+<script setup lang="ts">
+import { shallowRef } from 'vue';
+import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
+import { useLabStore } from '../../state/cluster/labStore';
+import { useToastStore } from '../../state/view/toastStore';
+import LinkDialog from './LinkDialog.vue';
+import NodeTimeoutDialog from './NodeTimeoutDialog.vue';
+import RingMenu from './RingMenu.vue';
+import type { MenuChoice, MenuSubject } from './ringMenu';
+import SlowDiskDialog from './SlowDiskDialog.vue';
+import WipeDiskDialog from './WipeDiskDialog.vue';
+
+/** The menu of what was clicked in the ring, and the dialogs that its choices open. */
+defineProps<{ cluster: ClusterSnapshot; subject: MenuSubject | null; blocked: string | null }>();
+const emit = defineEmits<{ close: [] }>();
+
+const lab = useLabStore();
+const toasts = useToastStore();
+const timeoutOf = shallowRef<NodeId | null>(null);
+const diskOf = shallowRef<NodeId | null>(null);
+const wiped = shallowRef<NodeId | null>(null);
+const conditionsOf = shallowRef<{ readonly from: NodeId; readonly to: NodeId } | null>(null);
+
+/** Its disk stays, so it can come back. */
+async function remove(node: NodeId): Promise<void> {
+  if (!(await lab.act({ type: 'remove', node }))) return;
+  toasts.undoable(`${nodeLetter(node)} is removed from the cluster.`, () => {
+    void lab.act({ type: 'add', node });
+  });
+}
+
+function choose(choice: MenuChoice): void {
+  switch (choice.kind) {
+    case 'act':
+      void lab.act(choice.action);
+      break;
+    case 'nodeTimeout':
+      timeoutOf.value = choice.node;
+      break;
+    case 'slowDisk':
+      diskOf.value = choice.node;
+      break;
+    case 'wipeDisk':
+      wiped.value = choice.node;
+      break;
+    case 'remove':
+      void remove(choice.node);
+      break;
+    case 'linkConditions':
+      conditionsOf.value = { from: choice.from, to: choice.to };
+      break;
+  }
+}
+</script>
+
+<template>
+  <RingMenu
+    :subject="subject"
+    :cluster="cluster"
+    :pause-unavailable="lab.hello?.pauseUnavailable ?? null"
+    :blocked="blocked"
+    @choose="choose"
+    @close="emit('close')"
+  />
+  <NodeTimeoutDialog :node="timeoutOf" @close="timeoutOf = null" />
+  <SlowDiskDialog :node="diskOf" @close="diskOf = null" />
+  <WipeDiskDialog :node="wiped" @close="wiped = null" />
+  <LinkDialog :link="conditionsOf" @close="conditionsOf = null" />
+</template>

@@ -1,0 +1,252 @@
+<script setup lang="ts">
+import { Crown, HardDrive, LoaderCircle, Pause, Unplug, X } from '@lucide/vue';
+import { computed } from 'vue';
+import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
+import { colourToken } from '../ui/colours';
+import { count } from '../../basics/format';
+import { ARC_GAP_PX, isLarge } from './layout';
+import { stateWord, type NodeState } from './nodeLook';
+import RingBadge from './RingBadge.vue';
+import RingNodeWords from './RingNodeWords.vue';
+import RingVotes from './RingVotes.vue';
+
+/** One node of the ring. Everything is a plain value, so that only what changed is drawn again. */
+const props = defineProps<{
+  id: NodeId;
+  x: number;
+  y: number;
+  side: 'left' | 'right';
+  top: boolean;
+  radius: number;
+  words: boolean;
+  state: NodeState;
+  isolated: boolean;
+  /** Its writes are slower than the others'. */
+  slowDisk: boolean;
+  selected: boolean;
+  target: boolean;
+  term: number;
+  commitIndex: number;
+  pid: number | null;
+  /** Where it is; empty where all nodes are in one site. */
+  site: string;
+  /** Ids of the voters so far, joined by commas; null for who is no candidate. */
+  votes: string | null;
+  votesNeeded: number;
+  clusterSize: number;
+  description: string;
+}>();
+
+/** Without room beside it, a node large enough has term and commit index inside. */
+const inside = computed(() => !props.words && props.radius >= 34 && props.state !== 'starting');
+const large = computed(() => isLarge(props.radius));
+const roleSize = computed(() => Math.min(12.5, Math.max(10.5, props.radius * 0.23)));
+const leads = computed(() => props.state === 'leader' || props.state === 'oldLeader');
+const voters = computed(() =>
+  props.votes === null || props.votes === '' ? [] : props.votes.split(',').map(Number),
+);
+const icon = computed(() =>
+  props.state === 'crashed'
+    ? X
+    : props.state === 'paused'
+      ? Pause
+      : props.state === 'starting'
+        ? LoaderCircle
+        : props.isolated
+          ? Unplug
+          : null,
+);
+</script>
+
+<template>
+  <g
+    class="node"
+    :class="[state, { selected, target, isolated }]"
+    :style="{ '--node': colourToken(id) }"
+    :transform="`translate(${x} ${y})`"
+    :data-node="id"
+    role="button"
+    tabindex="0"
+    aria-haspopup="menu"
+    :aria-label="description"
+  >
+    <circle class="halo" :r="radius + ARC_GAP_PX + 7" />
+    <circle class="disc" :r="radius" />
+    <circle v-if="state === 'paused'" class="hatch" :r="radius - 1" fill="url(#paused-hatch)" />
+
+    <Crown
+      v-if="leads && large && !inside"
+      class="crown"
+      :x="-8"
+      :y="-radius * 0.86"
+      :size="16"
+      :stroke-width="2"
+      aria-hidden="true"
+    />
+    <text
+      class="letter"
+      :y="large ? -radius * (inside ? 0.36 : leads ? 0.06 : 0.14) : -radius * 0.14"
+      :font-size="Math.max(12, radius * 0.46)"
+    >
+      {{ nodeLetter(id) }}
+    </text>
+
+    <template v-if="large">
+      <RingVotes
+        v-if="votes !== null"
+        :transform="`translate(0 ${radius * (inside ? 0.1 : 0.42)})`"
+        :voters="voters"
+        :needed="votesNeeded"
+        :cluster-size="clusterSize"
+        :radius="radius"
+        :font-size="roleSize"
+      />
+      <text v-else class="role" :y="radius * (inside ? 0.14 : 0.48)" :font-size="roleSize">{{
+        stateWord(state)
+      }}</text>
+    </template>
+    <text v-if="inside" class="role numbers" :y="radius * 0.52">{{ term }} · {{ count(commitIndex) }}</text>
+    <text v-else-if="!large && radius >= 17" class="role tiny" :y="radius * 0.6">
+      {{ votes !== null ? `${voters.length}/${votesNeeded}` : term }}
+    </text>
+
+    <RingBadge v-if="icon !== null" class="state" :icon="icon" :radius="radius" />
+    <RingBadge v-else-if="leads && (!large || inside)" class="lead" :icon="Crown" :radius="radius" />
+    <RingBadge v-if="slowDisk" class="slow-disk" :icon="HardDrive" :radius="radius" left />
+
+    <RingNodeWords
+      v-if="words"
+      :side="side"
+      :top="top"
+      :radius="radius"
+      :state="state"
+      :candidate="votes !== null"
+      :isolated="isolated"
+      :term="term"
+      :commit-index="commitIndex"
+      :pid="pid"
+      :site="site"
+    />
+  </g>
+</template>
+
+<style scoped>
+.node {
+  pointer-events: auto;
+  cursor: grab;
+  outline: 0;
+}
+
+.halo {
+  fill: transparent;
+  stroke: transparent;
+  stroke-width: 2;
+}
+
+.node:focus-visible .halo {
+  stroke: var(--accent);
+}
+
+.node.selected .halo {
+  stroke: var(--accent);
+  stroke-opacity: 0.55;
+}
+
+.node.target .halo {
+  stroke: var(--accent);
+  fill: var(--accent-soft);
+}
+
+.disc {
+  fill: var(--surface);
+  stroke: var(--node);
+  stroke-width: 1.75;
+  transition: fill var(--calm);
+}
+
+.node:hover .disc {
+  fill: color-mix(in srgb, var(--node) 7%, var(--surface));
+}
+
+.leader .disc {
+  fill: color-mix(in srgb, var(--node) 20%, var(--surface));
+  stroke-width: 2.25;
+}
+
+.learner .disc {
+  stroke-dasharray: 1 3;
+  stroke-linecap: round;
+}
+
+.candidate .disc,
+.preCandidate .disc {
+  fill: color-mix(in srgb, var(--node) 10%, var(--surface));
+  stroke-dasharray: 5 3.5;
+}
+
+.crashed .disc,
+.starting .disc {
+  fill: var(--inset);
+  stroke: var(--control-line);
+  stroke-dasharray: 3 4;
+}
+
+.crashed .letter,
+.starting .letter {
+  fill: var(--text-faint);
+}
+
+.paused .disc {
+  stroke: var(--control-line);
+}
+
+.isolated .disc {
+  stroke-dasharray: 2 3.5;
+}
+
+.letter {
+  fill: var(--text);
+  font-weight: 680;
+  text-anchor: middle;
+  dominant-baseline: central;
+  pointer-events: none;
+}
+
+.role {
+  fill: var(--text-soft);
+  text-anchor: middle;
+  pointer-events: none;
+}
+
+.role.numbers {
+  font-size: 9.5px;
+}
+
+.role.tiny {
+  font-size: 8.5px;
+}
+
+.crown {
+  color: var(--node);
+  fill: color-mix(in srgb, var(--node) 45%, transparent);
+  pointer-events: none;
+}
+
+.state {
+  color: var(--text-soft);
+}
+
+.crashed .state {
+  color: var(--bad);
+}
+
+.paused .state,
+.isolated:not(.crashed) .state,
+.slow-disk {
+  color: var(--warn);
+}
+
+.lead {
+  color: var(--node);
+}
+</style>

@@ -1,0 +1,76 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { inRoom } from '../../../shared/basics/characters';
+import { count } from '../../basics/format';
+import { TOP_WORDS_UP_PX, WORDS_GAP_PX } from './layout';
+import type { NodeState } from './nodeLook';
+
+/** What is known of a node, beside it on the outer side of the ring. */
+const props = defineProps<{
+  side: 'left' | 'right';
+  top: boolean;
+  /** Of the node's disc. */
+  radius: number;
+  state: NodeState;
+  candidate: boolean;
+  isolated: boolean;
+  term: number;
+  commitIndex: number;
+  pid: number | null;
+  /** Where it is; empty where all nodes are in one site. */
+  site: string;
+}>();
+
+const MOST_SITE_CHARACTERS = 18;
+
+const x = computed(() => (props.side === 'right' ? 1 : -1) * (props.radius + WORDS_GAP_PX));
+const y = computed(() => (props.top ? -TOP_WORDS_UP_PX : 0));
+const gone = computed(() => props.state === 'crashed' || props.state === 'starting');
+</script>
+
+<template>
+  <g class="words" :class="side" :transform="`translate(${x} ${y})`">
+    <text y="-11">
+      <tspan v-if="candidate" class="strong">candidate</tspan>
+      <tspan v-else-if="state === 'lostElection'" class="strong warn">refused by most</tspan>
+      <tspan v-else-if="isolated && !gone" class="strong warn">isolated</tspan>
+      <tspan v-else-if="state === 'learner'" class="strong">no vote yet</tspan>
+      <tspan v-else-if="state === 'paused'" class="strong warn">SIGSTOP</tspan>
+      <tspan v-else-if="state === 'crashed'" class="strong bad">SIGKILL</tspan>
+      <!-- There is room for one of them; the inspector has both. -->
+      <tspan v-else>{{ inRoom(site, MOST_SITE_CHARACTERS) }}</tspan>
+    </text>
+    <text y="3"
+      >term <tspan class="strong">{{ term }}</tspan></text
+    >
+    <!-- Members of other systems do not tell it. -->
+    <text v-if="commitIndex > 0" y="18"
+      >commit <tspan class="strong">{{ count(commitIndex) }}</tspan></text
+    >
+    <text :y="commitIndex > 0 ? 33 : 18">{{ pid === null ? 'no process' : `pid ${pid}` }}</text>
+  </g>
+</template>
+
+<style scoped>
+.words text {
+  fill: var(--text-faint);
+  font-size: 11px;
+}
+
+.words.left text {
+  text-anchor: end;
+}
+
+.words .strong {
+  fill: var(--text-soft);
+  font-weight: 560;
+}
+
+.words .warn {
+  fill: var(--warn);
+}
+
+.words .bad {
+  fill: var(--bad);
+}
+</style>

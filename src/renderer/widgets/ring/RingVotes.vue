@@ -1,0 +1,66 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import type { NodeId } from '../../../shared/basics/ids';
+import { colourToken } from '../ui/colours';
+
+/** A candidate's votes beneath its letter: one dot a server, or how many of how many where there are too many dots. */
+const props = defineProps<{
+  voters: readonly NodeId[];
+  needed: number;
+  clusterSize: number;
+  /** Of the node's disc. */
+  radius: number;
+  fontSize: number;
+}>();
+
+const MOST_DOTS = 9;
+
+const dots = computed(() => {
+  const gap = Math.min(9, (props.radius * 1.5) / props.clusterSize);
+  return Array.from({ length: props.clusterSize }, (_, i) => ({
+    x: (i - (props.clusterSize - 1) / 2) * gap,
+    voter: props.voters[i] ?? null,
+    needed: i < props.needed,
+  }));
+});
+</script>
+
+<template>
+  <g>
+    <template v-if="clusterSize <= MOST_DOTS">
+      <circle
+        v-for="(dot, i) in dots"
+        :key="i"
+        class="vote"
+        :class="{ granted: dot.voter !== null, needed: dot.needed }"
+        :style="dot.voter === null ? undefined : { '--voter': colourToken(dot.voter) }"
+        :cx="dot.x"
+        r="3"
+      />
+    </template>
+    <text v-else dy="3" :font-size="fontSize">{{ voters.length }}/{{ needed }}</text>
+  </g>
+</template>
+
+<style scoped>
+.vote {
+  fill: none;
+  stroke: var(--line-strong);
+  stroke-width: 1.3;
+}
+
+.vote.needed {
+  stroke: var(--control-line);
+}
+
+.vote.granted {
+  fill: var(--voter);
+  stroke: var(--voter);
+}
+
+text {
+  fill: var(--text-soft);
+  text-anchor: middle;
+  pointer-events: none;
+}
+</style>

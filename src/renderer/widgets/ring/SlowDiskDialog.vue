@@ -1,0 +1,52 @@
+<script setup lang="ts">
+import { computed, shallowRef, watch } from 'vue';
+import type { Distribution } from '../../../shared/delays/distribution';
+import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
+import { useLabStore } from '../../state/cluster/labStore';
+import DistributionField from '../ui/DistributionField.vue';
+import OwnConditionsDialog from './OwnConditionsDialog.vue';
+
+/** What one node's durable writes take at least: votes, candidacies and entries wait for them. */
+const props = defineProps<{ node: NodeId | null }>();
+const emit = defineEmits<{ close: [] }>();
+
+/** Slow enough that a candidate with such a disk rarely wins against others. */
+const SUGGESTED: Distribution = { kind: 'fixed', ms: 20 };
+
+const lab = useLabStore();
+const delay = shallowRef<Distribution>(SUGGESTED);
+const letter = computed(() => (props.node === null ? '' : nodeLetter(props.node)));
+
+watch(
+  () => props.node,
+  (node) => {
+    if (node === null) return;
+    const own = lab.running?.nodes.find((candidate) => candidate.id === node)?.ownPersist;
+    delay.value = own ?? SUGGESTED;
+  },
+);
+
+function apply(own: Distribution | null): void {
+  const { node } = props;
+  if (node === null) return;
+  emit('close');
+  void lab.act({ type: 'slowDisk', node, delay: own });
+}
+</script>
+
+<template>
+  <OwnConditionsDialog
+    :open="node !== null"
+    :title="`Disk of ${letter}`"
+    :about="`Before ${letter} stands for election, votes or confirms an entry, it must have written that down (§5.1). Each write takes at least so long, through restarts too.`"
+    @close="emit('close')"
+    @own="apply(delay)"
+    @usual="apply(null)"
+  >
+    <DistributionField
+      v-model="delay"
+      label="A durable write takes"
+      tip="At least; 0: as long as the disk itself needs."
+    />
+  </OwnConditionsDialog>
+</template>

@@ -1,0 +1,137 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { SLOW_MOTIONS } from '../../../shared/cluster/slowMotion';
+import { useActions } from '../../actions/useActions';
+import { ordinal } from '../../basics/format';
+import { useLabStore } from '../../state/cluster/labStore';
+import { useMomentStore } from '../../state/cluster/momentStore';
+import ActionButton from '../ui/ActionButton.vue';
+import SegmentedField from '../ui/SegmentedField.vue';
+
+/** How fast the cluster runs; in a paused view, which moment of the last minute is shown. */
+const lab = useLabStore();
+const moment = useMomentStore();
+const actions = useActions();
+
+const FULL = 'full';
+const speeds = computed(() => {
+  const blocked = actions.slowMotion.blocked();
+  return [
+    { value: FULL, name: 'full speed', blocked },
+    ...SLOW_MOTIONS.map((times) => ({ value: String(times), name: `${times} × slower`, blocked })),
+  ];
+});
+/** Where the timeouts leave no room for what was chosen, it is the nearest above. */
+const speed = computed({
+  get: () => {
+    const slowdown = lab.running?.slowdown ?? 1;
+    return slowdown === 1 ? FULL : String(SLOW_MOTIONS.find((times) => times >= slowdown) ?? FULL);
+  },
+  set: (value) =>
+    void lab.act({
+      type: 'slowMotion',
+      times: SLOW_MOTIONS.find((times) => String(times) === value) ?? null,
+    }),
+});
+
+const agoMs = computed(() => (moment.walk === null ? 0 : moment.walk.toMs - moment.atMs));
+const ago = computed(() => (agoMs.value < 1 ? 'now' : `−${(agoMs.value / 1000).toFixed(3)} s`));
+const missing = computed(() =>
+  lab.view.traceEvery > 1 ? `Only every ${ordinal(lab.view.traceEvery)} message is known here.` : null,
+);
+
+function slide(event: Event): void {
+  if (event.target instanceof HTMLInputElement && moment.walk !== null)
+    moment.goTo(moment.walk.toMs + Number(event.target.value));
+}
+
+/** The slider's arrows go from message to message. */
+function step(event: KeyboardEvent): void {
+  const by = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1 } as const;
+  const wanted = Object.entries(by).find(([key]) => key === event.key)?.[1];
+  if (wanted === undefined) return;
+  event.preventDefault();
+  moment.move(wanted);
+}
+</script>
+
+<template>
+  <footer class="time" role="group" aria-label="Time">
+    <p v-if="lab.viewPaused" class="told">
+      <span :aria-live="moment.playing ? 'off' : 'polite'">{{
+        moment.words ?? 'Paused. Go back through what happened, message by message.'
+      }}</span>
+      <span v-if="missing !== null" class="faint">{{ missing }}</span>
+    </p>
+    <div class="row">
+      <ActionButton
+        :action="actions.pauseView"
+        :label="lab.viewPaused && !moment.playing ? 'Go on' : 'Pause'"
+        :pressed="lab.viewPaused"
+        small
+      />
+      <template v-if="lab.viewPaused && moment.walk !== null">
+        <ActionButton :action="actions.stepBack" label="Back" small bare />
+        <ActionButton :action="actions.stepForward" label="Next" small bare />
+        <input
+          type="range"
+          aria-label="Moment"
+          :aria-valuetext="`${(agoMs / 1000).toFixed(3)} seconds before the pause`"
+          :min="moment.walk.fromMs - moment.walk.toMs"
+          max="0"
+          step="any"
+          :value="-agoMs"
+          @input="slide"
+          @keydown="step"
+        />
+        <output>{{ ago }}</output>
+      </template>
+      <span v-else class="space"></span>
+      <ActionButton :action="actions.replayElection" label="Replay election" small />
+      <SegmentedField v-if="!lab.viewPaused" v-model="speed" label="Speed of the cluster" :options="speeds" />
+    </div>
+  </footer>
+</template>
+
+<style scoped>
+.time {
+  padding: 0 12px 9px;
+}
+
+.row {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+}
+
+.told {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 10px;
+  margin-bottom: 6px;
+  font-weight: 520;
+}
+
+.told .faint {
+  font-weight: 400;
+}
+
+.space {
+  flex: 1;
+}
+
+input[type='range'] {
+  flex: 1;
+  min-width: 60px;
+  margin: 0 6px;
+  accent-color: var(--accent);
+}
+
+output {
+  min-width: 62px;
+  color: var(--text-soft);
+  font-variant-numeric: tabular-nums;
+  text-align: right;
+  white-space: nowrap;
+}
+</style>

@@ -1,0 +1,48 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
+import { useLabStore } from '../../state/cluster/labStore';
+import UiDialog from '../ui/UiDialog.vue';
+
+/** Asks once more: what a wiped disk held does not come back. */
+const props = defineProps<{ node: NodeId | null }>();
+const emit = defineEmits<{ close: [] }>();
+
+const lab = useLabStore();
+const letter = computed(() => (props.node === null ? '' : nodeLetter(props.node)));
+
+function wipe(): void {
+  const { node } = props;
+  if (node === null) return;
+  emit('close');
+  void lab.act({ type: 'wipe', node });
+}
+</script>
+
+<template>
+  <UiDialog
+    :open="node !== null"
+    :title="`Wipe the disk of ${letter}?`"
+    :about="`${letter} is killed and starts with an empty disk. It forgets its term, its vote and its log, which breaks Raft’s promise (§5.1): it may vote twice in a term, and what was committed may be lost. This cannot be undone. Its log comes back with the next commands, or the next leader.`"
+    @update:open="(open) => !open && emit('close')"
+  >
+    <form @submit.prevent="wipe()">
+      <button type="button" class="button" @click="emit('close')">Keep it</button>
+      <button type="submit" class="button wipe">Wipe disk</button>
+    </form>
+  </UiDialog>
+</template>
+
+<style scoped>
+form {
+  display: flex;
+  justify-content: flex-end;
+  gap: 8px;
+  margin-top: 14px;
+}
+
+.wipe {
+  border-color: var(--bad);
+  color: var(--bad);
+}
+</style>

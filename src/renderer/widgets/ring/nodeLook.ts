@@ -1,0 +1,92 @@
+import type { ClusterSnapshot, NodeSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import { siteOf } from '../../../shared/delays/places';
+import { delayInWords } from '../../../shared/delays/delayWords';
+import { majorityOf, nodeLetter, type NodeId } from '../../../shared/basics/ids';
+import { count } from '../../basics/format';
+
+export type NodeState =
+  | 'starting'
+  | 'crashed'
+  | 'learner'
+  | 'paused'
+  | 'leader'
+  | 'oldLeader'
+  | 'candidate'
+  | 'preCandidate'
+  | 'lostElection'
+  | 'follower';
+
+/** How a node is drawn: the process's state first, then its role. */
+export function nodeState(node: NodeSnapshot, leader: NodeId | null): NodeState {
+  if (node.process !== 'running') return node.process;
+  if (node.role === 'leader' && leader !== null && leader !== node.id) return 'oldLeader';
+  if (node.isLearner === true) return 'learner';
+  return node.lostElection ? 'lostElection' : node.role;
+}
+
+const WORDS: Readonly<Record<NodeState, string>> = {
+  starting: 'starting',
+  crashed: 'crashed',
+  learner: 'learner',
+  paused: 'paused',
+  leader: 'leader',
+  oldLeader: 'old leader',
+  candidate: 'candidate',
+  preCandidate: 'pre-vote',
+  lostElection: 'lost, waits',
+  follower: 'follower',
+};
+
+export function stateWord(state: NodeState): string {
+  return WORDS[state];
+}
+
+/** "64%". */
+export function percent(share: number | null): string {
+  return `${Math.floor((share ?? 1) * 100)}%`;
+}
+
+export interface Votes {
+  readonly granted: readonly NodeId[];
+  readonly needed: number;
+  readonly of: number;
+}
+
+/** How many nodes have a vote. */
+export function votersOf({ nodes }: Pick<ClusterSnapshot, 'nodes'>): number {
+  return nodes.reduce((voters, { isLearner }) => (isLearner === true ? voters : voters + 1), 0);
+}
+
+/** A candidate's votes so far; null for all others. */
+export function votesOf(node: NodeSnapshot, cluster: Pick<ClusterSnapshot, 'nodes'>): Votes | null {
+  if (node.process !== 'running' || (node.role !== 'candidate' && node.role !== 'preCandidate')) return null;
+  const of = votersOf(cluster);
+  return { granted: node.votesGranted, needed: majorityOf(of), of };
+}
+
+/** How much of the log a learner has, 0 to 1; null for who has a vote. */
+export function learnt(node: NodeSnapshot, nodes: readonly NodeSnapshot[]): number | null {
+  if (node.isLearner !== true) return null;
+  const longest = Math.max(1, ...nodes.map(({ commitIndex }) => commitIndex));
+  return Math.min(1, node.lastLogIndex / longest);
+}
+
+/** A node in one sentence, for a screen reader. */
+export function describeNode(node: NodeSnapshot, cluster: ClusterSnapshot, isolated: boolean): string {
+  const state = nodeState(node, cluster.leader);
+  const votes = votesOf(node, cluster);
+  const { places } = cluster.settings;
+  const parts = [
+    `Node ${nodeLetter(node.id)}`,
+    places ? `in ${siteOf(places, node.id)}` : null,
+    (state === 'lostElection' ? 'refused by a majority, waits for its next timeout' : stateWord(state)) +
+      (isolated ? ', isolated' : ''),
+    state === 'learner' ? `has ${percent(learnt(node, cluster.nodes))} of the log, no vote yet` : null,
+    node.ownPersist === null ? null : `slow disk, ${delayInWords(node.ownPersist)} a write`,
+    `term ${node.currentTerm}`,
+    votes === null ? null : `${votes.granted.length} of ${votes.needed} votes needed`,
+    `commit index ${count(node.commitIndex)}`,
+    node.pid === null ? 'no process' : `process ${node.pid}`,
+  ];
+  return parts.filter((part) => part !== null).join(', ');
+}

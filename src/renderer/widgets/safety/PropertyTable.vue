@@ -1,0 +1,81 @@
+<script setup lang="ts">
+import { Check, CircleHelp, Minus, X } from '@lucide/vue';
+import { computed } from 'vue';
+import { resultsOf, VERDICT_WORDS, type SafetyReport } from '../../../shared/safety/safetyReport';
+import { PROPERTIES } from '../../../shared/safety/violation';
+import { plural } from '../../basics/format';
+
+/** Each property with its verdict, and what it was held against. */
+const props = defineProps<{ report: SafetyReport }>();
+
+const ICONS = { holds: Check, violated: X, tooLong: CircleHelp, unchecked: Minus };
+const results = computed(() => resultsOf(props.report));
+</script>
+
+<template>
+  <table>
+    <tbody>
+      <tr v-for="{ property, verdict, checked } in results" :key="property" :class="verdict">
+        <td class="verdict">
+          <component :is="ICONS[verdict]" :size="14" aria-hidden="true" /> {{ VERDICT_WORDS[verdict] }}
+        </td>
+        <th scope="row">{{ PROPERTIES[property].name }}</th>
+        <td class="soft">{{ PROPERTIES[property].says }}</td>
+        <td class="checked faint">{{ plural(checked, ...PROPERTIES[property].checked) }}</td>
+      </tr>
+    </tbody>
+  </table>
+</template>
+
+<style scoped>
+table {
+  width: 100%;
+}
+
+tr + tr > * {
+  border-top: 1px solid var(--line);
+}
+
+th,
+td {
+  padding: 5px 12px 5px 0;
+  text-align: left;
+  vertical-align: baseline;
+}
+
+th {
+  font-weight: 560;
+  white-space: nowrap;
+}
+
+.verdict {
+  white-space: nowrap;
+}
+
+.verdict svg {
+  vertical-align: -2px;
+}
+
+.holds .verdict {
+  color: var(--good);
+}
+
+.violated .verdict {
+  color: var(--bad);
+  font-weight: 620;
+}
+
+.tooLong .verdict {
+  color: var(--warn);
+}
+
+.unchecked .verdict {
+  color: var(--text-faint);
+}
+
+.checked {
+  padding-right: 0;
+  text-align: right;
+  white-space: nowrap;
+}
+</style>

@@ -1,0 +1,70 @@
+<script setup lang="ts">
+import { ShieldAlert, ShieldCheck } from '@lucide/vue';
+import { computed } from 'vue';
+import { PROPERTIES, type SafetyProperty } from '../../../shared/safety/violation';
+import { count, plural } from '../../basics/format';
+import UiTip from '../ui/UiTip.vue';
+import { useSafetyStore } from '../../state/safety/safetyStore';
+
+/** How much of the cluster was checked, and whether anything was violated. */
+const safety = useSafetyStore();
+
+const SHOWN = ['electionSafety', 'stateMachineSafety', 'linearizability'] as const satisfies SafetyProperty[];
+
+const violations = computed(() => safety.counts?.violations ?? 0);
+const told = computed(() => {
+  const checked = safety.counts?.checked;
+  if (checked === undefined)
+    return 'No cluster is running. Here you can check traces of other Raft implementations.';
+  const parts = SHOWN.map((property) => plural(checked[property], ...PROPERTIES[property].checked));
+  return `${violations.value === 0 ? 'Nothing that Raft promises was violated' : 'What Raft promises was violated'} in ${parts.join(', ')}.`;
+});
+const short = computed(() => {
+  const checked = safety.counts?.checked;
+  if (violations.value > 0) return plural(violations.value, 'violation');
+  return checked === undefined
+    ? ''
+    : count(checked.electionSafety + checked.stateMachineSafety + checked.linearizability);
+});
+</script>
+
+<template>
+  <UiTip :text="told" side="top">
+    <button type="button" class="safety" :class="{ bad: violations > 0 }" @click="safety.open = true">
+      <ShieldAlert v-if="violations > 0" :size="13" aria-hidden="true" />
+      <ShieldCheck v-else :size="13" aria-hidden="true" />
+      <span v-if="violations === 0" class="faint">checked</span>
+      <span>{{ short }}</span>
+    </button>
+  </UiTip>
+  <p class="unseen" role="status">{{ violations > 0 ? short : '' }}</p>
+</template>
+
+<style scoped>
+.safety {
+  display: flex;
+  align-items: center;
+  gap: 5px;
+  height: 22px;
+  padding: 0 6px;
+  border: 0;
+  border-radius: 5px;
+  background: none;
+  color: var(--text);
+  font-weight: 520;
+  cursor: pointer;
+}
+
+.safety:hover {
+  background: var(--inset);
+}
+
+.safety svg {
+  color: var(--good);
+}
+
+.safety.bad,
+.safety.bad svg {
+  color: var(--bad);
+}
+</style>

@@ -1,0 +1,61 @@
+<script setup lang="ts">
+import { Crosshair, Download } from '@lucide/vue';
+import { ref } from 'vue';
+import { PROPERTIES, type Violation } from '../../../shared/safety/violation';
+import UiTip from '../ui/UiTip.vue';
+import EventDiagram from './EventDiagram.vue';
+import { useSafetyStore } from '../../state/safety/safetyStore';
+
+/** A violation with the few events that show it. */
+const props = defineProps<{
+  violation: Violation;
+  /** All there are, in order. */
+  nodes: readonly string[];
+  /** Can the window go to its moment? */
+  isLive: boolean;
+}>();
+
+const safety = useSafetyStore();
+/** The last event is what makes it one. */
+const chosen = ref(props.violation.events.length - 1);
+</script>
+
+<template>
+  <section>
+    <header>
+      <h3>{{ PROPERTIES[violation.property].name }}</h3>
+      <p class="selectable">{{ violation.text }}.</p>
+      <UiTip v-if="isLive && safety.momentOf(violation) !== null" text="Shows the cluster as it was then.">
+        <button type="button" class="button small-button" @click="safety.showMoment(violation)">
+          <Crosshair :size="13" aria-hidden="true" />Show
+        </button>
+      </UiTip>
+      <UiTip text="Saves these events as a trace, which shows the violation again when it is checked.">
+        <button type="button" class="button small-button" @click="safety.save(violation)">
+          <Download :size="13" aria-hidden="true" />Save
+        </button>
+      </UiTip>
+    </header>
+    <EventDiagram v-model:chosen="chosen" :events="violation.events" :nodes="nodes" />
+  </section>
+</template>
+
+<style scoped>
+header {
+  display: flex;
+  gap: 8px;
+  align-items: baseline;
+  margin-bottom: 6px;
+}
+
+h3 {
+  color: var(--bad);
+  white-space: nowrap;
+}
+
+p {
+  flex: 1;
+  min-width: 0;
+  overflow-wrap: anywhere;
+}
+</style>

@@ -1,0 +1,101 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import type { TrialTrace } from '../../../shared/results/trace';
+import { duration } from '../../basics/format';
+import { phasesOf } from './lanes';
+import { tickWords, ticksOf, type Viewport } from './viewport';
+
+/** Behind the lanes: a trial's phases, and the time from its disturbance on. Lengths are px. */
+const props = defineProps<{
+  trace: TrialTrace;
+  view: Viewport;
+  left: number;
+  /** Between the two edges. */
+  inner: number;
+  /** Of the lines that go through all lanes. */
+  top: number;
+  bottom: number;
+}>();
+
+const TICK_EVERY_PX = 90;
+/** So near to the edge a tick's words would be cut off in their middle. */
+const LAST_TICK_PX = 20;
+const LETTER_PX = 6.1;
+
+const xOf = (ms: number): number =>
+  props.left + ((ms - props.view.fromMs) / (props.view.toMs - props.view.fromMs)) * props.inner;
+
+/** What of them is in sight. */
+const phases = computed(() =>
+  phasesOf(props.trace).map(({ name, fromMs, toMs }) => {
+    const x = Math.max(props.left, xOf(fromMs));
+    const width = Math.max(0, Math.min(props.left + props.inner, xOf(toMs)) - x);
+    return { name, x, width, words: `${name} ${duration(toMs - fromMs)}` };
+  }),
+);
+const ticks = computed(() => {
+  const zeroMs = props.trace.record.scheduledCrashMs;
+  const relative = { fromMs: props.view.fromMs - zeroMs, toMs: props.view.toMs - zeroMs };
+  const times = ticksOf(relative, props.inner / TICK_EVERY_PX);
+  return times.map((ms) => ({ x: xOf(ms + zeroMs), words: tickWords(ms, times) }));
+});
+</script>
+
+<template>
+  <g>
+    <g v-for="phase in phases" :key="phase.name">
+      <rect class="phase" :class="phase.name" :x="phase.x" y="0" :width="phase.width" :height="bottom" />
+      <text
+        v-if="phase.width > phase.words.length * LETTER_PX"
+        class="phase-name"
+        :x="phase.x + phase.width / 2"
+        y="16"
+      >
+        {{ phase.words }}
+      </text>
+    </g>
+    <g v-for="tick in ticks" :key="tick.x">
+      <line class="grid" :x1="tick.x" :x2="tick.x" :y1="top" :y2="bottom" />
+      <text class="tick" :class="{ last: tick.x > left + inner - LAST_TICK_PX }" :x="tick.x" :y="bottom + 16">
+        {{ tick.words }}
+      </text>
+    </g>
+  </g>
+</template>
+
+<style scoped>
+.phase {
+  fill: var(--accent);
+  opacity: 0.05;
+}
+
+.phase.election {
+  opacity: 0.12;
+}
+
+.phase.recovery {
+  fill: var(--good);
+  opacity: 0.12;
+}
+
+.phase-name {
+  fill: var(--text-soft);
+  font-weight: 520;
+  font-size: 11px;
+  text-anchor: middle;
+}
+
+.grid {
+  stroke: var(--line);
+}
+
+.tick {
+  fill: var(--text-faint);
+  font-size: 11px;
+  text-anchor: middle;
+}
+
+.tick.last {
+  text-anchor: end;
+}
+</style>

@@ -1,0 +1,61 @@
+import type { MessageKind } from '../../../shared/cluster/control/toLab';
+import type { StampedFact } from '../../../shared/cluster/facts';
+import { messageInWords } from '../../state/cluster/steps';
+import type { TracedMessage } from '../../../shared/results/trace';
+import type { Viewport } from './viewport';
+
+/** How a message is drawn: its weight says how much it matters to an election. */
+export type ArrowLook = 'request' | 'granted' | 'refused' | 'append' | 'snapshot' | 'reply' | 'transfer';
+
+export function lookOf(kind: MessageKind): ArrowLook {
+  switch (kind) {
+    case 'requestVote':
+    case 'preVote':
+      return 'request';
+    case 'voteGranted':
+      return 'granted';
+    case 'voteRefused':
+      return 'refused';
+    case 'heartbeat':
+    case 'append':
+      return 'append';
+    case 'snapshot':
+      return 'snapshot';
+    case 'appendOk':
+    case 'appendRefused':
+    case 'snapshotOk':
+      return 'reply';
+    case 'timeoutNow':
+    case 'transferRequest':
+      return 'transfer';
+  }
+}
+
+/** What it says, with the answer or the reason, and how long it was under way. @param facts in order of time */
+export function messageWords(message: TracedMessage, facts: readonly StampedFact[]): string {
+  const { sentMs, arrivedMs } = message;
+  const words = messageInWords(message, facts);
+  return arrivedMs === null ? words : `${words} (${(arrivedMs - sentMs).toFixed(2)} ms on its way)`;
+}
+
+export interface ShownMessages {
+  readonly messages: readonly TracedMessage[];
+  /** One in so many heartbeats, entries, parts of snapshots and their replies is drawn; what elections are made of always is. */
+  readonly every: number;
+}
+
+const MOST = 1500;
+
+/** The messages that touch the time shown, thinned when there are too many. */
+export function shownMessages(all: readonly TracedMessage[], view: Viewport): ShownMessages {
+  const touching = all.filter(
+    ({ sentMs, arrivedMs }) => sentMs <= view.toMs && (arrivedMs ?? sentMs) >= view.fromMs,
+  );
+  const isRoutine = ({ kind }: TracedMessage): boolean =>
+    ['append', 'snapshot', 'reply'].includes(lookOf(kind));
+  const routine = touching.filter(isRoutine).length;
+  const every = Math.max(1, Math.ceil(routine / Math.max(1, MOST - (touching.length - routine))));
+  let seen = 0;
+  const messages = every === 1 ? touching : touching.filter((m) => !isRoutine(m) || seen++ % every === 0);
+  return { messages, every };
+}

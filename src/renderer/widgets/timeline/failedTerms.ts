@@ -1,0 +1,74 @@
+import { majorityOf, nodeLetter, serverIds } from '../../../shared/basics/ids';
+import type { StampedFact } from '../../../shared/cluster/facts';
+import type { TrialTrace } from '../../../shared/results/trace';
+import { inSeries } from '../../basics/format';
+import { missingVotes, type Candidacy } from './missingVotes';
+
+/** A term that had a candidate and no leader, from its first candidate to the next term's. */
+export interface FailedTerm {
+  readonly term: number;
+  readonly fromMs: number;
+  readonly toMs: number;
+  /** Why nobody won it. */
+  readonly words: string;
+}
+
+/** In order of terms. */
+export function failedTermsOf(trace: TrialTrace): readonly FailedTerm[] {
+  const candidacies = candidaciesOf(trace.facts);
+  const led = new Set(
+    trace.facts.flatMap(({ fact }) =>
+      fact.type === 'roleChanged' && fact.role === 'leader' ? [fact.term] : [],
+    ),
+  );
+  const terms = [...candidacies.keys()].sort((a, b) => a - b);
+  return terms.flatMap((term, i) => {
+    const stood = candidacies.get(term) ?? [];
+    const [first] = stood;
+    if (first === undefined || led.has(term)) return [];
+    const next = candidacies.get(terms[i + 1] ?? -1)?.[0];
+    return [{ term, fromMs: first.atMs, toMs: next?.atMs ?? trace.toMs, words: whyFailed(trace, stood) }];
+  });
+}
+
+/** By term, those of one term in order of time. */
+function candidaciesOf(facts: readonly StampedFact[]): ReadonlyMap<number, readonly Candidacy[]> {
+  const byTerm = new Map<number, Candidacy[]>();
+  for (const { atMs, node, fact } of facts) {
+    if (fact.type !== 'roleChanged' || fact.role !== 'candidate') continue;
+    const { term, reason } = fact;
+    const voters = facts.flatMap(({ node: who, fact: counted }) =>
+      who === node &&
+      counted.type === 'voteCounted' &&
+      counted.term === term &&
+      !counted.preVote &&
+      counted.granted
+        ? [counted.voter]
+        : [],
+    );
+    const candidacy = { node, term, atMs, reason, voters: [...new Set([node, ...voters])] };
+    byTerm.set(term, [...(byTerm.get(term) ?? []), candidacy]);
+  }
+  return byTerm;
+}
+
+function whyFailed(trace: TrialTrace, stood: readonly Candidacy[]): string {
+  const needed = majorityOf(trace.nodes);
+  const best = stood.reduce((most, one) => (one.voters.length > most.voters.length ? one : most));
+  const missing = serverIds(trace.nodes).filter((id) => !best.voters.includes(id));
+  const why = missingVotes(trace, best, missing);
+  const votes = best.voters.length;
+  return stood.length === 1
+    ? `${whoStood(stood)} and got ${votes} of the ${needed} votes it needed: ${why}.`
+    : `${whoStood(stood)}; nobody got ${needed} votes. ${nodeLetter(best.node)} had ${votes}: ${why}.`;
+}
+
+/** "B, C and D timed out within 5 ms". */
+function whoStood(stood: readonly Candidacy[]): string {
+  const [first, last] = [stood[0], stood.at(-1)];
+  if (first === undefined || last === undefined) return '';
+  const did = stood.every(({ reason }) => reason === 'electionTimeout') ? 'timed out' : 'stood for election';
+  if (stood.length === 1) return `Only ${nodeLetter(first.node)} ${did}`;
+  const withinMs = Math.max(1, Math.ceil(last.atMs - first.atMs));
+  return `${inSeries(stood.map(({ node }) => nodeLetter(node)))} ${did} within ${withinMs} ms`;
+}

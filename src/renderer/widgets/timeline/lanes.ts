@@ -1,0 +1,141 @@
+import type { Fact, Role } from '../../../shared/cluster/facts';
+import { serverIds, type NodeId } from '../../../shared/basics/ids';
+import type { TracedDisturbance, TrialTrace } from '../../../shared/results/trace';
+
+/** A follower is `refused` from when a majority refused it its votes until another election or leader. */
+type Standing = Role | 'refused';
+
+/** A time in which a node was one thing. */
+export interface Span {
+  readonly node: NodeId;
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly state: Standing | 'down' | 'paused';
+  readonly term: number;
+  readonly cutOff: boolean;
+}
+
+/** Something that happened at a node at one moment. */
+export interface Mark {
+  readonly node: NodeId;
+  readonly atMs: number;
+  readonly kind: 'timeout' | 'disturbance';
+  readonly words: string;
+}
+
+interface LaneState {
+  readonly process: 'up' | 'down' | 'paused';
+  readonly role: Standing;
+  readonly term: number;
+  readonly cutOff: boolean;
+}
+
+type LaneEvent =
+  | { readonly atMs: number; readonly fact: Fact }
+  | { readonly atMs: number; readonly disturbance: TracedDisturbance };
+
+/** Every node's spans, node by node, each lane without a gap from the trace's start to its end. */
+export function spansOf(trace: TrialTrace): readonly Span[] {
+  return serverIds(trace.nodes).flatMap((node) => laneOf(trace, node));
+}
+
+function laneOf(trace: TrialTrace, node: NodeId): Span[] {
+  const events: LaneEvent[] = [
+    ...trace.facts.filter((stamped) => stamped.node === node),
+    ...trace.disturbances
+      .filter((disturbance) => disturbance.node === node)
+      .map((disturbance) => ({ atMs: disturbance.atMs, disturbance })),
+  ].toSorted((a, b) => a.atMs - b.atMs);
+  const spans: Span[] = [];
+  let state = firstState(trace, node);
+  let fromMs = trace.fromMs;
+  const close = (toMs: number): void => {
+    if (toMs <= fromMs) return;
+    const { process, role, term, cutOff } = state;
+    spans.push({ node, fromMs, toMs, state: process === 'up' ? role : process, term, cutOff });
+    fromMs = toMs;
+  };
+  for (const event of events) {
+    const next = after(state, event);
+    if (next === state) continue;
+    close(Math.min(event.atMs, trace.toMs));
+    state = next;
+  }
+  close(trace.toMs);
+  return spans;
+}
+
+function firstState({ startsWith, record }: TrialTrace, node: NodeId): LaneState {
+  return {
+    process: 'up',
+    role: startsWith?.leader === node ? 'leader' : 'follower',
+    term: startsWith?.term ?? record.oldTerm,
+    cutOff: false,
+  };
+}
+
+/** The same object when nothing changes that is drawn. */
+function after(state: LaneState, event: LaneEvent): LaneState {
+  if ('disturbance' in event) {
+    switch (event.disturbance.effect) {
+      case 'down':
+        return { ...state, process: 'down' };
+      case 'up':
+        return { ...state, process: 'up', role: 'follower' };
+      case 'paused':
+        return { ...state, process: 'paused' };
+      case 'resumed':
+        return { ...state, process: 'up' };
+      case 'cutOff':
+        return { ...state, cutOff: true };
+      case 'rejoined':
+        return { ...state, cutOff: false };
+      case 'other':
+        return state;
+    }
+  }
+  const { fact } = event;
+  if (fact.type === 'roleChanged')
+    return standing(state, fact.reason === 'electionLost' ? 'refused' : fact.role, fact.term);
+  if (fact.type === 'termAdvanced' || fact.type === 'leaderRecognised')
+    return standing(state, state.role === 'refused' ? 'follower' : state.role, fact.term);
+  return state;
+}
+
+function standing(state: LaneState, role: Standing, term: number): LaneState {
+  return role === state.role && term === state.term ? state : { ...state, role, term };
+}
+
+/** Timeouts and disturbances, in order of time. */
+export function marksOf(trace: TrialTrace, letter: (node: NodeId) => string): readonly Mark[] {
+  const marks = trace.facts.flatMap(({ node, atMs, fact }): Mark[] => {
+    if (fact.type === 'timerFired' && fact.timer === 'election') {
+      const late = fact.lateMs >= 0.005 ? `, ${fact.lateMs.toFixed(2)} ms late` : '';
+      return [{ node, atMs, kind: 'timeout', words: `${letter(node)}’s election timeout ends${late}` }];
+    }
+    return [];
+  });
+  const done = trace.disturbances.flatMap(({ node, atMs, text }): Mark[] =>
+    node === null ? [] : [{ node, atMs, kind: 'disturbance', words: text }],
+  );
+  return [...marks, ...done].sort((a, b) => a.atMs - b.atMs);
+}
+
+/** One part of a trial between two of its stamps. */
+export interface Phase {
+  readonly name: 'detection' | 'election' | 'recovery';
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+/** Crash to detected, to elected, to recovered: as far as the trial came. */
+export function phasesOf({ record }: TrialTrace): readonly Phase[] {
+  const { scheduledCrashMs, detectedMs, electedMs, recoveredMs } = record;
+  const phases: Phase[] = [];
+  if (detectedMs === null) return phases;
+  phases.push({ name: 'detection', fromMs: scheduledCrashMs, toMs: detectedMs });
+  if (electedMs === null) return phases;
+  phases.push({ name: 'election', fromMs: detectedMs, toMs: electedMs });
+  if (recoveredMs !== null) phases.push({ name: 'recovery', fromMs: electedMs, toMs: recoveredMs });
+  return phases;
+}

@@ -1,0 +1,64 @@
+import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
+import type { FactOf } from '../../../shared/cluster/facts';
+import { votedFor } from '../../state/cluster/voteRefusals';
+import type { TrialTrace } from '../../../shared/results/trace';
+import { inSeries } from '../../basics/format';
+
+export interface Candidacy {
+  readonly node: NodeId;
+  readonly term: number;
+  readonly atMs: number;
+  readonly reason: FactOf<'roleChanged'>['reason'];
+  /** Who voted for it, itself included, as far as it had heard. */
+  readonly voters: readonly NodeId[];
+}
+
+/** Why a candidate did not have these servers' votes: "C and D voted for themselves; A had crashed". */
+export function missingVotes(trace: TrialTrace, candidacy: Candidacy, missing: readonly NodeId[]): string {
+  const byReason = new Map<string, NodeId[]>();
+  for (const voter of missing) {
+    const why = reasonOf(trace, candidacy, voter);
+    byReason.set(why, [...(byReason.get(why) ?? []), voter]);
+  }
+  return [...byReason]
+    .map(([why, voters]) => {
+      const did = voters.length > 1 ? why.replace('itself', 'themselves') : why;
+      return `${inSeries(voters.map((id) => nodeLetter(id)))} ${did}`;
+    })
+    .join('; ');
+}
+
+/** What that voter did instead, in the past tense. */
+function reasonOf(trace: TrialTrace, { node: candidate, term, atMs }: Candidacy, voter: NodeId): string {
+  const { facts, disturbances } = trace;
+  const answer = facts.find(
+    ({ node, fact }) =>
+      node === voter &&
+      fact.type === 'voteAnswered' &&
+      fact.candidate === candidate &&
+      fact.term === term &&
+      !fact.preVote,
+  );
+  if (answer?.fact.type === 'voteAnswered' && !answer.fact.granted) {
+    const { reason } = answer.fact;
+    if (reason === 'logBehind') return `refused, as ${nodeLetter(candidate)}’s log is behind`;
+    if (reason === 'leaderAlive') return 'still heard a leader';
+    if (reason === 'staleTerm') return 'had gone on to a later term';
+  }
+  const isLost = facts.some(
+    ({ fact }) =>
+      fact.type === 'voteLost' && fact.candidate === candidate && fact.voter === voter && fact.term === term,
+  );
+  const preferred = votedFor(voter, term, answer?.atMs ?? Infinity, facts);
+  if (preferred !== null && preferred !== candidate)
+    return `voted for ${preferred === voter ? 'itself' : nodeLetter(preferred)}`;
+  if (isLost) return 'could not be heard, as a message was lost';
+  if (answer !== undefined) return 'answered too late';
+  const last = disturbances.findLast(
+    (done) => done.node === voter && done.atMs <= atMs && done.effect !== 'other',
+  );
+  if (last?.effect === 'down') return 'had crashed';
+  if (last?.effect === 'paused') return 'stood still';
+  if (last?.effect === 'cutOff') return 'had no connection';
+  return 'did not answer';
+}

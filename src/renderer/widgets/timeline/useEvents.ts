@@ -1,0 +1,86 @@
+import { computed, shallowRef, watch, type ShallowRef } from 'vue';
+import type { TrialTrace } from '../../../shared/results/trace';
+import { duration } from '../../basics/format';
+import { eventInWords, eventsOf, type TimelineEvent } from './events';
+import { failedTermsOf, type FailedTerm } from './failedTerms';
+import { within, type Viewport } from './viewport';
+
+/** A failed term is shown with so much before and after it, as a share of its length. */
+const MARGIN = 0.15;
+/** It takes at least this share of what is shown of the whole trial. */
+const LEAST_SHARE = 0.05;
+
+/** Goes through a trial's failed terms and single events, and moves what is shown with them. */
+export function useEvents(trace: () => TrialTrace | null, view: ShallowRef<Viewport>) {
+  const event = shallowRef<TimelineEvent | null>(null);
+  const failed = shallowRef<FailedTerm | null>(null);
+  const events = computed(() => {
+    const shown = trace();
+    return shown === null ? [] : eventsOf(shown);
+  });
+  const failedTerms = computed(() => {
+    const shown = trace();
+    return shown === null ? [] : failedTermsOf(shown);
+  });
+
+  const words = computed(() => {
+    const shown = trace();
+    if (shown === null) return '';
+    if (event.value !== null) {
+      const atMs = event.value.atMs - shown.record.scheduledCrashMs;
+      return `${duration(atMs)}: ${eventInWords(event.value, shown)}.`;
+    }
+    if (failed.value !== null) return `Term ${failed.value.term}: ${failed.value.words}`;
+    return 'No term failed.';
+  });
+
+  watch(trace, fit, { flush: 'sync' });
+
+  /** The first failed term; where none failed, the whole trial. */
+  function fit(): void {
+    whole();
+    failed.value = null;
+    nextFailed();
+  }
+
+  function whole(): void {
+    const shown = trace();
+    event.value = null;
+    if (shown !== null) view.value = { fromMs: shown.fromMs, toMs: shown.toMs };
+  }
+
+  /** The next failed term; after the last the first. */
+  function nextFailed(): void {
+    const shown = trace();
+    const terms = failedTerms.value;
+    const next = terms[terms.findIndex((one) => one === failed.value) + 1] ?? terms[0];
+    if (shown === null || next === undefined) return;
+    event.value = null;
+    failed.value = next;
+    const length = Math.max(next.toMs - next.fromMs, (shown.toMs - shown.fromMs) * LEAST_SHARE);
+    view.value = within(
+      { fromMs: next.fromMs - length * MARGIN, toMs: next.fromMs + length * (1 + MARGIN) },
+      shown,
+    );
+  }
+
+  /** The next event or the one before; the first time, the first or the last that is in sight. */
+  function move(by: 1 | -1): void {
+    const shown = trace();
+    const all = events.value;
+    const { fromMs, toMs } = view.value;
+    const next =
+      event.value !== null
+        ? all[all.indexOf(event.value) + by]
+        : by === 1
+          ? all.find(({ atMs }) => atMs >= fromMs)
+          : all.findLast(({ atMs }) => atMs <= toMs);
+    if (shown === null || next === undefined) return;
+    event.value = next;
+    if (next.atMs >= fromMs && next.atMs <= toMs) return;
+    const half = (toMs - fromMs) / 2;
+    view.value = within({ fromMs: next.atMs - half, toMs: next.atMs + half }, shown);
+  }
+
+  return { event, failed, failedTerms, words, whole, nextFailed, move };
+}

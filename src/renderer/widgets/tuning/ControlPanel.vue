@@ -1,0 +1,332 @@
+<script setup lang="ts">
+import { Clapperboard, Undo2 } from '@lucide/vue';
+import { computed } from 'vue';
+import { openLoad } from '../../../shared/cluster/load';
+import type { ClusterSettings, Durability } from '../../../shared/cluster/settings';
+import { measuredSystemSchema } from '../../../shared/cluster/wantedCluster';
+import { NUMBER_FIELDS } from '../../../shared/settings/numberFields';
+import { SETTINGS } from '../../../shared/settings/settings';
+import { SYSTEMS } from '../../../shared/systems';
+import { whyNotSet } from '../../../shared/systems/measured';
+import { perform } from '../../actions/action';
+import { useActions } from '../../actions/useActions';
+import { useLabStore } from '../../state/cluster/labStore';
+import { useMeasurementStore } from '../../state/measurement/measurementStore';
+import DistributionField from '../ui/DistributionField.vue';
+import NumberField from '../ui/NumberField.vue';
+import PlacesButton from '../ui/PlacesButton.vue';
+import SegmentedField from '../ui/SegmentedField.vue';
+import SelectField from '../ui/SelectField.vue';
+import { settingNumberField } from '../ui/settingField';
+import SwitchRow from '../ui/SwitchRow.vue';
+import UiTip from '../ui/UiTip.vue';
+import LoadDetails from './LoadDetails.vue';
+import PredictionTable from './PredictionTable.vue';
+import PresetsMenu from './PresetsMenu.vue';
+import SettingsRemark from './SettingsRemark.vue';
+import TimeoutRange from './TimeoutRange.vue';
+import { useTuningStore } from '../../state/tuning/tuningStore';
+
+/** Everything about the cluster that can be set. All but its size and durability change it while it runs. */
+const tuning = useTuningStore();
+const measurement = useMeasurementStore();
+const lab = useLabStore();
+const actions = useActions();
+
+const locked = computed(
+  () => measurement.running || lab.running === null || lab.connection.kind !== 'connected',
+);
+const heartbeat = computed({
+  get: () => tuning.settings.heartbeatMs,
+  set: (heartbeatMs) => void tuning.change({ heartbeatMs }),
+});
+const latency = computed({
+  get: () => tuning.settings.latency,
+  set: (value) => void tuning.change({ latency: value }),
+});
+const places = computed({
+  get: () => tuning.settings.places ?? null,
+  set: (value) => void tuning.change({ places: value }),
+});
+const lossPercent = computed({
+  get: () => tuning.settings.loss * 100,
+  set: (value) => void tuning.change({ loss: value / 100 }),
+});
+const preVote = computed({
+  get: () => tuning.settings.preVote,
+  set: (value) => void tuning.change({ preVote: value }),
+});
+const checkQuorum = computed({
+  get: () => tuning.settings.checkQuorum,
+  set: (value) => void tuning.change({ checkQuorum: value }),
+});
+const load = computed({
+  get: () => tuning.settings.clientLoadPerSecond,
+  set: (value) => void tuning.change(openLoad(value)),
+});
+const nodes = computed({
+  get: () => tuning.settings.nodes,
+  set: (value) => {
+    tuning.plan({ nodes: Math.round(value) });
+  },
+});
+const SYSTEM_CHOICES = [
+  { value: 'own', name: 'Lab' },
+  ...measuredSystemSchema.options.map((value) => ({ value, name: SYSTEMS[value].name })),
+] as const;
+const system = computed({
+  get: () => tuning.system ?? 'own',
+  set: (value) => {
+    tuning.planSystem(value === 'own' ? undefined : value);
+  },
+});
+/** Why a setting cannot be changed: these members do not take it. */
+const fixed = computed(() => (setting: keyof ClusterSettings) => whyNotSet(setting, tuning.system));
+const DURABILITY =
+  'What a node does before it answers: fsync writes through to the disk, as Raft asks; OS leaves that to the page cache; memory keeps nothing. Another choice takes a new cluster.';
+const DURABILITIES: readonly { readonly value: Durability; readonly name: string }[] = [
+  { value: 'fsync', name: 'fsync' },
+  { value: 'os', name: 'OS' },
+  { value: 'memory', name: 'memory' },
+];
+const durability = computed({
+  get: () => tuning.settings.durability,
+  set: (value) => {
+    tuning.plan({ durability: value });
+  },
+});
+</script>
+
+<template>
+  <section class="card panel" aria-label="Settings of the cluster">
+    <div class="settings">
+      <div class="rows">
+        <header>
+          <UiTip
+            text="How long a follower waits for its leader before it stands for election. Each node draws a new time from this range at every reset (§5.2)."
+            side="left"
+          >
+            <h2>Election timeout</h2>
+          </UiTip>
+          <span class="space"></span>
+          <UiTip
+            v-if="tuning.canUndo"
+            :text="actions.undoRetune.blocked() ?? actions.undoRetune.about"
+            side="bottom"
+          >
+            <button
+              type="button"
+              class="button quiet icon-only"
+              aria-label="Undo retune"
+              :aria-disabled="actions.undoRetune.blocked() !== null"
+              @click="actions.undoRetune.blocked() === null && tuning.undo()"
+            >
+              <Undo2 :size="14" aria-hidden="true" />
+            </button>
+          </UiTip>
+          <UiTip :text="actions.showScenarios.about" side="bottom">
+            <button
+              type="button"
+              class="button quiet small-button"
+              aria-label="Scenarios"
+              @click="perform(actions.showScenarios)"
+            >
+              <Clapperboard :size="14" aria-hidden="true" /><span class="wide-only">Scenarios</span>
+            </button>
+          </UiTip>
+          <PresetsMenu :disabled="locked || tuning.system !== undefined" />
+        </header>
+
+        <TimeoutRange :disabled="locked" />
+        <PredictionTable />
+
+        <div class="grid">
+          <NumberField
+            v-model="heartbeat"
+            v-bind="NUMBER_FIELDS.heartbeat"
+            label="Heartbeat"
+            :disabled="locked || fixed('heartbeatMs') !== null"
+            :tip="
+              fixed('heartbeatMs') ??
+              'How often the leader sends a heartbeat. The default is half the shortest timeout, as in the Raft paper’s Figure 16.'
+            "
+          />
+          <NumberField v-model="lossPercent" v-bind="settingNumberField('loss')" :disabled="locked" />
+        </div>
+        <div class="grid wide links">
+          <DistributionField
+            v-model="latency"
+            :label="places === null ? 'Link delay, one way' : 'Delay within a site'"
+            one-way
+            :disabled="locked"
+            :tip="SETTINGS.latency.about"
+          />
+          <PlacesButton v-model="places" :nodes="tuning.running?.nodes ?? nodes" :disabled="locked" />
+        </div>
+        <div class="halves">
+          <div>
+            <SwitchRow
+              v-model="preVote"
+              label="PreVote"
+              :disabled="locked || fixed('preVote') !== null"
+              :tip="
+                fixed('preVote') ??
+                'Before a node starts an election it asks whether it could win one, so that a node that was cut off does not return with a higher term (thesis §9.6). With CheckQuorum, such a node cannot depose a healthy leader.'
+              "
+            />
+          </div>
+          <div>
+            <SwitchRow
+              v-model="checkQuorum"
+              label="CheckQuorum"
+              :disabled="locked || fixed('checkQuorum') !== null"
+              :tip="fixed('checkQuorum') ?? SETTINGS.checkQuorum.about"
+            />
+          </div>
+        </div>
+        <div class="grid wide links">
+          <NumberField
+            v-model="load"
+            v-bind="NUMBER_FIELDS.load"
+            label="Load"
+            :disabled="locked || fixed('clientLoadPerSecond') !== null"
+            :tip="fixed('clientLoadPerSecond') ?? SETTINGS.load.about"
+          />
+          <LoadDetails :disabled="locked || fixed('clientLoadPerSecond') !== null" />
+        </div>
+        <div class="grid">
+          <NumberField
+            v-model="nodes"
+            v-bind="NUMBER_FIELDS.nodes"
+            label="Nodes"
+            :disabled="locked"
+            tip="How many processes the cluster has. Another number needs a new cluster: the running one ends."
+          />
+          <SelectField
+            v-model="system"
+            label="System"
+            :options="SYSTEM_CHOICES"
+            :disabled="measurement.running || lab.connection.kind !== 'connected'"
+            tip="Whose members run: the lab’s own Raft, or another system’s, whose program must be installed. Another choice takes a new cluster."
+          />
+        </div>
+        <div class="grid wide durability">
+          <UiTip :text="fixed('durability') ?? DURABILITY" side="left"><span>Durability</span></UiTip>
+          <SegmentedField
+            v-model="durability"
+            label="Durability"
+            :options="DURABILITIES"
+            :disabled="locked || fixed('durability') !== null"
+          />
+        </div>
+      </div>
+    </div>
+    <SettingsRemark />
+  </section>
+</template>
+
+<style scoped>
+.panel {
+  display: flex;
+  flex-direction: column;
+}
+
+.settings {
+  container: settings / size;
+  flex: 1;
+  min-height: 0;
+  overflow-y: auto;
+}
+
+.rows {
+  display: flex;
+  flex-direction: column;
+  gap: clamp(8px, 1vh, 14px);
+  padding: 10px 14px 6px;
+}
+
+header {
+  display: flex;
+  align-items: center;
+  gap: 2px;
+  margin-bottom: -5px;
+}
+
+.space {
+  flex: 1;
+}
+
+header :deep(.button:not(:disabled)) {
+  color: var(--text-soft);
+}
+
+.grid {
+  display: grid;
+  grid-template-columns: auto minmax(0, 1fr) auto minmax(0, 1fr);
+  align-items: center;
+  gap: 8px;
+}
+
+.grid.wide {
+  grid-template-columns: auto minmax(0, 1fr);
+}
+
+.grid.links {
+  grid-template-columns: auto minmax(0, 1fr) auto;
+}
+
+.halves {
+  display: grid;
+  grid-template-columns: minmax(0, 0.85fr) minmax(0, 1fr);
+  gap: 18px;
+}
+
+@container settings (width < 310px) {
+  .wide-only {
+    display: none;
+  }
+}
+
+/* The way back takes the room of a word. */
+@container settings (width < 350px) {
+  header:has([aria-label='Undo retune']) .wide-only {
+    display: none;
+  }
+}
+
+/* In a low window, or above several remarks, all of it is in view, closer together. */
+@container settings (height < 440px) {
+  .rows {
+    gap: 5px;
+    padding-top: 7px;
+  }
+
+  .rows :deep(.field) {
+    height: 26px;
+  }
+
+  .rows :deep(.segment) {
+    height: 20px;
+  }
+}
+
+/* The fields below the range say what its scale does. */
+@container settings (height < 400px) {
+  .rows {
+    gap: 2px;
+    padding-block: 4px 2px;
+  }
+
+  .rows :deep(.field) {
+    height: 24px;
+  }
+
+  .rows :deep(.segment) {
+    height: 18px;
+  }
+
+  .rows :deep(.scale) {
+    display: none;
+  }
+}
+</style>

@@ -1,0 +1,50 @@
+<script setup lang="ts">
+import { SlidersHorizontal } from '@lucide/vue';
+import { computed } from 'vue';
+import { loadInFull, loadInWords } from '../../../shared/cluster/load';
+import LoadFields from '../ui/LoadFields.vue';
+import PopoverButton from '../ui/PopoverButton.vue';
+import { useTuningStore } from '../../state/tuning/tuningStore';
+
+/** What the clients of the cluster do, besides their rate. */
+defineProps<{ disabled: boolean }>();
+const tuning = useTuningStore();
+/** Other systems read in their own ways. */
+const notTaken = computed(() => new Set(tuning.system === undefined ? [] : ['leaseReads']));
+
+/** The load in words; null when its rate says all. */
+const details = computed(() => {
+  const { settings } = tuning;
+  const inFull = loadInFull(settings);
+  const rate = loadInWords({ clientLoadPerSecond: settings.clientLoadPerSecond });
+  return inFull === rate ? null : `Load: ${inFull}.`;
+});
+</script>
+
+<template>
+  <PopoverButton
+    label="Details of the load"
+    :icon="SlidersHorizontal"
+    :tip="
+      details ??
+      'More about the load: clients that wait for each answer, the size of values, the share of reads.'
+    "
+    side="left"
+    :disabled="disabled"
+    :marked="details !== null"
+  >
+    <div class="details">
+      <LoadFields :load="tuning.settings" :without="notTaken" :disabled="disabled" @change="tuning.change" />
+    </div>
+  </PopoverButton>
+</template>
+
+<style scoped>
+.details {
+  display: grid;
+  grid-template-columns: auto 110px;
+  align-items: center;
+  gap: 8px 12px;
+  padding: 10px 12px;
+}
+</style>

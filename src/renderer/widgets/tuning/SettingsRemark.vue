@@ -1,0 +1,98 @@
+<script setup lang="ts">
+import { CircleCheck, Info, TriangleAlert } from '@lucide/vue';
+import { computed } from 'vue';
+import { SYSTEMS } from '../../../shared/systems';
+import { plural } from '../../basics/format';
+import { useLabStore } from '../../state/cluster/labStore';
+import { useMeasurementStore } from '../../state/measurement/measurementStore';
+import { useTuningStore } from '../../state/tuning/tuningStore';
+
+/** What the chosen settings cause: a new cluster, a wait, or a warning, the most harmful first. */
+const tuning = useTuningStore();
+const measurement = useMeasurementStore();
+const lab = useLabStore();
+
+const ICONS = { warning: TriangleAlert, note: Info, good: CircleCheck };
+
+const wanted = computed(() => {
+  const { system, settings } = tuning;
+  return system === undefined
+    ? `${plural(settings.nodes, 'node')}, ${settings.durability}`
+    : `${plural(settings.nodes, 'member')} of ${SYSTEMS[system].name}`;
+});
+</script>
+
+<template>
+  <div v-if="tuning.needsRestart" class="foot restart">
+    <span>{{ wanted }}: takes a new cluster.</span>
+    <button
+      type="button"
+      class="button small-button primary"
+      :disabled="lab.restarting"
+      @click="tuning.restart()"
+    >
+      Restart
+    </button>
+    <button type="button" class="button small-button quiet" @click="tuning.keep()">Keep</button>
+  </div>
+  <p v-else-if="measurement.running" class="foot remark note">
+    <Info :size="14" aria-hidden="true" /><span>Settings are locked while a measurement runs.</span>
+  </p>
+  <div v-else class="foot" :class="{ many: tuning.remarks.length > 1 }" role="status">
+    <p v-for="remark in tuning.remarks" :key="remark.text" class="remark" :class="remark.level">
+      <component :is="ICONS[remark.level]" :size="14" aria-hidden="true" /><span>{{ remark.text }}</span>
+    </p>
+  </div>
+</template>
+
+<style scoped>
+/* In view however low the window is: the settings above scroll. */
+.foot {
+  flex: none;
+  padding: 5px 14px 10px;
+}
+
+.many {
+  border-top: 1px solid var(--line);
+}
+
+.restart {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+  font-size: 11.5px;
+}
+
+.restart span {
+  flex: 1;
+  color: var(--warn);
+}
+
+.remark {
+  display: flex;
+  gap: 7px;
+  font-size: 11.5px;
+  line-height: 1.35;
+}
+
+.remark + .remark {
+  margin-top: 3px;
+}
+
+.remark svg {
+  flex: none;
+  margin-top: 1px;
+}
+
+.warning {
+  color: var(--warn);
+}
+
+.note {
+  color: var(--text-soft);
+}
+
+.good {
+  color: var(--good);
+}
+</style>

@@ -1,0 +1,197 @@
+<script setup lang="ts">
+import { SliderRange, SliderRoot, SliderThumb, SliderTrack } from 'reka-ui';
+import { computed, onBeforeUnmount, ref, watch } from 'vue';
+import type { ClusterSettings } from '../../../shared/cluster/settings';
+import { NUMBER_FIELDS } from '../../../shared/settings/numberFields';
+import { whyNotSet } from '../../../shared/systems/measured';
+import NumberField from '../ui/NumberField.vue';
+import { sliderEnd, sliderStep, withRange } from '../../state/cluster/draft';
+import { useTuningStore } from '../../state/tuning/tuningStore';
+
+/** The election timeout's range: two thumbs and two exact fields, live on the running cluster. */
+const props = defineProps<{ disabled: boolean }>();
+
+const tuning = useTuningStore();
+const moving = ref(false);
+const minMs = computed(() => tuning.settings.electionTimeoutMinMs);
+const maxMs = computed(() => tuning.settings.electionTimeoutMaxMs);
+/** Why the bounds cannot be changed: these members do not take them. */
+const fixedMin = computed(() => whyNotSet('electionTimeoutMinMs', tuning.system));
+const fixedMax = computed(() => whyNotSet('electionTimeoutMaxMs', tuning.system));
+
+/** The scale does not change while the slider is dragged. */
+const end = ref(sliderEnd(maxMs.value));
+watch([maxMs, moving], () => {
+  if (moving.value) return;
+  const fits = maxMs.value <= end.value && maxMs.value >= end.value / 4;
+  if (!fits || maxMs.value === end.value) end.value = sliderEnd(maxMs.value);
+});
+const step = computed(() => sliderStep(end.value));
+
+/** The settings with the slider's two values; null when it has none, or none that differ. */
+function withValues(values: number[] | undefined): ClusterSettings | null {
+  const [low, high] = values ?? [];
+  if (low === undefined || high === undefined) return null;
+  const electionTimeoutMinMs = Math.max(1, low);
+  const electionTimeoutMaxMs = Math.max(1, high);
+  const same = electionTimeoutMinMs === minMs.value && electionTimeoutMaxMs === maxMs.value;
+  return same ? null : { ...tuning.settings, electionTimeoutMinMs, electionTimeoutMaxMs };
+}
+
+function moved(values: number[] | undefined): void {
+  const next = withValues(values);
+  // A key's step comes here after it was committed: it is no drag.
+  if (next === null) return;
+  moving.value = true;
+  tuning.drag(next);
+}
+
+function released(values: number[]): void {
+  moving.value = false;
+  void tuning.commit(withValues(values) ?? tuning.settings);
+}
+
+/** The slider has no event for a drag that ends where it began, or that the system cancels. */
+function letGo(): void {
+  if (moving.value) released([minMs.value, maxMs.value]);
+}
+onBeforeUnmount(letGo);
+
+const min = computed({
+  get: () => minMs.value,
+  set: (value) => void tuning.commit(withRange(tuning.settings, 'min', value)),
+});
+const max = computed({
+  get: () => maxMs.value,
+  set: (value) => void tuning.commit(withRange(tuning.settings, 'max', value)),
+});
+</script>
+
+<template>
+  <div class="range">
+    <SliderRoot
+      class="slider"
+      :model-value="[minMs, maxMs]"
+      :min="0"
+      :max="end"
+      :step="step"
+      :disabled="props.disabled || fixedMax !== null"
+      aria-label="Election timeout range"
+      @update:model-value="moved"
+      @value-commit="released"
+      @lostpointercapture="letGo"
+    >
+      <SliderTrack class="track"><SliderRange class="filled" /></SliderTrack>
+      <SliderThumb
+        class="thumb"
+        aria-label="Shortest election timeout"
+        :aria-valuetext="`${minMs} milliseconds`"
+      />
+      <SliderThumb
+        class="thumb"
+        aria-label="Longest election timeout"
+        :aria-valuetext="`${maxMs} milliseconds`"
+      />
+    </SliderRoot>
+    <div class="scale faint" aria-hidden="true">
+      <span>0</span><span>{{ end / 2 }}</span
+      ><span>{{ end }} ms</span>
+    </div>
+    <div class="fields">
+      <NumberField
+        v-model="min"
+        v-bind="NUMBER_FIELDS.electionTimeoutMin"
+        label="from"
+        :step="step"
+        :disabled="props.disabled || fixedMin !== null"
+        :tip="
+          fixedMin ??
+          'The shortest election timeout. A shorter one detects crashes sooner, but causes more elections against a leader that is only late.'
+        "
+      />
+      <NumberField
+        v-model="max"
+        v-bind="NUMBER_FIELDS.electionTimeoutMax"
+        label="to"
+        :step="step"
+        :disabled="props.disabled || fixedMax !== null"
+        :tip="
+          fixedMax ??
+          'The longest election timeout. A wider range has fewer split votes, but a later first timeout.'
+        "
+      />
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.slider {
+  position: relative;
+  display: flex;
+  align-items: center;
+  height: 22px;
+  touch-action: none;
+  cursor: pointer;
+}
+
+.slider[data-disabled] {
+  opacity: 0.5;
+  cursor: not-allowed;
+}
+
+.track {
+  position: relative;
+  flex: 1;
+  height: 4px;
+  border-radius: 2px;
+  background: var(--inset-strong);
+}
+
+.filled {
+  position: absolute;
+  height: 100%;
+  border-radius: 2px;
+  background: var(--accent);
+}
+
+.thumb {
+  display: block;
+  width: 16px;
+  height: 16px;
+  border: 2px solid var(--accent);
+  border-radius: 50%;
+  background: var(--surface);
+  box-shadow: 0 1px 3px rgb(0 0 0 / 15%);
+  cursor: grab;
+}
+
+.thumb:active {
+  cursor: grabbing;
+}
+
+.scale {
+  display: flex;
+  justify-content: space-between;
+  margin-top: -2px;
+  font-size: 10px;
+}
+
+.fields {
+  display: grid;
+  grid-template-columns: auto 1fr auto 1fr;
+  align-items: center;
+  gap: 8px;
+  margin-top: 6px;
+}
+
+@media (forced-colors: active) {
+  .track {
+    forced-color-adjust: none;
+    background: GrayText;
+  }
+
+  .filled {
+    background: Highlight;
+  }
+}
+</style>

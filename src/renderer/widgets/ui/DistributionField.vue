@@ -1,0 +1,137 @@
+<script setup lang="ts">
+import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
+import { FileUp } from '@lucide/vue';
+import { textOfFile } from '../../../shared/basics/decodeText';
+import { readDelayFile } from '../../../shared/delays/delayFile';
+import {
+  distributionLabel,
+  formatDistribution,
+  parseDistribution,
+  type Distribution,
+} from '../../../shared/delays/distribution';
+import { messageOf } from '../../../shared/basics/errors';
+import TextField from './TextField.vue';
+
+/** A delay in the short form that the terminal takes too, or from a CSV file. */
+const props = defineProps<{
+  label: string;
+  /** Without the list of forms, which every field for a delay has. */
+  tip: string;
+  disabled?: boolean;
+  /** Is it of a message on its way? Then round trips in a file are halved. */
+  oneWay?: boolean;
+}>();
+const model = defineModel<Distribution>({ required: true });
+
+const FORMS =
+  '15, uniform:30:40, normal:5:1, lognormal:5:0.5 or exponential:5; with spikes 15+1%:exponential:200';
+const text = ref('');
+const fileProblem = ref('');
+/** How the file was understood that the delay is from. */
+const readAs = ref('');
+const chooser = useTemplateRef<HTMLInputElement>('chooser');
+watch(
+  model,
+  (value) => {
+    text.value = distributionLabel(value);
+    fileProblem.value = '';
+    readAs.value = '';
+  },
+  { immediate: true },
+);
+// What is typed since says nothing of the file.
+watch(text, () => {
+  fileProblem.value = '';
+});
+
+const read = computed<Distribution | string>(() => {
+  // A long list of samples is shown by a label that cannot be read back.
+  if (text.value === distributionLabel(model.value)) return model.value;
+  try {
+    return parseDistribution(text.value);
+  } catch (error) {
+    return messageOf(error);
+  }
+});
+const wholeTip = computed(() => readAs.value || `${props.tip} Written as ${FORMS}.`);
+const problem = computed(() => (typeof read.value === 'string' ? read.value : fileProblem.value));
+
+function take(): void {
+  if (typeof read.value === 'string') return;
+  if (formatDistribution(read.value) !== formatDistribution(model.value)) model.value = read.value;
+}
+
+function giveUp(): void {
+  text.value = distributionLabel(model.value);
+  fileProblem.value = '';
+}
+
+async function takeFile(): Promise<void> {
+  const file = chooser.value?.files?.[0];
+  if (chooser.value === null || file === undefined) return;
+  try {
+    const read = readDelayFile(await textOfFile(file), props.oneWay);
+    model.value = read.delay;
+    await nextTick();
+    readAs.value = `${file.name}: ${read.readAs}.`;
+  } catch (error) {
+    fileProblem.value = `${file.name}: ${messageOf(error)}`;
+  }
+  // The same file can be chosen again once it is put right.
+  chooser.value.value = '';
+}
+</script>
+
+<template>
+  <TextField
+    v-model="text"
+    :label="label"
+    unit="ms"
+    :tip="wholeTip"
+    :problem="problem"
+    :disabled="disabled"
+    @take="take"
+    @give-up="giveUp"
+  >
+    <label
+      class="from-file"
+      title="Delays of your own: a CSV file, the output of ping, or a histogram of Prometheus"
+    >
+      <FileUp :size="13" aria-hidden="true" />
+      <span class="unseen">{{ label }}: from a file</span>
+      <input
+        ref="chooser"
+        class="unseen"
+        type="file"
+        accept=".csv,.tsv,.txt,.log,.prom,text/*"
+        :disabled="disabled"
+        @change="takeFile"
+      />
+    </label>
+  </TextField>
+</template>
+
+<style scoped>
+.from-file {
+  position: relative;
+  display: grid;
+  place-items: center;
+  padding: 2px;
+  border-radius: 4px;
+  color: var(--text-faint);
+  cursor: pointer;
+}
+
+.from-file:focus-within {
+  outline: 2px solid var(--accent);
+}
+
+.from-file:has(:disabled) {
+  opacity: 0.5;
+  cursor: default;
+}
+
+.from-file:hover {
+  color: var(--text);
+}
+</style>

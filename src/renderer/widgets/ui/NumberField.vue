@@ -1,0 +1,73 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue';
+import { numberInField } from '../../../shared/basics/quantity';
+import TextField from './TextField.vue';
+
+/** A number with its unit; the arrow keys step it (Shift: ten steps at once). */
+const props = defineProps<{
+  label: string;
+  unit: string;
+  min: number;
+  max: number;
+  step: number;
+  tip: string;
+  /** Fractions are refused. */
+  whole?: boolean;
+  disabled?: boolean;
+  hideLabel?: boolean;
+}>();
+const model = defineModel<number>({ required: true });
+
+const text = ref('');
+const shown = (value: number): string => String(Number(value.toFixed(3)));
+watch(
+  model,
+  (value) => {
+    text.value = shown(value);
+  },
+  { immediate: true },
+);
+
+const typed = computed(() => numberInField(text.value, props.unit) ?? Number.NaN);
+const problem = computed(() => {
+  const isNumber = !props.whole || Number.isInteger(typed.value);
+  if (isNumber && typed.value >= props.min && typed.value <= props.max) return '';
+  const unit = props.unit === '' ? '' : ` ${props.unit}`;
+  return `A ${props.whole ? 'whole number' : 'number'} from ${props.min} to ${props.max}${unit}, please.`;
+});
+
+function take(): void {
+  // The text is rounded: leaving a field unedited must change nothing.
+  if (problem.value !== '' || text.value === shown(model.value)) return;
+  const value = typed.value;
+  if (value !== model.value) model.value = value;
+  text.value = shown(value);
+}
+
+function giveUp(): void {
+  text.value = shown(model.value);
+}
+
+function nudge(event: KeyboardEvent, direction: 1 | -1): void {
+  event.preventDefault();
+  const by = direction * props.step * (event.shiftKey ? 10 : 1);
+  text.value = shown(Math.min(props.max, Math.max(props.min, model.value + by)));
+  take();
+}
+</script>
+
+<template>
+  <TextField
+    v-model="text"
+    :label="label"
+    :unit="unit"
+    :tip="tip"
+    :problem="problem"
+    inputmode="decimal"
+    :disabled="disabled"
+    :hide-label="hideLabel"
+    @take="take"
+    @give-up="giveUp"
+    @nudge="nudge"
+  />
+</template>
