@@ -23,6 +23,7 @@ import { SIMULATOR_POOL } from '../lab/simulation/simulatorPool';
 import { viewTrace } from '../lab/safety/viewTrace';
 import { scenariosFolderFor } from '../lab/scenario/library';
 import type { Spawner } from '../lab/spawn/spawner';
+import { exportSweepCell } from '../lab/sweep/exportCell';
 import {
   deleteSweep,
   exportSweep,
@@ -46,10 +47,17 @@ import type { LabBackend } from './labService';
 import { startScratchCluster } from './cluster/scratchCluster';
 import { scenarioBackend } from './cluster/scenarioCluster';
 import { SweepMachines } from './jobs/sweepMachines';
+import { settingsFile } from './preferences/settingsFile';
 import { VERSION } from './version';
 
 const makeReport: MakeReport = async (folder, runId) =>
   runReportPage(await readRunReport(folder, runId, predict));
+
+/** A cell has no record of its machine's delays, so it is not compared with a simulation. */
+const makeCellReport: MakeReport = async (folder, runId) =>
+  runReportPage(
+    await readRunReport(folder, runId, (request, running) => predict({ ...request, elections: 0 }, running)),
+  );
 
 const makeSweepReport: MakeSweepReport = async (folder, sweepId) =>
   sweepReportPage(await readSweepReport(folder, sweepId));
@@ -72,8 +80,15 @@ export function labBackend({ host, spawner, runsFolder, scenariosFolder }: LabOp
   const sweepsFolder = sweepsFolderFor(runsFolder);
   const machines = new SweepMachines();
   const advisor = new Advisor();
+  /** Settles when the predictions that were requested so far have ended. Real nodes are not timed before that. */
+  let predicting: Promise<unknown> = Promise.resolve();
+  const tracked = <T>(prediction: Promise<T>): Promise<T> => {
+    predicting = Promise.allSettled([predicting, prediction]).then(() => undefined);
+    return prediction;
+  };
   return {
     files,
+    preferences: settingsFile(runsFolder),
     hello: {
       version: VERSION,
       host,
@@ -99,6 +114,7 @@ export function labBackend({ host, spawner, runsFolder, scenariosFolder }: LabOp
         measure: async ({ cluster, signal, onProgress }) => {
           underWay.add(recorder.runId);
           try {
+            await predicting;
             return await runOnLiveCluster(cluster, experiment, { recorder, signal, onProgress, traces });
           } finally {
             underWay.delete(recorder.runId);
@@ -106,10 +122,11 @@ export function labBackend({ host, spawner, runsFolder, scenariosFolder }: LabOp
         },
       };
     },
-    predict,
+    predict: (request, running) => tracked(predict(request, running)),
     scenarios: scenarioBackend(spawner, { shipped: scenariosFolder, own: scenariosFolderFor(runsFolder) }),
     sweeps: {
       create: async (sweep) => {
+        if (sweep.base.engine === 'processes') await predicting;
         const { systemVersion } = await membersFor(sweep.base, spawner);
         return machines.open(await SweepLog.create(sweepsFolder, sweep, VERSION, systemVersion), spawner);
       },
@@ -169,7 +186,7 @@ export function labBackend({ host, spawner, runsFolder, scenariosFolder }: LabOp
       compareRuns: (request) => compareRuns(runsFolder, request),
       ...REFERENCES,
       traceTrial: (request) => traceTrial({ runs: runsFolder, sweeps: sweepsFolder }, request),
-      agreement: async (runId) => agreementOnDisk(runsFolder, runId, predict),
+      agreement: (runId) => tracked(agreementOnDisk(runsFolder, runId, predict)),
       exportRun: async (request) => files.offer(await exportRun(runsFolder, request, makeReport)),
       exportComparison: async (request) => files.offer(await exportComparison(runsFolder, request, VERSION)),
       restoreSweep: (undoToken) => restoreSweep(sweepsFolder, undoToken),
@@ -178,6 +195,8 @@ export function labBackend({ host, spawner, runsFolder, scenariosFolder }: LabOp
       sweepQueueAddress: () => Promise.resolve(machines.queue),
       listSweeps: () => listSweeps(sweepsFolder),
       loadSweepCell: (request) => loadSweepCell(sweepsFolder, request),
+      exportSweepCell: async (request) =>
+        files.offer(await exportSweepCell(sweepsFolder, request, makeCellReport)),
       exportSweep: async (request) => files.offer(await exportSweep(sweepsFolder, request, makeSweepReport)),
     },
   };

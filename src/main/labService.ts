@@ -1,19 +1,24 @@
+import { messageOf } from '../shared/basics/errors';
 import type { Action } from '../shared/cluster/action';
 import type { ClientCommand, CommandOutcome } from '../shared/cluster/clientCommand';
 import type { EntryHolders } from '../shared/cluster/logView';
 import type { Hello, LabApi, WindowApi } from '../shared/contract/contract';
 import type { Prediction, PredictRequest } from '../shared/predict/prediction';
 import type { Experiment } from '../shared/experiment/experiment';
+import { DEFAULT_CONDITIONS } from '../shared/experiment/conditions';
 import { ownConditionsOf } from '../shared/experiment/ownConditions';
-import { DEFAULT_SETTINGS, type ClusterSettings, type Retune } from '../shared/cluster/settings';
+import { FIRST_SETTINGS, type Retune } from '../shared/cluster/settings';
 import type { WantedCluster } from '../shared/cluster/wantedCluster';
 import type { SafetyReport } from '../shared/safety/safetyReport';
 import { monotonicMs } from '../shared/basics/time';
-import { ClusterHost } from './cluster/clusterHost';
+import { ClusterHost, type ClusterBackend } from './cluster/clusterHost';
+import { ManualElections } from './cluster/manualElections';
+import type { PreferenceStorage } from './preferences/settingsFile';
+import { StoredPreferences } from './preferences/storedPreferences';
 import type { FileOffers } from './windows/fileOffers';
 import type { FrameSource } from './windows/frames';
 import { runningCluster, type RunningCluster } from '../lab/predict/machineModel';
-import type { LiveCluster, StartedCluster } from './cluster/liveCluster';
+import type { LiveCluster } from './cluster/liveCluster';
 import { MeasurementJob, type OpenedRun } from './jobs/measurementJob';
 import { Figure16Job, type MeasureFigure16 } from './jobs/figure16Job';
 import { JobQueue } from './jobs/jobQueue';
@@ -22,23 +27,10 @@ import { OpenScenario, type ScenarioBackend } from './cluster/openScenario';
 import { SweepJobs, type SweepStorage } from './jobs/sweepJobs';
 import { Windows } from './windows/windows';
 
-/** What a new window finds running: the paper's range with enough delay that split votes can be seen. */
-export const FIRST_SETTINGS: ClusterSettings = {
-  ...DEFAULT_SETTINGS,
-  latency: { kind: 'fixed', ms: 15 },
-  clientLoadPerSecond: 20,
-};
-
 /** What does the work behind the contract: clusters, threads and the disk. */
-export interface LabBackend<C extends LiveCluster> {
+export interface LabBackend<C extends LiveCluster> extends ClusterBackend<C> {
   readonly hello: Hello;
-  /**
-   * Finds what a cluster takes, and answers what starts it.
-   * @throws LabError `unsupported` that says how to get the system's program, or `bad-argument` for settings it refuses
-   */
-  prepareCluster(wanted: WantedCluster): Promise<() => Promise<StartedCluster<C>>>;
-  /** Does to the cluster what a person asks for. @throws LabError for what cannot be done now */
-  act(cluster: C, action: Action): Promise<void>;
+  readonly preferences: PreferenceStorage;
   /** Follows a person's command to its end. */
   command(cluster: C, command: ClientCommand): Promise<CommandOutcome>;
   openRun(experiment: Experiment): Promise<OpenedRun<C>>;
@@ -62,6 +54,7 @@ type LiveCalls = Pick<
   | 'stopCluster'
   | 'retune'
   | 'act'
+  | 'manualElections'
   | 'safetyReport'
   | 'command'
   | 'entryHolders'
@@ -75,6 +68,7 @@ export type LabFeatures = Omit<
   LabApi,
   | keyof LiveCalls
   | keyof WindowCalls
+  | keyof StoredPreferences['calls']
   | keyof OpenScenario<unknown>['calls']
   | keyof MeasurementJob<LiveCluster>['calls']
   | keyof SweepJobs['calls']
@@ -93,6 +87,11 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   private readonly measurement: MeasurementJob<C>;
   private readonly sweeps: SweepJobs;
   private readonly figure16: Figure16Job;
+  private readonly preferences: StoredPreferences;
+  private readonly elections = new ManualElections(() =>
+    this.jobs.isMeasuring || this.scenario.progress !== null ? null : (this.live.cluster?.snapshot() ?? null),
+  );
+  private firstStart: Promise<void> | null = null;
   private started = false;
 
   /** What is the same for all windows. */
@@ -101,8 +100,14 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
 
   constructor(private readonly backend: LabBackend<C>) {
     this.files = backend.files;
-    this.live = new ClusterHost((wanted) => backend.prepareCluster(wanted), this.windows);
-    this.jobs = new JobQueue((processes) => this.live.makeRoom(processes));
+    this.preferences = new StoredPreferences(backend.preferences, (message) => {
+      this.windows.alert(message);
+    });
+    this.live = new ClusterHost(backend, this.windows, this.elections);
+    this.jobs = new JobQueue(async (processes) => {
+      await this.firstStart;
+      return this.live.makeRoom(processes);
+    });
     this.scenario = new OpenScenario(backend.scenarios, this.live, (wish) => {
       this.jobs.requireCluster(wish);
     });
@@ -133,6 +138,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     this.figure16 = new Figure16Job(this.jobs, backend.measureFigure16);
     this.api = {
       ...backend.features,
+      ...this.preferences.calls,
       ...this.scenario.calls,
       ...this.measurement.calls,
       ...this.sweeps.calls,
@@ -142,6 +148,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
       stopCluster: () => this.stopCluster(),
       retune: (change) => this.retune(change),
       act: (action) => this.act(action),
+      manualElections: () => this.manualElections(),
       safetyReport: () => this.safetyReport(),
       command: (command) => this.command(command),
       entryHolders: (index) => this.entryHolders(index),
@@ -155,7 +162,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
       cells: this.sweeps.cells,
     });
     this.live.watch();
-    if (!this.started) void this.startCluster(FIRST_SETTINGS).catch(() => undefined);
+    if (!this.started) this.firstStart ??= this.startFirstCluster().catch(() => undefined);
     return {
       api: {
         ...this.api,
@@ -179,6 +186,25 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     this.jobs.requireCluster('start a cluster');
     this.started = true;
     await this.live.launch(wanted);
+    this.rememberCluster();
+  }
+
+  private async startFirstCluster(): Promise<void> {
+    const { cluster } = await this.preferences.read();
+    if (this.started) return;
+    this.started = true;
+    try {
+      await this.live.launch(cluster ?? FIRST_SETTINGS);
+    } catch (error) {
+      if (cluster === undefined) throw error;
+      this.windows.alert(`The saved cluster did not start, so the defaults are used. ${messageOf(error)}`);
+      await this.live.launch(FIRST_SETTINGS);
+    }
+  }
+
+  private rememberCluster(): void {
+    const cluster = this.live.usual;
+    if (cluster !== null) void this.preferences.remember({ cluster });
   }
 
   async stopCluster(): Promise<void> {
@@ -188,12 +214,20 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
 
   async retune(change: Retune): Promise<void> {
     this.jobs.requireCluster('retune');
+    this.scenario.requireNone('retune');
     await this.live.change((cluster) => cluster.retune(change));
+    this.rememberCluster();
   }
 
   async act(action: Action): Promise<void> {
     this.jobs.requireCluster('disturb the cluster');
+    const nodes = this.live.usual?.nodes;
     await this.live.change((cluster) => this.backend.act(cluster, action));
+    if (this.live.usual?.nodes !== nodes) this.rememberCluster();
+  }
+
+  async manualElections(): Promise<ManualElections['list']> {
+    return Promise.resolve(this.elections.list);
   }
 
   async safetyReport(): Promise<SafetyReport | null> {
@@ -209,15 +243,20 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     return this.live.change((cluster) => this.backend.command(cluster, command));
   }
 
-  async predict(request: PredictRequest): Promise<Prediction> {
+  async predict(wanted: PredictRequest): Promise<Prediction> {
+    const request = this.jobs.isMeasuring ? { ...wanted, elections: 0 } : wanted;
     const { cluster } = this.live;
-    if (cluster === null) return this.backend.predict(request, null);
+    // The delays of one system's members say nothing about another's.
+    if (cluster === null || cluster.system !== request.system) return this.backend.predict(request, null);
     // What a measurement does to the cluster is not of its conditions.
     const conditions =
       this.measurement.latest?.running === true
         ? this.measurement.latest.progress.experiment.conditions
         : ownConditionsOf(cluster.snapshot());
-    return this.backend.predict(request, runningCluster(cluster.settings, cluster.machine, conditions));
+    // Another durability takes a new cluster, which starts without faults.
+    const kept =
+      request.settings.durability === cluster.settings.durability ? conditions : DEFAULT_CONDITIONS;
+    return this.backend.predict(request, runningCluster(cluster.settings, cluster.machine, kept));
   }
 
   /** Ends all that is measured (what is done is kept), the cluster and all frames. */
@@ -227,6 +266,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     this.windows.stop();
     await this.jobs.close();
     await this.live.end();
+    await this.preferences.flush();
     await this.backend.close();
   }
 
@@ -243,6 +283,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
       measure: this.measurement.latest?.progress ?? null,
       sweep: this.sweeps.sweep,
       sweepQueue: this.jobs.queue,
+      manualElections: this.elections.count,
     };
   }
 }

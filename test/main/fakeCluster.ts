@@ -14,11 +14,12 @@ import type { CommandOutcome } from '../../src/shared/cluster/clientCommand';
 import type { LogRange } from '../../src/shared/cluster/logView';
 import type { ClusterSnapshot } from '../../src/shared/cluster/clusterSnapshot';
 import { ClusterSafety } from '../../src/lab/safety/clusterSafety';
-import type { Prediction } from '../../src/shared/predict/prediction';
+import type { Prediction, PredictRequest } from '../../src/shared/predict/prediction';
 import type { RunSummary } from '../../src/shared/results/runStatistics';
 import { summarise } from '../../src/lab/trial/summary';
 import type { ClusterSettings, Retune } from '../../src/shared/cluster/settings';
 import type { WantedCluster } from '../../src/shared/cluster/wantedCluster';
+import { memoryStorage } from './memoryStorage';
 
 /** A cluster that does what it is told and nothing more. */
 export class FakeCluster implements LiveCluster {
@@ -36,7 +37,7 @@ export class FakeCluster implements LiveCluster {
   stopped = false;
 
   constructor(
-    readonly settings: ClusterSettings,
+    public settings: ClusterSettings,
     readonly system: WantedCluster['system'],
   ) {}
 
@@ -88,6 +89,7 @@ export class FakeCluster implements LiveCluster {
 
   async retune(change: Retune): Promise<void> {
     this.retunes.push(change);
+    this.settings = Object.assign({ ...this.settings }, change);
     return Promise.resolve();
   }
 
@@ -172,7 +174,9 @@ export class FakeBackend implements LabBackend<FakeCluster> {
     });
   }
 
-  async predict(_request: unknown, measured: unknown): Promise<Prediction> {
+  simulatedElections = 0;
+  async predict(request: PredictRequest, measured: unknown): Promise<Prediction> {
+    this.simulatedElections += request.elections;
     this.predictedFor.push(measured);
     return Promise.resolve({
       theory: { splitProbability: null, meanDowntimeMs: null, floorMs: null },
@@ -219,6 +223,7 @@ export class FakeBackend implements LabBackend<FakeCluster> {
   }
 
   measureFigure16: LabBackend<FakeCluster>['measureFigure16'] = () => Promise.reject(new Error('not here'));
+  preferences = memoryStorage();
   readonly files = new FileOffers();
   readonly features: LabFeatures = {
     advise: () => Promise.reject(new Error('no advice')),
@@ -242,6 +247,7 @@ export class FakeBackend implements LabBackend<FakeCluster> {
     listSweeps: () => Promise.resolve([]),
     restoreSweep: () => Promise.reject(new Error('no sweep')),
     loadSweepCell: () => Promise.reject(new Error('no sweep')),
+    exportSweepCell: () => Promise.reject(new Error('no sweep')),
     exportSweep: () => Promise.reject(new Error('no sweep')),
     reproduceFigure16: () => Promise.reject(new Error('not here')),
     reproduceThesisWan: () => Promise.reject(new Error('not here')),

@@ -41,6 +41,30 @@ export class FakeLab implements HostedLab, LabApi {
     return Promise.resolve();
   }
 
+  async preferences(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
+  async remember(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
+  async savePreset(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
+  async deletePreset(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
+  async manualElections(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
+  async exportSweepCell(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
   async command(): Promise<never> {
     return Promise.reject(new Error('not here'));
   }

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { FIRST_SETTINGS, LabService } from '../../src/main/labService';
+import { LabService } from '../../src/main/labService';
 import { nextTraceEvery } from '../../src/main/cluster/liveCluster';
 import { serverIds } from '../../src/shared/basics/ids';
 import type { NodeSnapshot } from '../../src/shared/cluster/clusterSnapshot';
@@ -8,7 +8,7 @@ import type { LabFrame } from '../../src/shared/contract/contract';
 import type { MeasurementProgress } from '../../src/shared/contract/measurement';
 import type { Connection } from '../../src/main/windows/rpc';
 import { summarise } from '../../src/lab/trial/summary';
-import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
+import { DEFAULT_SETTINGS, FIRST_SETTINGS } from '../../src/shared/cluster/settings';
 import { FakeBackend, type FakeCluster } from './fakeCluster';
 import { FakeSweepStorage, sweepOf } from './fakeSweepStorage';
 import { trialRecord } from './trialRecord';
@@ -496,4 +496,45 @@ describe('Figure 16 on real nodes', () => {
     await expect(lab.api.measureFigure16(LINES)).rejects.toThrow(/A measurement is running/);
     expect(backend.clusters.map(({ stopped }) => stopped)).toEqual([false]);
   });
+});
+
+describe('after a restart', () => {
+  async function restart(): Promise<LabFrame[]> {
+    await lab.close();
+    lab = new LabService(backend);
+    const { frames } = open();
+    await pass(100);
+    return frames;
+  }
+
+  it('the cluster has the user’s last settings, not those of a scenario, which cannot be retuned', async () => {
+    await lab.startCluster({ ...DEFAULT_SETTINGS, nodes: 7 });
+    await lab.retune({ electionTimeoutMaxMs: 222 });
+    await lab.api.openScenario({ id: 'any' });
+    await expect(lab.retune({ heartbeatMs: 10 })).rejects.toThrow('A scenario is open: leave it to retune.');
+    expect((await restart()).at(-1)!.cluster!.settings).toEqual({
+      ...DEFAULT_SETTINGS,
+      nodes: 7,
+      electionTimeoutMaxMs: 222,
+    });
+  });
+
+  it('a saved system that is no longer installed gives the defaults and a message', async () => {
+    await lab.startCluster({ ...DEFAULT_SETTINGS, system: 'etcd' });
+    backend.missing = 'etcd';
+    const frames = await restart();
+    expect(frames.at(-1)!.cluster!.settings).toEqual(FIRST_SETTINGS);
+    expect(frames.flatMap(({ events }) => events)).toMatchObject([
+      { alert: true, text: 'The saved cluster did not start, so the defaults are used. etcd was not found' },
+    ]);
+  });
+});
+
+it('no window can have elections simulated during a measurement', async () => {
+  const request = { settings: DEFAULT_SETTINGS, elections: 100, seed: 1 };
+  await lab.startCluster(DEFAULT_SETTINGS);
+  await lab.predict(request);
+  await lab.api.measure(REQUEST);
+  await lab.predict(request);
+  expect(backend.simulatedElections).toBe(100);
 });

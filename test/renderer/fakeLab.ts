@@ -43,6 +43,10 @@ import type { ScenarioChoice, ScenarioList } from '../../src/shared/scenario/sce
 import type { TrialTrace } from '../../src/shared/results/trace';
 import type { TraceRequest } from '../../src/shared/contract/calls';
 import { trialWith } from '../lab/trial/trials';
+import type { ManualElection } from '../../src/shared/cluster/manualElection';
+import type { PreferenceStorage } from '../../src/main/preferences/settingsFile';
+import { StoredPreferences } from '../../src/main/preferences/storedPreferences';
+import { memoryStorage } from '../main/memoryStorage';
 import { fakeAdvice } from './fakeAdvice';
 import { FakeCluster } from './fakeCluster';
 import { FakeScenarios } from './fakeScenarios';
@@ -55,6 +59,7 @@ export interface FakeOptions {
   readonly startMs?: number;
   /** Those that are on its disk already. */
   readonly runs?: FakeLab['runs'];
+  readonly storage?: PreferenceStorage;
 }
 
 interface Measuring {
@@ -102,10 +107,15 @@ export class FakeLab implements LabApi {
   #waiting: (() => boolean)[] = [];
   #startMs: number;
   readonly #seed: number;
+  readonly #stored: StoredPreferences;
+  readonly manual: ManualElection[] = [];
 
   constructor(options: FakeOptions = {}) {
     this.#startMs = options.startMs ?? 5000;
     this.#seed = options.seed ?? 1;
+    this.#stored = new StoredPreferences(options.storage ?? memoryStorage(), (message) => {
+      throw new Error(message);
+    });
     this.runs.push(...(options.runs ?? []));
     this.cluster = new FakeCluster({ ...DEFAULT_SETTINGS, ...options.settings }, this.#seed, this.#startMs);
   }
@@ -177,6 +187,7 @@ export class FakeLab implements LabApi {
       measure,
       sweep: this.sweeps.progress(),
       sweepQueue: this.sweeps.queue,
+      manualElections: this.manual.length,
       coalesced: this.#coalesced,
     };
     this.#coalesced = 0;
@@ -192,6 +203,12 @@ export class FakeLab implements LabApi {
       runsFolder: '/home/ada/raft-lab/runs',
     });
   }
+
+  readonly preferences: LabApi['preferences'] = () => this.#stored.calls.preferences();
+  readonly remember: LabApi['remember'] = (sections) => this.#stored.calls.remember(sections);
+  readonly savePreset: LabApi['savePreset'] = (preset) => this.#stored.calls.savePreset(preset);
+  readonly deletePreset: LabApi['deletePreset'] = (name) => this.#stored.calls.deletePreset(name);
+  readonly manualElections: LabApi['manualElections'] = () => Promise.resolve([...this.manual]);
 
   listScenarios(): Promise<ScenarioList> {
     return Promise.resolve(this.scenarios.list);
@@ -222,6 +239,7 @@ export class FakeLab implements LabApi {
     const { system, ...settings } = wanted;
     this.cluster = new FakeCluster(settings, this.#seed, this.nowMs, system);
     this.#measuring = null;
+    this.scenarios.progress = null;
     return Promise.resolve();
   }
 
@@ -304,6 +322,7 @@ export class FakeLab implements LabApi {
       runId,
       experiment: experimentSchema.parse({
         ...request,
+        system: this.cluster.snapshot().system,
         cluster: this.cluster.settings,
         conditions: ownConditionsOf(this.cluster.snapshot()),
         concurrency: 1,
@@ -594,7 +613,14 @@ export class FakeLab implements LabApi {
   readonly relabelSweep: LabApi['relabelSweep'] = (change) => this.sweeps.relabelSweep(change);
   readonly deleteSweep: LabApi['deleteSweep'] = (sweepId) => this.sweeps.deleteSweep(sweepId);
   readonly restoreSweep: LabApi['restoreSweep'] = (undoToken) => this.sweeps.restoreSweep(undoToken);
-  readonly exportSweep: LabApi['exportSweep'] = (request) => this.sweeps.exportSweep(request);
+  readonly exportSweep: LabApi['exportSweep'] = (request) => {
+    this.calls.push({ name: 'exportSweep', argument: request });
+    return this.sweeps.exportSweep(request);
+  };
+  readonly exportSweepCell: LabApi['exportSweepCell'] = (request) => {
+    this.calls.push({ name: 'exportSweepCell', argument: request });
+    return this.sweeps.exportSweepCell(request);
+  };
 
   #progress(): MeasurementProgress | null {
     const m = this.#measuring;

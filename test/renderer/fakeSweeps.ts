@@ -158,6 +158,11 @@ export class FakeSweeps implements Pick<
     });
   }
 
+  exportSweepCell({ cell }: SweepCellRequest): Promise<FileOffer> {
+    const fileName = `cell-${cell}.csv`;
+    return Promise.resolve({ fileName, mimeType: 'text/csv', path: `${OFFER_PATH}1/${fileName}`, rows: 4 });
+  }
+
   exportSweep({ kind }: SweepExportRequest): Promise<FileOffer> {
     const fileName = kind === 'sweep' ? 'sweep.yaml' : `${kind}.csv`;
     return Promise.resolve({ fileName, mimeType: 'text/csv', path: `${OFFER_PATH}1/${fileName}`, rows: 4 });

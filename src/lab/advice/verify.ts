@@ -9,7 +9,7 @@ import {
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { simulateTrials } from '../simulation/simulateTrials';
 import { wilson } from '../../shared/basics/proportion';
-import { ascending, quantile, quantileInterval } from '../statistics/quantile';
+import { ascending, quantile, quantileInterval } from '../../shared/basics/quantile';
 import { crashExperiment, WidthSample } from './crashes';
 
 export interface VerifyBudget {

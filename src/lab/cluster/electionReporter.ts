@@ -128,7 +128,7 @@ export class ElectionReporter {
           election(atMs, node, `${who} stands for election in term ${fact.term}${reasonToStand(fact)}`),
         ];
       case 'leader':
-        return [election(atMs, node, this.#won(atMs, node, fact.term))];
+        return [this.#won(atMs, node, fact.term)];
       case 'follower':
         this.#steppedDown(atMs, node);
         return fact.reason === 'quorumLost'
@@ -144,16 +144,19 @@ export class ElectionReporter {
     if (lost?.leader === node && atMs >= lost.atMs && atMs < lost.untilMs) lost.deposed = true;
   }
 
-  #won(atMs: number, node: NodeId, term: Term): string {
+  #won(atMs: number, node: NodeId, term: Term): NewEvent {
     const held = this.#election(term);
     held.leader = node;
     this.#supersede(term, atMs);
     const votes = held.counted.get(node) ?? 1;
     const lost = this.#leaderLoss;
     this.#leaderLoss = null;
-    const isBecause = lost !== null && (lost.deposed || atMs < lost.untilMs);
-    const late = isBecause ? `, ${duration(atMs - lost.atMs)} after ${lost.what}` : '';
-    return `${nodeLetter(node)} elected in term ${term} with ${votes} of ${this.#voters()} votes${late}`;
+    const text = `${nodeLetter(node)} elected in term ${term} with ${votes} of ${this.#voters()} votes`;
+    if (lost === null || (!lost.deposed && atMs >= lost.untilMs)) return election(atMs, node, text);
+    return {
+      ...election(atMs, node, `${text}, ${duration(atMs - lost.atMs)} after ${lost.what}`),
+      failover: { cause: lost.what.replace(/^the /, ''), faultMs: lost.atMs, leader: node, term },
+    };
   }
 
   #voteCounted(term: Term, candidate: NodeId, voter: NodeId): void {

@@ -17,7 +17,7 @@ import { medianDifference, proportionDifference, type CensoredSamples } from '..
 import { dkwHalfWidth } from '../statistics/ecdf';
 import { kolmogorovSmirnov } from '../statistics/kolmogorovSmirnov';
 import { rateRatio } from '../statistics/rateRatio';
-import { ascending, innerQuantile, quantileInterval } from '../statistics/quantile';
+import { ascending, innerQuantile, quantileInterval } from '../../shared/basics/quantile';
 import { differenceInWords, haveLikeDowntimes } from './differenceInWords';
 
 const STEPS = 400;

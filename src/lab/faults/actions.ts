@@ -1,6 +1,7 @@
 import type { Action } from '../../shared/cluster/action';
 import { LabError, unreachable } from '../../shared/basics/errors';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
+import { monotonicMs } from '../../shared/basics/time';
 import { whyNotDone } from '../../shared/systems/measured';
 import type { Cluster } from '../cluster/cluster';
 import { NOBODY_LEADS, sendCommand } from '../cluster/sendCommand';
@@ -82,6 +83,7 @@ export async function perform(cluster: Cluster, action: Action): Promise<void> {
         text: `${nodeLetter(action.node)} is asked to stand for election`,
         marker: null,
       });
+      expectElection(cluster, 'the election request');
       cluster.members.send(action.node, { type: 'campaign' });
       return;
     case 'transfer':
@@ -126,7 +128,17 @@ function transfer(cluster: Cluster, to: NodeId): void {
   requireVoter(cluster, to);
   const leader = requireLeader(cluster);
   if (leader === to) throw new LabError('bad-argument', `${nodeLetter(to)} is the leader already.`);
+  expectElection(cluster, 'the transfer request');
   cluster.members.send(leader, { type: 'transfer', target: to });
+}
+
+/** Attributes the next election to a request, unless the leader outlasts it by an election timeout. */
+function expectElection(cluster: Cluster, what: string): void {
+  const { leader } = cluster.members;
+  if (leader === null || !cluster.reachesMajority(leader)) return;
+  const nowMs = monotonicMs();
+  cluster.elections.leaderLost(nowMs, what, leader);
+  cluster.leaderBack(leader, nowMs);
 }
 
 async function propose(cluster: Cluster, { key, value }: { key: string; value: string }): Promise<void> {

@@ -16,7 +16,7 @@ import { openRun } from '../runs/openRun';
 import type { ExperimentFile } from '../runs/runFiles';
 import { bootstrapMean } from '../statistics/bootstrap';
 import { dkwHalfWidth } from '../statistics/ecdf';
-import { ascending, quantileInterval } from '../statistics/quantile';
+import { ascending, quantileInterval } from '../../shared/basics/quantile';
 import { summarise } from '../trial/summary';
 
 /** All that the report of a run says, before it is put into words. */

@@ -8,7 +8,7 @@ import { IDEAL, type Environment } from '../../shared/experiment/environment';
 import { experimentSchema, type Engine, type Experiment } from '../../shared/experiment/experiment';
 import { DEFAULT_SETTINGS } from '../../shared/cluster/settings';
 import { shareAtOrBelow } from '../statistics/ecdf';
-import { quantile } from '../statistics/quantile';
+import { quantile } from '../../shared/basics/quantile';
 import type { SortedSamples } from '../statistics/sortedSamples';
 
 /**

@@ -10,11 +10,12 @@ import { cannotWrite } from './folder';
 export async function writeWhole(
   path: string,
   content: string | readonly (string | Uint8Array)[],
+  mode = 0o666,
 ): Promise<void> {
   // A name of its own: a window and a terminal may write at once.
   const part = `${path}.${randomUUID()}.part`;
   try {
-    await writeFile(part, content);
+    await writeFile(part, content, { mode });
     await rename(part, path);
   } catch (error) {
     // Half a file on a full disk takes the room that the rest needs.

@@ -2,7 +2,7 @@ import type { Agreement, QuantileComparison, Verdict } from '../../shared/predic
 import type { Proportion } from '../../shared/basics/estimates';
 import { percentTick } from '../../shared/basics/format';
 import { kolmogorovSmirnov } from './kolmogorovSmirnov';
-import { ascending, quantile, quantileInterval } from './quantile';
+import { ascending, quantile, quantileInterval } from '../../shared/basics/quantile';
 
 /** Downtimes of trials. */
 export interface Downtimes {

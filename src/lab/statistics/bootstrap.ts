@@ -1,7 +1,7 @@
 import { mean, sampleStandardDeviation } from 'simple-statistics';
 import { seededRandom } from '../../node/random';
 import { Z_95 } from '../../shared/basics/proportion';
-import { ascending, quantile } from './quantile';
+import { ascending, quantile } from '../../shared/basics/quantile';
 
 const RESAMPLES = 1000;
 /** From here on the mean is as good as normal, and resampling would only cost time. */

@@ -1,6 +1,6 @@
 import { seededRandom, type Random } from '../../node/random';
 import type { Proportion } from '../../shared/basics/estimates';
-import { ascending, isInnerQuantile, quantile } from './quantile';
+import { ascending, isInnerQuantile, quantile } from '../../shared/basics/quantile';
 
 /** Later − earlier, with its 95% interval; null where the samples are too few. */
 export interface Difference {

@@ -1,4 +1,4 @@
-import type { Ascending } from './quantile';
+import type { Ascending } from '../../shared/basics/quantile';
 
 /**
  * The share of samples at or below `x`: the empirical distribution function. Capped trials count as above every x.

@@ -7,7 +7,7 @@ import { sweepMachineSchema, type SweepMachine } from '../../shared/sweep/machin
 import { formatJson, readJson } from '../runs/jsonFile';
 import { loadTrials } from '../runs/library';
 import { writeWhole } from '../runs/wholeFile';
-import { ascending, quantile } from '../statistics/quantile';
+import { ascending, quantile } from '../../shared/basics/quantile';
 import { stratifiedRanks } from '../statistics/stratifiedRanks';
 import { cellRunId, CELLS_FOLDER, SWEEP_FILES } from './sweepFiles';
 

@@ -1,6 +1,6 @@
 import type { Acknowledgement } from '../cluster/clusterEvents';
 import type { TrialRecord } from '../../shared/results/trialRecord';
-import { ascending, quantile } from '../statistics/quantile';
+import { ascending, quantile } from '../../shared/basics/quantile';
 import { commitMsCounts } from './commitLatencies';
 
 /**

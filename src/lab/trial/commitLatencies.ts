@@ -1,5 +1,5 @@
 import { niceStep } from '../../shared/basics/histogram';
-import type { Ascending } from '../statistics/quantile';
+import type { Ascending } from '../../shared/basics/quantile';
 
 /** Latencies are rounded to this share of themselves, but not finer than `FINEST_MS`. */
 const SHARE = 0.01;

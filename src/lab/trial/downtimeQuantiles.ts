@@ -1,6 +1,6 @@
 import type { DowntimeQuantiles } from '../../shared/results/runStatistics';
 import type { DowntimeIntervals, QuantileInterval } from '../../shared/basics/estimates';
-import { innerQuantile, quantile, quantileInterval } from '../statistics/quantile';
+import { innerQuantile, quantile, quantileInterval } from '../../shared/basics/quantile';
 import type { SortedSamples } from '../statistics/sortedSamples';
 
 /** @param capped trials that reached their time cap: their downtimes are longer than all of these */

@@ -7,7 +7,7 @@ import {
 } from '../../shared/results/trialRecord';
 import { wilson } from '../../shared/basics/proportion';
 import { poissonInterval } from '../statistics/poisson';
-import { innerQuantile } from '../statistics/quantile';
+import { innerQuantile } from '../../shared/basics/quantile';
 import { SortedSamples } from '../statistics/sortedSamples';
 import { CommitLatencies } from './commitLatencies';
 import { downtimeQuantiles } from './downtimeQuantiles';

@@ -1,7 +1,21 @@
 import { LabError, messageOf } from '../../shared/basics/errors';
+import type { Action } from '../../shared/cluster/action';
 import type { WantedCluster } from '../../shared/cluster/wantedCluster';
+import { actionsFor } from '../../shared/experiment/conditionActions';
+import { ownConditionsOf } from '../../shared/experiment/ownConditions';
+import type { ManualElections } from './manualElections';
 import { WatchedCluster, type LiveCluster, type StartedCluster } from './liveCluster';
 import type { Windows } from '../windows/windows';
+
+export interface ClusterBackend<C> {
+  /**
+   * Finds what a cluster takes, and answers what starts it.
+   * @throws LabError `unsupported` that says how to get the system's program, or `bad-argument` for settings it refuses
+   */
+  prepareCluster(wanted: WantedCluster): Promise<() => Promise<StartedCluster<C>>>;
+  /** Does to the cluster what a person asks for. @throws LabError for what cannot be done now */
+  act(cluster: C, action: Action): Promise<void>;
+}
 
 const nothingToGiveBack = (): Promise<void> => Promise.resolve();
 
@@ -15,8 +29,9 @@ export class ClusterHost<C extends LiveCluster> {
   private closed = false;
 
   constructor(
-    private readonly prepare: (wanted: WantedCluster) => Promise<() => Promise<StartedCluster<C>>>,
+    private readonly backend: ClusterBackend<C>,
     private readonly windows: Windows,
+    private readonly elections: ManualElections,
   ) {}
 
   /** Null when none runs. */
@@ -59,7 +74,7 @@ export class ClusterHost<C extends LiveCluster> {
 
   /** Ends the one that runs, if any, and starts another. What cannot be started leaves it running. */
   async launch(wanted: WantedCluster): Promise<void> {
-    await this.replace(await this.prepare(wanted), null);
+    await this.replace(await this.backend.prepareCluster(wanted), null);
   }
 
   /** The same for a cluster that a scenario needs. */
@@ -75,7 +90,7 @@ export class ClusterHost<C extends LiveCluster> {
   }
 
   /** What the live cluster is, also while a scenario has its place; null without one. */
-  private get usual(): WantedCluster | null {
+  get usual(): WantedCluster | null {
     if (this.before !== null) return this.before.wanted;
     return this.cluster === null ? null : { ...this.cluster.settings, system: this.cluster.system };
   }
@@ -89,6 +104,7 @@ export class ClusterHost<C extends LiveCluster> {
         this.current = new WatchedCluster(await start(), {
           event: (event) => {
             this.windows.tell(event);
+            this.elections.event(event);
           },
           message: (message) => {
             this.windows.each((feed) => {
@@ -96,6 +112,7 @@ export class ClusterHost<C extends LiveCluster> {
             });
           },
           fact: (fact) => {
+            this.elections.fact(fact);
             this.windows.each((feed) => {
               feed.addFact(fact);
             });
@@ -127,18 +144,25 @@ export class ClusterHost<C extends LiveCluster> {
    * Timed processes need the whole machine, so the live cluster ends first.
    *
    * @param processes which they are, in words: "the nodes of the sweep"
-   * @returns starts one like it
+   * @returns starts one like it, with the same faults
    */
   async makeRoom(processes: string): Promise<() => Promise<void>> {
     // One that is just starting would be in the way, too.
     await this.turn;
     if (this.cluster === null) return nothingToGiveBack;
     const { usual } = this;
+    const faults = this.before === null ? actionsFor(ownConditionsOf(this.cluster.snapshot())) : [];
     this.windows.note(
       `The cluster ends, as ${processes} need the whole machine; one like it starts afterwards`,
     );
     await this.end();
-    return usual === null ? nothingToGiveBack : () => this.launch(usual);
+    if (usual === null) return nothingToGiveBack;
+    return async () => {
+      await this.launch(usual);
+      await this.change(async (cluster) => {
+        for (const fault of faults) await this.backend.act(cluster, fault);
+      });
+    };
   }
 
   private async inTurn(work: () => Promise<void>): Promise<void> {
@@ -152,5 +176,6 @@ export class ClusterHost<C extends LiveCluster> {
     this.current = null;
     this.before = null;
     await ending?.stop();
+    this.elections.reset();
   }
 }

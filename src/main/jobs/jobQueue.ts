@@ -50,6 +50,11 @@ export class JobQueue {
     return this.current?.kind ?? null;
   }
 
+  /** Whether a job times real nodes on this machine, or may be about to. */
+  get isMeasuring(): boolean {
+    return this.current !== null && this.current.needs !== 'nothing';
+  }
+
   /** Could a job begin at once? */
   get isFree(): boolean {
     return this.current === null && this.waiting.length === 0;
@@ -67,7 +72,7 @@ export class JobQueue {
 
   /** @throws LabError `busy` while a job has the live cluster or the machine */
   requireCluster(wish: string): void {
-    if (this.current !== null && this.current.needs !== 'nothing') throw busy(this.current.kind, wish);
+    if (this.current !== null && this.isMeasuring) throw busy(this.current.kind, wish);
   }
 
   /**

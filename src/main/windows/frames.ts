@@ -39,6 +39,7 @@ export interface FrameSource {
     cell(cell: number): SweepCell;
   } | null;
   readonly sweepQueue: readonly string[];
+  readonly manualElections?: number;
 }
 
 /**

@@ -75,6 +75,11 @@ export class Windows {
     this.tell({ atMs: monotonicMs(), kind, node: null, text, marker: null });
   }
 
+  /** A warning that the user must not miss. */
+  alert(text: string): void {
+    this.tell({ atMs: monotonicMs(), kind: 'warning', node: null, text, marker: null, alert: true });
+  }
+
   /** No more frames. */
   stop(): void {
     if (this.timer !== null) clearInterval(this.timer);

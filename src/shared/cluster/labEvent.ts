@@ -12,4 +12,14 @@ export interface LabEvent {
   readonly text: string;
   /** Short label for a marker on the charts ("crash B"); null for none. */
   readonly marker: string | null;
+  /** The user must see it: a window also shows it as a message. */
+  readonly alert?: true;
+  /** On the election of a leader that a fault caused. */
+  readonly failover?: {
+    readonly cause: string;
+    /** On the axis of `atMs`. */
+    readonly faultMs: number;
+    readonly leader: NodeId;
+    readonly term: number;
+  };
 }

@@ -100,6 +100,13 @@ export const DEFAULT_SETTINGS: ClusterSettings = {
   clientLoadPerSecond: 0,
 };
 
+/** The window's defaults: the paper's range with enough delay that split votes can be seen. */
+export const FIRST_SETTINGS: ClusterSettings = {
+  ...DEFAULT_SETTINGS,
+  latency: { kind: 'fixed', ms: 15 },
+  clientLoadPerSecond: 20,
+};
+
 /** Only the timing part of a cluster's settings; candidates draw from the same range. */
 export function timingOf(s: Timing): Timing {
   const { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, preVote, checkQuorum } = s;

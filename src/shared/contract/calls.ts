@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { actionSchema } from '../cluster/action';
 import { clientCommandSchema, type CommandOutcome } from '../cluster/clientCommand';
 import { logRangeSchema, type EntryHolders } from '../cluster/logView';
+import type { ManualElection } from '../cluster/manualElection';
 import { retuneSchema } from '../cluster/settings';
 import { wantedClusterSchema } from '../cluster/wantedCluster';
 import { adviceRequestSchema, type Advice } from '../predict/advice';
@@ -15,7 +16,7 @@ import {
   type ReproducedLine,
   type ThesisWanComparison,
 } from '../reference/reference';
-import { exportRequestSchema, type FileOffer } from '../results/export';
+import { exportKindSchema, exportRequestSchema, type FileOffer } from '../results/export';
 import { comparisonRequestSchema, type Comparison } from '../results/runs/comparison';
 import type { SafetyReport } from '../safety/safetyReport';
 import { traceFileSchema, type TraceView } from '../safety/traceView';
@@ -33,6 +34,13 @@ import {
 } from '../sweep/sweepData';
 import { sweepSchema } from '../sweep/sweep';
 import { measurementRequestSchema } from './measurement';
+import {
+  presetNameSchema,
+  savedPresetSchema,
+  windowPreferencesSchema,
+  type Preferences,
+  type SavedPreset,
+} from './preferences';
 
 /** What a window first hears of its lab. */
 export interface Hello {
@@ -89,12 +97,21 @@ const undoTokenSchema = z.string().min(1).max(200);
 export const CALLS = {
   hello: call().answers<Hello>(),
 
+  preferences: call().answers<Preferences>(),
+  /** Stores the given sections; the others stay. */
+  remember: call(windowPreferencesSchema),
+  /** Answers all presets. Fails if the name is taken. */
+  savePreset: call(savedPresetSchema).answers<readonly SavedPreset[]>(),
+  deletePreset: call(presetNameSchema).answers<readonly SavedPreset[]>(),
+
   /** Ends the running cluster, if any, and starts another. */
   startCluster: call(wantedClusterSchema),
   stopCluster: call(),
   /** Changes the running cluster without a restart. */
   retune: call(retuneSchema),
   act: call(actionSchema),
+  /** Since the lab started, oldest first. */
+  manualElections: call().answers<readonly ManualElection[]>(),
   /** What was checked of the live cluster, and what was violated; null without one. */
   safetyReport: call().answers<SafetyReport | null>(),
   /** One command of a person to the replicated key–value store. Answers within 10 s or so, whatever became of it. */
@@ -121,6 +138,7 @@ export const CALLS = {
   /** Ends it, and starts a cluster like the one before. */
   leaveScenario: call(),
 
+  /** Simulates nothing while real nodes are being measured. */
   predict: call(predictRequestSchema).answers<Prediction>(),
   /** Takes a few seconds, in a thread of its own. A newer question ends an older one, which then fails. */
   advise: call(adviceRequestSchema).answers<Advice>(),
@@ -178,6 +196,8 @@ export const CALLS = {
   loadSweep: call(sweepIdSchema).answers<SweepData>(),
   /** One cell's trials, as a run. */
   loadSweepCell: call(sweepCellRequestSchema).answers<RunData>(),
+  /** One cell's files, as those of a run. */
+  exportSweepCell: call(sweepCellRequestSchema.extend({ kind: exportKindSchema })).answers<FileOffer>(),
   exportSweep: call(sweepExportRequestSchema).answers<FileOffer>(),
   /** Names, tags, annotates or pins a sweep, also one that runs. */
   relabelSweep: call(relabelSweepSchema).answers<SweepInfo>(),

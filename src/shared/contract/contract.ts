@@ -36,6 +36,8 @@ export interface LabFrame {
   readonly sweep: SweepProgress | null;
   /** Ids of the sweeps that wait for their turn, the next one first. */
   readonly sweepQueue: readonly string[];
+  /** How many elections users have caused so far; `manualElections` lists them. Absent: none. */
+  readonly manualElections?: number;
   /** Frames folded into this one because the window was behind. */
   readonly coalesced: number;
 }

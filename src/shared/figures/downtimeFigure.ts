@@ -54,6 +54,8 @@ export interface SpreadFigure extends Omit<DowntimeFigure, 'downtimesMs' | 'capp
   /** The ends of the axis. */
   readonly fromMs: number;
   readonly toMs: number;
+  /** Downtimes of manual elections, marked along the axis. */
+  readonly manualMs?: readonly number[];
 }
 
 export function spreadFigure(figure: SpreadFigure): string {
@@ -98,6 +100,11 @@ export function spreadFigure(figure: SpreadFigure): string {
     });
   }
   layers.push({ kind: 'line', points: measured, colour: 'accent', onRight: true, stepped });
+  const top = Math.max(1, ...(bins?.counts ?? [])) * 1.06;
+  if (figure.manualMs?.length) {
+    const points = figure.manualMs.map((x) => ({ x, y: 0.04 * top }));
+    layers.push({ kind: 'dots', points, shape: 'diamond', colour: 'warm' });
+  }
 
   return plotSvg({
     ...SIZE,
@@ -107,7 +114,7 @@ export function spreadFigure(figure: SpreadFigure): string {
     y: {
       label: `trials per ${bins === null ? 'bin' : duration(bins.width)}`,
       min: 0,
-      max: Math.max(1, ...(bins?.counts ?? [])) * 1.06,
+      max: top,
       tick: count,
       whole: true,
     },
@@ -141,6 +148,7 @@ function keyOf({
   predictedName = 'predicted by simulation',
   bandHalfWidth,
   beside = [],
+  manualMs = [],
 }: SpreadFigure): KeyEntry[] {
   return [
     { name: 'trials', colour: 'grey', mark: 'area' },
@@ -150,6 +158,9 @@ function keyOf({
       mark: 'line',
     },
     ...(predictedMs.length === 0 ? [] : [{ name: predictedName, colour: 'soft', mark: 'dashed' } as const]),
+    ...(manualMs.length === 0
+      ? []
+      : [{ name: 'manual elections', colour: 'warm', mark: 'diamond' } as const]),
     ...beside.map(({ name, colour, dash }): KeyEntry => ({ name, colour, mark: 'dashed', dash })),
   ];
 }

@@ -10,9 +10,15 @@ import type { Proportion } from '../basics/estimates';
  * few thousand elections see none), else the formula's; null when neither is known.
  */
 export function predictedSplitShare(prediction: Prediction | null): number | null {
-  const simulated = prediction?.simulated?.summary.splitVoteRate;
-  if (simulated !== undefined && simulated.successes > 0) return simulated.value;
-  return prediction?.theory.splitProbability ?? null;
+  return likelySplitShare(
+    prediction?.simulated?.summary.splitVoteRate,
+    prediction?.theory.splitProbability ?? null,
+  );
+}
+
+/** The same from a simulated rate and the formula's. */
+export function likelySplitShare(simulated: Proportion | undefined, theory: number | null): number | null {
+  return simulated !== undefined && simulated.successes > 0 ? simulated.value : theory;
 }
 
 /** One quantile of downtime, measured and predicted. Null where it is not known, as in a censored tail. */

@@ -17,7 +17,7 @@ import { listRuns } from '../../../src/lab/runs/library';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { shareAtOrBelow } from '../../../src/lab/statistics/ecdf';
 import { kolmogorovSmirnov } from '../../../src/lab/statistics/kolmogorovSmirnov';
-import { ascending, quantile } from '../../../src/lab/statistics/quantile';
+import { ascending, quantile } from '../../../src/shared/basics/quantile';
 import { SortedSamples } from '../../../src/lab/statistics/sortedSamples';
 
 const TRIALS = 5000;

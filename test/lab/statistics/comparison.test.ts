@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { bootstrapMean } from '../../../src/lab/statistics/bootstrap';
 import { dkwHalfWidth, shareAtOrBelow } from '../../../src/lab/statistics/ecdf';
 import { kolmogorovSmirnov } from '../../../src/lab/statistics/kolmogorovSmirnov';
-import { ascending } from '../../../src/lab/statistics/quantile';
+import { ascending } from '../../../src/shared/basics/quantile';
 import { seededRandom } from '../../../src/node/random';
 
 function exponentialSamples(n: number, mean: number, seed: number): Float64Array {

@@ -7,7 +7,7 @@ import {
   quantile,
   quantileInterval,
   quantileRanks,
-} from '../../../src/lab/statistics/quantile';
+} from '../../../src/shared/basics/quantile';
 import { SortedSamples } from '../../../src/lab/statistics/sortedSamples';
 import { seededRandom } from '../../../src/node/random';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CommitLatencies, commitMsCounts } from '../../../src/lab/trial/commitLatencies';
-import { ascending, quantile } from '../../../src/lab/statistics/quantile';
+import { ascending, quantile } from '../../../src/shared/basics/quantile';
 import { trialRecordSchema } from '../../../src/shared/results/trialColumns';
 
 const sorted = (latenciesMs: readonly number[]) => Float64Array.from(latenciesMs).sort();

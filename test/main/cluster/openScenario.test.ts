@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { FIRST_SETTINGS, LabService } from '../../../src/main/labService';
+import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import { LabService } from '../../../src/main/labService';
 import type { Connection } from '../../../src/main/windows/rpc';
 import { MAX_TIMEOUT_MS } from '../../../src/shared/cluster/settings';
 import type { LabFrame } from '../../../src/shared/contract/contract';

@@ -1,0 +1,78 @@
+import type { NodeId } from '../../shared/basics/ids';
+import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
+import type { StampedFact } from '../../shared/cluster/facts';
+import type { LabEvent } from '../../shared/cluster/labEvent';
+import type { ManualElection } from '../../shared/cluster/manualElection';
+
+const KEPT = 1000;
+
+/** Times the elections that a user's faults cause on the live cluster. */
+export class ManualElections {
+  /** The most recent ones, oldest first. */
+  list: readonly ManualElection[] = [];
+  /** Including those that are no longer kept. */
+  count = 0;
+  private pending: (NonNullable<LabEvent['failover']> & { readonly electedMs: number }) | null = null;
+  private readonly recognised = new Map<NodeId, { readonly term: number; readonly atMs: number }>();
+  /** A fault up to this time was not the user's, or was in slow motion. */
+  private excludedUntilMs = -Infinity;
+
+  /** @param userCluster the live cluster; null while a measurement or a scenario controls it */
+  constructor(private readonly userCluster: () => ClusterSnapshot | null) {}
+
+  event({ failover, atMs, kind }: LabEvent): void {
+    if (this.userCluster()?.slowdown !== 1) {
+      this.excludedUntilMs = Math.max(this.excludedUntilMs, atMs);
+      this.pending = null;
+    } else if (failover !== undefined && failover.faultMs > this.excludedUntilMs) {
+      this.pending = { ...failover, electedMs: atMs };
+    }
+    if (kind === 'election' || kind === 'fault') this.finishIfRecovered();
+  }
+
+  fact({ node, atMs, fact }: StampedFact): void {
+    if (fact.type !== 'leaderRecognised') return;
+    this.recognised.set(node, { term: fact.term, atMs });
+    this.finishIfRecovered();
+  }
+
+  /** Call when the cluster ends: the next one counts terms from the start. */
+  reset(): void {
+    this.pending = null;
+    this.recognised.clear();
+  }
+
+  private finishIfRecovered(): void {
+    const snapshot = this.pending === null ? null : this.userCluster();
+    if (this.pending === null || snapshot === null) return;
+    const { cause, faultMs, leader, term, electedMs } = this.pending;
+    const heardMs = followersOf(snapshot, leader).map((id) => {
+      const heard = this.recognised.get(id);
+      return heard !== undefined && heard.term >= term ? heard.atMs : Infinity;
+    });
+    const recoveredMs = Math.max(electedMs, ...heardMs);
+    if (recoveredMs === Infinity) return;
+    this.pending = null;
+    this.count += 1;
+    const election: ManualElection = {
+      at: new Date().toISOString(),
+      cause,
+      cluster: { ...snapshot.settings, system: snapshot.system },
+      reachable: heardMs.length + 1,
+      leader,
+      term,
+      downtimeMs: recoveredMs - faultMs,
+    };
+    this.list = [...this.list, election].slice(-KEPT);
+  }
+}
+
+function followersOf({ nodes, links }: ClusterSnapshot, leader: NodeId): NodeId[] {
+  const isCutOff = (id: NodeId) =>
+    links.some(
+      ({ from, to, cut, conditions }) => from === leader && to === id && (cut || conditions?.loss === 1),
+    );
+  return nodes
+    .filter(({ id, process }) => id !== leader && process === 'running' && !isCutOff(id))
+    .map(({ id }) => id);
+}

@@ -1,0 +1,50 @@
+import { readFile, rename } from 'node:fs/promises';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { isSystemError } from '../../lab/runs/folder';
+import { formatJson, parseJson } from '../../lab/runs/jsonFile';
+import { writeWhole } from '../../lab/runs/wholeFile';
+import { decodeText } from '../../shared/basics/decodeText';
+import { inSeries } from '../../shared/basics/format';
+import { preferencesSchema, type Preferences } from '../../shared/contract/preferences';
+
+export interface PreferenceStorage {
+  /** @param onDamage called with a message for the user if something had to be reset */
+  read(onDamage: (message: string) => void): Promise<Preferences>;
+  write(preferences: Preferences): Promise<void>;
+}
+
+const FORMAT = 1;
+const fileSchema = z.looseObject({ format: z.literal(FORMAT) });
+/** A configuration that was pasted into the advisor may contain secrets. */
+const OWNER_ONLY = 0o600;
+
+/** `settings.json` in a folder. A damaged file is renamed; its valid sections stay in use. */
+export function settingsFile(folder: string): PreferenceStorage {
+  const path = join(folder, 'settings.json');
+  const write = (preferences: Preferences) =>
+    writeWhole(path, formatJson({ format: FORMAT, ...preferences }), OWNER_ONLY);
+
+  async function read(onDamage: (message: string) => void): Promise<Preferences> {
+    const bytes = await readFile(path).catch((error: unknown) => {
+      if (isSystemError(error, 'ENOENT')) return null;
+      throw error;
+    });
+    if (bytes === null) return {};
+    const file = parseJson(decodeText(bytes), fileSchema);
+    const parsed = preferencesSchema.loose().safeParse(file);
+    if (parsed.success) return parsed.data;
+
+    const invalid = [...new Set(parsed.error.issues.map(({ path }) => String(path[0])))];
+    const valid = Object.entries(file ?? {}).filter(([section]) => !invalid.includes(section));
+    const kept = preferencesSchema.parse(Object.fromEntries(valid));
+    const aside = join(folder, `settings.damaged-${new Date().toISOString().replace(/[:.]/g, '-')}.json`);
+    await rename(path, aside);
+    const reset = file === null ? 'all settings' : inSeries(invalid);
+    onDamage(`The settings file is damaged and was moved to ${aside}. Defaults are used for ${reset}.`);
+    await write(kept);
+    return kept;
+  }
+
+  return { read, write };
+}

@@ -1,0 +1,77 @@
+import { LabError, messageOf } from '../../shared/basics/errors';
+import { asClause } from '../../shared/basics/format';
+import type { LabApi } from '../../shared/contract/calls';
+import type { Preferences, SavedPreset } from '../../shared/contract/preferences';
+import type { PreferenceStorage } from './settingsFile';
+
+/** Each change reads the storage again, so that it keeps what another lab has saved there. */
+export class StoredPreferences {
+  private turn: Promise<unknown> = Promise.resolve();
+  private failing = false;
+
+  readonly calls: Pick<LabApi, 'preferences' | 'remember' | 'savePreset' | 'deletePreset'> = {
+    preferences: () => this.read(),
+    remember: (sections) => this.remember(sections),
+    savePreset: (preset) =>
+      this.changePresets((presets) => {
+        if (presets.some(({ name }) => name === preset.name)) {
+          throw new LabError('bad-argument', `A preset named “${preset.name}” exists: choose another name.`);
+        }
+        return [...presets, preset];
+      }),
+    deletePreset: (name) => this.changePresets((presets) => presets.filter((one) => one.name !== name)),
+  };
+
+  constructor(
+    private readonly storage: PreferenceStorage,
+    private readonly alert: (message: string) => void,
+  ) {}
+
+  /** Never rejects: a failure is alerted. */
+  async read(): Promise<Preferences> {
+    try {
+      return await this.inTurn(() => this.storage.read(this.alert));
+    } catch (error) {
+      this.fail('Saved settings cannot be read, so defaults are used', error);
+      return {};
+    }
+  }
+
+  /** Never rejects: a failure is alerted. */
+  async remember(sections: Preferences): Promise<void> {
+    try {
+      await this.change(() => sections);
+      this.failing = false;
+    } catch (error) {
+      this.fail('Settings are not being saved', error);
+    }
+  }
+
+  async flush(): Promise<void> {
+    await this.turn;
+  }
+
+  private async changePresets(change: (presets: SavedPreset[]) => SavedPreset[]): Promise<SavedPreset[]> {
+    return (await this.change(({ presets = [] }) => ({ presets: change(presets) }))).presets;
+  }
+
+  private change<T extends Preferences>(sectionsFor: (stored: Preferences) => T): Promise<T> {
+    return this.inTurn(async () => {
+      const stored = await this.storage.read(this.alert);
+      const sections = sectionsFor(stored);
+      await this.storage.write({ ...stored, ...sections });
+      return sections;
+    });
+  }
+
+  private inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const done = this.turn.then(work);
+    this.turn = done.catch(() => undefined);
+    return done;
+  }
+
+  private fail(what: string, error: unknown): void {
+    if (!this.failing) this.alert(`${what}: ${asClause(messageOf(error))}.`);
+    this.failing = true;
+  }
+}

@@ -1,0 +1,93 @@
+import { z } from 'zod';
+import { clusterSettingsSchema } from '../cluster/settings';
+import { wantedClusterSchema } from '../cluster/wantedCluster';
+import { placesSchema } from '../delays/places';
+import { crashModeSchema, experimentSchema, MAX_TRIALS, seedSchema } from '../experiment/experiment';
+import { experimentKindSchema } from '../experiment/experimentKinds';
+import { adviceEnvironmentSchema, adviceGoalSchema, adviceRequestSchema } from '../predict/advice';
+import { SETTING_IDS } from '../settings/settings';
+
+/** What survives a restart. A form is stored as it was left, so its fields may contradict each other. */
+
+const amount = z.number().min(0);
+const trials = z.int().min(1).max(MAX_TRIALS);
+const PRECISIONS = ['split', 'p50', 'p99'] as const;
+
+const sweepFormSchema = z.object({
+  name: z.string(),
+  base: z.object({
+    ...experimentSchema.in.shape,
+    name: z.string(),
+    trials,
+    cluster: z.object(clusterSettingsSchema.shape),
+  }),
+  axes: z.array(z.object({ key: z.int(), parameter: z.enum(SETTING_IDS), text: z.string() })).readonly(),
+  stop: z.object({
+    rule: z.enum(['trials', 'precision']),
+    trials,
+    of: z.enum(PRECISIONS),
+    halfWidth: amount,
+    halfWidthMs: amount,
+    minTrials: trials,
+    maxTrials: trials,
+  }),
+  heartbeat: z.enum(['proportional', 'fixed']),
+});
+
+const advisorSchema = z.object({
+  goal: adviceGoalSchema,
+  form: z.object({
+    nodes: adviceEnvironmentSchema.shape.nodes,
+    places: z.nullable(placesSchema),
+    roundTripMs: amount,
+    roundTripP99Ms: amount,
+    persistMs: amount,
+    persistP99Ms: amount,
+    lossPercent: amount,
+    stallsPerDay: amount,
+    stallMs: amount,
+    preVote: z.boolean(),
+    checkQuorum: z.boolean(),
+  }),
+  presentKeys: adviceRequestSchema.shape.present.unwrap(),
+});
+
+const measurementSchema = z.object({
+  kind: experimentKindSchema,
+  until: z.enum(['trials', ...PRECISIONS]),
+  trials,
+  mostTrials: trials,
+  halfWidth: amount,
+  halfWidthMs: amount,
+  crash: crashModeSchema,
+  outageMs: amount,
+  observeMs: amount,
+  seed: seedSchema,
+});
+
+/** The sections that a window writes. Each replaces the stored one as a whole. */
+export const windowPreferencesSchema = z
+  .object({
+    theme: z.enum(['system', 'light', 'dark']),
+    /** Null: chosen by the window's height. */
+    lowerPanelPx: amount.nullable(),
+    measurement: measurementSchema,
+    /** Which run Live shows where several have the same settings; null: the newest. */
+    selectedRun: z.string().nullable(),
+    advisor: advisorSchema,
+    sweepForm: sweepFormSchema,
+  })
+  .partial();
+export type WindowPreferences = z.infer<typeof windowPreferencesSchema>;
+
+export const MAX_PRESET_NAME = 60;
+export const presetNameSchema = z.string().trim().min(1).max(MAX_PRESET_NAME);
+export const savedPresetSchema = z.object({ name: presetNameSchema, cluster: wantedClusterSchema });
+export type SavedPreset = z.infer<typeof savedPresetSchema>;
+
+export const preferencesSchema = windowPreferencesSchema.extend({
+  /** The live cluster's settings, written by the lab. */
+  cluster: z.optional(wantedClusterSchema),
+  presets: z.array(savedPresetSchema).optional(),
+});
+export type Preferences = z.infer<typeof preferencesSchema>;
