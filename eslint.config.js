@@ -61,6 +61,7 @@ const folders = {
     ...[
       'view',
       'cluster',
+      'preferences',
       'export',
       'scenario',
       'logs',
@@ -70,6 +71,7 @@ const folders = {
       'tuning',
       'runs',
       'experiments',
+      'subject',
       'advisor',
       'reference',
     ].map((name) => `state/${name}`),
@@ -79,6 +81,7 @@ const folders = {
       'labels',
       'charts',
       'measurement',
+      'curve',
       'ring',
       'logs',
       'timeline',

@@ -13,6 +13,7 @@ import KeysDialog from './shell/KeysDialog.vue';
 import NavRail from './shell/NavRail.vue';
 import { SCREENS } from './shell/screens';
 import { ignoreDroppedFiles } from './shell/droppedFiles';
+import ReplacementDialog from './shell/ReplacementDialog.vue';
 import StatusBar from './shell/StatusBar.vue';
 import ToastList from './shell/ToastList.vue';
 import TopBar from './shell/TopBar.vue';
@@ -82,6 +83,7 @@ onBeforeUnmount(() => {
     <CommandPalette />
     <TimelineDialog />
     <SafetyDialog />
+    <ReplacementDialog />
     <ToastList />
   </TooltipProvider>
 </template>

@@ -89,9 +89,9 @@ export interface ServedLab {
   readonly end: () => Promise<number | null>;
 }
 
-/** `raft-lab serve`, as a person starts it, with a runs folder of its own. */
-export async function serveLab(): Promise<ServedLab> {
-  const runsFolder = await mkdtemp(join(tmpdir(), 'raft-lab-runs-'));
+/** `raft-lab serve`, as a person starts it. @param keptFolder for its runs; absent: a temporary one */
+export async function serveLab(keptFolder?: string): Promise<ServedLab> {
+  const runsFolder = keptFolder ?? (await mkdtemp(join(tmpdir(), 'raft-lab-runs-')));
   const child = spawn(process.execPath, [join(OUT, 'main/cli.js'), 'serve'], {
     env: { ...process.env, RAFT_LAB_RUNS: runsFolder },
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -104,7 +104,7 @@ export async function serveLab(): Promise<ServedLab> {
       const exit = once(child, 'exit') as Promise<[number | null]>;
       child.kill('SIGINT');
       const [code] = await exit;
-      await rm(runsFolder, { recursive: true, force: true });
+      if (keptFolder === undefined) await rm(runsFolder, { recursive: true, force: true });
       return code;
     },
   };

@@ -142,7 +142,7 @@ export function oneWindow(): {
 
 /** Lets promises and the window's own updates run out. */
 export async function settle(): Promise<void> {
-  for (let i = 0; i < 4; i++) {
+  for (let i = 0; i < 8; i++) {
     await Promise.resolve();
     await nextTick();
   }
@@ -160,4 +160,17 @@ export async function click(element: Element): Promise<void> {
   element.dispatchEvent(new PointerEvent('pointerup', { bubbles: true, button: 0 }));
   element.dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true }));
   await settle();
+}
+
+/** Chooses an option of the list with this label. */
+export async function choose(label: string, option: string): Promise<void> {
+  const select = selectOf(label);
+  select.options.selectedIndex = [...select.options].findIndex(({ text }) => text.trim().startsWith(option));
+  select.dispatchEvent(new Event('change'));
+  await settle();
+}
+
+export function selectOf(label: string): HTMLSelectElement {
+  const tag = [...document.querySelectorAll('label')].find((one) => one.textContent.trim() === label);
+  return document.querySelector<HTMLSelectElement>(`#${CSS.escape(tag!.htmlFor)}`)!;
 }

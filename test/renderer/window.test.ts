@@ -162,7 +162,7 @@ describe('tuning', () => {
     lab.simulate = false;
     await pass(1500);
     await type(field('to'), '250');
-    // As often as the lab is asked again by itself, it has no time.
+    // The lab has no time, however often it is asked.
     await vi.waitFor(() => {
       expect(asked()).toBeGreaterThan(5);
     }, soon);
@@ -230,7 +230,7 @@ describe('tuning', () => {
     await pass(100);
     expect(text()).toContain('7 nodes, fsync: takes a new cluster.');
     expect(lab.calls.some((call) => call.name === 'startCluster')).toBe(false);
-    await click(button('Restart'));
+    await click(button(/^Restart$/));
     await pass(1500);
     expect(document.querySelectorAll('[data-node]')).toHaveLength(7);
   });
@@ -513,7 +513,7 @@ describe('measuring', () => {
     await press('r');
     await pass(500);
     expect(text()).not.toContain('take part');
-    expect(text()).toMatch(/measured with [A-E] down/);
+    expect(text()).toContain('Not measured');
   });
 
   it('at 100% loss says why nothing can be measured, to a key press, too', async () => {

@@ -1,11 +1,22 @@
-import { ChartGantt, Download, FlaskConical, Play, Square, StepForward, Undo2 } from '@lucide/vue';
+import {
+  ChartGantt,
+  ChartSpline,
+  Download,
+  FlaskConical,
+  Play,
+  Square,
+  StepForward,
+  Undo2,
+} from '@lucide/vue';
 import { useDraftStore } from '../state/experiments/draftStore';
 import { useSweepStore } from '../state/experiments/sweepStore';
-import { useExportStore } from '../state/measurement/exportStore';
+import { useExportStore } from '../state/subject/exportStore';
 import { useMeasurementStore } from '../state/measurement/measurementStore';
 import { useViewStore } from '../state/view/viewStore';
 import { slowestTrials, traced, useTimelineStore } from '../state/timeline/timelineStore';
 import { useTuningStore } from '../state/tuning/tuningStore';
+import { useCurveStore } from '../state/subject/curveStore';
+import { useSubjectStore } from '../state/subject/subjectStore';
 import type { LabAction } from './action';
 
 /** What is measured, and what is done with what came of it. */
@@ -13,6 +24,8 @@ export function measurementActions() {
   const view = useViewStore();
   const measurement = useMeasurementStore();
   const exports = useExportStore();
+  const subject = useSubjectStore();
+  const curve = useCurveStore();
   const tuning = useTuningStore();
   const timeline = useTimelineStore();
   const sweeps = useSweepStore();
@@ -21,13 +34,46 @@ export function measurementActions() {
   return {
     measure: {
       id: 'measure',
-      title: 'Measure',
-      about: 'Runs trials with the present settings: leader crashes, or the kind that is chosen beside it.',
+      get title() {
+        if (tuning.needsRestart) return 'Restart and measure';
+        return view.screen === 'live' ? 'Measure' : 'Measure on Live';
+      },
+      get about() {
+        return `Measures the settings on the Live screen: ${subject.settingsName}.`;
+      },
       group: 'Measure',
       keys: ['m'],
       icon: FlaskConical,
-      blocked: () => measurement.blocked ?? (measurement.running ? 'A measurement is running.' : null),
-      run: () => void measurement.start(),
+      blocked: () => tuning.unmeasurable,
+      run: () => {
+        view.screen = 'live';
+        void tuning.measure();
+      },
+    },
+    measureSeries: {
+      id: 'measureSeries',
+      get title() {
+        return `Measure ${curve.axis?.plural ?? 'widths'}…`;
+      },
+      about: 'Measures several points of the tuning curve in one sweep on real nodes.',
+      group: 'Measure',
+      keys: ['w'],
+      icon: ChartSpline,
+      blocked: () => curve.seriesBlocked,
+      run: () => {
+        view.screen = 'live';
+        view.seriesOpen = true;
+      },
+    },
+    exportPoints: {
+      id: 'exportPoints',
+      title: 'Export points',
+      about: 'Saves all measured points of the tuning curve as CSV, one row per point.',
+      group: 'Measure',
+      keys: [],
+      icon: Download,
+      blocked: () => (exports.points === null ? 'No measured points are on screen.' : null),
+      run: () => void exports.points?.save(),
     },
     stopMeasure: {
       id: 'stopMeasure',
@@ -79,28 +125,35 @@ export function measurementActions() {
     },
     export: {
       id: 'export',
-      title: 'Export CSV',
-      about: 'Saves the trials of the current measurement as CSV, one row a trial.',
+      get title() {
+        return `Export ${exports.primary?.format ?? 'CSV'}`;
+      },
+      get about() {
+        const { primary, name } = exports;
+        return primary === null ? 'Saves the run or sweep on screen.' : `Saves “${name}”: ${primary.about}.`;
+      },
       group: 'Measure',
       keys: ['e', 'mod+e'],
       icon: Download,
       blocked: () => exports.blocked,
-      run: () => void exports.exportRun('trials'),
+      run: () => void exports.primary?.save(),
     },
     timelines: {
       id: 'timelines',
       title: 'Timelines',
-      about: 'Every message of the measurement’s trials, the slowest first.',
+      about: 'Every message of the trials on screen, the slowest first.',
       group: 'Measure',
       keys: ['t'],
       icon: ChartGantt,
-      blocked: () =>
-        measurement.current === null || traced(measurement.current).length === 0
-          ? 'Nothing was measured yet.'
-          : null,
+      blocked: () => {
+        const shown = subject.onScreen;
+        if (shown.type === 'none') return shown.why;
+        if (shown.type !== 'run') return 'Open a single run or cell first.';
+        return traced(shown.run).length === 0 ? 'No trial has a timeline yet.' : null;
+      },
       run: () => {
-        const { current } = measurement;
-        if (current !== null) void timeline.open(slowestTrials(current));
+        const shown = subject.onScreen;
+        if (shown.type === 'run') void timeline.open(slowestTrials(shown.run, shown.of));
       },
     },
     undoRetune: {
@@ -115,7 +168,7 @@ export function measurementActions() {
           ? 'A measurement is running.'
           : tuning.canUndo
             ? null
-            : 'Nothing was retuned yet.',
+            : 'There is no retune to undo.',
       run: () => void tuning.undo(),
     },
   } satisfies Record<string, LabAction>;

@@ -1,4 +1,13 @@
-/** Whether two values of plain data are the same: settings and what they consist of, whose keys are in one order. */
+import { isRecord } from '../../shared/basics/isRecord';
+
+/** Plain data as text that does not depend on the order of its keys. */
+export function canonical(data: unknown): string {
+  return JSON.stringify(data, (_, value: unknown) =>
+    isRecord(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value,
+  );
+}
+
+/** Whether two values of plain data are equal. */
 export function same(a: unknown, b: unknown): boolean {
-  return JSON.stringify(a) === JSON.stringify(b);
+  return a === b || canonical(a) === canonical(b);
 }

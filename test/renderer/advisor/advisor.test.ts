@@ -41,6 +41,9 @@ async function openAdvisor(): Promise<void> {
   await settle();
 }
 
+/** Live asks for predictions in the background. */
+const commands = ({ lab }: OpenWindow) => lab.calls.filter(({ name }) => name !== 'predict');
+
 describe('the advisor screen', () => {
   it('has a recommendation at once, each goal beside its limit and its check in words', async () => {
     await openAdvisor();
@@ -125,9 +128,9 @@ describe('the advisor screen', () => {
     vi.advanceTimersByTime(400);
     await settle();
     await click(open.button('Measure 100 crashes'));
-    const names = open.lab.calls.map(({ name }) => name);
+    const names = commands(open).map(({ name }) => name);
     expect(names.slice(-2)).toEqual(['startCluster', 'measure']);
-    expect(open.lab.calls.at(-1)?.argument).toMatchObject({ trials: 100 });
+    expect(commands(open).at(-1)?.argument).toMatchObject({ trials: 100 });
   });
 
   it('measures nothing while a node is down, which would stay so, and says why', async () => {
@@ -150,7 +153,7 @@ describe('the advisor screen', () => {
     expect(open.lab.cluster!.settings.clientLoadPerSecond).toBe(0);
     const { persist } = questions()[0]!.environment;
     expect(persist).toMatchObject({ kind: 'lognormal', medianMs: 3 });
-    expect(open.lab.calls.at(-1)?.argument).toMatchObject({ trials: 100, environment: { persist } });
+    expect(commands(open).at(-1)?.argument).toMatchObject({ trials: 100, environment: { persist } });
   });
 
   it('takes no other crashes for its check: neither with other writes nor with clients', () => {
@@ -248,7 +251,7 @@ describe('the advisor screen', () => {
       places,
       clientLoadPerSecond: 0,
     });
-    expect(open.lab.calls.at(-1)).toMatchObject({ name: 'measure', argument: { trials: 100 } });
+    expect(commands(open).at(-1)).toMatchObject({ name: 'measure', argument: { trials: 100 } });
   });
 
   it('measures them even when no frame has shown their members yet', async () => {
@@ -256,7 +259,7 @@ describe('the advisor screen', () => {
     await open.lab.stopCluster();
     await open.pass(66);
     await click(open.button('Measure these keys on etcd'));
-    expect(open.lab.calls.at(-1)).toMatchObject({ name: 'measure' });
+    expect(commands(open).at(-1)).toMatchObject({ name: 'measure' });
   });
 
   it('tries just the keys of the chosen system live', async () => {

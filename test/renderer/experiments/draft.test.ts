@@ -12,7 +12,6 @@ import {
 } from '../../../src/renderer/state/experiments/draft';
 import { estimateInWords, estimateMs } from '../../../src/renderer/screens/experiments/estimate';
 import { SWEEP_PRESETS } from '../../../src/renderer/state/experiments/sweepPresets';
-import { retuneOf } from '../../../src/renderer/state/cluster/draft';
 import { fileNameOf, sweepFile } from '../../../src/renderer/screens/experiments/sweepFile';
 import { formatDistribution } from '../../../src/shared/delays/distribution';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
@@ -204,16 +203,6 @@ describe('a sweep as a file', () => {
       'how-wide-must-the-range-be.yaml',
     );
     expect(fileNameOf({ name: '…', base, axes: [] })).toBe('sweep.yaml');
-  });
-});
-
-describe('what is done with a cell', () => {
-  it('a live cluster takes over its settings but not its size, its disk or a load that a simulation has not', () => {
-    const change = retuneOf(base);
-    expect(Object.keys(change)).not.toEqual(expect.arrayContaining(['nodes']));
-    expect(Object.keys(change)).not.toEqual(expect.arrayContaining(['durability']));
-    expect(Object.keys(change)).not.toEqual(expect.arrayContaining(['clientLoadPerSecond']));
-    expect(retuneOf(experimentSchema.parse({}))).toMatchObject({ clientLoadPerSecond: 0 });
   });
 });
 

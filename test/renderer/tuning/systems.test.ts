@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest';
-import { click, oneWindow, settle } from '../support';
+import { choose, click, oneWindow, selectOf, settle } from '../support';
 
 const { start, lastCall } = oneWindow();
 
 it('members of etcd take the place of the lab’s own nodes, and what they cannot do is disabled with the reason', async () => {
   const { pass, text, button, field } = await start();
   await pass(1500);
-  await choose('etcd');
+  await choose('System', 'etcd');
   expect(text()).toContain('3 members of etcd: takes a new cluster.');
   expect(field('from').value).toBe('1000');
   // Nothing has happened to the running cluster, and nothing does.
   await click(button('Keep'));
-  expect([field('from').value, systems().value]).toEqual(['150', 'own']);
-  await choose('etcd');
-  await click(button('Restart'));
+  expect([field('from').value, selectOf('System').value]).toEqual(['150', 'own']);
+  await choose('System', 'etcd');
+  await click(button(/^Restart$/));
   expect(lastCall('startCluster')).toMatchObject({ system: 'etcd', nodes: 3, electionTimeoutMinMs: 1000 });
   await pass(1500);
   expect(text()).toMatch(/Three members of etcd ?3 processes on loopback TCP/);
@@ -27,24 +27,10 @@ it('members of etcd take the place of the lab’s own nodes, and what they canno
 it('what is given to the live cluster reaches it while members of another system are planned', async () => {
   const { pass, text, button } = await start();
   await pass(1500);
-  await choose('etcd');
+  await choose('System', 'etcd');
   await click(button('Advisor'));
   await settle();
   await click(button('Try it live'));
   expect(lastCall('retune')).toMatchObject({ electionTimeoutMinMs: 200, electionTimeoutMaxMs: 400 });
   expect(text()).not.toContain('takes a new cluster');
 });
-
-const systems = () => document.querySelector<HTMLSelectElement>(`#${labelled('System')}`)!;
-
-async function choose(name: string): Promise<void> {
-  const { options } = systems();
-  options.selectedIndex = [...options].findIndex((option) => option.text === name);
-  systems().dispatchEvent(new Event('change'));
-  await settle();
-}
-
-function labelled(words: string): string {
-  const label = [...document.querySelectorAll('label')].find((one) => one.textContent.trim() === words);
-  return CSS.escape(label!.htmlFor);
-}

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import type { Prediction } from '../../../src/shared/predict/prediction';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
 import {
   ANSWER_WITHIN_MS,
@@ -12,7 +11,13 @@ import {
 } from '../../../src/renderer/state/cluster/draft';
 import { predictionRows, spuriousRow } from '../../../src/renderer/widgets/tuning/predictionRows';
 import { predictedSplitShare } from '../../../src/shared/predict/agreement';
-import { Predictor } from '../../../src/renderer/state/tuning/predictor';
+import type { Prediction } from '../../../src/shared/predict/prediction';
+import { pooled } from '../../../src/renderer/state/subject/estimate';
+import {
+  NOTHING_PREDICTED,
+  predictedBy,
+  predictedForRun,
+} from '../../../src/renderer/state/subject/predicted';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { fakePrediction, summaryOf } from '../fakeLab';
 
@@ -83,113 +88,34 @@ describe('following the cluster', () => {
   });
 });
 
-describe('asking for predictions', () => {
-  interface Question {
-    readonly settings: ClusterSettings;
-    readonly answer: (p: Prediction) => void;
-    readonly fail: () => void;
-  }
-  const setUp = () => {
-    const questions: Question[] = [];
-    const answers: [Prediction | null, number][] = [];
-    let due: (() => void) | null = null;
-    const predictor = new Predictor({
-      ask: (settings) =>
-        new Promise((answer, reject) =>
-          questions.push({
-            settings,
-            answer,
-            fail: () => {
-              reject(new Error('no'));
-            },
-          }),
-        ),
-      answer: (prediction, { heartbeatMs }) => answers.push([prediction, heartbeatMs]),
-      later: (run) => {
-        due = run;
-        return () => {
-          due = null;
-        };
-      },
-      gapMs: 100,
-    });
-    const pass = () => {
-      const run = due;
-      due = null;
-      run?.();
-    };
-    return { questions, answers, predictor, pass };
-  };
-  const at = (heartbeatMs: number): ClusterSettings => ({ ...base, heartbeatMs });
-  const prediction = fakePrediction({ settings: base, elections: 10, seed: 1 }, true);
-  const settled = () => new Promise((resolve) => setImmediate(resolve));
-
-  it('asks at once, then with the newest of what was wanted meanwhile', async () => {
-    const { questions, answers, predictor, pass } = setUp();
-    for (const ms of [1, 2, 3, 4]) predictor.want(at(ms));
-    expect(questions.map((q) => q.settings.heartbeatMs)).toEqual([1]);
-    questions[0]!.answer(prediction);
-    await settled();
-    expect(questions).toHaveLength(1);
-    pass();
-    expect(questions.map((q) => q.settings.heartbeatMs)).toEqual([1, 4]);
-    questions[1]!.answer(prediction);
-    await settled();
-    expect(answers.map(([, ms]) => ms)).toEqual([1, 4]);
-  });
-
-  it('waits for a slow answer before it asks again', async () => {
-    const { questions, predictor, pass } = setUp();
-    predictor.want(at(1));
-    pass();
-    predictor.want(at(2));
-    expect(questions).toHaveLength(1);
-    questions[0]!.answer(prediction);
-    await settled();
-    expect(questions).toHaveLength(2);
-  });
-
-  it('tells of a question that failed, and goes on', async () => {
-    const { questions, answers, predictor, pass } = setUp();
-    predictor.want(at(1));
-    questions[0]!.fail();
-    await settled();
-    expect(answers).toEqual([[null, 1]]);
-    pass();
-    predictor.want(at(2));
-    expect(questions).toHaveLength(2);
-  });
-
-  it('drops what is under way when it is stopped', async () => {
-    const { questions, answers, predictor } = setUp();
-    predictor.want(at(1));
-    predictor.stop();
-    questions[0]!.answer(prediction);
-    await settled();
-    expect(answers).toEqual([]);
-  });
-});
-
 describe('prediction beside measurement', () => {
   const paper: ClusterSettings = { ...base, latency: { kind: 'fixed', ms: 15 } };
   const ask = (elections: number, settings = paper) => fakePrediction({ settings, elections, seed: 1 }, true);
+  const by = (prediction: Prediction, measuring = false) => predictedBy(pooled(null, prediction), measuring);
 
   it('reads n/a where nothing is known', () => {
-    for (const row of predictionRows(null, null))
+    for (const row of predictionRows(NOTHING_PREDICTED, null))
       expect([row.predicted, row.measured]).toEqual(['n/a', 'n/a']);
   });
 
   it('shows theory alone at once, and n/a for what only a simulation knows', () => {
-    const rows = predictionRows(ask(0), null);
-    expect(rows.map((row) => row.predicted)).toEqual(['5.2%', 'n/a', 'n/a']);
-    expect(rows[0]?.source).toContain('Assumes equal logs');
+    const rows = predictionRows(by(ask(0)), null);
+    expect(rows.map((row) => row.predicted)).toEqual(['≈5%', 'n/a', 'n/a', 'n/a']);
+    expect(by(ask(0)).source).toContain('Assumes equal logs');
   });
 
   it('says of what is not simulated beside a measurement when it will be', () => {
-    const sources = predictionRows(ask(0), null, null, true).map((row) => row.source);
-    for (const source of sources)
-      expect(source).toMatch(/Not simulated while a measurement runs.* afterwards/);
-    expect(predictionRows(ask(0), null)[1]?.source).toMatch(/^Not simulated\. /);
+    expect(by(ask(0), true).source).toMatch(/^Not simulated until the measurement has ended/);
+    expect(by(ask(0)).source).toMatch(/^Not simulated\. /);
+  });
+
+  it('prints a decimal only once the confidence interval is within half a point', () => {
+    const shown = (elections: number) =>
+      predictionRows(by(ask(elections)), null)
+        .slice(0, 2)
+        .map((row) => row.predicted);
+    expect(shown(101)).toEqual(['≈5%', '2.1–11.1%']);
+    expect(shown(10_000)).toEqual(['5.2%', '4.8–5.7%']);
   });
 
   it('prefers the simulation where it saw split votes, else the formula', () => {
@@ -208,28 +134,30 @@ describe('prediction beside measurement', () => {
       downtimesMs: [],
       assumptions: ['equal logs'],
     };
-    const rows = predictionRows(ask(1000), null, against);
-    expect(rows.map((row) => row.predicted)).toEqual(['6.3%', '171 ms', '402 ms']);
-    expect(rows[0]?.source).toMatch(/compared with 10000 elections.* Assumes equal logs/);
+    const rows = predictionRows(predictedForRun(against), null);
+    expect(rows.map((row) => row.predicted)).toEqual(['6.3%', '5.8–6.8%', '171 ms', '402 ms']);
+    expect(predictedForRun(against).source).toMatch(
+      /^10\s000 elections.* during this run.* Assumes equal logs/,
+    );
   });
 
-  it('never shows 0% alone: an upper bound stands beside it', () => {
-    const rates = { ...summaryOf([]), splitVoteRate: wilson(0, 100) };
-    expect(predictionRows(null, rates)[0]).toMatchObject({ measured: '0%', beside: '≤3.7%' });
-    expect(predictionRows(null, { ...rates, splitVoteRate: wilson(6, 100) })[0]).toMatchObject({
-      measured: '6.0%',
-      beside: '±4.8',
-    });
+  it('gives each rate an interval that never reaches below zero', () => {
+    const measured = (split: number, n: number) =>
+      predictionRows(NOTHING_PREDICTED, { ...summaryOf([]), splitVoteRate: wilson(split, n) })
+        .slice(0, 2)
+        .map((row) => row.measured);
+    expect(measured(0, 100)).toEqual(['0%', '0–3.7%']);
+    expect(measured(1, 20)).toEqual(['5.0%', '0.89–23.6%']);
     const unseen = {
       ...ask(100, base),
       theory: { splitProbability: null, meanDowntimeMs: null, floorMs: null },
     };
-    expect(predictionRows(unseen, null)[0]?.predicted).toBe('≤3.7%');
+    expect(predictionRows(by(unseen), null)[0]?.predicted).toBe('≤3.7%');
   });
 
   it('has what short timeouts cost beside what they gain, marked once that is more than one a day', () => {
     const cost = (electionTimeoutMinMs: number) =>
-      spuriousRow(ask(0, { ...base, electionTimeoutMinMs, heartbeatMs: electionTimeoutMinMs / 2 }));
+      spuriousRow(ask(0, { ...base, electionTimeoutMinMs, heartbeatMs: electionTimeoutMinMs / 2 }).spurious);
     expect(cost(150)).toMatchObject({ predicted: expect.stringMatching(/ a day$/) as string, often: false });
     expect(cost(40)).toMatchObject({ predicted: expect.stringMatching(/ a day$/) as string, often: true });
     expect(cost(40).source).toMatch(
@@ -238,7 +166,7 @@ describe('prediction beside measurement', () => {
   });
 
   it('reads n/a with the reason where the cost is not known', () => {
-    const unknown = { ...ask(0), spurious: { rate: null, basis: ['Not known yet.'] } };
+    const unknown = { rate: null, basis: ['Not known yet.'] };
     expect(spuriousRow(unknown)).toMatchObject({ predicted: 'n/a', source: 'Not known yet.' });
     expect(spuriousRow(null).predicted).toBe('n/a');
   });

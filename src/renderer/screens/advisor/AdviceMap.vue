@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, useTemplateRef, watch } from 'vue';
+import { computed, ref, useTemplateRef, watch } from 'vue';
 import type { Advice, AdvicePoint } from '../../../shared/predict/advice';
 import { adviceFigure, along, HATCHED, type Miss } from '../../../shared/figures/adviceFigure';
 import type { SavableChart } from '../../state/export/chartFile';
@@ -82,16 +82,17 @@ watch(
 
 const fillOf = (miss: Miss | null): string =>
   miss === null ? 'var(--good)' : `url(#advice-${miss === 'time' ? 'heartbeatsPerSecond' : miss})`;
+const enlarged = ref(false);
 </script>
 
 <template>
-  <section class="card map" aria-label="Map of the settings">
+  <section class="card map" :class="{ enlarged }" aria-label="Map of the settings">
     <header>
       <h2>All settings</h2>
       <p class="reading selectable" role="status">
         <span v-for="part in reading" :key="part">{{ part }}</span>
       </p>
-      <ChartMenu title="All settings" :chart="chart" />
+      <ChartMenu v-model:enlarged="enlarged" title="All settings" :chart="chart" />
     </header>
     <div
       ref="box"

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { RefreshCw, Square } from '@lucide/vue';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
+import ResetButton from '../../widgets/ui/ResetButton.vue';
 import EnvironmentFields from './EnvironmentFields.vue';
 import GoalFields from './GoalFields.vue';
 
@@ -13,12 +14,20 @@ const advisor = useAdvisorStore();
     <GoalFields v-model="advisor.goal" />
     <EnvironmentFields v-model="advisor.form" />
     <span class="space"></span>
-    <button v-if="advisor.busy" type="button" class="button" @click="advisor.stop()">
-      <Square :size="13" aria-hidden="true" />Stop
-    </button>
-    <button v-else type="button" class="button" @click="advisor.ask()">
-      <RefreshCw :size="14" aria-hidden="true" />Ask again
-    </button>
+    <footer>
+      <button v-if="advisor.busy" type="button" class="button" @click="advisor.stop()">
+        <Square :size="13" aria-hidden="true" />Stop
+      </button>
+      <button v-else type="button" class="button" @click="advisor.ask()">
+        <RefreshCw :size="14" aria-hidden="true" />Ask again
+      </button>
+      <ResetButton
+        what="Advisor inputs"
+        :value="advisor.inputs"
+        :defaults="advisor.defaults"
+        :set="(inputs) => (advisor.inputs = inputs)"
+      />
+    </footer>
   </section>
 </template>
 
@@ -33,6 +42,13 @@ const advisor = useAdvisorStore();
   overflow-y: auto;
 }
 
+footer {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+}
+
+footer > :first-child,
 .space {
   flex: 1;
 }

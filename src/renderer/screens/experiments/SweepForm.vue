@@ -9,6 +9,7 @@ import { mostClientLoad } from '../../../shared/sweep/grid';
 import { MAX_AXES } from '../../../shared/sweep/sweep';
 import { useLabStore } from '../../state/cluster/labStore';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
+import ResetButton from '../../widgets/ui/ResetButton.vue';
 import UiTip from '../../widgets/ui/UiTip.vue';
 import AxisFields from './AxisFields.vue';
 import BaseFields from './BaseFields.vue';
@@ -79,6 +80,7 @@ function rename(event: Event): void {
           @input="rename"
         />
       </span>
+      <ResetButton what="Sweep form" :value="form.draft" :defaults="form.defaults" :set="form.edit" />
     </header>
     <div class="fields">
       <section aria-label="Vary">

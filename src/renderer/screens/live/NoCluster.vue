@@ -84,6 +84,7 @@ const instead = computed(() => {
   place-content: center;
   justify-items: center;
   gap: 8px;
+  padding: 20px;
   text-align: center;
 }
 

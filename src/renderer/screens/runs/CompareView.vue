@@ -1,17 +1,14 @@
 <script setup lang="ts">
 import { FileText } from '@lucide/vue';
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, shallowRef, watch } from 'vue';
+import { storeToRefs } from 'pinia';
 import { messageOf } from '../../../shared/basics/errors';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
-import type {
-  ComparedRun,
-  Comparison,
-  ComparisonRequest,
-  Estimate,
-} from '../../../shared/results/runs/comparison';
+import type { ComparedRun, Comparison, Estimate } from '../../../shared/results/runs/comparison';
 import { count, duration, UNKNOWN } from '../../basics/format';
-import { useExportStore } from '../../state/measurement/exportStore';
+import { useExportStore } from '../../state/subject/exportStore';
 import { useLabStore } from '../../state/cluster/labStore';
+import { useRunsStore } from '../../state/runs/runsStore';
 import UiTip from '../../widgets/ui/UiTip.vue';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
 import SelectField from '../../widgets/ui/SelectField.vue';
@@ -24,20 +21,18 @@ const props = defineProps<{ runIds: readonly string[] }>();
 
 const lab = useLabStore();
 const exports = useExportStore();
-const baseline = ref(props.runIds[0] ?? '');
-const trials = ref<ComparisonRequest['trials']>('all');
+const { baseline, comparedTrials: trials, comparison: request } = storeToRefs(useRunsStore());
 const comparison = shallowRef<Comparison | null>(null);
 const problem = shallowRef<string | null>(null);
 
 watch(
-  [baseline, trials],
-  async ([base, wanted]) => {
-    const isAsked = () => base === baseline.value && wanted === trials.value;
+  request,
+  async (wanted) => {
+    if (wanted === null) return;
+    const isAsked = () => wanted === request.value;
     problem.value = null;
     try {
-      const answer = await lab
-        .lab()
-        .compareRuns({ runIds: [...props.runIds], baseline: base, trials: wanted });
+      const answer = await lab.lab().compareRuns(wanted);
       if (isAsked()) comparison.value = answer;
     } catch (error) {
       if (isAsked()) problem.value = messageOf(error);
@@ -104,11 +99,7 @@ function bound(ms: number | null): string {
           </div>
           <SegmentedField v-model="trials" label="Which trials" :options="WHICH" />
           <UiTip text="All of this as one page of HTML, to read, print or pass on.">
-            <button
-              type="button"
-              class="button small-button"
-              @click="exports.exportComparison({ runIds: [...runIds], baseline, trials })"
-            >
+            <button type="button" class="button small-button" @click="exports.primary?.save()">
               <FileText :size="13" aria-hidden="true" />Report
             </button>
           </UiTip>

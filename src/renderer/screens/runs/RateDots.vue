@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue';
+import { computed, ref } from 'vue';
 import { KIND_TRAITS, whyNoSplitRate } from '../../../shared/experiment/experimentKinds';
 import type { ComparedRun } from '../../../shared/results/runs/comparison';
 import { colourToken } from '../../widgets/ui/colours';
@@ -39,13 +39,14 @@ const chart: SavableChart = {
   }),
 };
 const place = (share: number): string => `${(share / top.value) * 100}%`;
+const enlarged = ref(false);
 </script>
 
 <template>
-  <section class="card dots" aria-label="Split-vote rates">
+  <section class="card dots" :class="{ enlarged }" aria-label="Split-vote rates">
     <header>
       <h2>Split votes <span class="faint">with their 95% intervals</span></h2>
-      <ChartMenu title="Split votes" :chart="chart" />
+      <ChartMenu v-model:enlarged="enlarged" title="Split votes" :chart="chart" />
     </header>
     <ul>
       <li v-for="(run, i) in runs" :key="run.runId">

@@ -4,6 +4,9 @@ import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import UiTip from '../../widgets/ui/UiTip.vue';
+import { isKnownFromTrials } from '../../../shared/results/runs/run';
+import { useSubjectStore } from '../../state/subject/subjectStore';
+import ApplyButton from '../../widgets/measurement/ApplyButton.vue';
 import CompareView from './CompareView.vue';
 import RunDetail from '../../widgets/measurement/RunDetail.vue';
 import OpeningRun from './OpeningRun.vue';
@@ -15,6 +18,7 @@ import { useRunsStore } from '../../state/runs/runsStore';
 const lab = useLabStore();
 const store = useRunsStore();
 const measurement = useMeasurementStore();
+const subject = useSubjectStore();
 const dropping = ref(false);
 const picker = useTemplateRef<HTMLInputElement>('picker');
 
@@ -63,6 +67,17 @@ onBeforeUnmount(store.close);
         <button type="button" class="button small-button" @click="store.close">
           <ArrowLeft :size="14" aria-hidden="true" />All runs
         </button>
+        <span class="space"></span>
+        <ApplyButton
+          v-if="store.opened !== null"
+          :experiment="store.opened.info.experiment"
+          :source="
+            isKnownFromTrials(store.opened.info)
+              ? 'this run, with defaults for those that its CSV lacks'
+              : 'this run'
+          "
+          @applied="subject.selectedId = store.opened.info.runId"
+        />
       </header>
       <RunDetail v-if="store.opened !== null" :info="store.opened.info" :run="store.opened.run" />
       <OpeningRun v-else-if="store.opening !== null" v-bind="store.opening" />

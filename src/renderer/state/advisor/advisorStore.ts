@@ -2,8 +2,7 @@ import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { Advice, AdviceGoal, AdviceRequest } from '../../../shared/predict/advice';
 import { messageOf } from '../../../shared/basics/errors';
-import type { ClusterSettings, Retune, Timing } from '../../../shared/cluster/settings';
-import { DEFAULT_SETTINGS } from '../../../shared/cluster/settings';
+import type { Retune, Timing } from '../../../shared/cluster/settings';
 import { isMeasured, type WantedCluster } from '../../../shared/cluster/wantedCluster';
 import type { SystemId } from '../../../shared/systems';
 import { settingsWith } from '../../../shared/systems/measured';
@@ -14,11 +13,14 @@ import { useMeasurementStore } from '../measurement/measurementStore';
 import { same } from '../../basics/same';
 import { useViewStore } from '../view/viewStore';
 import { useTuningStore } from '../tuning/tuningStore';
+import { useApplying } from '../tuning/useApplying';
+import { NO_FAULTS } from '../cluster/setup';
+import { usePreferencesStore } from '../preferences/preferencesStore';
 import { environmentOf, FIRST_ENVIRONMENT, type EnvironmentForm } from './environment';
 import { checkedBy, checkedOn } from './liveCheck';
 import type { Measurement } from '../measurement/measurement';
 import { DEFAULT_OPTIONS } from '../measurement/options';
-import { readableKeys, type TextBySystem } from './presentKeys';
+import { loadReader, readableKeys, type TextBySystem } from './presentKeys';
 import { NO_LOAD } from '../../../shared/cluster/load';
 
 /** Advice is requested this long after the last change of the form, ms. */
@@ -39,11 +41,23 @@ export const useAdvisorStore = defineStore('advisor', () => {
   const lab = useLabStore();
   const tuning = useTuningStore();
   const measure = useMeasurementStore();
+  const applying = useApplying();
   const view = useViewStore();
   const goal = shallowRef<AdviceGoal>(FIRST_GOAL);
   const form = shallowRef<EnvironmentForm>(FIRST_ENVIRONMENT);
   /** The present keys of systems, as pasted. */
   const presentKeys = shallowRef<TextBySystem>({});
+  const inputs = computed({
+    get: () => ({ goal: goal.value, form: form.value, presentKeys: presentKeys.value }),
+    set: (given) => {
+      goal.value = given.goal;
+      form.value = given.form;
+      presentKeys.value = given.presentKeys;
+      if (Object.keys(given.presentKeys).length > 0) void loadReader();
+    },
+  });
+  const defaults = inputs.value;
+  usePreferencesStore().bind('advisor', inputs);
   const advice = shallowRef<Advice | null>(null);
   const problem = ref<string | null>(null);
   const stopped = ref(false);
@@ -95,12 +109,13 @@ export const useAdvisorStore = defineStore('advisor', () => {
    * processors.
    */
   function open(): void {
-    if (advice.value === null && !busy.value && !stopped.value && !measure.running) void ask();
+    if ((advice.value === null || stale.value) && !busy.value && !stopped.value && !measure.running)
+      void ask();
   }
 
   watch(request, () => {
     cancelTimer();
-    timer = setTimeout(() => void ask(), ASK_AFTER_MS);
+    if (view.screen === 'advisor') timer = setTimeout(() => void ask(), ASK_AFTER_MS);
   });
   watch(
     () => lab.connection.kind === 'connected' && !measure.running && view.screen === 'advisor',
@@ -110,14 +125,11 @@ export const useAdvisorStore = defineStore('advisor', () => {
   );
 
   /** Why nothing can be tried now, or null. */
-  const blocked = computed(() => {
-    if (lab.connection.kind !== 'connected') return 'The lab is not connected.';
-    return measure.running ? 'A measurement is running: wait for its end, or stop it.' : null;
-  });
+  const blocked = computed(applying.blocked);
 
   /** Why nothing can be measured now, or null. Conditions of single nodes and links would stay in force. */
   const uncheckable = computed(() => {
-    const cluster = lab.running?.settings ?? null;
+    const cluster = tuning.running;
     if (blocked.value !== null || cluster === null || measure.own === null) return blocked.value;
     if (cluster.nodes !== advice.value?.request.environment.nodes) return null;
     const own = nonDefaultConditions(measure.own, cluster.nodes);
@@ -150,7 +162,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
 
   /** Starts members of the system itself with these keys, and crashes their leader again and again. */
   async function measureMembers(wanted: WantedCluster): Promise<void> {
-    if (blocked.value !== null || !(await lab.startCluster(wanted))) return;
+    if (blocked.value !== null || !(await applying.apply(wanted, NO_FAULTS))) return;
     view.screen = 'live';
     await measure.start({ ...DEFAULT_OPTIONS, kind: 'leader-crash', until: 'trials', trials: CHECK_TRIALS });
   }
@@ -165,12 +177,8 @@ export const useAdvisorStore = defineStore('advisor', () => {
     if (advice.value === null || blocked.value !== null) return false;
     const { latency, places = null, loss, nodes } = advice.value.request.environment;
     const change: Retune = { ...timing, latency, places, loss, ...otherSettings };
-    const running = lab.running?.settings ?? null;
-    const settings: ClusterSettings = { ...(running ?? DEFAULT_SETTINGS), ...change, nodes };
-    const done =
-      running !== null && running.nodes === nodes && lab.running?.system === undefined
-        ? await tuning.changeRunning(change)
-        : await lab.startCluster(settings);
+    const base = tuning.running ?? tuning.settings;
+    const done = await applying.apply({ ...base, ...change, nodes, durability: base.durability });
     if (done) view.screen = 'live';
     return done;
   }
@@ -186,6 +194,8 @@ export const useAdvisorStore = defineStore('advisor', () => {
   }
 
   return {
+    inputs,
+    defaults,
     goal,
     form,
     presentKeys,

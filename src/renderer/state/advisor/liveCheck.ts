@@ -1,11 +1,9 @@
 import { goalVerdict, type Advice, type GoalVerdict } from '../../../shared/predict/advice';
 import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
-import { DEFAULT_CONDITIONS } from '../../../shared/experiment/conditions';
-import { ownAmong } from '../../../shared/experiment/ownConditions';
 import { nonDefaultConditions } from '../../../shared/settings/describe';
 import { count, duration, interval, percent, UNKNOWN } from '../../basics/format';
 import type { Measurement } from '../measurement/measurement';
-import { isAsMeasured } from '../measurement/predicted';
+import { NO_FAULTS, sameSetup, setupOf } from '../cluster/setup';
 import { same } from '../../basics/same';
 import { LABELS } from './outcome';
 import { hasClients } from '../../../shared/cluster/load';
@@ -49,8 +47,12 @@ export function checkedOn<T extends Measurement>(
   { system, ...settings }: WantedCluster,
   runs: readonly (T | null)[],
 ): T | null {
-  const inHand = { settings, system, own: ownAmong(DEFAULT_CONDITIONS) };
-  return runs.find((run) => run?.experiment.kind === 'leader-crash' && isAsMeasured(run, inHand)) ?? null;
+  const setup = { settings, system, own: NO_FAULTS };
+  return (
+    runs.find(
+      (run) => run?.experiment.kind === 'leader-crash' && sameSetup(setupOf(run.experiment), setup),
+    ) ?? null
+  );
 }
 
 /** Results for the goals that crashes can decide; spurious elections are too rare to count. */

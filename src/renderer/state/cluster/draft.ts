@@ -1,7 +1,5 @@
 import type { ClusterSettings, Retune } from '../../../shared/cluster/settings';
-import type { Experiment } from '../../../shared/experiment/experiment';
 import { same } from '../../basics/same';
-import { hasClients, loadShape } from '../../../shared/cluster/load';
 
 /** What a running cluster takes on without a restart, in the order of the panel. */
 export const TUNABLE = [
@@ -25,7 +23,7 @@ export const TUNABLE = [
 /** How long an edit is shown without the lab's confirmation, ms. After that the lab's settings are shown. */
 export const ANSWER_WITHIN_MS = 1500;
 
-export function sameSettings(a: ClusterSettings, b: ClusterSettings): boolean {
+function sameSettings(a: ClusterSettings, b: ClusterSettings): boolean {
   return sameTuning(a, b) && a.nodes === b.nodes && a.durability === b.durability;
 }
 
@@ -42,13 +40,6 @@ function valueOf(settings: ClusterSettings, key: (typeof TUNABLE)[number]): unkn
 export function retuneBetween(from: ClusterSettings, to: ClusterSettings): Retune | null {
   const changed = TUNABLE.filter((key) => !same(valueOf(from, key), valueOf(to, key)));
   return changed.length === 0 ? null : Object.fromEntries(changed.map((key) => [key, valueOf(to, key)]));
-}
-
-/** What a live cluster can take over from an experiment. A simulation without clients says nothing about a load. */
-export function retuneOf({ cluster, engine }: Experiment): Retune {
-  const loaded = engine === 'processes' || hasClients(cluster);
-  const taken = TUNABLE.filter((key) => !(key in loadShape) || loaded);
-  return Object.fromEntries(taken.map((key) => [key, valueOf(cluster, key)]));
 }
 
 /** A lower bound pushed over the upper one takes it along, and the other way round. */

@@ -1,15 +1,19 @@
 import { defineStore } from 'pinia';
-import { computed, markRaw, ref, shallowRef } from 'vue';
+import { computed, markRaw, ref, shallowRef, watch } from 'vue';
 import type { Action } from '../../../shared/cluster/action';
 import type { Hello, LabApi, LabFrame } from '../../../shared/contract/contract';
 import { messageOf } from '../../../shared/basics/errors';
 import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
+import type { ScenarioProgress } from '../../../shared/scenario/progress';
 import type { Connect, ConnectionState } from './connection';
 import { useToastStore } from '../view/toastStore';
 import { NOTHING_YET, reduceFrame, type LabView } from './frame';
 import { History } from './history';
 import { LiveBuffers, type LiveSamples } from './liveBuffers';
 import type { MessagesToDraw } from './messagesInFlight';
+
+/** A new window is sent old events, too. Alerts older than this are not shown as messages again, ms. */
+const ALERT_AGE_MS = 10_000;
 
 interface Shown {
   readonly view: LabView;
@@ -25,6 +29,8 @@ export const useLabStore = defineStore('lab', () => {
   const held = shallowRef<Shown | null>(null);
   /** What a paused view showed first. */
   let paused: Shown | null = null;
+  /** The scenario that the running cluster belongs to, or null. */
+  const scenario = shallowRef<ScenarioProgress | null>(null);
   const restarting = ref(false);
   const newestBuffers = markRaw(new LiveBuffers());
   const history = markRaw(new History());
@@ -71,11 +77,24 @@ export const useLabStore = defineStore('lab', () => {
     newestBuffers.take(frame, localMs);
     newest.value = reduceFrame(newest.value, frame);
     history.add(frame, newest.value);
+    if (frame.scenario !== undefined) scenario.value = frame.scenario;
+    for (const { alert, atMs, text } of frame.events) {
+      if (alert && frame.nowMs - atMs < ALERT_AGE_MS) toasts.problem(text);
+    }
     for (const listener of frameListeners) listener(frame);
   }
 
   function onFrame(listener: (frame: LabFrame) => void): void {
     frameListeners.push(listener);
+  }
+
+  /** Calls `listener` now if the lab is connected, and after every later connect. */
+  function onConnected(listener: () => unknown): void {
+    watch(
+      () => connection.value.kind === 'connected',
+      (connected) => connected && listener(),
+      { immediate: true },
+    );
   }
 
   /** Asks the lab for something; a refusal is shown to the person. Resolves to whether it was done. */
@@ -129,6 +148,7 @@ export const useLabStore = defineStore('lab', () => {
     hello,
     view,
     running,
+    scenario,
     cluster,
     events,
     viewPaused,
@@ -138,6 +158,7 @@ export const useLabStore = defineStore('lab', () => {
     lab,
     receive,
     onFrame,
+    onConnected,
     attempt,
     act,
     startCluster,

@@ -6,6 +6,7 @@ import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { SETTINGS, type SettingId } from '../../../shared/settings/settings';
 import type { SweepInput } from '../../../shared/sweep/sweep';
 import { useLabStore } from '../cluster/labStore';
+import { usePreferencesStore } from '../preferences/preferencesStore';
 import { draftOf, readDraft, withAxis, withFrame, type StopDraft, type SweepDraft } from './draft';
 import { SWEEP_PRESETS } from './sweepPresets';
 
@@ -14,7 +15,9 @@ export const useDraftStore = defineStore('sweepDraft', () => {
   const lab = useLabStore();
   const first = SWEEP_PRESETS[0];
   if (first === undefined) throw new RangeError('there are no presets');
-  const draft = shallowRef<SweepDraft>({ ...draftOf(first.sweep), name: 'My sweep' });
+  const defaults: SweepDraft = { ...draftOf(first.sweep), name: 'My sweep' };
+  const draft = shallowRef(defaults);
+  usePreferencesStore().bind('sweepForm', draft);
   const reading = computed(() => readDraft(draft.value));
   /** Why it cannot be started, or null. */
   const unready = computed(
@@ -100,6 +103,7 @@ export const useDraftStore = defineStore('sweepDraft', () => {
   }
 
   return {
+    defaults,
     draft,
     reading,
     unready,

@@ -1,11 +1,13 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
+import type { LabApi } from '../../../shared/contract/calls';
 import type { RunData } from '../../../shared/results/runs/run';
 import { messageOf } from '../../../shared/basics/errors';
 import type { RelabelSweep, SweepExportKind, SweepInfo } from '../../../shared/sweep/sweepData';
 import type { Sweep } from '../../../shared/sweep/sweep';
 import { useSaving } from '../export/saving';
 import { useLabStore } from '../cluster/labStore';
+import { useReplacementStore } from '../cluster/replacementStore';
 import { share } from '../../basics/share';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { useDeletions } from '../view/deletions';
@@ -17,8 +19,9 @@ import { reduceSweep, sweepViewOf, type SweepView } from './sweepView';
 /** The sweeps: the one that runs, those that wait, those on disk, the one that is open, and its cell whose trials are. */
 export const useSweepStore = defineStore('sweep', () => {
   const lab = useLabStore();
-  const measuring = useMeasurementStore();
+  const measurement = useMeasurementStore();
   const toasts = useToastStore();
+  const replacement = useReplacementStore();
   const saving = useSaving();
 
   /** The one that runs or was the last to. */
@@ -34,6 +37,10 @@ export const useSweepStore = defineStore('sweep', () => {
   const metric = ref<MetricId>('split');
 
   const running = computed(() => latest.value?.state === 'running');
+  /** A sweep times real nodes on this machine. */
+  const measuring = computed(
+    () => running.value && latest.value?.sweep.base.engine === 'processes' && latest.value.machines === null,
+  );
   const open = computed(() =>
     openId.value === null
       ? null
@@ -52,7 +59,7 @@ export const useSweepStore = defineStore('sweep', () => {
   /** What a sweep that is started now waits for, or null. */
   const waitsFor = computed(() => {
     if (running.value || queue.value.length > 0) return 'Waits in the queue: one sweep runs at a time.';
-    return measuring.running ? 'Waits in the queue until the measurement is over.' : null;
+    return measurement.running ? 'Waits in the queue until the measurement is over.' : null;
   });
 
   lab.onFrame(({ sweep, sweepQueue }) => {
@@ -100,12 +107,21 @@ export const useSweepStore = defineStore('sweep', () => {
     });
   }
 
+  /** A sweep on real nodes ends the live cluster, unless other machines run it. */
+  async function isDeclined(sweep: Sweep | undefined, api: LabApi): Promise<boolean> {
+    if (sweep?.base.engine === 'simulation' || (await api.sweepQueueAddress()) !== null) return false;
+    return !(await replacement.allow(
+      'A sweep on real nodes needs the whole machine. A new cluster with your settings starts afterwards.',
+    ));
+  }
+
   /** Starts a sweep and opens it; one that has to wait is shown in the queue. */
   async function start(sweep: Sweep, show?: MetricId): Promise<void> {
     if (blocked.value !== null) return;
     const waits = waitsFor.value !== null;
     starting.value = true;
     await lab.attempt(async (api) => {
+      if (replacement.atStake !== null && (await isDeclined(sweep, api))) return;
       const { sweepId } = await api.startSweep(sweep);
       if (waits) {
         close();
@@ -123,7 +139,10 @@ export const useSweepStore = defineStore('sweep', () => {
   async function resume(sweepId: string): Promise<void> {
     if (blocked.value !== null) return;
     starting.value = true;
-    await lab.attempt((api) => api.resumeSweep(sweepId));
+    await lab.attempt(async (api) => {
+      if (replacement.atStake !== null && (await isDeclined(infoOf(sweepId)?.sweep, api))) return;
+      await api.resumeSweep(sweepId);
+    });
     starting.value = false;
   }
 
@@ -220,6 +239,7 @@ export const useSweepStore = defineStore('sweep', () => {
     latest,
     queue,
     running,
+    measuring,
     starting,
     blocked,
     waitsFor,

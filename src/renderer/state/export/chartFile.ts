@@ -42,12 +42,15 @@ export async function chartFile(chart: SavableChart, format: ChartFormat): Promi
     case 'png':
       return { fileName, content: await pngOf(chart.figure()), rows: null };
     case 'csv': {
-      const { columns, rows } = chart.points();
-      if (rows.length === 0) throw new Error('There is no data in this chart yet.');
-      const text = csvRows([columns, ...rows]);
-      return { fileName, content: new Blob([text], { type: 'text/csv;charset=utf-8' }), rows: rows.length };
+      const points = chart.points();
+      if (points.rows.length === 0) throw new Error('There is no data in this chart yet.');
+      return { fileName, content: csvBlob(points), rows: points.rows.length };
     }
   }
+}
+
+export function csvBlob({ columns, rows }: ChartPoints): Blob {
+  return new Blob([csvRows([columns, ...rows])], { type: 'text/csv;charset=utf-8' });
 }
 
 /** Pixels for one of the figure's: fit for a slide and for print. */

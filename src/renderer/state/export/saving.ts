@@ -3,7 +3,7 @@ import { savedFileSchema, type FileOffer } from '../../../shared/results/export'
 import { plural } from '../../basics/format';
 import { download, save } from './download';
 import { useToastStore } from '../view/toastStore';
-import { chartFile, type ChartFormat, type SavableChart } from './chartFile';
+import { chartFile, csvBlob, type ChartFormat, type ChartPoints, type SavableChart } from './chartFile';
 
 /** Saves files, and says of every one what was saved and where, or why not. */
 export function useSaving() {
@@ -19,6 +19,10 @@ export function useSaving() {
   function saveFile(fileName: string, content: Blob, rows: number | null): void {
     save(fileName, content);
     handedOver(fileName, rows);
+  }
+
+  function saveTable(name: string, table: ChartPoints): void {
+    saveFile(`${name}.csv`, csvBlob(table), table.rows.length);
   }
 
   /** Saves what the host has ready. @throws Error with a message for people when it cannot be fetched */
@@ -56,5 +60,5 @@ export function useSaving() {
     }
   }
 
-  return { saveFile, saveOffer, saveChart, heard };
+  return { saveFile, saveTable, saveOffer, saveChart, heard };
 }

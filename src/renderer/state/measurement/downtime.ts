@@ -9,6 +9,8 @@ export interface DowntimeView {
   readonly before: readonly Step[];
   readonly predicted: readonly Step[];
   readonly pinned: readonly (readonly Step[])[];
+  /** Of manual elections, ascending; one far beyond everything else is drawn at the end of the axis. */
+  readonly manualMs: readonly number[];
   readonly minMs: number;
   readonly maxMs: number;
 }
@@ -20,33 +22,39 @@ const LEAST_SPAN_SHARE = 0.1;
 /** The tail of a curve that is only laid under, beyond this share, does not widen the axis. */
 const TAIL = 0.995;
 
+/** A manual election widens the axis to this multiple at most: a user can leave a cluster leaderless for minutes. */
+const MANUAL_REACH = 3;
+
 /** @param predictedMs sorted */
 export function downtimeView(
   now: DowntimeSpread,
   before: DowntimeSpread,
   predictedMs: readonly number[],
   pinned: readonly Pick<DowntimeSpread, 'steps'>[] = [],
+  manualMs: readonly number[] = [],
 ): DowntimeView {
   const predicted = ecdf(predictedMs, PREDICTED_STEPS);
   const curves = [now.steps, before.steps, predicted, ...pinned.map(({ steps }) => steps)].filter(
     (steps) => steps.length > 0,
   );
-  const least = Math.min(...curves.map((steps) => steps[0]?.x ?? 0));
-  const greatest = Math.max(
-    ...curves.map((steps) => (steps === now.steps ? steps.at(-1) : beforeTail(steps))?.x ?? 0),
-  );
+  const ends = curves.map((steps) => (steps === now.steps ? steps.at(-1) : beforeTail(steps))?.x ?? 0);
+  const reachMs = curves.length === 0 ? Infinity : MANUAL_REACH * Math.max(...ends);
+  const least = Math.min(...curves.map((steps) => steps[0]?.x ?? 0), ...manualMs);
+  const greatest = Math.max(...ends, ...manualMs.filter((ms) => ms <= reachMs));
+  const isEmpty = curves.length === 0 && manualMs.length === 0;
   const spanMs = Math.max(LEAST_SPAN_MS, LEAST_SPAN_SHARE * greatest);
   const spareMs = Math.max(0, (spanMs - (greatest - least)) / 2);
   const [low, high] = [least - spareMs, greatest + spareMs];
-  const step = curves.length === 0 ? 100 : niceStep(Math.max(1, (high - low) / 8));
+  const step = isEmpty ? 100 : niceStep(Math.max(1, (high - low) / 8));
   return {
     bins: now.bins,
     measured: closed(now.steps),
     before: closed(before.steps),
     predicted: closed(predicted),
     pinned: pinned.map(({ steps }) => closed(steps)),
-    minMs: curves.length === 0 ? 0 : Math.max(0, Math.floor(low / step) * step),
-    maxMs: curves.length === 0 ? 500 : Math.ceil(high / step) * step,
+    manualMs: manualMs.toSorted((a, b) => a - b),
+    minMs: isEmpty ? 0 : Math.max(0, Math.floor(low / step) * step),
+    maxMs: isEmpty ? 500 : Math.ceil(high / step) * step,
   };
 }
 

@@ -1,14 +1,15 @@
 import { defineStore } from 'pinia';
-import { computed, reactive, ref, shallowRef, watch } from 'vue';
+import { computed, reactive, ref, shallowRef } from 'vue';
 import type { RunAgreement } from '../../../shared/predict/agreement';
 import { gapInWords } from '../../../shared/cluster/gap';
 import { NOT_IN_SLOW_MOTION } from '../../../shared/cluster/slowMotion';
 import { ownAmong, ownConditionsOf, type OwnConditions } from '../../../shared/experiment/ownConditions';
 import { useLabStore } from '../cluster/labStore';
 import { share } from '../../basics/share';
+import { usePreferencesStore } from '../preferences/preferencesStore';
 import { useScenarioStore } from '../scenario/scenarioStore';
 import { useToastStore } from '../view/toastStore';
-import { requestOf, unfit, DEFAULT_OPTIONS, type MeasurementOptions } from './options';
+import { requestOf, taskOf, unfit, DEFAULT_OPTIONS, type MeasurementOptions } from './options';
 import { isRunning, NO_MEASUREMENTS, reduceMeasurements, type Measurements } from './measurement';
 
 /** The measurement on the live cluster: its options, its progress, and the one before it. */
@@ -19,22 +20,29 @@ export const useMeasurementStore = defineStore('measurement', () => {
   const known = shallowRef<Measurements>(NO_MEASUREMENTS);
   const options = reactive<MeasurementOptions>({ ...DEFAULT_OPTIONS });
   const starting = ref(false);
+  usePreferencesStore().bind(
+    'measurement',
+    computed({ get: () => ({ ...options }), set: (saved) => Object.assign(options, saved) }),
+  );
 
   lab.onFrame((frame) => {
     if (frame.measure === null) return;
     const wasRunning = isRunning(known.value.current);
     known.value = reduceMeasurements(known.value, frame.measure);
     const { current } = known.value;
+    // The advisor or another window may have started it.
+    if (current?.state === 'running') Object.assign(options, taskOf(current.experiment));
     if (wasRunning && current?.state === 'failed')
       toasts.problem(`The measurement has ended: ${current.problem ?? 'for an unknown reason'}`);
   });
 
-  /** Null for a run with nothing to compare it with. */
+  /** Null for a run with nothing to compare it with, and until the lab has answered. */
   const agreements = shallowRef<ReadonlyMap<string, RunAgreement | null>>(new Map());
 
   /** Holds a run against the model, once; not during a measurement, whose processors it would take. */
   async function compare(runId: string): Promise<void> {
     if (isRunning(known.value.current) || agreements.value.has(runId)) return;
+    agreements.value = new Map(agreements.value).set(runId, null);
     await lab.attempt(async (api) => {
       const agreement = await api.agreement(runId);
       agreements.value = new Map(agreements.value).set(runId, agreement);
@@ -44,16 +52,6 @@ export const useMeasurementStore = defineStore('measurement', () => {
   /** How a run compares with the model; null when that is not known, or not yet. */
   const agreementOf = (runId: string | undefined): RunAgreement | null =>
     runId === undefined ? null : (agreements.value.get(runId) ?? null);
-
-  watch(
-    () => {
-      const { current } = known.value;
-      return current === null || isRunning(current) || current.done === 0 ? null : current.runId;
-    },
-    (runId) => {
-      if (runId !== null) void compare(runId);
-    },
-  );
 
   const current = computed(() => known.value.current);
   const before = computed(() => known.value.before);
@@ -79,12 +77,9 @@ export const useMeasurementStore = defineStore('measurement', () => {
     return gapInWords(cluster.nodes) ?? unfit(wanted, cluster.settings);
   }
 
-  /**
-   * @param wanted what to measure; by default the chosen options. The lab itself judges others: they may be for a
-   *   cluster that has just started, and that no frame has shown yet
-   */
-  async function start(wanted: MeasurementOptions = options): Promise<void> {
-    if ((wanted === options && blocked.value !== null) || running.value || starting.value) return;
+  /** Does not check `blocked`: the cluster may have just started, and no frame has shown it yet. */
+  async function start(wanted: MeasurementOptions): Promise<void> {
+    if (running.value || starting.value) return;
     starting.value = true;
     await lab.attempt((api) => api.measure(requestOf(wanted)));
     starting.value = false;

@@ -1,6 +1,11 @@
 import type { Distribution } from '../../../shared/delays/distribution';
 import type { MeasurementRequest } from '../../../shared/contract/measurement';
-import { DEFAULT_OBSERVE_MS, DEFAULT_OUTAGE_MS, type CrashMode } from '../../../shared/experiment/experiment';
+import {
+  DEFAULT_OBSERVE_MS,
+  DEFAULT_OUTAGE_MS,
+  type CrashMode,
+  type Experiment,
+} from '../../../shared/experiment/experiment';
 import { KIND_TRAITS, KIND_WORDS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
 import { plural } from '../../../shared/basics/format';
 import { whyNoLeader } from '../../../shared/experiment/participants';
@@ -12,6 +17,7 @@ import {
 } from '../../../shared/experiment/precision';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { hasClients } from '../../../shared/cluster/load';
+import { same } from '../../basics/same';
 
 /** When a measurement ends: after a number of trials, or once a result is precise enough. */
 export type Until = 'trials' | PrecisionOf;
@@ -62,6 +68,21 @@ export function requestOf(options: MeasurementOptions): MeasurementRequest {
     ...(outage ? { outageMs } : {}),
     ...(observes ? { observeMs } : {}),
   };
+}
+
+/** The options that say what a trial of this experiment does. */
+export function taskOf({ kind, crash, outageMs, observeMs }: Experiment): Partial<MeasurementOptions> {
+  return {
+    kind,
+    ...(kind === 'leader-crash' && { crash }),
+    ...(outageMs !== null && { outageMs }),
+    ...(observeMs !== null && { observeMs }),
+  };
+}
+
+/** Whether trials with these options do the same as the experiment's. */
+export function isTask(experiment: Experiment, options: MeasurementOptions): boolean {
+  return same({ ...options, ...taskOf(experiment) }, options);
 }
 
 /** Null if a number of trials is the end, or without elections to be precise about. */

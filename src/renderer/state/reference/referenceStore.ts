@@ -10,6 +10,7 @@ import {
   type ThesisWanComparison,
 } from '../../../shared/reference/reference';
 import { useLabStore } from '../cluster/labStore';
+import { useReplacementStore } from '../cluster/replacementStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { useMeasuredStore } from './measuredStore';
 
@@ -31,6 +32,7 @@ const DEFAULT_TRIALS = { 'figure-16': 1000, 'thesis-wan': 10_000 } as const;
 /** Published experiments beside ours: which is open, what has been simulated of it, and what is on the way. */
 export const useReferenceStore = defineStore('reference', () => {
   const lab = useLabStore();
+  const replacement = useReplacementStore();
   const measurement = useMeasurementStore();
   const measured = useMeasuredStore();
   const open = ref<ReferenceName>('figure-16');
@@ -85,7 +87,9 @@ export const useReferenceStore = defineStore('reference', () => {
     const name = open.value;
     const count = trials.value;
     if (real.value) {
-      await measured.start(count, SEED);
+      const reason =
+        'Figure 16 on real nodes needs the whole machine. A new cluster with your settings starts afterwards.';
+      if (await replacement.allow(reason)) await measured.start(count, SEED);
       return;
     }
     simulating.value = name;

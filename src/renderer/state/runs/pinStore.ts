@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia';
-import { shallowRef, watch } from 'vue';
+import { shallowRef } from 'vue';
 import type { RunData, RunInfo } from '../../../shared/results/runs/run';
 import type { DowntimeSpread } from '../../../shared/results/spread';
 import { useLabStore } from '../cluster/labStore';
@@ -39,19 +39,6 @@ export const usePinStore = defineStore('pins', () => {
       await follow(await api.listRuns());
     });
   }
-
-  watch(
-    () => lab.connection.kind,
-    (kind) => {
-      if (kind !== 'connected') return;
-      void lab
-        .lab()
-        .listRuns()
-        .then(follow)
-        .catch(() => undefined);
-    },
-    { immediate: true },
-  );
 
   return { pinned, follow, unpin };
 });

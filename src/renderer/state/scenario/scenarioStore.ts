@@ -1,9 +1,9 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
-import type { ScenarioProgress } from '../../../shared/scenario/progress';
 import type { ScenarioChoice, ScenarioList } from '../../../shared/scenario/scenarioInfo';
 import { useLabStore } from '../cluster/labStore';
+import { useReplacementStore } from '../cluster/replacementStore';
 
 /** Before the next step of a scenario that is played, ms: to read what has happened, and what comes. */
 const PAUSE_MS = 1500;
@@ -12,7 +12,8 @@ const PAUSE_PER_LETTER_MS = 35;
 /** The scenarios that can be chosen, and the one that is open. */
 export const useScenarioStore = defineStore('scenario', () => {
   const lab = useLabStore();
-  const progress = shallowRef<ScenarioProgress | null>(null);
+  const replacement = useReplacementStore();
+  const progress = computed(() => lab.scenario);
   const list = shallowRef<ScenarioList | null>(null);
   /** The list has the place of the settings. */
   const choosing = ref(false);
@@ -21,10 +22,6 @@ export const useScenarioStore = defineStore('scenario', () => {
   /** What is wrong with the file that was to be opened, a line for each mistake; or why there is no list. */
   const problem = ref<string | null>(null);
   const playing = ref(false);
-
-  lab.onFrame(({ scenario }) => {
-    if (scenario !== undefined) progress.value = scenario;
-  });
 
   const isOpen = computed(() => choosing.value || opening.value || progress.value !== null);
   /** The step under way, else the last one that is over; -1 before the first. */
@@ -47,7 +44,13 @@ export const useScenarioStore = defineStore('scenario', () => {
     }
   }
 
-  const open = (choice: ScenarioChoice): Promise<void> => start(() => lab.lab().openScenario(choice));
+  async function open(choice: ScenarioChoice): Promise<void> {
+    const reason =
+      'A scenario runs on its own cluster. A new one with the current settings starts when you leave it.';
+    if (progress.value === null && replacement.atStake !== null && !(await replacement.allow(reason))) return;
+    await start(() => lab.lab().openScenario(choice));
+  }
+
   /** From the beginning. */
   const repeat = (): Promise<void> => start(() => lab.lab().repeatScenario());
 

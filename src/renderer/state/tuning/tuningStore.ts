@@ -1,46 +1,50 @@
 import { defineStore } from 'pinia';
-import { computed, ref, shallowRef, watch } from 'vue';
-import type { Prediction } from '../../../shared/predict/prediction';
-import { DEFAULT_SETTINGS, type ClusterSettings, type Retune } from '../../../shared/cluster/settings';
+import { computed, shallowRef, watch } from 'vue';
+import {
+  DEFAULT_SETTINGS,
+  FIRST_SETTINGS,
+  type ClusterSettings,
+  type Retune,
+} from '../../../shared/cluster/settings';
 import { placesFor } from '../../../shared/delays/places';
 import { latenessRemark, remarksOn, type Remark } from '../../../shared/cluster/remarks';
-import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
+import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { SYSTEMS } from '../../../shared/systems';
 import { asSystemHasThem, systemSetting, usualSettings } from '../../../shared/systems/measured';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
-import { followCluster, retuneBetween, sameSettings, type Draft } from '../cluster/draft';
-import { Predictor } from './predictor';
+import { followCluster, retuneBetween, type Draft } from '../cluster/draft';
+import { NO_FAULTS, type Setup } from '../cluster/setup';
+import { unfit } from '../measurement/options';
+import { usePreferencesStore } from '../preferences/preferencesStore';
+import { share } from '../../basics/share';
 
 /** While a thumb moves, the cluster is retuned at most this often, ms. */
 const RETUNE_GAP_MS = 200;
-const PREDICT_GAP_MS = 120;
-const PREDICTED_ELECTIONS = 2000;
-const PREDICTION_SEED = 1;
-/** With fewer simulated elections the prediction is repeated: a lab that has just started is slow at first. */
-const FEW_ELECTIONS = 1000;
-const MOST_AGAIN = 4;
 const UNDO_STEPS = 30;
 
-/** The chosen settings: shown in the panel, applied to the cluster, and predicted. */
+/** The chosen settings: shown in the panel and applied to the cluster. A scenario's cluster never changes them. */
 export const useTuningStore = defineStore('tuning', () => {
   const lab = useLabStore();
   const measurement = useMeasurementStore();
-  const draft = shallowRef<Draft>({ settings: DEFAULT_SETTINGS, editedAtMs: null });
+  const preferences = usePreferencesStore();
+  const draft = shallowRef<Draft>({ settings: FIRST_SETTINGS, editedAtMs: null });
   const past = shallowRef<readonly ClusterSettings[]>([]);
-  /** Null until it is known well enough. While settings are changed by hand, it is that of a moment ago. */
-  const prediction = shallowRef<{ readonly of: ClusterSettings; readonly is: Prediction } | null>(null);
-  const predicting = ref(false);
   /** Whose members another cluster is to have, whose settings the draft has then; null: the running one is followed. */
   const planned = shallowRef<{ readonly system: MeasuredSystem | undefined } | null>(null);
   let followed: ClusterSettings | null = null;
-  let beforeDrag: ClusterSettings | null = null;
+  /** Of the user's cluster, also while a sweep or a scenario has its place. */
+  const followedSystem = shallowRef<MeasuredSystem | undefined>();
+  const followedFaults = shallowRef(NO_FAULTS);
+  /** What the lab was last asked for, until a frame confirms it. */
+  let requested: ClusterSettings | null = null;
+  const beforeDrag = shallowRef<ClusterSettings | null>(null);
   let retuneTimer: ReturnType<typeof setTimeout> | null = null;
 
   const settings = computed(() => draft.value.settings);
-  const running = computed(() => lab.running?.settings ?? null);
+  const running = computed(() => (lab.scenario === null ? (lab.running?.settings ?? null) : null));
   /** Whose members the settings are for; undefined: the lab's own nodes. */
-  const system = computed(() => (planned.value ?? lab.running)?.system);
+  const system = computed(() => (planned.value === null ? followedSystem.value : planned.value.system));
   /** As measured, to two digits: the last ones flicker and change no remark. */
   const roundTripMs = computed(() => {
     const measured = lab.running?.measured.roundTripMs ?? null;
@@ -61,95 +65,50 @@ export const useTuningStore = defineStore('tuning', () => {
   const needsRestart = computed(
     () =>
       running.value !== null &&
+      !measurement.running &&
       (planned.value !== null ||
         running.value.nodes !== settings.value.nodes ||
         running.value.durability !== settings.value.durability),
   );
 
-  /** Conditions of single nodes and links; null for a cluster that has not started, which will have other nodes. */
-  const own = computed(() => (running.value?.nodes === settings.value.nodes ? measurement.own : null));
+  /** What Measure would measure. A new cluster starts without faults. */
+  const setup = computed<Setup>((last) =>
+    share(last, {
+      settings: startable(settings.value),
+      system: system.value,
+      own: needsRestart.value || planned.value !== null ? NO_FAULTS : followedFaults.value,
+    }),
+  );
+  /** False before the first frame. */
+  const isKnown = computed(() => lab.view.frames > 0);
 
-  /** How often the prediction of the present settings was requested again. */
-  let again = 0;
-  const predictor = new Predictor({
-    ask: (of) => {
-      predicting.value = true;
-      return lab.lab().predict({
-        settings: startable(of),
-        system: system.value,
-        elections: PREDICTED_ELECTIONS,
-        seed: PREDICTION_SEED,
-      });
-    },
-    answer: (is, of) => {
-      predicting.value = false;
-      const inHand = sameSettings(of, settings.value);
-      if (!isThin(is) || (inHand && again >= MOST_AGAIN)) {
-        prediction.value = is === null ? null : { of, is };
-        return;
-      }
-      // A few elections say next to nothing: what was known of other settings is not shown for these either.
-      if (prediction.value !== null && !sameSettings(of, prediction.value.of)) prediction.value = null;
-      if (!inHand) return;
-      again++;
-      predictor.want(of);
-    },
-    later: (run, ms) => {
-      const timer = setTimeout(run, ms);
-      return () => {
-        clearTimeout(timer);
-      };
-    },
-    gapMs: PREDICT_GAP_MS,
-  });
-
-  lab.onFrame((frame) => {
-    if (frame.cluster === null || beforeDrag !== null) return;
-    if (planned.value !== null) {
-      // Until the planned cluster is there, started here or in another window.
-      if (frame.cluster.system !== planned.value.system) return;
-      planned.value = null;
-      followed = null;
-      past.value = [];
-    }
-    draft.value = followCluster(draft.value, followed, frame.cluster.settings, performance.now());
-    followed = frame.cluster.settings;
-  });
-
-  /** Before the first frame the cluster's settings are unknown. */
-  const isKnown = computed(() => lab.connection.kind === 'connected' && lab.view.frames > 0);
   watch(
-    [settings, isKnown],
-    ([now, known], [then]) => {
-      if (!known || (prediction.value !== null && then !== undefined && sameSettings(now, then))) return;
-      again = 0;
-      predictor.want(now);
+    () => preferences.loaded?.cluster,
+    (saved) => {
+      if (saved === undefined || followed !== null) return;
+      const { system, ...settings } = saved;
+      followedSystem.value = system;
+      draft.value = { settings, editedAtMs: null };
     },
     { immediate: true },
   );
 
-  // The machine has been measured again, and has time for the simulations that it had missed.
-  watch(
-    () => measurement.running,
-    (isRunning) => {
-      if (isRunning) return;
-      again = 0;
-      predictor.want(settings.value);
-    },
-  );
-
-  // A cluster that has just started, or has other links, does not know at first how late its heartbeats may be.
-  watch(
-    () => (lab.running?.measured.roundTripP99Ms ?? null) !== null,
-    (isKnown) => {
-      if (isKnown) predictor.want(settings.value);
-    },
-  );
-
-  // The prediction depends on how many take part.
-  watch(own, (now, before) => {
-    if (now !== null && before !== null && lab.connection.kind === 'connected')
-      predictor.want(settings.value);
+  lab.onFrame(({ cluster, measure }) => {
+    if (cluster === null || lab.scenario !== null || beforeDrag.value !== null) return;
+    if (cluster.system !== followedSystem.value) past.value = [];
+    followedSystem.value = cluster.system;
+    followedFaults.value = measurement.own ?? NO_FAULTS;
+    // A trial may remove a node for a moment; and whatever was planned is not what is being measured.
+    const measured = measure?.state === 'running' ? measure.experiment.cluster : null;
+    if (measured !== null || (planned.value !== null && cluster.system === planned.value.system)) {
+      planned.value = null;
+      followed = null;
+    }
+    if (planned.value !== null) return;
+    const actual = measured ?? cluster.settings;
+    draft.value = followCluster(draft.value, followed, actual, performance.now());
+    followed = actual;
+    if (draft.value.editedAtMs === null) requested = null;
   });
 
   function set(next: ClusterSettings): void {
@@ -159,7 +118,7 @@ export const useTuningStore = defineStore('tuning', () => {
 
   /** A value moving under the hand: the cluster follows a little behind. */
   function drag(next: ClusterSettings): void {
-    beforeDrag ??= settings.value;
+    beforeDrag.value ??= settings.value;
     set(next);
     // Members of other systems start anew for it: once is enough.
     if (system.value !== undefined) return;
@@ -171,8 +130,8 @@ export const useTuningStore = defineStore('tuning', () => {
 
   /** A value decided on: the cluster follows at once, and it can be undone. Resolves to whether it did. */
   async function commit(next: ClusterSettings): Promise<boolean> {
-    const before = beforeDrag ?? settings.value;
-    beforeDrag = null;
+    const before = beforeDrag.value ?? settings.value;
+    beforeDrag.value = null;
     if (retuneTimer !== null) clearTimeout(retuneTimer);
     retuneTimer = null;
     if (planned.value === null && retuneBetween(before, next) !== null)
@@ -183,24 +142,23 @@ export const useTuningStore = defineStore('tuning', () => {
 
   const change = (part: Retune): Promise<boolean> => commit({ ...settings.value, ...part });
 
-  /** The same for the running cluster, whatever other system was planned. */
-  function changeRunning(part: Retune): Promise<boolean> {
-    if (planned.value !== null) keep();
-    return change(part);
-  }
-
   async function undo(): Promise<void> {
     const last = past.value.at(-1);
     if (last === undefined) return;
     past.value = past.value.slice(0, -1);
-    set({ ...last, nodes: settings.value.nodes, durability: settings.value.durability });
+    set(startable({ ...last, nodes: settings.value.nodes, durability: settings.value.durability }));
     await retune();
   }
 
   async function retune(): Promise<boolean> {
     const from = running.value;
-    const wanted = from === null || planned.value !== null ? null : retuneBetween(from, settings.value);
-    if (wanted === null) return true;
+    if (from === null || planned.value !== null) return true;
+    const wanted = {
+      ...retuneBetween(requested ?? from, settings.value),
+      ...retuneBetween(from, settings.value),
+    };
+    if (Object.keys(wanted).length === 0) return true;
+    requested = settings.value;
     const done = await lab.attempt((api) => api.retune(wanted));
     // Refused: what the cluster runs with is the truth again.
     if (!done) draft.value = { ...draft.value, editedAtMs: null };
@@ -227,11 +185,34 @@ export const useTuningStore = defineStore('tuning', () => {
   /** Plans no other cluster any more. */
   function keep(): void {
     planned.value = null;
-    draft.value = { settings: running.value ?? DEFAULT_SETTINGS, editedAtMs: null };
+    draft.value = { settings: running.value ?? followed ?? FIRST_SETTINGS, editedAtMs: null };
   }
 
-  const restart = (): Promise<boolean> =>
-    lab.startCluster({ ...startable(settings.value), system: system.value });
+  const restart = (): Promise<boolean> => lab.startCluster({ ...setup.value.settings, system: system.value });
+
+  /** Starts a cluster with other settings than the panel's. Plans and undo steps end with the old one. */
+  async function replaceCluster(wanted: WantedCluster): Promise<boolean> {
+    if (!(await lab.startCluster(wanted))) return false;
+    planned.value = null;
+    followed = null;
+    past.value = [];
+    draft.value = { ...draft.value, editedAtMs: null };
+    return true;
+  }
+
+  /** Why the settings in the panel cannot be measured now, or null. */
+  const unmeasurable = computed(() => {
+    if (measurement.running) return 'A measurement is running.';
+    if (lab.restarting) return 'The cluster is starting.';
+    const isNew = needsRestart.value && lab.connection.kind === 'connected';
+    return isNew ? unfit(measurement.options, settings.value) : measurement.blocked;
+  });
+
+  /** Measures the settings in the panel, on a new cluster if they need one. */
+  async function measure(): Promise<void> {
+    if (unmeasurable.value !== null || (needsRestart.value && !(await restart()))) return;
+    await measurement.start(measurement.options);
+  }
 
   return {
     settings,
@@ -239,19 +220,21 @@ export const useTuningStore = defineStore('tuning', () => {
     system,
     remarks,
     needsRestart,
-    own,
-    prediction,
-    predicting,
-    canUndo: computed(() => planned.value === null && past.value.length > 0),
+    setup,
+    isKnown,
+    unmeasurable,
+    dragging: computed(() => beforeDrag.value !== null),
+    canUndo: computed(() => running.value !== null && planned.value === null && past.value.length > 0),
     drag,
     commit,
     change,
-    changeRunning,
     undo,
     plan,
     planSystem,
     keep,
     restart,
+    replaceCluster,
+    measure,
   };
 });
 
@@ -267,8 +250,4 @@ function remarkOn(system: MeasuredSystem, settings: ClusterSettings): Remark {
   return 'problem' in setting
     ? { level: 'warning', text: setting.problem }
     : { level: 'note', text: `${SYSTEMS[system].name}: ${setting.inShort}.` };
-}
-
-function isThin(prediction: Prediction | null): boolean {
-  return prediction !== null && (prediction.simulated?.summary.trials ?? 0) < FEW_ELECTIONS;
 }

@@ -20,6 +20,10 @@ export const useViewStore = defineStore('view', () => {
   const paletteOpen = ref(false);
   const eventsOpen = ref(false);
   const partitionOpen = ref(false);
+  const seriesOpen = ref(false);
+  /** Null: chosen by the window's height. */
+  const lowerPanelPx = ref<number | null>(null);
+  /** The browser's copy colours the first paint; the lab's preferences then replace it. */
   const theme = ref<Theme>(rememberedTheme());
   const lowerRow = ref<LowerRow>(remembered(LOWER_ROW_KEY) === 'logs' ? 'logs' : 'charts');
 
@@ -44,6 +48,8 @@ export const useViewStore = defineStore('view', () => {
     paletteOpen,
     eventsOpen,
     partitionOpen,
+    seriesOpen,
+    lowerPanelPx,
     theme,
     lowerRow,
     selectNode,

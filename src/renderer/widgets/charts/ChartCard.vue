@@ -19,9 +19,12 @@ const props = defineProps<{
   figure: () => string;
   points: () => ChartPoints;
   fileName: string;
+  /** The plot contains controls. */
+  interactive?: boolean;
 }>();
 
 const REFRESH_MS = 1000;
+const enlarged = ref(false);
 const asTable = ref(false);
 const data = shallowRef<TableData>({ head: [], rows: [] });
 let timer: ReturnType<typeof setInterval> | null = null;
@@ -42,12 +45,12 @@ onBeforeUnmount(() => {
 </script>
 
 <template>
-  <section class="card chart" :aria-label="title">
+  <section class="card chart" :class="{ enlarged }" :aria-label="title">
     <header>
       <h2>{{ title }}</h2>
       <div class="reading"><slot name="reading" /></div>
       <slot name="tools" />
-      <ChartMenu :title="title" :chart="{ fileName, figure, points }">
+      <ChartMenu v-model:enlarged="enlarged" :title="title" :chart="{ fileName, figure, points }">
         <DropdownMenuItem class="menu-item" @select="asTable = !asTable">
           <component :is="asTable ? ChartLine : Table2" :size="15" aria-hidden="true" />
           {{ asTable ? 'Show chart' : 'Show data' }}
@@ -55,7 +58,9 @@ onBeforeUnmount(() => {
       </ChartMenu>
     </header>
     <div v-show="!asTable" class="key"><slot name="key" /></div>
-    <div v-show="!asTable" class="plot" role="img" :aria-label="label"><slot /></div>
+    <div v-show="!asTable" class="plot" :role="interactive ? 'group' : 'img'" :aria-label="label">
+      <slot />
+    </div>
     <div v-if="asTable" class="table selectable" tabindex="0">
       <table>
         <caption class="unseen">
@@ -76,6 +81,7 @@ onBeforeUnmount(() => {
       </table>
       <p v-if="data.rows.length === 0" class="soft">There is no data yet.</p>
     </div>
+    <slot name="footer" />
   </section>
 </template>
 

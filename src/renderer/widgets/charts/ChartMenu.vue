@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Ellipsis, FileImage, FileSpreadsheet, ImageDown } from '@lucide/vue';
+import { Ellipsis, FileImage, FileSpreadsheet, ImageDown, Maximize2, Minimize2 } from '@lucide/vue';
 import {
   DropdownMenuContent,
   DropdownMenuItem,
@@ -7,11 +7,27 @@ import {
   DropdownMenuRoot,
   DropdownMenuTrigger,
 } from 'reka-ui';
+import { watch } from 'vue';
 import type { ChartFormat, SavableChart } from '../../state/export/chartFile';
+import { pressOf } from '../../actions/shortcuts';
 import { useSaving } from '../../state/export/saving';
 
-/** What can be done with any chart: take it along as a picture or as numbers; and what the slot adds. */
+/** What can be done with any chart: enlarge it, take it along as a picture or as numbers; and what the slot adds. */
 defineProps<{ title: string; chart: SavableChart }>();
+
+/** The chart's card has the class `enlarged` meanwhile. */
+const enlarged = defineModel<boolean>('enlarged', { required: true });
+watch(enlarged, (isEnlarged, _, onCleanup) => {
+  if (!isEnlarged) return;
+  const onKey = (event: KeyboardEvent) => {
+    if (event.key === 'Escape' && !pressOf(event).covered) enlarged.value = false;
+  };
+  // Before a menu or a dialog closes on the same key.
+  window.addEventListener('keydown', onKey, true);
+  onCleanup(() => {
+    window.removeEventListener('keydown', onKey, true);
+  });
+});
 
 const { saveChart } = useSaving();
 const FORMATS: readonly {
@@ -26,12 +42,18 @@ const FORMATS: readonly {
 </script>
 
 <template>
+  <button v-if="enlarged" type="button" class="button quiet small-button" @click="enlarged = false">
+    <Minimize2 :size="13" aria-hidden="true" />Restore size <kbd aria-hidden="true">Esc</kbd>
+  </button>
   <DropdownMenuRoot>
     <DropdownMenuTrigger class="button quiet icon-only" :aria-label="`More on ${title}`">
       <Ellipsis :size="15" aria-hidden="true" />
     </DropdownMenuTrigger>
     <DropdownMenuPortal>
       <DropdownMenuContent class="floating menu" align="end" :side-offset="4" :collision-padding="8">
+        <DropdownMenuItem v-if="!enlarged" class="menu-item" @select="enlarged = true">
+          <Maximize2 :size="15" aria-hidden="true" />Enlarge
+        </DropdownMenuItem>
         <slot />
         <DropdownMenuItem
           v-for="{ format, name, icon } in FORMATS"

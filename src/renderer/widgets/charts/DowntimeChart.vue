@@ -10,7 +10,7 @@ import type { PinnedRun } from '../../state/runs/pinStore';
 import type { RunAgreement } from '../../../shared/predict/agreement';
 import { count, duration, percent, percentTick, plural } from '../../basics/format';
 import { madeWord, type Measurement } from '../../state/measurement/measurement';
-import type { Predicted } from '../../state/measurement/predicted';
+import type { ManualElection } from '../../../shared/cluster/manualElection';
 import UiTip from '../ui/UiTip.vue';
 import { traced, useTimelineStore } from '../../state/timeline/timelineStore';
 import ChartCard from './ChartCard.vue';
@@ -31,7 +31,10 @@ const props = defineProps<{
   before: Measurement | null;
   /** Runs from the library, laid under it by name. */
   pinned?: readonly PinnedRun[];
-  predicted: Pick<Predicted, 'downtimesMs' | 'name'>;
+  /** Marked along the axis, and not counted in the bars. */
+  manual?: readonly ManualElection[];
+  /** Ascending. */
+  predictedMs: readonly number[];
   /** Of the current measurement with the model, once they have been compared. */
   agreement: RunAgreement | null;
   empty: string;
@@ -49,8 +52,9 @@ const view = computed(() =>
   downtimeView(
     spread.value,
     spreadBefore.value,
-    props.predicted.downtimesMs,
+    props.predictedMs,
     (props.pinned ?? []).map((run) => run.spread),
+    (props.manual ?? []).map(({ downtimeMs }) => downtimeMs),
   ),
 );
 const hoverMs = ref<number | null>(null);
@@ -85,7 +89,7 @@ const { chart } = useChart({
     if (drawn === view.value && drawnWidth === width) return null;
     drawn = view.value;
     drawnWidth = width;
-    const { bins, measured, before, predicted, pinned, minMs, maxMs } = view.value;
+    const { bins, measured, before, predicted, pinned, manualMs, minMs, maxMs } = view.value;
     const { x, y } = options.scales ?? {};
     if (x !== undefined) [x.min, x.max] = [minMs, maxMs];
     if (y !== undefined) {
@@ -102,6 +106,18 @@ const { chart } = useChart({
       stepped: data.length < 60 ? 'before' : false,
     });
     return [
+      {
+        type: 'line',
+        data: manualMs.map((ms) => ({ x: Math.min(ms, maxMs), y: 0.05 })),
+        yAxisID: 'share',
+        pointBorderColor: c.surface,
+        showLine: false,
+        pointRadius: 5,
+        pointBackgroundColor: c.warn,
+        pointStyle: manualMs.map((ms) => (ms > maxMs ? 'triangle' : 'rectRot')),
+        pointRotation: 90,
+        clip: false,
+      },
       curve(predicted, c.soft, [4, 3], 1.4),
       curve(before, faded(c.faint, 0.75), [], 1.2),
       ...pinned.map((steps, i) => curve(steps, colourOf(c, FIRST_LOOK + i), dashOf(FIRST_LOOK + i), 1.5)),
@@ -131,7 +147,11 @@ const nothing = computed(() => {
 });
 const hasTrials = computed(() => (props.current?.done ?? 0) > 0);
 const hasKey = computed(
-  () => hasTrials.value || props.predicted.downtimesMs.length > 0 || (props.pinned ?? []).length > 0,
+  () =>
+    hasTrials.value ||
+    view.value.manualMs.length > 0 ||
+    props.predictedMs.length > 0 ||
+    (props.pinned ?? []).length > 0,
 );
 const quantiles = computed(() => props.current?.summary.downtimeMs ?? null);
 const ICONS = { agrees: CircleCheck, differs: TriangleAlert, 'too-few': CircleHelp } as const;
@@ -150,7 +170,7 @@ const reading = computed(() => {
   if (at === null) return null;
   const words = [
     [name.value, shareAt(view.value.measured, at)],
-    [props.predicted.name, shareAt(view.value.predicted, at)],
+    ['predicted', shareAt(view.value.predicted, at)],
   ] as const;
   const known = words.flatMap(([name, share]) => (share === null ? [] : `${name} ${percent(share)}`));
   return `≤ ${duration(at)}: ${known.join(', ')}`;
@@ -182,7 +202,7 @@ const drawnNow = computed<DrawnDowntime>(() => ({
   spread: spread.value,
   before: props.before === null ? null : spreadBefore.value,
   pinned: props.pinned ?? [],
-  predicted: props.predicted,
+  predictedMs: props.predictedMs,
   view: view.value,
 }));
 </script>
@@ -221,7 +241,8 @@ const drawnNow = computed<DrawnDowntime>(() => ({
     <template #key>
       <ul v-if="hasKey">
         <li v-if="hasTrials" class="measured">{{ name }}</li>
-        <li v-if="predicted.downtimesMs.length > 0" class="predicted">{{ predicted.name }}</li>
+        <li v-if="predictedMs.length > 0" class="predicted">predicted</li>
+        <li v-if="view.manualMs.length > 0" class="manual">{{ count(view.manualMs.length) }} manual</li>
         <li v-if="before !== null" class="before">run before</li>
         <li v-for="(run, i) in pinned ?? []" :key="run.runId" class="pinned" :class="`look-${i}`">
           <span class="name" :title="run.name">{{ run.name }}</span>
@@ -232,7 +253,7 @@ const drawnNow = computed<DrawnDowntime>(() => ({
       </ul>
     </template>
     <canvas ref="canvas" @pointermove="hover" @pointerleave="hoverMs = null" @click="openTrials"></canvas>
-    <p v-if="nothing" class="empty" :class="{ beside: predicted.downtimesMs.length > 0 }">{{ nothing }}</p>
+    <p v-if="nothing" class="empty" :class="{ beside: predictedMs.length > 0 }">{{ nothing }}</p>
   </ChartCard>
 </template>
 
@@ -249,13 +270,21 @@ const drawnNow = computed<DrawnDowntime>(() => ({
 .empty.beside {
   top: auto;
   right: 44px;
-  bottom: 24px;
+  bottom: 38px;
   left: auto;
   max-width: 56%;
   font-size: 11px;
   text-align: right;
   text-wrap: pretty;
   transform: none;
+}
+
+.key .manual::before {
+  width: 7px;
+  height: 7px;
+  border: 0;
+  background: var(--warn);
+  transform: rotate(45deg);
 }
 
 .pinned .name {

@@ -18,8 +18,6 @@ const props = defineProps<{
   before: Measurement | null;
   /** 0 to 1, or null when it is not predicted. */
   predicted: number | null;
-  /** What to call that. */
-  predictedName?: string;
   empty: string;
 }>();
 
@@ -102,7 +100,7 @@ function figure(): string {
       value === null ? [] : [{ n, value, interval: { low, high } }],
     ),
     predicted: props.predicted,
-    predictedName: props.predictedName ?? 'predicted',
+    predictedName: 'predicted',
     before: before.map(({ x, y }) => ({ n: x, value: y })),
     heading: { title: 'Split votes', about: last.value === null ? '' : rate(last.value) },
   });
@@ -155,8 +153,8 @@ function table(): TableData {
     </template>
     <template #key>
       <ul v-if="!isEmpty || predicted !== null">
-        <li v-if="!isEmpty" class="measured">{{ madeWord(current) }}, 95%</li>
-        <li v-if="predicted !== null" class="predicted">{{ predictedName ?? 'predicted' }}</li>
+        <li v-if="!isEmpty" class="measured">{{ madeWord(current) }}, 95% CI</li>
+        <li v-if="predicted !== null" class="predicted">predicted</li>
         <li v-if="before !== null && before.rates.length > 0" class="before">run before</li>
       </ul>
     </template>

@@ -1,8 +1,8 @@
 import { dashOf } from '../ui/colours';
 import type { ChartPoints, TableData } from '../../state/export/chartFile';
-import { percent, plural } from '../../basics/format';
-import type { Predicted } from '../../state/measurement/predicted';
+import { duration, percent, plural } from '../../basics/format';
 import type { PinnedRun } from '../../state/runs/pinStore';
+import { ecdf } from '../../../shared/basics/histogram';
 import { spreadFigure } from '../../../shared/figures/downtimeFigure';
 import { seriesColour } from '../../../shared/figures/look';
 import type { DowntimeSpread } from '../../../shared/results/spread';
@@ -15,20 +15,21 @@ export interface DrawnDowntime {
   readonly spread: DowntimeSpread;
   readonly before: DowntimeSpread | null;
   readonly pinned: readonly PinnedRun[];
-  readonly predicted: Pick<Predicted, 'downtimesMs' | 'name'>;
+  readonly predictedMs: readonly number[];
   readonly view: DowntimeView;
 }
 
 /** Of pinned curves, after those that nodes have least often. */
 export const FIRST_LOOK = 5;
 
-export function downtimeFigure({ spread, before, pinned, predicted, view }: DrawnDowntime): string {
+export function downtimeFigure({ spread, before, pinned, predictedMs, view }: DrawnDowntime): string {
   return spreadFigure({
     spread,
     fromMs: view.minMs,
     toMs: view.maxMs,
-    predictedMs: predicted.downtimesMs,
-    predictedName: predicted.name,
+    predictedMs,
+    predictedName: 'predicted',
+    manualMs: view.manualMs,
     bandHalfWidth: null,
     beside: [
       ...(before === null
@@ -45,11 +46,12 @@ export function downtimeFigure({ spread, before, pinned, predicted, view }: Draw
   });
 }
 
-export function downtimePoints({ name, pinned, predicted, view }: DrawnDowntime): ChartPoints {
+export function downtimePoints({ name, pinned, view }: DrawnDowntime): ChartPoints {
   const curves = [
     [name, view.measured],
     ['run before', view.before],
-    [predicted.name, view.predicted],
+    ['predicted', view.predicted],
+    ['manual', ecdf(view.manualMs, Infinity)],
     ...pinned.map((run, i) => [run.name, view.pinned[i] ?? []] as const),
   ] as const;
   return {
@@ -58,18 +60,22 @@ export function downtimePoints({ name, pinned, predicted, view }: DrawnDowntime)
   };
 }
 
-export function downtimeTable({ view: { bins, measured, predicted } }: DrawnDowntime): TableData {
-  if (bins === null) return { head: [], rows: [] };
+export function downtimeTable({ view: { bins, measured, predicted, manualMs } }: DrawnDowntime): TableData {
+  const head = ['downtime', 'trials', 'at or below', 'predicted'];
+  const manual = manualMs.map((ms) => [duration(ms), 'manual', '', percent(shareAt(predicted, ms))]);
+  if (bins === null) return { head: manual.length === 0 ? [] : head, rows: manual };
   return {
-    head: ['downtime', 'trials', 'at or below', 'predicted'],
-    rows: bins.counts.map((n, i) => {
-      const to = bins.start + (i + 1) * bins.width;
-      return [
-        `${Number((to - bins.width).toFixed(2))}–${Number(to.toFixed(2))} ms`,
-        String(n),
-        percent(shareAt(measured, to)),
-        percent(shareAt(predicted, to)),
-      ];
-    }),
+    head,
+    rows: bins.counts
+      .map((n, i) => {
+        const to = bins.start + (i + 1) * bins.width;
+        return [
+          `${Number((to - bins.width).toFixed(2))}–${Number(to.toFixed(2))} ms`,
+          String(n),
+          percent(shareAt(measured, to)),
+          percent(shareAt(predicted, to)),
+        ];
+      })
+      .concat(manual),
   };
 }

@@ -22,9 +22,14 @@ const ICONS: Readonly<Record<Verdict, typeof CircleCheck>> = {
 const shown = computed(() =>
   props.agreement.clean.trials > 0 ? props.agreement.clean : props.agreement.all,
 );
-const rows = computed(() =>
-  rowsOf(shown.value).map((row) => (props.brief ? { ...row, words: row.inBrief } : row)),
-);
+const rows = computed(() => {
+  const all = rowsOf(shown.value);
+  if (!props.brief) return all;
+  if (all.some(({ verdict }) => verdict !== 'too-few'))
+    return all.map((row) => ({ ...row, words: row.inBrief }));
+  const which = shown.value.trials < props.agreement.all.trials ? 'clean trials' : 'trials';
+  return [{ what: `Too few ${which}`, verdict: 'too-few', words: 'to compare' } as const];
+});
 const tip = computed(() => {
   const { all, clean, machine, predicted } = props.agreement;
   const inFull = (agreement: Agreement) => rowsOf(agreement).map(({ what, words }) => `${what} ${words}`);
@@ -45,13 +50,13 @@ function rowsOf({ verdict, downtimeInWords, splitVoteRate, splitVotesInWords }: 
       what: 'Downtime',
       verdict,
       words: downtimeInWords,
-      inBrief: { agrees: 'agrees', differs: 'differs', 'too-few': 'too few' }[verdict],
+      inBrief: { agrees: 'agrees', differs: 'differs', 'too-few': 'needs more trials' }[verdict],
     },
     {
       what: 'Split votes',
       verdict: splitVoteRate.verdict,
       words: splitVotesInWords,
-      inBrief: { agrees: 'agree', differs: 'differ', 'too-few': 'too few' }[splitVoteRate.verdict],
+      inBrief: { agrees: 'agree', differs: 'differ', 'too-few': 'need more trials' }[splitVoteRate.verdict],
     },
   ];
 }

@@ -1,50 +1,54 @@
 <script setup lang="ts">
-import { Braces, ChevronDown, FileJson, FileText, FileSpreadsheet, FlaskConical } from '@lucide/vue';
+import { ChevronDown, FileJson, FileText, FileSpreadsheet } from '@lucide/vue';
 import {
   DropdownMenuContent,
+  DropdownMenuGroup,
   DropdownMenuItem,
+  DropdownMenuLabel,
   DropdownMenuPortal,
   DropdownMenuRoot,
   DropdownMenuTrigger,
 } from 'reka-ui';
-import type { ExportKind } from '../../../shared/results/export';
+import { computed } from 'vue';
 import { useActions } from '../../actions/useActions';
 import ActionButton from '../ui/ActionButton.vue';
-import { EXPORTS, useExportStore } from '../../state/measurement/exportStore';
+import { useExportStore } from '../../state/subject/exportStore';
 
-/** Export: trials as CSV at one click, the rest in its menu. */
+/** Exports what is on screen: its main file at one click, the rest in the menu. */
 const exports = useExportStore();
 const actions = useActions();
-const ICONS: Readonly<Record<ExportKind, typeof FileJson>> = {
-  trials: FileSpreadsheet,
-  terms: FileSpreadsheet,
-  summary: FileJson,
-  json: Braces,
-  report: FileText,
-  experiment: FlaskConical,
-};
+const ICONS = { CSV: FileSpreadsheet, JSON: FileJson, HTML: FileText };
+const groups = computed(() =>
+  [
+    { name: exports.name, files: exports.ofSubject },
+    { name: 'From the charts', files: [exports.points, exports.manual].filter((one) => one !== null) },
+  ].filter(({ files }) => files.length > 0),
+);
 </script>
 
 <template>
   <div class="split">
     <ActionButton :action="actions.export" bare />
     <DropdownMenuRoot>
-      <DropdownMenuTrigger class="button" aria-label="More to export" :disabled="exports.blocked !== null">
+      <DropdownMenuTrigger class="button" aria-label="More to export" :disabled="groups.length === 0">
         <ChevronDown :size="14" aria-hidden="true" />
       </DropdownMenuTrigger>
       <DropdownMenuPortal>
         <DropdownMenuContent class="floating menu" align="end" :side-offset="5" :collision-padding="8">
-          <DropdownMenuItem
-            v-for="one in EXPORTS"
-            :key="one.kind"
-            class="menu-item"
-            @select="exports.exportRun(one.kind)"
-          >
-            <component :is="ICONS[one.kind]" :size="15" :stroke-width="1.9" aria-hidden="true" />
-            <span class="grow"
-              >{{ one.title }} <span class="faint small">{{ one.about }}</span></span
+          <DropdownMenuGroup v-for="(group, i) in groups" :key="i">
+            <DropdownMenuLabel class="menu-label">{{ group.name }}</DropdownMenuLabel>
+            <DropdownMenuItem
+              v-for="one in group.files"
+              :key="one.title"
+              class="menu-item"
+              @select="one.save()"
             >
-          </DropdownMenuItem>
+              <component :is="ICONS[one.format]" :size="15" :stroke-width="1.9" aria-hidden="true" />
+              <span class="grow"
+                >{{ one.title }} <span class="faint small">{{ one.format }} · {{ one.about }}</span></span
+              >
+            </DropdownMenuItem>
+          </DropdownMenuGroup>
         </DropdownMenuContent>
       </DropdownMenuPortal>
     </DropdownMenuRoot>

@@ -7,6 +7,8 @@ import { EXPERIMENT_KINDS, KIND_TRAITS, KIND_WORDS } from '../../../shared/exper
 import { DEFAULT_MIN_TRIALS } from '../../../shared/experiment/precision';
 import { MAX_TRIAL_MS } from '../../../shared/experiment/faultSchedule';
 import { nonDefaultConditions } from '../../../shared/settings/describe';
+import { perform } from '../../actions/action';
+import { useTuningStore } from '../../state/tuning/tuningStore';
 import { useActions } from '../../actions/useActions';
 import { count, timeLeft } from '../../basics/format';
 import { useLabStore } from '../../state/cluster/labStore';
@@ -23,6 +25,7 @@ import { participationOf } from './participation';
 
 /** Measure: the button, its options, and its progress while it runs. */
 const measurement = useMeasurementStore();
+const tuning = useTuningStore();
 const lab = useLabStore();
 const actions = useActions();
 const open = ref(false);
@@ -56,20 +59,16 @@ const modes = computed(() => [
   { value: 'pause' as const, name: 'pause', blocked: lab.hello?.pauseUnavailable ?? null },
 ]);
 const participation = computed(() =>
-  measurement.own === null || lab.running === null
+  tuning.running === null
     ? null
-    : participationOf(measurement.options.kind, measurement.own, lab.running.settings.nodes),
+    : participationOf(measurement.options.kind, tuning.setup.own, tuning.settings.nodes),
 );
 /** Conditions of single nodes and links, which a measurement keeps. */
-const inForce = computed(() =>
-  measurement.own === null || lab.running === null
-    ? []
-    : nonDefaultConditions(measurement.own, lab.running.settings.nodes),
-);
+const inForce = computed(() => nonDefaultConditions(tuning.setup.own, tuning.settings.nodes));
 
 function start(): void {
   open.value = false;
-  void measurement.start();
+  perform(actions.measure);
 }
 </script>
 
@@ -176,9 +175,10 @@ function start(): void {
             <p v-if="inForce.length > 0" class="soft in-force">
               Stays as it is, and is recorded: {{ inForce.join(', ') }}.
             </p>
-            <p v-if="measurement.blocked" class="why">{{ measurement.blocked }}</p>
-            <button type="submit" class="button primary" :disabled="measurement.blocked !== null">
-              Measure {{ taskInWords(measurement.options) }}
+            <p v-if="tuning.unmeasurable" class="why">{{ tuning.unmeasurable }}</p>
+            <button type="submit" class="button primary" :disabled="tuning.unmeasurable !== null">
+              {{ tuning.needsRestart ? 'Restart and measure' : 'Measure' }}
+              {{ taskInWords(measurement.options) }}
             </button>
           </form>
         </PopoverContent>

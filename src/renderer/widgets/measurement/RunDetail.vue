@@ -5,7 +5,7 @@ import type { RunInfo } from '../../../shared/results/runs/run';
 import DowntimeChart from '../charts/DowntimeChart.vue';
 import SplitVoteChart from '../charts/SplitVoteChart.vue';
 import { count, duration, rate, UNKNOWN } from '../../basics/format';
-import { EXPORTS, useExportStore } from '../../state/measurement/exportStore';
+import { useExportStore } from '../../state/subject/exportStore';
 import AgreementNote from './AgreementNote.vue';
 import KindCard from './KindCard.vue';
 import type { Measurement } from '../../state/measurement/measurement';
@@ -20,16 +20,18 @@ import { whyNotCompared } from '../../../shared/predict/unpredicted';
 import { describeSettings, inSentence } from '../../../shared/settings/describe';
 import LabelFields from '../labels/LabelFields.vue';
 import { slowestTrials, useTimelineStore } from '../../state/timeline/timelineStore';
+import { useSweepStore } from '../../state/experiments/sweepStore';
 import { useRunsStore } from '../../state/runs/runsStore';
 
 /** One run from disk: what it was, what came out, and the way to take it along. */
 const props = defineProps<{
   info: RunInfo;
   run: Measurement;
-  /** A cell of a sweep: it is not in the library, which could compare and export it. */
+  /** A cell of a sweep: it is not in the library, which could label and compare it. */
   cell?: { readonly sweepId: string; readonly cell: number };
 }>();
 
+const sweeps = useSweepStore();
 const runs = useRunsStore();
 /** The present labels: the list has every change. */
 const labels = computed(() => runs.all?.find(({ runId }) => runId === props.info.runId) ?? props.info);
@@ -39,9 +41,9 @@ const agreement = computed(() => measurement.agreementOf(props.run.runId));
 /** Cells are never compared, whatever their conditions. */
 const notCompared = computed(() => (props.cell === undefined ? whyNotCompared(props.info.experiment) : null));
 watch(
-  [() => props.run.runId, () => measurement.running],
-  ([runId]) => {
-    if (props.cell === undefined) void measurement.compare(runId);
+  [() => props.run.runId, () => measurement.running || sweeps.measuring],
+  ([runId, busy]) => {
+    if (props.cell === undefined && !busy) void measurement.compare(runId);
   },
   {
     immediate: true,
@@ -110,27 +112,21 @@ const facts = computed<readonly (readonly [string, string])[]>(() => {
       </dl>
       <AgreementNote v-if="agreement" class="agreement" :agreement="agreement" />
       <p v-else-if="notCompared" class="agreement soft small">{{ notCompared }}</p>
-      <footer v-if="cell !== undefined">
-        <button type="button" class="button small-button" @click="timeline.open(slowestTrials(run, traces))">
-          <ChartGantt :size="13" aria-hidden="true" />Timelines
-        </button>
-        <p class="soft small">The map’s Save menu has all cells’ trials as CSV.</p>
-      </footer>
-      <footer v-else>
+      <footer>
         <button
           type="button"
           class="button small-button"
           :disabled="run.done === 0"
-          @click="timeline.open(slowestTrials(run))"
+          @click="timeline.open(slowestTrials(run, traces))"
         >
           <ChartGantt :size="13" aria-hidden="true" />Timelines
         </button>
         <button
-          v-for="one in EXPORTS"
-          :key="one.kind"
+          v-for="one in exports.ofSubject"
+          :key="one.title"
           type="button"
           class="button small-button"
-          @click="exports.exportRun(one.kind, info.runId)"
+          @click="one.save()"
         >
           <Download :size="13" aria-hidden="true" />{{ one.title }}
         </button>
@@ -139,7 +135,7 @@ const facts = computed<readonly (readonly [string, string])[]>(() => {
     <DowntimeChart
       :current="run"
       :before="null"
-      :predicted="{ downtimesMs: agreement?.predicted.downtimesMs ?? [], name: 'predicted' }"
+      :predicted-ms="agreement?.predicted.downtimesMs ?? []"
       :agreement="agreement"
       empty="No trial of this run ended."
       :timelines="traces"

@@ -134,7 +134,7 @@ const durability = computed({
               <Clapperboard :size="14" aria-hidden="true" /><span class="wide-only">Scenarios</span>
             </button>
           </UiTip>
-          <PresetsMenu :disabled="locked || tuning.system !== undefined" />
+          <PresetsMenu :disabled="measurement.running || lab.connection.kind !== 'connected'" />
         </header>
 
         <TimeoutRange :disabled="locked" />
@@ -295,10 +295,10 @@ header :deep(.button:not(:disabled)) {
 }
 
 /* In a low window, or above several remarks, all of it is in view, closer together. */
-@container settings (height < 440px) {
+@container settings (height < 470px) {
   .rows {
-    gap: 5px;
-    padding-top: 7px;
+    gap: 4px;
+    padding-block: 5px 2px;
   }
 
   .rows :deep(.field) {
@@ -311,7 +311,7 @@ header :deep(.button:not(:disabled)) {
 }
 
 /* The fields below the range say what its scale does. */
-@container settings (height < 400px) {
+@container settings (height < 415px) {
   .rows {
     gap: 2px;
     padding-block: 4px 2px;

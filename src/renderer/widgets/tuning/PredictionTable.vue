@@ -1,84 +1,51 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { linksInWords } from '../../../shared/delays/placesText';
-import { SYSTEMS } from '../../../shared/systems';
-import { nonDefaultConditions } from '../../../shared/settings/describe';
-import { plural } from '../../basics/format';
-import AgreementNote from '../measurement/AgreementNote.vue';
-import { useMeasurementStore } from '../../state/measurement/measurementStore';
-import { isAsMeasured } from '../../state/measurement/predicted';
-import UiTip from '../ui/UiTip.vue';
-import { sameSettings } from '../../state/cluster/draft';
-import { occasion, predictionRows, predictedWithout, spuriousRow } from './predictionRows';
+import { KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKinds';
+import { usePredictionStore } from '../../state/subject/predictionStore';
+import { useSubjectStore } from '../../state/subject/subjectStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
+import AgreementNote from '../measurement/AgreementNote.vue';
+import UiTip from '../ui/UiTip.vue';
+import { occasion, predictionRows, spuriousRow } from './predictionRows';
 
-/** What these settings should do, beside what was measured. */
+/** What these settings should do, beside what was measured with them. */
 const tuning = useTuningStore();
-const measurement = useMeasurementStore();
+const subject = useSubjectStore();
+const prediction = usePredictionStore();
 
-const inHand = computed(() => ({
-  settings: tuning.settings,
-  system: tuning.system,
-  own: tuning.own,
-}));
-
-/** The newest measurement with exactly these settings; failing that, the newest of any. */
-const measured = computed(() => {
-  const runs = [measurement.current, measurement.before].filter(
-    (run) => run !== null && run.done > 0 && run.experiment.kind === 'leader-crash',
-  );
-  return runs.find((run) => run !== null && isAsMeasured(run, inHand.value)) ?? runs[0] ?? null;
-});
-const agreement = computed(() => measurement.agreementOf(measured.value?.runId));
-const elsewhere = computed(() => {
-  const run = measured.value;
-  if (run === null || isAsMeasured(run, inHand.value)) return null;
-  const { cluster: c, conditions, system } = run.experiment;
-  if (system !== tuning.system) {
-    return `measured on ${system === undefined ? 'the lab’s own nodes' : SYSTEMS[system].name}`;
-  }
-  if (sameSettings(c, tuning.settings)) {
-    return `measured with ${nonDefaultConditions(conditions, c.nodes).join(', ') || 'all nodes up and alike'}`;
-  }
-  const nodes = c.nodes === tuning.settings.nodes ? '' : `${plural(c.nodes, 'node')}, `;
-  return `measured at ${nodes}${c.electionTimeoutMinMs}–${c.electionTimeoutMaxMs} ms, delay ${linksInWords(c)}`;
-});
-const without = computed(() => predictedWithout(tuning.own, tuning.settings.nodes));
-/** With the measurement's own settings, its prediction is the prediction shown: one number, not two. */
-const against = computed(() => (elsewhere.value === null ? (agreement.value?.predicted ?? null) : null));
-const rows = computed(() =>
-  predictionRows(
-    tuning.prediction?.is ?? null,
-    measured.value?.summary ?? null,
-    against.value,
-    measurement.running,
-  ),
+const kind = computed(() => subject.result?.experiment.kind ?? 'leader-crash');
+const heading = computed(() =>
+  kind.value === 'leader-crash'
+    ? occasion(tuning.setup.own, tuning.settings.nodes)
+    : KIND_WORDS[kind.value].title,
 );
-const spurious = computed(() => spuriousRow(tuning.prediction?.is ?? null));
+const summary = computed(() => (KIND_TRAITS[kind.value].elects ? (subject.run?.summary ?? null) : null));
+const rows = computed(() => predictionRows(prediction.shown, summary.value));
+const spurious = computed(() => spuriousRow(prediction.spurious));
 </script>
 
 <template>
   <div class="box">
-    <table>
+    <table aria-label="Predicted and measured">
       <thead>
         <tr>
-          <th scope="col">{{ occasion(tuning.own, tuning.settings.nodes) }}</th>
+          <th scope="col">{{ heading }}</th>
           <th scope="col">predicted</th>
           <th scope="col">measured</th>
         </tr>
       </thead>
       <tbody>
-        <tr v-for="row in rows" :key="row.name">
+        <tr v-for="row in rows" :key="row.name" :class="{ minor: row.minor }">
           <UiTip :text="row.about" side="left">
             <th scope="row">{{ row.name }}</th>
           </UiTip>
-          <UiTip :text="row.source" side="left">
-            <td :class="{ unknown: row.predicted === 'n/a', waiting: tuning.predicting }">
+          <UiTip :text="prediction.shown.source" side="left">
+            <td :class="{ unknown: row.predicted === 'n/a', waiting: prediction.lagging }">
               {{ row.predicted }}
             </td>
           </UiTip>
-          <td :class="{ unknown: row.measured === 'n/a', elsewhere: elsewhere !== null }">
-            {{ row.measured }} <span v-if="row.beside" class="beside">{{ row.beside }}</span>
+          <td :class="{ unknown: row.measured === 'n/a' }">
+            {{ row.measured }}
           </td>
         </tr>
         <tr>
@@ -90,7 +57,7 @@ const spurious = computed(() => spuriousRow(tuning.prediction?.is ?? null));
               colspan="2"
               :class="{
                 unknown: spurious.predicted === 'n/a',
-                waiting: tuning.predicting,
+                waiting: prediction.lagging,
                 often: spurious.often,
               }"
             >
@@ -100,11 +67,9 @@ const spurious = computed(() => spuriousRow(tuning.prediction?.is ?? null));
         </tr>
       </tbody>
     </table>
-    <p v-if="without" class="note">{{ without }}</p>
-    <!-- A verdict on other settings has no place beside what is predicted for these. -->
-    <p v-if="elsewhere" class="note">{{ elsewhere }}</p>
-    <div v-else-if="agreement" class="agreement">
-      <AgreementNote :agreement="agreement" brief />
+    <p v-if="prediction.whyNone" class="note">{{ prediction.whyNone }}</p>
+    <div v-if="prediction.agreement" class="agreement">
+      <AgreementNote :agreement="prediction.agreement" brief />
     </div>
   </div>
 </template>
@@ -135,7 +100,7 @@ thead th {
 
 thead th + th,
 td {
-  padding: 0 0 0 8px;
+  padding: 0 0 0 6px;
 }
 
 td {
@@ -156,14 +121,12 @@ td.often {
   color: var(--warn);
 }
 
-td.elsewhere {
-  color: var(--text-faint);
-}
-
-.beside {
+.minor th,
+.minor td {
+  line-height: 1.15;
   color: var(--text-faint);
   font-weight: 400;
-  font-size: var(--size-small);
+  font-size: 10.5px;
 }
 
 .agreement {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Check, ChevronDown } from '@lucide/vue';
+import { Check, ChevronDown, RotateCcw, Save, Trash2 } from '@lucide/vue';
 import {
   DropdownMenuContent,
   DropdownMenuGroup,
@@ -9,6 +9,12 @@ import {
   DropdownMenuRoot,
   DropdownMenuTrigger,
 } from 'reka-ui';
+import { ref } from 'vue';
+import type { SavedPreset } from '../../../shared/contract/preferences';
+import { sameSetup } from '../../state/cluster/setup';
+import { usePreferencesStore } from '../../state/preferences/preferencesStore';
+import { useApplying } from '../../state/tuning/useApplying';
+import SavePresetDialog from './SavePresetDialog.vue';
 import { medianOf } from '../../../shared/delays/delayTail';
 import { delayInWords } from '../../../shared/delays/delayWords';
 import { PRESETS, SYSTEM_PRESETS, type Preset } from '../../../shared/systems/presets';
@@ -18,7 +24,7 @@ import { retuneBetween } from '../../state/cluster/draft';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import { hasClients, loadInWords } from '../../../shared/cluster/load';
 
-/** Known settings to start from, each with the sentence that says why. */
+/** The user's presets, and known settings to start from, each with the sentence that says why. */
 defineProps<{ disabled: boolean }>();
 
 const GROUPS = [
@@ -27,6 +33,15 @@ const GROUPS = [
 ];
 const tuning = useTuningStore();
 const toasts = useToastStore();
+const preferences = usePreferencesStore();
+const applying = useApplying();
+const saving = ref(false);
+
+const isInUse = ({ cluster: { system, ...settings } }: SavedPreset): boolean =>
+  sameSetup({ ...tuning.setup, settings, system }, tuning.setup);
+const applySaved = ({ name, cluster }: SavedPreset) =>
+  applying.applyUndoably(`Preset “${name}” applied`, cluster);
+
 const holds = (preset: Preset): boolean =>
   retuneBetween(tuning.settings, { ...tuning.settings, ...preset.change }) === null;
 
@@ -49,18 +64,49 @@ async function apply(preset: Preset): Promise<void> {
 </script>
 
 <template>
-  <DropdownMenuRoot>
+  <DropdownMenuRoot @update:open="$event && preferences.load()">
     <DropdownMenuTrigger class="button quiet small-button" :disabled="disabled">
       Presets <ChevronDown :size="13" aria-hidden="true" />
     </DropdownMenuTrigger>
     <DropdownMenuPortal>
       <DropdownMenuContent class="floating menu presets" align="end" :side-offset="4" :collision-padding="8">
+        <DropdownMenuItem class="menu-item" @select="saving = true"
+          ><Save :size="15" aria-hidden="true" />Save as a preset…</DropdownMenuItem
+        >
+        <DropdownMenuItem class="menu-item" @select="applying.reset()"
+          ><RotateCcw :size="15" aria-hidden="true" />Reset to defaults</DropdownMenuItem
+        >
+        <DropdownMenuGroup v-if="preferences.presets.length > 0">
+          <DropdownMenuLabel class="menu-label">Your presets</DropdownMenuLabel>
+          <div v-for="preset in preferences.presets" :key="preset.name" class="saved">
+            <DropdownMenuItem class="menu-item" @select="applySaved(preset)">
+              <span class="grow">
+                <strong>{{ preset.name }}</strong>
+                <span class="range faint"
+                  >{{ preset.cluster.electionTimeoutMinMs }}–{{
+                    preset.cluster.electionTimeoutMaxMs
+                  }}
+                  ms</span
+                >
+              </span>
+              <Check v-if="isInUse(preset)" :size="15" aria-label="in use" />
+            </DropdownMenuItem>
+            <DropdownMenuItem
+              class="menu-item"
+              :aria-label="`Delete ${preset.name}`"
+              @select="preferences.deletePreset(preset)"
+            >
+              <Trash2 :size="14" aria-hidden="true" />
+            </DropdownMenuItem>
+          </div>
+        </DropdownMenuGroup>
         <DropdownMenuGroup v-for="group in GROUPS" :key="group.name">
           <DropdownMenuLabel class="menu-label">{{ group.name }}</DropdownMenuLabel>
           <DropdownMenuItem
             v-for="preset in group.presets"
             :key="preset.id"
             class="menu-item preset"
+            :disabled="tuning.running === null || tuning.system !== undefined"
             @select="apply(preset)"
           >
             <span class="grow">
@@ -76,6 +122,7 @@ async function apply(preset: Preset): Promise<void> {
       </DropdownMenuContent>
     </DropdownMenuPortal>
   </DropdownMenuRoot>
+  <SavePresetDialog v-model:open="saving" />
 </template>
 
 <style scoped>
@@ -86,6 +133,12 @@ async function apply(preset: Preset): Promise<void> {
 .preset {
   align-items: flex-start;
   padding: 6px 8px;
+}
+
+.saved {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) auto;
+  overflow-wrap: anywhere;
 }
 
 strong {

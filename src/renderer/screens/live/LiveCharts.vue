@@ -1,0 +1,74 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
+import { useLabStore } from '../../state/cluster/labStore';
+import { sameSetup, setupOf } from '../../state/cluster/setup';
+import { useMeasurementStore } from '../../state/measurement/measurementStore';
+import { taskInWords } from '../../state/measurement/options';
+import { usePinStore } from '../../state/runs/pinStore';
+import { usePredictionStore } from '../../state/subject/predictionStore';
+import { useSubjectStore } from '../../state/subject/subjectStore';
+import { useTuningStore } from '../../state/tuning/tuningStore';
+import CommitChart from '../../widgets/charts/CommitChart.vue';
+import DowntimeChart from '../../widgets/charts/DowntimeChart.vue';
+import SplitVoteChart from '../../widgets/charts/SplitVoteChart.vue';
+import TermsChart from '../../widgets/charts/TermsChart.vue';
+import KindCard from '../../widgets/measurement/KindCard.vue';
+
+/** Terms and commits of the running cluster; downtime and split votes of the run on screen. */
+const lab = useLabStore();
+const measurement = useMeasurementStore();
+const pins = usePinStore();
+const prediction = usePredictionStore();
+const subject = useSubjectStore();
+const tuning = useTuningStore();
+
+const kind = computed(() => measurement.options.kind);
+const pinned = computed(() => pins.pinned.filter(({ experiment }) => experiment.kind === kind.value));
+/** In place of a measured picture: why there is none, or how to come by one. */
+const invitation = computed(() => {
+  const { current, options } = measurement;
+  if (subject.result !== null) return subject.absence ?? '';
+  if (current?.problem && current.done === 0 && sameSetup(setupOf(current.experiment), tuning.setup)) {
+    return current.problem;
+  }
+  return (lab.running && tuning.unmeasurable) ?? `Press M to measure ${taskInWords(options)}.`;
+});
+</script>
+
+<template>
+  <div class="charts">
+    <TermsChart />
+    <CommitChart />
+    <DowntimeChart
+      :current="subject.run"
+      :before="subject.before"
+      :pinned="pinned"
+      :manual="subject.manual"
+      :predicted-ms="prediction.shown.downtimesMs"
+      :agreement="prediction.agreement"
+      :timelines="subject.result?.of ?? null"
+      :empty="invitation"
+      @unpin="pins.unpin"
+    />
+    <KindCard v-if="subject.run !== null && !KIND_TRAITS[kind].elects" :run="subject.run" />
+    <SplitVoteChart
+      v-else
+      :current="subject.run"
+      :before="subject.before"
+      :predicted="prediction.shown.splitShare"
+      :empty="subject.absence ?? ''"
+    />
+  </div>
+</template>
+
+<style scoped>
+.charts {
+  display: grid;
+  grid-template: minmax(0, 1fr) / repeat(4, minmax(192px, 1fr));
+  gap: var(--gap);
+  min-height: 0;
+  overflow-x: auto;
+  scrollbar-width: thin;
+}
+</style>

@@ -1,0 +1,82 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { dayAndTime, plural } from '../../basics/format';
+import { useMeasurementStore } from '../../state/measurement/measurementStore';
+import type { Result } from '../../state/subject/result';
+import { useSubjectStore } from '../../state/subject/subjectStore';
+import SelectField from '../../widgets/ui/SelectField.vue';
+
+/** Names what the table, the charts and Export refer to. */
+const subject = useSubjectStore();
+const measurement = useMeasurementStore();
+
+const state = computed(() => {
+  if (subject.result === null) return 'Not measured';
+  if (measurement.running) return 'Measuring';
+  return 'runId' in subject.result.of ? 'Run' : 'Sweep cell';
+});
+const name = computed(() => subject.result?.name ?? subject.settingsName);
+const details = ({ summary, startedAt }: Result) =>
+  `${plural(summary.trials, 'trial')}, ${dayAndTime(startedAt)}`;
+const choices = computed(() =>
+  subject.candidates.map((one, i, { length }) => ({
+    value: one.id,
+    name: `${length - i} of ${length}: ${details(one)}`,
+  })),
+);
+</script>
+
+<template>
+  <div class="subject on-ground" role="group" aria-label="Shown run">
+    <strong :class="{ none: subject.result === null }">{{ state }}</strong>
+    <span class="name selectable" :title="name">{{ name }}</span>
+    <template v-if="subject.result !== null">
+      <span v-if="choices.length > 1" class="choice">
+        <SelectField
+          :model-value="subject.result.id"
+          label="Runs with these settings"
+          hide-label
+          :options="choices"
+          @update:model-value="subject.selectedId = $event"
+        />
+      </span>
+      <span v-else class="soft">{{ details(subject.result) }}</span>
+    </template>
+  </div>
+</template>
+
+<style scoped>
+.subject {
+  display: flex;
+  flex: none;
+  align-items: center;
+  gap: 8px;
+  height: 20px;
+  padding-left: 4px;
+  font-size: 11.5px;
+  white-space: nowrap;
+}
+
+strong {
+  color: var(--accent);
+  font-weight: 620;
+}
+
+strong.none {
+  color: var(--text-soft);
+}
+
+.name {
+  overflow: hidden;
+  text-overflow: ellipsis;
+}
+
+.choice {
+  display: flex;
+  flex: none;
+}
+
+.choice :deep(.field) {
+  height: 20px;
+}
+</style>

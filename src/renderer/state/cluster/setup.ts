@@ -1,0 +1,46 @@
+import type { ClusterSettings } from '../../../shared/cluster/settings';
+import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
+import { DEFAULT_CONDITIONS } from '../../../shared/experiment/conditions';
+import { experimentSchema, type Experiment } from '../../../shared/experiment/experiment';
+import { ownAmong, type OwnConditions } from '../../../shared/experiment/ownConditions';
+import { nonDefaults } from '../../../shared/settings/describe';
+import { canonical } from '../../basics/same';
+
+/** Everything about a live cluster that decides what a measurement on it finds. */
+export interface Setup {
+  readonly settings: ClusterSettings;
+  /** Undefined: the built-in nodes. */
+  readonly system: MeasuredSystem | undefined;
+  readonly own: OwnConditions;
+}
+
+export const NO_FAULTS = ownAmong(DEFAULT_CONDITIONS);
+const DEFAULT_EXPERIMENT = experimentSchema.parse({});
+
+export function setupOf({ cluster, system, conditions }: Experiment): Setup {
+  return { settings: cluster, system, own: ownAmong(conditions) };
+}
+
+/** Leader crashes with this setup. Not validated. */
+export function experimentOf({ settings, system, own }: Setup): Experiment {
+  return { ...DEFAULT_EXPERIMENT, cluster: settings, system, conditions: { ...DEFAULT_CONDITIONS, ...own } };
+}
+
+/** The settings of an experiment that a setup cannot express, such as a fault schedule; a few words each. */
+export function beyondSetup(experiment: Experiment): string[] {
+  return nonDefaults({ ...experiment, conditions: { ...experiment.conditions, ...NO_FAULTS } });
+}
+
+/** Equal for equal setups, however they spell "off" (absent, null, 0, false) and order their lists. */
+export function setupKey({ settings, system, own }: Setup): string {
+  const active = Object.entries(settings).filter(([, value]) => Boolean(value) && value !== 'even');
+  return canonical([system, Object.fromEntries(active), faultsKey(own)]);
+}
+
+export function faultsKey({ nodeTimeouts, slowDisks, links, down }: OwnConditions): string {
+  return [nodeTimeouts, slowDisks, links, down].map((list) => list.map(canonical).sort().join()).join('|');
+}
+
+export function sameSetup(a: Setup, b: Setup): boolean {
+  return setupKey(a) === setupKey(b);
+}

@@ -1,0 +1,70 @@
+import { defineStore } from 'pinia';
+import { shallowRef, toRef, watch } from 'vue';
+import type { Preferences, SavedPreset, WindowPreferences } from '../../../shared/contract/preferences';
+import { same } from '../../basics/same';
+import { useLabStore } from '../cluster/labStore';
+import { useToastStore } from '../view/toastStore';
+import { useViewStore } from '../view/viewStore';
+
+/** What survives a restart. The lab stores it: a browser's storage is tied to a port, which changes. */
+export const usePreferencesStore = defineStore('preferences', () => {
+  const lab = useLabStore();
+  const toasts = useToastStore();
+  const view = useViewStore();
+  /** As they were when the window opened; null until the lab has answered. */
+  const loaded = shallowRef<Preferences | null>(null);
+  const presets = shallowRef<readonly SavedPreset[]>([]);
+
+  async function load(): Promise<void> {
+    await lab.attempt(async (api) => {
+      const stored = await api.preferences();
+      presets.value = stored.presets ?? [];
+      loaded.value ??= stored;
+    });
+  }
+  lab.onConnected(load);
+
+  /** Restores `state` from its section, and stores every later change. */
+  function bind<Section extends keyof WindowPreferences>(
+    section: Section,
+    state: { value: WindowPreferences[Section] },
+  ): void {
+    let stored = state.value;
+    let saving = false;
+    async function save(): Promise<void> {
+      if (saving) return;
+      saving = true;
+      while (lab.connection.kind === 'connected' && !same(stored, state.value)) {
+        stored = state.value;
+        await lab.attempt((api) => api.remember({ [section]: stored }));
+      }
+      saving = false;
+    }
+    watch(
+      loaded,
+      (preferences: WindowPreferences | null) => {
+        const saved = preferences?.[section];
+        if (saved !== undefined) state.value = stored = saved;
+      },
+      { immediate: true },
+    );
+    watch([() => state.value, () => lab.connection.kind], save);
+  }
+
+  bind('theme', toRef(view, 'theme'));
+  bind('lowerPanelPx', toRef(view, 'lowerPanelPx'));
+
+  const savePreset = (preset: SavedPreset): Promise<boolean> =>
+    lab.attempt(async (api) => {
+      presets.value = await api.savePreset(preset);
+    });
+
+  async function deletePreset(preset: SavedPreset): Promise<void> {
+    await lab.attempt(async (api) => {
+      presets.value = await api.deletePreset(preset.name);
+      toasts.undoable(`Preset “${preset.name}” deleted`, () => void savePreset(preset));
+    });
+  }
+
+  return { loaded, presets, load, bind, savePreset, deletePreset };
+});

@@ -1,0 +1,109 @@
+import { defineStore } from 'pinia';
+import { computed } from 'vue';
+import type { LabApi, TrialsOf } from '../../../shared/contract/calls';
+import type { ExportKind, FileOffer } from '../../../shared/results/export';
+import type { SweepExportKind } from '../../../shared/sweep/sweepData';
+import { plural } from '../../basics/format';
+import { useLabStore } from '../cluster/labStore';
+import { useSweepStore } from '../experiments/sweepStore';
+import { useSaving } from '../export/saving';
+import { useViewStore } from '../view/viewStore';
+import { useCurveStore } from './curveStore';
+import { useSubjectStore } from './subjectStore';
+import { manualTable, pointsTable } from './tables';
+
+interface Described {
+  readonly title: string;
+  readonly format: 'CSV' | 'JSON' | 'HTML';
+  readonly about: string;
+}
+
+export interface Export extends Described {
+  readonly save: () => unknown;
+}
+
+const REPORT: Described = { title: 'Report', format: 'HTML', about: 'one page to read, print or share' };
+
+const OF_RUN: readonly (Described & { readonly kind: ExportKind })[] = [
+  { kind: 'trials', title: 'Trials', format: 'CSV', about: 'one row per trial' },
+  { kind: 'terms', title: 'Terms', format: 'CSV', about: 'one row per term that had a candidate' },
+  { kind: 'summary', title: 'Summary', format: 'JSON', about: 'rates with intervals, quantiles' },
+  { kind: 'json', title: 'Everything', format: 'JSON', about: 'experiment, summary and every trial' },
+  { kind: 'report', ...REPORT },
+  { kind: 'experiment', title: 'Experiment file', format: 'JSON', about: 'repeats this run' },
+];
+
+const OF_SWEEP: readonly (Described & { readonly kind: SweepExportKind })[] = [
+  { kind: 'cells', title: 'Cells', format: 'CSV', about: 'one row per cell' },
+  { kind: 'trials', title: 'Trials', format: 'CSV', about: 'one row per trial of any cell' },
+  { kind: 'report', ...REPORT },
+  { kind: 'sweep', title: 'Sweep file', format: 'JSON', about: 'repeats this sweep' },
+];
+
+/** The files that can be saved of what is on screen. */
+export const useExportStore = defineStore('export', () => {
+  const lab = useLabStore();
+  const view = useViewStore();
+  const subject = useSubjectStore();
+  const curve = useCurveStore();
+  const sweeps = useSweepStore();
+  const saving = useSaving();
+
+  const saveOffer = (ask: (api: LabApi) => Promise<FileOffer>) =>
+    lab.attempt(async (api) => saving.saveOffer(await ask(api)));
+  const saveRun = (of: TrialsOf, kind: ExportKind) =>
+    saveOffer((api) =>
+      'runId' in of ? api.exportRun({ ...of, kind }) : api.exportSweepCell({ ...of, kind }),
+    );
+
+  const ofSubject = computed((): readonly Export[] => {
+    const shown = subject.onScreen;
+    switch (shown.type) {
+      case 'run':
+        return OF_RUN.map((one) => ({ ...one, save: () => saveRun(shown.of, one.kind) }));
+      case 'sweep':
+        return OF_SWEEP.map((one) => ({ ...one, save: () => sweeps.exportAs(one.kind) }));
+      case 'comparison':
+        return [{ ...REPORT, save: () => saveOffer((api) => api.exportComparison(shown.request)) }];
+      case 'none':
+        return [];
+    }
+  });
+
+  const points = computed((): Export | null =>
+    view.screen !== 'live' || curve.points.length === 0
+      ? null
+      : {
+          title: 'Tuning curve',
+          format: 'CSV',
+          about: plural(curve.points.length, 'measured point'),
+          save: () => {
+            saving.saveTable('tuning-curve', pointsTable(curve.points));
+          },
+        },
+  );
+  const manual = computed((): Export | null =>
+    view.screen !== 'live' || subject.manual.length === 0
+      ? null
+      : {
+          title: 'Manual elections',
+          format: 'CSV',
+          about: `${plural(subject.manual.length, 'election')} that you caused`,
+          save: () => {
+            saving.saveTable('manual-elections', manualTable(subject.manual));
+          },
+        },
+  );
+
+  /** What `E` saves. Without a run, manual elections are all that the histogram shows. */
+  const primary = computed(() => ofSubject.value[0] ?? (subject.result === null ? manual.value : null));
+  /** What the files of `ofSubject` and `primary` are of. */
+  const name = computed(() =>
+    subject.onScreen.type === 'none' ? subject.settingsName : subject.onScreen.name,
+  );
+  const blocked = computed(() =>
+    primary.value === null && subject.onScreen.type === 'none' ? subject.onScreen.why : null,
+  );
+
+  return { ofSubject, points, manual, primary, name, blocked };
+});

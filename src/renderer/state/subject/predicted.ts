@@ -1,0 +1,65 @@
+import type { Proportion } from '../../../shared/basics/estimates';
+import { wilson } from '../../../shared/basics/proportion';
+import { likelySplitShare, type RunAgreement } from '../../../shared/predict/agreement';
+import { count, duration, percent } from '../../basics/format';
+import { downtimeAt, isNarrow, type Estimate } from './estimate';
+
+/** The prediction that the table and the charts show. */
+export interface Predicted {
+  /** 0 to 1; null when it is not known. */
+  readonly splitShare: number | null;
+  /** Of the simulated elections; `n` is 0 without any. */
+  readonly splitVotes: Proportion;
+  readonly p50Ms: number | null;
+  readonly p99Ms: number | null;
+  /** Ascending. */
+  readonly downtimesMs: readonly number[];
+  /** What it rests on, in sentences. */
+  readonly source: string;
+}
+
+export const NOTHING_PREDICTED: Predicted = {
+  splitShare: null,
+  splitVotes: wilson(0, 0),
+  p50Ms: null,
+  p99Ms: null,
+  downtimesMs: [],
+  source: '',
+};
+
+export function predictedBy(estimate: Estimate, measuring = false): Predicted {
+  const { splitVotes, downtimesMs, theory, assumptions } = estimate;
+  const unsimulated = measuring ? 'Not simulated until the measurement has ended.' : 'Not simulated.';
+  const simulated = `${count(splitVotes.n)} simulated elections. The interval covers their sampling error only.`;
+  const formulas = `Theory: ${percent(theory.splitProbability)} split votes, mean downtime ${duration(theory.meanDowntimeMs)}, floor ${duration(theory.floorMs)}.`;
+  return {
+    splitShare: likelySplitShare(splitVotes, theory.splitProbability),
+    splitVotes,
+    p50Ms: downtimeAt(estimate, 0.5),
+    p99Ms: downtimeAt(estimate, 0.99),
+    downtimesMs,
+    source: `${splitVotes.n === 0 ? unsimulated : simulated} ${formulas} Assumes ${assumptions.join(', ')}.`,
+  };
+}
+
+/** The prediction that a finished run was compared with. */
+export function predictedForRun(predicted: RunAgreement['predicted']): Predicted {
+  const { elections, splitVoteRate, downtimeMs, downtimesMs, assumptions } = predicted;
+  return {
+    splitShare: splitVoteRate,
+    splitVotes: wilson(Math.round((splitVoteRate ?? 0) * elections), elections),
+    p50Ms: downtimeMs.p50,
+    p99Ms: downtimeMs.p99,
+    downtimesMs,
+    source: `${count(elections)} elections, simulated with the delays that the machine had during this run. Assumes ${assumptions.join(', ')}.`,
+  };
+}
+
+/** "5.2%" once the confidence interval is narrow, "≈5%" until then; an upper bound if no split vote was seen. */
+export function predictedRate({ splitShare, splitVotes }: Predicted): string {
+  if (splitShare === null) return splitVotes.n === 0 ? percent(null) : `≤${percent(splitVotes.high)}`;
+  if (isNarrow(splitVotes)) return percent(splitShare);
+  return splitShare < 0.01
+    ? `≈${percent(Number(splitShare.toPrecision(1)))}`
+    : `≈${Math.round(100 * splitShare)}%`;
+}

@@ -1,0 +1,98 @@
+import type { Prediction, PredictRequest } from '../../../shared/predict/prediction';
+import { setupKey, type Setup } from '../cluster/setup';
+import { isNarrow, pooled, type Estimate } from './estimate';
+
+export interface PredictorOptions {
+  readonly ask: (request: PredictRequest) => Promise<Prediction>;
+  /** Called after each batch with the estimates by `setupKey`. */
+  readonly onEstimates: (estimates: ReadonlyMap<string, Estimate>) => void;
+  readonly onError: (error: unknown) => void;
+}
+
+export interface Wanted {
+  /** Refined first, until its confidence interval is narrow. */
+  readonly headline: Setup;
+  readonly curve: readonly Setup[];
+  /** False: formulas only, and only where nothing is known. */
+  readonly simulate: boolean;
+}
+
+/** The lab ends a batch after about 0.1 s, so a new request never waits long. */
+const BATCH_ELECTIONS = 2500;
+/** Enough for a smooth curve, and for a p99 where split votes are rare. */
+const MIN_ELECTIONS = 2000;
+/** Large clusters simulate slowly. Past these limits the interval stays as wide as it is. */
+const MAX_BATCHES = { headline: 300, curve: 8, empty: 3 };
+/** Earlier estimates that are kept, so that going back shows the same figure at once. */
+const KEPT = 40;
+
+/** Refines predictions one batch at a time, always for the most recent request. */
+export class Predictor {
+  #wanted: Wanted | null = null;
+  #estimates = new Map<string, Estimate>();
+  #working = false;
+
+  constructor(private readonly options: PredictorOptions) {}
+
+  /** @param wanted null: pause */
+  want(wanted: Wanted | null): void {
+    this.#wanted = wanted;
+    if (!this.#working) void this.#work();
+  }
+
+  /** Discards all batches, including the one in flight. Call `want` afterwards. */
+  forget(): void {
+    this.#estimates = new Map();
+  }
+
+  async #work(): Promise<void> {
+    this.#working = true;
+    try {
+      for (let setup = this.#next(); setup !== null; setup = this.#next()) await this.#refine(setup);
+    } catch (error) {
+      this.options.onError(error);
+    }
+    this.#working = false;
+  }
+
+  async #refine(setup: Setup): Promise<void> {
+    const estimates = this.#estimates;
+    const key = setupKey(setup);
+    const known = estimates.get(key) ?? null;
+    const batch = await this.options.ask({
+      settings: setup.settings,
+      system: setup.system,
+      elections: this.#wanted?.simulate === true ? BATCH_ELECTIONS : 0,
+      seed: (known?.batches ?? 0) + 1,
+    });
+    if (estimates !== this.#estimates) return;
+    estimates.delete(key);
+    estimates.set(key, pooled(known, batch));
+    const needed = this.#wanted === null ? [] : [this.#wanted.headline, ...this.#wanted.curve].map(setupKey);
+    const others = [...estimates.keys()].filter((other) => !needed.includes(other));
+    for (const old of others.slice(0, -KEPT)) estimates.delete(old);
+    this.options.onEstimates(new Map(estimates));
+  }
+
+  #next(): Setup | null {
+    if (this.#wanted === null) return null;
+    const { headline, curve, simulate } = this.#wanted;
+    const known = (setup: Setup) => this.#estimates.get(setupKey(setup));
+    const first = known(headline);
+    if (first === undefined) return headline;
+    if (!simulate) return null;
+    const isOpen = needsMore(first, 'headline');
+    // A slow headline must not leave the curve empty for long.
+    if (isOpen && first.batches < 2 * MAX_BATCHES.curve) return headline;
+    const missing = curve.findLast((setup) => known(setup) === undefined);
+    if (missing !== undefined) return missing;
+    return isOpen ? headline : (curve.findLast((setup) => needsMore(known(setup), 'curve')) ?? null);
+  }
+}
+
+function needsMore(estimate: Estimate | undefined, role: 'headline' | 'curve'): boolean {
+  if (estimate === undefined) return true;
+  const { batches, splitVotes } = estimate;
+  if (batches >= MAX_BATCHES[splitVotes.n === 0 ? 'empty' : role]) return false;
+  return splitVotes.n < MIN_ELECTIONS || (role === 'headline' && !isNarrow(splitVotes));
+}

@@ -1,0 +1,108 @@
+import { defineStore } from 'pinia';
+import { computed, shallowReactive, shallowRef, watch } from 'vue';
+import type { Experiment } from '../../../shared/experiment/experiment';
+import { isKnownFromTrials } from '../../../shared/results/runs/run';
+import { titleOfRun } from '../../../shared/results/runs/title';
+import { cellOf } from '../../../shared/sweep/grid';
+import type { SweepCell, SweepInfo } from '../../../shared/sweep/sweepData';
+import { share } from '../../basics/share';
+import { useLabStore } from '../cluster/labStore';
+import { useSweepStore } from '../experiments/sweepStore';
+import { useMeasurementStore } from '../measurement/measurementStore';
+import { useRunsStore } from '../runs/runsStore';
+import { idOf, type Result } from './result';
+
+/** Everything that this lab has measured on real nodes. Imported runs are from an unknown machine and are left out. */
+export const useResultsStore = defineStore('results', () => {
+  const lab = useLabStore();
+  const measurement = useMeasurementStore();
+  const runs = useRunsStore();
+  const sweeps = useSweepStore();
+
+  lab.onConnected(() => Promise.all([runs.list(), sweeps.readList()]));
+
+  /** The last measurement after whose end the runs were listed. If it is missing there, it was deleted. */
+  const listedAfter = shallowRef<string | null>(null);
+  watch(
+    () => (measurement.running ? undefined : measurement.current?.runId),
+    async (runId) => {
+      if (runId === undefined) return;
+      await runs.list();
+      listedAfter.value = runId;
+    },
+  );
+
+  const latest = computed<Result | null>((last) => {
+    if (measurement.current === null) return null;
+    const { runId, experiment, summary, done } = measurement.current;
+    const info = runs.all?.find((run) => run.runId === runId);
+    if (!measurement.running && (done === 0 || (info === undefined && listedAfter.value === runId)))
+      return null;
+    const startedAt = info?.startedAt ?? (last?.id === runId ? last.startedAt : new Date().toISOString());
+    const name = info?.name ?? titleOfRun(experiment);
+    return share(last, { id: runId, of: { runId }, name, startedAt, experiment, summary });
+  });
+
+  const stored = computed(() =>
+    (runs.all ?? []).flatMap((info): Result[] => {
+      const { runId, name, startedAt, experiment, summary } = info;
+      if (!isReal(experiment) || isKnownFromTrials(info) || summary === null || summary.trials === 0)
+        return [];
+      return [{ id: runId, of: { runId }, name, startedAt, experiment, summary }];
+    }),
+  );
+
+  const realSweeps = computed(() => (sweeps.list ?? []).filter(({ sweep }) => isReal(sweep.base)));
+  const storedCells = shallowReactive(new Map<string, readonly SweepCell[]>());
+  watch(realSweeps, async (infos, before) => {
+    for (const { sweepId, trialsDone } of infos) {
+      if (before.some((info) => info.sweepId === sweepId && info.trialsDone === trialsDone)) continue;
+      // The Experiments screen reports a sweep that cannot be read.
+      const data = await lab
+        .lab()
+        .loadSweep(sweepId)
+        .catch(() => null);
+      storedCells.set(sweepId, data?.cells ?? []);
+    }
+  });
+  const latestSweepId = computed(() => sweeps.latest?.sweepId);
+  const latestCells = computed(() => sweeps.latest?.cells ?? []);
+  const earlierCells = computed(() =>
+    realSweeps.value
+      .filter(({ sweepId }) => sweepId !== latestSweepId.value)
+      .flatMap((info) => cellResults(info, storedCells.get(info.sweepId) ?? [])),
+  );
+  const freshCells = computed(() => {
+    const info = realSweeps.value.find(({ sweepId }) => sweepId === latestSweepId.value);
+    return info === undefined ? [] : cellResults(info, latestCells.value);
+  });
+
+  /** Newest first. */
+  const all = computed(() =>
+    [
+      ...(latest.value === null ? [] : [latest.value]),
+      ...stored.value.filter(({ id }) => id !== latest.value?.id),
+      ...freshCells.value,
+      ...earlierCells.value,
+    ].sort((a, b) => b.startedAt.localeCompare(a.startedAt)),
+  );
+
+  return { latest, all };
+});
+
+const isReal = ({ engine }: Experiment): boolean => engine === 'processes';
+
+function cellResults(
+  { sweepId, sweep, startedAt }: SweepInfo,
+  cells: readonly (SweepCell | null)[],
+): Result[] {
+  return cells.flatMap((known) => {
+    if (known === null || known.summary.trials === 0) return [];
+    const resolved = cellOf(sweep, known.cell);
+    if ('illegal' in resolved) return [];
+    const { experiment } = resolved;
+    const of = { sweepId, cell: known.cell };
+    const name = titleOfRun({ ...experiment, name: experiment.kind });
+    return [{ id: idOf(of), of, name, startedAt, experiment, summary: known.summary }];
+  });
+}

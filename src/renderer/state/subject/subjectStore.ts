@@ -1,0 +1,160 @@
+import { defineStore } from 'pinia';
+import { computed, ref, shallowRef, watch } from 'vue';
+import { messageOf } from '../../../shared/basics/errors';
+import type { ManualElection } from '../../../shared/cluster/manualElection';
+import type { TrialsOf } from '../../../shared/contract/calls';
+import type { ComparisonRequest } from '../../../shared/results/runs/comparison';
+import { titleOfRun } from '../../../shared/results/runs/title';
+import { plural } from '../../basics/format';
+import { useLabStore } from '../cluster/labStore';
+import { experimentOf, sameSetup } from '../cluster/setup';
+import { useSweepStore } from '../experiments/sweepStore';
+import { measurementOf, type Measurement } from '../measurement/measurement';
+import { useMeasurementStore } from '../measurement/measurementStore';
+import { usePreferencesStore } from '../preferences/preferencesStore';
+import { useRunsStore } from '../runs/runsStore';
+import { useTuningStore } from '../tuning/tuningStore';
+import { useViewStore } from '../view/viewStore';
+import { resultsFor } from './result';
+import { useResultsStore } from './resultsStore';
+
+/** What the current screen shows, and so what Export, Report and Timelines act on. */
+export type Subject =
+  | { readonly type: 'run'; readonly name: string; readonly of: TrialsOf; readonly run: Measurement }
+  | { readonly type: 'sweep'; readonly name: string }
+  | { readonly type: 'comparison'; readonly name: string; readonly request: ComparisonRequest }
+  | { readonly type: 'none'; readonly why: string };
+
+/**
+ * Which settings and which run the user is looking at. On Live the run is derived from the settings in the panel, so
+ * no figure there can belong to other settings.
+ */
+export const useSubjectStore = defineStore('subject', () => {
+  const lab = useLabStore();
+  const view = useViewStore();
+  const tuning = useTuningStore();
+  const measurement = useMeasurementStore();
+  const results = useResultsStore();
+  const runs = useRunsStore();
+  const sweeps = useSweepStore();
+
+  const selectedId = ref<string | null>(null);
+  usePreferencesStore().bind('selectedRun', selectedId);
+  watch(
+    () => (measurement.running ? measurement.current?.runId : undefined),
+    (runId) => {
+      if (runId !== undefined) selectedId.value = runId;
+    },
+  );
+
+  /** All results with the settings in the panel, newest first. */
+  const candidates = computed(() => {
+    if (lab.scenario !== null || !tuning.isKnown) return [];
+    if (measurement.running && results.latest !== null) return [results.latest];
+    return resultsFor(results.all, tuning.setup, measurement.options, selectedId.value);
+  });
+  const result = computed(
+    () => candidates.value.find(({ id }) => id === selectedId.value) ?? candidates.value[0] ?? null,
+  );
+  const resultId = computed(() => result.value?.id);
+  const isLatest = computed(() => result.value !== null && result.value.id === measurement.current?.runId);
+
+  const loaded = shallowRef<{ id: string; run: Measurement | null; problem: string | null } | null>(null);
+  watch([resultId, () => result.value?.summary, isLatest], async () => {
+    if (result.value === null || isLatest.value) return;
+    const { id, of } = result.value;
+    const api = lab.lab();
+    const outcome = await ('runId' in of ? api.loadRun(of.runId) : api.loadSweepCell(of)).then(
+      (data) => ({ id, run: measurementOf(data), problem: null }),
+      (error: unknown) => ({ id, run: null, problem: messageOf(error) }),
+    );
+    if (resultId.value === id) loaded.value = outcome;
+  });
+  const fromDisk = computed(() => (loaded.value?.id === result.value?.id ? loaded.value : null));
+
+  /** The run on Live; null while there is none, or it is being read. */
+  const run = computed(() => (isLatest.value ? measurement.current : (fromDisk.value?.run ?? null)));
+  /** The measurement that preceded it in this window, drawn in grey. */
+  const before = computed(() => {
+    const { current, options } = measurement;
+    const previous = isLatest.value
+      ? measurement.before
+      : result.value === null && results.latest
+        ? current
+        : null;
+    return lab.scenario === null && previous?.experiment.kind === options.kind ? previous : null;
+  });
+  /** Why Live shows no trials; null if it does. */
+  const absence = computed(() => {
+    if (lab.scenario !== null) return 'A scenario is open: leave it to measure.';
+    if (result.value === null) return 'These settings have not been measured: press M.';
+    if (run.value === null) return fromDisk.value?.problem ?? 'Reading the run…';
+    return run.value.done === 0 ? 'The first trial has not finished yet.' : null;
+  });
+  /** What Measure would call its run. */
+  const settingsName = computed(() => {
+    const { kind } = measurement.options;
+    return titleOfRun({ ...experimentOf(tuning.setup), kind, name: kind });
+  });
+
+  const allManual = shallowRef<readonly ManualElection[]>([]);
+  let manualCount = 0;
+  lab.onFrame(({ manualElections = 0 }) => {
+    if (manualElections === manualCount) return;
+    manualCount = manualElections;
+    void lab.attempt(async (api) => (allManual.value = await api.manualElections()));
+  });
+  /** With the settings in the panel, whatever the faults: each of them began with a fault. */
+  const manual = computed(() =>
+    allManual.value.filter(
+      ({ cluster: { system, ...settings } }) =>
+        lab.scenario === null && sameSetup({ ...tuning.setup, settings, system }, tuning.setup),
+    ),
+  );
+
+  function onLive(): Subject {
+    if (absence.value !== null || result.value === null || run.value === null)
+      return none(absence.value ?? '');
+    return { type: 'run', name: result.value.name, of: result.value.of, run: run.value };
+  }
+
+  function onRuns(): Subject {
+    if (runs.opened !== null) {
+      const { runId } = runs.opened.info;
+      const { name } = runs.all?.find((info) => info.runId === runId) ?? runs.opened.info;
+      return { type: 'run', name, of: { runId }, run: runs.opened.run };
+    }
+    const request = runs.comparison;
+    if (request === null) return none('Open a run first.');
+    return { type: 'comparison', name: `Comparison of ${plural(request.runIds.length, 'run')}`, request };
+  }
+
+  function onExperiments(): Subject {
+    const { open, openCell } = sweeps;
+    if (open === null) return none('Open a sweep first.');
+    const name = sweeps.nameOf(open);
+    if (openCell === null) return { type: 'sweep', name };
+    const cell = measurementOf(openCell.run);
+    if (cell === null) return none('This cell has no trials yet.');
+    const of = { sweepId: open.sweepId, cell: openCell.number };
+    return { type: 'run', name: `${name}: ${openCell.run.name}`, of, run: cell };
+  }
+
+  const onScreen = computed((): Subject => {
+    switch (view.screen) {
+      case 'live':
+        return onLive();
+      case 'runs':
+        return onRuns();
+      case 'experiments':
+        return onExperiments();
+      case 'advisor':
+      case 'reference':
+        return none('This screen shows no run. A chart’s own menu saves its data.');
+    }
+  });
+
+  return { selectedId, candidates, result, run, before, absence, settingsName, manual, onScreen };
+});
+
+const none = (why: string): Subject => ({ type: 'none', why });

@@ -1,0 +1,81 @@
+import type { CsvValue } from '../../../shared/basics/csv';
+import { nodeLetter } from '../../../shared/basics/ids';
+import { loadInFull } from '../../../shared/cluster/load';
+import type { ManualElection } from '../../../shared/cluster/manualElection';
+import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
+import { formatDistribution } from '../../../shared/delays/distribution';
+import { formatPlaces } from '../../../shared/delays/placesText';
+import { nonDefaults } from '../../../shared/settings/describe';
+import type { ChartPoints } from '../export/chartFile';
+import type { Result } from './result';
+
+type Row = Readonly<Record<string, CsvValue>>;
+
+/** One row per measured point of the tuning curve. */
+export function pointsTable(points: readonly Result[]): ChartPoints {
+  return tableOf(
+    points.map(({ of, name, startedAt, experiment, summary }) => {
+      const { cluster, system } = experiment;
+      const { splitVoteRate, downtimeMs, downtimeIntervals } = summary;
+      return {
+        timeout_width_ms: rounded(cluster.electionTimeoutMaxMs - cluster.electionTimeoutMinMs),
+        trials: summary.trials,
+        clean: summary.clean,
+        capped: summary.capped,
+        split: splitVoteRate.successes,
+        split_vote_rate: splitVoteRate.value,
+        split_vote_rate_low_95: splitVoteRate.low,
+        split_vote_rate_high_95: splitVoteRate.high,
+        downtime_p50_ms: rounded(downtimeMs.p50),
+        downtime_p99_ms: rounded(downtimeMs.p99),
+        downtime_p99_low_95_ms: rounded(downtimeIntervals?.p99.low ?? null),
+        downtime_p99_high_95_ms: rounded(downtimeIntervals?.p99.high ?? null),
+        ...settingsRow({ ...cluster, system }),
+        crash_mode: experiment.crash,
+        faults: nonDefaults(experiment).join(', '),
+        run_id: 'runId' in of ? of.runId : null,
+        sweep_id: 'runId' in of ? null : of.sweepId,
+        cell: 'runId' in of ? null : of.cell,
+        name,
+        started_at: startedAt,
+      };
+    }),
+  );
+}
+
+export function manualTable(elections: readonly ManualElection[]): ChartPoints {
+  return tableOf(
+    elections.map(({ at, cause, downtimeMs, leader, term, reachable, cluster }) => ({
+      recovered_at: at,
+      cause,
+      downtime_ms: rounded(downtimeMs),
+      new_leader: nodeLetter(leader),
+      new_term: term,
+      reachable,
+      ...settingsRow(cluster),
+    })),
+  );
+}
+
+function settingsRow(cluster: WantedCluster): Row {
+  return {
+    system: cluster.system ?? 'raft-lab',
+    nodes: cluster.nodes,
+    election_timeout_min_ms: cluster.electionTimeoutMinMs,
+    election_timeout_max_ms: cluster.electionTimeoutMaxMs,
+    heartbeat_ms: cluster.heartbeatMs,
+    latency: formatDistribution(cluster.latency),
+    places: cluster.places ? formatPlaces(cluster.places) : null,
+    loss: cluster.loss,
+    pre_vote: cluster.preVote,
+    check_quorum: cluster.checkQuorum,
+    durability: cluster.durability,
+    load: loadInFull(cluster),
+  };
+}
+
+const rounded = (ms: number | null): number | null => (ms === null ? null : Number(ms.toFixed(3)));
+
+function tableOf(rows: readonly Row[]): ChartPoints {
+  return { columns: Object.keys(rows[0] ?? {}), rows: rows.map((row) => Object.values(row)) };
+}

@@ -1,0 +1,94 @@
+import { FIRST_SETTINGS } from '../../../shared/cluster/settings';
+import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
+import { actionsFor } from '../../../shared/experiment/conditionActions';
+import type { Experiment } from '../../../shared/experiment/experiment';
+import { ownConditionsOf, type OwnConditions } from '../../../shared/experiment/ownConditions';
+import { useLabStore } from '../cluster/labStore';
+import { useReplacementStore } from '../cluster/replacementStore';
+import { beyondSetup, faultsKey, NO_FAULTS, setupOf } from '../cluster/setup';
+import { useMeasurementStore } from '../measurement/measurementStore';
+import { DEFAULT_OPTIONS, taskOf, type MeasurementOptions } from '../measurement/options';
+import { useToastStore } from '../view/toastStore';
+import { useTuningStore } from './tuningStore';
+
+/** The one way by which settings from elsewhere (a run, a cell, a preset, advice) reach the live cluster. */
+export function useApplying() {
+  const lab = useLabStore();
+  const tuning = useTuningStore();
+  const measurement = useMeasurementStore();
+  const replacement = useReplacementStore();
+  const toasts = useToastStore();
+
+  /** Why nothing can be applied now, or null. */
+  function blocked(): string | null {
+    if (lab.connection.kind !== 'connected') return 'The lab is not connected.';
+    return measurement.running ? 'A measurement is running: wait for its end, or stop it.' : null;
+  }
+
+  /**
+   * Retunes the cluster, or starts a new one where that is not enough. Resolves to whether all of it was applied.
+   *
+   * @param faults absent: a cluster that is only retuned keeps its faults
+   */
+  async function apply(wanted: WantedCluster, faults?: OwnConditions): Promise<boolean> {
+    const why = blocked();
+    if (why !== null) {
+      toasts.problem(why);
+      return false;
+    }
+    const { system, ...settings } = wanted;
+    const { running } = lab;
+    const canRetune =
+      running !== null &&
+      lab.scenario === null &&
+      running.system === system &&
+      running.settings.nodes === settings.nodes &&
+      running.settings.durability === settings.durability &&
+      (faults === undefined || faultsKey(faults) === faultsKey(ownConditionsOf(running)));
+    if (canRetune) {
+      if (tuning.needsRestart) tuning.keep();
+      return tuning.commit(settings);
+    }
+    if (!(await replacement.allow('These settings need a new cluster in its place.'))) return false;
+    if (!(await tuning.replaceCluster(wanted))) return false;
+    for (const fault of actionsFor(faults ?? NO_FAULTS)) if (!(await lab.act(fault))) return false;
+    return true;
+  }
+
+  /** As `apply`, with a message that offers Undo. */
+  async function applyUndoably(
+    message: string,
+    wanted: WantedCluster,
+    faults?: OwnConditions,
+    options: Partial<MeasurementOptions> = {},
+  ): Promise<boolean> {
+    const { settings, system, own } = tuning.setup;
+    const optionsBefore = { ...measurement.options };
+    if (!(await apply(wanted, faults))) return false;
+    Object.assign(measurement.options, options);
+    const undo = async () => {
+      if (await apply({ ...settings, system }, own)) Object.assign(measurement.options, optionsBefore);
+    };
+    toasts.undoable(message, () => void undo());
+    return true;
+  }
+
+  /** Takes an experiment's cluster, faults and kind of measurement. @param source "this run" */
+  function applyExperiment(experiment: Experiment, source: string): Promise<boolean> {
+    const { settings, system, own } = setupOf(experiment);
+    const left = beyondSetup(experiment);
+    const except = left.length === 0 ? '' : `, except: ${left.join(', ')}`;
+    const message = `The live cluster has the settings of ${source}${except}.`;
+    return applyUndoably(message, { ...settings, system }, own, taskOf(experiment));
+  }
+
+  const reset = (): Promise<boolean> =>
+    applyUndoably(
+      'Cluster settings and measurement options are reset.',
+      FIRST_SETTINGS,
+      NO_FAULTS,
+      DEFAULT_OPTIONS,
+    );
+
+  return { blocked, apply, applyUndoably, applyExperiment, reset };
+}

@@ -1,0 +1,102 @@
+import { expect, it } from 'vitest';
+import { NO_FAULTS, setupKey, type Setup } from '../../../src/renderer/state/cluster/setup';
+import { downtimeAt, isNarrow, pooled, type Estimate } from '../../../src/renderer/state/subject/estimate';
+import { Predictor } from '../../../src/renderer/state/subject/predictor';
+import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import type { PredictRequest } from '../../../src/shared/predict/prediction';
+import { fakePrediction } from '../fakeLab';
+
+const upTo = (electionTimeoutMaxMs: number): Setup => ({
+  settings: { ...FIRST_SETTINGS, electionTimeoutMaxMs },
+  system: undefined,
+  own: NO_FAULTS,
+});
+const idle = () => new Promise((resolve) => setImmediate(resolve));
+
+/** @param perBatch how many elections the lab has time for */
+function setUp(perBatch: number) {
+  const lab = { asked: [] as PredictRequest[], errors: [] as unknown[], failing: false };
+  let estimates: ReadonlyMap<string, Estimate> = new Map();
+  const predictor = new Predictor({
+    ask: (request) => {
+      lab.asked.push(request);
+      if (lab.failing) return Promise.reject(new Error('no thread'));
+      return Promise.resolve(
+        fakePrediction({ ...request, elections: Math.min(perBatch, request.elections) }, true),
+      );
+    },
+    onEstimates: (fresh) => (estimates = fresh),
+    onError: (error) => lab.errors.push(error),
+  });
+  const want = (maxMs: number, curve: number[] = [], simulate = true) => {
+    predictor.want({ headline: upTo(maxMs), curve: curve.map(upTo), simulate });
+  };
+  return { lab, predictor, want, at: (maxMs: number) => estimates.get(setupKey(upTo(maxMs))) };
+}
+
+it.each([101, 2500])(
+  'with %i elections per batch, refines with new seeds until ±0.5 points, then stops',
+  async (n) => {
+    const { lab, want, at } = setUp(n);
+    want(300);
+    await idle();
+    expect(isNarrow(at(300)!.splitVotes)).toBe(true);
+    expect(at(300)!.splitVotes.n).toBe(n * lab.asked.length);
+    expect(at(300)!.splitVotes.n).toBeLessThan(7700 + n);
+    expect(new Set(lab.asked.map(({ seed }) => seed)).size).toBe(lab.asked.length);
+  },
+);
+
+it('skips the settings that the slider passed, and draws the curve after the headline', async () => {
+  const { lab, want } = setUp(2500);
+  for (const maxMs of [270, 280, 290, 300]) want(maxMs, [200, 400]);
+  await idle();
+  expect(lab.asked.map(({ settings }) => settings.electionTimeoutMaxMs)).toEqual([
+    270, 300, 300, 300, 300, 400, 200,
+  ]);
+});
+
+it('asks only for formulas during a measurement', async () => {
+  const { lab, want } = setUp(2500);
+  want(300, [200], false);
+  await idle();
+  expect(lab.asked.map(({ elections }) => elections)).toEqual([0]);
+});
+
+it('drops a batch that was simulated for earlier delays of the machine', async () => {
+  const { predictor, want, at } = setUp(2500);
+  want(300);
+  predictor.forget();
+  predictor.want(null);
+  await idle();
+  expect(at(300)).toBeUndefined();
+});
+
+it('gives up on settings that cannot be simulated', async () => {
+  const { lab, want } = setUp(0);
+  want(300);
+  await idle();
+  expect(lab.asked).toHaveLength(3);
+});
+
+it('reports a failure once, and works again on the next request', async () => {
+  const { lab, want, at } = setUp(2500);
+  lab.failing = true;
+  want(300);
+  await idle();
+  expect(lab.errors).toHaveLength(1);
+  lab.failing = false;
+  want(300);
+  await idle();
+  expect(at(300)!.splitVotes.n).toBeGreaterThan(0);
+});
+
+it('takes quantiles from all batches together, with capped elections as the longest', () => {
+  const base = fakePrediction({ settings: FIRST_SETTINGS, elections: 100, seed: 1 }, true);
+  const batch = (fromMs: number, length: number) => ({
+    ...base,
+    simulated: { ...base.simulated!, downtimesMs: Array.from({ length }, (_, i) => fromMs + i) },
+  });
+  const both = pooled(pooled(null, batch(101, 90)), batch(1, 100));
+  expect([downtimeAt(both, 0.5), downtimeAt(both, 0.99)]).toEqual([100.5, null]);
+});

@@ -1,0 +1,272 @@
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import { percent } from '../../../src/shared/basics/format';
+import { sweepSchema } from '../../../src/shared/sweep/sweep';
+import { usualSettings } from '../../../src/shared/systems/measured';
+import { useSweepStore } from '../../../src/renderer/state/experiments/sweepStore';
+import { memoryStorage } from '../../main/memoryStorage';
+import type { FakeOptions } from '../fakeLab';
+import { choose, click, oneWindow, type, type OpenWindow } from '../support';
+
+const { start, opened, lastCall } = oneWindow();
+
+let saved: Blob[];
+beforeEach(() => {
+  saved = [];
+  vi.stubGlobal('fetch', () => Promise.resolve(new Response('')));
+  vi.spyOn(URL, 'createObjectURL').mockImplementation((blob) => `blob:${saved.push(blob as Blob)}`);
+  vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
+});
+
+async function live(options: FakeOptions = {}): Promise<OpenWindow> {
+  const open = await start({ settings: FIRST_SETTINGS, ...options });
+  await open.pass(1500);
+  return open;
+}
+
+async function retune(maxMs: number): Promise<void> {
+  await type(opened().field('to'), String(maxMs));
+  await opened().pass(200);
+}
+
+async function measure(trials: number) {
+  const { lab, pass } = opened();
+  const before = lab.runs.length;
+  await lab.measure({ trials, crash: 'kill', seed: 1 });
+  while (lab.runs.length === before) await pass(1000);
+  await pass(200);
+  return lab.runs.at(-1)!;
+}
+
+async function press(name: string | RegExp): Promise<void> {
+  await click(opened().button(name));
+  await opened().pass(500);
+}
+
+const textOf = (selector: string) => document.querySelector(selector)?.textContent.trim();
+const rates = () => [
+  textOf('[aria-label="Predicted and measured"] td:nth-of-type(2)'),
+  textOf('[aria-label="Split votes"] .large'),
+];
+const points = () =>
+  [...document.querySelectorAll('[aria-label="split-vote rate"] button')].map(
+    (dot) => dot.getAttribute('aria-label')!.split(':')[0],
+  );
+
+async function openSweep(base: object, cell?: number): Promise<string> {
+  const { lab, pass } = opened();
+  const { sweepId } = await lab.startSweep(
+    sweepSchema.parse({ base, axes: [{ parameter: 'nodes', values: '3,7' }], stop: { trials: 10 } }),
+  );
+  await press('Experiments');
+  await useSweepStore().show(cell === undefined ? [sweepId] : [sweepId, String(cell)]);
+  await pass(100);
+  return sweepId;
+}
+
+describe('table, charts and Export', () => {
+  it('return to the run of 150–300 ms when the range does', async () => {
+    const window = await live();
+    const wide = await measure(4);
+    await retune(170);
+    expect(rates()).toEqual(['n/a', undefined]);
+    expect(window.button('Export CSV').getAttribute('aria-disabled')).toBe('true');
+    const narrow = await measure(5);
+    expect(narrow.summary.splitVoteRate.value).not.toBe(wide.summary.splitVoteRate.value);
+    await retune(300);
+    const rate = percent(wide.summary.splitVoteRate.value);
+    expect(rates()).toEqual([rate, rate]);
+    expect(window.text()).toMatch(/contaminated ?0 of 4/);
+    await window.press('e');
+    expect(lastCall('exportRun')).toEqual({ runId: wide.runId, kind: 'trials' });
+  });
+
+  it('follow the choice among runs with equal settings, and forget a deleted one', async () => {
+    const window = await live();
+    const [older, newer] = [await measure(2), await measure(3)];
+    await choose('Runs with these settings', '1 of 2');
+    await window.pass(100);
+    await window.press('e');
+    expect(lastCall('exportRun')).toMatchObject({ runId: older.runId });
+    for (const { runId } of [older, newer]) await window.lab.deleteRun(runId);
+    await press('Runs');
+    await press('Live');
+    expect([points(), rates()]).toEqual([[], ['n/a', undefined]]);
+  });
+
+  it('act on the older run while it is open under Runs, as do Report and Timelines', async () => {
+    const window = await live();
+    const { runId } = await measure(2);
+    await measure(3);
+    await press('Runs');
+    expect(window.button('Export CSV').getAttribute('aria-disabled')).toBe('true');
+    await click(document.querySelector('tbody tr:last-child .name')!);
+    await press('Export CSV');
+    expect(lastCall('exportRun')).toEqual({ runId, kind: 'trials' });
+    await press('More to export');
+    await press('Report HTML');
+    expect(lastCall('exportRun')).toEqual({ runId, kind: 'report' });
+    await window.press('t');
+    expect(lastCall('traceTrial')).toMatchObject({ runId });
+  });
+
+  it('act on the open sweep, or its open cell', async () => {
+    const window = await live();
+    await measure(2);
+    const sweepId = await openSweep({ engine: 'simulation' });
+    await window.press('e');
+    expect(lastCall('exportSweep')).toEqual({ sweepId, kind: 'cells' });
+    await useSweepStore().showCell(1);
+    await window.press('e');
+    expect(lastCall('exportSweepCell')).toEqual({ sweepId, cell: 1, kind: 'trials' });
+    expect(lastCall('exportRun')).toBeUndefined();
+  });
+
+  it('show no prediction for a fault that the model does not cover', async () => {
+    const { lab, pass, text } = await live();
+    await lab.act({ type: 'nodeTimeout', node: 3, range: { minMs: 500, maxMs: 600 } });
+    await pass(500);
+    expect(textOf('[aria-label="Predicted and measured"] td')).toBe('n/a');
+    expect(document.querySelector('.key .predicted')).toBeNull();
+    expect(text()).toContain('No prediction with');
+  });
+});
+
+describe('the live cluster', () => {
+  it('is restarted before another system is measured', async () => {
+    const { lab } = await live();
+    await choose('System', 'etcd');
+    await press('Restart and measure');
+    expect(lab.frame().measure?.experiment).toMatchObject({ system: 'etcd', cluster: { nodes: 3 } });
+  });
+
+  it('takes a cell’s nodes and load, and Undo brings back its own', async () => {
+    const { lab } = await live();
+    await openSweep({ engine: 'simulation' }, 1);
+    await press('Apply to the live cluster');
+    expect(lab.cluster!.settings).toMatchObject({ nodes: 7, clientLoadPerSecond: 0 });
+    await press('Undo');
+    expect(lab.cluster!.settings).toEqual(FIRST_SETTINGS);
+  });
+
+  it('takes a cell’s faults, and says what it cannot take', async () => {
+    const { text } = await live();
+    await openSweep(
+      { engine: 'simulation', conditions: { down: [2] }, environment: { timerQuantumMs: 5 } },
+      1,
+    );
+    await press('Apply to the live cluster');
+    expect(lastCall('act')).toEqual({ type: 'crash', node: 2 });
+    expect(text()).toMatch(/has the settings of this cell, except: .*5 ms/);
+  });
+
+  it('replaces a scenario only when the user agrees, and never inherits its timeouts', async () => {
+    const { lab, text } = await live();
+    await lab.startCluster({
+      ...FIRST_SETTINGS,
+      nodes: 3,
+      electionTimeoutMinMs: 60_000,
+      electionTimeoutMaxMs: 60_000,
+    });
+    await lab.openScenario({ id: 'figure-8' });
+    await openSweep({ engine: 'simulation' }, 0);
+    await press('Apply to the live cluster');
+    expect(text()).toContain('End the scenario');
+    await press('Cancel');
+    expect([lastCall('retune'), lab.cluster!.settings.electionTimeoutMinMs]).toEqual([undefined, 60_000]);
+    await press('Apply to the live cluster');
+    await press('End it and continue');
+    expect(lab.cluster!.settings).toMatchObject({ nodes: 3, electionTimeoutMinMs: 150 });
+    await press('Undo');
+    expect(lab.cluster!.settings).toEqual(FIRST_SETTINGS);
+  });
+
+  it.each([
+    ['Advisor', 'Try it live'],
+    ['Measure timeouts', /^Measure \d+ leader/],
+  ])('of etcd is not ended without a question by %s', async (first, second) => {
+    const { lab, pass, text } = await live();
+    await lab.startCluster({ ...usualSettings('etcd'), system: 'etcd' });
+    await pass(500);
+    await press(first);
+    await press(second);
+    expect(text()).toContain('End the running etcd cluster?');
+    await press('Cancel');
+    expect([lab.cluster!.snapshot().system, lastCall('startSweep')]).toEqual(['etcd', undefined]);
+  });
+});
+
+describe('the tuning curve', () => {
+  it('gets a point per width of a sweep; a click restores its settings and its cell', async () => {
+    const window = await live();
+    await measure(2);
+    await window.press('w');
+    await type(window.field('Widths'), '30, wide');
+    expect(textOf('[role="dialog"] [role="alert"]')).toContain('wide');
+    await type(window.field('Widths'), '30, 60');
+    await press('Measure 200 leader crashes');
+    expect(lastCall('startSweep')).toMatchObject({ base: { engine: 'processes', cluster: FIRST_SETTINGS } });
+    expect(points()).toEqual(['150–180 ms', '150–210 ms', '150–300 ms']);
+    await press('150–210 ms');
+    expect(window.lab.cluster!.settings.electionTimeoutMaxMs).toBe(210);
+    await window.press('e');
+    expect(lastCall('exportSweepCell')).toMatchObject({ cell: 1 });
+    await press('Export points');
+    expect((await saved.at(-1)!.text()).match(/^\d+,\d+/gm)).toEqual(['30,100', '60,100', '150,2']);
+    await type(window.field('Heartbeat'), '50');
+    expect(points()).toEqual([]);
+  });
+
+  it('is not simulated during a measurement', async () => {
+    const { lab, pass } = await live();
+    await lab.measure({ trials: 100, crash: 'kill', seed: 1 });
+    await pass(33);
+    lab.calls.length = 0;
+    await pass(3000);
+    expect(lastCall('predict')).toBeUndefined();
+  });
+});
+
+it('manual elections with the settings on screen are marked in the histogram, and exported', async () => {
+  const window = await live();
+  const election = { at: '2026-11-21T08:00:00.000Z', cause: 'crash', reachable: 4, leader: 2, term: 2 };
+  window.lab.manual.push(
+    { ...election, cluster: FIRST_SETTINGS, downtimeMs: 231.5 },
+    { ...election, cluster: { ...FIRST_SETTINGS, electionTimeoutMaxMs: 180 }, downtimeMs: 900 },
+  );
+  await window.pass(100);
+  expect(textOf('[aria-label="Downtime"] .manual')).toBe('1 manual');
+  await window.press('e');
+  expect((await saved[0]!.text()).match(/crash,[\d.]+,B/g)).toEqual(['crash,231.5,B']);
+});
+
+describe('after a restart', () => {
+  it('the advisor’s inputs and an unfinished sweep form are as they were left, until they are reset', async () => {
+    const storage = memoryStorage();
+    const first = await live({ storage });
+    await press('Advisor');
+    await type(first.field('Downtime, p99'), '750');
+    await press('Experiments');
+    await type(first.field('Name'), '');
+    await first.pass(500);
+    first.window.unmount();
+
+    const second = await live({ storage });
+    expect(second.field('Name').value).toBe('');
+    await press('Reset');
+    expect(second.field('Name').value).toBe('My sweep');
+    await press('Advisor');
+    expect(lastCall('advise')).toMatchObject({ goal: { p99DowntimeMs: 750 } });
+  });
+
+  it('a saved preset applies all of its settings, and Reset the defaults', async () => {
+    const cluster = { ...FIRST_SETTINGS, nodes: 3, clientLoadPerSecond: 5 };
+    const { lab } = await live({ storage: memoryStorage({ presets: [{ name: '<b>mine</b>', cluster }] }) });
+    await press('Presets');
+    await press('<b>mine</b>');
+    expect(lab.cluster!.settings).toEqual(cluster);
+    await press('Presets');
+    await press('Reset to defaults');
+    expect(lab.cluster!.settings).toEqual(FIRST_SETTINGS);
+  });
+});
