@@ -1,13 +1,14 @@
 import { importRun } from '../../src/lab/runs/importRun';
 import { listRuns } from '../../src/lab/runs/library';
 import { RunRecorder } from '../../src/lab/runs/recorder';
-import { formatTrials, TRIALS_HEADER } from '../../src/lab/runs/trialsCsv';
+import { RECORDS_HEADER } from '../../src/lab/runs/trialsCsv';
 import { listSweeps } from '../../src/lab/sweep/library';
 import { SweepLog } from '../../src/lab/sweep/sweepLog';
 import { messageOf } from '../../src/shared/basics/errors';
 import { experimentSchema } from '../../src/shared/experiment/experiment';
 import { sweepSchema } from '../../src/shared/sweep/sweep';
 import { trialWith } from '../lab/trial/trials';
+import { formatTrials } from '../lab/runs/recordsCsv';
 
 /** Does something in a folder with as large, or as many, files as the shell lets it, and says what came of it. */
 const [what = '', folder = ''] = process.argv.slice(2);
@@ -24,7 +25,7 @@ async function attempt(): Promise<unknown> {
       return await SweepLog.create(folder, sweepSchema.parse({ base, axes }), VERSION);
     case 'import': {
       const trials = Array.from({ length: 1000 }, (_, trial) => trialWith({ trial }));
-      const text = TRIALS_HEADER + formatTrials(trials);
+      const text = RECORDS_HEADER + formatTrials(trials);
       return await importRun(folder, { fileName: 'trials.csv', text }, { version: VERSION });
     }
     case 'runs': {

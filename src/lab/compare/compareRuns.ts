@@ -8,7 +8,6 @@ import {
   type Estimate,
   type RunDifference,
 } from '../../shared/results/runs/comparison';
-import { isKnownFromTrials } from '../../shared/results/runs/run';
 import { differingSettings } from '../../shared/results/runs/differingSettings';
 import { digestOfRun } from '../runs/digestFile';
 import { runInfo } from '../runs/library';
@@ -48,9 +47,7 @@ export async function compareRuns(runsFolder: string, request: ComparisonRequest
   return {
     baseline,
     runs: loaded.map(({ compared }) => compared),
-    settings: differingSettings(
-      infos.map((info) => ({ experiment: info.experiment, imported: isKnownFromTrials(info) })),
-    ),
+    settings: differingSettings(infos),
     differences:
       base === undefined ? [] : loaded.filter((run) => run !== base).map((run) => differenceOf(run, base)),
   };

@@ -2,7 +2,8 @@ import { createHash } from 'node:crypto';
 import { DEFAULT_SETTINGS } from '../../shared/cluster/settings';
 import { experimentSchema } from '../../shared/experiment/experiment';
 import { EXPERIMENT_KINDS } from '../../shared/experiment/experimentKinds';
-import { formatTrials } from '../runs/trialsCsv';
+import { WITHOUT_SETTINGS } from '../runs/settingColumns';
+import { TrialWriter } from '../runs/trialWriter';
 import { simulateTrials } from '../simulation/simulateTrials';
 
 /**
@@ -33,7 +34,8 @@ export function editionHere(version: string): Edition {
         clientLoadPerSecond: kind === 'workload' ? 50 : 0,
       },
     });
-    hash.update(formatTrials([...simulateTrials({ experiment })].map(({ trial }) => trial)));
+    const trials = [...simulateTrials({ experiment })].map(({ trial }) => trial);
+    hash.update(new TrialWriter(WITHOUT_SETTINGS).encode(trials));
   }
   return { version, fingerprint: hash.digest('hex').slice(0, 12) };
 }

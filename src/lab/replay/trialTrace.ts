@@ -12,6 +12,7 @@ import { loadTrace } from '../runs/traces';
 import { asWritten } from '../runs/trialsCsv';
 import { replayTrial } from './replayTrial';
 import { cellRunId, CELLS_FOLDER, sweepFolderOf } from '../sweep/sweepFiles';
+import { hasUnknownSettings } from '../../shared/results/runs/run';
 
 export interface TraceFolders {
   readonly runs: string;
@@ -49,16 +50,12 @@ function isAsWritten(replayed: TrialRecord, written: TrialRecord): boolean {
   return COMPARED_FIELDS.every((field) => written[field] === null || written[field] === again[field]);
 }
 
-async function anotherTrial(
-  trial: number,
-  folder: string,
-  { versions }: Pick<ExperimentFile, 'versions'>,
-): Promise<LabError> {
+async function anotherTrial(trial: number, folder: string, file: ExperimentFile): Promise<LabError> {
   const { imported } = await readAbout(folder);
-  const why =
-    imported === null
-      ? `it was simulated by Raft Lab ${versions.raftLab}, and this version simulates differently`
-      : 'its run was imported from a CSV, which does not have all settings';
+  const by = imported === null ? `Raft Lab ${file.versions.raftLab}` : 'another version of Raft Lab';
+  const why = hasUnknownSettings(file)
+    ? 'its run was imported from a CSV, which does not have all settings'
+    : `it was simulated by ${by}, and this version simulates differently`;
   return new LabError(
     'unsupported',
     `Trial ${trial} cannot be replayed: ${why}. Its results are still valid.`,

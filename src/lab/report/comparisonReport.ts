@@ -185,7 +185,7 @@ function settingsSection({ runs, settings }: Comparison): Markup {
     <h2>What differs in the settings</h2>
     ${
       settings.length === 0
-        ? html`<p>Nothing: all runs have the same settings.</p>`
+        ? html`<p>Nothing: all runs have the same settings, as far as they are known.</p>`
         : table({
             kind: 'plain',
             head: ['Setting', ...runs.map(({ name }) => name)],

@@ -5,6 +5,7 @@ import { readingParts } from '../../shared/results/metricWords';
 import { whyNotCompared } from '../../shared/predict/unpredicted';
 import { html, type Content, type Markup } from './markup';
 import type { RunReport } from './runReport';
+import { SYSTEMS } from '../../shared/systems';
 
 interface Figure {
   readonly name: string;
@@ -84,9 +85,20 @@ function inASentence(report: RunReport): Content {
         : `Votes were split in ${count(rate.successes)} of ${many}. `,
     agreement === null
       ? [whyNotCompared(file.experiment), ' ']
-      : `Against ${count(agreement.predicted.elections)} simulated elections of the same core, downtime ${agreement.all.downtimeInWords}; split votes ${agreement.all.splitVotesInWords}. `,
+      : `Against ${count(agreement.predicted.elections)} simulated elections of ${modelInWords(file)}, downtime ${agreement.all.downtimeInWords}; split votes ${agreement.all.splitVotesInWords}. `,
     contaminated === 0
-      ? 'No timer that mattered was late: every trial is clean.'
+      ? allCleanInWords(file)
       : `${count(contaminated)} of the trials had a timer too late to be called clean; the clean ones alone are reported beside all of them below.`,
   ];
+}
+
+function modelInWords({ experiment: { system }, unknownSettings }: RunReport['file']): string {
+  if (system !== undefined) return `a model of ${SYSTEMS[system].name}`;
+  return unknownSettings?.includes('system') ? 'Raft Lab’s own nodes' : 'the same core';
+}
+
+function allCleanInWords({ experiment: { system } }: RunReport['file']): string {
+  return system === undefined
+    ? 'No timer that mattered was late: every trial is clean.'
+    : `${SYSTEMS[system].name} does not report how late its timers are, so every trial counts as clean.`;
 }

@@ -1,6 +1,6 @@
 import { machineFacts } from '../../shared/delays/machineDelays';
 import { megabytes } from '../../shared/basics/format';
-import { isKnownFromTrials } from '../../shared/results/runs/run';
+import { hasUnknownSettings } from '../../shared/results/runs/run';
 import { formatJson } from '../runs/jsonFile';
 import type { ExperimentFile } from '../runs/runFiles';
 import { measureWords, shellLine } from './measureCommand';
@@ -43,12 +43,15 @@ export function repeatSection(report: RunReport): Markup {
 /** What one may expect of trials that are run again. */
 function whatComes(report: RunReport): string {
   const { experiment, versions } = report.file;
-  if (isKnownFromTrials(report)) {
-    return '. A trials CSV does not have all settings. The others have their defaults here, so results may differ';
+  if (hasUnknownSettings(report.file)) {
+    return '. Its trials CSV does not have all settings. The others have their defaults here, so results may differ';
   }
-  return experiment.engine === 'simulation'
+  if (experiment.engine !== 'simulation')
+    return '. Crashes come at the same times, but real processes never behave exactly alike';
+  const isVersionKnown = report.imported === null && report.damage?.settings !== 'rebuilt';
+  return isVersionKnown
     ? sameToTheByte(versions)
-    : '. Crashes come at the same times, but real processes never behave exactly alike';
+    : ': the version of Raft Lab that simulated it gives the same trials';
 }
 
 /** Of simulations. Another version may simulate something better, and then differently. */
@@ -64,7 +67,8 @@ function ranOn({ file, summary, damage }: RunReport): (readonly [what: string, v
     ['Run', html`<code>${file.runId}</code>`],
     ['Started', utc(file.startedAt)],
     ['Raft Lab, Node.js', `${versions.raftLab}, ${versions.node}`],
-    ['System', `${host.platform} ${host.release}, ${host.arch}`],
+    ...(versions.system === undefined ? [] : [['Measured system', versions.system] as const]),
+    ['Operating system', `${host.platform} ${host.release}, ${host.arch}`],
     ['Processor', `${host.cpu}, ${host.cores} logical ${host.cores === 1 ? 'core' : 'cores'}`],
     ['Memory', megabytes(host.memoryBytes)],
     ...machineFacts(machine).map(([what, ms]): [string, string] => [`Machine: ${what}`, measured(ms)]),

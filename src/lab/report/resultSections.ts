@@ -20,6 +20,7 @@ import { html, type Content, type Markup } from './markup';
 import { ms, msInterval, rateInFull, rateInterval } from './numbers';
 import type { RunReport } from './runReport';
 import { table } from './table';
+import { SYSTEMS } from '../../shared/systems';
 
 /** The parts of the report that show what came out. */
 
@@ -120,20 +121,8 @@ export function cleanTrialsSection({ file, summary, shownTrials }: RunReport): M
   return html`<section>
     <h2>Can the timers be trusted?</h2>
     <p>
-      ${
-        experiment.engine === 'simulation'
-          ? 'In virtual time a timer is late only by the timer noise in the settings.'
-          : html`Timers that fire late look like simultaneous timeouts, and those split votes. A trial is
-              <em>contaminated</em> when a timer that mattered, or the crash itself, was late by more than
-              ${threeDigits(experimentSetup(experiment).contaminationThresholdMs)} ms:
-              ${
-                experiment.system === undefined
-                  ? 'the smaller of the one-way latency and a twentieth of the range’s width, but at least 0.25 ms'
-                  : 'a quarter of a tick'
-              }.`
-      }
-      ${count(summary.clean)} of ${plural(summary.trials, 'trial')} ${summary.clean === 1 ? 'is' : 'are'}
-      clean. Nothing was dropped. ${startedOverInWords(summary)}
+      ${contaminationInWords(experiment)} ${count(summary.clean)} of ${plural(summary.trials, 'trial')}
+      ${summary.clean === 1 ? 'is' : 'are'} clean. Nothing was dropped. ${startedOverInWords(summary)}
     </p>
     ${
       KIND_TRAITS[experiment.kind].observes
@@ -147,6 +136,17 @@ export function cleanTrialsSection({ file, summary, shownTrials }: RunReport): M
     }
     ${summary.clean === summary.trials ? null : allAndClean(summary, KIND_TRAITS[experiment.kind].elects)}
   </section>`;
+}
+
+function contaminationInWords(experiment: RunReport['file']['experiment']): Markup | string {
+  const { engine, system } = experiment;
+  if (engine === 'simulation')
+    return 'In virtual time a timer is late only by the timer noise in the settings.';
+  if (system !== undefined) return `${SYSTEMS[system].name} does not report how late its timers are.`;
+  return html`Timers that fire late look like simultaneous timeouts, and those split votes. A trial is
+    <em>contaminated</em> when a timer that mattered, or the crash itself, was late by more than
+    ${threeDigits(experimentSetup(experiment).contaminationThresholdMs)} ms: the smaller of the one-way
+    latency and a twentieth of the range’s width, but at least 0.25 ms.`;
 }
 
 /** What only some kinds of experiment measure; null where this one measured none of it. */

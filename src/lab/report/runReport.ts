@@ -71,15 +71,16 @@ export async function readRunReport(runsFolder: string, runId: string, predict: 
 }
 
 /**
- * The formulas know leader crashes among servers that are alike; what the machine adds to the latency they take from its
- * measured round trip.
+ * The formulas know leader crashes among the lab's own nodes, all alike; what the machine adds to the latency they take
+ * from its measured round trip.
  */
 async function theoryOf(
-  { kind, cluster, environment, conditions }: Experiment,
+  { kind, system, cluster, environment, conditions }: Experiment,
   { summary, trials }: Pick<WholeRun, 'summary' | 'trials'>,
   predict: Predict,
 ): Promise<RunReport['theory']> {
-  if (kind !== 'leader-crash' || unpredicted(conditions, cluster.nodes).length > 0) return null;
+  if (kind !== 'leader-crash' || system !== undefined || unpredicted(conditions, cluster.nodes).length > 0)
+    return null;
   const simulatedRoundTripMs = 2 * (medianOf(slowestLink(cluster)) + medianOf(environment.ownLatency));
   const measured = summary.machine ?? { roundTripMs: simulatedRoundTripMs, persistMs: null };
   const { theory, assumptions } = await predict(

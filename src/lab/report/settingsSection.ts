@@ -2,31 +2,26 @@ import { count, UNKNOWN } from '../../shared/basics/format';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { KIND_WORDS } from '../../shared/experiment/experimentKinds';
 import { precisionInWords } from '../../shared/experiment/precision';
-import { isKnownFromTrials } from '../../shared/results/runs/run';
-import { describeSettings } from '../../shared/settings/describe';
+import { SYSTEMS } from '../../shared/systems';
+import { describeSettings, unknownSettingsInWords } from '../../shared/settings/describe';
 import { html, type Markup } from './markup';
 import type { RunReport } from './runReport';
 import { table } from './table';
 
 /** Every setting with its unit, and what it is in plain words. */
 export function settingsSection(report: RunReport): Markup {
-  const { experiment } = report.file;
-  const isFromTrials = isKnownFromTrials(report);
+  const { experiment, unknownSettings } = report.file;
   return html`<section>
     <h2>Settings</h2>
     <p>
-      ${KIND_WORDS[experiment.kind].about}
-      ${
-        experiment.engine === 'simulation'
-          ? 'The cluster was simulated: the same Raft core in virtual time, on a machine as ideal as the settings below.'
-          : 'The servers were real processes of one machine, talking UDP on loopback; link delays are made in their own transport.'
-      }${isFromTrials ? ' Only those settings are known that a trials CSV tells.' : null}
+      ${KIND_WORDS[experiment.kind].about} ${serversInWords(report.file)}
+      ${unknownSettingsInWords(unknownSettings)}
     </p>
     ${table({
       kind: 'words',
       head: ['Setting', 'Value', 'In plain words'],
       rows: [
-        ...describeSettings(experiment, 'full', isFromTrials).map(({ label, value, about }) => [
+        ...describeSettings(experiment, 'full', unknownSettings).map(({ label, value, about }) => [
           label,
           value ?? UNKNOWN,
           about,
@@ -35,6 +30,22 @@ export function settingsSection(report: RunReport): Markup {
       ],
     })}
   </section>`;
+}
+
+function serversInWords({
+  experiment: { engine, system },
+  versions,
+  unknownSettings,
+}: RunReport['file']): string {
+  if (engine === 'simulation') {
+    return 'The cluster was simulated: the same Raft core in virtual time, on a machine as ideal as the settings below.';
+  }
+  if (system !== undefined) {
+    return `The servers were processes of ${versions.system ?? SYSTEMS[system].name} on one machine, talking TCP on loopback through relays that add the link delays.`;
+  }
+  return unknownSettings?.includes('system')
+    ? 'The servers were real processes of one machine.'
+    : 'The servers were real processes of one machine, talking UDP on loopback; link delays are made in their own transport.';
 }
 
 function trialsRow({ trials, precision }: Experiment, done: number): string[] {

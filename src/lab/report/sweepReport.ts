@@ -129,6 +129,7 @@ function settingsSection({ host, versions }: SweepFile, { sweep }: SweepData): M
       rows: [
         ...baseFacts(sweep).map(([name, value]) => [capitalised(name), value]),
         ['Ran on', `${host.cpu}, ${plural(host.cores, 'logical core')}; ${host.platform} ${host.release}`],
+        ...(versions.system === undefined ? [] : [['Measured system', versions.system]]),
         ['Raft Lab, Node.js', `${versions.raftLab}, ${versions.node}`],
       ],
     })}

@@ -29,7 +29,19 @@ export function isFieldEnd({ text, end }: Line, at: number): boolean {
   return at === end || (at < end && text[at] === ',');
 }
 
-export function* linesOf(text: string): Generator<Line> {
+/** Lines up to the last quote, usually in the first row, are split into fields. The others need not be. */
+export function* rowsIn(text: string): Generator<string[] | Line> {
+  const end = text.includes('"') ? endOfLineAt(text, text.lastIndexOf('"')) : 0;
+  if (end > 0) yield* quotedRows(text.slice(0, end));
+  yield* linesOf(text.slice(end));
+}
+
+/** The position after the line that `at` is in. */
+export function endOfLineAt(text: string, at: number): number {
+  return text.indexOf('\n', at) + 1 || text.length;
+}
+
+function* linesOf(text: string): Generator<Line> {
   for (let from = text.startsWith('\uFEFF') ? 1 : 0; from < text.length;) {
     const found = text.indexOf('\n', from);
     const next = found === -1 ? text.length : found;
@@ -41,7 +53,9 @@ export function* linesOf(text: string): Generator<Line> {
 /** The fields of every line of a text with quotes; an empty line has none. */
 export function quotedRows(text: string): string[][] {
   try {
-    const rows = rowsSchema.parse(parse(text, { bom: true, relax_column_count: true }));
+    const rows = rowsSchema.parse(
+      parse(text, { bom: true, relax_column_count: true, record_delimiter: ['\r\n', '\n', '\r'] }),
+    );
     return rows.map((row) => (row.length === 1 && row[0] === '' ? [] : row));
   } catch (error) {
     throw new LabError('bad-file', 'This is not a CSV file of a run: its quotes do not match.', {
@@ -71,8 +85,12 @@ export async function* wholeLines(
   for await (const piece of pieces) {
     const text = rest + piece;
     const end = text.lastIndexOf('\n') + 1;
-    rest = text.slice(end);
-    if (end > 0) yield { lines: text.slice(0, end), isTorn: false };
+    // A header is not separated from a very long first row: only together do they show how the file was saved.
+    const isMostlyWhole = end > text.length / 2;
+    rest = isMostlyWhole ? text.slice(end) : text;
+    if (isMostlyWhole) yield { lines: text.slice(0, end), isTorn: false };
   }
-  if (rest !== '') yield { lines: rest, isTorn: true };
+  const end = rest.lastIndexOf('\n') + 1;
+  if (end > 0) yield { lines: rest.slice(0, end), isTorn: false };
+  if (end < rest.length) yield { lines: rest.slice(end), isTorn: true };
 }

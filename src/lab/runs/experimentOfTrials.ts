@@ -4,44 +4,132 @@ import { DEFAULT_SETTINGS, type ClusterSettings } from '../../shared/cluster/set
 import { MAX_CLIENT_LOAD } from '../../shared/cluster/load';
 import { parseDistribution } from '../../shared/delays/distribution';
 import { parsePlaces } from '../../shared/delays/placesText';
-import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
+import { experimentSchema, type Experiment, MAX_TRIALS } from '../../shared/experiment/experiment';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
+import { columnOf, type CsvValue } from '../../shared/basics/csv';
+import { SAME_IN_A_RUN } from '../../shared/results/trialColumns';
+import { experimentSetup } from '../trial/trialContext';
+import { DEFAULT_CONDITIONS_LABEL, SUMMARISED_SETTINGS, VALUE_COLUMNS } from './settingColumns';
+import { asWritten, plainValue, type SettingFields } from './trialsCsv';
+
+/** Spreadsheets round numbers to about ten digits. */
+const RELATIVE_TOLERANCE = 1e-6;
+const DEFAULTS = experimentSchema.parse({});
+
+export interface TrialsFile {
+  readonly first: TrialRecord;
+  readonly fields: SettingFields;
+  readonly name: string;
+  /** How many were requested, at the least: rows may be missing. */
+  readonly trials: number;
+  readonly summary: RunSummary;
+}
+
+export interface RecoveredExperiment {
+  readonly experiment: Experiment;
+  /** See `RunInfo`. */
+  readonly unknownSettings: readonly string[];
+}
 
 /**
- * The experiment that a trials CSV is of, as far as its rows tell. Other settings have their defaults.
+ * The experiment of a trials CSV: from its column `experiment`, or else as far as the other columns tell.
  *
- * @param trials how many were requested, at the least: rows may be missing
- * @throws LabError `bad-file` when there is no such experiment
+ * @throws LabError `bad-file` when there is no such experiment, or the columns contradict each other
  */
-export function experimentOfTrials(
-  first: TrialRecord,
-  { name, trials, summary }: { readonly name: string; readonly trials: number; readonly summary: RunSummary },
-): Experiment {
-  const parsed = experimentSchema.safeParse({
-    kind: first.kind,
+export function experimentOfTrials(file: TrialsFile): RecoveredExperiment {
+  const { fields, name, trials } = file;
+  const json = fields.get('experiment');
+  if (json === undefined) return fromColumns(file);
+  const refuse = (why: string): LabError =>
+    new LabError(
+      'bad-file',
+      `Line ${json.line}, column experiment: ${why}. Empty this field to import the settings of the other columns alone.`,
+    );
+  let written: unknown;
+  try {
+    written = JSON.parse(json.text);
+  } catch {
+    throw refuse('this is not valid JSON; a spreadsheet may have cut it off');
+  }
+  const parsed = experimentSchema.safeParse(written);
+  if (!parsed.success) throw refuse(issuesInWords(parsed.error));
+  const contradiction = contradictionOf(parsed.data, file);
+  if (contradiction !== null) throw refuse(contradiction);
+  const requested = Math.min(MAX_TRIALS, Math.max(trials, parsed.data.trials));
+  return { experiment: { ...parsed.data, name, trials: requested }, unknownSettings: [] };
+}
+
+/** The first column that has another value than the experiment, in words; null where all agree. */
+function contradictionOf(experiment: Experiment, { first, fields }: TrialsFile): string | null {
+  const { cluster, seed, crash, engine, kind } = experiment;
+  const { latencyLabel: latency } = experimentSetup(experiment);
+  const expected = asWritten({ ...first, ...cluster, latency, seed, crashMode: crash, engine, kind });
+  const differing = [
+    ...SAME_IN_A_RUN.map((field) => ({
+      name: columnOf(field),
+      found: plainValue(String(first[field])),
+      wanted: plainValue(String(expected[field])),
+    })),
+    ...VALUE_COLUMNS.map(({ name, of }) => ({ name, found: valueIn(fields, name), wanted: of(experiment) })),
+  ].find(({ found, wanted }) => found !== null && !isSame(found, wanted));
+  if (differing === undefined) return null;
+  const { name, found, wanted } = differing;
+  return `it has ${JSON.stringify(wanted)} where column ${name} has ${JSON.stringify(found)}`;
+}
+
+function isSame(a: CsvValue, b: CsvValue): boolean {
+  if (typeof a !== 'number' || typeof b !== 'number' || Number.isInteger(b)) return a === b;
+  return Math.abs(a - b) <= RELATIVE_TOLERANCE * Math.max(1, b);
+}
+
+function valueIn(fields: SettingFields, column: string): CsvValue {
+  return plainValue(fields.get(column)?.text ?? '');
+}
+
+function fromColumns({ first, fields, name, trials, summary }: TrialsFile): RecoveredExperiment {
+  const cluster: Record<string, unknown> = {
+    ...DEFAULT_SETTINGS,
+    nodes: first.nodes,
+    electionTimeoutMinMs: first.electionTimeoutMinMs,
+    electionTimeoutMaxMs: first.electionTimeoutMaxMs,
+    heartbeatMs: first.heartbeatMs,
+    ...latencyOf(first.latency),
+    loss: first.loss,
+    preVote: first.preVote,
+    checkQuorum: first.checkQuorum,
+  };
+  if (!fields.has('client_load_per_second') && !valueIn(fields, 'clients')) {
+    cluster.clientLoadPerSecond = clientLoadOf(first, summary);
+  }
+  const { kind, engine, crashMode: crash, seed } = first;
+  const given: Record<string, unknown> = {
+    kind,
     name,
-    engine: first.engine,
-    cluster: {
-      ...DEFAULT_SETTINGS,
-      nodes: first.nodes,
-      electionTimeoutMinMs: first.electionTimeoutMinMs,
-      electionTimeoutMaxMs: first.electionTimeoutMaxMs,
-      heartbeatMs: first.heartbeatMs,
-      ...latencyOf(first.latency),
-      loss: first.loss,
-      preVote: first.preVote,
-      checkQuorum: first.checkQuorum,
-      clientLoadPerSecond: clientLoadOf(first, summary),
-    },
-    crash: first.crashMode,
+    engine,
+    cluster,
+    crash,
     observeMs: observeMsOf(first),
-    seed: first.seed,
+    seed,
     trials,
-  });
-  if (parsed.success) return parsed.data;
-  throw new LabError('bad-file', `Line 2: ${issuesInWords(parsed.error)}.`);
+  };
+  for (const column of VALUE_COLUMNS) {
+    const value = valueIn(fields, column.name);
+    if (value === null || value === column.of(DEFAULTS)) continue;
+    const [, clusterKey] = column.path.split('.');
+    if (clusterKey === undefined) given[column.path] = value;
+    else cluster[clusterKey] = value;
+  }
+  const parsed = experimentSchema.safeParse(given);
+  if (!parsed.success) throw new LabError('bad-file', `Line 2: ${issuesInWords(parsed.error)}.`);
+  return { experiment: parsed.data, unknownSettings: missingSettings(parsed.data, fields) };
+}
+
+function missingSettings(experiment: Experiment, fields: SettingFields): string[] {
+  const missing = VALUE_COLUMNS.filter(({ name, of }) => !fields.has(name) && of(experiment) !== null);
+  const hasDefaults = valueIn(fields, 'conditions') === DEFAULT_CONDITIONS_LABEL;
+  return [...missing.map(({ path }) => path), ...(hasDefaults ? [] : SUMMARISED_SETTINGS)];
 }
 
 /** Null where a trial ends with recovery, or its row does not tell. */
@@ -64,7 +152,7 @@ function latencyOf(text: string): Pick<ClusterSettings, 'latency' | 'places'> {
   if (text.includes('empirical(')) {
     throw new LabError(
       'bad-file',
-      `Line 2, column latency: ${text} stands for measured values that are not in this file. Copy the run's folder instead.`,
+      `Line 2, column latency: ${text} stands for measured values that are not in this file. Export the run again and keep its first row, or copy the run's folder.`,
     );
   }
   try {

@@ -9,6 +9,7 @@ import { RUN_FILES } from './folder';
 import { openRun } from './openRun';
 import { formatJson } from './jsonFile';
 import { runAsJson } from './runJson';
+import { needsUpgrade, upgradedTrials } from './upgradeTrials';
 
 const CSV = 'text/csv;charset=utf-8';
 const JSON_TYPE = 'application/json';
@@ -18,7 +19,7 @@ const LINE_FEED = 0x0a;
 export type MakeReport = (runsFolder: string, runId: string) => Promise<string>;
 
 /**
- * A file of a run, to hand to a person: its CSVs as they are on disk, its summary, the experiment that repeats it, all
+ * A file of a run, to hand to a person: its CSVs, its summary, the experiment that repeats it, all
  * of it as JSON, or a report.
  *
  * @throws LabError `no-such-run`, or `bad-file` when the run's files cannot be read
@@ -32,7 +33,11 @@ export async function exportRun(
   const { folder, file } = run;
   const summary = async () => (await stateOfRun(run)).summary ?? (await digestOfRun(folder)).summary;
   switch (kind) {
-    case 'trials':
+    case 'trials': {
+      const path = join(folder, RUN_FILES.trials);
+      const stored = await csvFile(`${runId}-trials.csv`, path);
+      return (await needsUpgrade(path)) ? { ...stored, open: () => upgradedTrials(path, file) } : stored;
+    }
     case 'terms':
       return csvFile(`${runId}-${kind}.csv`, join(folder, RUN_FILES[kind]));
     case 'summary':

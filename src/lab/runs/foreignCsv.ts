@@ -1,4 +1,5 @@
 import { delimiterOf, rowsOf } from '../../shared/basics/table';
+import { endOfLineAt } from './csvLines';
 
 /** How much of a file is read to see whether another program saved it, characters. */
 const HEAD = 20_000;
@@ -17,11 +18,11 @@ const DECIMAL_COMMA = /^-?\d+,\d+(?:e[+-]?\d+)?$/i;
  * @returns takes whole lines, as many as there are, and keeps their number
  */
 export function foreignCsv(head: string): ((lines: string) => string) | null {
-  const start = head.slice(0, HEAD);
+  const start = head.slice(0, endOfLineAt(head, HEAD));
   const delimiter = delimiterOf(start);
   if (delimiter === ',' && !OTHERS_WORDS.test(start)) return null;
   const cellsOf = (line: string): readonly string[] =>
-    line.includes('"') ? (rowsOf(line, delimiter)[0]?.cells ?? []) : line.split(delimiter);
+    line.includes('"') ? (rowsOf(withDoubledQuotes(line), delimiter)[0]?.cells ?? []) : line.split(delimiter);
   const [header = [], row = []] = start
     .trim()
     .split(/\r\n|\n|\r/, 2)
@@ -42,6 +43,11 @@ export function foreignCsv(head: string): ((lines: string) => string) | null {
 /** A whole file as the lab writes it. */
 export function asOwnCsv(text: string): string {
   return foreignCsv(text)?.(text) ?? text;
+}
+
+/** R's `write.table` escapes the quotes in the experiment's JSON with backslashes. */
+function withDoubledQuotes(line: string): string {
+  return line.includes('"{\\"') ? line.replaceAll('\\"', '""') : line;
 }
 
 function asOurs(cell: string): string {

@@ -21,8 +21,12 @@ import { formatJson } from './jsonFile';
 import { experimentFileOf } from './runFiles';
 import { writeSummary } from './summaryFile';
 import { TERMS_HEADER } from './termsCsv';
-import { formatTrials, missingColumns, TrialReader, TRIALS_HEADER } from './trialsCsv';
+import { missingColumns, RECORDS_HEADER, TrialReader } from './trialsCsv';
 import { beginUnfinished, type UnfinishedRun } from './unfinished';
+import { plainLine } from '../../shared/basics/plainLine';
+import { WITHOUT_SETTINGS } from './settingColumns';
+import { TrialWriter } from './trialWriter';
+import { upgradeTrialsFile } from './upgradeTrials';
 
 /** Some hundred rows are read, checked and written at a time: a million are never held at once. */
 const PIECE = 1 << 16;
@@ -35,7 +39,7 @@ interface Source {
 
 /**
  * Makes a run of a trials CSV that was exported earlier, as we wrote it or as a spreadsheet, pandas or R saved it. It
- * keeps all or nothing. Settings without a column have their defaults, and the run is marked as imported.
+ * keeps all or nothing. The run is marked as imported, and settings that the file lacks as unknown.
  *
  * @returns the run's id
  * @throws LabError `bad-file` with line and column, `io`
@@ -68,23 +72,43 @@ async function importFrom(
   const startedAt = new Date();
   const builder = new SummaryBuilder();
   const run = new OneRun();
+  const reader = new TrialReader((trial, line) => {
+    run.add(trial, line);
+  });
+  // The settings are added at the end: in a sorted file any row may be the one that has them.
+  const writer = new TrialWriter(WITHOUT_SETTINGS);
   let unfinished: UnfinishedRun | null = null;
   try {
-    for await (const trials of trialsIn(pieces, run)) {
+    for await (const trials of trialsIn(pieces, reader)) {
       signal?.throwIfAborted();
-      const header = unfinished === null ? TRIALS_HEADER : '';
-      unfinished ??= await beginUnfinished(runsFolder, startedAt, name);
+      if (unfinished === null) {
+        unfinished = await beginUnfinished(runsFolder, startedAt, name);
+        await writeTo(unfinished.folder, 'trials', RECORDS_HEADER);
+      }
       const { runId, folder } = unfinished;
       for (const trial of trials) builder.add(trial);
-      await writeTo(folder, 'trials', header + formatTrials(trials.map((trial) => ({ ...trial, runId }))));
+      await writeTo(folder, 'trials', writer.encode(trials.map((trial) => ({ ...trial, runId }))));
     }
     if (run.first === null || unfinished === null)
       throw new LabError('bad-file', 'The file has a header and no trials.');
     const { runId, folder } = unfinished;
     const digest = builder.digest(join(runsFolder, runId));
     const { summary } = digest;
-    const experiment = experimentOfTrials(run.first, { name, trials: run.requestedTrials, summary });
-    const file = experimentFileOf(runId, startedAt, experiment, by.version);
+    const fields = reader.settingFields();
+    const { experiment, unknownSettings } = experimentOfTrials({
+      first: run.first,
+      fields,
+      name,
+      trials: run.requestedTrials,
+      summary,
+    });
+    const system = fields.get('system_version')?.text;
+    const file = {
+      ...experimentFileOf(runId, startedAt, experiment, by.version, system && plainLine(system)),
+      unknownSettings,
+    };
+    await upgradeTrialsFile(join(folder, RUN_FILES.trials), file);
+    signal?.throwIfAborted();
     await writeTo(folder, 'terms', TERMS_HEADER);
     await writeTo(folder, 'experiment', formatJson(file));
     await writeSummary(folder, summary, summary.runFolder);
@@ -98,7 +122,7 @@ async function importFrom(
   }
 }
 
-async function writeTo(folder: string, file: keyof typeof RUN_FILES, text: string): Promise<void> {
+async function writeTo(folder: string, file: keyof typeof RUN_FILES, text: string | Buffer): Promise<void> {
   const path = join(folder, RUN_FILES[file]);
   await appendFile(path, text).catch((error: unknown) => {
     throw cannotWrite(path, error);
@@ -138,10 +162,7 @@ class OneRun {
   }
 }
 
-async function* trialsIn(pieces: Source['pieces'], run: OneRun): AsyncGenerator<TrialRecord[]> {
-  const reader = new TrialReader((trial, line) => {
-    run.add(trial, line);
-  });
+async function* trialsIn(pieces: Source['pieces'], reader: TrialReader): AsyncGenerator<TrialRecord[]> {
   let asOurs: ((lines: string) => string) | null = null;
   let isFirst = true;
   for await (const { lines: written } of wholeLines(pieces)) {

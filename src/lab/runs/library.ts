@@ -103,10 +103,22 @@ export async function relabelRun(runsFolder: string, { runId, ...labels }: Relab
 }
 
 async function infoOf({ runId, folder, file }: OpenRun, { summary, damage }: RunState): Promise<RunInfo> {
-  const { startedAt, experiment } = file;
+  const { startedAt, experiment, unknownSettings = [] } = file;
   const begunAs = titleOfRun({ ...experiment, name: file.name === '' ? experiment.kind : file.name });
   const { name = begunAs, tags, note, pinned, imported } = await readAbout(folder);
-  return { runId, name, startedAt, experiment, summary, tags, note, pinned, imported, damage };
+  return {
+    runId,
+    name,
+    startedAt,
+    experiment,
+    unknownSettings,
+    summary,
+    tags,
+    note,
+    pinned,
+    imported,
+    damage,
+  };
 }
 
 function cannotRead(path: string, cause: unknown): LabError {

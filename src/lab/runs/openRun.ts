@@ -2,13 +2,15 @@ import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LabError } from '../../shared/basics/errors';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
-import type { TrialRecord } from '../../shared/results/trialRecord';
 import { digestOfRun } from './digestFile';
-import { experimentOfTrials } from './experimentOfTrials';
+import { experimentOfTrials, type RecoveredExperiment } from './experimentOfTrials';
 import { noSuchRun, RUN_FILES, runFolderOf } from './folder';
 import { readJson } from './jsonFile';
-import { readTrials } from './readTrials';
+import { readLines } from './readTrials';
 import { experimentFileSchema, type ExperimentFile } from './runFiles';
+import { readAbout } from './about';
+import { SETTINGS_NOT_IN_RECORDS } from './settingColumns';
+import { TrialReader } from './trialsCsv';
 
 /** A run on disk: where it is, and what was run. */
 export interface OpenRun {
@@ -26,16 +28,25 @@ export interface OpenRun {
 export async function openRun(runsFolder: string, runId: string): Promise<OpenRun> {
   const folder = runFolderOf(runsFolder, runId);
   const file = await readJson(join(folder, RUN_FILES.experiment), experimentFileSchema);
-  if (typeof file !== 'string') return { runId, folder, file, settings: 'whole' };
+  if (typeof file !== 'string')
+    return { runId, folder, file: await withUnknownSettings(folder, file), settings: 'whole' };
   const startedAt = await startOf(folder, runId);
   if (startedAt === null) throw noSuchRun(runsFolder, runId);
-  const experiment = await experimentLeft(folder, runId);
+  const left = await experimentLeft(folder, runId);
+  const { experiment, unknownSettings } = left ?? lostExperiment(runId);
   return {
     runId,
     folder,
-    file: { ...UNKNOWN_RECORD, runId, startedAt, ...fieldsOf(experiment ?? lostExperiment(runId)) },
-    settings: experiment === null ? 'lost' : 'rebuilt',
+    file: { ...UNKNOWN_RECORD, runId, startedAt, ...fieldsOf(experiment), unknownSettings },
+    settings: left === null ? 'lost' : 'rebuilt',
   };
+}
+
+/** An import that does not list its unknown settings came from a CSV without setting columns. */
+async function withUnknownSettings(folder: string, file: ExperimentFile): Promise<ExperimentFile> {
+  if (file.unknownSettings !== undefined) return file;
+  const { imported } = await readAbout(folder);
+  return imported === null ? file : { ...file, unknownSettings: SETTINGS_NOT_IN_RECORDS };
 }
 
 /** The machine that recorded it is unknown. */
@@ -68,26 +79,28 @@ async function startOf(folder: string, runId: string): Promise<string | null> {
 }
 
 /** Null where no trial can be read. */
-async function experimentLeft(folder: string, runId: string): Promise<Experiment | null> {
+async function experimentLeft(folder: string, runId: string): Promise<RecoveredExperiment | null> {
   try {
-    const first = await firstTrial(folder);
-    if (first === null) return null;
-    const { summary } = await digestOfRun(folder);
-    return experimentOfTrials(first, { name: nameIn(runId), trials: summary.trials, summary });
+    const reader = new TrialReader();
+    for await (const lines of readLines(join(folder, RUN_FILES.trials))) {
+      const [first] = reader.read(lines);
+      if (first === undefined) continue;
+      const { summary } = await digestOfRun(folder);
+      const fields = reader.settingFields();
+      return experimentOfTrials({ first, fields, name: nameIn(runId), trials: summary.trials, summary });
+    }
+    return null;
   } catch (error) {
     if (error instanceof LabError) return null;
     throw error;
   }
 }
 
-async function firstTrial(folder: string): Promise<TrialRecord | null> {
-  for await (const [first] of readTrials(join(folder, RUN_FILES.trials)))
-    if (first !== undefined) return first;
-  return null;
-}
-
-function lostExperiment(runId: string): Experiment {
-  return experimentSchema.parse({ name: nameIn(runId) });
+function lostExperiment(runId: string): RecoveredExperiment {
+  return {
+    experiment: experimentSchema.parse({ name: nameIn(runId) }),
+    unknownSettings: SETTINGS_NOT_IN_RECORDS,
+  };
 }
 
 /** The folder of a run is called by its start and its name. */

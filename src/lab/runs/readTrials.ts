@@ -42,7 +42,8 @@ export async function findTrial(folder: string, trial: number): Promise<TrialRec
   return null;
 }
 
-async function* readLines(
+/** The whole lines of a trials.csv, some hundred at a time. */
+export async function* readLines(
   path: string,
   onRead: (bytes: number) => void = () => undefined,
 ): AsyncGenerator<string> {

@@ -3,14 +3,16 @@ import { join } from 'node:path';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { TermRecord, TrialRecord } from '../../shared/results/trialRecord';
 import type { RunDigest } from '../trial/summary';
-import { formatTerms, TERMS_HEADER } from './termsCsv';
-import { formatTrials, TRIALS_HEADER } from './trialsCsv';
+import { encodeTerms, TERMS_HEADER } from './termsCsv';
+import { TRIALS_HEADER } from './trialsCsv';
 import { keepDigest } from './digestFile';
 import { beginRunFolder, cannotWrite, removeRunFolder, RUN_FILES } from './folder';
 import { formatJson } from './jsonFile';
-import { experimentFileOf } from './runFiles';
+import { experimentFileOf, type ExperimentFile } from './runFiles';
 import { writeSummary } from './summaryFile';
 import { writeWhole } from './wholeFile';
+import { rowEndings } from './settingColumns';
+import { TrialWriter } from './trialWriter';
 
 /** What the run's record says of the program that made it. */
 export interface RecordedBy {
@@ -29,6 +31,7 @@ export class RunRecorder {
   readonly folder: string;
   readonly #trials: FileHandle;
   readonly #terms: FileHandle;
+  readonly #writer: TrialWriter;
   #waitingTrials: TrialRecord[] = [];
   #waitingTerms: TermRecord[] = [];
   /** The write that takes along what is waiting; null when nothing waits. */
@@ -36,8 +39,9 @@ export class RunRecorder {
   #lastWrite: Promise<void> = Promise.resolve();
   #closed = false;
 
-  private constructor(runId: string, folder: string, trials: FileHandle, terms: FileHandle) {
-    this.runId = runId;
+  private constructor(file: ExperimentFile, folder: string, trials: FileHandle, terms: FileHandle) {
+    this.runId = file.runId;
+    this.#writer = new TrialWriter(rowEndings(file));
     this.folder = folder;
     this.#trials = trials;
     this.#terms = terms;
@@ -56,7 +60,7 @@ export class RunRecorder {
       const trials = await createCsv(join(folder, RUN_FILES.trials), TRIALS_HEADER);
       try {
         const terms = await createCsv(join(folder, RUN_FILES.terms), TERMS_HEADER);
-        return new RunRecorder(runId, folder, trials, terms);
+        return new RunRecorder(file, folder, trials, terms);
       } catch (error) {
         await trials.close();
         throw error;
@@ -71,7 +75,7 @@ export class RunRecorder {
    */
   append(trial: TrialRecord, terms: readonly TermRecord[]): Promise<void> {
     this.#waitingTrials.push(trial);
-    this.#waitingTerms.push(...terms);
+    for (const term of terms) this.#waitingTerms.push(term);
     if (this.#nextWrite === null) {
       this.#nextWrite = this.#lastWrite.then(() => this.#write());
       this.#lastWrite = this.#nextWrite;
@@ -111,8 +115,8 @@ export class RunRecorder {
     this.#waitingTerms = [];
     try {
       // Terms first: a trial that has its row has its terms, too.
-      if (terms.length > 0) await this.#terms.appendFile(formatTerms(terms));
-      await this.#trials.appendFile(formatTrials(trials));
+      if (terms.length > 0) await this.#terms.appendFile(encodeTerms(terms));
+      await this.#trials.appendFile(this.#writer.encode(trials));
     } catch (error) {
       throw cannotWrite(this.folder, error);
     }

@@ -34,6 +34,8 @@ export const experimentFileSchema = z.object({
   startedAt: z.iso.datetime(),
   seed: z.int(),
   experiment: experimentSchema,
+  /** Of an imported run: see `RunInfo`. */
+  unknownSettings: z.array(z.string()).readonly().optional(),
   ...recordedOnShape,
 });
 export type ExperimentFile = z.infer<typeof experimentFileSchema>;

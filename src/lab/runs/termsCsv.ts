@@ -1,6 +1,6 @@
-import { csvRows } from '../../shared/basics/csv';
+import { csvRows, csvText } from '../../shared/basics/csv';
 import type { TermRecord } from '../../shared/results/trialRecord';
-import { toMicroseconds } from './csvLines';
+import { CsvBuffer } from './csvBuffer';
 
 /** terms.csv: a row for each term of each trial, in the form of trials.csv. The lab never reads it; people do. */
 
@@ -18,19 +18,45 @@ const TERM_COLUMNS = [
 
 export const TERMS_HEADER = csvRows([TERM_COLUMNS]);
 
-/** Candidates read `2 4`, votes `2>2 3>2 4>4` (voter>candidate). */
-export function formatTerms(terms: readonly TermRecord[]): string {
-  return csvRows(
-    terms.map((term) => [
-      term.runId,
-      term.trial,
-      term.term,
-      term.candidates.join(' '),
-      term.votes.map(({ voter, candidate }) => `${voter}>${candidate}`).join(' '),
-      term.leader,
-      term.outcome,
-      toMicroseconds(term.startedMs),
-      term.endedMs === null ? null : toMicroseconds(term.endedMs),
-    ]),
-  );
+const TYPICAL_ROW_BYTES = 100;
+
+/** Rows of one run. Candidates read `2 4`, votes `2>2 3>2 4>4` (voter>candidate). */
+export function encodeTerms(terms: readonly TermRecord[]): Buffer {
+  const csv = new CsvBuffer(terms.length * TYPICAL_ROW_BYTES);
+  const runId = Buffer.from(csvText(terms[0]?.runId ?? ''));
+  for (const term of terms) {
+    csv.raw(runId);
+    csv.numberField(term.trial);
+    csv.numberField(term.term);
+    writeCandidates(csv, term);
+    writeVotes(csv, term);
+    csv.numberField(term.leader);
+    csv.wordField(term.outcome);
+    csv.timeField(term.startedMs);
+    csv.timeField(term.endedMs);
+    csv.ascii('\r\n');
+  }
+  return csv.content;
+}
+
+function writeCandidates(csv: CsvBuffer, { candidates }: TermRecord): void {
+  let separator = ',';
+  if (candidates.length === 0) csv.ascii(separator);
+  for (const candidate of candidates) {
+    csv.ascii(separator);
+    csv.number(candidate);
+    separator = ' ';
+  }
+}
+
+function writeVotes(csv: CsvBuffer, { votes }: TermRecord): void {
+  let separator = ',';
+  if (votes.length === 0) csv.ascii(separator);
+  for (const { voter, candidate } of votes) {
+    csv.ascii(separator);
+    csv.number(voter);
+    csv.ascii('>');
+    csv.number(candidate);
+    separator = ' ';
+  }
 }

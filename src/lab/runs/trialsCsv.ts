@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { columnOf, csvRows, csvText, textOfCsv } from '../../shared/basics/csv';
+import { columnOf, csvRows, textOfCsv, type CsvValue } from '../../shared/basics/csv';
 import { LabError } from '../../shared/basics/errors';
 import {
   TRIAL_COLUMNS,
@@ -14,16 +14,17 @@ import {
   fieldsOf,
   isEmpty,
   isFieldEnd,
-  linesOf,
   quotedRows,
+  rowsIn,
   toMicroseconds,
   type Line,
 } from './csvLines';
+import { SETTING_COLUMN_NAMES } from './settingColumns';
 
 /**
  * trials.csv: RFC 4180 with one header line, units in the names, an empty field for what does not
  * apply, and times to the microsecond. It opens in a spreadsheet and in pandas without help.
- * Its columns are in shared/results/trialColumns.ts.
+ * Its columns are in shared/results/trialColumns.ts and settingColumns.ts.
  */
 
 type TimeField = Extract<TrialField, `${string}Ms`>;
@@ -33,8 +34,6 @@ function isTimeField(field: TrialField): field is TimeField {
 }
 
 const TIME_FIELDS = TRIAL_COLUMNS.map(({ field }) => field).filter(isTimeField);
-/** By `isTimeField`, which takes too long for every field of a million trials. */
-const WRITTEN = TRIAL_COLUMNS.map(({ field }) => ({ field, isTime: isTimeField(field) }));
 
 /** The trial as readers of trials.csv will have it: its times to the microsecond. */
 export function asWritten(trial: TrialRecord): TrialRecord {
@@ -46,49 +45,14 @@ export function asWritten(trial: TrialRecord): TrialRecord {
   return written;
 }
 
-export const TRIALS_HEADER = csvRows([TRIAL_COLUMNS.map(({ name }) => name)]);
+const RECORD_COLUMN_NAMES = TRIAL_COLUMNS.map(({ name }) => name);
 
-/** Field by field, and not by `csvRows`: long simulated runs spend their time here. */
-export function formatTrials(trials: readonly TrialRecord[]): string {
-  // Most of a row reads as in the row before, and need not be put into words again.
-  const last: TrialValue[] = [];
-  const words: string[] = [];
-  let text = '';
-  for (const trial of trials) {
-    let i = 0;
-    for (const { field, isTime } of WRITTEN) {
-      const value = trial[field];
-      if (value !== last[i]) {
-        last[i] = value;
-        words[i] = cell(value, isTime);
-      }
-      i += 1;
-    }
-    text += `${words.join(',')}\r\n`;
-  }
-  return text;
-}
+export const TRIALS_HEADER = csvRows([[...RECORD_COLUMN_NAMES, ...SETTING_COLUMN_NAMES]]);
+/** The header of rows that end `WITHOUT_SETTINGS`. */
+export const RECORDS_HEADER = csvRows([RECORD_COLUMN_NAMES]);
 
-function cell(value: TrialValue, isTime: boolean): string {
-  if (value === null) return '';
-  if (typeof value === 'string') return csvText(value);
-  return typeof value === 'number' && isTime ? timeCell(value) : String(value);
-}
-
-/** Up to here, a whole number of microseconds is written exactly as the number of milliseconds would be. */
-const MOST_EXACT_US = 1e15;
-
-/** Milliseconds to the microsecond, put together from two whole numbers: that takes a fifth of the time. */
-function timeCell(ms: number): string {
-  const us = Math.round(ms * 1000);
-  if (!(us >= 0 && us < MOST_EXACT_US)) return String(toMicroseconds(ms));
-  const whole = Math.floor(us / 1000);
-  const rest = us - whole * 1000;
-  return rest === 0 ? String(whole) : `${whole}.${THOUSANDTHS[rest] ?? ''}`;
-}
-
-/** 7 → `007`, 250 → `25`. */
-const THOUSANDTHS = Array.from({ length: 1000 }, (_, n) => String(n).padStart(3, '0').replace(/0+$/, ''));
+/** The fields of the setting columns that are not empty, by column, each with the first line that has it. */
+export type SettingFields = ReadonlyMap<string, { readonly text: string; readonly line: number }>;
 
 /**
  * Reads trials.csv. Columns are found by their names; further ones are ignored. A last line without a line break is
@@ -112,6 +76,9 @@ export function missingColumns(headerLine: string): string[] {
 export class TrialReader {
   /** What each column is; undefined where it is none of ours. Null before the header. */
   #places: readonly (TrialColumn | undefined)[] | null = null;
+  #header: readonly string[] = [];
+  readonly #settings = new Map<string, { text: string; line: number }>();
+  #conflict: LabError | null = null;
   readonly #check: (trial: TrialRecord, line: number) => void;
   /** Of the line that is read next, from 1. */
   #line = 1;
@@ -127,21 +94,30 @@ export class TrialReader {
   }
 
   /**
+   * Of the rows read so far.
+   * @throws LabError `bad-file` when they have different settings
+   */
+  settingFields(): SettingFields {
+    if (this.#conflict !== null) throw this.#conflict;
+    return this.#settings;
+  }
+
+  /**
    * @param text whole lines
    * @throws LabError `bad-file` as `parseTrials`
    */
   read(text: string): TrialRecord[] {
     const trials: TrialRecord[] = [];
-    // What we write has hardly ever quotes, and without them a row need not be taken apart.
-    const rows: Iterable<string[] | Line> = text.includes('"') ? quotedRows(text) : linesOf(text);
-    for (const row of rows) {
+    for (const row of rowsIn(text)) {
       const isArray = Array.isArray(row);
       if (isArray ? row.every((field) => field === '') : isEmpty(row)) {
         this.#line += 1;
         continue;
       }
-      if (this.#places === null) this.#places = placesIn(isArray ? row : fieldsOf(row));
-      else {
+      if (this.#places === null) {
+        this.#header = isArray ? row : fieldsOf(row);
+        this.#places = placesIn(this.#header);
+      } else {
         if (isArray) this.#takeFields(row, this.#places);
         else this.#takeLine(row, this.#places);
         trials.push(this.#trial());
@@ -179,6 +155,19 @@ export class TrialReader {
   #take(at: number, text: string, column: TrialColumn | undefined): void {
     this.#texts[at] = text;
     if (column !== undefined) this.#changed.set(column.field, valueIn(column, text));
+    else this.#takeSetting(this.#header[at] ?? '', textOfCsv(text.trim()));
+  }
+
+  #takeSetting(name: string, text: string): void {
+    if (text === '' || !SETTING_COLUMN_NAMES.includes(name)) return;
+    const above = this.#settings.get(name);
+    if (above === undefined) this.#settings.set(name, { text, line: this.#line });
+    else if (plainValue(above.text) !== plainValue(text)) {
+      this.#conflict ??= new LabError(
+        'bad-file',
+        `Line ${this.#line}, column ${name}: it differs from line ${above.line}. One file is one run.`,
+      );
+    }
   }
 
   #trial(): TrialRecord {
@@ -230,6 +219,11 @@ function placesIn(header: readonly string[]): (TrialColumn | undefined)[] {
 /** What a field says; null where it is empty. What cannot be read stays text, and the column's schema refuses it. */
 function valueIn({ holds, mayBeEmpty }: TrialColumn, text: string): unknown {
   if (holds === 'text' || holds === 'word') return text === '' && mayBeEmpty ? null : textOfCsv(text);
+  return plainValue(text);
+}
+
+/** A field as a number or a boolean where it is one; null where it is blank. */
+export function plainValue(text: string): CsvValue {
   // `Number` makes 0 of blanks: a downtime that is not known would be none.
   if (text.trim() === '') return null;
   if (text === 'true' || text === 'false') return text === 'true';

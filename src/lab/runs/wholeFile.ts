@@ -9,7 +9,7 @@ import { cannotWrite } from './folder';
  */
 export async function writeWhole(
   path: string,
-  content: string | readonly (string | Uint8Array)[],
+  content: string | readonly (string | Uint8Array)[] | AsyncIterable<string | Uint8Array>,
 ): Promise<void> {
   // A name of its own: a window and a terminal may write at once.
   const part = `${path}.${randomUUID()}.part`;

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { LabError } from '../../shared/basics/errors';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
-import { formatTerms, TERMS_HEADER } from '../runs/termsCsv';
-import { formatTrials, parseTrials, TRIALS_HEADER } from '../runs/trialsCsv';
+import { encodeTerms, TERMS_HEADER } from '../runs/termsCsv';
+import { parseTrials, TRIALS_HEADER } from '../runs/trialsCsv';
 import { cannotWrite, isSystemError, RUN_FILES } from '../runs/folder';
 import { formatJson } from '../runs/jsonFile';
 import type { ExperimentFile } from '../runs/runFiles';
@@ -12,6 +12,9 @@ import { cutTraces } from '../runs/traces';
 import { writeSummary } from '../runs/summaryFile';
 import { writeWhole } from '../runs/wholeFile';
 import type { FinishedTrial } from '../trial/finishedTrial';
+import { rowEndings } from '../runs/settingColumns';
+import { TrialWriter } from '../runs/trialWriter';
+import { upgradeTrialsFile } from '../runs/upgradeTrials';
 
 /**
  * One cell on disk: a run's folder, made with its first trials. A sweep has hundreds, so no file stays open; and
@@ -20,6 +23,7 @@ import type { FinishedTrial } from '../trial/finishedTrial';
 export class CellFolder {
   readonly path: string;
   readonly #file: ExperimentFile;
+  #writer: TrialWriter | null = null;
   #ready = false;
   #last: Promise<void> = Promise.resolve();
 
@@ -39,8 +43,9 @@ export class CellFolder {
       if (!this.#ready) await this.#prepare();
       const terms = finished.flatMap((each) => each.terms);
       // Terms first: where a trial's row stands, its terms stand too.
-      if (terms.length > 0) await appendFile(this.#of('terms'), formatTerms(terms));
-      await appendFile(this.#of('trials'), formatTrials(finished.map(({ trial }) => trial)));
+      if (terms.length > 0) await appendFile(this.#of('terms'), encodeTerms(terms));
+      this.#writer ??= new TrialWriter(rowEndings(this.#file));
+      await appendFile(this.#of('trials'), this.#writer.encode(finished.map(({ trial }) => trial)));
     });
   }
 
@@ -53,8 +58,8 @@ export class CellFolder {
   }
 
   /**
-   * The trials that are there, after a stop or a crash of any kind. What was only half written is cut off, and the
-   * files can be appended to.
+   * The trials that are there, after a stop or a crash of any kind. What was only half written is cut off, files of
+   * earlier versions get the columns that they lack, and all can be appended to.
    *
    * @throws LabError `bad-file` when they are not a cell's trials, from 0 on without a gap
    */
@@ -67,6 +72,11 @@ export class CellFolder {
     await cutTraces(this.path, trials.length);
     if (text === null) return [];
     await this.#cut('trials', text.slice(0, text.lastIndexOf('\n') + 1), TRIALS_HEADER);
+    if (!text.startsWith(TRIALS_HEADER)) await upgradeTrialsFile(this.#of('trials'), this.#file);
+    if (trials.length > 0) {
+      const { later } = rowEndings(this.#file);
+      this.#writer = new TrialWriter({ first: later, later });
+    }
     const terms = (await this.#text('terms')) ?? '';
     await this.#cut('terms', termsBefore(trials.length, terms), TERMS_HEADER);
 

@@ -5,6 +5,8 @@ import { SETTING_IDS, SETTINGS, type SettingId } from '../../shared/settings/set
 import type { SweepCell } from '../../shared/sweep/sweepData';
 import type { SweepAxis } from '../../shared/sweep/axis';
 import { METRICS, metricOf, type Metric, type MetricId } from '../../shared/results/metrics';
+import { formatPlaces } from '../../shared/delays/placesText';
+import { REPEATED_COLUMNS } from '../runs/settingColumns';
 
 /** What a cell is, for its row. */
 export type CellRow = Pick<SweepCell, 'cell' | 'values' | 'state' | 'summary'> & {
@@ -20,9 +22,25 @@ type Columns = readonly (readonly [column: string, value: CsvValue])[];
  * the last value.
  */
 export function formatCells(axes: readonly SweepAxis[], cells: readonly CellRow[]): string {
-  const rows = cells.map((cell) => new Map([...cellColumns(axes, cell), ...resultColumns(cell.summary)]));
+  const rows = cells.map((cell) => rowOf(axes, cell));
   const header = [...(rows[0]?.keys() ?? [])];
   return csvRows([header, ...rows.map((row) => header.map((column) => inCsv(row.get(column) ?? null)))]);
+}
+
+function rowOf(axes: readonly SweepAxis[], cell: CellRow): ReadonlyMap<string, CsvValue> {
+  const row = new Map([...cellColumns(axes, cell), ...resultColumns(cell.summary)]);
+  for (const [column, value] of remainingSettings(cell.experiment))
+    if (!row.has(column)) row.set(column, value);
+  return row;
+}
+
+function remainingSettings(experiment: Experiment): Columns {
+  const { cluster, crash } = experiment;
+  return [
+    ...REPEATED_COLUMNS.map(({ name, of }) => [name, of(experiment)] as const),
+    ['places', cluster.places ? formatPlaces(cluster.places) : null],
+    ['crash_mode', crash],
+  ];
 }
 
 /** Without what binary fractions add. */

@@ -1,4 +1,4 @@
-import { readdir, readFile } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { RunData } from '../../shared/results/runs/run';
 import { LabError } from '../../shared/basics/errors';
@@ -37,6 +37,7 @@ import {
   sweepFolderOf,
   type SweepFile,
 } from './sweepFiles';
+import { upgradedRows } from '../runs/upgradeTrials';
 
 const CSV = 'text/csv;charset=utf-8';
 
@@ -191,7 +192,8 @@ export async function exportSweep(
   { sweepId, kind }: SweepExportRequest,
   makeReport: MakeSweepReport,
 ): Promise<OutgoingFile> {
-  const { sweep } = await readSweepFile(sweepsFolder, sweepId);
+  const file = await readSweepFile(sweepsFolder, sweepId);
+  const { sweep } = file;
   switch (kind) {
     case 'cells': {
       const { cells } = await loadSweep(sweepsFolder, sweepId);
@@ -204,7 +206,7 @@ export async function exportSweep(
     }
     case 'trials': {
       const folder = join(sweepFolderOf(sweepsFolder, sweepId), CELLS_FOLDER);
-      const open = () => allTrials(folder, gridSize(sweep.axes));
+      const open = () => allTrials(folder, file);
       return { fileName: `${sweepId}-trials.csv`, mimeType: CSV, rows: null, open };
     }
     case 'sweep':
@@ -215,16 +217,17 @@ export async function exportSweep(
 }
 
 /** The trials of all cells under one header; their run ids are those of cells.csv. */
-async function* allTrials(cellsFolder: string, cells: number): AsyncGenerator<string> {
+async function* allTrials(
+  cellsFolder: string,
+  { sweep, versions }: SweepFile,
+): AsyncGenerator<string | Uint8Array> {
   yield TRIALS_HEADER;
-  for (let cell = 0; cell < cells; cell += 1) {
-    const path = join(cellsFolder, cellRunId(cell), RUN_FILES.trials);
-    const text = await readFile(path, 'utf8').catch((error: unknown) => {
-      if (isSystemError(error, 'ENOENT')) return '';
-      throw error;
-    });
-    // Whole lines, without each file's own header.
-    yield text.slice(text.indexOf('\n') + 1, text.lastIndexOf('\n') + 1);
+  for (const { cell, experiment } of planCells(sweep)) {
+    try {
+      yield* upgradedRows(join(cellsFolder, cellRunId(cell), RUN_FILES.trials), { experiment, versions });
+    } catch (error) {
+      if (!isSystemError(error, 'ENOENT')) throw error;
+    }
   }
 }
 

@@ -5,9 +5,9 @@ import { crashModeSchema, engineSchema } from '../experiment/experiment';
 import { experimentKindSchema } from '../experiment/experimentKinds';
 
 /**
- * The columns of trials.csv. A new one is one line here, at the end, with a default for runs that do not have it. The
- * compiler then demands its value in `lab/trial/finishedTrial.ts`. Writing, reading, import and export use this table.
- * docs/files.md describes each column.
+ * The columns of trials.csv that a trial's record has; `lab/runs/settingColumns.ts` has those that follow them. A new one
+ * needs a default for runs that do not have it, its value in `lab/trial/finishedTrial.ts` and its place in
+ * `lab/runs/trialWriter.ts`. docs/files.md describes each column.
  */
 
 const ms = z.number();

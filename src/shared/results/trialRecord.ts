@@ -30,7 +30,7 @@ export type TrialPoint = Pick<TrialRecord, 'trial' | 'downtimeMs'>;
 /** `unknown`: none of the others could be established. */
 export const SPURIOUS_CAUSE_IN_WORDS: Readonly<Record<SpuriousCause | 'unknown', string>> = {
   lateHeartbeat: 'late heartbeat',
-  lostDatagrams: 'lost datagrams',
+  lostDatagrams: 'lost messages',
   stall: 'stalled process',
   paused: 'paused process',
   asymmetricLink: 'one-way link',

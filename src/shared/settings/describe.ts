@@ -7,13 +7,14 @@ import { experimentSchema, type Experiment } from '../experiment/experiment';
 import type { Description } from './setting';
 import { SYSTEMS } from '../systems';
 import { SETTING_IDS, SETTINGS } from './settings';
+import { plainLine } from '../basics/plainLine';
 
 /** What an experiment is, setting by setting. */
 
 const DEFAULTS = experimentSchema.parse({});
 
-const inFile = { listed: 'unlessDefault', inTrialsCsv: false, belongsTo: () => true, decides: [] } as const;
-const always = { ...inFile, listed: 'always', inTrialsCsv: true, speaksForItself: false } as const;
+const inFile = { listed: 'unlessDefault', belongsTo: () => true, decides: [] } as const;
+const always = { ...inFile, listed: 'always', speaksForItself: false } as const;
 
 /** What no flag and no sweep can say. */
 const OTHERS: readonly Description[] = [
@@ -68,7 +69,7 @@ const OTHERS: readonly Description[] = [
   {
     ...always,
     label: 'Engine',
-    about: 'Real processes on one machine, or the same Raft core in virtual time.',
+    about: 'Real processes on one machine, or a simulation in virtual time.',
     path: 'engine',
     isDefault: ({ engine }) => engine === DEFAULTS.engine,
     valueInWords: ({ engine }) => (engine === 'simulation' ? 'virtual time' : 'real processes'),
@@ -94,23 +95,37 @@ export interface DescribedSetting extends Pick<Description, 'label' | 'about' | 
  * An experiment's settings in words.
  *
  * @param which `short`: without obvious defaults · `full`: as in a report · `all`: with every default
- * @param imported from a trials CSV, which does not have all settings
+ * @param unknownSettings see `RunInfo`
  */
 export function describeSettings(
   experiment: Experiment,
   which: 'short' | 'full' | 'all',
-  imported = false,
+  unknownSettings: readonly string[] = [],
 ): DescribedSetting[] {
-  return ALL.filter(({ listed, belongsTo, inTrialsCsv, isDefault }) => {
+  const isKnown = (path: string): boolean =>
+    !unknownSettings.some((unknown) => `${path}.`.startsWith(`${unknown}.`));
+  return ALL.filter(({ listed, belongsTo, path, isDefault }) => {
     if (listed === 'never' || !belongsTo(experiment)) return false;
     if (which === 'all' || listed === 'always' || (which === 'full' && listed === 'inFull')) return true;
-    return !isDefault(experiment) && (inTrialsCsv || !imported);
-  }).map(({ label, about, decides, inTrialsCsv, valueInWords }) => ({
+    return !isDefault(experiment) && isKnown(path);
+  }).map(({ label, about, decides, path, valueInWords }) => ({
     label,
     about,
     decides,
-    value: imported && !inTrialsCsv ? null : valueInWords(experiment),
+    value: isKnown(path) ? valueInWords(experiment) : null,
   }));
+}
+
+/** A sentence that names the settings that a run lacks; null where it has all. */
+export function unknownSettingsInWords(unknownSettings: readonly string[] = []): string | null {
+  if (unknownSettings.length === 0) return null;
+  const labels = unknownSettings.map((path) => inSentence(labelAt(path) ?? plainLine(path)));
+  return `Unknown, because the CSV does not have them: ${labels.join(', ')}.`;
+}
+
+/** The label of the setting at this path of an experiment; null where there is none. */
+export function labelAt(path: string): string | null {
+  return ALL.find((setting) => setting.path === path)?.label ?? null;
 }
 
 /** `Election timeout` → `election timeout`, `PreVote` stays: for the middle of a sentence. */

@@ -142,7 +142,7 @@ export const ENVIRONMENT_SETTINGS = {
   lossBursts: setting('lossBursts', {
     label: 'Bursts of loss',
     about:
-      'Times when datagrams are lost, besides the loss that is always there. Each link has its own; times are means.',
+      'Times when packets are lost, besides the loss that is always there. Each link has its own; times are means.',
     path: 'environment.lossBursts',
     given: true,
     example: 'none,1000:20,1000:100',

@@ -70,8 +70,6 @@ export interface Description {
    * `never`: another setting says the same.
    */
   readonly listed: 'always' | 'inFull' | 'unlessDefault' | 'never';
-  /** Is it in trials.csv? */
-  readonly inTrialsCsv: boolean;
   /** Its words are clear without a label: "B→C cut". */
   readonly speaksForItself: boolean;
   /** Can such experiments be given it? */
@@ -115,7 +113,7 @@ export interface Setting extends Description {
 
 const DEFAULTS = experimentSchema.parse({});
 
-type Optional = 'listed' | 'inTrialsCsv' | 'speaksForItself' | 'belongsTo';
+type Optional = 'listed' | 'speaksForItself' | 'belongsTo';
 
 interface Definition<T>
   extends
@@ -168,9 +166,8 @@ function described({
   about,
   path,
   listed = 'unlessDefault',
-  inTrialsCsv = false,
   speaksForItself = false,
   belongsTo = () => true,
 }: Pick<Description, 'label' | 'about' | 'path'> & Partial<Pick<Description, Optional>>) {
-  return { label, about, path, listed, inTrialsCsv, speaksForItself, belongsTo };
+  return { label, about, path, listed, speaksForItself, belongsTo };
 }

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { importRun } from '../../../src/lab/runs/importRun';
 import { loadTrials } from '../../../src/lab/runs/library';
-import { asWritten, formatTrials, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { asWritten, RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { runSimulation } from '../../../src/lab/simulation/runSimulation';
 import { SimulatorPool } from '../../../src/lab/simulation/simulatorPool';
 import { simulateSweep } from '../../../src/lab/sweep/simulateSweep';
@@ -14,6 +14,7 @@ import type { Experiment } from '../../../src/shared/experiment/experiment';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import type { TrialTrace } from '../../../src/shared/results/trace';
 import { simulated } from '../simulation/experiments';
+import { formatTrials } from '../runs/recordsCsv';
 
 const VERSION = '1.2.3';
 
@@ -86,7 +87,7 @@ describe('a trial that comes out differently when it is played again', () => {
       ...trial,
       electedMs: trial.electedMs! + 1,
     }));
-    await writeFile(join(runsFolder, runId, 'trials.csv'), TRIALS_HEADER + formatTrials(before));
+    await writeFile(join(runsFolder, runId, 'trials.csv'), RECORDS_HEADER + formatTrials(before));
     await expect(traced(runId, 3)).rejects.toThrow(
       'it was simulated by Raft Lab 1.2.3, and this version simulates differently',
     );
@@ -102,6 +103,6 @@ it('a trial of an imported run is played again where its CSV tells all that matt
 it('there is no timeline of a trial that a run was stopped before', async () => {
   const runId = await run(simulated({ trials: 5 }));
   const some = (await loadTrials(runsFolder, runId)).slice(0, 2);
-  await writeFile(join(runsFolder, runId, 'trials.csv'), TRIALS_HEADER + formatTrials(some));
+  await writeFile(join(runsFolder, runId, 'trials.csv'), RECORDS_HEADER + formatTrials(some));
   await expect(traced(runId, 3)).rejects.toThrow('There is no trial 3 in this run: it ended before.');
 });

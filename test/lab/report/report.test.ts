@@ -12,6 +12,9 @@ import { titleOfRun } from '../../../src/shared/results/runs/title';
 import type { TrialRecord } from '../../../src/shared/results/trialRecord';
 import { requireWellFormed } from '../../markup';
 import { CAPPED, trialWith } from '../trial/trials';
+import { SETTINGS_NOT_IN_RECORDS } from '../../../src/lab/runs/settingColumns';
+import { usualSettings } from '../../../src/shared/systems/measured';
+import { SYSTEMS } from '../../../src/shared/systems';
 
 /** 200 trials of which ten split their votes, five are contaminated and one is capped. */
 const TRIALS: readonly TrialRecord[] = Array.from({ length: 200 }, (_, trial) =>
@@ -46,7 +49,7 @@ async function reportOf(
   const few = (...[request, running]: Parameters<typeof computePrediction>) =>
     computePrediction({ ...request, elections: Math.min(request.elections, 200) }, running, Infinity);
   return runReportOf(
-    file,
+    { ...file, unknownSettings: imported === null ? [] : SETTINGS_NOT_IN_RECORDS },
     { name: titleOfRun(experiment), tags: [], note: '', damage: null, trials, summary, imported },
     {
       theory: { splitProbability: 0.052, assumptions: ['equal logs', 'no loss'] },
@@ -244,4 +247,22 @@ describe('the report of a run', () => {
 it('html escapes what is put into it, lists and all, and leaves out null', () => {
   const inner = html`<i>${'<'}</i>`;
   expect(html`<p>${['a & b', inner, null, 3]}</p>`.text).toBe('<p>a &amp; b<i>&lt;</i>3</p>');
+});
+
+it.each(['etcd', 'nats', 'ovsdb'] as const)(
+  'the report of %s says nothing that is true of the lab’s nodes alone',
+  async (system) => {
+    const clean = TRIALS.map((trial) => ({ ...trial, clean: true }));
+    const page = await pageOf({ system, cluster: usualSettings(system) }, clean);
+    expect(page).toContain(`processes of ${SYSTEMS[system].name}`);
+    expect(
+      /.{20}(\bUDP\b|same (Raft )?core|datagram|No timer that|Infinity).{20}/s.exec(page)?.[0],
+    ).toBeUndefined();
+  },
+);
+
+it('the report of an import without a system claims none', async () => {
+  const page = await pageOf({}, TRIALS, { fileName: 'old', runId: 'old' });
+  expect(page).toContain('does not have them: system, durability');
+  expect(page).not.toMatch(/\bUDP\b|same core/);
 });

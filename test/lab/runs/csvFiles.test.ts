@@ -1,14 +1,16 @@
 import { readFile } from 'node:fs/promises';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { formatTerms, TERMS_HEADER } from '../../../src/lab/runs/termsCsv';
-import { formatTrials, parseTrials, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { encodeTerms, TERMS_HEADER } from '../../../src/lab/runs/termsCsv';
+import { parseTrials, RECORDS_HEADER, asWritten, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { LabError } from '../../../src/shared/basics/errors';
 import { crashModeSchema, engineSchema } from '../../../src/shared/experiment/experiment';
 import { TRIAL_COLUMNS } from '../../../src/shared/results/trialColumns';
 import type { TermRecord, TrialRecord } from '../../../src/shared/results/trialRecord';
 import { EXPERIMENT_KINDS } from '../../../src/shared/experiment/experimentKinds';
 import { CAPPED, trialWith } from '../trial/trials';
+import { formatTrials } from './recordsCsv';
+import { csvRows } from '../../../src/shared/basics/csv';
 
 /** Numbers as a run can have them: no more than microseconds. */
 const microseconds = fc.integer({ min: 0, max: 1e12 }).map((us) => us / 1000);
@@ -46,7 +48,9 @@ describe('trials.csv', () => {
         'no_quorum_terms,lost_terms,max_timer_late_ms,clean,outcome,first_term_split,engine,kind,observed_ms,' +
         'spurious_elections,spurious_late_heartbeat,spurious_lost_datagrams,spurious_stall,spurious_paused,' +
         'spurious_asymmetric_link,term_inflation,leader_deposed,client_downtime_ms,acknowledged_commands,' +
-        'commit_p50_ms,commit_p99_ms,commit_ms_counts,started_over,host\r\n',
+        'commit_p50_ms,commit_p99_ms,commit_ms_counts,started_over,host,' +
+        'system,durability,client_load_per_second,arrivals,clients,value_bytes,reads,lease_reads,key_skew,' +
+        'outage_ms,trial_cap_ms,conditions,system_version,experiment\r\n',
     );
   });
 
@@ -72,20 +76,38 @@ describe('trials.csv', () => {
   it.each(['=1+1', '+1', '-1', '@x', '\tx', '\rx'])('puts an apostrophe before the formula %j', (runId) => {
     const row = formatTrials([trialWith({ runId })]);
     expect(row.replace(/^"/, '').startsWith(`'${runId}`)).toBe(true);
-    expect(parseTrials(TRIALS_HEADER + row)[0]?.runId).toBe(runId);
+    expect(parseTrials(RECORDS_HEADER + row)[0]?.runId).toBe(runId);
+  });
+
+  it('writes every field under its own column, as `String` would', () => {
+    const anyNumber = fc.oneof(fc.nat(), fc.maxSafeInteger(), microseconds, fc.double());
+    const fields = TRIAL_COLUMNS.map(({ field, holds, words, mayBeEmpty }) => {
+      const value: fc.Arbitrary<unknown> =
+        holds === 'word'
+          ? fc.constantFrom(...words)
+          : { number: anyNumber, boolean: fc.boolean(), text: fc.string({ unit: 'grapheme' }) }[holds];
+      return [field, mayBeEmpty ? fc.option(value) : value] as const;
+    });
+    fc.assert(
+      fc.property(fc.record(Object.fromEntries(fields)), (given) => {
+        const trial = trialWith(given);
+        const rounded = asWritten(trial);
+        expect(formatTrials([trial])).toBe(csvRows([TRIAL_COLUMNS.map(({ field }) => rounded[field])]));
+      }),
+    );
   });
 
   it('reads back what it wrote', () => {
     fc.assert(
       fc.property(fc.array(trials, { maxLength: 5 }), (written) => {
-        expect(parseTrials(TRIALS_HEADER + formatTrials(written))).toEqual(written);
+        expect(parseTrials(RECORDS_HEADER + formatTrials(written))).toEqual(written);
       }),
     );
   });
 
   it('drops a last line that a crash tore, wherever it was torn', () => {
     const kept = trialWith({ trial: 1 });
-    const whole = TRIALS_HEADER + formatTrials([kept]);
+    const whole = RECORDS_HEADER + formatTrials([kept]);
     const last = formatTrials([trialWith({ trial: 2 })]);
     for (let written = 0; written < last.length; written++) {
       expect(parseTrials(whole + last.slice(0, written))).toEqual([kept]);
@@ -94,7 +116,7 @@ describe('trials.csv', () => {
   });
 
   it('finds columns by name, whatever their order, and ignores further ones', () => {
-    const [header, row] = [TRIALS_HEADER, formatTrials([trialWith()])].map((line) => line.trimEnd());
+    const [header, row] = [RECORDS_HEADER, formatTrials([trialWith()])].map((line) => line.trimEnd());
     const mixed = `note,${header!}\nhello,${row!}\n`;
     expect(parseTrials(mixed)).toEqual([trialWith()]);
   });
@@ -102,7 +124,7 @@ describe('trials.csv', () => {
   it('reads the CSV of a lab that did not record engine and kind yet: they were leader crashes of real processes', () => {
     const older = (line: string): string => line.replace(/(,[^,]*){18}\r\n$/, '\r\n');
     const row = formatTrials([trialWith({ engine: 'simulation' })]);
-    expect(parseTrials(older(TRIALS_HEADER) + older(row))).toEqual([
+    expect(parseTrials(older(RECORDS_HEADER) + older(row))).toEqual([
       trialWith({ engine: 'processes', startedOver: null }),
     ]);
   });
@@ -110,7 +132,7 @@ describe('trials.csv', () => {
   it('takes a field of blanks for an empty one: what is not known is not 0', () => {
     const rows = [CAPPED, { ...CAPPED, trial: 1 }].map((given) => formatTrials([trialWith(given)]));
     const blank = rows.map((row) => row.replace('1160,,,,1', '1160, , ,\t,1'));
-    expect(parseTrials(TRIALS_HEADER + blank.join(''))).toEqual([
+    expect(parseTrials(RECORDS_HEADER + blank.join(''))).toEqual([
       trialWith(CAPPED),
       trialWith({ ...CAPPED, trial: 1 }),
     ]);
@@ -119,13 +141,13 @@ describe('trials.csv', () => {
   it('passes over an empty line, also where fields are in quotes', () => {
     const quoted = formatTrials([trialWith({ runId: 'one, of two' })]);
     for (const row of [formatTrials([trialWith()]), quoted]) {
-      expect(parseTrials(`${TRIALS_HEADER}${row}\r\n${row}\r\n`)).toHaveLength(2);
+      expect(parseTrials(`${RECORDS_HEADER}${row}\r\n${row}\r\n`)).toHaveLength(2);
     }
   });
 
   it('names the line and column that cannot be read', () => {
     const row = formatTrials([trialWith()]).replace(',recovered,', ',escaped,');
-    const read = (): unknown => parseTrials(TRIALS_HEADER + formatTrials([trialWith()]) + row);
+    const read = (): unknown => parseTrials(RECORDS_HEADER + formatTrials([trialWith()]) + row);
     expect(read).toThrow(LabError);
     expect(read).toThrow(/Line 3, column outcome/);
   });
@@ -142,11 +164,11 @@ describe('trials.csv', () => {
   ];
   it.each(REQUIRED)('refuses a row whose %s is blank, wherever it stands', (column) => {
     const row = formatTrials([trialWith()]);
-    const at = fieldsOf(TRIALS_HEADER).indexOf(column);
+    const at = fieldsOf(RECORDS_HEADER).indexOf(column);
     const blank = `${fieldsOf(row).with(at, ' ').join(',')}\r\n`;
     const where = (line: number): RegExp => new RegExp(`^Line ${line}, column ${column}: `);
-    expect(() => parseTrials(TRIALS_HEADER + blank)).toThrow(where(2));
-    expect(() => parseTrials(TRIALS_HEADER + row + blank)).toThrow(where(3));
+    expect(() => parseTrials(RECORDS_HEADER + blank)).toThrow(where(2));
+    expect(() => parseTrials(RECORDS_HEADER + row + blank)).toThrow(where(3));
   });
 
   it('refuses a file that is no CSV', () => {
@@ -174,7 +196,7 @@ describe('terms.csv', () => {
 
   it('has a line for each term, with its candidates and the votes given, and leaves empty what is not known', () => {
     const won: TermRecord = { ...split, term: 10, votes: [], leader: 2, outcome: 'won', endedMs: 2.0004 };
-    expect(TERMS_HEADER + formatTerms([split, won])).toBe(
+    expect(TERMS_HEADER + encodeTerms([split, won]).toString()).toBe(
       'run_id,trial,term,candidates,votes,leader,outcome,started_ms,ended_ms\r\n' +
         'a-run,3,9,2 4,2>2 3>2 4>4,,split,1.5,\r\n' +
         'a-run,3,10,2 4,,2,won,1.5,2\r\n',

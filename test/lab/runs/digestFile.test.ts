@@ -2,12 +2,13 @@ import { appendFile, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/p
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { formatTrials, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { digestOfRun } from '../../../src/lab/runs/digestFile';
 import { SummaryBuilder } from '../../../src/lab/trial/summary';
 import { seededRandom } from '../../../src/node/random';
 import type { TrialRecord } from '../../../src/shared/results/trialRecord';
 import { CAPPED, trialWith } from '../trial/trials';
+import { formatTrials } from './recordsCsv';
 
 let folder: string;
 beforeEach(async () => {
@@ -32,7 +33,7 @@ function trials(n: number): TrialRecord[] {
 
 const LONG = trials(10_000);
 const LONG_ROWS = formatTrials(LONG);
-const write = (rows: string): Promise<void> => writeFile(join(folder, 'trials.csv'), TRIALS_HEADER + rows);
+const write = (rows: string): Promise<void> => writeFile(join(folder, 'trials.csv'), RECORDS_HEADER + rows);
 
 function digestOf(rows: readonly TrialRecord[]): ReturnType<SummaryBuilder['digest']> {
   const builder = new SummaryBuilder();
@@ -77,7 +78,7 @@ describe('the digest of a run', () => {
 
   it('names the line of the CSV that cannot be read', async () => {
     const rows = formatTrials(trials(30)).replace(/^(?:.*\r\n){12}/, (lines) => `${lines}x,y\r\n`);
-    await writeFile(join(folder, 'trials.csv'), TRIALS_HEADER + rows);
+    await writeFile(join(folder, 'trials.csv'), RECORDS_HEADER + rows);
     await expect(digestOfRun(folder)).rejects.toThrow(/Line 14 has 2 fields, and the header has \d+\./);
   });
 });

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { exportRun } from '../../../src/lab/runs/exportRun';
 import { importFile, importRun } from '../../../src/lab/runs/importRun';
 import { loadRun, loadTrials, runInfo } from '../../../src/lab/runs/library';
-import { formatTrials, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { runSimulation } from '../../../src/lab/simulation/runSimulation';
 import { SimulatorPool } from '../../../src/lab/simulation/simulatorPool';
 import { EXPERIMENT_KINDS } from '../../../src/shared/experiment/experimentKinds';
@@ -15,6 +15,7 @@ import type { NOT_MEASURED } from '../../../src/shared/results/trialColumns';
 import type { TrialRecord } from '../../../src/shared/results/trialRecord';
 import { simulated } from '../simulation/experiments';
 import { trialWith } from '../trial/trials';
+import { formatTrials } from './recordsCsv';
 
 const BY = { version: '0.1.0' };
 
@@ -26,7 +27,7 @@ afterEach(async () => {
   await rm(runsFolder, { recursive: true });
 });
 
-const csvOf = (trials: readonly TrialRecord[]): string => TRIALS_HEADER + formatTrials(trials);
+const csvOf = (trials: readonly TrialRecord[]): string => RECORDS_HEADER + formatTrials(trials);
 const bring = (csv: string): Promise<string> => importRun(runsFolder, { fileName: 'x.csv', text: csv }, BY);
 
 /** A simulated run on disk, as a person exports it. */
@@ -166,14 +167,14 @@ describe('nothing is left of an import', () => {
   it.each([
     ['another file', 'a,b\n1,2\n', /Line 1: there is no column run_id/],
     ['an empty file', '', /is empty/],
-    ['a file without trials', TRIALS_HEADER, /no trials/],
+    ['a file without trials', RECORDS_HEADER, /no trials/],
     [
       'a trial that is there twice',
-      TRIALS_HEADER + good + good,
+      RECORDS_HEADER + good + good,
       /Line 3, column trial: there is a trial 0 above/,
     ],
     ['two runs in one file', csvOf([trialWith(), trialWith({ trial: 1, seed: 2 })]), /Line 3, column seed/],
-    ['a row that is cut off', TRIALS_HEADER + good + good.slice(0, 40), /Line 3 has \d+ fields/],
+    ['a row that is cut off', RECORDS_HEADER + good + good.slice(0, 40), /Line 3 has \d+ fields/],
   ])('of %s', async (_what, csv, words) => {
     await expect(bring(csv)).rejects.toThrow(words);
     expect(await readdir(runsFolder)).toEqual([]);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { compareRuns } from '../../../src/lab/compare/compareRuns';
-import { formatTrials, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { importRun } from '../../../src/lab/runs/importRun';
 import { listRuns, loadTrials, relabelRun, runInfo } from '../../../src/lab/runs/library';
 import { deleteRun, emptyTrash, restoreRun } from '../../../src/lab/runs/trash';
@@ -13,6 +13,7 @@ import type { TrialRecord } from '../../../src/shared/results/trialRecord';
 import { relabelSchema } from '../../../src/shared/results/runs/run';
 import { searchRuns } from '../../../src/shared/results/runs/search';
 import { trialWith } from '../trial/trials';
+import { formatTrials } from './recordsCsv';
 
 const BY = { version: '0.1.0' };
 const WEEK_MS = 7 * 24 * 3_600_000;
@@ -25,7 +26,7 @@ afterEach(async () => {
   await rm(runsFolder, { recursive: true });
 });
 
-const csvOf = (trials: readonly TrialRecord[]): string => TRIALS_HEADER + formatTrials(trials);
+const csvOf = (trials: readonly TrialRecord[]): string => RECORDS_HEADER + formatTrials(trials);
 const rows = (n: number, given: Partial<TrialRecord> = {}): TrialRecord[] =>
   Array.from({ length: n }, (_, trial) =>
     trialWith({ trial, ...given, downtimeMs: (given.downtimeMs ?? 200) + trial }),
@@ -150,7 +151,7 @@ describe('a trials CSV from elsewhere', () => {
 
   it.each([
     ['a file that is none', 'a,b\n1,2\n', /Line 1: there is no column run_id, trial, seed and \d+ more/],
-    ['no trials', TRIALS_HEADER, /no trials/],
+    ['no trials', RECORDS_HEADER, /no trials/],
     ['a torn last row', csvOf(rows(3)).slice(0, -60), /Line 4 has \d+ fields/],
     ['a word for a number', csvOf(rows(3)).replace(',201,', ',soon,'), /Line 3, column downtime_ms/],
     ['a trial twice', csvOf([...rows(2), ...rows(1)]), /Line 4, column trial: there is a trial 0 above/],

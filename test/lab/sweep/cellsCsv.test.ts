@@ -4,6 +4,7 @@ import { summarise } from '../../../src/lab/trial/summary';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import type { ExperimentKind } from '../../../src/shared/experiment/experimentKinds';
 import { trialWith } from '../trial/trials';
+import { usualSettings } from '../../../src/shared/systems/measured';
 
 const cell = (kind: ExperimentKind): CellRow => ({
   cell: 0,
@@ -46,4 +47,16 @@ it('has the columns of every sweep where they have always been, those of its axe
   expect(header).toMatch(
     /^cell,run_id,state,kind,engine,seed,nodes,election_timeout_min_ms,election_timeout_max_ms,heartbeat_ms,latency,loss,pre_vote,check_quorum,outage_ms,observe_ms,persist,client_load_per_second,trials,clean,capped,split_vote_rate,/,
   );
+});
+
+it('ends with the system and the other settings; an axis keeps its value as it was written', () => {
+  const experiment = experimentSchema.parse({
+    system: 'etcd',
+    cluster: { ...usualSettings('etcd'), reads: 0.5 },
+  });
+  const csv = formatCells(
+    [{ parameter: 'reads', values: ['50%'] }],
+    [{ ...cell('leader-crash'), values: ['50%'], experiment }],
+  );
+  expect(csv).toMatch(/,50%,.*,etcd,fsync,even,0,0,false,0,30000,default,,kill\r\n$/);
 });

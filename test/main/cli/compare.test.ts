@@ -2,10 +2,11 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { formatTrials, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { importRun } from '../../../src/lab/runs/importRun';
 import { trialWith } from '../../lab/trial/trials';
 import { raftLab } from './raftLab';
+import { formatTrials } from '../../lab/runs/recordsCsv';
 
 it('says which run each sentence is about, even of runs that have the same name', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'raft-lab-compare-'));
@@ -15,7 +16,7 @@ it('says which run each sentence is about, even of runs that have the same name'
       const trials = Array.from({ length: 40 }, (_, trial) =>
         trialWith({ trial, downtimeMs: downtimeMs + trial }),
       );
-      const text = TRIALS_HEADER + formatTrials(trials);
+      const text = RECORDS_HEADER + formatTrials(trials);
       runIds.push(await importRun(folder, { fileName: 'trials.csv', text }, { version: '0.1.0' }));
     }
     const names = [runIds[0]!, runIds[1]!, join(folder, runIds[2]!)];

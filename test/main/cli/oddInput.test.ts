@@ -4,13 +4,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { formatTrials, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { importRun } from '../../../src/lab/runs/importRun';
 import { readDelayFile } from '../../../src/shared/delays/delayFile';
 import { LabError } from '../../../src/shared/basics/errors';
 import { parseEither } from '../../../src/shared/sweep/experimentFile';
 import { trialRecord } from '../trialRecord';
 import { experimentIn, sweepIn } from './raftLab';
+import { formatTrials } from '../../lab/runs/recordsCsv';
 
 /** Whatever people, spreadsheets and half-finished downloads put where something else belongs. */
 const ODD = [
@@ -170,7 +171,7 @@ describe('odd input', () => {
     });
 
     it('is taken, or refused with its line, and then nothing is written', async () => {
-      const text = TRIALS_HEADER + formatTrials([0, 1, 2].map((trial) => trialRecord(trial)));
+      const text = RECORDS_HEADER + formatTrials([0, 1, 2].map((trial) => trialRecord(trial)));
       const change = fc.tuple(fc.nat(), fc.nat(6), odd);
       await fc.assert(
         fc.asyncProperty(fc.array(change, { minLength: 1, maxLength: 3 }), async (changes) => {

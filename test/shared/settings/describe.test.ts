@@ -68,7 +68,7 @@ describe('what is not the default in an experiment', () => {
     const lossy = { ...USUAL, cluster: { ...USUAL.cluster, loss: 0.1 } };
     const settings = differingSettings(
       [lossy, { ...lossy, environment: UNUSUAL.environment, conditions: UNUSUAL.conditions }].map(
-        (experiment) => ({ experiment, imported: false }),
+        (experiment) => ({ experiment }),
       ),
     );
     const valueOf = (name: string) => settings.find((setting) => setting.name === name)?.values;

@@ -1,18 +1,19 @@
 import colors from 'picocolors';
 import { plainLine } from '../../../shared/basics/plainLine';
-import { isKnownFromTrials, type RunInfo } from '../../../shared/results/runs/run';
+import type { RunInfo } from '../../../shared/results/runs/run';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import type { SweepInfo } from '../../../shared/sweep/sweepData';
 import { axisLook } from '../../../shared/sweep/readings';
 import { progressInWords } from '../../../shared/sweep/sweepList';
 import { settingsLine } from './measure';
 import { decimal, headLine, percent, UNKNOWN } from './rows';
+import { unknownSettingsInWords } from '../../../shared/settings/describe';
 
 /** A run in three lines. */
 export function runLine(info: RunInfo): string {
   const { runId, imported, summary, damage } = info;
-  // How long an outage lasted is in no CSV.
-  const experiment = isKnownFromTrials(info) ? { ...info.experiment, outageMs: null } : info.experiment;
+  const experiment = withoutPlaceholders(info);
+  const unknown = damage?.settings === 'lost' ? null : unknownSettingsInWords(info.unknownSettings);
   const settings = damage?.settings === 'lost' ? 'settings n/a' : settingsLine(experiment);
   const marks = [...(damage === null ? [] : ['damaged']), ...(imported === null ? [] : ['imported'])];
   const { splitVoteRate } = summary ?? {};
@@ -25,8 +26,20 @@ export function runLine(info: RunInfo): string {
     `${headLine(info, marks)}  ${colors.dim(settings)}`,
     `  ${colors.dim(plainLine(runId))}`,
     ...(damage === null ? [] : [`  ${damage.words}`]),
+    ...(unknown === null ? [] : [`  ${unknown}`]),
     `  ${trialsInRun(info)} · split votes ${split} · downtime p50 ${p50Ms === null ? UNKNOWN : `${decimal(p50Ms, 1)} ms`}`,
   ].join('\n');
+}
+
+/** Leaves out the unknown settings that `settingsLine` would print. */
+function withoutPlaceholders({ experiment, unknownSettings = [] }: RunInfo): RunInfo['experiment'] {
+  return {
+    ...experiment,
+    ...(unknownSettings.includes('outageMs') && { outageMs: null }),
+    ...(unknownSettings.includes('cluster.clientLoadPerSecond') && {
+      cluster: { ...experiment.cluster, clientLoadPerSecond: 0 },
+    }),
+  };
 }
 
 /** `300 trials`; of a run that was stopped early `22 of 300 trials`. */

@@ -1,4 +1,4 @@
-import type { Experiment } from '../../experiment/experiment';
+import type { RunInfo } from './run';
 import { describeSettings, inSentence } from '../../settings/describe';
 
 export interface DifferingSetting {
@@ -7,17 +7,13 @@ export interface DifferingSetting {
   readonly values: readonly (string | null)[];
 }
 
-/**
- * The settings in which experiments differ, with their units.
- *
- * @param given each experiment, and whether it was read from a CSV alone
- */
+/** The known settings in which runs differ, with their units. */
 export function differingSettings(
-  given: readonly { readonly experiment: Experiment; readonly imported: boolean }[],
+  given: readonly Pick<RunInfo, 'experiment' | 'unknownSettings'>[],
 ): DifferingSetting[] {
   const all = given.map(
-    ({ experiment, imported }) =>
-      new Map(describeSettings(experiment, 'all', imported).map(({ label, value }) => [label, value])),
+    ({ experiment, unknownSettings }) =>
+      new Map(describeSettings(experiment, 'all', unknownSettings).map(({ label, value }) => [label, value])),
   );
   return [...new Set(all.flatMap((settings) => [...settings.keys()]))]
     .map((label) => ({

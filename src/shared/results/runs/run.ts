@@ -22,6 +22,11 @@ export interface RunInfo extends Labelled {
   /** UTC, ISO 8601. */
   readonly startedAt: string;
   readonly experiment: Experiment;
+  /**
+   * Paths in `experiment`, such as `cluster.durability` or `conditions`, that hold placeholders: the run was imported or
+   * rebuilt from a CSV that lacks them. Absent: none.
+   */
+  readonly unknownSettings?: readonly string[] | undefined;
   readonly summary: RunSummary | null;
   /** From which file it came, and as which run that was exported; null for a run of this lab. */
   readonly imported: { readonly fileName: string; readonly runId: string } | null;
@@ -29,9 +34,8 @@ export interface RunInfo extends Labelled {
   readonly damage: Damage | null;
 }
 
-/** Are only those settings known that a trials CSV tells? */
-export function isKnownFromTrials({ imported, damage }: Pick<RunInfo, 'imported' | 'damage'>): boolean {
-  return imported !== null || (damage !== null && damage.settings !== 'whole');
+export function hasUnknownSettings({ unknownSettings = [] }: Pick<RunInfo, 'unknownSettings'>): boolean {
+  return unknownSettings.length > 0;
 }
 
 /** A run as a screen shows it: of a size that does not depend on how many trials it has. */

@@ -14,7 +14,7 @@ export function searchRuns(runs: readonly RunInfo[], query: string): RunInfo[] {
 function textsOf(run: RunInfo): string[] {
   const { runId, imported, experiment } = run;
   // A switch that is off is not there; of the others the value alone can be found, or its name before it.
-  const settings = describeSettings(experiment, 'full', imported !== null)
+  const settings = describeSettings(experiment, 'full', run.unknownSettings)
     .filter(({ value }) => value !== null && value !== 'off')
     .map(({ label, value }) => (value === 'on' ? label : `${label} ${value ?? ''}`));
   return [

@@ -1,0 +1,100 @@
+import { csvRows, type CsvValue } from '../../shared/basics/csv';
+import type { Experiment } from '../../shared/experiment/experiment';
+import { nonDefaults } from '../../shared/settings/describe';
+import type { ExperimentFile } from './runFiles';
+
+/** The columns at the end of trials.csv: the run's settings that are no part of a trial's record. */
+
+/** In the column `system`: the lab's own nodes. */
+const OWN_SYSTEM = 'raft-lab';
+/** In the column `conditions`: neither conditions nor environment differ from their defaults. */
+export const DEFAULT_CONDITIONS_LABEL = 'default';
+/** Every row repeats the label, so it is shortened to this. */
+const MAX_LABEL_LENGTH = 60;
+
+export interface SettingColumn {
+  readonly name: string;
+  /** In an experiment file. */
+  readonly path: string;
+  /** Null where the setting does not apply. */
+  readonly of: (experiment: Experiment) => CsvValue;
+}
+
+/** Columns that hold one setting each. */
+export const VALUE_COLUMNS: readonly SettingColumn[] = [
+  { name: 'system', path: 'system', of: ({ system }) => system ?? OWN_SYSTEM },
+  { name: 'durability', path: 'cluster.durability', of: ({ cluster }) => cluster.durability },
+  {
+    name: 'client_load_per_second',
+    path: 'cluster.clientLoadPerSecond',
+    of: ({ cluster }) => cluster.clientLoadPerSecond,
+  },
+  { name: 'arrivals', path: 'cluster.arrivals', of: ({ cluster }) => cluster.arrivals ?? 'even' },
+  { name: 'clients', path: 'cluster.clients', of: ({ cluster }) => cluster.clients ?? 0 },
+  { name: 'value_bytes', path: 'cluster.valueBytes', of: ({ cluster }) => cluster.valueBytes ?? 0 },
+  { name: 'reads', path: 'cluster.reads', of: ({ cluster }) => cluster.reads ?? 0 },
+  { name: 'lease_reads', path: 'cluster.leaseReads', of: ({ cluster }) => cluster.leaseReads ?? false },
+  { name: 'key_skew', path: 'cluster.keySkew', of: ({ cluster }) => cluster.keySkew ?? 0 },
+  { name: 'outage_ms', path: 'outageMs', of: ({ outageMs }) => outageMs },
+  { name: 'trial_cap_ms', path: 'trialCapMs', of: ({ trialCapMs }) => trialCapMs },
+];
+
+/** Columns that trials.csv and cells.csv fill in every row. */
+export const REPEATED_COLUMNS: readonly SettingColumn[] = [
+  ...VALUE_COLUMNS,
+  { name: 'conditions', path: 'conditions', of: conditionsLabel },
+];
+
+export const SETTING_COLUMN_NAMES = [
+  ...REPEATED_COLUMNS.map(({ name }) => name),
+  'system_version',
+  'experiment',
+];
+
+/** The settings that the column `conditions` summarises, by path. */
+export const SUMMARISED_SETTINGS = ['conditions', 'environment'];
+
+/** The settings that a trials CSV without these columns lacks, by path. */
+export const SETTINGS_NOT_IN_RECORDS = [...VALUE_COLUMNS.map(({ path }) => path), ...SUMMARISED_SETTINGS];
+
+/** Without commas: rows without quotes are read several times faster. */
+function conditionsLabel(experiment: Experiment): string {
+  const label = nonDefaults(experiment).join(', ').replaceAll(', ', ' / ');
+  if (label === '') return DEFAULT_CONDITIONS_LABEL;
+  return label.length > MAX_LABEL_LENGTH ? `${label.slice(0, MAX_LABEL_LENGTH - 1)}…` : label;
+}
+
+/** What follows a trial's own fields, from the comma to the line break. */
+export interface RowEndings {
+  /** Of the first row, which alone has the whole experiment: with measured delays that is tens of kilobytes. */
+  readonly first: string;
+  readonly later: string;
+}
+
+export const WITHOUT_SETTINGS: RowEndings = { first: '\r\n', later: '\r\n' };
+
+export type RunSettings = Pick<ExperimentFile, 'experiment' | 'versions' | 'unknownSettings'>;
+
+/** Unknown settings are empty fields. */
+export function rowEndings({ experiment, versions, unknownSettings = [] }: RunSettings): RowEndings {
+  const values = REPEATED_COLUMNS.map(({ path, of }) =>
+    unknownSettings.includes(path) ? null : of(experiment),
+  );
+  const ending = (json: string | null): string => `,${csvRows([[...values, versions.system ?? null, json]])}`;
+  return {
+    first: ending(unknownSettings.length === 0 ? asAsciiJson(experiment) : null),
+    later: ending(null),
+  };
+}
+
+/**
+ * ASCII survives every encoding that a spreadsheet saves in. The name is left out, as an import has its file's; so are
+ * the threads of a simulation, which writes the same bytes on any number of them.
+ */
+function asAsciiJson(experiment: Experiment): string {
+  const concurrency = experiment.engine === 'simulation' ? undefined : experiment.concurrency;
+  return JSON.stringify({ ...experiment, name: undefined, concurrency }).replaceAll(
+    /[^ -~]/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+}

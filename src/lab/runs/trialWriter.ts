@@ -1,0 +1,107 @@
+import { csvText } from '../../shared/basics/csv';
+import type { TrialRecord } from '../../shared/results/trialRecord';
+import { CsvBuffer } from './csvBuffer';
+import type { RowEndings } from './settingColumns';
+
+const TYPICAL_ROW_BYTES = 320;
+
+/** The fields that all trials of a run share, encoded. */
+interface SharedFields {
+  readonly runId: Buffer;
+  readonly cluster: Buffer;
+  readonly engineAndKind: Buffer;
+}
+
+/**
+ * Encodes the rows of one run's trials.csv, in the order of `TRIAL_COLUMNS`. Fields are read by name, which is several
+ * times faster than a loop over that table; a test compares the two.
+ */
+export class TrialWriter {
+  readonly #laterEnding: Buffer;
+  #ending: Buffer;
+  #shared: SharedFields | null = null;
+
+  constructor({ first, later }: RowEndings) {
+    this.#ending = Buffer.from(first);
+    this.#laterEnding = Buffer.from(later);
+  }
+
+  /** The next rows of the file. */
+  encode(trials: readonly TrialRecord[]): Buffer {
+    const csv = new CsvBuffer(trials.length * TYPICAL_ROW_BYTES);
+    for (const trial of trials) {
+      const shared = (this.#shared ??= sharedFieldsOf(trial));
+      csv.raw(shared.runId);
+      csv.numberField(trial.trial);
+      csv.numberField(trial.seed);
+      csv.numberField(trial.nodes);
+      csv.numberField(trial.alive);
+      csv.raw(shared.cluster);
+      writeElection(csv, trial);
+      csv.raw(shared.engineAndKind);
+      writeOptionalFields(csv, trial);
+      csv.raw(this.#ending);
+      this.#ending = this.#laterEnding;
+    }
+    return csv.content;
+  }
+}
+
+function sharedFieldsOf(trial: TrialRecord): SharedFields {
+  const csv = new CsvBuffer(TYPICAL_ROW_BYTES);
+  csv.timeField(trial.electionTimeoutMinMs);
+  csv.timeField(trial.electionTimeoutMaxMs);
+  csv.timeField(trial.heartbeatMs);
+  csv.textField(trial.latency);
+  csv.numberField(trial.loss);
+  csv.booleanField(trial.preVote);
+  csv.booleanField(trial.checkQuorum);
+  csv.wordField(trial.crashMode);
+  return {
+    runId: Buffer.from(csvText(trial.runId)),
+    cluster: csv.content,
+    engineAndKind: Buffer.from(`,${trial.engine},${trial.kind}`),
+  };
+}
+
+function writeElection(csv: CsvBuffer, trial: TrialRecord): void {
+  csv.timeField(trial.scheduledCrashMs);
+  csv.timeField(trial.crashMs);
+  csv.timeField(trial.detectedMs);
+  csv.timeField(trial.electedMs);
+  csv.timeField(trial.recoveredMs);
+  csv.timeField(trial.downtimeMs);
+  csv.numberField(trial.oldLeader);
+  csv.numberField(trial.newLeader);
+  csv.numberField(trial.oldTerm);
+  csv.numberField(trial.newTerm);
+  csv.numberField(trial.termsUsed);
+  csv.numberField(trial.splitTerms);
+  csv.numberField(trial.preemptedTerms);
+  csv.numberField(trial.refusedTerms);
+  csv.numberField(trial.noQuorumTerms);
+  csv.numberField(trial.lostTerms);
+  csv.timeField(trial.maxTimerLateMs);
+  csv.booleanField(trial.clean);
+  csv.wordField(trial.outcome);
+  csv.booleanField(trial.firstTermSplit);
+}
+
+function writeOptionalFields(csv: CsvBuffer, trial: TrialRecord): void {
+  csv.timeField(trial.observedMs);
+  csv.numberField(trial.spuriousElections);
+  csv.numberField(trial.spuriousLateHeartbeat);
+  csv.numberField(trial.spuriousLostDatagrams);
+  csv.numberField(trial.spuriousStall);
+  csv.numberField(trial.spuriousPaused);
+  csv.numberField(trial.spuriousAsymmetricLink);
+  csv.numberField(trial.termInflation);
+  csv.booleanField(trial.leaderDeposed);
+  csv.timeField(trial.clientDowntimeMs);
+  csv.numberField(trial.acknowledgedCommands);
+  csv.timeField(trial.commitP50Ms);
+  csv.timeField(trial.commitP99Ms);
+  csv.textField(trial.commitMsCounts);
+  csv.numberField(trial.startedOver);
+  csv.textField(trial.host);
+}

@@ -1,0 +1,223 @@
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import fc from 'fast-check';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { writeAbout } from '../../../src/lab/runs/about';
+import { quotedRows } from '../../../src/lab/runs/csvLines';
+import { exportRun } from '../../../src/lab/runs/exportRun';
+import { importRun } from '../../../src/lab/runs/importRun';
+import { runInfo } from '../../../src/lab/runs/library';
+import { RunRecorder } from '../../../src/lab/runs/recorder';
+import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
+import { CellFolder } from '../../../src/lab/sweep/cellFolder';
+import { experimentFileOf } from '../../../src/lab/runs/runFiles';
+import { experimentSetup } from '../../../src/lab/trial/trialContext';
+import { runLine } from '../../../src/main/cli/printed/library';
+import { csvRows } from '../../../src/shared/basics/csv';
+import { DEFAULT_SETTINGS, timingOf } from '../../../src/shared/cluster/settings';
+import { experimentSchema, type Experiment } from '../../../src/shared/experiment/experiment';
+import type { RunInfo } from '../../../src/shared/results/runs/run';
+import { SETTINGS } from '../../../src/shared/settings/settings';
+import { expandValues } from '../../../src/shared/sweep/values';
+import { usualSettings } from '../../../src/shared/systems/measured';
+import { trialWith } from '../trial/trials';
+
+let folder: string;
+beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'raft-lab-settings-'));
+});
+afterEach(() => rm(folder, { recursive: true }));
+
+const experimentWith = (given: object): Experiment =>
+  experimentSchema.parse({ name: 'x', trials: 3, ...given });
+const ETCD = experimentWith({ system: 'etcd', cluster: usualSettings('etcd') });
+const FAULTY = experimentWith({
+  cluster: { ...DEFAULT_SETTINGS, durability: 'os', clients: 8, leaseReads: true },
+  conditions: {
+    down: [3],
+    links: [{ from: 1, to: 2, cut: true }],
+    timeline: [{ atMs: 50, action: { type: 'heal' } }],
+  },
+});
+const SAMPLES = { kind: 'empirical', samplesMs: Array.from({ length: 2000 }, (_, i) => i / 7) };
+const LARGE = experimentWith({
+  cluster: {
+    ...DEFAULT_SETTINGS,
+    latency: SAMPLES,
+    places: { sites: ['Zürich', 'a;"b'], roundTrips: { Zürich: { 'a;"b': { kind: 'fixed', ms: 9 } } } },
+  },
+  environment: { persist: SAMPLES },
+  conditions: { slowDisks: [{ node: 2, delay: SAMPLES }] },
+});
+
+async function record(experiment: Experiment): Promise<string> {
+  const { cluster, system, seed, engine, kind, crash: crashMode } = experiment;
+  const recorder = await RunRecorder.create(folder, experiment, {
+    version: '1',
+    system: system && `${system} 3.4`,
+  });
+  const { latencyLabel: latency } = experimentSetup(experiment);
+  const shared = {
+    ...timingOf(cluster),
+    nodes: cluster.nodes,
+    loss: cluster.loss,
+    latency,
+    seed,
+    engine,
+    kind,
+    crashMode,
+  };
+  for (const trial of [0, 1, 2]) await recorder.append(trialWith({ ...shared, trial }), []);
+  await recorder.close();
+  return recorder.runId;
+}
+
+async function exported(runId: string): Promise<string> {
+  const file = await exportRun(folder, { runId, kind: 'trials' }, () => Promise.reject(new Error()));
+  return text(Readable.from(file.open()));
+}
+
+async function imported(csv: string): Promise<RunInfo> {
+  return runInfo(folder, await importRun(folder, { fileName: 'x.csv', text: csv }, { version: '1' }));
+}
+
+const csvOf = async (experiment: Experiment): Promise<string> => exported(await record(experiment));
+const firstColumns = (csv: string, count: number): string =>
+  csvRows(quotedRows(csv).map((row) => row.slice(0, count)));
+const withoutFirstRow = (csv: string): string => csvRows(quotedRows(csv).toSpliced(1, 1));
+
+/** Example values of any settings, as far as they go together. */
+const experiments = fc
+  .tuple(
+    fc.constantFrom(
+      ETCD,
+      FAULTY,
+      LARGE,
+      experimentWith({}),
+      experimentWith({ engine: 'simulation', trials: 500, precision: { halfWidth: 0.1 } }),
+    ),
+    fc.shuffledSubarray(Object.values(SETTINGS)),
+    fc.nat(),
+  )
+  .map(([base, settings, seed]) =>
+    settings.reduce(
+      (experiment, setting) => {
+        const values = expandValues(setting.example, setting.accepts);
+        return (
+          experimentSchema.safeParse(setting.apply(values[seed % values.length]!, experiment)).data ??
+          experiment
+        );
+      },
+      { ...base, seed },
+    ),
+  );
+
+describe('export and import', () => {
+  it('keep every setting, also the second time', async () => {
+    await fc.assert(
+      fc.asyncProperty(experiments, async (experiment) => {
+        const once = await imported(await csvOf(experiment));
+        const twice = await imported(await exported(once.runId));
+        expect(twice.experiment).toEqual(experiment);
+        expect(twice.unknownSettings).toEqual([]);
+      }),
+      { numRuns: 50 },
+    );
+  });
+
+  it('name system, durability and load in every row', async () => {
+    const { runId } = await imported(await csvOf(ETCD));
+    expect(
+      (await exported(runId)).match(/,etcd,fsync,50,even,0,0,0,false,0,,30000,default,etcd 3\.4,/g),
+    ).toHaveLength(3);
+  });
+
+  it('write large settings once', async () => {
+    const [, , second = ''] = (await csvOf(LARGE)).split('\n');
+    expect(second.length).toBeLessThan(400);
+  });
+
+  it.each([
+    [
+      'sorted',
+      (csv: string) => csvRows([...quotedRows(csv).slice(0, 1), ...quotedRows(csv).slice(1).reverse()]),
+    ],
+    ['saved by a spreadsheet', (csv: string) => csv.replaceAll(/,false(?=,)/g, ',FALSE')],
+  ])('keep large settings of a file that was %s', async (_how, edit) => {
+    expect((await imported(edit(await csvOf(LARGE)))).experiment).toEqual(LARGE);
+  });
+
+  it('keep the settings of a file that R’s write.table saved', async () => {
+    const rows = quotedRows(await csvOf(FAULTY)).map((row) =>
+      row.map((field) => JSON.stringify(field)).join(' '),
+    );
+    expect((await imported(rows.join('\n'))).experiment).toEqual(FAULTY);
+  });
+
+  it('need no first row where the conditions are the defaults', async () => {
+    const { experiment, unknownSettings } = await imported(withoutFirstRow(await csvOf(ETCD)));
+    expect([experiment, unknownSettings]).toEqual([ETCD, []]);
+  });
+
+  it('say that other conditions are unknown without the first row', async () => {
+    const { experiment, unknownSettings } = await imported(withoutFirstRow(await csvOf(FAULTY)));
+    expect([experiment.cluster, unknownSettings]).toEqual([FAULTY.cluster, ['conditions', 'environment']]);
+  });
+
+  it('do not turn unknown settings into defaults', async () => {
+    const once = await imported(firstColumns(await csvOf(ETCD), 51));
+    expect(runLine(once)).toContain('does not have them: system, durability, client load');
+    const csv = await exported(once.runId);
+    expect(csv).not.toMatch(/raft-lab|fsync|default/);
+    expect((await imported(csv)).unknownSettings).toEqual(once.unknownSettings);
+  });
+
+  it.each([
+    [/,etcd,/g, ',nats,', 'it has "etcd" where column system has "nats"'],
+    [/,1900,100,/g, ',1900,50,', 'it has 100 where column heartbeat_ms has 50'],
+    [/,etcd,/, ',nats,', 'Line 3, column system: it differs from line 2'],
+    [/""cluster.*/, '"', 'Line 2, column experiment: this is not valid JSON'],
+  ])('refuse a file with %s changed to %s', async (pattern, replacement, message) => {
+    await expect(imported((await csvOf(ETCD)).replace(pattern, replacement))).rejects.toThrow(message);
+  });
+});
+
+it('a run that lost experiment.json has its settings from trials.csv', async () => {
+  const runId = await record(FAULTY);
+  await rm(join(folder, runId, 'experiment.json'));
+  expect((await runInfo(folder, runId)).experiment).toEqual(FAULTY);
+});
+
+it('an import of an earlier version has an unknown system', async () => {
+  const runId = await record(experimentWith({}));
+  await writeAbout(join(folder, runId), { imported: { fileName: 'x', runId } });
+  expect((await runInfo(folder, runId)).unknownSettings).toContain('system');
+});
+
+describe.each([50, 51])('a stored trials.csv of an earlier version, with %i columns,', (columns) => {
+  it('is exported with its settings, and stays as it is', async () => {
+    const runId = await record(ETCD);
+    const path = join(folder, runId, 'trials.csv');
+    const current = await readFile(path, 'utf8');
+    await writeFile(path, firstColumns(current, columns));
+    expect(await exported(runId)).toBe(current);
+    expect(await readFile(path, 'utf8')).toBe(firstColumns(current, columns));
+  });
+
+  it.each([0, 2])('is resumed after %i trials and half a row', async (done) => {
+    const experiment = experimentWith({ engine: 'simulation', trials: 4 });
+    const file = experimentFileOf('cell-0000', new Date(), experiment, '1');
+    const trials = [...simulateTrials({ experiment })];
+    await new CellFolder(folder, file).append(trials);
+    const path = join(folder, file.runId, 'trials.csv');
+    const whole = await readFile(path, 'utf8');
+    await writeFile(path, firstColumns(csvRows(quotedRows(whole).slice(0, done + 2)), columns).slice(0, -20));
+    const resumed = new CellFolder(folder, file);
+    expect(await resumed.recover()).toHaveLength(done);
+    await resumed.append(trials.slice(done));
+    expect(await readFile(path, 'utf8')).toBe(whole);
+  });
+});
