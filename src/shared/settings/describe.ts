@@ -1,4 +1,4 @@
-import { nodeLetter, serverIds } from '../basics/ids';
+import { nodeLetter, serverIds, type NodeId } from '../basics/ids';
 import { conditionsInWords } from '../cluster/linkConditions';
 import { plural } from '../basics/format';
 import { delayInWords } from '../delays/delayWords';
@@ -154,22 +154,44 @@ export function nonDefaultConditions(conditions: Partial<Conditions>, nodes: num
 /** More links than this with the same conditions are counted, not named. */
 const MOST_NAMED_LINKS = 3;
 
-/** `A isolated`, `B→C cut`, `8 links loss 10%`. */
+/** `A isolated`, `partition AB / CDE`, `B→C cut`, `8 links loss 10%`. */
 function linksInWords(links: Conditions['links'], nodes: number): string[] {
   const isolated = serverIds(nodes).filter(
     (node) =>
       nodes > 1 && links.filter((l) => l.cut && [l.from, l.to].includes(node)).length === 2 * (nodes - 1),
   );
+  const sides = sidesOf(
+    links,
+    serverIds(nodes).filter((node) => !isolated.includes(node)),
+  );
   const alike = new Map<string, string[]>();
   for (const { from, to, cut, ...own } of links) {
-    if (isolated.includes(from) || isolated.includes(to)) continue;
+    if (!sides.some((side) => side.includes(from) && side.includes(to))) continue;
     const words = [cut ? 'cut' : '', conditionsInWords(own)].filter((part) => part !== '').join(', ');
     alike.set(words, [...(alike.get(words) ?? []), `${nodeLetter(from)}→${nodeLetter(to)}`]);
   }
   return [
     ...isolated.map((node) => `${nodeLetter(node)} isolated`),
+    ...(sides.length > 1
+      ? [`partition ${sides.map((side) => side.map(nodeLetter).join('')).join(' / ')}`]
+      : []),
     ...[...alike].map(([words, which]) =>
       `${which.length > MOST_NAMED_LINKS ? plural(which.length, 'link') : which.join(', ')} ${words}`.trim(),
     ),
   ];
+}
+
+/** The groups between which every link is cut both ways. */
+function sidesOf(links: Conditions['links'], nodes: readonly NodeId[]): NodeId[][] {
+  const cuts = new Set(links.filter(({ cut }) => cut).map(({ from, to }) => `${from}>${to}`));
+  const sides: NodeId[][] = [];
+  for (const first of nodes) {
+    if (sides.some((side) => side.includes(first))) continue;
+    const side = new Set([first]);
+    for (const a of side) {
+      for (const b of nodes) if (!cuts.has(`${a}>${b}`) || !cuts.has(`${b}>${a}`)) side.add(b);
+    }
+    sides.push(nodes.filter((node) => side.has(node)));
+  }
+  return sides;
 }

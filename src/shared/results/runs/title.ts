@@ -1,28 +1,49 @@
 import { delayInWords } from '../../delays/delayWords';
 import { placesInWords } from '../../delays/placesText';
-import type { Experiment } from '../../experiment/experiment';
+import { DEFAULT_OUTAGE_MS, experimentSchema, type Experiment } from '../../experiment/experiment';
 import { KIND_WORDS } from '../../experiment/experimentKinds';
-import { plural } from '../../basics/format';
+import { percentTick, plural } from '../../basics/format';
 import { SYSTEMS } from '../../systems';
+import { usualSettings } from '../../systems/measured';
+import { nonDefaults } from '../../settings/describe';
+import { isNone } from '../../delays/distribution';
+import { loadInFull } from '../../cluster/load';
+import { usualHeartbeatMs } from '../../cluster/settings';
 
-/** A run's title: its name, or else its kind and settings. */
-export function titleOfRun({
-  name,
-  kind,
-  cluster,
-  system,
-}: Pick<Experiment, 'name' | 'kind' | 'cluster' | 'system'>): string {
+const DEFAULTS = experimentSchema.parse({});
+
+/** A run's title: its name, or else its kind, its system, and the settings and conditions that are not the defaults. */
+export function titleOfRun(
+  run: Pick<Experiment, 'name' | 'kind' | 'cluster' | 'system'> & Partial<Experiment>,
+): string {
+  const experiment = { ...DEFAULTS, ...run };
+  const { name, kind, system, cluster, crash, outageMs } = experiment;
   if (name !== kind) return name;
-  const { nodes, electionTimeoutMinMs, electionTimeoutMaxMs, latency, places, preVote, checkQuorum } =
-    cluster;
   return [
     KIND_WORDS[kind].title,
     ...(system === undefined ? [] : [SYSTEMS[system].name]),
-    plural(nodes, 'node'),
-    `${electionTimeoutMinMs}–${electionTimeoutMaxMs} ms`,
-    ...(latency.kind === 'fixed' && latency.ms === 0 ? [] : [`delay ${delayInWords(latency)}`]),
+    plural(cluster.nodes, 'node'),
+    `${cluster.electionTimeoutMinMs}–${cluster.electionTimeoutMaxMs} ms`,
+    ...nonDefaults(experiment),
+    ...clusterDetails(experiment),
+    ...(crash === 'pause' ? ['leader paused'] : []),
+    ...(outageMs === null || outageMs === DEFAULT_OUTAGE_MS ? [] : [`outage ${outageMs} ms`]),
+  ].join(', ');
+}
+
+function clusterDetails({ system, cluster }: Experiment): string[] {
+  const { electionTimeoutMinMs, heartbeatMs, latency, places, loss, preVote, checkQuorum, durability } =
+    cluster;
+  const usual = system === undefined ? DEFAULTS.cluster : usualSettings(system);
+  const usualHeartbeat = system === undefined ? usualHeartbeatMs(electionTimeoutMinMs) : usual.heartbeatMs;
+  return [
+    ...(heartbeatMs === usualHeartbeat ? [] : [`heartbeat ${Number(heartbeatMs.toFixed(2))} ms`]),
+    ...(isNone(latency) ? [] : [`delay ${delayInWords(latency)}`]),
     ...(places ? [placesInWords(places)] : []),
+    ...(loss > 0 ? [`loss ${percentTick(loss)}`] : []),
     ...(preVote ? ['PreVote'] : []),
     ...(checkQuorum ? ['CheckQuorum'] : []),
-  ].join(', ');
+    ...(loadInFull(cluster) === loadInFull(usual) ? [] : [`load ${loadInFull(cluster)}`]),
+    ...(durability === usual.durability ? [] : [`durability ${durability}`]),
+  ];
 }
