@@ -228,7 +228,7 @@ describe('a measurement', () => {
     open();
     await pass(50);
     const refused = lab.api.measure({ ...REQUEST, kind: 'steady', outageMs: 100 });
-    await expect(refused).rejects.toThrow(/^This cannot be measured: outageMs: steady has no outage/);
+    await expect(refused).rejects.toThrow(/^This cannot be measured\. Outage: steady has no outage/);
     await lab.api.measure({ ...REQUEST, kind: 'steady', observeMs: 5000 });
     expect(backend.task!.experiment).toMatchObject({ kind: 'steady', name: 'steady', observeMs: 5000 });
   });
@@ -271,7 +271,7 @@ describe('a measurement', () => {
     });
   });
 
-  it('is refused where too few nodes run to elect another leader, or one was removed between others, before there is a run', async () => {
+  it('is refused where too few nodes run to elect another leader, before there is a run', async () => {
     open();
     await pass(50);
     const alike = { ownRange: null, ownPersist: null };
@@ -280,10 +280,6 @@ describe('a measurement', () => {
     );
     await expect(lab.api.measure(REQUEST)).rejects.toThrow('Crashing the leader needs 4 running nodes of 5');
     expect(backend.task).toBeNull();
-    backend.clusters[0]!.nodes = [1, 2, 4].map(
-      (id) => ({ ...alike, id, process: 'running' }) as NodeSnapshot,
-    );
-    await expect(lab.api.measure(REQUEST)).rejects.toThrow('C was removed');
   });
 
   it('is told whole to a window that comes later', async () => {

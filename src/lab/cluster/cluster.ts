@@ -20,7 +20,7 @@ import { sleepUntil } from '../basics/wait';
 import { NodeConfigs } from './nodeConfigs';
 import { Disks } from './disks';
 import { DiskLogs } from './diskLogs';
-import { isCut } from './linkFaults';
+import { isCut, withNewcomer } from './linkFaults';
 import { LogReader } from './logReader';
 import { delaySamplesOf } from './machineDelayLog';
 import { Members } from './members';
@@ -196,6 +196,7 @@ export class Cluster {
   snapshot(): ClusterSnapshot {
     return {
       settings: this.settings,
+      ...(this.tuning.placesById !== this.settings.places && { placesById: this.tuning.placesById }),
       system: this.system,
       slowdown: this.tuning.slowdown,
       nodes: this.members.present.map((node) =>
@@ -318,7 +319,7 @@ export class Cluster {
   async startNewcomer(node: NodeHandle): Promise<void> {
     await node.listen(() => this.#nodeConfigs.config(node));
     for (const id of this.servers) this.members.send(id, { type: 'peers', ports: this.members.ports });
-    this.network.refresh();
+    this.network.change(withNewcomer(this.network.faults, node.id, this.membership.voters));
     this.joinNode(node.id);
   }
 
@@ -359,7 +360,7 @@ export class Cluster {
     if (told === undefined) return;
     for (const event of this.membership.take(told))
       this.events.report({ kind: 'info', marker: null, ...event });
-    this.tuning.resized(this.membership.voters.length);
+    this.tuning.setVoters(this.membership.voters);
   }
 
   #died(node: NodeHandle, why: string): void {

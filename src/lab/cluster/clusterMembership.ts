@@ -18,6 +18,7 @@ export class ClusterMembership {
     this.#voters = voters;
   }
 
+  /** Ascending. */
   get voters(): readonly NodeId[] {
     return this.#voters;
   }
@@ -31,7 +32,7 @@ export class ClusterMembership {
     if (!committed) return [];
     const before = [...this.#voters, ...this.#learners];
     const [hadVote, had] = [new Set(this.#voters), new Set(before)];
-    this.#voters = voters;
+    this.#voters = voters.toSorted((a, b) => a - b);
     this.#learners = learners;
     const size = `${voters.length} ${voters.length === 1 ? 'node votes' : 'nodes vote'}, ${majorityOf(voters.length)} are a majority`;
     const event = (node: NodeId, what: string): MembershipEvent => ({

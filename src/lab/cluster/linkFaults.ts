@@ -110,6 +110,15 @@ export function partition(
   return { ...faults, cut, isolated, sides };
 }
 
+/** A node that the partition does not know joins the side with the most voters, the only one that can admit it. */
+export function withNewcomer(faults: LinkFaults, node: NodeId, voters: readonly NodeId[]): LinkFaults {
+  const { sides } = faults;
+  if (sides === null || sides.has(node)) return faults;
+  const sizeOf = (side: number): number => voters.filter((voter) => sides.get(voter) === side).length;
+  const [largest = 0] = [...sides.values()].sort((a, b) => sizeOf(b) - sizeOf(a));
+  return { ...faults, sides: new Map(sides).set(node, largest) };
+}
+
 /** Sets one link's own conditions; null: the cluster's setting. */
 export function conditionLink(
   faults: LinkFaults,

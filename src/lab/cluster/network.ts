@@ -1,4 +1,4 @@
-import type { LinkSnapshot } from '../../shared/cluster/clusterSnapshot';
+import { settingsById, type LinkSnapshot } from '../../shared/cluster/clusterSnapshot';
 import type { LinkRule, ToNode } from '../../shared/cluster/control/toNode';
 import type { Distribution } from '../../shared/delays/distribution';
 import { linkDelays } from '../../shared/delays/places';
@@ -15,14 +15,14 @@ export const LEAD_MS = 8;
 /** The links of a cluster, and the rules that its nodes follow for them. */
 export class Network {
   readonly #servers: () => readonly NodeId[];
-  readonly #tuning: Pick<Tuning, 'settings' | 'slowdown'>;
+  readonly #tuning: Pick<Tuning, 'settings' | 'placesById' | 'slowdown'>;
   readonly #send: (node: NodeId, message: ToNode) => void;
   #faults = NO_FAULTS;
   #lossBursts: LossBursts | null = null;
 
   constructor(
     servers: () => readonly NodeId[],
-    tuning: Pick<Tuning, 'settings' | 'slowdown'>,
+    tuning: Pick<Tuning, 'settings' | 'placesById' | 'slowdown'>,
     send: (node: NodeId, message: ToNode) => void,
   ) {
     this.#servers = servers;
@@ -42,7 +42,7 @@ export class Network {
 
   /** The rules for a node's outgoing links. */
   rules(node: NodeId): LinkRule[] {
-    const all = { ...this.#tuning.settings, lossBursts: this.#lossBursts };
+    const all = { ...settingsById(this.#tuning), lossBursts: this.#lossBursts };
     return rulesOf(this.#faults, node, this.#servers(), all).map((rule) => ({
       ...rule,
       delay: this.#slowed(rule.delay),

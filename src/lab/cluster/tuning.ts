@@ -1,8 +1,10 @@
+import { isDeepStrictEqual } from 'node:util';
+import { placesAmong, placesAssignedTo } from '../../shared/delays/places';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { placesInWords } from '../../shared/delays/placesText';
 import { LabError } from '../../shared/basics/errors';
 import { duration, percentTick } from '../../shared/basics/format';
-import { nodeLetter, type NodeId } from '../../shared/basics/ids';
+import { nodeLetter, serverIds, type NodeId } from '../../shared/basics/ids';
 import {
   clusterSettingsSchema,
   nodeTiming,
@@ -26,6 +28,8 @@ export interface Change {
 /** The settings of a running cluster, and the timeout ranges of single nodes. */
 export class Tuning {
   #settings: ClusterSettings;
+  #voters: readonly NodeId[];
+  #placesById: ClusterSettings['places'];
   readonly #ownRanges = new Map<NodeId, TimeoutRange>();
   #candidateRange: TimeoutRange | null = null;
   #slowMotion: SlowMotion | null = null;
@@ -35,6 +39,8 @@ export class Tuning {
   /** @param system whose members follow the settings; absent: the lab's own nodes */
   constructor(settings: ClusterSettings, system?: MeasuredSystem) {
     this.#settings = settings;
+    this.#voters = serverIds(settings.nodes);
+    this.#placesById = settings.places;
     this.#system = system;
   }
 
@@ -42,9 +48,25 @@ export class Tuning {
     return this.#settings;
   }
 
-  /** So many servers have a vote now. */
-  resized(nodes: number): void {
-    if (nodes !== this.#settings.nodes) this.#settings = { ...this.#settings, nodes };
+  /** The sites by node id. Nodes keep theirs when others come and go; `settings` has only the voters'. */
+  get placesById(): ClusterSettings['places'] {
+    return this.#placesById;
+  }
+
+  /** @param voters ascending */
+  setVoters(voters: readonly NodeId[]): void {
+    if (isDeepStrictEqual(voters, this.#voters)) return;
+    this.#voters = voters;
+    this.#settings = this.#forVoters(this.#settings);
+  }
+
+  #forVoters(settings: ClusterSettings): ClusterSettings {
+    const places = this.#placesById;
+    return {
+      ...settings,
+      nodes: this.#voters.length,
+      ...(places && { places: placesAmong(places, this.#voters) }),
+    };
   }
 
   ownRange(id: NodeId): TimeoutRange | null {
@@ -111,18 +133,18 @@ export class Tuning {
    */
   change(retune: Retune): Change | null {
     const before = this.#settings;
-    const wanted = { ...before, ...retune };
-    // Nodes that are removed may leave a site empty. It keeps its place, as the others' sites go by their letters.
-    const nodes = Math.max(wanted.nodes, before.places?.sites.length ?? 0);
-    const parsed = clusterSettingsSchema.safeParse({ ...wanted, nodes });
+    const parsed = clusterSettingsSchema.safeParse({ ...before, ...retune });
     if (!parsed.success) {
       throw new LabError(
         'bad-argument',
         `Not possible: ${parsed.error.issues[0]?.message ?? 'wrong settings'}.`,
       );
     }
-    const settings = { ...parsed.data, nodes: wanted.nodes };
-    this.#settings = this.#system === undefined ? settings : requireSystemHas(this.#system, settings);
+    const settings = this.#system === undefined ? parsed.data : requireSystemHas(this.#system, parsed.data);
+    if (!isDeepStrictEqual(settings.places, before.places)) {
+      this.#placesById = settings.places && placesAssignedTo(settings.places, this.#voters);
+    }
+    this.#settings = this.#forVoters(settings);
     return changesInWords(before, this.#settings);
   }
 

@@ -7,7 +7,7 @@ import type { Distribution } from '../../shared/delays/distribution';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { allEnded } from '../basics/wait';
 import type { Cluster } from '../cluster/cluster';
-import { isCut, linkSnapshots, withLinks, type LinkFaults } from '../cluster/linkFaults';
+import { isCut, isolateNode, linkSnapshots, withLinks, type LinkFaults } from '../cluster/linkFaults';
 import { putBackLinks } from '../faults/linkActions';
 import { crash, restart } from '../faults/processActions';
 import {
@@ -32,6 +32,8 @@ interface Adjustments {
 export class ClusterConditions {
   /** The nodes that take part: they run, are not to be down, and are connected to a majority. */
   readonly participants: readonly NodeId[];
+  /** Nodes without a vote when the run begins. They are isolated until it ends, so that none gets one meanwhile. */
+  readonly learners: readonly NodeId[];
   readonly #cluster: Cluster;
   readonly #experiment: Experiment;
   readonly #linksBefore: LinkFaults;
@@ -56,9 +58,12 @@ export class ClusterConditions {
       ownPersists: servers.map((id) => [id, disks.ownDelay(id)]),
       lossBursts: network.lossBursts,
     };
-    const wanted = withLinks(network.faults, links);
+    const { voters } = cluster.membership;
+    this.learners = servers.filter((id) => !voters.includes(id));
+    const withoutLearners = this.learners.reduce(isolateNode, network.faults);
+    const wanted = withLinks(withoutLearners, links);
     // Links that are right already keep their kind of fault, so that an isolation can still be undone as one.
-    this.#links = areEqual(wanted, network.faults, servers) ? network.faults : wanted;
+    this.#links = areEqual(wanted, withoutLearners, servers) ? withoutLearners : wanted;
     this.participants = liveServers(
       {
         ...faultState,
@@ -66,7 +71,7 @@ export class ClusterConditions {
         up: new Set([...faultState.up].filter((id) => !down.includes(id))),
         isCut: (from, to) => isCut(wanted, from, to),
       },
-      servers,
+      voters,
     );
   }
 

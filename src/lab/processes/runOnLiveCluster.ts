@@ -9,6 +9,7 @@ import { RunDelays } from './runDelays';
 import { SafetyOfRun } from './runSafety';
 import { TrialTracing } from './trialTracing';
 import { TrialRunner } from './trialRunner';
+import { RunNumbering } from './runNumbering';
 
 export interface RunOnLiveClusterOptions {
   readonly recorder: Recorder;
@@ -33,7 +34,8 @@ export async function runOnLiveCluster(
   { recorder, signal, onProgress, traces, setAlarm = new AlarmClock().set }: RunOnLiveClusterOptions,
 ): Promise<RunSummary> {
   const log = new RunLog(experiment, recorder, onProgress);
-  const tracing = traces === undefined ? null : new TrialTracing(cluster, traces, log.originMs);
+  const numbering = new RunNumbering(cluster.membership.voters);
+  const tracing = traces === undefined ? null : new TrialTracing(cluster, traces, log.originMs, numbering);
   const delays = new RunDelays();
   const safety = new SafetyOfRun();
   safety.add(cluster);
@@ -43,7 +45,7 @@ export async function runOnLiveCluster(
   try {
     runner = new TrialRunner({
       cluster,
-      experiment,
+      experiment: numbering.liveExperiment(experiment),
       runId: log.runId,
       originMs: log.originMs,
       setAlarm,
@@ -51,9 +53,10 @@ export async function runOnLiveCluster(
     log.begin();
     for (let trial = 0; trial < experiment.trials && !log.isEnough; trial += 1) {
       const finished = await runner.run(trial, signal);
+      numbering.requireKnown(cluster.membership.voters, experiment);
       clusterDelays.trialEnded(finished.trial.clean);
       tracing?.add(finished.trial);
-      await log.add([finished]);
+      await log.add([numbering.trial(finished)]);
     }
     await tracing?.end();
     await runner.restore();

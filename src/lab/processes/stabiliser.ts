@@ -64,15 +64,28 @@ export class Stabiliser {
     if (leader !== null) this.#cluster.members.send(leader, { type: 'heartbeat' });
   }
 
+  /** Gives nodes that `restore` has added again the time to get their votes back. */
+  async untilAllVote(): Promise<void> {
+    const { membership } = this.#cluster;
+    await untilFound(
+      this.#cluster,
+      () => this.#nodes.every((id) => membership.voters.includes(id)) || null,
+      monotonicMs() + this.#patienceMs,
+      new AbortController().signal,
+    );
+  }
+
+  get #patienceMs(): number {
+    return PATIENCE_MS + PATIENCE_TIMEOUTS * this.#cluster.settings.electionTimeoutMaxMs;
+  }
+
   async #wait(signal: AbortSignal): Promise<Leadership | null> {
     const check = new StabilityCheck(this.#cluster, this.#nodes);
-    const { electionTimeoutMaxMs } = this.#cluster.settings;
-    const patienceMs = PATIENCE_MS + PATIENCE_TIMEOUTS * electionTimeoutMaxMs;
     for (let round = 0; round < ROUNDS; round += 1) {
       const leadership = await untilFound(
         this.#cluster,
         () => this.#unlessHandedOver(check.leadership(monotonicMs())),
-        monotonicMs() + patienceMs,
+        monotonicMs() + this.#patienceMs,
         signal,
       );
       if (leadership !== null) return leadership;

@@ -27,6 +27,8 @@ export interface TrialAttemptOptions {
   readonly cluster: Cluster;
   /** The nodes that take part. */
   readonly nodes: readonly NodeId[];
+  /** The nodes that are left out of the run. */
+  readonly learners: readonly NodeId[];
   readonly leadership: Leadership;
   readonly context: Omit<TrialContext, 'connected'>;
   readonly setAlarm: SetAlarm;
@@ -81,12 +83,17 @@ export class TrialAttempt {
     if (lastAcknowledged !== null) this.acknowledged.push(lastAcknowledged);
     this.#cleanups = [
       cluster.events.onFact((stamped) => {
-        if (stamped.atMs < this.#fromMs) return;
+        if (stamped.atMs < this.#fromMs || options.learners.includes(stamped.node)) return;
         this.facts.push(stamped);
         this.observer.observe(stamped);
       }),
       cluster.events.onAcknowledged((acknowledged) => this.acknowledged.push(acknowledged)),
     ];
+  }
+
+  /** The nodes of which a majority is needed. */
+  get servers(): readonly NodeId[] {
+    return this.cluster.servers.filter((id) => !this.#options.learners.includes(id));
   }
 
   /** Call when the attempt is over, however it ended. */
@@ -182,7 +189,7 @@ export class TrialAttempt {
   /** Call when the disturbance has happened. The fault schedule counts from here. */
   disturbed(disturbance: Omit<Disturbance, 'live'>): void {
     this.faultsChanged(disturbance.happenedMs);
-    const live = liveServers(this.faultHistory.latest, this.cluster.servers);
+    const live = liveServers(this.faultHistory.latest, this.servers);
     this.observer.disturbed({ ...disturbance, live });
     this.#faultScheduler.start(this.experiment.conditions.timeline, disturbance);
   }
@@ -213,7 +220,7 @@ export class TrialAttempt {
     const now = { fromMs, ...state, up };
     for (const node of before.up) if (!now.up.has(node)) this.observer.crashed(node, fromMs);
     this.faultHistory.add(now);
-    this.observer.setLive(liveServers(now, this.cluster.servers));
+    this.observer.setLive(liveServers(now, this.servers));
   }
 
   /** Has a client been served since then? True where there are no clients. */
@@ -258,10 +265,10 @@ export class TrialAttempt {
     return clientDowntimeMs(this.acknowledged, disturbance.scheduledMs, recovery?.sinceMs ?? null);
   }
 
-  /** Does a fact show that an election began before then? */
+  /** Does a fact show that an election began before then? Nodes that are cut off stand all the time, unheard. */
   #electionBegan(beforeMs: number): boolean {
     return this.facts.some(({ fact, node, atMs }) => {
-      if (atMs >= beforeMs || node === this.#mayElect) return false;
+      if (atMs >= beforeMs || node === this.#mayElect || !this.nodes.includes(node)) return false;
       if (fact.type === 'timerFired') return fact.timer === 'election';
       return fact.type === 'roleChanged' || fact.type === 'termAdvanced';
     });

@@ -56,7 +56,7 @@ export class TrialRunner {
     this.#options = options;
     this.#conditions = new ClusterConditions(cluster, experiment);
     const { participants } = this.#conditions;
-    requireEnoughNodes(experiment.kind, cluster.servers.length, participants.length);
+    requireEnoughNodes(experiment.kind, cluster.membership.voters.length, participants.length);
     requireBearableLoad(experiment);
     this.#setup = experimentSetup(experiment);
     this.#stabiliser = new Stabiliser(cluster, participants, experiment.conditions.leader);
@@ -100,6 +100,7 @@ export class TrialRunner {
     await this.#conditions.resetDisks();
     await this.#stabiliser.restore();
     await this.#conditions.restore();
+    await this.#stabiliser.untilAllVote();
   }
 
   async #attempt(trial: number, startedOver: number, signal: AbortSignal): Promise<FinishedTrial> {
@@ -111,6 +112,7 @@ export class TrialRunner {
     const attempt = new TrialAttempt({
       cluster,
       nodes: this.#conditions.participants,
+      learners: this.#conditions.learners,
       leadership: await this.#stabiliser.stabilise(signal),
       context: { runId, trial, startedOver, setup: this.#setup, originMs },
       setAlarm,

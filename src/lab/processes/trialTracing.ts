@@ -4,6 +4,7 @@ import type { Cluster } from '../cluster/cluster';
 import type { TraceRequest } from '../cluster/traceRequests';
 import type { TraceRecorder } from '../runs/traces';
 import { TraceCollector } from '../trial/traceCollector';
+import type { RunNumbering } from './runNumbering';
 
 /**
  * Records the trace of each trial of a run while there is room. Where a window is open, it decides how many messages
@@ -13,10 +14,20 @@ export class TrialTracing {
   readonly #recorder: TraceRecorder;
   readonly #originMs: number;
   readonly #traceRequest: TraceRequest;
+  readonly #numbering: RunNumbering | null;
   #collector: TraceCollector | null;
 
-  /** @param originMs the run's start, monotonic ms */
-  constructor(cluster: Cluster, recorder: TraceRecorder, originMs: number) {
+  /**
+   * @param originMs the run's start, monotonic ms
+   * @param numbering null for a cluster that was started for the run
+   */
+  constructor(
+    cluster: Cluster,
+    recorder: TraceRecorder,
+    originMs: number,
+    numbering: RunNumbering | null = null,
+  ) {
+    this.#numbering = numbering;
     this.#recorder = recorder;
     this.#originMs = originMs;
     this.#collector = new TraceCollector(cluster);
@@ -43,6 +54,6 @@ export class TrialTracing {
 
   #append(trace: TrialTrace | null): void {
     // `close` throws when a trace could not be written.
-    if (trace !== null) this.#recorder.append(trace).catch(() => undefined);
+    if (trace !== null) this.#recorder.append(this.#numbering?.trace(trace) ?? trace).catch(() => undefined);
   }
 }

@@ -68,9 +68,10 @@ export class TraceCollector {
     if (this.#pending === null) return null;
     const { record, originMs, traceEvery } = this.#pending;
     this.#pending = null;
-    const lastMs = this.#facts.reduce((last, { atMs }) => Math.max(last, atMs), -Infinity) - originMs;
+    const lastMs = this.#facts.reduce((last, { atMs }) => Math.max(last, atMs - originMs), record.crashMs);
     const fromMs = record.scheduledCrashMs - HEARTBEATS_BEFORE * record.heartbeatMs;
-    const toMs = (record.recoveredMs ?? lastMs) + AFTER_MS;
+    const observedUntilMs = record.observedMs === null ? null : record.crashMs + record.observedMs;
+    const toMs = (record.recoveredMs ?? observedUntilMs ?? lastMs) + AFTER_MS;
     const isShown = ({ atMs }: { readonly atMs: number }): boolean =>
       atMs - originMs >= fromMs && atMs - originMs <= toMs;
     const trace: TrialTrace = {

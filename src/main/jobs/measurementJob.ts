@@ -1,20 +1,30 @@
 import { once } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { requireLeader } from '../../lab/trial/requireQuorum';
 import { LabError } from '../../shared/basics/errors';
-import { issuesInWords } from '../../shared/basics/issues';
-import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
-import { gapInWords } from '../../shared/cluster/gap';
+import { issueInWords } from '../../shared/basics/issues';
+import { votersOf, type ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
+import { connectivityOf } from '../../shared/cluster/reachability';
 import { NOT_IN_SLOW_MOTION } from '../../shared/cluster/slowMotion';
 import type { LabApi } from '../../shared/contract/contract';
 import type { MeasurementProgress, MeasurementRequest } from '../../shared/contract/measurement';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
-import { ownConditionsOf } from '../../shared/experiment/ownConditions';
+import { ownConditionsOf, renumberingInWords } from '../../shared/experiment/ownConditions';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { ClusterHost } from '../cluster/clusterHost';
 import type { LiveCluster } from '../cluster/liveCluster';
 import type { Windows } from '../windows/windows';
 import type { JobQueue } from './jobQueue';
 import { Measurement } from './measurement';
+import { connectedToMajority } from '../../shared/experiment/participants';
+import { labelAt } from '../../shared/settings/describe';
+import { capitalised } from '../../shared/basics/format';
+import { nodeLetter } from '../../shared/basics/ids';
+import { monotonicMs } from '../../shared/basics/time';
+
+/** A learner that takes longer to catch up is left out of the measurement, ms. */
+const CATCH_UP_MS = 5000;
+const POLL_MS = 20;
 
 export interface MeasureTask<C> {
   readonly cluster: C;
@@ -86,15 +96,24 @@ export class MeasurementJob<C extends LiveCluster> {
     if (this.live.changing) {
       this.windows.note('The measurement begins when the cluster has finished its last change', 'measure');
       await Promise.race([this.live.changed(), once(signal, 'abort')]);
-      if (signal.aborted) throw new LabError('not-running', 'The measurement was stopped before it began.');
+      requireNotStopped(signal);
     }
     const cluster = this.live.require();
+    if (isCatchingUp(cluster.snapshot())) await this.untilLearnersVote(cluster, signal);
     const snapshot = cluster.snapshot();
     if (snapshot.slowdown > 1) throw new LabError('busy', NOT_IN_SLOW_MOTION);
-    const gap = gapInWords(snapshot.nodes);
-    if (gap !== null) throw new LabError('bad-argument', gap);
     const experiment = experimentOn(snapshot, request);
+    for (const note of membershipNotes(snapshot)) this.windows.note(note, 'measure');
     return { cluster, experiment, run: await this.open(experiment) };
+  }
+
+  private async untilLearnersVote(cluster: C, signal: AbortSignal): Promise<void> {
+    this.windows.note('The measurement begins when the new node has caught up', 'measure');
+    const untilMs = monotonicMs() + CATCH_UP_MS;
+    while (isCatchingUp(cluster.snapshot()) && monotonicMs() < untilMs) {
+      await sleep(POLL_MS);
+      requireNotStopped(signal);
+    }
   }
 
   /** Windows see this measurement from now on. */
@@ -109,6 +128,33 @@ export class MeasurementJob<C extends LiveCluster> {
     });
     return this.latest;
   }
+}
+
+function requireNotStopped(signal: AbortSignal): void {
+  if (signal.aborted) throw new LabError('not-running', 'The measurement was stopped before it began.');
+}
+
+/** Is there a learner that a leader can reach? */
+function isCatchingUp(cluster: ClusterSnapshot): boolean {
+  const connected = connectivityOf(cluster);
+  const electable = connectedToMajority(votersOf(cluster), connected);
+  return cluster.nodes.some(
+    ({ id, isLearner }) => isLearner && electable.some((voter) => connected(voter, id)),
+  );
+}
+
+/** How the nodes of a run differ from those of the live cluster. */
+function membershipNotes(cluster: ClusterSnapshot): string[] {
+  const renumbering = renumberingInWords(votersOf(cluster));
+  return [
+    ...cluster.nodes
+      .filter(({ isLearner }) => isLearner)
+      .map(
+        ({ id }) =>
+          `${nodeLetter(id)} has no vote: it is left out of the measurement, and isolated until that ends`,
+      ),
+    ...(renumbering === null ? [] : [`In this run ${renumbering}`]),
+  ];
 }
 
 /**
@@ -128,5 +174,12 @@ function experimentOn(cluster: ClusterSnapshot, request: MeasurementRequest): Ex
     requireLeader(parsed.data);
     return parsed.data;
   }
-  throw new LabError('bad-argument', `This cannot be measured: ${issuesInWords(parsed.error)}.`);
+  const reasons = parsed.error.issues.map((issue) => {
+    const label = labelAt(issue.path.slice(0, 2).join('.'));
+    return issueInWords({ ...issue, path: label === null ? [] : [label] });
+  });
+  throw new LabError(
+    'bad-argument',
+    `This cannot be measured. ${[...new Set(reasons)].map(capitalised).join('. ')}.`,
+  );
 }

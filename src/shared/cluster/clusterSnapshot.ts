@@ -32,7 +32,10 @@ export interface LinkSnapshot {
 }
 
 export interface ClusterSnapshot {
+  /** Of a new cluster like this one: `nodes` counts the voters, and `places` has their sites in the order of their ids. */
   readonly settings: ClusterSettings;
+  /** The sites by node id, where removals make that differ from `settings.places`. */
+  readonly placesById?: ClusterSettings['places'];
   /** Whose members it has; absent: the lab's own nodes. */
   readonly system?: MeasuredSystem | undefined;
   /** Everything runs this many times slower than the settings say; 1: as they say. */
@@ -54,4 +57,20 @@ export interface MeasuredDelays extends Pick<MachineDelays, 'roundTripMs' | 'per
   /** Null also with too few values. */
   readonly roundTripP99Ms: number | null;
   readonly persistP99Ms: number | null;
+}
+
+/** The nodes that have a vote, ascending. A run numbers them from 1 in this order. */
+export function votersOf({ nodes }: Pick<ClusterSnapshot, 'nodes'>): NodeId[] {
+  return nodes
+    .filter(({ isLearner }) => !isLearner)
+    .map(({ id }) => id)
+    .sort((a, b) => a - b);
+}
+
+/** The settings in which to look up the site of a live node, or the delay of a live link. */
+export function settingsById({
+  settings,
+  placesById,
+}: Pick<ClusterSnapshot, 'settings' | 'placesById'>): ClusterSettings {
+  return placesById ? { ...settings, places: placesById } : settings;
 }

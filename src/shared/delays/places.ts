@@ -93,6 +93,25 @@ export function placesFor(places: Places, nodes: number): Places | null {
   return nodes < 2 ? null : { ...places, sites: places.sites.slice(0, nodes) };
 }
 
+/** The places of a cluster of only these nodes, numbered from 1 in their order. */
+export function placesAmong(places: Places, nodes: readonly NodeId[]): Places | null {
+  const sites = hasGaps(nodes) ? nodes.map((node) => siteOf(places, node)) : places.sites;
+  return placesFor({ ...places, sites }, nodes.length);
+}
+
+/** The inverse of `placesAmong`: the n-th of these nodes gets the n-th site. */
+export function placesAssignedTo(places: Places, nodes: readonly NodeId[]): Places {
+  if (!hasGaps(nodes)) return places;
+  const sites = serverIds(Math.max(...nodes)).map((id) =>
+    siteOf(places, nodes.includes(id) ? nodes.indexOf(id) + 1 : id),
+  );
+  return { ...places, sites };
+}
+
+function hasGaps(nodes: readonly NodeId[]): boolean {
+  return nodes.some((node, at) => node !== at + 1);
+}
+
 export const MORE_SITES_THAN_NODES = {
   error: 'there are more sites than nodes: name one site for each node at most',
   path: ['places', 'sites'],

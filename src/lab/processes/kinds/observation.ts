@@ -12,7 +12,7 @@ const REPORTED_AFTER_MS = 100;
 
 /** The cluster is watched for `observeMs`. Nothing is done to it but the faults of the fault schedule. */
 export async function observation(attempt: TrialAttempt): Promise<FinishedTrial> {
-  const { experiment, leadership, cluster } = attempt;
+  const { experiment, leadership } = attempt;
   const { leader, term } = leadership;
   const heartbeats = new HeartbeatLog(attempt);
   try {
@@ -26,9 +26,9 @@ export async function observation(attempt: TrialAttempt): Promise<FinishedTrial>
     const untilMs = fromMs + (experiment.observeMs ?? 0);
     await attempt.waitUntil(untilMs + REPORTED_AFTER_MS);
     attempt.requireNoElectionBefore('observation');
-    const causes = new SpuriousCauses(cluster.servers, experiment.cluster.heartbeatMs, heartbeats);
+    const causes = new SpuriousCauses(attempt.servers, experiment.cluster.heartbeatMs, heartbeats);
     const { observation: steady, ledBy } = replayObservation({
-      servers: cluster.servers,
+      servers: attempt.servers,
       facts: [...initialFacts(leadership, attempt.nodes), ...attempt.facts],
       faultHistory: attempt.faultHistory,
       fromMs,

@@ -1,7 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, reactive, ref, shallowRef, watch } from 'vue';
 import type { RunAgreement } from '../../../shared/predict/agreement';
-import { gapInWords } from '../../../shared/cluster/gap';
 import { NOT_IN_SLOW_MOTION } from '../../../shared/cluster/slowMotion';
 import { ownAmong, ownConditionsOf, type OwnConditions } from '../../../shared/experiment/ownConditions';
 import { useLabStore } from '../cluster/labStore';
@@ -76,7 +75,7 @@ export const useMeasurementStore = defineStore('measurement', () => {
     if (cluster === null) return 'No cluster is running.';
     if (scenarios.progress !== null) return 'A scenario is open: leave it to measure.';
     if (cluster.slowdown > 1) return NOT_IN_SLOW_MOTION;
-    return gapInWords(cluster.nodes) ?? unfit(wanted, cluster.settings);
+    return unfit(wanted, cluster.settings);
   }
 
   /**

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { X } from '@lucide/vue';
 import { computed } from 'vue';
-import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import { settingsById, type ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import { delayInWords } from '../../../shared/delays/delayWords';
 import { siteOf } from '../../../shared/delays/places';
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
@@ -27,7 +27,7 @@ const rows = computed<readonly (readonly [string, string])[]>(() => {
   const votes = votesOf(node, props.cluster);
   const share = learnt(node, props.cluster.nodes);
   const highest = Math.max(...props.cluster.nodes.map((other) => other.commitIndex));
-  const { places } = props.cluster.settings;
+  const { places } = settingsById(props.cluster);
   const isOwn = props.cluster.system === undefined;
   return [
     ...(places ? ([['site', siteOf(places, node.id)]] as const) : []),

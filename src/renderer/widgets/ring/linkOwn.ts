@@ -1,5 +1,5 @@
 import type { Action } from '../../../shared/cluster/action';
-import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import { settingsById, type ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import { formatDistribution, type Distribution } from '../../../shared/delays/distribution';
 import { linkDelay } from '../../../shared/delays/places';
 import type { NodeId } from '../../../shared/basics/ids';
@@ -15,12 +15,13 @@ export interface LinkValues {
 /** Which directions of the link between `a` and `b` are meant. */
 export type Direction = 'forth' | 'back' | 'both';
 
-type Cluster = Pick<ClusterSnapshot, 'settings' | 'links'>;
+type Cluster = Pick<ClusterSnapshot, 'settings' | 'placesById' | 'links'>;
 type Condition = Extract<Action, { type: 'condition' }>;
 
 /** A directed link as it is: its own conditions, and the cluster's for the rest. */
-export function linkValues({ settings, links }: Cluster, from: NodeId, to: NodeId): LinkValues {
-  const own = links.find((link) => link.from === from && link.to === to)?.conditions;
+export function linkValues(cluster: Cluster, from: NodeId, to: NodeId): LinkValues {
+  const settings = settingsById(cluster);
+  const own = cluster.links.find((link) => link.from === from && link.to === to)?.conditions;
   return {
     lossPercent: percentOf(own?.loss ?? settings.loss),
     delay: own?.delay ?? linkDelay(settings, from, to),
@@ -47,10 +48,11 @@ export function directionOf(cluster: Cluster, a: NodeId, b: NodeId): Direction {
 
 /** Conditions equal to the cluster's are not the link's own: they follow when the cluster is retuned. */
 export function ownCondition(
-  { settings }: Pick<Cluster, 'settings'>,
+  cluster: Omit<Cluster, 'links'>,
   { from, to }: Pick<Condition, 'from' | 'to'>,
   { lossPercent, delay, duplicatePercent }: LinkValues,
 ): Pick<Condition, 'loss' | 'delay' | 'duplicate'> {
+  const settings = settingsById(cluster);
   return {
     loss: lossPercent === percentOf(settings.loss) ? null : lossPercent / 100,
     delay: isSameDelay(delay, linkDelay(settings, from, to)) ? null : delay,

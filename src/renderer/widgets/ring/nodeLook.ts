@@ -1,4 +1,8 @@
-import type { ClusterSnapshot, NodeSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import {
+  settingsById,
+  type ClusterSnapshot,
+  type NodeSnapshot,
+} from '../../../shared/cluster/clusterSnapshot';
 import { siteOf } from '../../../shared/delays/places';
 import { delayInWords } from '../../../shared/delays/delayWords';
 import { majorityOf, nodeLetter, type NodeId } from '../../../shared/basics/ids';
@@ -75,7 +79,7 @@ export function learnt(node: NodeSnapshot, nodes: readonly NodeSnapshot[]): numb
 export function describeNode(node: NodeSnapshot, cluster: ClusterSnapshot, isolated: boolean): string {
   const state = nodeState(node, cluster.leader);
   const votes = votesOf(node, cluster);
-  const { places } = cluster.settings;
+  const { places } = settingsById(cluster);
   const parts = [
     `Node ${nodeLetter(node.id)}`,
     places ? `in ${siteOf(places, node.id)}` : null,

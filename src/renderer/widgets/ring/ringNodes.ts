@@ -1,4 +1,4 @@
-import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import { settingsById, type ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import { siteOf } from '../../../shared/delays/places';
 import type { NodeId } from '../../../shared/basics/ids';
 import type { Place } from './layout';
@@ -26,6 +26,7 @@ export function ringNodes(
   isolated: ReadonlySet<NodeId>,
 ): readonly DrawnNode[] {
   const snapshots = new Map(cluster.nodes.map((node) => [node.id, node]));
+  const sites = settingsById(cluster).places;
   return places.flatMap((place) => {
     const node = snapshots.get(place.id);
     if (node === undefined) return [];
@@ -38,7 +39,7 @@ export function ringNodes(
         term: node.currentTerm,
         commitIndex: node.commitIndex,
         pid: node.pid,
-        site: cluster.settings.places ? siteOf(cluster.settings.places, node.id) : '',
+        site: sites ? siteOf(sites, node.id) : '',
         votes: votesOf(node, cluster)?.granted.join() ?? null,
         description: describeNode(node, cluster, isolated.has(node.id)),
       },

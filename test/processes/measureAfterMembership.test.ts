@@ -1,0 +1,158 @@
+import { expect, it, onTestFinished } from 'vitest';
+import type { Cluster } from '../../src/lab/cluster/cluster';
+import { loadTrials, runInfo } from '../../src/lab/runs/library';
+import { loadTrace } from '../../src/lab/runs/traces';
+import { simulateTrials } from '../../src/lab/simulation/simulateTrials';
+import { labBackend } from '../../src/main/backend';
+import { ClusterHost } from '../../src/main/cluster/clusterHost';
+import { JobQueue } from '../../src/main/jobs/jobQueue';
+import { MeasurementJob } from '../../src/main/jobs/measurementJob';
+import { Windows } from '../../src/main/windows/windows';
+import { nodeLetter } from '../../src/shared/basics/ids';
+import type { Action } from '../../src/shared/cluster/action';
+import { DEFAULT_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
+import type { MeasurementRequest } from '../../src/shared/contract/measurement';
+import { parsePlaces } from '../../src/shared/delays/placesText';
+import type { Experiment } from '../../src/shared/experiment/experiment';
+import { EXPERIMENT_KINDS, KIND_TRAITS } from '../../src/shared/experiment/experimentKinds';
+import { ownAmong, ownConditionsOf } from '../../src/shared/experiment/ownConditions';
+import { participants } from '../../src/shared/experiment/participants';
+import { nodeSpawner, scratchFolder, until } from './support';
+
+const stateOf = (cluster: Cluster) => [cluster.snapshot().settings, ownConditionsOf(cluster.snapshot())];
+const stateIn = ({ cluster, conditions }: Experiment) => [cluster, ownAmong(conditions)];
+
+async function startLab(settings: Partial<ClusterSettings> = {}) {
+  const { path: runsFolder, remove } = await scratchFolder();
+  onTestFinished(remove);
+  const backend = labBackend({
+    host: 'browser',
+    spawner: await nodeSpawner(),
+    runsFolder,
+    scenariosFolder: runsFolder,
+  });
+  const windows = new Windows(() => expect.unreachable('no window is open'));
+  const live = new ClusterHost((wanted) => backend.prepareCluster(wanted), windows);
+  const jobs = new JobQueue((processes) => live.makeRoom(processes));
+  const job = new MeasurementJob(
+    jobs,
+    live,
+    windows,
+    (experiment) => backend.openRun(experiment),
+    () => undefined,
+  );
+  onTestFinished(async () => {
+    await jobs.close();
+    await live.end();
+  });
+  await live.launch({
+    ...DEFAULT_SETTINGS,
+    electionTimeoutMinMs: 300,
+    electionTimeoutMaxMs: 600,
+    ...settings,
+  });
+  const cluster = live.require();
+  const begin = (action: Action) => live.change(() => backend.act(cluster, action));
+
+  async function act(...actions: Action[]): Promise<void> {
+    for (const action of actions) {
+      await until('a leader', () => cluster.members.leader);
+      await begin(action);
+    }
+  }
+
+  /** Measures, and checks the stored run against the cluster as it is afterwards. */
+  async function measure(request: Partial<MeasurementRequest> = {}): Promise<Experiment> {
+    const { runId } = await job.calls.measure({ trials: 2, crash: 'kill', seed: 1, ...request });
+    await until('the end', () => job.latest?.progress.runId === runId && !job.latest.running);
+    expect(job.latest?.progress).toMatchObject({ state: 'done', problem: null, done: 2 });
+    const { experiment, damage } = await runInfo(runsFolder, runId);
+    expect(damage).toBeNull();
+    expect(stateOf(cluster)).toEqual(stateIn(experiment));
+    expect(cluster.safety.report.violations).toEqual([]);
+    await expectValidTrials(runsFolder, runId, experiment);
+    return experiment;
+  }
+
+  return { cluster, begin, act, measure };
+}
+
+async function expectValidTrials(runsFolder: string, runId: string, experiment: Experiment): Promise<void> {
+  const { nodes } = experiment.cluster;
+  const [repeated] = simulateTrials({ experiment: { ...experiment, engine: 'simulation' } });
+  for (const { trial, newLeader, outcome, alive } of await loadTrials(runsFolder, runId)) {
+    expect(repeated?.trial).toMatchObject({ outcome, alive });
+    expect(participants(nodes, experiment.conditions)).toContain(newLeader);
+    const trace = await loadTrace(runsFolder, runId, trial);
+    expect(trace.record.newLeader).toBe(newLeader);
+    const ids = JSON.stringify(trace).match(/(?<="(node|from|to|leader|voter|candidate|target)":)\d+/g)!;
+    expect(Math.max(...ids.map(Number))).toBeLessThanOrEqual(nodes);
+    for (const { node, text } of trace.disturbances)
+      if (node !== null) expect(text).toContain(nodeLetter(node));
+  }
+}
+
+it('partition the leader, add a node and measure at once: the new node votes with the majority', async () => {
+  const lab = await startLab();
+  await lab.act({ type: 'partitionLeader' });
+  const [, { cluster, conditions }] = await Promise.all([
+    lab.begin({ type: 'add', node: null }),
+    lab.measure(),
+  ]);
+  expect(cluster.nodes).toBe(6);
+  expect(participants(6, conditions)).toHaveLength(5);
+});
+
+it.each(EXPERIMENT_KINDS)(
+  '%s is measured without B, with a partition and a learner that is cut off',
+  async (kind) => {
+    const lab = await startLab({ nodes: 7, clientLoadPerSecond: 20 });
+    await lab.act(
+      { type: 'remove', node: 2 },
+      { type: 'partition', groups: [[4], [5]] },
+      { type: 'remove', node: 4 },
+      { type: 'add', node: 4 },
+    );
+    const before = stateOf(lab.cluster);
+    const experiment = await lab.measure({ kind, ...(KIND_TRAITS[kind].observes && { observeMs: 300 }) });
+    expect(stateIn(experiment)).toEqual(before);
+    expect(participants(experiment.cluster.nodes, experiment.conditions)).toEqual([1, 2, 4, 5]);
+  },
+);
+
+it('without A, the other nodes keep their sites, timeouts and faults; A can come back', async () => {
+  const places = parsePlaces('a+b+b+c+c+a@4');
+  const range = { minMs: 400, maxMs: 500 };
+  const lab = await startLab({ nodes: 6, places });
+  await lab.act(
+    { type: 'remove', node: 1 },
+    { type: 'nodeTimeout', node: 6, range },
+    { type: 'crash', node: 3 },
+  );
+  expect(await lab.measure()).toMatchObject({
+    cluster: { nodes: 5, places: { sites: ['b', 'b', 'c', 'c', 'a'] } },
+    conditions: { down: [2], nodeTimeouts: [{ node: 5, range }] },
+  });
+  expect(lab.cluster.network.rules(2).find(({ to }) => to === 3)?.delay).toEqual({ kind: 'fixed', ms: 0 });
+  await lab.act({ type: 'add', node: null });
+  expect(await lab.measure()).toMatchObject({ cluster: { nodes: 6, places }, conditions: { down: [3] } });
+});
+
+it('a learner that is too slow to catch up is left out, and has its links back afterwards', async () => {
+  const lab = await startLab({ nodes: 4 });
+  await lab.act({ type: 'remove', node: 2 });
+  lab.cluster.disks.setOwnDelay(2, { kind: 'fixed', ms: 60_000 });
+  await lab.act({ type: 'add', node: 2 });
+  expect(await lab.measure()).toMatchObject({
+    cluster: { nodes: 3 },
+    conditions: { links: [], slowDisks: [] },
+  });
+  expect(lab.cluster.snapshot().links).toEqual([]);
+});
+
+it('a refusal names settings by their labels', async () => {
+  const lab = await startLab({ nodes: 3 });
+  await expect(lab.measure({ kind: 'workload' })).rejects.toThrow(
+    'This cannot be measured. Client load: a workload needs clients',
+  );
+});
