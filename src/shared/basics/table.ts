@@ -53,7 +53,8 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
     String.raw`[ ]*(?:"((?:[^"]|"")*)"[ ]*|(?!")([^${between}\r\n]*))([${between}]|\r\n|\n|\r|$)`,
     'y',
   );
-  while (cell.lastIndex < text.length) {
+  // A row that is still open at the end of the text has one more cell, an empty one.
+  while (cell.lastIndex < text.length || cells.length > 0) {
     const at = cell.lastIndex;
     const found = cell.exec(text);
     if (found === null) {
@@ -70,6 +71,5 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
     line += 1;
     rowLine = line;
   }
-  endRow();
   return rows;
 }

@@ -43,8 +43,8 @@ const traced = (runId: string, trial: number): Promise<TrialTrace> =>
   traceTrial({ runs: runsFolder, sweeps: join(runsFolder, 'sweeps') }, { runId, trial });
 
 /** The same run from its CSV alone. */
-async function imported(runId: string): Promise<string> {
-  const text = await readFile(join(runsFolder, runId, 'trials.csv'), 'utf8');
+async function imported(runId: string, edit = (csv: string) => csv): Promise<string> {
+  const text = edit(await readFile(join(runsFolder, runId, 'trials.csv'), 'utf8'));
   return importRun(runsFolder, { fileName: 'x.csv', text }, { version: VERSION });
 }
 
@@ -74,7 +74,9 @@ it('a trial of a cell of a simulated sweep is played again, and is the one that 
 describe('a trial that comes out differently when it is played again', () => {
   it('is not shown in place of that of an imported run, whose CSV does not tell all settings', async () => {
     const environment = { persist: { kind: 'uniform', minMs: 2, maxMs: 9 }, extraEntries: [2, 1] };
-    const runId = await imported(await run(simulated({ environment, trials: 5 })));
+    const original = await run(simulated({ environment, trials: 5 }));
+    expect((await traced(await imported(original), 3)).facts).toEqual((await traced(original, 3)).facts);
+    const runId = await imported(original, (csv) => csv.replace(/"\{.*\}"/, ''));
     await expect(traced(runId, 3)).rejects.toThrow(
       'Trial 3 cannot be replayed: its run was imported from a CSV, which does not have all settings. Its results are still valid.',
     );
