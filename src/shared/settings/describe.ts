@@ -107,7 +107,7 @@ export function describeSettings(
   return ALL.filter(({ listed, belongsTo, path, isDefault }) => {
     if (listed === 'never' || !belongsTo(experiment)) return false;
     if (which === 'all' || listed === 'always' || (which === 'full' && listed === 'inFull')) return true;
-    return !isDefault(experiment) && isKnown(path);
+    return isKnown(path) ? !isDefault(experiment) : path === 'system';
   }).map(({ label, about, decides, path, valueInWords }) => ({
     label,
     about,

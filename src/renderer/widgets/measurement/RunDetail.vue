@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ChartGantt, Download } from '@lucide/vue';
 import { computed, watch } from 'vue';
-import type { RunInfo } from '../../../shared/results/runs/run';
+import { hasUnknownSettings, type RunInfo } from '../../../shared/results/runs/run';
 import DowntimeChart from '../charts/DowntimeChart.vue';
 import SplitVoteChart from '../charts/SplitVoteChart.vue';
 import { count, duration, rate, UNKNOWN } from '../../basics/format';
@@ -51,11 +51,11 @@ const timeline = useTimelineStore();
 const traces = computed<TrialsOf>(() => props.cell ?? { runId: props.run.runId });
 
 const facts = computed<readonly (readonly [string, string])[]>(() => {
-  const { experiment, imported } = props.info;
+  const { experiment, unknownSettings } = props.info;
   const { kind } = experiment;
   const s = props.run.summary;
   return [
-    ...describeSettings(experiment, 'short', imported !== null).map(
+    ...describeSettings(experiment, hasUnknownSettings(props.info) ? 'full' : 'short', unknownSettings).map(
       ({ label, value }) => [inSentence(label), value ?? UNKNOWN] as const,
     ),
     ['trials', `${count(s.trials)}, ${count(s.clean)} clean, ${count(s.capped)} capped`],
