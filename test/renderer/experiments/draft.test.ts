@@ -9,6 +9,7 @@ import {
   withAxis,
   withFrame,
   type SweepDraft,
+  withSystem,
 } from '../../../src/renderer/state/experiments/draft';
 import { estimateInWords, estimateMs } from '../../../src/renderer/screens/experiments/estimate';
 import { SWEEP_PRESETS } from '../../../src/renderer/state/experiments/sweepPresets';
@@ -20,6 +21,7 @@ import { EXPERIMENT_KINDS } from '../../../src/shared/experiment/experimentKinds
 import { parseEither, parseSweep } from '../../../src/shared/sweep/experimentFile';
 import { gridSize } from '../../../src/shared/sweep/grid';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
+import { exampleFor, supportedKinds } from '../../../src/renderer/state/experiments/systemSupport';
 
 const base = experimentSchema.parse({ engine: 'simulation' });
 const draft = (axes: readonly (readonly ['latency' | 'timeoutWidth' | 'nodes', string])[]): SweepDraft =>
@@ -249,5 +251,34 @@ describe('the time a sweep may take', () => {
     expect(estimateMs(sweep, 1000, last)).toBe(2000);
     const real = sweepSchema.parse({ base: {}, axes: [{ parameter: 'latency', values: '1,2' }] });
     expect(estimateMs(real, 100, last)).toBe(90_000);
+  });
+});
+
+describe.each(['etcd', 'nats', 'ovsdb'] as const)('the form for %s', (system) => {
+  it('makes a valid sweep of every preset, in its file too, and can go back', async () => {
+    for (const preset of SWEEP_PRESETS) {
+      const changed = withSystem(draftOf(preset.sweep), system);
+      expect(readDraft(changed)).toMatchObject({
+        problem: null,
+        sweep: { base: { system, engine: 'processes' } },
+      });
+      expect(await sweepFile(inputOf(changed))).toContain(`system: ${system}`);
+      expect(readDraft(withSystem(changed, undefined))).toMatchObject({
+        problem: null,
+        sweep: { base: { system: undefined } },
+      });
+    }
+  });
+
+  it('offers only kinds and axes that the system accepts', () => {
+    const form = withSystem(draft([['latency', '0,5']]), system);
+    for (const kind of supportedKinds(system))
+      expect(readDraft(withFrame(form, { kind })).problem).toBeNull();
+    const free = freeParameters({ ...form, axes: [] });
+    expect(free).not.toContain('timeoutWidth');
+    for (const parameter of free) {
+      const axes = [{ key: 0, parameter, text: exampleFor(system, parameter) }];
+      expect(readDraft({ ...form, axes }).problem, parameter).toBeNull();
+    }
   });
 });

@@ -4,7 +4,7 @@ import type { Environment } from '../../../shared/experiment/environment';
 import { MAX_SEED, type Experiment } from '../../../shared/experiment/experiment';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { openLoad } from '../../../shared/cluster/load';
-import { SETTINGS } from '../../../shared/settings/settings';
+import { SETTING_IDS, SETTINGS } from '../../../shared/settings/settings';
 import DistributionField from '../../widgets/ui/DistributionField.vue';
 import LoadFields from '../../widgets/ui/LoadFields.vue';
 import NumberField from '../../widgets/ui/NumberField.vue';
@@ -12,8 +12,9 @@ import PlacesButton from '../../widgets/ui/PlacesButton.vue';
 import { settingField, settingNumberField } from '../../widgets/ui/settingField';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
 import { withRange } from '../../state/cluster/draft';
+import { supports } from '../../state/experiments/systemSupport';
 
-/** The settings that all cells share. Those that an axis varies have no field here. */
+/** The settings that all cells share. Those that an axis varies, or that the system lacks, have no field here. */
 const props = defineProps<{
   base: Experiment;
   varied: ReadonlySet<string>;
@@ -25,6 +26,15 @@ const emit = defineEmits<{
 
 const cluster = computed(() => props.base.cluster);
 const simulated = computed(() => props.base.engine === 'simulation');
+const hidden = computed(
+  () =>
+    new Set(
+      SETTING_IDS.filter(
+        (id) =>
+          !supports(props.base.system, id) || SETTINGS[id].decides.every((what) => props.varied.has(what)),
+      ),
+    ),
+);
 const bound = (which: 'min' | 'max', valueMs: number) => {
   const { electionTimeoutMinMs, electionTimeoutMaxMs } = withRange(cluster.value, which, valueMs);
   emit('cluster', { electionTimeoutMinMs, electionTimeoutMaxMs });
@@ -37,39 +47,39 @@ const environment = (part: Partial<Environment>) => {
 <template>
   <div class="field-grid">
     <NumberField
-      v-if="!varied.has('nodes')"
+      v-if="!hidden.has('nodes')"
       :model-value="cluster.nodes"
       v-bind="settingNumberField('nodes')"
       :step="2"
       @update:model-value="emit('cluster', { nodes: $event })"
     />
     <NumberField
-      v-if="!varied.has('timeoutMin')"
+      v-if="!hidden.has('electionTimeoutMin')"
       :model-value="cluster.electionTimeoutMinMs"
       v-bind="settingNumberField('electionTimeoutMin')"
       @update:model-value="bound('min', $event)"
     />
     <NumberField
-      v-if="!varied.has('timeoutMax')"
+      v-if="!hidden.has('electionTimeoutMax')"
       :model-value="cluster.electionTimeoutMaxMs"
       v-bind="settingNumberField('electionTimeoutMax')"
       @update:model-value="bound('max', $event)"
     />
     <NumberField
-      v-if="!varied.has('heartbeat')"
+      v-if="!hidden.has('heartbeat')"
       :model-value="cluster.heartbeatMs"
       v-bind="settingNumberField('heartbeat')"
       :tip="`${SETTINGS.heartbeat.about} If the sweep varies the shortest timeout, the heartbeat stays in proportion.`"
       @update:model-value="emit('cluster', { heartbeatMs: $event })"
     />
     <DistributionField
-      v-if="!varied.has('latency')"
+      v-if="!hidden.has('latency')"
       :model-value="cluster.latency"
       v-bind="settingField('latency')"
       one-way
       @update:model-value="emit('cluster', { latency: $event })"
     />
-    <template v-if="!varied.has('places')">
+    <template v-if="!hidden.has('places')">
       <span>{{ SETTINGS.places.label }}</span>
       <PlacesButton
         :model-value="cluster.places ?? null"
@@ -78,30 +88,30 @@ const environment = (part: Partial<Environment>) => {
       />
     </template>
     <NumberField
-      v-if="!varied.has('loss')"
+      v-if="!hidden.has('loss')"
       :model-value="cluster.loss * 100"
       v-bind="settingNumberField('loss')"
       @update:model-value="emit('cluster', { loss: $event / 100 })"
     />
     <DistributionField
-      v-if="!varied.has('persist')"
+      v-if="!hidden.has('persist')"
       :model-value="base.environment.persist"
       v-bind="settingField('persist')"
       @update:model-value="environment({ persist: $event })"
     />
     <DistributionField
-      v-if="simulated && !varied.has('timerNoise')"
+      v-if="simulated && !hidden.has('timerNoise')"
       :model-value="base.environment.timerNoise"
       v-bind="settingField('timerNoise')"
       @update:model-value="environment({ timerNoise: $event })"
     />
     <NumberField
-      v-if="!varied.has('load')"
+      v-if="!hidden.has('load')"
       :model-value="cluster.clientLoadPerSecond"
       v-bind="settingNumberField('load')"
       @update:model-value="emit('cluster', openLoad($event))"
     />
-    <LoadFields v-if="!simulated" :load="cluster" :without="varied" @change="emit('cluster', $event)" />
+    <LoadFields v-if="!simulated" :load="cluster" :without="hidden" @change="emit('cluster', $event)" />
     <NumberField
       :model-value="base.seed"
       label="Seed"
@@ -113,14 +123,14 @@ const environment = (part: Partial<Environment>) => {
       tip="Each cell’s seed comes from it: the same seed repeats the same sweep."
       @update:model-value="emit('base', { seed: $event })"
     />
-    <div v-if="!varied.has('preVote')" class="row">
+    <div v-if="!hidden.has('preVote')" class="row">
       <SwitchRow
         :model-value="cluster.preVote"
         v-bind="settingField('preVote')"
         @update:model-value="emit('cluster', { preVote: $event })"
       />
     </div>
-    <div v-if="!varied.has('checkQuorum')" class="row">
+    <div v-if="!hidden.has('checkQuorum')" class="row">
       <SwitchRow
         :model-value="cluster.checkQuorum"
         v-bind="settingField('checkQuorum')"

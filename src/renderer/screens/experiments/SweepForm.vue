@@ -3,7 +3,6 @@ import { Plus, Radio } from '@lucide/vue';
 import { computed, useId } from 'vue';
 import { mostPerSecond } from '../../../shared/cluster/load';
 import { crowdedRemark } from '../../../shared/experiment/concurrency';
-import type { Engine } from '../../../shared/experiment/experiment';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { mostClientLoad } from '../../../shared/sweep/grid';
 import { MAX_AXES } from '../../../shared/sweep/sweep';
@@ -12,7 +11,7 @@ import SegmentedField from '../../widgets/ui/SegmentedField.vue';
 import UiTip from '../../widgets/ui/UiTip.vue';
 import AxisFields from './AxisFields.vue';
 import BaseFields from './BaseFields.vue';
-import { freeParameters, kindsIn, variedBy } from '../../state/experiments/draft';
+import { freeParameters, kindsIn, variedBy, withSystem } from '../../state/experiments/draft';
 import { useDraftStore } from '../../state/experiments/draftStore';
 import ParameterFields from './ParameterFields.vue';
 import StopFields from './StopFields.vue';
@@ -20,6 +19,7 @@ import SweepFormFooter from './SweepFormFooter.vue';
 import TrialFields from './TrialFields.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import WhereFields from './WhereFields.vue';
+import SystemField from '../../widgets/ui/SystemField.vue';
 
 /** The form of a sweep: it edits the sweep's file. */
 const form = useDraftStore();
@@ -27,10 +27,14 @@ const sweeps = useSweepStore();
 const lab = useLabStore();
 const nameId = useId();
 
-const ENGINES: readonly { readonly value: Engine; readonly name: string }[] = [
-  { value: 'simulation', name: 'virtual time' },
-  { value: 'processes', name: 'real processes' },
-];
+const engines = computed(() => {
+  const blocked =
+    form.draft.base.system === undefined ? null : 'Only the lab’s own nodes run in virtual time.';
+  return [
+    { value: 'simulation', name: 'virtual time', blocked },
+    { value: 'processes', name: 'real processes' },
+  ] as const;
+});
 const MACHINE = ['ownLatency', 'lossBursts', 'timerQuantum', 'timerPhase', 'clockDrift'] as const;
 const varied = computed(() => variedBy(form.draft));
 /** Where processes cannot be paused, a crash is a kill. */
@@ -139,15 +143,22 @@ function rename(event: Event): void {
             </button>
           </UiTip>
         </h3>
+        <div class="field-grid">
+          <SystemField
+            :model-value="form.draft.base.system"
+            tip="Which Raft implementation is measured. Another system’s program must be installed; timing and load start from its defaults."
+            @update:model-value="form.edit(withSystem(form.draft, $event))"
+          />
+        </div>
         <SegmentedField
           :model-value="form.draft.base.engine"
           label="Engine"
-          :options="ENGINES"
+          :options="engines"
           @update:model-value="form.setEngine($event)"
         />
         <p v-if="form.draft.base.engine === 'processes'" class="note">
-          Real nodes take about a second a trial, more with long outages or observations. The live cluster
-          ends first, and a new one with its settings starts afterwards.
+          Real nodes take about a second a trial, more with long timeouts, outages or observations. The live
+          cluster ends first, and a new one with its settings starts afterwards.
         </p>
         <p v-if="crowded" class="note warning">
           {{ crowded }}

@@ -2,21 +2,20 @@
 import { computed } from 'vue';
 import { DEFAULT_CONDITIONS } from '../../../shared/experiment/conditions';
 import type { Experiment } from '../../../shared/experiment/experiment';
-import {
-  EXPERIMENT_KINDS,
-  KIND_WORDS,
-  type ExperimentKind,
-} from '../../../shared/experiment/experimentKinds';
+import { KIND_WORDS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
 import { nonDefaultConditions } from '../../../shared/settings/describe';
 import type { SettingId } from '../../../shared/settings/settings';
 import SelectField from '../../widgets/ui/SelectField.vue';
 import ParameterFields from './ParameterFields.vue';
+import { supportedKinds } from '../../state/experiments/systemSupport';
 
 /** What is done in a trial, and under which conditions (§9.3). */
 const props = defineProps<{ base: Experiment; free: ReadonlySet<SettingId> }>();
 const emit = defineEmits<{ kind: [kind: ExperimentKind]; change: [experiment: Experiment] }>();
 
-const kinds = EXPERIMENT_KINDS.map((value) => ({ value, name: KIND_WORDS[value].title }));
+const kinds = computed(() =>
+  supportedKinds(props.base.system).map((value) => ({ value, name: KIND_WORDS[value].title })),
+);
 /** What no field here can say. */
 const faults = computed(() => {
   const { slowDisks, links, down, timeline } = props.base.conditions;
@@ -51,7 +50,7 @@ function withoutFaults(): void {
     <p class="note">{{ KIND_WORDS[base.kind].about }}</p>
   </template>
   <ParameterFields :ids="TRIAL" :free="free" :experiment="base" @change="emit('change', $event)" />
-  <details>
+  <details v-if="faults.length > 0 || CONDITIONS.some((id) => free.has(id))">
     <summary>Conditions</summary>
     <ParameterFields :ids="CONDITIONS" :free="free" :experiment="base" @change="emit('change', $event)" />
     <p v-if="faults.length > 0" class="note">

@@ -15,6 +15,9 @@ import {
 } from '../../../shared/sweep/sweep';
 import { expandValues } from '../../../shared/sweep/values';
 import { hasClients } from '../../../shared/cluster/load';
+import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
+import { usualSettings } from '../../../shared/systems/measured';
+import { exampleFor, supportedKinds, supports } from './systemSupport';
 
 /** One axis in the form. */
 export interface AxisDraft {
@@ -152,7 +155,10 @@ export function withAxis(draft: SweepDraft): SweepDraft {
   const free = freeParameters(draft).find((id) => id !== 'kind');
   if (free === undefined || draft.axes.length >= MAX_AXES) return draft;
   const key = Math.max(-1, ...draft.axes.map((axis) => axis.key)) + 1;
-  return { ...draft, axes: [...draft.axes, { key, parameter: free, text: SETTINGS[free].example }] };
+  return {
+    ...draft,
+    axes: [...draft.axes, { key, parameter: free, text: exampleFor(draft.base.system, free) }],
+  };
 }
 
 /** What could still be varied beside the axes there are, leaving one of them (by its key) out of account. */
@@ -163,7 +169,7 @@ export function freeParameters(draft: SweepDraft, except?: number): readonly Set
   const kinds = kindsIn(draft);
   return SETTING_IDS.filter((id) => {
     const { decides, belongsTo } = SETTINGS[id];
-    if (decides.some((what) => decided.has(what))) return false;
+    if (!supports(draft.base.system, id) || decides.some((what) => decided.has(what))) return false;
     return kinds.some((kind) => belongsTo({ engine: draft.base.engine, kind }));
   });
 }
@@ -203,4 +209,45 @@ export function withFrame(draft: SweepDraft, frame: Partial<ExperimentFrame>): S
   const axes = draft.axes.filter(({ parameter }) => free.has(parameter));
   const stop: StopDraft = KIND_TRAITS[kind].elects ? draft.stop : { ...draft.stop, rule: 'trials' };
   return { ...draft, base, axes, stop };
+}
+
+/** A trial of another system takes seconds. */
+const MOST_SYSTEM_TRIALS = 30;
+
+/**
+ * The form for another system; `undefined`: the lab's own nodes. Size and network stay. Timing, load and conditions
+ * become the system's defaults, and axes get values that it accepts or are removed.
+ */
+export function withSystem(draft: SweepDraft, system: MeasuredSystem | undefined): SweepDraft {
+  if (system === draft.base.system) return draft;
+  const { cluster, conditions, environment, kind, engine } = draft.base;
+  const { nodes, latency, places, loss } = cluster;
+  const base: Experiment = {
+    ...draft.base,
+    system,
+    cluster: {
+      ...(system === undefined ? DEFAULTS.cluster : usualSettings(system)),
+      nodes,
+      latency,
+      places,
+      loss,
+    },
+    conditions: { ...DEFAULTS.conditions, links: conditions.links, down: conditions.down },
+    environment: { ...DEFAULTS.environment, lossBursts: environment.lossBursts },
+  };
+  const framed = withFrame(
+    { ...draft, base },
+    {
+      engine: system === undefined ? engine : 'processes',
+      kind: supportedKinds(system).includes(kind) ? kind : DEFAULTS.kind,
+    },
+  );
+  const axes = framed.axes.map((axis) =>
+    readDraft({ ...framed, axes: [axis] }).problem === null
+      ? axis
+      : { ...axis, text: exampleFor(system, axis.parameter) },
+  );
+  const trials = system === undefined ? draft.stop.trials : Math.min(draft.stop.trials, MOST_SYSTEM_TRIALS);
+  const changed = { ...framed, axes, stop: { ...framed.stop, trials } };
+  return axes.length === 0 ? withAxis(changed) : changed;
 }

@@ -3,11 +3,20 @@ import { computed, shallowRef } from 'vue';
 import type { Engine, Experiment } from '../../../shared/experiment/experiment';
 import type { ExperimentKind } from '../../../shared/experiment/experimentKinds';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
-import { SETTINGS, type SettingId } from '../../../shared/settings/settings';
+import type { SettingId } from '../../../shared/settings/settings';
 import type { SweepInput } from '../../../shared/sweep/sweep';
 import { useLabStore } from '../cluster/labStore';
-import { draftOf, readDraft, withAxis, withFrame, type StopDraft, type SweepDraft } from './draft';
+import {
+  draftOf,
+  readDraft,
+  withAxis,
+  withFrame,
+  withSystem,
+  type StopDraft,
+  type SweepDraft,
+} from './draft';
 import { SWEEP_PRESETS } from './sweepPresets';
+import { exampleFor } from './systemSupport';
 
 /** The sweep that is being written. */
 export const useDraftStore = defineStore('sweepDraft', () => {
@@ -61,8 +70,8 @@ export const useDraftStore = defineStore('sweepDraft', () => {
       write(read.sweep);
       return `The form has the sweep of ${name}`;
     }
-    const { kind, engine } = read.experiment;
-    draft.value = { ...withFrame(draft.value, { kind, engine }), base: read.experiment };
+    const { kind, engine, system } = read.experiment;
+    draft.value = { ...withFrame(withSystem(draft.value, system), { kind, engine }), base: read.experiment };
     return `All cells share the experiment of ${name}; what is varied stays`;
   }
 
@@ -71,6 +80,7 @@ export const useDraftStore = defineStore('sweepDraft', () => {
 
   function takeLive(): void {
     if (live.value === null) return;
+    draft.value = withSystem(draft.value, lab.running?.system);
     editCluster(live.value);
   }
 
@@ -86,7 +96,7 @@ export const useDraftStore = defineStore('sweepDraft', () => {
   function setParameter(key: number, parameter: SettingId): void {
     edit({
       axes: draft.value.axes.map((axis) =>
-        axis.key === key ? { key, parameter, text: SETTINGS[parameter].example } : axis,
+        axis.key === key ? { key, parameter, text: exampleFor(draft.value.base.system, parameter) } : axis,
       ),
     });
   }

@@ -1,0 +1,44 @@
+import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
+import { EXPERIMENT_KINDS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
+import { SETTINGS, type SettingId } from '../../../shared/settings/settings';
+import { whyNotSet, whyNotSetAt } from '../../../shared/systems/measured';
+
+/** What the sweep form offers for a system; `undefined` stands for the lab's own nodes. */
+
+const OWN_NODES_ONLY: readonly SettingId[] = [
+  'leaseReads',
+  'candidateTimeout',
+  'leader',
+  'nodeTimeouts',
+  'crashOffset',
+  'synchronisedHeartbeat',
+  'persist',
+  'extraEntries',
+];
+const LOAD_DETAILS: readonly SettingId[] = ['arrivals', 'valueSize', 'reads', 'keySkew'];
+
+/** In place of examples that other systems refuse. */
+const SYSTEM_EXAMPLES: Partial<Record<SettingId, string>> = {
+  electionTimeoutMin: '500,1000,2000',
+  heartbeat: '5%,10%,20%',
+};
+
+const takesLoad = (system: MeasuredSystem): boolean => whyNotSet('clientLoadPerSecond', system) === null;
+
+export function supports(system: MeasuredSystem | undefined, id: SettingId): boolean {
+  if (system === undefined) return true;
+  if (LOAD_DETAILS.includes(id)) return takesLoad(system);
+  return !OWN_NODES_ONLY.includes(id) && whyNotSetAt(SETTINGS[id].path, system) === null;
+}
+
+export function supportedKinds(system: MeasuredSystem | undefined): readonly ExperimentKind[] {
+  if (system === undefined) return EXPERIMENT_KINDS;
+  return EXPERIMENT_KINDS.filter(
+    (kind) => kind !== 'leader-removal' && (kind !== 'workload' || takesLoad(system)),
+  );
+}
+
+/** The values that a new axis starts with. */
+export function exampleFor(system: MeasuredSystem | undefined, id: SettingId): string {
+  return (system && SYSTEM_EXAMPLES[id]) ?? SETTINGS[id].example;
+}
