@@ -1,17 +1,14 @@
 <script setup lang="ts">
-import { Crown } from '@lucide/vue';
 import { computed } from 'vue';
-import { nodeLetter } from '../../shared/basics/ids';
 import { SYSTEMS } from '../../shared/systems';
 import { useActions } from '../actions/useActions';
-import { colourToken } from '../widgets/ui/colours';
 import { useLabStore } from '../state/cluster/labStore';
 import ExportControl from '../widgets/measurement/ExportControl.vue';
 import MeasurementControl from '../widgets/measurement/MeasurementControl.vue';
 import ActionButton from '../widgets/ui/ActionButton.vue';
-import UiTip from '../widgets/ui/UiTip.vue';
 import SlowMotionBadge from './SlowMotionBadge.vue';
 import FaultsMenu from './FaultsMenu.vue';
+import LeaderChip from './LeaderChip.vue';
 
 /** What runs, who leads, and the four things people do most. */
 const lab = useLabStore();
@@ -33,31 +30,13 @@ const about = computed(() => {
   const protocol = lab.cluster?.system === undefined ? 'UDP' : 'TCP';
   return `${alive} ${alive === 1 ? 'process' : 'processes'} on loopback ${protocol}`;
 });
-const leader = computed(() => lab.cluster?.leader ?? null);
-/** The leader's own: others may have gone on to a term that has no leader. */
-const term = computed(() => lab.cluster?.nodes.find((node) => node.id === leader.value)?.currentTerm);
 </script>
 
 <template>
   <header class="top">
     <h1>{{ title }}</h1>
     <span class="about">{{ about }}</span>
-    <UiTip
-      v-if="lab.cluster !== null"
-      text="Who leads, and in which term. A new term begins with every election."
-    >
-      <span
-        class="chip"
-        :class="{ none: leader === null }"
-        :style="leader === null ? undefined : { '--node': colourToken(leader) }"
-      >
-        <template v-if="leader !== null">
-          <Crown :size="13" :stroke-width="2.1" aria-hidden="true" />
-          <strong>{{ nodeLetter(leader) }}</strong> leads term {{ term }}
-        </template>
-        <template v-else>no leader · term {{ lab.cluster.term }}</template>
-      </span>
-    </UiTip>
+    <LeaderChip v-if="lab.cluster !== null" :cluster="lab.cluster" />
     <span v-if="lab.viewPaused" class="chip held">view paused</span>
     <SlowMotionBadge />
     <span class="space"></span>
@@ -107,20 +86,6 @@ h1 {
   border: 1px solid var(--line-strong);
   border-radius: 13px;
   white-space: nowrap;
-}
-
-.chip strong {
-  font-weight: 660;
-}
-
-.chip svg {
-  color: var(--node);
-}
-
-.chip.none {
-  border-color: transparent;
-  background: var(--warn-soft);
-  color: var(--warn);
 }
 
 .chip.held {

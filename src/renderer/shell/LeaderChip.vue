@@ -1,0 +1,71 @@
+<script setup lang="ts">
+import { Crown, TriangleAlert } from '@lucide/vue';
+import { computed } from 'vue';
+import { nodeLetter } from '../../shared/basics/ids';
+import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
+import { colourToken } from '../widgets/ui/colours';
+import UiTip from '../widgets/ui/UiTip.vue';
+import { leaderStatus } from './leaderStatus';
+
+const props = defineProps<{ cluster: ClusterSnapshot }>();
+
+const TIPS = {
+  leading: 'Who leads, and in which term. A new term begins with every election.',
+  electing: 'A majority is connected, but has no leader yet. A leader that is cut off from it cannot commit.',
+  noMajority:
+    'Nothing commits until a majority of the voters run and reach each other. Heal the links, or restart or resume nodes.',
+};
+const status = computed(() => leaderStatus(props.cluster));
+</script>
+
+<template>
+  <UiTip :text="TIPS[status.kind]">
+    <span class="leadership" :class="status.kind">
+      <template v-if="status.kind === 'leading'">
+        <Crown
+          :size="13"
+          :stroke-width="2.1"
+          :style="{ color: colourToken(status.leader) }"
+          aria-hidden="true"
+        />
+        <strong>{{ nodeLetter(status.leader) }}</strong> leads term {{ status.term }}
+      </template>
+      <template v-else-if="status.kind === 'noMajority'">
+        <TriangleAlert :size="13" aria-hidden="true" />
+        No majority: {{ status.reachable }} reachable, {{ status.needed }} needed
+      </template>
+      <template v-else-if="status.cutOff === null">no leader · term {{ status.term }}</template>
+      <template v-else>no leader · {{ nodeLetter(status.cutOff) }} is cut off</template>
+    </span>
+  </UiTip>
+</template>
+
+<style scoped>
+.leadership {
+  display: inline-flex;
+  flex: none;
+  align-items: center;
+  gap: 5px;
+  height: 25px;
+  padding: 0 10px;
+  border: 1px solid var(--line-strong);
+  border-radius: 13px;
+  white-space: nowrap;
+}
+
+strong {
+  font-weight: 660;
+}
+
+.electing {
+  border-color: transparent;
+  background: var(--warn-soft);
+  color: var(--warn);
+}
+
+.noMajority {
+  border-color: transparent;
+  background: var(--bad-soft);
+  color: var(--bad);
+}
+</style>

@@ -1,0 +1,28 @@
+import { majorityOf, type NodeId } from '../../shared/basics/ids';
+import { votersOf, type ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
+import { connectivityOf } from '../../shared/cluster/reachability';
+
+export type LeaderStatus =
+  | { readonly kind: 'leading'; readonly leader: NodeId; readonly term: number }
+  /** `cutOff`: a node that still acts as leader, and cannot commit. */
+  | { readonly kind: 'electing'; readonly term: number; readonly cutOff: NodeId | null }
+  /** `reachable`: the most voters that any voter exchanges messages with, itself included. */
+  | { readonly kind: 'noMajority'; readonly reachable: number; readonly needed: number };
+
+/** Whether the cluster can commit. A leader counts only while it reaches a majority. */
+export function leaderStatus(
+  cluster: Pick<ClusterSnapshot, 'nodes' | 'links' | 'settings' | 'leader'>,
+): LeaderStatus {
+  const voters = votersOf(cluster);
+  const needed = majorityOf(voters.length);
+  const connected = connectivityOf(cluster);
+  const reachOf = (node: NodeId): number => voters.filter((voter) => connected(node, voter)).length;
+  const leader = cluster.nodes.find(({ id }) => id === cluster.leader);
+  if (leader !== undefined && reachOf(leader.id) >= needed) {
+    return { kind: 'leading', leader: leader.id, term: leader.currentTerm };
+  }
+  const reachable = Math.max(0, ...voters.map(reachOf));
+  if (reachable < needed) return { kind: 'noMajority', reachable, needed };
+  const terms = cluster.nodes.filter(({ id }) => reachOf(id) >= needed).map(({ currentTerm }) => currentTerm);
+  return { kind: 'electing', term: Math.max(...terms), cutOff: cluster.leader };
+}
