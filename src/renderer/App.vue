@@ -89,7 +89,7 @@ onBeforeUnmount(() => {
 <style scoped>
 .shell {
   display: grid;
-  grid-template: 52px minmax(0, 1fr) 28px / 72px minmax(0, 1fr);
+  grid-template: 52px minmax(0, 1fr) minmax(28px, auto) / 72px minmax(0, 1fr);
   grid-template-areas: 'rail top' 'rail main' 'rail status';
   height: 100%;
   /* What is smaller, or magnified that far, scrolls. */

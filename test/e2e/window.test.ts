@@ -108,8 +108,14 @@ describe('disturb it', () => {
 
 describe('tune the election timeout, see the split-vote rate', () => {
   it('retunes the running cluster without a restart', async () => {
-    const pids = () => page.getByText(/pid \d+/).allInnerTexts();
+    const pids = async () => {
+      await page.getByRole('button', { name: 'Details', exact: true }).click();
+      const details = await page.getByRole('dialog').innerText();
+      await page.getByRole('button', { name: 'Details', exact: true }).click();
+      return details.match(/pid \d+/g) ?? [];
+    };
     const before = await pids();
+    expect(before).not.toEqual([]);
     await page.getByLabel('to', { exact: true }).fill('190');
     await page.getByLabel('to', { exact: true }).press('Enter');
     await happened(/election timeout 150–300 ms → 150–190 ms/);

@@ -96,10 +96,14 @@ ol {
 
 li {
   display: grid;
-  grid-template-columns: 92px 58px 18px 1fr;
+  grid-template-columns: 92px 58px 18px minmax(0, 1fr);
   gap: 6px;
   padding: 2px 0;
   font-size: 12px;
+}
+
+.text {
+  overflow-wrap: anywhere;
 }
 
 .kind {

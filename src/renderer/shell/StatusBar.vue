@@ -1,8 +1,7 @@
 <script setup lang="ts">
-import { ChevronUp, TriangleAlert } from '@lucide/vue';
-import { computed, onBeforeUnmount, onMounted, ref } from 'vue';
+import { ChevronUp, Info, TriangleAlert } from '@lucide/vue';
+import { computed } from 'vue';
 import { contaminationThresholdMs } from '../../shared/cluster/contamination';
-import { drawLoop } from '../basics/drawLoop';
 import { count, duration } from '../basics/format';
 import { useLabStore } from '../state/cluster/labStore';
 import { useMeasurementStore } from '../state/measurement/measurementStore';
@@ -10,13 +9,15 @@ import SafetyItem from '../widgets/safety/SafetyItem.vue';
 import UiTip from '../widgets/ui/UiTip.vue';
 import EventTime from './EventTime.vue';
 import { useViewStore } from '../state/view/viewStore';
+import PopoverButton from '../widgets/ui/PopoverButton.vue';
+import WindowDetails from './WindowDetails.vue';
 
-/** The last things that happened, and how far the instrument can be trusted. */
+/** The latest event, and how far the instrument can be trusted. */
 const lab = useLabStore();
 const measurement = useMeasurementStore();
 const view = useViewStore();
 
-const latest = computed(() => lab.events.slice(-2).reverse());
+const latest = computed(() => lab.events.at(-1));
 const lateness = computed(() => duration(lab.cluster?.timerLateP99Ms ?? null));
 /** How late is too late, ms; null while timers are not. */
 const lateFromMs = computed(() => {
@@ -30,24 +31,11 @@ const latenessTold = computed(() =>
     ? `${LATENESS} Late timers fake split votes.`
     : `${LATENESS} Above ${duration(lateFromMs.value)} a trial counts as contaminated: this machine is too busy. Take fewer nodes or less client load, or close other programs.`,
 );
-const coalesced = computed(() => lab.view.coalesced);
 const contaminated = computed(() => {
   const run = measurement.current;
   return run === null || run.done === 0
     ? null
     : `${count(run.done - run.summary.clean)} of ${count(run.done)}`;
-});
-
-const READ_EVERY_MS = 1000;
-const fps = ref<number | null>(null);
-let timer: ReturnType<typeof setInterval> | null = null;
-onMounted(() => {
-  timer = setInterval(() => {
-    fps.value = drawLoop.readings.fps;
-  }, READ_EVERY_MS);
-});
-onBeforeUnmount(() => {
-  if (timer !== null) clearInterval(timer);
 });
 </script>
 
@@ -61,13 +49,13 @@ onBeforeUnmount(() => {
         @click="view.eventsOpen = !view.eventsOpen"
       >
         <ChevronUp :size="13" aria-hidden="true" />
-        <span v-if="latest.length === 0" class="faint">Nothing has happened yet.</span>
-        <span v-for="event in latest" :key="event.sequence" class="event"
-          ><EventTime :at-ms="event.atMs" /> {{ event.text }}</span
+        <span v-if="latest === undefined" class="faint">Nothing has happened yet.</span>
+        <span v-else :key="latest.sequence" class="event"
+          ><EventTime :at-ms="latest.atMs" /> {{ latest.text }}</span
         >
       </button>
     </UiTip>
-    <p class="unseen" aria-live="polite">{{ measurement.running ? '' : latest[0]?.text }}</p>
+    <p class="unseen" aria-live="polite">{{ measurement.running ? '' : latest?.text }}</p>
     <SafetyItem />
     <dl>
       <UiTip :text="latenessTold" side="top">
@@ -88,33 +76,22 @@ onBeforeUnmount(() => {
           <dd>{{ contaminated }}</dd>
         </div>
       </UiTip>
-      <UiTip
-        v-if="coalesced > 0"
-        text="Frames that were merged because this window was slow. No measurement is lost."
-        side="top"
-      >
-        <div>
-          <dt>frames coalesced</dt>
-          <dd>{{ count(coalesced) }}</dd>
-        </div>
-      </UiTip>
-      <div v-if="fps !== null">
-        <dt class="unseen">frames per second</dt>
-        <dd>{{ fps }} <span class="faint">fps</span></dd>
-      </div>
     </dl>
+    <PopoverButton label="Details" :icon="Info" tip="Frame rate and process ids." side="top"
+      ><WindowDetails
+    /></PopoverButton>
   </footer>
 </template>
 
 <style scoped>
 .status {
   grid-area: status;
-  contain: strict;
+  contain: inline-size layout paint;
   display: flex;
   align-items: center;
   gap: 16px;
   min-width: 0;
-  padding: 0 14px 0 6px;
+  padding: 0 6px;
   border-top: 1px solid var(--line);
   background: var(--surface);
   color: var(--text-soft);
@@ -126,14 +103,13 @@ onBeforeUnmount(() => {
   display: flex;
   flex: 1;
   align-items: center;
-  gap: 18px;
+  gap: 8px;
   min-width: 0;
-  height: 22px;
+  min-height: 22px;
   padding: 0 8px;
   border: 0;
   border-radius: 5px;
   background: none;
-  overflow: hidden;
   text-align: left;
   cursor: pointer;
 }
@@ -144,22 +120,19 @@ onBeforeUnmount(() => {
 
 .events svg {
   flex: none;
-  margin-right: -10px;
   color: var(--text-faint);
 }
 
 .event {
-  flex: 0 1 auto;
-  overflow: hidden;
-  text-overflow: ellipsis;
+  line-height: 12px;
+  white-space: normal;
+  overflow-wrap: anywhere;
 }
 
-.event:first-of-type {
-  flex-shrink: 0.3;
-}
-
-.event + .event {
-  color: var(--text-faint);
+.status :deep(.icon-only) {
+  display: flex;
+  width: 24px;
+  height: 24px;
 }
 
 dl {

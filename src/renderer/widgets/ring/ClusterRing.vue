@@ -107,6 +107,7 @@ function click(node: NodeId, event: MouseEvent): void {
       <ActionButton :action="actions.partition" label="Groups…" small />
       <ActionButton :action="actions.heal" small />
       <ActionButton :action="actions.alignTimers" label="Align" small />
+      <p v-if="cuts !== null" class="cuts">{{ cuts }}</p>
       <span class="space"></span>
       <RingLegend />
     </header>
@@ -176,7 +177,7 @@ function click(node: NodeId, event: MouseEvent): void {
         v-if="cluster.leader === null && cluster.nodes.length > 1 && !inspectorInMiddle"
         :style="{ left: `${layout.middleX}px` }"
       />
-      <RingHint :cluster="running" :drag="drag" :blocked="faultsBlocked" :cuts="cuts" />
+      <RingHint :cluster="running" :drag="drag" :blocked="faultsBlocked" />
       <NodeInspector
         v-if="view.selectedNode !== null && inspectorRows !== null"
         :cluster="cluster"
@@ -212,6 +213,15 @@ header {
   align-items: center;
   gap: 6px;
   padding: 10px 12px 0;
+}
+
+.cuts {
+  padding: 3px 11px;
+  border-radius: 12px;
+  background: var(--warn-soft);
+  color: var(--warn);
+  font-weight: 520;
+  font-size: 11.5px;
 }
 
 .stage {

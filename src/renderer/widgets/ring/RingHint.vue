@@ -5,13 +5,12 @@ import { nodeLetter } from '../../../shared/basics/ids';
 import { dragAction } from './ringMenu';
 import type { LinkDrag } from './useLinkDrag';
 
-/** One line below the ring: what letting go would do while a link is dragged, else what is cut. */
+/** One line below the ring: what letting go would do while a link is dragged. */
 const props = defineProps<{
   cluster: ClusterSnapshot;
   drag: LinkDrag | null;
   /** Why nothing may be cut now, or null. */
   blocked: string | null;
-  cuts: string | null;
 }>();
 
 const ofDrag = computed(() => {
@@ -26,7 +25,6 @@ const ofDrag = computed(() => {
 
 <template>
   <p v-if="ofDrag !== null" class="hint">{{ ofDrag }}</p>
-  <p v-else-if="cuts !== null" class="hint warn">{{ cuts }}</p>
 </template>
 
 <style scoped>
@@ -43,10 +41,5 @@ const ofDrag = computed(() => {
   white-space: nowrap;
   transform: translateX(-50%);
   pointer-events: none;
-}
-
-.hint.warn {
-  background: var(--warn-soft);
-  color: var(--warn);
 }
 </style>

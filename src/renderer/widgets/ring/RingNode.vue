@@ -27,7 +27,6 @@ const props = defineProps<{
   target: boolean;
   term: number;
   commitIndex: number;
-  pid: number | null;
   /** Where it is; empty where all nodes are in one site. */
   site: string;
   /** Ids of the voters so far, joined by commas; null for who is no candidate. */
@@ -124,7 +123,6 @@ const icon = computed(() =>
       :isolated="isolated"
       :term="term"
       :commit-index="commitIndex"
-      :pid="pid"
       :site="site"
     />
   </g>

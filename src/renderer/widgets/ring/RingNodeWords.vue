@@ -16,7 +16,6 @@ const props = defineProps<{
   isolated: boolean;
   term: number;
   commitIndex: number;
-  pid: number | null;
   /** Where it is; empty where all nodes are in one site. */
   site: string;
 }>();
@@ -47,7 +46,6 @@ const gone = computed(() => props.state === 'crashed' || props.state === 'starti
     <text v-if="commitIndex > 0" y="18"
       >commit <tspan class="strong">{{ count(commitIndex) }}</tspan></text
     >
-    <text :y="commitIndex > 0 ? 33 : 18">{{ pid === null ? 'no process' : `pid ${pid}` }}</text>
   </g>
 </template>
 

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { Play } from '@lucide/vue';
 import { computed } from 'vue';
 import { SLOW_MOTIONS } from '../../../shared/cluster/slowMotion';
 import { useActions } from '../../actions/useActions';
@@ -12,6 +13,8 @@ import SegmentedField from '../ui/SegmentedField.vue';
 const lab = useLabStore();
 const moment = useMomentStore();
 const actions = useActions();
+
+const resumes = computed(() => lab.viewPaused && !moment.playing);
 
 const FULL = 'full';
 const speeds = computed(() => {
@@ -65,8 +68,8 @@ function step(event: KeyboardEvent): void {
     </p>
     <div class="row">
       <ActionButton
-        :action="actions.pauseView"
-        :label="lab.viewPaused && !moment.playing ? 'Go on' : 'Pause'"
+        :action="resumes ? { ...actions.pauseView, icon: Play } : actions.pauseView"
+        :label="resumes ? 'Resume' : 'Pause'"
         :pressed="lab.viewPaused"
         small
       />

@@ -28,7 +28,7 @@ export const ARC_GAP_PX = 6;
 export const WORDS_GAP_PX = 18;
 const WORDS_WIDTH_PX = 88;
 const WORDS_ABOVE_PX = 22;
-const WORDS_BELOW_PX = 37;
+const WORDS_BELOW_PX = 22;
 /** Beside the top node the words stand this much higher, clear of its links. */
 export const TOP_WORDS_UP_PX = 16;
 

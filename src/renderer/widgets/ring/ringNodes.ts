@@ -12,7 +12,6 @@ export interface DrawnNode extends Place {
   readonly slowDisk: boolean;
   readonly term: number;
   readonly commitIndex: number;
-  readonly pid: number | null;
   /** Where it is; empty where all nodes are in one site. */
   readonly site: string;
   /** Ids of the voters so far, joined by commas; null for who is no candidate. */
@@ -38,7 +37,6 @@ export function ringNodes(
         slowDisk: node.ownPersist !== null,
         term: node.currentTerm,
         commitIndex: node.commitIndex,
-        pid: node.pid,
         site: sites ? siteOf(sites, node.id) : '',
         votes: votesOf(node, cluster)?.granted.join() ?? null,
         description: describeNode(node, cluster, isolated.has(node.id)),

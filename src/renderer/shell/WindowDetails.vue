@@ -1,0 +1,61 @@
+<script setup lang="ts">
+import { onBeforeUnmount, ref } from 'vue';
+import { nodeLetter } from '../../shared/basics/ids';
+import { drawLoop } from '../basics/drawLoop';
+import { count } from '../basics/format';
+import { useLabStore } from '../state/cluster/labStore';
+
+const READ_EVERY_MS = 1000;
+
+const lab = useLabStore();
+const fps = ref(drawLoop.readings.fps);
+const timer = setInterval(() => {
+  fps.value = drawLoop.readings.fps;
+}, READ_EVERY_MS);
+onBeforeUnmount(() => {
+  clearInterval(timer);
+});
+</script>
+
+<template>
+  <div class="details selectable" tabindex="0">
+    <dl>
+      <dt>Frame rate</dt>
+      <dd>{{ fps }} fps</dd>
+      <dt>Frames coalesced</dt>
+      <dd>{{ count(lab.view.coalesced) }}</dd>
+    </dl>
+    <p class="faint small">Frames are merged when this window is slow. No measurement is lost.</p>
+    <dl v-if="lab.running !== null">
+      <template v-for="{ id, pid } in lab.running.nodes" :key="id">
+        <dt>Node {{ nodeLetter(id) }}</dt>
+        <dd>{{ pid === null ? 'no process' : `pid ${pid}` }}</dd>
+      </template>
+    </dl>
+  </div>
+</template>
+
+<style scoped>
+.details {
+  display: grid;
+  gap: 8px;
+  width: 240px;
+  max-height: 70vh;
+  padding: 12px 14px;
+  overflow-y: auto;
+}
+
+dl {
+  display: grid;
+  grid-template-columns: 1fr auto;
+  gap: 2px 12px;
+}
+
+dt {
+  color: var(--text-soft);
+}
+
+dd {
+  text-align: right;
+}
+</style>
