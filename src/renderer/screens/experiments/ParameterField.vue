@@ -66,7 +66,6 @@ function take(written = text.value): void {
     :problem="problem"
     @take="take()"
     @give-up="giveUp"
-    @keydown.enter.prevent
   />
 </template>
 

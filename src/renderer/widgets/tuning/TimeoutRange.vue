@@ -170,10 +170,14 @@ const max = computed({
 }
 
 .scale {
-  display: flex;
-  justify-content: space-between;
+  display: grid;
+  grid-template-columns: 1fr auto 1fr;
   margin-top: -2px;
   font-size: 10px;
+}
+
+.scale :last-child {
+  text-align: right;
 }
 
 .fields {

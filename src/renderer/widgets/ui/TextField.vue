@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, useId } from 'vue';
+import { computed, ref, useId, useTemplateRef } from 'vue';
 import UiTip from './UiTip.vue';
 
 /**
@@ -23,9 +23,37 @@ const text = defineModel<string>({ required: true });
 const id = useId();
 const wrong = computed(() => props.problem !== '');
 const typing = ref(false);
+const input = useTemplateRef<HTMLInputElement>('input');
+let releasing = false;
+
+function enter(event: KeyboardEvent): void {
+  if (event.isComposing) return;
+  if (wrong.value) {
+    event.preventDefault();
+    return;
+  }
+  emit('take');
+  // In a dialog, Enter also submits the form.
+  if (input.value?.closest('[role="dialog"] form')) return;
+  event.preventDefault();
+  release();
+}
+
+function cancel(): void {
+  emit('giveUp');
+  release();
+}
+
+/** The next key is a shortcut again. Browsers continue the tab order from the field. */
+function release(): void {
+  releasing = true;
+  input.value?.blur();
+  releasing = false;
+}
 
 function leave(): void {
   typing.value = false;
+  if (releasing) return;
   if (wrong.value) emit('giveUp');
   else emit('take');
 }
@@ -38,6 +66,7 @@ function leave(): void {
       <span class="field" :class="{ wrong }">
         <input
           :id="id"
+          ref="input"
           v-model="text"
           type="text"
           :inputmode="inputmode"
@@ -46,8 +75,8 @@ function leave(): void {
           :disabled="disabled"
           :aria-invalid="wrong"
           :aria-description="problem || tip"
-          @keydown.enter="emit('take')"
-          @keydown.esc="emit('giveUp')"
+          @keydown.enter="enter"
+          @keydown.esc="cancel"
           @keydown.up="emit('nudge', $event, 1)"
           @keydown.down="emit('nudge', $event, -1)"
           @focus="typing = true"

@@ -1,0 +1,77 @@
+import { join } from 'node:path';
+import type { Browser, Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { ARTIFACTS, launchChromium, newPage, serveLab, type ServedLab } from './support';
+
+/** Focus and layout of the live screen, which only a real browser can show. */
+let lab: ServedLab;
+let browser: Browser;
+let page: Page;
+
+beforeAll(async () => {
+  lab = await serveLab();
+  browser = await launchChromium();
+  page = await newPage(browser, { viewport: { width: 1024, height: 700 } });
+  await page.goto(lab.url);
+  await page
+    .getByText(/leads term/)
+    .first()
+    .waitFor();
+});
+
+afterAll(async () => {
+  await browser.close();
+  expect(await lab.end()).toBe(0);
+});
+
+const field = (label: string): Locator => page.getByLabel(label, { exact: true });
+const hasFocus = (locator: Locator) => locator.evaluate((element) => element === document.activeElement);
+const boxOf = async (locator: Locator) => (await locator.boundingBox())!;
+
+it('after Enter in a field, Tab goes to the next one and other keys are shortcuts', async () => {
+  await field('from').fill('400');
+  await page.keyboard.press('Enter');
+  await page.keyboard.press('Tab');
+  expect(await hasFocus(field('to'))).toBe(true);
+  await field('to').fill('x');
+  await page.keyboard.press('Enter');
+  expect(await hasFocus(field('to'))).toBe(true);
+  await field('to').fill('800');
+  await page.keyboard.press('Enter');
+  await page.keyboard.press('Space');
+  await page.getByRole('button', { name: 'Resume' }).locator('.lucide-play').click();
+  expect(await field('to').inputValue()).toBe('800');
+});
+
+it('the middle label of the timeout slider is in its middle', async () => {
+  const [scale, label] = [
+    await boxOf(page.locator('.range .scale')),
+    await boxOf(page.locator('.range .scale span').nth(1)),
+  ];
+  expect(label.x + label.width / 2).toBeCloseTo(scale.x + scale.width / 2, 0);
+});
+
+it('a partition is named outside the ring, and the header says when no majority is left', async () => {
+  const chip = page.locator('.leadership');
+  for (const key of ['p', 'k', 'k']) {
+    const before = await chip.filter({ hasText: 'leads' }).innerText();
+    await page.keyboard.press(key);
+    await chip.filter({ hasNotText: before }).waitFor();
+  }
+  await page.getByText('No majority: 2 reachable, 3 needed').waitFor();
+  const badge = await boxOf(page.locator('.ring .cuts'));
+  expect(badge.y + badge.height).toBeLessThanOrEqual((await boxOf(page.locator('.ring .stage'))).y);
+  await page.screenshot({ path: join(ARTIFACTS, 'no-majority.png') });
+});
+
+it('the status bar shows an event of any length whole', async () => {
+  const fits = await page.locator('footer.status').evaluate((bar) => {
+    bar.querySelector('.event')!.append(' and more'.repeat(50));
+    return (
+      bar.scrollHeight <= bar.clientHeight &&
+      bar.scrollWidth <= bar.clientWidth &&
+      bar.getBoundingClientRect().bottom <= innerHeight
+    );
+  });
+  expect(fits).toBe(true);
+});
