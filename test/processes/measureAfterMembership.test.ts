@@ -103,6 +103,20 @@ it('partition the leader, add a node and measure at once: the new node votes wit
   expect(participants(6, conditions)).toHaveLength(5);
 });
 
+it('a leader that is cut off does not undo what its successors did to the membership', async () => {
+  const lab = await startLab();
+  const { members, membership, events } = lab.cluster;
+  await until('all know the leader', () => members.all.every(({ status }) => status.commitIndex > 0));
+  await lab.act({ type: 'partitionLeader' });
+  await until('a second leader', () => members.all.filter(({ leads }) => leads).length === 2);
+  await lab.act({ type: 'add', node: null });
+  await until('F votes', () => membership.voters.includes(6));
+  const sizes = new Set<number>();
+  events.onChange(() => sizes.add(lab.cluster.settings.nodes));
+  await lab.measure();
+  expect([...sizes]).toEqual([6]);
+});
+
 it.each(EXPERIMENT_KINDS)(
   '%s is measured without B, with a partition and a learner that is cut off',
   async (kind) => {

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { MachineDelays } from '../../shared/delays/machineDelays';
 import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
 import { packRequests } from '../../node/clientMessages';
-import type { Membership, Telemetry } from '../../shared/cluster/control/toLab';
+import type { NodeStatus, Telemetry } from '../../shared/cluster/control/toLab';
 import type { Reporting } from '../../shared/cluster/control/toNode';
 import { longestDelayMs } from '../../shared/delays/delayTail';
 import type { Distribution } from '../../shared/delays/distribution';
@@ -343,7 +343,7 @@ export class Cluster {
     if (this.#stopped) return;
     const samples = delaySamplesOf(message, node.resumedMs);
     this.#monitor.observe(message, node);
-    if (node.id === this.members.leader) this.#membershipTold(node.status.membership);
+    if (node.id === this.members.leader) this.#membershipTold(node.status);
     if (this.tuning.slowdown === 1) this.#monitor.samples(samples);
     this.events.samples(samples);
     for (const { atMs, fact } of message.facts) {
@@ -356,9 +356,9 @@ export class Cluster {
     this.events.changed(node.id);
   }
 
-  #membershipTold(told: Membership | undefined): void {
+  #membershipTold({ membership: told, currentTerm }: NodeStatus): void {
     if (told === undefined) return;
-    for (const event of this.membership.take(told))
+    for (const event of this.membership.take(told, currentTerm))
       this.events.report({ kind: 'info', marker: null, ...event });
     this.tuning.setVoters(this.membership.voters);
   }

@@ -1,5 +1,5 @@
 import type { Membership } from '../../shared/cluster/control/toLab';
-import { majorityOf, nodeLetter, type NodeId } from '../../shared/basics/ids';
+import { majorityOf, nodeLetter, type NodeId, type Term } from '../../shared/basics/ids';
 import { inSeries } from '../../shared/basics/format';
 
 /** A change in words, as the cluster's events have it. */
@@ -12,6 +12,7 @@ export interface MembershipEvent {
 export class ClusterMembership {
   #voters: readonly NodeId[];
   #learners: readonly NodeId[] = [];
+  #term: Term = 0;
 
   /** @param voters with whom the cluster starts */
   constructor(voters: readonly NodeId[]) {
@@ -27,9 +28,13 @@ export class ClusterMembership {
     return this.#voters.includes(node) || this.#learners.includes(node);
   }
 
-  /** @param told by the leader. @returns what has changed */
-  take({ voters, learners, committed }: Membership): MembershipEvent[] {
-    if (!committed) return [];
+  /**
+   * @param term of the leader that reports it. One that is cut off keeps reporting what its successors have changed.
+   * @returns what has changed
+   */
+  take({ voters, learners, committed }: Membership, term: Term): MembershipEvent[] {
+    if (!committed || term < this.#term) return [];
+    this.#term = term;
     const before = [...this.#voters, ...this.#learners];
     const [hadVote, had] = [new Set(this.#voters), new Set(before)];
     this.#voters = voters.toSorted((a, b) => a - b);

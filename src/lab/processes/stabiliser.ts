@@ -104,7 +104,7 @@ export class Stabiliser {
   /** Asks the node with the longest log to stand: all others can vote for it. */
   #help(): void {
     const { leader } = this.#cluster.members;
-    if (leader !== null) {
+    if (leader !== null && this.#nodes.includes(leader)) {
       this.#cluster.members.send(leader, { type: 'heartbeat' });
       return;
     }
