@@ -11,7 +11,7 @@ let page: Page;
 beforeAll(async () => {
   lab = await serveLab();
   browser = await launchChromium();
-  page = await newPage(browser, { viewport: { width: 1024, height: 700 } });
+  page = await newPage(browser, { viewport: { width: 1024, height: 800 } });
   await page.goto(lab.url);
   await page
     .getByText(/leads term/)

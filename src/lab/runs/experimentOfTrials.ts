@@ -101,7 +101,7 @@ function fromColumns({ first, fields, name, trials, summary }: TrialsFile): Reco
     checkQuorum: first.checkQuorum,
   };
   if (!fields.has('client_load_per_second') && !valueIn(fields, 'clients')) {
-    cluster.clientLoadPerSecond = clientLoadOf(first, summary);
+    cluster['clientLoadPerSecond'] = clientLoadOf(first, summary);
   }
   const { kind, engine, crashMode: crash, seed } = first;
   const given: Record<string, unknown> = {

@@ -68,4 +68,15 @@ strong {
   background: var(--bad-soft);
   color: var(--bad);
 }
+
+@media (max-width: 1000px) {
+  .electing,
+  .noMajority {
+    flex: 0 1 auto;
+    height: auto;
+    min-height: 25px;
+    line-height: 1.1;
+    white-space: normal;
+  }
+}
 </style>

@@ -106,7 +106,7 @@ const contaminated = computed(() => {
   gap: 8px;
   min-width: 0;
   min-height: 22px;
-  padding: 0 8px;
+  padding: 1px 8px;
   border: 0;
   border-radius: 5px;
   background: none;

@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { ClusterSnapshot, LinkSnapshot } from '../../../src/shared/cluster/clusterSnapshot';
+import {
+  type ClusterSnapshot,
+  type LinkSnapshot,
+  votersOf,
+} from '../../../src/shared/cluster/clusterSnapshot';
 import { serverIds } from '../../../src/shared/basics/ids';
 import { shapeOf, timeoutLeft } from '../../../src/renderer/widgets/ring/drawRing';
 import { drawnLinks, groupsOf, isolatedNodes } from '../../../src/renderer/widgets/ring/linkFaults';
@@ -12,13 +16,7 @@ import {
   type Corner,
 } from '../../../src/renderer/widgets/ring/layout';
 import { cutSummary, linkLines } from '../../../src/renderer/widgets/ring/linkLines';
-import {
-  describeNode,
-  learnt,
-  nodeState,
-  votersOf,
-  votesOf,
-} from '../../../src/renderer/widgets/ring/nodeLook';
+import { describeNode, learnt, nodeState, votesOf } from '../../../src/renderer/widgets/ring/nodeLook';
 import { dragAction, linkMenu, nodeLinksMenu, nodeMenu } from '../../../src/renderer/widgets/ring/ringMenu';
 import { FakeLab } from '../fakeLab';
 
@@ -209,7 +207,7 @@ describe('how a node is drawn', () => {
     expect(nodeState(learner, leader.id)).toBe('learner');
     expect(learnt(learner, learning.nodes)).toBe(0.64);
     expect(learnt(before, learning.nodes)).toBeNull();
-    expect(votersOf(learning)).toBe(2);
+    expect(votersOf(learning).length).toBe(2);
     expect(describeNode(learner, learning, false)).toContain('has 64% of the log, no vote yet');
   });
 

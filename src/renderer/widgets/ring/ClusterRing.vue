@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue';
-import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import { type ClusterSnapshot, votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { majorityOf, type NodeId } from '../../../shared/basics/ids';
 import { useActions } from '../../actions/useActions';
 import { ordinal } from '../../basics/format';
@@ -17,7 +17,6 @@ import { ARC_GAP_PX, ringBeside, ringLayout } from './layout';
 import LeaderlessTime from './LeaderlessTime.vue';
 import { cutSummary, linkLines } from './linkLines';
 import NodeInspector from './NodeInspector.vue';
-import { votersOf } from './nodeLook';
 import PartitionDialog from './PartitionDialog.vue';
 import RingCanvas from './RingCanvas.vue';
 import RingHint from './RingHint.vue';
@@ -61,7 +60,7 @@ const corner = computed(() =>
   inspectorRows.value === null ? null : inspectorCorner(place.value, inspectorRows.value),
 );
 const layout = computed(() => ringBeside(wholeRing.value, corner.value));
-const voters = computed(() => votersOf(props.cluster));
+const voters = computed(() => votersOf(props.cluster).length);
 const isolated = computed(() => isolatedNodes(props.cluster.nodes, props.cluster.links));
 const groups = computed(() => groupsOf(props.cluster.nodes, props.cluster.links));
 const lines = computed(() => linkLines(layout.value, props.cluster.links, isolated.value));
@@ -107,9 +106,11 @@ function click(node: NodeId, event: MouseEvent): void {
       <ActionButton :action="actions.partition" label="Groups…" small />
       <ActionButton :action="actions.heal" small />
       <ActionButton :action="actions.alignTimers" label="Align" small />
-      <p v-if="cuts !== null" class="cuts">{{ cuts }}</p>
       <span class="space"></span>
-      <RingLegend />
+      <div class="caption">
+        <p v-if="cuts !== null" class="cuts">{{ cuts }}</p>
+        <div class="shapes"><RingLegend /></div>
+      </div>
     </header>
 
     <div
@@ -215,8 +216,24 @@ header {
   padding: 10px 12px 0;
 }
 
+/* The cuts take the legend's place until it is hovered: they cover no node, and the ring keeps its size. */
+.caption {
+  display: grid;
+  place-items: center;
+}
+
+.caption > * {
+  grid-area: 1 / 1;
+}
+
+.caption:hover .cuts,
+.caption:not(:hover) .cuts + .shapes {
+  visibility: hidden;
+}
+
 .cuts {
-  padding: 3px 11px;
+  margin-block: -4px;
+  padding: 2px 11px;
   border-radius: 12px;
   background: var(--warn-soft);
   color: var(--warn);

@@ -2,6 +2,7 @@ import {
   settingsById,
   type ClusterSnapshot,
   type NodeSnapshot,
+  votersOf,
 } from '../../../shared/cluster/clusterSnapshot';
 import { siteOf } from '../../../shared/delays/places';
 import { delayInWords } from '../../../shared/delays/delayWords';
@@ -56,15 +57,10 @@ export interface Votes {
   readonly of: number;
 }
 
-/** How many nodes have a vote. */
-export function votersOf({ nodes }: Pick<ClusterSnapshot, 'nodes'>): number {
-  return nodes.reduce((voters, { isLearner }) => (isLearner === true ? voters : voters + 1), 0);
-}
-
 /** A candidate's votes so far; null for all others. */
 export function votesOf(node: NodeSnapshot, cluster: Pick<ClusterSnapshot, 'nodes'>): Votes | null {
   if (node.process !== 'running' || (node.role !== 'candidate' && node.role !== 'preCandidate')) return null;
-  const of = votersOf(cluster);
+  const of = votersOf(cluster).length;
   return { granted: node.votesGranted, needed: majorityOf(of), of };
 }
 

@@ -18,11 +18,10 @@ import {
 } from '@lucide/vue';
 import type { Component } from 'vue';
 import type { Action } from '../../../shared/cluster/action';
-import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import { type ClusterSnapshot, votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { delayInWords } from '../../../shared/delays/delayWords';
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import { whyNotDone } from '../../../shared/systems/measured';
-import { votersOf } from './nodeLook';
 import { cutKeys, isolatedNodes, linkKey } from './linkFaults';
 
 export type MenuChoice =
@@ -140,7 +139,7 @@ export function nodeMenu(
       {
         danger: true,
         blocked:
-          snapshot.isLearner !== true && votersOf(cluster) === 1
+          snapshot.isLearner !== true && votersOf(cluster).length === 1
             ? `${letter} is the only node that votes.`
             : cluster.leader === null
               ? 'There is no leader to ask.'
