@@ -203,8 +203,11 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   }
 
   private rememberCluster(): void {
-    const cluster = this.live.usual;
-    if (cluster !== null) void this.preferences.remember({ cluster });
+    if (this.live.cluster === null || this.scenario.progress !== null) return;
+    const { settings, system, nodes } = this.live.cluster.snapshot();
+    // A node that was just added has no vote yet.
+    const learners = nodes.filter(({ isLearner }) => isLearner).length;
+    void this.preferences.remember({ cluster: { ...settings, nodes: settings.nodes + learners, system } });
   }
 
   async stopCluster(): Promise<void> {
@@ -221,9 +224,9 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
 
   async act(action: Action): Promise<void> {
     this.jobs.requireCluster('disturb the cluster');
-    const nodes = this.live.usual?.nodes;
+    const nodes = this.live.cluster?.snapshot().nodes.length;
     await this.live.change((cluster) => this.backend.act(cluster, action));
-    if (this.live.usual?.nodes !== nodes) this.rememberCluster();
+    if (this.live.cluster?.snapshot().nodes.length !== nodes) this.rememberCluster();
   }
 
   async manualElections(): Promise<ManualElections['list']> {

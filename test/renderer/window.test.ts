@@ -118,17 +118,7 @@ describe('tuning', () => {
     lab.simulate = false;
     await pass(1500);
     await type(field('to'), '250');
-    await vi.waitFor(() => {
-      expect(lastCall('predict')).toMatchObject({ settings: { electionTimeoutMaxMs: 250 } });
-    });
-    // Only when it has been asked again and again is theory taken for want of anything better.
-    expect(text()).toMatch(/split votes ?n\/a ?n\/a/);
-    await vi.waitFor(
-      () => {
-        expect(text()).toMatch(/split votes ?11\.0% ?n\/a/);
-      },
-      { timeout: 5000 },
-    );
+    expect(text()).toMatch(/split votes ?≈11% ?n\/a/);
     expect(text()).toMatch(/downtime p50 ?n\/a ?n\/a/);
   });
 

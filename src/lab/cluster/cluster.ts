@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { MachineDelays } from '../../shared/delays/machineDelays';
 import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
 import { packRequests } from '../../node/clientMessages';
-import type { Membership, Telemetry } from '../../shared/cluster/control/toLab';
+import type { NodeStatus, Telemetry } from '../../shared/cluster/control/toLab';
 import type { Reporting } from '../../shared/cluster/control/toNode';
 import { longestDelayMs } from '../../shared/delays/delayTail';
 import type { Distribution } from '../../shared/delays/distribution';
@@ -20,7 +20,7 @@ import { sleepUntil } from '../basics/wait';
 import { NodeConfigs } from './nodeConfigs';
 import { Disks } from './disks';
 import { DiskLogs } from './diskLogs';
-import { isCut } from './linkFaults';
+import { isCut, withNewcomer } from './linkFaults';
 import { LogReader } from './logReader';
 import { delaySamplesOf } from './machineDelayLog';
 import { Members } from './members';
@@ -196,6 +196,7 @@ export class Cluster {
   snapshot(): ClusterSnapshot {
     return {
       settings: this.settings,
+      ...(this.tuning.placesById !== this.settings.places && { placesById: this.tuning.placesById }),
       system: this.system,
       slowdown: this.tuning.slowdown,
       nodes: this.members.present.map((node) =>
@@ -318,7 +319,7 @@ export class Cluster {
   async startNewcomer(node: NodeHandle): Promise<void> {
     await node.listen(() => this.#nodeConfigs.config(node));
     for (const id of this.servers) this.members.send(id, { type: 'peers', ports: this.members.ports });
-    this.network.refresh();
+    this.network.change(withNewcomer(this.network.faults, node.id, this.membership.voters));
     this.joinNode(node.id);
   }
 
@@ -342,7 +343,7 @@ export class Cluster {
     if (this.#stopped) return;
     const samples = delaySamplesOf(message, node.resumedMs);
     this.#monitor.observe(message, node);
-    if (node.id === this.members.leader) this.#membershipTold(node.status.membership);
+    if (node.id === this.members.leader) this.#membershipTold(node.status);
     if (this.tuning.slowdown === 1) this.#monitor.samples(samples);
     this.events.samples(samples);
     for (const { atMs, fact } of message.facts) {
@@ -355,11 +356,11 @@ export class Cluster {
     this.events.changed(node.id);
   }
 
-  #membershipTold(told: Membership | undefined): void {
+  #membershipTold({ membership: told, currentTerm }: NodeStatus): void {
     if (told === undefined) return;
-    for (const event of this.membership.take(told))
+    for (const event of this.membership.take(told, currentTerm))
       this.events.report({ kind: 'info', marker: null, ...event });
-    this.tuning.resized(this.membership.voters.length);
+    this.tuning.setVoters(this.membership.voters);
   }
 
   #died(node: NodeHandle, why: string): void {

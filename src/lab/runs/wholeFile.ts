@@ -9,7 +9,7 @@ import { cannotWrite } from './folder';
  */
 export async function writeWhole(
   path: string,
-  content: string | readonly (string | Uint8Array)[],
+  content: string | readonly (string | Uint8Array)[] | AsyncIterable<string | Uint8Array>,
   mode = 0o666,
 ): Promise<void> {
   // A name of its own: a window and a terminal may write at once.

@@ -90,7 +90,7 @@ export class ClusterHost<C extends LiveCluster> {
   }
 
   /** What the live cluster is, also while a scenario has its place; null without one. */
-  get usual(): WantedCluster | null {
+  private get usual(): WantedCluster | null {
     if (this.before !== null) return this.before.wanted;
     return this.cluster === null ? null : { ...this.cluster.settings, system: this.cluster.system };
   }

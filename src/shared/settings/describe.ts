@@ -1,4 +1,4 @@
-import { nodeLetter, serverIds } from '../basics/ids';
+import { nodeLetter, serverIds, type NodeId } from '../basics/ids';
 import { conditionsInWords } from '../cluster/linkConditions';
 import { plural } from '../basics/format';
 import { delayInWords } from '../delays/delayWords';
@@ -7,13 +7,14 @@ import { experimentSchema, type Experiment } from '../experiment/experiment';
 import type { Description } from './setting';
 import { SYSTEMS } from '../systems';
 import { SETTING_IDS, SETTINGS } from './settings';
+import { plainLine } from '../basics/plainLine';
 
 /** What an experiment is, setting by setting. */
 
 const DEFAULTS = experimentSchema.parse({});
 
-const inFile = { listed: 'unlessDefault', inTrialsCsv: false, belongsTo: () => true, decides: [] } as const;
-const always = { ...inFile, listed: 'always', inTrialsCsv: true, speaksForItself: false } as const;
+const inFile = { listed: 'unlessDefault', belongsTo: () => true, decides: [] } as const;
+const always = { ...inFile, listed: 'always', speaksForItself: false } as const;
 
 /** What no flag and no sweep can say. */
 const OTHERS: readonly Description[] = [
@@ -68,7 +69,7 @@ const OTHERS: readonly Description[] = [
   {
     ...always,
     label: 'Engine',
-    about: 'Real processes on one machine, or the same Raft core in virtual time.',
+    about: 'Real processes on one machine, or a simulation in virtual time.',
     path: 'engine',
     isDefault: ({ engine }) => engine === DEFAULTS.engine,
     valueInWords: ({ engine }) => (engine === 'simulation' ? 'virtual time' : 'real processes'),
@@ -94,23 +95,37 @@ export interface DescribedSetting extends Pick<Description, 'label' | 'about' | 
  * An experiment's settings in words.
  *
  * @param which `short`: without obvious defaults · `full`: as in a report · `all`: with every default
- * @param imported from a trials CSV, which does not have all settings
+ * @param unknownSettings see `RunInfo`
  */
 export function describeSettings(
   experiment: Experiment,
   which: 'short' | 'full' | 'all',
-  imported = false,
+  unknownSettings: readonly string[] = [],
 ): DescribedSetting[] {
-  return ALL.filter(({ listed, belongsTo, inTrialsCsv, isDefault }) => {
+  const isKnown = (path: string): boolean =>
+    !unknownSettings.some((unknown) => `${path}.`.startsWith(`${unknown}.`));
+  return ALL.filter(({ listed, belongsTo, path, isDefault }) => {
     if (listed === 'never' || !belongsTo(experiment)) return false;
     if (which === 'all' || listed === 'always' || (which === 'full' && listed === 'inFull')) return true;
-    return !isDefault(experiment) && (inTrialsCsv || !imported);
-  }).map(({ label, about, decides, inTrialsCsv, valueInWords }) => ({
+    return isKnown(path) ? !isDefault(experiment) : path === 'system';
+  }).map(({ label, about, decides, path, valueInWords }) => ({
     label,
     about,
     decides,
-    value: imported && !inTrialsCsv ? null : valueInWords(experiment),
+    value: isKnown(path) ? valueInWords(experiment) : null,
   }));
+}
+
+/** A sentence that names the settings that a run lacks; null where it has all. */
+export function unknownSettingsInWords(unknownSettings: readonly string[] = []): string | null {
+  if (unknownSettings.length === 0) return null;
+  const labels = unknownSettings.map((path) => inSentence(labelAt(path) ?? plainLine(path)));
+  return `Unknown, because the CSV does not have them: ${labels.join(', ')}.`;
+}
+
+/** The label of the setting at this path of an experiment; null where there is none. */
+export function labelAt(path: string): string | null {
+  return ALL.find((setting) => setting.path === path)?.label ?? null;
 }
 
 /** `Election timeout` → `election timeout`, `PreVote` stays: for the middle of a sentence. */
@@ -139,22 +154,44 @@ export function nonDefaultConditions(conditions: Partial<Conditions>, nodes: num
 /** More links than this with the same conditions are counted, not named. */
 const MOST_NAMED_LINKS = 3;
 
-/** `A isolated`, `B→C cut`, `8 links loss 10%`. */
+/** `A isolated`, `partition AB / CDE`, `B→C cut`, `8 links loss 10%`. */
 function linksInWords(links: Conditions['links'], nodes: number): string[] {
   const isolated = serverIds(nodes).filter(
     (node) =>
       nodes > 1 && links.filter((l) => l.cut && [l.from, l.to].includes(node)).length === 2 * (nodes - 1),
   );
+  const sides = sidesOf(
+    links,
+    serverIds(nodes).filter((node) => !isolated.includes(node)),
+  );
   const alike = new Map<string, string[]>();
   for (const { from, to, cut, ...own } of links) {
-    if (isolated.includes(from) || isolated.includes(to)) continue;
+    if (!sides.some((side) => side.includes(from) && side.includes(to))) continue;
     const words = [cut ? 'cut' : '', conditionsInWords(own)].filter((part) => part !== '').join(', ');
     alike.set(words, [...(alike.get(words) ?? []), `${nodeLetter(from)}→${nodeLetter(to)}`]);
   }
   return [
     ...isolated.map((node) => `${nodeLetter(node)} isolated`),
+    ...(sides.length > 1
+      ? [`partition ${sides.map((side) => side.map(nodeLetter).join('')).join(' / ')}`]
+      : []),
     ...[...alike].map(([words, which]) =>
       `${which.length > MOST_NAMED_LINKS ? plural(which.length, 'link') : which.join(', ')} ${words}`.trim(),
     ),
   ];
+}
+
+/** The groups between which every link is cut both ways. */
+function sidesOf(links: Conditions['links'], nodes: readonly NodeId[]): NodeId[][] {
+  const cuts = new Set(links.filter(({ cut }) => cut).map(({ from, to }) => `${from}>${to}`));
+  const sides: NodeId[][] = [];
+  for (const first of nodes) {
+    if (sides.some((side) => side.includes(first))) continue;
+    const side = new Set([first]);
+    for (const a of side) {
+      for (const b of nodes) if (!cuts.has(`${a}>${b}`) || !cuts.has(`${b}>${a}`)) side.add(b);
+    }
+    sides.push(nodes.filter((node) => side.has(node)));
+  }
+  return sides;
 }

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { importRun } from '../../../src/lab/runs/importRun';
 import { loadTrials } from '../../../src/lab/runs/library';
-import { asWritten, formatTrials, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
+import { asWritten, RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { runSimulation } from '../../../src/lab/simulation/runSimulation';
 import { SimulatorPool } from '../../../src/lab/simulation/simulatorPool';
 import { simulateSweep } from '../../../src/lab/sweep/simulateSweep';
@@ -14,6 +14,7 @@ import type { Experiment } from '../../../src/shared/experiment/experiment';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import type { TrialTrace } from '../../../src/shared/results/trace';
 import { simulated } from '../simulation/experiments';
+import { formatTrials } from '../runs/recordsCsv';
 
 const VERSION = '1.2.3';
 
@@ -42,8 +43,8 @@ const traced = (runId: string, trial: number): Promise<TrialTrace> =>
   traceTrial({ runs: runsFolder, sweeps: join(runsFolder, 'sweeps') }, { runId, trial });
 
 /** The same run from its CSV alone. */
-async function imported(runId: string): Promise<string> {
-  const text = await readFile(join(runsFolder, runId, 'trials.csv'), 'utf8');
+async function imported(runId: string, edit = (csv: string) => csv): Promise<string> {
+  const text = edit(await readFile(join(runsFolder, runId, 'trials.csv'), 'utf8'));
   return importRun(runsFolder, { fileName: 'x.csv', text }, { version: VERSION });
 }
 
@@ -73,7 +74,9 @@ it('a trial of a cell of a simulated sweep is played again, and is the one that 
 describe('a trial that comes out differently when it is played again', () => {
   it('is not shown in place of that of an imported run, whose CSV does not tell all settings', async () => {
     const environment = { persist: { kind: 'uniform', minMs: 2, maxMs: 9 }, extraEntries: [2, 1] };
-    const runId = await imported(await run(simulated({ environment, trials: 5 })));
+    const original = await run(simulated({ environment, trials: 5 }));
+    expect((await traced(await imported(original), 3)).facts).toEqual((await traced(original, 3)).facts);
+    const runId = await imported(original, (csv) => csv.replace(/"\{.*\}"/, ''));
     await expect(traced(runId, 3)).rejects.toThrow(
       'Trial 3 cannot be replayed: its run was imported from a CSV, which does not have all settings. Its results are still valid.',
     );
@@ -86,7 +89,7 @@ describe('a trial that comes out differently when it is played again', () => {
       ...trial,
       electedMs: trial.electedMs! + 1,
     }));
-    await writeFile(join(runsFolder, runId, 'trials.csv'), TRIALS_HEADER + formatTrials(before));
+    await writeFile(join(runsFolder, runId, 'trials.csv'), RECORDS_HEADER + formatTrials(before));
     await expect(traced(runId, 3)).rejects.toThrow(
       'it was simulated by Raft Lab 1.2.3, and this version simulates differently',
     );
@@ -102,6 +105,6 @@ it('a trial of an imported run is played again where its CSV tells all that matt
 it('there is no timeline of a trial that a run was stopped before', async () => {
   const runId = await run(simulated({ trials: 5 }));
   const some = (await loadTrials(runsFolder, runId)).slice(0, 2);
-  await writeFile(join(runsFolder, runId, 'trials.csv'), TRIALS_HEADER + formatTrials(some));
+  await writeFile(join(runsFolder, runId, 'trials.csv'), RECORDS_HEADER + formatTrials(some));
   await expect(traced(runId, 3)).rejects.toThrow('There is no trial 3 in this run: it ended before.');
 });

@@ -65,6 +65,7 @@ describe('the Reference screen', () => {
     await pass(1500);
     await press('m');
     await pass(300);
+    await click(button('Reference'));
     await click(button('Reproduce'));
     expect(button('Reproduce').getAttribute('aria-disabled')).toBe('true');
     expect(askedFor('reproduceFigure16')).toEqual([]);

@@ -1,5 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { votersOf } from '../../../shared/cluster/clusterSnapshot';
+import { renumberingInWords } from '../../../shared/experiment/ownConditions';
+import { useLabStore } from '../../state/cluster/labStore';
 import { dayAndTime, plural } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import type { Result } from '../../state/subject/result';
@@ -7,6 +10,7 @@ import { useSubjectStore } from '../../state/subject/subjectStore';
 import SelectField from '../../widgets/ui/SelectField.vue';
 
 /** Names what the table, the charts and Export refer to. */
+const lab = useLabStore();
 const subject = useSubjectStore();
 const measurement = useMeasurementStore();
 
@@ -16,6 +20,7 @@ const state = computed(() => {
   return 'runId' in subject.result.of ? 'Run' : 'Sweep cell';
 });
 const name = computed(() => subject.result?.name ?? subject.settingsName);
+const renumbering = computed(() => lab.running && renumberingInWords(votersOf(lab.running)));
 const details = ({ summary, startedAt }: Result) =>
   `${plural(summary.trials, 'trial')}, ${dayAndTime(startedAt)}`;
 const choices = computed(() =>
@@ -42,6 +47,7 @@ const choices = computed(() =>
       </span>
       <span v-else class="soft">{{ details(subject.result) }}</span>
     </template>
+    <span v-if="renumbering" class="name soft">({{ renumbering }})</span>
   </div>
 </template>
 

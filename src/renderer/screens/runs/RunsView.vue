@@ -4,7 +4,7 @@ import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import UiTip from '../../widgets/ui/UiTip.vue';
-import { isKnownFromTrials } from '../../../shared/results/runs/run';
+import { hasUnknownSettings } from '../../../shared/results/runs/run';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 import ApplyButton from '../../widgets/measurement/ApplyButton.vue';
 import CompareView from './CompareView.vue';
@@ -72,7 +72,7 @@ onBeforeUnmount(store.close);
           v-if="store.opened !== null"
           :experiment="store.opened.info.experiment"
           :source="
-            isKnownFromTrials(store.opened.info)
+            hasUnknownSettings(store.opened.info)
               ? 'this run, with defaults for those that its CSV lacks'
               : 'this run'
           "

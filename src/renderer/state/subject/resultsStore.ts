@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, shallowReactive, shallowRef, watch } from 'vue';
 import type { Experiment } from '../../../shared/experiment/experiment';
-import { isKnownFromTrials } from '../../../shared/results/runs/run';
+import { hasUnknownSettings } from '../../../shared/results/runs/run';
 import { titleOfRun } from '../../../shared/results/runs/title';
 import { cellOf } from '../../../shared/sweep/grid';
 import type { SweepCell, SweepInfo } from '../../../shared/sweep/sweepData';
@@ -46,7 +46,13 @@ export const useResultsStore = defineStore('results', () => {
   const stored = computed(() =>
     (runs.all ?? []).flatMap((info): Result[] => {
       const { runId, name, startedAt, experiment, summary } = info;
-      if (!isReal(experiment) || isKnownFromTrials(info) || summary === null || summary.trials === 0)
+      if (
+        !isReal(experiment) ||
+        info.imported !== null ||
+        hasUnknownSettings(info) ||
+        summary === null ||
+        summary.trials === 0
+      )
         return [];
       return [{ id: runId, of: { runId }, name, startedAt, experiment, summary }];
     }),

@@ -2,6 +2,7 @@
 import { ChevronDown, Square } from '@lucide/vue';
 import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui';
 import { computed, ref } from 'vue';
+import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { DEFAULT_TRIAL_CAP_MS, MAX_SEED, MAX_TRIALS } from '../../../shared/experiment/experiment';
 import { EXPERIMENT_KINDS, KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { DEFAULT_MIN_TRIALS } from '../../../shared/experiment/precision';
@@ -59,9 +60,14 @@ const modes = computed(() => [
   { value: 'pause' as const, name: 'pause', blocked: lab.hello?.pauseUnavailable ?? null },
 ]);
 const participation = computed(() =>
-  tuning.running === null
+  lab.running === null || lab.scenario !== null
     ? null
-    : participationOf(measurement.options.kind, tuning.setup.own, tuning.settings.nodes),
+    : participationOf(
+        measurement.options.kind,
+        tuning.setup.own,
+        tuning.settings.nodes,
+        votersOf(lab.running),
+      ),
 );
 /** Conditions of single nodes and links, which a measurement keeps. */
 const inForce = computed(() => nonDefaultConditions(tuning.setup.own, tuning.settings.nodes));

@@ -1,5 +1,5 @@
 import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
-import { nodeLetter, serverIds } from '../../../shared/basics/ids';
+import { nodeLetter, serverIds, type NodeId } from '../../../shared/basics/ids';
 import type { OwnConditions } from '../../../shared/experiment/ownConditions';
 import { participants } from '../../../shared/experiment/participants';
 
@@ -9,16 +9,17 @@ export interface Participation {
   readonly inFull: string;
 }
 
-/** Null where all nodes take part. */
+/** Null where all nodes take part. @param liveIds of the voters, where removals have left gaps */
 export function participationOf(
   kind: ExperimentKind,
   own: OwnConditions,
   nodes: number,
+  liveIds: readonly NodeId[] = [],
 ): Participation | null {
   const taking = participants(nodes, own);
   if (taking.length === nodes) return null;
   const away = serverIds(nodes).filter((id) => !taking.includes(id));
-  const who = `${away.map(nodeLetter).join(', ')} ${away.length === 1 ? 'is' : 'are'} down or cut off`;
+  const who = `${away.map((id) => nodeLetter(liveIds[id - 1] ?? id)).join(', ')} ${away.length === 1 ? 'is' : 'are'} down or cut off`;
   const left = Math.max(0, taking.length - 1);
   const votes = KIND_TRAITS[kind].struck && KIND_TRAITS[kind].elects;
   return {

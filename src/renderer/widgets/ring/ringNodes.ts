@@ -1,4 +1,4 @@
-import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import { settingsById, type ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import { siteOf } from '../../../shared/delays/places';
 import type { NodeId } from '../../../shared/basics/ids';
 import type { Place } from './layout';
@@ -12,7 +12,6 @@ export interface DrawnNode extends Place {
   readonly slowDisk: boolean;
   readonly term: number;
   readonly commitIndex: number;
-  readonly pid: number | null;
   /** Where it is; empty where all nodes are in one site. */
   readonly site: string;
   /** Ids of the voters so far, joined by commas; null for who is no candidate. */
@@ -26,6 +25,7 @@ export function ringNodes(
   isolated: ReadonlySet<NodeId>,
 ): readonly DrawnNode[] {
   const snapshots = new Map(cluster.nodes.map((node) => [node.id, node]));
+  const sites = settingsById(cluster).places;
   return places.flatMap((place) => {
     const node = snapshots.get(place.id);
     if (node === undefined) return [];
@@ -37,8 +37,7 @@ export function ringNodes(
         slowDisk: node.ownPersist !== null,
         term: node.currentTerm,
         commitIndex: node.commitIndex,
-        pid: node.pid,
-        site: cluster.settings.places ? siteOf(cluster.settings.places, node.id) : '',
+        site: sites ? siteOf(sites, node.id) : '',
         votes: votesOf(node, cluster)?.granted.join() ?? null,
         description: describeNode(node, cluster, isolated.has(node.id)),
       },
