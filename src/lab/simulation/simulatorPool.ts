@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { LabError, type LabErrorCode } from '../../shared/basics/errors';
 import { builtWorkerEntry, WorkerThread } from '../threads/workerThread';
-import { packTrials, unpackTrials, type PackedTrials } from '../trial/packedTrials';
+import { TrialPacker, unpackTrials, type PackedTrials } from '../trial/packedTrials';
 import type { FinishedTrial } from '../trial/finishedTrial';
 import { simulateTrials, type Simulation } from './simulateTrials';
 
@@ -29,13 +29,13 @@ export interface SimulateCalls {
 
 /** As `simulateTrials`, with the trials packed for the way between threads. */
 export function simulatePacked(simulation: Simulation, from: number, to: number): SomeTrials {
-  const finished: FinishedTrial[] = [];
+  const packer = new TrialPacker(to - from);
   try {
-    for (const trial of simulateTrials(simulation, from, to)) finished.push(trial);
-    return { packed: packTrials(finished), refused: null };
+    for (const trial of simulateTrials(simulation, from, to)) packer.add(trial);
+    return { packed: packer.finish(), refused: null };
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
-    return { packed: packTrials(finished), refused: { code: error.code, message: error.message } };
+    return { packed: packer.finish(), refused: { code: error.code, message: error.message } };
   }
 }
 

@@ -28,28 +28,64 @@ const TERM_OUTCOMES: readonly TermRecord['outcome'][] = ['won', ...failedTermCla
 /** What differs from trial to trial. */
 const OWN_COLUMNS = TRIAL_COLUMNS.filter(({ sameInARun }) => !sameInARun);
 const NUMBERS = OWN_COLUMNS.filter(({ holds }) => holds !== 'text');
+const NUMBER_FIELDS: readonly string[] = NUMBERS.map(({ field }) => field);
 const TEXTS = OWN_COLUMNS.filter(({ holds }) => holds === 'text');
 
 /** @param finished of one run; no number in them is NaN */
 export function packTrials(finished: readonly FinishedTrial[]): PackedTrials {
-  const trials = finished.map(({ trial }) => trial);
-  const columns = new Float64Array(NUMBERS.length * trials.length);
-  let at = 0;
-  for (const column of NUMBERS)
-    for (const trial of trials) columns[at++] = asNumber(column, trial[column.field]);
-  const terms: number[] = [];
-  for (const one of finished) {
-    terms.push(one.terms.length);
-    for (const term of one.terms) packTerm(terms, term);
+  const packer = new TrialPacker(finished.length);
+  for (const one of finished) packer.add(one);
+  return packer.finish();
+}
+
+/** Packs trials as they finish, so that their records never outlive a garbage collection. */
+export class TrialPacker {
+  readonly #capacity: number;
+  readonly #columns: Float64Array;
+  readonly #texts = TEXTS.map(({ field }) => ({ field, values: new Array<TrialValue>() }));
+  readonly #terms: number[] = [];
+  /** The last trial's fields in their own order, each with its index in `NUMBERS`, or -1. */
+  readonly #layout: { readonly field: string; readonly index: number }[] = [];
+  #first: TrialRecord | null = null;
+  #size = 0;
+
+  /** @param capacity the most trials that will be added */
+  constructor(capacity: number) {
+    this.#capacity = capacity;
+    this.#columns = new Float64Array(NUMBERS.length * capacity);
   }
-  return {
-    first: trials[0] ?? null,
-    columns,
-    texts: TEXTS.map(({ field }) =>
-      trials.some((trial) => trial[field] !== null) ? trials.map((trial) => trial[field]) : [],
-    ),
-    terms: new Float64Array(terms),
-  };
+
+  add({ trial, terms }: FinishedTrial): void {
+    this.#first ??= trial;
+    this.#addNumbers(trial);
+    for (const { field, values } of this.#texts) values.push(trial[field]);
+    this.#terms.push(terms.length);
+    for (const term of terms) packTerm(this.#terms, term);
+    this.#size += 1;
+  }
+
+  finish(): PackedTrials {
+    const isFull = this.#size === this.#capacity;
+    return {
+      first: this.#first,
+      columns: isFull ? this.#columns : this.#columns.filter((_, at) => at % this.#capacity < this.#size),
+      texts: this.#texts.map(({ values }) => (values.some((value) => value !== null) ? values : [])),
+      terms: new Float64Array(this.#terms),
+    };
+  }
+
+  /** V8 reads the fields of a for-in loop by position, which is much faster than a lookup by name. */
+  #addNumbers(trial: Readonly<Record<string, TrialValue>>): void {
+    let nth = 0;
+    for (const field in trial) {
+      let slot = this.#layout[nth];
+      if (slot?.field !== field) slot = this.#layout[nth] = { field, index: NUMBER_FIELDS.indexOf(field) };
+      nth += 1;
+      const column = slot.index < 0 ? undefined : NUMBERS[slot.index];
+      if (column === undefined) continue;
+      this.#columns[slot.index * this.#capacity + this.#size] = asNumber(column, trial[field] ?? null);
+    }
+  }
 }
 
 /** The packed trials, equal to the last bit of every number. */
@@ -58,12 +94,15 @@ export function unpackTrials({ first, columns, texts, terms }: PackedTrials): Fi
   const trials = Array.from({ length: columns.length / NUMBERS.length }, () => ({ ...first }));
   let at = 0;
   for (const column of NUMBERS) {
+    const copied = first[column.field];
     for (const trial of trials) {
       const fields: Record<string, TrialValue> = trial;
-      fields[column.field] = fromNumber(column, columns[at++] ?? NaN);
+      const value = fromNumber(column, columns[at++] ?? NaN);
+      if (!Object.is(value, copied)) fields[column.field] = value;
     }
   }
   for (const [column, { field }] of TEXTS.entries()) {
+    if (first[field] === null && texts[column]?.length === 0) continue;
     for (const [i, trial] of trials.entries()) {
       const fields: Record<string, TrialValue> = trial;
       fields[field] = texts[column]?.[i] ?? null;
