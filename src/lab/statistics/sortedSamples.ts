@@ -12,6 +12,8 @@ interface Chunk {
  */
 export class SortedSamples {
   readonly #chunks: Chunk[] = [];
+  /** The greatest sample of each chunk but the last, so that a search touches no chunk. */
+  readonly #bounds: number[] = [];
   #size = 0;
   #sum = 0;
 
@@ -29,7 +31,10 @@ export class SortedSamples {
     const at = this.#chunkFor(value);
     const chunk = this.#chunks[at] ?? this.#firstChunk();
     insert(chunk, value);
-    if (chunk.size === CHUNK) this.#chunks.splice(at + 1, 0, halve(chunk));
+    if (chunk.size === CHUNK) {
+      this.#chunks.splice(at + 1, 0, halve(chunk));
+      this.#bounds.splice(at, 0, chunk.values[chunk.size - 1] ?? Infinity);
+    }
     this.#size += 1;
     this.#sum += value;
   }
@@ -58,11 +63,10 @@ export class SortedSamples {
   /** The first chunk whose greatest sample is not below `value`, else the last. */
   #chunkFor(value: number): number {
     let low = 0;
-    let high = Math.max(0, this.#chunks.length - 1);
+    let high = this.#bounds.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      const chunk = this.#chunks[middle];
-      if (chunk !== undefined && (chunk.values[chunk.size - 1] ?? Infinity) < value) low = middle + 1;
+      if ((this.#bounds[middle] ?? Infinity) < value) low = middle + 1;
       else high = middle;
     }
     return low;

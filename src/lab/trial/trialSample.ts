@@ -12,6 +12,8 @@ export class TrialSample {
   #every = 1;
   #n = 0;
   #slowest: TrialPoint[] = [];
+  /** A shorter downtime cannot be among the slowest any more. */
+  #slowFromMs = -Infinity;
 
   add({ trial, downtimeMs }: TrialPoint): void {
     const point = { trial, downtimeMs };
@@ -21,8 +23,12 @@ export class TrialSample {
       this.#every *= 2;
       this.#sampled = this.#sampled.filter((_, i) => i % 2 === 0);
     }
+    if ((downtimeMs ?? Infinity) < this.#slowFromMs) return;
     this.#slowest.push(point);
-    if (this.#slowest.length > 2 * SLOWEST) this.#slowest = slowestOf(this.#slowest);
+    if (this.#slowest.length > 2 * SLOWEST) {
+      this.#slowest = slowestOf(this.#slowest);
+      this.#slowFromMs = this.#slowest.at(-1)?.downtimeMs ?? Infinity;
+    }
   }
 
   /** In the order in which they came. */
