@@ -44,8 +44,8 @@ const SHORTEST_DELAY_MS = 1e-6;
 export class SimulatedDelays implements DelayModel {
   /** Of a link without its own delay. */
   readonly latency: (from: NodeId, to: NodeId) => SummedDelay;
-  /** Of single nodes, in place of the environment's. */
-  readonly #persist = new Map<NodeId, Distribution>();
+  /** By node id, in place of the environment's. */
+  #persist: (Distribution | undefined)[] = [];
   readonly #experiment: Experiment;
   readonly #source: { readonly random: Random };
   readonly #burstyLinks: BurstyLinks;
@@ -61,17 +61,15 @@ export class SimulatedDelays implements DelayModel {
 
   /** Time begins anew. */
   clear(): void {
-    this.#burstyLinks.clear();
-    this.#persist.clear();
-    for (const { node, delay } of this.#experiment.conditions.slowDisks) this.#persist.set(node, delay);
+    if (this.#experiment.environment.lossBursts !== null) this.#burstyLinks.clear();
+    this.#persist = [];
+    for (const { node, delay } of this.#experiment.conditions.slowDisks) this.#persist[node] = delay;
   }
 
   /** Sets how long a node's durable writes take; null: as at the beginning. */
   setPersist(node: NodeId, delay: Distribution | null): void {
     const { slowDisks } = this.#experiment.conditions;
-    const own = delay ?? slowDisks.find((disk) => disk.node === node)?.delay;
-    if (own === undefined) this.#persist.delete(node);
-    else this.#persist.set(node, own);
+    this.#persist[node] = delay ?? slowDisks.find((disk) => disk.node === node)?.delay;
   }
 
   messageDelayMs({ from, to }: Message, sentMs: number, own?: LinkConditions): number {
@@ -97,7 +95,7 @@ export class SimulatedDelays implements DelayModel {
 
   persistDelayMs(node: NodeId): number {
     const { persist } = this.#experiment.environment;
-    return drawDelayMs(this.#persist.get(node) ?? persist, this.#source.random);
+    return drawDelayMs(this.#persist[node] ?? persist, this.#source.random);
   }
 
   timerLateMs(): number {

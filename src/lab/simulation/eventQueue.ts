@@ -5,7 +5,7 @@
 export class EventQueue<Event> {
   #times = new Float64Array(64);
   #orders = new Float64Array(64);
-  readonly #events: Event[] = [];
+  #events: Event[] = [];
   #pushed = 0;
 
   get size(): number {
@@ -56,7 +56,7 @@ export class EventQueue<Event> {
   }
 
   clear(): void {
-    this.#events.length = 0;
+    this.#events = [];
     this.#pushed = 0;
   }
 

@@ -1,7 +1,8 @@
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
+import { drawDelayMs } from '../../node/transport/delay';
 import { finishTrial, type FinishedTrial } from '../trial/finishedTrial';
 import { drawSumMs } from './delayModel';
-import { heartbeat, heartbeatsUntilSteady, OLD_TERM } from './initialState';
+import { heartbeat, OLD_TERM } from './initialState';
 import { MAX_ATTEMPTS, type TrialSimulator } from './trialSimulator';
 
 /** Does the trial consist of heartbeats, a crash and an election, and nothing else? */
@@ -19,7 +20,7 @@ export function isSimpleLeaderCrash({ experiment: { cluster, conditions } }: Tri
  */
 export function fastLeaderCrash(simulator: TrialSimulator, trial: number): FinishedTrial {
   const { leader } = simulator;
-  const live = simulator.present.filter((id) => id !== leader);
+  const live = simulator.initial.followers;
   const crashMs = advanceToCrash(simulator, live);
   const { cluster, observer, experiment } = simulator;
   observer.disturbed({
@@ -60,16 +61,16 @@ function sendHeartbeats(simulator: TrialSimulator, live: readonly NodeId[]): num
   const { leader } = simulator;
   const { cluster: settings, conditions, environment } = simulator.experiment;
   const { crashOffset, synchronisedHeartbeat } = conditions;
-  const latencies = live.map((id) => [...simulator.latency(leader, id), environment.reaction]);
-  const heartbeats = heartbeatsUntilSteady(simulator.experiment, latencies);
+  const heartbeats = simulator.initial.warmUpHeartbeats.withReaction;
   const intervalMs = settings.heartbeatMs / simulator.clock(leader).rate;
   const synchronised = synchronisedHeartbeat && heartbeats > 0;
   const fromMs = synchronised ? simulator.random() * intervalMs : 0;
-  const laterMs = Array.from({ length: heartbeats }, (_, i) => fromMs + (i + 1) * intervalMs);
+  const laterMs: number[] = [];
+  for (let nth = 1; nth <= heartbeats; nth++) laterMs.push(fromMs + nth * intervalMs);
   if (synchronised) laterMs.push((heartbeats + 1) * intervalMs);
   for (const id of live) {
     const arrivesMs = fromMs + drawSumMs(simulator.latency(leader, id), simulator.random);
-    const firstMs = arrivesMs + drawSumMs([environment.reaction], simulator.random);
+    const firstMs = arrivesMs + drawDelayMs(environment.reaction, simulator.random);
     const core = simulator.core(id, firstMs);
     const clock = simulator.clock(id);
     const message = heartbeat(leader, id);

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../shared/basics/ids';
+import { serverIds, type NodeId } from '../../shared/basics/ids';
 import { longestDelayMs } from '../../shared/delays/delayTail';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { AppendEntries, Entry, RestoredState } from '../../node/raft/types';
@@ -12,8 +12,43 @@ export const OLD_TERM = 1;
 const COMMITTED_INDEX = 1;
 const ENTRY: Entry = { term: OLD_TERM, command: null };
 
+/** What all trials of an experiment that begin with the same leader have in common. */
+export interface InitialState {
+  /** Without those that are down. */
+  readonly followers: readonly NodeId[];
+  /** In the order of the servers' ids. */
+  readonly disks: readonly RestoredState[];
+  /** See `heartbeatsUntilSteady`: for the links' delays alone, and with the followers' reaction time. */
+  readonly warmUpHeartbeats: { readonly linksOnly: number; readonly withReaction: number };
+}
+
+export function initialState(
+  experiment: Experiment,
+  leader: NodeId,
+  latency: (from: NodeId, to: NodeId) => SummedDelay,
+): InitialState {
+  const { extraEntries, reaction } = experiment.environment;
+  const servers = serverIds(experiment.cluster.nodes);
+  const followers = servers.filter((id) => id !== leader && !experiment.conditions.down.includes(id));
+  const links = followers.map((id) => latency(leader, id));
+  // The first number is the leader's.
+  const entriesOf = (server: NodeId): number =>
+    extraEntries[(server === leader ? 1 : server === 1 ? leader : server) - 1] ?? 0;
+  return {
+    followers,
+    disks: servers.map((server) => restoredState(leader, entriesOf(server))),
+    warmUpHeartbeats: {
+      linksOnly: heartbeatsUntilSteady(experiment, links),
+      withReaction: heartbeatsUntilSteady(
+        experiment,
+        links.map((link) => [...link, reaction]),
+      ),
+    },
+  };
+}
+
 /** A server that has voted for the old leader. @param extraEntries uncommitted ones, after the committed entry */
-export function restoredState(oldLeader: NodeId, extraEntries: number): RestoredState {
+function restoredState(oldLeader: NodeId, extraEntries: number): RestoredState {
   return {
     currentTerm: OLD_TERM,
     votedFor: oldLeader,
@@ -41,7 +76,7 @@ export function heartbeat(from: NodeId, to: NodeId): AppendEntries {
  * can be on their way at once, and as many as can be lost in a row before a follower times out. Where a timeout can end
  * before the next heartbeat, the cluster must have come through one interval at least.
  */
-export function heartbeatsUntilSteady(
+function heartbeatsUntilSteady(
   { cluster, environment }: Experiment,
   latencies: readonly SummedDelay[],
 ): number {

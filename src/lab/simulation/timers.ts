@@ -9,13 +9,14 @@ export class Timers {
   #nextMs = Infinity;
 
   clear(): void {
-    this.#fireMs.length = 0;
+    this.#fireMs.fill(Infinity);
     this.#next = 0;
     this.#nextMs = Infinity;
   }
 
   /** @param fireMs Infinity for never */
   set(id: NodeId, fireMs: number): void {
+    while (this.#fireMs.length < id) this.#fireMs.push(Infinity);
     this.#fireMs[id] = fireMs;
     if (id === this.#next) {
       this.#next = 0;

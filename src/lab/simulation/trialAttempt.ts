@@ -9,7 +9,6 @@ import type { TrialContext } from '../trial/trialContext';
 import { VirtualClients } from './clients';
 import { SimulatedFaults } from './faults';
 import { HeartbeatLog } from './heartbeatLog';
-import { heartbeatsUntilSteady } from './initialState';
 import type { TrialSimulator } from './trialSimulator';
 
 /** A cluster that is not stable after this many of the longest timeouts is given up. */
@@ -85,9 +84,7 @@ export class TrialAttempt {
     cluster.step(leader, { type: 'campaign' });
     const patienceMs = PATIENCE_TIMEOUTS * electionTimeoutMaxMs;
     while (observer.stability === null && cluster.nextEventMs <= patienceMs) cluster.advance();
-    const followers = this.simulator.present.filter((id) => id !== leader);
-    const latencies = followers.map((id) => this.simulator.latency(leader, id));
-    const heartbeats = 1 + heartbeatsUntilSteady(experiment, latencies);
+    const heartbeats = 1 + this.simulator.initial.warmUpHeartbeats.linksOnly;
     this.advanceTo(cluster.nowMs + heartbeats * heartbeatMs);
     this.advanceTo(cluster.nowMs + random() * heartbeatMs);
     const { stability } = observer;
@@ -166,9 +163,6 @@ export class TrialAttempt {
   }
 
   #context(trial: number): TrialContext {
-    return {
-      ...this.simulator.context(trial),
-      connected: (a, b, atMs) => canCommunicate(this.faults.history.at(atMs), a, b),
-    };
+    return this.simulator.context(trial, (a, b, atMs) => canCommunicate(this.faults.history.at(atMs), a, b));
   }
 }

@@ -11,7 +11,7 @@ import { experimentSetup, type ExperimentSetup, type TrialContext } from '../tri
 import { TrialObserver } from '../trial/trialObserver';
 import { NO_FAULTS, withLinks, type LinkFaults } from '../cluster/linkFaults';
 import { SimulatedDelays, type SummedDelay } from './delayModel';
-import { restoredState } from './initialState';
+import { initialState, type InitialState } from './initialState';
 import { drawClocks, TRUE_CLOCK, type ServerClock } from './serverClock';
 import { VirtualCluster, type ClusterObserver } from './virtualCluster';
 
@@ -58,8 +58,8 @@ export class TrialSimulator {
   readonly #timings: readonly Timing[];
   readonly #delays: SimulatedDelays;
   readonly #leaders: Leaders;
-  /** What each server has on disk at the start, by leader and server. */
-  readonly #initialDisks = new Map<NodeId, readonly RestoredState[]>();
+  /** By leader. */
+  readonly #initialStates: (InitialState | undefined)[] = [];
   readonly #initialFaults: LinkFaults;
   /** What crashed servers left on disk. */
   #crashedDisks: (RestoredState | null)[] = [];
@@ -105,17 +105,15 @@ export class TrialSimulator {
   /** Begins a trial. Everything drawn from now on depends on its number and the seed alone. */
   begin(trial: number): void {
     this.random = seededRandom(this.experiment.seed, trial);
-    const [first, ...others] = this.#leaders;
-    this.leader =
-      others.length === 0
-        ? first
-        : (this.#leaders[Math.floor(this.random() * this.#leaders.length)] ?? first);
+    const leaders = this.#leaders;
+    const drawn = leaders.length === 1 ? 0 : Math.floor(this.random() * leaders.length);
+    this.leader = leaders[drawn] ?? leaders[0];
     this.#attempts = 0;
   }
 
-  context(trial: number): TrialContext {
+  context(trial: number, connected?: TrialContext['connected']): TrialContext {
     const startedOver = this.#attempts - 1;
-    return { runId: this.#runId, trial, startedOver, setup: this.#setup, originMs: 0 };
+    return { runId: this.#runId, trial, startedOver, setup: this.#setup, originMs: 0, connected };
   }
 
   /** Begins an attempt: time is 0 and nobody runs. */
@@ -193,19 +191,14 @@ export class TrialSimulator {
     this.cluster.start(this.core(id, this.cluster.nowMs, restored), this.clock(id), restored);
   }
 
+  /** The stable cluster with which the current trial begins. */
+  get initial(): InitialState {
+    const { experiment, leader } = this;
+    return (this.#initialStates[leader] ??= initialState(experiment, leader, this.#delays.latency));
+  }
+
   #initialDisk(id: NodeId): RestoredState | null {
-    const { leader } = this;
-    const known = this.#initialDisks.get(leader);
-    if (known !== undefined) return known[id - 1] ?? null;
-    // The first number is the leader's.
-    const { extraEntries } = this.experiment.environment;
-    const entriesOf = (server: NodeId): number =>
-      extraEntries[(server === leader ? 1 : server === 1 ? leader : server) - 1] ?? 0;
-    this.#initialDisks.set(
-      leader,
-      this.servers.map((server) => restoredState(leader, entriesOf(server))),
-    );
-    return this.#initialDisk(id);
+    return this.initial.disks[id - 1] ?? null;
   }
 
   /** Ends a server's process. What it had written stays on its disk. */

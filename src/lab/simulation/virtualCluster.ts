@@ -68,8 +68,8 @@ export class VirtualCluster {
   readonly #observer: ClusterObserver;
   readonly #queue = new EventQueue<Message | Persisted | Reading | Planned>();
   /** Indexed by node id, like the disks and timers. */
-  readonly #nodes: (Node | undefined)[] = [];
-  readonly #disks: (Disk | undefined)[] = [];
+  #nodes: (Node | undefined)[] = [];
+  #disks: (Disk | undefined)[] = [];
   readonly #timers = new Timers();
   readonly #keepsDisks: boolean;
   #faults: LinkFaults = NO_FAULTS;
@@ -89,8 +89,8 @@ export class VirtualCluster {
   /** Starts again at time 0, without servers or messages. */
   reset(): void {
     this.#queue.clear();
-    this.#nodes.length = 0;
-    this.#disks.length = 0;
+    this.#nodes = [];
+    this.#disks = [];
     this.#faults = NO_FAULTS;
     this.#timers.clear();
     this.#nowMs = 0;
@@ -194,13 +194,14 @@ export class VirtualCluster {
     const event = this.#queue.pop();
     if (event === undefined) return;
     this.#nowMs = atMs;
-    if (event.type === 'planned') {
+    const { type } = event;
+    if (type === 'planned') {
       event.action();
-    } else if (event.type === 'persisted' || event.type === 'reading') {
+    } else if (type === 'persisted' || type === 'reading') {
       const { node } = event;
       // Its process has ended meanwhile.
       if (this.#nodes[node.core.id] !== node) return;
-      this.#receive(node, event.type === 'persisted' ? event : event.message);
+      this.#receive(node, type === 'persisted' ? event : event.message);
     } else {
       const node = this.#nodes[event.to];
       if (node !== undefined) this.#arrive(node, event);

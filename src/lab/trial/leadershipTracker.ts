@@ -36,14 +36,15 @@ export class LeadershipTracker {
   readonly #views: (NodeView | undefined)[] = [];
 
   observe({ atMs, node, fact }: StampedFact): void {
-    if (fact.type === 'roleChanged') {
+    const { type } = fact;
+    if (type === 'roleChanged') {
       const view = this.#view(node);
       view.role = fact.role;
       view.term = fact.term;
       view.roleSinceMs = atMs;
-    } else if (fact.type === 'termAdvanced') {
+    } else if (type === 'termAdvanced') {
       this.#view(node).term = fact.term;
-    } else if (fact.type === 'leaderRecognised') {
+    } else if (type === 'leaderRecognised') {
       const view = this.#view(node);
       view.term = fact.term;
       view.leader = fact.leader;
@@ -98,7 +99,7 @@ export class LeadershipTracker {
       if (view.leader !== led.leader || view.leaderTerm !== led.term) return null;
       sinceMs = Math.max(sinceMs, view.recognisedMs, view.roleSinceMs);
     }
-    return { ...led, electedMs, sinceMs };
+    return { leader: led.leader, term: led.term, electedMs, sinceMs };
   }
 
   #view(node: NodeId): NodeView {

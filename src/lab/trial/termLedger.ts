@@ -50,14 +50,15 @@ export class TermLedger {
   readonly #behind = new Set<number>();
 
   observe({ atMs, node, fact }: StampedFact): void {
-    if (fact.type === 'roleChanged') {
+    const { type } = fact;
+    if (type === 'roleChanged') {
       this.#roleChanged(node, fact, atMs);
-    } else if (fact.type === 'voteAnswered') {
+    } else if (type === 'voteAnswered') {
       if (!fact.preVote)
         this.#answered(fact.term, fact.candidate, { voter: node, reason: fact.reason, atMs });
-    } else if (fact.type === 'voteCounted') {
+    } else if (type === 'voteCounted') {
       if (!fact.preVote && fact.granted) this.#candidacy(fact.term, node).counted.push(fact.voter);
-    } else if (fact.type === 'voteLost') {
+    } else if (type === 'voteLost') {
       this.#candidacy(fact.term, fact.candidate).lost.push({ voter: fact.voter, atMs });
     }
   }
@@ -127,7 +128,8 @@ export class TermLedger {
       if (entry.term === term) return entry;
     }
     const fresh: TermEntry = { term, candidacies: [], leader: null, ledFromMs: Infinity };
-    this.#terms.splice(at, 0, fresh);
+    if (at === this.#terms.length) this.#terms.push(fresh);
+    else this.#terms.splice(at, 0, fresh);
     return fresh;
   }
 }

@@ -1,8 +1,11 @@
+import type { NodeId } from '../../shared/basics/ids';
 import type { TermRecord } from '../../shared/results/trialRecord';
 import { classifyFailedTerm, type Electorate } from './classifyTerm';
 import type { TrialContext } from './trialContext';
 import type { TermEntry } from './termLedger';
 import type { Disturbance, TrialObserver } from './trialObserver';
+
+type Vote = TermRecord['votes'][number];
 
 /**
  * The records of the trial's terms: those above the old leader's that ended after the disturbance and began before the
@@ -36,7 +39,7 @@ export function termRecords(
       runId: context.runId,
       trial: context.trial,
       term: entry.term,
-      candidates: entry.candidacies.map((c) => c.candidate).sort((a, b) => a - b),
+      candidates: candidatesOf(entry),
       votes: votesOf(entry),
       leader: won ? entry.leader : null,
       outcome,
@@ -55,12 +58,36 @@ function startOf(entry: TermEntry): number {
   );
 }
 
+function candidatesOf({ candidacies }: TermEntry): TermRecord['candidates'] {
+  const candidates: NodeId[] = [];
+  for (const { candidate } of candidacies) insertSorted(candidates, candidate, (id) => id);
+  return candidates;
+}
+
 /** All votes given, those of the candidates for themselves included, by voter. */
 function votesOf({ candidacies }: TermEntry): TermRecord['votes'] {
-  const votes: TermRecord['votes'][number][] = [];
+  const votes: Vote[] = [];
   for (const { candidate, answers } of candidacies) {
-    votes.push({ voter: candidate, candidate });
-    for (const { voter, reason } of answers) if (reason === 'granted') votes.push({ voter, candidate });
+    insertSorted(votes, { voter: candidate, candidate }, voterOf);
+    for (const { voter, reason } of answers) {
+      if (reason === 'granted') insertSorted(votes, { voter, candidate }, voterOf);
+    }
   }
-  return votes.sort((a, b) => a.voter - b.voter);
+  return votes;
+}
+
+function voterOf({ voter }: Vote): NodeId {
+  return voter;
+}
+
+/** Stable. For a handful of items this is several times faster than `Array.sort`. */
+function insertSorted<T>(items: T[], item: T, keyOf: (item: T) => number): void {
+  let at = items.length;
+  items.push(item);
+  for (; at > 0; at--) {
+    const before = items[at - 1];
+    if (before === undefined || keyOf(before) <= keyOf(item)) break;
+    items[at] = before;
+  }
+  items[at] = item;
 }

@@ -49,13 +49,14 @@ export class TrialObserver {
     const { fact, node, atMs } = stamped;
     this.#tracker.observe(stamped);
     this.ledger.observe(stamped);
-    if (fact.type === 'timerFired') {
+    const { type } = fact;
+    if (type === 'timerFired') {
       const fired = { node, atMs, lateMs: fact.lateMs };
       if (fact.timer === 'election') this.#timeouts.push(fired);
       else if (fact.timer === 'heartbeat' && atMs <= (this.#disturbance?.happenedMs ?? Infinity)) {
         this.#heartbeats.push(fired);
       }
-    } else if (fact.type === 'leaderRecognised' || fact.type === 'roleChanged') {
+    } else if (type === 'leaderRecognised' || type === 'roleChanged') {
       this.#checkRecovery();
     }
   }

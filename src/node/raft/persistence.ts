@@ -13,12 +13,12 @@ export function takePersist(state: RaftState): Persist | null {
   state.persistSequence += 1;
   const sequence = state.persistSequence;
   if (changedFrom !== Infinity) awaitDurable(state, changedFrom - 1);
-  return {
+  const persist = {
     sequence,
     hardState: hardStateChanged || installed !== null ? { currentTerm, votedFor } : null,
     log: changedFrom === Infinity ? null : { fromIndex: changedFrom, entries: log.entriesFrom(changedFrom) },
-    ...(installed !== null && { snapshot: installed }),
   };
+  return installed === null ? persist : { ...persist, snapshot: installed };
 }
 
 /** @param kept the last entry that this write leaves as it was: later ones of earlier writes never count as durable */
