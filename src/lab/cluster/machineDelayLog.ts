@@ -100,6 +100,14 @@ export class MachineDelayLog {
     };
   }
 
+  sampleCounts(nowMs: number): NonNullable<MachineDelays['samples']> {
+    return {
+      roundTrips: this.#roundTripMs.count(nowMs),
+      writes: this.#writes(nowMs).count(nowMs),
+      votes: this.#voteDelayMs.count(nowMs),
+    };
+  }
+
   #writes(nowMs: number): SlidingHistogram {
     return this.#persistMs.count(nowMs) >= FEWEST_WRITES ? this.#persistMs : this.#lastingPersistMs;
   }

@@ -119,7 +119,11 @@ export class Monitor {
   /** The machine's own delays, for a prediction: those of the last minute, and of the last hour's elections. */
   machine(nowMs: number): MachineDelays {
     const machine = this.#machine;
-    return { ...this.#withStarting(machine.delays(nowMs), nowMs), ...machine.tails(nowMs) };
+    return {
+      ...this.#withStarting(machine.delays(nowMs), nowMs),
+      ...machine.tails(nowMs),
+      samples: machine.sampleCounts(nowMs),
+    };
   }
 
   #withStarting<T extends Pick<MachineDelays, 'roundTripMs' | 'persistMs'>>(measured: T, nowMs: number): T {

@@ -50,21 +50,31 @@ export class SlidingHistogram {
 
   /** The smallest value that a share `q` of them does not exceed; null when there are none. */
   quantile(q: number, nowMs: number): number | null {
-    const live = this.#live(nowMs);
-    const n = live.reduce((sum, kept) => sum + kept.n, 0);
-    if (n === 0) return null;
-    const rank = Math.max(1, Math.ceil(q * n));
-    let seen = 0;
-    for (let bucket = 0; bucket < BUCKETS; bucket += 1) {
-      for (const kept of live) seen += kept.counts[bucket] ?? 0;
-      if (seen >= rank) return valueOf(bucket);
-    }
-    return null;
+    return this.#quantiles([q], nowMs)[0] ?? null;
   }
 
   /** Quantiles in the middle of `shares` equal parts, ascending; empty without values. */
   spread(shares: number, nowMs: number): number[] {
-    return Array.from({ length: shares }, (_, i) => this.quantile((i + 0.5) / shares, nowMs) ?? []).flat();
+    return this.#quantiles(
+      Array.from({ length: shares }, (_, i) => (i + 0.5) / shares),
+      nowMs,
+    );
+  }
+
+  /** @param qs ascending, so that one pass over the buckets finds them all */
+  #quantiles(qs: readonly number[], nowMs: number): number[] {
+    const live = this.#live(nowMs);
+    const n = live.reduce((sum, kept) => sum + kept.n, 0);
+    if (n === 0) return [];
+    let seen = 0;
+    let next = 0;
+    return qs.map((q) => {
+      const rank = Math.max(1, Math.ceil(q * n));
+      for (; seen < rank && next < BUCKETS; next += 1) {
+        for (const kept of live) seen += kept.counts[next] ?? 0;
+      }
+      return valueOf(next - 1);
+    });
   }
 
   #live(nowMs: number): { n: number; counts: Uint32Array }[] {

@@ -15,6 +15,8 @@ export interface MachineDelays {
    * absent in old runs.
    */
   readonly voteDelaySpreadMs?: readonly number[] | undefined;
+  /** How many values were measured, those during start-up not counted. Of the live cluster only. */
+  readonly samples?: { readonly roundTrips: number; readonly writes: number; readonly votes: number };
 }
 
 /** The medians that a prediction uses: the name of each, and ms. */

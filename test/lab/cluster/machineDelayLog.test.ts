@@ -65,6 +65,7 @@ describe('what is known of a machine', () => {
     const log = new MachineDelayLog(MINUTE_MS, 60 * MINUTE_MS);
     log.add({ atMs: 0, roundTripMs: [1], persistMs: [1], requestMs: [0.5], voteDelayMs: votesOf(20) });
     const later = log.delays(10 * MINUTE_MS);
+    expect(log.sampleCounts(10 * MINUTE_MS)).toEqual({ roundTrips: 0, writes: 1, votes: 20 });
     expect(later.roundTripMs).toBeNull();
     expect(later.persistMs).toBeCloseTo(1, 1);
     expect(later.voteDelaySpreadMs).toHaveLength(100);

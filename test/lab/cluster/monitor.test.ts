@@ -22,6 +22,7 @@ describe('what a running cluster is taken to be like', () => {
       persistSpreadMs: [],
       requestSpreadMs: [],
       voteDelaySpreadMs: [],
+      samples: { roundTrips: 0, writes: 0, votes: 0 },
     });
     expect(monitor.machine(LATER_MS).roundTripMs).toBeCloseTo(20, 0);
     monitor.samples(told(STARTED_MS + 3000, 1));
