@@ -1,4 +1,5 @@
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
+import type { AppendEntries } from '../../node/raft/types';
 import { drawDelayMs } from '../../node/transport/delay';
 import { finishTrial, type FinishedTrial } from '../trial/finishedTrial';
 import { drawSumMs } from './delayModel';
@@ -19,16 +20,19 @@ export function isSimpleLeaderCrash({ experiment: { cluster, conditions } }: Tri
  * @throws LabError `bad-argument` when no leader lasts until its crash
  */
 export function fastLeaderCrash(simulator: TrialSimulator, trial: number): FinishedTrial {
-  const { leader } = simulator;
-  const live = simulator.initial.followers;
-  const crashMs = advanceToCrash(simulator, live);
-  const { cluster, observer, experiment } = simulator;
+  const capMs = electAfterCrash(simulator, advanceToCrash(simulator, simulator.initial.followers));
+  return finishTrial(simulator.context(trial), simulator.observer, capMs);
+}
+
+/** Runs the followers of a leader without a core until they have replaced it. @returns the trial's time cap */
+export function electAfterCrash(simulator: TrialSimulator, crashMs: number): number {
+  const { cluster, observer, experiment, leader } = simulator;
   observer.disturbed({
     scheduledMs: crashMs,
     happenedMs: crashMs,
     oldLeader: leader,
     oldTerm: OLD_TERM,
-    live,
+    live: simulator.initial.followers,
   });
   simulator.traceFault({
     atMs: crashMs,
@@ -38,7 +42,7 @@ export function fastLeaderCrash(simulator: TrialSimulator, trial: number): Finis
   });
   const capMs = crashMs + experiment.trialCapMs;
   while (observer.recovery === null && cluster.nextEventMs <= capMs) cluster.advance();
-  return finishTrial(simulator.context(trial), observer, capMs);
+  return capMs;
 }
 
 /** Simulates a stable cluster up to its leader's crash. It starts over when a follower times out before. */
@@ -71,15 +75,21 @@ function sendHeartbeats(simulator: TrialSimulator, live: readonly NodeId[]): num
   for (const id of live) {
     const arrivesMs = fromMs + drawSumMs(simulator.latency(leader, id), simulator.random);
     const firstMs = arrivesMs + drawDelayMs(environment.reaction, simulator.random);
-    const core = simulator.core(id, firstMs);
-    const clock = simulator.clock(id);
-    const message = heartbeat(leader, id);
-    core.step({ type: 'message', message }, firstMs * clock.rate);
+    const message = startFollower(simulator, id, firstMs);
     simulator.traceMessage(message, fromMs, arrivesMs);
-    simulator.cluster.start(core, clock);
     for (const sentMs of laterMs) simulator.cluster.send(message, sentMs, firstMs);
   }
   return (laterMs.at(-1) ?? 0) + (crashOffset === 'uniform' ? simulator.random() : crashOffset) * intervalMs;
+}
+
+/** Starts a follower that handles a heartbeat of the old leader at `heardMs`. @returns that heartbeat */
+export function startFollower(simulator: TrialSimulator, id: NodeId, heardMs: number): AppendEntries {
+  const core = simulator.core(id, heardMs);
+  const clock = simulator.clock(id);
+  const message = heartbeat(simulator.leader, id);
+  core.step({ type: 'message', message }, heardMs * clock.rate);
+  simulator.cluster.start(core, clock);
+  return message;
 }
 
 function isStableUntil({ cluster }: TrialSimulator, crashMs: number): boolean {

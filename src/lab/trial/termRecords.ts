@@ -1,5 +1,6 @@
 import type { NodeId } from '../../shared/basics/ids';
 import type { TermRecord } from '../../shared/results/trialRecord';
+import { insertSorted } from '../basics/insertSorted';
 import { classifyFailedTerm, type Electorate } from './classifyTerm';
 import type { TrialContext } from './trialContext';
 import type { TermEntry } from './termLedger';
@@ -78,16 +79,4 @@ function votesOf({ candidacies }: TermEntry): TermRecord['votes'] {
 
 function voterOf({ voter }: Vote): NodeId {
   return voter;
-}
-
-/** Stable. For a handful of items this is several times faster than `Array.sort`. */
-function insertSorted<T>(items: T[], item: T, keyOf: (item: T) => number): void {
-  let at = items.length;
-  items.push(item);
-  for (; at > 0; at--) {
-    const before = items[at - 1];
-    if (before === undefined || keyOf(before) <= keyOf(item)) break;
-    items[at] = before;
-  }
-  items[at] = item;
 }

@@ -16,7 +16,7 @@ export interface TrialContext {
   /** The run's start on the facts' axis. Times in records count from here. */
   readonly originMs: number;
   /** Did messages pass between the two at that time, both ways? Absent: always. */
-  readonly connected?: ((a: NodeId, b: NodeId, atMs: number) => boolean) | undefined;
+  readonly connected?: (a: NodeId, b: NodeId, atMs: number) => boolean;
 }
 
 /** What the records of all trials of an experiment share, calculated once. */

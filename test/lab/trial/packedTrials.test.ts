@@ -1,7 +1,7 @@
 import fc, { type Arbitrary } from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
-import { packTrials, unpackTrials } from '../../../src/lab/trial/packedTrials';
+import { packTrials, TrialPacker, unpackTrials } from '../../../src/lab/trial/packedTrials';
 import type { FinishedTrial } from '../../../src/lab/trial/finishedTrial';
 import { outcomeKindSchema } from '../../../src/shared/results/trialColumns';
 import { crashModeSchema, engineSchema, experimentSchema } from '../../../src/shared/experiment/experiment';
@@ -126,4 +126,15 @@ describe('trials on their way between threads', () => {
   it('of which there are none are none', () => {
     expect(unpackTrials(packTrials([]))).toEqual([]);
   });
+});
+
+it('a packer that is not filled gives the trials it has, whatever the order of their fields', () => {
+  const experiment = experimentSchema.parse({ engine: 'simulation', cluster: DEFAULT_SETTINGS, trials: 3 });
+  const finished = [...simulateTrials({ experiment })];
+  const packer = new TrialPacker(10);
+  for (const { trial, terms } of finished) {
+    const { downtimeMs, ...others } = trial;
+    packer.add({ trial: trial.trial === 1 ? { downtimeMs, ...others } : trial, terms });
+  }
+  expect(unpackTrials(packer.finish())).toEqual(finished);
 });

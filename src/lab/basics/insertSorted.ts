@@ -1,0 +1,11 @@
+/** Stable. For a handful of items this is several times faster than `Array.sort`. */
+export function insertSorted<T>(items: T[], item: T, keyOf: (item: T) => number): void {
+  let at = items.length;
+  items.push(item);
+  for (; at > 0; at--) {
+    const before = items[at - 1];
+    if (before === undefined || keyOf(before) <= keyOf(item)) break;
+    items[at] = before;
+  }
+  items[at] = item;
+}
