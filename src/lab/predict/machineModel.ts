@@ -1,3 +1,4 @@
+import { plural } from '../../shared/basics/format';
 import type { MachineDelays } from '../../shared/delays/machineDelays';
 import { DEFAULT_CONDITIONS, type Conditions } from '../../shared/experiment/conditions';
 import { delayWithTail, medianOf, p99Of } from '../../shared/delays/delayTail';
@@ -50,13 +51,56 @@ export type MachineModel = Pick<Environment, 'ownLatency' | 'reaction' | 'persis
  *
  * Only the time until a request or a vote has left is latency that splits votes. A node that is slow to read messages
  * is as slow to notice its own deadline, and reads first. With too few votes, half of a heartbeat's round trip without
- * the settings' latency is used for both. It is longer, as a heartbeat wakes idle processes.
+ * the settings' latency stands in: like a request's delay, it adds latency only as far as it exceeds the link's delay.
  *
  * @param settings the settings to predict
  * @param running null: an ideal machine
  */
 export function machineModel(settings: ClusterSettings, running: RunningCluster | null): MachineModel {
   return { ...messagesOf(settings, running), persist: persistOf(settings, running) };
+}
+
+/** What the delays of `machineModel` are based on, as phrases that follow "Assumes". */
+export function machineAssumptions(
+  { durability }: ClusterSettings,
+  running: RunningCluster | null,
+): readonly string[] {
+  if (running === null) return [];
+  return [
+    ...messageBasis(running.measured),
+    ...(durability === 'memory' ? [] : writeBasis(running.measured)),
+  ];
+}
+
+/** The same for members of another system, of which only votes are timed. */
+export function systemAssumptions(running: RunningCluster | null): readonly string[] {
+  const { samples, voteDelaySpreadMs = [] } = running?.measured ?? {};
+  if (samples === undefined) return [];
+  return [voteDelaySpreadMs.length > 0 ? measuredVotes(samples.votes) : NO_MESSAGE_DELAYS];
+}
+
+const NO_MESSAGE_DELAYS = 'no message delays from this machine (too few measured yet)';
+
+function measuredVotes(votes: number): string {
+  return `this machine’s message delays as measured on ${plural(votes, 'vote message')}`;
+}
+
+function messageBasis(measured: MachineDelays): readonly string[] {
+  const { samples, roundTripMs } = measured;
+  if (samples === undefined) return [];
+  if (hasTimedVotes(measured)) return [measuredVotes(samples.votes)];
+  if (roundTripMs === null) return [NO_MESSAGE_DELAYS];
+  const source =
+    samples.roundTrips === 0 ? 'heartbeats during start-up' : plural(samples.roundTrips, 'heartbeat');
+  return [`this machine’s message delays as estimated from ${source} (too few votes measured yet)`];
+}
+
+function writeBasis({ samples, persistMs }: MachineDelays): readonly string[] {
+  if (persistMs === null)
+    return ['also in simulation no time for durable writes, of which none was seen yet'];
+  if (samples === undefined) return [];
+  const source = samples.writes === 0 ? 'during start-up only' : `on ${plural(samples.writes, 'write')}`;
+  return [`in simulation this machine’s disk as measured ${source} (median ${persistMs.toFixed(2)} ms)`];
 }
 
 /**
@@ -77,16 +121,30 @@ function messagesOf(
   running: RunningCluster | null,
 ): Pick<Environment, 'ownLatency' | 'reaction'> {
   if (running === null) return { ownLatency: NO_DELAY, reaction: NO_DELAY };
-  const { requestSpreadMs = [], voteDelaySpreadMs = [], roundTripMs } = running.measured;
-  if (requestSpreadMs.length === 0 || voteDelaySpreadMs.length === 0) {
-    const ownMs = roundTripMs === null ? 0 : roundTripMs / 2 - medianOf(slowestLink(running.settings));
-    return { ownLatency: { kind: 'fixed', ms: Math.max(0, ownMs) }, reaction: NO_DELAY };
+  const { measured } = running;
+  const { roundTripMs } = measured;
+  const ownMs = Math.max(0, (roundTripMs ?? 0) / 2 - medianOf(slowestLink(running.settings)));
+  const { requestSpreadMs, voteDelaySpreadMs } = measured;
+  // Simulated runs and old ones record no votes at all. Their round trip is the network's.
+  if (requestSpreadMs === undefined || voteDelaySpreadMs === undefined) {
+    return { ownLatency: { kind: 'fixed', ms: ownMs }, reaction: NO_DELAY };
+  }
+  if (!hasTimedVotes(measured)) {
+    const reactionMs = Math.min(ownMs, fastestMs(settings));
+    return {
+      ownLatency: { kind: 'fixed', ms: ownMs - reactionMs },
+      reaction: { kind: 'fixed', ms: reactionMs },
+    };
   }
   const measuredOwn = beyond(fastestMs(running.settings), requestSpreadMs);
   return {
     ownLatency: beyond(fastestMs(settings), requestSpreadMs),
     reaction: beyond(medianOf(measuredOwn), voteDelaySpreadMs),
   };
+}
+
+function hasTimedVotes({ requestSpreadMs = [], voteDelaySpreadMs = [] }: MachineDelays): boolean {
+  return requestSpreadMs.length > 0 && voteDelaySpreadMs.length > 0;
 }
 
 /** What takes less than a link's delay costs nothing there: of unequal links the fastest says what is left. */

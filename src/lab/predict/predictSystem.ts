@@ -10,7 +10,8 @@ import { Failovers } from '../simulation/failover';
 import { SortedSamples } from '../statistics/sortedSamples';
 import { downtimeQuantiles } from '../trial/downtimeQuantiles';
 import { expectedSpuriousOf } from './expectedSpurious';
-import type { RunningCluster } from './machineModel';
+import { systemAssumptions, type RunningCluster } from './machineModel';
+import { isOutOfTime, whyTooFew } from './timeBudget';
 
 /** Members sleep in whole milliseconds, so their timers are up to one late: evenly spaced samples, ms. */
 const OVERSLEPT_MS = [0.1, 0.3, 0.5, 0.7, 0.9];
@@ -25,6 +26,7 @@ export function predictSystem(
   system: MeasuredSystem,
   { settings, elections, seed }: PredictRequest,
   running: RunningCluster | null,
+  budgetMs: number,
 ): Prediction {
   const theory = { splitProbability: null, meanDowntimeMs: null, floorMs: null };
   const setting = systemSetting(system, settings);
@@ -55,27 +57,37 @@ export function predictSystem(
     // A vote waits for a processor four times: its sender, the relay on its way in and out, its receiver. A timer waits once.
     reaction: delayOf(votesMs.flatMap((ms) => OVERSLEPT_MS.map((lateMs) => lateMs + ms / 4))),
   };
-  const failovers = new Failovers(setting.elections, environment, seed);
-  return {
-    theory,
-    assumptions: [`${setting.inShort}, as ${SYSTEMS[system].name} elects with them`],
-    spurious,
-    simulated: elections === 0 ? null : simulate(failovers, elections),
-  };
+  const assumptions = [
+    `${setting.inShort}, as ${SYSTEMS[system].name} elects with them`,
+    ...systemAssumptions(running),
+  ];
+  if (elections === 0) return { theory, assumptions, spurious, simulated: null };
+  const simulated = simulate(new Failovers(setting.elections, environment, seed), elections, budgetMs);
+  const tooFew = whyTooFew(simulated.summary.trials, elections);
+  return tooFew === null
+    ? { theory, assumptions, spurious, simulated }
+    : { theory, assumptions: [...assumptions, tooFew], spurious, simulated: null };
 }
 
-function simulate(failovers: Failovers, elections: number): Prediction['simulated'] {
+function simulate(
+  failovers: Failovers,
+  wanted: number,
+  budgetMs: number,
+): NonNullable<Prediction['simulated']> {
   const startedMs = performance.now();
   const downtimes = new SortedSamples();
   let capped = 0;
   let split = 0;
   let lostTerms = 0;
-  for (let election = 0; election < elections; election += 1) {
+  let elections = 0;
+  while (elections < wanted) {
     const failover = failovers.next();
     if (failover.lostTerms > 0) split += 1;
     lostTerms += failover.lostTerms;
     if (failover.downtimeMs === Infinity) capped += 1;
     else downtimes.add(failover.downtimeMs);
+    elections += 1;
+    if (isOutOfTime(startedMs, budgetMs, elections)) break;
   }
   const rate = wilson(split, elections);
   const statistics = {

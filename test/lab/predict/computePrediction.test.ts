@@ -1,7 +1,8 @@
+import { mean, sampleVariance } from 'simple-statistics';
 import { describe, expect, it, vi } from 'vitest';
 import { predict } from '../../../src/lab/predict/predict';
 import type { RunningCluster } from '../../../src/lab/predict/machineModel';
-import { computePrediction, heartbeatUnderLoadMs } from '../../../src/lab/predict/computePrediction';
+import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import type { PredictRequest } from '../../../src/shared/predict/prediction';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
 
@@ -89,25 +90,51 @@ describe('what to expect of leader crashes', () => {
 });
 
 describe('client load', () => {
-  const p50 = (clientLoadPerSecond: number, budgetMs: number): number =>
-    computePrediction(requestFor({ ...latency15, clientLoadPerSecond }, 400), null, budgetMs).simulated!
-      .summary.downtimeMs.p50!;
+  const simulatedWith = (settings: Partial<ClusterSettings>, budgetMs = NO_HURRY) =>
+    computePrediction(requestFor({ ...latency15, ...settings }, 400), null, budgetMs).simulated!;
 
-  it.each([5, 20, 100])('of %i commands a second counts as so many heartbeats when time is short', (load) => {
-    // 999 ms are short, and enough for 400 elections without clients many times over.
-    expect(Math.abs(p50(load, 999) - p50(load, NO_HURRY))).toBeLessThan(8);
-    expect(p50(load, NO_HURRY)).toBeGreaterThan(p50(0, NO_HURRY));
+  it.each([20, 100])(
+    'of %i commands a second lengthens downtime, and that of clients is longer still',
+    (load) => {
+      const { downtimeMs, clients } = simulatedWith({ clientLoadPerSecond: load }).summary;
+      expect(downtimeMs.p50).toBeGreaterThan(simulatedWith({}).summary.downtimeMs.p50!);
+      expect(clients!.downtimeMs.p50).toBeGreaterThan(downtimeMs.p50!);
+    },
+  );
+
+  it.each([0, 0.05])('gives the window and the terminal the same elections at a loss of %d', (loss) => {
+    const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+    const [window, terminal] = [110, Infinity].map((ms) =>
+      simulatedWith({ clientLoadPerSecond: 20, loss }, ms),
+    );
+    now.mockRestore();
+    expect(window).toEqual(terminal);
+  });
+});
+
+describe.each([undefined, 'etcd'] as const)('batches of elections (system: %s)', (system) => {
+  const request = { ...requestFor({ ...latency15, heartbeatMs: 15, clientLoadPerSecond: 20 }, 200), system };
+
+  it('are independent for consecutive seeds: none repeats an election, and they vary as by chance', () => {
+    const batches = Array.from(
+      { length: 60 },
+      (_, i) => computePrediction({ ...request, seed: i + 1 }, null, NO_HURRY).simulated!,
+    );
+    expect(new Set(batches.flatMap(({ downtimesMs }) => downtimesMs)).size).toBe(60 * 200);
+    const splits = batches.map(({ summary }) => summary.splitVoteRate.successes);
+    const dispersion = sampleVariance(splits) / (mean(splits) * (1 - mean(splits) / 200));
+    // The 99% range of χ² ÷ its 59 degrees of freedom.
+    expect(dispersion).toBeGreaterThan(0.59);
+    expect(dispersion).toBeLessThan(1.54);
   });
 
-  it('leaves the heartbeat as it is where there is none', () => {
-    const under = (clientLoadPerSecond: number, roundTripMs = 0) =>
-      heartbeatUnderLoadMs({ heartbeatMs: 75, clientLoadPerSecond }, roundTripMs);
-    expect(under(0)).toBe(75);
-    expect(under(20)).toBeCloseTo(50 - 2500 / 225, 9);
-    // Resets 30 and 20 ms apart: 26 ms as good as a period.
-    expect(under(20, 30)).toBeCloseTo(26 - 676 / 225, 9);
-    expect(under(20, 80)).toBeCloseTo(under(20, 30), 9);
-    expect(under(1e9)).toBe(0.5);
+  it('end with their budget', () => {
+    let nowMs = 0;
+    const now = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 1));
+    const { simulated } = computePrediction({ ...request, elections: 5000 }, null, 110);
+    now.mockRestore();
+    expect(simulated!.summary.trials).toBe(111);
+    expect(computePrediction(request, null, -1).simulated).toBeNull();
   });
 });
 
@@ -141,6 +168,28 @@ describe('the running cluster tells what its machine adds', () => {
     const running = runningWith(0, { persistMs: 3 });
     expect(medianOn('fsync', running)).toBeCloseTo(medianOn('fsync', null) + 6, 0);
     expect(medianOn('memory', running)).toBe(medianOn('memory', null));
+  });
+
+  it('slow heartbeats split no votes on a slower link, before any vote was timed as after', () => {
+    const running = runningWith(15, { roundTripMs: 38, requestSpreadMs: [], voteDelaySpreadMs: [] });
+    expect(computePrediction(requestFor(latency15, 0), running).theory.splitProbability).toBeCloseTo(
+      0.0523,
+      4,
+    );
+    expect(floorWith(running)).toBeCloseTo(floorWith(null) + 4 * 4, 9);
+  });
+
+  it('says how many samples its delays are based on', () => {
+    const assumed = (measured: Partial<RunningCluster['measured']>): string =>
+      computePrediction(requestFor({}, 0), runningWith(0, measured)).assumptions.join();
+    const starting = { roundTripMs: 1, persistMs: 1.5, samples: { roundTrips: 0, writes: 0, votes: 0 } };
+    const settled = { ...starting, samples: { roundTrips: 300, writes: 80, votes: 24 } };
+    expect(assumed({ samples: starting.samples })).toContain('no message delays from this machine');
+    expect(assumed(starting)).toMatch(/heartbeats during start-up.*during start-up only/);
+    expect(assumed(settled)).toMatch(/estimated from 300 heartbeats.*on 80 writes \(median 1.50 ms\)/);
+    expect(assumed({ ...settled, requestSpreadMs: [1], voteDelaySpreadMs: [1] })).toContain(
+      'on 24 vote messages',
+    );
   });
 
   it('says so while it has not seen a durable write', () => {
