@@ -11,13 +11,14 @@ import { experimentSchema, type Experiment } from '../src/shared/experiment/expe
 import { DEFAULT_SETTINGS } from '../src/shared/cluster/settings';
 import { atLeast, atMost, told, type Figure } from './figure';
 import { ROOT } from './lab';
+import { simulationCost } from './simulationCost';
 
 const SIMULATORS = new SimulatorPool(`${ROOT}out/main/worker.js`);
 const NEVER = new AbortController().signal;
 
 /** How many elections come out of virtual time, on one core and on two. */
 export async function simulation(): Promise<Figure[]> {
-  return [...oneCore(), ...(await figure16()), ...(await recorded())];
+  return [...oneCore(), ...(await figure16()), ...(await recorded()), ...(await simulationCost())];
 }
 
 /** Both divided by the number of servers. */
