@@ -1,7 +1,9 @@
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
+import type { AppendEntries } from '../../node/raft/types';
+import { drawDelayMs } from '../../node/transport/delay';
 import { finishTrial, type FinishedTrial } from '../trial/finishedTrial';
 import { drawSumMs } from './delayModel';
-import { heartbeat, heartbeatsUntilSteady, OLD_TERM } from './initialState';
+import { heartbeat, OLD_TERM } from './initialState';
 import { MAX_ATTEMPTS, type TrialSimulator } from './trialSimulator';
 
 /** Does the trial consist of heartbeats, a crash and an election, and nothing else? */
@@ -18,16 +20,19 @@ export function isSimpleLeaderCrash({ experiment: { cluster, conditions } }: Tri
  * @throws LabError `bad-argument` when no leader lasts until its crash
  */
 export function fastLeaderCrash(simulator: TrialSimulator, trial: number): FinishedTrial {
-  const { leader } = simulator;
-  const live = simulator.present.filter((id) => id !== leader);
-  const crashMs = advanceToCrash(simulator, live);
-  const { cluster, observer, experiment } = simulator;
+  const capMs = electAfterCrash(simulator, advanceToCrash(simulator, simulator.initial.followers));
+  return finishTrial(simulator.context(trial), simulator.observer, capMs);
+}
+
+/** Runs the followers of a leader without a core until they have replaced it. @returns the trial's time cap */
+export function electAfterCrash(simulator: TrialSimulator, crashMs: number): number {
+  const { cluster, observer, experiment, leader } = simulator;
   observer.disturbed({
     scheduledMs: crashMs,
     happenedMs: crashMs,
     oldLeader: leader,
     oldTerm: OLD_TERM,
-    live,
+    live: simulator.initial.followers,
   });
   simulator.traceFault({
     atMs: crashMs,
@@ -37,7 +42,7 @@ export function fastLeaderCrash(simulator: TrialSimulator, trial: number): Finis
   });
   const capMs = crashMs + experiment.trialCapMs;
   while (observer.recovery === null && cluster.nextEventMs <= capMs) cluster.advance();
-  return finishTrial(simulator.context(trial), observer, capMs);
+  return capMs;
 }
 
 /** Simulates a stable cluster up to its leader's crash. It starts over when a follower times out before. */
@@ -60,25 +65,31 @@ function sendHeartbeats(simulator: TrialSimulator, live: readonly NodeId[]): num
   const { leader } = simulator;
   const { cluster: settings, conditions, environment } = simulator.experiment;
   const { crashOffset, synchronisedHeartbeat } = conditions;
-  const latencies = live.map((id) => [...simulator.latency(leader, id), environment.reaction]);
-  const heartbeats = heartbeatsUntilSteady(simulator.experiment, latencies);
+  const heartbeats = simulator.initial.warmUpHeartbeats.withReaction;
   const intervalMs = settings.heartbeatMs / simulator.clock(leader).rate;
   const synchronised = synchronisedHeartbeat && heartbeats > 0;
   const fromMs = synchronised ? simulator.random() * intervalMs : 0;
-  const laterMs = Array.from({ length: heartbeats }, (_, i) => fromMs + (i + 1) * intervalMs);
+  const laterMs: number[] = [];
+  for (let nth = 1; nth <= heartbeats; nth++) laterMs.push(fromMs + nth * intervalMs);
   if (synchronised) laterMs.push((heartbeats + 1) * intervalMs);
   for (const id of live) {
     const arrivesMs = fromMs + drawSumMs(simulator.latency(leader, id), simulator.random);
-    const firstMs = arrivesMs + drawSumMs([environment.reaction], simulator.random);
-    const core = simulator.core(id, firstMs);
-    const clock = simulator.clock(id);
-    const message = heartbeat(leader, id);
-    core.step({ type: 'message', message }, firstMs * clock.rate);
+    const firstMs = arrivesMs + drawDelayMs(environment.reaction, simulator.random);
+    const message = startFollower(simulator, id, firstMs);
     simulator.traceMessage(message, fromMs, arrivesMs);
-    simulator.cluster.start(core, clock);
     for (const sentMs of laterMs) simulator.cluster.send(message, sentMs, firstMs);
   }
   return (laterMs.at(-1) ?? 0) + (crashOffset === 'uniform' ? simulator.random() : crashOffset) * intervalMs;
+}
+
+/** Starts a follower that handles a heartbeat of the old leader at `heardMs`. @returns that heartbeat */
+export function startFollower(simulator: TrialSimulator, id: NodeId, heardMs: number): AppendEntries {
+  const core = simulator.core(id, heardMs);
+  const clock = simulator.clock(id);
+  const message = heartbeat(simulator.leader, id);
+  core.step({ type: 'message', message }, heardMs * clock.rate);
+  simulator.cluster.start(core, clock);
+  return message;
 }
 
 function isStableUntil({ cluster }: TrialSimulator, crashMs: number): boolean {
