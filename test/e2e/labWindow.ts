@@ -1,0 +1,71 @@
+import { readFile } from 'node:fs/promises';
+import { parse } from 'csv-parse/sync';
+import type { Browser, Locator, Page } from 'playwright-core';
+import { expect } from 'vitest';
+import { newPage } from './support';
+
+export type Row = Record<string, string>;
+
+/** What a user does in the window, and reads there. */
+export class LabWindow {
+  /** Uncaught exceptions and console errors. */
+  readonly errors: string[] = [];
+
+  private constructor(readonly page: Page) {
+    page.on('pageerror', ({ message }) => this.errors.push(message));
+    page.on('console', (message) => {
+      if (message.type() === 'error') this.errors.push(message.text());
+    });
+  }
+
+  /** In a new browser profile, so nothing comes from the browser's own storage. */
+  static async open(browser: Browser, url: string): Promise<LabWindow> {
+    const page = await newPage(browser, { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' });
+    const window = new LabWindow(page);
+    await page.goto(url);
+    await page.getByText(/leads term \d+/).waitFor();
+    return window;
+  }
+
+  get subject(): Locator {
+    return this.page.getByRole('group', { name: 'Shown run' });
+  }
+
+  get points(): Locator {
+    return this.page.getByRole('group', { name: 'split-vote rate', exact: true }).getByRole('button');
+  }
+
+  field(label: string): Locator {
+    return this.page.getByLabel(label, { exact: true });
+  }
+
+  button(name: string | RegExp): Locator {
+    return this.page.getByRole('button', { name, exact: true });
+  }
+
+  async set(label: string, value: string | number): Promise<void> {
+    await this.field(label).fill(String(value));
+    await this.field(label).press('Enter');
+  }
+
+  async choose(item: string | RegExp): Promise<void> {
+    await this.page.getByRole('menuitem', { name: item }).first().click();
+    await this.page.getByRole('menu').waitFor({ state: 'detached' });
+  }
+
+  async measure(trials: number): Promise<void> {
+    await this.button('Measurement options').click();
+    const begun = this.field('Measuring').waitFor();
+    await this.set('Trials', trials);
+    await begun;
+    await this.field('Measuring').waitFor({ state: 'detached' });
+    await expect.poll(() => this.subject.innerText()).toMatch(new RegExp(`^Run\\s[^]*\\b${trials} trials`));
+  }
+
+  /** The rows of the CSV that a button saves. */
+  async export(button: string): Promise<Row[]> {
+    const download = this.page.waitForEvent('download');
+    await this.button(button).click();
+    return parse<Row>(await readFile(await (await download).path(), 'utf8'), { columns: true });
+  }
+}

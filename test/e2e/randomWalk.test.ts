@@ -1,0 +1,199 @@
+import type { Browser } from 'playwright-core';
+import { median } from 'simple-statistics';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { seededRandom } from '../../src/node/random';
+import { percent } from '../../src/shared/basics/format';
+import { LabWindow, type Row } from './labWindow';
+import { launchChromium, serveLab } from './support';
+
+/** `RAFT_LAB_WALKS=3,4,5` takes other seeds. A seed decides the actions; real nodes decide who leads. */
+const SEEDS = (process.env['RAFT_LAB_WALKS'] ?? '1').split(',').map(Number);
+const ROUNDS = 3;
+const RAW_ERROR = /undefined|NaN|\[object |Error:|Invalid input|Unrecognized key|\b(cluster|conditions)\.\w+/;
+
+/** What the user has set up, tracked without the window's help. */
+interface Setup {
+  readonly maxMs: number;
+  readonly nodes: number;
+  /** Of node A, which is never removed. One fault at a time leaves a majority after each crash of a leader. */
+  readonly fault: 'down' | 'isolated' | null;
+}
+
+class Walk {
+  setup: Setup = { maxMs: 300, nodes: 5, fault: null };
+  /** Oldest first. */
+  readonly runs: (Setup & { readonly runId: string })[] = [];
+
+  constructor(
+    private readonly window: LabWindow,
+    private readonly random: () => number,
+  ) {}
+
+  readonly actions: Record<string, () => Promise<unknown>> = {
+    retune: async () => {
+      const maxMs = this.pick([240, 300, 380].filter((ms) => ms !== this.setup.maxMs));
+      await this.window.set('to', maxMs);
+      this.setup = { ...this.setup, maxMs };
+    },
+    measure: async () => {
+      await this.window.measure(this.pick([2, 3, 4]));
+      const runId = (await this.window.export('Export CSV'))[0]!['run_id']!;
+      expect(this.runs.map((run) => run.runId)).not.toContain(runId);
+      this.runs.push({ ...this.setup, runId });
+    },
+    fault: async () => {
+      const fault = this.setup.fault === null ? this.pick(['down', 'isolated'] as const) : null;
+      if (fault !== null) await this.onNode(0, fault === 'down' ? /^Crash/ : /^Isolate/);
+      else if (this.setup.fault === 'down') await this.onNode(0, /^Restart/);
+      else await this.window.button('Heal').click();
+      this.setup = { ...this.setup, fault };
+    },
+    membership: async () => {
+      const leads = this.setup.fault === null ? /^\s*[A-Z]\s+leads term/ : /^\s*[B-Z]\s+leads term/;
+      await this.window.page.getByText(leads).waitFor();
+      if (this.setup.nodes === 5) {
+        await this.window.button('Faults').click();
+        await this.window.choose(/^Add a node/);
+      } else await this.onNode(this.pick([1, 2, 5]), /^Remove/);
+      this.setup = { ...this.setup, nodes: this.setup.nodes === 5 ? 6 : 5 };
+    },
+    scenario: async () => {
+      await this.window.button('Scenarios').click();
+      await this.window.button(/^A split vote/).click();
+      await this.window.subject.waitFor({ state: 'detached' });
+      expect(await this.window.button('Export CSV').isDisabled()).toBe(true);
+      await this.window.button('Leave').click();
+      this.setup = { ...this.setup, fault: null };
+    },
+    openRun: async () => {
+      const run = this.pick(this.runs);
+      await this.window.button('Runs').click();
+      await this.window.page.locator('tbody .name').nth(this.runs.toReversed().indexOf(run)).click();
+      expect((await this.exportAsShown(run))[0]!['run_id']).toBe(run.runId);
+      if (this.random() < 0.7) {
+        await this.window.button('Apply to the live cluster').click();
+        await this.window.page.getByText('has the settings of this run').waitFor();
+        this.setup = run;
+      }
+      await this.window.button('Live').click();
+    },
+    point: async () => {
+      if (this.onCurve.length === 0) return;
+      const run = this.pick(this.onCurve);
+      const point = this.window.points.nth(this.onCurve.indexOf(run));
+      await point.press('Enter');
+      await expect.poll(() => point.getAttribute('aria-pressed')).toBe('true');
+      expect((await this.window.export('Export CSV'))[0]!['run_id']).toBe(run.runId);
+      this.setup = run;
+    },
+    reload: () => this.window.page.reload(),
+  };
+
+  async check(): Promise<void> {
+    const { window, setup } = this;
+    const matching = this.onCurve.filter(({ maxMs }) => maxMs === setup.maxMs).map(({ runId }) => runId);
+    const fault = setup.fault === null ? '' : `A ${setup.fault}, `;
+    const state = matching.length === 0 ? 'Not measured' : 'Run';
+    await expect.poll(() => window.page.locator('[data-node]').count()).toBe(setup.nodes);
+    await expect
+      .poll(() => window.subject.innerText())
+      .toContain(`${state}\nLeader crash, ${setup.nodes} nodes, 150–${setup.maxMs} ms, ${fault}delay`);
+    expect(await window.field('to').inputValue()).toBe(`${setup.maxMs}`);
+    await expect.poll(() => window.points.count()).toBe(this.onCurve.length);
+
+    const measured = window.field('Predicted and measured').locator('td:nth-of-type(2)');
+    if (matching.length === 0) {
+      expect(new Set(await measured.allInnerTexts())).toEqual(new Set(['n/a']));
+      expect(await window.field('Split votes').innerText()).not.toContain('%');
+    } else {
+      const rows = await this.exportAsShown(setup);
+      expect(matching).toContain(rows[0]!['run_id']);
+      const [rate, , p50] = await measured.allInnerTexts();
+      expect(rate).toBe(rateOf(rows));
+      expect(await window.field('Downtime').innerText()).toContain(`p50 ${p50}`);
+      const selected = window.points.and(window.page.locator('[aria-pressed="true"]'));
+      expect(await selected.getAttribute('aria-label')).toContain(
+        `150–${setup.maxMs} ms: split votes ${rate} `,
+      );
+      const points = await window.export('Export points');
+      expect(points.map((row) => row['run_id'])).toEqual(this.onCurve.map(({ runId }) => runId));
+      const own = points.find((row) => row['run_id'] === rows[0]!['run_id'])!;
+      expect(percent(Number(own['split_vote_rate']))).toBe(rate);
+    }
+
+    expect(await window.page.locator('body').innerText()).not.toMatch(RAW_ERROR);
+    expect([...window.errors, ...(await window.page.locator('.toasts .problem').allInnerTexts())]).toEqual(
+      [],
+    );
+    await window.button('Dismiss').evaluateAll((buttons: HTMLElement[]) => {
+      for (const button of buttons) button.click();
+    });
+  }
+
+  private get onCurve(): Walk['runs'] {
+    return this.runs
+      .filter(({ nodes, fault }) => nodes === this.setup.nodes && fault === this.setup.fault)
+      .sort((a, b) => a.maxMs - b.maxMs);
+  }
+
+  /** Exports, and compares the file with the setup and with the charts. */
+  private async exportAsShown({ maxMs, nodes, fault }: Setup): Promise<Row[]> {
+    const rows = await this.window.export('Export CSV');
+    const conditions = fault === null ? 'default' : `A ${fault}`;
+    for (const row of rows) {
+      expect(row).toMatchObject({ election_timeout_max_ms: `${maxMs}`, nodes: `${nodes}`, conditions });
+    }
+    expect(await this.window.field('Split votes').locator('.large').innerText()).toBe(rateOf(rows));
+    const p50Ms = parseFloat(await this.window.field('Downtime').locator('strong').first().innerText());
+    expect(Math.abs(p50Ms - median(rows.map((row) => Number(row['downtime_ms']))))).toBeLessThan(0.51);
+    return rows;
+  }
+
+  private async onNode(place: number, item: RegExp): Promise<void> {
+    await this.window.page.locator('[data-node]').nth(place).press('Enter');
+    await this.window.choose(item);
+  }
+
+  private pick<T>(items: readonly T[]): T {
+    return items[Math.floor(this.random() * items.length)]!;
+  }
+}
+
+const rateOf = (rows: readonly Row[]): string =>
+  percent(rows.filter((row) => Number(row['split_terms']) > 0).length / rows.length);
+
+let browser: Browser;
+beforeAll(async () => {
+  browser = await launchChromium();
+});
+afterAll(() => browser.close());
+
+it.each(SEEDS)(
+  'after each step of walk %i, the figures agree with each other and with the export',
+  { timeout: 900_000 },
+  async (seed) => {
+    const lab = await serveLab();
+    const window = await LabWindow.open(browser, lab.url);
+    onTestFinished(async () => {
+      await window.page.context().close();
+      await lab.end();
+    });
+    const random = seededRandom(seed, 0);
+    const walk = new Walk(window, random);
+    const round = () =>
+      [...Object.keys(walk.actions), 'retune', 'measure']
+        .map((name) => ({ name, order: random() }))
+        .sort((a, b) => a.order - b.order)
+        .map(({ name }) => name);
+    const steps = ['measure', ...Array.from({ length: ROUNDS }, round).flat()];
+    for (const [i, step] of steps.entries()) {
+      try {
+        await walk.actions[step]!();
+        await walk.check();
+      } catch (cause) {
+        const screen = (await window.page.locator('body').innerText()).replace(/\s+/g, ' ');
+        throw new Error(`After ${steps.slice(0, i + 1).join(', ')}; on screen: ${screen}`, { cause });
+      }
+    }
+  },
+);

@@ -1,0 +1,126 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Browser } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { LabWindow } from './labWindow';
+import { ARTIFACTS, launchChromium, serveLab, type ServedLab } from './support';
+
+/** Tune, measure, export and restart, on real nodes. Each test continues from the one before. */
+let folder: string;
+let lab: ServedLab;
+let browser: Browser;
+let window: LabWindow;
+
+async function start(): Promise<void> {
+  lab = await serveLab(folder);
+  window = await LabWindow.open(browser, lab.url);
+}
+
+async function stop(): Promise<void> {
+  await window.page.context().close();
+  expect(await lab.end()).toBe(0);
+}
+
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'raft-lab-runs-'));
+  browser = await launchChromium();
+  await start();
+});
+afterEach(() => {
+  expect(window.errors).toEqual([]);
+});
+afterAll(async () => {
+  await stop();
+  await browser.close();
+  await rm(folder, { recursive: true });
+});
+
+/** Longest timeout and number of trials. */
+const RANGES = [
+  [220, 3],
+  [260, 4],
+  [300, 5],
+] as const;
+
+async function expectRanges(): Promise<void> {
+  await expect.poll(() => window.points.count()).toBe(RANGES.length);
+  for (const [i, [maxMs, trials]] of [...RANGES.entries()].reverse()) {
+    await window.points.nth(i).click();
+    await expect.poll(() => window.field('to').inputValue()).toBe(`${maxMs}`);
+    const rows = await window.export('Export CSV');
+    expect(rows.map((row) => Number(row['election_timeout_max_ms']))).toEqual(Array(trials).fill(maxMs));
+  }
+  const all = await window.export('Export points');
+  expect(all.map((row) => [Number(row['election_timeout_max_ms']), Number(row['trials'])])).toEqual(RANGES);
+}
+
+it('three measured ranges are three points, which export one by one and together', async () => {
+  for (const [maxMs, trials] of RANGES) {
+    await window.set('to', maxMs);
+    await window.measure(trials);
+  }
+  await expectRanges();
+  await window.page.screenshot({ path: join(ARTIFACTS, 'tuning-curve-1280x800.png') });
+});
+
+it('a chart can be enlarged, and Escape restores it', async () => {
+  const width = async () => (await window.field('Downtime').boundingBox())!.width;
+  const before = await width();
+  await window.button('More on Downtime').click();
+  await window.choose('Enlarge');
+  expect(await width()).toBeGreaterThan(1100);
+  await window.page.keyboard.press('Escape');
+  await expect.poll(width).toBe(before);
+});
+
+it('settings, points, theme, panel height and presets survive a restart', async () => {
+  const height = async () =>
+    Number(await window.field('Height of the lower panel').getAttribute('aria-valuenow'));
+  const taller = (await height()) + 24;
+  await window.field('Height of the lower panel').press('ArrowUp');
+  await window.button('Theme: system').click();
+  await window.button('Presets').click();
+  await window.choose('Save as a preset');
+  await window.set('Name', 'Staging');
+  await window.page.getByText('Preset “Staging” saved').waitFor();
+  await stop();
+  await start();
+  expect(await window.field('to').inputValue()).toBe('220');
+  await window.button('Theme: light').waitFor();
+  await expect.poll(height).toBe(taller);
+  await expectRanges();
+  await window.set('to', 400);
+  await window.button('Presets').click();
+  await window.choose(/^Staging/);
+  await expect.poll(() => window.field('to').inputValue()).toBe('220');
+});
+
+it('a partition is a manual election; widths measured with it have their own curve, and it stays', async () => {
+  await window.button('Partition').click();
+  await window.page.getByText('1 manual').waitFor();
+  expect(await window.points.count()).toBe(0);
+  expect(await window.export('Export CSV')).toMatchObject([{ cause: 'partition', reachable: '4' }]);
+  await window.button('Measure widths…').click();
+  await window.field('Widths').fill('150, 250');
+  await window.set('Trials per point', 2);
+  await expect.poll(() => window.points.count()).toBe(2);
+  await window.page.getByText(/2 parts/).waitFor();
+  await window.points.last().click();
+  await expect.poll(() => window.subject.innerText()).toMatch(/^Sweep cell\s.*150–400 ms, [A-E] isolated/);
+  expect(await window.export('Export CSV')).toMatchObject(
+    Array(2).fill({ election_timeout_max_ms: '400', alive: '3' }),
+  );
+});
+
+it('a damaged settings file is set aside with a message, and the runs are still there', async () => {
+  await stop();
+  await writeFile(join(folder, 'settings.json'), '{"format": 1, "clus');
+  await start();
+  await window
+    .field('Messages')
+    .getByText(/settings file is damaged and was moved to/)
+    .waitFor();
+  expect(await window.field('to').inputValue()).toBe('300');
+  await expect.poll(() => window.points.count()).toBe(3);
+});
