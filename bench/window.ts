@@ -1,3 +1,6 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { chromium, type Browser, type Page } from 'playwright-core';
 import { childSpawner } from '../src/lab/spawn/childSpawner';
 import { labBackend } from '../src/main/backend';
@@ -8,6 +11,7 @@ import { delay, ROOT } from './lab';
 
 const WARM_UP_MS = 5000;
 const TRACE_MS = 10_000;
+const SLIDER_STEPS = 5;
 const BUSY_PER_SECOND = 1000;
 
 interface TraceEvent {
@@ -28,12 +32,13 @@ interface TraceEvent {
 export async function window(): Promise<Figure[]> {
   const executablePath = process.env['CHROMIUM_PATH'];
   if (executablePath === undefined) throw new Error('npm run bench names a Chromium in CHROMIUM_PATH');
+  const runsFolder = await mkdtemp(join(tmpdir(), 'raft-lab-bench-'));
   const lab = new LabService(
     labBackend({
       host: 'browser',
       spawner: childSpawner(`${ROOT}out/main/node.cjs`),
       scenariosFolder: 'scenarios',
-      runsFolder: `${ROOT}runs`,
+      runsFolder,
     }),
   );
   const host = await startBrowserHost({ lab, rendererFolder: `${ROOT}out/renderer`, port: 0 });
@@ -47,6 +52,7 @@ export async function window(): Promise<Figure[]> {
     await browser.close();
     await host.close();
     await lab.close();
+    await rm(runsFolder, { recursive: true });
   }
 }
 
@@ -55,6 +61,7 @@ async function measure(browser: Browser, url: string): Promise<Figure[]> {
   await page.goto(url);
   await page.getByText(/leads term \d+/).waitFor();
   const charts = await framesOf(browser, page);
+  const halfWidths = await predictionHalfWidths(page);
   await page.keyboard.press('l');
   await page.getByLabel('Load', { exact: true }).fill(`${BUSY_PER_SECOND}`);
   await page.keyboard.press('Enter');
@@ -64,9 +71,31 @@ async function measure(browser: Browser, url: string): Promise<Figure[]> {
     atMost('window: main thread per frame, p95', quantile(charts, 0.95), 8, 'ms'),
     told('window: main thread per frame, p50', `${quantile(charts, 0.5).toFixed(2)} ms`),
     told('window: frames drawn', `${(charts.length / (TRACE_MS / 1000)).toFixed(1)} /s`),
+    atMost(
+      `window: prediction's 95% CI 2 s after the slider stops, widest of ${SLIDER_STEPS}`,
+      Math.max(...halfWidths),
+      0.5,
+      'points',
+    ),
     atMost(`${busy}: main thread per frame, p95`, quantile(logs, 0.95), 16.7, 'ms'),
     told(`${busy}: frames drawn`, `${(logs.length / (TRACE_MS / 1000)).toFixed(1)} /s`),
   ];
+}
+
+/** Half the width of the interval on screen, in percentage points. Each step is to a range that is not cached. */
+async function predictionHalfWidths(page: Page): Promise<number[]> {
+  const interval = page
+    .getByRole('row', { name: /^95% CI/ })
+    .getByRole('cell')
+    .first();
+  const halfWidths: number[] = [];
+  for (let step = 0; step < SLIDER_STEPS; step += 1) {
+    await page.getByRole('slider', { name: 'Longest election timeout' }).press('ArrowRight');
+    await delay(2000);
+    const [low = NaN, high = NaN] = (await interval.innerText()).split('–').map(parseFloat);
+    halfWidths.push(Number(((high - low) / 2).toFixed(2)));
+  }
+  return halfWidths;
 }
 
 /** Once the window has settled: the main thread's time for each frame, ms. */

@@ -20,9 +20,15 @@ const PATIENCE_MS = 240_000;
 const PICTURES = {
   live: async (page) => {
     await page.getByText(/leads term \d+/).waitFor();
-    await page.keyboard.press('m');
-    await page.getByLabel('Measuring').waitFor();
-    await page.getByLabel('Measuring').waitFor({ state: 'detached' });
+    for (const longestMs of ['195', '225', '300']) {
+      await page.getByLabel('to', { exact: true }).fill(longestMs);
+      await page.keyboard.press('Enter');
+      await page.keyboard.press('m');
+      await page.getByLabel('Measuring').waitFor();
+      await page.getByLabel('Measuring').waitFor({ state: 'detached' });
+    }
+    // The predicted curve is simulated only between measurements.
+    await page.waitForTimeout(15_000);
     await page.getByLabel('Measured against predicted').waitFor();
     await page.getByText('5 processes on loopback UDP').waitFor();
   },
