@@ -161,6 +161,7 @@ export class ClusterHost<C extends LiveCluster> {
       await this.launch(usual);
       await this.change(async (cluster) => {
         for (const fault of faults) await this.backend.act(cluster, fault);
+        this.elections.reset();
       });
     };
   }

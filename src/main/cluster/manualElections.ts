@@ -1,4 +1,5 @@
 import type { NodeId } from '../../shared/basics/ids';
+import { monotonicMs } from '../../shared/basics/time';
 import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
 import type { StampedFact } from '../../shared/cluster/facts';
 import type { LabEvent } from '../../shared/cluster/labEvent';
@@ -36,8 +37,9 @@ export class ManualElections {
     this.finishIfRecovered();
   }
 
-  /** Call when the cluster ends: the next one counts terms from the start. */
+  /** Nothing that has happened so far leads to a manual election. */
   reset(): void {
+    this.excludedUntilMs = monotonicMs();
     this.pending = null;
     this.recognised.clear();
   }

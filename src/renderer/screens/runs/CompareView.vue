@@ -17,7 +17,7 @@ import RateDots from './RateDots.vue';
 import RunKey from './RunKey.vue';
 
 /** Runs compared: curves, rates, the settings that differ, and the differences in words. */
-const props = defineProps<{ runIds: readonly string[] }>();
+defineProps<{ runIds: readonly string[] }>();
 
 const lab = useLabStore();
 const exports = useExportStore();
