@@ -75,8 +75,14 @@ strong {
     flex: 0 1 auto;
     height: auto;
     min-height: 25px;
-    line-height: 1.1;
+    padding: 2px 8px;
+    font-size: var(--size-small);
+    line-height: 1.15;
     white-space: normal;
+  }
+
+  .noMajority svg {
+    display: none;
   }
 }
 </style>

@@ -3,10 +3,17 @@ import { ClusterMembership } from '../../../src/lab/cluster/clusterMembership';
 
 it('a node that caught up before its leader reported anything joins first, and votes then', () => {
   const membership = new ClusterMembership([1, 2, 3]);
-  const told = membership.take({ voters: [1, 2, 3, 4], learners: [], committed: true });
+  const told = membership.take({ voters: [1, 2, 3, 4], learners: [], committed: true }, 1);
   expect(told.map(({ text }) => text)).toEqual([
     'D joins: it gets the log first, and has no vote yet',
     'D has caught up and votes from now on: 4 nodes vote, 3 are a majority',
   ]);
+  expect(membership.voters).toEqual([1, 2, 3, 4]);
+});
+
+it('ignores the leader of an earlier term', () => {
+  const membership = new ClusterMembership([1, 2, 3]);
+  membership.take({ voters: [1, 2, 3, 4], learners: [], committed: true }, 2);
+  expect(membership.take({ voters: [1, 2, 3], learners: [], committed: true }, 1)).toEqual([]);
   expect(membership.voters).toEqual([1, 2, 3, 4]);
 });

@@ -220,6 +220,7 @@ header {
 .caption {
   display: grid;
   place-items: center;
+  min-height: 19px;
 }
 
 .caption > * {
@@ -232,8 +233,8 @@ header {
 }
 
 .cuts {
-  margin-block: -4px;
-  padding: 2px 11px;
+  padding: 0 11px;
+  line-height: 19px;
   border-radius: 12px;
   background: var(--warn-soft);
   color: var(--warn);
