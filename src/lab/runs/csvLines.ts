@@ -21,12 +21,17 @@ export function fieldsOf({ text, from, end }: Line): string[] {
 /** Has it no field with anything in it? */
 export function isEmpty({ text, from, end }: Line): boolean {
   let at = from;
-  while (at < end && text[at] === ',') at += 1;
+  while (at < end && ', \t'.includes(text.charAt(at))) at += 1;
   return at === end;
 }
 
 export function isFieldEnd({ text, end }: Line, at: number): boolean {
   return at === end || (at < end && text[at] === ',');
+}
+
+/** The columns that a header names, whatever their case and the blanks around them. */
+export function columnNames(header: readonly string[]): string[] {
+  return header.map((name) => name.trim().toLowerCase());
 }
 
 /** Lines up to the last quote, usually in the first row, are split into fields. The others need not be. */

@@ -8,6 +8,7 @@ const NOTHING = /^(?:na|nan|null|none|#n\/a|<na>)$/i;
 const TRUE = /^(?:true|wahr|vrai|verdadero|vero|verdadeiro|waar|prawda|sant|истина)$/i;
 const FALSE = /^(?:false|falsch|faux|falso|onwaar|fałsz|falskt|ложь)$/i;
 const OTHERS_WORDS = /(?<=^|[,;\t"])(?:TRUE|FALSE|True|False|NA|NaN|nan|NULL|None)(?=[,;\t"\r\n]|$)/m;
+const PADDED_HEADER = /^\s*\w+ *, /;
 const DECIMAL_COMMA = /^-?\d+,\d+(?:e[+-]?\d+)?$/i;
 
 /**
@@ -20,9 +21,11 @@ const DECIMAL_COMMA = /^-?\d+,\d+(?:e[+-]?\d+)?$/i;
 export function foreignCsv(head: string): ((lines: string) => string) | null {
   const start = head.slice(0, endOfLineAt(head, HEAD));
   const delimiter = delimiterOf(start);
-  if (delimiter === ',' && !OTHERS_WORDS.test(start)) return null;
+  if (delimiter === ',' && !OTHERS_WORDS.test(start) && !PADDED_HEADER.test(start)) return null;
   const cellsOf = (line: string): readonly string[] =>
-    line.includes('"') ? (rowsOf(withDoubledQuotes(line), delimiter)[0]?.cells ?? []) : line.split(delimiter);
+    line.includes('"')
+      ? (rowsOf(withDoubledQuotes(line), delimiter)[0]?.cells ?? [])
+      : line.split(delimiter).map((cell) => cell.trim());
   const [header = [], row = []] = start
     .trim()
     .split(/\r\n|\n|\r/, 2)

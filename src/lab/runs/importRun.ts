@@ -182,7 +182,7 @@ async function* trialsIn(pieces: Source['pieces'], reader: TrialReader): AsyncGe
  */
 function withoutTitle(written: string): string {
   const lines = written.replace(/^\uFEFF+/, '');
-  const header = lines.search(/^.*\brun_id\b/m);
+  const header = lines.search(/^.*\brun_id\b/im);
   return header <= 0 ? lines : lines.slice(0, header).replaceAll(/[^\r\n]/g, '') + lines.slice(header);
 }
 

@@ -11,6 +11,7 @@ import {
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import {
   checked,
+  columnNames,
   fieldsOf,
   isEmpty,
   isFieldEnd,
@@ -67,7 +68,7 @@ export function parseTrials(text: string): TrialRecord[] {
 
 /** The columns without which a file is no trials CSV, as far as its header line lacks them. */
 export function missingColumns(headerLine: string): string[] {
-  const [header = []] = quotedRows(headerLine);
+  const header = columnNames(quotedRows(headerLine)[0] ?? []);
   const lacks = trialRecordSchema.safeParse({}).error?.issues ?? [];
   return lacks.map(({ path }) => columnOf(String(path[0]))).filter((column) => !header.includes(column));
 }
@@ -110,12 +111,12 @@ export class TrialReader {
     const trials: TrialRecord[] = [];
     for (const row of rowsIn(text)) {
       const isArray = Array.isArray(row);
-      if (isArray ? row.every((field) => field === '') : isEmpty(row)) {
+      if (isArray ? row.every((field) => field.trim() === '') : isEmpty(row)) {
         this.#line += 1;
         continue;
       }
       if (this.#places === null) {
-        this.#header = isArray ? row : fieldsOf(row);
+        this.#header = columnNames(isArray ? row : fieldsOf(row));
         this.#places = placesIn(this.#header);
       } else {
         if (isArray) this.#takeFields(row, this.#places);
@@ -218,7 +219,10 @@ function placesIn(header: readonly string[]): (TrialColumn | undefined)[] {
 
 /** What a field says; null where it is empty. What cannot be read stays text, and the column's schema refuses it. */
 function valueIn({ holds, mayBeEmpty }: TrialColumn, text: string): unknown {
-  if (holds === 'text' || holds === 'word') return text === '' && mayBeEmpty ? null : textOfCsv(text);
+  if (holds === 'text' || holds === 'word') {
+    const written = holds === 'word' ? text.trim() : text;
+    return written === '' && mayBeEmpty ? null : textOfCsv(written);
+  }
   return plainValue(text);
 }
 

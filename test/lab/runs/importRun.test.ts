@@ -148,6 +148,13 @@ describe('a trials CSV that someone has saved again', () => {
     ['a spreadsheet with a title', Buffer.from(`Our trials\r\n\r\n${savedAs(capitals, ',', '\r\n')}`)],
     ['a spreadsheet that names what is between its cells', Buffer.from(`sep=;\r\n${savedAs(german, ';')}`)],
     ['a table with blank rows', Buffer.from(`${ours},,,\n,,,\n`)],
+    ['an editor, with a line of blanks', Buffer.from(ours.replace('\n', '\n  \n'))],
+    ['an editor, with blanks after commas', Buffer.from(ours.replaceAll(',', ', '))],
+    ['an editor, with blanks around a word', Buffer.from(ours.replace('kill', ' kill '))],
+    [
+      'a database, with a header in capitals',
+      Buffer.from(ours.replace(/.*/, (header) => header.toUpperCase())),
+    ],
     ['R with names of rows', Buffer.from(withRowNames)],
     ['pandas', Buffer.from(savedAs(pandas))],
     ['pandas with its index', Buffer.from(withIndex)],
