@@ -18,6 +18,7 @@ import { EXPERIMENT_KINDS, KIND_TRAITS } from '../../src/shared/experiment/exper
 import { ownAmong, ownConditionsOf } from '../../src/shared/experiment/ownConditions';
 import { participants } from '../../src/shared/experiment/participants';
 import { nodeSpawner, scratchFolder, until } from './support';
+import { ManualElections } from '../../src/main/cluster/manualElections';
 
 const stateOf = (cluster: Cluster) => [cluster.snapshot().settings, ownConditionsOf(cluster.snapshot())];
 const stateIn = ({ cluster, conditions }: Experiment) => [cluster, ownAmong(conditions)];
@@ -32,7 +33,7 @@ async function startLab(settings: Partial<ClusterSettings> = {}) {
     scenariosFolder: runsFolder,
   });
   const windows = new Windows(() => expect.unreachable('no window is open'));
-  const live = new ClusterHost((wanted) => backend.prepareCluster(wanted), windows);
+  const live = new ClusterHost(backend, windows, new ManualElections(() => null));
   const jobs = new JobQueue((processes) => live.makeRoom(processes));
   const job = new MeasurementJob(
     jobs,
