@@ -4,10 +4,12 @@ const CHUNK = 256;
 interface Chunk {
   readonly values: Float64Array;
   size: number;
+  /** The values before this index are ascending; later ones are in the order in which they came. */
+  sorted: number;
 }
 
 /**
- * Numbers kept in ascending order while they come in: adding one moves at most a few hundred others, and the
+ * Numbers in ascending chunks, each sorted only when it is read or halved: adding one moves no others, and the
  * k-th smallest is found by walking over chunks. Lets the quantiles of a long run be read on every frame.
  */
 export class SortedSamples {
@@ -30,7 +32,7 @@ export class SortedSamples {
   add(value: number): void {
     const at = this.#chunkFor(value);
     const chunk = this.#chunks[at] ?? this.#firstChunk();
-    insert(chunk, value);
+    chunk.values[chunk.size++] = value;
     if (chunk.size === CHUNK) {
       this.#chunks.splice(at + 1, 0, halve(chunk));
       this.#bounds.splice(at, 0, chunk.values[chunk.size - 1] ?? Infinity);
@@ -43,7 +45,7 @@ export class SortedSamples {
   at(rank: number): number | undefined {
     let before = 0;
     for (const chunk of this.#chunks) {
-      if (rank < before + chunk.size) return chunk.values[rank - before];
+      if (rank < before + chunk.size) return sortedValues(chunk)[rank - before];
       before += chunk.size;
     }
     return undefined;
@@ -53,9 +55,9 @@ export class SortedSamples {
   toArray(): Float64Array {
     const all = new Float64Array(this.#size);
     let filled = 0;
-    for (const { values, size } of this.#chunks) {
-      all.set(values.subarray(0, size), filled);
-      filled += size;
+    for (const chunk of this.#chunks) {
+      all.set(sortedValues(chunk).subarray(0, chunk.size), filled);
+      filled += chunk.size;
     }
     return all;
   }
@@ -73,31 +75,25 @@ export class SortedSamples {
   }
 
   #firstChunk(): Chunk {
-    const chunk = { values: new Float64Array(CHUNK), size: 0 };
+    const chunk = { values: new Float64Array(CHUNK), size: 0, sorted: 0 };
     this.#chunks.push(chunk);
     return chunk;
   }
 }
 
-function insert(chunk: Chunk, value: number): void {
-  let low = 0;
-  let high = chunk.size;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((chunk.values[middle] ?? Infinity) < value) low = middle + 1;
-    else high = middle;
-  }
-  chunk.values.copyWithin(low + 1, low, chunk.size);
-  chunk.values[low] = value;
-  chunk.size += 1;
+function sortedValues(chunk: Chunk): Float64Array {
+  if (chunk.sorted < chunk.size) chunk.values.subarray(0, chunk.size).sort();
+  chunk.sorted = chunk.size;
+  return chunk.values;
 }
 
 /** Keeps the lower half and returns the upper. */
 function halve(chunk: Chunk): Chunk {
   const kept = CHUNK / 2;
   const values = new Float64Array(CHUNK);
-  values.set(chunk.values.subarray(kept, chunk.size));
-  const upper = { values, size: chunk.size - kept };
+  values.set(sortedValues(chunk).subarray(kept, chunk.size));
+  const upper = { values, size: chunk.size - kept, sorted: chunk.size - kept };
   chunk.size = kept;
+  chunk.sorted = kept;
   return upper;
 }

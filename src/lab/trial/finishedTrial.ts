@@ -1,5 +1,5 @@
 import { NOT_MEASURED } from '../../shared/results/trialColumns';
-import type { FailedTermClass, TermRecord, TrialRecord } from '../../shared/results/trialRecord';
+import type { TermRecord, TrialRecord } from '../../shared/results/trialRecord';
 import type { NodeId } from '../../shared/basics/ids';
 import type { TrialContext } from './trialContext';
 import type { SteadyObservation } from './steadyObserver';
@@ -95,6 +95,12 @@ interface TrialEnd {
   readonly term: number | null;
 }
 
+function countOutcomes(terms: readonly TermRecord[]): Record<TermRecord['outcome'], number> {
+  const counts = { won: 0, split: 0, preempted: 0, refused: 0, noQuorum: 0, lost: 0 };
+  for (const { outcome } of terms) counts[outcome] += 1;
+  return counts;
+}
+
 function recordsOf(
   context: TrialContext,
   observer: TrialObserver,
@@ -109,8 +115,7 @@ function recordsOf(
   const onRunAxis = (ms: number | null): number | null => (ms === null ? null : ms - originMs);
 
   const terms = termRecords(context, observer, disturbance, untilMs);
-  const failed = (outcome: FailedTermClass): number =>
-    terms.filter((term) => term.outcome === outcome).length;
+  const outcomes = countOutcomes(terms);
   const maxTimerLateMs = observer.maxTimerLateMs(untilMs);
 
   return {
@@ -140,11 +145,11 @@ function recordsOf(
       oldTerm: disturbance.oldTerm,
       newTerm: ending.term,
       termsUsed: ending.term === null ? null : ending.term - disturbance.oldTerm,
-      splitTerms: failed('split'),
-      preemptedTerms: failed('preempted'),
-      refusedTerms: failed('refused'),
-      noQuorumTerms: failed('noQuorum'),
-      lostTerms: failed('lost'),
+      splitTerms: outcomes.split,
+      preemptedTerms: outcomes.preempted,
+      refusedTerms: outcomes.refused,
+      noQuorumTerms: outcomes.noQuorum,
+      lostTerms: outcomes.lost,
       maxTimerLateMs,
       clean: maxTimerLateMs <= setup.contaminationThresholdMs,
       outcome: ending.outcome,

@@ -92,14 +92,8 @@ export class TrialPacker {
 export function unpackTrials({ first, columns, texts, terms }: PackedTrials): FinishedTrial[] {
   if (first === null) return [];
   const trials = Array.from({ length: columns.length / NUMBERS.length }, () => ({ ...first }));
-  let at = 0;
-  for (const column of NUMBERS) {
-    const copied = first[column.field];
-    for (const trial of trials) {
-      const fields: Record<string, TrialValue> = trial;
-      const value = fromNumber(column, columns[at++] ?? NaN);
-      if (!Object.is(value, copied)) fields[column.field] = value;
-    }
+  for (const [nth, column] of NUMBERS.entries()) {
+    unpackColumn(column, columns.subarray(nth * trials.length), trials);
   }
   for (const [column, { field }] of TEXTS.entries()) {
     if (first[field] === null && texts[column]?.length === 0) continue;
@@ -110,6 +104,20 @@ export function unpackTrials({ first, columns, texts, terms }: PackedTrials): Fi
   }
   const row = new Row(terms);
   return trials.map((trial) => ({ terms: row.times(row.next(), () => unpackTerm(row, trial)), trial }));
+}
+
+/** @param trials copies of the first one, so that only the values that differ from it need be set */
+function unpackColumn(
+  column: TrialColumn,
+  numbers: Float64Array,
+  trials: readonly Record<string, TrialValue>[],
+): void {
+  const copied = asNumber(column, trials[0]?.[column.field] ?? null);
+  let at = 0;
+  for (const trial of trials) {
+    const number = numbers[at++] ?? NaN;
+    if (!Object.is(number, copied)) trial[column.field] = fromNumber(column, number);
+  }
 }
 
 /**

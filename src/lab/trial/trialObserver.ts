@@ -56,7 +56,7 @@ export class TrialObserver {
       else if (fact.timer === 'heartbeat' && atMs <= (this.#disturbance?.happenedMs ?? Infinity)) {
         this.#heartbeats.push(fired);
       }
-    } else if (type === 'leaderRecognised' || type === 'roleChanged') {
+    } else if (type === 'leaderRecognised' || (type === 'roleChanged' && fact.role !== 'candidate')) {
       this.#checkRecovery();
     }
   }
@@ -105,10 +105,9 @@ export class TrialObserver {
 
   /** When the first election timeout fired after the disturbance; null when none did by `untilMs`. */
   detectedMs(untilMs: number): number | null {
-    const first = this.#electionTimeouts(untilMs).reduce(
-      (least, { atMs }) => Math.min(least, atMs),
-      Infinity,
-    );
+    let first = Infinity;
+    for (const timeout of this.#timeouts)
+      if (this.#isOfTrial(timeout, untilMs)) first = Math.min(first, timeout.atMs);
     return first === Infinity ? null : first;
   }
 
@@ -119,10 +118,10 @@ export class TrialObserver {
   maxTimerLateMs(untilMs: number): number {
     if (this.#disturbance === null) return 0;
     const { happenedMs, scheduledMs, harmfulLateMs = happenedMs - scheduledMs } = this.#disturbance;
-    return this.#electionTimeouts(untilMs).reduce(
-      (most, { lateMs }) => Math.max(most, lateMs),
-      Math.max(0, harmfulLateMs, this.#lastHeartbeat()?.lateMs ?? 0),
-    );
+    let most = Math.max(0, harmfulLateMs, this.#lastHeartbeat()?.lateMs ?? 0);
+    for (const timeout of this.#timeouts)
+      if (this.#isOfTrial(timeout, untilMs)) most = Math.max(most, timeout.lateMs);
+    return most;
   }
 
   #lastHeartbeat(): FiredTimer | undefined {
@@ -130,15 +129,10 @@ export class TrialObserver {
     return this.#heartbeats.findLast(({ node, atMs }) => node === oldLeader && atMs <= happenedMs);
   }
 
-  #electionTimeouts(untilMs: number): readonly FiredTimer[] {
+  #isOfTrial({ node, atMs }: FiredTimer, untilMs: number): boolean {
     const disturbance = this.#disturbance;
-    if (disturbance === null) return [];
-    return this.#timeouts.filter(
-      ({ node, atMs }) =>
-        atMs >= disturbance.happenedMs &&
-        atMs <= untilMs &&
-        (disturbance.live.includes(node) || this.#live.includes(node)),
-    );
+    if (disturbance === null || atMs < disturbance.happenedMs || atMs > untilMs) return false;
+    return disturbance.live.includes(node) || this.#live.includes(node);
   }
 
   #checkRecovery(): void {

@@ -6,10 +6,11 @@ import type { RaftState } from './state';
 /** Leader: a `Progress` for each server that gets entries. One that is removed gets them until that is committed. */
 export function followServers(state: RaftState): void {
   const { log, id, nowMs, configuration } = state;
-  const servers = new Set<NodeId>();
+  const servers: NodeId[] = [];
   for (const { configuration: open } of log.configurations.open(state.commitIndex))
-    for (const server of [...open.voters, ...open.learners]) if (server !== id) servers.add(server);
-  state.progress = [...servers].map((server) => {
+    for (const server of [...open.voters, ...open.learners])
+      if (server !== id && !servers.includes(server)) servers.push(server);
+  state.progress = servers.map((server) => {
     const known = state.progress.find((follower) => follower.id === server);
     const follower = known ?? freshProgress(server, log.lastIndex, nowMs);
     follower.isVoter = configuration.voters.includes(server);
