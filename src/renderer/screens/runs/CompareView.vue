@@ -17,8 +17,6 @@ import RateDots from './RateDots.vue';
 import RunKey from './RunKey.vue';
 
 /** Runs compared: curves, rates, the settings that differ, and the differences in words. */
-defineProps<{ runIds: readonly string[] }>();
-
 const lab = useLabStore();
 const exports = useExportStore();
 const { baseline, comparedTrials: trials, comparison: request } = storeToRefs(useRunsStore());

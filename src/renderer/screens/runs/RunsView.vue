@@ -81,7 +81,7 @@ onBeforeUnmount(store.close);
       </header>
       <RunDetail v-if="store.opened !== null" :info="store.opened.info" :run="store.opened.run" />
       <OpeningRun v-else-if="store.opening !== null" v-bind="store.opening" />
-      <CompareView v-else-if="store.compared !== null" :run-ids="store.compared" />
+      <CompareView v-else-if="store.compared !== null" />
     </template>
     <template v-else>
       <header class="on-ground">

@@ -3,10 +3,8 @@ import { Clapperboard, Undo2 } from '@lucide/vue';
 import { computed } from 'vue';
 import { openLoad } from '../../../shared/cluster/load';
 import type { ClusterSettings, Durability } from '../../../shared/cluster/settings';
-import { measuredSystemSchema } from '../../../shared/cluster/wantedCluster';
 import { NUMBER_FIELDS } from '../../../shared/settings/numberFields';
 import { SETTINGS } from '../../../shared/settings/settings';
-import { SYSTEMS } from '../../../shared/systems';
 import { whyNotSet } from '../../../shared/systems/measured';
 import { perform } from '../../actions/action';
 import { useActions } from '../../actions/useActions';
@@ -16,7 +14,7 @@ import DistributionField from '../ui/DistributionField.vue';
 import NumberField from '../ui/NumberField.vue';
 import PlacesButton from '../ui/PlacesButton.vue';
 import SegmentedField from '../ui/SegmentedField.vue';
-import SelectField from '../ui/SelectField.vue';
+import SystemField from '../ui/SystemField.vue';
 import { settingNumberField } from '../ui/settingField';
 import SwitchRow from '../ui/SwitchRow.vue';
 import UiTip from '../ui/UiTip.vue';
@@ -70,16 +68,7 @@ const nodes = computed({
     tuning.plan({ nodes: Math.round(value) });
   },
 });
-const SYSTEM_CHOICES = [
-  { value: 'own', name: 'Lab' },
-  ...measuredSystemSchema.options.map((value) => ({ value, name: SYSTEMS[value].name })),
-] as const;
-const system = computed({
-  get: () => tuning.system ?? 'own',
-  set: (value) => {
-    tuning.planSystem(value === 'own' ? undefined : value);
-  },
-});
+const system = computed({ get: () => tuning.system, set: tuning.planSystem });
 /** Why a setting cannot be changed: these members do not take it. */
 const fixed = computed(() => (setting: keyof ClusterSettings) => whyNotSet(setting, tuning.system));
 const DURABILITY =
@@ -202,10 +191,8 @@ const durability = computed({
             :disabled="locked"
             tip="How many processes the cluster has. Another number needs a new cluster: the running one ends."
           />
-          <SelectField
+          <SystemField
             v-model="system"
-            label="System"
-            :options="SYSTEM_CHOICES"
             :disabled="measurement.running || lab.connection.kind !== 'connected'"
             tip="Whose members run: the lab’s own Raft, or another system’s, whose program must be installed. Another choice takes a new cluster."
           />
