@@ -62,6 +62,8 @@ const about = computed(() => {
 
 h1 {
   margin: 0;
+  overflow: hidden;
+  text-overflow: ellipsis;
   font-size: 15.5px;
   font-weight: 660;
   letter-spacing: -0.012em;
@@ -69,6 +71,7 @@ h1 {
 }
 
 .about {
+  flex-shrink: 1000;
   margin-right: 4px;
   overflow: hidden;
   color: var(--text-faint);

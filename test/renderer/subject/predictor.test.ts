@@ -47,12 +47,12 @@ it.each([101, 2500])(
   },
 );
 
-it('skips the settings that the slider passed, and draws the curve after the headline', async () => {
+it('skips the settings that the slider passed, sketches the curve, and refines it after the headline', async () => {
   const { lab, want } = setUp(2500);
-  for (const maxMs of [270, 280, 290, 300]) want(maxMs, [200, 400]);
+  for (const maxMs of [270, 280, 290, 300]) want(maxMs, [160, 170, 400]);
   await idle();
   expect(lab.asked.map(({ settings }) => settings.electionTimeoutMaxMs)).toEqual([
-    270, 300, 300, 300, 300, 400, 200,
+    270, 300, 400, 170, 300, 300, 300, 160, 400, 170, 160,
   ]);
 });
 

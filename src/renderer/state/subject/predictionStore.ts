@@ -46,9 +46,13 @@ export const usePredictionStore = defineStore('prediction', () => {
   const predictor = new Predictor({
     ask: (request) => lab.lab().predict(request),
     onEstimates: (fresh) => {
-      // After `forget`, the curve stays on screen until each of its samples is replaced.
+      // After `forget`, the curve stays on screen until each of its samples is more than a sketch again.
       const drawn = samples.value.map(setupKey);
-      estimates.value = new Map([...[...estimates.value].filter(([key]) => drawn.includes(key)), ...fresh]);
+      const kept = [...estimates.value].filter(
+        ([key, { splitVotes }]) =>
+          drawn.includes(key) && splitVotes.n > 0 && (fresh.get(key)?.batches ?? 0) < 2,
+      );
+      estimates.value = new Map([...fresh, ...kept]);
       const [key, newest] = [...fresh].at(-1) ?? [];
       if (key !== undefined && !drawn.includes(key)) recent.value = newest ?? null;
       failure.value = null;

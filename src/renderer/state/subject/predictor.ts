@@ -10,8 +10,9 @@ export interface PredictorOptions {
 }
 
 export interface Wanted {
-  /** Refined first, until its confidence interval is narrow. */
+  /** Refined until its confidence interval is narrow. */
   readonly headline: Setup;
+  /** From left to right. */
   readonly curve: readonly Setup[];
   /** False: formulas only, and only where nothing is known. */
   readonly simulate: boolean;
@@ -19,10 +20,16 @@ export interface Wanted {
 
 /** The lab ends a batch after about 0.1 s, so a new request never waits long. */
 const BATCH_ELECTIONS = 2500;
+/** A curve's first pass is this coarse, so that it appears at once. */
+const SKETCH_ELECTIONS = 200;
+/** From this split-vote rate on, narrower ranges take many terms to simulate and wait for the headline. */
+const SLOW_FROM = 0.6;
 /** Enough for a smooth curve, and for a p99 where split votes are rare. */
 const MIN_ELECTIONS = 2000;
 /** Large clusters simulate slowly. Past these limits the interval stays as wide as it is. */
 const MAX_BATCHES = { headline: 300, curve: 8, empty: 3 };
+/** Batches of the headline before the curve's second pass. */
+const HEAD_START = 20;
 /** Earlier estimates that are kept, so that going back shows the same figure at once. */
 const KEPT = 40;
 
@@ -59,10 +66,11 @@ export class Predictor {
     const estimates = this.#estimates;
     const key = setupKey(setup);
     const known = estimates.get(key) ?? null;
+    const elections = known === null && setup !== this.#wanted?.headline ? SKETCH_ELECTIONS : BATCH_ELECTIONS;
     const batch = await this.options.ask({
       settings: setup.settings,
       system: setup.system,
-      elections: this.#wanted?.simulate === true ? BATCH_ELECTIONS : 0,
+      elections: this.#wanted?.simulate === true ? elections : 0,
       seed: (known?.batches ?? 0) + 1,
     });
     if (estimates !== this.#estimates) return;
@@ -81,12 +89,21 @@ export class Predictor {
     const first = known(headline);
     if (first === undefined) return headline;
     if (!simulate) return null;
-    const isOpen = needsMore(first, 'headline');
-    // A slow headline must not leave the curve empty for long.
-    if (isOpen && first.batches < 2 * MAX_BATCHES.curve) return headline;
     const missing = curve.findLast((setup) => known(setup) === undefined);
-    if (missing !== undefined) return missing;
-    return isOpen ? headline : (curve.findLast((setup) => needsMore(known(setup), 'curve')) ?? null);
+    const isSlow = curve
+      .slice(missing && curve.indexOf(missing))
+      .some((setup) => (known(setup)?.splitVotes.value ?? 0) > SLOW_FROM);
+    if (missing !== undefined && !isSlow) return missing;
+    const batchesOf = (setup: Setup) => known(setup)?.batches ?? 0;
+    const [coarsest] = curve
+      .filter((setup) => needsMore(known(setup), 'curve'))
+      .reverse()
+      .sort((a, b) => batchesOf(a) - batchesOf(b));
+    if (!needsMore(first, 'headline')) return coarsest ?? null;
+    // A slow headline must not leave the curve a sketch for long.
+    return coarsest !== undefined && batchesOf(coarsest) < 2 && first.batches >= HEAD_START
+      ? coarsest
+      : headline;
   }
 }
 
@@ -94,5 +111,5 @@ function needsMore(estimate: Estimate | undefined, role: 'headline' | 'curve'): 
   if (estimate === undefined) return true;
   const { batches, splitVotes } = estimate;
   if (batches >= MAX_BATCHES[splitVotes.n === 0 ? 'empty' : role]) return false;
-  return splitVotes.n < MIN_ELECTIONS || (role === 'headline' && !isNarrow(splitVotes));
+  return batches < 2 || splitVotes.n < MIN_ELECTIONS || (role === 'headline' && !isNarrow(splitVotes));
 }

@@ -82,7 +82,9 @@ export const useSubjectStore = defineStore('subject', () => {
       : result.value === null && results.latest
         ? current
         : null;
-    return lab.scenario === null && previous?.experiment.kind === options.kind ? previous : null;
+    const isComparable =
+      previous?.experiment.kind === options.kind && previous.experiment.system === tuning.system;
+    return lab.scenario === null && isComparable ? previous : null;
   });
   /** Why Live shows no trials; null if it does. */
   const absence = computed(() => {

@@ -42,28 +42,38 @@ const FORMATS: readonly {
 </script>
 
 <template>
-  <button v-if="enlarged" type="button" class="button quiet small-button" @click="enlarged = false">
-    <Minimize2 :size="13" aria-hidden="true" />Restore size <kbd aria-hidden="true">Esc</kbd>
-  </button>
-  <DropdownMenuRoot>
-    <DropdownMenuTrigger class="button quiet icon-only" :aria-label="`More on ${title}`">
-      <Ellipsis :size="15" aria-hidden="true" />
-    </DropdownMenuTrigger>
-    <DropdownMenuPortal>
-      <DropdownMenuContent class="floating menu" align="end" :side-offset="4" :collision-padding="8">
-        <DropdownMenuItem v-if="!enlarged" class="menu-item" @select="enlarged = true">
-          <Maximize2 :size="15" aria-hidden="true" />Enlarge
-        </DropdownMenuItem>
-        <slot />
-        <DropdownMenuItem
-          v-for="{ format, name, icon } in FORMATS"
-          :key="format"
-          class="menu-item"
-          @select="saveChart(chart, format)"
-        >
-          <component :is="icon" :size="15" aria-hidden="true" />{{ name }}
-        </DropdownMenuItem>
-      </DropdownMenuContent>
-    </DropdownMenuPortal>
-  </DropdownMenuRoot>
+  <div class="chart-menu">
+    <button v-if="enlarged" type="button" class="button quiet small-button" @click="enlarged = false">
+      <Minimize2 :size="13" aria-hidden="true" />Restore size <kbd aria-hidden="true">Esc</kbd>
+    </button>
+    <DropdownMenuRoot>
+      <DropdownMenuTrigger class="button quiet icon-only" :aria-label="`More on ${title}`">
+        <Ellipsis :size="15" aria-hidden="true" />
+      </DropdownMenuTrigger>
+      <DropdownMenuPortal>
+        <DropdownMenuContent class="floating menu" align="end" :side-offset="4" :collision-padding="8">
+          <DropdownMenuItem v-if="!enlarged" class="menu-item" @select="enlarged = true">
+            <Maximize2 :size="15" aria-hidden="true" />Enlarge
+          </DropdownMenuItem>
+          <slot />
+          <DropdownMenuItem
+            v-for="{ format, name, icon } in FORMATS"
+            :key="format"
+            class="menu-item"
+            @select="saveChart(chart, format)"
+          >
+            <component :is="icon" :size="15" aria-hidden="true" />{{ name }}
+          </DropdownMenuItem>
+        </DropdownMenuContent>
+      </DropdownMenuPortal>
+    </DropdownMenuRoot>
+  </div>
 </template>
+
+<style scoped>
+.chart-menu {
+  display: flex;
+  flex: none;
+  align-items: center;
+}
+</style>
