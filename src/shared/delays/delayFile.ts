@@ -10,7 +10,23 @@ import { timeHeaderOf } from './timeColumn';
 /** Longer files are refused, in characters: some ten million pings. */
 export const LONGEST_DELAY_FILE = 200_000_000;
 
+/** What the delays are wanted for: one way of a message, a log sync, or a pause of a node. */
+export type DelayRole = 'latency' | 'write' | 'stall';
+
+/** What a file says besides its delays. A field is absent where the file does not say. */
+export interface DelayFacts {
+  /** How many values were measured. */
+  readonly count?: number;
+  /** The time over which a running cluster produced them. Absent for benchmarks such as fio and ping. */
+  readonly spanMs?: number;
+  /** Probability that a message is lost, one way. */
+  readonly loss?: number;
+  /** Within `spanMs`, not counting the first leader. */
+  readonly leaderChanges?: number;
+}
+
 export interface DelayFile {
+  readonly facts: DelayFacts;
   readonly delay: Distribution;
   /** How the file was understood, in a sentence. */
   readonly readAs: string;
@@ -28,11 +44,11 @@ interface Measured {
  * Delays like those in a file: a table, what ping printed, or a histogram of Prometheus. Of more than 2000 values evenly
  * spaced ranks are kept, the least and the greatest among them.
  *
- * @param isOneWay are delays of one way wanted? Then round trips are halved.
+ * @param role for `latency`, round trips are halved.
  * @param wanted the column, or the histogram, where there are several
  * @throws LabError `bad-file` naming the line, or what to choose from
  */
-export function readDelayFile(text: string, isOneWay: boolean, wanted?: string): DelayFile {
+export function readDelayFile(text: string, role: DelayRole, wanted?: string): DelayFile {
   if (text.length > LONGEST_DELAY_FILE) {
     throw new LabError(
       'bad-file',
@@ -40,12 +56,13 @@ export function readDelayFile(text: string, isOneWay: boolean, wanted?: string):
     );
   }
   const { valuesMs, isRoundTrip, what } = pingIn(text) ?? histogramIn(text, wanted) ?? columnIn(text, wanted);
-  const isHalved = isOneWay && isRoundTrip;
+  const isHalved = role === 'latency' && isRoundTrip;
   const samplesMs = (isHalved ? valuesMs.map((ms) => Number((ms / 2).toPrecision(12))) : [...valuesMs]).sort(
     (a, b) => a - b,
   );
   return {
     delay: { kind: 'empirical', samplesMs: spacedRanks(samplesMs, MOST_SAMPLES) },
+    facts: { count: valuesMs.length },
     readAs: `${what}${isHalved ? ', halved: a round trip is two ways' : ''}`,
   };
 }

@@ -24,6 +24,10 @@ export interface ElectionRules {
   readonly stepsDown: Wait | null;
   /** A leader that has stood still itself for that long steps down too: it looks at its clock before it reads answers. */
   readonly stepsDownAfterStall?: boolean;
+  /** The leader sends no heartbeats while it waits for a log sync, so a slow sync acts as a pause. */
+  readonly diskStallsLeader?: boolean;
+  /** Messages travel over TCP: a lost one is retransmitted, and delays those behind it. */
+  readonly retransmits?: boolean;
   /** How long a leader answers reads alone after it heard a majority. Nobody else may be elected meanwhile. */
   readonly readLeaseMs?: number;
   /**

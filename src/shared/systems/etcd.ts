@@ -40,6 +40,8 @@ export const etcd = defineSystem<EtcdKeys>({
       refuses: { ...wait, max: ticks },
       preVote,
       stepsDown: wait,
+      diskStallsLeader: true,
+      retransmits: true,
     };
   },
   nearest({ timeoutMs, heartbeatMs }) {

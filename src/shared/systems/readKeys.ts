@@ -1,6 +1,6 @@
 import { SYSTEMS, type SystemId } from '.';
 import { sectionsIn } from './sections';
-import type { SystemSetting } from './system';
+import type { RaftSystem, SystemSetting } from './system';
 
 /** Longer texts are refused, in characters. Whole configuration files have a tenth of it. */
 const LONGEST_TEXT = 1_000_000;
@@ -17,6 +17,23 @@ export function readKeys(system: SystemId, pasted: string): SystemSetting | { re
   }
   const text = asTyped(pasted);
   return SYSTEMS[system].read(text, sectionsIn(text));
+}
+
+export interface Configuration {
+  /** The system as this text runs it: with the defaults, syntax and PreVote of its distribution and version. */
+  readonly system: RaftSystem;
+  readonly setting: SystemSetting;
+  /** Sentences on which values the text set, and which are defaults or inferred. */
+  readonly origin: readonly string[];
+}
+
+/** An empty text gives the defaults. */
+export function readConfiguration(
+  id: SystemId,
+  pasted: string,
+): Configuration | { readonly problem: string } {
+  const setting = readKeys(id, pasted);
+  return 'problem' in setting ? setting : { system: SYSTEMS[id], setting, origin: [] };
 }
 
 /** `{{ .Values.timeout | default 5000 }}` of Helm, `{{ timeout | default(5000) }}` of Ansible. */

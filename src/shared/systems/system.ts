@@ -19,6 +19,10 @@ export interface RaftSystem {
   readonly notes: readonly string[];
   /** What its keys must be like, after "needs"; null where it has none. */
   readonly needs: string | null;
+  /** Whether its model was compared with the real system, in a sentence or two. */
+  readonly validation: string;
+  /** What a slow disk does to its leader, in a sentence. */
+  readonly slowDisk: string;
   readonly installed: SystemSetting;
   /** The nearest that it takes. */
   nearest(wanted: WantedTiming): SystemSetting;
@@ -93,6 +97,8 @@ export function defineSystem<Keys>(definition: SystemDefinition<Keys>): RaftSyst
     rollout,
     notes,
     needs,
+    validation: 'Not compared with the real system.',
+    slowDisk: 'The effect of a slow disk is not known.',
     installed,
     nearest: (wanted) => settingOf(definition.nearest(wanted)),
     read(text, sections = [text]) {
