@@ -1,6 +1,6 @@
 import { parentPort } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
-import { computeAdvice } from './advice/computeAdvice';
+import { advise } from './advice/advise';
 import type { AdviseCalls } from './advice/advisor';
 import type { PredictCalls } from './predict/predict';
 import { computePrediction } from './predict/computePrediction';
@@ -11,7 +11,7 @@ const port = parentPort;
 if (port === null) throw new Error('worker.js is started by the lab, as a worker thread.');
 
 createBirpc<object, AdviseCalls & PredictCalls & SimulateCalls>(
-  { advise: computeAdvice, predict: computePrediction, simulate: simulatePacked },
+  { advise, predict: computePrediction, simulate: simulatePacked },
   {
     post: (data) => {
       port.postMessage(data);

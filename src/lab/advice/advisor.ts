@@ -1,7 +1,8 @@
 import type { Advice, AdviceRequest } from '../../shared/predict/advice';
+import type { SystemAdvice } from '../../shared/predict/systemAdvice';
 import { LabError } from '../../shared/basics/errors';
 import { builtWorkerEntry, WorkerThread } from '../threads/workerThread';
-import { computeAdvice } from './computeAdvice';
+import { advise } from './advise';
 import type { VerifyBudget } from './verify';
 
 /** A person waits: the check of the recommendation ends after this, with what it has. */
@@ -9,7 +10,7 @@ const WHILE_SOMEBODY_WAITS: VerifyBudget = { elections: 10_000, budgetMs: 2000 }
 
 /** What worker.ts answers for advice. */
 export interface AdviseCalls {
-  advise: typeof computeAdvice;
+  advise: typeof advise;
 }
 
 /** Answers one question at a time, in a thread of its own; a newer one ends the older. */
@@ -23,8 +24,8 @@ export class Advisor {
   }
 
   /** @throws LabError `busy` when it is stopped or a newer question takes its place */
-  async advise(request: AdviceRequest): Promise<Advice> {
-    if (this.#entry === null) return computeAdvice(request, WHILE_SOMEBODY_WAITS);
+  async advise(request: AdviceRequest): Promise<Advice | SystemAdvice> {
+    if (this.#entry === null) return advise(request, WHILE_SOMEBODY_WAITS);
     const thread = new WorkerThread<AdviseCalls>(this.#entry);
     const older = this.#current;
     this.#current = thread;

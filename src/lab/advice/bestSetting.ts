@@ -1,109 +1,99 @@
-import type { AdviceGoal } from '../../shared/predict/advice';
-import { delayQuantile } from '../../shared/delays/delayTail';
-import { slowestLink } from '../../shared/delays/places';
-import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
+import { meets } from '../../shared/predict/advice';
+import { waitQuantile } from '../../shared/systems/elections';
 import type { RaftSystem, SystemSetting } from '../../shared/systems/system';
-import { ROUND_NUMBERS, roundBetween } from './roundNumbers';
+import { candidatesFor, DEFAULT_SHAPE, OTHER_SHAPES, timeoutOf } from './candidates';
 import type { SystemJudge } from './systemJudge';
 
-/** Timeouts are looked at from this share of the p99 goal on. */
-const SHORTEST_SHARE = 0.01;
-/** Heartbeats in the shortest wait, and widths of the range as shares of it. */
-const HEARTBEATS = [3, 5, 10, 20];
-const WIDTHS = [0.5, 1, 2];
-/** Spurious elections a day that are as good as none: one in three thousand years. */
-const NONE_A_DAY = 1e-6;
-
-/** The next one to be looked at differs by this factor from one that missed a goal, or may have. */
-const NOTICEABLY = 1.1;
-
-interface Candidate {
-  readonly setting: SystemSetting;
-  /** Settings of one shape differ by a factor. */
-  readonly shape: string;
-  readonly spuriousPerDay: number;
-  /** In 99 of 100 failovers a server stands for election within this time, ms. */
-  readonly standsMs: number;
-  /** How far it is from the goals that need no simulation, as a logarithm; 0: they are met. */
-  readonly shortfall: number;
-}
+/** The stability model is trusted to within this factor. */
+const MODEL_ERROR = 2;
+/** The next stall may be longer than any that was measured. */
+const HEADROOM = 1.2;
+/** No supported system has a shorter default. */
+const SHORTEST_USUAL_TIMEOUT_MS = 1000;
 
 /**
- * The best setting for a system: it meets all goals, then has the fewest spurious elections, then the shortest
- * downtime. If none meets the goals, the nearest.
- *
- * @param known further settings to consider, such as the present ones
+ * The present setting if it meets the goals. Otherwise the shortest that is stable with headroom and not below the
+ * default or the present timeout; a shorter one only as far as a stated downtime goal requires. If no setting meets the
+ * goals, the longest that the downtime goal allows, or the present one.
  */
-export function bestSetting(
-  system: RaftSystem,
+export function bestSetting(system: RaftSystem, present: SystemSetting, judge: SystemJudge): SystemSetting {
+  const candidates = candidatesFor(system, present, DEFAULT_SHAPE);
+  const floorMs = Math.max(timeoutOf(present), timeoutOf(system.installed));
+  if (judge.judge(present).point.feasible) {
+    if (!isUnproven(present, judge)) return present;
+    const usual = candidates.find((setting) => timeoutOf(setting) >= floorMs);
+    return usual !== undefined && judge.screen(usual).feasible ? usual : present;
+  }
+  const { p99DowntimeMs, splitVotes, heartbeatsPerSecond } = judge.goal;
+  const hasOtherGoals = [p99DowntimeMs, splitVotes, heartbeatsPerSecond].some(Number.isFinite);
+  const needsHeadroom = !judge.isStable(present);
+  for (const shape of [DEFAULT_SHAPE, ...(hasOtherGoals ? OTHER_SHAPES : [])]) {
+    const shaped = candidatesFor(system, present, shape);
+    const targetMs = needsHeadroom
+      ? Math.max(floorMs, stableWithHeadroomMs(shaped, floorMs, judge))
+      : floorMs;
+    const found = nearestFeasible(shaped, targetMs, floorMs, judge);
+    if (found !== null) return found;
+  }
+  if (!needsHeadroom) return present;
+  const longer = candidates.filter((setting) => timeoutOf(setting) > timeoutOf(present));
+  return longer.findLast((setting) => isFastEnough(setting, judge)) ?? present;
+}
+
+/** A timeout under a second looks stable under assumed stalls alone: only an observation shows that it is. */
+export function isUnproven(setting: SystemSetting, { observed, goal }: SystemJudge): boolean {
+  return timeoutOf(setting) < SHORTEST_USUAL_TIMEOUT_MS && (observed?.most ?? Infinity) > goal.spuriousPerDay;
+}
+
+/** Infinity if no candidate is. */
+function stableWithHeadroomMs(
+  candidates: readonly SystemSetting[],
+  floorMs: number,
   judge: SystemJudge,
-  known: readonly SystemSetting[],
-): SystemSetting {
-  const candidates = shapedSettings(system, judge.goal, known)
-    .map(([setting, shape]) => candidateFor(setting, shape, judge))
-    .toSorted(byPreference);
-  let nearest: { readonly setting: SystemSetting; readonly shortfall: number } | null = null;
-  // A setting that misses a goal rules out others: shorter ones split more votes, longer ones take longer.
-  const tooShortMs = new Map<string, number>();
-  const tooLongMs = new Map<string, number>();
-  for (const { setting, shape, shortfall, standsMs } of candidates) {
-    if (standsMs <= (tooShortMs.get(shape) ?? -1) || standsMs >= (tooLongMs.get(shape) ?? Infinity)) continue;
-    if (nearest !== null && shortfall > nearest.shortfall) break;
-    const { inDoubt, shortfall: ofCrashes } = judge.quickly(setting.elections);
-    if (shortfall === 0 && !inDoubt.splitVotes && !inDoubt.p99DowntimeMs) return setting;
-    if (inDoubt.splitVotes) tooShortMs.set(shape, standsMs * NOTICEABLY);
-    if (inDoubt.p99DowntimeMs) tooLongMs.set(shape, standsMs / NOTICEABLY);
-    const total = Math.max(shortfall, ofCrashes);
-    if (nearest === null || total < nearest.shortfall) nearest = { setting, shortfall: total };
-  }
-  return nearest?.setting ?? system.installed;
-}
-
-/** All that differ, each with its shape, of a grid of timings that the goals leave room for. */
-function shapedSettings(
-  system: RaftSystem,
-  { p99DowntimeMs }: AdviceGoal,
-  known: readonly SystemSetting[],
-): readonly (readonly [SystemSetting, string])[] {
-  const found = new Map(known.map((setting) => [setting.text, [setting, setting.text] as const]));
-  const timeoutsMs = roundBetween(Math.max(1, SHORTEST_SHARE * p99DowntimeMs), p99DowntimeMs, ROUND_NUMBERS);
-  for (const heartbeats of HEARTBEATS) {
-    for (const width of WIDTHS) {
-      for (const timeoutMs of timeoutsMs) {
-        const heartbeatMs = timeoutMs / heartbeats;
-        const setting = system.nearest({ timeoutMs, heartbeatMs, widthMs: width * timeoutMs });
-        if (!found.has(setting.text)) found.set(setting.text, [setting, `${heartbeats} ${width}`]);
-      }
-    }
-  }
-  return [...found.values()];
-}
-
-function candidateFor(setting: SystemSetting, shape: string, judge: SystemJudge): Candidate {
-  const { elections } = setting;
-  const { goal, environment } = judge;
-  const spuriousPerDay = judge.spurious(elections).perDay;
-  const standsMs = firstStandsMs(elections, environment.nodes - 1);
-  const excess = Math.max(
-    spuriousPerDay / goal.spuriousPerDay,
-    standsMs / goal.p99DowntimeMs,
-    judge.heartbeatsPerSecond(elections) / (goal.heartbeatsPerSecond ?? Infinity),
-    // A candidate that does not wait for its votes never has them.
-    (2 * delayQuantile(0.5, slowestLink(environment))) / waitQuantile(elections.candidate, 1),
+): number {
+  const stable = candidates.find(
+    (setting) =>
+      HEADROOM * timeoutOf(setting) >= floorMs / HEADROOM &&
+      MODEL_ERROR * judge.spurious(setting.elections).perDay <= judge.goal.spuriousPerDay,
   );
-  return { setting, shape, spuriousPerDay, standsMs, shortfall: Math.max(0, Math.log(excess)) };
+  return stable === undefined ? Infinity : HEADROOM * timeoutOf(stable);
 }
 
-/** By when one of the followers stands for election, in 99 of 100 crashes. */
-function firstStandsMs({ follower, heartbeatMs }: ElectionRules, followers: number): number {
-  return waitQuantile(follower, 1 - 0.01 ** (1 / followers)) - heartbeatMs;
+/** Upward from the target, then downward. */
+function nearestFeasible(
+  candidates: readonly SystemSetting[],
+  targetMs: number,
+  floorMs: number,
+  judge: SystemJudge,
+): SystemSetting | null {
+  const isFeasible = (setting: SystemSetting): boolean =>
+    !startsTooLate(setting, judge) &&
+    judge.heartbeatsPerSecond(setting.elections) <= (judge.goal.heartbeatsPerSecond ?? Infinity) &&
+    judge.isStable(setting) &&
+    judge.screen(setting).feasible;
+  const above = candidates.find((setting) => timeoutOf(setting) >= targetMs && isFeasible(setting));
+  if (above !== undefined) return above;
+  const atFloor = candidates.find((setting) => timeoutOf(setting) >= floorMs);
+  const mustLower =
+    judge.goal.p99DowntimeMs < Infinity && (atFloor === undefined || !isFastEnough(atFloor, judge));
+  for (const setting of candidates.filter((each) => timeoutOf(each) < targetMs).reverse()) {
+    if (timeoutOf(setting) < floorMs && !(mustLower && judge.isStable(setting))) break;
+    if (isFeasible(setting)) return setting;
+  }
+  return null;
 }
 
-function byPreference(a: Candidate, b: Candidate): number {
+function isFastEnough(setting: SystemSetting, judge: SystemJudge): boolean {
   return (
-    a.shortfall - b.shortfall ||
-    Math.max(NONE_A_DAY, a.spuriousPerDay) - Math.max(NONE_A_DAY, b.spuriousPerDay) ||
-    a.standsMs - b.standsMs ||
-    b.setting.elections.heartbeatMs - a.setting.elections.heartbeatMs
+    !startsTooLate(setting, judge) && meets(judge.goal, 'p99DowntimeMs', judge.judge(setting).point.outlook)
   );
+}
+
+/** In more than 1 of 100 crashes no follower has even timed out within the goal, so no simulation is needed. */
+function startsTooLate(
+  { elections: { follower, heartbeatMs } }: SystemSetting,
+  { goal, request }: SystemJudge,
+): boolean {
+  const followers = request.environment.nodes - 1;
+  return waitQuantile(follower, 1 - 0.01 ** (1 / followers)) - heartbeatMs > goal.p99DowntimeMs;
 }

@@ -1,11 +1,15 @@
-import type { ChangeStep } from '../../shared/predict/advice';
+import type { ChangeStep } from '../../shared/predict/systemAdvice';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
-import type { RaftSystem, SystemSetting, WantedTiming } from '../../shared/systems/system';
+import type { RaftSystem, SystemSetting } from '../../shared/systems/system';
+import { survivesPauseMs } from '../predict/stallModel';
+import { timeoutOf, wantedFor } from './candidates';
 import type { SystemJudge } from './systemJudge';
 
 const HOURS_A_DAY = 24;
 /** The most steps between, if one is not enough. */
 const MOST_STEPS = 8;
+/** A mixed cluster may be this much less stable than one with either setting. */
+const TOLERANCE = 2;
 
 /**
  * From the keys that a system has to others. Servers get them one after the other, so for a while old and new timings
@@ -19,24 +23,58 @@ export function changePlan(
   judge: SystemJudge,
 ): readonly ChangeStep[] {
   if (from.text === to.text) return [];
+  if (system.maxGrowth !== undefined) {
+    return growingSteps(system, from, to, system.maxGrowth).map((setting) => ({
+      setting,
+      spuriousPerHour: judge.spurious(setting.elections).perDay / HOURS_A_DAY,
+    }));
+  }
+  const ends = [from.elections, to.elections];
   const tolerablePerDay = Math.max(
     judge.goal.spuriousPerDay,
-    judge.spurious(from.elections).perDay,
-    judge.spurious(to.elections).perDay,
+    ...ends.map((rules) => TOLERANCE * judge.spurious(rules).perDay),
   );
-  const isSafe = (settings: readonly SystemSetting[]): boolean =>
-    settings.every((next, i) => {
-      const before = settings[i - 1];
-      if (before === undefined) return true;
-      const [a, b] = [before.elections, next.elections];
-      return keepsReadLease(a, b) && keepsReadLease(b, a) && mixedPerDay(a, b, judge) <= tolerablePerDay;
-    });
-  const ways = waysBetween(system, from, to).map((between) => [from, ...between, to]);
-  const way = ways.find(isSafe) ?? ways[1] ?? [from, to];
+  const leastPauseMs = Math.min(...ends.map(survivesPauseMs)) / TOLERANCE;
+  const ways = waysBetween(system, from, to).map((between) =>
+    [from, ...between, to].filter(({ text }, i, all) => text !== all[i - 1]?.text),
+  );
+  const safe = ways.filter((each) => everyMix(each, keepsReadLease));
+  const patient = safe.filter((each) =>
+    everyMix(each, (a, b) => survivesPauseMs(mixed(a, b)) >= leastPauseMs),
+  );
+  const quiet = patient.find((each) =>
+    everyMix(each, (a, b) => judge.spurious(mixed(a, b)).perDay <= tolerablePerDay),
+  );
+  const way = quiet ?? patient[0] ?? safe.at(-1) ?? ways[1] ?? [from, to];
   return way.slice(1).map((setting, i) => ({
     setting,
     spuriousPerHour: mixedPerDay((way[i] ?? from).elections, setting.elections, judge) / HOURS_A_DAY,
   }));
+}
+
+/** For a system whose leader changes all servers at once, by at most a factor per step. */
+function growingSteps(
+  system: RaftSystem,
+  from: SystemSetting,
+  to: SystemSetting,
+  factor: number,
+): readonly SystemSetting[] {
+  const steps: SystemSetting[] = [];
+  for (let timeoutMs = factor * timeoutOf(from); timeoutMs < timeoutOf(to); timeoutMs *= factor) {
+    steps.push(system.nearest({ ...wantedFor(to), timeoutMs }));
+  }
+  return [...steps, to];
+}
+
+/** Does this hold for all consecutive settings, whichever of the two the leader has? */
+function everyMix(
+  way: readonly SystemSetting[],
+  holds: (leader: ElectionRules, followers: ElectionRules) => boolean,
+): boolean {
+  return way.every(({ elections }, i) => {
+    const before = way[i - 1]?.elections;
+    return before === undefined || (holds(before, elections) && holds(elections, before));
+  });
 }
 
 /** Steps between: none; one that is as patient as either and beats as often; then more and more even ones. */
@@ -45,7 +83,7 @@ function waysBetween(
   from: SystemSetting,
   to: SystemSetting,
 ): readonly (readonly SystemSetting[])[] {
-  const [a, b] = [wantedFor(from.elections), wantedFor(to.elections)];
+  const [a, b] = [wantedFor(from), wantedFor(to)];
   const between = system.nearest({
     timeoutMs: Math.max(a.timeoutMs, b.timeoutMs),
     widthMs: Math.max(a.widthMs, b.widthMs),
@@ -67,20 +105,13 @@ function waysBetween(
   return [[], [between], ...even];
 }
 
-function wantedFor({ follower, heartbeatMs, readLeaseMs }: ElectionRules): WantedTiming {
-  const timeoutMs = waitQuantile(follower, 0);
-  return { timeoutMs, widthMs: Math.max(1, waitQuantile(follower, 1) - timeoutMs), heartbeatMs, readLeaseMs };
+function mixed({ heartbeatMs, stepsDown }: ElectionRules, followers: ElectionRules): ElectionRules {
+  return { ...followers, heartbeatMs, stepsDown };
 }
 
 /** Spurious elections a day while servers with these rules and with those are in one cluster: the worse of both ways. */
 function mixedPerDay(a: ElectionRules, b: ElectionRules, judge: SystemJudge): number {
-  const under = (leader: ElectionRules, followers: ElectionRules): number =>
-    judge.spurious({
-      ...followers,
-      heartbeatMs: leader.heartbeatMs,
-      stepsDown: leader.stepsDown,
-    }).perDay;
-  return Math.max(under(a, b), under(b, a));
+  return Math.max(judge.spurious(mixed(a, b)).perDay, judge.spurious(mixed(b, a)).perDay);
 }
 
 /** May a leader of these rules answer reads alone, while servers of those may elect another? */

@@ -9,15 +9,11 @@ import { binding, choose } from './chooseSetting';
 import type { SettingJudge } from './settingJudge';
 import { leadersAdvice } from './leaders';
 import { recommend } from './recommend';
-import { systemsAdvice } from './systems';
 import type { VerifyBudget } from './verify';
 import { assumptionsOf, goalInWords, whyFeasible, whyInfeasible } from './words';
 
 /** Simulated for each width of the range; the 99th percentile then rests on its slowest eight. */
 const ELECTIONS_A_WIDTH = 800;
-
-/** Crashes of a leader in each site. */
-const CRASHES_A_SITE = 2000;
 
 /** The recommended range and heartbeat for these goals in this environment, with all that speaks for it. */
 export function computeAdvice(request: AdviceRequest, budget: VerifyBudget): Advice {
@@ -39,16 +35,15 @@ export function computeAdvice(request: AdviceRequest, budget: VerifyBudget): Adv
       : whyInfeasible(goal, { recommended, verified }, alternatives, judge.shortestMinMs),
     alternatives,
     verified,
-    leaders: leadersAdvice(environment, timing, { trials: CRASHES_A_SITE, seed: request.seed }),
-    systems: systemsAdvice(request),
+    leaders: leadersAdvice(request, timing),
     map: judge.map(),
-    assumptions: assumptionsOf(environment),
+    assumptions: assumptionsOf(request),
     tookMs: performance.now() - startedMs,
   };
 }
 
 /** One goal at a time made easier, and the downtime harder as well: what would each lead to? */
-function otherGoals(goal: AdviceGoal): readonly (readonly [string, AdviceGoal])[] {
+export function otherGoals(goal: AdviceGoal): readonly (readonly [string, AdviceGoal])[] {
   const { p99DowntimeMs, spuriousPerDay, splitVotes, heartbeatsPerSecond } = goal;
   const others: (readonly [Parameters<typeof goalInWords>[0], AdviceGoal])[] = [
     ['p99DowntimeMs', { ...goal, p99DowntimeMs: Math.max(5, p99DowntimeMs / 2) }],
@@ -59,7 +54,9 @@ function otherGoals(goal: AdviceGoal): readonly (readonly [string, AdviceGoal])[
   if (heartbeatsPerSecond !== null) {
     others.push(['heartbeatsPerSecond', { ...goal, heartbeatsPerSecond: 2 * heartbeatsPerSecond }]);
   }
-  return others.map(([name, other]) => [goalInWords(name, other), other]);
+  return others
+    .filter(([name]) => goal[name] !== Infinity)
+    .map(([name, other]) => [goalInWords(name, other), other]);
 }
 
 function alternative(instead: string, judge: SettingJudge): Alternative {

@@ -2,11 +2,11 @@ import { serverIds, type NodeId } from '../../shared/basics/ids';
 import type { Timing } from '../../shared/cluster/settings';
 import { siteOf } from '../../shared/delays/places';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
-import type { AdviceEnvironment, LeaderOutlook } from '../../shared/predict/advice';
+import type { AdviceRequest, LeaderOutlook } from '../../shared/predict/advice';
 import { simulateTrials } from '../simulation/simulateTrials';
 import { SummaryBuilder } from '../trial/summary';
 import type { RunSummary } from '../../shared/results/runStatistics';
-import { crashExperiment, type CrashRun } from './crashes';
+import { crashExperiment } from './crashes';
 
 /** Writes of one client after the other, so that none waits for another. */
 const WRITES = { clientLoadPerSecond: 5, observeMs: 60_000 };
@@ -14,18 +14,33 @@ const WRITES = { clientLoadPerSecond: 5, observeMs: 60_000 };
 const AS_QUICK = 1.1;
 const AS_QUICK_MS = 1;
 
-/** What to expect while each site has the leader, the best first; none where all links are alike. */
+const CRASHES_A_SITE = 2000;
+
+type AfterCrash = Pick<LeaderOutlook, 'p50DowntimeMs' | 'p99DowntimeMs' | 'splitVotes'>;
+
+/**
+ * What to expect while each site has the leader, the best first; none where all links are alike.
+ *
+ * @param afterCrashOf by a system's own rules; absent: by the lab's core
+ */
 export function leadersAdvice(
-  environment: AdviceEnvironment,
+  { environment, seed }: AdviceRequest,
   timing: Timing,
-  run: CrashRun,
+  afterCrashOf?: (leader: NodeId | undefined) => AfterCrash,
 ): readonly LeaderOutlook[] {
   const { nodes, places } = environment;
   if (!places) return [];
   const servers = serverIds(nodes);
   const outlooks = [...new Set(servers.map((node) => siteOf(places, node)))].map((site) => {
     const there = servers.filter((node) => siteOf(places, node) === site);
-    return outlookOf(site, there, environment, timing, run);
+    const [leader] = there;
+    const crashes = crashExperiment(timing, environment, { trials: CRASHES_A_SITE, seed }, leader);
+    return {
+      site,
+      nodes: there,
+      commitMs: commitMsOf(crashes),
+      ...(afterCrashOf?.(leader) ?? afterCrash(crashes)),
+    };
   });
   const quickestMs = Math.min(...outlooks.map(({ commitMs }) => commitMs ?? Infinity));
   const isQuick = ({ commitMs }: LeaderOutlook): boolean =>
@@ -37,16 +52,16 @@ export function leadersAdvice(
   );
 }
 
-function outlookOf(
-  site: string,
-  nodes: readonly NodeId[],
-  environment: AdviceEnvironment,
-  timing: Timing,
-  run: CrashRun,
-): LeaderOutlook {
-  const [leader] = nodes;
-  const crashes = crashExperiment(timing, environment, run, leader);
+function afterCrash(crashes: Experiment): AfterCrash {
   const { downtimeMs, splitVoteRate } = summaryOf(crashes);
+  return {
+    p50DowntimeMs: downtimeMs.p50,
+    p99DowntimeMs: downtimeMs.p99,
+    splitVotes: splitVoteRate.value ?? 0,
+  };
+}
+
+function commitMsOf(crashes: Experiment): number | null {
   const { clientLoadPerSecond, observeMs } = WRITES;
   const writes = experimentSchema.parse({
     ...crashes,
@@ -55,14 +70,7 @@ function outlookOf(
     observeMs,
     trials: 1,
   });
-  return {
-    site,
-    nodes,
-    commitMs: summaryOf(writes).clients?.commitP50Ms ?? null,
-    p50DowntimeMs: downtimeMs.p50,
-    p99DowntimeMs: downtimeMs.p99,
-    splitVotes: splitVoteRate.value ?? 0,
-  };
+  return summaryOf(writes).clients?.commitP50Ms ?? null;
 }
 
 function summaryOf(experiment: Experiment): RunSummary {

@@ -22,6 +22,7 @@ import { crashExperiment, WidthSample, type CrashRun } from './crashes';
 import { SplitCurve } from './splitCurve';
 import { ROUND_NUMBERS, roundBetween, roundDown } from './roundNumbers';
 import { SpuriousRates } from '../predict/spuriousModel';
+import { survivesPauseMs } from '../predict/stallModel';
 
 /** Widths are simulated, so there are fewer. */
 const ROUND_WIDTHS = [1, 1.5, 2, 3, 5, 7];
@@ -130,10 +131,12 @@ export class SettingJudge {
 
   #outlook(minMs: number, widthMs: number, heartbeatMs: number): Outlook {
     const { environment, splits } = this.#basis;
+    const timing = timingAt({ minMs, maxMs: minMs + widthMs, heartbeatMs }, environment);
     return {
       ...this.#downtimes(minMs, widthMs, heartbeatMs),
       splitVotes: splits.share(widthMs),
       spurious: this.#spurious(minMs, widthMs, heartbeatMs),
+      survivesPauseMs: survivesPauseMs(labElections(timing)),
       heartbeatsPerSecond: ((environment.nodes - 1) * 1000) / heartbeatMs,
     };
   }

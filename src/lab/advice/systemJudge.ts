@@ -1,128 +1,134 @@
+import type { NodeId } from '../../shared/basics/ids';
+import { wilson } from '../../shared/basics/proportion';
+import { distinctLinkDelays } from '../../shared/delays/places';
 import {
   GOAL_NAMES,
   meets,
-  type AdviceEnvironment,
+  syncsPerDay,
   type AdviceGoal,
   type AdvicePoint,
   type AdviceRequest,
   type Outlook,
   type SpuriousRate,
+  type Verification,
 } from '../../shared/predict/advice';
-import { wilson } from '../../shared/basics/proportion';
-import { distinctLinkDelays } from '../../shared/delays/places';
+import { goalsInForce, type JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { ElectionRules } from '../../shared/systems/elections';
 import type { SystemSetting } from '../../shared/systems/system';
-import { Failovers } from '../simulation/failover';
+import { simulateFailovers } from '../predict/simulateFailovers';
 import { SpuriousRates } from '../predict/spuriousModel';
+import { survivesPauseMs } from '../predict/stallModel';
+import { observedRange, withObservation, type ObservedRange } from './observation';
+import { verificationOf } from './verify';
 
 /** Crashes that a verdict rests on: its 99th percentile on the slowest forty. The rarer split votes must be, the more. */
 const FEWEST_CRASHES = 4000;
 const MOST_CRASHES = 20_000;
 const SPLITS_EXPECTED = 4;
-/** Crashes in a batch. Batches follow until it is clear whether the setting meets the goals. */
-const BATCH = 20;
 const SLOWEST_SHARE = 0.01;
 /** Once this many failovers never ended, neither the 99th percentile nor the verdict can change. */
 const MOST_GIVEN_UP = 200;
-
-/** Results of a few crashes for the goals that crashes can decide. */
-export interface QuickVerdict {
-  /** How far the worst of them is from being met, as a logarithm; 0: all are. */
-  readonly shortfall: number;
-  /** Those that are missed, or may be: chance leaves it open. */
-  readonly inDoubt: Readonly<Record<'p99DowntimeMs' | 'splitVotes', boolean>>;
-}
+/** A search drops a setting early only after this many bad crashes, so that an unlucky start does not. */
+const FEWEST_MISSES = 10;
 
 /** Predicts a system's settings in one environment, by the system's own rules of election. */
 export class SystemJudge {
+  readonly request: AdviceRequest;
   readonly goal: AdviceGoal;
-  readonly environment: AdviceEnvironment;
-  readonly #seed: number;
+  readonly observed: ObservedRange | null;
+  readonly #presentPauseMs: number;
   readonly #spurious: SpuriousRates;
   readonly #crashes: number;
+  /** Complete simulations only. */
+  readonly #known = new Map<SystemSetting, JudgedSetting>();
 
-  constructor({ goal, environment, seed }: Pick<AdviceRequest, 'goal' | 'environment' | 'seed'>) {
-    this.goal = goal;
-    this.environment = environment;
-    this.#seed = seed;
-    this.#spurious = new SpuriousRates(environment, distinctLinkDelays(environment));
-    const telling = Math.ceil(SPLITS_EXPECTED / goal.splitVotes);
+  /** @param present the setting with which elections were observed */
+  constructor(request: AdviceRequest, present: SystemSetting) {
+    const { environment, evidence } = request;
+    const syncs = { perDay: syncsPerDay(environment), duration: environment.persist };
+    this.request = request;
+    this.goal = goalsInForce(request);
+    this.observed = evidence?.observed ? observedRange(evidence.observed, environment.nodes) : null;
+    this.#presentPauseMs = Math.max(1, survivesPauseMs(present.elections));
+    this.#spurious = new SpuriousRates({ ...environment, syncs }, distinctLinkDelays(environment));
+    const telling = Math.ceil(SPLITS_EXPECTED / this.goal.splitVotes);
     this.#crashes = Math.min(MOST_CRASHES, Math.max(FEWEST_CRASHES, telling));
   }
 
-  /** Expected elections against a healthy leader. */
-  spurious(rules: ElectionRules): SpuriousRate {
+  /** Elections against a healthy leader, from the environment alone. */
+  modeled(rules: ElectionRules): SpuriousRate {
     return this.#spurious.rate(rules);
   }
 
-  heartbeatsPerSecond({ heartbeatMs }: ElectionRules): number {
-    return ((this.environment.nodes - 1) * 1000) / heartbeatMs;
+  /** The same, overridden by what was observed. */
+  spurious(rules: ElectionRules): SpuriousRate {
+    if (this.observed === null) return this.modeled(rules);
+    const patience = Math.max(1, survivesPauseMs(rules)) / this.#presentPauseMs;
+    return withObservation(this.modeled(rules), this.observed, patience);
   }
 
-  /** All that can be expected. */
-  judge({ elections, timing }: SystemSetting): AdvicePoint {
-    const failovers = new Failovers(elections, this.environment, this.#seed);
-    const downtimesMs: number[] = [];
-    let lost = 0;
-    let givenUp = 0;
-    while (downtimesMs.length < this.#crashes && givenUp < MOST_GIVEN_UP) {
-      const { downtimeMs, lostTerms } = failovers.next();
-      downtimesMs.push(downtimeMs);
-      if (lostTerms > 0) lost += 1;
-      if (downtimeMs === Infinity) givenUp += 1;
-    }
-    const crashes = downtimesMs.length;
-    downtimesMs.sort((a, b) => a - b);
-    const at = (share: number): number | null => {
-      const ms = downtimesMs[Math.floor(share * (crashes - 1))];
-      return ms === undefined || ms === Infinity ? null : ms;
-    };
+  isStable({ elections }: SystemSetting): boolean {
+    return this.spurious(elections).perDay <= this.goal.spuriousPerDay;
+  }
+
+  heartbeatsPerSecond({ heartbeatMs }: ElectionRules): number {
+    return ((this.request.environment.nodes - 1) * 1000) / heartbeatMs;
+  }
+
+  judge(setting: SystemSetting): JudgedSetting {
+    return this.#known.get(setting) ?? this.#judged(setting, this.crash(setting.elections));
+  }
+
+  /** Like `judge`, but it stops once a goal is clearly missed: then the figures are rough. */
+  screen(setting: SystemSetting): AdvicePoint {
+    return (
+      this.#known.get(setting) ?? this.#judged(setting, this.crash(setting.elections, { screens: true }))
+    ).point;
+  }
+
+  crash(
+    rules: ElectionRules,
+    { leader, screens = false }: { leader?: NodeId | undefined; screens?: boolean } = {},
+  ): Verification {
+    const { environment, seed } = this.request;
+    const { p99DowntimeMs, splitVotes } = this.goal;
+    let slow = 0;
+    const counts = simulateFailovers(
+      rules,
+      { ...environment, leader },
+      seed,
+      ({ crashes, split, capped }, last) => {
+        if (crashes >= this.#crashes || capped >= MOST_GIVEN_UP) return true;
+        if (last.downtimeMs >= p99DowntimeMs) slow += 1;
+        return screens && (exceeds(slow, crashes, SLOWEST_SHARE) || exceeds(split, crashes, splitVotes));
+      },
+    );
+    return verificationOf(this.goal, counts.downtimes, counts);
+  }
+
+  #judged(setting: SystemSetting, verified: Verification): JudgedSetting {
+    const { elections, timing } = setting;
     const outlook: Outlook = {
-      p50DowntimeMs: at(0.5),
-      p99DowntimeMs: at(0.99),
-      splitVotes: lost / crashes,
+      p50DowntimeMs: verified.p50DowntimeMs,
+      p99DowntimeMs: verified.p99DowntimeMs.value,
+      splitVotes: verified.splitVotes.value ?? 0,
       spurious: this.spurious(elections),
+      survivesPauseMs: survivesPauseMs(elections),
       heartbeatsPerSecond: this.heartbeatsPerSecond(elections),
     };
-    return {
+    const point = {
       minMs: timing.electionTimeoutMinMs,
       maxMs: timing.electionTimeoutMaxMs,
       heartbeatMs: timing.heartbeatMs,
       outlook,
       feasible: GOAL_NAMES.every((name) => meets(this.goal, name, outlook)),
     };
+    const judged = { setting, point, verified };
+    if (verified.elections === this.#crashes) this.#known.set(setting, judged);
+    return judged;
   }
+}
 
-  /** Crashes the leader until it is clear whether the setting meets the goals that crashes can decide. */
-  quickly(rules: ElectionRules): QuickVerdict {
-    const { p99DowntimeMs, splitVotes } = this.goal;
-    const failovers = new Failovers(rules, this.environment, this.#seed);
-    let slow = 0;
-    let lost = 0;
-    for (let crashes = BATCH; ; crashes += BATCH) {
-      for (let i = 0; i < BATCH; i++) {
-        const { downtimeMs, lostTerms } = failovers.next();
-        if (downtimeMs > p99DowntimeMs) slow += 1;
-        if (lostTerms > 0) lost += 1;
-      }
-      const isLast = crashes >= this.#crashes;
-      const slowShare = wilson(slow, crashes);
-      const lostShare = wilson(lost, crashes);
-      const isMet = slowShare.high <= SLOWEST_SHARE && lostShare.high <= splitVotes;
-      const missed = {
-        p99DowntimeMs: slowShare.low > SLOWEST_SHARE,
-        splitVotes: lostShare.low > splitVotes,
-      };
-      if (!isMet && !missed.p99DowntimeMs && !missed.splitVotes && !isLast) continue;
-      const excess = Math.max(slow / crashes / SLOWEST_SHARE, lost / crashes / splitVotes);
-      return {
-        inDoubt: {
-          p99DowntimeMs: missed.p99DowntimeMs || (isLast && slowShare.high > SLOWEST_SHARE),
-          // An event that was not seen once may be rare or impossible.
-          splitVotes: missed.splitVotes || (isLast && lost > 0 && lostShare.high > splitVotes),
-        },
-        shortfall: Math.max(0, Math.log(excess)),
-      };
-    }
-  }
+function exceeds(misses: number, crashes: number, limit: number): boolean {
+  return misses >= FEWEST_MISSES && wilson(misses, crashes).low > limit;
 }

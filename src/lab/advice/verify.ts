@@ -46,21 +46,28 @@ export function verify(
     if (trials.length >= FEWEST_ELECTIONS && performance.now() - startedMs > budgetMs) break;
   }
   const crashes = new WidthSample(experiment, trials);
-  return { verified: verificationOf(goal, trials, crashes.withSplit), crashes };
+  const downtimesMs = trials.map(({ downtimeMs }) => downtimeMs).filter((ms) => ms !== null);
+  const counts = {
+    crashes: trials.length,
+    split: crashes.withSplit,
+    capped: trials.length - downtimesMs.length,
+  };
+  return { verified: verificationOf(goal, ascending(downtimesMs.sort((a, b) => a - b)), counts), crashes };
 }
 
-function verificationOf(goal: AdviceGoal, trials: readonly TrialRecord[], withSplit: number): Verification {
-  const done = trials.length;
-  const downtimesMs = trials.map(({ downtimeMs }) => downtimeMs).filter((ms) => ms !== null);
-  const samples = ascending(downtimesMs.sort((a, b) => a - b));
-  const capped = done - downtimesMs.length;
+/** @param samples the downtimes of the crashes that were not capped */
+export function verificationOf(
+  goal: AdviceGoal,
+  samples: Parameters<typeof quantile>[0],
+  { crashes, split, capped }: Readonly<Record<'crashes' | 'split' | 'capped', number>>,
+): Verification {
   const p99DowntimeMs = {
     value: quantile(samples, 0.99, capped),
     ...quantileInterval(samples, 0.99, capped),
   };
-  const splitVotes = wilson(withSplit, done);
+  const splitVotes = wilson(split, crashes);
   return {
-    elections: done,
+    elections: crashes,
     p50DowntimeMs: quantile(samples, 0.5, capped),
     p99DowntimeMs,
     splitVotes,

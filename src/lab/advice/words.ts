@@ -1,8 +1,9 @@
 import {
+  ASSUMED_WRITES_PER_SECOND,
   GOAL_NAMES,
   meets,
   type Advice,
-  type AdviceEnvironment,
+  type AdviceRequest,
   type AdviceGoal,
   type AdvicePoint,
   type Alternative,
@@ -11,6 +12,9 @@ import {
 } from '../../shared/predict/advice';
 import { inSeries, threeDigits } from '../../shared/basics/format';
 import { delayInWords } from '../../shared/delays/delayWords';
+import { sourceOf, type InputName } from '../../shared/predict/evidence';
+import type { ElectionRules } from '../../shared/systems/elections';
+import type { RaftSystem } from '../../shared/systems/system';
 
 /** The advice in sentences. */
 
@@ -76,26 +80,49 @@ export function whyInfeasible(
   ];
 }
 
-/** What the numbers assume. */
-export function assumptionsOf({
-  latency,
-  places,
-  persist,
-  loss,
-  stalls,
-  preVote,
-  checkQuorum,
-}: AdviceEnvironment): readonly string[] {
+/** Each input with its source. */
+function inputsOf({ environment, evidence }: AdviceRequest): readonly string[] {
+  const { nodes, latency, places, persist, loss, stalls } = environment;
+  const source = (input: InputName): string => `(${sourceOf(evidence, input)})`;
   return [
-    `Delay of each message: ${places ? 'between sites half of their round trip, within a site ' : ''}${delayInWords(latency)}. ${threeDigits(100 * loss)}% of them are lost. Both are independent from message to message: there are no bursts.`,
-    `Durable write: ${delayInWords(persist)}.`,
+    `One-way latency between ${nodes} nodes: ${places ? 'between sites half of their round trip, within a site ' : ''}${delayInWords(latency)} ${source('latency')}.`,
+    `Loss: ${threeDigits(100 * loss)}% ${source('loss')}.`,
+    `Durable write: ${delayInWords(persist)} ${source('persist')}.`,
     stalls.perDay === 0
-      ? 'Nodes never stall. Real ones do: garbage collection and slow disks depose most leaders.'
-      : `Stalls: ${threeDigits(stalls.perDay)} a day on each node, independently; length: ${delayInWords(stalls.duration)}.`,
+      ? `Nodes never stall ${source('stallRate')}. Real ones do: garbage collection and slow disks depose most leaders.`
+      : `Stalls: ${threeDigits(stalls.perDay)} a day per node ${source('stallRate')}; length: ${delayInWords(stalls.duration)} ${source('stalls')}.`,
+  ];
+}
+
+const INDEPENDENT = 'Delays, losses and stalls are independent of each other: there are no bursts.';
+const CRASHES =
+  'The leader crashes at a random moment. Logs are equal. No client commands reset the followers’ timers.';
+
+export function systemAssumptions(
+  request: AdviceRequest,
+  system: RaftSystem,
+  { retransmits }: ElectionRules,
+): readonly string[] {
+  const { writesPerSecond = ASSUMED_WRITES_PER_SECOND } = request.environment;
+  return [
+    ...inputsOf(request),
+    `Write rate: ${threeDigits(writesPerSecond)} syncs per second (${sourceOf(request.evidence, 'writeRate')}). ${system.slowDisk}`,
+    `${INDEPENDENT}${retransmits ? ' TCP retransmits a lost message, and later ones wait for it.' : ''}`,
+    CRASHES,
+  ];
+}
+
+/** What the figures of a range assume. */
+export function assumptionsOf(request: AdviceRequest): readonly string[] {
+  const { preVote, checkQuorum } = request.environment;
+  return [
+    ...inputsOf(request),
+    INDEPENDENT,
+    'Heartbeats do not wait for the disk. If they do in your implementation, enter slow syncs as stalls.',
     preVote && checkQuorum
       ? 'PreVote and CheckQuorum guard the leader: a single follower that hears nothing cannot depose it.'
       : 'Nothing guards the leader: one follower that hears nothing for its timeout deposes it. PreVote together with CheckQuorum would change that.',
-    'The leader crashes at a random moment. Logs are equal. No client commands reset the followers’ timers.',
+    CRASHES,
     'Downtime and split votes come from simulated crashes of the lab’s own Raft core; spurious elections are calculated.',
   ];
 }

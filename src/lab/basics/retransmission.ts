@@ -10,7 +10,12 @@ export function retransmissionsMs(losses: number): number {
   return RETRANSMISSION_MS * (2 ** losses - 1);
 }
 
-/** The same, drawn. @param loss of each try, 0 to 1; 0 takes nothing from `random` */
+/** The probability that retransmissions delay a segment by more than `ms`. */
+export function retransmittedBeyond(ms: number, loss: number): number {
+  return loss ** (Math.floor(Math.log2(Math.max(0, ms) / RETRANSMISSION_MS + 1)) + 1);
+}
+
+/** The delay by retransmissions, drawn. @param loss of each try, 0 to 1; 0 takes nothing from `random` */
 export function drawRetransmissionsMs(loss: number, random: Random): number {
   let losses = 0;
   while (losses < MOST_LOSSES && loss > 0 && random() < loss) losses += 1;

@@ -1,17 +1,19 @@
-import { ASSUMED_STALLS, type SpuriousRate } from '../../shared/predict/advice';
+import { ASSUMED_STALLS, syncsPerDay, type SpuriousRate } from '../../shared/predict/advice';
 import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import { distinctLinkDelays } from '../../shared/delays/places';
 import type { Experiment } from '../../shared/experiment/experiment';
-import { perDay } from '../../shared/basics/format';
+import { duration, predictedPerDay } from '../../shared/basics/format';
 import type { ExpectedSpurious } from '../../shared/predict/prediction';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import { labElections, type ElectionRules } from '../../shared/systems/elections';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { systemSetting } from '../../shared/systems/measured';
-import { SpuriousRates } from './spuriousModel';
+import { SpuriousRates, type SpuriousEnvironment } from './spuriousModel';
+import { survivesPauseMs } from './stallModel';
+import { plainLoad } from '../../shared/cluster/load';
 import { heartbeatDelay, type RunningCluster } from './machineModel';
 
-const STALLS = `${ASSUMED_STALLS.perDay} a day of each node, ${ASSUMED_STALLS.duration.meanMs} ms on average`;
+const STALLS = `${ASSUMED_STALLS.perDay} a day per node, ${ASSUMED_STALLS.duration.meanMs} ms on average`;
 
 /**
  * The spurious elections to expect of these settings.
@@ -25,12 +27,7 @@ export function expectedSpurious(
   elections: ElectionRules = labElections(settings),
 ): ExpectedSpurious {
   const { absent = 0, leftOut = [] } = running ?? {};
-  if (leftOut.length > 0) {
-    return {
-      rate: null,
-      basis: [`Only known if nodes and links are alike. Here: ${leftOut.join(', ')}.`],
-    };
-  }
+  if (leftOut.length > 0) return unknownWith(leftOut);
   const own = running === null ? NO_DELAY : heartbeatDelay(running);
   if (own === null) {
     return { rate: null, basis: ['Too few heartbeats were answered yet to know their delays here.'] };
@@ -41,23 +38,27 @@ export function expectedSpurious(
   return {
     rate,
     basis: [
-      `Late or lost heartbeats, by the links’ delay and loss${machine}: ${perDay(rate.network)}.`,
-      `Stalls (assumed: ${STALLS}): ${perDay(rate.stalls)}.`,
+      `Late or lost heartbeats, by the links’ delay and loss${machine}: ${predictedPerDay(rate.network)}.`,
+      `Stalls (assumed: ${STALLS}): ${predictedPerDay(rate.stalls)}.`,
+      `The leader survives a pause of up to ${duration(survivesPauseMs(elections))}. Stalls${elections.diskStallsLeader ? ' and slow disk syncs' : ''} were not measured: a longer one can depose it.`,
       ...(absent > 0 ? ['This assumes that all servers run.'] : []),
     ],
   };
 }
 
+function unknownWith(leftOut: readonly string[]): ExpectedSpurious {
+  return { rate: null, basis: [`Only known if nodes and links are alike. Here: ${leftOut.join(', ')}.`] };
+}
+
 /** The same for members of another system, by its own rules. They do not tell how long their heartbeats take. */
-export function expectedSpuriousOf(system: MeasuredSystem, settings: ClusterSettings): ExpectedSpurious {
+export function expectedSpuriousOf(
+  system: MeasuredSystem,
+  settings: ClusterSettings,
+  leftOut: readonly string[] = [],
+): ExpectedSpurious {
   const setting = systemSetting(system, settings);
   if ('problem' in setting) return { rate: null, basis: [setting.problem] };
-  if (settings.loss > 0) {
-    return {
-      rate: null,
-      basis: ['Not known with loss: over TCP one lost heartbeat holds up all that follow.'],
-    };
-  }
+  if (leftOut.length > 0) return unknownWith(leftOut);
   return expectedSpurious(settings, null, setting.elections);
 }
 
@@ -74,9 +75,15 @@ export function expectedSpuriousPerDay({
   const { nodeTimeouts, links, down } = conditions;
   const alike = nodeTimeouts.length + links.length + down.length === 0;
   if (!alike || environment.lossBursts !== null) return null;
-  if (system !== undefined) return expectedSpuriousOf(system, cluster).rate?.perDay ?? null;
+  const setting =
+    system === undefined ? { elections: labElections(cluster) } : systemSetting(system, cluster);
+  if ('problem' in setting) return null;
   const delays = [...distinctLinkDelays(cluster), environment.ownLatency];
-  return spuriousRate(cluster, labElections(cluster), delays)?.perDay ?? null;
+  const perDay = syncsPerDay({ writesPerSecond: plainLoad(cluster).clientLoadPerSecond });
+  return (
+    spuriousRate(cluster, setting.elections, delays, { perDay, duration: environment.persist })?.perDay ??
+    null
+  );
 }
 
 /**
@@ -87,8 +94,9 @@ function spuriousRate(
   { nodes, loss }: ClusterSettings,
   elections: ElectionRules,
   delays: readonly Distribution[],
+  syncs?: SpuriousEnvironment['syncs'],
 ): SpuriousRate | null {
   if (loss === 1) return null;
-  if (nodes === 1) return { perDay: 0, network: 0, stalls: 0 };
-  return new SpuriousRates({ nodes, loss, stalls: ASSUMED_STALLS }, delays).rate(elections);
+  if (nodes === 1) return { perDay: 0, network: 0, stalls: 0, disk: 0 };
+  return new SpuriousRates({ nodes, loss, stalls: ASSUMED_STALLS, syncs }, delays).rate(elections);
 }

@@ -6,11 +6,10 @@ import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import type { Prediction, PredictRequest } from '../../shared/predict/prediction';
 import { SYSTEMS } from '../../shared/systems';
 import { systemSetting } from '../../shared/systems/measured';
-import { Failovers } from '../simulation/failover';
-import { SortedSamples } from '../statistics/sortedSamples';
 import { downtimeQuantiles } from '../trial/downtimeQuantiles';
 import { expectedSpuriousOf } from './expectedSpurious';
 import { systemAssumptions, type RunningCluster } from './machineModel';
+import { simulateFailovers, type FailoverCounts } from './simulateFailovers';
 import { isOutOfTime, whyTooFew } from './timeBudget';
 
 /** Members sleep in whole milliseconds, so their timers are up to one late: evenly spaced samples, ms. */
@@ -30,7 +29,7 @@ export function predictSystem(
 ): Prediction {
   const theory = { splitProbability: null, meanDowntimeMs: null, floorMs: null };
   const setting = systemSetting(system, settings);
-  const spurious = expectedSpuriousOf(system, settings);
+  const spurious = expectedSpuriousOf(system, settings, running?.leftOut);
   if ('problem' in setting) {
     return { theory, assumptions: [setting.problem], spurious, simulated: null };
   }
@@ -49,7 +48,6 @@ export function predictSystem(
     latency,
     places,
     loss,
-    retransmits: true,
     clientLoadPerSecond,
     // From a member's decision until another handles the message, beyond the link's delay.
     persist: delayOf(votesMs),
@@ -62,33 +60,24 @@ export function predictSystem(
     ...systemAssumptions(running),
   ];
   if (elections === 0) return { theory, assumptions, spurious, simulated: null };
-  const simulated = simulate(new Failovers(setting.elections, environment, seed), elections, budgetMs);
+  const startedMs = performance.now();
+  const counts = simulateFailovers(
+    setting.elections,
+    environment,
+    seed,
+    ({ crashes }) => crashes >= elections || isOutOfTime(startedMs, budgetMs, crashes),
+  );
+  const simulated = summarized(counts, performance.now() - startedMs);
   const tooFew = whyTooFew(simulated.summary.trials, elections);
   return tooFew === null
     ? { theory, assumptions, spurious, simulated }
     : { theory, assumptions: [...assumptions, tooFew], spurious, simulated: null };
 }
 
-function simulate(
-  failovers: Failovers,
-  wanted: number,
-  budgetMs: number,
+function summarized(
+  { crashes: elections, split, lostTerms, capped, downtimes }: FailoverCounts,
+  tookMs: number,
 ): NonNullable<Prediction['simulated']> {
-  const startedMs = performance.now();
-  const downtimes = new SortedSamples();
-  let capped = 0;
-  let split = 0;
-  let lostTerms = 0;
-  let elections = 0;
-  while (elections < wanted) {
-    const failover = failovers.next();
-    if (failover.lostTerms > 0) split += 1;
-    lostTerms += failover.lostTerms;
-    if (failover.downtimeMs === Infinity) capped += 1;
-    else downtimes.add(failover.downtimeMs);
-    elections += 1;
-    if (isOutOfTime(startedMs, budgetMs, elections)) break;
-  }
   const rate = wilson(split, elections);
   const statistics = {
     trials: elections,
@@ -102,7 +91,7 @@ function simulate(
   return {
     summary: { ...statistics, clean: elections, cleanOnly: statistics, runFolder: null },
     downtimesMs: [...downtimes.toArray()],
-    tookMs: performance.now() - startedMs,
+    tookMs,
   };
 }
 

@@ -3,8 +3,10 @@ import type { Distribution } from '../../shared/delays/distribution';
 import { delayQuantile, longerThan, typicalDelays } from '../../shared/delays/delayTail';
 import { majorityOf } from '../../shared/basics/ids';
 import { waitQuantile, type ElectionRules, type Wait } from '../../shared/systems/elections';
+import { MS_PER_DAY } from '../../shared/basics/quantity';
+import { retransmittedBeyond } from '../basics/retransmission';
+import { electionsPerStall, isGuarded } from './stallModel';
 
-const MS_PER_DAY = 86_400_000;
 /** Parts of a delay's distribution, of a follower's wait, a voter's, and a heartbeat interval that are averaged over. */
 const DELAYS = 6;
 const TIMEOUTS = 16;
@@ -14,9 +16,19 @@ const PHASES = 6;
 const NEGLIGIBLE = 1e-30;
 /** Delays are followed into their tail up to this probability. */
 const BEYOND = 1e-6;
+/** Earlier heartbeats that may still block a TCP connection. */
+const MOST_BLOCKING = 30;
 const NOTHING_ON_TOP: readonly number[] = [0];
 
-export type SpuriousEnvironment = Pick<AdviceEnvironment, 'nodes' | 'latency' | 'loss' | 'stalls'>;
+type Stalls = AdviceEnvironment['stalls'];
+
+export interface SpuriousEnvironment extends Pick<
+  AdviceEnvironment,
+  'nodes' | 'latency' | 'loss' | 'stalls'
+> {
+  /** The log syncs of each server; absent: they take no time. */
+  readonly syncs?: Stalls | undefined;
+}
 
 /**
  * The calculated rate of elections against a healthy leader. They may happen a few times a year, too rarely to count in
@@ -45,8 +57,14 @@ export class SpuriousModel {
   /** Expected elections a day against a leader that is alive and connected to a majority. */
   rate(rules: ElectionRules): SpuriousRate {
     const network = this.#followers * this.#silencesPerDay(rules) + this.#quorumLossesPerDay(rules);
-    const stalls = this.#stallsPerDay(rules);
-    return { perDay: network + stalls, network, stalls };
+    const stalls = this.#electionsPerDay(rules, this.#environment.stalls);
+    const disk = rules.diskStallsLeader ? this.#electionsPerDay(rules, this.#environment.syncs) : 0;
+    return { perDay: network + stalls + disk, network, stalls, disk };
+  }
+
+  #electionsPerDay(rules: ElectionRules, stalls: Stalls | undefined): number {
+    if (stalls === undefined || stalls.perDay === 0) return 0;
+    return stalls.perDay * electionsPerStall(rules, this.#followers, stalls.duration);
   }
 
   /**
@@ -63,10 +81,10 @@ export class SpuriousModel {
     for (const arrivalMs of this.#delaysMs) {
       for (const timeoutMs of timeoutsMs) {
         const endMs = arrivalMs + timeoutMs;
-        const silent = this.#nothingArrives({ fromMs: arrivalMs, toMs: endMs, heartbeatMs, but: 0, loss });
+        const silent = this.#nothingArrives(rules, { fromMs: arrivalMs, toMs: endMs, but: 0, loss });
         sum +=
           voterWaitsMs.length > 0 && silent > NEGLIGIBLE
-            ? silent * this.#preVotes(endMs + this.#medianMs, voterWaitsMs, heartbeatMs)
+            ? silent * this.#preVotes(endMs, voterWaitsMs, rules)
             : silent;
       }
     }
@@ -75,11 +93,11 @@ export class SpuriousModel {
   }
 
   /** The probability that, the candidate included, a majority has not heard the leader for as long as it refuses votes. */
-  #preVotes(atMs: number, voterWaitsMs: readonly number[], heartbeatMs: number): number {
+  #preVotes(atMs: number, voterWaitsMs: readonly number[], rules: ElectionRules): number {
     const { loss } = this.#environment;
     let deaf = 0;
     for (const waitMs of voterWaitsMs) {
-      deaf += this.#nothingArrives({ fromMs: atMs - waitMs, toMs: atMs, heartbeatMs, loss });
+      deaf += this.#nothingArrives(rules, { fromMs: atMs - waitMs, toMs: atMs, loss });
     }
     return atLeast(this.#majority - 1, this.#followers - 1, deaf / voterWaitsMs.length);
   }
@@ -88,22 +106,45 @@ export class SpuriousModel {
    * How often a day a leader hears too few answers for as long as it goes on without, and steps down. Counted once a
    * heartbeat, at the moment of its interval at which the fewest answers are within that time.
    */
-  #quorumLossesPerDay({ heartbeatMs, stepsDown }: ElectionRules): number {
+  #quorumLossesPerDay(rules: ElectionRules): number {
+    const { heartbeatMs, stepsDown } = rules;
     if (stepsDown === null) return 0;
     const patienceMs = waitQuantile(stepsDown, 0);
     const loss = 1 - (1 - this.#environment.loss) ** 2;
     let deaf = 0;
     for (let i = 0; i < PHASES; i++) {
-      const atMs = (heartbeatMs * (i + 0.5)) / PHASES;
-      const window = { fromMs: atMs - patienceMs, toMs: atMs, heartbeatMs, loss, onTopMs: this.#delaysMs };
-      deaf = Math.max(deaf, this.#nothingArrives(window));
+      const atMs = 2 * this.#medianMs + (heartbeatMs * (i + 0.5)) / PHASES;
+      const window = { fromMs: atMs - patienceMs, toMs: atMs, loss, onTopMs: this.#delaysMs };
+      deaf = Math.max(deaf, this.#nothingArrives(rules, window));
     }
     const tooMany = this.#followers + 2 - this.#majority;
     return (MS_PER_DAY / heartbeatMs) * atLeast(tooMany, this.#followers, deaf);
   }
 
   /** The probability that no heartbeat of those sent at 0, ± H, ± 2H, … arrives within the window. */
-  #nothingArrives({ fromMs, toMs, heartbeatMs, but, loss, onTopMs = NOTHING_ON_TOP }: Window): number {
+  #nothingArrives({ heartbeatMs, retransmits }: ElectionRules, window: Window): number {
+    return retransmits ? this.#isBlocked(heartbeatMs, window) : this.#allMiss(heartbeatMs, window);
+  }
+
+  /** TCP delivers in order: it is enough that the first heartbeat due in the window, or an earlier one, outlasts it. */
+  #isBlocked(heartbeatMs: number, { fromMs, toMs, but, loss, onTopMs }: Window): number {
+    const { latency } = this.#environment;
+    const ways = onTopMs === undefined ? 1 : 2;
+    const usualMs = ways * this.#medianMs;
+    const first = but === undefined ? Math.ceil((fromMs - usualMs) / heartbeatMs) : but + 1;
+    const oldest = but === undefined ? first - MOST_BLOCKING : first;
+    let probability = 0;
+    for (let k = first; k >= oldest; k--) {
+      const lateMs = toMs - k * heartbeatMs - usualMs;
+      const blocks = retransmittedBeyond(lateMs, loss) + ways * longerThan(this.#medianMs + lateMs, latency);
+      if (blocks < NEGLIGIBLE) break;
+      probability += blocks;
+    }
+    return Math.min(1, probability);
+  }
+
+  /** Datagrams are independent: each must be lost, early or late. */
+  #allMiss(heartbeatMs: number, { fromMs, toMs, but, loss, onTopMs = NOTHING_ON_TOP }: Window): number {
     const { latency } = this.#environment;
     const longestMs = this.#longestMs + (onTopMs.at(-1) ?? 0);
     let probability = 1;
@@ -121,35 +162,6 @@ export class SpuriousModel {
     }
     return probability;
   }
-
-  /**
-   * A stalled leader sends no heartbeats. The silence lasts for the stall and the part of the interval before it. Any
-   * follower whose timeout ends in that time stands for election, and the others, which hear nothing either, vote for
-   * it. A follower that stalls finds its own timeout over; without PreVote it counts too. One that counts ticks counts
-   * none during its stall.
-   */
-  #stallsPerDay(rules: ElectionRules): number {
-    const { perDay } = this.#environment.stalls;
-    if (perDay === 0) return 0;
-    const { follower, stepsDown, stepsDownAfterStall = false } = rules;
-    const leaderMs = stepsDownAfterStall && stepsDown !== null ? waitQuantile(stepsDown, 0) : Infinity;
-    const ofLeader = perDay * this.#stallOutlasts(rules, this.#followers, leaderMs);
-    if (isGuarded(rules) || follower.kind === 'ticks') return ofLeader;
-    return ofLeader + this.#followers * perDay * this.#stallOutlasts(rules, 1);
-  }
-
-  /** The probability that a stall outlasts the rest of the first timeout, and `mostMs`. */
-  #stallOutlasts({ follower, heartbeatMs }: ElectionRules, timeouts: number, mostMs = Infinity): number {
-    const { duration } = this.#environment.stalls;
-    let sum = 0;
-    for (let i = 0; i < TIMEOUTS; i++) {
-      const firstMs = waitQuantile(follower, 1 - (1 - (i + 0.5) / TIMEOUTS) ** (1 / timeouts));
-      for (let j = 0; j < PHASES; j++) {
-        sum += longerThan(Math.min(mostMs, firstMs) - (heartbeatMs * (j + 0.5)) / PHASES, duration);
-      }
-    }
-    return sum / (TIMEOUTS * PHASES);
-  }
 }
 
 /** The rate where links differ, or several delays add up: that of the delay which causes the most elections. */
@@ -166,9 +178,6 @@ export class SpuriousRates {
   }
 }
 
-/** PreVote refuses a candidate only where voters remember that they hear their leader. */
-const isGuarded = ({ preVote, refuses }: ElectionRules): boolean => preVote && refuses !== null;
-
 /** How long voters refuse after a heartbeat; none where nothing guards the leader. */
 function votersWaits(rules: ElectionRules): readonly number[] {
   const { refuses, follower } = rules;
@@ -184,7 +193,6 @@ const typicalWaits = (wait: Wait, count: number): readonly number[] =>
 interface Window {
   readonly fromMs: number;
   readonly toMs: number;
-  readonly heartbeatMs: number;
   /** The number of a heartbeat that does not count. */
   readonly but?: number;
   readonly loss: number;

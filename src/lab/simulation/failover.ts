@@ -59,12 +59,15 @@ export class Failovers {
   readonly #majority: number;
   readonly #capMs: number;
   /** Who crashes next. */
-  #leader: NodeId = 1;
+  #leader: NodeId;
+  readonly #fixedLeader: NodeId | undefined;
   readonly #queue = new EventQueue<Message>();
 
   constructor(rules: ElectionRules, environment: FailoverEnvironment, seed: number) {
     const { nodes, absent = 0 } = environment;
     this.#rules = rules;
+    this.#fixedLeader = environment.leader;
+    this.#leader = environment.leader ?? 1;
     this.#nodes = nodes;
     this.#random = seededRandom(seed);
     this.#delays = new FailoverDelays(rules, environment, this.#random);
@@ -93,7 +96,7 @@ export class Failovers {
       if (message.to.dueMs < nowMs) this.#timeOut(message.to, nowMs);
       this.#receive(message, nowMs);
       if (message.type === 'heartbeat' && this.#allFollow(message.from)) {
-        this.#leader = message.from.node;
+        this.#leader = this.#fixedLeader ?? message.from.node;
         return { downtimeMs: nowMs, lostTerms: message.term - 1 };
       }
     }

@@ -22,8 +22,8 @@ export interface FailoverEnvironment {
   readonly handling?: Distribution;
   /** Independent probability that a message vanishes; below 1. */
   readonly loss: number;
-  /** As over TCP: what is lost comes later. */
-  readonly retransmits?: boolean;
+  /** Who leads before every crash; absent: the winner of the previous failover. */
+  readonly leader?: NodeId | undefined;
   /** Servers that take no part, not counting the dead leader; absent: none. */
   readonly absent?: number;
   /** Evenly spaced commands, which followers hear of besides heartbeats; absent: none. */
@@ -50,16 +50,17 @@ const MOST_UNDER_WAY = 20;
 export class FailoverDelays {
   readonly #environment: FailoverEnvironment;
   readonly #random: Random;
+  readonly #retransmits: boolean;
   readonly #linkDelay: (from: NodeId, to: NodeId) => Distribution;
   /** What followers hear of their leader: heartbeats, and clients' commands where there are any. */
   readonly #trains: readonly Train[];
 
   constructor(
-    { heartbeatMs, heartbeatsApart = false }: ElectionRules,
+    { heartbeatMs, heartbeatsApart = false, retransmits = false }: ElectionRules,
     environment: FailoverEnvironment,
     random: Random,
   ) {
-    const { clientLoadPerSecond = 0, retransmits = false, loss } = environment;
+    const { clientLoadPerSecond = 0, loss } = environment;
     const againMs = retransmits && loss > 0 ? retransmissionsMs(2) : 0;
     const slowMs = delayQuantile(0.999, slowestLink(environment)) + againMs;
     const train = (everyMs: number, apart: boolean): Train => ({
@@ -70,6 +71,7 @@ export class FailoverDelays {
     });
     this.#environment = environment;
     this.#random = random;
+    this.#retransmits = retransmits;
     this.#linkDelay = linkTable(environment, (delay) => delay);
     this.#trains = [
       train(heartbeatMs, heartbeatsApart),
@@ -91,11 +93,11 @@ export class FailoverDelays {
   }
 
   #lastArrivalMs({ everyMs, underWay, apart, sinceLastMs }: Train, latency: Distribution): number {
-    const { loss, retransmits = false } = this.#environment;
+    const { loss } = this.#environment;
     const sinceMs = apart ? everyMs * this.#random() : sinceLastMs;
     let lastMs = -Infinity;
     for (let before = 0; before <= underWay || lastMs === -Infinity; before++) {
-      if (this.#random() < loss && !retransmits) continue;
+      if (this.#random() < loss && !this.#retransmits) continue;
       const sentMs = -sinceMs - before * everyMs;
       lastMs = Math.max(lastMs, sentMs + this.#underWayMs(latency));
     }
@@ -104,14 +106,16 @@ export class FailoverDelays {
 
   /** From when a message is sent until its receiver acts upon it; Infinity when it is lost. */
   messageMs(type: FailoverMessage, from: NodeId, to: NodeId): number {
-    const { loss, retransmits = false } = this.#environment;
-    if (!retransmits && loss > 0 && this.#random() < loss) return Infinity;
+    const { loss } = this.#environment;
+    if (!this.#retransmits && loss > 0 && this.#random() < loss) return Infinity;
     return this.#underWayMs(this.#linkDelay(from, to)) + this.#handlingMs(type);
   }
 
   #underWayMs(latency: Distribution): number {
-    const { loss, retransmits = false } = this.#environment;
-    return drawDelayMs(latency, this.#random) + (retransmits ? drawRetransmissionsMs(loss, this.#random) : 0);
+    const { loss } = this.#environment;
+    return (
+      drawDelayMs(latency, this.#random) + (this.#retransmits ? drawRetransmissionsMs(loss, this.#random) : 0)
+    );
   }
 
   /** Of a vote it is part of the write. */

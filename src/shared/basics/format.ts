@@ -94,21 +94,30 @@ const MINUTES_OF_A_DAY = 1440;
 const HOURS_OF_A_DAY = 24;
 /** From this many a day, a rate is given per hour. */
 const OFTEN_A_DAY = 100;
+const DAYS_OF_A_YEAR = 365.25;
 
-/** A daily rate in the unit that suits it: "4.2 an hour", "0.43 a day", "< 1 a century". */
+/** A daily rate in the unit that suits it: "4.2 an hour", "0.43 a day", "3 a year". */
 export function perDay(value: number): string {
   if (value === 0) return 'none';
   if (value > MINUTES_OF_A_DAY) return '> 1 a minute';
   if (value >= OFTEN_A_DAY) return `${Number((value / HOURS_OF_A_DAY).toPrecision(2))} an hour`;
   if (value >= 0.1) return `${Number(value.toPrecision(2))} a day`;
-  const perYear = value * 365.25;
-  if (perYear >= 0.1) return `${Number(perYear.toPrecision(2))} a year`;
-  return perYear >= 0.01 ? '< 1 in 10 years' : '< 1 a century';
+  return `${Number((value * DAYS_OF_A_YEAR).toPrecision(2))} a year`;
+}
+
+/** The same for a model's rate. No input says enough about rare stalls to support a figure below one per year. */
+export function predictedPerDay(value: number): string {
+  return value * DAYS_OF_A_YEAR < 1 ? 'none predicted' : perDay(value);
+}
+
+/** The same where stalls cannot be entered: in predictions, sweeps and Live. */
+export function assumedPerDay(value: number): string {
+  return `${predictedPerDay(value)} (stalls assumed)`;
 }
 
 /** The same in short, under a heading that says "a day": "12", "0.43", "<0.01". */
 export function perDayShort(value: number): string {
   if (value > MINUTES_OF_A_DAY) return `>${MINUTES_OF_A_DAY}`;
   if (value >= 10) return String(Math.round(value));
-  return value === 0 || value >= 0.01 ? String(Number(value.toPrecision(2))) : '<0.01';
+  return value >= 0.01 ? String(Number(value.toPrecision(2))) : '<0.01';
 }

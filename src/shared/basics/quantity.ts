@@ -1,5 +1,7 @@
 /** Numbers with units as people write them. One set of forms for flags, files, the window and pasted configuration. */
 
+export const MS_PER_DAY = 86_400_000;
+
 /** Milliseconds in one of each unit. */
 const UNITS_MS: Readonly<Record<string, number>> = {
   ns: 1e-6,
@@ -23,7 +25,7 @@ const UNITS_MS: Readonly<Record<string, number>> = {
   h: 3_600_000,
   hour: 3_600_000,
   hours: 3_600_000,
-  d: 86_400_000,
+  d: MS_PER_DAY,
 };
 
 const NUMBER = String.raw`(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?`;

@@ -6,6 +6,7 @@ import type { ManualElection } from '../cluster/manualElection';
 import { retuneSchema } from '../cluster/settings';
 import { wantedClusterSchema } from '../cluster/wantedCluster';
 import { adviceRequestSchema, type Advice } from '../predict/advice';
+import type { SystemAdvice } from '../predict/systemAdvice';
 import type { RunAgreement } from '../predict/agreement';
 import { predictRequestSchema, type Prediction } from '../predict/prediction';
 import {
@@ -141,7 +142,7 @@ export const CALLS = {
   /** Simulates nothing while real nodes are being measured. */
   predict: call(predictRequestSchema).answers<Prediction>(),
   /** Takes a few seconds, in a thread of its own. A newer question ends an older one, which then fails. */
-  advise: call(adviceRequestSchema).answers<Advice>(),
+  advise: call(adviceRequestSchema).answers<Advice | SystemAdvice>(),
   /** Ends the question under way, if there is one: it fails. */
   stopAdvising: call(),
 

@@ -2,12 +2,12 @@ import { z } from 'zod';
 import { distributionSchema } from '../delays/distribution';
 import { seedSchema } from '../experiment/experiment';
 import type { Proportion } from '../basics/estimates';
-import { perDay } from '../basics/format';
+import { MS_PER_DAY } from '../basics/quantity';
 import { MAX_NODES, type NodeId } from '../basics/ids';
 import { hasNodeForEachSite, MORE_SITES_THAN_NODES, placesSchema } from '../delays/places';
 import type { Timing } from '../cluster/settings';
-import { systemIdSchema, type SystemId } from '../systems';
-import type { SystemSetting } from '../systems/system';
+import { systemIdSchema } from '../systems';
+import { evidenceSchema } from './evidence';
 
 /** What the timeouts are for. Each limit is the largest value that is still good. */
 export const adviceGoalSchema = z.strictObject({
@@ -22,6 +22,20 @@ export const adviceGoalSchema = z.strictObject({
 });
 export type AdviceGoal = z.infer<typeof adviceGoalSchema>;
 
+export const DEFAULT_GOAL = {
+  p99DowntimeMs: 500,
+  spuriousPerDay: 1,
+  splitVotes: 0.01,
+  heartbeatsPerSecond: null,
+} as const satisfies AdviceGoal;
+
+/** The goals whose defaults do not apply to a system. */
+export const FAILOVER_GOALS = ['p99DowntimeMs', 'splitVotes'] as const;
+export type FailoverGoal = (typeof FAILOVER_GOALS)[number];
+
+export const MAX_WRITES_PER_SECOND = 1_000_000;
+export const MAX_STALLS_PER_DAY = 1_000_000;
+
 /** Where the cluster is to run. */
 export const adviceEnvironmentSchema = z
   .strictObject({
@@ -32,12 +46,14 @@ export const adviceEnvironmentSchema = z
     places: z.optional(z.nullable(placesSchema)),
     /** One durable write. */
     persist: distributionSchema,
+    /** Log syncs per second on each server; absent: assumed. */
+    writesPerSecond: z.number().min(0).max(MAX_WRITES_PER_SECOND).optional(),
     /** Independent probability that a message vanishes. */
     loss: z.number().min(0).max(0.5),
     /** What stops a whole node for a while: garbage collection, a full disk queue, a stolen processor. */
     stalls: z.strictObject({
       /** Of each node. */
-      perDay: z.number().min(0).max(1_000_000),
+      perDay: z.number().min(0).max(MAX_STALLS_PER_DAY),
       duration: distributionSchema,
     }),
     preVote: z.boolean(),
@@ -52,16 +68,28 @@ export const ASSUMED_STALLS = {
   duration: { kind: 'exponential', meanMs: 20 },
 } as const satisfies AdviceEnvironment['stalls'];
 
+export const ASSUMED_WRITES_PER_SECOND = 10;
+
+export function syncsPerDay({
+  writesPerSecond = ASSUMED_WRITES_PER_SECOND,
+}: Pick<AdviceEnvironment, 'writesPerSecond'>): number {
+  return (writesPerSecond * MS_PER_DAY) / 1000;
+}
+
 /** Characters of configuration that are read. */
 const MOST_KEYS_TEXT = 1_000_000;
 
 export const adviceRequestSchema = z.strictObject({
   goal: adviceGoalSchema,
   environment: adviceEnvironmentSchema,
-  /** The present keys of systems, as text, to be judged too; without them defaults are judged. */
-  present: z.partialRecord(systemIdSchema, z.string().max(MOST_KEYS_TEXT)).optional(),
-  /** Whose keys to advise on; all where this is left out. */
-  systems: z.array(systemIdSchema).optional(),
+  /** Those that the user stated; the others are defaults. */
+  statedGoals: z.array(z.enum(FAILOVER_GOALS)).optional(),
+  /** Absent: every input is assumed. */
+  evidence: evidenceSchema.optional(),
+  /** Absent: an implementation that takes any range. */
+  system: systemIdSchema.optional(),
+  /** The system's configuration, as text; absent: its defaults. */
+  present: z.string().max(MOST_KEYS_TEXT).optional(),
   seed: seedSchema,
 });
 export type AdviceRequest = z.infer<typeof adviceRequestSchema>;
@@ -73,6 +101,10 @@ export interface SpuriousRate {
   readonly network: number;
   /** Nodes that stood still. */
   readonly stalls: number;
+  /** Slow log syncs, in systems where they stall the leader. */
+  readonly disk: number;
+  /** Observed elections beyond these causes. */
+  readonly unexplained?: number;
 }
 
 /** What to expect of one setting. */
@@ -82,6 +114,8 @@ export interface Outlook {
   /** Share of crashes. */
   readonly splitVotes: number;
   readonly spurious: SpuriousRate;
+  /** The longest pause of the leader that never causes an election. */
+  readonly survivesPauseMs: number;
   readonly heartbeatsPerSecond: number;
 }
 
@@ -138,29 +172,6 @@ export interface Alternative {
   readonly point: AdvicePoint | null;
 }
 
-/** A system's keys, and what to expect of them under the system's own election rules. */
-export interface JudgedSetting {
-  readonly setting: SystemSetting;
-  readonly point: AdvicePoint;
-}
-
-/** Keys that all servers get, one after the other. */
-export interface ChangeStep {
-  readonly setting: SystemSetting;
-  /** Spurious elections to expect in an hour in which some servers have these keys, and others the ones before. */
-  readonly spuriousPerHour: number;
-}
-
-/** The advice in the keys of one system. */
-export interface SystemAdvice {
-  readonly system: SystemId;
-  /** The best that this system can have. */
-  readonly advised: JudgedSetting;
-  readonly present: JudgedSetting;
-  /** From the present keys to the advised ones; empty where they are the same. */
-  readonly change: readonly ChangeStep[];
-}
-
 /** What to expect while a node of this site leads, with the recommended timing. */
 export interface LeaderOutlook {
   readonly site: string;
@@ -174,23 +185,26 @@ export interface LeaderOutlook {
   readonly splitVotes: number;
 }
 
-/** A recommended range and heartbeat, and all that speaks for it. */
-export interface Advice {
+/** What advice has with and without a system. */
+export interface AdviceBase {
   readonly request: AdviceRequest;
+  /** The goal that holds it back. */
+  readonly binds: GoalName;
+  /** The reasons, in sentences; the first one is the gist. */
+  readonly why: readonly string[];
+  /** Who should lead: the best site first. Empty where all links are alike. */
+  readonly leaders: readonly LeaderOutlook[];
+  readonly assumptions: readonly string[];
+}
+
+/** A range and heartbeat for an implementation that takes any, and all that speaks for it. */
+export interface Advice extends AdviceBase {
   /** Meets all goals, as calculated and as checked, where `recommended.feasible`; else the nearest trade-off. */
   readonly recommended: AdvicePoint;
   readonly timing: Timing;
-  /** The goal that holds it back. */
-  readonly binds: GoalName;
-  /** Why this point, in sentences; the first one is the gist. */
-  readonly why: readonly string[];
   readonly alternatives: readonly Alternative[];
   readonly verified: Verification;
-  /** Who should lead: the best site first. Empty where all links are alike. */
-  readonly leaders: readonly LeaderOutlook[];
-  readonly systems: readonly SystemAdvice[];
   readonly map: AdviceMap;
-  readonly assumptions: readonly string[];
   /** ms */
   readonly tookMs: number;
 }
@@ -214,9 +228,4 @@ export function meets(goal: AdviceGoal, name: GoalName, outlook: Outlook): boole
 /** What the outlook says about this goal, in the goal's unit. */
 export function valueOf(outlook: Outlook, name: GoalName): number | null {
   return name === 'spuriousPerDay' ? outlook.spurious.perDay : outlook[name];
-}
-
-/** How often spurious elections are to be expected while keys are changed, at the worst step: "0.2 a year". */
-export function spuriousWhileChanging(change: readonly ChangeStep[]): string {
-  return perDay(24 * Math.max(...change.map(({ spuriousPerHour }) => spuriousPerHour)));
 }

@@ -2,7 +2,7 @@ import {
   capitalised,
   count,
   duration,
-  perDay,
+  assumedPerDay,
   perDayShort,
   percent,
   percentTick,
@@ -74,7 +74,7 @@ function numberWords(metric: Unit, value: number | null): string {
     case 'perHour':
       return `${shortWords(metric, value)} an hour`;
     case 'perDay':
-      return perDay(value);
+      return assumedPerDay(value);
     case 'perSecond':
       return `${shortWords(metric, value)} a second`;
     case 'share':

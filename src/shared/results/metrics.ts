@@ -167,8 +167,8 @@ const TABLE = [
   },
   {
     id: 'calculatedSpurious',
-    short: 'Spurious a day',
-    name: 'calculated spurious-election rate',
+    short: 'Spurious, assumed',
+    name: 'spurious elections with assumed stalls',
     about:
       'Elections to expect against a leader that is alive and connected to a majority: what short timeouts cost. Calculated from the settings, with the stalls that the Advisor assumes; no trial counts them.',
     unit: 'perDay',

@@ -1,19 +1,25 @@
 import { existsSync, statSync } from 'node:fs';
 import { computeAdvice } from '../../../lab/advice/computeAdvice';
+import { systemAdvice, systemAlternatives } from '../../../lab/advice/systemAdvice';
+import { MS_PER_DAY } from '../../../shared/basics/quantity';
 import {
   adviceEnvironmentSchema,
-  adviceGoalSchema,
   ASSUMED_STALLS,
-  type AdviceEnvironment,
-  type AdviceGoal,
+  ASSUMED_WRITES_PER_SECOND,
+  DEFAULT_GOAL,
+  FAILOVER_GOALS,
+  MAX_STALLS_PER_DAY,
+  MAX_WRITES_PER_SECOND,
+  type AdviceRequest,
 } from '../../../shared/predict/advice';
+import { resolveInputs, type DelayInput } from '../../../shared/predict/adviceInputs';
+import { MAX_ELECTIONS_PER_DAY, type Observation } from '../../../shared/predict/evidence';
 import { delayWithTail } from '../../../shared/delays/delayTail';
 import { formatDistribution, type Distribution } from '../../../shared/delays/distribution';
 import { parsePlaces } from '../../../shared/delays/placesText';
 import { LabError } from '../../../shared/basics/errors';
 import { MAX_NODES } from '../../../shared/basics/ids';
 import { systemIdSchema, type SystemId } from '../../../shared/systems';
-import { readKeys } from '../../../shared/systems/readKeys';
 import { command, nothing } from '../commandLine/command';
 import {
   choice,
@@ -28,12 +34,14 @@ import {
   type Values,
 } from '../commandLine/flag';
 import { checked } from '../flags/checked';
-import { delay, oneWayDelay } from '../flags/delay';
+import { delayWithFacts } from '../flags/delay';
 import { seed } from '../flags/experiment';
 import { settingFlag } from '../flags/settings';
 import { json } from '../flags/output';
-import { adviceAsJson, adviceAsText } from '../printed/advise';
-import { print } from '../terminal/output';
+import { adviceAsJson, systemAdviceAsJson } from '../printed/adviceJson';
+import { adviceAsText } from '../printed/advise';
+import { systemAdviceAsText } from '../printed/systemAdvice';
+import { note, print } from '../terminal/output';
 import { readTextFile } from '../terminal/textFile';
 
 const LONGEST_MS = 60_000;
@@ -41,17 +49,33 @@ const LONGEST_MS = 60_000;
 const TAIL_IN_MEDIANS = 2;
 const VERIFIED_ELECTIONS = 10_000;
 const EXIT_INFEASIBLE = 1;
+const ASSUMED_ROUND_TRIP_MS = 1;
+const ASSUMED_PERSIST: Distribution = { kind: 'lognormal', medianMs: 1, sigma: 0.7 };
 
 const FLAGS = {
-  goalP99: withDefault(
+  for: choice(systemIdSchema.options, `Your system: ${systemIdSchema.options.join(', ')}`, '<system>'),
+  present: describeDefault('its defaults', text('<config>', 'Its current configuration, as text or a file')),
+  electionsPerDay: number(
+    'elections',
+    { min: 0, max: MAX_ELECTIONS_PER_DAY },
+    'Unplanned elections that you observe per day',
+  ),
+  observedFor: milliseconds(
+    { min: 1000, max: 3650 * MS_PER_DAY },
+    'How long you observed them, such as 10m or 30d',
+  ),
+  goalP99: describeDefault(
+    `no limit with --for, else ${DEFAULT_GOAL.p99DowntimeMs}`,
     milliseconds({ min: 5, max: 120_000 }, 'Longest p99 downtime after a leader crash, ms'),
-    500,
   ),
   maxSpuriousPerDay: withDefault(
     number('elections', { min: 1e-9, max: 100_000 }, 'Elections a day against a healthy leader, at most'),
-    1,
+    DEFAULT_GOAL.spuriousPerDay,
   ),
-  maxSplit: withDefault(share({ min: 1e-6, max: 1 }, 'Highest share of crashes that split votes'), 0.01),
+  maxSplit: describeDefault(
+    `no limit with --for, else ${DEFAULT_GOAL.splitVotes}`,
+    share({ min: 1e-6, max: 1 }, 'Highest share of crashes that split votes'),
+  ),
   maxHeartbeats: describeDefault(
     'no limit',
     number('heartbeats per second', { min: 0.1, max: 100_000 }, 'Most heartbeats a second from the leader'),
@@ -59,40 +83,39 @@ const FLAGS = {
   nodes: describeDefault('5', integer({ min: 3, max: MAX_NODES }, 'Servers; with --places as many as sites')),
   places: settingFlag('places', '<sites>'),
   roundTrip: describeDefault(
-    '1',
+    String(ASSUMED_ROUND_TRIP_MS),
     milliseconds({ min: 0, max: LONGEST_MS }, 'Median round trip between servers, ms'),
   ),
   roundTripP99: describeDefault(
     'twice the median',
     milliseconds({ min: 0, max: LONGEST_MS }, 'Its 99th percentile, ms'),
   ),
-  latency: oneWayDelay('One-way delay instead: lognormal:5:0.5, uniform:30:40, …'),
-  persist: withDefault(
-    delay('Time of one durable write, ms'),
-    { kind: 'lognormal', medianMs: 1, sigma: 0.7 },
-    'lognormal:1:0.7',
+  latency: delayWithFacts(
+    'latency',
+    'One-way delay instead: lognormal:5:0.5, or empirical:FILE with ping output',
   ),
-  loss: withDefault(share({ min: 0, max: 0.5 }, 'Probability that a message is lost'), 0),
-  stallsPerDay: withDefault(
-    number('stalls', { min: 0, max: 1_000_000 }, 'How often a day each node stands still'),
-    ASSUMED_STALLS.perDay,
+  persist: describeDefault(
+    formatDistribution(ASSUMED_PERSIST),
+    delayWithFacts('write', 'Time of one log sync, ms, or empirical:FILE with metrics or fio output'),
   ),
-  stall: withDefault(
-    delay('For how long, ms'),
-    ASSUMED_STALLS.duration,
+  writeRate: describeDefault(
+    `from the metrics, else ${ASSUMED_WRITES_PER_SECOND}`,
+    number('syncs per second', { min: 0, max: MAX_WRITES_PER_SECOND }, 'Log syncs per second on each server'),
+  ),
+  loss: describeDefault(
+    'from the ping output, else 0',
+    share({ min: 0, max: 0.5 }, 'Probability that a message is lost'),
+  ),
+  stallsPerDay: describeDefault(
+    `from the log, else ${ASSUMED_STALLS.perDay}`,
+    number('stalls', { min: 0, max: MAX_STALLS_PER_DAY }, 'Stalls per day on each node'),
+  ),
+  stall: describeDefault(
     formatDistribution(ASSUMED_STALLS.duration),
+    delayWithFacts('stall', 'Length of a stall, ms, or empirical:FILE with a log'),
   ),
   preVote: onOff('Without PreVote', true),
   checkQuorum: onOff('Without CheckQuorum', true),
-  for: choice(
-    systemIdSchema.options,
-    `Give the keys of one of ${systemIdSchema.options.join(', ')}`,
-    '<system>',
-  ),
-  present: describeDefault(
-    'as installed',
-    text('<keys>', 'The keys that this system has now, or a file with them: are they right?'),
-  ),
   seed: withDefault(seed, 1),
   json,
 };
@@ -102,74 +125,106 @@ export const advise = command({
   takes: nothing,
   flags: FLAGS,
   examples: [
-    'advise --goal-p99 500 --max-spurious-per-day 1 --max-split 0.01 --round-trip 2 --for etcd',
-    'advise --for etcd --present election-timeout=1000',
+    'advise --for etcd --present election-timeout=1000 --elections-per-day 12',
+    'advise --for consul --round-trip 2 --goal-p99 6000',
     'advise --places us-east+us-east+london --goal-p99 3000',
   ],
   run: printAdvice,
 });
 
 async function printAdvice(flags: Values<typeof FLAGS>): Promise<number> {
-  const system = flags.for ?? null;
-  const present = await presentOf(flags.present, system);
-  const request = {
-    goal: goalOf(flags),
-    environment: environmentOf(flags),
-    ...(system !== null && present !== null && { present: { [system]: present } }),
-    ...(system !== null ? { systems: [system] } : flags.json ? {} : { systems: [] }),
-    seed: flags.seed,
+  const isFeasible = flags.for === undefined ? printRange(flags) : await printVerdict(flags, flags.for);
+  return isFeasible ? 0 : EXIT_INFEASIBLE;
+}
+
+function printRange(flags: Values<typeof FLAGS>): boolean {
+  const ofSystem = {
+    '--present': flags.present,
+    '--elections-per-day': flags.electionsPerDay,
+    '--write-rate': flags.writeRate,
   };
+  for (const [name, value] of Object.entries(ofSystem)) {
+    if (value !== undefined)
+      throw new LabError('bad-argument', `${name} needs --for with the name of your system.`);
+  }
+  const request = requestOf(flags);
   const advice = computeAdvice(request, { elections: VERIFIED_ELECTIONS, budgetMs: Infinity });
-  print(flags.json ? adviceAsJson(advice) : adviceAsText(advice, system, present !== null));
-  return advice.recommended.feasible ? 0 : EXIT_INFEASIBLE;
+  const systems = flags.json
+    ? systemIdSchema.options.map((system) => systemAdvice({ ...request, system }))
+    : [];
+  print(flags.json ? adviceAsJson(advice, systems) : adviceAsText(advice));
+  return advice.recommended.feasible;
 }
 
-function goalOf(flags: Values<typeof FLAGS>): AdviceGoal {
-  return checked(adviceGoalSchema, {
-    p99DowntimeMs: flags.goalP99,
-    spuriousPerDay: flags.maxSpuriousPerDay,
-    splitVotes: flags.maxSplit,
-    heartbeatsPerSecond: flags.maxHeartbeats ?? null,
-  });
-}
-
-/** The keys that are set now, as text that the system would take; null where none are given. */
-async function presentOf(given: string | undefined, system: SystemId | null): Promise<string | null> {
-  if (given === undefined) return null;
-  const keys = isFile(given) ? await readTextFile(given) : given;
-  if (system === null) throw new LabError('bad-argument', '--present needs --for: whose keys are these?');
-  const read = readKeys(system, keys);
-  if ('problem' in read) throw new LabError('bad-argument', read.problem);
-  return keys;
+async function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): Promise<boolean> {
+  if (!flags.preVote || !flags.checkQuorum) {
+    note(
+      '--no-pre-vote and --no-check-quorum do not apply with --for: the configuration in --present decides.',
+    );
+  }
+  const present =
+    flags.present !== undefined && isFile(flags.present) ? await readTextFile(flags.present) : flags.present;
+  const request = { ...requestOf(flags), system, present };
+  const advice = systemAdvice(request);
+  print(flags.json ? systemAdviceAsJson(advice, systemAlternatives(request)) : systemAdviceAsText(advice));
+  return advice.advised.point.feasible;
 }
 
 function isFile(text: string): boolean {
   return existsSync(text) && statSync(text).isFile();
 }
 
-function environmentOf(flags: Values<typeof FLAGS>): AdviceEnvironment {
+function requestOf(flags: Values<typeof FLAGS>): AdviceRequest {
+  const { persist, stall, loss, stallsPerDay, preVote, checkQuorum } = flags;
+  const stated = { p99DowntimeMs: flags.goalP99, splitVotes: flags.maxSplit };
   const places = parsePlaces(flags.places ?? '');
-  return checked(adviceEnvironmentSchema, {
-    nodes: flags.nodes ?? places?.sites.length ?? 5,
-    latency: latencyOf(flags),
-    ...(places && { places }),
-    persist: flags.persist,
-    loss: flags.loss,
-    stalls: { perDay: flags.stallsPerDay, duration: flags.stall },
-    preVote: flags.preVote,
-    checkQuorum: flags.checkQuorum,
-  });
+  const { conditions, evidence } = resolveInputs(
+    {
+      latency: latencyOf(flags),
+      persist,
+      stall,
+      loss,
+      stallsPerDay,
+      writesPerSecond: flags.writeRate,
+      observed: observationOf(flags),
+    },
+    { latency: oneWay(), persist: ASSUMED_PERSIST, loss: 0 },
+  );
+  return {
+    goal: {
+      p99DowntimeMs: stated.p99DowntimeMs ?? DEFAULT_GOAL.p99DowntimeMs,
+      spuriousPerDay: flags.maxSpuriousPerDay,
+      splitVotes: stated.splitVotes ?? DEFAULT_GOAL.splitVotes,
+      heartbeatsPerSecond: flags.maxHeartbeats ?? null,
+    },
+    statedGoals: FAILOVER_GOALS.filter((name) => stated[name] !== undefined),
+    environment: checked(adviceEnvironmentSchema, {
+      nodes: flags.nodes ?? places?.sites.length ?? 5,
+      ...(places && { places }),
+      ...conditions,
+      preVote,
+      checkQuorum,
+    }),
+    evidence,
+    seed: flags.seed,
+  };
 }
 
-/** One way: half a round trip, or as `--latency` has it. */
-function latencyOf({ latency, roundTrip, roundTripP99 }: Values<typeof FLAGS>): Distribution {
-  if (latency !== undefined) {
-    if (roundTrip === undefined && roundTripP99 === undefined) return latency;
-    throw new LabError(
-      'bad-argument',
-      '--latency (one way) and --round-trip both set the delay: give one of them.',
-    );
-  }
-  const median = roundTrip ?? 1;
-  return delayWithTail(median / 2, (roundTripP99 ?? TAIL_IN_MEDIANS * median) / 2);
+function observationOf({ electionsPerDay, observedFor }: Values<typeof FLAGS>): Observation | undefined {
+  if (electionsPerDay !== undefined) return { perDay: electionsPerDay, forMs: observedFor };
+  if (observedFor === undefined) return undefined;
+  throw new LabError('bad-argument', '--observed-for needs --elections-per-day, which may be 0.');
+}
+
+function latencyOf({ latency, roundTrip, roundTripP99 }: Values<typeof FLAGS>): DelayInput | undefined {
+  if (roundTrip === undefined && roundTripP99 === undefined) return latency;
+  if (latency === undefined) return { delay: oneWay(roundTrip, roundTripP99) };
+  throw new LabError(
+    'bad-argument',
+    '--latency (one way) and --round-trip both set the delay: give one of them.',
+  );
+}
+
+function oneWay(roundTripMs = ASSUMED_ROUND_TRIP_MS, p99Ms = TAIL_IN_MEDIANS * roundTripMs): Distribution {
+  return delayWithTail(roundTripMs / 2, p99Ms / 2);
 }

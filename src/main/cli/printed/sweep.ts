@@ -44,7 +44,7 @@ const WISHES: readonly {
   {
     id: 'calculatedSpurious',
     criterion: FEW_CALCULATED_SPURIOUS,
-    words: 'Spurious elections, calculated, stay at one a day or fewer',
+    words: 'Spurious elections, with assumed stalls, stay at one a day or fewer',
   },
 ];
 

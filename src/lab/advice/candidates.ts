@@ -1,0 +1,62 @@
+import { timingSchema } from '../../shared/cluster/settings';
+import { waitQuantile } from '../../shared/systems/elections';
+import type { RaftSystem, SystemSetting, WantedTiming } from '../../shared/systems/system';
+import { roundBetween } from './roundNumbers';
+
+/** Multiples of a system's defaults, about 10% apart. */
+const FACTORS = roundBetween(
+  0.002,
+  60,
+  [1, 1.1, 1.2, 1.3, 1.4, 1.5, 1.6, 1.8, 2, 2.2, 2.5, 2.8, 3, 3.2, 3.5, 4, 4.5, 5, 5.5, 6, 6.5, 7, 7.5, 8, 9],
+);
+
+/** The heartbeat interval and the width of the range, relative to their proportions in the defaults. */
+export interface Shape {
+  readonly heartbeat: number;
+  readonly width: number;
+}
+export const DEFAULT_SHAPE: Shape = { heartbeat: 1, width: 1 };
+/** For goals that the default proportions cannot meet. */
+export const OTHER_SHAPES: readonly Shape[] = [
+  { heartbeat: 0.5, width: 1 },
+  { heartbeat: 1, width: 2 },
+  { heartbeat: 1, width: 4 },
+  { heartbeat: 0.5, width: 0.5 },
+  { heartbeat: 2.25, width: 1 },
+];
+
+/** The election timeout as it is configured. A wait of ticks can end up to one tick sooner. */
+export function timeoutOf({ elections: { follower } }: SystemSetting): number {
+  return follower.kind === 'ticks' ? follower.min * follower.tickMs : waitQuantile(follower, 0);
+}
+
+export function wantedFor({
+  elections: { follower, heartbeatMs, readLeaseMs },
+}: SystemSetting): WantedTiming {
+  const timeoutMs = waitQuantile(follower, 0);
+  return { timeoutMs, widthMs: Math.max(1, waitQuantile(follower, 1) - timeoutMs), heartbeatMs, readLeaseMs };
+}
+
+/** Settings that the system accepts, one per election timeout, ascending. The present timeout is among them. */
+export function candidatesFor(
+  system: RaftSystem,
+  present: SystemSetting,
+  shape: Shape,
+): readonly SystemSetting[] {
+  const scaled = (setting: SystemSetting, factor: number): SystemSetting => {
+    const { timeoutMs, widthMs, heartbeatMs } = wantedFor(setting);
+    // Systems round up, and 1.1 × 900 is slightly more than 990.
+    const times = (ms: number): number => Number((factor * ms).toPrecision(9));
+    return system.nearest({
+      timeoutMs: times(timeoutMs),
+      widthMs: times(shape.width * widthMs),
+      heartbeatMs: times(shape.heartbeat * heartbeatMs),
+    });
+  };
+  const byTimeout = new Map<number, SystemSetting>();
+  for (const setting of [scaled(present, 1), ...FACTORS.map((factor) => scaled(system.installed, factor))]) {
+    if (byTimeout.has(timeoutOf(setting)) || !timingSchema.safeParse(setting.timing).success) continue;
+    byTimeout.set(timeoutOf(setting), setting.text === present.text ? present : setting);
+  }
+  return [...byTimeout.values()].sort((a, b) => timeoutOf(a) - timeoutOf(b));
+}

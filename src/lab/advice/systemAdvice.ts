@@ -1,0 +1,58 @@
+import { LabError } from '../../shared/basics/errors';
+import type { AdviceRequest, Alternative } from '../../shared/predict/advice';
+import { goalsInForce, type SystemAdvice } from '../../shared/predict/systemAdvice';
+import type { SystemId } from '../../shared/systems';
+import { readConfiguration } from '../../shared/systems/readKeys';
+import { bestSetting } from './bestSetting';
+import { changePlan } from './changePlan';
+import { binding } from './chooseSetting';
+import { otherGoals } from './computeAdvice';
+import { leadersAdvice } from './leaders';
+import { SystemJudge } from './systemJudge';
+import { verdictOf } from './verdict';
+import { warningsOf, type Finding } from './warnings';
+import { systemAssumptions } from './words';
+
+export type SystemRequest = AdviceRequest & { readonly system: SystemId };
+
+/** @throws LabError `bad-argument` if the configuration cannot be read */
+export function systemAdvice(request: SystemRequest): SystemAdvice {
+  const finding = findingFor(request);
+  const { system, judge, present, advised, origin } = finding;
+  const { name, place, rollout, notes, validation } = system;
+  const { elections, timing } = (advised.point.feasible ? advised : present).setting;
+  return {
+    request,
+    system: request.system,
+    description: { name, place, rollout, notes, validation },
+    ...verdictOf(finding),
+    warnings: warningsOf(finding),
+    binds: binding(judge.goal, advised.point),
+    present,
+    origin,
+    advised,
+    change: advised.point.feasible ? changePlan(system, present.setting, advised.setting, judge) : [],
+    leaders: leadersAdvice(request, timing, (leader) => {
+      const { p50DowntimeMs, p99DowntimeMs, splitVotes } = judge.crash(elections, { leader });
+      return { p50DowntimeMs, p99DowntimeMs: p99DowntimeMs.value, splitVotes: splitVotes.value ?? 0 };
+    }),
+    assumptions: systemAssumptions(request, system, elections),
+  };
+}
+
+/** What the advice would be with one of the goals in force changed. */
+export function systemAlternatives(request: SystemRequest): readonly Alternative[] {
+  return otherGoals(goalsInForce(request)).map(([instead, goal]) => {
+    const { point } = findingFor({ ...request, goal }).advised;
+    return { instead, point: point.feasible ? point : null };
+  });
+}
+
+function findingFor(request: SystemRequest): Finding & Pick<SystemAdvice, 'origin'> {
+  const configuration = readConfiguration(request.system, request.present ?? '');
+  if ('problem' in configuration) throw new LabError('bad-argument', configuration.problem);
+  const { system, setting, origin } = configuration;
+  const judge = new SystemJudge(request, setting);
+  const present = judge.judge(setting);
+  return { system, origin, judge, present, advised: judge.judge(bestSetting(system, setting, judge)) };
+}

@@ -1,0 +1,169 @@
+import {
+  duration,
+  inSeries,
+  percent,
+  perDay,
+  predictedPerDay,
+  threeDigits,
+} from '../../shared/basics/format';
+import { GOAL_NAMES, meets, type SpuriousRate } from '../../shared/predict/advice';
+import { periodOf } from '../../shared/predict/adviceFigures';
+import type { SystemAdvice, Verdict } from '../../shared/predict/systemAdvice';
+import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from './candidates';
+import { hasUnmodeledSlowDisk, type Finding } from './warnings';
+import { goalInWords } from './words';
+
+type Explained = Pick<SystemAdvice, 'verdict' | 'headline' | 'why'>;
+
+/** Beyond this multiple of the default, a longer timeout is only a stopgap. */
+const STOPGAP_FACTOR = 10;
+
+const CAUSES = {
+  disk: {
+    verdict: 'fix-disk',
+    headline: 'Fix the disk first',
+    remedy:
+      'The main cause is slow disk syncs. Writes wait for them at any timeout: give the log a faster disk, or one of its own.',
+  },
+  network: {
+    verdict: 'fix-network',
+    headline: 'Fix the network first',
+    remedy:
+      'The main cause is lost or late heartbeats. Look for packet loss and congestion between the servers.',
+  },
+  stalls: {
+    verdict: 'fix-stalls',
+    headline: 'Fix the stalls first',
+    remedy:
+      'The main cause is stalls of the servers. Look for CPU throttling, swapping, garbage collection and blocked I/O.',
+  },
+  unexplained: {
+    verdict: 'find-cause',
+    headline: 'Find the cause of the elections first',
+    remedy:
+      'The inputs do not explain most of these elections. Measure disk syncs and stalls, and rule out restarts, which no timeout prevents.',
+  },
+} as const satisfies Record<string, { verdict: Verdict; headline: string; remedy: string }>;
+
+function mainCause(rate: SpuriousRate): (typeof CAUSES)[keyof typeof CAUSES] {
+  const names = ['disk', 'network', 'stalls', 'unexplained'] as const;
+  return CAUSES[names.reduce((main, name) => ((rate[name] ?? 0) > (rate[main] ?? 0) ? name : main))];
+}
+
+export function verdictOf(finding: Finding): Explained {
+  if (!finding.advised.point.feasible) return infeasible(finding);
+  return finding.advised.setting.text === finding.present.setting.text ? kept(finding) : changed(finding);
+}
+
+function kept(finding: Finding): Explained {
+  const { judge } = finding;
+  if (hasUnmodeledSlowDisk(finding) && (judge.observed?.most ?? Infinity) > judge.goal.spuriousPerDay) {
+    const { verdict, headline } = CAUSES.disk;
+    return {
+      verdict,
+      headline,
+      why: ['Keep the timeouts: the model gives no reason to change them, but the disk is slow.'],
+    };
+  }
+  return {
+    verdict: 'keep',
+    headline: judge.request.present === undefined ? 'Keep the defaults' : 'Keep your settings',
+    why: [
+      'With these inputs, they meet the goals.',
+      ...(judge.goal.p99DowntimeMs === Infinity
+        ? ['You stated no downtime goal, so there is no reason to risk a shorter timeout.']
+        : []),
+    ],
+  };
+}
+
+function changed(finding: Finding): Explained {
+  const { system, present, advised, judge } = finding;
+  const [from, to] = [present.point.outlook, advised.point.outlook];
+  const pause = `the leader survives a pause of ${duration(to.survivesPauseMs)} instead of ${duration(from.survivesPauseMs)}`;
+  const downtime = `the p99 downtime after a crash is ${duration(to.p99DowntimeMs)}${from.p99DowntimeMs === null ? '' : ` instead of ${duration(from.p99DowntimeMs)}`}`;
+  const problems = problemsOf(finding);
+  const growth = timeoutOf(advised.setting) / timeoutOf(present.setting);
+  if (growth < 1) {
+    const why = [
+      ...problems,
+      `The recommended timeout is the longest that meets the goals: ${downtime}.`,
+      `The cost: ${pause}.`,
+    ];
+    return { verdict: 'lower', headline: 'You can lower the timeouts to meet your downtime goal', why };
+  }
+  if (growth === 1) {
+    const enables = advised.setting.elections.preVote && !present.setting.elections.preVote;
+    const headline = `Keep the election timeout, and ${enables ? 'enable PreVote' : 'adjust the other settings'}`;
+    return { verdict: 'adjust', headline, why: [...problems, `With the recommended settings ${downtime}.`] };
+  }
+  const why = [...problems, `With the recommended settings ${pause}.`, `The cost: ${downtime}.`];
+  if (
+    judge.isStable(present.setting) ||
+    timeoutOf(advised.setting) <= STOPGAP_FACTOR * timeoutOf(system.installed)
+  ) {
+    return { verdict: 'raise', headline: 'Raise the timeouts', why };
+  }
+  const { verdict, headline } = mainCause(from.spurious);
+  return { verdict, headline: `${headline}, and raise the timeouts until then`, why };
+}
+
+function infeasible(finding: Finding): Explained {
+  const { system, present, judge } = finding;
+  const why = [
+    ...problemsOf(finding),
+    system.needs === null ? `${system.name} has no settings for its timeouts.` : limitOf(finding),
+  ];
+  if (judge.isStable(present.setting)) {
+    return {
+      verdict: 'relax-goals',
+      headline: 'No setting meets the goals: keep your settings, and relax a goal',
+      why,
+    };
+  }
+  const { verdict, headline } = mainCause(present.point.outlook.spurious);
+  return { verdict, headline: `${headline}: no setting meets the goals`, why };
+}
+
+/** What stability costs at least. */
+function limitOf({ system, present, judge }: Finding): string {
+  const candidates = candidatesFor(system, present.setting, DEFAULT_SHAPE);
+  const stable = candidates.slice(candidates.findLastIndex((setting) => !judge.isStable(setting)) + 1);
+  const shortest = stable.find((setting) => judge.screen(setting).outlook.p99DowntimeMs !== null);
+  if (shortest === undefined) return 'Even the longest timeouts would not keep a leader.';
+  const { p99DowntimeMs, splitVotes } = judge.judge(shortest).point.outlook;
+  return `The shortest timeout that is stable with these inputs gives a p99 downtime of ${duration(p99DowntimeMs)} and ${percent(splitVotes)} split votes.`;
+}
+
+/** Why the present setting is not kept. */
+function problemsOf({ present, judge: { goal, request } }: Finding): readonly string[] {
+  const { outlook, feasible } = present.point;
+  const subject = request.present === undefined ? 'the defaults' : 'your settings';
+  if (feasible) {
+    return [
+      'Your election timeout is under a second. No goal requires that, and no observation shows that it is stable.',
+    ];
+  }
+  const { spurious, p99DowntimeMs } = outlook;
+  const observed = request.evidence?.observed;
+  const rate =
+    observed?.perDay === spurious.perDay
+      ? `${perDay(spurious.perDay)} observed${periodOf(observed)}`
+      : `${predictedPerDay(spurious.perDay)} by the model`;
+  const missed = GOAL_NAMES.filter((name) => !meets(goal, name, outlook));
+  const others = missed.filter((name) => name !== 'spuriousPerDay' && goal[name] !== Infinity);
+  return [
+    ...(missed.includes('spuriousPerDay')
+      ? [
+          `Spurious elections with ${subject}: ${rate}. The limit is ${threeDigits(goal.spuriousPerDay)} a day.`,
+          mainCause(spurious).remedy,
+        ]
+      : []),
+    ...(p99DowntimeMs === null
+      ? [`With ${subject}, more than 1% of the simulated failovers never elect a leader.`]
+      : []),
+    ...(others.length > 0
+      ? [`Not met with ${subject}: ${inSeries(others.map((name) => goalInWords(name, goal)))}.`]
+      : []),
+  ];
+}

@@ -1,0 +1,74 @@
+import type { Advice, Alternative } from '../../../shared/predict/advice';
+import type { JudgedSetting, SystemAdvice } from '../../../shared/predict/systemAdvice';
+
+export function adviceAsJson(advice: Advice, systems: readonly SystemAdvice[]): string {
+  return JSON.stringify(keysOf(advice, systems), null, 2);
+}
+
+/** The same keys. They describe the system's advised setting, so that none holds a range that it cannot take. */
+export function systemAdviceAsJson(advice: SystemAdvice, alternatives: readonly Alternative[]): string {
+  const { point: recommended, setting, verified } = advice.advised;
+  const keys = keysOf({ ...advice, recommended, timing: setting.timing, verified, alternatives }, [advice]);
+  return JSON.stringify({ verdict: advice.verdict, ...keys }, null, 2);
+}
+
+function keysOf(advice: Omit<Advice, 'map' | 'tookMs'>, systems: readonly SystemAdvice[]) {
+  const { request, recommended, timing, binds, why, alternatives, verified, leaders, assumptions } = advice;
+  const { goal, statedGoals, environment, evidence, seed } = request;
+  return {
+    goal,
+    statedGoals,
+    environment,
+    evidence,
+    seed,
+    feasible: recommended.feasible,
+    timing,
+    predicted: recommended.outlook,
+    binds,
+    why,
+    verified,
+    alternatives,
+    leaders,
+    systems: Object.fromEntries(systems.map((one) => [one.system, systemKeys(one)])),
+    assumptions,
+  };
+}
+
+function systemKeys({
+  description,
+  verdict,
+  headline,
+  why,
+  warnings,
+  advised,
+  present,
+  origin,
+  change,
+}: SystemAdvice) {
+  const { place, notes, rollout, validation } = description;
+  return {
+    verdict,
+    headline,
+    why,
+    warnings,
+    place,
+    text: advised.setting.text,
+    notes,
+    validation,
+    ...settingKeys(advised),
+    present: { ...settingKeys(present), origin },
+    change: {
+      rollout,
+      steps: change.map(({ setting, spuriousPerHour }) => ({ text: setting.text, spuriousPerHour })),
+    },
+  };
+}
+
+function settingKeys({ setting, point }: JudgedSetting) {
+  return {
+    keys: setting.inShort,
+    timing: setting.timing,
+    predicted: point.outlook,
+    feasible: point.feasible,
+  };
+}

@@ -1,0 +1,94 @@
+import { duration, percent, perDay, predictedPerDay, threeDigits, timeLeft, UNKNOWN } from '../basics/format';
+import { GOAL_NAMES, meets, valueOf, type AdviceRequest, type GoalName, type Outlook } from './advice';
+import { basisOf, FAILOVER_INPUTS, INPUT_NAMES, STABILITY_INPUTS, type Observation } from './evidence';
+import { goalsInForce, type JudgedSetting, type SystemAdvice } from './systemAdvice';
+
+/** One figure of a setting, as the terminal and the window show it. */
+export interface AdviceFigure {
+  readonly name: GoalName | 'pause';
+  readonly label: string;
+  readonly value: string;
+  /** Null where no goal limits it. */
+  readonly goal: { readonly limit: string; readonly met: boolean } | null;
+  /** Which of its inputs were measured, entered or assumed. */
+  readonly basis: string;
+}
+
+const LABELS: Readonly<Record<GoalName, string>> = {
+  p99DowntimeMs: 'Downtime p99',
+  spuriousPerDay: 'Spurious elections',
+  splitVotes: 'Split votes',
+  heartbeatsPerSecond: 'Heartbeats',
+};
+const FROM_SETTINGS = 'from the settings';
+
+/** A predicted value in the unit of its goal. */
+export function inUnit(name: GoalName, value: number | null): string {
+  if (value === null) return UNKNOWN;
+  switch (name) {
+    case 'p99DowntimeMs':
+      return duration(value);
+    case 'spuriousPerDay':
+      return predictedPerDay(value);
+    case 'splitVotes':
+      return percent(value);
+    case 'heartbeatsPerSecond':
+      return `${threeDigits(value)} /s`;
+  }
+}
+
+export function adviceFigures(request: AdviceRequest, outlook: Outlook): readonly AdviceFigure[] {
+  const goal = goalsInForce(request);
+  const failover = basisOf(request.evidence, FAILOVER_INPUTS);
+  const bases: Record<GoalName, string> = {
+    p99DowntimeMs: failover,
+    spuriousPerDay: basisOf(request.evidence, STABILITY_INPUTS),
+    splitVotes: failover,
+    heartbeatsPerSecond: FROM_SETTINGS,
+  };
+  const figures = GOAL_NAMES.flatMap((name): AdviceFigure[] => {
+    const most = goal[name];
+    if (most === null) return [];
+    const limit = name === 'spuriousPerDay' ? `${threeDigits(most)} a day` : inUnit(name, most);
+    return [
+      {
+        name,
+        label: LABELS[name],
+        value: inUnit(name, valueOf(outlook, name)),
+        goal: most === Infinity ? null : { limit, met: meets(goal, name, outlook) },
+        basis: bases[name],
+      },
+    ];
+  });
+  const value = `up to ${duration(outlook.survivesPauseMs)}`;
+  return [
+    { name: 'pause', label: 'Leader pause survived', value, goal: null, basis: FROM_SETTINGS },
+    ...figures,
+  ];
+}
+
+/** The same for a system, whose stability also depends on the disk and on the elections observed. */
+export function systemFigures(
+  { request, present }: Pick<SystemAdvice, 'request' | 'present'>,
+  { setting, point: { outlook }, verified }: JudgedSetting,
+): readonly AdviceFigure[] {
+  const { evidence } = request;
+  const observed = evidence?.observed;
+  const inputs = basisOf(evidence, setting.elections.diskStallsLeader ? INPUT_NAMES : STABILITY_INPUTS);
+  return adviceFigures(request, outlook).map((figure) => {
+    if (figure.name === 'splitVotes' && outlook.splitVotes === 0) {
+      return { ...figure, value: `< ${percent(verified.splitVotes.high)}` };
+    }
+    if (figure.name !== 'spuriousPerDay') return figure;
+    if (setting.text === present.setting.text && outlook.spurious.perDay === observed?.perDay) {
+      return { ...figure, value: perDay(observed.perDay), basis: `observed${periodOf(observed)}` };
+    }
+    const isExtrapolated = (outlook.spurious.unexplained ?? 0) > 0;
+    return { ...figure, basis: isExtrapolated ? 'observed elections; assumed stall length' : inputs };
+  });
+}
+
+/** " over 10 min"; empty where the period is not known. */
+export function periodOf({ forMs }: Observation): string {
+  return forMs === undefined ? '' : ` over ${timeLeft(forMs)}`;
+}

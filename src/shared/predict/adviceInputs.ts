@@ -1,0 +1,92 @@
+import { MS_PER_DAY } from '../basics/quantity';
+import type { DelayFacts } from '../delays/delayFile';
+import { sampleCount, type Distribution } from '../delays/distribution';
+import { ASSUMED_STALLS, MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND, type AdviceEnvironment } from './advice';
+import { MAX_ELECTIONS_PER_DAY, type Evidence, type Observation, type Source } from './evidence';
+
+export interface DelayInput {
+  readonly delay: Distribution;
+  /** Of the file that it was read from. */
+  readonly facts?: DelayFacts | null | undefined;
+}
+
+/** What the user gave. */
+export interface AdviceInputs {
+  readonly latency?: DelayInput | undefined;
+  readonly persist?: DelayInput | undefined;
+  readonly stall?: DelayInput | undefined;
+  readonly loss?: number | undefined;
+  readonly writesPerSecond?: number | undefined;
+  readonly stallsPerDay?: number | undefined;
+  readonly observed?: Observation | undefined;
+}
+
+type Assumed = Pick<AdviceEnvironment, 'latency' | 'persist' | 'loss'>;
+
+/** Each value is the one entered, else what a file implies, else the assumed one. The evidence records which. */
+export function resolveInputs(
+  given: AdviceInputs,
+  assumed: Assumed,
+): {
+  readonly conditions: Assumed & Pick<AdviceEnvironment, 'stalls' | 'writesPerSecond'>;
+  readonly evidence: Evidence;
+} {
+  const { latency, persist, stall } = given;
+  const loss = numberInput(given.loss, latency?.facts?.loss);
+  const writeRate = numberInput(given.writesPerSecond, rateIn(persist, 'count', 1000, MAX_WRITES_PER_SECOND));
+  const stallRate = numberInput(given.stallsPerDay, rateIn(stall, 'count', MS_PER_DAY, MAX_STALLS_PER_DAY));
+  const syncs = persist && (persist.facts ? persist.facts.count : sampleCount(persist.delay));
+  const observed = given.observed ?? observationIn(persist) ?? observationIn(stall);
+  return {
+    conditions: {
+      latency: latency?.delay ?? assumed.latency,
+      persist: persist?.delay ?? assumed.persist,
+      loss: loss.value ?? assumed.loss,
+      ...(writeRate.value !== undefined && { writesPerSecond: writeRate.value }),
+      stalls: {
+        perDay: stallRate.value ?? ASSUMED_STALLS.perDay,
+        duration: stall?.delay ?? ASSUMED_STALLS.duration,
+      },
+    },
+    evidence: {
+      sources: {
+        latency: delaySource(latency),
+        loss: loss.source,
+        persist: delaySource(persist),
+        writeRate: writeRate.source,
+        stalls: delaySource(stall),
+        stallRate: stallRate.source,
+      },
+      ...(syncs != null && { syncs }),
+      ...(observed && { observed }),
+    },
+  };
+}
+
+function numberInput(entered?: number, measured?: number): { value: number | undefined; source: Source } {
+  if (entered !== undefined) return { value: entered, source: 'entered' };
+  return { value: measured, source: measured === undefined ? 'assumed' : 'measured' };
+}
+
+function delaySource(input: DelayInput | undefined): Source {
+  if (input === undefined) return 'assumed';
+  return input.facts || sampleCount(input.delay) !== null ? 'measured' : 'entered';
+}
+
+/** Undefined where the file does not tell, or where its time span is too short for a plausible rate. */
+function rateIn(
+  input: DelayInput | undefined,
+  of: 'count' | 'leaderChanges',
+  perMs: number,
+  most: number,
+): number | undefined {
+  const { [of]: events, spanMs } = input?.facts ?? {};
+  if (events === undefined || spanMs === undefined) return undefined;
+  const rate = (events * perMs) / spanMs;
+  return rate <= most ? rate : undefined;
+}
+
+function observationIn(input: DelayInput | undefined): Observation | undefined {
+  const perDay = rateIn(input, 'leaderChanges', MS_PER_DAY, MAX_ELECTIONS_PER_DAY);
+  return perDay === undefined ? undefined : { perDay, forMs: input?.facts?.spanMs };
+}
