@@ -1,5 +1,6 @@
 import type { Distribution } from '../../shared/delays/distribution';
 import { unreachable } from '../../shared/basics/errors';
+import { histogramQuantile } from '../../shared/delays/histogram';
 import type { Random } from '../random';
 
 /** One delay in ms, never negative. A fixed one takes nothing from `random`. */
@@ -17,6 +18,8 @@ export function drawDelayMs(distribution: Distribution, random: Random): number 
       return -distribution.meanMs * Math.log(1 - random());
     case 'empirical':
       return distribution.samplesMs[Math.floor(random() * distribution.samplesMs.length)] ?? 0;
+    case 'histogram':
+      return histogramQuantile(random(), distribution.buckets);
     case 'spikes':
       return drawDelayMs(random() < distribution.share ? distribution.spike : distribution.usual, random);
     default:

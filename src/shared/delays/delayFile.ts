@@ -1,29 +1,16 @@
-import { spacedRanks } from '../basics/spacedRanks';
-import { LONGEST_DELAY_MS, MOST_SAMPLES, type Distribution } from './distribution';
+import { delayOfSamples, type Distribution } from './distribution';
 import { LabError } from '../basics/errors';
 import { plural } from '../basics/format';
 import { delayColumnIn } from './delayTable';
 import { hasPingSummary, requestsInIoping, roundTripsInPing } from './pingOutput';
-import { histogramsIn, isMetricsPage, samplesOf, type Histogram } from './prometheusBuckets';
-import { timeHeaderOf } from './timeColumn';
+import type { DelayFacts, DelayRole, Measured } from './measured';
+import { readMetricsPage } from './metricsPage';
+import { scaledDelay } from './scaledDelay';
+
+export type { DelayFacts, DelayRole };
 
 /** Longer files are refused, in characters: some ten million pings. */
 export const LONGEST_DELAY_FILE = 200_000_000;
-
-/** What the delays are wanted for: one way of a message, a log sync, or a pause of a node. */
-export type DelayRole = 'latency' | 'write' | 'stall';
-
-/** What a file says besides its delays. A field is absent where the file does not say. */
-export interface DelayFacts {
-  /** How many values were measured. */
-  readonly count?: number;
-  /** The time over which a running cluster produced them. Absent for benchmarks such as fio and ping. */
-  readonly spanMs?: number;
-  /** Probability that a message is lost, one way. */
-  readonly loss?: number;
-  /** Within `spanMs`, not counting the first leader. */
-  readonly leaderChanges?: number;
-}
 
 export interface DelayFile {
   readonly facts: DelayFacts;
@@ -32,17 +19,8 @@ export interface DelayFile {
   readonly readAs: string;
 }
 
-/** Measured values as a file has them. */
-interface Measured {
-  readonly valuesMs: readonly number[];
-  readonly isRoundTrip: boolean;
-  /** "4 values of column rtt_ms" */
-  readonly what: string;
-}
-
 /**
- * Delays like those in a file: a table, what ping printed, or a histogram of Prometheus. Of more than 2000 values evenly
- * spaced ranks are kept, the least and the greatest among them.
+ * Reads the delays in a table, a page of Prometheus metrics, a log, or the output of ping, ioping or fio.
  *
  * @param role for `latency`, round trips are halved.
  * @param wanted the column, or the histogram, where there are several
@@ -55,26 +33,28 @@ export function readDelayFile(text: string, role: DelayRole, wanted?: string): D
       `The file is longer than ${LONGEST_DELAY_FILE / 1e6} MB: take a part of it.`,
     );
   }
-  const { valuesMs, isRoundTrip, what } = pingIn(text) ?? histogramIn(text, wanted) ?? columnIn(text, wanted);
+  const { delay, facts, isRoundTrip, what, notes } =
+    readMetricsPage(text, role, wanted) ?? pingIn(text) ?? columnIn(text, wanted);
   const isHalved = role === 'latency' && isRoundTrip;
-  const samplesMs = (isHalved ? valuesMs.map((ms) => Number((ms / 2).toPrecision(12))) : [...valuesMs]).sort(
-    (a, b) => a - b,
-  );
   return {
-    delay: { kind: 'empirical', samplesMs: spacedRanks(samplesMs, MOST_SAMPLES) },
-    facts: { count: valuesMs.length },
-    readAs: `${what}${isHalved ? ', halved: a round trip is two ways' : ''}`,
+    delay: isHalved ? scaledDelay(delay, 0.5) : delay,
+    facts,
+    readAs: [`${what}${isHalved ? ', halved: a round trip is two ways' : ''}`, ...notes].join('; '),
   };
+}
+
+function listed(valuesMs: readonly number[]): Pick<Measured, 'delay' | 'facts' | 'notes'> {
+  return { delay: delayOfSamples(valuesMs), facts: { count: valuesMs.length }, notes: [] };
 }
 
 function pingIn(text: string): Measured | null {
   const valuesMs = roundTripsInPing(text);
   if (valuesMs.length > 0)
-    return { valuesMs, isRoundTrip: true, what: `${plural(valuesMs.length, 'answer')} to ping` };
+    return { ...listed(valuesMs), isRoundTrip: true, what: `${plural(valuesMs.length, 'answer')} to ping` };
   const requestsMs = requestsInIoping(text);
   if (requestsMs.length > 0)
     return {
-      valuesMs: requestsMs,
+      ...listed(requestsMs),
       isRoundTrip: false,
       what: `${plural(requestsMs.length, 'request')} of ioping`,
     };
@@ -85,36 +65,11 @@ function pingIn(text: string): Measured | null {
   );
 }
 
-function histogramIn(text: string, wanted?: string): Measured | null {
-  const histograms = histogramsIn(text);
-  const named = histograms.filter(({ name }) => wanted === undefined || name.includes(wanted));
-  const [histogram] = named.length > 0 ? named : histograms;
-  if (histogram === undefined) {
-    if (!isMetricsPage(text)) return null;
-    throw new LabError('bad-file', 'These metrics have no histogram (…_bucket) with values in it.');
-  }
-  if (named.length !== 1) {
-    const names = histograms.map(({ name }) => name);
-    throw new LabError(
-      'bad-file',
-      `There are several histograms: ${names.join(', ')}. Name one after the file, as in empirical:FILE#${histogram.name}.`,
-    );
-  }
-  return fromHistogram(histogram);
-}
-
-function fromHistogram(histogram: Histogram): Measured {
-  const { unitMs, isRoundTrip } = timeHeaderOf(histogram.name);
-  // Prometheus counts in seconds where a name has no unit.
-  const valuesMs = samplesOf(histogram).map((value) => Math.min(LONGEST_DELAY_MS, value * (unitMs ?? 1000)));
-  return { valuesMs, isRoundTrip, what: `the buckets of ${histogram.name}` };
-}
-
 function columnIn(text: string, wanted?: string): Measured {
   const { valuesMs, name, isRoundTrip, isBare } = delayColumnIn(text, wanted);
   const of = name === null ? '' : ` of column ${name}`;
   return {
-    valuesMs,
+    ...listed(valuesMs),
     isRoundTrip,
     what: `${plural(valuesMs.length, 'value')}${of}${isBare ? ', taken for ms' : ''}`,
   };

@@ -1,5 +1,6 @@
 import type { Distribution } from './distribution';
 import { unreachable } from '../basics/errors';
+import { firstIndex, histogramQuantile, histogramTail } from './histogram';
 
 const HALVINGS = 60;
 
@@ -25,6 +26,8 @@ export function longerThan(ms: number, d: Distribution): number {
       return d.meanMs === 0 ? 0 : Math.exp(-ms / d.meanMs);
     case 'empirical':
       return 1 - countUpTo(ms, d.samplesMs) / d.samplesMs.length;
+    case 'histogram':
+      return histogramTail(ms, d.buckets);
     case 'spikes':
       return (1 - d.share) * longerThan(ms, d.usual) + d.share * longerThan(ms, d.spike);
     default:
@@ -47,6 +50,8 @@ export function delayQuantile(p: number, d: Distribution): number {
       return -d.meanMs * Math.log1p(-p);
     case 'empirical':
       return d.samplesMs[Math.max(0, Math.ceil(p * d.samplesMs.length) - 1)] ?? 0;
+    case 'histogram':
+      return histogramQuantile(p, d.buckets);
     case 'spikes':
       return mixedQuantile(p, d, [delayQuantile(p, d.usual), delayQuantile(p, d.spike)]);
     default:
@@ -68,14 +73,7 @@ function mixedQuantile(p: number, d: Distribution, between: readonly [number, nu
 
 /** How many of the ascending samples are no longer than `ms`. */
 function countUpTo(ms: number, samplesMs: readonly number[]): number {
-  let low = 0;
-  let high = samplesMs.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((samplesMs[middle] ?? Infinity) <= ms) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstIndex(samplesMs.length, (i) => (samplesMs[i] ?? Infinity) > ms);
 }
 
 export function medianOf(d: Distribution): number {

@@ -1,4 +1,5 @@
-import type { Distribution } from './distribution';
+import { medianOf } from './delayTail';
+import { sampleCount, type Distribution } from './distribution';
 import { percentTick } from '../basics/format';
 
 /** A delay as a narrow column has it: "15 ms", "30–40 ms", "median 0.75 ms". */
@@ -14,15 +15,15 @@ export function delayInShort(d: Distribution): string {
     case 'lognormal':
       return `median ${d.medianMs} ms`;
     case 'empirical':
-      return `median ${medianOf(d.samplesMs)} ms`;
+    case 'histogram':
+      return `median ${roundedMedian(d)} ms`;
     case 'spikes':
       return `${delayInShort(d.usual)}, spikes`;
   }
 }
 
-/** Of sorted samples, in three digits. */
-function medianOf(samplesMs: readonly number[]): number {
-  return Number((samplesMs[Math.ceil(samplesMs.length / 2) - 1] ?? 0).toPrecision(3));
+function roundedMedian(d: Distribution): number {
+  return Number(medianOf(d).toPrecision(3));
 }
 
 /** A delay as a sentence has it: "15 ms", "uniform 30–40 ms", "50 samples of median 14.8 ms". */
@@ -38,9 +39,10 @@ export function delayInWords(d: Distribution): string {
       return `lognormal of median ${d.medianMs} ms and σ ${d.sigma}`;
     case 'exponential':
       return `exponential of mean ${d.meanMs} ms`;
-    case 'empirical': {
-      const { length } = d.samplesMs;
-      return `${length} ${length === 1 ? 'sample' : 'samples'} of median ${medianOf(d.samplesMs)} ms`;
+    case 'empirical':
+    case 'histogram': {
+      const count = sampleCount(d) ?? 0;
+      return `${count} ${count === 1 ? 'sample' : 'samples'} of median ${roundedMedian(d)} ms`;
     }
     case 'spikes':
       return `${delayInWords(d.usual)} with ${percentTick(d.share)} ${delayInWords(d.spike)}`;

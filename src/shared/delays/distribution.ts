@@ -1,13 +1,15 @@
 import * as z from 'zod/mini';
 import { LabError } from '../basics/errors';
-import { durationMs, plainNumber, shareIn } from '../basics/quantity';
+import { durationMs, plainNumber, rangeMs, shareIn } from '../basics/quantity';
+import { bucketsOfSamples, histogramCount, histogramQuantile, type Bucket } from './histogram';
 
 export const LONGEST_DELAY_MS = 60_000;
-export const MOST_SAMPLES = 2000;
+const MOST_SAMPLES = 2000;
 /** So that a share written in percent reads back as the same. */
 const SHARE_DIGITS = 9;
 /** More samples than this are described by their number and median. */
 const READABLE_SAMPLES = 8;
+const READABLE_BUCKETS = 3;
 
 const ms = z.number().check(z.minimum(0), z.maximum(LONGEST_DELAY_MS));
 
@@ -33,6 +35,26 @@ const plainKinds = [
       z.overwrite((samples) => samples.toSorted((a, b) => a - b)),
     ),
   }),
+  z.strictObject({
+    kind: z.literal('histogram'),
+    buckets: z
+      .array(
+        z.strictObject({
+          fromMs: ms,
+          toMs: ms,
+          count: z.number().check(z.gt(0), z.maximum(Number.MAX_SAFE_INTEGER)),
+        }),
+      )
+      .check(
+        z.minLength(1),
+        z.maxLength(MOST_SAMPLES),
+        z.refine(
+          (buckets) =>
+            buckets.every(({ fromMs, toMs }, i) => fromMs <= toMs && fromMs >= (buckets[i - 1]?.toMs ?? 0)),
+          { error: 'buckets must ascend and must not overlap' },
+        ),
+      ),
+  }),
 ] as const;
 
 const plainDelaySchema = z.discriminatedUnion('kind', plainKinds);
@@ -55,6 +77,7 @@ export const distributionSchema = z.discriminatedUnion('kind', [
 /**
  * `lognormal`: median and the standard deviation of the logarithm, so `lognormal:5:0.5` has p84 ≈ 8.2 ms ·
  * `empirical`: one of the samples (ascending), each as likely as any other ·
+ * `histogram`: a bucket in proportion to its count, then uniform within it ·
  * `spikes`: mostly the usual delay, and a share of the draws from another one.
  */
 export type Distribution = z.infer<typeof distributionSchema>;
@@ -66,13 +89,27 @@ export function isNone(d: Distribution): boolean {
   return d.kind === 'fixed' && d.ms === 0;
 }
 
+/** How many measurements a distribution holds; null for a parametric one, including any with spikes. */
+export function sampleCount(d: Distribution): number | null {
+  if (d.kind === 'histogram') return histogramCount(d.buckets);
+  return d.kind === 'empirical' ? d.samplesMs.length : null;
+}
+
+/** The values themselves, or a histogram if there are more than 2000. Values over the longest delay count as that. */
+export function delayOfSamples(valuesMs: readonly number[]): Distribution {
+  const samplesMs = valuesMs.map((value) => Math.min(LONGEST_DELAY_MS, value)).sort((a, b) => a - b);
+  return samplesMs.length > MOST_SAMPLES
+    ? { kind: 'histogram', buckets: bucketsOfSamples(samplesMs) }
+    : { kind: 'empirical', samplesMs };
+}
+
 export const DISTRIBUTION_HELP =
   'a delay is a number of milliseconds (0 to 60000), or uniform:MIN:MAX, normal:MEAN:SD, lognormal:MEDIAN:SIGMA, ' +
-  'exponential:MEAN or empirical:MS/MS/…; with spikes in 1% of the cases: 15+1%:exponential:200';
+  'exponential:MEAN, empirical:MS/MS/… or histogram:FROM-TO:COUNT/…; with spikes in 1% of the cases: 15+1%:exponential:200';
 
 /**
  * Reads the short form that people type: `15`, `15ms`, `0.015s`, `uniform:30:40`, `normal:5:1`, `lognormal:5:0.5`, `exponential:5`,
- * `empirical:0.2/0.3/1.7`, and with spikes `15+1%:uniform:100:200`.
+ * `empirical:0.2/0.3/1.7`, `histogram:0-2:990/2-4:9/2500:1`, and with spikes `15+1%:uniform:100:200`.
  * @throws LabError `bad-argument`, with what is allowed.
  */
 export function parseDistribution(text: string): Distribution {
@@ -111,6 +148,7 @@ function plainCandidate(text: string): unknown {
       .map((sample) => durationMs(sample));
     return { kind: word, samplesMs };
   }
+  if (word === 'histogram') return { kind: word, buckets: rest.join(':').split('/').map(bucketCandidate) };
   const fields = Object.entries(SHORT_FIELDS).find(([kind]) => kind === word)?.[1];
   if (fields?.length !== rest.length) return undefined;
   const read = fields.map((field, i) => [
@@ -118,6 +156,16 @@ function plainCandidate(text: string): unknown {
     (field === 'sigma' ? plainNumber : durationMs)(rest[i] ?? ''),
   ]);
   return { kind: word, ...Object.fromEntries(read) };
+}
+
+function bucketCandidate(text: string): unknown {
+  const [range = '', ...count] = text.split(':');
+  const [fromMs, toMs] = rangeMs(range) ?? [durationMs(range), durationMs(range)];
+  return { fromMs, toMs, count: plainNumber(count.join(':')) };
+}
+
+function formatBucket({ fromMs, toMs, count }: Bucket): string {
+  return fromMs === toMs ? `${toMs}:${count}` : `${fromMs}-${toMs}:${count}`;
 }
 
 function shortened(text: string): string {
@@ -139,6 +187,8 @@ export function formatDistribution(d: Distribution): string {
       return `exponential:${d.meanMs}`;
     case 'empirical':
       return `empirical:${d.samplesMs.join('/')}`;
+    case 'histogram':
+      return `histogram:${d.buckets.map(formatBucket).join('/')}`;
     case 'spikes':
       return `${formatDistribution(d.usual)}+${percentOf(d.share)}%:${formatDistribution(d.spike)}`;
   }
@@ -148,6 +198,10 @@ export function formatDistribution(d: Distribution): string {
 export function distributionLabel(d: Distribution): string {
   if (d.kind === 'spikes') {
     return `${distributionLabel(d.usual)}+${percentOf(d.share)}%:${distributionLabel(d.spike)}`;
+  }
+  if (d.kind === 'histogram' && d.buckets.length > READABLE_BUCKETS) {
+    const medianMs = Number(histogramQuantile(0.5, d.buckets).toPrecision(3));
+    return `histogram(n=${histogramCount(d.buckets)} median=${medianMs})`;
   }
   if (d.kind !== 'empirical' || d.samplesMs.length <= READABLE_SAMPLES) return formatDistribution(d);
   return `empirical(n=${d.samplesMs.length} median=${d.samplesMs[Math.ceil(d.samplesMs.length / 2) - 1]})`;

@@ -25,6 +25,15 @@ function scaledPlain(delay: PlainDelay, times: number): PlainDelay {
       return { ...delay, meanMs: scaled(delay.meanMs) };
     case 'empirical':
       return { ...delay, samplesMs: delay.samplesMs.map(scaled) };
+    case 'histogram':
+      return {
+        ...delay,
+        buckets: delay.buckets.map(({ fromMs, toMs, count }) => ({
+          fromMs: scaled(fromMs),
+          toMs: scaled(toMs),
+          count,
+        })),
+      };
     default:
       return unreachable(delay);
   }

@@ -156,7 +156,7 @@ describe('odd input', () => {
     const lines = fc.array(fc.oneof(fc.constantFrom('1', '2.5', '3;x'), odd), { maxLength: 6 });
     fc.assert(
       fc.property(lines, fc.constantFrom('\n', '\r\n', '\r'), (cells, lineBreak) => {
-        doesOrSays(() => readDelayFile(cells.join(lineBreak), true), ['bad-file']);
+        doesOrSays(() => readDelayFile(cells.join(lineBreak), 'latency'), ['bad-file']);
       }),
     );
   });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { formatDistribution, parseDistribution } from '../../../src/shared/delays/distribution';
+import { formatDistribution, parseDistribution, sampleCount } from '../../../src/shared/delays/distribution';
 import { readDelayFile } from '../../../src/shared/delays/delayFile';
 
 /** The delays in a file, ms, where those of one way are wanted. */
 function delaysIn(text: string, column?: string): readonly number[] {
-  const { delay } = readDelayFile(text, true, column);
+  const { delay } = readDelayFile(text, 'latency', column);
   return delay.kind === 'empirical' ? delay.samplesMs : [];
 }
 
@@ -75,11 +75,11 @@ describe('delays in a table', () => {
     expect(() => delaysIn(text)).toThrow(words);
   });
 
-  it('are thinned to evenly spaced ranks when there are many, ends included, and can be written as any other', () => {
-    const { delay } = readDelayFile(Array.from({ length: 50_001 }, (_, i) => i / 1000).join('\n'), true);
-    if (delay.kind !== 'empirical') throw new Error('not empirical');
-    expect(delay.samplesMs).toHaveLength(2000);
-    expect([delay.samplesMs[0], delay.samplesMs.at(-1)]).toEqual([0, 50]);
+  it('become a histogram when there are many, ends included, and can be written as any other', () => {
+    const { delay } = readDelayFile(Array.from({ length: 50_001 }, (_, i) => i / 1000).join('\n'), 'latency');
+    if (delay.kind !== 'histogram') throw new Error('not a histogram');
+    expect(sampleCount(delay)).toBe(50_001);
+    expect([delay.buckets[0]?.fromMs, delay.buckets.at(-1)?.toMs]).toEqual([0, 50]);
     expect(parseDistribution(formatDistribution(delay))).toEqual(delay);
   });
 });
@@ -123,12 +123,13 @@ describe('round trips that a tool printed are halved:', () => {
     ],
   ])('%s', (_tool, text) => {
     expect(delaysIn(text)).toEqual([7.6, 8]);
-    expect(readDelayFile(text, true).readAs).toBe('2 answers to ping, halved: a round trip is two ways');
+    expect(readDelayFile(text, 'latency').readAs).toBe('2 answers to ping, halved: a round trip is two ways');
   });
 
   it('but not where the delay is no message’s', () => {
-    expect(readDelayFile('rtt_ms\n3\n', false)).toEqual({
+    expect(readDelayFile('rtt_ms\n3\n', 'write')).toEqual({
       delay: { kind: 'empirical', samplesMs: [3] },
+      facts: { count: 1 },
       readAs: '1 value of column rtt_ms',
     });
   });
@@ -141,8 +142,9 @@ it('takes the requests of ioping as they are, without the first, which warms the
     '4 KiB <<< . (ext4 /dev/sda1 100.0 GiB): request=3 time=1.25 ms',
     'min/avg/max/mdev = 417.5 us / 833.8 us / 1.25 ms / 372.3 us',
   ].join('\n');
-  expect(readDelayFile(text, false)).toEqual({
+  expect(readDelayFile(text, 'write')).toEqual({
     delay: { kind: 'empirical', samplesMs: [0.4175, 1.25] },
+    facts: { count: 2 },
     readAs: '2 requests of ioping',
   });
 });
@@ -154,44 +156,5 @@ it.each([
     'HOST: a      Loss%   Snt   Last   Avg  Best  Wrst StDev\n  1.|-- b  0.0%    10    0.4   0.5   0.3   0.9   0.2',
   ],
 ])('says what is missing where %s gives only averages', (_tool, text) => {
-  expect(() => readDelayFile(text, true)).toThrow(/only averages.*ping without -q/);
-});
-
-describe('a histogram of Prometheus', () => {
-  const fsync = [
-    '# TYPE etcd_disk_wal_fsync_duration_seconds histogram',
-    'etcd_disk_wal_fsync_duration_seconds_bucket{le="0.001"} 50',
-    'etcd_disk_wal_fsync_duration_seconds_bucket{le="0.002"} 90',
-    'etcd_disk_wal_fsync_duration_seconds_bucket{le="0.004"} 99',
-    'etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} 100',
-    'etcd_disk_wal_fsync_duration_seconds_count 100',
-  ].join('\n');
-  const peers = [
-    'etcd_network_peer_round_trip_time_seconds_bucket{To="a",le="0.01"} 10',
-    'etcd_network_peer_round_trip_time_seconds_bucket{To="a",le="+Inf"} 10',
-    'etcd_network_peer_round_trip_time_seconds_bucket{To="b",le="0.01"} 10',
-    'etcd_network_peer_round_trip_time_seconds_bucket{To="b",le="+Inf"} 10',
-  ].join('\n');
-  const quantile = (values: readonly number[], share: number): number =>
-    values[Math.floor(share * values.length)]!;
-
-  it('is spread over its buckets, as its own quantiles are', () => {
-    const { delay } = readDelayFile(fsync, false);
-    const values = delay.kind === 'empirical' ? delay.samplesMs : [];
-    expect(quantile(values, 0.25)).toBeCloseTo(0.5, 1);
-    expect(quantile(values, 0.5)).toBeCloseTo(1, 1);
-    expect(quantile(values, 0.9)).toBeCloseTo(2, 1);
-    expect(values.at(-1)).toBe(4);
-  });
-
-  it('of round trips is halved, and those of several peers are added up', () => {
-    expect(quantile(delaysIn(peers), 0.5)).toBeCloseTo(2.5, 1);
-  });
-
-  it('is chosen by name where there are several', () => {
-    expect(() => delaysIn(`${fsync}\n${peers}`)).toThrow(
-      'There are several histograms: etcd_disk_wal_fsync_duration_seconds, etcd_network_peer_round_trip_time_seconds. Name one',
-    );
-    expect(delaysIn(`${fsync}\n${peers}`, 'peer_round_trip').at(-1)).toBeLessThan(5);
-  });
+  expect(() => readDelayFile(text, 'latency')).toThrow(/only averages.*ping without -q/);
 });

@@ -1,0 +1,92 @@
+import { LabError } from '../basics/errors';
+import { plural } from '../basics/format';
+import { leaderChangesIn, PEER_ROUND_TRIP, uptimeIn, WAL_FSYNC } from './etcdMetrics';
+import { histogramCount } from './histogram';
+import { spanInWords, type DelayRole, type Measured } from './measured';
+import {
+  durationHistogram,
+  histogramNames,
+  isMetricsPage,
+  parseMetrics,
+  type DurationHistogram,
+} from './prometheus';
+import { timeHeaderOf } from './timeColumn';
+
+/** The histograms that measure each role, best first. */
+const PREFERRED: Readonly<Record<DelayRole, readonly string[]>> = {
+  latency: [PEER_ROUND_TRIP],
+  write: [WAL_FSYNC, 'raft_engine_sync_log_duration_seconds', 'tikv_raftstore_append_log_duration_seconds'],
+  stall: [],
+};
+const UNSUITABLE: Readonly<Record<DelayRole, RegExp>> = {
+  latency: /_disk_|sync|_bytes$/,
+  write: /round_trip|_bytes$/,
+  stall: /round_trip|_bytes$/,
+};
+const ROLE_NAMES: Readonly<Record<DelayRole, string>> = {
+  latency: 'network latency',
+  write: 'log syncs',
+  stall: 'pauses',
+};
+const MAX_LISTED = 12;
+
+/** Null if the text is not a page of Prometheus metrics. @throws LabError `bad-file` */
+export function readMetricsPage(text: string, role: DelayRole, wanted?: string): Measured | null {
+  if (!isMetricsPage(text)) return null;
+  const metrics = parseMetrics(text);
+  const name = chooseHistogram(histogramNames(metrics), role, wanted);
+  const histogram = durationHistogram(metrics, name);
+  if (histogram === null) throw new LabError('bad-file', `The histogram ${name} has no values yet.`);
+  const count = histogramCount(histogram.buckets);
+  const uptime = uptimeIn(metrics);
+  const leaderChanges = leaderChangesIn(metrics);
+  const notes = overflowNotes(histogram);
+  if (name === PEER_ROUND_TRIP)
+    notes.push('etcd records a smoothed average, which hides latency spikes, so prefer the output of ping');
+  if (name.startsWith('etcd_disk_') && name !== WAL_FSYNC && role === 'write')
+    notes.push(`etcd's log syncs are in ${WAL_FSYNC} instead`);
+  if (uptime !== null) notes.push(`uptime about ${spanInWords(uptime.ms)}, estimated from ${uptime.source}`);
+  if (leaderChanges !== null) notes.push(`${plural(leaderChanges, 'leader change')} since startup`);
+  return {
+    delay: { kind: 'histogram', buckets: histogram.buckets },
+    facts: {
+      count,
+      ...(uptime !== null && { spanMs: uptime.ms }),
+      ...(leaderChanges !== null && { leaderChanges }),
+    },
+    isRoundTrip: timeHeaderOf(name).isRoundTrip,
+    what: `${plural(count, 'value')} in the buckets of ${name}`,
+    notes,
+  };
+}
+
+/** What was assumed about the +Inf bucket, if it has values. */
+export function overflowNotes({ overflow }: DurationHistogram): string[] {
+  if (overflow === null) return [];
+  const { count, boundMs, assumedMs } = overflow;
+  return [
+    `${plural(count, 'value')} exceeded the last bound of ${boundMs} ms by an unknown amount (assumed: ${assumedMs} ms)`,
+  ];
+}
+
+function chooseHistogram(names: readonly string[], role: DelayRole, wanted?: string): string {
+  if (names.length === 0)
+    throw new LabError('bad-file', 'These metrics have no histogram (…_bucket) with values in it.');
+  const matching = names.filter((name) =>
+    wanted === undefined ? !UNSUITABLE[role].test(name) : `${name}_bucket`.includes(wanted),
+  );
+  const chosen =
+    matching.length === 1
+      ? matching[0]
+      : [wanted ?? '', ...PREFERRED[role]].find((name) => matching.includes(name));
+  if (chosen !== undefined) return chosen;
+  const choices = matching.length > 0 ? matching : names;
+  const missing = wanted === undefined ? `of ${ROLE_NAMES[role]}` : `named ${wanted}`;
+  const problem =
+    matching.length > 0 ? 'There are several histograms' : `There is no histogram ${missing}. The file has`;
+  const more = choices.length > MAX_LISTED ? ` and ${choices.length - MAX_LISTED} more` : '';
+  throw new LabError(
+    'bad-file',
+    `${problem}: ${choices.slice(0, MAX_LISTED).join(', ')}${more}. Name one after the file, as in empirical:FILE#NAME.`,
+  );
+}

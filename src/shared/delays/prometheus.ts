@@ -1,0 +1,125 @@
+import { LabError } from '../basics/errors';
+import { LONGEST_DELAY_MS } from './distribution';
+import type { Bucket } from './histogram';
+import { timeHeaderOf } from './timeColumn';
+
+const SAMPLE =
+  /^\s*([a-zA-Z_:][\w:]*)(?:\s*\{(.*)\}\s*|\s+)([+-]?(?:[\d.]+(?:[eE][+-]?\d+)?|Inf)|NaN)(?:\s+([\d.]+))?\s*(?:#.*)?$/;
+const LABEL = /(\w+)\s*=\s*"((?:[^"\\]|\\.)*)"/g;
+/** Timestamps below this are in seconds (OpenMetrics), others in ms. */
+const FIRST_TIMESTAMP_MS = 1e11;
+
+export interface MetricSample {
+  readonly labels: Readonly<Record<string, string>>;
+  readonly value: number;
+  /** Unix time of the scrape, if the line has it. */
+  readonly atMs: number | null;
+}
+
+/** Samples by metric name. */
+export type Metrics = ReadonlyMap<string, readonly MetricSample[]>;
+
+/** Does the text have a line such as `# TYPE …` or `name{label="…"} 5`? */
+export function isMetricsPage(text: string): boolean {
+  return /^[^\S\r\n]*(?:# (?:TYPE|HELP) |[a-zA-Z_:][\w:]* ?\{\w+="[^"\n]*".*\}\s*[\d.N])/m.test(text);
+}
+
+/** Parses Prometheus's text format. Other lines, such as a shell prompt, are skipped. */
+export function parseMetrics(text: string): Metrics {
+  const metrics = new Map<string, MetricSample[]>();
+  for (const line of text.split(/[\r\n]+/)) {
+    const [, name, labels = '', value, timestamp] = SAMPLE.exec(line) ?? [];
+    if (name === undefined) continue;
+    const samples = metrics.get(name) ?? [];
+    metrics.set(name, samples);
+    const at = Number(timestamp);
+    samples.push({
+      labels: Object.fromEntries(Array.from(labels.matchAll(LABEL), ([, key = '', is = '']) => [key, is])),
+      value: Number(value),
+      atMs: Number.isNaN(at) ? null : at * (at < FIRST_TIMESTAMP_MS ? 1000 : 1),
+    });
+  }
+  return metrics;
+}
+
+/** Null unless the metric has exactly one sample, with a finite value. */
+export function metricValue(metrics: Metrics, name: string): number | null {
+  const [only, ...others] = metrics.get(name) ?? [];
+  return only !== undefined && others.length === 0 && Number.isFinite(only.value) ? only.value : null;
+}
+
+/** Without the `_bucket` suffix. */
+export function histogramNames(metrics: Metrics): string[] {
+  return [...metrics.keys()].flatMap((name) => /^(.+)_bucket$/.exec(name)?.[1] ?? []);
+}
+
+export interface DurationHistogram {
+  readonly buckets: Bucket[];
+  /** The values in the +Inf bucket, and the duration that `buckets` gives them. */
+  readonly overflow: { readonly count: number; readonly boundMs: number; readonly assumedMs: number } | null;
+}
+
+/**
+ * A histogram of durations, summed over its labels; null if it is absent or empty. Values beyond the last bound count
+ * as twice that bound, or longer if `_sum` shows that they were.
+ *
+ * @throws LabError `bad-file` if buckets are missing or not cumulative
+ */
+export function durationHistogram(metrics: Metrics, name: string): DurationHistogram | null {
+  // Prometheus's base unit is the second.
+  const unitMs = timeHeaderOf(name).unitMs ?? 1000;
+  const capped = (ms: number): number => Math.min(LONGEST_DELAY_MS, Number(ms.toPrecision(12)));
+  const buckets: Bucket[] = [];
+  let overflow: DurationHistogram['overflow'] = null;
+  let [fromMs, below] = [0, 0];
+  for (const [bound, upTo] of cumulativeCounts(metrics, name)) {
+    const count = upTo - below;
+    if (count < 0) throw malformed(name, 'has counts that are not cumulative');
+    const toMs = capped(bound * unitMs);
+    if (count > 0 && bound < Infinity) buckets.push({ fromMs, toMs, count });
+    else if (count > 0) {
+      if (below === 0) throw malformed(name, 'has all its values in the +Inf bucket');
+      const explainedMs = buckets.reduce((sum, bucket) => sum + bucket.toMs * bucket.count, 0);
+      const leastMeanMs = (sumOf(metrics.get(`${name}_sum`)) * unitMs - explainedMs) / count;
+      const assumedMs = capped(leastMeanMs > 2 * fromMs ? Math.ceil(leastMeanMs) : 2 * fromMs);
+      overflow = { count, boundMs: fromMs, assumedMs };
+      buckets.push({ fromMs: assumedMs, toMs: assumedMs, count });
+    }
+    [fromMs, below] = [toMs, upTo];
+  }
+  return buckets.length === 0 ? null : { buckets, overflow };
+}
+
+/** Ascending, and ending with Infinity. */
+function cumulativeCounts(metrics: Metrics, name: string): (readonly [bound: number, count: number])[] {
+  const byBound = new Map<number, MetricSample[]>();
+  for (const sample of metrics.get(`${name}_bucket`) ?? []) {
+    const { le = 'none' } = sample.labels;
+    const bound = /^\+?inf/i.test(le) ? Infinity : Number(le);
+    if (!(bound >= 0 && Number.isFinite(sample.value)))
+      throw malformed(name, `has an invalid bucket (le="${le}")`);
+    const samples = byBound.get(bound) ?? [];
+    samples.push(sample);
+    byBound.set(bound, samples);
+  }
+  if (byBound.size === 0) return [];
+  const totals = byBound.get(Infinity) ?? [...(metrics.get(`${name}_count`) ?? [])];
+  if (totals.length === 0) throw malformed(name, 'has no +Inf bucket, so its longest values may be missing');
+  byBound.set(Infinity, totals);
+  if ([...byBound.values()].some(({ length }) => length !== totals.length))
+    throw malformed(name, 'has series with different buckets');
+  return Array.from(byBound, ([bound, samples]) => [bound, sumOf(samples)] as const).sort(
+    ([a], [b]) => a - b,
+  );
+}
+
+function sumOf(samples: readonly MetricSample[] = []): number {
+  return samples.reduce((sum, { value }) => sum + value, 0);
+}
+
+function malformed(name: string, problem: string): LabError {
+  return new LabError(
+    'bad-file',
+    `The histogram ${name} ${problem}. Include all its lines from /metrics, unchanged.`,
+  );
+}
