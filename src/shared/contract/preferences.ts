@@ -1,10 +1,18 @@
 import { z } from 'zod';
 import { clusterSettingsSchema } from '../cluster/settings';
 import { wantedClusterSchema } from '../cluster/wantedCluster';
+import { distributionSchema } from '../delays/distribution';
 import { placesSchema } from '../delays/places';
 import { crashModeSchema, experimentSchema, MAX_TRIALS, seedSchema } from '../experiment/experiment';
 import { experimentKindSchema } from '../experiment/experimentKinds';
-import { adviceEnvironmentSchema, adviceGoalSchema, adviceRequestSchema } from '../predict/advice';
+import {
+  adviceEnvironmentSchema,
+  adviceGoalSchema,
+  adviceRequestSchema,
+  FAILOVER_GOALS,
+} from '../predict/advice';
+import { INPUT_NAMES } from '../predict/evidence';
+import { systemIdSchema } from '../systems';
 import { SETTING_IDS } from '../settings/settings';
 
 /** What survives a restart. A form is stored as it was left, so its fields may contradict each other. */
@@ -34,7 +42,18 @@ const sweepFormSchema = z.object({
   heartbeat: z.enum(['proportional', 'fixed']),
 });
 
+const delayFileSchema = z.object({
+  delay: distributionSchema,
+  facts: z.partialRecord(z.enum(['count', 'spanMs', 'loss', 'leaderChanges']), amount),
+  readAs: z.string(),
+});
+
 const advisorSchema = z.object({
+  /** Null or absent: not chosen yet. */
+  system: z.union([systemIdSchema, z.literal('own')]).nullish(),
+  /** Absent: the goals that differ from their defaults. */
+  statedGoals: z.array(z.enum(FAILOVER_GOALS)).optional(),
+  observed: z.partialRecord(systemIdSchema, amount.nullable()).optional(),
   goal: adviceGoalSchema,
   form: z.object({
     nodes: adviceEnvironmentSchema.shape.nodes,
@@ -48,8 +67,11 @@ const advisorSchema = z.object({
     stallMs: amount,
     preVote: z.boolean(),
     checkQuorum: z.boolean(),
+    writesPerSecond: amount.optional(),
+    entered: z.array(z.enum(INPUT_NAMES)).optional(),
+    files: z.partialRecord(z.enum(['latency', 'write', 'stall']), delayFileSchema.nullable()).optional(),
   }),
-  presentKeys: adviceRequestSchema.shape.present.unwrap(),
+  presentKeys: z.partialRecord(systemIdSchema, adviceRequestSchema.shape.present.unwrap()),
 });
 
 const measurementSchema = z.object({

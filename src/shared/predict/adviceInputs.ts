@@ -1,7 +1,7 @@
 import { MS_PER_DAY } from '../basics/quantity';
 import type { DelayFacts } from '../delays/delayFile';
 import { sampleCount, type Distribution } from '../delays/distribution';
-import { ASSUMED_STALLS, MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND, type AdviceEnvironment } from './advice';
+import { MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND, type AdviceEnvironment } from './advice';
 import { MAX_ELECTIONS_PER_DAY, type Evidence, type Observation, type Source } from './evidence';
 
 export interface DelayInput {
@@ -21,14 +21,14 @@ export interface AdviceInputs {
   readonly observed?: Observation | undefined;
 }
 
-type Assumed = Pick<AdviceEnvironment, 'latency' | 'persist' | 'loss'>;
+type Assumed = Pick<AdviceEnvironment, 'latency' | 'persist' | 'loss' | 'stalls'>;
 
 /** Each value is the one entered, else what a file implies, else the assumed one. The evidence records which. */
 export function resolveInputs(
   given: AdviceInputs,
   assumed: Assumed,
 ): {
-  readonly conditions: Assumed & Pick<AdviceEnvironment, 'stalls' | 'writesPerSecond'>;
+  readonly conditions: Assumed & Pick<AdviceEnvironment, 'writesPerSecond'>;
   readonly evidence: Evidence;
 } {
   const { latency, persist, stall } = given;
@@ -44,8 +44,8 @@ export function resolveInputs(
       loss: loss.value ?? assumed.loss,
       ...(writeRate.value !== undefined && { writesPerSecond: writeRate.value }),
       stalls: {
-        perDay: stallRate.value ?? ASSUMED_STALLS.perDay,
-        duration: stall?.delay ?? ASSUMED_STALLS.duration,
+        perDay: stallRate.value ?? assumed.stalls.perDay,
+        duration: stall?.delay ?? assumed.stalls.duration,
       },
     },
     evidence: {

@@ -188,7 +188,7 @@ function requestOf(flags: Values<typeof FLAGS>): AdviceRequest {
       writesPerSecond: flags.writeRate,
       observed: observationOf(flags),
     },
-    { latency: oneWay(), persist: ASSUMED_PERSIST, loss: 0 },
+    { latency: oneWay(), persist: ASSUMED_PERSIST, loss: 0, stalls: ASSUMED_STALLS },
   );
   return {
     goal: {

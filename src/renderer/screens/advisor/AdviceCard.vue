@@ -16,9 +16,7 @@ import { goalRows, rangeInWords } from '../../state/advisor/outcome';
 const props = defineProps<{ advice: Advice }>();
 const advisor = useAdvisorStore();
 
-const rows = computed(() =>
-  goalRows(props.advice.request.goal, props.advice.recommended, props.advice.verified),
-);
+const rows = computed(() => goalRows(props.advice.request, props.advice.recommended, props.advice.verified));
 const VERDICTS = {
   holds: { icon: CircleCheck, name: 'holds' },
   fails: { icon: CircleX, name: 'fails' },
@@ -46,6 +44,10 @@ const VERDICTS = {
         {{ duration(advice.recommended.outlook.p50DowntimeMs) }}
         <span class="what">median downtime</span>
       </p>
+      <p class="large selectable">
+        {{ duration(advice.recommended.outlook.survivesPauseMs) }}
+        <span class="what">leader pause survived</span>
+      </p>
     </div>
 
     <table class="selectable">
@@ -60,7 +62,9 @@ const VERDICTS = {
         <tr v-for="row in rows" :key="row.name">
           <UiTip :text="row.about" side="left">
             <th scope="row">
-              {{ row.label }} <span class="limit">{{ row.limit }}</span>
+              {{ row.label }} <span class="limit">{{ row.limit }}</span><span class="what">{{
+                row.basis
+              }}</span>
             </th>
           </UiTip>
           <td :class="row.met ? 'met' : 'missed'">
@@ -73,7 +77,7 @@ const VERDICTS = {
             <component :is="VERDICTS[row.verdict].icon" :size="13" aria-hidden="true" />
             <span class="word">{{ VERDICTS[row.verdict].name }}</span>
           </td>
-          <td v-else class="faint">{{ row.name === 'spuriousPerDay' ? 'too rare to count' : '' }}</td>
+          <td v-else class="faint">{{ row.name === 'spuriousPerDay' ? 'calculated' : '' }}</td>
         </tr>
       </tbody>
     </table>
@@ -155,6 +159,7 @@ const VERDICTS = {
   font-size: var(--size-small);
   font-weight: 400;
   letter-spacing: 0;
+  white-space: normal;
 }
 
 table {

@@ -4,6 +4,7 @@ import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import ResetButton from '../../widgets/ui/ResetButton.vue';
 import EnvironmentFields from './EnvironmentFields.vue';
 import GoalFields from './GoalFields.vue';
+import SystemFields from './SystemFields.vue';
 
 /** The goals and the environment. Every change asks for new advice. */
 const advisor = useAdvisorStore();
@@ -11,8 +12,13 @@ const advisor = useAdvisorStore();
 
 <template>
   <section class="card form" aria-label="Goals and environment">
-    <GoalFields v-model="advisor.goal" />
-    <EnvironmentFields v-model="advisor.form" />
+    <SystemFields />
+    <GoalFields
+      v-model="advisor.goal"
+      v-model:stated="advisor.statedGoals"
+      :has-system="advisor.system !== 'own'"
+    />
+    <EnvironmentFields v-model="advisor.form" :has-system="advisor.system !== 'own'" />
     <span class="space"></span>
     <footer>
       <button v-if="advisor.busy" type="button" class="button" @click="advisor.stop()">

@@ -1,14 +1,15 @@
 <script setup lang="ts">
-import { Compass, LoaderCircle } from '@lucide/vue';
+import { Compass, LoaderCircle, TriangleAlert } from '@lucide/vue';
 import { onMounted } from 'vue';
 import AdviceCard from './AdviceCard.vue';
 import AdviceMap from './AdviceMap.vue';
 import AdvisorForm from './AdvisorForm.vue';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
-import SystemTabs from './SystemTabs.vue';
+import SystemChooser from './SystemChooser.vue';
+import SystemVerdict from './SystemVerdict.vue';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 
-/** From goals and an environment to a range and a heartbeat, with the evidence and in each system's own keys. */
+/** A verdict for the user's system, or a range and a heartbeat for their own implementation. */
 const advisor = useAdvisorStore();
 const measure = useMeasurementStore();
 onMounted(() => {
@@ -17,21 +18,40 @@ onMounted(() => {
 </script>
 
 <template>
-  <div class="advisor">
+  <div v-if="advisor.system === null" class="advisor"><SystemChooser /></div>
+  <div v-else class="advisor">
     <AdvisorForm />
     <div class="result" :aria-busy="advisor.busy">
       <p v-if="advisor.busy && advisor.advice !== null" class="floating busy" role="status">
         <LoaderCircle :size="14" class="turning" aria-hidden="true" />Simulating elections…
       </p>
-      <div v-if="advisor.advice !== null" class="answer" :class="{ stale: advisor.stale || advisor.busy }">
+      <SystemVerdict
+        v-if="advisor.advice !== null && 'verdict' in advisor.advice"
+        :advice="advisor.advice"
+        :class="{ stale: advisor.stale || advisor.busy }"
+      />
+      <div
+        v-else-if="advisor.advice !== null"
+        class="answer"
+        :class="{ stale: advisor.stale || advisor.busy }"
+      >
         <AdviceCard :advice="advisor.advice" />
         <AdviceMap :advice="advisor.advice" />
-        <SystemTabs :advice="advisor.advice" />
       </div>
       <section v-else class="card empty">
         <template v-if="advisor.busy">
           <LoaderCircle :size="26" class="turning" aria-hidden="true" />
-          <p role="status">Simulating elections over many ranges. This takes a few seconds.</p>
+          <p role="status">
+            {{
+              advisor.system === 'own'
+                ? 'Simulating elections over many ranges. This takes a few seconds.'
+                : 'Simulating elections…'
+            }}
+          </p>
+        </template>
+        <template v-else-if="advisor.problem">
+          <TriangleAlert :size="26" class="problem" aria-hidden="true" />
+          <p class="problem selectable" role="alert">{{ advisor.problem }}</p>
         </template>
         <template v-else>
           <Compass :size="26" aria-hidden="true" />
@@ -42,7 +62,6 @@ onMounted(() => {
           <p v-else>Set your goals and your environment on the left, then press Ask again.</p>
         </template>
       </section>
-      <p v-if="advisor.problem" class="floating problem" role="alert">{{ advisor.problem }}</p>
     </div>
   </div>
 </template>
@@ -67,24 +86,15 @@ onMounted(() => {
 .answer {
   display: grid;
   flex: 1;
-  grid-template: minmax(0, 1fr) clamp(190px, 31vh, 300px) / minmax(0, 1.42fr) minmax(0, 1fr);
-  grid-template-areas: 'advice map' 'systems systems';
+  grid-template: minmax(0, 1fr) / minmax(0, 1.42fr) minmax(0, 1fr);
   gap: var(--gap);
   min-width: 0;
   min-height: 0;
 }
 
-.answer > :deep(*) {
-  transition: opacity var(--calm);
-}
-
-/* Text stays readable while it is typed. */
-.answer.stale > :deep(:not(:focus-within)) {
+.stale {
   opacity: 0.55;
-}
-
-.answer :deep(.systems) {
-  grid-area: systems;
+  transition: opacity var(--calm);
 }
 
 .empty {
@@ -103,8 +113,7 @@ onMounted(() => {
   text-wrap: balance;
 }
 
-.busy,
-.problem {
+.busy {
   position: absolute;
   top: 10px;
   right: 12px;
@@ -117,8 +126,6 @@ onMounted(() => {
 }
 
 .problem {
-  top: auto;
-  bottom: 12px;
   color: var(--bad);
 }
 

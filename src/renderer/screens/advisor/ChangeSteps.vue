@@ -1,53 +1,71 @@
 <script setup lang="ts">
-import { computed } from 'vue';
-import { spuriousWhileChanging, type ChangeStep } from '../../../shared/predict/advice';
+import { Check, Copy } from '@lucide/vue';
+import { ref } from 'vue';
+import { spuriousWhileChanging, type SystemAdvice } from '../../../shared/predict/systemAdvice';
+import { useAdvisorStore } from '../../state/advisor/advisorStore';
+import { useToastStore } from '../../state/view/toastStore';
 
-/** From the present keys to the advised ones, while old and new timeouts mix. */
-const props = defineProps<{ rollout: string; steps: readonly ChangeStep[] }>();
-const worst = computed(() => spuriousWhileChanging(props.steps));
+/** The configuration to paste, step by step. */
+defineProps<{ advice: SystemAdvice }>();
+const advisor = useAdvisorStore();
+const toasts = useToastStore();
+const copied = ref<string | null>(null);
+
+async function copy(text: string): Promise<void> {
+  try {
+    await navigator.clipboard.writeText(text);
+    copied.value = text;
+  } catch {
+    toasts.problem('This window may not write to the clipboard: select the text and copy it by hand.');
+  }
+}
 </script>
 
 <template>
-  <details class="selectable">
-    <summary>
-      To change them{{
-        steps.length === 1 ? '' : `: ${steps.length} steps, each on all servers before the next`
-      }}
-    </summary>
-    <p>{{ rollout }}</p>
-    <ol v-if="steps.length > 1">
-      <li v-for="(step, i) in steps" :key="step.setting.text">
-        <template v-if="i === steps.length - 1">The keys on the left.</template>
-        <pre v-else>{{ step.setting.text }}</pre>
-      </li>
-    </ol>
-    <p>Spurious elections until all have the same: {{ worst }}. The leader’s restart takes one election.</p>
-  </details>
+  <section class="card" aria-label="Rollout">
+    <h3>
+      Rollout <span class="faint">in {{ advice.description.place }}</span>
+    </h3>
+    <div v-for="({ setting: { text } }, i) in advice.change" :key="text" class="step">
+      <span v-if="advice.change.length > 1" class="faint">Step {{ i + 1 }}, on all servers</span>
+      <pre>{{ text }}</pre>
+      <button type="button" class="button small-button" :disabled="advisor.stale" @click="copy(text)">
+        <component :is="copied === text ? Check : Copy" :size="13" aria-hidden="true" />{{
+          copied === text ? 'Copied' : 'Copy'
+        }}
+      </button>
+    </div>
+    <p>
+      {{ advice.description.rollout }} Spurious elections during the rollout:
+      {{ spuriousWhileChanging(advice.change) }}.
+    </p>
+  </section>
 </template>
 
 <style scoped>
-details {
-  margin-top: 7px;
-  color: var(--text-soft);
+h3 span {
+  font-weight: 400;
 }
 
-summary {
-  cursor: pointer;
-}
-
-p,
-ol {
-  margin-top: 4px;
-}
-
-ol {
-  padding-left: 20px;
+.step {
+  display: flex;
+  align-items: center;
+  gap: 10px;
 }
 
 pre {
+  flex: 1;
   margin: 0;
+  padding: 8px 11px;
+  border-radius: var(--radius);
+  background: var(--inset);
   font-family: var(--mono);
-  font-size: 11.5px;
+  font-size: 12px;
   white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
+
+p {
+  color: var(--text-soft);
 }
 </style>

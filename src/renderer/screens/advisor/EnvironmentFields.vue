@@ -2,6 +2,9 @@
 import { Radio } from '@lucide/vue';
 import { computed, shallowRef } from 'vue';
 import { MAX_NODES } from '../../../shared/basics/ids';
+import { medianOf, p99Of } from '../../../shared/delays/delayTail';
+import { ASSUMED_WRITES_PER_SECOND, MAX_WRITES_PER_SECOND } from '../../../shared/predict/advice';
+import type { InputName } from '../../../shared/predict/evidence';
 import { useLabStore } from '../../state/cluster/labStore';
 import NumberField from '../../widgets/ui/NumberField.vue';
 import PlacesButton from '../../widgets/ui/PlacesButton.vue';
@@ -10,12 +13,17 @@ import UiTip from '../../widgets/ui/UiTip.vue';
 import {
   ENVIRONMENTS,
   environmentOfCluster,
+  inputsOf,
   unmeasuredTails,
+  withEntered,
+  withPreset,
   type EnvironmentForm,
 } from '../../state/advisor/environment';
+import MeasurementFiles from './MeasurementFiles.vue';
 
 /** Where the timeouts are to hold: known environments, the live cluster's, or one's own. */
 const form = defineModel<EnvironmentForm>({ required: true });
+defineProps<{ hasSystem: boolean }>();
 const lab = useLabStore();
 
 function field<K extends keyof EnvironmentForm>(key: K) {
@@ -33,13 +41,35 @@ const nodes = computed({
   },
 });
 const places = field('places');
-const roundTrip = field('roundTripMs');
-const roundTripP99 = field('roundTripP99Ms');
-const persist = field('persistMs');
-const persistP99 = field('persistP99Ms');
-const loss = field('lossPercent');
-const stallsPerDay = field('stallsPerDay');
-const stall = field('stallMs');
+
+const used = computed(() => inputsOf(form.value).environment);
+const files = computed(() => form.value.files ?? {});
+
+/** Shows the value in force, which may come from a file. A change marks the input as entered. */
+function input(key: keyof EnvironmentForm, name: InputName, get: () => number) {
+  return computed({
+    get,
+    set: (value) => {
+      form.value = withEntered({ ...form.value, [key]: value }, name);
+    },
+  });
+}
+const roundTrip = input('roundTripMs', 'latency', () => 2 * medianOf(used.value.latency));
+const roundTripP99 = input('roundTripP99Ms', 'latency', () =>
+  files.value.latency ? 2 * p99Of(used.value.latency) : form.value.roundTripP99Ms,
+);
+const persist = input('persistMs', 'persist', () => medianOf(used.value.persist));
+const persistP99 = input('persistP99Ms', 'persist', () =>
+  files.value.write ? p99Of(used.value.persist) : form.value.persistP99Ms,
+);
+const writeRate = input(
+  'writesPerSecond',
+  'writeRate',
+  () => used.value.writesPerSecond ?? ASSUMED_WRITES_PER_SECOND,
+);
+const loss = input('lossPercent', 'loss', () => 100 * used.value.loss);
+const stallsPerDay = input('stallsPerDay', 'stallRate', () => used.value.stalls.perDay);
+const stall = input('stallMs', 'stalls', () => form.value.stallMs);
 const preVote = field('preVote');
 const checkQuorum = field('checkQuorum');
 
@@ -81,17 +111,19 @@ function takeCluster(): void {
   <p v-for="remark in remarks" :key="remark" class="remark" role="status">{{ remark }}</p>
   <div class="presets" role="group" aria-label="Known environments">
     <UiTip v-for="preset in ENVIRONMENTS" :key="preset.id" :text="preset.about">
-      <button type="button" class="button small-button" @click="form = { ...form, ...preset.form }">
+      <button type="button" class="button small-button" @click="form = withPreset(form, preset)">
         {{ preset.name }}
       </button>
     </UiTip>
     <PlacesButton v-model="places" :nodes="form.nodes" />
   </div>
+  <MeasurementFiles v-model="form" />
   <div class="pairs">
     <span></span><span class="head">median</span><span class="head">p99</span>
     <span class="label">{{ form.places === null ? 'Round trip' : 'Within a site' }}</span>
     <NumberField
       v-model="roundTrip"
+      :disabled="Boolean(files.latency)"
       hide-label
       label="Round trip, median"
       unit="ms"
@@ -102,6 +134,7 @@ function takeCluster(): void {
     />
     <NumberField
       v-model="roundTripP99"
+      :disabled="Boolean(files.latency)"
       hide-label
       label="Round trip, p99"
       unit="ms"
@@ -113,6 +146,7 @@ function takeCluster(): void {
     <span class="label">Durable write</span>
     <NumberField
       v-model="persist"
+      :disabled="Boolean(files.write)"
       hide-label
       label="Durable write, median"
       unit="ms"
@@ -123,6 +157,7 @@ function takeCluster(): void {
     />
     <NumberField
       v-model="persistP99"
+      :disabled="Boolean(files.write)"
       hide-label
       label="Durable write, p99"
       unit="ms"
@@ -134,13 +169,23 @@ function takeCluster(): void {
   </div>
   <div class="field-grid">
     <NumberField
+      v-if="hasSystem"
+      v-model="writeRate"
+      label="Write rate"
+      unit="/s"
+      :min="0"
+      :max="MAX_WRITES_PER_SECOND"
+      :step="10"
+      tip="Log syncs per second on each server. The more there are, the more often a slow one stalls the leader."
+    />
+    <NumberField
       v-model="loss"
       label="Lost messages"
       unit="%"
       :min="0"
       :max="50"
       :step="0.01"
-      tip="Each message is lost independently. Over TCP, count messages that a retransmission delays."
+      tip="Each message is lost independently. Systems that use TCP retransmit it."
     />
     <NumberField
       v-model="stallsPerDay"
@@ -152,6 +197,7 @@ function takeCluster(): void {
       tip="How often a node stalls: garbage collection, a full disk queue, a busy processor. Stalls depose most leaders."
     />
     <NumberField
+      v-if="!files.stall"
       v-model="stall"
       label="Length of a stall, mean"
       unit="ms"
@@ -171,7 +217,7 @@ function takeCluster(): void {
       tip="Servers that vote."
     />
   </div>
-  <div class="switches">
+  <div v-if="!hasSystem" class="switches">
     <SwitchRow
       v-model="preVote"
       label="PreVote"

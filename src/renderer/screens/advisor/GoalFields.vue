@@ -1,10 +1,23 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { AdviceGoal } from '../../../shared/predict/advice';
+import type { AdviceGoal, FailoverGoal } from '../../../shared/predict/advice';
 import NumberField from '../../widgets/ui/NumberField.vue';
 
 /** What the timeouts are for. */
 const goal = defineModel<AdviceGoal>({ required: true });
+const stated = defineModel<FailoverGoal[]>('stated', { required: true });
+const props = defineProps<{ hasSystem: boolean }>();
+
+/** For a system, a failover goal applies only once the user has entered it. */
+function optional(name: FailoverGoal) {
+  return {
+    optional: props.hasSystem ? 'no limit' : undefined,
+    empty: props.hasSystem && !stated.value.includes(name),
+    onEnter: (value: number | null) => {
+      stated.value = [...stated.value.filter((other) => other !== name), ...(value === null ? [] : [name])];
+    },
+  };
+}
 
 const p99 = computed({
   get: () => goal.value.p99DowntimeMs,
@@ -38,6 +51,7 @@ const heartbeats = computed({
   <div class="field-grid">
     <NumberField
       v-model="p99"
+      v-bind="optional('p99DowntimeMs')"
       label="Downtime, p99"
       unit="ms"
       :min="5"
@@ -56,6 +70,7 @@ const heartbeats = computed({
     />
     <NumberField
       v-model="splitPercent"
+      v-bind="optional('splitVotes')"
       label="Split votes"
       unit="%"
       :min="0.0001"

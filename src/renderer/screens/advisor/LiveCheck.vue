@@ -32,7 +32,7 @@ const goals = computed(() => (run.value === null ? [] : checkedGoals(props, run.
     </UiTip>
     <p v-for="goal in goals" :key="goal.name" :class="goal.verdict">
       {{ goal.label }} <strong>{{ goal.measured }}</strong>
-      <component :is="ICONS[goal.verdict]" :size="13" aria-hidden="true" />
+      <component :is="ICONS[goal.verdict]" v-if="goal.verdict" :size="13" aria-hidden="true" />
       <span class="word">{{ goal.verdict }}</span>
     </p>
   </div>

@@ -18,7 +18,7 @@ const { name } = SYSTEMS[props.system];
     v-if="members !== null"
     :text="
       advisor.blocked ??
-      `Starts ${name} itself on this machine with these keys and the environment’s link delay and loss, in place of the live cluster, and crashes its leader ${CHECK_TRIALS} times.`
+      `Starts ${name} itself on this machine with these settings and the environment’s link delay and loss, in place of the live cluster, and crashes its leader ${CHECK_TRIALS} times.`
     "
   >
     <button
@@ -27,7 +27,7 @@ const { name } = SYSTEMS[props.system];
       :aria-disabled="advisor.blocked !== null"
       @click="advisor.measureMembers(members)"
     >
-      <Server :size="13" aria-hidden="true" />Measure these keys on {{ name }}
+      <Server :size="13" aria-hidden="true" />Measure on {{ name }}
     </button>
   </UiTip>
 </template>

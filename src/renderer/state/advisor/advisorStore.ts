@@ -1,10 +1,19 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import type { Advice, AdviceGoal, AdviceRequest } from '../../../shared/predict/advice';
+import {
+  DEFAULT_GOAL,
+  FAILOVER_GOALS,
+  type Advice,
+  type AdviceGoal,
+  type AdviceRequest,
+  type FailoverGoal,
+} from '../../../shared/predict/advice';
+import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
+import type { WindowPreferences } from '../../../shared/contract/preferences';
 import { messageOf } from '../../../shared/basics/errors';
 import type { Retune, Timing } from '../../../shared/cluster/settings';
 import { isMeasured, type WantedCluster } from '../../../shared/cluster/wantedCluster';
-import type { SystemId } from '../../../shared/systems';
+import { systemIdSchema, SYSTEMS, type SystemId } from '../../../shared/systems';
 import { settingsWith } from '../../../shared/systems/measured';
 import type { SystemSetting } from '../../../shared/systems/system';
 import { nonDefaultConditions } from '../../../shared/settings/describe';
@@ -16,11 +25,10 @@ import { useTuningStore } from '../tuning/tuningStore';
 import { useApplying } from '../tuning/useApplying';
 import { NO_FAULTS } from '../cluster/setup';
 import { usePreferencesStore } from '../preferences/preferencesStore';
-import { environmentOf, FIRST_ENVIRONMENT, type EnvironmentForm } from './environment';
+import { FIRST_ENVIRONMENT, inputsOf, type EnvironmentForm } from './environment';
 import { checkedBy, checkedOn } from './liveCheck';
 import type { Measurement } from '../measurement/measurement';
 import { DEFAULT_OPTIONS } from '../measurement/options';
-import { loadReader, readableKeys, type TextBySystem } from './presentKeys';
 import { NO_LOAD } from '../../../shared/cluster/load';
 
 /** Advice is requested this long after the last change of the form, ms. */
@@ -29,12 +37,12 @@ const SEED = 1;
 /** Real crashes that check a recommendation. A second check has more: a hundred seldom settle a p99. */
 export const CHECK_TRIALS = 100;
 const THOROUGH_TRIALS = 1000;
-const FIRST_GOAL: AdviceGoal = {
-  p99DowntimeMs: 500,
-  spuriousPerDay: 1,
-  splitVotes: 0.01,
-  heartbeatsPerSecond: null,
-};
+
+type SystemChoice = SystemId | 'own';
+export const SYSTEM_CHOICES: readonly { readonly value: SystemChoice; readonly name: string }[] = [
+  ...systemIdSchema.options.map((value) => ({ value, name: SYSTEMS[value].name })),
+  { value: 'own', name: 'My own implementation' },
+];
 
 /** The advisor's form, its newest answer, and what can be done with it. */
 export const useAdvisorStore = defineStore('advisor', () => {
@@ -43,41 +51,63 @@ export const useAdvisorStore = defineStore('advisor', () => {
   const measure = useMeasurementStore();
   const applying = useApplying();
   const view = useViewStore();
-  const goal = shallowRef<AdviceGoal>(FIRST_GOAL);
+  const goal = shallowRef<AdviceGoal>(DEFAULT_GOAL);
+  const statedGoals = shallowRef<FailoverGoal[]>([]);
+  /** Null until the user has chosen. */
+  const system = ref<SystemChoice | null>(null);
   const form = shallowRef<EnvironmentForm>(FIRST_ENVIRONMENT);
   /** The present keys of systems, as pasted. */
-  const presentKeys = shallowRef<TextBySystem>({});
-  const inputs = computed({
-    get: () => ({ goal: goal.value, form: form.value, presentKeys: presentKeys.value }),
+  const presentKeys = shallowRef<Partial<Record<SystemId, string>>>({});
+  /** Elections per day with these keys. */
+  const observed = shallowRef<Partial<Record<SystemId, number | null>>>({});
+  const inputs = computed<NonNullable<WindowPreferences['advisor']>>({
+    get: () => ({
+      system: system.value,
+      goal: goal.value,
+      statedGoals: statedGoals.value,
+      form: form.value,
+      presentKeys: presentKeys.value,
+      observed: observed.value,
+    }),
     set: (given) => {
+      system.value = given.system ?? null;
       goal.value = given.goal;
+      statedGoals.value =
+        given.statedGoals ?? FAILOVER_GOALS.filter((name) => given.goal[name] !== DEFAULT_GOAL[name]);
       form.value = given.form;
       presentKeys.value = given.presentKeys;
-      if (Object.keys(given.presentKeys).length > 0) void loadReader();
+      observed.value = given.observed ?? {};
     },
   });
   const defaults = inputs.value;
   usePreferencesStore().bind('advisor', inputs);
-  const advice = shallowRef<Advice | null>(null);
+  const advice = shallowRef<Advice | SystemAdvice | null>(null);
   const problem = ref<string | null>(null);
   const stopped = ref(false);
   /** The question that waits for its answer; answers to older ones are dropped. */
   const pending = shallowRef<AdviceRequest | null>(null);
   let timer: ReturnType<typeof setTimeout> | null = null;
 
-  const request = computed<AdviceRequest>(() => ({
-    goal: goal.value,
-    environment: environmentOf(form.value),
-    present: readableKeys(presentKeys.value),
-    seed: SEED,
-  }));
+  const request = computed<AdviceRequest>(() => {
+    const common = { goal: goal.value, statedGoals: statedGoals.value, seed: SEED };
+    const id = system.value;
+    if (id === null || id === 'own') return { ...common, ...inputsOf(form.value) };
+    const present = presentKeys.value[id] ?? '';
+    const perDay = observed.value[id] ?? null;
+    return {
+      ...common,
+      ...inputsOf(form.value, perDay === null ? undefined : { perDay }),
+      system: id,
+      ...(present.trim() !== '' && { present }),
+    };
+  });
   const busy = computed(() => pending.value !== null);
   /** The answer shown is to another question than the form now asks. */
   const stale = computed(() => advice.value !== null && !same(advice.value.request, request.value));
 
   async function ask(): Promise<void> {
     cancelTimer();
-    if (lab.connection.kind !== 'connected') return;
+    if (lab.connection.kind !== 'connected' || system.value === null) return;
     const question = request.value;
     pending.value = question;
     problem.value = null;
@@ -86,7 +116,10 @@ export const useAdvisorStore = defineStore('advisor', () => {
       const answer = await lab.lab().advise(question);
       if (pending.value === question) advice.value = answer;
     } catch (error) {
-      if (pending.value === question) problem.value = messageOf(error);
+      if (pending.value !== question) return;
+      // An earlier answer beside the error would pass for the answer to this input.
+      advice.value = null;
+      problem.value = messageOf(error);
     } finally {
       if (pending.value === question) pending.value = null;
     }
@@ -113,9 +146,15 @@ export const useAdvisorStore = defineStore('advisor', () => {
       void ask();
   }
 
-  watch(request, () => {
+  watch([system, request], ([chosen], [before]) => {
     cancelTimer();
-    if (view.screen === 'advisor') timer = setTimeout(() => void ask(), ASK_AFTER_MS);
+    if (chosen === before) {
+      if (view.screen === 'advisor') timer = setTimeout(() => void ask(), ASK_AFTER_MS);
+      return;
+    }
+    advice.value = pending.value = problem.value = null;
+    stopped.value = false;
+    if (view.screen === 'advisor') open();
   });
   watch(
     () => lab.connection.kind === 'connected' && !measure.running && view.screen === 'advisor',
@@ -196,7 +235,11 @@ export const useAdvisorStore = defineStore('advisor', () => {
   return {
     inputs,
     defaults,
+    system,
     goal,
+    statedGoals,
+    observed,
+    request,
     form,
     presentKeys,
     advice,

@@ -1,4 +1,7 @@
 import { ASSUMED_STALLS, type AdviceEnvironment } from '../../../shared/predict/advice';
+import { resolveInputs } from '../../../shared/predict/adviceInputs';
+import type { Evidence, InputName, Observation } from '../../../shared/predict/evidence';
+import type { DelayFile, DelayRole } from '../../../shared/delays/delayFile';
 import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import { placesFor, type Places } from '../../../shared/delays/places';
 import { delayWithTail, medianOf, p99Of } from '../../../shared/delays/delayTail';
@@ -19,6 +22,11 @@ export interface EnvironmentForm {
   readonly stallMs: number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
+  readonly writesPerSecond?: number | undefined;
+  /** The inputs that the user set. The other fields hold assumptions. */
+  readonly entered?: InputName[] | undefined;
+  /** A file takes the place of the fields for its delay. */
+  readonly files?: Partial<Record<DelayRole, DelayFile | null>> | undefined;
 }
 
 export interface EnvironmentPreset {
@@ -67,17 +75,63 @@ export const FIRST_ENVIRONMENT: EnvironmentForm = {
 const ASSUMED_TAIL = { roundTrip: 2, persist: 5 };
 
 /** One-way delays are half the round trip's. */
-export function environmentOf(form: EnvironmentForm): AdviceEnvironment {
-  return {
-    nodes: form.nodes,
-    ...(form.places && { places: placesFor(form.places, form.nodes) }),
+export function inputsOf(
+  form: EnvironmentForm,
+  observed?: Observation,
+): { readonly environment: AdviceEnvironment; readonly evidence: Evidence } {
+  const { nodes, places, preVote, checkQuorum, files = {}, entered = [] } = form;
+  const typed = {
     latency: delayWithTail(form.roundTripMs / 2, form.roundTripP99Ms / 2),
     persist: delayWithTail(form.persistMs, form.persistP99Ms),
     loss: form.lossPercent / 100,
     stalls: { perDay: form.stallsPerDay, duration: { kind: 'exponential', meanMs: form.stallMs } },
-    preVote: form.preVote,
-    checkQuorum: form.checkQuorum,
+  } as const;
+  const ifEntered = <T>(input: InputName, value: T): T | undefined =>
+    entered.includes(input) ? value : undefined;
+  const { conditions, evidence } = resolveInputs(
+    {
+      latency: files.latency ?? ifEntered('latency', { delay: typed.latency }),
+      persist: files.write ?? ifEntered('persist', { delay: typed.persist }),
+      stall: files.stall ?? ifEntered('stalls', { delay: typed.stalls.duration }),
+      loss: ifEntered('loss', typed.loss),
+      writesPerSecond: ifEntered('writeRate', form.writesPerSecond),
+      stallsPerDay: ifEntered('stallRate', form.stallsPerDay),
+      observed,
+    },
+    typed,
+  );
+  return {
+    environment: {
+      nodes,
+      ...(places && { places: placesFor(places, nodes) }),
+      ...conditions,
+      preVote,
+      checkQuorum,
+    },
+    evidence,
   };
+}
+
+export function withEntered(form: EnvironmentForm, ...inputs: InputName[]): EnvironmentForm {
+  return { ...form, entered: [...new Set([...(form.entered ?? []), ...inputs])] };
+}
+
+function withoutEntered(form: EnvironmentForm, ...inputs: InputName[]): EnvironmentForm {
+  return { ...form, entered: (form.entered ?? []).filter((input) => !inputs.includes(input)) };
+}
+
+/** A preset is an assumption. Files stay in force. */
+export function withPreset(form: EnvironmentForm, preset: EnvironmentPreset): EnvironmentForm {
+  return withoutEntered({ ...form, ...preset.form }, 'latency', 'persist', 'loss');
+}
+
+const RATE_IN_FILE = { latency: 'loss', write: 'writeRate', stall: 'stallRate' } as const;
+
+/** A rate that the file measured replaces one entered earlier. */
+export function withFile(form: EnvironmentForm, role: DelayRole, file: DelayFile | null): EnvironmentForm {
+  const loaded = { ...form, files: { ...form.files, [role]: file } };
+  const measured = withoutEntered(loaded, RATE_IN_FILE[role]);
+  return inputsOf(measured).evidence.sources[RATE_IN_FILE[role]] === 'measured' ? measured : loaded;
 }
 
 type Cluster = Pick<ClusterSnapshot, 'settings' | 'measured'>;
@@ -86,7 +140,12 @@ type Cluster = Pick<ClusterSnapshot, 'settings' | 'measured'>;
 export function environmentOfCluster(cluster: Cluster, form: EnvironmentForm): EnvironmentForm {
   const { nodes, places = null, loss, preVote, checkQuorum } = cluster.settings;
   return {
-    ...form,
+    ...withEntered(
+      form,
+      'latency',
+      'loss',
+      ...(cluster.measured.persistP99Ms === null ? [] : ['persist' as const]),
+    ),
     ...roundTripsOf(cluster),
     ...writesOf(cluster, form),
     nodes: Math.max(3, nodes),

@@ -1,4 +1,5 @@
 import { goalVerdict, type Advice, type GoalVerdict } from '../../../shared/predict/advice';
+import { goalsInForce } from '../../../shared/predict/systemAdvice';
 import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { nonDefaultConditions } from '../../../shared/settings/describe';
 import { count, duration, interval, percent, UNKNOWN } from '../../basics/format';
@@ -14,7 +15,8 @@ export interface CheckedGoal {
   readonly label: string;
   /** With its interval. */
   readonly measured: string;
-  readonly verdict: GoalVerdict;
+  /** Null where no goal was stated. */
+  readonly verdict: GoalVerdict | null;
 }
 
 /**
@@ -57,12 +59,13 @@ export function checkedOn<T extends Measurement>(
 
 /** Results for the goals that crashes can decide; spurious elections are too rare to count. */
 export function checkedGoals(
-  { request: { goal } }: Pick<Advice, 'request'>,
+  { request }: Pick<Advice, 'request'>,
   { summary }: Pick<Measurement, 'summary'>,
 ): readonly CheckedGoal[] {
   const { splitVoteRate, downtimeMs, downtimeIntervals } = summary;
   const p99 = downtimeIntervals?.p99 ?? { low: null, high: null };
-  return [
+  const goal = goalsInForce(request);
+  const goals: CheckedGoal[] = [
     {
       name: 'p99DowntimeMs',
       label: LABELS.p99DowntimeMs,
@@ -80,6 +83,7 @@ export function checkedGoals(
       verdict: goalVerdict(splitVoteRate, goal.splitVotes),
     },
   ];
+  return goals.map((each) => (goal[each.name] === Infinity ? { ...each, verdict: null } : each));
 }
 
 function bound(ms: number | null): string {

@@ -1,16 +1,17 @@
 import {
   GOAL_NAMES,
-  meets,
   valueOf,
   type AdviceGoal,
   type AdvicePoint,
+  type AdviceRequest,
   type GoalName,
   type GoalVerdict,
   type Outlook,
   type Verification,
 } from '../../../shared/predict/advice';
+import { adviceFigures } from '../../../shared/predict/adviceFigures';
 import type { Miss } from '../../../shared/figures/adviceFigure';
-import { duration, interval, perDay, percent, threeDigits, UNKNOWN } from '../../basics/format';
+import { duration, interval, percent, threeDigits, UNKNOWN } from '../../basics/format';
 
 /** One goal beside what is predicted for it, and what the check found. */
 export interface GoalRow {
@@ -20,6 +21,7 @@ export interface GoalRow {
   readonly predicted: string;
   readonly limit: string;
   readonly met: boolean;
+  readonly basis: string;
   /** Empty where nothing was checked. */
   readonly checked: string;
   readonly verdict: GoalVerdict | null;
@@ -41,34 +43,27 @@ const ABOUT: Readonly<Record<GoalName, string>> = {
     'Heartbeats that the leader sends to all followers together; as many answers come back.',
 };
 
-export function inUnit(name: GoalName, value: number | null): string {
-  if (value === null) return UNKNOWN;
-  switch (name) {
-    case 'p99DowntimeMs':
-      return duration(value);
-    case 'spuriousPerDay':
-      return perDay(value);
-    case 'splitVotes':
-      return percent(value);
-    case 'heartbeatsPerSecond':
-      return `${threeDigits(value)} /s`;
-  }
-}
-
 export function goalRows(
-  goal: AdviceGoal,
+  request: AdviceRequest,
   { outlook }: AdvicePoint,
   verified: Verification,
 ): readonly GoalRow[] {
-  return GOAL_NAMES.filter((name) => goal[name] !== null).map((name) => ({
-    name,
-    label: LABELS[name],
-    about: ABOUT[name],
-    predicted: inUnit(name, valueOf(outlook, name)),
-    limit: `≤ ${name === 'spuriousPerDay' ? `${threeDigits(goal.spuriousPerDay)} a day` : inUnit(name, goal[name])}`,
-    met: meets(goal, name, outlook),
-    ...checkOf(name, verified),
-  }));
+  return adviceFigures(request, outlook).flatMap(({ name, value, goal, basis }) =>
+    name === 'pause' || goal === null
+      ? []
+      : [
+          {
+            name,
+            label: LABELS[name],
+            about: ABOUT[name],
+            predicted: value,
+            limit: `≤ ${goal.limit}`,
+            met: goal.met,
+            basis,
+            ...checkOf(name, verified),
+          },
+        ],
+  );
 }
 
 function checkOf(
@@ -111,13 +106,6 @@ export function worstMiss(goal: AdviceGoal, outlook: Outlook): GoalName | null {
     }
   }
   return worst;
-}
-
-/** "p99 downtime, split votes": the goals that a setting misses. */
-export function missesInWords(goal: AdviceGoal, { outlook }: AdvicePoint): string {
-  return GOAL_NAMES.filter((name) => !meets(goal, name, outlook))
-    .map((name) => LABELS[name])
-    .join(', ');
 }
 
 /** "250–450 ms". */

@@ -13,23 +13,26 @@ const props = defineProps<{
   tip: string;
   /** Fractions are refused. */
   whole?: boolean;
+  /** Lets the field be cleared, and names what that means: "no limit". */
+  optional?: string | undefined;
+  /** An optional field has no value; the arrow keys start from the model. */
+  empty?: boolean;
   disabled?: boolean;
   hideLabel?: boolean;
 }>();
 const model = defineModel<number>({ required: true });
+/** Also fires when an optional field is cleared, or filled with the model's value. */
+const emit = defineEmits<{ enter: [value: number | null] }>();
 
 const text = ref('');
 const shown = (value: number): string => String(Number(value.toFixed(3)));
-watch(
-  model,
-  (value) => {
-    text.value = shown(value);
-  },
-  { immediate: true },
-);
+const resting = computed(() => (props.empty ? '' : shown(model.value)));
+watch([model, resting], giveUp, { immediate: true });
 
+const isCleared = computed(() => props.optional !== undefined && text.value.trim() === '');
 const typed = computed(() => numberInField(text.value, props.unit) ?? Number.NaN);
 const problem = computed(() => {
+  if (isCleared.value) return '';
   const isNumber = !props.whole || Number.isInteger(typed.value);
   if (isNumber && typed.value >= props.min && typed.value <= props.max) return '';
   const unit = props.unit === '' ? '' : ` ${props.unit}`;
@@ -38,14 +41,19 @@ const problem = computed(() => {
 
 function take(): void {
   // The text is rounded: leaving a field unedited must change nothing.
-  if (problem.value !== '' || text.value === shown(model.value)) return;
+  if (problem.value !== '' || text.value === resting.value) return;
+  if (isCleared.value) {
+    emit('enter', null);
+    return;
+  }
   const value = typed.value;
   if (value !== model.value) model.value = value;
+  emit('enter', value);
   text.value = shown(value);
 }
 
 function giveUp(): void {
-  text.value = shown(model.value);
+  text.value = resting.value;
 }
 
 function nudge(event: KeyboardEvent, direction: 1 | -1): void {
@@ -63,6 +71,7 @@ function nudge(event: KeyboardEvent, direction: 1 | -1): void {
     :unit="unit"
     :tip="tip"
     :problem="problem"
+    :placeholder="optional"
     inputmode="decimal"
     :disabled="disabled"
     :hide-label="hideLabel"

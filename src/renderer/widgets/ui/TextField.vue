@@ -14,6 +14,7 @@ const props = defineProps<{
   /** What is wrong with the text, and what is allowed; empty when nothing is. */
   problem: string;
   inputmode?: 'decimal' | 'text';
+  placeholder?: string | undefined;
   disabled?: boolean;
   hideLabel?: boolean;
 }>();
@@ -70,6 +71,7 @@ function leave(): void {
           v-model="text"
           type="text"
           :inputmode="inputmode"
+          :placeholder="placeholder"
           autocomplete="off"
           spellcheck="false"
           :disabled="disabled"

@@ -1,0 +1,97 @@
+<script setup lang="ts">
+import { FileUp, X } from '@lucide/vue';
+import { ref } from 'vue';
+import { textOfFile } from '../../../shared/basics/decodeText';
+import { messageOf } from '../../../shared/basics/errors';
+import { readDelayFile, type DelayRole } from '../../../shared/delays/delayFile';
+import { withFile, type EnvironmentForm } from '../../state/advisor/environment';
+
+/** Files with measurements. Each replaces the fields of its role, and keeps the whole tail. */
+const form = defineModel<EnvironmentForm>({ required: true });
+const problem = ref('');
+
+const ROLES = [
+  { role: 'write', name: 'Disk', about: 'A metrics page, fio output or a CSV file' },
+  { role: 'latency', name: 'Network', about: 'The output of ping or a CSV file' },
+  { role: 'stall', name: 'Stalls', about: 'An etcd or OVSDB log, a histogram or a CSV file' },
+] as const;
+
+async function load(role: DelayRole, { target }: Event): Promise<void> {
+  if (!(target instanceof HTMLInputElement)) return;
+  const file = target.files?.[0];
+  if (file === undefined) return;
+  try {
+    const { delay, facts, readAs } = readDelayFile(await textOfFile(file), role);
+    form.value = withFile(form.value, role, { delay, facts, readAs: `${file.name}: ${readAs}.` });
+    problem.value = '';
+  } catch (error) {
+    problem.value = `${file.name}: ${messageOf(error)}`;
+  }
+  // The same file can be chosen again once it is corrected.
+  target.value = '';
+}
+</script>
+
+<template>
+  <div class="files" role="group" aria-label="Load measurements">
+    <label v-for="{ role, name, about } in ROLES" :key="role" class="button small-button" :title="about">
+      <FileUp :size="13" aria-hidden="true" />{{ name }}
+      <input
+        class="unseen"
+        type="file"
+        :aria-label="`${name} measurements`"
+        :aria-description="about"
+        @change="load(role, $event)"
+      />
+    </label>
+  </div>
+  <p v-if="problem" class="problem" role="alert">{{ problem }}</p>
+  <template v-for="{ role, name } in ROLES" :key="role">
+    <p v-if="form.files?.[role]" class="loaded">
+      <span
+        ><strong>{{ name }}</strong> {{ form.files[role].readAs }}</span
+      >
+      <button
+        type="button"
+        class="button quiet small-button"
+        :aria-label="`Remove the ${name.toLowerCase()} file`"
+        @click="form = withFile(form, role, null)"
+      >
+        <X :size="13" aria-hidden="true" />
+      </button>
+    </p>
+  </template>
+</template>
+
+<style scoped>
+.files {
+  display: flex;
+  gap: 5px;
+}
+
+label {
+  position: relative;
+  flex: 1;
+  padding: 0 4px;
+}
+
+label:focus-within {
+  outline: 2px solid var(--accent);
+}
+
+p {
+  font-size: var(--size-small);
+  line-height: 1.4;
+  overflow-wrap: anywhere;
+}
+
+.loaded {
+  display: flex;
+  justify-content: space-between;
+  color: var(--text-soft);
+}
+
+.problem {
+  color: var(--bad);
+}
+</style>

@@ -1,0 +1,60 @@
+<script setup lang="ts">
+import { SYSTEM_CHOICES, useAdvisorStore } from '../../state/advisor/advisorStore';
+
+const advisor = useAdvisorStore();
+</script>
+
+<template>
+  <section class="card chooser" aria-label="Choose a system">
+    <h2>Which system do you run?</h2>
+    <p>
+      Each has its own settings, defaults and election rules. The advisor tells you whether to change yours.
+    </p>
+    <div class="choices">
+      <button
+        v-for="{ value, name } in SYSTEM_CHOICES"
+        :key="value"
+        type="button"
+        class="button"
+        :class="{ wide: value === 'own' }"
+        @click="advisor.system = value"
+      >
+        {{ name }}
+      </button>
+    </div>
+  </section>
+</template>
+
+<style scoped>
+.chooser {
+  display: grid;
+  grid-column: 1 / -1;
+  place-content: center;
+  gap: 12px;
+  padding: 20px;
+  text-align: center;
+}
+
+h2 {
+  font-size: 22px;
+}
+
+p {
+  color: var(--text-soft);
+}
+
+.choices {
+  display: grid;
+  grid-template-columns: repeat(5, 1fr);
+  gap: 8px;
+  margin-top: 10px;
+}
+
+.button {
+  height: 46px;
+}
+
+.wide {
+  grid-column: span 2;
+}
+</style>
