@@ -1,5 +1,6 @@
 import { exactly } from './elections';
-import { defineSystem } from './system';
+import { defineSystem, notValidated } from './system';
+import { modelledSince, versionIn } from './version';
 
 /** COCKROACH_STORE_LIVENESS_SUPPORT_EXPIRY_INTERVAL, as installed: support that has ended is noticed within this. */
 const EXPIRY_INTERVAL_MS = 100;
@@ -31,7 +32,11 @@ export const cockroachdb = defineSystem<CockroachKeys>({
     'cockroachdb/cockroach pkg/base/config.go (defaultStoreLiveness…, defaultRaftTickInterval, …ElectionTimeoutJitterTicks)',
     'cockroachdb/cockroach guide “Leader Lease Interval & Failover” (deFortify skips the election timeout; votes are refused while the leader is supported)',
     'cockroachdb/cockroach pull requests 91947 (2 s) and 142361 (the range’s width as a key)',
+    'cockroachdb/cockroach pkg/kv/kvserver/storeliveness/support_manager.go (startLoop, handleMessages)',
   ],
+  validation: notValidated('CockroachDB'),
+  slowDisk:
+    'The loop that sends store liveness heartbeats also syncs to disk, so a slow sync acts as a pause.',
   needs:
     'a support duration above the store liveness heartbeat, a tick interval, and at least one jitter tick',
   place: 'the environment of every node’s process',
@@ -46,11 +51,13 @@ export const cockroachdb = defineSystem<CockroachKeys>({
       candidate: { kind: 'timer', minMs: jitterMs, maxMs: 2 * jitterMs },
       refuses: exactly(supportedMs),
       preVote: true,
+      diskStallsLeader: true,
+      retransmits: true,
       stepsDown: exactly(supportMs),
     };
   },
   nearest({ timeoutMs, widthMs, heartbeatMs }) {
-    const supportMs = Math.max(FEWEST_HEARTBEATS, Math.ceil(timeoutMs - EXPIRY_INTERVAL_MS / 2));
+    const supportMs = Math.max(FEWEST_HEARTBEATS, roundedUp(timeoutMs - EXPIRY_INTERVAL_MS / 2));
     return {
       supportMs,
       heartbeatMs: Math.max(1, Math.floor(Math.min(heartbeatMs, supportMs / FEWEST_HEARTBEATS))),
@@ -76,10 +83,23 @@ export const cockroachdb = defineSystem<CockroachKeys>({
       keys.heartbeatMs > 0 && keys.supportMs > keys.heartbeatMs && keys.tickMs > 0 && keys.jitterTicks > 0;
     return taken ? keys : null;
   },
-  inShort: ({ supportMs, heartbeatMs, tickMs, jitterTicks }) =>
-    `store support ${supportMs} ms, heartbeat ${heartbeatMs} ms, ${jitterTicks} jitter ticks of ${tickMs} ms`,
+  variant: (given) => ({
+    origin: [modelledSince('CockroachDB', [25, 2], versionIn(given, 'cockroach(?:db)?'))],
+  }),
+  inShort: ({ supportMs, heartbeatMs, tickMs, jitterTicks }, mark) =>
+    [
+      `store support ${supportMs} ms${mark('COCKROACH_STORE_LIVENESS_SUPPORT_DURATION')}`,
+      `heartbeat ${heartbeatMs} ms${mark('COCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL')}`,
+      `${jitterTicks} jitter ticks${mark('COCKROACH_RAFT_ELECTION_TIMEOUT_JITTER_TICKS')} of ${tickMs} ms${mark('COCKROACH_RAFT_TICK_INTERVAL')}`,
+    ].join(', '),
   notes: [
     'This is for versions from 25.2 on, which have leader leases. Before, Raft’s own election timeout decided, and clients waited for a lease of 6 s besides.',
     'These variables are for the database’s own developers: test before you rely on them, and give every node the same. Support must outlast --max-offset (500 ms as installed) by several heartbeats, or leases lapse while all is well.',
   ],
 });
+
+/** To two significant digits, in whole milliseconds. */
+function roundedUp(ms: number): number {
+  const step = 10 ** Math.floor(Math.log10(Math.max(10, ms)) - 1);
+  return Math.ceil(ms / step) * step;
+}

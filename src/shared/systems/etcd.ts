@@ -1,79 +1,207 @@
-import { defineSystem } from './system';
+import {
+  deploymentIn,
+  ETCD_DEFAULTS,
+  FLAGS,
+  type Deployment,
+  type EtcdTiming,
+  type Options,
+} from './etcdDeployments';
+import type { ElectionRules } from './elections';
+import type { KeysInText } from './keysInText';
+import { defineSystem, type SystemDefinition, type Variant, type WantedTiming } from './system';
+import {
+  formatVersion,
+  isBefore,
+  preVoteOf,
+  versionIn,
+  withoutPreVote,
+  type PreVote,
+  type Version,
+} from './version';
 
 /** server/embed/config.go: an election timeout is at least so many heartbeat intervals. */
 const LEAST_TICKS = 5;
 /** server/embed/config.go, maxElectionMs. */
 const LONGEST_ELECTION_TIMEOUT_MS = 50_000;
+/** CHANGELOG-3.4.md and CHANGELOG-3.5.md. */
+const PRE_VOTE_FLAG_SINCE: Version = [3, 4];
+const PRE_VOTE_DEFAULT_SINCE: Version = [3, 5];
 
-interface EtcdKeys {
-  readonly heartbeatIntervalMs: number;
-  readonly electionTimeoutMs: number;
+const VALIDATION =
+  'The failover model was compared with 9000 leader kills of etcd 3.4.23 at seven settings. The stability model was not compared with real etcd.';
+
+interface EtcdKeys extends EtcdTiming {
   readonly preVote: boolean;
 }
 
+const etcdPreVote = (version: Version | null, set?: boolean): PreVote =>
+  preVoteOf('etcd', PRE_VOTE_DEFAULT_SINCE, version, set);
+
+/** As in flags and files, Ansible, Helm, kOps, embed.Config and text logs; then in the environment; then in PD. */
+const NAMES = {
+  'heartbeat-interval': [
+    'heartbeat-interval|etcd_heartbeat_interval|heartbeatInterval|TickMs|heartbeat(?= = \\d+ms)',
+    'ETCD_HEARTBEAT_INTERVAL',
+  ],
+  'election-timeout': [
+    'election-timeout|etcd_election_timeout|(?:leaderE|e)lectionTimeout|ElectionMs|election(?= = \\d+ms)',
+    'ETCD_ELECTION_TIMEOUT',
+  ],
+  'pre-vote': ['pre-vote|PreVote', 'ETCD_PRE_VOTE'],
+  'tick-interval': ['tick-interval', 'heartbeat-interval'],
+  'election-interval': ['election-interval', 'election-timeout'],
+  'enable-prevote': ['enable-prevote', 'pre-vote'],
+};
+
 /**
- * etcd: whole milliseconds. The heartbeat interval is the tick, and election-timeout ÷ heartbeat-interval, rounded down,
- * the number E of ticks. A server stands after E to 2E − 1 of its own ticks, and ignores requests for votes for E.
+ * The heartbeat interval is the tick, and election-timeout ÷ heartbeat-interval, rounded down, the number E of ticks. A
+ * server stands after E to 2E − 1 of its own ticks, and ignores requests for votes for E.
  */
-export const etcd = defineSystem<EtcdKeys>({
-  id: 'etcd',
-  name: 'etcd',
-  about:
-    'Counts ticks of heartbeat-interval since the last heartbeat, and gives up after one to two times election-timeout.',
-  sources: [
-    'etcd-io/etcd server/embed/config.go (keys, defaults, Validate)',
-    'etcd-io/raft raft.go (tickElection, resetRandomizedElectionTimeout; Step: votes ignored within the lease; MsgCheckQuorum)',
-    'etcd.io/docs op-guide/configuration, tuning',
-  ],
-  needs: 'an election-timeout of at least 5 heartbeat-intervals, and at most 50000 ms',
-  place: 'the command line',
-  rollout:
-    'Restart one member after the other, the leader last, after it has handed over (etcdctl move-leader).',
-  defaultKeys: { heartbeatIntervalMs: 100, electionTimeoutMs: 1000, preVote: true },
-  elections({ heartbeatIntervalMs, electionTimeoutMs, preVote }) {
-    const ticks = Math.floor(electionTimeoutMs / heartbeatIntervalMs);
-    const wait = { kind: 'ticks', tickMs: heartbeatIntervalMs, min: ticks, max: 2 * ticks - 1 } as const;
-    return {
-      heartbeatMs: heartbeatIntervalMs,
-      follower: wait,
-      candidate: wait,
-      refuses: { ...wait, max: ticks },
-      preVote,
-      stepsDown: wait,
-      diskStallsLeader: true,
-      retransmits: true,
-    };
-  },
-  nearest({ timeoutMs, heartbeatMs }) {
-    const longestHeartbeatMs = Math.min(
-      timeoutMs / (LEAST_TICKS - 1),
-      LONGEST_ELECTION_TIMEOUT_MS / LEAST_TICKS,
-    );
-    const heartbeatIntervalMs = Math.max(1, Math.floor(Math.min(heartbeatMs, longestHeartbeatMs)));
-    const wantedTicks = Math.ceil(timeoutMs / heartbeatIntervalMs) + 1;
-    const ticks = Math.min(
-      Math.max(LEAST_TICKS, wantedTicks),
-      Math.floor(LONGEST_ELECTION_TIMEOUT_MS / heartbeatIntervalMs),
-    );
-    return { heartbeatIntervalMs, electionTimeoutMs: ticks * heartbeatIntervalMs, preVote: true };
-  },
-  text: ({ heartbeatIntervalMs, electionTimeoutMs, preVote }) =>
-    `--heartbeat-interval=${heartbeatIntervalMs} --election-timeout=${electionTimeoutMs} --pre-vote=${preVote}`,
-  parse(numberAt) {
-    const heartbeatIntervalMs = numberAt('heartbeat-interval', numberAt('ETCD_HEARTBEAT_INTERVAL', 100));
-    const electionTimeoutMs = numberAt('election-timeout', numberAt('ETCD_ELECTION_TIMEOUT', 1000));
-    const preVote = numberAt('pre-vote', numberAt('ETCD_PRE_VOTE', 1)) !== 0;
-    const taken =
-      heartbeatIntervalMs > 0 &&
-      electionTimeoutMs >= LEAST_TICKS * heartbeatIntervalMs &&
-      electionTimeoutMs <= LONGEST_ELECTION_TIMEOUT_MS;
-    return taken ? { heartbeatIntervalMs, electionTimeoutMs, preVote } : null;
-  },
-  inShort: ({ heartbeatIntervalMs, electionTimeoutMs, preVote }) =>
-    `election-timeout ${electionTimeoutMs} ms, heartbeat-interval ${heartbeatIntervalMs} ms${preVote ? '' : ', no pre-vote'}`,
-  notes: [
-    'The range’s width cannot be set: it is as long as election-timeout.',
-    'The same values on every member. PreVote is on by itself since 3.5, and off in 3.4. Without it, one failover in ten or more loses a term: members ignore votes until they have counted all their ticks.',
-    'In the environment the keys are ETCD_HEARTBEAT_INTERVAL and ETCD_ELECTION_TIMEOUT.',
-  ],
+function elections({ heartbeatIntervalMs, electionTimeoutMs, preVote }: EtcdKeys): ElectionRules {
+  const ticks = Math.floor(electionTimeoutMs / heartbeatIntervalMs);
+  const wait = { kind: 'ticks', tickMs: heartbeatIntervalMs, min: ticks, max: 2 * ticks - 1 } as const;
+  return {
+    heartbeatMs: heartbeatIntervalMs,
+    follower: wait,
+    candidate: wait,
+    refuses: { ...wait, max: ticks },
+    preVote,
+    stepsDown: wait,
+    diskStallsLeader: true,
+    retransmits: true,
+  };
+}
+
+function nearest({ timeoutMs, heartbeatMs }: WantedTiming, profiles: readonly EtcdTiming[]): EtcdTiming {
+  const profile =
+    profiles.find((one) => one.electionTimeoutMs - one.heartbeatIntervalMs >= timeoutMs) ?? profiles.at(-1);
+  if (profile !== undefined) return profile;
+  const longestHeartbeatMs = Math.min(
+    timeoutMs / (LEAST_TICKS - 1),
+    LONGEST_ELECTION_TIMEOUT_MS / LEAST_TICKS,
+  );
+  const heartbeatIntervalMs = Math.max(1, Math.floor(Math.min(heartbeatMs, longestHeartbeatMs)));
+  const wantedTicks = Math.ceil(timeoutMs / heartbeatIntervalMs) + 1;
+  const ticks = Math.min(
+    Math.max(LEAST_TICKS, wantedTicks),
+    Math.floor(LONGEST_ELECTION_TIMEOUT_MS / heartbeatIntervalMs),
+  );
+  return { heartbeatIntervalMs, electionTimeoutMs: ticks * heartbeatIntervalMs };
+}
+
+/** @param version null: a current one */
+export function etcdDefinition(
+  deployment: Deployment,
+  version: Version | null = null,
+  current: PreVote = etcdPreVote(version),
+): SystemDefinition<EtcdKeys> {
+  const { name, defaults = ETCD_DEFAULTS, profiles = {}, optionNames, note } = deployment;
+  const heartbeatKey = optionNames?.['heartbeat-interval'] ?? 'heartbeat-interval';
+  const timeoutKey = optionNames?.['election-timeout'] ?? 'election-timeout';
+  const setsPreVote = !deployment.keepsPreVote && !isBefore(version, PRE_VOTE_FLAG_SINCE);
+  return {
+    id: 'etcd',
+    name: name ?? 'etcd',
+    about:
+      'Counts ticks of heartbeat-interval since the last heartbeat, and gives up after one to two times election-timeout.',
+    sources: [
+      'etcd-io/etcd server/embed/config.go (keys, defaults, Validate)',
+      'etcd-io/etcd server/etcdserver/raft.go (start: one loop ticks, sends and saves)',
+      'etcd-io/raft raft.go (tickElection, resetRandomizedElectionTimeout; Step: votes ignored within the lease; MsgCheckQuorum)',
+      'etcd.io/docs op-guide/configuration, tuning',
+    ],
+    validation: name === undefined ? VALIDATION : `${VALIDATION} ${name} itself was not measured.`,
+    slowDisk: 'The leader sends no heartbeats while it syncs its WAL, so a slow sync acts as a pause.',
+    needs: `an ${timeoutKey} of at least 5 ${heartbeatKey}s, and at most 50000 ms`,
+    place: deployment.place,
+    rollout:
+      deployment.rollout ??
+      'Restart one member after the other, the leader last, after it has handed over (etcdctl move-leader).',
+    names: NAMES,
+    defaultKeys: { ...defaults, preVote: etcdPreVote(version).enabled },
+    elections,
+    nearest: (wanted) => ({
+      ...nearest(wanted, Object.values(profiles)),
+      preVote: setsPreVote || current.enabled,
+    }),
+    text({ heartbeatIntervalMs, electionTimeoutMs, preVote }) {
+      const timing: Options = [
+        ['heartbeat-interval', heartbeatIntervalMs],
+        ['election-timeout', electionTimeoutMs],
+      ];
+      const profile = Object.entries(profiles).find(
+        ([, one]) =>
+          one.heartbeatIntervalMs === heartbeatIntervalMs && one.electionTimeoutMs === electionTimeoutMs,
+      );
+      const text = deployment.write(setsPreVote ? [...timing, ['pre-vote', preVote]] : timing, profile?.[0]);
+      return setsPreVote || preVote || version === null ? text : `# etcd ${formatVersion(version)}\n${text}`;
+    },
+    parse(numberAt) {
+      const electionTimeoutMs = numberAt(timeoutKey, defaults.electionTimeoutMs);
+      const heartbeatIntervalMs = numberAt(heartbeatKey, defaults.heartbeatIntervalMs);
+      const taken =
+        heartbeatIntervalMs > 0 &&
+        electionTimeoutMs >= LEAST_TICKS * heartbeatIntervalMs &&
+        electionTimeoutMs <= LONGEST_ELECTION_TIMEOUT_MS;
+      return taken ? { heartbeatIntervalMs, electionTimeoutMs, preVote: current.enabled } : null;
+    },
+    whyNot: (text) =>
+      /datastore[-_]endpoint["']?[ :=]+["']?\w/i.test(text)
+        ? 'This server uses an external datastore, not embedded etcd. If that datastore is etcd, give its own configuration.'
+        : null,
+    inShort: ({ heartbeatIntervalMs, electionTimeoutMs, preVote }, mark) =>
+      `${timeoutKey} ${electionTimeoutMs} ms${mark(timeoutKey)}, ${heartbeatKey} ${heartbeatIntervalMs} ms${mark(heartbeatKey)}${preVote ? '' : withoutPreVote({ ...current, enabled: false })}`,
+    notes: [
+      `The range’s width cannot be set: it is as long as ${timeoutKey}.`,
+      'Use the same values on every member. PreVote is on by default since etcd 3.5, and off in 3.4. Without it, one failover in ten or more loses a term: members ignore votes until they have counted all their ticks.',
+      ...(deployment === FLAGS
+        ? ['In the environment the keys are ETCD_HEARTBEAT_INTERVAL and ETCD_ELECTION_TIMEOUT.']
+        : []),
+      ...(note === undefined ? [] : [note]),
+    ],
+  };
+}
+
+export function etcdVariant(given: KeysInText, deployment: Deployment): Variant<EtcdKeys> {
+  const origin = applyProfile(given, deployment);
+  let version = versionIn(given, 'etcd(?:server|-amd64|-arm64)?', String.raw`imageTag: (?=["']?v?3\.)`);
+  const kubernetes = versionIn(given, 'kubernetes|k3s|rke2');
+  if (version === null && kubernetes?.[0] === 1 && deployment.name !== undefined) {
+    version = bundledWith(kubernetes);
+    origin.push(`The etcd version is inferred from Kubernetes ${formatVersion(kubernetes)}.`);
+  }
+  const preVote = etcdPreVote(version, given.switchAt(deployment.optionNames?.['pre-vote'] ?? 'pre-vote'));
+  return {
+    ...etcdDefinition(deployment, version, preVote),
+    isRecognised: version !== null || (deployment.name !== undefined && deployment.sign.test(given.text)),
+    origin: [...origin, preVote.origin],
+  };
+}
+
+/** Versions after 3.5 elect as 3.5 does. */
+function bundledWith(kubernetes: Version): Version {
+  if (isBefore(kubernetes, [1, 17])) return [3, 3];
+  return isBefore(kubernetes, [1, 22]) ? [3, 4] : [3, 5];
+}
+
+/** Takes the timing from OpenShift's hardware speed, and says so. */
+function applyProfile(given: KeysInText, { profiles, note }: Deployment): string[] {
+  if (profiles === undefined || given.find('election-timeout') !== undefined) return [];
+  const name = /hardware ?speed\\?["']?:[ \t]*\\?["']?(\w+)/i.exec(
+    given.active.replace(/last-applied-configuration"?:\s*(?:\|\s*)?.*/, ''),
+  )?.[1];
+  if (name === undefined) return note === undefined ? [] : [note];
+  const profile = new Map(Object.entries(profiles)).get(name);
+  if (profile === undefined) {
+    given.problem ??= `controlPlaneHardwareSpeed takes ${Object.keys(profiles).join(' or ')}; "${name}" is not one.`;
+    return [];
+  }
+  given.infer('heartbeat-interval', profile.heartbeatIntervalMs);
+  given.infer('election-timeout', profile.electionTimeoutMs);
+  return [`election-timeout and heartbeat-interval are inferred from controlPlaneHardwareSpeed: ${name}.`];
+}
+
+export const etcd = defineSystem({
+  ...etcdDefinition(FLAGS),
+  variant: (given) => etcdVariant(given, deploymentIn(given)),
 });

@@ -1,5 +1,14 @@
 import { exactly, type ElectionRules } from './elections';
-import { defineSystem } from './system';
+import { defineSystem, type SystemDefinition } from './system';
+import {
+  formatVersion,
+  isBefore,
+  preVoteOf,
+  versionIn,
+  withoutPreVote,
+  type PreVote,
+  type Version,
+} from './version';
 
 /** config.go, ValidateConfig: shorter timeouts are refused, and so are shorter leases. */
 const SHORTEST_TIMEOUT_MS = 5;
@@ -7,6 +16,8 @@ const SHORTEST_TIMEOUT_MS = 5;
 const MEAN_HEARTBEAT_SHARE = 0.15;
 /** config.go, DefaultConfig: LeaderLeaseTimeout as a share of HeartbeatTimeout. */
 const LEASE_SHARE = 0.5;
+const NAME = 'hashicorp/raft';
+const PRE_VOTE_SINCE: Version = [1, 7];
 
 export interface HashicorpKeys {
   readonly heartbeatTimeoutMs: number;
@@ -15,7 +26,7 @@ export interface HashicorpKeys {
 }
 
 /** Followers look every T to 2T whether there was a heartbeat within T, and vote for nobody until they find none. */
-export function hashicorpElections(keys: HashicorpKeys): ElectionRules {
+export function hashicorpElections(keys: HashicorpKeys, preVote: boolean): ElectionRules {
   const { heartbeatTimeoutMs, electionTimeoutMs, leaderLeaseTimeoutMs } = keys;
   return {
     heartbeatMs: MEAN_HEARTBEAT_SHARE * heartbeatTimeoutMs,
@@ -27,14 +38,34 @@ export function hashicorpElections(keys: HashicorpKeys): ElectionRules {
     },
     candidate: { kind: 'timer', minMs: electionTimeoutMs, maxMs: 2 * electionTimeoutMs },
     refuses: 'until-it-stands',
-    preVote: true,
+    preVote,
     stepsDown: exactly(leaderLeaseTimeoutMs),
     stepsDownAfterStall: true,
+    diskStallsLeader: false,
+    retransmits: true,
   };
 }
 
+/** No switch gives PreVote to a version that lacks it. */
+export function hashicorpPreVote(
+  product: string,
+  since: Version,
+  version: Version | null,
+  disabled: boolean | undefined,
+): PreVote {
+  return preVoteOf(
+    product,
+    since,
+    version,
+    disabled === undefined || isBefore(version, since) ? undefined : !disabled,
+  );
+}
+
+export const HASHICORP_SLOW_DISK =
+  'Heartbeats are sent and answered apart from log writes, so a slow sync delays commits but does not by itself depose the leader.';
+
 export const HASHICORP_SOURCES = [
-  'hashicorp/raft raft.go (runFollower; requestVote and requestPreVote: refused while a leader is known; checkLeaderLease)',
+  'hashicorp/raft raft.go (runFollower; requestVote and requestPreVote: refused while a leader is known; checkLeaderLease; processHeartbeat)',
   'hashicorp/raft util.go, randomTimeout; replication.go, heartbeat',
 ];
 
@@ -44,10 +75,13 @@ export const HASHICORP_NOTE =
 /** hashicorp/raft, the library in Consul, Nomad, Vault and others: Go durations; whole milliseconds are written. */
 export const hashicorpRaft = defineSystem<HashicorpKeys>({
   id: 'hashicorp-raft',
-  name: 'hashicorp/raft',
+  name: NAME,
   about:
     'Looks every one to two HeartbeatTimeouts whether the leader was heard within the last; a candidate waits one to two ElectionTimeouts.',
   sources: ['hashicorp/raft config.go (DefaultConfig, ValidateConfig)', ...HASHICORP_SOURCES],
+  validation:
+    'The failover model was compared with leader kills of Vault 2.0.1 (with PreVote) and Consul 1.7.3 (without). The stability model was not compared with a real cluster.',
+  slowDisk: HASHICORP_SLOW_DISK,
   needs:
     'a LeaderLeaseTimeout (500 ms as installed) of 5 ms or more, a HeartbeatTimeout no shorter than it, and an ElectionTimeout no shorter than that',
   place: 'raft.Config in Go',
@@ -56,7 +90,12 @@ export const hashicorpRaft = defineSystem<HashicorpKeys>({
   defaultKeys: { heartbeatTimeoutMs: 1000, electionTimeoutMs: 1000, leaderLeaseTimeoutMs: 500 },
   // Go's durations are nanoseconds.
   bareMs: 1e-6,
-  elections: hashicorpElections,
+  ...forVersion(null, hashicorpPreVote(NAME, PRE_VOTE_SINCE, null, undefined)),
+  variant(given) {
+    const version = versionIn(given, NAME);
+    const preVote = hashicorpPreVote(NAME, PRE_VOTE_SINCE, version, given.switchAt('PreVoteDisabled'));
+    return { ...forVersion(version, preVote), isRecognised: version !== null, origin: [preVote.origin] };
+  },
   nearest({ timeoutMs }) {
     const heartbeatTimeoutMs = Math.max(SHORTEST_TIMEOUT_MS, Math.ceil(timeoutMs));
     return {
@@ -65,12 +104,6 @@ export const hashicorpRaft = defineSystem<HashicorpKeys>({
       leaderLeaseTimeoutMs: Math.max(SHORTEST_TIMEOUT_MS, Math.floor(heartbeatTimeoutMs * LEASE_SHARE)),
     };
   },
-  text: ({ heartbeatTimeoutMs, electionTimeoutMs, leaderLeaseTimeoutMs }) =>
-    [
-      `config.HeartbeatTimeout = ${heartbeatTimeoutMs} * time.Millisecond`,
-      `config.ElectionTimeout = ${electionTimeoutMs} * time.Millisecond`,
-      `config.LeaderLeaseTimeout = ${leaderLeaseTimeoutMs} * time.Millisecond`,
-    ].join('\n'),
   parse(numberAt) {
     const keys = {
       heartbeatTimeoutMs: numberAt('HeartbeatTimeout', 1000),
@@ -83,10 +116,36 @@ export const hashicorpRaft = defineSystem<HashicorpKeys>({
       keys.electionTimeoutMs >= keys.heartbeatTimeoutMs;
     return taken ? keys : null;
   },
-  inShort: ({ heartbeatTimeoutMs, electionTimeoutMs, leaderLeaseTimeoutMs }) =>
-    `HeartbeatTimeout ${heartbeatTimeoutMs} ms, ElectionTimeout ${electionTimeoutMs} ms, LeaderLeaseTimeout ${leaderLeaseTimeoutMs} ms`,
   notes: [
     HASHICORP_NOTE,
     'Heartbeats cannot be set: the leader sends one every T ÷ 10 to T ÷ 5. A leader that hears no majority for LeaderLeaseTimeout steps down, and so does one that itself stood still for that long. PreVote is on since 1.7.',
   ],
 });
+
+function forVersion(
+  version: Version | null,
+  preVote: PreVote,
+): Pick<SystemDefinition<HashicorpKeys>, 'elections' | 'text' | 'inShort'> {
+  const fields = (keys: HashicorpKeys) =>
+    Object.entries({
+      HeartbeatTimeout: keys.heartbeatTimeoutMs,
+      ElectionTimeout: keys.electionTimeoutMs,
+      LeaderLeaseTimeout: keys.leaderLeaseTimeoutMs,
+    });
+  const reason =
+    preVote.isSet || version === null
+      ? 'config.PreVoteDisabled = true'
+      : `// ${NAME} ${formatVersion(version)}`;
+  return {
+    elections: (keys) => hashicorpElections(keys, preVote.enabled),
+    text: (keys) =>
+      [
+        ...(preVote.enabled ? [] : [reason]),
+        ...fields(keys).map(([field, ms]) => `config.${field} = ${ms} * time.Millisecond`),
+      ].join('\n'),
+    inShort: (keys, mark) =>
+      fields(keys)
+        .map(([field, ms]) => `${field} ${ms} ms${mark(field)}`)
+        .join(', ') + withoutPreVote(preVote),
+  };
+}

@@ -3,17 +3,23 @@ import { cockroachdb } from './cockroachdb';
 import { consul } from './consul';
 import { etcd } from './etcd';
 import { hashicorpRaft } from './hashicorpRaft';
+import { k3s } from './k3s';
 import { kafka } from './kafka';
 import { nats } from './nats';
+import { nomad } from './nomad';
 import { ovsdb } from './ovsdb';
 import { rabbitmq } from './rabbitmq';
 import { redpanda } from './redpanda';
 import type { RaftSystem } from './system';
 import { tikv } from './tikv';
+import { vault } from './vault';
 
 export const systemIdSchema = z.enum([
   'etcd',
+  'k3s',
   'consul',
+  'vault',
+  'nomad',
   'hashicorp-raft',
   'tikv',
   'cockroachdb',
@@ -28,7 +34,10 @@ export type SystemId = z.infer<typeof systemIdSchema>;
 /** Every system whose settings the lab can read and write. */
 export const SYSTEMS: Readonly<Record<SystemId, RaftSystem>> = {
   etcd,
+  k3s,
   consul,
+  vault,
+  nomad,
   'hashicorp-raft': hashicorpRaft,
   tikv,
   cockroachdb,

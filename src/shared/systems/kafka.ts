@@ -1,5 +1,6 @@
 import { exactly } from './elections';
-import { defineSystem } from './system';
+import { defineSystem, notValidated } from './system';
+import { modelledSince, versionIn } from './version';
 
 /** KafkaRaftClient.java, MAX_FETCH_WAIT_MS: the leader answers an idle fetch after this; it cannot be set. */
 const FETCH_WAIT_MS = 500;
@@ -30,7 +31,10 @@ export const kafka = defineSystem<KafkaKeys>({
     'apache/kafka raft/src/main/java/org/apache/kafka/raft/QuorumConfig.java (keys, defaults)',
     'apache/kafka FollowerState.java (fetchTimer, canGrantVote), ProspectiveState.java, LeaderState.java (checkQuorumTimer), QuorumState.java (randomElectionTimeoutMs), KafkaRaftClient.java (MAX_FETCH_WAIT_MS)',
     'KIP-1236 (lower bound of the fetch timeout)',
+    'apache/kafka KafkaRaftClient.java (pollLeader, flushLeaderLog)',
   ],
+  validation: notValidated('Kafka'),
+  slowDisk: 'The thread that answers fetches also flushes the metadata log, so a slow sync acts as a pause.',
   needs:
     'a controller.quorum.fetch.timeout.ms above 500, which an idle fetch takes, and a controller.quorum.election.timeout.ms above 0',
   place: 'server.properties of every controller',
@@ -43,6 +47,8 @@ export const kafka = defineSystem<KafkaKeys>({
     candidate: { kind: 'timer', minMs: electionTimeoutMs, maxMs: 2 * electionTimeoutMs },
     refuses: 'until-it-stands',
     preVote: true,
+    diskStallsLeader: true,
+    retransmits: true,
     stepsDown: exactly(RESIGNS_AFTER * fetchTimeoutMs),
   }),
   nearest({ timeoutMs }) {
@@ -67,8 +73,10 @@ export const kafka = defineSystem<KafkaKeys>({
     ZOOKEEPER.test(text) && !KRAFT.test(text)
       ? 'These brokers have ZooKeeper, which elects their controller: Kafka has no Raft there.'
       : null,
-  inShort: ({ fetchTimeoutMs, electionTimeoutMs }) =>
-    `fetch.timeout.ms ${fetchTimeoutMs}, election.timeout.ms ${electionTimeoutMs}`,
+  // Confluent's images (cp-kafka) have version numbers of their own.
+  variant: (given) => ({ origin: [modelledSince('Kafka', [4, 0], versionIn(given, '(?<!cp-)kafka'))] }),
+  inShort: ({ fetchTimeoutMs, electionTimeoutMs }, mark) =>
+    `fetch.timeout.ms ${fetchTimeoutMs}${mark('controller.quorum.fetch.timeout.ms')}, election.timeout.ms ${electionTimeoutMs}${mark('controller.quorum.election.timeout.ms')}`,
   notes: [
     'The first timeout is not drawn at random: controllers differ by when they last fetched, up to 500 ms. From 4.0 on each refuses pre-votes until its own has run out (KIP-996), so the one that completes a majority decides.',
     'An idle fetch takes 500 ms, which cannot be set; a fetch timeout under 1000 ms would depose healthy leaders (KIP-1236).',

@@ -1,3 +1,4 @@
+import { isLogLine } from './logLines';
 import { valueAtStart } from './valueInText';
 import { withoutComments } from './withoutComments';
 
@@ -25,89 +26,111 @@ const BETWEEN = [
   // `key *= 2` and `key, other = 2, 3`, whose values are not read
   String.raw`\s*(?=[*/+-]=|,[ \t]*[\w.]+[ \t]*:?=[^=])`,
   // `name: key` and `value: 5`, on two lines or one
-  String.raw`["']?\s*,?\s*["']?value["']?\s*[:=]`,
+  String.raw`["']?\s*,?\s*["']?(?:variable-)?value["']?\s*[:=]`,
 ].join('|');
 
+export interface KeySyntax {
+  /** Patterns for all names of a key, by precedence. A key without an entry has only its own name. */
+  readonly names?: Readonly<Record<string, readonly string[]>>;
+  /** What a number without a unit counts, ms: 1 where this is left out. */
+  readonly bareMs?: number;
+}
+
 /**
- * Numbers by their keys in what people have: flags, environments, files with a key a line, code.
+ * Numbers by their keys in what people have: flags, environments, files with a key a line, code, logs. Records which of
+ * the requested keys were found.
  */
 export class KeysInText {
-  readonly #sections: readonly string[];
-  readonly #bareMs: number;
-  /** Names whose value is being looked up: one may not stand for itself. */
-  readonly #under = new Set<string>();
-  /** Was any of the requested keys found? */
-  anyFound = false;
+  readonly text: string;
+  /** The text without its comments. */
+  readonly active: string;
+  readonly isLog: boolean;
+  readonly read = new Set<string>();
+  readonly defaulted = new Set<string>();
   /** What is wrong with a requested key; null where nothing is. */
   problem: string | null = null;
+  readonly #sections: readonly string[];
+  readonly #syntax: KeySyntax;
+  readonly #inferred = new Map<string, number>();
+  /** Names whose value is being looked up: one may not stand for itself. */
+  readonly #under = new Set<string>();
 
   /**
-   * @param sections texts that are about one thing each: in one the last of several values holds; different values in two
-   *   are a contradiction
-   * @param bareMs what a number without a unit counts, ms
+   * @param sections parts of the text that are about one thing each: in one the last of several values holds; different
+   *   values in two are a contradiction
    */
-  constructor(sections: readonly string[], bareMs = 1) {
-    this.#sections = sections.map((text) => withoutComments(text).replaceAll(/\\\r?\n/g, ' '));
-    this.#bareMs = bareMs;
+  constructor(text: string, sections: readonly string[], syntax: KeySyntax) {
+    this.text = text;
+    this.active = withoutComments(text);
+    this.isLog = text.split('\n').some(isLogLine);
+    this.#sections = sections.map((section) => withoutComments(section).replaceAll(/\\\r?\n/g, ' '));
+    this.#syntax = syntax;
   }
 
   readonly numberAt: NumberAt = (key, otherwise) => {
-    const values = this.#valuesOf(namesOf(key));
-    const [first] = values;
-    if (first === undefined) return otherwise;
-    this.anyFound = true;
-    const other = values.find((value) => value !== first && !Number.isNaN(value));
-    if (values.some(Number.isNaN)) this.problem ??= `${key} has no number in this text.`;
-    else if (other !== undefined) {
-      this.problem ??= `${key} is ${first} in one place of this text and ${other} in another: give the settings of one server.`;
-    }
-    return values.at(-1) ?? otherwise;
+    const value = this.#inferred.get(key) ?? this.find(key);
+    if (value === undefined) this.defaulted.add(key);
+    return value ?? otherwise;
   };
 
+  /** As `numberAt`, for a key without a default. */
+  find(key: string): number | undefined {
+    for (const names of this.#syntax.names?.[key] ?? [namesOf(key)]) {
+      const found = this.#valuesOf(names);
+      const [first] = found;
+      if (first === undefined) continue;
+      this.read.add(key);
+      const name = /^[\w.-]+$/.test(first.name) ? first.name : key;
+      const other = found.find(({ value }) => value !== first.value);
+      if (found.some(({ value }) => Number.isNaN(value)))
+        this.problem ??= `${name} has no number in this text.`;
+      else if (other !== undefined) {
+        this.problem ??= `${name} is ${first.value} in one place of this text and ${other.value} in another: give the settings of one server.`;
+      }
+      return first.value;
+    }
+    return undefined;
+  }
+
+  /** A flag without a value is on. */
+  switchAt(key: string): boolean | undefined {
+    const value = this.find(key);
+    if (value !== undefined) return value !== 0;
+    if (!new RegExp(String.raw`(?<![\w-])--?${key}(?![\w=-])`).test(this.active)) return undefined;
+    this.read.add(key);
+    return true;
+  }
+
+  /** Gives `numberAt` a value that follows from something else in the text. */
+  infer(key: string, value: number): void {
+    this.#inferred.set(key, value);
+  }
+
   /** One for each section that has any of the names. */
-  #valuesOf(names: string): number[] {
-    const pattern = new RegExp(`${BEFORE}(?:${names})(?:${BETWEEN})`, 'gm');
+  #valuesOf(names: string): { readonly name: string; readonly value: number }[] {
+    const pattern = new RegExp(`${BEFORE}(${names})(?:${BETWEEN})`, 'gm');
     return this.#sections.flatMap((text) => {
       const last = [...text.matchAll(pattern)].at(-1);
       if (last === undefined) return [];
-      return [valueAtStart(text.slice(last.index + last[0].length), this.#bareMs, this.#resolve)];
+      const rest = text.slice(last.index + last[0].length);
+      return [{ name: last[1] ?? '', value: valueAtStart(rest, this.#syntax.bareMs ?? 1, this.#resolve) }];
     });
   }
 
   readonly #resolve = (name: string): number => {
     if (this.#under.has(name)) return Number.NaN;
     this.#under.add(name);
-    const value = this.#valuesOf(name.replaceAll('.', String.raw`\.`)).at(-1) ?? Number.NaN;
+    const value = this.#valuesOf(name.replaceAll('.', String.raw`\.`)).at(-1)?.value ?? Number.NaN;
     this.#under.delete(name);
     return value;
   };
 }
 
-/** What else a key is called, as patterns: by tools that install a system, by its Go interface. */
-const OTHER_NAMES: Readonly<Record<string, readonly string[]>> = {
-  // kubespray, kOps, etcd's embed.Config
-  'heartbeat-interval': ['etcd_heartbeat_interval', 'heartbeatInterval', 'TickMs'],
-  'election-timeout': ['etcd_election_timeout', 'leaderElectionTimeout', 'ElectionMs'],
-  // Ansible's role
-  raft_multiplier: ['consul_raft_multiplier'],
-  // ovs-appctl, ovn-ctl, cluster/status
-  'election-timer': [
-    String.raw`cluster/change-election-timer\s+[\w-]+`,
-    'ovn-[ns]b-election-timer',
-    'Election timer',
-  ],
-  // advanced.config: `{aten, [{poll_interval, 1000}]}`
-  'raft.adaptive_failure_detector.poll_interval': [
-    String.raw`aten,\s*\[\s*(?:\{[^}]*\},\s*)*\{poll_interval`,
-  ],
-};
-
 /**
- * All names of a key, as a pattern. A key with dots may be an environment variable, as containers take it:
+ * A key as a pattern. One with dots may be an environment variable, as containers take it:
  * `controller.quorum.fetch.timeout.ms` is KAFKA_CONTROLLER_QUORUM_FETCH_TIMEOUT_MS.
  */
-function namesOf(key: string): string {
-  const names = [key.replaceAll('.', String.raw`\.`), ...(OTHER_NAMES[key] ?? [])];
-  if (key.includes('.')) names.push(`[A-Z]+_(?:[A-Z]+_)?${key.replaceAll('.', '_').toUpperCase()}`);
-  return names.join('|');
+export function namesOf(key: string): string {
+  if (!key.includes('.')) return key;
+  return `${key.replaceAll('.', String.raw`\.`)}|[A-Z]+_(?:[A-Z]+_)?${key.replaceAll('.', '_').toUpperCase()}`;
 }

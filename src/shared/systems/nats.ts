@@ -11,7 +11,12 @@ export const nats = defineSystem<Record<string, never>>({
   about: 'Gives up 4 to 9 s after the last heartbeat, which come every second: constants of the server.',
   sources: [
     'nats-io/nats-server server/raft.go (minElectionTimeoutDefault, maxElectionTimeoutDefault, hbIntervalDefault, randElectionTimeout, lostQuorum)',
+    'nats-io/nats-server server/raft.go (runAsLeader, storeToWAL), server/filestore.go (defaultSyncInterval)',
   ],
+  validation:
+    'No comparison of the failover model with real NATS is recorded; measure --system nats makes one. The stability model was not compared with real NATS.',
+  slowDisk:
+    'The loop that sends heartbeats also writes the log, so a blocked write acts as a pause. By default NATS syncs only every two minutes, so sync latencies may overstate the risk.',
   needs: null,
   place: 'nowhere: the server has no setting for it',
   rollout: 'There is nothing to change.',
@@ -22,6 +27,8 @@ export const nats = defineSystem<Record<string, never>>({
     candidate: WAIT,
     refuses: null,
     preVote: false,
+    diskStallsLeader: true,
+    retransmits: true,
     stepsDown: {
       kind: 'looks',
       silentMs: LOST_QUORUM_MS,

@@ -14,8 +14,9 @@ const OTHER_KEYS: Readonly<Record<string, readonly string[]>> = {
     'max-(?:wals|snapshots)',
     'pre-vote',
     'peer-transport-security',
-    'etcd(?:-arg)?',
+    'etcd',
   ],
+  k3s: ['(?:agent-)?token(?:-file)?', 'node-(?:name|ip|label|taint)', 'flannel-backend', 'kube[a-z-]+-arg'],
   consul: [
     'CONSUL_[A-Z_]+',
     'bootstrap_expect',
@@ -28,6 +29,8 @@ const OTHER_KEYS: Readonly<Record<string, readonly string[]>> = {
     'ui_config',
     'consul',
   ],
+  vault: ['VAULT_(?:RAFT|CLUSTER|API|LOCAL)_[A-Z_]+', '(?:api|cluster)_addr', 'disable_mlock'],
+  nomad: ['NOMAD_[A-Z_]+', 'nomad'],
   'hashicorp-raft': [
     'raft\\.(?:Config|DefaultConfig|NewRaft)',
     'CommitTimeout',
@@ -64,7 +67,7 @@ const OTHER_KEYS: Readonly<Record<string, readonly string[]>> = {
     'rpc_server',
     'pandaproxy',
   ],
-  ovsdb: ['ovsdb-server', 'ovn-(?:ctl|[ns]b-[a-z-]+)', 'Cluster ID', 'Server ID'],
+  ovsdb: ['ovsdb-server', 'ovn-(?:ctl|[ns]b-[a-z-]+)', 'db-[ns]b-[a-z-]+', 'Cluster ID', 'Server ID'],
   rabbitmq: [
     'RABBITMQ_[A-Z_]+',
     'cluster_formation\\.[a-z0-9_.]+',
@@ -80,6 +83,8 @@ const OTHER_KEYS: Readonly<Record<string, readonly string[]>> = {
 const PROGRAMS: Readonly<Record<string, string>> = {
   etcd: 'etcd',
   consul: 'consul',
+  vault: 'vault',
+  nomad: 'nomad',
   tikv: 'tikv(?:-server)?',
   cockroachdb: 'cockroach',
   kafka: 'kafka',
@@ -94,7 +99,7 @@ const PROGRAMS: Readonly<Record<string, string>> = {
  * counts too: `etcd --name a`, `data_dir = "/opt/consul"`.
  */
 export function hasOtherKeyOf(systemId: string, text: string): boolean {
-  const names = (OTHER_KEYS[systemId] ?? []).join('|');
+  const names = OTHER_KEYS[systemId]?.join('|') ?? '(?!)';
   const isSet = String.raw`["'\x60]?\s*[:={(\]]|[ \t]+(?:["'\d-]|start|agent)`;
   const isVariable = '(?<=[A-Z]_[A-Z_]+)(?![A-Z_])';
   const path = `[:=]\\s*["']?/[\\w./-]*/(?:${PROGRAMS[systemId] ?? '(?!)'})(?=["'\\s]|$)`;

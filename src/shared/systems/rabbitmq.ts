@@ -1,4 +1,5 @@
-import { defineSystem } from './system';
+import { namesOf } from './keysInText';
+import { defineSystem, notValidated } from './system';
 
 /** ra_server_proc.erl, election_timeout_action(long): this and the poll interval, drawn evenly, ms. */
 const LONG_SPREAD_MS = 1000;
@@ -6,6 +7,7 @@ const LONG_SPREAD_MS = 1000;
 const BEAT_MS = 100;
 /** The poll interval must see a beat or two. */
 const SHORTEST_POLL_MS = 2 * BEAT_MS;
+const KEY = 'raft.adaptive_failure_detector.poll_interval';
 
 /**
  * RabbitMQ's quorum queues (ra): no heartbeats of Raft's own. Erlang reports a process or connection that ends; a node
@@ -21,7 +23,11 @@ export const rabbitmq = defineSystem<{ readonly pollIntervalMs: number }>({
     'rabbitmq/ra src/ra_server_proc.erl (election_timeout_action, node_event and DOWN in follower)',
     'rabbitmq/aten src/aten_detector.erl, aten_emitter.erl',
     'rabbitmq/rabbitmq-server pull requests 2450 (poll_interval 5000), 6632 (raft.adaptive_failure_detector.poll_interval) and 15564 (more keys)',
+    'rabbitmq/ra src/ra_log_wal.erl',
   ],
+  validation: notValidated('RabbitMQ'),
+  slowDisk:
+    'The WAL is synced by a process apart from the failure detector, so a slow sync delays commits but does not by itself depose the leader.',
   needs: 'a poll_interval above 0 ms',
   place: 'rabbitmq.conf',
   rollout: 'Restart one node after the other, each drained first (rabbitmq-upgrade drain).',
@@ -32,15 +38,19 @@ export const rabbitmq = defineSystem<{ readonly pollIntervalMs: number }>({
     candidate: { kind: 'timer', minMs: pollIntervalMs, maxMs: pollIntervalMs + LONG_SPREAD_MS },
     refuses: null,
     preVote: true,
+    diskStallsLeader: false,
+    retransmits: true,
     stepsDown: null,
   }),
   nearest: ({ timeoutMs }) => ({ pollIntervalMs: Math.max(SHORTEST_POLL_MS, Math.ceil(timeoutMs)) }),
-  text: ({ pollIntervalMs }) => `raft.adaptive_failure_detector.poll_interval = ${pollIntervalMs}`,
+  text: ({ pollIntervalMs }) => `${KEY} = ${pollIntervalMs}`,
   parse(numberAt) {
-    const pollIntervalMs = numberAt('raft.adaptive_failure_detector.poll_interval', 5000);
+    const pollIntervalMs = numberAt(KEY, 5000);
     return pollIntervalMs > 0 ? { pollIntervalMs } : null;
   },
-  inShort: ({ pollIntervalMs }) => `raft.adaptive_failure_detector.poll_interval ${pollIntervalMs} ms`,
+  // advanced.config, which overrides rabbitmq.conf: `{aten, [{poll_interval, 1000}]}`
+  names: { [KEY]: [String.raw`aten,\s*\[\s*(?:\{[^}]*\},\s*)*\{poll_interval`, namesOf(KEY)] },
+  inShort: ({ pollIntervalMs }, mark) => `${KEY} ${pollIntervalMs} ms${mark(KEY)}`,
   notes: [
     'This is for a leader’s node that falls silent: paused, or behind a cut. One that crashes closes its connections, which others notice at once, and then the election timeout is 100–600 ms whatever is set here.',
     'The range’s width cannot be set. The failure detector’s other settings, its beats of 100 ms among them, have keys only in versions from 2026 on. The sum of a poll’s phase and a drawn second is not quite even; the lab’s nearest range is from one poll interval to two and a second.',

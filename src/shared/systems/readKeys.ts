@@ -1,39 +1,30 @@
 import { SYSTEMS, type SystemId } from '.';
 import { sectionsIn } from './sections';
-import type { RaftSystem, SystemSetting } from './system';
+import type { Configuration, Problem, SystemSetting } from './system';
+
+export type { Configuration };
 
 /** Longer texts are refused, in characters. Whole configuration files have a tenth of it. */
 const LONGEST_TEXT = 1_000_000;
 
 /**
  * What the keys come to that people paste: flags, environments, code, or whole files in YAML, TOML, JSON, HCL or as
- * properties. Loads the parsers of these formats.
+ * properties. Loads the parsers of these formats. An empty text gives the defaults.
  */
-export function readKeys(system: SystemId, pasted: string): SystemSetting | { readonly problem: string } {
+export function readConfiguration(id: SystemId, pasted: string): Configuration | Problem {
   if (pasted.length > LONGEST_TEXT) {
     return {
       problem: `This text has more than ${LONGEST_TEXT} characters: give the part with the timeouts.`,
     };
   }
   const text = asTyped(pasted);
-  return SYSTEMS[system].read(text, sectionsIn(text));
+  return SYSTEMS[id].configuration(text, sectionsIn(text));
 }
 
-export interface Configuration {
-  /** The system as this text runs it: with the defaults, syntax and PreVote of its distribution and version. */
-  readonly system: RaftSystem;
-  readonly setting: SystemSetting;
-  /** Sentences on which values the text set, and which are defaults or inferred. */
-  readonly origin: readonly string[];
-}
-
-/** An empty text gives the defaults. */
-export function readConfiguration(
-  id: SystemId,
-  pasted: string,
-): Configuration | { readonly problem: string } {
-  const setting = readKeys(id, pasted);
-  return 'problem' in setting ? setting : { system: SYSTEMS[id], setting, origin: [] };
+/** The setting of that configuration. */
+export function readKeys(id: SystemId, pasted: string): SystemSetting | Problem {
+  const read = readConfiguration(id, pasted);
+  return 'problem' in read ? read : read.setting;
 }
 
 /** `{{ .Values.timeout | default 5000 }}` of Helm, `{{ timeout | default(5000) }}` of Ansible. */
@@ -43,6 +34,8 @@ const TEMPLATE = /\{\{(?:[^{}]*?\bdefault[ (]*["']?(\d\w*))?[^{}]*\}\}/g;
 function asTyped(text: string): string {
   return (
     text
+      .replaceAll(/\r\n?/g, '\n')
+      .replace(/^\uFEFF/, '')
       .replaceAll(/[“”„]/g, '"')
       .replaceAll(/[‘’]/g, "'")
       .replaceAll(/(?<=^|\s)[–—](?=\w)/gm, '--')

@@ -1,5 +1,5 @@
 import { exactly } from './elections';
-import { defineSystem } from './system';
+import { defineSystem, notValidated } from './system';
 
 /** random/simple_time_jitter.h: the vote timer's intervals are longer than the timeout by up to this share of it. */
 const JITTER_SHARE = 0.5;
@@ -18,7 +18,11 @@ export const redpanda = defineSystem<RedpandaKeys>({
     'redpanda-data/redpanda src/v/config/configuration.cc (election_timeout_ms, raft_heartbeat_interval_ms)',
     'redpanda-data/redpanda src/v/raft/consensus.cc (should_skip_vote, arm_vote_timeout, get_node_priority, next_target_priority, maybe_step_down)',
     'redpanda-data/redpanda src/v/raft/timeout_jitter.h, src/v/random/simple_time_jitter.h',
+    'redpanda-data/redpanda src/v/raft/heartbeat_manager.cc (needs_full_heartbeat)',
   ],
+  validation: notValidated('Redpanda'),
+  slowDisk:
+    'Lightweight heartbeats continue while appends are in flight, so a slow sync is assumed not to depose the leader. This is unconfirmed for slow followers and for versions without them.',
   needs: 'an election_timeout_ms above 0, and a raft_heartbeat_interval_ms of 1 or more',
   place: 'a shell with rpk',
   rollout: 'All brokers take each line at once, without a restart.',
@@ -36,6 +40,8 @@ export const redpanda = defineSystem<RedpandaKeys>({
       candidate: { kind: 'timer', minMs: electionTimeoutMs, maxMs: longestMs },
       refuses: exactly(electionTimeoutMs),
       preVote: true,
+      diskStallsLeader: false,
+      retransmits: true,
       stepsDown: exactly(electionTimeoutMs),
       ranked: true,
     };
@@ -56,8 +62,8 @@ export const redpanda = defineSystem<RedpandaKeys>({
       ? { electionTimeoutMs, heartbeatIntervalMs }
       : null;
   },
-  inShort: ({ electionTimeoutMs, heartbeatIntervalMs }) =>
-    `election_timeout_ms ${electionTimeoutMs}, raft_heartbeat_interval_ms ${heartbeatIntervalMs}`,
+  inShort: ({ electionTimeoutMs, heartbeatIntervalMs }, mark) =>
+    `election_timeout_ms ${electionTimeoutMs}${mark('election_timeout_ms')}, raft_heartbeat_interval_ms ${heartbeatIntervalMs}${mark('raft_heartbeat_interval_ms')}`,
   notes: [
     'A heartbeat does not restart the timer: a broker looks every T to 1.5 T whether it heard the leader within T, so it waits T to 2.5 T from the last heartbeat.',
     'Replicas are ranked, and the first one leads where it can. The figures are for its crash: then nobody may stand at its first timeout, and the third replica not before its fourth.',

@@ -1,5 +1,6 @@
 import { parse as parseToml } from 'smol-toml';
 import { parseAllDocuments } from 'yaml';
+import { tableSections } from './tableRows';
 import { withoutComments } from './withoutComments';
 
 /**
@@ -8,6 +9,8 @@ import { withoutComments } from './withoutComments';
  * is a configuration itself: a file in a ConfigMap, a command with its flags.
  */
 export function sectionsIn(text: string): readonly string[] {
+  const rows = tableSections(text);
+  if (rows !== null) return rows;
   const trees = readJson(text) ?? readToml(text) ?? readYaml(text);
   return trees === null ? [text] : trees.flatMap((tree) => sectionsOf(tree, ''));
 }

@@ -1,6 +1,7 @@
 import { MAX_TIMEOUT_MS, timingSchema, type Timing } from '../cluster/settings';
 import { nearestTiming, type ElectionRules } from './elections';
-import { KeysInText, type NumberAt } from './keysInText';
+import { KeysInText, type KeySyntax, type NumberAt } from './keysInText';
+import { originOf } from './origin';
 import { hasOtherKeyOf } from './otherKeys';
 
 /** What the lab knows of a system that runs Raft: its own keys for election timing, and how it elects with them. */
@@ -23,6 +24,8 @@ export interface RaftSystem {
   readonly validation: string;
   /** What a slow disk does to its leader, in a sentence. */
   readonly slowDisk: string;
+  /** The largest factor by which one change may raise its timeout; absent: any. */
+  readonly maxGrowth?: number;
   readonly installed: SystemSetting;
   /** The nearest that it takes. */
   nearest(wanted: WantedTiming): SystemSetting;
@@ -31,7 +34,21 @@ export interface RaftSystem {
    *
    * @param sections the text's parts, each of which may have the keys (see `sectionsIn`); the text itself where absent
    */
-  read(text: string, sections?: readonly string[]): SystemSetting | { readonly problem: string };
+  configuration(text: string, sections?: readonly string[]): Configuration | Problem;
+  /** The setting of that configuration. */
+  read(text: string): SystemSetting | Problem;
+}
+
+export interface Problem {
+  readonly problem: string;
+}
+
+export interface Configuration {
+  /** The system as this text runs it: with the defaults, syntax and PreVote of its distribution and version. */
+  readonly system: RaftSystem;
+  readonly setting: SystemSetting;
+  /** Sentences on which values the text set, and which are defaults or inferred. */
+  readonly origin: readonly string[];
 }
 
 /** One setting of a system. */
@@ -56,10 +73,11 @@ export interface WantedTiming {
   readonly readLeaseMs?: number | undefined;
 }
 
-interface SystemDefinition<Keys> extends Pick<
-  RaftSystem,
-  'id' | 'name' | 'about' | 'sources' | 'place' | 'rollout' | 'notes' | 'needs'
-> {
+/** " (default)" for a key that the user's text leaves out, else nothing. */
+export type Mark = (key: string) => string;
+
+export interface SystemDefinition<Keys>
+  extends KeySyntax, Omit<RaftSystem, 'installed' | 'nearest' | 'configuration' | 'read'> {
   readonly defaultKeys: Keys;
   /** How servers with these keys elect. */
   elections(keys: Keys): ElectionRules;
@@ -68,26 +86,30 @@ interface SystemDefinition<Keys> extends Pick<
   text(keys: Keys): string;
   /** @returns null where the system would refuse it */
   parse(numberAt: NumberAt): Keys | null;
-  inShort(keys: Keys): string;
-  /** Why servers with this text elect otherwise, in a sentence; null where they do not. */
+  inShort(keys: Keys, mark: Mark): string;
+  /** Why servers with this text (without its comments) elect otherwise, in a sentence; null where they do not. */
   whyNot?(text: string): string | null;
-  /** What a number without a unit counts in its keys, ms: 1 where this is left out. */
-  readonly bareMs?: number;
+  variant?(given: KeysInText): Variant<Keys>;
+}
+
+/** What differs in the distribution and version that a text runs. */
+export interface Variant<Keys> extends Partial<SystemDefinition<Keys>> {
+  /** The text belongs to the system even if it sets no timing. */
+  readonly isRecognised?: boolean;
+  /** What was inferred or assumed, in sentences. */
+  readonly origin: readonly string[];
+}
+
+export function notValidated(name: string): string {
+  return `Neither the failover model nor the stability model was compared with real ${name}. Both follow its source code.`;
 }
 
 /** A system whose keys are its own affair. */
 export function defineSystem<Keys>(definition: SystemDefinition<Keys>): RaftSystem {
-  const { id, name, about, sources, place, rollout, notes, needs } = definition;
-  const settingOf = (keys: Keys): SystemSetting => {
-    const elections = definition.elections(keys);
-    return {
-      inShort: definition.inShort(keys),
-      text: definition.text(keys),
-      elections,
-      timing: nearestTiming(elections),
-    };
-  };
-  const installed = settingOf(definition.defaultKeys);
+  const { id, name, about, sources, place, rollout, notes, needs, validation, slowDisk, maxGrowth } =
+    definition;
+  const configuration: RaftSystem['configuration'] = (text, sections = [text]) =>
+    configurationOf(definition, new KeysInText(text, sections, definition));
   return {
     id,
     name,
@@ -97,31 +119,74 @@ export function defineSystem<Keys>(definition: SystemDefinition<Keys>): RaftSyst
     rollout,
     notes,
     needs,
-    validation: 'Not compared with the real system.',
-    slowDisk: 'The effect of a slow disk is not known.',
-    installed,
-    nearest: (wanted) => settingOf(definition.nearest(wanted)),
-    read(text, sections = [text]) {
-      const whyNot = definition.whyNot?.(text) ?? null;
-      if (whyNot !== null) return { problem: whyNot };
-      const given = new KeysInText(sections, definition.bareMs);
-      const keys = definition.parse(given.numberAt);
-      if (!given.anyFound && text.trim() !== '' && !hasOtherKeyOf(id, text)) {
-        return {
-          problem: `This text sets none of ${name}’s keys for election timing. As installed: ${installed.inShort}.`,
-        };
-      }
-      if (given.problem !== null) return { problem: given.problem };
-      if (keys === null) {
-        const hasBare = definition.bareMs !== undefined && /[:=]\s*\d+\s*(?:[,;}\n]|$)/.test(text);
-        const note = hasBare ? ' Numbers without a unit are nanoseconds there.' : '';
-        return { problem: `${name} needs ${needs ?? 'nothing'}.${note}` };
-      }
-      const setting = settingOf(keys);
-      if (timingSchema.safeParse(setting.timing).success) return setting;
-      return {
-        problem: `${setting.inShort}: the lab knows timeouts from 1 to ${MAX_TIMEOUT_MS} ms, this is beyond.`,
-      };
+    validation,
+    slowDisk,
+    ...(maxGrowth !== undefined && { maxGrowth }),
+    installed: settingOf(definition, definition.defaultKeys),
+    nearest: (wanted) => settingOf(definition, definition.nearest(withoutRoundingErrors(wanted))),
+    configuration,
+    read(text) {
+      const read = configuration(text);
+      return 'problem' in read ? read : read.setting;
     },
+  };
+}
+
+/** 1.1 × 900 must not be rounded up to another tick. */
+function withoutRoundingErrors(wanted: WantedTiming): WantedTiming {
+  const exact = (ms: number): number => Number(ms.toPrecision(12));
+  return { ...wanted, timeoutMs: exact(wanted.timeoutMs), heartbeatMs: exact(wanted.heartbeatMs) };
+}
+
+function settingOf<Keys>(
+  definition: SystemDefinition<Keys>,
+  keys: Keys,
+  mark: Mark = () => '',
+): SystemSetting {
+  const elections = definition.elections(keys);
+  return {
+    inShort: definition.inShort(keys, mark),
+    text: definition.text(keys),
+    elections,
+    timing: nearestTiming(elections),
+  };
+}
+
+function configurationOf<Keys>(base: SystemDefinition<Keys>, given: KeysInText): Configuration | Problem {
+  const { text, defaulted } = given;
+  const variant = base.variant?.(given) ?? { origin: [] };
+  const definition = { ...base, ...variant, id: base.id };
+  const system = defineSystem(definition);
+  const { id, name, needs, installed } = system;
+  const whyNot = definition.whyNot?.(given.active) ?? null;
+  if (whyNot !== null) return { problem: whyNot };
+
+  const keys = definition.parse(given.numberAt);
+  const origin = [
+    ...(name === base.name ? [] : [`Recognized as ${name}.`]),
+    ...originOf(given, name),
+    ...variant.origin,
+  ];
+  if (text.trim() === '') return { system, setting: installed, origin };
+  if (given.isLog && defaulted.size > 0) {
+    return {
+      problem: `This text has log or metrics lines, and does not show ${[...defaulted].join(', ')}. Give the configuration of ${name} alone, or a startup log that has these values.`,
+    };
+  }
+  if (given.read.size === 0 && !variant.isRecognised && !hasOtherKeyOf(id, text)) {
+    return {
+      problem: `This text sets none of ${name}’s keys for election timing. As installed: ${installed.inShort}.`,
+    };
+  }
+  if (given.problem !== null) return { problem: given.problem };
+  if (keys === null) {
+    const hasBare = definition.bareMs !== undefined && /[:=]\s*\d+\s*(?:[,;}\n]|$)/.test(text);
+    const note = hasBare ? ' Numbers without a unit are nanoseconds there.' : '';
+    return { problem: `${name} needs ${needs ?? 'nothing'}.${note}` };
+  }
+  const setting = settingOf(definition, keys, (key) => (defaulted.has(key) ? ' (default)' : ''));
+  if (timingSchema.safeParse(setting.timing).success) return { system, setting, origin };
+  return {
+    problem: `${setting.inShort}: the lab knows timeouts from 1 to ${MAX_TIMEOUT_MS} ms, this is beyond.`,
   };
 }

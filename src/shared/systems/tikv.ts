@@ -1,4 +1,6 @@
-import { defineSystem } from './system';
+import type { KeysInText } from './keysInText';
+import { defineSystem, notValidated, type SystemDefinition, type Variant } from './system';
+import { formatVersion, isBefore, versionIn, type Version } from './version';
 
 /** The leader sends a heartbeat every so many ticks; as installed. */
 const HEARTBEAT_TICKS = 2;
@@ -6,6 +8,9 @@ const HEARTBEAT_TICKS = 2;
 const LEASE_SHARE = 0.9;
 /** peer-stale-state-check-interval, 5 min as installed, must be two election timeouts or more. */
 const LONGEST_ELECTION_TIMEOUT_MS = 150_000;
+const DEFAULT_ELECTION_TICKS = 10;
+/** The first version with a store-io-pool-size of 1 by default. */
+const ASYNC_IO_SINCE: Version = [8, 0];
 
 interface TikvKeys {
   readonly tickMs: number;
@@ -15,7 +20,16 @@ interface TikvKeys {
   /** Not drawn itself. */
   readonly maxTicks: number;
   readonly leaseMs: number;
+}
+
+/** What the advisor leaves as it is. */
+interface Installation {
   readonly preVote: boolean;
+  /** The raftstore threads sync the log themselves. */
+  readonly syncsInline: boolean;
+  /** A comment that names the version, where `syncsInline` follows from it. */
+  readonly versionLine: string | null;
+  readonly isTiup: boolean;
 }
 
 /**
@@ -23,7 +37,12 @@ interface TikvKeys {
  * raft-max-election-timeout-ticks − 1 of them, and ignores requests for votes for raft-election-timeout-ticks. With a
  * minimum one tick above that, whoever stands first finds the others free to vote.
  */
-export const tikv = defineSystem<TikvKeys>({
+const definitionOf = ({
+  preVote,
+  syncsInline,
+  versionLine,
+  isTiup,
+}: Installation): SystemDefinition<TikvKeys> => ({
   id: 'tikv',
   name: 'TiKV',
   about:
@@ -31,10 +50,14 @@ export const tikv = defineSystem<TikvKeys>({
   sources: [
     'tikv/tikv components/raftstore/src/store/config.rs (defaults; validate)',
     'tikv/raft-rs src/raft.rs (reset_randomized_election_timeout; step: votes ignored within the lease)',
+    'tikv/tikv components/raftstore/src/store/fsm/store.rs (sync_write_worker)',
   ],
+  validation: notValidated('TiKV'),
+  slowDisk:
+    'With store-io-pool-size 0, the default before 8.0, the threads that send heartbeats also sync the log, so a slow sync acts as a pause. Otherwise separate threads sync it; whether slow followers then depose the leader is unconfirmed.',
   needs:
     'raft-election-timeout-ticks above raft-heartbeat-ticks, a minimum no lower than it, a maximum above that, and a raft-store-max-leader-lease (9 s as installed) at least one tick shorter than the election timeout',
-  place: 'tikv.toml',
+  place: isTiup ? 'the TiUP topology (tiup cluster edit-config)' : 'tikv.toml',
   rollout:
     'Restart one store after the other, each after its leaders have moved away (tiup cluster reload does so).',
   defaultKeys: {
@@ -44,9 +67,8 @@ export const tikv = defineSystem<TikvKeys>({
     minTicks: 10,
     maxTicks: 20,
     leaseMs: 9000,
-    preVote: true,
   },
-  elections({ tickMs, heartbeatTicks, electionTicks, minTicks, maxTicks, leaseMs, preVote }) {
+  elections({ tickMs, heartbeatTicks, electionTicks, minTicks, maxTicks, leaseMs }) {
     const wait = { kind: 'ticks', tickMs, min: minTicks, max: maxTicks - 1 } as const;
     const lease = { kind: 'ticks', tickMs, min: electionTicks, max: electionTicks } as const;
     return {
@@ -55,15 +77,25 @@ export const tikv = defineSystem<TikvKeys>({
       candidate: wait,
       refuses: lease,
       preVote,
+      diskStallsLeader: syncsInline,
+      retransmits: true,
       stepsDown: lease,
       readLeaseMs: leaseMs,
     };
   },
   nearest({ timeoutMs, widthMs, heartbeatMs, readLeaseMs = Infinity }) {
-    const tickMs = Math.max(1, Math.floor(heartbeatMs / HEARTBEAT_TICKS));
+    const tickMs = Math.max(
+      1,
+      Math.floor(
+        Math.min(heartbeatMs / HEARTBEAT_TICKS, LONGEST_ELECTION_TIMEOUT_MS / DEFAULT_ELECTION_TICKS),
+      ),
+    );
+    const wantedTicks = Math.max(HEARTBEAT_TICKS + 1, Math.ceil(timeoutMs / tickMs));
+    // The shortest wait of the default 10 ticks is 9: a multiple of the defaults keeps their count.
+    const addedTicks = wantedTicks === DEFAULT_ELECTION_TICKS - 1 ? 1 : 0;
     const electionTicks = Math.min(
       Math.floor(LONGEST_ELECTION_TIMEOUT_MS / tickMs),
-      Math.max(HEARTBEAT_TICKS + 1, Math.ceil(timeoutMs / tickMs)),
+      wantedTicks + addedTicks,
     );
     const minTicks = electionTicks + 1;
     const longestLeaseMs = Math.min(LEASE_SHARE * electionTicks, electionTicks - 1) * tickMs;
@@ -73,21 +105,27 @@ export const tikv = defineSystem<TikvKeys>({
       electionTicks,
       minTicks,
       // A draw of one number of ticks is already one tick wide.
-      maxTicks: minTicks + Math.max(1, Math.round(widthMs / tickMs)),
+      maxTicks: minTicks + Math.max(1, Math.round(widthMs / tickMs) - addedTicks),
       leaseMs: Math.floor(Math.min(longestLeaseMs, readLeaseMs)),
-      preVote: true,
     };
   },
-  text: ({ tickMs, heartbeatTicks, electionTicks, minTicks, maxTicks, leaseMs }) =>
-    [
-      '[raftstore]',
-      `raft-base-tick-interval = "${tickMs}ms"`,
-      `raft-heartbeat-ticks = ${heartbeatTicks}`,
-      `raft-election-timeout-ticks = ${electionTicks}`,
-      `raft-min-election-timeout-ticks = ${minTicks}`,
-      `raft-max-election-timeout-ticks = ${maxTicks}`,
-      `raft-store-max-leader-lease = "${leaseMs}ms"`,
-    ].join('\n'),
+  text({ tickMs, heartbeatTicks, electionTicks, minTicks, maxTicks, leaseMs }) {
+    const entries = Object.entries({
+      'raft-base-tick-interval': `"${tickMs}ms"`,
+      'raft-heartbeat-ticks': heartbeatTicks,
+      'raft-election-timeout-ticks': electionTicks,
+      'raft-min-election-timeout-ticks': minTicks,
+      'raft-max-election-timeout-ticks': maxTicks,
+      'raft-store-max-leader-lease': `"${leaseMs}ms"`,
+      ...(!preVote && { prevote: false }),
+      ...(syncsInline && versionLine === null && { 'store-io-pool-size': 0 }),
+    });
+    return [
+      ...(versionLine === null ? [] : [versionLine]),
+      isTiup ? 'server_configs:\n  tikv:' : '[raftstore]',
+      ...entries.map(([key, value]) => (isTiup ? `    raftstore.${key}: ${value}` : `${key} = ${value}`)),
+    ].join('\n');
+  },
   parse(numberAt) {
     const electionTicks = numberAt('raft-election-timeout-ticks', 10);
     // 0 is another way to say nothing.
@@ -102,7 +140,6 @@ export const tikv = defineSystem<TikvKeys>({
       minTicks: given('raft-min-election-timeout-ticks', electionTicks),
       maxTicks: given('raft-max-election-timeout-ticks', 2 * electionTicks),
       leaseMs: numberAt('raft-store-max-leader-lease', 9000),
-      preVote: numberAt('prevote', 1) !== 0,
     };
     const taken =
       keys.heartbeatTicks > 0 &&
@@ -113,11 +150,17 @@ export const tikv = defineSystem<TikvKeys>({
       electionTicks * keys.tickMs <= LONGEST_ELECTION_TIMEOUT_MS;
     return taken ? keys : null;
   },
-  inShort({ tickMs, heartbeatTicks, electionTicks, minTicks, maxTicks, preVote }) {
+  inShort({ tickMs, heartbeatTicks, electionTicks, minTicks, maxTicks }, mark) {
     const isUsual = minTicks === electionTicks && maxTicks === 2 * electionTicks;
     return [
-      `tick ${tickMs} ms, heartbeat ${heartbeatTicks}, election timeout ${electionTicks} ticks`,
-      ...(isUsual ? [] : [`${minTicks} to ${maxTicks - 1} drawn`]),
+      `tick ${tickMs} ms${mark('raft-base-tick-interval')}`,
+      `heartbeat ${heartbeatTicks}${mark('raft-heartbeat-ticks')}`,
+      `election timeout ${electionTicks} ticks${mark('raft-election-timeout-ticks')}`,
+      ...(isUsual
+        ? []
+        : [
+            `${minTicks}${mark('raft-min-election-timeout-ticks')} to ${maxTicks - 1}${mark('raft-max-election-timeout-ticks')} drawn`,
+          ]),
       ...(preVote ? [] : ['no prevote']),
     ].join(', ');
   },
@@ -127,4 +170,31 @@ export const tikv = defineSystem<TikvKeys>({
     'The same on every store. TiKV starts only if raft-store-max-leader-lease is at least one tick shorter than the election timeout.',
     'Regions without traffic hibernate: their leader sends no heartbeats until something wakes them.',
   ],
+});
+
+function variant(given: KeysInText): Variant<TikvKeys> {
+  const version = versionIn(given, 'tikv|tidb', String.raw`\bversion: +(?=["']?v)`);
+  const preVote = given.switchAt('prevote');
+  const poolSize = given.find('store-io-pool-size');
+  const isOld = poolSize === undefined && isBefore(version, ASYNC_IO_SINCE);
+  const release = `TiKV ${version === null ? `${formatVersion(ASYNC_IO_SINCE)} and later` : formatVersion(version)}`;
+  return {
+    ...definitionOf({
+      preVote: preVote ?? true,
+      syncsInline: isOld || poolSize === 0,
+      versionLine: isOld ? `# ${release}` : null,
+      isTiup: /^(?:server_configs|tikv_servers):/m.test(given.active),
+    }),
+    origin: [
+      ...(preVote === undefined ? ['PreVote is assumed to be on, which is the default.'] : []),
+      ...(poolSize === undefined
+        ? [`store-io-pool-size is assumed to be ${isOld ? 0 : 1}, as in ${release}.`]
+        : []),
+    ],
+  };
+}
+
+export const tikv = defineSystem({
+  ...definitionOf({ preVote: true, syncsInline: false, versionLine: null, isTiup: false }),
+  variant,
 });

@@ -8,6 +8,11 @@ function keysIn(system: SystemId, text: string): string {
   return 'problem' in read ? `problem: ${read.problem}` : read.inShort;
 }
 
+function allDefault(system: SystemId): string {
+  const { installed, needs } = SYSTEMS[system];
+  return needs === null ? installed.inShort : installed.inShort.replaceAll(/,| of |$/g, ' (default)$&');
+}
+
 const ETCD = 'election-timeout 5000 ms, heartbeat-interval 500 ms';
 
 describe('etcd’s keys are found in', () => {
@@ -153,37 +158,37 @@ describe('the keys of others are found in', () => {
     [
       'tikv',
       '[raftstore]\nraft-base-tick-interval = "1s500ms"\nraft-heartbeat-ticks = 3',
-      'tick 1500 ms, heartbeat 3, election timeout 10 ticks',
+      'tick 1500 ms, heartbeat 3, election timeout 10 ticks (default)',
     ],
     [
       'tikv',
       'server_configs:\n  tikv:\n    raftstore.raft-base-tick-interval: 2s',
-      'tick 2000 ms, heartbeat 2, election timeout 10 ticks',
+      'tick 2000 ms, heartbeat 2 (default), election timeout 10 ticks (default)',
     ],
     [
       'tikv',
       "SET CONFIG tikv `raftstore.raft-base-tick-interval`='2s';",
-      'tick 2000 ms, heartbeat 2, election timeout 10 ticks',
+      'tick 2000 ms, heartbeat 2 (default), election timeout 10 ticks (default)',
     ],
     [
       'tikv',
       'spec:\n  tikv:\n    config: |\n      [raftstore]\n      raft-base-tick-interval = "2s"',
-      'tick 2000 ms, heartbeat 2, election timeout 10 ticks',
+      'tick 2000 ms, heartbeat 2 (default), election timeout 10 ticks (default)',
     ],
     [
       'cockroachdb',
       'Environment=COCKROACH_RAFT_TICK_INTERVAL=300ms',
-      'store support 3000 ms, heartbeat 1000 ms, 4 jitter ticks of 300 ms',
+      'store support 3000 ms (default), heartbeat 1000 ms (default), 4 jitter ticks (default) of 300 ms',
     ],
     [
       'kafka',
       '    environment:\n      KAFKA_CONTROLLER_QUORUM_FETCH_TIMEOUT_MS: 5000',
-      'fetch.timeout.ms 5000, election.timeout.ms 1000',
+      'fetch.timeout.ms 5000, election.timeout.ms 1000 (default)',
     ],
     [
       'kafka',
       '- KAFKA_CFG_CONTROLLER_QUORUM_FETCH_TIMEOUT_MS=5000\n- KAFKA_CFG_NODE_ID=1',
-      'fetch.timeout.ms 5000, election.timeout.ms 1000',
+      'fetch.timeout.ms 5000, election.timeout.ms 1000 (default)',
     ],
     [
       'kafka',
@@ -193,32 +198,32 @@ describe('the keys of others are found in', () => {
     [
       'kafka',
       'spec:\n  kafka:\n    config:\n      controller.quorum.fetch.timeout.ms: 5000',
-      'fetch.timeout.ms 5000, election.timeout.ms 1000',
+      'fetch.timeout.ms 5000, election.timeout.ms 1000 (default)',
     ],
     [
       'kafka',
       '{"controller.quorum.fetch.timeout.ms": {"value": "5000", "source": "Static"}}',
-      'fetch.timeout.ms 5000, election.timeout.ms 1000',
+      'fetch.timeout.ms 5000, election.timeout.ms 1000 (default)',
     ],
     [
       'redpanda',
       'rpk cluster config set election_timeout_ms=3000',
-      'election_timeout_ms 3000, raft_heartbeat_interval_ms 150',
+      'election_timeout_ms 3000, raft_heartbeat_interval_ms 150 (default)',
     ],
     [
       'redpanda',
       'PROPERTY             PRIOR  NEW\nelection_timeout_ms  1500   3000',
-      'election_timeout_ms 3000, raft_heartbeat_interval_ms 150',
+      'election_timeout_ms 3000, raft_heartbeat_interval_ms 150 (default)',
     ],
     [
       'redpanda',
       '$ rpk cluster config get election_timeout_ms\n3000',
-      'election_timeout_ms 3000, raft_heartbeat_interval_ms 150',
+      'election_timeout_ms 3000, raft_heartbeat_interval_ms 150 (default)',
     ],
     [
       'redpanda',
       'config:\n  cluster:\n    election_timeout_ms: 3000',
-      'election_timeout_ms 3000, raft_heartbeat_interval_ms 150',
+      'election_timeout_ms 3000, raft_heartbeat_interval_ms 150 (default)',
     ],
     [
       'rabbitmq',
@@ -248,20 +253,23 @@ it('a system’s PreVote may be off', () => {
     const read = readKeys(system, text);
     return 'timing' in read && [read.timing.preVote, read.inShort];
   };
-  const off = 'election-timeout 1000 ms, heartbeat-interval 100 ms, no pre-vote';
+  const off = `${allDefault('etcd')}, no pre-vote`;
   expect(preVotes('etcd', 'pre-vote: false')).toEqual([false, off]);
   expect(preVotes('etcd', '--pre-vote=false --name a')).toEqual([false, off]);
   expect(preVotes('etcd', 'ETCD_PRE_VOTE="false"')).toEqual([false, off]);
-  expect(preVotes('etcd', '--pre-vote --name a')).toEqual([true, SYSTEMS.etcd.installed.inShort]);
+  expect(preVotes('etcd', '--pre-vote --name a')).toEqual([true, allDefault('etcd')]);
   expect(preVotes('tikv', '[raftstore]\nprevote = false')).toEqual([
     false,
-    `${SYSTEMS.tikv.installed.inShort}, no prevote`,
+    `${allDefault('tikv')}, no prevote`,
   ]);
 });
 
 describe('a whole file that leaves the timing as installed', () => {
   const FILES: Readonly<Record<SystemId, string>> = {
     etcd: '#[Member]\nETCD_DATA_DIR="/var/lib/etcd"\n#ETCD_HEARTBEAT_INTERVAL="50"\n#ETCD_ELECTION_TIMEOUT="500"',
+    k3s: 'cluster-init: true',
+    vault: 'storage "raft" {\n  path = "/data"\n}',
+    nomad: 'server {\n  bootstrap_expect = 3\n}',
     consul: 'datacenter = "dc1"\nbootstrap_expect = 3\nretry_join = ["10.0.0.2"]',
     'hashicorp-raft': 'config := raft.DefaultConfig()\nconfig.LocalID = "a"',
     tikv: '[server]\n# addr = "127.0.0.1:20160"\n[raftstore]\n# raft-base-tick-interval = "9s"',
@@ -273,10 +281,13 @@ describe('a whole file that leaves the timing as installed', () => {
     rabbitmq: '# listeners.tcp.default = 5672\n# disk_free_limit.absolute = 50000',
   };
 
+  const ALSO_READ_BY: Partial<Record<SystemId, SystemId>> = { k3s: 'etcd', vault: 'consul', nomad: 'consul' };
+
   it.each(systemIdSchema.options)('is known as one of %s, and only of it', (system) => {
-    expect(keysIn(system, FILES[system])).toBe(SYSTEMS[system].installed.inShort);
+    expect(keysIn(system, FILES[system])).toBe(allDefault(system));
     for (const other of systemIdSchema.options.filter((id) => id !== system)) {
-      expect(keysIn(other, FILES[system])).toMatch(/^problem: This text sets none of/);
+      if (other === ALSO_READ_BY[system]) expect(keysIn(other, FILES[system])).toBe(allDefault(system));
+      else expect(keysIn(other, FILES[system])).toMatch(/^problem: This text sets none of/);
     }
   });
 
@@ -287,7 +298,7 @@ describe('a whole file that leaves the timing as installed', () => {
     ['tikv', 'global:\n  user: tidb\ntikv_servers:\n  - host: 10.0.1.7'],
     ['kafka', 'env:\n- name: KAFKA_NODE_ID\n  value: "1"'],
   ])('may be known by its program or a variable: %s, %s', (system, text) => {
-    expect(keysIn(system, text)).toBe(SYSTEMS[system].installed.inShort);
+    expect(keysIn(system, text)).toBe(allDefault(system));
   });
 
   it.each(['hello world', 'listen 80;\nserver_tokens off;', 'timeout: 5', 'about etcd and Kafka: read on'])(

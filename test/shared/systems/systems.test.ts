@@ -271,3 +271,20 @@ describe('a timer that looks now and then', () => {
     }
   });
 });
+
+it.each<[SystemId, number, string]>([
+  ['etcd', 1.1, 'election-timeout 1100 ms, heartbeat-interval 110 ms'],
+  ['etcd', 5, 'election-timeout 5000 ms, heartbeat-interval 500 ms'],
+  ['k3s', 2, 'election-timeout 10000 ms, heartbeat-interval 1000 ms'],
+  ['vault', 0.6, 'performance_multiplier 3'],
+  ['nomad', 20, 'raft_multiplier 10'],
+  ['tikv', 2, 'tick 2000 ms, heartbeat 2, election timeout 10 ticks, 11 to 19 drawn'],
+  ['cockroachdb', 2, 'store support 6100 ms, heartbeat 2000 ms, 4 jitter ticks of 1000 ms'],
+])('the defaults of %s times %d are round values', (id, factor, inShort) => {
+  const { follower, heartbeatMs } = SYSTEMS[id].installed.elections;
+  const timeoutMs = factor * waitQuantile(follower, 0);
+  const widthMs = factor * waitQuantile(follower, 1) - timeoutMs;
+  expect(SYSTEMS[id].nearest({ timeoutMs, widthMs, heartbeatMs: factor * heartbeatMs }).inShort).toBe(
+    inShort,
+  );
+});

@@ -1,0 +1,24 @@
+import { multiplierSystem, type Product } from './multiplier';
+import { defineSystem } from './system';
+
+export const NOMAD: Product = {
+  id: 'nomad',
+  name: 'Nomad',
+  sources: [
+    'hashicorp/nomad command/agent/agent.go (convertServerConfig: raft_multiplier)',
+    'hashicorp/nomad pull request 24029 (PreVote in 1.9, without a switch)',
+  ],
+  validation:
+    'Neither model was compared with real Nomad. The failover model was compared with Vault and Consul, which use the same library.',
+  place: 'the existing server block of the agent’s configuration',
+  rollout: 'Restart one server at a time, the leader last. Check nomad operator raft list-peers after each.',
+  key: 'raft_multiplier',
+  block: ['server'],
+  defaultMultiplier: 1,
+  zeroIsDefault: true,
+  preVoteSince: [1, 9],
+  // In Consul, `server` is a switch and not a block.
+  sign: /\bserver"?\s*(?:[:=]\s*)?\{\s*(?:[^{}]{0,500}\W)?(?:bootstrap_expect|raft_multiplier|enabled\s*=)|\b(?:heartbeat_grace|server_join)\b/,
+};
+
+export const nomad = defineSystem(multiplierSystem(NOMAD));

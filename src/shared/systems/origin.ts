@@ -1,0 +1,29 @@
+import type { KeysInText } from './keysInText';
+
+/** Settings that may come from somewhere else. */
+const INCLUDE = /\b(?:config-(?:file|dir)|ETCD_CONFIG_FILE|EnvironmentFile|env_file|envFrom|valueFrom)\b/;
+
+/** Sentences on which of the requested settings a text has, and which it leaves to the defaults of `system`. */
+export function originOf(given: KeysInText, system: string): string[] {
+  if (given.text.trim() === '')
+    return [`No configuration was given, so the defaults of ${system} are assumed.`];
+  const [read, defaulted] = [[...given.read], [...given.defaulted]];
+  const source = given.isLog ? 'the log (last values)' : 'the configuration';
+  const sentences = read.length > 0 ? [`Read from ${source}: ${read.join(', ')}.`] : [];
+  if (defaulted.length === 0) return sentences;
+  sentences.push(`Not set, so the defaults of ${system} are assumed: ${defaulted.join(', ')}.`);
+  for (const key of defaulted) {
+    const similar = similarTo(key, given.active);
+    if (similar !== undefined)
+      sentences.push(`"${similar}" was not read. If it sets ${key}, write ${key}=VALUE.`);
+  }
+  const include = INCLUDE.exec(given.active)?.[0];
+  if (include !== undefined) sentences.push(`Settings loaded through ${include} were not read.`);
+  return sentences;
+}
+
+/** The key in another spelling or an unknown syntax. */
+function similarTo(key: string, text: string): string | undefined {
+  const words = key.split(/[-_.]|(?<=[a-z])(?=[A-Z])/).join('[-_. ]?');
+  return new RegExp(String.raw`(?<![\w.-])[\w.-]{0,60}${words}[\w-]{0,20}`, 'i').exec(text)?.[0];
+}

@@ -1,0 +1,31 @@
+import { multiplierSystem, type Product } from './multiplier';
+import { defineSystem } from './system';
+
+const STORAGE = /(?:storage"?\s*(?::\s*\{\s*)?"|Storage(?: Type +|: ))([a-z]\w*)/g;
+
+/** Vault with integrated storage. */
+export const VAULT: Product = {
+  id: 'vault',
+  name: 'Vault',
+  sources: [
+    'hashicorp/vault physical/raft/raft.go (applyConfigSettings: performance_multiplier)',
+    'hashicorp/vault CHANGELOG.md, pull request 27605 (PreVote in 1.18)',
+  ],
+  validation:
+    'The failover model was compared with 162 leader kills of Vault 2.0.1, up to the election; the new leader needs more time to become active. The stability model was not compared with real Vault.',
+  place: 'the existing raft storage block of every server',
+  rollout: 'Restart and unseal one standby at a time, then the active node after vault operator step-down.',
+  key: 'performance_multiplier',
+  block: ['storage', 'raft'],
+  defaultMultiplier: 5,
+  acceptsAnyMultiplier: true,
+  preVoteSince: [1, 18],
+  sign: /storage"?\s*(?::\s*\{\s*)?"?raft\b|performance_multiplier|\braft:\s+enabled: true/,
+  whyNot(text) {
+    const backends = [...text.matchAll(STORAGE)].map(([, backend]) => backend);
+    if (backends[0] === undefined || backends.includes('raft')) return null;
+    return `This Vault uses the ${backends[0]} storage backend. Only integrated storage (raft) holds Raft elections.`;
+  },
+};
+
+export const vault = defineSystem(multiplierSystem(VAULT));

@@ -1,0 +1,77 @@
+import type { KeysInText } from './keysInText';
+
+export type Version = readonly [major: number, minor: number];
+
+const compare = (a: Version, b: Version): number => a[0] - b[0] || a[1] - b[1];
+export const isBefore = (version: Version | null, other: Version): boolean =>
+  version !== null && compare(version, other) < 0;
+export const formatVersion = (version: Version): string => version.join('.');
+
+/** Neither an IP address nor a duration. */
+const NUMBER = String.raw`["']?v?(\d{1,2})\.(\d+)(?:\.\d+)?(?![a-z\d]|\.\d)`;
+const AFTER_PRODUCT = [
+  // `etcd:3.4.13`, `etcd Version: 3.4.13`, `"etcd-version":"3.4.13"`
+  String.raw`(?:[-_ ]?ver(?:sion)?)?["']?[ \t]*[ :=@][ \t]*`,
+  // `etcd-v3.4.13`; without the v it is the version of a Helm chart.
+  '-(?=v)',
+  // Helm values: a repository, then its tag.
+  String.raw`["']?\s+tag:[ \t]*`,
+].join('|');
+
+/**
+ * The version of a product that a text names: the oldest of several, or the last one in a log. A comment counts only if it
+ * holds nothing else (`# Consul 1.19`) and no other line names a version.
+ *
+ * @param product a pattern for its name
+ * @param label a pattern for anything else that precedes its version
+ */
+export function versionIn(given: KeysInText, product: string, label = '(?!)'): Version | null {
+  const all = (text: string, pattern: string): Version[] =>
+    [...text.matchAll(new RegExp(pattern, 'gim'))].map(([, major, minor]) => [Number(major), Number(minor)]);
+  const named = all(given.active, `(?:(?<![a-z])(?:${product})(?:${AFTER_PRODUCT})|${label})${NUMBER}`);
+  return (
+    (given.isLog ? named.at(-1) : named.sort(compare)[0]) ??
+    all(given.text, String.raw`^[ \t]*(?:#|//) ?(?:${product}) ${NUMBER}[ \t]*$`)[0] ??
+    null
+  );
+}
+
+export interface PreVote {
+  readonly enabled: boolean;
+  /** Whether the text sets the switch. */
+  readonly isSet: boolean;
+  readonly origin: string;
+}
+
+/**
+ * PreVote by switch, else by version, else as in current releases.
+ *
+ * @param since the first version that enables it by default
+ */
+export function preVoteOf(product: string, since: Version, version: Version | null, set?: boolean): PreVote {
+  const enabled = set ?? !isBefore(version, since);
+  const state = `PreVote is ${enabled ? 'on' : 'off'}`;
+  if (set !== undefined) return { enabled, isSet: true, origin: `${state}, as configured.` };
+  const first = formatVersion(since);
+  const origin =
+    version === null
+      ? `PreVote is assumed to be on, as in ${product} ${first} and later. For an older version, add a line such as "# ${product} ${since[0]}.${since[1] - 1}".`
+      : `${state}, inferred from ${product} ${formatVersion(version)} (on by default since ${first}).`;
+  return { enabled, isSet: false, origin };
+}
+
+/** What a setting's summary ends with. */
+export function withoutPreVote({ enabled, isSet }: PreVote): string {
+  if (enabled) return '';
+  return isSet ? ', no pre-vote' : ', no pre-vote (by version)';
+}
+
+/** For a model that describes only newer releases. */
+export function modelledSince(product: string, since: Version, version: Version | null): string {
+  const scope = `The model describes ${product} ${formatVersion(since)} and later`;
+  if (version === null) return `${scope}; such a version is assumed.`;
+  const named = `${scope}; this is ${formatVersion(version)}`;
+  return isBefore(version, since)
+    ? `${named}, which elects differently, so the figures do not apply.`
+    : `${named}.`;
+}

@@ -1,0 +1,5 @@
+cluster:
+  etcd:
+    extraArgs:
+      heartbeat-interval: '400'
+      election-timeout: '4000'
