@@ -10,7 +10,8 @@ import AdviceHatches from './AdviceHatches.vue';
 import AdviceMapAxes from './AdviceMapAxes.vue';
 import { advicePoints } from './advicePoints';
 import { cornerOf, mapGrid, middleOf, type GridCell } from './mapGrid';
-import { inUnit, missOf, rangeInWords } from '../../state/advisor/outcome';
+import { inUnit } from '../../../shared/predict/adviceFigures';
+import { missOf, rangeInWords } from '../../state/advisor/outcome';
 import { useMapCursor } from './useMapCursor';
 
 /**
