@@ -123,7 +123,7 @@ describe.each(['light', 'dark'] as const)('in the %s', (colorScheme) => {
   it.each([
     ['Live', 'Election timeout'],
     ['Experiments', 'Earlier sweeps'],
-    ['Advisor', 'Goals'],
+    ['Advisor', 'Which system'],
     ['Reference', 'More randomness'],
     ['Runs', 'No runs yet'],
   ])('%s can be used by everybody', async (screen, shows) => {

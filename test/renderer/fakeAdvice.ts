@@ -1,6 +1,4 @@
 import { timingAt, type Advice, type AdvicePoint, type AdviceRequest } from '../../src/shared/predict/advice';
-import type { Timing } from '../../src/shared/cluster/settings';
-import { SYSTEMS, systemIdSchema } from '../../src/shared/systems';
 import { wilson } from '../../src/shared/basics/proportion';
 
 const MINS_MS = [50, 100, 200, 400];
@@ -21,18 +19,14 @@ export function fakeAdvice(request: AdviceRequest): Advice {
         p50DowntimeMs: minMs + 0.2 * widthMs,
         p99DowntimeMs,
         splitVotes,
-        spurious: { perDay, network: 0, stalls: perDay },
+        spurious: { perDay, network: 0, stalls: perDay, disk: 0 },
+        survivesPauseMs: 150,
         heartbeatsPerSecond: ((environment.nodes - 1) * 1000) / heartbeatMs,
       },
       feasible:
         p99DowntimeMs <= goal.p99DowntimeMs && splitVotes <= goal.splitVotes && perDay <= goal.spuriousPerDay,
     };
   };
-  const pointOf = ({
-    electionTimeoutMinMs: min,
-    electionTimeoutMaxMs: max,
-    heartbeatMs,
-  }: Timing): AdvicePoint => point(min, max - min, heartbeatMs);
   const cells = WIDTHS_MS.map((widthMs) => MINS_MS.map((minMs) => point(minMs, widthMs)));
   const recommended = cells.flat().findLast(({ feasible }) => feasible) ?? point(50, 20);
   const timing = timingAt(recommended, environment);
@@ -54,22 +48,6 @@ export function fakeAdvice(request: AdviceRequest): Advice {
       verdicts: { p99DowntimeMs: 'holds', splitVotes: 'holds' },
     },
     leaders: [],
-    systems: systemIdSchema.options.map((system) => {
-      const { [system]: own } = SYSTEMS;
-      const setting = own.nearest({
-        timeoutMs: recommended.minMs,
-        widthMs: recommended.maxMs - recommended.minMs,
-        heartbeatMs: recommended.heartbeatMs,
-      });
-      const understood = own.read(request.present?.[system] ?? '');
-      const present = 'problem' in understood ? own.installed : understood;
-      return {
-        system,
-        advised: { setting, point: pointOf(setting.timing) },
-        present: { setting: present, point: pointOf(present.timing) },
-        change: setting.text === present.text ? [] : [{ setting, spuriousPerHour: 0.001 }],
-      };
-    }),
     map: { minsMs: MINS_MS, widthsMs: WIDTHS_MS, cells },
     assumptions: ['Every message is independent of every other.'],
     tookMs: 40,

@@ -47,6 +47,8 @@ import type { ManualElection } from '../../src/shared/cluster/manualElection';
 import type { PreferenceStorage } from '../../src/main/preferences/settingsFile';
 import { StoredPreferences } from '../../src/main/preferences/storedPreferences';
 import { memoryStorage } from '../main/memoryStorage';
+import { systemAdvice } from '../../src/lab/advice/systemAdvice';
+import type { SystemAdvice } from '../../src/shared/predict/systemAdvice';
 import { fakeAdvice } from './fakeAdvice';
 import { FakeCluster } from './fakeCluster';
 import { FakeScenarios } from './fakeScenarios';
@@ -358,10 +360,12 @@ export class FakeLab implements LabApi {
     );
   }
 
-  advise(request: AdviceRequest): Promise<Advice> {
+  advise(request: AdviceRequest): Promise<Advice | SystemAdvice> {
     this.calls.push({ name: 'advise', argument: request });
     return new Promise((resolve, reject) => {
-      if (!this.adviceWaits) resolve(fakeAdvice(request));
+      const { system } = request;
+      if (!this.adviceWaits)
+        resolve(system === undefined ? fakeAdvice(request) : systemAdvice({ ...request, system }));
       this.#stopAdvice = () => {
         reject(new Error('The advice was cancelled.'));
       };

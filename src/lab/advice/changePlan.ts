@@ -84,12 +84,15 @@ function waysBetween(
   to: SystemSetting,
 ): readonly (readonly SystemSetting[])[] {
   const [a, b] = [wantedFor(from), wantedFor(to)];
-  const between = system.nearest({
+  const patient = {
     timeoutMs: Math.max(a.timeoutMs, b.timeoutMs),
     widthMs: Math.max(a.widthMs, b.widthMs),
     heartbeatMs: Math.min(a.heartbeatMs, b.heartbeatMs),
     readLeaseMs: Math.min(a.readLeaseMs ?? Infinity, b.readLeaseMs ?? Infinity),
-  });
+  };
+  // With shorter ticks the same wait needs a smaller value. Keep the configured one, so that it changes only once.
+  const missingMs = Math.max(timeoutOf(from), timeoutOf(to)) - timeoutOf(system.nearest(patient));
+  const between = system.nearest({ ...patient, timeoutMs: patient.timeoutMs + Math.max(0, missingMs) });
   const even = Array.from({ length: MOST_STEPS - 1 }, (_, i) => {
     const steps = i + 2;
     return Array.from({ length: steps - 1 }, (__, j) => {

@@ -17,6 +17,8 @@ type Explained = Pick<SystemAdvice, 'verdict' | 'headline' | 'why'>;
 
 /** Beyond this multiple of the default, a longer timeout is only a stopgap. */
 const STOPGAP_FACTOR = 10;
+/** A smaller gap between model and observation is within the errors of both. */
+const MOSTLY_UNEXPLAINED = 0.8;
 
 const CAUSES = {
   disk: {
@@ -46,8 +48,9 @@ const CAUSES = {
 } as const satisfies Record<string, { verdict: Verdict; headline: string; remedy: string }>;
 
 function mainCause(rate: SpuriousRate): (typeof CAUSES)[keyof typeof CAUSES] {
-  const names = ['disk', 'network', 'stalls', 'unexplained'] as const;
-  return CAUSES[names.reduce((main, name) => ((rate[name] ?? 0) > (rate[main] ?? 0) ? name : main))];
+  if ((rate.unexplained ?? 0) > MOSTLY_UNEXPLAINED * rate.perDay) return CAUSES.unexplained;
+  const names = ['disk', 'network', 'stalls'] as const;
+  return CAUSES[names.reduce((main, name) => (rate[name] > rate[main] ? name : main))];
 }
 
 export function verdictOf(finding: Finding): Explained {
@@ -132,7 +135,8 @@ function limitOf({ system, present, judge }: Finding): string {
   const shortest = stable.find((setting) => judge.screen(setting).outlook.p99DowntimeMs !== null);
   if (shortest === undefined) return 'Even the longest timeouts would not keep a leader.';
   const { p99DowntimeMs, splitVotes } = judge.judge(shortest).point.outlook;
-  return `The shortest timeout that is stable with these inputs gives a p99 downtime of ${duration(p99DowntimeMs)} and ${percent(splitVotes)} split votes.`;
+  const splits = splitVotes > judge.goal.splitVotes ? ` and ${percent(splitVotes)} split votes` : '';
+  return `The shortest timeout that is stable with these inputs gives a p99 downtime of ${duration(p99DowntimeMs)}${splits}.`;
 }
 
 /** Why the present setting is not kept. */

@@ -30,9 +30,12 @@ export function warningsOf(found: Finding): readonly string[] {
     .filter((sentence) => sentence !== null);
 }
 
-function slowSyncsPerDay({ judge, advised }: Finding): number {
+function slowSyncsPerDay({ judge, present, advised }: Finding): number {
   const { environment } = judge.request;
-  return syncsPerDay(environment) * longerThan(timeoutOf(advised.setting), environment.persist);
+  return (
+    syncsPerDay(environment) *
+    longerThan(Math.min(timeoutOf(present.setting), timeoutOf(advised.setting)), environment.persist)
+  );
 }
 
 /** Syncs outlast the election timeout in a system whose model does not turn them into elections. */

@@ -107,7 +107,7 @@ export function systemAssumptions(
   return [
     ...inputsOf(request),
     `Write rate: ${threeDigits(writesPerSecond)} syncs per second (${sourceOf(request.evidence, 'writeRate')}). ${system.slowDisk}`,
-    `${INDEPENDENT}${retransmits ? ' TCP retransmits a lost message, and later ones wait for it.' : ''}`,
+    `${INDEPENDENT}${retransmits ? ' TCP retransmits a lost message after 200 ms, and later ones wait for it; real TCP often recovers sooner.' : ''}`,
     CRASHES,
   ];
 }

@@ -118,7 +118,9 @@ export class SpuriousModel {
       deaf = Math.max(deaf, this.#nothingArrives(rules, window));
     }
     const tooMany = this.#followers + 2 - this.#majority;
-    return (MS_PER_DAY / heartbeatMs) * atLeast(tooMany, this.#followers, deaf);
+    // A leader that counts ticks checks its quorum only once per election timeout.
+    const everyMs = stepsDown.kind === 'ticks' ? stepsDown.min * stepsDown.tickMs : heartbeatMs;
+    return (MS_PER_DAY / everyMs) * atLeast(tooMany, this.#followers, deaf);
   }
 
   /** The probability that no heartbeat of those sent at 0, ± H, ± 2H, … arrives within the window. */

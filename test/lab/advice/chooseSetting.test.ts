@@ -86,7 +86,8 @@ describe('what binds', () => {
     p50DowntimeMs: 200,
     p99DowntimeMs: 300,
     splitVotes: 0.002,
-    spurious: { perDay: 0.01, network: 0.01, stalls: 0 },
+    spurious: { perDay: 0.01, network: 0.01, stalls: 0, disk: 0 },
+    survivesPauseMs: 150,
     heartbeatsPerSecond: 40,
   };
   const point = { minMs: 150, maxMs: 300, heartbeatMs: 100, feasible: true };

@@ -22,10 +22,7 @@ const GOAL: AdviceGoal = {
 };
 const BUDGET = { elections: 3000, budgetMs: Infinity };
 const advice = (goal: Partial<AdviceGoal> = {}, environment: Partial<AdviceEnvironment> = {}) =>
-  computeAdvice(
-    { goal: { ...GOAL, ...goal }, environment: { ...ZONES, ...environment }, systems: [], seed: 14 },
-    BUDGET,
-  );
+  computeAdvice({ goal: { ...GOAL, ...goal }, environment: { ...ZONES, ...environment }, seed: 14 }, BUDGET);
 
 describe('crashes of one width', () => {
   it('tell the downtimes of any minimum and heartbeat, as if these had been simulated', () => {

@@ -8,32 +8,60 @@ import { raftLab } from './raftLab';
 const CALM = 'advise --goal-p99 500 --round-trip 2 --stalls-per-day 24 --stall exponential:5 --persist 0';
 
 describe('advise', () => {
-  it('recommends a range and a heartbeat, checks them, and writes them in a system’s keys', async () => {
-    const { code, out } = await raftLab(`${CALM} --for etcd`);
+  it('recommends a range and a heartbeat, and checks them', async () => {
+    const { code, out } = await raftLab(CALM);
     expect(code).toBe(0);
     expect(out).toMatch(/Recommended {2}[\d.]+–[\d.]+ ms, heartbeat [\d.]+ ms/);
     expect(out).toMatch(/Downtime p99 +\d+ ms +✓ met {2}limit 500 ms/);
-    expect(out).toMatch(/Split votes +[\d.]+% +✓ met {2}limit 1.00%/);
+    expect(out).toMatch(/Split votes +[\d.]+% +✓ met {2}limit 1.0%/);
     expect(out).toMatch(/Spurious elections .* ✓ met/);
     expect(out).toMatch(/Checked {2}10000 simulated crashes/);
-    expect(out).toMatch(/--heartbeat-interval=\d+ --election-timeout=\d+/);
+    expect(out).toMatch(/Leader pause survived +up to \d+ ms/);
     const others = out.slice(out.indexOf('With other goals'), out.indexOf('Assumptions'));
     const columns = [...others.matchAll(/^ {2}\S.*? {2,}(?=\S)/gm)].map(([label]) => label.length);
     expect(columns).toHaveLength(4);
     expect(new Set(columns).size).toBe(1);
   });
 
-  it('judges the keys that are set now beside those that it recommends', async () => {
-    const set = await raftLab(
-      `${CALM} --for etcd --present`,
-      '--heartbeat-interval=30 --election-timeout=200',
+  it('starts with the verdict for a system, and does not take the default goal for the user’s', async () => {
+    const { code, out } = await raftLab('advise --for etcd');
+    expect(code).toBe(0);
+    expect(out).toMatch(/^\s*etcd: Keep the defaults\./);
+    expect(out).not.toMatch(/--election-timeout|Rollout/);
+    expect((await raftLab('advise --for etcd --goal-p99 500')).out).toMatch(
+      /^\s*etcd: You can lower.*Rollout.*--election-timeout=300 /s,
     );
-    expect(set.out).toMatch(
-      /Set now {2}election-timeout 200 ms, heartbeat-interval 30 ms\n {2}That is 150–330 ms, heartbeat 30 ms; p99 downtime \d+ ms.*: all goals are met/,
+  });
+
+  it('exits with 1 and gives no rollout where the system cannot meet the goals', async () => {
+    const { code, out } = await raftLab('advise --for consul --goal-p99 500');
+    expect(code).toBe(1);
+    expect(out).toMatch(/^\s*Consul: No setting meets the goals/);
+    expect(out).not.toMatch(/Recommended|Rollout/);
+  });
+
+  it('has the system’s setting in every JSON key, with the source of each input', async () => {
+    const { out } = await raftLab(
+      'advise --for etcd --elections-per-day 12 --observed-for 7d --write-rate 50 --persist empirical:1/2/3 --json',
     );
-    expect((await raftLab(`${CALM} --for etcd`)).out).toMatch(
-      /Defaults {2}election-timeout 1000 ms.*\n {2}That is 900–1900 ms.*: not all goals are met/,
-    );
+    const timing = { electionTimeoutMinMs: 2700, heartbeatMs: 300 };
+    const step = {
+      text: expect.stringContaining('--election-timeout=3000') as string,
+      spuriousPerHour: expect.any(Number) as number,
+    };
+    expect(JSON.parse(out)).toMatchObject({
+      verdict: 'raise',
+      statedGoals: [],
+      timing,
+      evidence: { sources: { persist: 'measured', writeRate: 'entered', stalls: 'assumed' } },
+      systems: {
+        etcd: {
+          timing,
+          present: { predicted: { survivesPauseMs: 800 } },
+          change: { steps: expect.arrayContaining([step]) as unknown },
+        },
+      },
+    });
   });
 
   it('takes a file with the keys by its name', async () => {
@@ -42,7 +70,7 @@ describe('advise', () => {
     await writeFile(path, 'ETCD_ELECTION_TIMEOUT=2000\n');
     const { out } = await raftLab(`${CALM} --for etcd --present`, path);
     await rm(folder, { recursive: true });
-    expect(out).toContain('Set now  election-timeout 2000 ms');
+    expect(out).toContain('Current  election-timeout 2000 ms');
   });
 
   it('for machines has all systems, and says with its exit code that no setting meets the goals', async () => {
@@ -69,7 +97,9 @@ describe('advise', () => {
     ['--for zookeeper', /--for takes etcd, consul, .* or rabbitmq; "zookeeper" is not one/],
     ['--round-trip 2 --latency 1', /give one of them/],
     ['--loss 0.9', /--loss takes a probability from 0 to 0.5.*; "0.9" is not one/],
-    ['--present election-timeout=100', /--present needs --for: whose keys are these\?/],
+    ['--present election-timeout=100', /--present needs --for/],
+    ['--elections-per-day 3', /--elections-per-day needs --for/],
+    ['--for etcd --observed-for 1h', /--observed-for needs --elections-per-day/],
     ['--for etcd --present election-timeout=100', /^etcd needs an election-timeout of at least 5 heartbeat/],
     ['--max-split 0', /--max-split takes a probability from 0.000001 to 1.*; "0" is not one/],
   ])('refuses %s', async (flags, sentence) => {

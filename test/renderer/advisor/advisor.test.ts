@@ -3,7 +3,8 @@ import type { AdviceRequest } from '../../../src/shared/predict/advice';
 import type { MeasuredDelays } from '../../../src/shared/cluster/clusterSnapshot';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../../src/shared/cluster/settings';
 import {
-  environmentOf,
+  inputsOf,
+  type EnvironmentForm,
   environmentOfCluster,
   FIRST_ENVIRONMENT,
   unmeasuredTails,
@@ -14,7 +15,6 @@ import { worstMiss } from '../../../src/renderer/state/advisor/outcome';
 import type { Measurement } from '../../../src/renderer/state/measurement/measurement';
 import type { Environment } from '../../../src/shared/experiment/environment';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
-import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { fakeAdvice } from '../fakeAdvice';
 import { click, openWindow, settle, stubBrowser, type, type OpenWindow } from '../support';
 
@@ -24,6 +24,7 @@ beforeEach(async () => {
   stubBrowser();
   open = await openWindow({ settings: { latency: { kind: 'fixed', ms: 15 } } });
   await open.pass(500);
+  useAdvisorStore().system = 'own';
 });
 afterEach(() => {
   open.window.unmount();
@@ -33,6 +34,7 @@ afterEach(() => {
   document.body.innerHTML = '';
 });
 
+const environmentOf = (form: EnvironmentForm) => inputsOf(form).environment;
 const questions = (): AdviceRequest[] =>
   open.lab.calls.filter(({ name }) => name === 'advise').map(({ argument }) => argument as AdviceRequest);
 
@@ -49,9 +51,9 @@ describe('the advisor screen', () => {
     await openAdvisor();
     expect(questions()).toHaveLength(1);
     expect(open.text()).toMatch(/Recommended ?200–400 ms election timeout ?50 ms heartbeat/);
-    expect(open.text()).toMatch(/p99 downtime ≤ 500 ms ?340 ms ?met/);
-    expect(open.text()).toMatch(/split votes ≤ 1.0% ?0.18% ?met ?0.20% \(.*\) holds/);
-    expect(open.text()).toMatch(/spurious elections ≤ 1 a day.*too rare to count/);
+    expect(open.text()).toMatch(/p99 downtime ≤ 500 ms ?all inputs assumed ?340 ms ?met/);
+    expect(open.text()).toMatch(/split votes ≤ 1.0% ?all inputs assumed ?0.18% ?met ?0.20% \(.*\) holds/);
+    expect(open.text()).toMatch(/spurious elections ≤ 1 a day.*calculated/);
   });
 
   it('waits for the end of a measurement, whose processors it would take, unless it is asked', async () => {
@@ -219,83 +221,6 @@ describe('the advisor screen', () => {
     expect(measured).toMatchObject([{ trials: 100 }, { trials: 7 }]);
   });
 
-  it('has the keys of each system, what they come to, and copies them', async () => {
-    const writeText = vi.fn(() => Promise.resolve());
-    vi.stubGlobal('navigator', { userAgent: navigator.userAgent, clipboard: { writeText } });
-    await openAdvisor();
-    expect(open.text()).toContain('--heartbeat-interval=50 --election-timeout=250');
-    expect(open.text()).toMatch(
-      /These are the defaults\..*Misses goals here: p99 downtime · 900–1900 ms, heartbeat 100 ms/,
-    );
-    await click(open.button('Copy'));
-    expect(writeText).toHaveBeenCalledWith('--heartbeat-interval=50 --election-timeout=250 --pre-vote=true');
-    expect(open.text()).toContain('Copied');
-  });
-
-  it('measures advised keys on etcd itself, in the environment of the advice', async () => {
-    await openAdvisor();
-    const places = parsePlaces('us-east+us-east+london')!;
-    useAdvisorStore().form = { ...FIRST_ENVIRONMENT, places };
-    await settle();
-    vi.advanceTimersByTime(400);
-    await settle();
-    await click(open.button('Measure these keys on etcd'));
-    const started = open.lab.calls.find(({ name }) => name === 'startCluster')?.argument;
-    expect(started).toMatchObject({
-      system: 'etcd',
-      nodes: 5,
-      heartbeatMs: 50,
-      electionTimeoutMinMs: 250,
-      preVote: true,
-      latency: { kind: 'lognormal', medianMs: 0.75 },
-      places,
-      clientLoadPerSecond: 0,
-    });
-    expect(commands(open).at(-1)).toMatchObject({ name: 'measure', argument: { trials: 100 } });
-  });
-
-  it('measures them even when no frame has shown their members yet', async () => {
-    await openAdvisor();
-    await open.lab.stopCluster();
-    await open.pass(66);
-    await click(open.button('Measure these keys on etcd'));
-    expect(commands(open).at(-1)).toMatchObject({ name: 'measure' });
-  });
-
-  it('tries just the keys of the chosen system live', async () => {
-    await openAdvisor();
-    const keysLive = document.querySelector<HTMLElement>('.systems .live .button')!;
-    await click(keysLive);
-    expect(open.lab.calls.find(({ name }) => name === 'retune')?.argument).toMatchObject({
-      electionTimeoutMinMs: 200,
-      electionTimeoutMaxMs: 450,
-      heartbeatMs: 50,
-    });
-  });
-
-  it('judges the keys that are set now, when they are pasted', async () => {
-    await openAdvisor();
-    await vi.dynamicImportSettled();
-    const paste = async (text: string): Promise<void> => {
-      const field = document.querySelector<HTMLTextAreaElement>('.systems textarea')!;
-      field.value = text;
-      field.dispatchEvent(new Event('input', { bubbles: true }));
-      await settle();
-      vi.advanceTimersByTime(400);
-      await settle();
-    };
-    await paste('ETCD_HEARTBEAT_INTERVAL=50\nETCD_ELECTION_TIMEOUT=250');
-    expect(questions().at(-1)?.present).toEqual({
-      etcd: 'ETCD_HEARTBEAT_INTERVAL=50\nETCD_ELECTION_TIMEOUT=250',
-    });
-    expect(open.text()).toMatch(
-      /Set now.*Read as election-timeout 250 ms, heartbeat-interval 50 ms.*Meets all goals here · 200–450 ms/,
-    );
-    await paste('election-timeout: 200');
-    expect(questions().at(-1)?.present).toEqual({});
-    expect(open.text()).toContain('etcd needs an election-timeout of at least 5 heartbeat-intervals');
-  });
-
   it('reads the map’s cells with the arrow keys', async () => {
     await openAdvisor();
     const map = document.querySelector<HTMLElement>('.plot[role="img"][tabindex="0"]')!;
@@ -371,7 +296,8 @@ describe('the words', () => {
       p50DowntimeMs: 90,
       p99DowntimeMs: 150,
       splitVotes: 0.005,
-      spurious: { perDay: 3, network: 3, stalls: 0 },
+      spurious: { perDay: 3, network: 3, stalls: 0, disk: 0 },
+      survivesPauseMs: 150,
       heartbeatsPerSecond: 5,
     };
     expect(worstMiss(goal, outlook)).toBe('spuriousPerDay');

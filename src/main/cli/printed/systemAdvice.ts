@@ -43,7 +43,7 @@ function settingLines(title: string, judged: JudgedSetting, advice: SystemAdvice
 function rolloutLines({ description: { place, rollout }, change }: SystemAdvice): string[] {
   return [
     '',
-    `${colors.bold('Rollout')}  ${colors.dim(`in ${place}`)}`,
+    `${colors.bold('Rollout')}  ${colors.dim(`for ${place}`)}`,
     ...change.flatMap(({ setting }, i) => [
       ...(change.length === 1 ? [] : [`  Step ${i + 1} of ${change.length}, on all servers:`]),
       ...setting.text.split('\n').map((line) => `    ${colors.cyan(line)}`),

@@ -24,7 +24,7 @@ async function copy(text: string): Promise<void> {
 <template>
   <section class="card" aria-label="Rollout">
     <h3>
-      Rollout <span class="faint">in {{ advice.description.place }}</span>
+      Rollout <span class="faint">for {{ advice.description.place }}</span>
     </h3>
     <div v-for="({ setting: { text } }, i) in advice.change" :key="text" class="step">
       <span v-if="advice.change.length > 1" class="faint">Step {{ i + 1 }}, on all servers</span>

@@ -1,0 +1,159 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { useAdvisorStore } from '../../../src/renderer/state/advisor/advisorStore';
+import { FIRST_ENVIRONMENT } from '../../../src/renderer/state/advisor/environment';
+import { windowPreferencesSchema } from '../../../src/shared/contract/preferences';
+import { parsePlaces } from '../../../src/shared/delays/placesText';
+import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
+import { click, openWindow, settle, stubBrowser, type, type OpenWindow } from '../support';
+
+let open: OpenWindow;
+beforeEach(async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  stubBrowser();
+  open = await openWindow();
+  await open.pass(500);
+  await click(open.button('Advisor'));
+});
+afterEach(() => {
+  open.window.unmount();
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+  document.body.innerHTML = '';
+});
+
+const lastCall = (name: string): unknown => open.lab.calls.findLast((call) => call.name === name)?.argument;
+const chooseEtcd = () => click(open.button('etcd'));
+
+async function answered(): Promise<void> {
+  await settle();
+  vi.advanceTimersByTime(400);
+  await settle();
+}
+
+async function enter(label: string, text: string): Promise<void> {
+  await type(open.field(label), text);
+  await answered();
+}
+
+async function paste(text: string): Promise<void> {
+  const field = document.querySelector('textarea')!;
+  field.value = text;
+  field.dispatchEvent(new Event('input', { bubbles: true }));
+  await answered();
+}
+
+async function load(label: string, text: string): Promise<void> {
+  const input = document.querySelector(`input[aria-label="${label} measurements"]`)!;
+  Object.defineProperty(input, 'files', { value: [new File([text], 'measured.txt')], configurable: true });
+  input.dispatchEvent(new Event('change'));
+  await vi.waitFor(() => {
+    expect(open.text()).toContain('measured.txt');
+  });
+  await answered();
+}
+
+it('asks for the system first, and keeps its defaults', async () => {
+  expect(open.text()).toContain('Which system do you run?');
+  expect(lastCall('advise')).toBeUndefined();
+  await chooseEtcd();
+  expect(open.text()).toMatch(
+    /etcd: Keep the defaults.*Leader pause survived.*up to 800 ms.*all inputs assumed/,
+  );
+  expect(open.text()).not.toContain('Rollout');
+});
+
+it('lowers timeouts only while a goal is entered, even one that equals the default', async () => {
+  await chooseEtcd();
+  expect(open.field('Downtime, p99').value).toBe('');
+  await enter('Downtime, p99', '500');
+  expect(open.text()).toContain('You can lower the timeouts');
+  await enter('Downtime, p99', '');
+  expect(open.text()).toContain('Keep the defaults');
+});
+
+it('raises them for observed elections, which apply to that system alone, and copies a step', async () => {
+  const writeText = vi.fn(() => Promise.resolve());
+  vi.stubGlobal('navigator', { userAgent: navigator.userAgent, clipboard: { writeText } });
+  await chooseEtcd();
+  await enter('Elections observed', '12');
+  expect(open.text()).toContain('Raise the timeouts');
+  await click(open.button('Copy'));
+  expect(writeText).toHaveBeenCalledWith(expect.stringContaining('--election-timeout=3000'));
+  useAdvisorStore().system = 'vault';
+  await settle();
+  expect(open.text()).toContain('Vault: Keep the defaults');
+});
+
+it('judges a pasted configuration, and shows no verdict for one that it cannot read', async () => {
+  await chooseEtcd();
+  await paste('ETCD_HEARTBEAT_INTERVAL=250\nETCD_ELECTION_TIMEOUT=2500');
+  expect(open.text()).toMatch(/Keep your settings.*Current ?election-timeout 2500 ms/);
+  await paste('election-timeout: 200');
+  expect(open.text()).toContain('etcd needs an election-timeout of at least 5 heartbeat-intervals');
+  expect(open.text()).not.toContain('Keep');
+});
+
+it('takes the disk from a file, stores it, and labels it as measured until it is removed', async () => {
+  await chooseEtcd();
+  await load('Disk', `${'2\n'.repeat(500)}2500\n`);
+  expect(open.text()).toMatch(/Raise the timeouts.*measured disk/);
+  const { inputs } = useAdvisorStore();
+  expect(windowPreferencesSchema.parse(lastCall('remember')).advisor).toEqual(inputs);
+  await click(open.button('Remove the disk file'));
+  await enter('Durable write, p99', '20');
+  expect(open.text()).toMatch(/Keep the defaults.*entered disk/);
+});
+
+it('opens inputs stored without stated goals: only a goal that was changed is the user’s', () => {
+  const stored = {
+    goal: { ...DEFAULT_GOAL, splitVotes: 0.05 },
+    form: { ...FIRST_ENVIRONMENT, stallMs: 70 },
+    presentKeys: { etcd: 'election-timeout=2000' },
+  };
+  const advisor = useAdvisorStore();
+  advisor.inputs = windowPreferencesSchema.parse({ advisor: stored }).advisor!;
+  advisor.system = 'etcd';
+  expect(advisor.request).toMatchObject({
+    statedGoals: ['splitVotes'],
+    present: 'election-timeout=2000',
+    environment: { stalls: { duration: { meanMs: 70 } } },
+  });
+});
+
+it('measures a setting on etcd itself, in the environment of the advice', async () => {
+  await chooseEtcd();
+  const places = parsePlaces('us-east+us-east+london')!;
+  useAdvisorStore().form = { ...FIRST_ENVIRONMENT, places };
+  await paste('heartbeat-interval=250 election-timeout=2500');
+  await click(open.button('Measure on etcd'));
+  expect(lastCall('startCluster')).toMatchObject({
+    system: 'etcd',
+    nodes: 5,
+    heartbeatMs: 250,
+    electionTimeoutMinMs: 2500,
+    preVote: true,
+    latency: { kind: 'lognormal', medianMs: 0.75 },
+    places,
+    clientLoadPerSecond: 0,
+  });
+  expect(lastCall('measure')).toMatchObject({ trials: 100 });
+});
+
+it('measures it even when no frame has shown its members yet', async () => {
+  await chooseEtcd();
+  await open.lab.stopCluster();
+  await open.pass(66);
+  await click(open.button('Measure on etcd'));
+  expect(lastCall('measure')).toMatchObject({ trials: 100 });
+});
+
+it('tries the range of a setting on the lab’s own nodes', async () => {
+  await chooseEtcd();
+  await click(open.button('Try it live'));
+  expect(lastCall('retune')).toMatchObject({
+    electionTimeoutMinMs: 900,
+    electionTimeoutMaxMs: 1900,
+    heartbeatMs: 100,
+  });
+});
