@@ -133,6 +133,18 @@ describe.each(['light', 'dark'] as const)('in the %s', (colorScheme) => {
     expect(await findings()).toEqual([]);
   });
 
+  it('a verdict with its rollout can be used by everybody', async () => {
+    await page.emulateMedia({ colorScheme });
+    await page.getByRole('button', { name: 'Advisor', exact: true }).click();
+    await page.getByRole('button', { name: 'etcd', exact: true }).click();
+    await page.getByLabel('Elections observed').fill('12');
+    await page.keyboard.press('Enter');
+    await page.getByText('Raise the timeouts').waitFor();
+    const found = await findings();
+    await page.getByRole('button', { name: 'Reset' }).click();
+    expect(found).toEqual([]);
+  });
+
   it.each(Object.entries(PANELS))('%s can be used by everybody', async (_, { open, leave }) => {
     await page.emulateMedia({ colorScheme });
     await page.getByRole('button', { name: 'Live', exact: true }).click();

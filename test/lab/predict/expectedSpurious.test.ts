@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SpuriousModel } from '../../../src/lab/predict/spuriousModel';
+import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { expectedSpurious, expectedSpuriousPerDay } from '../../../src/lab/predict/expectedSpurious';
 import type { RunningCluster } from '../../../src/lab/predict/machineModel';
 import { ASSUMED_STALLS } from '../../../src/shared/predict/advice';
@@ -107,5 +108,15 @@ it('a cell of a sweep over etcd has them by etcd’s rules: a tick of the timeou
   expect(expectedSpuriousPerDay(etcd)).toBeGreaterThan(
     expectedSpuriousPerDay(experimentSchema.parse({ cluster }))!,
   );
-  expect(expectedSpuriousPerDay({ ...etcd, cluster: { ...cluster, loss: 0.01 } })).toBeNull();
+  expect(expectedSpuriousPerDay({ ...etcd, cluster: { ...cluster, loss: 0.01 } })).toBeGreaterThan(
+    expectedSpuriousPerDay(etcd)!,
+  );
+});
+
+it('a cell of a sweep over etcd counts slow syncs at its write rate', () => {
+  const cluster = { ...usualSettings('etcd'), clientLoadPerSecond: 10 };
+  const environment = { persist: parseDistribution('0+0.1%:2500') };
+  expect(
+    expectedSpuriousPerDay(experimentSchema.parse({ system: 'etcd', cluster, environment })),
+  ).toBeCloseTo(864);
 });

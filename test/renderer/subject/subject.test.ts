@@ -245,6 +245,7 @@ describe('after a restart', () => {
     const storage = memoryStorage();
     const first = await live({ storage });
     await press('Advisor');
+    await press('etcd');
     await type(first.field('Downtime, p99'), '750');
     await press('Experiments');
     await type(first.field('Name'), '');
@@ -256,7 +257,11 @@ describe('after a restart', () => {
     await press('Reset');
     expect(second.field('Name').value).toBe('My sweep');
     await press('Advisor');
-    expect(lastCall('advise')).toMatchObject({ goal: { p99DowntimeMs: 750 } });
+    expect(lastCall('advise')).toMatchObject({
+      system: 'etcd',
+      statedGoals: ['p99DowntimeMs'],
+      goal: { p99DowntimeMs: 750 },
+    });
   });
 
   it('a saved preset applies all of its settings, and Reset the defaults', async () => {

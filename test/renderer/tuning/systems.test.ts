@@ -29,6 +29,7 @@ it('what is given to the live cluster reaches it while members of another system
   await pass(1500);
   await choose('System', 'etcd');
   await click(button('Advisor'));
+  await click(button('My own implementation'));
   await settle();
   await click(button('Try it live'));
   expect(lastCall('retune')).toMatchObject({ electionTimeoutMinMs: 200, electionTimeoutMaxMs: 400 });

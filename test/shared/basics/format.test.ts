@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { perDay, perDayShort } from '../../../src/shared/basics/format';
+import { perDayShort, predictedPerDay } from '../../../src/shared/basics/format';
 
 describe('how often a day', () => {
   it.each([
-    [0, 'none', '0'],
+    [0, 'none predicted', '<0.01'],
     [50_000, '> 1 a minute', '>1440'],
     [480, '20 an hour', '480'],
     [12, '12 a day', '12'],
     [0.5, '0.5 a day', '0.5'],
     [0.01, '3.7 a year', '0.01'],
-    [1e-4, '< 1 in 10 years', '<0.01'],
-    [1e-12, '< 1 a century', '<0.01'],
+    [1e-4, 'none predicted', '<0.01'],
+    [1e-12, 'none predicted', '<0.01'],
   ])('%d is "%s", and "%s" in a table', (value, words, short) => {
-    expect(perDay(value)).toBe(words);
+    expect(predictedPerDay(value)).toBe(words);
     expect(perDayShort(value)).toBe(short);
   });
 });
