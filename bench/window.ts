@@ -56,18 +56,41 @@ export async function window(): Promise<Figure[]> {
   }
 }
 
+/** From choosing a system until its answer is on screen, beside the search over all ranges. */
+async function adviceFigures(page: Page): Promise<Figure[]> {
+  const secondsUntil = async (region: string, choose: () => Promise<unknown>): Promise<number> => {
+    const startedMs = performance.now();
+    await choose();
+    await page.getByRole('region', { name: region }).waitFor();
+    return (performance.now() - startedMs) / 1000;
+  };
+  const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+  await press('Advisor');
+  const verdict = await secondsUntil('Verdict', () => press('etcd'));
+  const range = await secondsUntil('Recommendation', () =>
+    page.getByLabel('System', { exact: true }).selectOption('own'),
+  );
+  await press('Live');
+  return [
+    atMost('window: advice for etcd', verdict, 2, 's'),
+    told('window: advice for etcd ÷ advice for any range', `${(verdict / range).toFixed(2)} ×`),
+  ];
+}
+
 async function measure(browser: Browser, url: string): Promise<Figure[]> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await page.goto(url);
   await page.getByText(/leads term \d+/).waitFor();
   const charts = await framesOf(browser, page);
   const halfWidths = await predictionHalfWidths(page);
+  const advice = await adviceFigures(page);
   await page.keyboard.press('l');
   await page.getByLabel('Load', { exact: true }).fill(`${BUSY_PER_SECOND}`);
   await page.keyboard.press('Enter');
   const logs = await framesOf(browser, page);
   const busy = `window, logs at ${BUSY_PER_SECOND} commands a second`;
   return [
+    ...advice,
     atMost('window: main thread per frame, p95', quantile(charts, 0.95), 8, 'ms'),
     told('window: main thread per frame, p50', `${quantile(charts, 0.5).toFixed(2)} ms`),
     told('window: frames drawn', `${(charts.length / (TRACE_MS / 1000)).toFixed(1)} /s`),

@@ -77,8 +77,10 @@ export class SpuriousModel {
     const { heartbeatMs } = rules;
     const timeoutsMs = typicalWaits(rules.follower, TIMEOUTS);
     const voterWaitsMs = votersWaits(rules);
+    // Over TCP the tail of the next heartbeat decides, and the arrival of this one hardly matters.
+    const arrivalsMs = rules.retransmits ? [this.#medianMs] : this.#delaysMs;
     let sum = 0;
-    for (const arrivalMs of this.#delaysMs) {
+    for (const arrivalMs of arrivalsMs) {
       for (const timeoutMs of timeoutsMs) {
         const endMs = arrivalMs + timeoutMs;
         const silent = this.#nothingArrives(rules, { fromMs: arrivalMs, toMs: endMs, but: 0, loss });
@@ -88,8 +90,8 @@ export class SpuriousModel {
             : silent;
       }
     }
-    const arrivalsPerDay = ((1 - loss) * MS_PER_DAY) / heartbeatMs;
-    return (arrivalsPerDay * sum) / (this.#delaysMs.length * TIMEOUTS);
+    const arrivalsPerDay = ((rules.retransmits ? 1 : 1 - loss) * MS_PER_DAY) / heartbeatMs;
+    return (arrivalsPerDay * sum) / (arrivalsMs.length * TIMEOUTS);
   }
 
   /** The probability that, the candidate included, a majority has not heard the leader for as long as it refuses votes. */

@@ -188,7 +188,7 @@ it('a site’s downtime follows the system’s own rules', () => {
   for (const { p50DowntimeMs } of leaders) expect(p50DowntimeMs).toBeGreaterThan(1900);
 });
 
-it.each(['etcd', 'ovsdb', 'nats'] as const)('predict and advise agree on %s at 5%% loss', (system) => {
+it.each(['etcd', 'ovsdb', 'nats'] as const)('predict and advise agree on %s under loss', (system) => {
   const { present } = adviceFor(system, { loss: 0.05, latency: delay('1'), persist: delay('0') });
   const settings = {
     ...settingsWith(system, present.setting),

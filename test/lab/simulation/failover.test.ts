@@ -78,13 +78,13 @@ describe('etcd', () => {
 
   it('loses no term by a lost vote where TCP sends it again', () => {
     const rules = elections('etcd', 'heartbeat-interval=1000 election-timeout=30000');
-    expect(crash(rules, { nodes: 3, loss: 0.1 }).lost).toBeGreaterThan(0.15);
-    expect(crash({ ...rules, retransmits: true }, { nodes: 3, loss: 0.1 }).lost).toBeLessThan(0.02);
+    expect(crash({ ...rules, retransmits: false }, { nodes: 3, loss: 0.1 }).lost).toBeGreaterThan(0.15);
+    expect(crash(rules, { nodes: 3, loss: 0.1 }).lost).toBeLessThan(0.02);
   });
 
   it('waits for retransmissions, of the dead leader’s last heartbeats too', () => {
     const rules = elections('etcd', 'heartbeat-interval=50 election-timeout=500');
-    const lossy = crash({ ...rules, retransmits: true }, { nodes: 3, loss: 0.1 });
+    const lossy = crash(rules, { nodes: 3, loss: 0.1 });
     expect(lossy.at(0.5)).toBeGreaterThan(crash(rules, { nodes: 3 }).at(0.5) + 100);
   });
 
