@@ -98,7 +98,7 @@ export function labBackend({ host, spawner, runsFolder, scenariosFolder }: LabOp
     },
     async prepareCluster({ system, ...settings }) {
       if (system === undefined) return () => startScratchCluster(spawner, settings);
-      const members = await systemSpawner(system);
+      const members = await systemSpawner(system, undefined, { slowDisks: true });
       const taken = requireSystemHas(system, settings);
       return () => startScratchCluster(members, taken);
     },
@@ -127,7 +127,7 @@ export function labBackend({ host, spawner, runsFolder, scenariosFolder }: LabOp
     sweeps: {
       create: async (sweep) => {
         if (sweep.base.engine === 'processes') await predicting;
-        const { systemVersion } = await membersFor(sweep.base, spawner);
+        const { systemVersion } = await membersFor(sweep, spawner);
         return machines.open(await SweepLog.create(sweepsFolder, sweep, VERSION, systemVersion), spawner);
       },
       open: async (sweepId) => machines.open(await SweepLog.resume(sweepsFolder, sweepId), spawner),

@@ -1,5 +1,5 @@
 import { timingSchema } from '../../shared/cluster/settings';
-import { waitQuantile } from '../../shared/systems/elections';
+import { configuredTimeoutMs, waitQuantile } from '../../shared/systems/elections';
 import type { RaftSystem, SystemSetting, WantedTiming } from '../../shared/systems/system';
 import { roundBetween } from './roundNumbers';
 
@@ -25,10 +25,7 @@ export const OTHER_SHAPES: readonly Shape[] = [
   { heartbeat: 2.25, width: 1 },
 ];
 
-/** The election timeout as it is configured. A wait of ticks can end up to one tick sooner. */
-export function timeoutOf({ elections: { follower } }: SystemSetting): number {
-  return follower.kind === 'ticks' ? follower.min * follower.tickMs : waitQuantile(follower, 0);
-}
+export const timeoutOf = ({ elections }: SystemSetting): number => configuredTimeoutMs(elections);
 
 export function wantedFor({
   elections: { follower, heartbeatMs, readLeaseMs },

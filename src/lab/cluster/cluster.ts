@@ -58,6 +58,7 @@ export interface ClusterOptions {
 export class Cluster {
   /** Whose members it has; absent: the lab's own nodes. */
   readonly system: MeasuredSystem | undefined;
+  readonly whyNoSlowDisk: string | undefined;
   readonly events = new ClusterEvents();
   readonly safety = new ClusterSafety(this.events);
   readonly membership: ClusterMembership;
@@ -83,6 +84,7 @@ export class Cluster {
     this.#reporting = options.reporting ?? WINDOW_REPORTING;
     this.#nodeConfigs = new NodeConfigs(this, { seed: options.seed, reporting: this.#reporting });
     this.system = options.spawner.system;
+    this.whyNoSlowDisk = options.spawner.whyNoSlowDisk;
     this.tuning = new Tuning(options.settings, this.system);
     this.disks = new Disks(options.dataFolder, this.tuning, options.persist);
     this.membership = new ClusterMembership(serverIds(options.settings.nodes));

@@ -79,7 +79,7 @@ export async function measureJob(work: SharedWork, options: MeasureJobOptions): 
         },
       },
       {
-        ...(await membersFor(base, options.spawner, options.binary)),
+        ...(await membersFor(sweep.sweep, options.spawner, options.binary)),
         signal,
         dataFolder,
         experiments: [...visits.keys()].map(({ experiment }) => experiment),

@@ -2,7 +2,7 @@ import type { Action } from '../../shared/cluster/action';
 import { LabError, unreachable } from '../../shared/basics/errors';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
-import { whyNotDone } from '../../shared/systems/measured';
+import { whyNotDone } from '../../shared/systems/support';
 import type { Cluster } from '../cluster/cluster';
 import { NOBODY_LEADS, sendCommand } from '../cluster/sendCommand';
 import { condition, cutOrMend, heal, isolate, partitionInto, rejoin } from './linkActions';

@@ -1,4 +1,5 @@
 import type { Distribution } from '../../shared/delays/distribution';
+import { LabError } from '../../shared/basics/errors';
 import type { NodeId } from '../../shared/basics/ids';
 import type { LossBursts } from '../../shared/cluster/lossBursts';
 import type { TimeoutRange } from '../../shared/cluster/settings';
@@ -48,6 +49,7 @@ export async function setLossBursts(cluster: Cluster, bursts: LossBursts | null)
 
 /** Sets how long a durable write takes at least, on every node without a delay of its own. */
 export function setPersist(cluster: Cluster, delay: Distribution): void {
+  requireSlowDisks(cluster);
   const change = cluster.disks.setDelay(delay);
   for (const id of cluster.servers) cluster.sendDiskDelay(id);
   cluster.events.report({ kind: 'retune', node: null, ...change });
@@ -56,7 +58,12 @@ export function setPersist(cluster: Cluster, delay: Distribution): void {
 /** Sets one node's own delay, which survives restarts; null: the others' delay. */
 export function setOwnPersist(cluster: Cluster, id: NodeId, delay: Distribution | null): void {
   cluster.members.require(id);
+  requireSlowDisks(cluster);
   const change = cluster.disks.setOwnDelay(id, delay);
   cluster.sendDiskDelay(id);
   cluster.events.report({ kind: 'fault', node: id, ...change });
+}
+
+function requireSlowDisks({ whyNoSlowDisk }: Cluster): void {
+  if (whyNoSlowDisk !== undefined) throw new LabError('unsupported', whyNoSlowDisk);
 }

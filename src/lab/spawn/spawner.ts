@@ -19,6 +19,8 @@ export interface ForkedProcess {
 export interface Spawner {
   /** Whose members it starts; absent: the lab's own nodes. */
   readonly system?: MeasuredSystem;
+  /** Absent: the disks of its members can be slowed. */
+  readonly whyNoSlowDisk?: string;
   /** @param name shown in process lists: "raft-lab node A" */
   fork(name: string): ForkedProcess;
 }

@@ -4,7 +4,7 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import { cellInWords, cellOf, gridSize, valuesOf } from '../../shared/sweep/grid';
 import type { Sweep } from '../../shared/sweep/sweep';
 import { SETTINGS } from '../../shared/settings/settings';
-import { whyNotSetAt } from '../../shared/systems/measured';
+import { whyNotSetAt } from '../../shared/systems/support';
 import { requireBearableLoad, requireQuorum } from '../trial/requireQuorum';
 
 /** One cell of a sweep before its first trial. */

@@ -18,14 +18,18 @@ import type { MemberNetwork, RelayedMember } from './memberNetwork';
 import { MemberProcess } from './memberProcess';
 import { MemberReports } from './memberReports';
 import type { Program } from './program';
+import type { GateCommand } from './syncGate';
 
 /** A port that was free may be taken before a process listens on it. So often it starts again, with other ports. */
 const PORT_RETRIES = 3;
+const DISK_STREAM = 1;
 
 /** What the members of all clusters share. */
 export interface MemberHost {
   readonly adapter: SystemAdapter;
   readonly program: Program;
+  /** Null: disks are not slowed. */
+  readonly gate: GateCommand | null;
   readonly lateness: LatenessWatch;
   readonly guard: (pid: number) => () => void;
   readonly networkOf: (config: NodeConfig) => MemberNetwork;
@@ -106,13 +110,16 @@ export class Member implements ForkedProcess, RelayedMember {
         // Each on its own: none waits for another.
         for (const request of unpackRequests(message.requests) ?? []) void this.#write(request);
         return;
+      case 'persist':
+        if (this.#config) this.#config = { ...this.#config, persist: message.delay };
+        this.#process?.delaySyncs(message.delay);
+        return;
       case 'stop':
         this.kill('SIGKILL');
         return;
       case 'campaign':
       case 'changeServers':
       case 'heartbeat':
-      case 'persist':
       case 'readLog':
       case 'setElectionDeadline':
       case 'trace':
@@ -152,7 +159,7 @@ export class Member implements ForkedProcess, RelayedMember {
   }
 
   async #start(): Promise<void> {
-    const { adapter } = this.#host;
+    const { adapter, gate } = this.#host;
     const reports = this.#reports;
     if (this.#config === null || reports === null) return;
     const { id, servers, timing } = this.#config;
@@ -168,6 +175,11 @@ export class Member implements ForkedProcess, RelayedMember {
       {
         ...this.#host,
         setup,
+        disk: gate && {
+          gate,
+          delay: this.#config.persist,
+          random: seededRandom(this.#config.seed, DISK_STREAM),
+        },
         onReport: (report, atMs) => {
           if (this.#restarts) return;
           reports.report(report, atMs, timing.heartbeatMs);

@@ -1,13 +1,22 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
+import type { Distribution } from '../../shared/delays/distribution';
+import type { Random } from '../../node/random';
 import type { LogReport, MemberSetup, SystemAdapter } from './adapter';
 import type { Program } from './program';
+import { SyncGate, type GateCommand } from './syncGate';
 import { wallClock } from './wallClock';
 
 export interface MemberProcessOptions {
   readonly adapter: SystemAdapter;
   readonly program: Program;
   readonly setup: MemberSetup;
+  /** Absent: its log syncs cannot be delayed. */
+  readonly disk?: {
+    readonly gate: GateCommand;
+    readonly delay: Distribution;
+    readonly random: Random;
+  } | null;
   /** Makes sure that a process does not outlive the lab. Returns what takes that back. */
   readonly guard: (pid: number) => () => void;
   /** @param atMs the log's time, monotonic ms */
@@ -20,27 +29,31 @@ export interface MemberProcessOptions {
 export class MemberProcess {
   readonly setup: MemberSetup;
   readonly #child: ChildProcess;
+  readonly #gate: SyncGate | null;
 
   /** @param words of its command line */
   constructor(
-    { adapter, program, setup, guard, onReport, onEnd }: MemberProcessOptions,
+    { adapter, program, setup, disk, guard, onReport, onEnd }: MemberProcessOptions,
     words: readonly string[],
   ) {
     const monotonicOf = wallClock();
     const read = adapter.logReader(setup);
     let lastWords = '';
-    const child = spawn(program.path, words, {
+    const [path, ...before] = disk ? [...disk.gate, program.path] : ([program.path] as const);
+    const child = spawn(path, [...before, ...words], {
       // Its own session: Ctrl+C reaches only the lab. Other variables may be settings of the system.
       detached: process.platform !== 'win32',
       env: { PATH: process.env['PATH'], HOME: setup.folder, TZ: 'UTC' },
-      stdio: ['ignore', 'ignore', 'pipe'],
+      stdio: ['ignore', 'ignore', 'pipe', disk ? 'pipe' : 'ignore'],
     });
     const unguard = child.pid === undefined ? null : guard(child.pid);
-    createInterface({ input: child.stderr }).on('line', (line) => {
-      lastWords = line;
-      const report = read(line);
-      if (report !== null) onReport(report, monotonicOf(report.wallMs));
-    });
+    if (child.stderr) {
+      createInterface({ input: child.stderr }).on('line', (line) => {
+        lastWords = line;
+        const report = read(line);
+        if (report !== null) onReport(report, monotonicOf(report.wallMs));
+      });
+    }
     child.on('error', ({ message }) => {
       lastWords = message;
     });
@@ -50,6 +63,11 @@ export class MemberProcess {
     });
     this.setup = setup;
     this.#child = child;
+    this.#gate = disk ? new SyncGate(child, disk.delay, disk.random) : null;
+  }
+
+  delaySyncs(delay: Distribution): void {
+    this.#gate?.setDelay(delay);
   }
 
   get pid(): number {

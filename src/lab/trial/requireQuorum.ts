@@ -3,7 +3,7 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import type { ExperimentKind } from '../../shared/experiment/experimentKinds';
 import { majorityOf } from '../../shared/basics/ids';
 import { participants, whyNoLeader } from '../../shared/experiment/participants';
-import { whyOverloaded } from '../../shared/systems/measured';
+import { whyOverloaded } from '../../shared/systems/support';
 
 /** What a kind does to one node, and why the others need a majority. Null: all nodes stay. */
 const TAKEN: Readonly<Record<ExperimentKind, { readonly what: string; readonly why: string } | null>> = {

@@ -44,7 +44,7 @@ export class SweepMachines {
 }
 
 async function runHere(log: SweepLog, spawner: Spawner, signal: AbortSignal): Promise<void> {
-  const members = await membersFor(log.sweep.base, spawner);
+  const members = await membersFor(log.sweep, spawner);
   await runSweep(log, { ...members, signal, keepTraces: true });
 }
 

@@ -9,7 +9,7 @@ import {
   Split,
 } from '@lucide/vue';
 import { MAX_NODES } from '../../shared/basics/ids';
-import { whyNotDone } from '../../shared/systems/measured';
+import { whyNotDone } from '../../shared/systems/support';
 import { useLabStore } from '../state/cluster/labStore';
 import { useMeasurementStore } from '../state/measurement/measurementStore';
 import { useViewStore } from '../state/view/viewStore';

@@ -1,6 +1,6 @@
 import { ChevronLeft, ChevronRight, ChevronsLeft, ChevronsRight, History, Pause, Snail } from '@lucide/vue';
 import { SLOW_MOTIONS } from '../../shared/cluster/slowMotion';
-import { whyNotDone } from '../../shared/systems/measured';
+import { whyNotDone } from '../../shared/systems/support';
 import { useLabStore } from '../state/cluster/labStore';
 import { useMomentStore } from '../state/cluster/momentStore';
 import { useMeasurementStore } from '../state/measurement/measurementStore';

@@ -11,7 +11,8 @@ import { measuredSystemSchema } from '../cluster/wantedCluster';
 import { isNone } from '../delays/distribution';
 import { SYSTEMS } from '../systems';
 import { asSystemHasThem, systemSetting } from '../systems/measured';
-import { MAX_TRIAL_MS, nodesNamed, type FaultAction } from './faultSchedule';
+import { whyNotDone, whyNotKind, whyNotSetAt } from '../systems/support';
+import { MAX_TRIAL_MS, nodesNamed } from './faultSchedule';
 import { hasClients } from '../cluster/load';
 
 /** An experiment: what is done to which cluster, and how often (docs/measuring.md). */
@@ -134,50 +135,42 @@ function* impossibleLeaderIn({ kind, cluster, conditions }: Fields): Generator<C
   }
 }
 
-/** Where the fault schedule has such faults. */
-function faultsOf(
-  { timeline }: Fields['conditions'],
-  types: readonly FaultAction['type'][],
-): (string | number)[][] {
-  return timeline.flatMap(({ action: { type } }, i) =>
-    types.includes(type) ? [['conditions', 'timeline', i, 'action']] : [],
-  );
-}
-
-/** What only the lab's own nodes have. */
+/** What the measured system does not support. Its constants are no error here: stored runs have others. */
 function* unsuitedToSystemIn(fields: Fields): Generator<Contradiction> {
   const { system, engine, kind, cluster, conditions, environment } = fields;
   if (system === undefined) return;
-  const { name } = SYSTEMS[system];
   if (engine === 'simulation') {
     yield {
       path: ['system'],
-      message: `${name} itself runs in real time alone: leave out engine: simulation`,
+      message: `${SYSTEMS[system].name} cannot be simulated: leave out engine: simulation`,
     };
   }
   const setting = systemSetting(system, cluster);
   if ('problem' in setting) yield { path: ['cluster'], message: asClause(setting.problem) };
-  const { candidateTimeout, leader, nodeTimeouts, slowDisks, crashOffset, synchronisedHeartbeat } =
-    conditions;
-  const foreign: readonly (readonly [boolean, ...(string | number)[]])[] = [
-    [kind === 'leader-removal', 'kind'],
-    [cluster.durability !== 'fsync', 'cluster', 'durability'],
-    [cluster.leaseReads === true, 'cluster', 'leaseReads'],
-    [candidateTimeout !== null, 'conditions', 'candidateTimeout'],
-    [leader !== undefined, 'conditions', 'leader'],
-    [nodeTimeouts.length > 0, 'conditions', 'nodeTimeouts'],
-    [slowDisks.length > 0, 'conditions', 'slowDisks'],
-    [crashOffset !== 'uniform', 'conditions', 'crashOffset'],
-    [!synchronisedHeartbeat, 'conditions', 'synchronisedHeartbeat'],
-    [!isNone(environment.persist), 'environment', 'persist'],
-    [environment.extraEntries.length > 0, 'environment', 'extraEntries'],
-    ...faultsOf(conditions, ['slowDisk', 'campaign', 'transfer', 'add', 'remove']).map(
-      (path) => [true, ...path] as const,
-    ),
+  const isChosen = {
+    'cluster.durability': cluster.durability !== 'fsync',
+    'cluster.leaseReads': cluster.leaseReads === true,
+    'conditions.candidateTimeout': conditions.candidateTimeout !== null,
+    'conditions.leader': conditions.leader !== undefined,
+    'conditions.nodeTimeouts': conditions.nodeTimeouts.length > 0,
+    'conditions.slowDisks': conditions.slowDisks.length > 0,
+    'conditions.crashOffset': conditions.crashOffset !== 'uniform',
+    'conditions.synchronisedHeartbeat': !conditions.synchronisedHeartbeat,
+    'environment.persist': !isNone(environment.persist),
+    'environment.extraEntries': environment.extraEntries.length > 0,
+  };
+  const refusals = [
+    { path: ['kind'], why: whyNotKind(kind, system) },
+    ...Object.entries(isChosen).map(([path, chosen]) => ({
+      path: path.split('.'),
+      why: chosen ? whyNotSetAt(path, system) : null,
+    })),
+    ...conditions.timeline.map(({ action }, i) => ({
+      path: ['conditions', 'timeline', i, 'action'],
+      why: whyNotDone(action.type, system),
+    })),
   ];
-  for (const [given, ...path] of foreign) {
-    if (given) yield { path, message: `only the lab’s own nodes have this, not ${name}` };
-  }
+  for (const { path, why } of refusals) if (why !== null) yield { path, message: asClause(why) };
 }
 
 function* imprecisionIn({ kind, trials = DEFAULT_MAX_TRIALS, precision }: Fields): Generator<Contradiction> {
@@ -266,7 +259,7 @@ function* foreignFieldsIn(fields: Fields): Generator<Contradiction> {
       message: `${kind} has no such moment: this belongs to ${kindsWith('struck')}`,
     };
   }
-  if (kind === 'workload' && !hasClients(cluster)) {
+  if (kind === 'workload' && !hasClients(cluster) && whyNotKind(kind, fields.system) === null) {
     yield {
       path: ['cluster', 'clientLoadPerSecond'],
       message: 'a workload needs clients: more than 0 commands a second, or a number of clients',

@@ -64,6 +64,11 @@ export function waitQuantile(wait: Wait, u: number): number {
   }
 }
 
+/** The election timeout as it is configured. A wait of ticks can end up to one tick sooner. */
+export function configuredTimeoutMs({ follower }: ElectionRules): number {
+  return follower.kind === 'ticks' ? follower.min * follower.tickMs : waitQuantile(follower, 0);
+}
+
 /** From any moment until the next look, when looks come every `minMs` to `maxMs`: a quantile of the residual wait. */
 function untilNextLook(minMs: number, maxMs: number, u: number): number {
   const passed = (u * (minMs + maxMs)) / 2;

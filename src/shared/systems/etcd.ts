@@ -8,6 +8,7 @@ import {
 } from './etcdDeployments';
 import type { ElectionRules } from './elections';
 import type { KeysInText } from './keysInText';
+import type { LabProfile } from './labProfile';
 import { defineSystem, type SystemDefinition, type Variant, type WantedTiming } from './system';
 import {
   formatVersion,
@@ -205,3 +206,18 @@ export const etcd = defineSystem({
   ...etcdDefinition(FLAGS),
   variant: (given) => etcdVariant(given, deploymentIn(given)),
 });
+
+export const ETCD_IN_LAB: LabProfile = {
+  // Released experiment files rely on PreVote being off.
+  defaults: `# etcd ${formatVersion(PRE_VOTE_FLAG_SINCE)}`,
+  preVoteNote: `PreVote is off, as in etcd ${formatVersion(PRE_VOTE_FLAG_SINCE)}. Since ${formatVersion(PRE_VOTE_DEFAULT_SINCE)} it is on by default: add --pre-vote for that.`,
+  text: ({ heartbeatMs, electionTimeoutMinMs, preVote }) =>
+    `--heartbeat-interval=${heartbeatMs} --election-timeout=${electionTimeoutMinMs} --pre-vote=${preVote}`,
+  loadPerSecond: 50,
+  logSuffix: '.wal',
+  fixed: {
+    electionTimeoutMaxMs: 'etcd derives the longest timeout from the shortest.',
+    checkQuorum: 'etcd always has CheckQuorum.',
+    durability: 'etcd always writes through to the disk.',
+  },
+};

@@ -1,3 +1,4 @@
+import type { LabProfile } from './labProfile';
 import { defineSystem } from './system';
 
 const WAIT = { kind: 'timer', minMs: 4000, maxMs: 9000 } as const;
@@ -50,3 +51,23 @@ export const nats = defineSystem<Record<string, never>>({
     'A server that is shut down in an orderly way hands its leaderships over first, and so do not wait for the timeout.',
   ],
 });
+
+const NO_KEY = 'NATS has no setting for this.';
+/** Clients wait for those, not for the metadata leader that the lab measures. */
+const STREAMS = 'NATS’s streams have leaders of their own.';
+
+export const NATS_IN_LAB: LabProfile = {
+  defaults: '',
+  text: () => '',
+  loadPerSecond: 0,
+  fixed: {
+    electionTimeoutMinMs: NO_KEY,
+    electionTimeoutMaxMs: NO_KEY,
+    heartbeatMs: NO_KEY,
+    preVote: NO_KEY,
+    checkQuorum: NO_KEY,
+    durability: NO_KEY,
+    clientLoadPerSecond: STREAMS,
+    clients: STREAMS,
+  },
+};

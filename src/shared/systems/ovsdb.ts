@@ -1,4 +1,5 @@
 import type { KeysInText } from './keysInText';
+import type { LabProfile } from './labProfile';
 import { defineSystem, type Variant } from './system';
 
 /** ovsdb/raft.c, ELECTION_RANGE_MSEC: a server waits up to this much longer than the election timer, ms. */
@@ -84,6 +85,20 @@ export const ovsdb = defineSystem<OvsdbKeys>({
     'ovs-appctl needs the server’s control socket: -t /var/run/ovn/ovnnb_db.ctl, for instance. cluster/status shows the timer.',
   ],
 });
+
+export const OVSDB_IN_LAB: LabProfile = {
+  defaults: '',
+  text: ({ electionTimeoutMinMs }) => `election-timer=${electionTimeoutMinMs}`,
+  loadPerSecond: 10,
+  writesOneByOne: true,
+  fixed: {
+    electionTimeoutMaxMs: 'OVSDB waits up to a second longer than its election timer.',
+    heartbeatMs: 'OVSDB sends three heartbeats in each election timer.',
+    preVote: 'OVSDB has no setting for PreVote.',
+    checkQuorum: 'OVSDB always has CheckQuorum.',
+    durability: 'OVSDB always writes through to the disk.',
+  },
+};
 
 /** OpenShift's network operator and the ovn-central charm count seconds. */
 const MAY_BE_SECONDS = /OVN_[NS]B_RAFT_ELECTION_TIMER|ovsdb-server-election-timer/;

@@ -39,8 +39,8 @@ export const sweep = command({
       note('--binary holds for this machine. Each worker has a --binary of its own.');
     }
     // Without its queue there is no reason to begin.
-    const membersOf = ({ base }: Sweep): Promise<Members> =>
-      membersFor(base, childSpawner(context.nodeEntry), flags.binary);
+    const membersOf = (wanted: Sweep): Promise<Members> =>
+      membersFor(wanted, childSpawner(context.nodeEntry), flags.binary);
     const start = flags.on === undefined ? runHere(membersOf) : await runOnQueue(flags.on);
     return runAndPrint(await openSweep(file, flags, membersOf), flags.json, start);
   },

@@ -14,7 +14,7 @@ import { measuredSystemSchema } from '../../../shared/cluster/wantedCluster';
 import { DEFAULT_MAX_TRIALS } from '../../../shared/experiment/precision';
 import type { ExperimentFrame } from '../../../shared/settings/setting';
 import { SETTING_IDS, SETTINGS } from '../../../shared/settings/settings';
-import { whyNotSetAt } from '../../../shared/systems/measured';
+import { overruledSettings } from '../../../shared/settings/overruled';
 import {
   choice,
   flag,
@@ -133,13 +133,11 @@ export function experimentOf(flags: Partial<Values<typeof EXPERIMENT_FLAGS>>): E
 
 /** @throws LabError `bad-argument` for a flag that the measured system would not follow */
 function requireTaken(flags: SettingTexts, given: Experiment, taken: Experiment): void {
-  for (const id of SETTING_IDS) {
-    const { path, read } = SETTINGS[id];
-    const why = whyNotSetAt(path, taken.system);
-    if (why === null || flags[id] === undefined || read(given) === read(taken)) continue;
-    const name = typedName(id === 'electionTimeoutMin' ? 'electionTimeout' : id);
-    throw new LabError('bad-argument', `${name}: ${why} It would be ${read(taken)}, not ${read(given)}.`);
-  }
+  const chosen = SETTING_IDS.filter((id) => flags[id] !== undefined);
+  const [first] = overruledSettings(chosen, given, taken);
+  if (first === undefined) return;
+  const name = typedName(first.id === 'electionTimeoutMin' ? 'electionTimeout' : first.id);
+  throw new LabError('bad-argument', `${name}: ${first.why} It would be ${first.taken}, not ${first.given}.`);
 }
 
 /** @throws LabError `bad-argument` where flags do not go together */

@@ -10,7 +10,7 @@ export const UNKNOWN = 'n/a';
 const LABEL_WIDTH = 24;
 
 export function row(label: string, text: string): string {
-  return `  ${label.padEnd(LABEL_WIDTH)}${text}`;
+  return `  ${label.padEnd(LABEL_WIDTH - 1)} ${text}`;
 }
 
 /** What is kept, by its name, with its marks and tags behind. */

@@ -1,20 +1,10 @@
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import { EXPERIMENT_KINDS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
 import { SETTINGS, type SettingId } from '../../../shared/settings/settings';
-import { whyNotSet, whyNotSetAt } from '../../../shared/systems/measured';
+import { whyNotKind, whyNotSet, whyNotSetAt } from '../../../shared/systems/support';
 
 /** What the sweep form offers for a system; `undefined` stands for the lab's own nodes. */
 
-const OWN_NODES_ONLY: readonly SettingId[] = [
-  'leaseReads',
-  'candidateTimeout',
-  'leader',
-  'nodeTimeouts',
-  'crashOffset',
-  'synchronisedHeartbeat',
-  'persist',
-  'extraEntries',
-];
 const LOAD_DETAILS: readonly SettingId[] = ['arrivals', 'valueSize', 'reads', 'keySkew'];
 
 /** In place of examples that other systems refuse. */
@@ -28,14 +18,11 @@ const takesLoad = (system: MeasuredSystem): boolean => whyNotSet('clientLoadPerS
 export function supports(system: MeasuredSystem | undefined, id: SettingId): boolean {
   if (system === undefined) return true;
   if (LOAD_DETAILS.includes(id)) return takesLoad(system);
-  return !OWN_NODES_ONLY.includes(id) && whyNotSetAt(SETTINGS[id].path, system) === null;
+  return whyNotSetAt(SETTINGS[id].path, system) === null;
 }
 
 export function supportedKinds(system: MeasuredSystem | undefined): readonly ExperimentKind[] {
-  if (system === undefined) return EXPERIMENT_KINDS;
-  return EXPERIMENT_KINDS.filter(
-    (kind) => kind !== 'leader-removal' && (kind !== 'workload' || takesLoad(system)),
-  );
+  return EXPERIMENT_KINDS.filter((kind) => whyNotKind(kind, system) === null);
 }
 
 /** The values that a new axis starts with. */

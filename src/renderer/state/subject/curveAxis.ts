@@ -1,6 +1,7 @@
 import { MAX_TIMEOUT_MS, type ClusterSettings } from '../../../shared/cluster/settings';
 import type { SettingId } from '../../../shared/settings/settings';
-import { asSystemHasThem, systemSetting, whyNotSet } from '../../../shared/systems/measured';
+import { asSystemHasThem, systemSetting } from '../../../shared/systems/measured';
+import { whyNotSet } from '../../../shared/systems/support';
 import { sameSetup, type Setup } from '../cluster/setup';
 
 /** The setting that the tuning curve varies. Its values are in ms. */

@@ -21,7 +21,7 @@ import type { Action } from '../../../shared/cluster/action';
 import { type ClusterSnapshot, votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { delayInWords } from '../../../shared/delays/delayWords';
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
-import { whyNotDone } from '../../../shared/systems/measured';
+import { whyNotDone } from '../../../shared/systems/support';
 import { cutKeys, isolatedNodes, linkKey } from './linkFaults';
 
 export type MenuChoice =

@@ -5,7 +5,7 @@ import { openLoad } from '../../../shared/cluster/load';
 import type { ClusterSettings, Durability } from '../../../shared/cluster/settings';
 import { NUMBER_FIELDS } from '../../../shared/settings/numberFields';
 import { SETTINGS } from '../../../shared/settings/settings';
-import { whyNotSet } from '../../../shared/systems/measured';
+import { whyNotSet } from '../../../shared/systems/support';
 import { perform } from '../../actions/action';
 import { useActions } from '../../actions/useActions';
 import { useLabStore } from '../../state/cluster/labStore';

@@ -3,7 +3,7 @@ import { SliderRange, SliderRoot, SliderThumb, SliderTrack } from 'reka-ui';
 import { computed, onBeforeUnmount, ref, watch } from 'vue';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { NUMBER_FIELDS } from '../../../shared/settings/numberFields';
-import { whyNotSet } from '../../../shared/systems/measured';
+import { whyNotSet } from '../../../shared/systems/support';
 import NumberField from '../ui/NumberField.vue';
 import { sliderEnd, sliderStep, withRange } from '../../state/cluster/draft';
 import { useTuningStore } from '../../state/tuning/tuningStore';

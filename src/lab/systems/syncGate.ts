@@ -1,0 +1,71 @@
+import { spawn, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { createInterface } from 'node:readline';
+import { Duplex } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import { messageOf } from '../../shared/basics/errors';
+import { plainLine } from '../../shared/basics/plainLine';
+import { isNone, type Distribution } from '../../shared/delays/distribution';
+import type { Random } from '../../node/random';
+import { drawDelayMs } from '../../node/transport/delay';
+import { SYNC_GATE_SCRIPT } from './syncGateScript';
+
+/** A command that runs the program after it, under the same pid, with a gate before its log syncs. */
+export type GateCommand = readonly [program: string, ...words: string[]];
+
+/** The gate talks to the lab on this file descriptor. */
+const CHANNEL = 3;
+const PROBE_MS = 10_000;
+const PYTHON_FLAGS = ['-I', '-S', '-c', SYNC_GATE_SCRIPT];
+
+/**
+ * Tries the gate once.
+ *
+ * @param logSuffix how the names of the program's log files end
+ */
+export async function findSyncGate(
+  logSuffix: string,
+  platform: NodeJS.Platform = process.platform,
+): Promise<GateCommand | { readonly problem: string }> {
+  const needs = 'needs Linux 5.5 or newer on x86-64 or arm64, and python3 on the PATH';
+  if (platform !== 'linux') return { problem: needs };
+  try {
+    const probe = spawn('python3', PYTHON_FLAGS, { stdio: ['ignore', 'pipe', 'pipe'], timeout: PROBE_MS });
+    const [python, errors] = await Promise.all([
+      text(probe.stdout),
+      text(probe.stderr),
+      once(probe, 'close'),
+    ]);
+    // The interpreter itself starts faster than a version manager's shim.
+    if (probe.exitCode === 0) return [python.trim(), ...PYTHON_FLAGS, logSuffix];
+    return { problem: `${needs} (${plainLine(errors.trim().split('\n').at(-1) ?? '')})` };
+  } catch (error) {
+    return { problem: `${needs} (${messageOf(error)})` };
+  }
+}
+
+/** Delays the log syncs of a process that was started with a `GateCommand`. Its other threads keep running. */
+export class SyncGate {
+  readonly #channel: Duplex | null;
+  #delay: Distribution;
+
+  constructor(child: ChildProcess, delay: Distribution, random: Random) {
+    // A process that could not be started has no pipes.
+    const channel = child.pid === undefined ? null : child.stdio[CHANNEL];
+    this.#channel = channel instanceof Duplex ? channel : null;
+    this.#delay = delay;
+    if (this.#channel === null) return;
+    createInterface({ input: this.#channel })
+      .on('line', (sync) => this.#channel?.write(`${sync} ${drawDelayMs(this.#delay, random)}\n`))
+      // The gate has ended, and so has the process.
+      .on('error', () => undefined);
+    child.once('exit', () => this.#channel?.destroy());
+    this.setDelay(delay);
+  }
+
+  /** Applies to syncs that begin from now on. */
+  setDelay(delay: Distribution): void {
+    this.#delay = delay;
+    this.#channel?.write(isNone(delay) ? 'open 0\n' : 'ask 0\n');
+  }
+}
