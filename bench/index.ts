@@ -9,6 +9,7 @@ import { replication } from './replication';
 import { machines } from './machines';
 import { runs } from './runs';
 import { simulation } from './simulation';
+import { stability } from './stability';
 import { startup } from './startup';
 import { sustainedLoad } from './sustainedLoad';
 import { sweep } from './sweep';
@@ -27,7 +28,10 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   load: sustainedLoad,
   idle,
   window,
+  stability,
 };
+/** These take half an hour, and run only when they are named. */
+const ON_REQUEST = ['stability'];
 
 const wanted = process.argv.slice(2);
 const unknown = wanted.filter((name) => !Object.hasOwn(BENCHES, name));
@@ -38,7 +42,7 @@ if (unknown.length > 0) {
 
 const figures: Figure[] = [];
 for (const [name, bench] of Object.entries(BENCHES)) {
-  if (wanted.length > 0 && !wanted.includes(name)) continue;
+  if (wanted.length > 0 ? !wanted.includes(name) : ON_REQUEST.includes(name)) continue;
   console.error(`${name}…`);
   figures.push(...(await bench()));
 }

@@ -1,0 +1,15 @@
+# Slow WAL syncs around the election timeout, without PreVote: the leader survives most of them.
+system: etcd
+name: etcd-slow-disk-marginal
+kind: steady
+observeMs: 60000
+trials: 18
+concurrency: 6
+cluster:
+  nodes: 3
+  heartbeatMs: 50
+  electionTimeout: 500
+  preVote: false
+  clientLoadPerSecond: 40
+environment:
+  persist: 0+0.5%:uniform:200:800
