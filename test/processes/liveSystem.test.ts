@@ -57,7 +57,7 @@ it.runIf(isInstalled(etcd))(
     await allFollow(fourth);
 
     await expect(perform(cluster, { type: 'campaign', node: first })).rejects.toThrow(
-      'Only the lab’s own nodes do this, not etcd.',
+      'The lab does not support this for etcd.',
     );
   },
 );

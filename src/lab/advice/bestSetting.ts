@@ -54,7 +54,7 @@ function stableWithHeadroomMs(
   const stable = candidates.find(
     (setting) =>
       HEADROOM * timeoutOf(setting) >= floorMs / HEADROOM &&
-      MODEL_ERROR * judge.spurious(setting.elections).perDay <= judge.goal.spuriousPerDay,
+      MODEL_ERROR * judge.initialPerDay(setting.elections) <= judge.goal.spuriousPerDay,
   );
   return stable === undefined ? Infinity : HEADROOM * timeoutOf(stable);
 }

@@ -55,16 +55,22 @@ export class SystemJudge {
     this.#crashes = Math.min(MOST_CRASHES, Math.max(FEWEST_CRASHES, telling));
   }
 
-  /** Elections against a healthy leader, from the environment alone. */
-  modeled(rules: ElectionRules): SpuriousRate {
-    return this.#spurious.rate(rules);
+  /** Elections against a healthy leader, from the environment alone. @param newTermsPerDay see `SpuriousModel` */
+  modeled(rules: ElectionRules, newTermsPerDay?: number): SpuriousRate {
+    return this.#spurious.rate(rules, newTermsPerDay);
   }
 
   /** The same, overridden by what was observed. */
-  spurious(rules: ElectionRules): SpuriousRate {
-    if (this.observed === null) return this.modeled(rules);
+  spurious(rules: ElectionRules, newTermsPerDay?: number): SpuriousRate {
+    const modeled = this.modeled(rules, newTermsPerDay);
+    if (this.observed === null) return modeled;
     const patience = Math.max(1, survivesPauseMs(rules)) / this.#presentPauseMs;
-    return withObservation(this.modeled(rules), this.observed, patience);
+    return withObservation(modeled, this.observed, patience);
+  }
+
+  /** Elections per day at the start of a term, before any have led to timeouts that outlast the stalls. */
+  initialPerDay(rules: ElectionRules): number {
+    return this.spurious(rules, Infinity).perDay;
   }
 
   isStable({ elections }: SystemSetting): boolean {

@@ -25,7 +25,7 @@ const NOTABLE_SPLITS = 0.05;
 /** What the evidence does not show, and risks that no goal covers. */
 export function warningsOf(found: Finding): readonly string[] {
   const finding = found.advised.point.feasible ? found : { ...found, advised: found.present };
-  return [belowDefault, unmodeledDisk, observation, extrapolation, thinEvidence, lostTerms]
+  return [belowDefault, unmodeledDisk, bursts, observation, extrapolation, thinEvidence, lostTerms]
     .map((warning) => warning(finding))
     .filter((sentence) => sentence !== null);
 }
@@ -49,6 +49,12 @@ export function hasUnmodeledSlowDisk(finding: Finding): boolean {
 function unmodeledDisk(finding: Finding): string | null {
   if (!hasUnmodeledSlowDisk(finding)) return null;
   return `Some disk syncs take longer than the election timeout (${perDay(slowSyncsPerDay(finding))}). Writes wait for them, and they are not counted as elections here. ${finding.system.slowDisk}`;
+}
+
+function bursts({ judge, advised: { setting, point } }: Finding): string | null {
+  if (!judge.isStable(setting) || judge.initialPerDay(setting.elections) <= judge.goal.spuriousPerDay)
+    return null;
+  return `Some stalls outlast the ${duration(point.outlook.survivesPauseMs)} that the leader always survives. Followers keep their random timeouts for a whole term, so such stalls can cause an election after a restart, and none once the followers have drawn longer timeouts.`;
 }
 
 /** Elections were counted for long enough to show that the advised setting meets the goal. */

@@ -10,11 +10,12 @@ import {
   type GoalName,
   type GoalVerdict,
 } from '../../shared/predict/advice';
-import { inSeries, threeDigits } from '../../shared/basics/format';
+import { inSeries, plural, threeDigits } from '../../shared/basics/format';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { sourceOf, type InputName } from '../../shared/predict/evidence';
 import type { ElectionRules } from '../../shared/systems/elections';
 import type { RaftSystem } from '../../shared/systems/system';
+import { NEW_TERMS_PER_DAY } from '../predict/stallModel';
 
 /** The advice in sentences. */
 
@@ -101,12 +102,17 @@ const CRASHES =
 export function systemAssumptions(
   request: AdviceRequest,
   system: RaftSystem,
-  { retransmits }: ElectionRules,
+  { retransmits, keepsTimeout }: ElectionRules,
 ): readonly string[] {
   const { writesPerSecond = ASSUMED_WRITES_PER_SECOND } = request.environment;
   return [
     ...inputsOf(request),
     `Write rate: ${threeDigits(writesPerSecond)} syncs per second (${sourceOf(request.evidence, 'writeRate')}). ${system.slowDisk}`,
+    ...(keepsTimeout
+      ? [
+          `Followers draw their timeouts once per term. Restarts and transfers are assumed to start ${plural(NEW_TERMS_PER_DAY, 'new term')} a day.`,
+        ]
+      : []),
     `${INDEPENDENT}${retransmits ? ' TCP retransmits a lost message after 200 ms, and later ones wait for it; real TCP often recovers sooner.' : ''}`,
     CRASHES,
   ];

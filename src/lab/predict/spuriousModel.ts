@@ -5,7 +5,7 @@ import { majorityOf } from '../../shared/basics/ids';
 import { waitQuantile, type ElectionRules, type Wait } from '../../shared/systems/elections';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { retransmittedBeyond } from '../basics/retransmission';
-import { electionsPerStall, isGuarded } from './stallModel';
+import { electionsPerDay, isGuarded, NEW_TERMS_PER_DAY, type Stalls } from './stallModel';
 
 /** Parts of a delay's distribution, of a follower's wait, a voter's, and a heartbeat interval that are averaged over. */
 const DELAYS = 6;
@@ -19,8 +19,6 @@ const BEYOND = 1e-6;
 /** Earlier heartbeats that may still block a TCP connection. */
 const MOST_BLOCKING = 30;
 const NOTHING_ON_TOP: readonly number[] = [0];
-
-type Stalls = AdviceEnvironment['stalls'];
 
 export interface SpuriousEnvironment extends Pick<
   AdviceEnvironment,
@@ -54,17 +52,16 @@ export class SpuriousModel {
     this.#longestMs = delayQuantile(1 - BEYOND, latency);
   }
 
-  /** Expected elections a day against a leader that is alive and connected to a majority. */
-  rate(rules: ElectionRules): SpuriousRate {
+  /**
+   * Expected elections a day against a leader that is alive and connected to a majority.
+   *
+   * @param newTermsPerDay for other reasons, such as restarts; Infinity: the rate at the start of a term
+   */
+  rate(rules: ElectionRules, newTermsPerDay = NEW_TERMS_PER_DAY): SpuriousRate {
     const network = this.#followers * this.#silencesPerDay(rules) + this.#quorumLossesPerDay(rules);
-    const stalls = this.#electionsPerDay(rules, this.#environment.stalls);
-    const disk = rules.diskStallsLeader ? this.#electionsPerDay(rules, this.#environment.syncs) : 0;
+    const sources = [this.#environment.stalls, rules.diskStallsLeader ? this.#environment.syncs : undefined];
+    const [stalls = 0, disk = 0] = electionsPerDay(rules, this.#followers, sources, newTermsPerDay + network);
     return { perDay: network + stalls + disk, network, stalls, disk };
-  }
-
-  #electionsPerDay(rules: ElectionRules, stalls: Stalls | undefined): number {
-    if (stalls === undefined || stalls.perDay === 0) return 0;
-    return stalls.perDay * electionsPerStall(rules, this.#followers, stalls.duration);
   }
 
   /**
@@ -176,8 +173,8 @@ export class SpuriousRates {
     this.#models = delays.map((latency) => new SpuriousModel({ ...environment, latency }));
   }
 
-  rate(rules: ElectionRules): SpuriousRate {
-    const rates = this.#models.map((model) => model.rate(rules));
+  rate(rules: ElectionRules, newTermsPerDay?: number): SpuriousRate {
+    const rates = this.#models.map((model) => model.rate(rules, newTermsPerDay));
     return rates.reduce((worst, rate) => (rate.perDay > worst.perDay ? rate : worst));
   }
 }

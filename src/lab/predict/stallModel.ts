@@ -1,3 +1,4 @@
+import { sumSimple as sum } from 'simple-statistics';
 import { longerThan } from '../../shared/delays/delayTail';
 import type { Distribution } from '../../shared/delays/distribution';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
@@ -14,6 +15,20 @@ function gridOf(points: number): readonly { readonly at: number; readonly weight
 }
 const TIMEOUTS = gridOf(24);
 const PHASES = gridOf(8);
+/** Where timeouts are kept, the rare long ones matter too: a term with them lasts longest. */
+const KEPT_TIMEOUTS = [
+  ...gridOf(16).map(({ at, weight }) => ({ at: at / 2, weight: weight / 2 })),
+  ...gridOf(16).map(({ at, weight }) => ({ at: 1 - at / 2, weight: weight / 2 })),
+];
+
+/** An assumption: restarts and leadership transfers begin a new term this often. Fewer would predict fewer elections. */
+export const NEW_TERMS_PER_DAY = 1;
+
+export interface Stalls {
+  /** Of each server. */
+  readonly perDay: number;
+  readonly duration: Distribution;
+}
 
 /** PreVote refuses a candidate only where voters remember that they hear their leader. */
 export const isGuarded = ({ preVote, refuses }: ElectionRules): boolean => preVote && refuses !== null;
@@ -24,16 +39,38 @@ export function survivesPauseMs(rules: ElectionRules): number {
 }
 
 /**
- * The elections to expect when each server stalls once.
+ * The elections per day that each source of stalls causes.
  *
  * A stalled leader sends no heartbeats. The silence lasts for the stall and the part of the interval before it. The
  * first follower to time out stands for election, and the others, which hear nothing either, vote for it. A follower
  * that stalls finds its own timeout over; without PreVote that counts too. One that counts ticks counts none meanwhile.
+ *
+ * Followers that keep their timeouts draw again only in a new term. Terms with long timeouts last longer, so each draw is
+ * weighted by the expected length of its term.
+ *
+ * @param otherTermsPerDay new terms for other reasons; Infinity: the rate just after a draw
  */
-export function electionsPerStall(rules: ElectionRules, followers: number, duration: Distribution): number {
-  const ofLeader = outlasts(rules, duration, followers, ownLimitMs(rules));
-  if (isGuarded(rules) || rules.follower.kind === 'ticks') return ofLeader;
-  return ofLeader + followers * outlasts(rules, duration, 1, Infinity);
+export function electionsPerDay(
+  rules: ElectionRules,
+  followers: number,
+  sources: readonly (Stalls | undefined)[],
+  otherTermsPerDay: number,
+): number[] {
+  const disturbs = !isGuarded(rules) && rules.follower.kind !== 'ticks';
+  const draws = (rules.keepsTimeout ? KEPT_TIMEOUTS : TIMEOUTS).map(({ at, weight }) => {
+    const firstMs = Math.min(
+      ownLimitMs(rules),
+      waitQuantile(rules.follower, 1 - (1 - at) ** (1 / followers)),
+    );
+    const rates = sources.map((stalls) => {
+      if (stalls === undefined || stalls.perDay === 0) return 0;
+      const ofFollower = disturbs ? outlasts(rules, stalls.duration, waitQuantile(rules.follower, at)) : 0;
+      return stalls.perDay * (outlasts(rules, stalls.duration, firstMs) + followers * ofFollower);
+    });
+    return { rates, time: rules.keepsTimeout ? weight / (1 + sum(rates) / otherTermsPerDay) : weight };
+  });
+  const total = sum(draws.map(({ time }) => time));
+  return sources.map((_, i) => sum(draws.map(({ rates, time }) => time * (rates[i] ?? 0))) / total);
 }
 
 /** The silence after which a stalled leader steps down by itself. */
@@ -41,19 +78,10 @@ function ownLimitMs({ stepsDown, stepsDownAfterStall = false }: ElectionRules): 
   return stepsDownAfterStall && stepsDown !== null ? waitQuantile(stepsDown, 0) : Infinity;
 }
 
-/** The probability that the silence outlasts the first of so many timeouts, or `limitMs`. */
-function outlasts(
-  { follower, heartbeatMs }: ElectionRules,
-  duration: Distribution,
-  timeouts: number,
-  limitMs: number,
-): number {
-  let sum = 0;
-  for (const timeout of TIMEOUTS) {
-    const firstMs = Math.min(limitMs, waitQuantile(follower, 1 - (1 - timeout.at) ** (1 / timeouts)));
-    for (const phase of PHASES) {
-      sum += timeout.weight * phase.weight * longerThan(firstMs - heartbeatMs * (1 - phase.at), duration);
-    }
-  }
-  return sum;
+/** The probability that the silence around a stall outlasts a wait. */
+function outlasts({ heartbeatMs }: ElectionRules, duration: Distribution, waitMs: number): number {
+  let probability = 0;
+  for (const { at, weight } of PHASES)
+    probability += weight * longerThan(waitMs - heartbeatMs * (1 - at), duration);
+  return probability;
 }

@@ -39,20 +39,21 @@ export function wholeCluster(
   };
 }
 
+/** The same for a system. One number as `electionTimeout` is the system's own key. */
 export function systemCluster(
   system: MeasuredSystem,
   { electionTimeout, ...given }: Record<string, unknown>,
 ): Record<string, unknown> {
-  const keyMs =
-    typeof electionTimeout === 'number' || typeof electionTimeout === 'string'
-      ? durationMs(String(electionTimeout))
-      : null;
+  const text =
+    typeof electionTimeout === 'number' || typeof electionTimeout === 'string' ? String(electionTimeout) : '';
+  const keyMs = durationMs(text);
+  const range = keyMs === null ? rangeMs(text) : [keyMs, keyMs];
   return {
     ...usualSettings(system),
     ...nodesOf(given),
-    ...(keyMs !== null && { electionTimeoutMinMs: keyMs, electionTimeoutMaxMs: keyMs }),
-    // Text that is not a number stays, and the schema refuses it.
-    ...(keyMs === null && electionTimeout !== undefined && { electionTimeout }),
+    ...(range && { electionTimeoutMinMs: range[0], electionTimeoutMaxMs: range[1] }),
+    // Text that is neither stays, and the schema refuses it.
+    ...(range === null && electionTimeout !== undefined && { electionTimeout }),
     ...given,
   };
 }

@@ -84,8 +84,8 @@ export function withFieldsRead(value: unknown, name = ''): unknown {
 export function takenInstead(name: string, given: unknown): string | null {
   const form = formOf(name);
   if (form === undefined) return null;
-  const isRefused =
-    typeof given === 'string' ? form.read(given) === null : form === DELAYS && !isRecord(given);
+  const text = typeof given === 'number' && form === DELAYS ? String(given) : given;
+  const isRefused = typeof text === 'string' ? form.read(text) === null : form === DELAYS && !isRecord(text);
   return isRefused ? form.takes : null;
 }
 

@@ -6,6 +6,14 @@ import { offsetOf, readYaml } from './yamlText';
 import { clusterFieldsMeant } from './clusterFields';
 import { takenInstead } from './fieldForms';
 
+export interface Ignored {
+  readonly path: readonly string[];
+  readonly message: string;
+}
+
+/** Takes a warning that begins with the file's name, line and column. */
+export type Warn = (warning: string) => void;
+
 /** What a kind of file says, and how. */
 export interface FileForm<T> {
   readonly schema: z.ZodType<T>;
@@ -15,16 +23,23 @@ export interface FileForm<T> {
   readonly prepare?: (document: Document.Parsed) => void;
   /** The values in the schema's form, at the same paths. */
   readonly complete: (given: unknown) => unknown;
+  /** What the file says and a run will not follow. */
+  readonly ignored?: (given: unknown, value: T) => readonly Ignored[];
 }
 
 /**
  * @param name is before line and column in errors
  * @throws LabError `bad-file`: one line for each thing wrong, with its line and column and what is allowed
  */
-export function parseFile<T>(text: string, name: string, form: FileForm<T>): T {
+export function parseFile<T>(text: string, name: string, form: FileForm<T>, warn?: Warn): T {
   const { document, given, placeOf } = readYaml(text, { name, ...form });
   const parsed = form.schema.safeParse(form.complete(given));
-  if (parsed.success) return parsed.data;
+  if (parsed.success) {
+    for (const { path, message } of form.ignored?.(given, parsed.data) ?? []) {
+      warn?.(`${placeOf(offsetOf(document, { code: 'custom', path: [...path], message }))}: ${message}`);
+    }
+    return parsed.data;
+  }
   const problems = parsed.error.issues.map(
     (issue) => `${placeOf(offsetOf(document, issue))}: ${problemInWords(issue, document)}`,
   );

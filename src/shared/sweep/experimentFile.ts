@@ -2,11 +2,15 @@ import type { Document } from 'yaml';
 import { isRecord } from '../basics/isRecord';
 import { keepAsTyped, readYaml } from '../files/yamlText';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
+import { clusterSettingsSchema } from '../cluster/settings';
+import { durationMs } from '../basics/quantity';
+import { overruledSettings } from '../settings/overruled';
+import { SETTING_IDS, SETTINGS } from '../settings/settings';
 import { measuredSystemSchema } from '../cluster/wantedCluster';
 import { systemCluster, systemParameter, wholeCluster } from '../files/clusterFields';
 import { withFieldsRead } from '../files/fieldForms';
 import { sweepSchema, type Sweep } from './sweep';
-import { parseFile, type FileForm } from '../files/parseFile';
+import { parseFile, type FileForm, type Ignored, type Warn } from '../files/parseFile';
 
 /** Experiments and sweeps in YAML or JSON. Errors begin with `name`, line and column. */
 
@@ -21,6 +25,7 @@ const EXPERIMENT: FileForm<Experiment> = {
   empty: EMPTY,
   prepare,
   complete: withDefaults,
+  ignored: overruledIn,
 };
 
 const SWEEP: FileForm<Sweep> = {
@@ -38,16 +43,21 @@ const SWEEP: FileForm<Sweep> = {
     );
     return { ...whole, axes: ofSystem };
   },
+  ignored: (given, { base }) =>
+    overruledIn(isRecord(given) ? given['base'] : null, base).map(({ path, message }) => ({
+      path: ['base', ...path],
+      message,
+    })),
 };
 
 /** @throws LabError `bad-file`: one line for each thing wrong, with its line and column and what is allowed */
-export function parseExperiment(text: string, name: string): Experiment {
-  return parseFile(text, name, EXPERIMENT);
+export function parseExperiment(text: string, name: string, warn?: Warn): Experiment {
+  return parseFile(text, name, EXPERIMENT, warn);
 }
 
 /** A sweep; its `base` is as an experiment's file. @throws LabError `bad-file`, as `parseExperiment` */
-export function parseSweep(text: string, name: string): Sweep {
-  return parseFile(text, name, SWEEP);
+export function parseSweep(text: string, name: string, warn?: Warn): Sweep {
+  return parseFile(text, name, SWEEP, warn);
 }
 
 export type Described =
@@ -55,11 +65,11 @@ export type Described =
   | { readonly type: 'sweep'; readonly sweep: Sweep };
 
 /** Either of the two: a sweep is what has axes. @throws LabError `bad-file`, as `parseExperiment` */
-export function parseEither(text: string, name: string): Described {
+export function parseEither(text: string, name: string, warn?: Warn): Described {
   const { given } = readYaml(text, { name, empty: EMPTY, prepare });
   return isRecord(given) && 'axes' in given
-    ? { type: 'sweep', sweep: parseSweep(text, name) }
-    : { type: 'experiment', experiment: parseExperiment(text, name) };
+    ? { type: 'sweep', sweep: parseSweep(text, name, warn) }
+    : { type: 'experiment', experiment: parseExperiment(text, name, warn) };
 }
 
 /** Fields that are left out of `cluster` have their defaults. */
@@ -73,4 +83,27 @@ function withDefaults(given: unknown): unknown {
     return isRecord(cluster) ? { ...read, cluster: systemCluster(system.data, cluster) } : read;
   }
   return isRecord(read['cluster']) ? { ...read, cluster: wholeCluster(read['cluster']) } : read;
+}
+
+/** The settings in a file's `cluster` that the measured system decides itself. */
+function overruledIn(given: unknown, taken: Experiment): Ignored[] {
+  const read = withFieldsRead(given);
+  if (taken.system === undefined || !isRecord(read) || !isRecord(read['cluster'])) return [];
+  const written = read['cluster'];
+  const wanted = { ...taken, cluster: clusterSettingsSchema.parse(systemCluster(taken.system, written)) };
+  return Object.entries(written).flatMap(([field, value]) => {
+    const isKey = typeof value !== 'string' || durationMs(value) !== null;
+    const id =
+      field === 'electionTimeout'
+        ? isKey
+          ? 'electionTimeoutMin'
+          : 'electionTimeout'
+        : SETTING_IDS.find(
+            (each) => each !== 'electionTimeout' && SETTINGS[each].path === `cluster.${field}`,
+          );
+    return overruledSettings(id === undefined ? [] : [id], wanted, taken).map((setting) => ({
+      path: ['cluster', field],
+      message: `${field} is ignored: ${setting.why} It is ${setting.taken}, not ${setting.given}.`,
+    }));
+  });
 }

@@ -11,6 +11,8 @@ export interface ElectionRules {
   readonly heartbeatsApart?: boolean;
   /** How long a follower waits for its silent leader before it stands for election. */
   readonly follower: Wait;
+  /** A follower draws that wait once per term, not at every heartbeat. */
+  readonly keepsTimeout?: boolean;
   /** How long a server waits after it has stood, or voted, before it stands (again). */
   readonly candidate: Wait;
   /**

@@ -64,6 +64,7 @@ function elections({ heartbeatIntervalMs, electionTimeoutMs, preVote }: EtcdKeys
   return {
     heartbeatMs: heartbeatIntervalMs,
     follower: wait,
+    keepsTimeout: true,
     candidate: wait,
     refuses: { ...wait, max: ticks },
     preVote,
@@ -108,7 +109,7 @@ export function etcdDefinition(
     sources: [
       'etcd-io/etcd server/embed/config.go (keys, defaults, Validate)',
       'etcd-io/etcd server/etcdserver/raft.go (start: one loop ticks, sends and saves)',
-      'etcd-io/raft raft.go (tickElection, resetRandomizedElectionTimeout; Step: votes ignored within the lease; MsgCheckQuorum)',
+      'etcd-io/raft raft.go (tickElection; reset: the timeout is drawn once per term; Step: votes ignored within the lease; MsgCheckQuorum)',
       'etcd.io/docs op-guide/configuration, tuning',
     ],
     validation: name === undefined ? VALIDATION : `${VALIDATION} ${name} itself was not measured.`,

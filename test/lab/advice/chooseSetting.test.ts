@@ -97,7 +97,9 @@ describe('what binds', () => {
   it('is the goal that is nearest to its limit, less its reserve', () => {
     expect(bindingOf({})).toBe('p99DowntimeMs');
     expect(bindingOf({ splitVotes: 0.009 })).toBe('splitVotes');
-    expect(bindingOf({ spurious: { perDay: 0.09, network: 0.09, stalls: 0 } })).toBe('spuriousPerDay');
+    expect(bindingOf({ spurious: { perDay: 0.09, network: 0.09, stalls: 0, disk: 0 } })).toBe(
+      'spuriousPerDay',
+    );
     expect(bindingOf({}, { heartbeatsPerSecond: 41 })).toBe('heartbeatsPerSecond');
   });
 

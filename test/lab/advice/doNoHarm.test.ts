@@ -33,7 +33,7 @@ interface Cluster {
 const clusters: fc.Arbitrary<Cluster> = fc.record({
   system: fc.oneof(fc.constant('etcd' as const), fc.constantFrom(...systemIdSchema.options)),
   nodes: fc.constantFrom(3, 5),
-  observedForMs: fc.constantFrom('not', 'not', 'long', 600_000, 864_000_000),
+  observedForMs: fc.constantFrom<Cluster['observedForMs']>('not', 'not', 'long', 600_000, 864_000_000),
   levels: fc.tuple(...INPUTS.map((input) => fc.nat(LEVELS[input].length - 2))),
 });
 

@@ -96,6 +96,22 @@ describe('a slow disk', () => {
     expect(spuriousOf('etcd', { persist: delay('2+1%:805') }).disk).toBeGreaterThan(0);
   });
 
+  it('deposes etcd leaders only until the followers have drawn timeouts that outlast it', () => {
+    // About one term in four survives 1.4 s, so a few elections follow each restart, however frequent the syncs are.
+    const perDay = (percent: number) => spuriousOf('etcd', { persist: delay(`2+${percent}%:1400`) }).disk;
+    expect(perDay(0.1)).toBeGreaterThan(2);
+    expect(perDay(1)).toBeLessThan(6);
+    expect(
+      adviceFor('etcd', { persist: delay('2+1%:1400') }).advised.point.outlook.survivesPauseMs,
+    ).toBeGreaterThan(1400);
+  });
+
+  it('is mentioned where it outlasts only the shortest timeouts', () => {
+    const { verdict, warnings } = adviceFor('etcd', { persist: delay('2+1%:950') });
+    expect(verdict).toBe('keep');
+    expect(warnings.join()).toContain('Some stalls outlast the 800 ms');
+  });
+
   it('gets a timeout that outlasts its syncs', () => {
     const { verdict, advised, why } = adviceFor('etcd', SLOW_DISK);
     expect(verdict).toBe('raise');

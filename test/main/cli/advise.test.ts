@@ -94,7 +94,7 @@ describe('advise', () => {
 
   it.each([
     ['--goal-p99 soon', /--goal-p99 takes a number of milliseconds from 5 to 120000.*; "soon" is not one/],
-    ['--for zookeeper', /--for takes etcd, consul, .* or rabbitmq; "zookeeper" is not one/],
+    ['--for zookeeper', /--for takes etcd, k3s, consul, .* or rabbitmq; "zookeeper" is not one/],
     ['--round-trip 2 --latency 1', /give one of them/],
     ['--loss 0.9', /--loss takes a probability from 0 to 0.5.*; "0.9" is not one/],
     ['--present election-timeout=100', /--present needs --for/],

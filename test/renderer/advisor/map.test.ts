@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { advicePoints } from '../../../src/renderer/screens/advisor/advicePoints';
 import { cellAt, cornerOf, mapGrid, middleOf } from '../../../src/renderer/screens/advisor/mapGrid';
-import { FIRST_ENVIRONMENT, environmentOf } from '../../../src/renderer/state/advisor/environment';
+import { FIRST_ENVIRONMENT, inputsOf } from '../../../src/renderer/state/advisor/environment';
 import { fakeAdvice } from '../fakeAdvice';
 
 describe('the map’s grid', () => {
@@ -29,7 +29,7 @@ describe('the map’s grid', () => {
 describe('the map’s points', () => {
   const goal = { p99DowntimeMs: 300, spuriousPerDay: 1, splitVotes: 0.05, heartbeatsPerSecond: null };
   const { columns, rows } = advicePoints(
-    fakeAdvice({ goal, environment: environmentOf(FIRST_ENVIRONMENT), seed: 1 }),
+    fakeAdvice({ goal, environment: inputsOf(FIRST_ENVIRONMENT).environment, seed: 1 }),
   );
   const missed = (minMs: number, widthMs: number) =>
     rows.find((row) => row[0] === minMs && row[1] === widthMs)?.[columns.indexOf('missed_goal')];

@@ -99,7 +99,9 @@ it('takes the disk from a file, stores it, and labels it as measured until it is
   await load('Disk', `${'2\n'.repeat(500)}2500\n`);
   expect(open.text()).toMatch(/Raise the timeouts.*measured disk/);
   const { inputs } = useAdvisorStore();
-  expect(windowPreferencesSchema.parse(lastCall('remember')).advisor).toEqual(inputs);
+  expect(windowPreferencesSchema.parse({ advisor: (await open.lab.preferences()).advisor }).advisor).toEqual(
+    inputs,
+  );
   await click(open.button('Remove the disk file'));
   await enter('Durable write, p99', '20');
   expect(open.text()).toMatch(/Keep the defaults.*entered disk/);

@@ -182,14 +182,14 @@ describe('the live cluster', () => {
   });
 
   it.each([
-    ['Advisor', 'Try it live'],
-    ['Measure timeouts', /^Measure \d+ leader/],
-  ])('of etcd is not ended without a question by %s', async (first, second) => {
+    ['Advisor', ['etcd', 'Try it live']],
+    ['Measure timeouts', [/^Measure \d+ leader/]],
+  ])('of etcd is not ended without a question by %s', async (first, then) => {
     const { lab, pass, text } = await live();
     await lab.startCluster({ ...usualSettings('etcd'), system: 'etcd' });
     await pass(500);
     await press(first);
-    await press(second);
+    for (const button of then) await press(button);
     expect(text()).toContain('End the running etcd cluster?');
     await press('Cancel');
     expect([lab.cluster!.snapshot().system, lastCall('startSweep')]).toEqual(['etcd', undefined]);

@@ -158,10 +158,16 @@ describe('prediction beside measurement', () => {
   it('has what short timeouts cost beside what they gain, marked once that is more than one a day', () => {
     const cost = (electionTimeoutMinMs: number) =>
       spuriousRow(ask(0, { ...base, electionTimeoutMinMs, heartbeatMs: electionTimeoutMinMs / 2 }).spurious);
-    expect(cost(150)).toMatchObject({ predicted: expect.stringMatching(/ a day$/) as string, often: false });
-    expect(cost(40)).toMatchObject({ predicted: expect.stringMatching(/ a day$/) as string, often: true });
+    expect(cost(150)).toMatchObject({
+      predicted: expect.stringMatching(/ a day \(stalls assumed\)$/) as string,
+      often: false,
+    });
+    expect(cost(40)).toMatchObject({
+      predicted: expect.stringMatching(/ a day \(stalls assumed\)$/) as string,
+      often: true,
+    });
     expect(cost(40).source).toMatch(
-      /^More than one a day\. Late or lost heartbeats.*: none\. Stalls .*24 a day/,
+      /^More than one a day\. Late or lost heartbeats.*: none predicted\. Stalls .*24 a day/,
     );
   });
 

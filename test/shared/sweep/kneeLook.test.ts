@@ -52,7 +52,7 @@ describe('the knee', () => {
       const look = lookAt([12, 0.5, 0.1]);
       expect([...look.cells]).toEqual([[2, true]]);
       expect(look.sentence).toMatch(
-        /least p99 downtime where spurious elections, calculated, are at most one a day\.$/,
+        /least p99 downtime where spurious elections, with assumed stalls, are at most one a day\.$/,
       );
       expect([...lookAt([12, 0.5, 0.1], p99, { ...DEFAULT_THRESHOLDS, perDay: 24 }).cells]).toEqual([
         [0, true],
@@ -62,7 +62,8 @@ describe('the knee', () => {
     it('is nowhere when all do, and it says so', () => {
       expect(lookAt([12, 5, 2])).toEqual({
         cells: new Map(),
-        sentence: 'Nothing is framed: nowhere spurious elections, calculated, are at most one a day.',
+        sentence:
+          'Nothing is framed: nowhere spurious elections, with assumed stalls, are at most one a day.',
       });
       expect(lookAt([0, 0, 0]).sentence).toMatch(/least p99 downtime\.$/);
     });

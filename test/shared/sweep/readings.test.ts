@@ -133,8 +133,8 @@ describe('what a cell shows', () => {
       ...summary(0, 100),
       calculatedSpuriousPerDay,
     });
-    expect(summaryWords(calculated, of(12))).toBe('12 a day');
-    expect(summaryWords(calculated, of(0.01))).toBe('3.7 a year');
+    expect(summaryWords(calculated, of(12))).toBe('12 a day (stalls assumed)');
+    expect(summaryWords(calculated, of(0.01))).toBe('3.7 a year (stalls assumed)');
     expect(summaryWords(calculated, of(null))).toBe('n/a');
     expect(readingsOf(axes, [cell(0, of(0.001))], calculated)[0]?.short).toBe('<0.01');
     expect(tickWords(calculated, 0.1)).toBe('0.1/day');

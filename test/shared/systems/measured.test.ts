@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { parseExperiment, parseSweep } from '../../../src/shared/sweep/experimentFile';
-import { usualSettings } from '../../../src/shared/systems/measured';
+import { SYSTEMS } from '../../../src/shared/systems';
+import { systemSetting, usualSettings } from '../../../src/shared/systems/measured';
 
 const etcd = (cluster: object, more: object = {}) =>
   experimentSchema.safeParse({ system: 'etcd', cluster: { ...usualSettings('etcd'), ...cluster }, ...more });
@@ -23,10 +24,10 @@ describe('an experiment on etcd', () => {
 
   it('is refused with what only the lab’s own nodes have', () => {
     const { error } = etcd({}, { conditions: { candidateTimeout: { minMs: 10, maxMs: 20 } } });
-    expect(error?.issues[0]?.message).toBe('only the lab’s own nodes have this, not etcd');
+    expect(error?.issues[0]?.message).toBe('The lab does not support this for etcd');
     expect(etcd({}, { engine: 'simulation' }).success).toBe(false);
     expect(etcd({}, { kind: 'leader-removal' }).error?.issues[0]?.path).toEqual(['kind']);
-    const timeline = [{ atMs: 5, action: { type: 'slowDisk', node: 'leader', delay: null } }];
+    const timeline = [{ atMs: 5, action: { type: 'campaign', node: 1 } }];
     expect(etcd({}, { conditions: { timeline } }).error?.issues[0]?.path).toEqual([
       'conditions',
       'timeline',
@@ -70,5 +71,87 @@ it('NATS has its constants, whatever the file says', () => {
     heartbeatMs: 1000,
     preVote: false,
     clientLoadPerSecond: 0,
+  });
+});
+
+it('the lab starts each system with its released defaults', () => {
+  const timing = (system: 'etcd' | 'nats' | 'ovsdb') => {
+    const cluster = usualSettings(system);
+    const { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, preVote, checkQuorum } = cluster;
+    return [
+      electionTimeoutMinMs,
+      electionTimeoutMaxMs,
+      heartbeatMs,
+      preVote,
+      checkQuorum,
+      cluster.clientLoadPerSecond,
+    ];
+  };
+  expect(timing('etcd')).toEqual([1000, 1900, 100, false, true, 50]);
+  expect(timing('nats')).toEqual([4000, 9000, 1000, false, false, 0]);
+  expect(timing('ovsdb')).toEqual([1000, 2000, 333, false, true, 10]);
+  expect(systemSetting('etcd', { ...usualSettings('etcd'), preVote: true })).toMatchObject({
+    elections: SYSTEMS.etcd.installed.elections,
+  });
+});
+
+describe('a file', () => {
+  function warningsOf(
+    text: string,
+    parse: typeof parseExperiment | typeof parseSweep = parseExperiment,
+  ): string[] {
+    const warnings: string[] = [];
+    parse(text, 'f.yaml', (warning) => warnings.push(warning));
+    return warnings;
+  }
+
+  it('gets a warning for each setting that the system does not follow, with its line', () => {
+    expect(warningsOf('system: ovsdb\ncluster:\n  preVote: true\n  heartbeatMs: 50\n')).toEqual([
+      'f.yaml:3:12: preVote is ignored: OVSDB has no setting for PreVote. It is off, not on.',
+      'f.yaml:4:16: heartbeatMs is ignored: OVSDB sends three heartbeats in each election timer. It is 333, not 50.',
+    ]);
+    expect(
+      warningsOf('system: nats\ncluster: { electionTimeout: 500, clientLoadPerSecond: 5 }'),
+    ).toHaveLength(2);
+    expect(warningsOf('system: etcd\ncluster: { electionTimeout: 1000-1200 }')).toEqual([
+      expect.stringMatching(/It is 1000-1900, not 1000-1200\.$/),
+    ]);
+  });
+
+  it('gets it in the base of a sweep, too', () => {
+    const text =
+      'base:\n  system: etcd\n  cluster: { checkQuorum: false }\naxes: [{ parameter: nodes, values: [3] }]';
+    expect(warningsOf(text, parseSweep)).toEqual([
+      expect.stringMatching(/^f\.yaml:3:\d+: checkQuorum is ignored/),
+    ]);
+  });
+
+  it.each([
+    'system: etcd\ncluster: { electionTimeout: 1000-1900, preVote: true, checkQuorum: true }',
+    'system: etcd\ncluster: { electionTimeout: 2s, heartbeatMs: 200 }',
+    'system: ovsdb\ncluster: { electionTimeoutMinMs: 600, heartbeatMs: 200 }',
+    'cluster: { heartbeatMs: 50, preVote: true }',
+  ])('gets none for %j', (text) => {
+    expect(warningsOf(text)).toEqual([]);
+  });
+
+  it('may slow the disks of etcd, and of no other system', () => {
+    const disks = [
+      'environment: { persist: 5 }',
+      'conditions: { slowDisks: [{ node: 1, delay: 5 }] }',
+      'conditions: { timeline: [{ atMs: 5, action: { type: slowDisk, node: leader, delay: 5 } }] }',
+    ];
+    for (const disk of disks) {
+      expect(parseExperiment(`system: etcd\n${disk}`, 'f.yaml').system).toBe('etcd');
+      expect(() => parseExperiment(`system: ovsdb\n${disk}`, 'f.yaml')).toThrow(
+        'does not support this for OVSDB',
+      );
+    }
+  });
+
+  it('is told why NATS has no workload, and nothing else', () => {
+    expect(() => parseExperiment('system: nats\nkind: workload', 'f.yaml')).toThrow(
+      /^f\.yaml:2:7: kind: NATS’s streams have leaders of their own$/,
+    );
   });
 });

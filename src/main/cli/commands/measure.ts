@@ -14,7 +14,7 @@ import { defaultRunsFolder, writableFolder } from '../../folders';
 import { VERSION } from '../../version';
 import { command, nothing } from '../commandLine/command';
 import type { Values } from '../commandLine/flag';
-import { EXPERIMENT_FLAGS, experimentOf } from '../flags/experiment';
+import { EXPERIMENT_FLAGS, experimentOf, noteDefaults } from '../flags/experiment';
 import { binary, failIf, json, out } from '../flags/output';
 import { agreementAsJson, comparedWith } from '../printed/agreement';
 import { summaryAsJson, summaryAsText } from '../printed/measure';
@@ -38,7 +38,11 @@ export const measure = command({
     'measure --engine simulation --latency 15 --trials 100000',
     'measure --engine simulation --kind steady --loss 5% --observe 60000',
   ],
-  run: (flags, _, context) => measureAndPrint(experimentOf(flags), flags, context),
+  run(flags, _, context) {
+    const experiment = experimentOf(flags);
+    noteDefaults(flags);
+    return measureAndPrint(experiment, flags, context);
+  },
 });
 
 /** Measures an experiment, keeps it and prints its summary. Resolves to the exit code. */

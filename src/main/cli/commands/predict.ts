@@ -4,7 +4,7 @@ import { remarksOn } from '../../../shared/cluster/remarks';
 import { command, nothing } from '../commandLine/command';
 import { integer, withDefault } from '../commandLine/flag';
 import { CLUSTER_FLAGS } from '../flags/cluster';
-import { CELL_FLAGS, clusterOf, seed } from '../flags/experiment';
+import { CELL_FLAGS, clusterOf, noteDefaults, seed } from '../flags/experiment';
 import { json } from '../flags/output';
 import { predictionAsJson, predictionAsText } from '../printed/predict';
 import { note, print } from '../terminal/output';
@@ -36,6 +36,7 @@ export const predict = command({
     const request = { settings: clusterOf(flags), system, elections: trials, seed: flags.seed };
     const { nodes } = request.settings;
     requireEnoughNodes('leader-crash', nodes, nodes);
+    noteDefaults(flags);
     if (system === undefined) {
       for (const { level, text } of remarksOn(request.settings)) if (level === 'warning') note(text);
     }

@@ -1,5 +1,6 @@
 import { parseExperiment } from '../../../shared/sweep/experimentFile';
 import { command, one } from '../commandLine/command';
+import { note } from '../terminal/output';
 import { readTextFile } from '../terminal/textFile';
 import { measureAndPrint, RESULT_FLAGS } from './measure';
 
@@ -8,5 +9,5 @@ export const run = command({
   flags: RESULT_FLAGS,
   examples: ['run experiment.yaml --out results'],
   run: async (flags, path, context) =>
-    measureAndPrint(parseExperiment(await readTextFile(path), path), flags, context),
+    measureAndPrint(parseExperiment(await readTextFile(path), path, note), flags, context),
 });

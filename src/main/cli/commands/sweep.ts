@@ -125,7 +125,7 @@ async function openSweep(
     const folder = resolve(resume);
     return SweepLog.resume(dirname(folder), basename(folder));
   }
-  const wanted = file === null ? sweepOf(flags) : parseSweep(await readTextFile(file), file);
+  const wanted = file === null ? sweepOf(flags) : parseSweep(await readTextFile(file), file, note);
   const folder = flags.out ?? sweepsFolderFor(defaultRunsFolder());
   const { systemVersion } = await membersOf(wanted);
   return SweepLog.create(await writableFolder(folder), wanted, VERSION, systemVersion);

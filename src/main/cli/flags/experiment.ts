@@ -15,6 +15,7 @@ import { DEFAULT_MAX_TRIALS } from '../../../shared/experiment/precision';
 import type { ExperimentFrame } from '../../../shared/settings/setting';
 import { SETTING_IDS, SETTINGS } from '../../../shared/settings/settings';
 import { overruledSettings } from '../../../shared/settings/overruled';
+import { LAB_PROFILES } from '../../../shared/systems/measured';
 import {
   choice,
   flag,
@@ -26,6 +27,7 @@ import {
   type Values,
 } from '../commandLine/flag';
 import { typedName } from '../commandLine/words';
+import { note } from '../terminal/output';
 import { CLUSTER_FLAGS } from './cluster';
 import { precision, within } from './precision';
 import { settingDelay, settingFlag, withSettings, type SettingFlag, type SettingTexts } from './settings';
@@ -129,6 +131,15 @@ export function experimentOf(flags: Partial<Values<typeof EXPERIMENT_FLAGS>>): E
   if (!parsed.success) throw refusal(parsed.error.issues, given);
   requireTaken(settings, given, parsed.data);
   return parsed.data;
+}
+
+/** Says where the lab's default for a system differs from that of its current release. */
+export function noteDefaults({
+  system,
+  preVote,
+}: Pick<Values<typeof CELL_FLAGS>, 'system' | 'preVote'>): void {
+  const text = system === undefined ? undefined : LAB_PROFILES[system].preVoteNote;
+  if (text !== undefined && preVote === undefined) note(text);
 }
 
 /** @throws LabError `bad-argument` for a flag that the measured system would not follow */

@@ -16,8 +16,9 @@ async function load(): Promise<void> {
   const file = input.value?.files?.[0];
   if (file === undefined) return;
   try {
-    const message = await form.load(await textOfFile(file), file.name);
-    toasts.done(message);
+    const warnings: string[] = [];
+    toasts.done(await form.load(await textOfFile(file), file.name, (warning) => warnings.push(warning)));
+    if (warnings.length > 0) toasts.problem(warnings.join('\n'));
   } catch (error) {
     toasts.problem(messageOf(error));
   }

@@ -65,10 +65,10 @@ export const useDraftStore = defineStore('sweepDraft', () => {
    * @returns what was done, in words
    * @throws LabError `bad-file`, a line for each thing wrong
    */
-  async function load(text: string, name: string): Promise<string> {
+  async function load(text: string, name: string, warn?: (warning: string) => void): Promise<string> {
     // Reading YAML takes a library that nothing else here needs.
     const { parseEither } = await import('../../../shared/sweep/experimentFile');
-    const read = parseEither(text, name);
+    const read = parseEither(text, name, warn);
     if (read.type === 'sweep') {
       write(read.sweep);
       return `The form has the sweep of ${name}`;

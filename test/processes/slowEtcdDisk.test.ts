@@ -1,0 +1,77 @@
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import type { Cluster } from '../../src/lab/cluster/cluster';
+import { perform } from '../../src/lab/faults/actions';
+import { runOnNewClusters } from '../../src/lab/processes/runOnNewClusters';
+import { childSpawner } from '../../src/lab/spawn/childSpawner';
+import { etcd } from '../../src/lab/systems/etcd';
+import { findProgram } from '../../src/lab/systems/program';
+import { findSyncGate } from '../../src/lab/systems/syncGate';
+import { membersFor, systemSpawner } from '../../src/lab/systems/systemSpawner';
+import { startScratchCluster } from '../../src/main/cluster/scratchCluster';
+import { parseExperiment } from '../../src/shared/sweep/experimentFile';
+import { usualSettings } from '../../src/shared/systems/measured';
+import { isInstalled, scratchFolder, until } from './support';
+
+const OWN_NODES = childSpawner('unused');
+
+afterEach(() => {
+  vi.unstubAllEnvs();
+});
+
+it('a slow disk for etcd says what it needs on other platforms', async () => {
+  expect(await findSyncGate('.wal', 'darwin')).toEqual({
+    problem: expect.stringContaining('Linux') as string,
+  });
+});
+
+describe.runIf(isInstalled(etcd) && process.platform === 'linux')('a slow disk for etcd', () => {
+  async function start(): Promise<{ cluster: Cluster; leader: number }> {
+    const spawner = await systemSpawner('etcd', undefined, { slowDisks: true });
+    const started = await startScratchCluster(spawner, { ...usualSettings('etcd'), preVote: true });
+    onTestFinished(() => started.end());
+    const { cluster } = started;
+    const leader = await until('a leader that all follow', () => {
+      const { leader: id, nodes } = cluster.snapshot();
+      return nodes.every((node) => node.leader === id) ? id : null;
+    });
+    return { cluster, leader };
+  }
+
+  it('deposes a running leader whose log sync hangs, and its process stays', async () => {
+    const { cluster, leader } = await start();
+    const { pid } = cluster.members.require(leader);
+    await perform(cluster, { type: 'slowDisk', node: leader, delay: { kind: 'fixed', ms: 60_000 } });
+    await until('another leader', () => ![null, leader].includes(cluster.snapshot().leader));
+    expect(cluster.members.require(leader)).toMatchObject({ pid, process: 'running' });
+  });
+
+  it('delays every commit, and the leader survives syncs that are shorter than its timeout', async () => {
+    const folder = await scratchFolder();
+    onTestFinished(folder.remove);
+    const experiment = parseExperiment(
+      `{ system: etcd, kind: workload, observeMs: 2000, trials: 1, concurrency: 1,
+         cluster: { electionTimeout: 2000, clientLoadPerSecond: 5 }, environment: { persist: 150 } }`,
+      'slow.yaml',
+    );
+    const summary = await runOnNewClusters({
+      experiment,
+      ...(await membersFor(experiment, OWN_NODES)),
+      runsFolder: folder.path,
+      version: '0.0.0',
+      signal: new AbortController().signal,
+      onProgress: () => undefined,
+    });
+    expect(summary.clients?.commitP50Ms).toBeGreaterThanOrEqual(150);
+    expect(summary.spurious?.elections).toBe(0);
+  });
+
+  it('is refused before a run where python3 is missing, which other runs do not need', async () => {
+    const { path } = await findProgram(etcd);
+    vi.stubEnv('PATH', '/nonexistent');
+    const membersOf = (text: string) => membersFor(parseExperiment(text, 'e.yaml'), OWN_NODES, path);
+    await expect(membersOf('{ system: etcd, environment: { persist: 5 } }')).rejects.toThrow(
+      /^A slow disk for etcd needs Linux .* python3 on the PATH \(spawn python3 ENOENT\)\.$/,
+    );
+    await expect(membersOf('system: etcd')).resolves.toHaveProperty('systemVersion');
+  });
+});
