@@ -1,7 +1,8 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { systemAdvice } from '../src/lab/advice/systemAdvice';
+import { systemAdvice, type SystemRequest } from '../src/lab/advice/systemAdvice';
+import { SystemJudge } from '../src/lab/advice/systemJudge';
 import { runOnNewClusters } from '../src/lab/processes/runOnNewClusters';
 import { poissonInterval } from '../src/lab/statistics/poisson';
 import { membersFor } from '../src/lab/systems/systemSpawner';
@@ -14,7 +15,13 @@ import { LAB_PROFILES, settingsWith } from '../src/shared/systems/measured';
 import { atMost, told, type Figure } from './figure';
 import { ROOT, SPAWNER } from './lab';
 
-const FILES = ['etcd-slow-disk', 'etcd-slow-disk-marginal', 'etcd-slow-disk-five', 'etcd-pauses'];
+const FILES = [
+  'etcd-slow-disk',
+  'etcd-slow-disk-marginal',
+  'etcd-slow-disk-five',
+  'etcd-slow-disk-tail',
+  'etcd-pauses',
+];
 /** A prediction agrees if it is within this factor of a count of at least so many elections. */
 const FACTOR = 2;
 const FEWEST_ELECTIONS = 30;
@@ -39,8 +46,8 @@ export async function stability(): Promise<Figure[]> {
 }
 
 async function compare(experiment: Experiment): Promise<Figure[]> {
-  const { name, cluster, trials, observeMs } = experiment;
-  const { present, advised } = systemAdvice({
+  const { name, cluster, trials, observeMs, concurrency } = experiment;
+  const request: SystemRequest = {
     system: 'etcd',
     present: LAB_PROFILES.etcd.text(cluster),
     goal: DEFAULT_GOAL,
@@ -55,8 +62,13 @@ async function compare(experiment: Experiment): Promise<Figure[]> {
       checkQuorum: cluster.checkQuorum,
     },
     seed: 1,
-  });
-  const predicted = (present.point.outlook.spurious.perDay * trials * (observeMs ?? 0)) / MS_PER_DAY;
+  };
+  const { present, advised } = systemAdvice(request);
+  const days = (trials * (observeMs ?? 0)) / MS_PER_DAY;
+  // The start of each cluster is a new term, where the advisor assumes one a day.
+  const startsPerDay = Number(concurrency) / days;
+  const predicted =
+    days * new SystemJudge(request, present.setting).modeled(present.setting.elections, startsPerDay).perDay;
   const counted = await count(experiment);
   const { low, high } = poissonInterval(counted);
   const { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, preVote } = settingsWith(

@@ -3,8 +3,8 @@ system: etcd
 name: etcd-pauses
 kind: steady
 observeMs: 60000
-trials: 18
-concurrency: 6
+trials: 16
+concurrency: 4
 cluster:
   nodes: 3
   heartbeatMs: 100

@@ -3,8 +3,8 @@ system: etcd
 name: etcd-slow-disk-five
 kind: steady
 observeMs: 60000
-trials: 18
-concurrency: 6
+trials: 12
+concurrency: 3
 cluster:
   nodes: 5
   heartbeatMs: 30
@@ -12,4 +12,4 @@ cluster:
   preVote: true
   clientLoadPerSecond: 10
 environment:
-  persist: 2+1%:lognormal:350:0.5
+  persist: 2+1.5%:lognormal:350:0.5

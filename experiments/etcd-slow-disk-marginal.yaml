@@ -3,13 +3,13 @@ system: etcd
 name: etcd-slow-disk-marginal
 kind: steady
 observeMs: 60000
-trials: 18
-concurrency: 6
+trials: 16
+concurrency: 4
 cluster:
   nodes: 3
   heartbeatMs: 50
   electionTimeout: 500
   preVote: false
-  clientLoadPerSecond: 40
+  clientLoadPerSecond: 10
 environment:
-  persist: 0+0.5%:uniform:200:800
+  persist: 0+2%:uniform:200:900
