@@ -1,76 +1,160 @@
-/** What a member says of itself; null: it does not answer. */
-export type MemberAnswer = {
+/** A member's view of the leader, from its status. */
+export interface StatusAnswer {
   readonly id: string;
   /** Null: it knows of none. */
   readonly leader: string | null;
-  readonly term: number;
-} | null;
-
-export type WatchEvent =
-  /** The first leader that was seen. */
-  | { readonly type: 'leads'; readonly leader: string; readonly term: number }
-  /** Nobody who answers leads: clients wait. */
-  | { readonly type: 'lost'; readonly leader: string }
-  /** Clients are served again, or by another. @property waitedMs since a leader was last seen, ms */
-  | { readonly type: 'elected'; readonly leader: string; readonly term: number; readonly waitedMs: number }
-  | { readonly type: 'back'; readonly leader: string; readonly waitedMs: number };
-
-interface Leader {
-  readonly leader: string;
+  /** Of the last entry that it applied, so it may lag behind `leader`. */
   readonly term: number;
 }
 
-/** Makes out of members' answers who leads, and how long nobody did. */
+/** The same from its metrics, which have no term and do not name a follower's leader. */
+export interface MetricsAnswer {
+  readonly id: string;
+  /** Its own id, `UNKNOWN_LEADER` or null. */
+  readonly leader: string | null;
+  readonly term: null;
+  readonly leaderChanges: number;
+  /** Unix time; null where the platform does not report it. */
+  readonly startedAtMs: number | null;
+}
+
+/** Null: the member does not respond. */
+export type MemberAnswer = StatusAnswer | MetricsAnswer | null;
+
+export const UNKNOWN_LEADER = 'unknown';
+
+interface Leader {
+  readonly leader: string;
+  readonly term: number | null;
+}
+
+/** `waitedMs` is the time since a leader was last seen. */
+export type WatchEvent =
+  /** The first leader that was seen. */
+  | ({ readonly type: 'leads' } & Leader)
+  /** The leader stepped down or does not respond. In the second case it may still be leading. */
+  | { readonly type: 'lost'; readonly leader: string }
+  | ({ readonly type: 'elected'; readonly waitedMs: number } & Leader)
+  /** The same leader is seen again, with no sign of an election. */
+  | { readonly type: 'back'; readonly leader: string; readonly waitedMs: number };
+
+/** Derives leader changes from the members' answers, which arrive in any order and may be out of date. */
 export class LeadershipWatch {
   readonly #answers = new Map<string, MemberAnswer>();
-  /** The member behind each endpoint, also while it does not answer. */
-  readonly #ids = new Map<string, string>();
-  #last: (Leader & { readonly seenMs: number }) | null = null;
+  /** The last answer from each endpoint, also while it does not respond. */
+  readonly #lastAnswers = new Map<string, NonNullable<MemberAnswer>>();
+  /** By member id: the last leader change in its metrics that was handled, and `#leadersSeen` after it. */
+  readonly #handled = new Map<string, MetricsAnswer & { readonly leadersSeen: number }>();
+  #current: Leader | null = null;
+  #leadersSeen = 0;
+  #highestTerm = -1;
+  #seenMs = -Infinity;
   #isLost = false;
 
-  /** @param endpoint where the member was asked @param atMs when its answer came, or did not */
+  /** @param atMs when the answer arrived, or the request failed */
   observe(endpoint: string, answer: MemberAnswer, atMs: number): WatchEvent | null {
+    const previous = this.#lastAnswers.get(endpoint);
+    if (answer !== null) this.#lastAnswers.set(endpoint, answer);
+    // A follower's new leader counts from the next poll on. By then a watched leader has identified itself.
+    if (answer?.term === null && answer.leader === UNKNOWN_LEADER && !isSameChange(answer, previous))
+      return null;
     this.#answers.set(endpoint, answer);
-    if (answer !== null) this.#ids.set(endpoint, answer.id);
-    const now = this.#leader();
-    const last = this.#last;
-    if (now === null) {
-      if (last === null || this.#isLost) return null;
-      this.#isLost = true;
-      return { type: 'lost', leader: last.leader };
-    }
+
+    const isElectedByTerm = this.#electByTerm();
+    const isElected = (answer?.term === null && this.#electByMetrics(answer)) || isElectedByTerm;
+    const current = this.#current;
+    if (current === null) return null;
     const wasLost = this.#isLost;
-    this.#isLost = false;
-    // A leader that hangs, or whose machine is off, refuses nothing: its last answer stands until the next is given up.
-    const isSeen = this.#isWatched(now.leader) ? answer?.id === now.leader : answer?.leader === now.leader;
-    if (isSeen || wasLost || last?.term !== now.term) this.#last = { ...now, seenMs: atMs };
-    if (last === null) return { type: 'leads', ...now };
-    const waitedMs = atMs - last.seenMs;
-    if (last.term !== now.term) return { type: 'elected', ...now, waitedMs };
-    return wasLost ? { type: 'back', leader: now.leader, waitedMs } : null;
+    this.#isLost = !isElected && !this.#isLeading(current);
+    if (this.#isLost) return wasLost ? null : { type: 'lost', leader: current.leader };
+
+    const waitedMs = atMs - this.#seenMs;
+    // The last answer of a leader that hangs stands until a request times out, but is no new sighting.
+    if (isElected || wasLost || this.#confirms(answer, current)) this.#seenMs = atMs;
+    if (!isElected) return wasLost ? { type: 'back', leader: current.leader, waitedMs } : null;
+    return this.#leadersSeen === 1
+      ? { type: 'leads', ...current }
+      : { type: 'elected', ...current, waitedMs };
   }
 
-  /** Since when nobody leads, on the clock of `observe`; -Infinity: nobody ever did; null: somebody leads. */
+  /** Since when no leader is seen, on the clock of `observe`; -Infinity: none ever was; null: one is seen. */
   get leaderlessSinceMs(): number | null {
-    if (this.#last === null) return -Infinity;
-    return this.#isLost ? this.#last.seenMs : null;
+    if (this.#current !== null) return this.#isLost ? this.#seenMs : null;
+    return [...this.#lastAnswers.values()].some(({ leader }) => leader === UNKNOWN_LEADER) ? null : -Infinity;
   }
 
-  /**
-   * Of the highest term that has one: a member that is cut off counts terms alone, and disturbs nobody. A leader that is
-   * watched itself must answer: the others believe in it for a timeout longer.
-   */
-  #leader(): Leader | null {
-    const answers = [...this.#answers.values()].filter((answer) => answer !== null);
-    const [latest] = answers
-      .flatMap(({ leader, term }) => (leader === null ? [] : [{ leader, term }]))
+  #electByTerm(): boolean {
+    const next = this.#ofNewerTerms().find((claim) => this.#isConfirmed(claim));
+    if (next === undefined) return false;
+    this.#highestTerm = next.term;
+    const current = this.#current;
+    const isKnown = current?.term === null && [next.leader, UNKNOWN_LEADER].includes(current.leader);
+    if (isKnown) this.#current = next;
+    else this.#elect(next);
+    return !isKnown;
+  }
+
+  /** Each value of a member's counter is handled once, so a deposed leader that has not noticed is ignored. */
+  #electByMetrics(answer: MetricsAnswer): boolean {
+    const { id, leader } = answer;
+    const handled = this.#handled.get(id);
+    if (leader === null || isSameChange(answer, handled)) return false;
+    const current = this.#current;
+    const isLate = handled?.startedAtMs !== answer.startedAtMs || handled.leadersSeen < this.#leadersSeen;
+    const isRestarted = handled?.leader === id && handled.startedAtMs !== answer.startedAtMs;
+    let isElected: boolean;
+    if (current === null) isElected = true;
+    else if (leader === UNKNOWN_LEADER)
+      isElected = !isLate && (current.leader === UNKNOWN_LEADER || !this.#isLeading(current));
+    else if (current.leader === id) isElected = current.term === null && (isRestarted || !isLate);
+    else if (current.leader === UNKNOWN_LEADER && isLate) {
+      this.#current = { ...current, leader };
+      isElected = false;
+    }
+    // Two members claim to lead, and nothing shows which claim is newer.
+    else if (handled === undefined && this.#isLeading(current)) return false;
+    else isElected = true;
+    if (isElected) this.#elect({ leader, term: null });
+    this.#handled.set(id, { ...answer, leadersSeen: this.#leadersSeen });
+    return isElected;
+  }
+
+  #elect(leader: Leader): void {
+    this.#current = leader;
+    this.#leadersSeen++;
+  }
+
+  /** Highest first. A member that is cut off counts terms without a leader, which changes nothing. */
+  #ofNewerTerms(): { readonly leader: string; readonly term: number }[] {
+    return [...this.#answers.values()]
+      .flatMap((answer) =>
+        answer?.leader == null || answer.term === null || answer.term <= this.#highestTerm
+          ? []
+          : [{ leader: answer.leader, term: answer.term }],
+      )
       .sort((a, b) => b.term - a.term);
-    if (latest === undefined) return null;
-    const leads = answers.some(({ id, leader }) => id === latest.leader && leader === id);
-    return leads || !this.#isWatched(latest.leader) ? latest : null;
   }
 
-  #isWatched(member: string): boolean {
-    return [...this.#ids.values()].includes(member);
+  #isLeading(current: Leader): boolean {
+    return this.#isConfirmed(current) && (current.term === null || this.#ofNewerTerms().length === 0);
   }
+
+  #isConfirmed(claim: Leader): boolean {
+    return [...this.#answers.values()].some((answer) => this.#confirms(answer, claim));
+  }
+
+  /** A watched leader must confirm it itself: its followers believe in it for an election timeout longer. */
+  #confirms(answer: MemberAnswer, { leader, term }: Leader): boolean {
+    if (answer?.leader !== leader) return false;
+    const isWatched = [...this.#lastAnswers.values()].some(({ id }) => id === leader);
+    return isWatched ? answer.id === leader : (answer.term ?? 0) >= (term ?? 0);
+  }
+}
+
+function isSameChange(answer: MetricsAnswer, other: MemberAnswer | undefined): boolean {
+  return (
+    other?.term === null &&
+    other.leaderChanges === answer.leaderChanges &&
+    other.startedAtMs === answer.startedAtMs
+  );
 }

@@ -1,91 +1,139 @@
-import { setTimeout as pause } from 'node:timers/promises';
-import { delayWithTail } from '../../shared/delays/delayTail';
-import type { Distribution } from '../../shared/delays/distribution';
+import { setMaxListeners } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { messageOf } from '../../shared/basics/errors';
+import { plainLine } from '../../shared/basics/plainLine';
 import { monotonicMs } from '../../shared/basics/time';
-import type { EtcdEndpoint } from './etcdEndpoint';
-import { LeadershipWatch, type MemberAnswer, type WatchEvent } from './leadershipWatch';
-import { histogramIn, histogramQuantile, together, type Histogram } from './promHistogram';
+import type { EtcdCluster } from './etcdDiscovery';
+import type { EndpointState, EtcdEndpoint, Scrape } from './etcdEndpoint';
+import { environmentIn, syncsOf, type EtcdEnvironment } from './etcdEnvironment';
+import { classifyPauses, PauseProbe, type MemberPause, type Pause } from './etcdPauses';
+import { LeadershipWatch, type WatchEvent } from './leadershipWatch';
+
+/** Its leader is a host and port, or the id of a member that is not watched. */
+export type TimedEvent = WatchEvent & { readonly at: string };
+
+export type WatchedEndpoint = { readonly endpoint: string } & EndpointState;
 
 export interface WatchOptions {
-  readonly endpoints: readonly EtcdEndpoint[];
-  /** How often each is asked, ms: outages are known that well. */
+  /** Polling interval of the status and of the pause probe. */
   readonly everyMs: number;
-  /** How long to watch, ms; absent: until the signal aborts. */
+  /** Polling interval of a member that is read through /metrics. */
+  readonly metricsEveryMs: number;
+  /** Absent: until the signal aborts. */
   readonly forMs?: number | undefined;
   readonly signal: AbortSignal;
-  readonly onEvent: (event: WatchEvent) => void;
+  readonly onEvent: (event: TimedEvent) => void;
+  /** Called at the start for each endpoint that does not serve its status, and whenever a source changes. */
+  readonly onSource: (endpoint: WatchedEndpoint) => void;
+  readonly onNote: (note: string) => void;
 }
 
-/**
- * Asks all endpoints again and again who leads.
- *
- * @returns how long nobody has led at the end, ms; null when somebody leads
- */
-export async function watchEtcd({
-  endpoints,
-  everyMs,
-  forMs = Infinity,
-  signal,
-  onEvent,
-}: WatchOptions): Promise<number | null> {
+export interface Watched {
+  readonly watchedMs: number;
+  readonly everyMs: number;
+  readonly metricsEveryMs: number;
+  readonly events: readonly TimedEvent[];
+  /** For how long no leader had been seen at the end; null: one was seen. */
+  readonly stillWaitingMs: number | null;
+  readonly endpoints: readonly WatchedEndpoint[];
+  readonly pauses: readonly MemberPause[];
+  readonly environment: EtcdEnvironment;
+}
+
+/** Polls all endpoints until the time is up, and reads their metrics before and after. */
+export async function watchEtcd({ endpoints, voters }: EtcdCluster, options: WatchOptions): Promise<Watched> {
+  const { everyMs, metricsEveryMs, onNote } = options;
+  const firstScrapes = endpoints.map((endpoint) => endpoint.scrape().catch(() => null));
+  const probing = new AbortController();
+  const pauses = endpoints.map((endpoint) => findPauses(endpoint, everyMs, probing.signal));
+  setMaxListeners(0, probing.signal, options.signal);
+  const leadership = await followLeader(endpoints, options).finally(() => {
+    probing.abort();
+  });
+  const all = await Promise.all(
+    endpoints.map(async (endpoint, i) => ({
+      id: endpoint.state.id,
+      name: endpoint.name,
+      pauses: (await pauses[i]) ?? [],
+      first: (await firstScrapes[i]) ?? null,
+      last: await lastScrape(endpoint, onNote),
+    })),
+  );
+  // A member may be given twice, by its client URL and by its metrics URL.
+  const members = all.filter(({ id }, i) => id === null || all.findIndex((other) => other.id === id) === i);
+  return {
+    ...leadership,
+    everyMs,
+    metricsEveryMs,
+    endpoints: endpoints.map(describe),
+    pauses: classifyPauses(
+      members.filter(({ id }) => id !== null).map((member) => ({ ...member, syncs: syncsOf(member) })),
+    ),
+    environment: environmentIn(members, voters),
+  };
+}
+
+async function followLeader(
+  endpoints: readonly EtcdEndpoint[],
+  { everyMs, metricsEveryMs, forMs = Infinity, signal, onEvent, onSource }: WatchOptions,
+): Promise<Pick<Watched, 'watchedMs' | 'events' | 'stillWaitingMs'>> {
   const startedMs = monotonicMs();
-  const endMs = startedMs + forMs;
   const watch = new LeadershipWatch();
+  const events: TimedEvent[] = [];
+  const record = (event: WatchEvent): void => {
+    const leader = endpoints.find(({ state }) => state.id === event.leader)?.name ?? event.leader;
+    const timed = { ...event, leader, at: new Date().toISOString() };
+    events.push(timed);
+    onEvent(timed);
+  };
   await Promise.all(
-    endpoints.map(async (endpoint) => {
-      do {
-        const askedMs = monotonicMs();
-        const answer = await endpoint.status().catch((): MemberAnswer => null);
-        const event = watch.observe(endpoint.url.href, answer, monotonicMs());
-        if (event !== null) onEvent(event);
-        const leftMs = Math.min(askedMs + everyMs, endMs) - monotonicMs();
-        await pause(Math.max(0, Math.ceil(leftMs)), null, { signal }).catch(() => null);
-      } while (!signal.aborted && monotonicMs() < endMs);
+    endpoints.map((endpoint, i) => {
+      let { source } = endpoint.state;
+      if (source !== 'status') onSource(describe(endpoint));
+      return repeat(signal, startedMs + forMs, async () => {
+        const answer = await endpoint.poll();
+        if (endpoint.state.source !== source) onSource(describe(endpoint));
+        source = endpoint.state.source;
+        const event = watch.observe(String(i), answer, monotonicMs());
+        if (event !== null) record(event);
+        return source === 'metrics' ? metricsEveryMs : everyMs;
+      });
     }),
   );
+  const endedMs = monotonicMs();
   const sinceMs = watch.leaderlessSinceMs;
-  return sinceMs === null ? null : monotonicMs() - Math.max(startedMs, sinceMs);
-}
-
-/** What the members have measured since they started: medians and 99th percentiles, ms; null where there are none. */
-export interface EtcdEnvironment {
-  readonly members: number;
-  readonly roundTripMs: number | null;
-  readonly roundTripP99Ms: number | null;
-  readonly fsyncMs: number | null;
-  readonly fsyncP99Ms: number | null;
-  /** As the advisor takes it. */
-  readonly persist: Distribution | null;
-}
-
-const FSYNC = 'etcd_disk_wal_fsync_duration_seconds';
-const ROUND_TRIP = 'etcd_network_peer_round_trip_time_seconds';
-
-/** Reads the members' own metrics. Those that do not answer are left out. */
-export async function etcdEnvironment(endpoints: readonly EtcdEndpoint[]): Promise<EtcdEnvironment> {
-  const answers = await Promise.all(endpoints.map((endpoint) => endpoint.metrics().catch(() => '')));
-  return environmentIn(answers, endpoints.length);
-}
-
-/** @param metrics of each member @param watched how many are known, at least */
-export function environmentIn(metrics: readonly string[], watched: number): EtcdEnvironment {
-  const all = (name: string): Histogram => together(metrics.map((text) => histogramIn(text, name)));
-  const peers = metrics.map(
-    (text) =>
-      new Set([...text.matchAll(/^etcd_network_peer_round_trip\w+\{To="(\w+)"/gm)].map(([, to]) => to)).size,
-  );
-  const ms = (histogram: Histogram, share: number): number | null => {
-    const seconds = histogramQuantile(histogram, share);
-    return seconds === null ? null : Number((seconds * 1000).toPrecision(3));
-  };
-  const [fsync, roundTrip] = [all(FSYNC), all(ROUND_TRIP)];
-  const [fsyncMs, fsyncP99Ms] = [ms(fsync, 0.5), ms(fsync, 0.99)];
   return {
-    members: Math.max(watched, ...peers.map((others) => others + 1)),
-    roundTripMs: ms(roundTrip, 0.5),
-    roundTripP99Ms: ms(roundTrip, 0.99),
-    fsyncMs,
-    fsyncP99Ms,
-    persist: fsyncMs === null || fsyncP99Ms === null ? null : delayWithTail(fsyncMs, fsyncP99Ms),
+    watchedMs: Math.round(endedMs - startedMs),
+    events,
+    stillWaitingMs: sinceMs === null ? null : endedMs - Math.max(startedMs, sinceMs),
   };
+}
+
+async function findPauses(endpoint: EtcdEndpoint, everyMs: number, signal: AbortSignal): Promise<Pause[]> {
+  const connection = endpoint.connect();
+  const probe = new PauseProbe(connection);
+  await repeat(signal, Infinity, () => probe.probe(signal).then(() => everyMs));
+  connection.close();
+  return probe.pauses;
+}
+
+/** Runs `step` at least once. It resolves to the time from its own start to the next. */
+async function repeat(signal: AbortSignal, endMs: number, step: () => Promise<number>): Promise<void> {
+  do {
+    const startMs = monotonicMs();
+    const nextMs = Math.min(startMs + (await step()), endMs);
+    await sleep(Math.max(0, Math.ceil(nextMs - monotonicMs())), null, { signal }).catch(() => null);
+  } while (!signal.aborted && monotonicMs() < endMs);
+}
+
+async function lastScrape(endpoint: EtcdEndpoint, onNote: WatchOptions['onNote']): Promise<Scrape | null> {
+  if (endpoint.state.source === null) return null;
+  return endpoint.scrape().catch((error: unknown) => {
+    onNote(`${endpoint.name}: no metrics at the end of the watch (${plainLine(messageOf(error))}).`);
+    return null;
+  });
+}
+
+function describe({ name, state }: EtcdEndpoint): WatchedEndpoint {
+  return { endpoint: name, ...state };
 }

@@ -30,7 +30,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     load: async () => (await import('./commands/run')).run,
   },
   watch: {
-    about: 'Watch a running etcd, and only read: elections, how long clients waited, its delays',
+    about: 'Watch a running etcd, read-only: elections, pauses, disk and network delays',
     load: async () => (await import('./commands/watch')).watch,
   },
   scenario: {

@@ -1,9 +1,10 @@
-import { metricValue, type Metrics } from './prometheus';
+import { labelValues, metricValue, type Metrics } from './prometheus';
 
 export const WAL_FSYNC = 'etcd_disk_wal_fsync_duration_seconds';
 export const PEER_ROUND_TRIP = 'etcd_network_peer_round_trip_time_seconds';
 export const LEADER_CHANGES = 'etcd_server_leader_changes_seen_total';
 export const PROCESS_START = 'process_start_time_seconds';
+const ACTIVE_PEERS = 'etcd_network_active_peers';
 
 /** Two probers each record a healthy peer's round trip every 30 s (rafthttp/probing_status.go). */
 const MS_PER_PROBE = 15_000;
@@ -15,6 +16,20 @@ const MIN_GC_UPTIME_MS = 600_000;
 export function leaderChangesIn(metrics: Metrics): number | null {
   const seen = metricValue(metrics, LEADER_CHANGES);
   return seen === null ? null : Math.max(0, seen - 1);
+}
+
+/** Unix time. Null on platforms where etcd does not report it. */
+export function startTimeMsIn(metrics: Metrics): number | null {
+  const seconds = metricValue(metrics, PROCESS_START);
+  return seconds === null ? null : seconds * 1000;
+}
+
+/** The number of connected peers or, without that gauge, of all that were probed since startup. */
+export function peerCountIn(metrics: Metrics): number {
+  const peers = metrics.has(ACTIVE_PEERS)
+    ? labelValues(metrics, ACTIVE_PEERS, 'Remote')
+    : (metrics.get(`${PEER_ROUND_TRIP}_bucket`) ?? []).map(({ labels }) => labels['To']);
+  return new Set(peers).size;
 }
 
 /** How long a process had run when its metrics were saved. Null if they do not show it, or are of several processes. */

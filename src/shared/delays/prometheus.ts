@@ -48,6 +48,19 @@ export function metricValue(metrics: Metrics, name: string): number | null {
   return only !== undefined && others.length === 0 && Number.isFinite(only.value) ? only.value : null;
 }
 
+/** The values of a label, in the samples of a metric that are not 0. */
+export function labelValues(metrics: Metrics, name: string, label: string): string[] {
+  return (metrics.get(name) ?? []).flatMap(({ labels, value }) => (value === 0 ? [] : (labels[label] ?? [])));
+}
+
+/** The pages of several processes as one. */
+export function mergeMetrics(pages: readonly Metrics[]): Metrics {
+  const merged = new Map<string, readonly MetricSample[]>();
+  for (const [name, samples] of pages.flatMap((page) => [...page]))
+    merged.set(name, [...(merged.get(name) ?? []), ...samples]);
+  return merged;
+}
+
 /** Without the `_bucket` suffix. */
 export function histogramNames(metrics: Metrics): string[] {
   return [...metrics.keys()].flatMap((name) => /^(.+)_bucket$/.exec(name)?.[1] ?? []);

@@ -11,7 +11,7 @@ export interface Flag<Value> {
   readonly defaultInWords?: string;
   /** What holds without the flag. */
   readonly absent: Value;
-  /** All values there are, where they can be listed. */
+  /** All values there are, where they can be listed. A switch with choices also takes a value after `=`. */
   readonly choices?: readonly string[];
   /**
    * The value of one or more uses of the flag.

@@ -22,6 +22,7 @@ export const ENVIRONMENT: readonly Row[] = [
     'Folder of the runs, for all commands (default: runs, in this folder). Sweeps are beside it.',
   ],
   ['RAFT_LAB_QUEUE_PASSWORD', 'Password of the queue of worker and sweep --on, if its address has none.'],
+  ['ETCDCTL_*', 'Connection flags of watch, named as for etcdctl: ETCDCTL_ENDPOINTS, ETCDCTL_PASSWORD, …'],
 ];
 
 /** `raft-lab help`: all commands, and what they share. */

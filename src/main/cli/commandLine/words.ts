@@ -70,8 +70,9 @@ function isSwitch({ placeholder }: Flag<unknown>): boolean {
 }
 
 /** As the readers of switches take it. */
-function switchValue({ key, name, value }: FoundFlag): string {
+function switchValue({ key, name, flag, value }: FoundFlag): string {
   if (value === undefined) return String(name === typedName(key));
+  if (flag.choices !== undefined && name === typedName(key)) return value;
   throw new LabError('bad-argument', `${name} is a switch and takes no value: it is there or it is not.`);
 }
 
@@ -84,7 +85,8 @@ function missingValue(command: string, { name, flag }: FoundFlag): LabError {
 }
 
 function unknownFlag(command: string, flags: Flags, word: string): LabError {
-  const [name = ''] = word.split('=', 1);
+  // What follows the name may be a password.
+  const [name = ''] = word.split(/[=:\s]/, 1);
   const meant = didYouMean(name, Object.keys(flags).map(typedName));
   return new LabError(
     'bad-argument',

@@ -1,129 +1,83 @@
-import { EtcdEndpoint, type Credentials } from '../../../lab/systems/etcdEndpoint';
-import type { WatchEvent } from '../../../lab/systems/leadershipWatch';
-import { etcdEnvironment, watchEtcd } from '../../../lab/systems/watchEtcd';
-import { LabError, messageOf } from '../../../shared/basics/errors';
-import { plainLine } from '../../../shared/basics/plainLine';
-import { command, nothing } from '../commandLine/command';
-import {
-  choice,
-  describeDefault,
-  milliseconds,
-  text,
-  texts,
-  withDefault,
-  type Values,
-} from '../commandLine/flag';
+import { closeAll, findCluster } from '../../../lab/systems/etcdDiscovery';
+import { watchEtcd } from '../../../lab/systems/watchEtcd';
+import { LabError } from '../../../shared/basics/errors';
+import { command, type Operands } from '../commandLine/command';
+import { choice, describeDefault, milliseconds, withDefault, type Values } from '../commandLine/flag';
+import { ETCDCTL_FLAGS, etcdTargetOf } from '../flags/etcdctl';
 import { json } from '../flags/output';
-import { watchEventInWords, watchedAsText, type Watched } from '../printed/watch';
+import { sourceInWords, watchEventInWords, watchedAsText } from '../printed/watch';
+import { adviseCommandOf } from '../printed/watchAdvice';
 import { onInterrupt } from '../terminal/interrupt';
 import { note, print } from '../terminal/output';
-import { readTextFile } from '../terminal/textFile';
 
 const LONGEST_MS = 30 * 24 * 3_600_000;
 
 const FLAGS = {
-  system: withDefault(choice(['etcd'], 'Whose members are watched', '<name>'), 'etcd'),
-  endpoints: texts('<urls>', 'Client URLs of all members, with commas between them'),
-  every: withDefault(
-    milliseconds({ min: 10, max: 60_000 }, 'How often each member is asked, ms: outages are known that well'),
-    100,
+  system: withDefault(choice(['etcd'], 'The system to watch', '<name>'), 'etcd'),
+  ...ETCDCTL_FLAGS,
+  every: withDefault(milliseconds({ min: 10, max: 60_000 }, 'Polling interval, ms'), 100),
+  metricsEvery: describeDefault(
+    '1000, or --every if that is longer',
+    milliseconds({ min: 100, max: 60_000 }, 'Polling interval where only /metrics is available, ms'),
   ),
   for: describeDefault(
     'until Ctrl+C',
     milliseconds({ min: 1, max: LONGEST_MS }, 'Stop after this long, such as 10m'),
   ),
-  cacert: text('<file>', 'Certificate of who signed the members’, PEM'),
-  cert: text('<file>', 'Your own certificate, PEM'),
-  key: text('<file>', 'Its key, PEM'),
   json,
 };
 
+/** The usual error quotes the extra word, which here may be a password. */
+const onlyFlags: Operands<null> = {
+  usage: '',
+  read(words) {
+    if (words.length === 0) return null;
+    throw new LabError(
+      'bad-argument',
+      'watch takes only flags. Separate endpoints with commas, and quote values with spaces. See raft-lab help watch.',
+    );
+  },
+};
+
 export const watch = command({
-  takes: nothing,
+  takes: onlyFlags,
   flags: FLAGS,
-  examples: ['watch --system etcd --endpoints http://127.0.0.1:2379 --for 10m'],
+  examples: [
+    'watch --endpoints http://127.0.0.1:2379 --cluster --for 10m',
+    'watch --endpoints 10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379 --cacert ca.crt --cert client.crt --key client.key',
+  ],
   run: watchUntilInterrupted,
 });
 
 async function watchUntilInterrupted(flags: Values<typeof FLAGS>): Promise<number> {
-  const credentials = await credentialsOf(flags);
-  const endpoints = urlsIn(flags.endpoints).map((url) => new EtcdEndpoint(url, credentials));
-  const names = await namesOf(endpoints);
+  const cluster = await findCluster(await etcdTargetOf(flags), note);
+  const metricsEveryMs = flags.metricsEvery ?? Math.max(1000, flags.every);
   const stop = new AbortController();
   const takeOff = onInterrupt(() => {
     stop.abort();
   });
-  const startedMs = Date.now();
-  const events: (WatchEvent & { readonly at: string })[] = [];
-  const stillWaitingMs = await watchEtcd({
-    endpoints,
+  const watched = await watchEtcd(cluster, {
     everyMs: flags.every,
+    metricsEveryMs,
     forMs: flags.for,
     signal: stop.signal,
     onEvent: (event) => {
-      const at = new Date().toISOString();
-      events.push({ ...event, leader: names.get(event.leader) ?? event.leader, at });
-      if (!flags.json) print(watchEventInWords(event, at, names));
+      if (!flags.json) print(watchEventInWords(event));
     },
-  }).finally(takeOff);
-  const watched: Watched = {
-    watchedMs: Date.now() - startedMs,
-    everyMs: flags.every,
-    events,
-    stillWaitingMs,
-    environment: await etcdEnvironment(endpoints),
-  };
-  if (watched.environment.members > endpoints.length) {
-    note(
-      'Give --endpoints of all members: where a leader is not watched itself, clients wait an election timeout longer than is seen.',
-    );
-  }
-  print(flags.json ? JSON.stringify(watched, null, 2) : watchedAsText(watched));
-  return 0;
-}
-
-/** The address of each member by its id. @throws LabError when none answers */
-async function namesOf(endpoints: readonly EtcdEndpoint[]): Promise<ReadonlyMap<string, string>> {
-  const names = new Map<string, string>();
-  const problems: string[] = [];
-  await Promise.all(
-    endpoints.map(async (endpoint) => {
-      try {
-        names.set((await endpoint.status()).id, endpoint.url.host);
-      } catch (error) {
-        problems.push(`${endpoint.url.href} is not there, or is no etcd (${plainLine(messageOf(error))})`);
-      }
-    }),
-  );
-  if (names.size === 0) throw new LabError('bad-argument', `No member answers: ${problems.join('; ')}.`);
-  for (const problem of problems) note(`${problem}. The others are watched.`);
-  return names;
-}
-
-/** @throws LabError `bad-argument` */
-function urlsIn(given: readonly string[]): URL[] {
-  const urls = given.flatMap((each) => each.split(',')).filter((each) => each.trim() !== '');
-  if (urls.length === 0) {
-    throw new LabError(
-      'bad-argument',
-      'watch needs --endpoints with the members’ client URLs, such as http://127.0.0.1:2379.',
-    );
-  }
-  return urls.map((each) => {
-    const whole = each.includes('://') ? each.trim() : `http://${each.trim()}`;
-    const url = URL.canParse(whole) ? new URL(whole) : null;
-    if (url?.protocol === 'http:' || url?.protocol === 'https:') return url;
-    throw new LabError(
-      'bad-argument',
-      `"${each}" is no URL: --endpoints takes http://HOST:PORT or https://HOST:PORT.`,
-    );
+    onSource: (endpoint) => {
+      note(sourceInWords(endpoint, metricsEveryMs));
+    },
+    onNote: note,
+  }).finally(() => {
+    takeOff();
+    closeAll(cluster.endpoints);
   });
-}
-
-async function credentialsOf({ cacert, cert, key }: Values<typeof FLAGS>): Promise<Credentials> {
-  return {
-    ...(cacert !== undefined && { ca: await readTextFile(cacert) }),
-    ...(cert !== undefined && { cert: await readTextFile(cert) }),
-    ...(key !== undefined && { key: await readTextFile(key) }),
-  };
+  if (watched.environment.members > cluster.endpoints.length) {
+    note(
+      'Give --endpoints of all members, or --cluster: the loss of a leader that is not watched is seen an election timeout late.',
+    );
+  }
+  const advise = adviseCommandOf(watched);
+  print(flags.json ? JSON.stringify({ ...watched, advise }, null, 2) : watchedAsText(watched, advise));
+  return 0;
 }

@@ -1,0 +1,124 @@
+import { LabError } from '../../shared/basics/errors';
+import { threeDigits } from '../../shared/basics/format';
+import type { Distribution } from '../../shared/delays/distribution';
+import {
+  leaderChangesIn,
+  PEER_ROUND_TRIP,
+  peerCountIn,
+  startTimeMsIn,
+  WAL_FSYNC,
+} from '../../shared/delays/etcdMetrics';
+import { histogramCount, histogramQuantile } from '../../shared/delays/histogram';
+import { overflowNotes } from '../../shared/delays/metricsPage';
+import {
+  durationHistogram,
+  mergeMetrics,
+  type DurationHistogram,
+  type Metrics,
+} from '../../shared/delays/prometheus';
+import type { Scrape } from './etcdEndpoint';
+import type { MemberPauses } from './etcdPauses';
+
+/** A member's metrics at the start and at the end of the watch; null where it did not serve them. */
+export interface MemberScrapes {
+  readonly first: Scrape | null;
+  readonly last: Scrape | null;
+}
+
+/** What the members have measured since they started. Null where none reports it. */
+export interface EtcdEnvironment {
+  readonly members: number;
+  /** Quantiles of a smoothed average, not of single round trips. */
+  readonly roundTripMs: number | null;
+  readonly roundTripP99Ms: number | null;
+  readonly fsyncMs: number | null;
+  readonly fsyncP99Ms: number | null;
+  /** The WAL syncs of all members, as a histogram. */
+  readonly persist: Distribution | null;
+  /** Per member. */
+  readonly syncsPerSecond: number | null;
+  /** As counted by the member that has run longest. */
+  readonly leaderChanges: {
+    readonly sinceStartup: number;
+    readonly uptimeMs: number;
+    readonly whileWatching: number | null;
+  } | null;
+  /** What had to be assumed or left out. */
+  readonly notes: readonly string[];
+}
+
+/** @param voters from the member list; null: counted from the peers in the metrics */
+export function environmentIn(members: readonly MemberScrapes[], voters: number | null): EtcdEnvironment {
+  const latest = members.flatMap(({ first, last }) => last ?? first ?? []);
+  const merged = mergeMetrics(latest.map(({ metrics }) => metrics));
+  const notes: string[] = [];
+  const read = (name: string): DurationHistogram | null =>
+    histogramIn(merged, name, () => notes.push(`The histogram ${name} is malformed and was left out.`));
+  const [fsync, roundTrip] = [read(WAL_FSYNC), read(PEER_ROUND_TRIP)];
+  if (fsync !== null) notes.push(...overflowNotes(fsync).map((note) => `WAL syncs: ${note}.`));
+  return {
+    members: voters ?? Math.max(members.length, ...latest.map(({ metrics }) => peerCountIn(metrics) + 1)),
+    roundTripMs: quantileOf(roundTrip, 0.5),
+    roundTripP99Ms: quantileOf(roundTrip, 0.99),
+    fsyncMs: quantileOf(fsync, 0.5),
+    fsyncP99Ms: quantileOf(fsync, 0.99),
+    persist: fsync && { kind: 'histogram', buckets: fsync.buckets },
+    syncsPerSecond: syncRateIn(latest),
+    leaderChanges: leaderChangesOf(members),
+    notes,
+  };
+}
+
+export function syncsOf(member: MemberScrapes): MemberPauses['syncs'] {
+  const bucketsIn = (scrape: Scrape | null): MemberPauses['syncs']['after'] =>
+    (scrape && histogramIn(scrape.metrics, WAL_FSYNC)?.buckets) ?? [];
+  const { first, last } = member;
+  return { before: isOneProcess(member) ? bucketsIn(first) : [], after: bucketsIn(last) };
+}
+
+/** A malformed histogram must not cost the results of a long watch. */
+function histogramIn(metrics: Metrics, name: string, onMalformed?: () => void): DurationHistogram | null {
+  try {
+    return durationHistogram(metrics, name);
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error;
+    onMalformed?.();
+    return null;
+  }
+}
+
+function quantileOf(histogram: DurationHistogram | null, p: number): number | null {
+  return histogram && Number(threeDigits(histogramQuantile(p, histogram.buckets)));
+}
+
+/** Over the same time as the histogram, so that the two together give the rate of slow syncs. */
+function syncRateIn(scrapes: readonly Scrape[]): number | null {
+  let [syncs, totalMs] = [0, 0];
+  for (const { metrics, uptimeMs } of scrapes) {
+    const histogram = histogramIn(metrics, WAL_FSYNC);
+    if (histogram === null || uptimeMs === null) continue;
+    syncs += histogramCount(histogram.buckets);
+    totalMs += uptimeMs;
+  }
+  return totalMs === 0 ? null : Number(threeDigits((1000 * syncs) / totalMs));
+}
+
+function leaderChangesOf(members: readonly MemberScrapes[]): EtcdEnvironment['leaderChanges'] {
+  const counts = members.flatMap((member) => {
+    const { first, last } = member;
+    const latest = last ?? first;
+    const sinceStartup = latest && leaderChangesIn(latest.metrics);
+    if (sinceStartup === null || latest?.uptimeMs == null) return [];
+    const before = first !== null && isOneProcess(member) ? leaderChangesIn(first.metrics) : null;
+    const whileWatching = before === null ? null : sinceStartup - before;
+    return [{ sinceStartup, uptimeMs: Math.round(latest.uptimeMs), whileWatching, isUp: last !== null }];
+  });
+  const [longest] = counts.sort((a, b) => Number(b.isUp) - Number(a.isUp) || b.uptimeMs - a.uptimeMs);
+  if (longest === undefined) return null;
+  const { sinceStartup, uptimeMs, whileWatching } = longest;
+  return { sinceStartup, uptimeMs, whileWatching };
+}
+
+function isOneProcess({ first, last }: MemberScrapes): boolean {
+  return first !== null && last !== null && startTimeMsIn(first.metrics) === startTimeMsIn(last.metrics);
+}
