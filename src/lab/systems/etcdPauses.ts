@@ -6,6 +6,7 @@ import type { HttpConnection } from './httpConnection';
 /** Longer than one TCP retransmission on the way to the member. */
 export const MIN_PAUSE_MS = 300;
 const TICK_MS = 25;
+const LONGEST_TICK_MS = 100;
 
 export interface Pause {
   /** Unix time. */
@@ -49,7 +50,7 @@ function startStopwatch(): () => number {
   let elapsedMs = 0;
   const tick = (): void => {
     const nowMs = monotonicMs();
-    elapsedMs += Math.min(nowMs - lastMs, 2 * TICK_MS);
+    elapsedMs += Math.min(nowMs - lastMs, LONGEST_TICK_MS);
     lastMs = nowMs;
   };
   const timer = setInterval(tick, TICK_MS);

@@ -30,7 +30,7 @@ interface Leader {
 
 /** `waitedMs` is the time since a leader was last seen. */
 export type WatchEvent =
-  /** The first leader that was seen. */
+  /** The first leader that was seen, or an unknown one that is now identified. */
   | ({ readonly type: 'leads' } & Leader)
   /** The leader stepped down or does not respond. In the second case it may still be leading. */
   | { readonly type: 'lost'; readonly leader: string }
@@ -55,11 +55,10 @@ export class LeadershipWatch {
   observe(endpoint: string, answer: MemberAnswer, atMs: number): WatchEvent | null {
     const previous = this.#lastAnswers.get(endpoint);
     if (answer !== null) this.#lastAnswers.set(endpoint, answer);
-    // A follower's new leader counts from the next poll on. By then a watched leader has identified itself.
-    if (answer?.term === null && answer.leader === UNKNOWN_LEADER && !isSameChange(answer, previous))
-      return null;
+    if (answer?.term === null && needsRepeating(answer, previous)) return null;
     this.#answers.set(endpoint, answer);
 
+    const leaderBefore = this.#current?.leader;
     const isElectedByTerm = this.#electByTerm();
     const isElected = (answer?.term === null && this.#electByMetrics(answer)) || isElectedByTerm;
     const current = this.#current;
@@ -71,10 +70,9 @@ export class LeadershipWatch {
     const waitedMs = atMs - this.#seenMs;
     // The last answer of a leader that hangs stands until a request times out, but is no new sighting.
     if (isElected || wasLost || this.#confirms(answer, current)) this.#seenMs = atMs;
-    if (!isElected) return wasLost ? { type: 'back', leader: current.leader, waitedMs } : null;
-    return this.#leadersSeen === 1
-      ? { type: 'leads', ...current }
-      : { type: 'elected', ...current, waitedMs };
+    if (isElected && leaderBefore !== undefined) return { type: 'elected', ...current, waitedMs };
+    if (wasLost) return { type: 'back', leader: current.leader, waitedMs };
+    return current.leader === leaderBefore ? null : { type: 'leads', ...current };
   }
 
   /** Since when no leader is seen, on the clock of `observe`; -Infinity: none ever was; null: one is seen. */
@@ -149,6 +147,15 @@ export class LeadershipWatch {
     const isWatched = [...this.#lastAnswers.values()].some(({ id }) => id === leader);
     return isWatched ? answer.id === leader : (answer.term ?? 0) >= (term ?? 0);
   }
+}
+
+/**
+ * Whether a leader change counts only from the next poll on. If a follower reports it, a watched leader has identified
+ * itself by then. If a leader does, it may be stepping down: the values of one scrape are not read at the same instant.
+ */
+function needsRepeating(answer: MetricsAnswer, previous: MemberAnswer | undefined): boolean {
+  if (answer.leader === null || isSameChange(answer, previous)) return false;
+  return answer.leader === UNKNOWN_LEADER || (previous?.term === null && previous.leader === answer.id);
 }
 
 function isSameChange(answer: MetricsAnswer, other: MemberAnswer | undefined): boolean {

@@ -95,6 +95,10 @@ describe('from metrics', () => {
     expect(eventsOf(follows('B', 1), leads('A', 1), follows('B', 1))).toEqual(['leads A']);
   });
 
+  it('a leader that answers late is identified, not elected', () => {
+    expect(eventsOf(...twice(follows('B', 1)), leads('A', 1))).toEqual(['leads unknown', 'leads A']);
+  });
+
   it('followers that still believe in a dead leader do not end the gap', () => {
     expect(
       eventsOf(
@@ -113,7 +117,7 @@ describe('from metrics', () => {
     expect(
       eventsOf(leads('A', 1), ...twice(follows('B', 1)), leads('B', 2), leads('A', 1), 'B', leads('A', 1)),
     ).toEqual(['leads A', 'elected B', 'lost B']);
-    expect(eventsOf(leads('A', 1), 'A', leads('B', 2), leads('A', 3))).toEqual([
+    expect(eventsOf(leads('A', 1), 'A', leads('B', 2), ...twice(leads('A', 3)))).toEqual([
       'leads A',
       'lost A',
       'elected B',
@@ -121,13 +125,24 @@ describe('from metrics', () => {
     ]);
   });
 
+  it('a scrape in the instant that a leader steps down is no election', () => {
+    const torn = leads('A', 2);
+    expect(
+      eventsOf(leads('A', 1), 'A', leads('B', 2), torn, ...twice(follows('A', 2)), leads('B', 2)),
+    ).toEqual(['leads A', 'lost A', 'elected B']);
+  });
+
   it('two members that both claim to lead at the start do not take turns', () => {
     expect(eventsOf(leads('B', 2), leads('A', 1), leads('B', 2), leads('A', 1))).toEqual(['leads B']);
   });
 
   it('the re-election of the same member counts, also after its restart', () => {
-    expect(eventsOf(leads('A', 1), leads('A', 2))).toEqual(['leads A', 'elected A']);
-    expect(eventsOf(leads('A', 1), 'A', leads('A', 1, 9000))).toEqual(['leads A', 'lost A', 'elected A']);
+    expect(eventsOf(leads('A', 1), ...twice(leads('A', 2)))).toEqual(['leads A', 'elected A']);
+    expect(eventsOf(leads('A', 1), 'A', ...twice(leads('A', 1, 9000)))).toEqual([
+      'leads A',
+      'lost A',
+      'elected A',
+    ]);
   });
 
   it('two followers of a leader that is not watched report each election once', () => {

@@ -136,9 +136,7 @@ function elections(watched: Watched): Part {
     );
   }
   if (watched.stillWaitingMs !== null)
-    notes.push(
-      'No leader was seen at the end. Check that a majority of members is up before you tune timeouts.',
-    );
+    notes.push('No leader was seen at the end. If that lasts, check that a majority of members is up.');
   return {
     flags: [
       `--elections-per-day ${dailyRate(count, seconds * 1000, MAX_ELECTIONS_PER_DAY)}`,
