@@ -40,6 +40,7 @@ const folders = {
     'safety',
     'cluster',
     'systems',
+    'watch',
     'faults',
     'trial',
     'runs',

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { fakeEtcd, MEMBERS, metricsPage, STATUS, status, type Routes } from '../../lab/systems/fakeEtcd';
+import { fakeEtcd, MEMBERS, metricsPage, STATUS, status, type Routes } from '../../lab/watch/fakeEtcd';
 import { raftLab, type Said } from './raftLab';
 
 beforeEach(() => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { EtcdEnvironment } from '../../../src/lab/systems/etcdEnvironment';
-import type { Watched } from '../../../src/lab/systems/watchEtcd';
+import type { EtcdEnvironment } from '../../../src/lab/watch/etcdEnvironment';
+import type { Watched } from '../../../src/lab/watch/watchEtcd';
 import { adviseCommandOf } from '../../../src/main/cli/printed/watchAdvice';
 import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { raftLab } from './raftLab';

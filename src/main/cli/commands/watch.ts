@@ -1,5 +1,5 @@
-import { closeAll, findCluster } from '../../../lab/systems/etcdDiscovery';
-import { watchEtcd } from '../../../lab/systems/watchEtcd';
+import { closeAll, findCluster } from '../../../lab/watch/etcdDiscovery';
+import { watchEtcd } from '../../../lab/watch/watchEtcd';
 import { LabError } from '../../../shared/basics/errors';
 import { command, type Operands } from '../commandLine/command';
 import { choice, describeDefault, milliseconds, withDefault, type Values } from '../commandLine/flag';

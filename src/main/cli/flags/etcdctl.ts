@@ -1,6 +1,6 @@
 import { createSecureContext, type SecureContext } from 'node:tls';
-import type { EtcdTarget } from '../../../lab/systems/etcdDiscovery';
-import type { Login } from '../../../lab/systems/etcdGateway';
+import type { EtcdTarget } from '../../../lab/watch/etcdDiscovery';
+import type { Login } from '../../../lab/watch/etcdGateway';
 import { LabError, messageOf } from '../../../shared/basics/errors';
 import { inSeries } from '../../../shared/basics/format';
 import { describeDefault, milliseconds, text, texts, type Flag, type Values } from '../commandLine/flag';

@@ -1,7 +1,7 @@
 import colors from 'picocolors';
-import { MIN_PAUSE_MS } from '../../../lab/systems/etcdPauses';
-import { UNKNOWN_LEADER } from '../../../lab/systems/leadershipWatch';
-import type { TimedEvent, Watched, WatchedEndpoint } from '../../../lab/systems/watchEtcd';
+import { MIN_PAUSE_MS } from '../../../lab/watch/etcdPauses';
+import { UNKNOWN_LEADER } from '../../../lab/watch/leadershipWatch';
+import type { TimedEvent, Watched, WatchedEndpoint } from '../../../lab/watch/watchEtcd';
 import { plural } from '../../../shared/basics/format';
 import { spanInWords } from '../../../shared/delays/measured';
 import { row, UNKNOWN } from './rows';

@@ -1,5 +1,5 @@
-import type { MemberPause } from '../../../lab/systems/etcdPauses';
-import type { Watched } from '../../../lab/systems/watchEtcd';
+import type { MemberPause } from '../../../lab/watch/etcdPauses';
+import type { Watched } from '../../../lab/watch/watchEtcd';
 import { plural } from '../../../shared/basics/format';
 import { MAX_NODES } from '../../../shared/basics/ids';
 import { MS_PER_DAY } from '../../../shared/basics/quantity';

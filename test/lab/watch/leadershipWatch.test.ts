@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LeadershipWatch, UNKNOWN_LEADER, type MemberAnswer } from '../../../src/lab/systems/leadershipWatch';
+import { LeadershipWatch, UNKNOWN_LEADER, type MemberAnswer } from '../../../src/lab/watch/leadershipWatch';
 
 const says = (id: string, leader: string | null, term: number) => ({ id, leader, term });
 

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { EtcdEndpoint, type EndpointOptions } from '../../../src/lab/systems/etcdEndpoint';
+import { EtcdEndpoint, type EndpointOptions } from '../../../src/lab/watch/etcdEndpoint';
 import { fakeEtcd, LOGIN, metricsPage, STATUS, status, type Routes } from './fakeEtcd';
 
 const login = { name: 'root', password: 'hunter"2' };

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { classifyPauses, PauseProbe, type MemberPauses } from '../../../src/lab/systems/etcdPauses';
-import type { HttpResponse } from '../../../src/lab/systems/httpConnection';
+import { classifyPauses, PauseProbe, type MemberPauses } from '../../../src/lab/watch/etcdPauses';
+import type { HttpResponse } from '../../../src/lab/watch/httpConnection';
 
 describe('the probe', () => {
   beforeEach(() => vi.useFakeTimers());

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { environmentIn, syncsOf, type MemberScrapes } from '../../../src/lab/systems/etcdEnvironment';
+import { environmentIn, syncsOf, type MemberScrapes } from '../../../src/lab/watch/etcdEnvironment';
 import { parseMetrics } from '../../../src/shared/delays/prometheus';
 import { metricsPage } from './fakeEtcd';
 
