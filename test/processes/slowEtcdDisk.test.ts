@@ -45,15 +45,11 @@ describe.runIf(isInstalled(etcd) && process.platform === 'linux')('a slow disk f
     expect(cluster.members.require(leader)).toMatchObject({ pid, process: 'running' });
   });
 
-  it('delays every commit, and the leader survives syncs that are shorter than its timeout', async () => {
+  async function measure(text: string) {
     const folder = await scratchFolder();
     onTestFinished(folder.remove);
-    const experiment = parseExperiment(
-      `{ system: etcd, kind: workload, observeMs: 2000, trials: 1, concurrency: 1,
-         cluster: { electionTimeout: 2000, clientLoadPerSecond: 5 }, environment: { persist: 150 } }`,
-      'slow.yaml',
-    );
-    const summary = await runOnNewClusters({
+    const experiment = parseExperiment(`{ system: etcd, trials: 1, concurrency: 1, ${text} }`, 'slow.yaml');
+    return runOnNewClusters({
       experiment,
       ...(await membersFor(experiment, OWN_NODES)),
       runsFolder: folder.path,
@@ -61,6 +57,18 @@ describe.runIf(isInstalled(etcd) && process.platform === 'linux')('a slow disk f
       signal: new AbortController().signal,
       onProgress: () => undefined,
     });
+  }
+
+  it('in a fault schedule causes an election, whose cause the members do not tell', async () => {
+    const { spurious } = await measure(`kind: steady, observeMs: 5000, cluster: { electionTimeout: 600 },
+      conditions: { timeline: [{ atMs: 100, action: { type: slowDisk, node: leader, delay: 60000 } }] }`);
+    expect(spurious?.elections).toBeGreaterThan(0);
+    expect(spurious?.causes.unknown).toBe(spurious?.elections);
+  });
+
+  it('delays every commit, and the leader survives syncs that are shorter than its timeout', async () => {
+    const summary = await measure(`kind: workload, observeMs: 2000, environment: { persist: 150 },
+      cluster: { electionTimeout: 2000, clientLoadPerSecond: 5 }`);
     expect(summary.clients?.commitP50Ms).toBeGreaterThanOrEqual(150);
     expect(summary.spurious?.elections).toBe(0);
   });

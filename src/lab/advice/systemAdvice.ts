@@ -51,8 +51,15 @@ export function systemAlternatives(request: SystemRequest): readonly Alternative
 function findingFor(request: SystemRequest): Finding & Pick<SystemAdvice, 'origin'> {
   const configuration = readConfiguration(request.system, request.present ?? '');
   if ('problem' in configuration) throw new LabError('bad-argument', configuration.problem);
-  const { system, setting, origin } = configuration;
+  const { system, setting, isAssumed, origin } = configuration;
   const judge = new SystemJudge(request, setting);
   const present = judge.judge(setting);
-  return { system, origin, judge, present, advised: judge.judge(bestSetting(system, setting, judge)) };
+  return {
+    system,
+    origin,
+    isAssumed,
+    judge,
+    present,
+    advised: judge.judge(bestSetting(system, setting, judge)),
+  };
 }

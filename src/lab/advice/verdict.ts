@@ -70,7 +70,7 @@ function kept(finding: Finding): Explained {
   }
   return {
     verdict: 'keep',
-    headline: judge.request.present === undefined ? 'Keep the defaults' : 'Keep your settings',
+    headline: finding.isAssumed ? 'Keep the defaults' : 'Keep your settings',
     why: [
       'With these inputs, they meet the goals.',
       ...(judge.goal.p99DowntimeMs === Infinity
@@ -140,9 +140,9 @@ function limitOf({ system, present, judge }: Finding): string {
 }
 
 /** Why the present setting is not kept. */
-function problemsOf({ present, judge: { goal, request } }: Finding): readonly string[] {
+function problemsOf({ present, isAssumed, judge: { goal, request } }: Finding): readonly string[] {
   const { outlook, feasible } = present.point;
-  const subject = request.present === undefined ? 'the defaults' : 'your settings';
+  const subject = isAssumed ? 'the defaults' : 'your settings';
   if (feasible) {
     return [
       'Your election timeout is under a second. No goal requires that, and no observation shows that it is stable.',

@@ -16,6 +16,8 @@ export interface Finding {
   readonly system: RaftSystem;
   readonly judge: SystemJudge;
   readonly present: JudgedSetting;
+  /** The present timeouts are the defaults, because the user gave none. */
+  readonly isAssumed: boolean;
   readonly advised: JudgedSetting;
 }
 
@@ -25,9 +27,23 @@ const NOTABLE_SPLITS = 0.05;
 /** What the evidence does not show, and risks that no goal covers. */
 export function warningsOf(found: Finding): readonly string[] {
   const finding = found.advised.point.feasible ? found : { ...found, advised: found.present };
-  return [belowDefault, unmodeledDisk, bursts, observation, extrapolation, thinEvidence, lostTerms]
+  return [
+    assumedTimeouts,
+    belowDefault,
+    unmodeledDisk,
+    bursts,
+    observation,
+    extrapolation,
+    thinEvidence,
+    lostTerms,
+  ]
     .map((warning) => warning(finding))
     .filter((sentence) => sentence !== null);
+}
+
+function assumedTimeouts({ isAssumed, present, advised }: Finding): string | null {
+  if (!isAssumed || advised.setting.text === present.setting.text) return null;
+  return 'You gave no timeouts, so the defaults are assumed. If your servers use others, give those before you apply this: they may be longer than the recommended ones.';
 }
 
 function slowSyncsPerDay({ judge, present, advised }: Finding): number {

@@ -39,6 +39,9 @@ export function expectedSpurious(
     rate,
     basis: [
       `Late or lost heartbeats, by the links’ delay and loss${machine}: ${predictedPerDay(rate.network)}.`,
+      ...(elections.retransmits && settings.loss > 0
+        ? ['This is an upper estimate: it assumes that TCP takes at least 200 ms to retransmit.']
+        : []),
       `Stalls (assumed: ${STALLS}): ${predictedPerDay(rate.stalls)}.`,
       `The leader survives a pause of up to ${duration(survivesPauseMs(elections))}. Stalls${elections.diskStallsLeader ? ' and slow disk syncs' : ''} were not measured: a longer one can depose it.`,
       ...(absent > 0 ? ['This assumes that all servers run.'] : []),

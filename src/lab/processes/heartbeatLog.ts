@@ -23,7 +23,9 @@ export class HeartbeatLog implements HeartbeatTraffic {
   constructor(attempt: Pick<TrialAttempt, 'cluster' | 'experiment' | 'faultHistory'>) {
     const { cluster, experiment } = attempt;
     this.#attempt = attempt;
-    this.isComplete = mostPerSecond(experiment.cluster) <= MAX_RECORDED_PER_SECOND;
+    // Members of other systems do not report their messages.
+    this.isComplete =
+      experiment.system === undefined && mostPerSecond(experiment.cluster) <= MAX_RECORDED_PER_SECOND;
     this.#traceRequest = this.isComplete ? cluster.traces.request(1) : null;
     this.#unsubscribe = cluster.events.onTrace((trace) => {
       if (REQUESTS.has(trace.kind)) this.#requests.push(trace);

@@ -47,6 +47,8 @@ export interface Configuration {
   /** The system as this text runs it: with the defaults, syntax and PreVote of its distribution and version. */
   readonly system: RaftSystem;
   readonly setting: SystemSetting;
+  /** The text sets none of the timing. */
+  readonly isAssumed: boolean;
   /** Sentences on which values the text set, and which are defaults or inferred. */
   readonly origin: readonly string[];
 }
@@ -161,13 +163,18 @@ function configurationOf<Keys>(base: SystemDefinition<Keys>, given: KeysInText):
   const whyNot = definition.whyNot?.(given.active) ?? null;
   if (whyNot !== null) return { problem: whyNot };
 
-  const keys = definition.parse(given.numberAt);
+  const requested = new Set<string>();
+  const keys = definition.parse((key, otherwise) => {
+    requested.add(key);
+    return given.numberAt(key, otherwise);
+  });
+  const isAssumed = [...requested].every((key) => defaulted.has(key));
   const origin = [
     ...(name === base.name ? [] : [`Recognized as ${name}.`]),
     ...originOf(given, name),
     ...variant.origin,
   ];
-  if (text.trim() === '') return { system, setting: installed, origin };
+  if (text.trim() === '') return { system, setting: installed, isAssumed, origin };
   if (given.isLog && defaulted.size > 0) {
     return {
       problem: `This text has log or metrics lines, and does not show ${[...defaulted].join(', ')}. Give the configuration of ${name} alone, or a startup log that has these values.`,
@@ -185,7 +192,7 @@ function configurationOf<Keys>(base: SystemDefinition<Keys>, given: KeysInText):
     return { problem: `${name} needs ${needs ?? 'nothing'}.${note}` };
   }
   const setting = settingOf(definition, keys, (key) => (defaulted.has(key) ? ' (default)' : ''));
-  if (timingSchema.safeParse(setting.timing).success) return { system, setting, origin };
+  if (timingSchema.safeParse(setting.timing).success) return { system, setting, isAssumed, origin };
   return {
     problem: `${setting.inShort}: the lab knows timeouts from 1 to ${MAX_TIMEOUT_MS} ms, this is beyond.`,
   };

@@ -189,6 +189,14 @@ describe('observed elections', () => {
   });
 });
 
+it('a change says so if the present timeouts are only assumed', () => {
+  const warns = (present?: string): boolean =>
+    adviceFor('etcd', { ...SLOW_DISK, ...(present !== undefined && { present }) })
+      .warnings.join()
+      .includes('You gave no timeouts');
+  expect([warns(), warns('etcd:3.5.30'), warns('election-timeout=1000')]).toEqual([true, true, false]);
+});
+
 it('a configuration that cannot be read is an error, never the defaults', () => {
   expect(() => adviceFor('etcd', { present: 'election-timeout=100' })).toThrow(/at least 5 heartbeat/);
 });
