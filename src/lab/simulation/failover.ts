@@ -240,8 +240,9 @@ export class Failovers {
     this.#queue.push(nowMs + this.#rules.heartbeatMs, { type: 'heartbeat', from: leader, to: leader, term });
   }
 
-  #sendToAll(message: Omit<Message, 'to'>, atMs: number): void {
-    for (const to of this.#servers) if (to !== message.from) this.#send({ ...message, to }, atMs);
+  #sendToAll({ type, from, term }: Omit<Message, 'to'>, atMs: number): void {
+    // A spread here takes half of the simulation's time.
+    for (const to of this.#servers) if (to !== from) this.#send({ type, from, to, term }, atMs);
   }
 
   #send(message: Message, atMs: number): void {
