@@ -2,6 +2,8 @@ import { parse } from 'csv-parse/sync';
 import { z } from 'zod';
 import { columnOf } from '../../shared/basics/csv';
 import { LabError } from '../../shared/basics/errors';
+import { issueInWords } from '../../shared/basics/issues';
+import { plainLine } from '../../shared/basics/plainLine';
 
 /** Lines, fields and times of trials.csv and terms.csv. */
 
@@ -69,17 +71,50 @@ export function quotedRows(text: string): string[][] {
   }
 }
 
-/** @throws LabError `bad-file`, naming line and column, for what a schema did not take */
-export function checked<T>(result: z.ZodSafeParseResult<T>, line: number, field = ''): T {
+/**
+ * @param cells what the row has, by field
+ * @param field absent where the whole row was checked
+ * @throws LabError `bad-file`, naming line, column and value, for what a schema did not take
+ */
+export function checked<T>(
+  result: z.ZodSafeParseResult<T>,
+  line: number,
+  cells: ReadonlyMap<string, unknown>,
+  field = '',
+): T {
   if (result.success) return result.data;
-  const issue = result.error.issues[0];
-  const where = columnOf(String(issue?.path[0] ?? field));
-  throw new LabError('bad-file', `Line ${line}, column ${where}: ${issue?.message ?? 'cannot be read'}.`);
+  const [issue] = result.error.issues;
+  const name = String(issue?.path[0] ?? field);
+  const reason = issue === undefined ? 'cannot be read' : issueInWords({ ...issue, path: [] });
+  throw new LabError(
+    'bad-file',
+    `Line ${line}, column ${columnOf(name)}: ${reason}${foundIn(cells.get(name))}.`,
+  );
+}
+
+function foundIn(cell: unknown): string {
+  if (cell === undefined) return '';
+  return cell === null || cell === ''
+    ? ', but the cell is empty'
+    : `, but the cell has ${plainLine(JSON.stringify(cell)).slice(0, 60)}`;
 }
 
 /** Times are written to the microsecond. */
 export function toMicroseconds(ms: number): number {
   return Math.round(ms * 1000) / 1000;
+}
+
+/** Text in pieces, with a line feed in place of each carriage return that stands alone. */
+export async function* withLineFeeds(
+  pieces: AsyncIterable<string> | Iterable<string>,
+): AsyncGenerator<string> {
+  let held = '';
+  for await (const piece of pieces) {
+    const text = held + piece;
+    held = text.endsWith('\r') ? '\r' : '';
+    yield text.slice(0, text.length - held.length).replaceAll(/\r(?!\r*\n)/g, '\n');
+  }
+  if (held !== '') yield '\n';
 }
 
 /** Text in pieces, as whole lines; at the end, what follows the last line break. */

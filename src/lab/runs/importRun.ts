@@ -12,7 +12,7 @@ import { SAME_IN_A_RUN } from '../../shared/results/trialColumns';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { SummaryBuilder } from '../trial/summary';
 import { writeAbout } from './about';
-import { wholeLines } from './csvLines';
+import { wholeLines, withLineFeeds } from './csvLines';
 import { keepDigest } from './digestFile';
 import { experimentOfTrials } from './experimentOfTrials';
 import { cannotWrite, RUN_FILES } from './folder';
@@ -165,7 +165,7 @@ class OneRun {
 async function* trialsIn(pieces: Source['pieces'], reader: TrialReader): AsyncGenerator<TrialRecord[]> {
   let asOurs: ((lines: string) => string) | null = null;
   let isFirst = true;
-  for await (const { lines: written } of wholeLines(pieces)) {
+  for await (const { lines: written } of wholeLines(withLineFeeds(pieces))) {
     const given = isFirst ? withoutTitle(written) : written;
     if (isFirst) asOurs = foreignCsv(given);
     const lines = asOurs?.(given) ?? given;

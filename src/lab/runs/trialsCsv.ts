@@ -175,7 +175,7 @@ export class TrialReader {
     const changed = this.#changed;
     const trial =
       this.#last === null
-        ? checked(trialRecordSchema.safeParse(Object.fromEntries(changed)), this.#line)
+        ? checked(trialRecordSchema.safeParse(Object.fromEntries(changed)), this.#line, changed)
         : withChanges(this.#last, changed, this.#line);
     changed.clear();
     this.#last = trial;
@@ -204,7 +204,7 @@ function withChanges(
     if (isTimeField(field) && typeof value === 'number' && Number.isFinite(value)) trial[field] = value;
     else {
       const schema: z.ZodType<TrialValue> = trialRecordSchema.shape[field];
-      others[field] = checked(schema.safeParse(value), line, field);
+      others[field] = checked(schema.safeParse(value), line, changed, field);
     }
   }
   return Object.assign(trial, others);

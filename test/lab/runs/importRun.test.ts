@@ -168,6 +168,17 @@ describe('a trials CSV that someone has saved again', () => {
   });
 });
 
+it.each<[string, (csv: string) => string]>([
+  ['CR alone', (csv) => csv.replaceAll('\r\n', '\r')],
+  ['blank lines', (csv) => `\n${csv.replaceAll('\r\n', '\n \t\n')}   `],
+  ['a header in capitals', (csv) => csv.replace(RECORDS_HEADER, RECORDS_HEADER.toUpperCase())],
+])('a trials CSV with %s has the same trials', async (_what, saved) => {
+  // Longer than one piece of the file.
+  const trials = Array.from({ length: 600 }, (_, trial) => trialWith({ trial }));
+  const runId = await bring(saved(csvOf(trials)));
+  expect(await loadTrials(runsFolder, runId)).toEqual(trials.map((trial) => ({ ...trial, runId })));
+});
+
 describe('nothing is left of an import', () => {
   const good = formatTrials([trialWith()]);
 
@@ -181,6 +192,18 @@ describe('nothing is left of an import', () => {
       /Line 3, column trial: there is a trial 0 above/,
     ],
     ['two runs in one file', csvOf([trialWith(), trialWith({ trial: 1, seed: 2 })]), /Line 3, column seed/],
+    [
+      'an unknown word',
+      RECORDS_HEADER + good.replace(',kill,', ',reboot,'),
+      /^Line 2, column crash_mode: takes kill.* or \w+, but the cell has "reboot"\.$/,
+    ],
+    [
+      'a word for a number, below lines that end in CR',
+      csvOf([trialWith(), trialWith({ trial: 1, downtimeMs: 777 })])
+        .replace(',777,', ',soon,')
+        .replaceAll('\r\n', '\r'),
+      /^Line 3, column downtime_ms: takes a number, but the cell has "soon"\.$/,
+    ],
     ['a row that is cut off', RECORDS_HEADER + good + good.slice(0, 40), /Line 3 has \d+ fields/],
   ])('of %s', async (_what, csv, words) => {
     await expect(bring(csv)).rejects.toThrow(words);
