@@ -19,13 +19,11 @@ const DELIMITERS = [';', '\t', '|'] as const;
 export function delimiterOf(text: string): string {
   const lines: string[] = [];
   let spaced = 0;
-  for (let from = 0; lines.length < LINES_LOOKED_AT && from < text.length;) {
-    const end = text.indexOf('\n', from);
-    const written = text.slice(from, end === -1 ? undefined : end);
+  for (const [written] of text.matchAll(/[^\r\n]+/g)) {
     const line = written.replaceAll(/"[^"]*"/g, '');
     if (line.trim() !== '') lines.push(line);
     if (/^"[^"]*" +[^\s,;|]/.test(written)) spaced += 1;
-    from = end === -1 ? text.length : end + 1;
+    if (lines.length === LINES_LOOKED_AT) break;
   }
   const found = DELIMITERS.find(
     (one) => lines.filter((line) => line.includes(one)).length > lines.length / 2,
@@ -72,4 +70,14 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
     rowLine = line;
   }
   return rows;
+}
+
+/** `---` between a table's header and its rows, as in Markdown and in databases' shells. */
+export function isRule(cell: string): boolean {
+  return /^(?::?[-=+]{2,}:?)?$/.test(cell);
+}
+
+/** What a spreadsheet saves for a formula that failed, in any language: `#DIV/0!`, `#NAME?`, `#N/A`, `Err:502`. */
+export function isSpreadsheetError(cell: string): boolean {
+  return /^(?:#[¡¿]?[\p{Lu}/0_.]+[!?]|#(?:N\/[ABD]|NV|Н\/Д)|Err:\d{3})$/u.test(cell);
 }

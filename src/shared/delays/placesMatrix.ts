@@ -1,0 +1,165 @@
+import { LabError } from '../basics/errors';
+import { inSeries, plural } from '../basics/format';
+import { MAX_NODES } from '../basics/ids';
+import { durationMs, plainNumber } from '../basics/quantity';
+import { delimiterOf, isRule, rowsOf, type TableRow } from '../basics/table';
+import { LONGEST_DELAY_MS } from './distribution';
+import { isSite, pairsOf, roundTripOf, tableOf, type Places, type RoundTrip } from './places';
+import { completedPlaces } from './placesText';
+import { timeHeaderOf } from './timeColumn';
+
+const EMPTY = /^(?:[-–—x*]?|n\/?a|nan|null)$/i;
+/** `london (ms)` */
+const UNIT_SUFFIX = /\s*[[(][^\])]*[\])]$/;
+const SHAPE = 'The first row and the first column name the sites, and each other cell is a round trip.';
+
+export interface PlacesFile {
+  readonly places: Places;
+  /** How the file was understood, in a sentence. */
+  readonly readAs: string;
+}
+
+/**
+ * Reads a matrix of round trips. One triangle is enough; an empty cell or 0 gives no value.
+ *
+ * @param nodeSites the site of each node; by default one node in each site of the matrix
+ * @throws LabError `bad-file`
+ */
+export function readPlacesMatrix(text: string, nodeSites?: readonly string[]): PlacesFile {
+  const { columns, rows, caption, delimiter } = matrixIn(text);
+  const known = new Map<string, string>();
+  const siteIn = (cell: string, line: number): string => {
+    const name = withoutUnit(cell);
+    if (!isSite(name) || durationMs(name) !== null) {
+      throw refusal(
+        `Line ${line} has "${name.slice(0, 50)}" where the name of a site belongs: not a number, and 1 to 40 characters without + @ : = or a comma. ${SHAPE}`,
+      );
+    }
+    if (!known.has(name.toLowerCase())) known.set(name.toLowerCase(), name);
+    return known.get(name.toLowerCase()) ?? name;
+  };
+  const from = rows.map(({ line, cells: [name = ''] }) => siteIn(name, line));
+  const to = columns.cells.map((name) => siteIn(name, columns.line));
+  refuseRepeats(from, 'rows');
+  refuseRepeats(to, 'columns');
+  const isOneWay = /one.?way/i.test(caption);
+  const captionUnitMs = timeHeaderOf(caption.replaceAll(/\bUS\b|\bus-\w+/g, '')).unitMs;
+  const given = rows.flatMap(({ line, cells: [, ...cells] }, row) =>
+    cells.flatMap((cell, column): RoundTrip[] => {
+      if (EMPTY.test(cell)) return [];
+      const [a = '', b] = [from[row], to[column]];
+      if (b === undefined) throw refusal(`Line ${line} has "${cell}" in a column without a site. ${SHAPE}`);
+      const unitMs = unitOf(columns.cells[column] ?? '') ?? captionUnitMs ?? 1;
+      const ms = msIn(cell, line, unitMs, delimiter) * (isOneWay ? 2 : 1);
+      return ms === 0 ? [] : [[a, b, { kind: 'fixed', ms: Math.min(LONGEST_DELAY_MS, ms) }]];
+    }),
+  );
+  // The rows of a lower triangle may leave out the first site, and so may the columns of an upper one.
+  const all = [...new Set(to.includes(from[0] ?? '') ? [...to, ...from] : [...from, ...to])];
+  const sites = nodeSites?.map((site) => known.get(site.toLowerCase()) ?? unknownSite(site, all)) ?? all;
+  const roundTrips = tableOf(given);
+  checkSites(sites, roundTrips);
+  const places = completedPlaces(sites, roundTrips);
+  const asymmetric = pairsOf(sites).filter(([a, b]) => {
+    return JSON.stringify(roundTripOf(places, a, b)) !== JSON.stringify(roundTripOf(places, b, a));
+  });
+  const hasUnit = captionUnitMs !== null || columns.cells.some((name) => unitOf(name) !== null);
+  const isBare = !hasUnit && rows.some(({ cells }) => cells.slice(1).some((cell) => isBareNumber(cell)));
+  const clauses = [
+    `round trips between ${inSeries([...new Set(sites)])}${isBare ? ', taken for ms' : ''}`,
+    isOneWay && 'the values are one way, and were doubled',
+    asymmetric.length > 0 &&
+      `the two directions differ for ${plural(asymmetric.length, 'pair')}, so each takes half of the value in its sender's row`,
+  ];
+  return { places, readAs: clauses.filter((clause) => clause !== false).join('; ') };
+}
+
+interface Matrix {
+  /** Without the corner. */
+  readonly columns: TableRow;
+  readonly rows: readonly TableRow[];
+  /** The title and the corner, which may name the unit. */
+  readonly caption: string;
+  readonly delimiter: string;
+}
+
+function matrixIn(text: string): Matrix {
+  const delimiter = delimiterOf(text);
+  const written = rowsOf(text, delimiter).filter(({ cells }) => !cells.every(isRule));
+  // The header is the first row with a site that begins a later row.
+  const begins = (name: string, below: number): boolean =>
+    written.slice(below + 1).some(({ cells }) => isSameName(cells.find((cell) => cell !== '') ?? '', name));
+  const at = Math.max(
+    0,
+    written.findIndex(({ cells }, i) => cells.some((cell) => cell !== '' && begins(cell, i))),
+  );
+  const [header, ...body] = written.slice(at).filter(({ cells }, i) => i === 0 || !cells[0]?.startsWith('#'));
+  if (header === undefined || body.length === 0 || header.cells.length < 2)
+    throw refusal(
+      `This is not a matrix of round trips. ${SHAPE} Separate cells with commas, semicolons or tabs.`,
+    );
+  const margin = Math.min(...body.map(({ cells }) => cells.findIndex((cell) => cell !== '')));
+  const rows = body.map(({ line, cells }) => ({ line, cells: cells.slice(margin) }));
+  const names = header.cells.slice(margin, header.cells.findLastIndex((cell) => cell !== '') + 1);
+  const hasCorner = !begins(names[0] ?? '', at);
+  const title = written.slice(0, at).flatMap(({ cells }) => cells);
+  return {
+    columns: { line: header.line, cells: hasCorner ? names.slice(1) : names },
+    rows,
+    caption: [...title, hasCorner ? names[0] : ''].join(' '),
+    delimiter,
+  };
+}
+
+function unitOf(name: string): number | null {
+  const suffix = UNIT_SUFFIX.exec(name)?.[0].trim().slice(1, -1) ?? '';
+  return /^\p{L}+$/u.test(suffix) && suffix !== 'US' ? timeHeaderOf(suffix).unitMs : null;
+}
+
+function withoutUnit(name: string): string {
+  return unitOf(name) === null ? name : name.replace(UNIT_SUFFIX, '');
+}
+
+function isSameName(a: string, b: string): boolean {
+  return withoutUnit(a).toLowerCase() === withoutUnit(b).toLowerCase();
+}
+
+function isBareNumber(cell: string): boolean {
+  return (plainNumber(cell.replace(',', '.')) ?? 0) > 0;
+}
+
+function msIn(cell: string, line: number, unitMs: number, delimiter: string): number {
+  if (delimiter !== ';' && /^[1-9]\d{0,2},\d{3}(?!\d)/.test(cell))
+    throw refusal(`Line ${line} has "${cell}": write ${cell.replace(',', '.')} or ${cell.replace(',', '')}.`);
+  const ms = durationMs(cell.replace(',', '.'), unitMs);
+  if (ms !== null && ms <= LONGEST_DELAY_MS) return ms;
+  throw refusal(
+    `Line ${line} has "${cell.slice(0, 40)}" where a round trip belongs: a time from 0 to ${LONGEST_DELAY_MS} ms. ${SHAPE}`,
+  );
+}
+
+function refuseRepeats(names: readonly string[], of: string): void {
+  const repeated = names.find((name, at) => names.indexOf(name) !== at);
+  if (repeated !== undefined) throw refusal(`Two ${of} are named ${repeated}. ${SHAPE}`);
+}
+
+function unknownSite(site: string, all: readonly string[]): never {
+  throw refusal(`There is no site ${site}. The sites are ${inSeries(all)}.`);
+}
+
+function checkSites(sites: readonly string[], roundTrips: Places['roundTrips']): void {
+  if (sites.length < 2 || sites.length > MAX_NODES) {
+    throw refusal(
+      `There are ${plural(sites.length, 'site')}, and a cluster has 2 to ${MAX_NODES}. Name the site of each node, as in a+a+b@FILE.`,
+    );
+  }
+  const [a, b] = pairsOf(sites).find(([x, y]) => x !== y && roundTripOf({ roundTrips }, x, y) === null) ?? [];
+  if (a !== undefined)
+    throw refusal(
+      `There is no round trip between ${a} and ${b}. Fill in one of their cells, or check their names.`,
+    );
+}
+
+function refusal(message: string): LabError {
+  return new LabError('bad-file', message);
+}
