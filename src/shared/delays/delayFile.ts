@@ -1,11 +1,15 @@
-import { delayOfSamples, type Distribution } from './distribution';
+import type { Distribution } from './distribution';
 import { LabError } from '../basics/errors';
 import { plural } from '../basics/format';
+import { plainLine } from '../basics/plainLine';
 import { delayColumnIn } from './delayTable';
-import { hasPingSummary, requestsInIoping, roundTripsInPing } from './pingOutput';
-import type { DelayFacts, DelayRole, Measured } from './measured';
+import { readFioOutput } from './fioOutput';
+import { listed, type DelayFacts, type DelayRole, type Measured } from './measured';
 import { readMetricsPage } from './metricsPage';
+import { refuseLog } from './otherLogs';
+import { readIopingOutput, readPingOutput } from './pingOutput';
 import { scaledDelay } from './scaledDelay';
+import { readStallLog } from './stallLog';
 
 export type { DelayFacts, DelayRole };
 
@@ -23,7 +27,7 @@ export interface DelayFile {
  * Reads the delays in a table, a page of Prometheus metrics, a log, or the output of ping, ioping or fio.
  *
  * @param role for `latency`, round trips are halved.
- * @param wanted the column, or the histogram, where there are several
+ * @param wanted the column, the histogram or the fio job, where there are several
  * @throws LabError `bad-file` naming the line, or what to choose from
  */
 export function readDelayFile(text: string, role: DelayRole, wanted?: string): DelayFile {
@@ -34,43 +38,32 @@ export function readDelayFile(text: string, role: DelayRole, wanted?: string): D
     );
   }
   const { delay, facts, isRoundTrip, what, notes } =
-    readMetricsPage(text, role, wanted) ?? pingIn(text) ?? columnIn(text, wanted);
+    readMetricsPage(text, role, wanted) ??
+    readFioOutput(text, role, wanted) ??
+    readStallLog(text, role) ??
+    readIopingOutput(text) ??
+    readPingOutput(text, role) ??
+    readTable(text, wanted);
   const isHalved = role === 'latency' && isRoundTrip;
   return {
     delay: isHalved ? scaledDelay(delay, 0.5) : delay,
     facts,
-    readAs: [`${what}${isHalved ? ', halved: a round trip is two ways' : ''}`, ...notes].join('; '),
+    readAs: plainLine(
+      [`${what}${isHalved ? ', halved: a round trip is two ways' : ''}`, ...notes].join('; '),
+    ),
   };
 }
 
-function listed(valuesMs: readonly number[]): Pick<Measured, 'delay' | 'facts' | 'notes'> {
-  return { delay: delayOfSamples(valuesMs), facts: { count: valuesMs.length }, notes: [] };
-}
-
-function pingIn(text: string): Measured | null {
-  const valuesMs = roundTripsInPing(text);
-  if (valuesMs.length > 0)
-    return { ...listed(valuesMs), isRoundTrip: true, what: `${plural(valuesMs.length, 'answer')} to ping` };
-  const requestsMs = requestsInIoping(text);
-  if (requestsMs.length > 0)
-    return {
-      ...listed(requestsMs),
-      isRoundTrip: false,
-      what: `${plural(requestsMs.length, 'request')} of ioping`,
-    };
-  if (!hasPingSummary(text)) return null;
-  throw new LabError(
-    'bad-file',
-    'The file has only averages. The time of each answer is wanted: use ping without -q.',
-  );
-}
-
-function columnIn(text: string, wanted?: string): Measured {
-  const { valuesMs, name, isRoundTrip, isBare } = delayColumnIn(text, wanted);
+function readTable(text: string, wanted?: string): Measured {
+  refuseLog(text, wanted);
+  const { valuesMs, name, isRoundTrip, isBare, summaryLines } = delayColumnIn(text, wanted);
   const of = name === null ? '' : ` of column ${name}`;
+  const [firstSummary] = summaryLines;
+  const summaries = `${plural(summaryLines.length, 'summary row')} left out`;
   return {
     ...listed(valuesMs),
     isRoundTrip,
     what: `${plural(valuesMs.length, 'value')}${of}${isBare ? ', taken for ms' : ''}`,
+    notes: firstSummary === undefined ? [] : [`${summaries}, starting at line ${firstSummary}`],
   };
 }

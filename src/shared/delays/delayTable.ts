@@ -1,8 +1,9 @@
 import { durationMs, plainNumber } from '../basics/quantity';
-import { delimiterOf, rowsOf, type TableRow } from '../basics/table';
+import { delimiterOf, isRule, isSpreadsheetError, rowsOf, type TableRow } from '../basics/table';
 import { LONGEST_DELAY_MS } from './distribution';
 import { LabError } from '../basics/errors';
 import { jsonRows } from './jsonRows';
+import { isSummaryRow, refuseUnlabeledSummary } from './summaryRows';
 import { timeHeaderOf, type TimeHeader } from './timeColumn';
 
 /** Written in place of the delay of a lost message. */
@@ -18,6 +19,8 @@ export interface DelayColumn {
   readonly isRoundTrip: boolean;
   /** Did neither the header nor the values name a unit? */
   readonly isBare: boolean;
+  /** Of the totals and averages that were left out. */
+  readonly summaryLines: readonly number[];
 }
 
 interface Column {
@@ -33,19 +36,27 @@ interface Column {
  * @throws LabError `bad-file` with the line, or with the columns to choose from
  */
 export function delayColumnIn(text: string, wanted?: string): DelayColumn {
-  const { header, rows, hasDecimalCommas } = tableIn(text);
-  const width = Math.max(0, ...rows.map(({ cells }) => cells.length));
+  const { header, rows: body, hasDecimalCommas } = tableIn(text);
+  const rows = body.filter((row) => !isSummaryRow(row));
+  const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), 0);
   const columns = Array.from({ length: width }, (_, at): Column => {
     const name = header?.cells[at] ?? null;
     return { at, name, says: timeHeaderOf(name ?? '') };
   });
-  const column = columns.length === 1 ? columns[0] : chosen(columns, rows, wanted);
+  const [only] = columns.length === 1 ? columns : [];
+  const column = only?.says.isOtherNumber === false ? only : chosen(columns, rows, wanted);
   if (column === undefined) throw noDelays();
   const { at, name, says } = column;
   let isBare = says.unitMs === null;
   const valuesMs = rows.flatMap(({ line, cells }) => {
     const cell = cells[at] ?? '';
     if (NO_VALUE.test(cell)) return [];
+    if (isSpreadsheetError(cell)) {
+      throw new LabError(
+        'bad-file',
+        `Line ${line} has the spreadsheet error "${cell}" where a delay belongs. Correct the cell or remove the row.`,
+      );
+    }
     if (!hasDecimalCommas && /^\d{1,3}(,\d{3})+$/.test(cell)) {
       throw new LabError(
         'bad-file',
@@ -61,11 +72,17 @@ export function delayColumnIn(text: string, wanted?: string): DelayColumn {
     );
   });
   if (valuesMs.length === 0) throw noDelays();
+  refuseUnlabeledSummary(
+    rows.filter(({ cells }) => !NO_VALUE.test(cells[at] ?? '')),
+    at,
+    valuesMs,
+  );
   return {
     valuesMs,
     name: name ?? (width > 1 ? String(at + 1) : null),
     isRoundTrip: says.isRoundTrip,
     isBare,
+    summaryLines: body.filter(isSummaryRow).map(({ line }) => line),
   };
 }
 
@@ -78,7 +95,7 @@ function chosen(columns: readonly Column[], rows: readonly TableRow[], wanted?: 
     throw new LabError('bad-file', `There is no column ${wanted}. The columns are ${names.join(', ')}.`);
   }
   const best = Math.max(...columns.map(({ says }) => says.rank));
-  const possible = columns.filter(({ at }) => canBeDelays(rows, at));
+  const possible = columns.filter(({ at, says }) => !says.isOtherNumber && canBeDelays(rows, at));
   const named = columns.filter(({ says }) => best > 0 && says.rank === best);
   const isSure = named.some(({ at, says }) => !says.mayBeMoment || !neverFalls(rows, at));
   const candidates = isSure || possible.length === 0 ? named : possible;
@@ -90,11 +107,12 @@ function chosen(columns: readonly Column[], rows: readonly TableRow[], wanted?: 
   );
 }
 
-/** Numbers of a delay's size, and no counter. */
+/** Numbers of a delay's size, and no counter. A few bad cells must not hand the choice to another column. */
 function canBeDelays(rows: readonly TableRow[], at: number): boolean {
   const values = rows.map(({ cells }) => cells[at] ?? '').filter((cell) => !NO_VALUE.test(cell));
-  const numbers = values.map((value) => delayIn(value, 1));
-  if (numbers.length === 0 || numbers.includes(null)) return false;
+  const numbers = values.filter(isNumeric).map((value) => delayIn(value, 1));
+  const words = values.filter((value) => !isNumeric(value) && !isSpreadsheetError(value));
+  if (numbers.length <= words.length || numbers.includes(null)) return false;
   const isCounter =
     numbers.length > 1 &&
     numbers.every((value, i) => i === 0 || Number(value) - Number(numbers[i - 1]) === 1);
@@ -109,6 +127,10 @@ function neverFalls(rows: readonly TableRow[], at: number): boolean {
 function delayIn(cell: string, unitMs: number): number | null {
   const value = durationMs(cell.replace(',', '.'), unitMs);
   return value !== null && value <= LONGEST_DELAY_MS ? value : null;
+}
+
+function isNumeric(cell: string): boolean {
+  return durationMs(cell.replace(/^-/, '').replace(',', '.')) !== null;
 }
 
 function numberIn(cell: string): number | null {
@@ -130,11 +152,13 @@ function tableIn(text: string): DelayTable {
     ({ cells }) => !cells.every(isRule),
   );
   const first = rows.findIndex(({ cells }) =>
-    cells.some((cell) => durationMs(cell.replace(/^-|(,)/, (_all, comma) => (comma ? '.' : ''))) !== null),
+    cells.some((cell) => isNumeric(cell) || isSpreadsheetError(cell)),
   );
-  const body =
-    first === -1 ? [] : rows.slice(first).filter(({ cells }) => cells[0]?.startsWith('#') !== true);
-  const header = headerAbove(rows, first);
+  if (first === -1) throw noDelays();
+  const { header, end } = headerAbove(rows, first);
+  const body = rows
+    .slice(end)
+    .filter(({ cells: [cell = ''] }) => !cell.startsWith('#') || isSpreadsheetError(cell));
   if (
     delimiter === ',' &&
     !HAS_ROW_NAMES.test(text) &&
@@ -162,11 +186,6 @@ function hasFractions(rows: readonly TableRow[]): boolean {
   return belowOne.length > rows.length / 2 || rows.some(({ cells }) => /^0\d/.test(cells[1] ?? ''));
 }
 
-/** `---` between a table's header and its rows, as in Markdown and in databases' shells. */
-function isRule(cell: string): boolean {
-  return /^(?::?[-=+]{2,}:?)?$/.test(cell);
-}
-
 /** R's: `"1",1200` */
 const HAS_ROW_NAMES = /^"\d+",\d/m;
 
@@ -178,18 +197,32 @@ function besideRowNames(header: TableRow | null, body: readonly TableRow[]): Tab
   return isShort ? { line, cells: ['', ...cells] } : header;
 }
 
-/** With the row of units that some programs write beneath the names. Between it and the first number may be losses. */
-function headerAbove(rows: readonly TableRow[], first: number): TableRow | null {
-  const above = rows.slice(0, Math.max(0, first));
+/**
+ * With the row of units that some programs write beneath the names. Between it and the first number may be losses and
+ * bad values.
+ *
+ * @returns also the index of the first row after it
+ */
+function headerAbove(rows: readonly TableRow[], first: number): { header: TableRow | null; end: number } {
+  const above = rows.slice(0, first);
   const named = above.findLastIndex(({ cells }) => cells.some((cell) => timeHeaderOf(cell).rank > 0));
-  const isNext = above.slice(named + 1).some(({ cells }) => !cells.some((cell) => NO_VALUE.test(cell)));
-  const at = named === -1 || isNext ? above.length - 1 : named;
-  const [names, units] = [above[at - 1], above[at]];
-  if (names === undefined || units?.cells.every((cell) => UNIT.test(cell)) !== true) return units ?? null;
-  return {
-    line: names.line,
-    cells: names.cells.map((name, at) => `${name} ${units.cells[at] ?? ''}`.trim()),
-  };
+  const [next] = above.slice(named + 1).filter(({ cells }) => !cells.some((cell) => NO_VALUE.test(cell)));
+  const isHeader = named !== -1 && (next === undefined || !mayBeTitle(above[named], next));
+  const at = isHeader ? named : above.length - 1;
+  const unitsAt = [at + 1, at].find((i) => i > 0 && above[i]?.cells.every((cell) => UNIT.test(cell)));
+  const [names, units] = unitsAt === undefined ? [] : above.slice(unitsAt - 1);
+  if (unitsAt === undefined || names === undefined || units === undefined)
+    return { header: above[at] ?? null, end: at + 1 };
+  const cells = names.cells.map((name, i) => `${name} ${units.cells[i] ?? ''}`.trim());
+  return { header: { line: names.line, cells }, end: unitsAt + 1 };
+}
+
+/** A title fills fewer cells than the header below it, or is a phrase above a single column. */
+function mayBeTitle(row: TableRow | undefined, below: TableRow): boolean {
+  const filled = row?.cells.filter((cell) => cell !== '') ?? [];
+  const [text = ''] = filled;
+  if (below.cells.length > 1) return filled.length < below.cells.filter((cell) => cell !== '').length;
+  return text.includes(' ') && (timeHeaderOf(text).unitMs ?? 1) === 1;
 }
 
 /** Where only blanks stand between the columns. */

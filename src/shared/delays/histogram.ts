@@ -12,6 +12,7 @@ type Buckets = readonly Bucket[];
 const TAIL_RESOLUTION = 0.02;
 const RELATIVE_WIDTH = 0.05;
 const MIN_WIDTH_MS = 0.001;
+const MAX_MERGED_BUCKETS = 1000;
 
 const tailCountCache = new WeakMap<Buckets, Float64Array>();
 
@@ -68,6 +69,35 @@ export function bucketsOfSamples(sortedMs: readonly number[]): Bucket[] {
     end = start;
   }
   return buckets.reverse();
+}
+
+/** One histogram of buckets that may overlap, in any order. */
+export function mergedBuckets(parts: readonly Bucket[]): Bucket[] {
+  const bounds = [...new Set(parts.flatMap(({ fromMs, toMs }) => [fromMs, toMs]))].sort((a, b) => a - b);
+  // Slot 2i holds the values equal to bound i, and slot 2i + 1 those between it and the next.
+  const slots = bounds.flatMap((ms, i) => [
+    { fromMs: ms, toMs: ms, count: 0 },
+    { fromMs: ms, toMs: bounds[i + 1] ?? ms, count: 0 },
+  ]);
+  const slotOf = (ms: number): number => 2 * firstIndex(bounds.length, (i) => (bounds[i] ?? 0) >= ms);
+  for (const { fromMs, toMs, count } of parts) {
+    for (const slot of slots.slice(slotOf(fromMs), Math.max(slotOf(toMs), slotOf(fromMs) + 1)))
+      slot.count += fromMs === toMs ? count : (count * (slot.toMs - slot.fromMs)) / (toMs - fromMs);
+  }
+  return coarsened(slots.filter(({ count }) => count > 0)).map((bucket) => ({
+    ...bucket,
+    count: Number(bucket.count.toPrecision(9)),
+  }));
+}
+
+/** Joins the shortest buckets in pairs until there are few enough. The tail keeps its resolution. */
+function coarsened(buckets: Buckets): Buckets {
+  if (buckets.length <= MAX_MERGED_BUCKETS) return buckets;
+  const pairs = Math.floor(buckets.length / 3);
+  const joined = Array.from({ length: pairs }, (_, i) =>
+    buckets.slice(2 * i, 2 * i + 2).reduce((a, b) => ({ ...a, toMs: b.toMs, count: a.count + b.count })),
+  );
+  return coarsened([...joined, ...buckets.slice(2 * pairs)]);
 }
 
 /** Binary search for the index from which `holds` is true; `length` if there is none. */

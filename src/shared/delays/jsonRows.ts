@@ -7,7 +7,7 @@ import type { TableRow } from '../basics/table';
  */
 export function jsonRows(text: string): readonly TableRow[] | null {
   if (!/^\s*[[{]/.test(text)) return null;
-  const items = parsed(text) ?? parsed(`[${text.trim().split(/\r?\n/).join(',')}]`);
+  const items = parsedJson(text) ?? parsedJson(`[${text.trim().split(/\r?\n/).join(',')}]`);
   if (!Array.isArray(items)) return null;
   const groups = items.filter(isRecord);
   const names = [...new Set(groups.flatMap((group) => Object.keys(group)))];
@@ -21,7 +21,8 @@ export function jsonRows(text: string): readonly TableRow[] | null {
   }));
 }
 
-function parsed(text: string): unknown {
+/** Null for invalid JSON. */
+export function parsedJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

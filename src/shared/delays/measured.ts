@@ -1,5 +1,5 @@
 import { plural } from '../basics/format';
-import type { Distribution } from './distribution';
+import { delayOfSamples, LONGEST_DELAY_MS, type Distribution } from './distribution';
 
 /** What the delays are wanted for: one way of a message, a log sync, or a pause of a node. */
 export type DelayRole = 'latency' | 'write' | 'stall';
@@ -25,6 +25,17 @@ export interface Measured {
   readonly what: string;
   /** Assumptions and warnings, each a clause without a final period. */
   readonly notes: readonly string[];
+}
+
+/** The part of a reader's result that follows from a list of values. */
+export function listed(valuesMs: readonly number[]): Pick<Measured, 'delay' | 'facts' | 'notes'> {
+  const capped = valuesMs.filter((ms) => ms > LONGEST_DELAY_MS).length;
+  return {
+    delay: delayOfSamples(valuesMs),
+    facts: { count: valuesMs.length },
+    notes:
+      capped === 0 ? [] : [`${plural(capped, 'value')} shortened to the limit of ${LONGEST_DELAY_MS} ms`],
+  };
 }
 
 /** "45 seconds", "3 minutes", "2.5 days" */

@@ -7,6 +7,8 @@ export interface TimeHeader {
   readonly isRoundTrip: boolean;
   /** May it be when something was, not how long it took? */
   readonly mayBeMoment: boolean;
+  /** It names numbers that are never delays, such as ports. */
+  readonly isOtherNumber: boolean;
 }
 
 const UNITS_MS: Readonly<Record<string, number>> = {
@@ -33,6 +35,8 @@ const DURATIONS =
 const ROUND_TRIPS = /\b(?:rtts?|pings?|round ?trips?)\b/;
 /** Moments and limits, which have units too. */
 const NOT_TAKEN = /\b(?:timestamps?|epoch|dates?|clock|start(?:ed)?|end(?:ed)?|at|timeout|interval|uptime)\b/;
+const OTHER_NUMBERS =
+  /\b(?:pid|port|line|lineno|seq|id|index|term|ttl|bytes|size|count|status|code|timestamp|epoch|year)$/;
 
 /** Of a header such as `rtt_us`, `latency (ms)`, `roundTripSeconds`. */
 export function timeHeaderOf(header: string): TimeHeader {
@@ -51,5 +55,6 @@ export function timeHeaderOf(header: string): TimeHeader {
     unitMs,
     isRoundTrip: ROUND_TRIPS.test(words),
     mayBeMoment: isTime && !isDuration,
+    isOtherNumber: OTHER_NUMBERS.test(words),
   };
 }

@@ -35,6 +35,7 @@ export type FailoverGoal = (typeof FAILOVER_GOALS)[number];
 
 export const MAX_WRITES_PER_SECOND = 1_000_000;
 export const MAX_STALLS_PER_DAY = 1_000_000;
+export const MAX_LOSS = 0.5;
 
 /** Where the cluster is to run. */
 export const adviceEnvironmentSchema = z
@@ -49,7 +50,7 @@ export const adviceEnvironmentSchema = z
     /** Log syncs per second on each server; absent: assumed. */
     writesPerSecond: z.number().min(0).max(MAX_WRITES_PER_SECOND).optional(),
     /** Independent probability that a message vanishes. */
-    loss: z.number().min(0).max(0.5),
+    loss: z.number().min(0).max(MAX_LOSS),
     /** What stops a whole node for a while: garbage collection, a full disk queue, a stolen processor. */
     stalls: z.strictObject({
       /** Of each node. */

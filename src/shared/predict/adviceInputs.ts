@@ -1,7 +1,9 @@
+import { LabError } from '../basics/errors';
+import { percent, percentTick } from '../basics/format';
 import { MS_PER_DAY } from '../basics/quantity';
 import type { DelayFacts } from '../delays/delayFile';
 import { sampleCount, type Distribution } from '../delays/distribution';
-import { MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND, type AdviceEnvironment } from './advice';
+import { MAX_LOSS, MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND, type AdviceEnvironment } from './advice';
 import { MAX_ELECTIONS_PER_DAY, type Evidence, type Observation, type Source } from './evidence';
 
 export interface DelayInput {
@@ -61,6 +63,16 @@ export function resolveInputs(
       ...(observed && { observed }),
     },
   };
+}
+
+/** @throws LabError `bad-file` if a file shows more loss than the advisor models */
+export function checkMeasuredLoss(facts: DelayFacts | null | undefined): void {
+  const loss = facts?.loss ?? 0;
+  if (loss <= MAX_LOSS) return;
+  throw new LabError(
+    'bad-file',
+    `The pings show a loss of ${percent(loss)} each way, and the advisor models at most ${percentTick(MAX_LOSS)}. No timeout makes up for that: fix the network first. If the host was down or limits ICMP, measure again.`,
+  );
 }
 
 function numberInput(entered?: number, measured?: number): { value: number | undefined; source: Source } {

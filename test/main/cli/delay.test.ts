@@ -3,8 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Distribution } from '../../../src/shared/delays/distribution';
-import { clusterIn } from './raftLab';
+import { formatPlaces } from '../../../src/shared/delays/placesText';
+import { clusterIn, raftLab } from './raftLab';
 
+const FILES = 'test/shared/delays/files';
 const latencyIn = (text: string): Distribution => clusterIn('--latency', text).latency;
 
 describe('a delay on the command line', () => {
@@ -34,6 +36,37 @@ describe('a delay on the command line', () => {
     const path = join(folder, 'one way.csv');
     await writeFile(path, 'ms\n0.4\n0.2\n');
     expect(latencyIn(`empirical:${path}`)).toEqual({ kind: 'empirical', samplesMs: [0.2, 0.4] });
+  });
+
+  it('tells a command that does not use the loss of ping how to pass it', async () => {
+    const { code, err } = await raftLab(
+      'predict --trials 0 --latency',
+      `empirical:${FILES}/ping-with-loss.txt`,
+    );
+    expect(code).toBe(0);
+    expect(err).toMatch(/6 of 20 lost \(30\.0%\).*\n.*use --loss 16\.3%/);
+  });
+
+  it('is refused by the advisor with more loss than it models, unless the loss is entered', async () => {
+    const path = join(folder, 'outage.txt');
+    await writeFile(path, [1, 20].map((n) => `64 bytes from a: icmp_seq=${n} ttl=64 time=1.5 ms\n`).join(''));
+    const { code, err } = await raftLab('advise --for etcd --latency', `empirical:${path}`);
+    expect(code).toBe(2);
+    expect(err).toContain('a loss of 68.4% each way');
+    expect((await raftLab('advise --for etcd --loss 0 --latency', `empirical:${path}`)).code).toBe(0);
+  });
+
+  it('is a matrix of round trips for --places', async () => {
+    const path = join(folder, 'sites+zones.csv');
+    await writeFile(path, ',a,b,c\na,,10,20\nb,,,30\n');
+    const placesIn = (text: string): unknown[] => {
+      const { nodes, places } = clusterIn('--places', text);
+      return [nodes, places && formatPlaces(places)];
+    };
+    expect(placesIn(path)).toEqual([3, 'a+b+c@a:b=10@a:c=20@b:c=30']);
+    expect(placesIn(`a+a+c+c@${path}`)).toEqual([4, 'a+a+c+c@a:c=20']);
+    expect(() => placesIn('nowhere.csv')).toThrow('There is no file nowhere.csv.');
+    expect((await raftLab('advise --for etcd --places', path)).out).toMatch(/c \(C\) +21\.0 ms/);
   });
 
   it('says which file is missing or wrong, and where', async () => {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatDistribution, parseDistribution, sampleCount } from '../../../src/shared/delays/distribution';
 import { readDelayFile } from '../../../src/shared/delays/delayFile';
+import { fixture } from './fixture';
 
 /** The delays in a file, ms, where those of one way are wanted. */
 function delaysIn(text: string, column?: string): readonly number[] {
@@ -43,9 +44,27 @@ describe('delays in a table', () => {
     ['JSON numbers', '[1.2, 1.3, 1.4]', [1.2, 1.3, 1.4]],
     ['JSON objects', '[{"seq": 1, "latency_us": 1200}, {"seq": 2, "latency_us": null}]', [1.2]],
     ['JSON objects, one a line', '{"latency_us": 1200}\n{"latency_us": 1400}\n', [1.2, 1.4]],
+    ['a total', fixture('delays-total-row.csv'), [5, 6, 7, 8, 9]],
+    ['statistics below a counter', 'n,value\n1,7\n2,4\nAverage:,5.5\nMax (ms),7\np99,7', [4, 7]],
+    ['subtotals', 'site;ms\na;1\na;2\na Total;3\nb;4\nSumme;7', [1, 2, 4]],
+    ['hosts that begin like a statistic', 'host,ms\nmax-1,1\nminsk,2', [1, 2]],
+    ['a column of ports', 'port,value\n2380,4\n2379,3', [3, 4]],
+    ['a title above a single column', 'Latency to Berlin\nvalue\n2\n3', [2, 3]],
+    ['semicolons and CR alone', 'Title\rhost;ms\ra;0,5\rb;1,5', [0.5, 1.5]],
+    [
+      'timestamps and remarks',
+      'at,delay_ms,note\n2026-03-03 10:00:00,4,WARN the disk was busy\n2026-03-03 10:00:01,3,all is well again',
+      [3, 4],
+    ],
     ['lost messages', 'latency_ms\n1\n-\nNaN\n*\n2', [1, 2]],
   ])('%s', (_what, text, delaysMs) => {
     expect(delaysIn(text)).toEqual(delaysMs);
+  });
+
+  it('say which summary rows were left out', () => {
+    expect(readDelayFile(fixture('delays-total-row.csv'), 'write').readAs).toBe(
+      '5 values of column rtt_ms; 1 summary row left out, starting at line 7',
+    );
   });
 
   it('are those of the column that is named', () => {
@@ -69,6 +88,15 @@ describe('delays in a table', () => {
     ['ms\n1\n-4\n', 'Line 3 has "-4"'],
     ['1\n70000\n', 'Line 2 has "70000"'],
     ['1\n"2\n3', 'Line 2: a quote is opened and not closed'],
+    [fixture('delays-first-cell-error.csv'), 'Line 2 has the spreadsheet error "#DIV/0!"'],
+    ['#WERT!\n1\n2', 'Line 1 has the spreadsheet error "#WERT!"'],
+    ['ms\n1\n#N/A\n2', 'Line 3 has the spreadsheet error "#N/A"'],
+    ['host,latency_seconds\na,failed\nb,0.021', 'Line 2 has "failed"'],
+    ['latency_seconds\nfailed\n0.021', 'Line 2 has "failed"'],
+    ['64,1.5\n64,oops\n64,1.7', 'Several columns can be delays: 1, 2.'],
+    ['ms\n10\n12\n14\n16\n52', 'Line 6 has "52", the total of the rows above'],
+    ['host,ms\na,10\nb,12\nc,14\nd,16\n,13', 'Line 6 has "13", the average of the rows above'],
+    ['host,port\na,2380\nb,2380', 'The file has no delays'],
     ['ms\n', 'The file has no delays'],
     ['', 'The file has no delays'],
   ])('%j is refused with what to do', (text, words) => {
@@ -123,7 +151,8 @@ describe('round trips that a tool printed are halved:', () => {
     ],
   ])('%s', (_tool, text) => {
     expect(delaysIn(text)).toEqual([7.6, 8]);
-    expect(readDelayFile(text, 'latency').readAs).toBe('2 answers to ping, halved: a round trip is two ways');
+    const [what] = readDelayFile(text, 'latency').readAs.split('; ');
+    expect(what).toBe('2 answers to ping, halved: a round trip is two ways');
   });
 
   it('but not where the delay is no message’s', () => {

@@ -8,11 +8,12 @@ import {
   ASSUMED_WRITES_PER_SECOND,
   DEFAULT_GOAL,
   FAILOVER_GOALS,
+  MAX_LOSS,
   MAX_STALLS_PER_DAY,
   MAX_WRITES_PER_SECOND,
   type AdviceRequest,
 } from '../../../shared/predict/advice';
-import { resolveInputs, type DelayInput } from '../../../shared/predict/adviceInputs';
+import { checkMeasuredLoss, resolveInputs, type DelayInput } from '../../../shared/predict/adviceInputs';
 import { MAX_ELECTIONS_PER_DAY, type Observation } from '../../../shared/predict/evidence';
 import { delayWithTail } from '../../../shared/delays/delayTail';
 import { formatDistribution, type Distribution } from '../../../shared/delays/distribution';
@@ -36,7 +37,7 @@ import {
 import { checked } from '../flags/checked';
 import { delayWithFacts } from '../flags/delay';
 import { seed } from '../flags/experiment';
-import { settingFlag } from '../flags/settings';
+import { PLACES_FLAG } from '../flags/places';
 import { json } from '../flags/output';
 import { adviceAsJson, systemAdviceAsJson } from '../printed/adviceJson';
 import { adviceAsText } from '../printed/advise';
@@ -81,7 +82,7 @@ const FLAGS = {
     number('heartbeats per second', { min: 0.1, max: 100_000 }, 'Most heartbeats a second from the leader'),
   ),
   nodes: describeDefault('5', integer({ min: 3, max: MAX_NODES }, 'Servers; with --places as many as sites')),
-  places: settingFlag('places', '<sites>'),
+  places: PLACES_FLAG,
   roundTrip: describeDefault(
     String(ASSUMED_ROUND_TRIP_MS),
     milliseconds({ min: 0, max: LONGEST_MS }, 'Median round trip between servers, ms'),
@@ -104,7 +105,7 @@ const FLAGS = {
   ),
   loss: describeDefault(
     'from the ping output, else 0',
-    share({ min: 0, max: 0.5 }, 'Probability that a message is lost'),
+    share({ min: 0, max: MAX_LOSS }, 'Probability that a message is lost'),
   ),
   stallsPerDay: describeDefault(
     `from the log, else ${ASSUMED_STALLS.perDay}`,
@@ -177,6 +178,7 @@ function isFile(text: string): boolean {
 function requestOf(flags: Values<typeof FLAGS>): AdviceRequest {
   const { persist, stall, loss, stallsPerDay, preVote, checkQuorum } = flags;
   const stated = { p99DowntimeMs: flags.goalP99, splitVotes: flags.maxSplit };
+  if (loss === undefined) checkMeasuredLoss(flags.latency?.facts);
   const places = parsePlaces(flags.places ?? '');
   const { conditions, evidence } = resolveInputs(
     {

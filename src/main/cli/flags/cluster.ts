@@ -1,4 +1,5 @@
 import type { Flags } from '../commandLine/flag';
+import { PLACES_FLAG } from './places';
 import { settingDelay, settingFlag, settingSwitch } from './settings';
 
 /** What describes a cluster. */
@@ -7,7 +8,7 @@ export const CLUSTER_FLAGS = {
   electionTimeout: settingFlag('electionTimeout', '<min-max>'),
   heartbeat: settingFlag('heartbeat', '<ms>'),
   latency: settingDelay('latency'),
-  places: settingFlag('places', '<sites>'),
+  places: PLACES_FLAG,
   loss: settingFlag('loss', '<p>'),
   preVote: settingSwitch('preVote'),
   checkQuorum: settingSwitch('checkQuorum'),

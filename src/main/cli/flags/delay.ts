@@ -1,11 +1,11 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { unreadable } from '../../../lab/basics/unreadable';
-import { decodeText } from '../../../shared/basics/decodeText';
+import { existsSync } from 'node:fs';
 import { LabError, messageOf } from '../../../shared/basics/errors';
+import { percent } from '../../../shared/basics/format';
 import { readDelayFile, type DelayFacts, type DelayRole } from '../../../shared/delays/delayFile';
 import { parseDistribution, type Distribution } from '../../../shared/delays/distribution';
 import { flag, type Flag } from '../commandLine/flag';
 import { note } from '../terminal/output';
+import { readFlagFile } from './flagFile';
 
 const FROM_FILE = /^empirical:(?<path>.+)$/;
 /** `FILE#COLUMN` */
@@ -21,7 +21,13 @@ export function delay(about: string): Flag<Distribution | undefined> {
 
 /** The same for a message's way between servers: the round trips in a file are halved. */
 export function oneWayDelay(about: string): Flag<Distribution | undefined> {
-  return flag('<delay>', about, (text, name) => delayIn(text, name, 'latency').delay);
+  return flag('<delay>', about, (text, name) => {
+    const { delay: read, facts } = delayIn(text, name, 'latency');
+    const loss = facts?.loss ?? 0;
+    if (loss > 0)
+      note(`${name} takes only the delays from this file. For its loss, use --loss ${percent(loss)}.`);
+    return read;
+  });
 }
 
 export interface GivenDelay {
@@ -47,20 +53,6 @@ function delayIn(text: string, name: string, role: DelayRole): GivenDelay {
 
 function delayFromFile(given: string, role: DelayRole): GivenDelay {
   const { path = given, column } = (existsSync(given) ? undefined : WITH_COLUMN.exec(given)?.groups) ?? {};
-  const text = textOf(path);
-  try {
-    const { delay: read, readAs, facts } = readDelayFile(text, role, column);
-    note(`${path}: ${readAs}.`);
-    return { delay: read, facts };
-  } catch (error) {
-    throw new LabError('bad-file', `${path}: ${messageOf(error)}`, { cause: error });
-  }
-}
-
-function textOf(path: string): string {
-  try {
-    return decodeText(readFileSync(path));
-  } catch (error) {
-    throw unreadable(path, error);
-  }
+  const { delay: read, facts } = readFlagFile(path, (text) => readDelayFile(text, role, column));
+  return { delay: read, facts };
 }

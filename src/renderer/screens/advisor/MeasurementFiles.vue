@@ -4,6 +4,7 @@ import { ref } from 'vue';
 import { textOfFile } from '../../../shared/basics/decodeText';
 import { messageOf } from '../../../shared/basics/errors';
 import { readDelayFile, type DelayRole } from '../../../shared/delays/delayFile';
+import { checkMeasuredLoss } from '../../../shared/predict/adviceInputs';
 import { withFile, type EnvironmentForm } from '../../state/advisor/environment';
 
 /** Files with measurements. Each replaces the fields of its role, and keeps the whole tail. */
@@ -22,6 +23,7 @@ async function load(role: DelayRole, { target }: Event): Promise<void> {
   if (file === undefined) return;
   try {
     const { delay, facts, readAs } = readDelayFile(await textOfFile(file), role);
+    checkMeasuredLoss(facts);
     form.value = withFile(form.value, role, { delay, facts, readAs: `${file.name}: ${readAs}.` });
     problem.value = '';
   } catch (error) {

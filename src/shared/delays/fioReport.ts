@@ -1,0 +1,176 @@
+import { LabError } from '../basics/errors';
+import { isRecord } from '../basics/isRecord';
+import { parsedJson } from './jsonRows';
+
+/** One latency statistic of a job. */
+export interface FioLatency {
+  readonly minMs: number | null;
+  readonly maxMs: number | null;
+  readonly count: number | null;
+  readonly percentiles: readonly (readonly [percent: number, ms: number])[];
+  /** Only json+ has them. */
+  readonly bins: readonly (readonly [ms: number, count: number])[];
+}
+
+export interface FioJob {
+  readonly name: string;
+  /** Of fsync and fdatasync, which fio reports since 3.5. */
+  readonly sync: FioLatency | null;
+  /** Completion latency, which includes a sync only if the file was opened with O_SYNC or O_DSYNC. */
+  readonly write: FioLatency | null;
+  /** False where the output does not tell: only JSON has the options. */
+  readonly hasSyncedWrites: boolean;
+}
+
+const SIGN =
+  /"fio version"|"jobname"\s*:|\(groupid=\d+, jobs=\d+\)|\b(?:sync|clat) percentiles \([num]sec\)|^(?:\d;)?fio-\d+\.\d+/m;
+/** In client/server mode, the sum of the other jobs. */
+const AGGREGATE = 'All clients';
+const PER_MS: Readonly<Record<string, number>> = { nsec: 1e6, usec: 1e3, msec: 1 };
+const MULTIPLES: Readonly<Record<string, number>> = { k: 1e3, m: 1e6, g: 1e9 };
+
+/** The jobs in fio's normal, json or json+ output. Null for any other text. @throws LabError `bad-file` */
+export function fioJobsIn(text: string): FioJob[] | null {
+  if (!SIGN.test(text)) return null;
+  const jobs = text.includes('"jobname"') ? jobsInJson(text) : jobsInText(text);
+  return jobs.filter(({ name }) => name !== AGGREGATE);
+}
+
+function jobsInText(text: string): FioJob[] {
+  const blocks = text.split(/^(?=.*\(groupid=\d+, jobs=\d+\))/m);
+  return latest(
+    blocks.flatMap((block, at) => {
+      const [, name, pid] = /(\S+|All clients): \(groupid=(?:.*?pid=(\d+))?/.exec(block) ?? [];
+      const [reads, writes, , fsyncs] = numbersAfter(/issued rwts?: total=([\d,]+)/, block);
+      // fio adds fdatasync calls to the counter after that of fsync, which it prints as short reads.
+      const [fdatasyncs] = reads === 0 ? numbersAfter(/issued rwts?:.* short=([\d,]+)/, block) : [];
+      const [oldWrites] = numbersAfter(/issued *: total=r=\d+\/w=(\d+)/, block);
+      const sync = latencyInText(block, 'sync', firstPositive(fsyncs, fdatasyncs, writes));
+      const [, ofWrites = ''] = block.split(/\bwrite ?: (?=IOPS|io)/);
+      const write = latencyInText(ofWrites, 'clat', firstPositive(writes, oldWrites));
+      if (name === undefined && sync === null && write === null) return [];
+      const job = { name: name ?? '', sync, write, hasSyncedWrites: false };
+      return [[`${job.name} ${pid ?? `#${at}`}`, job] as const];
+    }),
+  );
+}
+
+/** With --status-interval, a job is reported repeatedly, each time with all its values so far. */
+function latest(reports: readonly (readonly [key: string, job: FioJob])[]): FioJob[] {
+  return [...new Map(reports).values()];
+}
+
+function numbersAfter(pattern: RegExp, text: string): number[] {
+  return pattern.exec(text)?.[1]?.split(',').map(Number) ?? [];
+}
+
+function firstPositive(...counts: readonly unknown[]): number | null {
+  return counts.find((count): count is number => typeof count === 'number' && count > 0) ?? null;
+}
+
+function latencyInText(block: string, name: string, count: number | null): FioLatency | null {
+  const amount = String.raw`\s*([\d.]+[kmg]?)`;
+  const [, unit = '', min, max] =
+    new RegExp(String.raw`\b${name} \((\w+)\): min=${amount}\s*, max=${amount}`, 'i').exec(block) ?? [];
+  const [, listUnit = '', list = ''] =
+    new RegExp(String.raw`\b${name} percentiles \((\w+)\):((?:\s*[^\r\n]*th=\[[^\r\n]*)+)`).exec(block) ?? [];
+  if (max === undefined && list === '') return null;
+  return {
+    minMs: min === undefined ? null : inMs(min, unit),
+    maxMs: max === undefined ? null : inMs(max, unit),
+    count,
+    percentiles: Array.from(list.matchAll(/([\d.]+)th=\[\s*(\d+)\]/g), ([, percent, value = '']) => [
+      Number(percent),
+      inMs(value, listUnit),
+    ]),
+    bins: [],
+  };
+}
+
+/** Long numbers are abbreviated: `2500.1k`. */
+function inMs(amount: string, unit: string): number {
+  const perMs = PER_MS[unit];
+  if (perMs === undefined) throw new LabError('bad-file', `fio has no unit "${unit}".`);
+  return (Number.parseFloat(amount) * (MULTIPLES[amount.slice(-1).toLowerCase()] ?? 1)) / perMs;
+}
+
+function jobsInJson(text: string): FioJob[] {
+  const reports = objectsIn(text).flatMap((report, reportAt) => {
+    const jobs = report['jobs'] ?? report['client_stats'] ?? ('jobname' in report ? [report] : []);
+    return (Array.isArray(jobs) ? jobs : []).filter(isRecord).map((job, at) => {
+      const { timestamp } = report;
+      const { elapsed, jobname } = job;
+      const startedAt =
+        typeof timestamp === 'number' && typeof elapsed === 'number' ? timestamp - elapsed : null;
+      return { id: `${String(jobname)} ${at}`, reportAt, startedAt, job: jobInJson(job, report) };
+    });
+  });
+  if (reports.length === 0) {
+    throw new LabError('bad-file', 'The JSON of fio is incomplete. Save all of it with fio --output=FILE.');
+  }
+  // Both times are whole seconds, so the reports of one run differ by up to one.
+  const runOf = ({ id, startedAt, reportAt }: (typeof reports)[number]): number =>
+    reports.find((other) => other.id === id && Math.abs((other.startedAt ?? NaN) - (startedAt ?? NaN)) <= 1)
+      ?.reportAt ?? reportAt;
+  return latest(reports.map((report) => [`${report.id} ${runOf(report)}`, report.job]));
+}
+
+/** The JSON objects between other output, such as fio's warnings. */
+function objectsIn(text: string): Record<string, unknown>[] {
+  const objects: Record<string, unknown>[] = [];
+  const start = /\{\s*"/g;
+  const token = /"(?:[^"\\\n]|\\.)*"|[{}]/g;
+  for (let found = start.exec(text); found !== null; found = start.exec(text)) {
+    token.lastIndex = found.index;
+    let depth = 0;
+    do {
+      const next = token.exec(text)?.[0];
+      if (next === undefined) return objects;
+      depth += Number(next === '{') - Number(next === '}');
+    } while (depth > 0);
+    start.lastIndex = token.lastIndex;
+    objects.push(fieldsOf(parsedJson(text.slice(found.index, token.lastIndex))));
+  }
+  return objects;
+}
+
+function jobInJson(job: Record<string, unknown>, report: Record<string, unknown>): FioJob {
+  const options = { ...fieldsOf(report['global options']), ...fieldsOf(job['job options']) };
+  const [sync, write] = [fieldsOf(job['sync']), fieldsOf(job['write'])];
+  const writes = firstPositive(write['total_ios']);
+  const writesPerSync = firstPositive(Number(options['fdatasync']), Number(options['fsync'])) ?? 1;
+  const syncs = firstPositive(sync['total_ios'], Math.floor((writes ?? 0) / writesPerSync));
+  return {
+    name: String(job['jobname']),
+    sync: latencyInJson(sync['lat_ns'], 1e6, syncs),
+    // fio 2 has `clat`, in microseconds.
+    write: latencyInJson(write['clat_ns'], 1e6, writes) ?? latencyInJson(write['clat'], 1e3, writes),
+    hasSyncedWrites: ['1', 'sync', 'dsync'].includes(String(options['sync'])),
+  };
+}
+
+function latencyInJson(given: unknown, perMs: number, count: number | null): FioLatency | null {
+  const { min, max, N, percentile, bins } = fieldsOf(given);
+  // fio 2 pads its percentiles with "0.00": 0.
+  const percentiles = positivePairs(percentile).map(([percent, value]) => [percent, value / perMs] as const);
+  const longest = firstPositive(max);
+  if (longest === null && percentiles.length === 0) return null;
+  return {
+    minMs: typeof min === 'number' && min >= 0 ? min / perMs : null,
+    maxMs: longest === null ? null : longest / perMs,
+    count: firstPositive(N, count),
+    percentiles,
+    // The keys of fio 2's bins are indexes, not durations.
+    bins: 'FIO_IO_U_PLAT_BITS' in fieldsOf(bins) ? [] : positivePairs(bins).map(([at, n]) => [at / perMs, n]),
+  };
+}
+
+function positivePairs(given: unknown): (readonly [number, number])[] {
+  return Object.entries(fieldsOf(given))
+    .map(([key, value]) => [Number(key), Number(value)] as const)
+    .filter((pair) => pair.every((number) => number > 0 && Number.isFinite(number)));
+}
+
+function fieldsOf(given: unknown): Record<string, unknown> {
+  return isRecord(given) ? given : {};
+}

@@ -1,0 +1,58 @@
+import { LabError } from '../basics/errors';
+import { plainLine } from '../basics/plainLine';
+import { hasTimestamp } from './logTime';
+import { timeHeaderOf } from './timeColumn';
+
+const LINES_EXAMINED = 500;
+/** Fewer may be the title of a table. */
+const MIN_LOG_LINES = 3;
+const MESSAGE_FIELD = /"(?:msg|@?message|log)\\?": ?\\?"|\bmsg=/i;
+const LEVEL = /\b(?:TRACE|DEBUG|DBG|INFO?|NOTICE|WARN(?:ING)?|WRN|ERR(?:OR)?|FATAL)\b|\blevel=|\w\[\d+\]:/;
+const WORD = /(?<=^|[ |])[a-z]{2,}:?(?= |$)/gi;
+const MIN_WORDS = 4;
+
+/**
+ * Keeps logs from being read as tables, where their line numbers, pids and ports would pass for delays. A table whose
+ * header names the column of delays may have any text in its other columns.
+ *
+ * @throws LabError `bad-file` for a log
+ */
+export function refuseLog(text: string, wanted?: string): void {
+  const lines = text.split(/\r\n|\n|\r/, LINES_EXAMINED);
+  const written = lines.filter((line) => line.trim() !== '' && !line.startsWith('#'));
+  const messages = written.filter(isMessage);
+  const [first] = messages;
+  if (first === undefined || messages.length < Math.min(MIN_LOG_LINES, written.length / 2)) return;
+  const last = messages.at(-1) ?? first;
+  const headers = written.slice(0, written.lastIndexOf(last)).filter((line) => !isMessage(line));
+  if (headers.some((header) => namesDelays(header, last, wanted))) return;
+  throw new LabError(
+    'bad-file',
+    `Line ${lines.indexOf(first) + 1} looks like a log message: "${plainLine(first).slice(0, 60)}". This log has no delays that can be read. Known are etcd's slow syncs and late heartbeats, ovsdb-server's long poll intervals, CockroachDB's slow disk operations, Redpanda's reactor stalls and JVM GC pauses. For anything else, put the durations in a column with a header such as duration_ms.`,
+  );
+}
+
+function isMessage(line: string): boolean {
+  if (MESSAGE_FIELD.test(line)) return true;
+  if (!/\d/.test(line) || /^\s*(?:\[?\{?\s*"[^"]*"\s*:|\[\s*\[)/.test(line)) return false;
+  const words = line.match(WORD)?.length ?? 0;
+  return words >= MIN_WORDS || (LEVEL.test(line) && (words > 0 || hasTimestamp(line)));
+}
+
+function namesDelays(header: string, row: string, wanted?: string): boolean {
+  const unquoted = row.replaceAll(/"[^"]*"/g, '');
+  return [',', ';', '\t', '|'].some((delimiter) => {
+    const names = header.split(delimiter).map((name) => name.replaceAll('"', '').trim());
+    return (
+      names.length > 1 &&
+      names.length === unquoted.split(delimiter).length &&
+      !/\d\d:\d\d|":/.test(header) &&
+      names.some((name) => {
+        const { rank, mayBeMoment, unitMs } = timeHeaderOf(name);
+        return (
+          name.toLowerCase() === wanted?.toLowerCase() || (rank > 0 && (!mayBeMoment || unitMs !== null))
+        );
+      })
+    );
+  });
+}

@@ -1,0 +1,92 @@
+import { LabError } from '../basics/errors';
+import { plainLine } from '../basics/plainLine';
+import { durationMs, plainNumber } from '../basics/quantity';
+
+/** A log message that reports how long a server stood still. */
+export interface StallMessage {
+  /** Singular, with a plural in -s. */
+  readonly name: string;
+  readonly sign: RegExp;
+  /** Each captures a duration with its unit; the stall is their sum. */
+  readonly terms: readonly RegExp[];
+  /** One stall can cause several of these, or one of these and another message. */
+  readonly repeats?: true;
+  readonly note?: string;
+}
+
+/** A field in JSON, also escaped within JSON, in zap's console format, in logfmt or in PD's brackets. */
+const field = (name: string): string => String.raw`\b${name}[\\"]*[:=] ?[\\"]*([^\s\\",\]}]+)`;
+const anyOf = (...patterns: string[]): RegExp => new RegExp(patterns.join('|'));
+
+export const SLOW_SYNC: StallMessage = {
+  name: 'slow sync',
+  sign: /slow fdatasync|sync duration of /,
+  terms: [anyOf(field('took'), String.raw`sync duration of (\S+), `)],
+  note: 'etcd logs only syncs longer than 1 s',
+};
+
+/** etcd reports the time beyond two intervals since the last heartbeat. One interval would have passed anyway. */
+export const LATE_HEARTBEAT: StallMessage = {
+  name: 'late heartbeat',
+  sign: /failed to send out heartbeat on time/,
+  terms: [
+    anyOf(field('exceeded-duration'), String.raw`timeout for ([^\s,)]+)[,)]`),
+    anyOf(field('heartbeat-interval'), String.raw`exceeded the (\S+) timeout`),
+  ],
+  repeats: true,
+  note: 'only the leader logs late heartbeats',
+};
+
+const MESSAGES: readonly StallMessage[] = [
+  SLOW_SYNC,
+  LATE_HEARTBEAT,
+  {
+    name: 'long poll interval',
+    // OVN's other daemons log the same message, and are not Raft members.
+    sign: /Unreasonably long (?<!(?:northd|ovn-controller|vswitchd).*)\S+ poll interval/,
+    terms: [/Unreasonably long (\S+)/],
+    note: 'ovsdb-server logs only intervals of 1 s or more',
+  },
+  {
+    name: 'slow disk operation',
+    sign: /disk slowness detected: .* has been ongoing for /,
+    terms: [/has been ongoing for ([\d.]+s)/],
+    repeats: true,
+    note: 'CockroachDB logs them before they end, so they lasted longer',
+  },
+  {
+    name: 'reactor stall',
+    sign: /Reactor stalled for /,
+    terms: [/Reactor stalled for (\d+ ms)/],
+    repeats: true,
+    note: 'Redpanda logs them before they end, so they lasted longer',
+  },
+  { name: 'GC pause', sign: /GC\(\d+\) (?:\w: )?Pause .*\dms\s*$/, terms: [/([\d.,]+ms)\s*$/] },
+];
+
+export interface StallLine {
+  readonly message: StallMessage;
+  /** Of the line, from 0. */
+  readonly index: number;
+  readonly ms: number;
+}
+
+/** @throws LabError `bad-file` for a message whose duration is missing or has no unit */
+export function stallLinesIn(lines: readonly string[]): StallLine[] {
+  return lines.flatMap((line, index) => {
+    const message = MESSAGES.find(({ sign }) => sign.test(line));
+    // A pasted command quotes the message that it searches for.
+    if (message === undefined || /\b(?:[ez]?grep|rg|jq) |--grep/.test(line)) return [];
+    const terms = message.terms.map((term) => {
+      const written = term.exec(line)?.slice(1).join('') ?? '';
+      const ms = plainNumber(written) === null ? durationMs(written.replace(',', '.')) : null;
+      if (ms !== null) return ms;
+      const found = written === '' ? 'no duration' : `the duration "${plainLine(written).slice(0, 40)}"`;
+      throw new LabError(
+        'bad-file',
+        `Line ${index + 1} reports a ${message.name} with ${found}. A duration with a unit is needed: include the whole line, or remove it.`,
+      );
+    });
+    return [{ message, index, ms: Number(terms.reduce((sum, ms) => sum + ms, 0).toFixed(3)) }];
+  });
+}

@@ -1,0 +1,113 @@
+import { LabError } from '../basics/errors';
+import { inSeries, perDay, plural } from '../basics/format';
+import { MS_PER_DAY } from '../basics/quantity';
+import { timesOfLines } from './logTime';
+import { listed, spanInWords, type DelayRole, type Measured } from './measured';
+import { LATE_HEARTBEAT, SLOW_SYNC, stallLinesIn, type StallLine } from './stallLines';
+
+/** A shorter log is one incident, and says nothing about a day. */
+const MIN_SPAN_MS = 600_000;
+/** etcd's threshold for a slow sync. */
+const SLOW_SYNC_MS = 1000;
+/** How many reports before and after one can be of the same stall; without timestamps, how many lines. */
+const NEARBY_REPORTS = 12;
+const NEARBY_LINES = 3;
+/** Reports of one stall differ by this share at most, as they measure it differently. */
+const SAME_LENGTH = 0.8;
+/** The prefix of `kubectl logs --prefix`, of `docker compose logs`, or the host name in syslog. */
+const SERVER = /^\[pod\/([^/\]]+)|^([\w.-]+) +\| |\d:\d\d\S* (\S+) [\w.-]+\[\d+\]: /;
+
+interface Stall extends StallLine {
+  readonly atMs: number | null;
+  readonly server: string;
+}
+
+/** The stalls that a log reports. Null if it reports none. @throws LabError `bad-file` */
+export function readStallLog(text: string, role: DelayRole): Measured | null {
+  const lines = text.split(/\r\n|\n|\r/);
+  const reports = stallLinesIn(lines);
+  const [first] = reports;
+  if (first === undefined) return null;
+  if (role !== 'stall') throw notAllDelays(first, role);
+  const times = timesOfLines(lines, lines[first.index] ?? '');
+  const stalls = distinct(
+    reports.map((report) => ({
+      ...report,
+      atMs: times[report.index] ?? null,
+      server:
+        SERVER.exec(lines[report.index] ?? '')
+          ?.slice(1)
+          .join('') ?? '',
+    })),
+  );
+  const messages = [...new Set(stalls.map(({ message }) => message))];
+  const counts = messages.map((one) =>
+    plural(stalls.filter(({ message }) => message === one).length, one.name),
+  );
+  const { delay, facts, notes } = listed(stalls.map(({ ms }) => ms));
+  const { spanMs, note } = rateOf(stalls, times);
+  const dropped = reports.length - stalls.length;
+  return {
+    delay,
+    facts: { ...facts, ...(spanMs !== undefined && { spanMs }) },
+    isRoundTrip: false,
+    what: `${inSeries(counts)} in the log`,
+    notes: [
+      note,
+      ...notes,
+      ...(dropped > 0 ? [`${plural(dropped, 'repeated or minor report')} left out`] : []),
+      ...messages.flatMap((message) => message.note ?? []),
+    ],
+  };
+}
+
+function notAllDelays({ message, index }: StallLine, role: 'latency' | 'write'): LabError {
+  const instead =
+    role === 'write'
+      ? 'A log holds only the slow ones, so it is not the distribution of all syncs: for that, use a metrics page or the output of fio.'
+      : 'That is not network latency: for that, use the output of ping.';
+  return new LabError(
+    'bad-file',
+    `This is a log, and line ${index + 1} reports a ${message.name}. ${instead} Give the log to the advisor as stalls (advise --stall empirical:FILE).`,
+  );
+}
+
+/** One report per stall. Beside slow syncs, late heartbeats count from the same threshold. */
+function distinct(reports: readonly Stall[]): Stall[] {
+  const hasSyncs = reports.some(({ message }) => message === SLOW_SYNC);
+  return reports.filter((report, at) => {
+    if (hasSyncs && report.message === LATE_HEARTBEAT && report.ms < SLOW_SYNC_MS) return false;
+    const nearby = reports.slice(Math.max(0, at - NEARBY_REPORTS), at + NEARBY_REPORTS + 1);
+    return report.message.repeats !== true || !nearby.some((other) => covers(other, report));
+  });
+}
+
+/** Is `other` the better report of the same stall? */
+function covers(other: Stall, report: Stall): boolean {
+  if (other === report || other.server !== report.server) return false;
+  const isSimultaneous =
+    other.atMs === null || report.atMs === null
+      ? Math.abs(other.index - report.index) <= NEARBY_LINES && report.ms >= SAME_LENGTH * other.ms
+      : Math.abs(other.atMs - report.atMs) < other.ms;
+  if (other.message !== report.message) return isSimultaneous && other.ms >= SAME_LENGTH * report.ms;
+  return isSimultaneous && (other.ms > report.ms || (other.ms === report.ms && other.index < report.index));
+}
+
+/** The span is summed over the servers, because the rate is that of one. */
+function rateOf(
+  stalls: readonly Stall[],
+  times: readonly (number | null)[],
+): { spanMs?: number; note: string } {
+  const enter = 'so enter the stalls per day (--stalls-per-day), or a default rate is assumed';
+  if (stalls.some(({ atMs }) => atMs === null)) return { note: `timestamps are missing or mixed, ${enter}` };
+  const sorted = times.filter((ms) => ms !== null).sort((a, b) => a - b);
+  const coveredMs = (sorted.at(-1) ?? 0) - (sorted[0] ?? 0);
+  const covered = `it covers ${spanInWords(coveredMs)}`;
+  if (coveredMs < MIN_SPAN_MS) return { note: `${covered}, too short for a daily rate, ${enter}` };
+  const servers = new Set(stalls.map(({ server }) => server)).size;
+  const spanMs = coveredMs * servers;
+  const rate = `${perDay((stalls.length * MS_PER_DAY) / spanMs)}${servers > 1 ? ` on each of ${servers} servers` : ''}`;
+  const caveat =
+    coveredMs < MS_PER_DAY ? ', extrapolated to the whole day (--stalls-per-day overrides it)' : '';
+  return { spanMs, note: `${covered}, which makes ${rate}${caveat}` };
+}

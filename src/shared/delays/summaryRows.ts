@@ -1,0 +1,43 @@
+import { LabError } from '../basics/errors';
+import type { TableRow } from '../basics/table';
+
+const STATISTICS = [
+  '(?:grand |sub-?)?totals?|sum|overall|average|avg|mean|median|min(?:imum)?|max(?:imum)?|count',
+  String.raw`std?\.? ?dev\w*|std|sd|standard deviation|variance|p\d\d(?:\.?\d+)?|\d\d(?:\.\d+)?(?:th)? percentile`,
+  'summe|gesamt(?:ergebnis|summe)?|mittelwert|durchschnitt|somme|moyenne|suma|promedio|totale|totaal|gemiddelde',
+  'итого|среднее|合计|总计|合計|平均值?',
+].join('|');
+/** `Total`, `Average:`, `Mean RTT (ms)`, and a subtotal such as `london Total`. */
+const LABEL = new RegExp(String.raw`^(?:(?:${STATISTICS})(?:[ :(].*|\.)?|.+ (?:total|average))$`, 'i');
+/** With fewer values above it, a row equals their sum too easily by chance. */
+const MIN_SUMMED = 4;
+const RELATIVE_ROUNDING = 1e-4;
+
+/** Is it labeled as a total, an average or another statistic of the other rows? */
+export function isSummaryRow({ cells }: TableRow): boolean {
+  return LABEL.test(cells.find((cell) => cell !== '') ?? '');
+}
+
+/**
+ * @param rows one for each value
+ * @param at the column of the values
+ * @throws LabError `bad-file` if the last value is the sum of the others, or is their mean and alone in its row
+ */
+export function refuseUnlabeledSummary(
+  rows: readonly TableRow[],
+  at: number,
+  values: readonly number[],
+): void {
+  const [previous, row] = rows.slice(-2);
+  const [above, last = 0] = [values.slice(0, -1), values.at(-1)];
+  if (previous === undefined || row === undefined || above.length < MIN_SUMMED) return;
+  const sum = above.reduce((total, value) => total + value, 0);
+  const equals = (value: number): boolean => Math.abs(last - value) < RELATIVE_ROUNDING * value;
+  const isAlone = ({ cells }: TableRow): boolean => cells.every((cell, i) => i === at || cell === '');
+  const isSum = equals(sum) && !above.includes(last);
+  if (!isSum && !(equals(sum / above.length) && isAlone(row) && !isAlone(previous))) return;
+  throw new LabError(
+    'bad-file',
+    `Line ${row.line} has "${row.cells[at] ?? ''}", the ${isSum ? 'total' : 'average'} of the rows above. Remove the row, or move it up if it is a measurement.`,
+  );
+}

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { raftLab } from './raftLab';
+
+const FILES = 'test/shared/delays/files';
+const ADVISE = 'advise --for etcd --nodes 3 --goal-p99 40000 --max-split 0.2 --present election-timeout=1000';
+
+/** The election timeouts that the advice tells the user to set, ms. */
+async function advisedTimeouts(flags: string): Promise<number[]> {
+  const { code, out } = await raftLab(`${ADVISE} ${flags}`);
+  expect(code).toBe(0);
+  return Array.from(out.matchAll(/--election-timeout=(\d+)/g), ([, ms]) => Number(ms));
+}
+
+it.each([
+  `--persist empirical:${FILES}/fsync-seconds-often.txt`,
+  `--persist empirical:${FILES}/fsync-seconds-rare.txt`,
+  `--persist empirical:${FILES}/etcd-slow-disk.metrics`,
+  '--persist 5+0.1%:uniform:1000:4000',
+  `--stall empirical:${FILES}/fsync-seconds-rare.txt --stalls-per-day 500000`,
+  `--stall empirical:${FILES}/etcd-sync-grep-log.txt`,
+])('syncs that take seconds raise the timeout of etcd: %s', async (flags) => {
+  const [timeoutMs] = await advisedTimeouts(flags);
+  expect(timeoutMs).toBeGreaterThan(2000);
+});
+
+it.each(['etcd-healthy.metrics', 'fio-usec.txt', 'fio.json'])(
+  'a healthy disk changes nothing: %s',
+  async (name) => {
+    const { out } = await raftLab(`${ADVISE} --persist empirical:${FILES}/${name}`);
+    expect(out).toContain('etcd: Keep your settings.');
+  },
+);

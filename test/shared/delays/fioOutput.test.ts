@@ -1,0 +1,134 @@
+import { describe, expect, it } from 'vitest';
+import { readDelayFile } from '../../../src/shared/delays/delayFile';
+import { distributionSchema } from '../../../src/shared/delays/distribution';
+import { histogramQuantile, histogramTail, type Bucket } from '../../../src/shared/delays/histogram';
+import { fixture } from './fixture';
+
+const TEXT = fixture('fio-usec.txt');
+const JSON_TEXT = fixture('fio.json');
+
+function bucketsIn(text: string, wanted?: string): Bucket[] {
+  const delay = distributionSchema.parse(readDelayFile(text, 'write', wanted).delay);
+  if (delay.kind !== 'histogram') throw new Error('not a histogram');
+  return delay.buckets;
+}
+
+/** The minimum, the median, the 99th percentile and the maximum. */
+function figuresIn(text: string, wanted?: string): number[] {
+  return [0, 0.5, 0.99, 1].map((p) => Number(histogramQuantile(p, bucketsIn(text, wanted)).toPrecision(6)));
+}
+
+const report = (jobs: readonly object[], more = {}): string =>
+  JSON.stringify({ 'fio version': 'fio-3.33', ...more, jobs }, null, 2);
+const binned = (jobname: string, bins: Record<number, number>, max: number, more = {}): object => {
+  const N = Object.values(bins).reduce((sum, count) => sum + count);
+  return { jobname, sync: { lat_ns: { min: 0, max, N, bins } }, ...more };
+};
+
+describe('the text output of fio', () => {
+  it.each([
+    ['as it is', TEXT],
+    ['after other output', `$ fio wal.fio\nfio: this platform does not support {x}\n${TEXT}`],
+    ['with CRLF', TEXT.replaceAll('\n', '\r\n')],
+    ['with a prefix on each line', TEXT.replaceAll(/^/gm, '2026-03-03T10:00:00Z ')],
+    [
+      'reported twice by --status-interval',
+      TEXT.replace('0,10029', '0,5000').replace('=10029', '=5000') + TEXT,
+    ],
+  ])('gives the syncs, not the writes: %s', (_how, text) => {
+    expect(figuresIn(text)).toEqual([3.1, 6.5, 31, 95]);
+    expect(readDelayFile(text, 'write').facts).toEqual({ count: 10_029 });
+  });
+
+  it('has a unit for the range and another for the percentiles', () => {
+    const text = TEXT.replace('(usec): min=3100, max=95000', '(nsec): min=3000k, max=2500.5M');
+    expect(figuresIn(text)).toEqual([3, 6.5, 31, 2500.5]);
+    expect(histogramTail(95, bucketsIn(text))).toBeCloseTo(0.0001, 8);
+  });
+
+  it('may be cut down to the percentiles of sync, and then says what is missing', () => {
+    const text = 'sync percentiles (msec):\n | 1.00th=[ 2], 50.00th=[ 4],\n | 99.00th=[ 9], 99.99th=[ 1200]';
+    expect(figuresIn(text)).toEqual([2, 4, 9, 1200]);
+    const { facts, readAs } = readDelayFile(text, 'write');
+    expect(facts).toEqual({});
+    expect(readAs).toMatch(/number is not in the file.*maximum is missing/);
+  });
+
+  it('adds up its jobs', () => {
+    expect(readDelayFile(fixture('fio-two-jobs.txt'), 'write').readAs).toMatch(/^178 syncs of 2 fio jobs/);
+  });
+
+  it('gives the writes of fio 2 only when asked', () => {
+    const text = [
+      'wal: (groupid=0, jobs=1): err= 0: pid=7: Tue Mar  3 10:00:00 2026',
+      '  read : io=1024KB, bw=100KB/s, iops=25, runt= 10000msec',
+      '    clat (usec): min=1, max=9, avg=5.00, stdev=1.00',
+      '  write: io=22528KB, bw=276KB/s, iops=120, runt= 83500msec',
+      '    clat (msec): min=2, max=80, avg=4.20, stdev=1.10',
+      '    clat percentiles (usec):',
+      '     |  1.00th=[ 2100], 50.00th=[ 4000], 99.00th=[12000]',
+      '     issued    : total=r=256/w=900/d=0, short=r=0/w=0/d=0',
+    ].join('\n');
+    expect(() => readDelayFile(text, 'write')).toThrow(/older than 3\.5.*FILE#write/);
+    expect(figuresIn(text, 'write')).toEqual([2, 4, 12, 80]);
+    expect(readDelayFile(text, 'write', 'write').readAs).toMatch(
+      /^900 writes of fio.*only if fio ran with --sync=1/,
+    );
+  });
+});
+
+describe('the JSON output of fio', () => {
+  it.each([
+    ['as it is', JSON_TEXT],
+    ['between other output', `note: both iodepth >= 1 and synchronous I/O engine\n${JSON_TEXT}\n${TEXT}`],
+  ])('gives the syncs: %s', (_how, text) => {
+    expect(figuresIn(text)).toEqual([2, 4.5, 17, 52]);
+    expect(readDelayFile(text, 'write').facts).toEqual({ count: 10_029 });
+  });
+
+  it('weighs jobs by their syncs, keeps the bins of json+, and selects a job by name', () => {
+    const text = report([
+      binned('fast', { 1e6: 900 }, 1e6),
+      binned('slow', { 5e6: 99, 2e9: 1 }, 2.01e9),
+      { jobname: 'reader', sync: { total_ios: 0, lat_ns: { min: 0, max: 0, N: 0 } } },
+    ]);
+    expect(bucketsIn(text).map(({ toMs, count }) => [toMs, count])).toEqual([
+      [1, 900],
+      [5, 99],
+      [2010, 1],
+    ]);
+    expect(readDelayFile(text, 'write').readAs).toContain('1 job without syncs left out');
+    expect(readDelayFile(text, 'write', 'slow').facts.count).toBe(100);
+    expect(() => readDelayFile(text, 'write', 'x')).toThrow('The jobs are fast, slow, reader.');
+  });
+
+  it('counts the interim reports of a run once, and separate runs each', () => {
+    const at = (timestamp: number, elapsed: number, count: number): string =>
+      report([binned('wal', { 1e6: count }, 1e6, { elapsed })], { timestamp });
+    expect(readDelayFile(at(110, 10, 50) + at(120, 21, 90) + at(500, 5, 7), 'write').facts.count).toBe(97);
+  });
+
+  it('stays within the size of a histogram with many jobs', () => {
+    const jobs = Array.from({ length: 3000 }, (_, i) => binned('a', { [1e6 + i * 1000]: 1 }, 1e6 + i * 1000));
+    expect(figuresIn(report(jobs))).toEqual([1, expect.closeTo(2.5, 2), expect.closeTo(3.97, 2), 3.999]);
+  });
+
+  it('gives the writes where each was synchronous, in the microseconds of fio 2', () => {
+    const clat = { min: 2000, max: 9000, percentile: { '50.000000': 3000, '99.000000': 8000, '0.00': 0 } };
+    const text = report([{ jobname: 'a', 'job options': { sync: '1' }, write: { total_ios: 500, clat } }]);
+    expect(figuresIn(text)).toEqual([2, 3, 8, 9]);
+  });
+});
+
+it.each([
+  ['a run without syncs', fixture('fio-no-sync.txt'), 'ran without --fdatasync or --fsync'],
+  ['terse output', '3;fio-3.33;a;0;0;0;0;1.000000%=0;200;8691', 'Use --output-format=normal or json'],
+  ['JSON that is cut off', JSON_TEXT.slice(0, -40), 'The JSON of fio is incomplete'],
+  ['text that is cut off', TEXT.slice(0, TEXT.indexOf('70.00th=[ 7700]')), 'lacks percentiles'],
+])('fio: %s is refused', (_what, text, words) => {
+  expect(() => readDelayFile(text, 'write')).toThrow(words);
+});
+
+it('does not take a disk for a network', () => {
+  expect(() => readDelayFile(TEXT, 'latency')).toThrow('measures a disk');
+});
