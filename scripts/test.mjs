@@ -21,7 +21,11 @@ const CHECKS = /** @type {const} */ ([
 ]);
 
 /** What people bring, and what was released: programs beside the project, which run the built terminal. */
-const PROGRAMS = ['../shared/inputs/check.mjs', '../shared/released/check.mjs'];
+const PROGRAMS = [
+  ['../shared/inputs/check.mjs'],
+  ['../shared/inputs/check.mjs', '../shared/inputs/operators'],
+  ['../shared/released/check.mjs'],
+];
 
 await main(async () => {
   const only = process.argv.slice(2);
@@ -40,9 +44,11 @@ function runChecks() {
   return Promise.all(CHECKS.map(([name, ...command]) => check(name, command)));
 }
 
-/** Two at a time, and before the tests that measure time. */
+/** All at the same time, and before the tests that measure time. */
 function runPrograms() {
-  return Promise.all(PROGRAMS.filter(isHere).map((path) => check(path, [path])));
+  return Promise.all(
+    PROGRAMS.filter((paths) => paths.every(isHere)).map((paths) => check(paths.join(' '), paths)),
+  );
 }
 
 /** @param {string} path */
@@ -81,7 +87,8 @@ async function runTests(only) {
 
 /** What needs more than every machine has. vitest.config.ts leaves its tests out by the same rules. */
 async function sayWhatWasNotRun() {
-  for (const path of PROGRAMS) if (!isHere(path)) process.stdout.write(`not run: ${path} is not here\n`);
+  for (const path of new Set(PROGRAMS.flat()))
+    if (!isHere(path)) process.stdout.write(`not run: ${path} is not here\n`);
   if (!hasRedis())
     process.stdout.write('not run: sweeps on several machines, as there is no redis-server here\n');
   if (!hasPackaging()) {
