@@ -22,6 +22,12 @@ const CONSUL: Product = {
   defaultMultiplier: 5,
   preVoteSince: [1, 20],
   preVoteSwitch: 'raft_prevote_disabled',
+  whyNot: (text) => {
+    const roles = Array.from(text.matchAll(/(?<![\w.-])server"?\s*[:=]\s*(true|false)/g), ([, is]) => is);
+    return roles.includes('false') && !roles.includes('true') && !text.includes('raft_multiplier')
+      ? 'This configures a Consul client, which takes no part in elections. Give the configuration of a server.'
+      : null;
+  },
 };
 
 export const consul = defineSystem(multiplierSystem(CONSUL, [VAULT, NOMAD]));

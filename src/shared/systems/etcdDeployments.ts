@@ -23,6 +23,8 @@ export interface Deployment {
   /** The only timings that it accepts, by name, shortest first. */
   readonly profiles?: Readonly<Record<string, EtcdTiming>>;
   readonly note?: string;
+  /** Matches a configuration with which it runs no etcd of its own. */
+  readonly withoutEtcd?: RegExp;
   write(options: Options, profile: string | undefined): string;
 }
 
@@ -65,12 +67,12 @@ function rancher(name: string, service: string, sign: RegExp): Deployment {
 export const RKE2 = rancher(
   'RKE2',
   'rke2-server',
-  /rancher\/rke2|\brke2(?:[ -]server|\[)|\bRKE2_|\+rke2|^server: \S+:9345|^# ?(?:RKE2|rke2)\b/m,
+  /rancher\/rke2|\brke2(?:[ -]server|\[)|\bRKE2_|\+rke2|^server: \S+:9345|- rke2-[a-z]|^cni:\s+(?:- )?["']?(?:canal|calico|cilium|multus)|^# ?(?:RKE2|rke2)\b/m,
 );
 export const K3S = rancher(
   'k3s',
   'k3s',
-  /rancher\/k3s|\bk3s(?:[\s\\]+server|\[|\.io)|K3S_|\+k3s|\b(?:etcd-(?:arg|expose-metrics|snapshot-(?:schedule-cron|retention))|cluster-init|write-kubeconfig-mode|tls-san)(?![\w-])/,
+  /rancher\/k3s|\bk3s(?:[\s\\]+server|\[|\.io)|K3S_|\+k3s|\b(?:etcd-(?:arg|expose-metrics|snapshot-(?:schedule-cron|retention))|cluster-init|write-kubeconfig-mode|tls-san)(?![\w-])|^server: \S+:6443|^(?:flannel-backend|kube[a-z-]+-arg|node-(?:label|taint)|agent-token):/m,
 );
 
 const PD_NAMES = {
@@ -91,6 +93,7 @@ const PD = {
 
 const KUBEADM = {
   name: 'kubeadm',
+  withoutEtcd: /\betcd:\s+external:/,
   place: 'the ClusterConfiguration and the kubeadm-config ConfigMap, merged with any existing extraArgs',
   rollout:
     'On one control plane node at a time, run kubeadm init phase etcd local --config FILE, and wait until etcd is healthy.',
@@ -122,13 +125,14 @@ const DISTRIBUTIONS: readonly Deployment[] = [
   },
   {
     ...PD,
-    sign: /(?<![\w-])(?:(?:tick|election|tso-save)-interval|enable-prevote|pd-server|pd\.toml|pingcap\/pd|(?:advertise-)?peer-urls = |initial-cluster = "pd)/,
+    sign: /(?<![\w-])(?:(?:tick|election|tso-save)-interval|enable-prevote|pd-server|pd\.toml|pingcap\/pd|(?:advertise-)?(?:peer|client)-urls = |initial-cluster = "pd)/,
     place: 'pd.toml, above the first table',
     write: lines((name, value) => `${PD_NAMES[name]} = ${pdValue(value)}`),
   },
   {
     name: 'k0s',
     sign: /k0sproject\.io|storage:\s+(?:type: etcd\s+)?etcd:/,
+    withoutEtcd: /\btype: ["']?kine\b|\bexternalCluster:\s+(?:endpoints|etcdPrefix|caFile):/,
     place: 'k0s.yaml on every controller',
     rollout: 'Restart one controller at a time, and wait until it is ready.',
     write: lines(quoted, 'spec', 'storage', 'etcd', 'extraArgs'),
@@ -245,7 +249,16 @@ const SYNTAXES: readonly Deployment[] = [
 
 const TIMING = /election[-_]?timeout|heartbeat[-_]?interval/i;
 
-export function deploymentIn({ text, active, isLog }: KeysInText): Deployment {
+/** Records a problem in `given` if the deployment runs no etcd. */
+export function deploymentIn(given: KeysInText): Deployment {
+  const deployment = matchingDeployment(given);
+  if (deployment.withoutEtcd?.test(given.active) === true) {
+    given.problem ??= `This ${deployment.name ?? 'cluster'} configuration uses an external datastore. If that datastore is etcd, give its own configuration.`;
+  }
+  return deployment;
+}
+
+function matchingDeployment({ text, active, isLog }: KeysInText): Deployment {
   const among = (all: readonly Deployment[], part: string) => all.find(({ sign }) => sign.test(part));
   const timingLines = active.split('\n').filter((line) => TIMING.test(line));
   return (

@@ -67,6 +67,10 @@ function variantOf(product: Product, given: KeysInText): Variant<Keys> {
     given.infer(key, (lease >= NS_PER_MS ? lease / NS_PER_MS : lease) / LEASE_MS);
     origin.unshift(`${key} is inferred from LeaderLeaseTimeout.`);
   }
+  const [other] = given.active.match(/\b(?:raft|performance)_multiplier\b/g)?.filter((one) => one !== key) ?? [];
+  if (other !== undefined) origin.unshift(`${other} was not read: ${name} calls this setting ${key}.`);
+  if (isOutsideBlock(product, given.active))
+    given.problem ??= `${key} is outside the ${product.block.join(' ')} block, where ${name} does not read it. Move it into the block, or remove it to see the timing that applies now.`;
   const isJson =
     !given.isLog &&
     /^\s*\{|extraConfig|CONSUL_LOCAL_CONFIG/.test(given.active) &&
@@ -76,6 +80,21 @@ function variantOf(product: Product, given: KeysInText): Variant<Keys> {
     isRecognised: version !== null || sign?.test(given.active) === true,
     origin,
   };
+}
+
+/** In HCL that has the key's block. A key alone is taken to be in its place. */
+function isOutsideBlock({ key, block }: Product, text: string): boolean {
+  const blocks = [...text.matchAll(new RegExp(String.raw`^[ \t]*${block.join(' +"')}"? *\{`, 'gm'))];
+  if (blocks.length === 0 || !new RegExp(String.raw`^[ \t]*${key} *=`, 'm').test(text)) return false;
+  return !blocks.some((start) => {
+    let depth = 0;
+    for (const [token] of text.slice(start.index).matchAll(new RegExp(`[{}]|${key}`, 'g'))) {
+      if (token === key) return true;
+      depth += token === '{' ? 1 : -1;
+      if (depth === 0) return false;
+    }
+    return false;
+  });
 }
 
 function definitionOf(product: Product, installation: Installation): SystemDefinition<Keys> {

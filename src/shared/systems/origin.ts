@@ -2,6 +2,8 @@ import type { KeysInText } from './keysInText';
 
 /** Settings that may come from somewhere else. */
 const INCLUDE = /\b(?:config-(?:file|dir)|ETCD_CONFIG_FILE|EnvironmentFile|env_file|envFrom|valueFrom)\b/;
+/** What a running server reports: `vault status`, `consul info`, `cluster/status`, `--version`, rows of `SHOW CONFIG`. */
+const REPORT = /^(?:Sealed {2,}\w|raft:\n\t|Server ID: |Git SHA: |[| \t"]*(?:tikv|pd)[| \t",]+[\w.-]+:\d+)/m;
 
 /** Sentences on which of the requested settings a text has, and which it leaves to the defaults of `system`. */
 export function originOf(given: KeysInText, system: string): string[] {
@@ -11,7 +13,8 @@ export function originOf(given: KeysInText, system: string): string[] {
   const source = given.isLog ? 'the log (last values)' : 'the configuration';
   const sentences = read.length > 0 ? [`Read from ${source}: ${read.join(', ')}.`] : [];
   if (defaulted.length === 0) return sentences;
-  sentences.push(`Not set, so the defaults of ${system} are assumed: ${defaulted.join(', ')}.`);
+  const absent = REPORT.test(given.text) ? 'Not shown in this output, and may be set elsewhere' : 'Not set';
+  sentences.push(`${absent}, so the defaults of ${system} are assumed: ${defaulted.join(', ')}.`);
   for (const key of defaulted) {
     const similar = similarTo(key, given.active);
     if (similar !== undefined)

@@ -14,7 +14,8 @@ const OTHER_KEYS: Readonly<Record<string, readonly string[]>> = {
     'max-(?:wals|snapshots)',
     'pre-vote',
     'peer-transport-security',
-    'etcd',
+    // Not where a client, such as Patroni, names the servers that it connects to.
+    'etcd(?!:\\s+(?:hosts?|endpoints):)',
   ],
   k3s: ['(?:agent-)?token(?:-file)?', 'node-(?:name|ip|label|taint)', 'flannel-backend', 'kube[a-z-]+-arg'],
   consul: [

@@ -1,7 +1,8 @@
 import { multiplierSystem, type Product } from './multiplier';
 import { defineSystem } from './system';
 
-const STORAGE = /(?:storage"?\s*(?::\s*\{\s*)?"|Storage(?: Type +|: ))([a-z]\w*)/g;
+/** `backend` is the former name of the `storage` block, and still accepted. */
+const STORAGE = /(?:(?:storage|\bbackend)"?\s*(?::\s*\{\s*)?"|Storage(?: Type +|: ))([a-z]\w*)/g;
 
 /** Vault with integrated storage. */
 export const VAULT: Product = {
