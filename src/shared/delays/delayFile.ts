@@ -16,6 +16,9 @@ export type { DelayFacts, DelayRole };
 /** Longer files are refused, in characters: some ten million pings. */
 export const LONGEST_DELAY_FILE = 200_000_000;
 
+/** As in output copied from a terminal. */
+const COLOR_CODE = /(?![\t\n\r])\p{Cc}\[[\d;]*[mK]/gu;
+
 export interface DelayFile {
   readonly facts: DelayFacts;
   readonly delay: Distribution;
@@ -30,13 +33,14 @@ export interface DelayFile {
  * @param wanted the column, the histogram or the fio job, where there are several
  * @throws LabError `bad-file` naming the line, or what to choose from
  */
-export function readDelayFile(text: string, role: DelayRole, wanted?: string): DelayFile {
-  if (text.length > LONGEST_DELAY_FILE) {
+export function readDelayFile(saved: string, role: DelayRole, wanted?: string): DelayFile {
+  if (saved.length > LONGEST_DELAY_FILE) {
     throw new LabError(
       'bad-file',
       `The file is longer than ${LONGEST_DELAY_FILE / 1e6} MB: take a part of it.`,
     );
   }
+  const text = saved.replaceAll(COLOR_CODE, '').replaceAll('\u00A0', ' ');
   const { delay, facts, isRoundTrip, what, notes } =
     readMetricsPage(text, role, wanted) ??
     readFioOutput(text, role, wanted) ??
@@ -56,7 +60,7 @@ export function readDelayFile(text: string, role: DelayRole, wanted?: string): D
 
 function readTable(text: string, wanted?: string): Measured {
   refuseLog(text, wanted);
-  const { valuesMs, name, isRoundTrip, isBare, summaryLines } = delayColumnIn(text, wanted);
+  const { valuesMs, name, isRoundTrip, isBare, summaryLines, missing } = delayColumnIn(text, wanted);
   const of = name === null ? '' : ` of column ${name}`;
   const [firstSummary] = summaryLines;
   const summaries = `${plural(summaryLines.length, 'summary row')} left out`;
@@ -64,6 +68,9 @@ function readTable(text: string, wanted?: string): Measured {
     ...listed(valuesMs),
     isRoundTrip,
     what: `${plural(valuesMs.length, 'value')}${of}${isBare ? ', taken for ms' : ''}`,
-    notes: firstSummary === undefined ? [] : [`${summaries}, starting at line ${firstSummary}`],
+    notes: [
+      ...(firstSummary === undefined ? [] : [`${summaries}, starting at line ${firstSummary}`]),
+      ...(missing === 0 ? [] : [`${plural(missing, 'row')} without a value left out`]),
+    ],
   };
 }

@@ -21,6 +21,8 @@ export interface DelayColumn {
   readonly isBare: boolean;
   /** Of the totals and averages that were left out. */
   readonly summaryLines: readonly number[];
+  /** How many rows have no value, such as those of lost messages. */
+  readonly missing: number;
 }
 
 interface Column {
@@ -82,6 +84,7 @@ export function delayColumnIn(text: string, wanted?: string): DelayColumn {
     name: name ?? (width > 1 ? String(at + 1) : null),
     isRoundTrip: says.isRoundTrip,
     isBare,
+    missing: rows.length - valuesMs.length,
     summaryLines: body.filter(isSummaryRow).map(({ line }) => line),
   };
 }

@@ -79,10 +79,10 @@ function latencyInText(block: string, name: string, count: number | null): FioLa
     minMs: min === undefined ? null : inMs(min, unit),
     maxMs: max === undefined ? null : inMs(max, unit),
     count,
-    percentiles: Array.from(list.matchAll(/([\d.]+)th=\[\s*(\d+)\]/g), ([, percent, value = '']) => [
-      Number(percent),
-      inMs(value, listUnit),
-    ]),
+    percentiles: Array.from(
+      list.replace(/percentiles.*/s, '').matchAll(/([\d.]+)th=\[\s*(\d+)\]/g),
+      ([, percent, value = '']) => [Number(percent), inMs(value, listUnit)],
+    ),
     bins: [],
   };
 }

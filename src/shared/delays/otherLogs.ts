@@ -9,6 +9,7 @@ const MIN_LOG_LINES = 3;
 const MESSAGE_FIELD = /"(?:msg|@?message|log)\\?": ?\\?"|\bmsg=/i;
 const LEVEL = /\b(?:TRACE|DEBUG|DBG|INFO?|NOTICE|WARN(?:ING)?|WRN|ERR(?:OR)?|FATAL)\b|\blevel=|\w\[\d+\]:/;
 const WORD = /(?<=^|[ |])[a-z]{2,}:?(?= |$)/gi;
+/** A level and a timestamp count as two each. */
 const MIN_WORDS = 4;
 
 /**
@@ -36,13 +37,17 @@ function isMessage(line: string): boolean {
   if (MESSAGE_FIELD.test(line)) return true;
   if (!/\d/.test(line) || /^\s*(?:\[?\{?\s*"[^"]*"\s*:|\[\s*\[)/.test(line)) return false;
   const words = line.match(WORD)?.length ?? 0;
-  return words >= MIN_WORDS || (LEVEL.test(line) && (words > 0 || hasTimestamp(line)));
+  const signs = Number(LEVEL.test(line)) + Number(hasTimestamp(line));
+  return words + 2 * signs >= MIN_WORDS;
 }
 
 function namesDelays(header: string, row: string, wanted?: string): boolean {
-  const unquoted = row.replaceAll(/"[^"]*"/g, '');
-  return [',', ';', '\t', '|'].some((delimiter) => {
-    const names = header.split(delimiter).map((name) => name.replaceAll('"', '').trim());
+  const unquoted = row.replaceAll(/"[^"]*"/g, '"').trim();
+  return [',', ';', '\t', '|', / +/].some((delimiter) => {
+    const names = header
+      .trim()
+      .split(delimiter)
+      .map((name) => name.replaceAll('"', '').trim());
     return (
       names.length > 1 &&
       names.length === unquoted.split(delimiter).length &&

@@ -14,6 +14,8 @@ const ANSWER =
 const ANSWER_FROM = /(?:(?:[\da-f]*:){4,} \S+?|^Probing (?!.*No response).* time)[=<]([\d.,]+)\s*(ms)\s*$/i;
 /** `10.0.0.2 : 15.2 16.0 - 15.5`: one host's answers in ms, from `fping -C`. */
 const ANSWERS_IN_ROW = /^\S+\s+:(?!\s+\d+\s*$)((?:\s+(?:\d+(?:\.\d+)?|-))+)\s*$/;
+/** Spares long tables the patterns above. */
+const MAY_BE_PING = /ping|ttl=|hlim=|\s:\s|is alive|[=<][\d.,]+\s*ms|min\/avg|Loss%/i;
 const DUPLICATE = /\(DUP!\)|^DUP!|: duplicate for \[/;
 
 /** `4 KiB <<< . (ext4 /dev/sda1): request=2 time=417.5 us` */
@@ -23,6 +25,7 @@ const SUMMARY = /\bmin\/avg\/max\b|\bLoss%.*\bAvg\b.*\bBest\b/;
 
 /** The round trips that ping, hping, fping or tcping printed. Null for any other text. @throws LabError `bad-file` */
 export function readPingOutput(text: string, role: DelayRole): Measured | null {
+  if (!MAY_BE_PING.test(text)) return null;
   const all = text.split(/\r\n|\n|\r/);
   const lines = all.filter((line) => !DUPLICATE.test(line));
   const { valuesMs, loss } = answersInRows(lines) ?? answersInLines(lines);

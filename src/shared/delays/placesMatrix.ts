@@ -6,6 +6,7 @@ import { delimiterOf, isRule, rowsOf, type TableRow } from '../basics/table';
 import { LONGEST_DELAY_MS } from './distribution';
 import { isSite, pairsOf, roundTripOf, tableOf, type Places, type RoundTrip } from './places';
 import { completedPlaces } from './placesText';
+import { isSummaryLabel } from './summaryRows';
 import { timeHeaderOf } from './timeColumn';
 
 const EMPTY = /^(?:[-–—x*]?|n\/?a|nan|null)$/i;
@@ -35,6 +36,10 @@ export function readPlacesMatrix(text: string, nodeSites?: readonly string[]): P
         `Line ${line} has "${name.slice(0, 50)}" where the name of a site belongs: not a number, and 1 to 40 characters without + @ : = or a comma. ${SHAPE}`,
       );
     }
+    if (isSummaryLabel(name))
+      throw refusal(
+        `Line ${line} has "${name}", which is not a site. Remove that row or column, or rename it.`,
+      );
     if (!known.has(name.toLowerCase())) known.set(name.toLowerCase(), name);
     return known.get(name.toLowerCase()) ?? name;
   };

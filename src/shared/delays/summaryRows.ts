@@ -3,19 +3,27 @@ import type { TableRow } from '../basics/table';
 
 const STATISTICS = [
   '(?:grand |sub-?)?totals?|sum|overall|average|avg|mean|median|min(?:imum)?|max(?:imum)?|count',
-  String.raw`std?\.? ?dev\w*|std|sd|standard deviation|variance|p\d\d(?:\.?\d+)?|\d\d(?:\.\d+)?(?:th)? percentile`,
+  String.raw`std?\.? ?dev\w*|std|standard deviation|variance|p\d\d(?:\.?\d+)?|\d\d(?:\.\d+)?(?:th)? percentile`,
   'summe|gesamt(?:ergebnis|summe)?|mittelwert|durchschnitt|somme|moyenne|suma|promedio|totale|totaal|gemiddelde',
   'итого|среднее|合计|总计|合計|平均值?',
 ].join('|');
 /** `Total`, `Average:`, `Mean RTT (ms)`, and a subtotal such as `london Total`. */
 const LABEL = new RegExp(String.raw`^(?:(?:${STATISTICS})(?:[ :(].*|\.)?|.+ (?:total|average))$`, 'i');
+/** After the first cell, only words that are unlikely to be a remark on a measurement. */
+const LATER_LABEL = /^(?:total|sum|average|mean|median):?$/i;
 /** With fewer values above it, a row equals their sum too easily by chance. */
 const MIN_SUMMED = 4;
 const RELATIVE_ROUNDING = 1e-4;
 
+export function isSummaryLabel(cell: string): boolean {
+  return LABEL.test(cell);
+}
+
 /** Is it labeled as a total, an average or another statistic of the other rows? */
 export function isSummaryRow({ cells }: TableRow): boolean {
-  return LABEL.test(cells.find((cell) => cell !== '') ?? '');
+  return (
+    isSummaryLabel(cells.find((cell) => cell !== '') ?? '') || cells.some((cell) => LATER_LABEL.test(cell))
+  );
 }
 
 /**

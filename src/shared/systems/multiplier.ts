@@ -67,7 +67,8 @@ function variantOf(product: Product, given: KeysInText): Variant<Keys> {
     given.infer(key, (lease >= NS_PER_MS ? lease / NS_PER_MS : lease) / LEASE_MS);
     origin.unshift(`${key} is inferred from LeaderLeaseTimeout.`);
   }
-  const [other] = given.active.match(/\b(?:raft|performance)_multiplier\b/g)?.filter((one) => one !== key) ?? [];
+  const [other] =
+    given.active.match(/\b(?:raft|performance)_multiplier\b/g)?.filter((one) => one !== key) ?? [];
   if (other !== undefined) origin.unshift(`${other} was not read: ${name} calls this setting ${key}.`);
   if (isOutsideBlock(product, given.active))
     given.problem ??= `${key} is outside the ${product.block.join(' ')} block, where ${name} does not read it. Move it into the block, or remove it to see the timing that applies now.`;

@@ -46,6 +46,12 @@ describe('delays in a table', () => {
     ['JSON objects, one a line', '{"latency_us": 1200}\n{"latency_us": 1400}\n', [1.2, 1.4]],
     ['a total', fixture('delays-total-row.csv'), [5, 6, 7, 8, 9]],
     ['statistics below a counter', 'n,value\n1,7\n2,4\nAverage:,5.5\nMax (ms),7\np99,7', [4, 7]],
+    ['a label after the value', 'ms,host\n1,a\n2,b\n1.5,Average', [1, 2]],
+    [
+      'columns of words between blanks',
+      'host zone rack state latency_us\nalpha east top up 500\nbeta west low up 700',
+      [0.5, 0.7],
+    ],
     ['subtotals', 'site;ms\na;1\na;2\na Total;3\nb;4\nSumme;7', [1, 2, 4]],
     ['hosts that begin like a statistic', 'host,ms\nmax-1,1\nminsk,2', [1, 2]],
     ['a column of ports', 'port,value\n2380,4\n2379,3', [3, 4]],
@@ -61,7 +67,8 @@ describe('delays in a table', () => {
     expect(delaysIn(text)).toEqual(delaysMs);
   });
 
-  it('say which summary rows were left out', () => {
+  it('say which rows were left out', () => {
+    expect(readDelayFile('ms\n1\nNA\n2', 'write').readAs).toContain('1 row without a value left out');
     expect(readDelayFile(fixture('delays-total-row.csv'), 'write').readAs).toBe(
       '5 values of column rtt_ms; 1 summary row left out, starting at line 7',
     );

@@ -45,6 +45,7 @@ it.each([
   [',a,b\na,,1\na,,2', 'Two rows are named a'],
   [',a,b:1\na,,1', 'Line 1 has "b:1" where the name of a site belongs'],
   ['0,10,20\n10,0,30\n20,30,0', 'The first row and the first column name the sites'],
+  [`${FULL}Average,15,20,25`, 'Line 5 has "Average", which is not a site'],
   ['', 'This is not a matrix of round trips'],
 ])('refuses %j', (text, words) => {
   expect(() => placesIn(text)).toThrow(words);

@@ -61,6 +61,7 @@ describe('stalls in a log', () => {
         .join('\n'),
       [7200],
     ],
+    ['colors and no-break spaces', sync('wal:', '\u001B[31m3s\u001B[0m').replaceAll(' ', '\u00A0'), [3000]],
     ['Redpanda', 'Reactor stalled for 260 ms on shard 1. Backtrace: 0x4e0d6e2', [260]],
     [
       'the JVM',
@@ -133,6 +134,7 @@ it.each([
   ],
   ['JSON with a duration', '{"level":"warn","msg":"apply request took too long","took":"1.2s"}'],
   ['the journal', 'Mar 12 10:10:01 a etcd[811]: lost leader\nMar 14 10:10:09 a etcd[811]: elected leader'],
+  ['etcd at startup', sample('etcd-startup-log.txt')],
   ['ports', 'cannot connect to port 2380\ncannot connect to port 2379'],
   ['leases', 'level=info msg=granted ttl=60 took=5ms'],
 ])('refuses any other log: %s', (_what, text) => {
