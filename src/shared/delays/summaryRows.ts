@@ -10,7 +10,7 @@ const STATISTICS = [
 /** `Total`, `Average:`, `Mean RTT (ms)`, and a subtotal such as `london Total`. */
 const LABEL = new RegExp(String.raw`^(?:(?:${STATISTICS})(?:[ :(].*|\.)?|.+ (?:total|average))$`, 'i');
 /** After the first cell, only words that are unlikely to be a remark on a measurement. */
-const LATER_LABEL = /^(?:total|sum|average|mean|median):?$/i;
+const LATER_LABEL = /^(?:total|sum|average|avg|mean|median):?$/i;
 /** With fewer values above it, a row equals their sum too easily by chance. */
 const MIN_SUMMED = 4;
 const RELATIVE_ROUNDING = 1e-4;
@@ -21,6 +21,8 @@ export function isSummaryLabel(cell: string): boolean {
 
 /** Is it labeled as a total, an average or another statistic of the other rows? */
 export function isSummaryRow({ cells }: TableRow): boolean {
+  // A label alone may have its value in the next row, which must not pass for a delay.
+  if (cells.length === 1 && !/\d/.test(cells[0] ?? '')) return false;
   return (
     isSummaryLabel(cells.find((cell) => cell !== '') ?? '') || cells.some((cell) => LATER_LABEL.test(cell))
   );

@@ -103,6 +103,7 @@ describe('delays in a table', () => {
     ['64,1.5\n64,oops\n64,1.7', 'Several columns can be delays: 1, 2.'],
     ['ms\n10\n12\n14\n16\n52', 'Line 6 has "52", the total of the rows above'],
     ['host,ms\na,10\nb,12\nc,14\nd,16\n,13', 'Line 6 has "13", the average of the rows above'],
+    ['ms\n10\n12\nTotal\n22', 'Line 4 has "Total"'],
     ['host,port\na,2380\nb,2380', 'The file has no delays'],
     ['ms\n', 'The file has no delays'],
     ['', 'The file has no delays'],
