@@ -254,6 +254,12 @@ describe('the origin', () => {
     ['etcd', 'controlPlaneHardwareSpeed: ""', 'Slower on Azure'],
     ['kafka', 'image: apache/kafka:3.7.0\nKAFKA_NODE_ID: 1', 'the figures do not apply'],
     ['ovsdb', 'OVN_NB_RAFT_ELECTION_TIMER=10', 'taken as seconds'],
+    ['etcd', 'token: abc\nserver: https://10.0.0.1:6443', 'the defaults of k3s are assumed'],
+    ['etcd', 'token: abc\ncni: cilium', 'the defaults of RKE2 are assumed'],
+    ['etcd', 'name = "pd-1"\nclient-urls = "http://a:2379"', 'the defaults of PD are assumed'],
+    ['vault', 'storage "raft" {\n raft_multiplier = 1\n}', 'raft_multiplier was not read'],
+    ['vault', 'Sealed          false\nVersion         1.15.2', 'Not shown in this output'],
+    ['tikv', '| tikv | a:20160 | raftstore.raft-heartbeat-ticks | 3 |', 'Not shown in this output'],
   ])('of %s, %j says: %s', (id, text, sentence) => {
     expect(read(id, text).origin.join(' ')).toContain(sentence);
   });
@@ -265,6 +271,25 @@ it.each<[SystemId, string, RegExp]>([
   ['etcd', sample('k3s-journal-log.txt'), /log .* does not show election-timeout\./],
   ['etcd', '# TYPE etcd_server_has_leader gauge\netcd_server_has_leader 1', /metrics/],
   ['ovsdb', sample('ovn-poll-log.txt'), /log/],
+  ['redpanda', 'WARN  2026-03-03 10:00:00,100 [shard 0] raft - redpanda: no leader', /has log/],
+  ['etcd', 'etcd.log:12:2026-03-03 10:00:00.1 W | etcd: lost leader', /has log/],
+  ['etcd', 'level=warning msg="etcd: lost leader"', /has log/],
+  ['consul', "==> Starting Consul agent...\n           Version: '1.15.2'", /has log/],
+  ['etcd', 'apiVersion: k0s.k0sproject.io/v1beta1\nspec:\n  storage:\n    type: kine', /external datastore/],
+  [
+    'etcd',
+    'apiVersion: kubeadm.k8s.io/v1beta3\netcd:\n  external:\n    endpoints: [a]',
+    /external datastore/,
+  ],
+  ['etcd', 'scope: pg\netcd:\n  hosts: a:2379', /sets none/],
+  ['vault', '{"backend": {"file": {"path": "/v"}}, "disable_mlock": true}', /file storage backend/],
+  [
+    'vault',
+    'storage "raft" {\n retry_join {}\n}\nperformance_multiplier = 1',
+    /outside the storage raft block/,
+  ],
+  ['consul', '{"server": false, "retry_join": ["a"]}', /Consul client/],
+  ['nomad', 'data_dir = "/opt/nomad"\nclient {\n enabled = true\n}', /Nomad client/],
   ['ovsdb', 'Election timer: 1000\nElection timer: 8000', /one database/],
   ['etcd', 'controlPlaneHardwareSpeed: Fast', /Standard or Slower/],
   ['k3s', 'datastore-endpoint: postgres://db', /external datastore/],
