@@ -49,9 +49,9 @@ const NAMES = {
     'ETCD_ELECTION_TIMEOUT',
   ],
   'pre-vote': ['pre-vote|PreVote', 'ETCD_PRE_VOTE'],
-  'tick-interval': ['tick-interval', 'heartbeat-interval'],
-  'election-interval': ['election-interval', 'election-timeout'],
-  'enable-prevote': ['enable-prevote', 'pre-vote'],
+  'tick-interval': ['tick-interval|TickInterval', 'heartbeat-interval'],
+  'election-interval': ['election-interval|ElectionInterval', 'election-timeout'],
+  'enable-prevote': ['enable-prevote|PreVote', 'pre-vote'],
 };
 
 /**
