@@ -125,7 +125,7 @@ const DISTRIBUTIONS: readonly Deployment[] = [
   },
   {
     ...PD,
-    sign: /(?<![\w-])(?:(?:tick|election|tso-save)-interval|enable-prevote|pd-server|pd\.toml|pingcap\/pd|(?:advertise-)?(?:peer|client)-urls = |initial-cluster = "pd)/,
+    sign: /(?<![\w-])(?:(?:tick|election|tso-save)-interval|ElectionInterval|enable-prevote|pd-server|pd\.toml|pingcap\/pd|(?:advertise-)?(?:peer|client)-urls = |initial-cluster = "pd)/,
     place: 'pd.toml, above the first table',
     write: lines((name, value) => `${PD_NAMES[name]} = ${pdValue(value)}`),
   },

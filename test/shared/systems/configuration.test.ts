@@ -52,6 +52,13 @@ const CASES: readonly (readonly [SystemId, text: string, name: string, inShort: 
   ],
   [
     'etcd',
+    '{ "name": "pd-1", "lease": 3, "TickInterval": "700ms", "ElectionInterval": "7s", "PreVote": true }',
+    'PD',
+    'election-interval 7000 ms, tick-interval 700 ms',
+    'tick-interval = ',
+  ],
+  [
+    'etcd',
     'server_configs:\n  pd:\n    election-interval: 6s',
     'PD',
     'election-interval 6000 ms, tick-interval 500 ms (default)',
