@@ -102,7 +102,7 @@ describe('those of an experiment', () => {
 });
 
 it('a cell of a sweep over etcd has them by etcd’s rules: a tick of the timeout may be gone already', () => {
-  const keys = { ...usualSettings('etcd'), electionTimeoutMinMs: 100, heartbeatMs: 20 };
+  const keys = { ...usualSettings('etcd'), electionTimeoutMinMs: 200, heartbeatMs: 40 };
   const etcd = experimentSchema.parse({ system: 'etcd', cluster: keys });
   const { cluster } = etcd;
   expect(expectedSpuriousPerDay(etcd)).toBeGreaterThan(

@@ -47,12 +47,10 @@ describe('the probe', () => {
   });
 
   it('takes no suspension of its own process for a pause', async () => {
-    const suspended = (): object => {
-      const [seconds, nanoseconds] = process.hrtime();
-      vi.spyOn(process, 'hrtime').mockReturnValueOnce([seconds + 60, nanoseconds]);
-      return {};
-    };
-    expect(await pausesAfter(suspended)).toEqual([]);
+    // The clock advances, and the probe's own timer does not fire.
+    vi.useRealTimers();
+    vi.useFakeTimers({ toFake: ['hrtime'] });
+    expect(await pausesAfter(after(60_000))).toEqual([]);
   });
 });
 

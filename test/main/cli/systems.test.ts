@@ -12,7 +12,7 @@ it.each([
   ['predict --election-timeout 500', '--election-timeout takes'],
   ['measure --system nats --election-timeout 500', '--election-timeout: NATS has no setting for this.'],
   ['measure --system etcd --election-timeout 500-700', 'It would be 500-900, not 500-700.'],
-  ['measure --system ovsdb --pre-vote', '--pre-vote: OVSDB has no PreVote.'],
+  ['measure --system ovsdb --pre-vote', '--pre-vote: OVSDB has no setting for PreVote.'],
   ['measure --system ovsdb --latency 50', 'choose a load of at most 8 a second, not 10.'],
 ])('refuses at once: %s', async (line, why) => {
   const { code, err } = await raftLab(line);
