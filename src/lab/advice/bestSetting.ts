@@ -84,9 +84,10 @@ function nearestFeasible(
 }
 
 function isFastEnough(setting: SystemSetting, judge: SystemJudge): boolean {
-  return (
-    !startsTooLate(setting, judge) && meets(judge.goal, 'p99DowntimeMs', judge.judge(setting).point.outlook)
-  );
+  if (startsTooLate(setting, judge)) return false;
+  // Screening may also stop for split votes, which leaves the downtime undecided.
+  const { outlook } = judge.goal.splitVotes === Infinity ? judge.screen(setting) : judge.judge(setting).point;
+  return meets(judge.goal, 'p99DowntimeMs', outlook);
 }
 
 /** In more than 1 of 100 crashes no follower has even timed out within the goal, so no simulation is needed. */
