@@ -141,7 +141,7 @@ describe('tuning', () => {
     lab.cluster!.knowsHeartbeats = true;
     await pass(300);
     await vi.waitFor(() => {
-      expect(text()).toMatch(/spurious elections ?0\.\d+ a day/);
+      expect(text()).toMatch(/spurious elections ?0\.\d+ a day ?stalls ?assumed, not measured/);
     });
   });
 

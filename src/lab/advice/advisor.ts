@@ -17,6 +17,8 @@ export interface AdviseCalls {
 export class Advisor {
   readonly #entry: string | null;
   #current: WorkerThread<AdviseCalls> | null = null;
+  /** Kept from the last answer: loading and compiling take longer than most advice. */
+  #idle: WorkerThread<AdviseCalls> | null = null;
 
   /** @param entry the built worker.ts; null: everything is computed here */
   constructor(entry: string | null = builtWorkerEntry()) {
@@ -26,11 +28,12 @@ export class Advisor {
   /** @throws LabError `busy` when it is stopped or a newer question takes its place */
   async advise(request: AdviceRequest): Promise<Advice | SystemAdvice> {
     if (this.#entry === null) return advise(request, WHILE_SOMEBODY_WAITS);
-    const thread = new WorkerThread<AdviseCalls>(this.#entry);
+    const thread = this.#idle ?? new WorkerThread<AdviseCalls>(this.#entry);
+    this.#idle = null;
     const older = this.#current;
     this.#current = thread;
     await older?.close();
-    // A still newer question may have come meanwhile: this one's thread has not even started.
+    // A still newer question may have come meanwhile: it has closed this one's thread.
     if (this.#current !== thread) throw calledOff();
     try {
       return await thread.ask((calls) => calls.advise(request, WHILE_SOMEBODY_WAITS));
@@ -38,13 +41,13 @@ export class Advisor {
       if (this.#current === thread) throw error;
       throw calledOff(error);
     } finally {
-      if (this.#current === thread) await this.stop();
+      if (this.#current === thread) [this.#current, this.#idle] = [null, thread];
     }
   }
 
   async stop(): Promise<void> {
-    const thread = this.#current;
-    this.#current = null;
+    const thread = this.#current ?? this.#idle;
+    this.#current = this.#idle = null;
     await thread?.close();
   }
 }

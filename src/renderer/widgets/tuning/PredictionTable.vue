@@ -65,6 +65,10 @@ const spurious = computed(() => spuriousRow(prediction.spurious));
             </td>
           </UiTip>
         </tr>
+        <tr v-if="spurious.predicted !== 'n/a'" class="minor">
+          <th scope="row">stalls</th>
+          <td colspan="2">assumed, not measured</td>
+        </tr>
       </tbody>
     </table>
     <p v-if="prediction.whyNone" class="note">{{ prediction.whyNone }}</p>

@@ -3,7 +3,7 @@ import type { ExpectedSpurious } from '../../../shared/predict/prediction';
 import type { RunSummary } from '../../../shared/results/runStatistics';
 import { thresholdWords, DEFAULT_THRESHOLDS } from '../../../shared/sweep/thresholds';
 import { participants } from '../../../shared/experiment/participants';
-import { duration, interval, assumedPerDay, percent, UNKNOWN } from '../../basics/format';
+import { duration, interval, percent, predictedPerDay, UNKNOWN } from '../../basics/format';
 import { predictedRate, type Predicted } from '../../state/subject/predicted';
 
 /** One line of the table that holds prediction against measurement. */
@@ -33,7 +33,7 @@ export function spuriousRow(spurious: ExpectedSpurious | null): SpuriousRow {
     name: 'spurious elections',
     about:
       'Elections against a leader that is alive and connected. Short timeouts cause them, and each leaves the cluster without a leader for a moment.',
-    predicted: expected === null ? UNKNOWN : assumedPerDay(expected.perDay),
+    predicted: expected === null ? UNKNOWN : predictedPerDay(expected.perDay),
     source: often ? `More than ${thresholdWords('perDay', DEFAULT_THRESHOLDS.perDay)}. ${basis}` : basis,
     often,
   };
