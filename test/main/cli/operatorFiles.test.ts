@@ -30,3 +30,9 @@ it.each(['etcd-healthy.metrics', 'fio-usec.txt', 'fio.json'])(
     expect(out).toContain('etcd: Keep your settings.');
   },
 );
+
+it('an empty configuration is shown as the defaults, not as the current settings', async () => {
+  const { out, err } = await raftLab('advise --for vault --present', '\n');
+  expect(err).toContain('is empty, so the defaults are assumed');
+  expect(out).toMatch(/\nDefaults +performance_multiplier 5\n/);
+});

@@ -163,16 +163,19 @@ async function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): Prom
       '--no-pre-vote and --no-check-quorum do not apply with --for: the configuration in --present decides.',
     );
   }
-  const present =
-    flags.present !== undefined && isFile(flags.present) ? await readTextFile(flags.present) : flags.present;
+  const present = flags.present === undefined ? undefined : await configurationIn(flags.present);
   const request = { ...requestOf(flags), system, present };
   const advice = systemAdvice(request);
   print(flags.json ? systemAdviceAsJson(advice, systemAlternatives(request)) : systemAdviceAsText(advice));
   return advice.advised.point.feasible;
 }
 
-function isFile(text: string): boolean {
-  return existsSync(text) && statSync(text).isFile();
+/** @param given a file's name, or the text itself */
+async function configurationIn(given: string): Promise<string | undefined> {
+  const content = existsSync(given) && statSync(given).isFile() ? await readTextFile(given) : given;
+  if (content.trim() !== '') return content;
+  note('The configuration in --present is empty, so the defaults are assumed.');
+  return undefined;
 }
 
 function requestOf(flags: Values<typeof FLAGS>): AdviceRequest {
