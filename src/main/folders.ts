@@ -1,8 +1,9 @@
 import { constants } from 'node:fs';
-import { access, mkdir, mkdtemp, readdir, rm, stat } from 'node:fs/promises';
+import { access, mkdir, mkdtemp, readdir, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { LabError, messageOf } from '../shared/basics/errors';
+import { isInMemory, removeDataFolder } from '../lab/cluster/dataFolder';
 import { isSystemError } from '../lab/runs/folder';
 
 /** The default folder of runs: RAFT_LAB_RUNS, else `runs` in the current folder. */
@@ -47,7 +48,8 @@ const DATA_FOLDER = /^raft-lab-(\d+)-/;
  * A folder for the nodes' logs of one cluster, removed with the cluster. This also removes folders that killed labs
  * have left.
  */
-export async function makeDataFolder(parent = tmpdir()): Promise<string> {
+export async function makeDataFolder(chosen?: string): Promise<string> {
+  const parent = chosen ?? (await temporaryFolderOnDisk());
   const names = await readdir(parent);
   const left = names.filter((name) => {
     const owner = DATA_FOLDER.exec(name)?.[1];
@@ -57,9 +59,16 @@ export async function makeDataFolder(parent = tmpdir()): Promise<string> {
   return mkdtemp(join(parent, `raft-lab-${process.pid}-`));
 }
 
-/** A folder that cannot be removed (another user's, say) is left. */
-export async function removeDataFolder(folder: string): Promise<void> {
-  await rm(folder, { recursive: true, force: true, maxRetries: 3 }).catch(() => undefined);
+/** Many Linux systems keep /tmp in memory, and /var/tmp on disk. A TMPDIR is the user's choice, and stays. */
+export async function temporaryFolderOnDisk(
+  env: NodeJS.ProcessEnv = process.env,
+  [usual, other] = [tmpdir(), '/var/tmp'],
+): Promise<string> {
+  if (env['TMPDIR'] || !(await isInMemory(usual)) || (await isInMemory(other))) return usual;
+  return access(other, constants.W_OK | constants.X_OK).then(
+    () => other,
+    () => usual,
+  );
 }
 
 function isAlive(pid: number): boolean {

@@ -1,4 +1,4 @@
-import { accessSync, constants, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { accessSync, constants, readFileSync, renameSync, rm, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import v8 from 'node:v8';
 import { Script } from 'node:vm';
@@ -38,7 +38,8 @@ function compileWithCache(): Script {
     writeFileSync(part, script.createCachedData());
     renameSync(part, CODE_CACHE);
   } catch {
-    // A full disk, say. The next node tries again.
+    // A full disk, or Windows while another node reads the cache. The next node tries again if there is none.
+    rm(part, { force: true }, () => undefined);
   }
   return script;
 }

@@ -1,5 +1,6 @@
 import { monotonicMs, watchUntil } from '../shared/basics/time';
 import { TimerHeap, type Due } from './timerHeap';
+import { nap, NAP_MS, timerResolution } from './timerResolution';
 
 /** A deadline that can be moved. */
 export interface Timer {
@@ -21,6 +22,8 @@ export interface Clock {
 /** How the runtime waits. Tests give another. */
 export interface TimeSource {
   readonly nowMs: () => number;
+  /** A sleep may end this much later still, where the system's timers are coarse, ms. */
+  readonly tickMs: () => number;
   /** In whole ms; may end up to 1 ms early, or late. Returns a function that cancels it. */
   readonly sleep: (ms: number, wake: () => void) => () => void;
   /** Later in this turn of the event loop, when the datagrams that have arrived are handled. */
@@ -33,6 +36,7 @@ export interface TimeSource {
 
 const SYSTEM_TIME: TimeSource = {
   nowMs: monotonicMs,
+  tickMs: () => timerResolution().tickMs,
   sleep: (ms, wake) => {
     const handle = setTimeout(wake, ms);
     return () => {
@@ -43,18 +47,8 @@ const SYSTEM_TIME: TimeSource = {
     setImmediate(wake);
   },
   watch: watchUntil,
-  nap: systemNap(),
+  nap,
 };
-
-function systemNap(): (ms: number) => void {
-  try {
-    const cell = new Int32Array(new SharedArrayBuffer(4));
-    Atomics.wait(cell, 0, 0, 0);
-    return (ms) => void Atomics.wait(cell, 0, 0, ms);
-  } catch {
-    return () => undefined; // The host forbids it. The clock then polls without rests.
-  }
-}
 
 /** Timeouts are inexact, so the clock polls from so long before a deadline, ms. */
 const POLL_WINDOW_MS = 2;
@@ -63,7 +57,6 @@ const POLL_WINDOW_MS = 2;
  * millisecond it does not: a processor that rests can be slow to come back. With 0.3 ms or 2 ms instead, more trials are
  * contaminated.
  */
-const NAP_MS = 0.1;
 const WATCH_MS = 1;
 /**
  * Simulated delays this long sleep until just before the deadline. With 15 ms on all links, a cluster then takes 0.7
@@ -83,7 +76,7 @@ const SHORTEST_SLEEP_MS = 1;
 const LONGEST_SLEEP_MS = 60_000;
 
 /**
- * Meets deadlines to a few microseconds. It sleeps until 2 ms before, then polls with short rests, and without rests for
+ * Meets deadlines to a few microseconds. It sleeps until 2 ms and a tick before, then polls with short rests, and without rests for
  * the last millisecond. An election timer that each heartbeat resets costs neither polls nor timeouts.
  *
  * Datagrams that came before a deadline are handled before its action runs. So a process that was stopped first reads the
@@ -92,6 +85,7 @@ const LONGEST_SLEEP_MS = 60_000;
 export class PreciseClock implements Clock {
   private readonly heap = new TimerHeap<ClockTimer>();
   private polling = false;
+  private isHeld = false;
   /** When the turn that is under way was requested. */
   private askedMs = -Infinity;
   private wasStale = false;
@@ -118,11 +112,22 @@ export class PreciseClock implements Clock {
     new ClockTimer(action, this.heap, this.attend, isRelaxed).set(dueMs);
   }
 
+  /** No action runs until `release`. */
+  hold(): void {
+    this.isHeld = true;
+  }
+
+  release(): void {
+    this.isHeld = false;
+    this.attend();
+  }
+
   /** Wakes the clock in time for the first deadline. */
   private readonly attend = (): void => {
     const first = this.heap.first;
-    if (first === undefined || this.polling) return;
-    const pollFromMs = first.dueMs - (first.isRelaxed ? RELAXED_WINDOW_MS : POLL_WINDOW_MS);
+    if (first === undefined || this.polling || this.isHeld) return;
+    const pollFromMs =
+      first.dueMs - (first.isRelaxed ? RELAXED_WINDOW_MS : POLL_WINDOW_MS) - this.time.tickMs();
     if (pollFromMs >= this.wakeAtMs) return;
     const sleepMs = Math.floor(pollFromMs - this.time.nowMs());
     if (sleepMs >= SHORTEST_SLEEP_MS) this.sleep(pollFromMs, Math.min(sleepMs, LONGEST_SLEEP_MS));
@@ -146,11 +151,15 @@ export class PreciseClock implements Clock {
   }
 
   private readonly turn = (): void => {
+    if (this.isHeld) {
+      this.polling = false;
+      return;
+    }
     const { dueMs = Infinity, isRelaxed = false } = this.heap.first ?? {};
     const watchMs = isRelaxed ? 0 : WATCH_MS;
     const fromMs = this.time.nowMs();
     const leftMs = dueMs - fromMs;
-    if (leftMs > watchMs && leftMs < POLL_WINDOW_MS + SHORTEST_SLEEP_MS) {
+    if (leftMs > watchMs && leftMs < POLL_WINDOW_MS + this.time.tickMs() + SHORTEST_SLEEP_MS) {
       this.time.nap(Math.min(NAP_MS, leftMs - watchMs));
       this.poll();
       return;

@@ -4,6 +4,7 @@ import { LabError, messageOf } from '../shared/basics/errors';
 import { PreciseClock } from './clock';
 import { openControl } from './controlChannel';
 import { RaftNode } from './node';
+import { measureTimerResolution, setTimerResolution } from './timerResolution';
 import { collectGarbage, quietenV8 } from './v8Housekeeping';
 import { warmUpElection, warmUpClock } from './warmUp';
 
@@ -40,10 +41,15 @@ setInterval(() => {
 // Before it says that it is ready: a process that is forked ahead has then compiled all that an election runs.
 const clock = new PreciseClock();
 warmUpElection();
-warmUpClock(clock).then(() => {
+getReady().catch(fail);
+
+async function getReady(): Promise<void> {
+  const timers = await measureTimerResolution();
+  setTimerResolution(timers);
+  await warmUpClock(clock);
   collectGarbage();
-  send({ type: 'ready' });
-}, fail);
+  send({ type: 'ready', timers });
+}
 
 function receive(data: unknown): void {
   const parsed = toNodeSchema.safeParse(data);

@@ -7,6 +7,7 @@ import type { PreciseClock } from './clock';
 import { Compaction } from './compaction';
 import { Driver } from './driver';
 import { KeyValueStore } from './kv/store';
+import { PauseGate } from './pauseGate';
 import { RaftCore } from './raft/core';
 import type { RestoredState } from './raft/types';
 import { foundLog, LogWrites } from './logWrites';
@@ -53,6 +54,7 @@ interface Running {
 export class RaftNode {
   /** Where each server listens; the lab sends it. */
   private readonly ports = new Map<NodeId, number>();
+  private readonly gate: PauseGate;
   private readonly conditioner: LinkConditioner;
   private readonly codec: WireCodec;
   private readonly inbound: Inbound;
@@ -72,6 +74,7 @@ export class RaftNode {
     private readonly clock: PreciseClock,
   ) {
     this.traceEvery = config.traceEvery;
+    this.gate = new PauseGate(clock);
     this.conditioner = new LinkConditioner(seededRandom(config.seed, LINK_STREAM));
     this.conditioner.schedule(config.links, -Infinity);
     this.codec = new WireCodec(config, config.id);
@@ -84,15 +87,23 @@ export class RaftNode {
       },
       () => this.running?.telemetry.touch(),
     );
-    this.disk = new SlowDisk(config.persist, seededRandom(config.seed, DISK_STREAM), this.clock, (sequence) =>
-      this.running?.driver.durable(sequence),
+    this.disk = new SlowDisk(
+      config.persist,
+      seededRandom(config.seed, DISK_STREAM),
+      this.clock,
+      (sequence) => {
+        this.gate.pass(() => this.running?.driver.durable(sequence));
+      },
     );
     ({ storage: this.storage, restored: this.restored, tornBytes: this.tornBytes } = this.openStorage());
   }
 
   /** Binds the socket and tells the lab. @throws LabError `io` when the port is taken */
   async listen(): Promise<void> {
-    this.socket = await openUdp({ port: this.config.port, onDatagram: this.inbound.receive });
+    this.socket = await openUdp({
+      port: this.config.port,
+      onDatagram: this.gate.datagrams(this.inbound.receive),
+    });
     this.host.send({
       type: 'listening',
       port: this.socket.port,
@@ -106,6 +117,15 @@ export class RaftNode {
   }
 
   handle(message: Exclude<ToNode, { type: 'start' }>): void {
+    if (message.type === 'pause') this.gate.pause();
+    else if (message.type === 'resume') this.gate.resume();
+    else
+      this.gate.pass(() => {
+        this.perform(message);
+      });
+  }
+
+  private perform(message: Exclude<ToNode, { type: 'start' | 'pause' | 'resume' }>): void {
     switch (message.type) {
       case 'peers':
         for (const [server, port] of message.ports) this.ports.set(server, port);

@@ -3,6 +3,7 @@ import type { Reporting } from '../shared/cluster/control/toNode';
 import type { Fact } from '../shared/cluster/facts';
 import type { LogIndex } from '../shared/basics/ids';
 import type { Observer } from './driver';
+import { setFineTimeout } from './fineTimeout';
 import type { LogWrites } from './logWrites';
 import type { RaftCore } from './raft/core';
 import type { Persist } from './raft/types';
@@ -43,7 +44,7 @@ export class TelemetryBatcher implements Observer {
   private rss = 0;
   private rssAtMs = -Infinity;
   private pending: NodeJS.Timeout | null = null;
-  private prompt: NodeJS.Timeout | null = null;
+  private cancelPrompt: (() => void) | null = null;
 
   constructor(private readonly parts: TelemetryParts) {}
 
@@ -96,8 +97,8 @@ export class TelemetryBatcher implements Observer {
   }
 
   private reportSoon(): void {
-    if (this.prompt === null) this.prompt = setTimeout(this.flush, PROMPT_MS);
-    else this.prompt.refresh();
+    this.cancelPrompt?.();
+    this.cancelPrompt = setFineTimeout(this.flush, PROMPT_MS);
   }
 
   /** Reports now, if there is anything new. */
@@ -141,9 +142,9 @@ export class TelemetryBatcher implements Observer {
   /** Drops the reports that are planned. */
   cancel(): void {
     if (this.pending !== null) clearTimeout(this.pending);
-    if (this.prompt !== null) clearTimeout(this.prompt);
+    this.cancelPrompt?.();
     this.pending = null;
-    this.prompt = null;
+    this.cancelPrompt = null;
   }
 
   /** Differs when the status has changed in a way that is reported. */

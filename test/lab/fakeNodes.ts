@@ -60,6 +60,11 @@ export class FakeNodes implements Spawner {
     return { lastLogIndex: this.log.length, commitIndex: this.log.length };
   }
 
+  /** The pauses and resumptions that the lab asked for, in order. */
+  get pauses(): FakeNodes['sent'] {
+    return this.sent.filter(({ message }) => message.type === 'pause' || message.type === 'resume');
+  }
+
   fork(name: string): ForkedProcess {
     const node = new FakeNode(this, name, 1000 + this.forked.length);
     this.forked.push(node);
@@ -194,6 +199,7 @@ export class FakeNode implements ForkedProcess {
   send(message: ToNode): void {
     if (message.type === 'start') this.config = message.config;
     this.nodes.sent.push({ to: this.id, message, atMs: monotonicMs() });
+    if (message.type === 'pause' || message.type === 'resume') this.#setPaused(message.type === 'pause');
     setTimeout(() => {
       if (!this.gone && !this.paused) this.#receive(message);
     }, 0);
@@ -209,13 +215,16 @@ export class FakeNode implements ForkedProcess {
 
   kill(signal: NodeJS.Signals): void {
     this.nodes.signals.push({ pid: this.pid, signal, atMs: monotonicMs() });
-    if (signal === 'SIGSTOP') this.paused = true;
-    else if (signal === 'SIGCONT') {
-      this.paused = false;
+    this.die(null, signal);
+  }
+
+  #setPaused(paused: boolean): void {
+    this.paused = paused;
+    if (!paused) {
       setTimeout(() => {
         this.nodes.follow(this, true);
       }, 1);
-    } else this.die(null, signal);
+    }
     this.nodes.changed();
   }
 
@@ -355,6 +364,8 @@ export class FakeNode implements ForkedProcess {
       case 'changeServers':
       case 'setElectionDeadline':
       case 'trace':
+      case 'pause':
+      case 'resume':
       case 'stop':
     }
   }

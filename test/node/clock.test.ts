@@ -8,6 +8,9 @@ class FakeLoop implements TimeSource {
   sleeps = 0;
   /** How far a sleep misses its time, ms: Node's may be up to 1 ms early, and late under load. */
   sleepError = 0;
+  /** Sleeps end at multiples of this, ms; 0: at any time. */
+  tick = 0;
+  readonly tickMs = () => this.tick;
   private sleeping: { atMs: number; wake: () => void } | null = null;
   private afterTurn: (() => void)[] = [];
 
@@ -32,7 +35,8 @@ class FakeLoop implements TimeSource {
   readonly sleep = (ms: number, wake: () => void) => {
     expect(ms).toSatisfy((n: number) => Number.isInteger(n) && n >= 1 && n < 2 ** 31);
     this.sleeps += 1;
-    const sleeping = { atMs: this.now + ms + this.sleepError, wake };
+    const endMs = this.now + ms + this.sleepError;
+    const sleeping = { atMs: this.tick === 0 ? endMs : Math.ceil(endMs / this.tick) * this.tick, wake };
     this.sleeping = sleeping;
     return () => {
       if (this.sleeping === sleeping) this.sleeping = null;
@@ -88,6 +92,28 @@ describe('a deadline', () => {
     expect(fired).toHaveLength(1);
     expect(fired[0]!.atMs).toBeGreaterThanOrEqual(1123.4567);
     expect(fired[0]!.atMs).toBeLessThan(1123.4567 + 0.003);
+  });
+
+  it('is met as well wherever it falls between the ticks of a coarse clock', () => {
+    loop.tick = 15.625;
+    const deadlines = Array.from({ length: 40 }, (_, i) => 1003 + i * 47.3);
+    for (const dueMs of deadlines) clock.runAt(dueMs, record('a'));
+    loop.run(4000);
+    expect(fired).toHaveLength(40);
+    expect(Math.max(...fired.map(({ atMs }, i) => Math.abs(atMs - deadlines[i]!)))).toBeLessThan(0.003);
+  });
+
+  it.each([1050, 1099.5])('waits without polling while the clock is held, from %f ms on', (heldMs) => {
+    clock.runAt(1100, record('a'));
+    loop.run(heldMs);
+    clock.hold();
+    const { polls } = loop;
+    loop.run(1500);
+    expect(fired).toEqual([]);
+    expect(loop.polls - polls).toBeLessThanOrEqual(1);
+    clock.release();
+    loop.run(1501);
+    expect(fired).toHaveLength(1);
   });
 
   it('is met to a few microseconds when it is nearer than any sleep', () => {

@@ -207,13 +207,13 @@ export class FakeCluster {
         this.tell(
           'fault',
           action.node,
-          `${nodeLetter(action.node)} is paused (SIGSTOP)`,
+          `${nodeLetter(action.node)} is paused`,
           `pause ${nodeLetter(action.node)}`,
         );
         break;
       case 'resume':
         this.#node(action.node).process = 'running';
-        this.tell('fault', action.node, `${nodeLetter(action.node)} goes on (SIGCONT)`, null);
+        this.tell('fault', action.node, `${nodeLetter(action.node)} goes on`, null);
         break;
       case 'isolate':
         this.#part([[action.node]]);

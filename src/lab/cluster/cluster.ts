@@ -16,6 +16,7 @@ import { connectedToMajority } from '../../shared/experiment/participants';
 import { monotonicMs } from '../../shared/basics/time';
 import { ClusterSafety } from '../safety/clusterSafety';
 import type { Spawner } from '../spawn/spawner';
+import { suspensionInWords, SuspensionWatch } from '../basics/suspension';
 import { sleepUntil } from '../basics/wait';
 import { NodeConfigs } from './nodeConfigs';
 import { Disks } from './disks';
@@ -29,17 +30,18 @@ import { Monitor } from './monitor';
 import { Network } from './network';
 import { ClusterEvents } from './clusterEvents';
 import { NodeHandle, type Recovered } from './nodeHandle';
-import { PauseGuard } from './pauseGuard';
 import { ElectionReporter } from './electionReporter';
 import { TraceRequests } from './traceRequests';
 import { Tuning, type Change } from './tuning';
-import { asClause } from '../../shared/basics/format';
+import { asClause, capitalised } from '../../shared/basics/format';
 import { Workload } from './workload';
 import { loadOf } from '../../shared/cluster/load';
 import { seededRandom } from '../../node/random';
 
 /** Reports as often as a window draws. */
 const WINDOW_REPORTING: Reporting = { intervalMs: 33, deadlines: true };
+/** Messages and writes that a suspension interrupted have been reported this long after it, besides a round trip, ms. */
+const RESUMED_WITHIN_MS = 250;
 
 export interface ClusterOptions {
   readonly settings: ClusterSettings;
@@ -73,11 +75,15 @@ export class Cluster {
   readonly traces = new TraceRequests((every) => {
     for (const id of this.servers) this.members.send(id, { type: 'trace', every });
   });
+  readonly suspension = new SuspensionWatch((forMs) => {
+    this.#labResumed(forMs);
+  });
   readonly #slowTrace = this.traces.request(0);
   readonly #reporting: Reporting;
   readonly #nodeConfigs: NodeConfigs;
   readonly #monitor = new Monitor(monotonicMs());
-  readonly #guard = new PauseGuard();
+  /** Delays that are reported before then may include a suspension. */
+  #delaysFromMs = -Infinity;
   #stopped = false;
 
   private constructor(options: ClusterOptions) {
@@ -92,7 +98,7 @@ export class Cluster {
     this.members = new Members(
       options.settings.nodes,
       (id) =>
-        new NodeHandle(id, options.spawner, this.#guard, {
+        new NodeHandle(id, options.spawner, {
           telemetry: (node, message) => {
             this.#telemetry(node, message);
           },
@@ -138,12 +144,14 @@ export class Cluster {
           return true;
         },
         acknowledged: (acknowledged) => {
-          this.#monitor.acknowledged(acknowledged.atMs, acknowledged.latencyMs);
+          const { atMs, latencyMs } = acknowledged;
+          if (atMs - latencyMs >= this.suspension.resumedMs) this.#monitor.acknowledged(atMs, latencyMs);
           this.events.acknowledged(acknowledged);
         },
         client: (event) => {
           this.events.client(event);
         },
+        resumedMs: () => this.suspension.resumedMs,
         heldBack: (perSecond) => {
           this.events.report({
             kind: 'warning',
@@ -285,13 +293,14 @@ export class Cluster {
 
   /** Ignores round trips that began before `fromMs`, on links with these delays. */
   #forgetRoundTrips(fromMs: number, delays: readonly Distribution[]): void {
-    const roundTripMs = 2 * Math.max(...delays.map(longestDelayMs));
-    this.#monitor.forgetRoundTrips(fromMs + roundTripMs + this.#reporting.intervalMs);
+    this.#monitor.forgetRoundTrips(fromMs + longestRoundTripMs(delays) + this.#reporting.intervalMs);
   }
 
-  /** Call some time before a node is paused, so that the pause itself is quick. */
-  preparePause(): void {
-    this.#guard.prepare();
+  #labResumed(suspendedMs: number): void {
+    this.#delaysFromMs = monotonicMs() + longestRoundTripMs(this.network.delays) + RESUMED_WITHIN_MS;
+    this.elections.forgetLoss();
+    const text = capitalised(suspensionInWords(suspendedMs));
+    this.events.report({ kind: 'warning', node: null, text, marker: 'suspended', suspendedMs });
   }
 
   /** Sends a node the delay of its disk, for its next write on. */
@@ -334,20 +343,23 @@ export class Cluster {
   /** Ends all processes. Resolves when they have ended. */
   async stop(): Promise<void> {
     this.#stopped = true;
+    this.suspension.stop();
     this.workload.stop();
     this.logs.stop();
     await Promise.all(this.members.all.map((node) => node.stop()));
-    this.#guard.close();
     for (const id of this.servers) this.events.changed(id);
   }
 
   #telemetry(node: NodeHandle, message: Telemetry): void {
     if (this.#stopped) return;
-    const samples = delaySamplesOf(message, node.resumedMs);
-    this.#monitor.observe(message, node);
+    const resumedMs = Math.max(node.resumedMs, this.suspension.resumedMs);
+    this.#monitor.observe(message, { id: node.id, resumedMs });
     if (node.id === this.members.leader) this.#membershipTold(node.status);
-    if (this.tuning.slowdown === 1) this.#monitor.samples(samples);
-    this.events.samples(samples);
+    if (message.atMs >= this.#delaysFromMs) {
+      const samples = delaySamplesOf(message, resumedMs);
+      if (this.tuning.slowdown === 1) this.#monitor.samples(samples);
+      this.events.samples(samples);
+    }
     for (const { atMs, fact } of message.facts) {
       const stamped = { atMs, node: node.id, fact };
       this.events.fact(stamped);
@@ -377,4 +389,8 @@ export class Cluster {
     });
     this.events.changed(node.id);
   }
+}
+
+function longestRoundTripMs(delays: readonly Distribution[]): number {
+  return 2 * Math.max(...delays.map(longestDelayMs));
 }

@@ -67,7 +67,8 @@ export class Disks {
    */
   wipe(id: NodeId): void {
     try {
-      rmSync(this.logPath(id), { force: true });
+      // Node retries a busy file only with `recursive`.
+      rmSync(this.logPath(id), { force: true, recursive: true, maxRetries: 5 });
     } catch (error) {
       throw new LabError('io', `${nodeLetter(id)}'s log cannot be removed (${messageOf(error)}).`, {
         cause: error,

@@ -57,6 +57,11 @@ export class ElectionReporter {
     this.#leaderLoss = { atMs, what, leader, untilMs: Infinity, deposed: false };
   }
 
+  /** The next election is attributed to no fault, and is not timed. */
+  forgetLoss(): void {
+    this.#leaderLoss = null;
+  }
+
   /**
    * Call when the others can hear their leader again. If it does not step down by `untilMs`, the fault did not cause
    * the next election.

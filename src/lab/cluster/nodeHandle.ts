@@ -7,7 +7,6 @@ import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
 import type { Spawner } from '../spawn/spawner';
 import { NodeProcess } from './nodeProcess';
-import type { PauseGuard } from './pauseGuard';
 
 /** What a node found on its disk when it started. */
 export type Recovered = Extract<ToLab, { type: 'listening' }>['recovered'];
@@ -41,7 +40,6 @@ const INITIAL_STATUS: NodeStatus = {
 export class NodeHandle {
   readonly id: NodeId;
   readonly #spawner: Spawner;
-  readonly #guard: PauseGuard;
   readonly #listener: NodeListener;
   #current: NodeProcess | null = null;
   #prepared: NodeProcess | null = null;
@@ -56,10 +54,9 @@ export class NodeHandle {
   #starts = 0;
   #resumedMs = -Infinity;
 
-  constructor(id: NodeId, spawner: Spawner, guard: PauseGuard, listener: NodeListener) {
+  constructor(id: NodeId, spawner: Spawner, listener: NodeListener) {
     this.id = id;
     this.#spawner = spawner;
-    this.#guard = guard;
     this.#listener = listener;
   }
 
@@ -179,28 +176,18 @@ export class NodeHandle {
 
   /** SIGKILL. The signal is sent before this returns; the promise resolves when the process has ended. */
   async kill(): Promise<void> {
-    const { pid } = this;
     this.#crashed();
-    const gone = this.#current?.kill();
-    if (pid !== null) this.#guard.remove(pid);
-    await gone;
+    await this.#current?.kill();
   }
 
-  /**
-   * SIGSTOP.
-   * @throws LabError `unsupported`
-   */
   pause(): void {
-    if (this.pid !== null) this.#guard.add(this.pid);
-    this.#current?.signal('SIGSTOP');
+    this.send({ type: 'pause' });
     this.#process = 'paused';
   }
 
-  /** SIGCONT. */
   resume(): void {
     this.#resumedMs = monotonicMs();
-    this.#current?.signal('SIGCONT');
-    if (this.pid !== null) this.#guard.remove(this.pid);
+    this.send({ type: 'resume' });
     this.#process = 'running';
   }
 
@@ -235,8 +222,6 @@ export class NodeHandle {
   }
 
   #exited(life: NodeProcess, why: string | null): void {
-    // The pid may soon belong to another process.
-    this.#guard.remove(life.pid);
     // After `kill` the node is crashed already, and its next process may be starting.
     if (why === null || life !== this.#current || this.#process === 'crashed') return;
     this.#crashed();

@@ -6,6 +6,7 @@ import {
   type ToLab,
 } from '../../shared/cluster/control/toLab';
 import { unpackAnswers } from '../../node/clientMessages';
+import { setTimerResolution } from '../../node/timerResolution';
 import type { NodeConfig, ToNode } from '../../shared/cluster/control/toNode';
 import { LabError } from '../../shared/basics/errors';
 import type { ForkedProcess } from '../spawn/spawner';
@@ -83,10 +84,6 @@ export class NodeProcess {
     if (this.#started && !this.#hasExited) this.#process.send(message);
   }
 
-  signal(signal: 'SIGSTOP' | 'SIGCONT'): void {
-    if (!this.#hasExited) this.#process.kill(signal);
-  }
-
   /** SIGKILL. Resolves when the process has ended. */
   async kill(): Promise<void> {
     if (!this.#hasExited) {
@@ -106,6 +103,8 @@ export class NodeProcess {
     const message = parsed.data;
     switch (message.type) {
       case 'ready':
+        // A node that has just started has no I/O that would shorten its waits, as the lab has.
+        if (message.timers !== undefined) setTimerResolution(message.timers);
         this.#onReady();
         return;
       case 'listening':

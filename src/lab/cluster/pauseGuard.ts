@@ -1,9 +1,16 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { LabError } from '../../shared/basics/errors';
+import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 
-/** Why nodes cannot be paused on this platform; null when they can. */
+/** Why members of other systems cannot be paused on this platform; null when they can. Built-in nodes always can. */
 export function pauseUnavailable(platform: NodeJS.Platform = process.platform): string | null {
-  return platform === 'win32' ? 'Windows has no SIGSTOP: a process cannot be paused there.' : null;
+  return platform === 'win32' ? 'Only built-in nodes can be paused on Windows, which has no SIGSTOP.' : null;
+}
+
+/** @param system absent: the built-in nodes. @throws LabError `unsupported` */
+export function requirePausable(system: MeasuredSystem | undefined, platform = process.platform): void {
+  const reason = system === undefined ? null : pauseUnavailable(platform);
+  if (reason !== null) throw new LabError('unsupported', reason);
 }
 
 /**
@@ -17,18 +24,7 @@ export class PauseGuard {
   readonly #paused = new Set<number>();
   #shell: ChildProcess | null = null;
 
-  /** Starts the guard's shell, which takes some milliseconds. Call it before a pause that must be on time. */
-  prepare(): void {
-    if (pauseUnavailable() === null) this.#shell ??= this.#open();
-  }
-
-  /**
-   * Call before SIGSTOP is sent.
-   * @throws LabError `unsupported`
-   */
   add(pid: number): void {
-    const reason = pauseUnavailable();
-    if (reason !== null) throw new LabError('unsupported', reason);
     this.#paused.add(pid);
     this.#update();
   }
@@ -36,14 +32,6 @@ export class PauseGuard {
   /** Call when the process runs again, or has been killed. */
   remove(pid: number): void {
     if (this.#paused.delete(pid)) this.#update();
-  }
-
-  close(): void {
-    this.#paused.clear();
-    if (this.#shell === null) return;
-    this.#update();
-    this.#shell.stdin?.end();
-    this.#shell = null;
   }
 
   #update(): void {

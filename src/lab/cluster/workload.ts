@@ -5,6 +5,7 @@ import type { NodeId } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
 import { NO_LOAD, usesKeys, type Load } from '../../shared/cluster/load';
 import type { ClientEvent } from '../../shared/safety/clientEvent';
+import { setFineTimeout } from '../../node/fineTimeout';
 import type { Random } from '../../node/random';
 import { betweenMs } from './arrivals';
 import { bulkLoad } from './bulkLoad';
@@ -25,6 +26,8 @@ export interface WorkloadPort extends ClientPort {
   heldBack(perSecond: number): void;
   /** What the load's clients do with keys, and hear. */
   client(event: ClientEvent): void;
+  /** When the lab last resumed from a suspension, monotonic ms. Commands that were due meanwhile are not sent. */
+  resumedMs(): number;
 }
 
 /**
@@ -50,7 +53,7 @@ export class Workload {
   /** Of an open load: when its next command is due; Infinity when none is. */
   #dueMs = Infinity;
   #toldHeldBack = false;
-  #timer: NodeJS.Timeout | null = null;
+  #cancelTurn: (() => void) | null = null;
   /** When the timer is to fire. */
   #turnMs = 0;
 
@@ -122,8 +125,8 @@ export class Workload {
   stop(): void {
     this.#asked = NO_LOAD;
     this.#dueMs = Infinity;
-    if (this.#timer) clearTimeout(this.#timer);
-    this.#timer = null;
+    this.#cancelTurn?.();
+    this.#cancelTurn = null;
     this.#clients.stop();
     this.#waiting.length = 0;
   }
@@ -134,14 +137,14 @@ export class Workload {
     if (this.#dueMs === Infinity && isIdle) return;
     const nowMs = monotonicMs();
     const turnMs = isIdle ? this.#dueMs : Math.min(nowMs + TURN_MS, this.#dueMs);
-    if (this.#timer !== null) {
+    if (this.#cancelTurn !== null) {
       if (this.#turnMs <= turnMs) return;
-      clearTimeout(this.#timer);
+      this.#cancelTurn();
     }
     this.#turnMs = turnMs;
-    this.#timer = setTimeout(
+    this.#cancelTurn = setFineTimeout(
       () => {
-        this.#timer = null;
+        this.#cancelTurn = null;
         this.#turn();
       },
       Math.ceil(turnMs - nowMs),
@@ -149,6 +152,7 @@ export class Workload {
   }
 
   #turn(): void {
+    this.#dueMs = Math.max(this.#dueMs, this.#port.resumedMs());
     const nowMs = monotonicMs();
     const leader = this.#port.leader();
     if (leader === null) this.#served = null;

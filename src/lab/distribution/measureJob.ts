@@ -1,6 +1,6 @@
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { removeDataFolder } from '../cluster/dataFolder';
 import { derivedSeed } from '../basics/seeds';
 import type { SetAlarm } from '../processes/alarmClock';
 import type { Spawner } from '../spawn/spawner';
@@ -90,6 +90,6 @@ export async function measureJob(work: SharedWork, options: MeasureJobOptions): 
     );
   } finally {
     for (const end of ends.values()) end();
-    await rm(dataFolder, { recursive: true, force: true });
+    await removeDataFolder(dataFolder);
   }
 }

@@ -4,6 +4,7 @@ import { monotonicMs } from '../../shared/basics/time';
 import { allEnded } from '../basics/wait';
 import type { Cluster } from '../cluster/cluster';
 import type { Recovered } from '../cluster/nodeHandle';
+import { requirePausable } from '../cluster/pauseGuard';
 import { asClause, inSeries } from '../../shared/basics/format';
 
 /**
@@ -150,8 +151,12 @@ export async function restartAll(cluster: Cluster): Promise<void> {
   await allEnded(crashed.map((id) => restart(cluster, id)));
 }
 
-/** SIGSTOP: the node neither receives nor sends anything until it resumes. */
+/**
+ * The node neither receives nor sends anything until it resumes.
+ * @throws LabError `unsupported` as `requirePausable`
+ */
 export function pause(cluster: Cluster, id: NodeId): void {
+  requirePausable(cluster.system);
   const node = cluster.members.requireRunning(id);
   const title = titleOf(cluster, id);
   const wasLeader = cluster.members.leader === id;
@@ -161,13 +166,12 @@ export function pause(cluster: Cluster, id: NodeId): void {
   cluster.events.report({
     kind: 'fault',
     node: id,
-    text: `${title} is paused (SIGSTOP)`,
+    text: `${title} is paused`,
     marker: `pause ${nodeLetter(id)}`,
     atMs,
   });
 }
 
-/** SIGCONT. */
 export function resume(cluster: Cluster, id: NodeId): void {
   const node = cluster.members.require(id);
   const who = nodeLetter(id);
@@ -177,7 +181,7 @@ export function resume(cluster: Cluster, id: NodeId): void {
   cluster.events.report({
     kind: 'fault',
     node: id,
-    text: `${who} resumes (SIGCONT)`,
+    text: `${who} resumes`,
     marker: `resume ${who}`,
   });
 }

@@ -1,4 +1,5 @@
 import { monotonicMs, watchUntil } from '../../shared/basics/time';
+import { setFineTimeout } from '../../node/fineTimeout';
 
 /** Runs an action at a time (monotonic ms). Returns a function that cancels it. */
 export type SetAlarm = (atMs: number, action: () => void) => () => void;
@@ -18,7 +19,7 @@ const WATCH_MS = 2.5;
 export class AlarmClock {
   /** Soonest first. */
   readonly #alarms: Alarm[] = [];
-  #timeout: NodeJS.Timeout | null = null;
+  #cancelSleep: (() => void) | null = null;
 
   readonly set: SetAlarm = (atMs, action) => {
     const alarm = { atMs, action };
@@ -33,14 +34,14 @@ export class AlarmClock {
   };
 
   #sleep(): void {
-    if (this.#timeout !== null) clearTimeout(this.#timeout);
+    this.#cancelSleep?.();
     const first = this.#alarms[0];
     if (first === undefined) {
-      this.#timeout = null;
+      this.#cancelSleep = null;
       return;
     }
-    const waitMs = Math.max(0, Math.floor(first.atMs - monotonicMs() - WATCH_MS));
-    this.#timeout = setTimeout(() => {
+    const waitMs = Math.floor(first.atMs - monotonicMs() - WATCH_MS);
+    this.#cancelSleep = setFineTimeout(() => {
       this.#watch();
     }, waitMs);
   }

@@ -8,6 +8,7 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import { allEnded } from '../basics/wait';
 import type { Cluster } from '../cluster/cluster';
 import { isCut, isolateNode, linkSnapshots, withLinks, type LinkFaults } from '../cluster/linkFaults';
+import { requirePausable } from '../cluster/pauseGuard';
 import { putBackLinks } from '../faults/linkActions';
 import { crash, restart } from '../faults/processActions';
 import {
@@ -80,7 +81,7 @@ export class ClusterConditions {
     if (this.#applied) return;
     this.#applied = true;
     const { conditions, environment } = this.#experiment;
-    if (pausesNodes(this.#experiment)) this.#cluster.preparePause();
+    if (pausesNodes(this.#experiment)) requirePausable(this.#cluster.system);
     await this.#adjust({
       ownRanges: conditions.nodeTimeouts.map(({ node, range }) => [node, range]),
       candidateRange: conditions.candidateTimeout,

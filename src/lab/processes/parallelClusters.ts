@@ -5,6 +5,7 @@ import type { Reporting } from '../../shared/cluster/control/toNode';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import { Cluster } from '../cluster/cluster';
+import { memoryFolderWarning } from '../cluster/dataFolder';
 import type { Spawner } from '../spawn/spawner';
 import { allEnded } from '../basics/wait';
 import { AlarmClock, type SetAlarm } from './alarmClock';
@@ -65,6 +66,13 @@ export async function onParallelClusters(
   const stop = new AbortController();
   const stopped = (): boolean => stop.signal.aborted;
   let tooMany = 0;
+  let hasWarned = false;
+  const warnOfMemory = async ({ events, settings }: Cluster): Promise<void> => {
+    const text = await memoryFolderWarning(options.dataFolder, settings.durability);
+    if (text === null || hasWarned) return;
+    hasWarned = true;
+    events.report({ kind: 'warning', node: null, text, marker: null });
+  };
 
   const workerOf = (number: number): ClusterWorker => ({
     number,
@@ -80,8 +88,11 @@ export async function onParallelClusters(
         reporting: TRIAL_REPORTING,
       });
       cluster.events.onEvent((event) => {
+        // Each trial that a suspension interrupts reports it.
+        if (event.suspendedMs !== undefined) return;
         if (event.kind === 'measure' || event.kind === 'warning') options.onEvent?.(event);
       });
+      await warnOfMemory(cluster);
       return cluster;
     },
     observe: (cluster, clean) => {

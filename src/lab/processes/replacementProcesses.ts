@@ -1,5 +1,6 @@
 import type { NodeId } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
+import { setFineTimeout } from '../../node/fineTimeout';
 import { sleepUntil } from '../basics/wait';
 import type { Cluster } from '../cluster/cluster';
 
@@ -30,10 +31,7 @@ export class ReplacementProcesses {
 
   /** Forks as soon as all followers have received the last heartbeat. @returns a function that cancels it */
   forkAfterHeartbeat(node: NodeId, heartbeatMs: number): () => void {
-    const timeout = setTimeout(() => void this.#fork(node), heartbeatMs + HEARD_MS - monotonicMs());
-    return () => {
-      clearTimeout(timeout);
-    };
+    return setFineTimeout(() => void this.#fork(node), heartbeatMs + HEARD_MS - monotonicMs());
   }
 
   /** Resolves when the process is ready. Does nothing where there is one already. */

@@ -1,9 +1,9 @@
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { LabEvent } from '../../shared/cluster/labEvent';
 import type { MeasurementProgress } from '../../shared/contract/measurement';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { RunSummary } from '../../shared/results/runStatistics';
+import { removeDataFolder } from '../cluster/dataFolder';
 import { RunRecorder } from '../runs/recorder';
 import type { Spawner } from '../spawn/spawner';
 import { onParallelClusters, type ClusterWorker } from './parallelClusters';
@@ -82,6 +82,6 @@ export async function runOnNewClusters(options: RunOnNewClustersOptions): Promis
     await log.fail(error);
     throw error;
   } finally {
-    await rm(dataFolder, { recursive: true, force: true });
+    await removeDataFolder(dataFolder);
   }
 }

@@ -1,6 +1,7 @@
 import { LabError } from '../../shared/basics/errors';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { ExperimentKind } from '../../shared/experiment/experimentKinds';
+import { suspensionInWords } from '../basics/suspension';
 import type { Cluster } from '../cluster/cluster';
 import { requireBearableLoad, requireEnoughNodes } from '../trial/requireQuorum';
 import type { FinishedTrial } from '../trial/finishedTrial';
@@ -29,8 +30,11 @@ const KINDS: Readonly<Record<ExperimentKind, (attempt: TrialAttempt) => Promise<
   workload: observation,
 };
 
-/** A run is given up when one trial has started over this often. */
+/** A run is given up when one trial has started over this often, suspensions apart. */
 const MAX_SPOILED = 25;
+
+/** Its times include a time in which the lab did not run. */
+class SuspendedTrial extends SpoiledTrial {}
 
 export interface TrialRunnerOptions {
   readonly cluster: Cluster;
@@ -65,7 +69,7 @@ export class TrialRunner {
 
   /**
    * Runs one trial, from a stable cluster to whatever ends it. A spoiled trial starts over, and is reported: an
-   * election began before the disturbance, or a node died.
+   * election began before the disturbance, a node died, or the lab was suspended.
    *
    * @throws the signal's reason when it aborts; the present trial does not count then
    * @throws LabError when the cluster does not become stable
@@ -74,19 +78,21 @@ export class TrialRunner {
     const { cluster } = this.#options;
     await this.#conditions.apply();
     let reason = '';
-    for (let spoiled = 0; spoiled < MAX_SPOILED; spoiled += 1) {
+    for (let attempt = 0, spoiled = 0; spoiled < MAX_SPOILED; attempt += 1) {
       try {
-        return await this.#attempt(trial, spoiled, signal);
+        return await this.#whileAwake(signal, (awake) => this.#attempt(trial, attempt, awake));
       } catch (error) {
         if (!(error instanceof SpoiledTrial)) throw error;
+        if (!(error instanceof SuspendedTrial)) spoiled += 1;
         reason = error.message;
+        cluster.events.report({
+          kind: 'measure',
+          node: null,
+          text: `Trial ${trial} starts over: ${reason}`,
+          marker: null,
+          ...(error instanceof SuspendedTrial && { alert: true }),
+        });
       }
-      cluster.events.report({
-        kind: 'measure',
-        node: null,
-        text: `Trial ${trial} starts over: ${reason}`,
-        marker: null,
-      });
     }
     throw new LabError(
       'not-leader',
@@ -101,6 +107,28 @@ export class TrialRunner {
     await this.#stabiliser.restore();
     await this.#conditions.restore();
     await this.#stabiliser.untilAllVote();
+  }
+
+  /** @throws SuspendedTrial in place of any result or error of work during which the lab was suspended */
+  async #whileAwake<T>(signal: AbortSignal, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    const { events, suspension } = this.#options.cluster;
+    const awake = new AbortController();
+    const stop = (): void => {
+      awake.abort(signal.reason);
+    };
+    suspension.check();
+    const unsubscribe = events.onEvent(({ suspendedMs }) => {
+      if (suspendedMs !== undefined) awake.abort(new SuspendedTrial(suspensionInWords(suspendedMs)));
+    });
+    signal.addEventListener('abort', stop);
+    if (signal.aborted) stop();
+    const [end] = await Promise.allSettled([work(awake.signal)]);
+    suspension.check();
+    unsubscribe();
+    signal.removeEventListener('abort', stop);
+    if (awake.signal.reason instanceof SuspendedTrial) throw awake.signal.reason;
+    if (end.status === 'rejected') throw end.reason;
+    return end.value;
   }
 
   async #attempt(trial: number, startedOver: number, signal: AbortSignal): Promise<FinishedTrial> {

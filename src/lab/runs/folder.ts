@@ -1,5 +1,6 @@
-import { mkdir, rm } from 'node:fs/promises';
+import { access, mkdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { removePath } from '../../node/storage/busyFiles';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { slug } from '../../shared/basics/slug';
 
@@ -99,7 +100,7 @@ export async function beginRunFolder<T>(
 
 /** Files that cannot be removed stay: the error that led here matters more. */
 export async function removeRunFolder(folder: string): Promise<void> {
-  await rm(folder, { recursive: true, force: true }).catch(() => undefined);
+  await removePath(folder).catch(() => undefined);
 }
 
 /** @returns false when it was there already */
@@ -111,6 +112,13 @@ export async function madeFresh(folder: string): Promise<boolean> {
     if (isSystemError(error, 'EEXIST')) return false;
     throw error;
   }
+}
+
+export function isThere(path: string): Promise<boolean> {
+  return access(path).then(
+    () => true,
+    () => false,
+  );
 }
 
 export function cannotWrite(path: string, cause: unknown): LabError {

@@ -1,7 +1,8 @@
-import { mkdir, readdir, rename, rm } from 'node:fs/promises';
+import { mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { removePath, renameFile } from '../../node/storage/busyFiles';
 import { LabError } from '../../shared/basics/errors';
-import { cannotWrite, isSystemError } from './folder';
+import { cannotWrite, isSystemError, isThere } from './folder';
 import { openRun } from './openRun';
 
 /** Beside the runs, or the sweeps. */
@@ -66,8 +67,10 @@ export async function moveToTrash(
 async function renamedInto(trash: string, folder: string, name: string, nowMs: number): Promise<string> {
   for (let deletedMs = nowMs; ; deletedMs += 1) {
     const undoToken = trashTokenOf(name, deletedMs);
+    // Windows reports a name that is taken as it does a folder that is in use.
+    if (await isThere(join(trash, undoToken))) continue;
     try {
-      await rename(folder, join(trash, undoToken));
+      await renameFile(folder, join(trash, undoToken));
       return undoToken;
     } catch (error) {
       if (!isSystemError(error, 'ENOTEMPTY') && !isSystemError(error, 'EEXIST')) throw error;
@@ -84,7 +87,7 @@ export async function takeFromTrash(parent: string, undoToken: string, what: Kep
   const gone = new LabError('no-such-run', `That ${what} is not in the trash: it is emptied after a week.`);
   if (name === undefined) throw gone;
   try {
-    await rename(join(parent, TRASH, undoToken), join(parent, name));
+    await renameFile(join(parent, TRASH, undoToken), join(parent, name));
   } catch (error) {
     throw isSystemError(error, 'ENOENT') ? gone : cannotWrite(parent, error);
   }
@@ -97,5 +100,5 @@ export async function emptyTrash(runsFolder: string, nowMs = Date.now()): Promis
     const deletedMs = TOKEN.exec(name)?.groups?.['deletedMs'];
     return deletedMs !== undefined && nowMs - Number(deletedMs) > KEPT_MS;
   });
-  await Promise.all(old.map((name) => rm(join(runsFolder, TRASH, name), { recursive: true, force: true })));
+  await Promise.all(old.map((name) => removePath(join(runsFolder, TRASH, name))));
 }

@@ -1,6 +1,7 @@
-import { access, mkdir, rename, rm, rmdir } from 'node:fs/promises';
+import { mkdir, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { cannotWrite, madeFresh, runIdOf, type NewRunFolder } from './folder';
+import { renameFile } from '../../node/storage/busyFiles';
+import { cannotWrite, isThere, madeFresh, removeRunFolder, runIdOf, type NewRunFolder } from './folder';
 import { trashTokenOf, TRASH } from './trash';
 
 /** A run's folder that no list shows until it is finished. */
@@ -37,13 +38,13 @@ export async function beginUnfinished(
         runId,
         folder,
         async finish() {
-          await rename(folder, finished).catch((error: unknown) => {
+          await renameFile(folder, finished).catch((error: unknown) => {
             throw cannotWrite(runsFolder, error);
           });
           await removeIfEmpty(trash);
         },
         async discard() {
-          await rm(folder, { recursive: true, force: true }).catch(() => undefined);
+          await removeRunFolder(folder);
           await removeIfEmpty(trash);
         },
       };
@@ -55,11 +56,4 @@ export async function beginUnfinished(
 
 async function removeIfEmpty(folder: string): Promise<void> {
   await rmdir(folder).catch(() => undefined);
-}
-
-function isThere(path: string): Promise<boolean> {
-  return access(path).then(
-    () => true,
-    () => false,
-  );
 }

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { rename, rm, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
+import { removePath, renameFile } from '../../node/storage/busyFiles';
 import { cannotWrite } from './folder';
 
 /**
@@ -16,10 +17,10 @@ export async function writeWhole(
   const part = `${path}.${randomUUID()}.part`;
   try {
     await writeFile(part, content, { mode });
-    await rename(part, path);
+    await renameFile(part, path);
   } catch (error) {
     // Half a file on a full disk takes the room that the rest needs.
-    await rm(part, { force: true }).catch(() => undefined);
+    await removePath(part).catch(() => undefined);
     throw cannotWrite(path, error);
   }
 }

@@ -59,8 +59,9 @@ export class RealNodes implements SteppedCluster {
     return this.#cluster.servers;
   }
 
+  /** A suspension does not use up a step's time. */
   get nowMs(): number {
-    return monotonicMs();
+    return this.#cluster.suspension.awakeMs;
   }
 
   async perform(action: StepAction): Promise<void> {
@@ -98,7 +99,7 @@ export class RealNodes implements SteppedCluster {
       };
       this.#sleepers.add(end);
       const unsubscribe = this.#cluster.events.onChange(end);
-      const timeout = setTimeout(end, Math.max(0, untilMs - monotonicMs()));
+      const timeout = setTimeout(end, Math.max(0, untilMs - this.nowMs));
     });
   }
 

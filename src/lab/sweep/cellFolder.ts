@@ -1,5 +1,6 @@
-import { appendFile, mkdir, readFile, rm, truncate, writeFile } from 'node:fs/promises';
+import { appendFile, mkdir, readFile, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { removePath } from '../../node/storage/busyFiles';
 import { LabError } from '../../shared/basics/errors';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
@@ -103,7 +104,7 @@ export class CellFolder {
 
   async #prepare(): Promise<void> {
     await mkdir(this.path, { recursive: true });
-    await rm(this.#of('summary'), { force: true });
+    await removePath(this.#of('summary'));
     await this.#createFresh('terms', TERMS_HEADER);
     await this.#createFresh('trials', TRIALS_HEADER);
     await writeWhole(this.#of('experiment'), formatJson(this.#file));

@@ -1,6 +1,6 @@
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { LabEvent } from '../../shared/cluster/labEvent';
+import { removeDataFolder } from '../cluster/dataFolder';
 import type { SetAlarm } from '../processes/alarmClock';
 import type { Spawner } from '../spawn/spawner';
 import { CellTraces } from './cellTraces';
@@ -56,7 +56,7 @@ export async function measureSweep(log: SweepLog, options: MeasureSweepOptions):
       maxClusters: Math.ceil(log.progress.trialsTotal / VISIT_TRIALS),
     });
   } finally {
-    await rm(dataFolder, { recursive: true, force: true });
+    await removeDataFolder(dataFolder);
   }
 }
 

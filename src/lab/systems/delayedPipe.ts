@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import { monotonicMs } from '../../shared/basics/time';
+import { setFineTimeout } from '../../node/fineTimeout';
 
 /** Bytes under way; null: the connection's end. */
 interface UnderWay {
@@ -17,7 +18,7 @@ export class DelayedPipe {
   readonly #holdMs: () => number;
   readonly #underWay: UnderWay[] = [];
   #lastDueMs = 0;
-  #timer: NodeJS.Timeout | null = null;
+  #cancelWait: (() => void) | null = null;
 
   /** @param holdMs how long what is sent now is under way; Infinity: for as long as `changed` is not called */
   constructor(to: Socket, holdMs: () => number) {
@@ -50,7 +51,7 @@ export class DelayedPipe {
   }
 
   close(): void {
-    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#cancelWait?.();
     this.#underWay.length = 0;
   }
 
@@ -61,12 +62,12 @@ export class DelayedPipe {
   }
 
   #attend(): void {
-    if (this.#timer !== null) return;
+    if (this.#cancelWait !== null) return;
     const next = this.#underWay[0];
     if (next === undefined || next.dueMs === Infinity) return;
-    const waitMs = Math.max(0, Math.round(next.dueMs - monotonicMs() - EARLY_MS));
-    this.#timer = setTimeout(() => {
-      this.#timer = null;
+    const waitMs = Math.round(next.dueMs - monotonicMs() - EARLY_MS);
+    this.#cancelWait = setFineTimeout(() => {
+      this.#cancelWait = null;
       const nowMs = monotonicMs() + EARLY_MS;
       for (let due = this.#underWay[0]; due !== undefined && due.dueMs <= nowMs; due = this.#underWay[0]) {
         this.#underWay.shift();

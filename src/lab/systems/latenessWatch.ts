@@ -1,4 +1,5 @@
 import { monotonicMs } from '../../shared/basics/time';
+import { timerResolution } from '../../node/timerResolution';
 
 const INTERVAL_MS = 5;
 /** What was late before is forgotten after this time, ms. */
@@ -24,7 +25,7 @@ export class LatenessWatch {
       this.#firedMs = monotonicMs();
       this.#timer = setInterval(() => {
         const nowMs = monotonicMs();
-        this.#observe(nowMs, nowMs - this.#firedMs - INTERVAL_MS);
+        this.#observe(nowMs, this.#overdueMs(nowMs));
         this.#firedMs = nowMs;
       }, INTERVAL_MS).unref();
     }
@@ -38,11 +39,16 @@ export class LatenessWatch {
 
   /** The greatest lateness since then, ms. One that is late now counts, too: logs may be read before it fires. */
   worstSince(fromMs: number): number {
-    const overdueMs = monotonicMs() - this.#firedMs - INTERVAL_MS;
+    const overdueMs = this.#overdueMs(monotonicMs());
     return this.#late.reduce(
       (worst, { atMs, lateMs }) => (atMs < fromMs ? worst : Math.max(worst, lateMs)),
       overdueMs > USUAL_MS ? overdueMs : 0,
     );
+  }
+
+  /** A wait for the next tick of a coarse clock is not the machine's load. */
+  #overdueMs(nowMs: number): number {
+    return nowMs - this.#firedMs - INTERVAL_MS - timerResolution().tickMs;
   }
 
   #observe(atMs: number, lateMs: number): void {

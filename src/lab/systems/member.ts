@@ -114,6 +114,12 @@ export class Member implements ForkedProcess, RelayedMember {
         if (this.#config) this.#config = { ...this.#config, persist: message.delay };
         this.#process?.delaySyncs(message.delay);
         return;
+      case 'pause':
+        this.kill('SIGSTOP');
+        return;
+      case 'resume':
+        this.kill('SIGCONT');
+        return;
       case 'stop':
         this.kill('SIGKILL');
         return;

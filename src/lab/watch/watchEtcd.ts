@@ -1,8 +1,10 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../../shared/basics/errors';
+import { capitalised } from '../../shared/basics/format';
 import { plainLine } from '../../shared/basics/plainLine';
 import { monotonicMs } from '../../shared/basics/time';
+import { suspensionInWords, SuspensionWatch } from '../basics/suspension';
 import type { EtcdCluster } from './etcdDiscovery';
 import type { EndpointState, EtcdEndpoint, Scrape } from './etcdEndpoint';
 import { environmentIn, syncsOf, type EtcdEnvironment } from './etcdEnvironment';
@@ -47,7 +49,13 @@ export async function watchEtcd({ endpoints, voters }: EtcdCluster, options: Wat
   const probing = new AbortController();
   const pauses = endpoints.map((endpoint) => findPauses(endpoint, everyMs, probing.signal));
   setMaxListeners(0, probing.signal, options.signal);
-  const leadership = await followLeader(endpoints, options).finally(() => {
+  const suspension = new SuspensionWatch((forMs) => {
+    onNote(
+      `${capitalised(suspensionInWords(forMs))}. Leader changes in that time are missing, or too short.`,
+    );
+  });
+  const leadership = await followLeader(endpoints, suspension, options).finally(() => {
+    suspension.stop();
     probing.abort();
   });
   const all = await Promise.all(
@@ -75,9 +83,10 @@ export async function watchEtcd({ endpoints, voters }: EtcdCluster, options: Wat
 
 async function followLeader(
   endpoints: readonly EtcdEndpoint[],
+  suspension: SuspensionWatch,
   { everyMs, metricsEveryMs, forMs = Infinity, signal, onEvent, onSource }: WatchOptions,
 ): Promise<Pick<Watched, 'watchedMs' | 'events' | 'stillWaitingMs'>> {
-  const startedMs = monotonicMs();
+  const startedMs = suspension.awakeMs;
   const watch = new LeadershipWatch();
   const events: TimedEvent[] = [];
   const record = (event: WatchEvent): void => {
@@ -90,17 +99,24 @@ async function followLeader(
     endpoints.map((endpoint, i) => {
       let { source } = endpoint.state;
       if (source !== 'status') onSource(describe(endpoint));
-      return repeat(signal, startedMs + forMs, async () => {
-        const answer = await endpoint.poll();
-        if (endpoint.state.source !== source) onSource(describe(endpoint));
-        source = endpoint.state.source;
-        const event = watch.observe(String(i), answer, monotonicMs());
-        if (event !== null) record(event);
-        return source === 'metrics' ? metricsEveryMs : everyMs;
-      });
+      return repeat(
+        signal,
+        () => startedMs + forMs - suspension.awakeMs,
+        async () => {
+          const askedMs = monotonicMs();
+          const answer = await endpoint.poll();
+          // It may have timed out only because the lab did not run.
+          if (suspension.resumedMs > askedMs) return 0;
+          if (endpoint.state.source !== source) onSource(describe(endpoint));
+          source = endpoint.state.source;
+          const event = watch.observe(String(i), answer, suspension.awakeMs);
+          if (event !== null) record(event);
+          return source === 'metrics' ? metricsEveryMs : everyMs;
+        },
+      );
     }),
   );
-  const endedMs = monotonicMs();
+  const endedMs = suspension.awakeMs;
   const sinceMs = watch.leaderlessSinceMs;
   return {
     watchedMs: Math.round(endedMs - startedMs),
@@ -112,18 +128,22 @@ async function followLeader(
 async function findPauses(endpoint: EtcdEndpoint, everyMs: number, signal: AbortSignal): Promise<Pause[]> {
   const connection = endpoint.connect();
   const probe = new PauseProbe(connection);
-  await repeat(signal, Infinity, () => probe.probe(signal).then(() => everyMs));
+  await repeat(
+    signal,
+    () => Infinity,
+    () => probe.probe(signal).then(() => everyMs),
+  );
   connection.close();
   return probe.pauses;
 }
 
 /** Runs `step` at least once. It resolves to the time from its own start to the next. */
-async function repeat(signal: AbortSignal, endMs: number, step: () => Promise<number>): Promise<void> {
+async function repeat(signal: AbortSignal, leftMs: () => number, step: () => Promise<number>): Promise<void> {
   do {
     const startMs = monotonicMs();
-    const nextMs = Math.min(startMs + (await step()), endMs);
-    await sleep(Math.max(0, Math.ceil(nextMs - monotonicMs())), null, { signal }).catch(() => null);
-  } while (!signal.aborted && monotonicMs() < endMs);
+    const waitMs = Math.min(startMs + (await step()) - monotonicMs(), leftMs());
+    await sleep(Math.max(0, Math.ceil(waitMs)), null, { signal }).catch(() => null);
+  } while (!signal.aborted && leftMs() > 0);
 }
 
 async function lastScrape(endpoint: EtcdEndpoint, onNote: WatchOptions['onNote']): Promise<Scrape | null> {

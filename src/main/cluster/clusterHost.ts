@@ -101,7 +101,9 @@ export class ClusterHost<C extends LiveCluster> {
       if (this.closed) return;
       this.before = before;
       try {
-        this.current = new WatchedCluster(await start(), {
+        const started = await start();
+        if (started.warning !== undefined) this.windows.alert(started.warning);
+        this.current = new WatchedCluster(started, {
           event: (event) => {
             this.windows.tell(event);
             this.elections.event(event);

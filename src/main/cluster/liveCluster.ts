@@ -20,6 +20,8 @@ export interface LiveCluster extends Pick<
 
 export interface StartedCluster<C> {
   readonly cluster: C;
+  /** What its user should know about its results. */
+  readonly warning?: string;
   /** Ends its processes and removes what they kept on disk. */
   readonly end: () => Promise<void>;
 }

@@ -15,14 +15,14 @@ export class ManualElections {
   count = 0;
   private pending: (NonNullable<LabEvent['failover']> & { readonly electedMs: number }) | null = null;
   private readonly recognised = new Map<NodeId, { readonly term: number; readonly atMs: number }>();
-  /** A fault up to this time was not the user's, or was in slow motion. */
+  /** A fault up to this time was not the user's, was in slow motion, or came before a suspension. */
   private excludedUntilMs = -Infinity;
 
   /** @param userCluster the live cluster; null while a measurement or a scenario controls it */
   constructor(private readonly userCluster: () => ClusterSnapshot | null) {}
 
-  event({ failover, atMs, kind }: LabEvent): void {
-    if (this.userCluster()?.slowdown !== 1) {
+  event({ failover, atMs, kind, suspendedMs }: LabEvent): void {
+    if (this.userCluster()?.slowdown !== 1 || suspendedMs !== undefined) {
       this.excludedUntilMs = Math.max(this.excludedUntilMs, atMs);
       this.pending = null;
     } else if (failover !== undefined && failover.faultMs > this.excludedUntilMs) {

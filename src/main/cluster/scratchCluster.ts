@@ -1,9 +1,10 @@
 import { randomInt } from 'node:crypto';
 import { Cluster } from '../../lab/cluster/cluster';
+import { memoryFolderWarning, removeDataFolder } from '../../lab/cluster/dataFolder';
 import type { Spawner } from '../../lab/spawn/spawner';
 import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import type { ClusterSettings } from '../../shared/cluster/settings';
-import { makeDataFolder, removeDataFolder } from '../folders';
+import { makeDataFolder } from '../folders';
 import type { StartedCluster } from './liveCluster';
 
 interface ScratchOptions {
@@ -25,9 +26,11 @@ export async function startScratchCluster(
   const dataFolder = await makeDataFolder();
   try {
     await prepare?.(dataFolder);
+    const warning = await memoryFolderWarning(dataFolder, settings.durability);
     const cluster = await Cluster.start({ settings, spawner, dataFolder, seed, persist });
     return {
       cluster,
+      ...(warning !== null && { warning }),
       async end() {
         await cluster.stop();
         await removeDataFolder(dataFolder);

@@ -1,18 +1,19 @@
-import { close, constants, fsync, open, rename, write } from 'node:fs';
+import { close, constants, fsync, open, write } from 'node:fs';
 import { dirname } from 'node:path';
 import { promisify } from 'node:util';
 import type { Durability } from '../../shared/cluster/settings';
+import { renameFile } from './busyFiles';
 
 const openFile = promisify(open);
 const closeFile = promisify(close);
 const syncFile = promisify(fsync);
-const renameFile = promisify(rename);
 const writeFile = promisify(write);
 
 /**
  * Writes a file anew. Whoever opens it later finds the old content or the new, each whole, also after a power cut with
  * durability `fsync`. Nothing waits for the disk but the promise.
  * @param flag with which it is opened, too
+ * @param closeOld closes the old file, where the system cannot replace an open one
  * @returns the new file, open for writing
  */
 export async function replaceFile(
@@ -20,6 +21,7 @@ export async function replaceFile(
   content: readonly Buffer[],
   durability: Exclude<Durability, 'memory'>,
   flag = 0,
+  closeOld?: () => Promise<void>,
 ): Promise<number> {
   const next = `${path}.next`;
   const fd = await openFile(next, constants.O_RDWR | constants.O_CREAT | constants.O_TRUNC | flag, 0o600);
@@ -33,7 +35,7 @@ export async function replaceFile(
       }
     }
     if (durability === 'fsync') await syncFile(fd);
-    await renameFile(next, path);
+    await renameFile(next, path, closeOld);
     if (durability === 'fsync') await syncDirectory(dirname(path));
     return fd;
   } catch (error) {

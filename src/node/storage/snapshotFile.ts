@@ -1,4 +1,4 @@
-import { close, readFileSync } from 'node:fs';
+import { closeSync, readFileSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import { LabError } from '../../shared/basics/errors';
 import type { Durability } from '../../shared/cluster/settings';
@@ -60,7 +60,7 @@ export class SnapshotFile {
     this.#last = this.#last.then(async () => {
       if (snapshot.index <= this.#savedIndex) return;
       const fd = await replaceFile(this.#path, encodeSnapshot(snapshot), this.#durability);
-      close(fd);
+      closeSync(fd);
       this.#savedIndex = snapshot.index;
     });
     return this.#last;

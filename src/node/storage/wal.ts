@@ -109,6 +109,8 @@ interface NewFile {
  */
 class WriteAheadLog implements CompactingStorage {
   private fd: number;
+  /** False from the closing of a replaced file until the new one is in its place. */
+  private isOpen = true;
   private position: number;
   private records: number;
   private readonly snapshots: SnapshotFile;
@@ -163,7 +165,7 @@ class WriteAheadLog implements CompactingStorage {
     if (this.closed) return;
     if (this.writing) await new Promise<void>((resolve) => (this.whenIdle = resolve));
     this.closed = true;
-    closeSync(this.fd);
+    if (this.isOpen) closeSync(this.fd);
   }
 
   private writeWaiting(): void {
@@ -200,10 +202,12 @@ class WriteAheadLog implements CompactingStorage {
         [content],
         this.options.durability,
         syncFlag(this.options),
+        () => this.closeReplaced(),
       );
       // Freeing the old file takes milliseconds, and nothing in it is needed any more.
-      close(this.fd, () => undefined);
+      void this.closeReplaced();
       this.fd = fd;
+      this.isOpen = true;
       this.position = content.length;
     };
     written().then(
@@ -214,6 +218,14 @@ class WriteAheadLog implements CompactingStorage {
         this.fail(error);
       },
     );
+  }
+
+  private async closeReplaced(): Promise<void> {
+    if (!this.isOpen) return;
+    this.isOpen = false;
+    await new Promise((resolve) => {
+      close(this.fd, resolve);
+    });
   }
 
   /** On a disk that is nearly full, a write can be cut short. The rest is written again until that fails. */

@@ -14,6 +14,8 @@ export interface LabEvent {
   readonly marker: string | null;
   /** The user must see it: a window also shows it as a message. */
   readonly alert?: true;
+  /** On the end of a suspension of the lab itself: how long it lasted, ms. */
+  readonly suspendedMs?: number;
   /** On the election of a leader that a fault caused. */
   readonly failover?: {
     readonly cause: string;

@@ -111,7 +111,8 @@ export const TRIAL_SETTINGS = {
   }),
   crash: setting('crash', {
     label: 'Crash',
-    about: 'kill: SIGKILL, and a new process recovers from the log. pause: SIGSTOP until the trial is over.',
+    about:
+      'kill: SIGKILL, and a new process recovers from the log. pause: the process stalls until the trial is over.',
     path: 'crash',
     listed: 'always',
     given: true,

@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { perform } from '../../../src/lab/faults/actions';
 import { Cluster } from '../../../src/lab/cluster/cluster';
-import { PauseGuard } from '../../../src/lab/cluster/pauseGuard';
 import type { Action } from '../../../src/shared/cluster/action';
 import type { LabEvent } from '../../../src/shared/cluster/labEvent';
 import { NO_DELAY } from '../../../src/shared/delays/distribution';
@@ -175,7 +174,7 @@ describe('processes', () => {
     expect(stateOf(2)).toBe('running');
   });
 
-  it('pause and resume are SIGSTOP and SIGCONT', async () => {
+  it('pause and resume need no signal', async () => {
     await startWithLeader();
     await act({ type: 'pause', node: 1 });
     expect(stateOf(1)).toBe('paused');
@@ -183,7 +182,8 @@ describe('processes', () => {
     expect(cluster.members.leader).toBe(2);
     await act({ type: 'resume', node: 1 });
     await vi.advanceTimersByTimeAsync(10);
-    expect(nodes.signals.map(({ signal }) => signal)).toEqual(['SIGSTOP', 'SIGCONT']);
+    expect(nodes.pauses.map(({ message }) => message.type)).toEqual(['pause', 'resume']);
+    expect(nodes.signals).toEqual([]);
     expect(cluster.snapshot().nodes[0]).toMatchObject({ process: 'running', role: 'follower' });
     expect(texts()).toContain('B elected in term 2 with 4 of 5 votes, 160 ms after the pause');
   });
@@ -214,17 +214,6 @@ describe('processes', () => {
       'B elected in term 2 with 5 of 5 votes',
       'C elected in term 3 with 5 of 5 votes',
     ]);
-  });
-
-  it('a paused node that dies is not watched any longer: its pid may be another’s soon', async () => {
-    await startWithLeader();
-    await act({ type: 'pause', node: 3 });
-    const { pid } = cluster.snapshot().nodes[2]!;
-    const remove = vi.spyOn(PauseGuard.prototype, 'remove');
-    nodes.node(3).die(null, 'SIGKILL');
-    await vi.advanceTimersByTimeAsync(10);
-    expect(remove).toHaveBeenCalledWith(pid);
-    remove.mockRestore();
   });
 
   it('a node that dies of itself is crashed, and its last words are told', async () => {

@@ -22,6 +22,12 @@ class Scripted implements WorkloadPort {
   readonly latencies: number[] = [];
   readonly heldBackAt: number[] = [];
 
+  resumed = -Infinity;
+
+  resumedMs(): number {
+    return this.resumed;
+  }
+
   leader(): NodeId | null {
     return this.leads;
   }

@@ -25,13 +25,13 @@ describe('leader-pause', () => {
   it('stops the leader for the outage and lets it come back stale: it follows, and the trial is over', async () => {
     await on();
     await passing(live.run({ kind: 'leader-pause', outageMs: 400, trials: 2 }));
-    expect(live.nodes.signals.map(({ signal }) => signal)).toEqual([
-      'SIGSTOP',
-      'SIGCONT',
-      'SIGSTOP',
-      'SIGCONT',
+    expect(live.nodes.pauses.map(({ message }) => message.type)).toEqual([
+      'pause',
+      'resume',
+      'pause',
+      'resume',
     ]);
-    const [stopped, resumed] = live.nodes.signals;
+    const [stopped, resumed] = live.nodes.pauses;
     expect(resumed!.atMs - stopped!.atMs).toBeGreaterThan(398);
     expect(resumed!.atMs - stopped!.atMs).toBeLessThan(402);
     for (const trial of live.trials) {

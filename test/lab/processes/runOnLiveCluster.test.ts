@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { perform } from '../../../src/lab/faults/actions';
 import type { Cluster } from '../../../src/lab/cluster/cluster';
-import { PauseGuard } from '../../../src/lab/cluster/pauseGuard';
 import { crashOffsetMs } from '../../../src/lab/processes/crashSchedule';
 import type { MeasurementProgress } from '../../../src/shared/contract/measurement';
 import { monotonicMs } from '../../../src/shared/basics/time';
@@ -114,23 +113,14 @@ describe('measuring on a live cluster', () => {
 
   it('with pause the old leader is stopped and resumed, not killed', async () => {
     await passing(live.run({ crash: 'pause' }));
-    expect(nodes.signals.map(({ signal }) => signal)).toEqual(Array(3).fill(['SIGSTOP', 'SIGCONT']).flat());
+    expect(nodes.pauses.map(({ message }) => message.type)).toEqual(
+      Array(3).fill(['pause', 'resume']).flat(),
+    );
+    expect(nodes.signals).toEqual([]);
     expect(
       live.trials.every(({ crashMode, outcome }) => crashMode === 'pause' && outcome === 'recovered'),
     ).toBe(true);
     expect(live.states()).toEqual(Array(5).fill('running'));
-  });
-
-  it('with pause, what guards a stopped process has been started before the first trial', async () => {
-    const scheduled = () => nodes.sent.filter(({ message }) => message.type === 'heartbeat' && message.atMs);
-    const before: number[] = [];
-    const prepare = vi.spyOn(PauseGuard.prototype, 'prepare').mockImplementation(() => {
-      before.push(scheduled().length);
-    });
-    await passing(live.run({ crash: 'pause' }));
-    await passing(live.run());
-    expect(before).toEqual([0]);
-    prepare.mockRestore();
   });
 
   it('tells its progress: rate and time left as soon as they can be told', async () => {

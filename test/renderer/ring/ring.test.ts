@@ -291,11 +291,11 @@ describe('the menu of a node', () => {
     expect(titles(leader)).toContain('Transfer leadership here ✕');
   });
 
-  it('says why a platform cannot pause', () => {
-    const pause = nodeMenu(snapshot(), follower, 'Windows has no SIGSTOP.').find(
-      (item) => item.title === 'Pause',
-    );
-    expect(pause?.blocked).toBe('Windows has no SIGSTOP.');
+  it('says why a platform cannot pause the members of another system, and offers it for built-in nodes', () => {
+    const blockedOf = (cluster: ClusterSnapshot) =>
+      nodeMenu(cluster, follower, 'Windows has no SIGSTOP.').find(({ title }) => title === 'Pause')?.blocked;
+    expect(blockedOf({ ...snapshot(), system: 'etcd' })).toBe('Windows has no SIGSTOP.');
+    expect(blockedOf(snapshot())).toBeNull();
   });
 
   it('turns each fault into its remedy', async () => {

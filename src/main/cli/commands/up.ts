@@ -62,10 +62,15 @@ async function upUntilInterrupted(
   for (const { level, text } of remarksOn(settings)) if (level === 'warning') note(colors.yellow(text));
 
   const startedMs = monotonicMs();
-  const { cluster, end: endCluster } = await startScratchCluster(childSpawner(nodeEntry), settings, {
+  const {
+    cluster,
+    warning,
+    end: endCluster,
+  } = await startScratchCluster(childSpawner(nodeEntry), settings, {
     seed,
     persist,
   });
+  if (warning !== undefined) note(colors.yellow(warning));
   printNodes(cluster);
   const commands = new ClusterCommands(cluster);
   cluster.events.onEvent((event) => {

@@ -1,7 +1,8 @@
 import { availableParallelism, hostname } from 'node:os';
 import { childSpawner } from '../../../lab/spawn/childSpawner';
 import { LabError } from '../../../shared/basics/errors';
-import { makeDataFolder, removeDataFolder } from '../../folders';
+import { removeDataFolder } from '../../../lab/cluster/dataFolder';
+import { makeDataFolder } from '../../folders';
 import { VERSION } from '../../version';
 import { command, one } from '../commandLine/command';
 import { describeDefault, integer, text } from '../commandLine/flag';

@@ -41,7 +41,7 @@ const varied = computed(() => variedBy(form.draft));
 /** Where processes cannot be paused, a crash is a kill. */
 const free = computed(() => {
   const ids = new Set(freeParameters(form.draft));
-  if (form.draft.base.engine === 'processes' && lab.hello?.pauseUnavailable != null) ids.delete('crash');
+  if (form.draft.base.system !== undefined && lab.hello?.pauseUnavailable != null) ids.delete('crash');
   return ids;
 });
 const imprecise = computed(() =>

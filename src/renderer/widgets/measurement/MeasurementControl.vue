@@ -54,10 +54,14 @@ const words = computed(() => {
 });
 const precision = computed(() => precisionOf(measurement.options));
 const HOW =
-  'Kill: SIGKILL, and a fresh process recovers from the log. Pause: SIGSTOP, and the process goes on when the trial is over, which is quicker.';
+  'Kill: SIGKILL, and a fresh process recovers from the log. Pause: the process stalls until the trial is over, which is quicker.';
 const modes = computed(() => [
   { value: 'kill' as const, name: 'kill' },
-  { value: 'pause' as const, name: 'pause', blocked: lab.hello?.pauseUnavailable ?? null },
+  {
+    value: 'pause' as const,
+    name: 'pause',
+    blocked: (lab.running?.system && lab.hello?.pauseUnavailable) ?? null,
+  },
 ]);
 const participation = computed(() =>
   lab.running === null || lab.scenario !== null

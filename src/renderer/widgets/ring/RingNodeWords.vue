@@ -34,7 +34,7 @@ const gone = computed(() => props.state === 'crashed' || props.state === 'starti
       <tspan v-else-if="state === 'lostElection'" class="strong warn">refused by most</tspan>
       <tspan v-else-if="isolated && !gone" class="strong warn">isolated</tspan>
       <tspan v-else-if="state === 'learner'" class="strong">no vote yet</tspan>
-      <tspan v-else-if="state === 'paused'" class="strong warn">SIGSTOP</tspan>
+      <tspan v-else-if="state === 'paused'" class="strong warn">not responding</tspan>
       <tspan v-else-if="state === 'crashed'" class="strong bad">SIGKILL</tspan>
       <!-- There is room for one of them; the inspector has both. -->
       <tspan v-else>{{ inRoom(site, MOST_SITE_CHARACTERS) }}</tspan>

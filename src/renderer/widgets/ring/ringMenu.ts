@@ -58,7 +58,7 @@ const act = (action: Action): MenuChoice => ({ kind: 'act', action });
 
 /**
  * What can be done to one node, as it stands.
- * @param pauseUnavailable why this platform cannot pause a process, or null
+ * @param pauseUnavailable why this platform cannot pause another system's members, or null
  */
 export function nodeMenu(
   cluster: ClusterSnapshot,
@@ -77,10 +77,12 @@ export function nodeMenu(
       ? item('Restart', RotateCcw, act({ type: 'restart', node }), { hint: 'from its disk' })
       : item('Crash', Skull, act({ type: 'crash', node }), { hint: 'SIGKILL', danger: true }),
     process === 'paused'
-      ? item('Resume', Play, act({ type: 'resume', node }), { hint: 'SIGCONT' })
+      ? item('Resume', Play, act({ type: 'resume', node }), { hint: 'where it stopped' })
       : item('Pause', Pause, act({ type: 'pause', node }), {
-          hint: 'SIGSTOP',
-          blocked: pauseUnavailable ?? (process === 'running' ? null : `${letter} is ${process}.`),
+          hint: 'keeps its memory',
+          blocked:
+            (cluster.system && pauseUnavailable) ??
+            (process === 'running' ? null : `${letter} is ${process}.`),
         }),
     isolated
       ? item('Rejoin', Link2, act({ type: 'rejoin', node }), { hint: 'mend its links' })

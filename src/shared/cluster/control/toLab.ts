@@ -143,8 +143,16 @@ const logAnswerSchema = z.object({
 });
 export type LogAnswer = z.infer<typeof logAnswerSchema>;
 
+const timerResolutionSchema = z.object({
+  /** A timeout ends at the next of these ticks, ms; 0 where it is accurate to about 1 ms. */
+  tickMs: z.number(),
+  /** Can a process block for less than 1 ms? */
+  canNap: z.boolean(),
+});
+export type TimerResolution = z.infer<typeof timerResolutionSchema>;
+
 export const toLabSchema = z.discriminatedUnion('type', [
-  z.object({ type: z.literal('ready') }),
+  z.object({ type: z.literal('ready'), timers: z.optional(timerResolutionSchema) }),
   z.object({
     type: z.literal('listening'),
     port: portSchema,

@@ -106,6 +106,9 @@ export const toNodeSchema = z.discriminatedUnion('type', [
   /** Many `ClientRequest`s, packed (node/clientMessages.ts). Each is answered once, unless the node ends before. */
   z.object({ type: z.literal('requests'), requests: z.instanceof(Uint8Array) }),
   readLogSchema,
+  /** The node does nothing until `resume`. Datagrams and other messages wait meanwhile. */
+  z.object({ type: z.literal('pause') }),
+  z.object({ type: z.literal('resume') }),
   z.object({ type: z.literal('stop') }),
 ]);
 export type ToNode = z.infer<typeof toNodeSchema>;

@@ -1,0 +1,87 @@
+import { uptime } from 'node:os';
+import { duration } from '../../shared/basics/format';
+import { monotonicMs } from '../../shared/basics/time';
+
+/** A process that has not run for this long was suspended: no load delays a timer so much, ms. */
+const SUSPENDED_FROM_MS = 2_000;
+const CHECK_INTERVAL_MS = 500;
+
+/** Tests give others. */
+export interface Clocks {
+  /** Counts a machine's sleep on Windows and macOS, but not on Linux. */
+  readonly monotonicMs: () => number;
+  readonly wallMs: () => number;
+  /** Counts sleep everywhere, and is slow to read. */
+  readonly uptimeMs: () => number;
+}
+
+const SYSTEM_CLOCKS: Clocks = { monotonicMs, wallMs: () => Date.now(), uptimeMs: () => uptime() * 1000 };
+
+/** "the lab was suspended for 31 s" */
+export function suspensionInWords(forMs: number): string {
+  return `the lab was suspended for ${duration(forMs)}`;
+}
+
+/** Detects that this process did not run for a while: the machine slept, or the process was stopped. */
+export class SuspensionWatch {
+  readonly #onResume: (forMs: number) => void;
+  readonly #clocks: Clocks;
+  readonly #timer: NodeJS.Timeout;
+  #checkedMs: number;
+  #checkedWallMs: number;
+  /** Uptime minus monotonic time: it grows by each sleep that the monotonic clock misses. */
+  #uncountedMs: number;
+  #isStopped = false;
+  #suspendedMs = 0;
+  #resumedMs = -Infinity;
+
+  /** @param onResume called once per suspension, with its length to within half a second */
+  constructor(onResume: (forMs: number) => void, clocks = SYSTEM_CLOCKS) {
+    this.#onResume = onResume;
+    this.#clocks = clocks;
+    this.#checkedMs = clocks.monotonicMs();
+    this.#checkedWallMs = clocks.wallMs();
+    this.#uncountedMs = clocks.uptimeMs() - this.#checkedMs;
+    this.#timer = setInterval(() => {
+      this.check();
+    }, CHECK_INTERVAL_MS).unref();
+  }
+
+  /** When the last suspension ended, monotonic ms; −Infinity if there was none. */
+  get resumedMs(): number {
+    this.check();
+    return this.#resumedMs;
+  }
+
+  /** Monotonic ms without the suspensions. */
+  get awakeMs(): number {
+    this.check();
+    return this.#checkedMs - this.#suspendedMs;
+  }
+
+  /** Call before acting on the time: after a suspension, other timers and I/O may come before this one's. */
+  check(): void {
+    const [nowMs, wallMs] = [this.#clocks.monotonicMs(), this.#clocks.wallMs()];
+    const gapMs = nowMs - this.#checkedMs;
+    // The wall clock also jumps when it is set, so the uptime decides.
+    const hasJumped = wallMs - this.#checkedWallMs - gapMs >= SUSPENDED_FROM_MS - CHECK_INTERVAL_MS;
+    const forMs = gapMs + (hasJumped ? this.#takeUncountedMs(nowMs) : 0);
+    this.#checkedMs = nowMs;
+    this.#checkedWallMs = wallMs;
+    if (forMs < SUSPENDED_FROM_MS || this.#isStopped) return;
+    this.#suspendedMs += gapMs;
+    this.#resumedMs = nowMs;
+    this.#onResume(forMs);
+  }
+
+  stop(): void {
+    clearInterval(this.#timer);
+    this.#isStopped = true;
+  }
+
+  #takeUncountedMs(nowMs: number): number {
+    const before = this.#uncountedMs;
+    this.#uncountedMs = this.#clocks.uptimeMs() - nowMs;
+    return this.#uncountedMs - before;
+  }
+}

@@ -1,0 +1,35 @@
+import { monotonicMs } from '../shared/basics/time';
+import { nap, NAP_MS, timerResolution } from './timerResolution';
+
+/**
+ * `setTimeout` with an accuracy of about 1 ms on every system, for delays that are part of a measurement. Where timers
+ * are coarse, it polls during the last tick. A delay that has passed counts as 0.
+ *
+ * @returns a function that cancels it
+ */
+export function setFineTimeout(action: () => void, ms: number): () => void {
+  const { tickMs } = timerResolution();
+  if (tickMs === 0) {
+    const timeout = setTimeout(action, Math.max(0, ms));
+    return () => {
+      clearTimeout(timeout);
+    };
+  }
+  const dueMs = monotonicMs() + ms;
+  const poll = (): void => {
+    const leftMs = dueMs - monotonicMs();
+    if (leftMs <= 0) {
+      action();
+      return;
+    }
+    nap(Math.min(NAP_MS, leftMs));
+    immediate = setImmediate(poll);
+  };
+  const sleepMs = Math.floor(ms - tickMs);
+  const timeout = sleepMs > 0 ? setTimeout(poll, sleepMs) : undefined;
+  let immediate = sleepMs > 0 ? undefined : setImmediate(poll);
+  return () => {
+    clearTimeout(timeout);
+    clearImmediate(immediate);
+  };
+}
