@@ -62,7 +62,7 @@ type LiveCalls = Pick<
 >;
 
 /** Calls that are about the window that makes them. */
-type WindowCalls = Pick<LabApi, 'watchLogs'>;
+type WindowCalls = Pick<LabApi, 'watchLogs' | 'setVisible'>;
 
 export type LabFeatures = Omit<
   LabApi,
@@ -168,6 +168,11 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
         ...this.api,
         watchLogs: async (range) => {
           opened.watchLogs(range);
+          return Promise.resolve();
+        },
+        setVisible: async (isVisible) => {
+          opened.setVisible(isVisible);
+          this.live.watch();
           return Promise.resolve();
         },
       },

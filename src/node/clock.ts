@@ -4,8 +4,11 @@ import { nap, NAP_MS, timerResolution } from './timerResolution';
 
 /** A deadline that can be moved. */
 export interface Timer {
-  /** Sets or moves the deadline (monotonic ms; Infinity: none). The action runs once, at that time or soon after. */
-  set(dueMs: number): void;
+  /**
+   * Sets or moves the deadline (monotonic ms; Infinity: none). The action runs once, at that time or soon after.
+   * @param mayBeLate the clock does not poll for it, and is as late as a plain timeout
+   */
+  set(dueMs: number, mayBeLate?: boolean): void;
   clear(): void;
 }
 
@@ -126,13 +129,18 @@ export class PreciseClock implements Clock {
   private readonly attend = (): void => {
     const first = this.heap.first;
     if (first === undefined || this.polling || this.isHeld) return;
-    const pollFromMs =
-      first.dueMs - (first.isRelaxed ? RELAXED_WINDOW_MS : POLL_WINDOW_MS) - this.time.tickMs();
+    const pollFromMs = first.dueMs - this.pollWindowMs(first);
     if (pollFromMs >= this.wakeAtMs) return;
     const sleepMs = Math.floor(pollFromMs - this.time.nowMs());
     if (sleepMs >= SHORTEST_SLEEP_MS) this.sleep(pollFromMs, Math.min(sleepMs, LONGEST_SLEEP_MS));
     else this.poll();
   };
+
+  private pollWindowMs({ isRelaxed, mayBeLate }: ClockTimer): number {
+    // Sleeps are rounded down, and may end 1 ms early.
+    if (mayBeLate) return -SHORTEST_SLEEP_MS;
+    return (isRelaxed ? RELAXED_WINDOW_MS : POLL_WINDOW_MS) + this.time.tickMs();
+  }
 
   private sleep(wakeAtMs: number, ms: number): void {
     this.cancelSleep?.();
@@ -191,6 +199,7 @@ class ClockTimer implements Timer, Due {
   dueMs = Infinity;
   heapIndex = -1;
   order = 0;
+  mayBeLate = false;
 
   constructor(
     readonly action: () => void,
@@ -199,12 +208,13 @@ class ClockTimer implements Timer, Due {
     readonly isRelaxed = false,
   ) {}
 
-  set(dueMs: number): void {
+  set(dueMs: number, mayBeLate = false): void {
     if (dueMs === Infinity) {
       this.clear();
       return;
     }
-    if (dueMs === this.dueMs && this.heapIndex >= 0) return;
+    if (dueMs === this.dueMs && mayBeLate === this.mayBeLate && this.heapIndex >= 0) return;
+    this.mayBeLate = mayBeLate;
     this.heap.place(this, dueMs);
     this.changed();
   }

@@ -83,6 +83,7 @@ export class Driver {
   private incoming: Envelope | null = null;
   private readonly applier: Applier;
   private readonly pace = new Pace();
+  private mayDelayHeartbeats = false;
 
   constructor(private readonly parts: DriverParts) {
     this.applier = new Applier(parts, parts.appliedIndex);
@@ -99,6 +100,12 @@ export class Driver {
   /** Entries up to here are applied, and on this server's disk as they were applied. */
   get appliedOnDisk(): LogIndex {
     return Math.min(this.appliedIndex, ...this.unsynced.map(({ keptIndex }) => keptIndex));
+  }
+
+  /** Lets a leader wait for its deadlines without polling. */
+  allowLateHeartbeats(isAllowed: boolean): void {
+    this.mayDelayHeartbeats = isAllowed;
+    this.setTimer();
   }
 
   /** Hands one input to the core and carries out the output. */
@@ -225,8 +232,13 @@ export class Driver {
     if (output.install !== undefined) this.applier.install(output.install);
     if (output.reads !== undefined) this.applier.reader.confirm(output.reads);
     this.applier.applyTo(output.applyTo);
-    this.timer.set(core.deadlineMs);
+    this.setTimer();
     observer.stepped();
+  }
+
+  private setTimer(): void {
+    const { core } = this.parts;
+    this.timer.set(core.deadlineMs, this.mayDelayHeartbeats && core.role === 'leader');
   }
 
   private persist(persist: Persist, nowMs: number): void {

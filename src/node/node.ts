@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Answer, Telemetry, ToLab } from '../shared/cluster/control/toLab';
 import type { ClientRequest, NodeConfig, ToNode } from '../shared/cluster/control/toNode';
 import { LabError, messageOf, unreachable } from '../shared/basics/errors';
@@ -29,6 +30,8 @@ import { V8Housekeeping } from './v8Housekeeping';
 const TIMEOUT_STREAM = 0;
 const LINK_STREAM = 1;
 const DISK_STREAM = 2;
+
+const BIND_RETRY_DELAYS_MS = [10, 40, 150, 300, 500];
 
 /** What the node needs of its process. */
 export interface NodeHost {
@@ -65,6 +68,7 @@ export class RaftNode {
   private socket: UdpSocket | null = null;
   private running: Running | null = null;
   private traceEvery: number;
+  private isIdle = false;
   private stopped = false;
 
   /** @throws LabError when the write-ahead log cannot be used, or must not be. */
@@ -100,10 +104,7 @@ export class RaftNode {
 
   /** Binds the socket and tells the lab. @throws LabError `io` when the port is taken */
   async listen(): Promise<void> {
-    this.socket = await openUdp({
-      port: this.config.port,
-      onDatagram: this.gate.datagrams(this.inbound.receive),
-    });
+    this.socket = await this.bind();
     this.host.send({
       type: 'listening',
       port: this.socket.port,
@@ -114,6 +115,17 @@ export class RaftNode {
       },
       log: foundLog(this.restored),
     });
+  }
+
+  /** The port of a process that was just killed may not be free yet. */
+  private async bind(): Promise<UdpSocket> {
+    const options = { port: this.config.port, onDatagram: this.gate.datagrams(this.inbound.receive) };
+    for (const delayMs of BIND_RETRY_DELAYS_MS) {
+      const socket = await openUdp(options).catch(() => null);
+      if (socket !== null) return socket;
+      await sleep(delayMs);
+    }
+    return await openUdp(options);
   }
 
   handle(message: Exclude<ToNode, { type: 'start' }>): void {
@@ -166,6 +178,11 @@ export class RaftNode {
         this.traceEvery = message.every;
         if (this.running !== null) this.running.outbound.traceEvery = message.every;
         return;
+      case 'idle':
+        this.isIdle = message.isIdle;
+        this.running?.telemetry.setIdle(message.isIdle);
+        this.running?.driver.allowLateHeartbeats(message.mayDelayHeartbeats);
+        return;
       case 'requests':
         this.request(unpackRequests(message.requests) ?? notUnderstood());
         return;
@@ -186,7 +203,7 @@ export class RaftNode {
   private receive(arrival: Arrival): void {
     if (this.running === null) return;
     this.running.driver.receive(arrival);
-    this.running.housekeeping.handled(arrival.message);
+    if (!this.isIdle) this.running.housekeeping.handled(arrival.message);
   }
 
   /** @param atMs a timer like any other, whose lateness is reported; absent: now */

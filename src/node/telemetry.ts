@@ -16,6 +16,8 @@ const PROMPT_MS = 2;
 const LATE_MS = 0.1;
 /** Samples of one kind in a batch. Enough for quantiles, whatever the load. */
 const MAX_SAMPLES = 200;
+/** How long a report of an idle node may wait, ms. */
+const IDLE_INTERVAL_MS = 1_000;
 /** How often the resident set is read, as that reads a file, ms. */
 const RSS_INTERVAL_MS = 1_000;
 
@@ -42,13 +44,22 @@ export class TelemetryBatcher implements Observer {
   private lastStatus = '';
   private lastDrops = 0;
   private rss = 0;
+  private isIdle = false;
   private rssAtMs = -Infinity;
   private pending: NodeJS.Timeout | null = null;
   private cancelPrompt: (() => void) | null = null;
 
   constructor(private readonly parts: TelemetryParts) {}
 
+  /** An idle node reports rarely, and not the lateness of its heartbeats, which says nothing about the machine then. */
+  setIdle(isIdle: boolean): void {
+    if (isIdle === this.isIdle) return;
+    this.isIdle = isIdle;
+    this.flush();
+  }
+
   fact(fact: Fact, atMs: number): void {
+    if (this.isIdle && fact.type === 'timerFired' && fact.timer !== 'election') return;
     this.facts.push({ atMs, fact });
     if (isLateHeartbeat(fact)) {
       this.flush();
@@ -93,7 +104,7 @@ export class TelemetryBatcher implements Observer {
 
   /** Something may have changed. If it has, it is reported within the interval. */
   touch(): void {
-    this.pending ??= setTimeout(this.flush, this.parts.intervalMs);
+    this.pending ??= setTimeout(this.flush, this.isIdle ? IDLE_INTERVAL_MS : this.parts.intervalMs);
   }
 
   private reportSoon(): void {

@@ -9,12 +9,15 @@ import { createApp, type App as VueApp } from 'vue';
 import App from './App.vue';
 import type { Connect } from './state/cluster/connection';
 import { useLabStore } from './state/cluster/labStore';
+import { reportVisibility } from './state/cluster/visibility';
 
 /** The window, talking to the lab that `connect` reaches. */
 export function createLabWindow(connect: Connect): VueApp {
   const pinia = createPinia();
   const app = createApp(App);
   app.use(pinia);
-  useLabStore(pinia).connect(connect);
+  const lab = useLabStore(pinia);
+  lab.connect(connect);
+  app.onUnmount(reportVisibility(lab));
   return app;
 }

@@ -364,6 +364,7 @@ export class FakeNode implements ForkedProcess {
       case 'changeServers':
       case 'setElectionDeadline':
       case 'trace':
+      case 'idle':
       case 'pause':
       case 'resume':
       case 'stop':

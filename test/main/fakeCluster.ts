@@ -23,6 +23,12 @@ import { memoryStorage } from './memoryStorage';
 
 /** A cluster that does what it is told and nothing more. */
 export class FakeCluster implements LiveCluster {
+  isWatched = true;
+  readonly idleness = {
+    setWatched: (isWatched: boolean): void => {
+      this.isWatched = isWatched;
+    },
+  };
   readonly events = new ClusterEvents();
   readonly safety = new ClusterSafety(this.events);
   readonly acts: Action[] = [];

@@ -93,6 +93,10 @@ export class FakeLab implements HostedLab, LabApi {
     return Promise.resolve();
   }
 
+  async setVisible(): Promise<void> {
+    return Promise.resolve();
+  }
+
   async watchLogs(): Promise<void> {
     return Promise.resolve();
   }

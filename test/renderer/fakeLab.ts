@@ -251,6 +251,11 @@ export class FakeLab implements LabApi {
     return Promise.resolve();
   }
 
+  setVisible(isVisible: boolean): Promise<void> {
+    this.calls.push({ name: 'setVisible', argument: isVisible });
+    return Promise.resolve();
+  }
+
   watchLogs(range: LogRange | null): Promise<void> {
     this.calls.push({ name: 'watchLogs', argument: range });
     this.#logRange = range;

@@ -21,6 +21,7 @@ import { sleepUntil } from '../basics/wait';
 import { NodeConfigs } from './nodeConfigs';
 import { Disks } from './disks';
 import { DiskLogs } from './diskLogs';
+import { Idleness, pausesWhenIdle } from './idleness';
 import { isCut, withNewcomer } from './linkFaults';
 import { LogReader } from './logReader';
 import { delaySamplesOf } from './machineDelayLog';
@@ -35,7 +36,7 @@ import { TraceRequests } from './traceRequests';
 import { Tuning, type Change } from './tuning';
 import { asClause, capitalised } from '../../shared/basics/format';
 import { Workload } from './workload';
-import { loadOf } from '../../shared/cluster/load';
+import { loadOf, NO_LOAD } from '../../shared/cluster/load';
 import { seededRandom } from '../../node/random';
 
 /** Reports as often as a window draws. */
@@ -75,6 +76,9 @@ export class Cluster {
   readonly traces = new TraceRequests((every) => {
     for (const id of this.servers) this.members.send(id, { type: 'trace', every });
   });
+  readonly idleness = new Idleness(() => {
+    this.#idlenessChanged();
+  });
   readonly suspension = new SuspensionWatch((forMs) => {
     this.#labResumed(forMs);
   });
@@ -84,6 +88,7 @@ export class Cluster {
   readonly #monitor = new Monitor(monotonicMs());
   /** Delays that are reported before then may include a suspension. */
   #delaysFromMs = -Infinity;
+  #isLoadPaused = false;
   #stopped = false;
 
   private constructor(options: ClusterOptions) {
@@ -258,9 +263,26 @@ export class Cluster {
     if (!isDeepStrictEqual(delays, this.network.delays)) this.#forgetRoundTrips(applyAtMs, delays);
     for (const id of this.servers)
       this.members.send(id, { type: 'retune', applyAtMs, timing: this.tuning.timing(id) });
-    this.workload.setLoad(loadOf(this.tuning.slowed));
+    if (this.idleness.isIdle) this.#idlenessChanged();
+    else this.#applyLoad();
     this.events.report({ kind: 'retune', node: null, ...described, atMs: applyAtMs });
     await sleepUntil(applyAtMs);
+  }
+
+  #idlenessChanged(): void {
+    if (this.#stopped) return;
+    const message = this.#nodeConfigs.idleMessage();
+    for (const id of this.servers) this.members.send(id, message);
+    this.#applyLoad();
+  }
+
+  #applyLoad(): void {
+    const isPaused = this.idleness.isIdle && pausesWhenIdle(loadOf(this.settings));
+    this.workload.setLoad(isPaused ? NO_LOAD : loadOf(this.tuning.slowed));
+    if (isPaused === this.#isLoadPaused) return;
+    this.#isLoadPaused = isPaused;
+    const text = isPaused ? 'The client load pauses while no window is visible' : 'The client load resumes';
+    this.events.report({ kind: 'info', node: null, text, marker: isPaused ? 'load paused' : null });
   }
 
   /** Starts a crashed node with the cluster's present settings. @throws LabError `node-failed` */
@@ -344,6 +366,7 @@ export class Cluster {
   async stop(): Promise<void> {
     this.#stopped = true;
     this.suspension.stop();
+    this.idleness.stop();
     this.workload.stop();
     this.logs.stop();
     await Promise.all(this.members.all.map((node) => node.stop()));

@@ -3,8 +3,10 @@ import type { NodeConfig, Reporting, ToNode } from '../../shared/cluster/control
 import type { NodeId } from '../../shared/basics/ids';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import { monotonicMs } from '../../shared/basics/time';
+import { timerResolution } from '../../node/timerResolution';
 import { derivedSeed } from '../basics/seeds';
 import type { Disks } from './disks';
+import { mayDelayHeartbeats, type Idleness } from './idleness';
 import type { Network } from './network';
 import type { NodeHandle } from './nodeHandle';
 import type { Tuning } from './tuning';
@@ -16,6 +18,8 @@ interface ConfiguredCluster {
   readonly disks: Disks;
   readonly network: Network;
   readonly traceEvery: number;
+  readonly servers: readonly NodeId[];
+  readonly idleness: Pick<Idleness, 'isIdle'>;
 }
 
 export interface NodeConfigOptions {
@@ -86,6 +90,19 @@ export class NodeConfigs {
       { type: 'links', applyAtMs, links: network.rules(id) },
       { type: 'persist', delay: disks.delayOf(id) },
       { type: 'trace', every: traceEvery },
+      ...(this.#cluster.idleness.isIdle ? [this.idleMessage()] : []),
     ];
+  }
+
+  idleMessage(): ToNode {
+    const { servers, tuning, network, idleness } = this.#cluster;
+    const { isIdle } = idleness;
+    const timings = servers.map((id) => tuning.timing(id));
+    const links = servers.flatMap((id) => network.rules(id));
+    return {
+      type: 'idle',
+      isIdle,
+      mayDelayHeartbeats: isIdle && mayDelayHeartbeats(timings, links, timerResolution().tickMs),
+    };
   }
 }

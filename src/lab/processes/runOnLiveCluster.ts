@@ -41,6 +41,7 @@ export async function runOnLiveCluster(
   safety.add(cluster);
   const measured = () => ({ machine: delays.result, safety: safety.result });
   const clusterDelays = delays.of(cluster);
+  const allowIdle = cluster.idleness.prevent();
   let runner: TrialRunner | null = null;
   try {
     runner = new TrialRunner({
@@ -70,5 +71,6 @@ export async function runOnLiveCluster(
     throw error;
   } finally {
     clusterDelays.close();
+    allowIdle();
   }
 }

@@ -36,6 +36,7 @@ export class RealNodes implements SteppedCluster {
     this.#cluster = cluster;
     const { events } = cluster;
     this.#subscriptions = [
+      cluster.idleness.prevent(),
       events.onAnswer(({ requestId, outcome }) => {
         this.#answer(requestId, outcome);
       }),

@@ -126,6 +126,7 @@ export class Member implements ForkedProcess, RelayedMember {
       case 'campaign':
       case 'changeServers':
       case 'heartbeat':
+      case 'idle':
       case 'readLog':
       case 'setElectionDeadline':
       case 'trace':

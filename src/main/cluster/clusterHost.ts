@@ -137,9 +137,9 @@ export class ClusterHost<C extends LiveCluster> {
     this.closed = true;
   }
 
-  /** To be called when the first window has opened or the last has closed: messages are traced only for who looks. */
+  /** To be called when a window opens, closes, hides or shows: a cluster that nobody sees traces nothing, and idles. */
   watch(): void {
-    this.current?.setWatched(this.windows.anyOpen);
+    this.current?.setWatched(this.windows.anyVisible);
   }
 
   /**

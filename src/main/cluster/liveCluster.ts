@@ -13,6 +13,7 @@ export interface LiveCluster extends Pick<
   Cluster,
   'settings' | 'system' | 'machine' | 'snapshot' | 'retune' | 'traces' | 'traceEvery'
 > {
+  readonly idleness: Pick<Cluster['idleness'], 'setWatched'>;
   readonly safety: Pick<ClusterSafety, 'counts' | 'report'>;
   readonly events: Pick<ClusterEvents, 'onEvent' | 'onTrace' | 'onFact'>;
   readonly logs: Pick<LogReader, 'watch' | 'holders'>;
@@ -91,6 +92,7 @@ export class WatchedCluster<C extends LiveCluster> {
   }
 
   setWatched(watched: boolean): void {
+    this.cluster.idleness.setWatched(watched);
     const isWatched = this.every > 0;
     if (watched !== isWatched) this.ask(watched ? 1 : 0);
   }

@@ -6,6 +6,8 @@ import { monotonicMs } from '../../shared/basics/time';
 import { FRAME_INTERVAL_MS, FrameFeed, type FrameSource } from './frames';
 
 const KEPT_EVENTS = 500;
+/** Enough for the charts to have no gap when a hidden window is shown again. */
+const HIDDEN_FRAME_INTERVAL_MS = 1000;
 
 /** What a new window is shown first. */
 export interface UnderWay {
@@ -18,43 +20,65 @@ export interface UnderWay {
 /** What the lab does for one window alone. */
 export interface OpenWindow {
   watchLogs(range: LogRange | null): void;
+  setVisible(isVisible: boolean): void;
   close(): void;
 }
 
 /** The windows on one lab. All show the same: each gets events in its next frame, and later windows get them, too. */
 export class Windows {
   private readonly feeds = new Set<FrameFeed>();
+  private readonly hidden = new Set<FrameFeed>();
   private readonly events: LabEvent[] = [];
   private eventCount = 0;
   private timer: NodeJS.Timeout | null = null;
+  /** Null without a timer. */
+  private intervalMs: number | null = null;
+  private isStopped = false;
 
   /** @param source what all frames of one moment have in common */
   constructor(private readonly source: () => FrameSource) {}
 
-  get anyOpen(): boolean {
-    return this.feeds.size > 0;
+  get anyVisible(): boolean {
+    return this.feeds.size > this.hidden.size;
   }
 
   open(window: WindowApi, { trials, cells }: UnderWay): OpenWindow {
     const feed = new FrameFeed(window, this.events, trials, cells);
     this.feeds.add(feed);
-    this.timer ??= setInterval(() => {
-      const source = this.source();
-      this.each((one) => {
-        one.offer(source);
-      });
-    }, FRAME_INTERVAL_MS);
+    this.schedule();
     return {
       watchLogs: (range) => {
         feed.watchLogs(range);
       },
+      setVisible: (isVisible) => {
+        if (isVisible) this.hidden.delete(feed);
+        else if (this.feeds.has(feed)) this.hidden.add(feed);
+        this.schedule();
+      },
       close: () => {
         this.feeds.delete(feed);
+        this.hidden.delete(feed);
         feed.watchLogs(null);
-        if (!this.anyOpen) this.stop();
+        this.schedule();
       },
     };
   }
+
+  private schedule(): void {
+    const hasFrames = this.feeds.size > 0 && !this.isStopped;
+    const intervalMs = !hasFrames ? null : this.anyVisible ? FRAME_INTERVAL_MS : HIDDEN_FRAME_INTERVAL_MS;
+    if (intervalMs === this.intervalMs) return;
+    this.intervalMs = intervalMs;
+    if (this.timer !== null) clearInterval(this.timer);
+    this.timer = intervalMs === null ? null : setInterval(this.sendFrames, intervalMs);
+  }
+
+  private readonly sendFrames = (): void => {
+    const source = this.source();
+    this.each((feed) => {
+      feed.offer(source);
+    });
+  };
 
   each(visit: (feed: FrameFeed) => void): void {
     for (const feed of this.feeds) visit(feed);
@@ -82,7 +106,7 @@ export class Windows {
 
   /** No more frames. */
   stop(): void {
-    if (this.timer !== null) clearInterval(this.timer);
-    this.timer = null;
+    this.isStopped = true;
+    this.schedule();
   }
 }

@@ -54,7 +54,7 @@ export async function openUdp({ port, onDatagram, dgram: module }: UdpOptions): 
   const bound = await promised.bind({ port, address: LOOPBACK, exclusive: true }).catch((error: unknown) => {
     throw new LabError(
       'io',
-      `UDP port ${port} on ${LOOPBACK} cannot be used (${messageOf(error)}). Is another program using it?`,
+      `UDP port ${port} on ${LOOPBACK} cannot be used (${messageOf(error)}). Another program may be using it.`,
       { cause: error },
     );
   });

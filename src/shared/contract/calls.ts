@@ -119,6 +119,8 @@ export const CALLS = {
   command: call(clientCommandSchema).answers<CommandOutcome>(),
   /** The nodes' logs come in this window's frames from now on; null: no more. */
   watchLogs: call(z.nullable(logRangeSchema)),
+  /** While all windows are hidden, frames are rare and a cluster that is not measured idles. A window starts visible. */
+  setVisible: call(z.boolean()),
   /** Which nodes have an entry on disk, and since when. */
   entryHolders: call(z.int().min(1)).answers<EntryHolders>(),
   /** Starts measuring on the live cluster; progress comes in frames. */

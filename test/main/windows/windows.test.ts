@@ -47,9 +47,9 @@ describe('the windows on a lab', () => {
     await vi.advanceTimersByTimeAsync(50);
     expect(one.frames).toHaveLength(before);
     expect(other.frames.length).toBeGreaterThan(before);
-    expect(windows.anyOpen).toBe(true);
+    expect(windows.anyVisible).toBe(true);
     other.close();
-    expect(windows.anyOpen).toBe(false);
+    expect(windows.anyVisible).toBe(false);
     expect(vi.getTimerCount()).toBe(0);
   });
 });

@@ -49,7 +49,7 @@ describe('a socket', () => {
     await expect(bind(undefined, first.port)).rejects.toMatchObject({
       code: 'io',
       message: expect.stringMatching(
-        new RegExp(`port ${first.port} .*Is another program using it\\?`),
+        new RegExp(`port ${first.port} .*Another program may be using it`),
       ) as string,
     });
   });
