@@ -1,7 +1,9 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { cpus, totalmem } from 'node:os';
 import { join } from 'node:path';
+import { coarseTimers } from './coarseTimers';
 import { table, type Figure } from './figure';
+import { hiddenWindow } from './hiddenWindow';
 import { idle } from './idle';
 import { ROOT } from './lab';
 import { machine } from './machine';
@@ -27,6 +29,8 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   replication,
   load: sustainedLoad,
   idle,
+  hidden: hiddenWindow,
+  timers: coarseTimers,
   window,
   stability,
 };

@@ -534,3 +534,23 @@ it('no window can have elections simulated during a measurement', async () => {
   await lab.predict(request);
   expect(backend.simulatedElections).toBe(100);
 });
+
+describe('hidden windows', () => {
+  it('get one frame per second, and leave the cluster unwatched until one is visible', async () => {
+    const [first, second] = [open(), open()];
+    await pass(100);
+    const cluster = backend.clusters[0]!;
+    await first.api.setVisible(false);
+    expect(cluster.isWatched).toBe(true);
+    await second.api.setVisible(false);
+    first.frames.length = 0;
+    await pass(3050);
+    expect([first.frames.length, cluster.isWatched, cluster.traceEvery]).toEqual([3, false, 0]);
+    await first.api.setVisible(true);
+    await pass(1000);
+    expect(first.frames.length).toBeGreaterThan(25);
+    expect([cluster.isWatched, cluster.traceEvery]).toEqual([true, 1]);
+    first.close();
+    expect(cluster.isWatched).toBe(false);
+  });
+});

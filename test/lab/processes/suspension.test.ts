@@ -1,0 +1,75 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { perform } from '../../../src/lab/faults/actions';
+import { passing } from '../fakeNodes';
+import { LiveRun } from './liveRun';
+
+let live: LiveRun;
+
+beforeEach(() => {
+  vi.useFakeTimers();
+});
+
+afterEach(async () => {
+  await passing(live.cluster.stop());
+  vi.useRealTimers();
+});
+
+/** From now on the monotonic clock is so much further, and no timer has fired meanwhile. */
+function suspend(ms: number): void {
+  const { hrtime } = process;
+  const later = (): [number, number] => {
+    const [seconds, nanoseconds] = hrtime();
+    return [seconds + ms / 1000, nanoseconds];
+  };
+  process.hrtime = Object.assign(later, { bigint: () => hrtime.bigint() });
+  // `useRealTimers` puts the real one back.
+}
+
+describe('a lab that was suspended', () => {
+  it('repeats the trial in which that happened, instead of recording it at the time cap', async () => {
+    live = await new LiveRun().start();
+    live.afterSignal('SIGKILL', 2, () => {
+      suspend(65_000);
+    });
+    const summary = await passing(live.run());
+    expect(live.trials.map(({ outcome, startedOver }) => [outcome, startedOver])).toEqual([
+      ['recovered', 0],
+      ['recovered', 1],
+      ['recovered', 0],
+    ]);
+    expect(Math.max(...live.trials.map(({ downtimeMs }) => downtimeMs!))).toBeLessThan(200);
+    expect(summary.startedOver).toBe(1);
+    expect(live.texts).toContainEqual(
+      expect.stringMatching(/^Trial 1 starts over: the lab was suspended for 65/),
+    );
+  });
+
+  it('does not give a run up, however often it sleeps in one trial', async () => {
+    live = await new LiveRun().start();
+    for (let nth = 1; nth <= 30; nth += 1) {
+      live.afterSignal('SIGKILL', nth, () => {
+        suspend(5000);
+      });
+    }
+    await passing(live.run({ trials: 1 }));
+    expect(live.trials).toMatchObject([{ outcome: 'recovered', startedOver: 30 }]);
+  });
+
+  it('does not time the election after a fault across it', async () => {
+    live = await new LiveRun().start();
+    await passing(perform(live.cluster, { type: 'crashLeader' }));
+    suspend(30_000);
+    await vi.advanceTimersByTimeAsync(300);
+    expect(live.texts).toContain('B elected in term 2 with 4 of 5 votes');
+    expect(live.texts.filter((text) => text.startsWith('The lab was suspended for 30'))).toHaveLength(1);
+  });
+
+  it('does not send the commands that were due meanwhile', async () => {
+    live = await new LiveRun({ clientLoadPerSecond: 20 }).start();
+    const before = live.nodes.log.length;
+    suspend(60_000);
+    await vi.advanceTimersByTimeAsync(1000);
+    expect(live.nodes.log.length - before).toBeGreaterThan(15);
+    expect(live.nodes.log.length - before).toBeLessThan(25);
+  });
+});

@@ -1,0 +1,98 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { parse } from 'csv-parse/sync';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { isInMemory } from '../../src/lab/cluster/dataFolder';
+import { perform } from '../../src/lab/faults/actions';
+import { temporaryFolderOnDisk } from '../../src/main/folders';
+import type { StampedFact } from '../../src/shared/cluster/facts';
+import { scratchFolder, startCluster, until } from './support';
+import { finishIn, startIn } from './terminal';
+
+async function folder(): Promise<string> {
+  const { path, remove } = await scratchFolder();
+  onTestFinished(remove);
+  return path;
+}
+
+describe.skipIf(process.platform === 'win32')('a machine that sleeps during a measurement', () => {
+  it('repeats the trial, says so, and records nothing of the sleep', async () => {
+    const cwd = await folder();
+    const words = [
+      '--kind',
+      'steady',
+      '--observe',
+      '1500',
+      '--trials',
+      '3',
+      '--concurrency',
+      '1',
+      '--load',
+      '20',
+    ];
+    const lab = startIn(cwd, 'measure', ...words, '--election-timeout', '500-1000');
+    onTestFinished(() => void lab.child.kill('SIGKILL'));
+    await until('the first trial', () => lab.err().includes('1/3'));
+    await sleep(300);
+    const nodes = execFileSync('pgrep', ['-P', String(lab.child.pid)], { encoding: 'utf8' });
+    const pids = [lab.child.pid!, ...nodes.trim().split('\n').map(Number)];
+    for (const pid of pids) process.kill(pid, 'SIGSTOP');
+    await sleep(6000);
+    for (const pid of pids) process.kill(pid, 'SIGCONT');
+
+    expect((await lab.ended).code, lab.err()).toBe(0);
+    expect(lab.err()).toMatch(/Trial \d starts over: the lab was suspended for \d/);
+    const [run] = readdirSync(join(cwd, 'runs'));
+    const trials = parse<Record<string, string>>(readFileSync(join(cwd, 'runs', run!, 'trials.csv')), {
+      columns: true,
+    });
+    expect(trials).toHaveLength(3);
+    expect(trials.some((trial) => Number(trial['started_over']) > 0)).toBe(true);
+    for (const trial of trials) expect(Number(trial['commit_p99_ms'])).toBeLessThan(3000);
+  });
+});
+
+describe.runIf(existsSync('/dev/shm') && (await isInMemory('/dev/shm')))('logs on a tmpfs', () => {
+  it('are warned of once, where fsync is asked for', async () => {
+    const cwd = mkdtempSync('/dev/shm/raft-lab-test-');
+    onTestFinished(() => {
+      rmSync(cwd, { recursive: true });
+    });
+    const measure = (...more: string[]) =>
+      finishIn(cwd, 'measure', '--trials', '2', '--concurrency', '2', ...more);
+    expect((await measure()).err.match(/logs are on a tmpfs/g)).toHaveLength(1);
+    const { code, err } = await measure('--durability', 'memory');
+    expect(code).toBe(0);
+    expect(err).not.toContain('tmpfs');
+  });
+
+  it('are avoided for the live cluster, unless TMPDIR asks for them or there is no other place', async () => {
+    const disk = import.meta.dirname;
+    expect(await temporaryFolderOnDisk({}, ['/dev/shm', disk])).toBe(disk);
+    expect(await temporaryFolderOnDisk({}, [disk, '/dev/shm'])).toBe(disk);
+    expect(await temporaryFolderOnDisk({ TMPDIR: '/dev/shm' }, ['/dev/shm', disk])).toBe('/dev/shm');
+    expect(await temporaryFolderOnDisk({}, ['/dev/shm', join(disk, 'missing')])).toBe('/dev/shm');
+  });
+});
+
+it('an idle cluster keeps its leader, still fails over, and reports its heartbeats again when it is watched', async () => {
+  const { cluster } = await startCluster({ nodes: 3 });
+  const leader = await until('a leader', () => cluster.members.leader);
+  cluster.idleness.setWatched(false);
+  await until('it idles', () => cluster.idleness.isIdle);
+  await perform(cluster, { type: 'crash', node: leader });
+  const facts: StampedFact[] = [];
+  const next = await until('another leader', () => cluster.members.leader);
+  cluster.events.onFact((fact) => facts.push(fact));
+  const heartbeats = () =>
+    facts.filter(
+      ({ node, fact }) => node === next && fact.type === 'timerFired' && fact.timer === 'heartbeat',
+    );
+  await sleep(2500);
+  expect(cluster.members.leader).toBe(next);
+  expect(heartbeats()).toEqual([]);
+  cluster.idleness.setWatched(true);
+  await until('a heartbeat', () => heartbeats().length > 0);
+});
