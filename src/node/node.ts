@@ -31,7 +31,7 @@ const TIMEOUT_STREAM = 0;
 const LINK_STREAM = 1;
 const DISK_STREAM = 2;
 
-const BIND_RETRY_DELAYS_MS = [10, 40, 150, 300, 500];
+const BIND_RETRY_DELAYS_MS = [10, 40, 150, 300, 500, 1000];
 
 /** What the node needs of its process. */
 export interface NodeHost {
