@@ -1,6 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { z } from 'zod';
+import { thirdPartyPath } from '../testData';
 
 /**
  * The case files' format, strictly: a case with anything in it that the runner does not understand fails to parse,
@@ -183,19 +184,14 @@ export interface CaseFile {
   readonly cases: readonly { readonly title: string; readonly raw: unknown }[];
 }
 
-/**
- * The project's own cases, the published ones in `../shared` beside the project, and those of the folder that
- * CONFORMANCE_DIR names. A clone without `../shared` says so and runs the rest; CI must have it.
- */
+export const PUBLISHED_CASES = thirdPartyPath('conformance');
+
+/** The project's own cases, the published ones if available, and those in CONFORMANCE_DIR. */
 export function conformanceFolders(): string[] {
-  const own = resolve(import.meta.dirname, 'cases');
-  const published = resolve(import.meta.dirname, '../../../shared/conformance');
   const more = process.env['CONFORMANCE_DIR'];
-  const folders = [own];
-  if (existsSync(published) || process.env['CI'] === 'true') folders.push(published);
-  else process.stderr.write(`not run: the published conformance cases, as there is no ${published}\n`);
-  if (more !== undefined && more !== '') folders.push(resolve(more));
-  return folders;
+  return [resolve(import.meta.dirname, 'cases'), PUBLISHED_CASES, more ? resolve(more) : null].filter(
+    (folder) => folder !== null,
+  );
 }
 
 /** @throws when the folder cannot be read or has none: missing cases are a failure, not a skip. */

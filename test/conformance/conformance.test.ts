@@ -9,6 +9,7 @@ import {
   parseNodeCase,
   parseReconcileCase,
   parseScenarioCase,
+  PUBLISHED_CASES,
   readCaseFile,
   type Kind,
 } from './cases';
@@ -44,6 +45,8 @@ function orFail<T>(title: string, read: () => T): T | null {
     return null;
   }
 }
+
+if (PUBLISHED_CASES === null) it.skip('published conformance cases (RAFT_LAB_TEST_DATA)');
 
 for (const folder of conformanceFolders()) {
   describe(basename(folder), () => {

@@ -1,8 +1,7 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { figure16Rows } from '../../../src/shared/reference/referenceRows';
 import {
@@ -19,16 +18,18 @@ import { shareAtOrBelow } from '../../../src/lab/statistics/ecdf';
 import { kolmogorovSmirnov } from '../../../src/lab/statistics/kolmogorovSmirnov';
 import { ascending, quantile } from '../../../src/shared/basics/quantile';
 import { SortedSamples } from '../../../src/lab/statistics/sortedSamples';
+import { thirdPartyPath } from '../../testData';
 
 const TRIALS = 5000;
 const RANDOMISED = FIGURE_16_LINES.filter((line) => line.minMs < line.maxMs);
 
-/** The published trials lie beside the project, not in it: they are not ours to ship. */
-const REFERENCE = fileURLToPath(new URL('../../../../shared/reference/fig16-trials.csv', import.meta.url));
-const QUANTILES_FILE = fileURLToPath(new URL('../../../../shared/reference/fig16.json', import.meta.url));
-const published = existsSync(REFERENCE)
-  ? readTrials(readFileSync(REFERENCE, 'utf8'))
-  : new Map<string, number[]>();
+const PUBLISHED = thirdPartyPath('reference');
+/** The lines whose individual trials were published. */
+const WITH_TRIALS = ['150-151', '150-155', '150-175', '150-200', '150-300'];
+
+function readPublished(name: string): string {
+  return readFileSync(join(PUBLISHED!, name), 'utf8');
+}
 
 function readTrials(csv: string): Map<string, number[]> {
   const byLine = new Map<string, number[]>();
@@ -72,15 +73,26 @@ describe('Raft paper, Figure 16', () => {
     },
   );
 
-  it.each(
-    [...published.keys()].filter((name) => simulated.has(name) || RANDOMISED.some((l) => nameOf(l) === name)),
-  )('line %s: KS distance to the published trials is at most 0.08', (name) => {
-    expect(kolmogorovSmirnov(simulated.get(name)!, published.get(name)!)!.distance).toBeLessThanOrEqual(0.08);
-  });
+  describe.skipIf(PUBLISHED === null)('published trials (RAFT_LAB_TEST_DATA)', () => {
+    it.each(WITH_TRIALS)('line %s: the KS distance is at most 0.08', (name) => {
+      const published = readTrials(readPublished('fig16-trials.csv')).get(name)!;
+      expect(kolmogorovSmirnov(simulated.get(name)!, published)!.distance).toBeLessThanOrEqual(0.08);
+    });
 
-  it('where continuous integration runs, the published trials are at hand', () => {
-    const expected = process.env['CI'] === undefined ? published.size : 6;
-    expect(published.size, `${REFERENCE} is missing`).toBe(expected);
+    it('every randomised line with published trials is compared', () => {
+      const names = [...readTrials(readPublished('fig16-trials.csv')).keys()];
+      expect(names.toSorted()).toEqual(['150-150', ...WITH_TRIALS]);
+    });
+
+    it('the quantiles that the lab ships are theirs', () => {
+      const { unit, lines } = JSON.parse(readPublished('fig16.json')) as { unit: string; lines: object };
+      expect(unit).toBe('ms');
+      expect(lines).toMatchObject(
+        Object.fromEntries(
+          FIGURE_16_LINES.map((line) => [nameOf(line), { n: line.trials, ...line.published }]),
+        ),
+      );
+    });
   });
 
   it('line 150-150: without randomness only the noise of timers elects a leader, after half a minute', () => {
@@ -88,21 +100,6 @@ describe('Raft paper, Figure 16', () => {
     const median = quantile(ascending(simulate(line, 60)), 0.5)!;
     expect(median).toBeGreaterThan(20_000);
     expect(median).toBeLessThan(60_000);
-  });
-});
-
-describe('the published quantiles', () => {
-  it('are those of the published trials', () => {
-    const reference: unknown = existsSync(QUANTILES_FILE)
-      ? JSON.parse(readFileSync(QUANTILES_FILE, 'utf8'))
-      : null;
-    const expected = Object.fromEntries(
-      FIGURE_16_LINES.map((line) => [nameOf(line), { n: line.trials, ...line.published }]),
-    );
-    if (process.env['CI'] !== undefined || reference !== null) {
-      expect(reference).toMatchObject({ unit: 'ms', lines: expected });
-    }
-    expect(Object.keys(expected)).toHaveLength(10);
   });
 });
 

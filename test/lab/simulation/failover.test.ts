@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { crashExperiment } from '../../../src/lab/advice/crashes';
 import { Failovers } from '../../../src/lab/simulation/failover';
@@ -9,6 +9,7 @@ import { wilson } from '../../../src/shared/basics/proportion';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { SYSTEMS } from '../../../src/shared/systems';
 import { labElections, type ElectionRules } from '../../../src/shared/systems/elections';
+import { fixturePath } from '../../testData';
 
 const CRASHES = 6000;
 const LAN: FailoverEnvironment = {
@@ -88,14 +89,13 @@ describe('etcd', () => {
     expect(lossy.at(0.5)).toBeGreaterThan(crash(rules, { nodes: 3 }).at(0.5) + 100);
   });
 
-  const REFERENCE = new URL('../../../../shared/reference/etcd-3.4-failover.csv', import.meta.url);
-  it.runIf(existsSync(REFERENCE)).each([
+  it.each([
     [100, 1000],
     [20, 200],
   ])(
     'fails over as real members do: heartbeat-interval %i, election-timeout %i',
     (heartbeatMs, timeoutMs) => {
-      const kills = readFileSync(REFERENCE, 'utf8')
+      const kills = readFileSync(fixturePath('failovers/etcd.csv'), 'utf8')
         .split('\n')
         .map((line) => line.split(','))
         .filter((row) => row[0] === String(heartbeatMs) && row[1] === String(timeoutMs));

@@ -5,6 +5,7 @@ import { Failovers } from '../../../src/lab/simulation/failover';
 import { kolmogorovSmirnov } from '../../../src/lab/statistics/kolmogorovSmirnov';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { readKeys } from '../../../src/shared/systems/readKeys';
+import { fixturePath } from '../../testData';
 
 const ONE_MACHINE = {
   nodes: 3,
@@ -19,7 +20,7 @@ const ascending = (values: number[]): number[] => values.sort((a, b) => a - b);
 
 /** `elected_ms` runs from SIGKILL of the leader of three servers until another one leads. */
 function compare(system: 'vault' | 'consul', configuration: string) {
-  const kills = parse<Record<string, number>>(readFileSync(new URL(`kills/${system}.csv`, import.meta.url)), {
+  const kills = parse<Record<string, number>>(readFileSync(fixturePath(`failovers/${system}.csv`)), {
     columns: true,
     cast: true,
   }).filter((kill) => kill['load1']! < MAX_LOAD);

@@ -6,7 +6,7 @@ import type { Distribution } from '../../../src/shared/delays/distribution';
 import { formatPlaces } from '../../../src/shared/delays/placesText';
 import { clusterIn, raftLab } from './raftLab';
 
-const FILES = 'test/shared/delays/files';
+const FILES = 'test/fixtures/inputs';
 const latencyIn = (text: string): Distribution => clusterIn('--latency', text).latency;
 
 describe('a delay on the command line', () => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { raftLab } from './raftLab';
 
-const FILES = 'test/shared/delays/files';
+const FILES = 'test/fixtures/inputs';
 const ADVISE = 'advise --for etcd --nodes 3 --goal-p99 40000 --max-split 0.2 --present election-timeout=1000';
 
 /** The election timeouts that the advice tells the user to set, ms. */

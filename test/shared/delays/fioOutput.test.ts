@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { readDelayFile } from '../../../src/shared/delays/delayFile';
 import { distributionSchema } from '../../../src/shared/delays/distribution';
 import { histogramQuantile, histogramTail, type Bucket } from '../../../src/shared/delays/histogram';
-import { fixture } from './fixture';
+import { sampleInput } from '../../testData';
 
-const TEXT = fixture('fio-usec.txt');
-const JSON_TEXT = fixture('fio.json');
+const TEXT = sampleInput('fio-usec.txt');
+const JSON_TEXT = sampleInput('fio.json');
 
 function bucketsIn(text: string, wanted?: string): Bucket[] {
   const delay = distributionSchema.parse(readDelayFile(text, 'write', wanted).delay);
@@ -55,7 +55,9 @@ describe('the text output of fio', () => {
   });
 
   it('adds up its jobs', () => {
-    expect(readDelayFile(fixture('fio-two-jobs.txt'), 'write').readAs).toMatch(/^178 syncs of 2 fio jobs/);
+    expect(readDelayFile(sampleInput('fio-two-jobs.txt'), 'write').readAs).toMatch(
+      /^178 syncs of 2 fio jobs/,
+    );
   });
 
   it('gives the writes of fio 2 only when asked', () => {
@@ -121,7 +123,7 @@ describe('the JSON output of fio', () => {
 });
 
 it.each([
-  ['a run without syncs', fixture('fio-no-sync.txt'), 'ran without --fdatasync or --fsync'],
+  ['a run without syncs', sampleInput('fio-no-sync.txt'), 'ran without --fdatasync or --fsync'],
   ['terse output', '3;fio-3.33;a;0;0;0;0;1.000000%=0;200;8691', 'Use --output-format=normal or json'],
   ['JSON that is cut off', JSON_TEXT.slice(0, -40), 'The JSON of fio is incomplete'],
   ['text that is cut off', TEXT.slice(0, TEXT.indexOf('70.00th=[ 7700]')), 'lacks percentiles'],

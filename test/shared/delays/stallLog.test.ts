@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { readDelayFile } from '../../../src/shared/delays/delayFile';
-import { fixture } from './fixture';
+import { sampleInput } from '../../testData';
 
 const HOUR_MS = 3_600_000;
-const sample = (name: string): string => fixture(`../../systems/samples/${name}`);
 const sync = (prefix: string, took = '2s'): string =>
   `${prefix} sync duration of ${took}, expected less than 1s\n`;
 const late = (prefix: string, by: string): string =>
@@ -16,9 +15,9 @@ function stallsIn(text: string): readonly number[] {
 
 describe('stalls in a log', () => {
   it.each<[string, string, readonly number[]]>([
-    ['etcd 3.3 in the journal', fixture('etcd-sync-grep-log.txt'), [1400, 2200, 2900, 3300, 4100]],
-    ['ovsdb-server', sample('ovn-poll-log.txt'), [5200, 6100, 7400, 8800]],
-    ['a slow sync and the heartbeat that it delayed', sample('k3s-journal-log.txt'), [6200]],
+    ['etcd 3.3 in the journal', sampleInput('etcd-sync-grep-log.txt'), [1400, 2200, 2900, 3300, 4100]],
+    ['ovsdb-server', sampleInput('ovn-poll-log.txt'), [5200, 6100, 7400, 8800]],
+    ['a slow sync and the heartbeat that it delayed', sampleInput('k3s-journal-log.txt'), [6200]],
     [
       'grep -n, below its command',
       `$ grep -n 'sync duration of ' etcd.log\n${sync('812:W | wal:', '1.25s')}`,
@@ -89,7 +88,7 @@ describe('stalls in a log', () => {
 
 describe('the time that a log covers', () => {
   it.each<[string, string, number]>([
-    ['syslog', fixture('etcd-sync-grep-log.txt'), 48 + 4 / 60],
+    ['syslog', sampleInput('etcd-sync-grep-log.txt'), 48 + 4 / 60],
     [
       'lines without stalls',
       `2026-03-03 08:00:00.1 I | started\n${sync('2026-03-03 10:00:00.1 W | wal:')}`,
@@ -112,7 +111,7 @@ describe('the time that a log covers', () => {
   });
 
   it.each([
-    [sample('ovn-poll-log.txt'), 4, /covers 3 minutes, too short for a daily rate.*--stalls-per-day/],
+    [sampleInput('ovn-poll-log.txt'), 4, /covers 3 minutes, too short for a daily rate.*--stalls-per-day/],
     [sync('wal:') + sync('wal:'), 2, /timestamps are missing.*--stalls-per-day/],
   ])('gives no rate where it is short or unknown', (text, count, words) => {
     const { facts, readAs } = readDelayFile(text, 'stall');
@@ -127,14 +126,14 @@ describe('the time that a log covers', () => {
 });
 
 it.each([
-  ['Consul', sample('consul-log.txt')],
+  ['Consul', sampleInput('consul-log.txt')],
   [
     'OVSDB',
     '2026-03-03T10:00:09.803Z|02100|raft|INFO|term 5: starting election\n2026-03-03T10:00:19.803Z|02117|raft|INFO|elected',
   ],
   ['JSON with a duration', '{"level":"warn","msg":"apply request took too long","took":"1.2s"}'],
   ['the journal', 'Mar 12 10:10:01 a etcd[811]: lost leader\nMar 14 10:10:09 a etcd[811]: elected leader'],
-  ['etcd at startup', sample('etcd-startup-log.txt')],
+  ['etcd at startup', sampleInput('etcd-startup-log.txt')],
   ['ports', 'cannot connect to port 2380\ncannot connect to port 2379'],
   ['leases', 'level=info msg=granted ttl=60 took=5ms'],
 ])('refuses any other log: %s', (_what, text) => {

@@ -1,9 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { systemIdSchema, SYSTEMS, type SystemId } from '../../../src/shared/systems';
 import { readConfiguration, type Configuration } from '../../../src/shared/systems/readKeys';
-
-const sample = (name: string): string => readFileSync(new URL(`samples/${name}`, import.meta.url), 'utf8');
+import { sampleInput } from '../../testData';
 
 function read(id: SystemId, text: string): Configuration {
   const configuration = readConfiguration(id, text);
@@ -22,14 +20,14 @@ const TICK = 'tick 2000 ms, heartbeat 2 (default), election timeout 10 ticks';
 const CASES: readonly (readonly [SystemId, text: string, name: string, inShort: string, advice: string])[] = [
   [
     'etcd',
-    sample('k3s-config.yaml'),
+    sampleInput('k3s-config.yaml'),
     'k3s',
     etcd(5000, 500, DEFAULT),
     'etcd-arg:\n  - heartbeat-interval=800',
   ],
   [
     'k3s',
-    sample('k3s-heartbeat-only.yaml'),
+    sampleInput('k3s-heartbeat-only.yaml'),
     'k3s',
     'election-timeout 5000 ms (default), heartbeat-interval 300 ms',
     'etcd-arg:',
@@ -39,13 +37,13 @@ const CASES: readonly (readonly [SystemId, text: string, name: string, inShort: 
   ['etcd', '# /etc/rancher/rke2/config.yaml\ncni: calico', 'RKE2', etcd(5000, 500, DEFAULT), 'rancher/rke2'],
   ['etcd', 'server: https://a:9345\ntls-san: [a]', 'RKE2', etcd(5000, 500, DEFAULT), 'rancher/rke2'],
   ['etcd', 'services:\n  etcd:\n    snapshot: true', 'RKE', etcd(5000, 500, DEFAULT), 'extra_args:'],
-  ['etcd', sample('talos.yaml'), 'Talos', etcd(4000, 400), '      election-timeout: "8000"'],
-  ['etcd', sample('openshift.yaml'), 'OpenShift', etcd(2500, 500), '"Slower"'],
+  ['etcd', sampleInput('talos.yaml'), 'Talos', etcd(4000, 400), '      election-timeout: "8000"'],
+  ['etcd', sampleInput('openshift.yaml'), 'OpenShift', etcd(2500, 500), '"Slower"'],
   ['etcd', 'Control Plane Hardware Speed:  Standard', 'OpenShift', etcd(1000, 100), 'oc patch'],
   ['etcd', 'controlPlaneHardwareSpeed: ""', 'OpenShift', etcd(1000, 100, DEFAULT), 'oc patch'],
   [
     'etcd',
-    sample('pd.toml'),
+    sampleInput('pd.toml'),
     'PD',
     'election-interval 3000 ms, tick-interval 500 ms',
     'tick-interval = "800ms"',
@@ -87,8 +85,8 @@ const CASES: readonly (readonly [SystemId, text: string, name: string, inShort: 
     etcd(5000, 250, DEFAULT),
     'etcd_election_timeout: "8000"',
   ],
-  ['etcd', sample('etcd-34-pod.yaml'), 'etcd', etcd(2500, 250) + OLD, '- --pre-vote=true'],
-  ['etcd', sample('etcd-startup-log.txt'), 'etcd', etcd(4000, 200) + OLD, '--election-timeout=8000'],
+  ['etcd', sampleInput('etcd-34-pod.yaml'), 'etcd', etcd(2500, 250) + OLD, '- --pre-vote=true'],
+  ['etcd', sampleInput('etcd-startup-log.txt'), 'etcd', etcd(4000, 200) + OLD, '--election-timeout=8000'],
   [
     'etcd',
     '{"level":"info","msg":"starting an etcd server","etcd-version":"3.5.9","heartbeat-interval":"250ms","election-timeout":"2.5s","pre-vote":false}\n{"level":"info","msg":"ready"}',
@@ -107,8 +105,8 @@ const CASES: readonly (readonly [SystemId, text: string, name: string, inShort: 
     etcd(2500, 250),
     'election-timeout: 8000',
   ],
-  ['vault', sample('vault.hcl'), 'Vault', 'performance_multiplier 2', 'storage "raft" {'],
-  ['consul', sample('vault.hcl'), 'Vault', 'performance_multiplier 2', 'performance_multiplier = 8'],
+  ['vault', sampleInput('vault.hcl'), 'Vault', 'performance_multiplier 2', 'storage "raft" {'],
+  ['consul', sampleInput('vault.hcl'), 'Vault', 'performance_multiplier 2', 'performance_multiplier = 8'],
   [
     'vault',
     '{"storage": {"raft": {"performance_multiplier": "3"}}}',
@@ -123,8 +121,8 @@ const CASES: readonly (readonly [SystemId, text: string, name: string, inShort: 
     `performance_multiplier 5${OLD}`,
     '# Vault 1.15',
   ],
-  ['nomad', sample('nomad.hcl'), 'Nomad', 'raft_multiplier 1 (default)', 'server {'],
-  ['consul', sample('nomad.hcl'), 'Nomad', 'raft_multiplier 1 (default)', 'server {'],
+  ['nomad', sampleInput('nomad.hcl'), 'Nomad', 'raft_multiplier 1 (default)', 'server {'],
+  ['consul', sampleInput('nomad.hcl'), 'Nomad', 'raft_multiplier 1 (default)', 'server {'],
   [
     'consul',
     'raft_prevote_disabled = true',
@@ -139,7 +137,7 @@ const CASES: readonly (readonly [SystemId, text: string, name: string, inShort: 
     'HeartbeatTimeout 1000 ms (default), ElectionTimeout 2000 ms, LeaderLeaseTimeout 500 ms (default), no pre-vote',
     'PreVoteDisabled = true',
   ],
-  ['tikv', sample('tikv-show-config.txt'), 'TiKV', TICK, '[raftstore]'],
+  ['tikv', sampleInput('tikv-show-config.txt'), 'TiKV', TICK, '[raftstore]'],
   ['tikv', 'tikv\ta:20160\traftstore.raft-base-tick-interval\t2s', 'TiKV', TICK + DEFAULT, '[raftstore]'],
   [
     'tikv',
@@ -162,8 +160,8 @@ const CASES: readonly (readonly [SystemId, text: string, name: string, inShort: 
     TICK + DEFAULT,
     'raftstore.raft-heartbeat-ticks: 2',
   ],
-  ['ovsdb', sample('ovn-cluster-status.txt'), 'OVSDB', 'election timer 8000 ms', 'OVN_Southbound 7200'],
-  ['ovsdb', sample('ovn-ctl.sh'), 'OVSDB', 'election timer 7000 ms', 'ovnnb_db.ctl'],
+  ['ovsdb', sampleInput('ovn-cluster-status.txt'), 'OVSDB', 'election timer 8000 ms', 'OVN_Southbound 7200'],
+  ['ovsdb', sampleInput('ovn-ctl.sh'), 'OVSDB', 'election timer 7000 ms', 'ovnnb_db.ctl'],
   [
     'ovsdb',
     '- name: OVN_SB_RAFT_ELECTION_TIMER\n  value: "5000"',
@@ -240,7 +238,7 @@ it.each([
 
 describe('the origin', () => {
   it('separates what was read, defaulted and assumed', () => {
-    expect(read('etcd', sample('k3s-heartbeat-only.yaml')).origin).toEqual([
+    expect(read('etcd', sampleInput('k3s-heartbeat-only.yaml')).origin).toEqual([
       'Recognized as k3s.',
       'Read from the configuration: heartbeat-interval.',
       'Not set, so the defaults of k3s are assumed: election-timeout.',
@@ -257,7 +255,7 @@ describe('the origin', () => {
   it.each<[SystemId, string, string]>([
     ['etcd', 'ETCD_NAME=a\nETCD_ELECTION_TIMEOUT_MS=5000', '"ETCD_ELECTION_TIMEOUT_MS" was not read'],
     ['etcd', 'etcd --config-file /etc/etcd.yaml', 'through config-file were not read'],
-    ['etcd', sample('etcd-34-pod.yaml'), 'PreVote is off, inferred from etcd 3.4'],
+    ['etcd', sampleInput('etcd-34-pod.yaml'), 'PreVote is off, inferred from etcd 3.4'],
     ['etcd', 'controlPlaneHardwareSpeed: ""', 'Slower on Azure'],
     ['kafka', 'image: apache/kafka:3.7.0\nKAFKA_NODE_ID: 1', 'the figures do not apply'],
     ['ovsdb', 'OVN_NB_RAFT_ELECTION_TIMER=10', 'taken as seconds'],
@@ -273,11 +271,11 @@ describe('the origin', () => {
 });
 
 it.each<[SystemId, string, RegExp]>([
-  ['consul', sample('consul-log.txt'), /log .* does not show raft_multiplier/],
+  ['consul', sampleInput('consul-log.txt'), /log .* does not show raft_multiplier/],
   ['consul', 'consul: cluster leadership lost', /log/],
-  ['etcd', sample('k3s-journal-log.txt'), /log .* does not show election-timeout\./],
+  ['etcd', sampleInput('k3s-journal-log.txt'), /log .* does not show election-timeout\./],
   ['etcd', '# TYPE etcd_server_has_leader gauge\netcd_server_has_leader 1', /metrics/],
-  ['ovsdb', sample('ovn-poll-log.txt'), /log/],
+  ['ovsdb', sampleInput('ovn-poll-log.txt'), /log/],
   ['redpanda', 'WARN  2026-03-03 10:00:00,100 [shard 0] raft - redpanda: no leader', /has log/],
   ['etcd', 'etcd.log:12:2026-03-03 10:00:00.1 W | etcd: lost leader', /has log/],
   ['etcd', 'level=warning msg="etcd: lost leader"', /has log/],
