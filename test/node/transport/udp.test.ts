@@ -55,21 +55,28 @@ describe('a socket', () => {
   });
 
   it('can be closed more than once, and sends nothing afterwards', async () => {
-    const socket = await bind();
+    let receive: (text: string) => void = () => undefined;
+    const first = new Promise<string>((resolve) => (receive = resolve));
+    const receiver = await bind((datagram) => {
+      receive(datagram.toString());
+    });
+    const [socket, other] = [await bind(), await bind()];
     await Promise.all([socket.close(), socket.close()]);
-    socket.send(Buffer.from('late'), 9);
-    await socket.close();
+    socket.send(Buffer.from('late'), receiver.port);
+    other.send(Buffer.from('marker'), receiver.port);
+    expect(await first).toBe('marker');
+    await expect(socket.close()).resolves.toBeUndefined();
   });
 
   it('survives a datagram that cannot be sent', async () => {
-    let heard: () => void = () => undefined;
-    const arrived = new Promise<void>((resolve) => (heard = resolve));
-    const socket = await bind(() => {
-      heard();
+    let heard: (text: string) => void = () => undefined;
+    const arrived = new Promise<string>((resolve) => (heard = resolve));
+    const socket = await bind((datagram) => {
+      heard(datagram.toString());
     });
     socket.send(Buffer.alloc(100_000), socket.port); // EMSGSIZE
     socket.send(Buffer.from('next'), socket.port);
-    await arrived;
+    expect(await arrived).toBe('next');
   });
 });
 
