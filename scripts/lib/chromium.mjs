@@ -38,7 +38,7 @@ export async function findChromium(env = process.env) {
     ...(env['PATH'] ?? '').split(delimiter).flatMap((folder) => NAMES.map((name) => join(folder, name))),
     ...(await playwrightBinaries(env)),
     ...MAC_APPS.map((app) => `/Applications/${app}.app/Contents/MacOS/${app}`),
-    ...[env['PROGRAMFILES'], env['PROGRAMFILES(X86)']].flatMap((folder) =>
+    ...[env['PROGRAMFILES'], env['PROGRAMFILES(X86)'], env['LOCALAPPDATA']].flatMap((folder) =>
       folder
         ? [
             join(folder, 'Google/Chrome/Application/chrome.exe'),
@@ -91,8 +91,15 @@ function installers() {
   ];
 }
 
-/** A browser that is there may still miss libraries. @param {string} path */
-async function starts(path) {
+/**
+ * Whether a browser has the libraries that it needs. Not asked on Windows, where Chrome has no `--version`: it opens a
+ * window instead and keeps running.
+ *
+ * @param {string} path
+ * @param {NodeJS.Platform} [platform]
+ */
+export async function starts(path, platform = process.platform) {
+  if (platform === 'win32') return true;
   const code = await run(path, ['--version'], { timeoutMs: 60_000, onOutput: () => undefined }).catch(
     () => 1,
   );

@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { join, normalize } from 'node:path';
 import { MUTANTS } from '../../test/node/raft/mutants.mjs';
 import { ROOT } from './project.mjs';
 
@@ -16,7 +16,7 @@ export function mutate(name) {
     name: 'mutate',
     enforce: 'pre',
     transform: (code, id) => {
-      if (id !== path) return null;
+      if (normalize(id) !== path) return null;
       if (code.split(mutant.from).length !== 2) {
         throw new Error(`${mutant.file} does not have "${mutant.from}" exactly once`);
       }

@@ -8,21 +8,27 @@ import { ROOT } from './project.mjs';
  * @param {string} command
  * @param {readonly string[]} args
  * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, stdio?: import('node:child_process').StdioOptions, timeoutMs?: number,
- *   onOutput?: (text: string) => void }} [options] with `onOutput` both output streams are captured instead of shown
+ *   onOutput?: (text: string) => void, stop?: AbortSignal }} [options] `onOutput` receives the piped streams, by
+ *   default both; `stop` sends SIGTERM
  * @returns {Promise<number>}
  */
 export function run(command, args, options = {}) {
   return new Promise((resolve, reject) => {
-    const child = spawn(command, args, {
+    // Node starts a .cmd file only through a shell, and does not quote arguments for one.
+    const shell = command.endsWith('.cmd');
+    const line = shell ? [command, ...args.map((word) => `"${word}"`)].join(' ') : command;
+    const child = spawn(line, shell ? [] : args, {
       cwd: options.cwd ?? ROOT,
       env: options.env ?? process.env,
-      stdio: options.onOutput ? ['ignore', 'pipe', 'pipe'] : (options.stdio ?? 'inherit'),
+      stdio: options.stdio ?? (options.onOutput ? ['ignore', 'pipe', 'pipe'] : 'inherit'),
       timeout: options.timeoutMs,
       killSignal: 'SIGKILL',
-      // Node starts .cmd files by a shell alone.
-      shell: command.endsWith('.cmd'),
+      shell,
     });
-    const passOn = (/** @type {NodeJS.Signals} */ signal) => void child.kill(signal);
+    options.stop?.addEventListener('abort', () => child.kill('SIGTERM'));
+    // Windows reports a closed console as SIGHUP, but cannot send that signal.
+    const passOn = (/** @type {NodeJS.Signals} */ signal) =>
+      void child.kill(process.platform === 'win32' ? 'SIGTERM' : signal);
     const wait = () => undefined;
     process.on('SIGTERM', passOn).on('SIGHUP', passOn).on('SIGINT', wait);
     const settle = () => process.off('SIGTERM', passOn).off('SIGHUP', passOn).off('SIGINT', wait);

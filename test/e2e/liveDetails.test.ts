@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { ARTIFACTS, launchChromium, newPage, serveLab, type ServedLab } from './support';
+import { ARTIFACTS, ENDED_WELL, launchChromium, newPage, serveLab, type ServedLab } from './support';
 
 /** Focus and layout of the live screen, which only a real browser can show. */
 let lab: ServedLab;
@@ -21,7 +21,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await browser.close();
-  expect(await lab.end()).toBe(0);
+  expect(await lab.end()).toBe(ENDED_WELL);
 });
 
 const field = (label: string): Locator => page.getByLabel(label, { exact: true });

@@ -89,6 +89,9 @@ export interface ServedLab {
   readonly end: () => Promise<number | null>;
 }
 
+/** What `end` resolves to. On Windows a signal terminates the process, which then has no exit code. */
+export const ENDED_WELL = process.platform === 'win32' ? null : 0;
+
 /** `raft-lab serve`, as a person starts it. @param keptFolder for its runs; absent: a temporary one */
 export async function serveLab(keptFolder?: string): Promise<ServedLab> {
   const runsFolder = keptFolder ?? (await mkdtemp(join(tmpdir(), 'raft-lab-runs-')));
@@ -104,7 +107,7 @@ export async function serveLab(keptFolder?: string): Promise<ServedLab> {
       const exit = once(child, 'exit') as Promise<[number | null]>;
       child.kill('SIGINT');
       const [code] = await exit;
-      if (keptFolder === undefined) await rm(runsFolder, { recursive: true, force: true });
+      if (keptFolder === undefined) await rm(runsFolder, { recursive: true, force: true, maxRetries: 5 });
       return code;
     },
   };

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { LabWindow } from './labWindow';
-import { ARTIFACTS, launchChromium, serveLab, type ServedLab } from './support';
+import { ARTIFACTS, ENDED_WELL, launchChromium, serveLab, type ServedLab } from './support';
 
 /** Tune, measure, export and restart, on real nodes. Each test continues from the one before. */
 let folder: string;
@@ -19,7 +19,7 @@ async function start(): Promise<void> {
 
 async function stop(): Promise<void> {
   await window.page.context().close();
-  expect(await lab.end()).toBe(0);
+  expect(await lab.end()).toBe(ENDED_WELL);
 }
 
 beforeAll(async () => {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ARTIFACTS, launchChromium, newPage, serveLab, type ServedLab } from './support';
+import { ARTIFACTS, ENDED_WELL, launchChromium, newPage, serveLab, type ServedLab } from './support';
 
 /** The three journeys, in the built window, against five real processes. */
 let lab: ServedLab;
@@ -32,7 +32,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await browser.close();
-  expect(await lab.end()).toBe(0);
+  expect(await lab.end()).toBe(ENDED_WELL);
 });
 
 /** Who leads, as the window says it. */
@@ -44,6 +44,18 @@ async function leader(): Promise<string> {
 
 async function happened(what: RegExp): Promise<void> {
   await page.getByText(what).first().waitFor();
+}
+
+/** Of the page's text and background, from 0 (black) to 1 (white). */
+function brightness(): Promise<{ text: number; background: number }> {
+  return page.evaluate(() => {
+    const { color, backgroundColor } = getComputedStyle(document.body);
+    const [text = NaN, background = NaN] = [color, backgroundColor].map((rgb) => {
+      const [r = NaN, g = NaN, b = NaN] = Array.from(rgb.matchAll(/\d+/g), Number);
+      return (r + g + b) / (3 * 255);
+    });
+    return { text, background };
+  });
 }
 
 describe('launch, and see a live cluster', () => {
@@ -72,8 +84,12 @@ describe('launch, and see a live cluster', () => {
     terminal.close();
   });
 
-  it('in the dark, too', async () => {
+  it('in the dark, too: light text on a dark background', async () => {
+    const light = await brightness();
+    expect(light.background).toBeGreaterThan(light.text + 0.5);
     await page.emulateMedia({ colorScheme: 'dark' });
+    const dark = await brightness();
+    expect(dark.text).toBeGreaterThan(dark.background + 0.5);
     await page.screenshot({ path: join(ARTIFACTS, 'live-dark-1280x800.png') });
     await page.emulateMedia({ colorScheme: 'light' });
   });

@@ -7,7 +7,7 @@ import { openUdp } from '../../src/node/transport/udp';
 import type { NodeConfig } from '../../src/shared/cluster/control/toNode';
 import { monotonicMs } from '../../src/shared/basics/time';
 import { configOf, NodeProcess } from './nodeProcess';
-import { bundle, scratchFolder } from './support';
+import { CAN_SIGNAL, bundle, scratchFolder } from './support';
 
 let program: string;
 let folder: { path: string; remove: () => Promise<void> };
@@ -194,7 +194,7 @@ describe('a node', () => {
     expect(await node.exited).toEqual({ code: 0, signal: null });
   });
 
-  it('does not mind what a terminal sends to the whole group', async () => {
+  it.runIf(CAN_SIGNAL)('does not mind what a terminal sends to the whole group', async () => {
     const { node } = await soleLeader();
     node.child.kill('SIGINT');
     node.child.kill('SIGQUIT');

@@ -54,6 +54,9 @@ export function isInstalled({ name }: SystemAdapter): boolean {
   return found[1] !== null;
 }
 
+/** On Windows, `kill` terminates a process whatever the signal, so no test can send Ctrl+C there. */
+export const CAN_SIGNAL = process.platform !== 'win32';
+
 /** An empty folder, and its removal. */
 export async function scratchFolder(): Promise<{ path: string; remove: () => Promise<void> }> {
   const path = await mkdtemp(join(tmpdir(), 'raft-lab-test-'));

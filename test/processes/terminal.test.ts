@@ -1,7 +1,7 @@
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { expectGoneWithinASecond, isAlive, scratchFolder, until } from './support';
+import { CAN_SIGNAL, expectGoneWithinASecond, isAlive, scratchFolder, until } from './support';
 import { finishIn, startIn, startWith } from './terminal';
 
 let folder: Awaited<ReturnType<typeof scratchFolder>>;
@@ -109,7 +109,7 @@ describe('measure', () => {
     expect(out).toMatch(/Kept in \S+-short/);
   });
 
-  it('stopped by Ctrl+C keeps what is done, and leaves no node', async () => {
+  it.runIf(CAN_SIGNAL)('stopped by Ctrl+C keeps what is done, and leaves no node', async () => {
     const lab = start(
       ...'measure --nodes 3 --election-timeout 50-100 --trials 5000 --concurrency 1 --out stopped --json'.split(
         ' ',
@@ -151,22 +151,25 @@ describe('clusters side by side whose clients keep each other waiting', () => {
 });
 
 describe('up', () => {
-  it('tells its story; SIGQUIT kills the leader, which comes back; SIGINT ends all', async () => {
-    const lab = start(
-      ...'up --nodes 3 --election-timeout 500-1000 --heartbeat 75 --restart-after 200'.split(' '),
-    );
-    await until('a leader', () => /elected in term \d+/.test(lab.out()));
-    const pids = [...lab.out().matchAll(/is process (\d+)/g)].map(([, pid]) => Number(pid));
-    expect(pids).toHaveLength(3);
-    lab.child.kill('SIGQUIT');
-    await until('the crash', () => /is killed \(SIGKILL\)/.test(lab.out()));
-    await until('another leader', () => /elected in term \d+.* after the crash/.test(lab.out()));
-    await until('the restart', () => /restarts from its log/.test(lab.out()));
-    lab.child.kill('SIGINT');
-    expect(await lab.ended).toEqual({ code: 0, signal: null });
-    expect(lab.out()).toContain('All nodes have ended.');
-    for (const pid of pids) expect(isAlive(pid)).toBe(false);
-  });
+  it.runIf(CAN_SIGNAL)(
+    'tells its story; SIGQUIT kills the leader, which comes back; SIGINT ends all',
+    async () => {
+      const lab = start(
+        ...'up --nodes 3 --election-timeout 500-1000 --heartbeat 75 --restart-after 200'.split(' '),
+      );
+      await until('a leader', () => /elected in term \d+/.test(lab.out()));
+      const pids = [...lab.out().matchAll(/is process (\d+)/g)].map(([, pid]) => Number(pid));
+      expect(pids).toHaveLength(3);
+      lab.child.kill('SIGQUIT');
+      await until('the crash', () => /is killed \(SIGKILL\)/.test(lab.out()));
+      await until('another leader', () => /elected in term \d+.* after the crash/.test(lab.out()));
+      await until('the restart', () => /restarts from its log/.test(lab.out()));
+      lab.child.kill('SIGINT');
+      expect(await lab.ended).toEqual({ code: 0, signal: null });
+      expect(lab.out()).toContain('All nodes have ended.');
+      for (const pid of pids) expect(isAlive(pid)).toBe(false);
+    },
+  );
 
   it('does what is piped in, one line after another, each once somebody leads', async () => {
     const typed = ['set x 5', 'kill', 'via B get x', 'get x', 'delete x', 'fly', 'logs', 'exit'];
@@ -202,7 +205,7 @@ describe('up', () => {
 });
 
 describe('serve', () => {
-  it('prints its address and ends with Ctrl+C', async () => {
+  it.runIf(CAN_SIGNAL)('prints its address and ends with Ctrl+C', async () => {
     await mkdir(join(folder.path, 'served'), { recursive: true });
     const lab = start('serve');
     await until('the address', () => /http:\/\/127\.0\.0\.1:\d+\/\?token=\S+/.test(lab.out()));
@@ -213,7 +216,7 @@ describe('serve', () => {
     expect(await lab.ended).toEqual({ code: 0, signal: null });
   });
 
-  it('says in one sentence that its port is taken', async () => {
+  it.runIf(CAN_SIGNAL)('says in one sentence that its port is taken', async () => {
     const first = start('serve');
     await until('the address', () => /http:\/\/\S+/.test(first.out()));
     const { port } = new URL(/http:\/\/\S+/.exec(first.out())![0]);

@@ -63,7 +63,8 @@ const SHELLS: Readonly<Record<string, (words: readonly string[]) => string[]>> =
 
 describe.each(Object.entries(SHELLS))('at the Tab key %s proposes', (name, line) => {
   const [shell = ''] = name.split(' ');
-  const isHere = run(shell, '--version').status === 0;
+  // The test's launcher is a POSIX shell script with POSIX paths.
+  const isHere = process.platform !== 'win32' && run(shell, '--version').status === 0;
   const proposed = (...words: string[]): string[] => {
     const { stdout, stderr } = run(shell, ...line(words));
     expect(stderr).toBe('');
