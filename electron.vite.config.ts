@@ -1,3 +1,4 @@
+import { realpathSync } from 'node:fs';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'electron-vite';
 import { build, type Plugin } from 'vite';
@@ -50,6 +51,19 @@ function renameDirnameOfOpen(): Plugin {
   };
 }
 
+/** Stores and other plain modules hold state that a hot update would leave stale, so they reload the page. */
+function reloadForScripts(): Plugin {
+  return {
+    name: 'reload-for-scripts',
+    apply: 'serve',
+    hotUpdate({ file, modules }) {
+      if (!file.endsWith('.ts') || modules.length === 0) return undefined;
+      this.environment.hot.send({ type: 'full-reload' });
+      return [];
+    },
+  };
+}
+
 /**
  * Three entries for the main side, besides the nodes: the Electron app, the terminal (with the browser host) and the
  * thread that simulates. All are bundled whole. The targets are what may run them beside Electron: Node 20, and the
@@ -80,7 +94,13 @@ export default defineConfig({
     },
   },
   renderer: {
-    plugins: [vue()],
+    plugins: [vue(), reloadForScripts()],
+    server: {
+      host: '127.0.0.1',
+      cors: false,
+      // The default is the whole project, which includes stored runs.
+      fs: { allow: ['src', 'node_modules'].map((folder) => realpathSync(folder)) },
+    },
     build: {
       target: 'es2022',
       minify: true,
