@@ -1,4 +1,4 @@
-# All tests on Linux and macOS, and on Windows those that send no signals to processes: it has none.
+# `npm test` on each system. A test that needs what a runner lacks is listed as "not run".
 name: test
 on:
   push:
@@ -14,23 +14,34 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { os: ubuntu-latest, node: 20 }
-          - { os: ubuntu-latest, node: 24 }
+          # Pinned, because the image decides the versions of etcd, NATS and OVSDB.
+          - { os: ubuntu-24.04, node: 20 }
+          - { os: ubuntu-24.04, node: 24 }
           - { os: macos-latest, node: 24 }
-          - os: windows-latest
-            node: 24
-            paths: test/shared test/node test/lab test/main test/renderer test/e2e/electronSmoke.test.ts
+          - { os: windows-latest, node: 24 }
     runs-on: ${{ matrix.os }}
+    timeout-minutes: 90
+    defaults:
+      run: { shell: bash }
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with: { node-version: '${{ matrix.node }}' }
-      # Ubuntu forbids the sandbox of programs that it did not install, Electron's too.
-      - if: runner.os == 'Linux'
+      - name: Install servers and shells (Linux)
+        if: runner.os == 'Linux'
         run: |
-          sudo apt-get update && sudo apt-get install -y redis-server xvfb zsh fish
+          # The tests start their own servers, so the packages must not start services.
+          printf '#!/bin/sh\nexit 101\n' | sudo tee /usr/sbin/policy-rc.d
+          sudo chmod +x /usr/sbin/policy-rc.d
+          sudo apt-get update
+          sudo apt-get install -y --no-install-recommends \
+            etcd-server nats-server openvswitch-switch redis-server fish zsh xvfb xauth
+          # Ubuntu denies user namespaces, which Electron's sandbox needs, to programs without an AppArmor profile.
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - if: runner.os == 'macOS'
-        run: brew install redis
-      - run: npm ci --ignore-scripts && npx install-electron
-      - run: ${{ runner.os == 'Linux' && 'xvfb-run --auto-servernum' || '' }} npm test -- ${{ matrix.paths }}
+      - name: Install servers and shells (macOS)
+        if: runner.os == 'macOS'
+        # The system's bash 3.2 cannot source a process substitution, which the completion test does.
+        run: brew install etcd nats-server openvswitch redis bash fish
+      - run: npm ci --ignore-scripts
+      - run: npx install-electron
+      - run: ${{ runner.os == 'Linux' && 'xvfb-run --auto-servernum' || '' }} npm test
