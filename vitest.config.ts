@@ -24,6 +24,9 @@ const redisOnly = hasRedis() ? [] : ['test/lab/distribution/sharedSweep.test.ts'
  */
 const UNHURRIED = { testTimeout: 240_000, hookTimeout: 240_000, expect: { poll: { timeout: 60_000 } } };
 
+/** Not for `processes` and `e2e`, where a wait that can time out is an assertion too. */
+const MUST_ASSERT = { ...UNHURRIED, expect: { ...UNHURRIED.expect, requireAssertions: true } };
+
 /** Set by `npm run mutants`. */
 const mutant = process.env['RAFT_MUTANT'];
 
@@ -40,6 +43,7 @@ export default defineConfig({
   test: {
     // Vitest would leave one processor to itself: half of a small machine.
     maxWorkers: availableParallelism(),
+    tags: [{ name: 'slow', description: 'Left out of `npm run test:quick`.' }],
     projects: [
       {
         plugins: mutant === undefined ? [] : [mutate(mutant)],
@@ -48,14 +52,14 @@ export default defineConfig({
           include: ['test/{shared,node,lab,main,conformance,scripts}/**/*.test.ts'],
           exclude: [...redisOnly, WITH_MOCKS],
           isolate: false,
-          ...UNHURRIED,
+          ...MUST_ASSERT,
         },
       },
       {
         test: {
           name: 'mocks',
           include: [WITH_MOCKS],
-          ...UNHURRIED,
+          ...MUST_ASSERT,
         },
       },
       {
@@ -64,7 +68,7 @@ export default defineConfig({
           name: 'window',
           include: ['test/renderer/**/*.test.ts'],
           environment: 'happy-dom',
-          ...UNHURRIED,
+          ...MUST_ASSERT,
         },
       },
       {

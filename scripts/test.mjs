@@ -1,5 +1,3 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { ensureChromium } from './lib/chromium.mjs';
 import { hasDesktop } from './lib/desktop.mjs';
 import { findElectron } from './lib/electron.mjs';
@@ -16,25 +14,23 @@ import { runVitest, sum, tallyLines } from './lib/tally.mjs';
 /** All at the same time, the build beside them: each keeps no more than one processor busy. */
 const CHECKS = /** @type {const} */ ([
   ['types', 'node_modules/vue-tsc/bin/vue-tsc.js', '--noEmit'],
-  ['lint', 'node_modules/eslint/bin/eslint.js', '.'],
+  ['lint', 'scripts/lint.mjs'],
   ['format', 'node_modules/prettier/bin/prettier.cjs', '--check', '--log-level=warn', '.'],
 ]);
 
-/** What people bring, and what was released: programs beside the project, which run the built terminal. */
-const PROGRAMS = [
-  ['../shared/inputs/check.mjs'],
-  ['../shared/inputs/check.mjs', '../shared/inputs/operators'],
-  ['../shared/released/check.mjs'],
-];
+/** `--also="SCRIPT ARG…"` adds a Node script that runs after the build and counts as one test. */
+const ALSO = '--also=';
 
 await main(async () => {
-  const only = process.argv.slice(2);
+  const words = process.argv.slice(2);
+  const scripts = words.filter((word) => word.startsWith(ALSO)).map((word) => word.slice(ALSO.length));
+  const only = words.filter((word) => !word.startsWith(ALSO));
   await setUp({ build: false });
   const [checks, build] = await Promise.all([only.length === 0 ? runChecks() : [], buildStep()]);
   const isBuilt = build.failures.length === 0;
-  const programs = isBuilt && only.length === 0 ? await runPrograms() : [];
+  const extra = isBuilt ? await runScripts(scripts) : [];
   const tests = isBuilt ? await runTests(only) : sum([]);
-  const total = sum([...checks, build, ...programs, tests]);
+  const total = sum([...checks, build, ...extra, tests]);
   await sayWhatWasNotRun();
   process.stdout.write(tallyLines(total));
   if (total.failures.length > 0) process.exitCode = 1;
@@ -44,16 +40,9 @@ function runChecks() {
   return Promise.all(CHECKS.map(([name, ...command]) => check(name, command)));
 }
 
-/** All at the same time, and before the tests that measure time. */
-function runPrograms() {
-  return Promise.all(
-    PROGRAMS.filter((paths) => paths.every(isHere)).map((paths) => check(paths.join(' '), paths)),
-  );
-}
-
-/** @param {string} path */
-function isHere(path) {
-  return existsSync(join(ROOT, path));
+/** All at the same time, and before the tests that measure time. @param {readonly string[]} scripts */
+function runScripts(scripts) {
+  return Promise.all(scripts.map((script) => check(script, script.split(' '))));
 }
 
 /** Counts as one; what it has to say is shown when it fails. @param {string} name @param {readonly string[]} command */
@@ -79,7 +68,7 @@ async function buildStep() {
 async function runTests(only) {
   try {
     const chromium = await ensureChromium();
-    return await runVitest(only, { ...process.env, CHROMIUM_PATH: chromium });
+    return await runVitest(only, { env: { ...process.env, CHROMIUM_PATH: chromium } });
   } catch (error) {
     return { passed: 0, failures: [error instanceof Error ? error.message : String(error)] };
   }
@@ -87,8 +76,6 @@ async function runTests(only) {
 
 /** What needs more than every machine has. vitest.config.ts leaves its tests out by the same rules. */
 async function sayWhatWasNotRun() {
-  for (const path of new Set(PROGRAMS.flat()))
-    if (!isHere(path)) process.stdout.write(`not run: ${path} is not here\n`);
   if (!hasRedis())
     process.stdout.write('not run: sweeps on several machines, as there is no redis-server here\n');
   if (!hasPackaging()) {

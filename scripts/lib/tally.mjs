@@ -1,6 +1,6 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { ROOT } from './project.mjs';
 import { run } from './run.mjs';
 
@@ -12,10 +12,14 @@ import { run } from './run.mjs';
 
 /**
  * The part of vitest's JSON report that is read here.
- * @typedef {{ name: string, status: string, message: string, assertionResults: readonly TestResult[] }} FileResult
- * @typedef {{ status: string, ancestorTitles: readonly string[], title: string,
+ * @typedef {{ name: string, status: string, message: string, startTime: number, endTime: number,
+ *   assertionResults: readonly TestResult[] }} FileResult
+ * @typedef {{ status: string, ancestorTitles: readonly string[], title: string, tags: readonly string[],
  *   failureMessages: readonly string[] }} TestResult
  */
+
+/** A file that takes longer than this belongs out of the quick run. */
+const SLOW_FILE_MS = 10_000;
 
 /** @param {readonly Tally[]} tallies @returns {Tally} */
 export function sum(tallies) {
@@ -53,17 +57,47 @@ export function countReport(report, exitCode) {
 
 /** A line for each test that needs what this machine lacks. @param {string} report vitest's JSON text */
 export function skippedLines(report) {
-  /** @type {{ testResults: readonly FileResult[] }} */
-  const { testResults } = JSON.parse(report);
-  return testResults
-    .flatMap(({ assertionResults }) => assertionResults.filter(({ status }) => status === 'skipped'))
-    .map(({ ancestorTitles, title }) => `not run: ${[...ancestorTitles, title].join(' > ')}\n`)
+  return filesIn(report).flatMap(skippedIn).join('');
+}
+
+/**
+ * As `skippedLines` for the quick run: one line for each file tagged `slow`, and one for each that should be.
+ *
+ * @param {string} report vitest's JSON text
+ */
+export function quickRunLines(report) {
+  return filesIn(report)
+    .flatMap((result) => {
+      const file = shortName(result.name);
+      if (result.assertionResults.some(({ tags }) => tags.includes('slow')))
+        return [`not run: ${file} (slow)\n`];
+      const ms = result.endTime - result.startTime;
+      const hint = `${file} took ${Math.round(ms / 1000)} s: on an idle machine, that calls for \`// @module-tag slow\`\n`;
+      return [...skippedIn(result), ...(ms > SLOW_FILE_MS ? [hint] : [])];
+    })
     .join('');
+}
+
+/** @param {string} report @returns {readonly FileResult[]} */
+function filesIn(report) {
+  return JSON.parse(report).testResults;
+}
+
+/** @param {FileResult} result */
+function skippedIn({ assertionResults }) {
+  return assertionResults
+    .filter(({ status }) => status === 'skipped')
+    .map(({ ancestorTitles, title }) => `not run: ${[...ancestorTitles, title].join(' > ')}\n`);
+}
+
+/** @param {string} path */
+function shortName(path) {
+  return relative(ROOT, path).replaceAll(sep, '/');
 }
 
 /** @param {FileResult} result */
 function failuresIn({ name, status, message, assertionResults }) {
-  const file = relative(ROOT, name);
+  const file = shortName(name);
   const failed = assertionResults.filter((test) => test.status === 'failed');
   if (failed.length === 0 && status === 'failed') {
     return [`${file}: ${firstLine(message) || 'before or after its tests; the output above says why'}`];
@@ -79,8 +113,13 @@ function firstLine(text) {
   return text.trim().split('\n', 1)[0] ?? '';
 }
 
-/** Runs vitest with its own output shown, and counts. @param {readonly string[]} args @param {NodeJS.ProcessEnv} [env] */
-export async function runVitest(args, env = process.env) {
+/**
+ * Runs vitest with its own output shown, and counts.
+ *
+ * @param {readonly string[]} args
+ * @param {{ env?: NodeJS.ProcessEnv, quick?: boolean }} [options] `quick` leaves out the files tagged `slow`
+ */
+export async function runVitest(args, { env = process.env, quick = false } = {}) {
   const folder = await mkdtemp(join(tmpdir(), 'raft-lab-tests-'));
   const reportPath = join(folder, 'report.json');
   try {
@@ -90,14 +129,14 @@ export async function runVitest(args, env = process.env) {
         'node_modules/vitest/vitest.mjs',
         'run',
         ...args,
-        '--reporter=default',
+        ...(quick ? ['--tagsFilter=!slow', '--reporter=dot'] : ['--reporter=default']),
         '--reporter=json',
         `--outputFile.json=${reportPath}`,
       ],
       { env },
     );
     const report = await readFile(reportPath, 'utf8').catch(() => null);
-    if (report !== null) process.stdout.write(skippedLines(report));
+    if (report !== null) process.stdout.write(quick ? quickRunLines(report) : skippedLines(report));
     return countReport(report, code);
   } finally {
     await rm(folder, { recursive: true, force: true });

@@ -4,13 +4,13 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { isBuilt, isUntouched, remember, sourceDigest } from '../../scripts/lib/build.mjs';
-import { findChromium } from '../../scripts/lib/chromium.mjs';
+import { findChromium, starts } from '../../scripts/lib/chromium.mjs';
 import { hasDesktop } from '../../scripts/lib/desktop.mjs';
 import { fetchElectron, findElectron } from '../../scripts/lib/electron.mjs';
 import { isInstalled } from '../../scripts/lib/install.mjs';
 import { exclusively, lockPath } from '../../scripts/lib/lock.mjs';
 import { ROOT } from '../../scripts/lib/project.mjs';
-import { countReport, skippedLines, sum, tallyLines } from '../../scripts/lib/tally.mjs';
+import { countReport, quickRunLines, skippedLines, sum, tallyLines } from '../../scripts/lib/tally.mjs';
 
 let root: string;
 
@@ -180,6 +180,13 @@ describe('a browser for the tests', () => {
     const onPath = await put('bin/chromium', '', 0o755);
     expect(await findChromium(nothing)).toBe(onPath);
   });
+
+  it('is asked for its version, except on Windows, where that would open a window', async () => {
+    const failing = await put('chrome', '#!/bin/sh\nexit 1\n', 0o755);
+    expect(await starts(process.execPath, 'linux')).toBe(true);
+    expect(await starts(failing, 'linux')).toBe(false);
+    expect(await starts(failing, 'win32')).toBe(true);
+  });
 });
 
 it.each<[NodeJS.Platform, NodeJS.ProcessEnv, boolean]>([
@@ -222,7 +229,7 @@ describe("the tally of vitest's report", () => {
     message,
     assertionResults,
   });
-  const passed = { status: 'passed', ancestorTitles: [], title: 'that', failureMessages: [] };
+  const passed = { status: 'passed', ancestorTitles: [], title: 'that', tags: [], failureMessages: [] };
   const failed = {
     status: 'failed',
     ancestorTitles: ['a log', 'cut off'],
@@ -276,6 +283,20 @@ describe("the tally of vitest's report", () => {
     expect(skippedLines(report(1, file('passed', '', [passed, skipped])))).toBe(
       'not run: fish > completes\n',
     );
+  });
+
+  it('of the quick run names each slow file once, and other skipped tests one by one', () => {
+    const skipped = { ...passed, status: 'skipped' };
+    const slow = { ...skipped, tags: ['slow'] };
+    expect(quickRunLines(report(0, file('passed', '', [slow, slow]), file('passed', '', [skipped])))).toBe(
+      'not run: test/lab/x.test.ts (slow)\nnot run: that\n',
+    );
+  });
+
+  it('of the quick run points out a file that has become slow', () => {
+    const lasting = (ms: number) => report(1, { ...file('passed', '', [passed]), startTime: 0, endTime: ms });
+    expect(quickRunLines(lasting(9000))).toBe('');
+    expect(quickRunLines(lasting(12_000))).toMatch(/^test\/lab\/x\.test\.ts took 12 s: /);
   });
 
   it('adds up', () => {

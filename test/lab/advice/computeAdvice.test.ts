@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { computeAdvice } from '../../../src/lab/advice/computeAdvice';
 import { crashExperiment, WidthSample } from '../../../src/lab/advice/crashes';

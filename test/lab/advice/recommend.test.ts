@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { choose } from '../../../src/lab/advice/chooseSetting';
 import { SettingJudge } from '../../../src/lab/advice/settingJudge';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { timeoutOf } from '../../../src/lab/advice/candidates';
 import { systemAdvice } from '../../../src/lab/advice/systemAdvice';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { SpuriousModel } from '../../../src/lab/predict/spuriousModel';
 import { RaftCore } from '../../../src/node/raft/core';

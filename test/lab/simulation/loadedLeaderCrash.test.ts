@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { loadedLeaderCrashes, loadOnlyResetsTimers } from '../../../src/lab/simulation/loadedLeaderCrash';
 import { kolmogorovSmirnov } from '../../../src/lab/statistics/kolmogorovSmirnov';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { simulateTrial, simulateTrials, type Simulation } from '../../../src/lab/simulation/simulateTrials';
 import { bootstrapMean } from '../../../src/lab/statistics/bootstrap';
