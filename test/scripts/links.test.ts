@@ -20,14 +20,22 @@ function anchorsOf(page: string): string[] {
   );
 }
 
+/** The targets of a page's links within the repository. */
+function linksIn(page: string): string[] {
+  const links = readFileSync(page, 'utf8').matchAll(/\]\((?!https?:)([^)\s]*)\)/g);
+  return Array.from(links, ([, link = '']) => link);
+}
+
+function isBroken(page: string, link: string): boolean {
+  const [file = '', anchor] = link.split('#');
+  const target = file === '' ? page : join(dirname(page), file);
+  return !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
+}
+
+it('links are found', () => {
+  expect(linksIn(join(root, 'CONTRIBUTING.md'))).toContain('docs/architecture.md');
+});
+
 it.each(pages)('every link in %s leads to a file, and to a heading in it', (page) => {
-  const links = [...readFileSync(page, 'utf8').matchAll(/\]\((?!https?:)([^)\s]*)\)/g)].map(
-    ([, link = '']) => link,
-  );
-  for (const link of links) {
-    const [file = '', anchor] = link.split('#');
-    const target = file === '' ? page : join(dirname(page), file);
-    expect(existsSync(target), link).toBe(true);
-    if (anchor !== undefined) expect(anchorsOf(target), link).toContain(anchor);
-  }
+  expect(linksIn(page).filter((link) => isBroken(page, link))).toEqual([]);
 });

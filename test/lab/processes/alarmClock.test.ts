@@ -24,9 +24,13 @@ describe('an alarm', () => {
     expect(inOrder.map(({ cameMs }) => cameMs)).toEqual(came.toSorted((a, b) => a - b));
   });
 
-  it('of the past comes soon', async () => {
+  it('of the past comes before one that is due now', async () => {
     const clock = new AlarmClock();
-    await alarm(clock, monotonicMs() - 1000);
+    const nowMs = monotonicMs();
+    const due = alarm(clock, nowMs).then(() => 'due');
+    const past = alarm(clock, nowMs - 1000).then(() => 'past');
+    expect(await Promise.race([due, past])).toBe('past');
+    await due;
   });
 
   it('that is cancelled does not come; the others do', async () => {
