@@ -41,7 +41,8 @@ jobs:
       - name: Install servers and shells (macOS)
         if: runner.os == 'macOS'
         # The system's bash 3.2 cannot source a process substitution, which the completion test does.
-        run: brew install etcd nats-server openvswitch redis bash fish
+        # No etcd: the tests are written against 3.4, which Homebrew does not have.
+        run: brew install nats-server openvswitch redis bash fish
       - run: npm ci --ignore-scripts
       - run: npx install-electron
       - run: ${{ runner.os == 'Linux' && 'xvfb-run --auto-servernum' || '' }} npm test
