@@ -39,7 +39,7 @@ describe('a wrong argument', () => {
     await writeFile(join(folder.path, 'a-file'), '');
     const { code, out, err } = await finish('measure', '--trials', '1', '--out', 'a-file/results');
     expect([code, out]).toEqual([2, '']);
-    expect(err).toMatch(/^Results cannot be written to \S+a-file\/results .*name a folder/);
+    expect(err).toMatch(/^Results cannot be written to \S+a-file[\\/]results .*name a folder/);
   });
 
   it('names the line of an experiment file', async () => {
