@@ -138,6 +138,7 @@ describe("a leader's snapshot", () => {
     wal.append(write(1, 1, entry(1, 1), entry(1, 2)));
     await durable(1);
     await wal.saveSnapshot(install.snapshot!);
+    await wal.close();
     const again = start();
     // It has not voted in term 6, which it never heard of.
     const atSnapshot = { currentTerm: 6, votedFor: null, entries: [] };
