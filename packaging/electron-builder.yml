@@ -31,7 +31,8 @@ npmRebuild: false
 # As Electron's security checklist asks: the program runs this app and nothing else.
 electronFuses:
   runAsNode: false
-  enableCookieEncryption: true
+  # The app has no cookies, and their encryption makes macOS ask for Keychain access.
+  enableCookieEncryption: false
   enableNodeOptionsEnvironmentVariable: false
   enableNodeCliInspectArguments: false
   enableEmbeddedAsarIntegrityValidation: true

@@ -46,6 +46,7 @@ import { FileOffers } from './windows/fileOffers';
 import type { LabBackend } from './labService';
 import { startScratchCluster } from './cluster/scratchCluster';
 import { scenarioBackend } from './cluster/scenarioCluster';
+import { systemSleepBlocker, type BlockSleep } from './jobs/sleepBlocker';
 import { SweepMachines } from './jobs/sweepMachines';
 import { settingsFile } from './preferences/settingsFile';
 import { VERSION } from './version';
@@ -68,10 +69,18 @@ export interface LabOptions {
   readonly runsFolder: string;
   /** The scenarios that are shipped. */
   readonly scenariosFolder: string;
+  /** Absent: the operating system's command. */
+  readonly blockSleep?: BlockSleep;
 }
 
 /** A laboratory of real processes and of runs on disk. */
-export function labBackend({ host, spawner, runsFolder, scenariosFolder }: LabOptions): LabBackend<Cluster> {
+export function labBackend({
+  host,
+  spawner,
+  runsFolder,
+  scenariosFolder,
+  blockSleep = systemSleepBlocker(),
+}: LabOptions): LabBackend<Cluster> {
   const files = new FileOffers();
   /** Runs that are being measured. */
   const underWay = new Set<string>();
@@ -88,6 +97,7 @@ export function labBackend({ host, spawner, runsFolder, scenariosFolder }: LabOp
   };
   return {
     files,
+    blockSleep,
     preferences: settingsFile(runsFolder),
     hello: {
       version: VERSION,

@@ -22,6 +22,7 @@ import type { LiveCluster } from './cluster/liveCluster';
 import { MeasurementJob, type OpenedRun } from './jobs/measurementJob';
 import { Figure16Job, type MeasureFigure16 } from './jobs/figure16Job';
 import { JobQueue } from './jobs/jobQueue';
+import type { BlockSleep } from './jobs/sleepBlocker';
 import type { Connection, HostedLab } from './windows/rpc';
 import { OpenScenario, type ScenarioBackend } from './cluster/openScenario';
 import { SweepJobs, type SweepStorage } from './jobs/sweepJobs';
@@ -38,6 +39,7 @@ export interface LabBackend<C extends LiveCluster> extends ClusterBackend<C> {
   readonly scenarios: ScenarioBackend<C>;
   readonly sweeps: SweepStorage;
   readonly measureFigure16: MeasureFigure16;
+  readonly blockSleep: BlockSleep;
   /** Ends its threads; what they were at has ended before. */
   close(): Promise<void>;
   /** What needs no live cluster. */
@@ -105,9 +107,9 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     });
     this.live = new ClusterHost(backend, this.windows, this.elections);
     this.jobs = new JobQueue(async (processes) => {
-      await this.firstStart;
+      await this.firstStart?.catch(() => undefined);
       return this.live.makeRoom(processes);
-    });
+    }, backend.blockSleep);
     this.scenario = new OpenScenario(backend.scenarios, this.live, (wish) => {
       this.jobs.requireCluster(wish);
     });
@@ -162,7 +164,9 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
       cells: this.sweeps.cells,
     });
     this.live.watch();
-    if (!this.started) this.firstStart ??= this.startFirstCluster().catch(() => undefined);
+    if (!this.started) this.firstStart ??= this.startFirstCluster();
+    // The windows have been told of a failure.
+    this.firstStart?.catch(() => undefined);
     return {
       api: {
         ...this.api,
@@ -187,6 +191,11 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     this.started = true;
     await this.live.launch(wanted);
     this.rememberCluster();
+  }
+
+  /** Waits for the cluster that the first window has started, if any. @throws LabError if it did not start */
+  async firstClusterStarted(): Promise<void> {
+    await this.firstStart;
   }
 
   private async startFirstCluster(): Promise<void> {

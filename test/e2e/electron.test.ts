@@ -1,16 +1,16 @@
-import { fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { launchSharedChromium, OUT, type SharedChromium } from './support';
+import { startStandInApp, type StandInApp } from './standInApp';
+import { launchSharedChromium, type SharedChromium } from './support';
 
 /** The built Electron app under Node: the module `electron` is a stand-in whose windows are Chromium pages. */
 let browser: SharedChromium;
 let userData: string;
-let app: ChildProcess;
+let app: StandInApp;
 let page: Page;
 const complaints: string[] = [];
 
@@ -24,21 +24,21 @@ beforeAll(async () => {
     opened.on('pageerror', ({ message }) => complaints.push(message));
   });
   const opened = browser.context.waitForEvent('page');
-  app = fork(join(OUT, 'main/index.js'), [], {
-    execArgv: ['--import', new URL('./standIn/register.mjs', import.meta.url).href],
-    env: { ...process.env, STAND_IN_CDP: browser.address, STAND_IN_USER_DATA: userData },
-  });
+  app = startStandInApp(browser, { userData });
   page = await opened;
 });
 
 afterAll(async () => {
-  if (app.exitCode === null && app.signalCode === null) {
-    app.kill('SIGKILL');
-    await once(app, 'exit');
-  }
+  await app.kill();
   await browser.close();
   await rm(userData, { recursive: true, force: true });
 });
+
+async function standInState(): Promise<Record<string, unknown>> {
+  const told = once(app.process, 'message') as Promise<[Record<string, unknown>]>;
+  app.process.send({ tell: true });
+  return (await told)[0];
+}
 
 describe('the Electron app', () => {
   it('shows a live cluster of five with a leader', async () => {
@@ -48,9 +48,7 @@ describe('the Electron app', () => {
   });
 
   it('was set up as it should be', async () => {
-    const told = once(app, 'message') as Promise<[Record<string, unknown>]>;
-    app.send({ tell: true });
-    const [seen] = await told;
+    const seen = await standInState();
     expect(seen['privileged']).toMatchObject([
       { scheme: 'app', privileges: { standard: true, secure: true } },
     ]);
@@ -74,7 +72,7 @@ describe('the Electron app', () => {
   });
 
   it('does what its menu asks: the leader crashes and another follows', async () => {
-    app.send({ click: 'crashLeader' });
+    app.process.send({ click: 'crashLeader' });
     await page
       .getByText(/is killed \(SIGKILL\)/)
       .first()
@@ -83,6 +81,15 @@ describe('the Electron app', () => {
       .getByText(/elected in term \d+.* after the crash/)
       .first()
       .waitFor();
+  });
+
+  it('blocks sleep only while it measures', async () => {
+    const blockers = async () => (await standInState())['blockers'];
+    expect(await blockers()).toEqual([]);
+    app.process.send({ click: 'measure' });
+    await expect.poll(blockers).toEqual(['prevent-app-suspension']);
+    await page.getByRole('button', { name: /^Stop/ }).first().click();
+    await expect.poll(blockers).toEqual([]);
   });
 
   it('copies to the clipboard', async () => {
@@ -97,8 +104,8 @@ describe('the Electron app', () => {
   });
 
   it('ends its nodes, then itself, when its window is closed', async () => {
-    const ended = once(app, 'exit');
     await page.close();
-    expect(await ended).toEqual([0, null]);
+    expect(await app.exitCode).toBe(0);
+    expect(app.dialogs).toEqual([]);
   });
 });

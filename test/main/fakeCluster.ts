@@ -216,6 +216,7 @@ export class FakeBackend implements LabBackend<FakeCluster> {
     load: () => Promise.reject(new Error('no sweep')),
     delete: () => Promise.reject(new Error('no sweep')),
   };
+  readonly blockSleep = () => () => undefined;
   closed = false;
   close(): Promise<void> {
     this.closed = true;

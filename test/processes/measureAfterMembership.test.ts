@@ -34,7 +34,10 @@ async function startLab(settings: Partial<ClusterSettings> = {}) {
   });
   const windows = new Windows(() => expect.unreachable('no window is open'));
   const live = new ClusterHost(backend, windows, new ManualElections(() => null));
-  const jobs = new JobQueue((processes) => live.makeRoom(processes));
+  const jobs = new JobQueue(
+    (processes) => live.makeRoom(processes),
+    () => () => undefined,
+  );
   const job = new MeasurementJob(
     jobs,
     live,

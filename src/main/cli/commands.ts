@@ -3,6 +3,8 @@ import type { Command } from './commandLine/command';
 interface Listed {
   /** In the list of all commands, and on top of the command's own help. */
   readonly about: string;
+  /** Whether the computer is kept from sleeping while it runs. */
+  readonly blocksSleep?: true;
   /** Its flags and its work, which take longer to load than most answers do. */
   readonly load: () => Promise<Command>;
 }
@@ -15,26 +17,32 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   },
   measure: {
     about: 'Crash the leader many times and measure split votes and downtime; --kind has other experiments',
+    blocksSleep: true,
     load: async () => (await import('./commands/measure')).measure,
   },
   sweep: {
     about: 'Measure every combination of several settings',
+    blocksSleep: true,
     load: async () => (await import('./commands/sweep')).sweep,
   },
   worker: {
     about: 'Work on the sweeps that others share out with sweep --on',
+    blocksSleep: true,
     load: async () => (await import('./commands/worker')).worker,
   },
   run: {
     about: 'Run the experiment in a YAML or JSON file',
+    blocksSleep: true,
     load: async () => (await import('./commands/run')).run,
   },
   watch: {
     about: 'Watch a running etcd, read-only: elections, pauses, disk and network delays',
+    blocksSleep: true,
     load: async () => (await import('./commands/watch')).watch,
   },
   scenario: {
     about: 'Play a scenario step by step on real nodes and check what happens; without a name, list them',
+    blocksSleep: true,
     load: async () => (await import('./commands/scenario')).scenario,
   },
   schema: {
@@ -51,6 +59,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   },
   reproduce: {
     about: 'Repeat a published experiment: fig16 (the Raft paper) or thesis-wan (Ongaro’s thesis)',
+    blocksSleep: true,
     load: async () => (await import('./commands/reproduce')).reproduce,
   },
   runs: {

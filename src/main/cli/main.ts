@@ -27,9 +27,14 @@ async function start(words: readonly string[], context: CliContext): Promise<num
   if (first === 'complete') return (await import('./commandLine/completion')).complete(rest);
   if (first === 'completion') return (await import('./commandLine/completion')).printScript(rest);
   if (first === 'manual') return (await import('./commandLine/manual')).printManual();
-  const { name, load } = findCommand(first);
+  const { name, load, blocksSleep } = findCommand(first);
   if (rest.some(isHelp)) return help([name]);
-  return (await load()).start(name, rest, context);
+  const allowSleep = blocksSleep ? (await import('../jobs/sleepBlocker')).systemSleepBlocker()() : null;
+  try {
+    return await (await load()).start(name, rest, context);
+  } finally {
+    allowSleep?.();
+  }
 }
 
 async function help([name]: readonly string[]): Promise<number> {

@@ -1,7 +1,8 @@
 import { readFile } from 'node:fs/promises';
-import { protocol } from 'electron';
+import { net, protocol } from 'electron';
 import type { OutgoingFile } from '../../lab/runs/outgoingFile';
 import { APP_ORIGIN, APP_SCHEME } from '../../shared/contract/bridge';
+import { OFFER_PATH } from '../../shared/results/export';
 import { headersOf, type FileOffers } from '../windows/fileOffers';
 import type { StaticFile } from '../windows/staticFiles';
 import { SECURITY_HEADERS } from '../windows/webPolicy';
@@ -16,17 +17,34 @@ export function registerAppScheme(): void {
 /** Answers app://lab/… with the built window's files and those on offer, and everything else with 404. */
 export function setupAppScheme(files: ReadonlyMap<string, StaticFile>, offers: FileOffers): void {
   protocol.handle(APP_SCHEME, async ({ url, method }) => {
-    const path = method === 'GET' ? pathOf(url) : null;
-    const offered = path === null ? undefined : offers.take(path);
-    if (offered !== undefined) {
-      const headers = { ...SECURITY_HEADERS, ...headersOf(offered) };
-      return new Response(bodyOf(offered), { headers });
-    }
-    const file = path === null ? undefined : files.get(path);
-    if (file === undefined) return new Response('There is nothing here.', { status: 404 });
+    const path = method === 'GET' ? pathOf(url, APP_ORIGIN) : null;
+    if (path === null) return notFound();
+    if (path.startsWith(OFFER_PATH)) return offerAt(path, offers);
+    const file = files.get(path);
+    if (file === undefined) return notFound();
     const headers = { ...SECURITY_HEADERS, 'Content-Type': file.contentType };
     return new Response(await readFile(file.path), { headers });
   });
+}
+
+/** The page fetches files on offer from its own origin, so these requests must not reach the development server. */
+export function setupDevServer(origin: string, offers: FileOffers): void {
+  protocol.handle('http', async (request) => {
+    const path = request.method === 'GET' ? pathOf(request.url, origin) : null;
+    if (path === null) return notFound();
+    if (path.startsWith(OFFER_PATH)) return offerAt(path, offers);
+    return net.fetch(request, { bypassCustomProtocolHandlers: true });
+  });
+}
+
+function offerAt(path: string, offers: FileOffers): Response {
+  const offered = offers.take(path);
+  if (offered === undefined) return notFound();
+  return new Response(bodyOf(offered), { headers: { ...SECURITY_HEADERS, ...headersOf(offered) } });
+}
+
+function notFound(): Response {
+  return new Response('There is nothing here.', { status: 404 });
 }
 
 /** The file's bytes, read on demand. */
@@ -46,7 +64,7 @@ function bodyOf(file: OutgoingFile): ReadableStream<Uint8Array> {
 }
 
 /** The path on our own origin, or null. */
-function pathOf(url: string): string | null {
+function pathOf(url: string, origin: string): string | null {
   const [address = ''] = url.split(/[?#]/);
-  return address.startsWith(`${APP_ORIGIN}/`) ? address.slice(APP_ORIGIN.length) : null;
+  return address.startsWith(`${origin}/`) ? address.slice(origin.length) : null;
 }

@@ -1,12 +1,14 @@
 import { ipcMain, MessageChannelMain, type IpcMainEvent, type MessagePortMain } from 'electron';
-import { APP_ORIGIN, ipcChannel } from '../../shared/contract/bridge';
+import { ipcChannel } from '../../shared/contract/bridge';
 import { serveLab, type Channel, type HostedLab } from '../windows/rpc';
 
-/** Gives each window of ours that asks its own line to the lab. Strangers get no answer. */
-export function setupConnections(lab: HostedLab): void {
+/** Gives each page of `origin` that asks its own port to the lab, and ignores others. Resolves at the first one. */
+export function setupConnections(lab: HostedLab, origin: string): Promise<void> {
+  let onConnected: () => void;
+  const connected = new Promise<void>((resolve) => (onConnected = resolve));
   const lines = new Map<number, MessagePortMain>();
   ipcMain.on(ipcChannel.connect, (event) => {
-    if (!isOurWindow(event)) return;
+    if (!isOurWindow(event, origin)) return;
     const { sender } = event;
     const { port1: ours, port2: theirs } = new MessageChannelMain();
     lines.get(sender.id)?.close();
@@ -16,12 +18,14 @@ export function setupConnections(lab: HostedLab): void {
     });
     serveLab(channelOf(ours), lab);
     sender.postMessage(ipcChannel.port, null, [theirs]);
+    onConnected();
   });
+  return connected;
 }
 
 /** Whether the page of a window that we made sent this: the main frame, showing our own origin. */
-function isOurWindow({ senderFrame }: IpcMainEvent): boolean {
-  return senderFrame !== null && senderFrame.parent === null && senderFrame.origin === APP_ORIGIN;
+function isOurWindow({ senderFrame }: IpcMainEvent, origin: string): boolean {
+  return senderFrame !== null && senderFrame.parent === null && senderFrame.origin === origin;
 }
 
 function channelOf(port: MessagePortMain): Channel {

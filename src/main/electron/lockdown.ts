@@ -1,5 +1,4 @@
 import { app, session, shell, type WebContents } from 'electron';
-import { APP_ORIGIN } from '../../shared/contract/bridge';
 
 /** Where links of the window may lead, in the person's own browser. */
 const EXTERNAL_HOSTS: ReadonlySet<string> = new Set([
@@ -13,24 +12,24 @@ const EXTERNAL_HOSTS: ReadonlySet<string> = new Set([
 const ALLOWED = 'clipboard-sanitized-write';
 
 /** No page gets another permission, a further window, a frame of another kind, or anywhere else to go. */
-export function setupLockdown(): void {
+export function setupLockdown(origin: string): void {
   session.defaultSession.setPermissionRequestHandler((_contents, permission, answer) => {
     answer(permission === ALLOWED);
   });
   session.defaultSession.setPermissionCheckHandler((_contents, permission) => permission === ALLOWED);
   session.defaultSession.setDevicePermissionHandler(() => false);
   app.on('web-contents-created', (_event, contents) => {
-    lockDown(contents);
+    lockDown(contents, origin);
   });
 }
 
-function lockDown(contents: WebContents): void {
+function lockDown(contents: WebContents, origin: string): void {
   contents.setWindowOpenHandler(({ url }) => {
     if (isAllowedOutside(url)) void shell.openExternal(url);
     return { action: 'deny' };
   });
   contents.on('will-navigate', (event) => {
-    if (!event.url.startsWith(`${APP_ORIGIN}/`)) event.preventDefault();
+    if (!event.url.startsWith(`${origin}/`)) event.preventDefault();
   });
   contents.on('will-redirect', (event) => {
     event.preventDefault();

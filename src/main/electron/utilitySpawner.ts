@@ -1,16 +1,21 @@
-import { utilityProcess } from 'electron';
+import { utilityProcess, type UtilityProcess } from 'electron';
 import type { ForkedProcess, Spawner } from '../../lab/spawn/spawner';
+import type { AppLog } from './appLog';
 
 /**
  * Forks nodes with Electron's utilityProcess, from the built node entry (`out/main/node.cjs`): the app's binary refuses
  * to run as plain Node.
  */
-export function utilitySpawner(nodeEntry: string): Spawner {
+export function utilitySpawner(nodeEntry: string, log: Pick<AppLog, 'write'>): Spawner {
   return {
     fork(name): ForkedProcess {
       const child = utilityProcess.fork(nodeEntry, [], {
         serviceName: name,
-        stdio: ['ignore', 'ignore', 'inherit'],
+        // A Windows app has no console: 'inherit' would pass a null handle, which aborts the main process.
+        stdio: ['ignore', 'ignore', 'pipe'],
+      });
+      reportErrors(child, (text) => {
+        log.write(`${name}: ${text}`);
       });
       // Electron forgets the pid when the process ends, but the pause guard may still ask for it.
       let lastPid = 0;
@@ -55,4 +60,17 @@ export function utilitySpawner(nodeEntry: string): Spawner {
       };
     },
   };
+}
+
+function reportErrors(child: UtilityProcess, report: (text: string) => void): void {
+  // An exit follows. The event's third argument, a diagnostic report, contains the environment variables.
+  child.on('error', (type, location) => {
+    report(`${type} at ${location}`);
+  });
+  const { stderr } = child;
+  stderr?.setEncoding('utf8').on('data', report);
+  // Electron removes the stream's listeners right after 'exit', when the last output may still be in the pipe.
+  child.once('exit', () => {
+    queueMicrotask(() => stderr?.off('data', report).on('data', report).resume());
+  });
 }

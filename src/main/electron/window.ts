@@ -1,11 +1,15 @@
 import { BrowserWindow, nativeTheme } from 'electron';
-import { APP_ORIGIN } from '../../shared/contract/bridge';
+import type { AppLog } from './appLog';
 
 /** The window's own ground colours (src/renderer/styles/tokens.css), so that it does not flash before it is drawn. */
 const GROUND = { light: '#f3f4f7', dark: '#0d0f13' };
 
 /** Opens the window; it appears when it has something to show. `preload` is the bridge script's path. */
-export async function openWindow(preload: string): Promise<BrowserWindow> {
+export async function openWindow(
+  preload: string,
+  origin: string,
+  log: Pick<AppLog, 'write'>,
+): Promise<BrowserWindow> {
   const window = new BrowserWindow({
     title: 'Raft Lab',
     width: 1440,
@@ -31,7 +35,10 @@ export async function openWindow(preload: string): Promise<BrowserWindow> {
     if (command === 'browser-backward') window.webContents.navigationHistory.goBack();
     if (command === 'browser-forward') window.webContents.navigationHistory.goForward();
   });
-  await window.loadURL(`${APP_ORIGIN}/`).catch((error: unknown) => {
+  window.webContents.on('console-message', ({ level, message, sourceId, lineNumber }) => {
+    if (level === 'error') log.write(`window: ${message} (${sourceId}:${lineNumber})`);
+  });
+  await window.loadURL(`${origin}/`).catch((error: unknown) => {
     // Closed before it was loaded: no error to show.
     if (!window.isDestroyed()) throw error;
   });

@@ -1,4 +1,5 @@
 import { LabError } from '../../shared/basics/errors';
+import type { BlockSleep } from './sleepBlocker';
 
 /** Each kind of job: why nothing else can be done, and whose processes need the machine. */
 const KINDS = {
@@ -41,9 +42,14 @@ export class JobQueue {
   private waiting: readonly WaitingJob[] = [];
   /** Gives the machine back. Jobs that follow each other share it; null when it was not taken. */
   private giveBack: (() => Promise<void>) | null = null;
+  /** Null while no job runs. */
+  private allowSleep: (() => void) | null = null;
 
   /** @param takeMachine ends what is in the way of `processes`, and returns what starts it again */
-  constructor(private readonly takeMachine: (processes: string) => Promise<() => Promise<void>>) {}
+  constructor(
+    private readonly takeMachine: (processes: string) => Promise<() => Promise<void>>,
+    private readonly blockSleep: BlockSleep,
+  ) {}
 
   /** What runs, or is about to. */
   get running(): JobKind | null {
@@ -86,6 +92,7 @@ export class JobQueue {
     open: (signal: AbortSignal) => Promise<Opened>,
   ): Promise<Opened> {
     const current: CurrentJob = { kind, abort: new AbortController(), needs: null };
+    this.allowSleep ??= this.blockSleep();
     this.current = current;
     const opened = this.prepare(current, open);
     this.over = opened
@@ -138,7 +145,10 @@ export class JobQueue {
 
   private async goOn(): Promise<void> {
     this.current = null;
-    if (!this.startNext()) await this.leaveMachine();
+    if (this.startNext()) return;
+    this.allowSleep?.();
+    this.allowSleep = null;
+    await this.leaveMachine();
   }
 
   /** @returns whether one begins */

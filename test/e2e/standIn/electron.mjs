@@ -1,8 +1,10 @@
 import { fork } from 'node:child_process';
 import { EventEmitter } from 'node:events';
 import { readFileSync } from 'node:fs';
+import { PassThrough } from 'node:stream';
 import { chromium } from 'playwright-core';
 import { pageSide } from './pageSide.mjs';
+import { emitExit, outputModes, requireReady } from './rules.mjs';
 
 /**
  * Stands in for the `electron` module where its binary is not: the app's main process runs under Node, its windows are
@@ -13,7 +15,7 @@ import { pageSide } from './pageSide.mjs';
 /** @typedef {import('playwright-core').Page} Page */
 
 const address = process.env['STAND_IN_CDP'] ?? '';
-const userData = process.env['STAND_IN_USER_DATA'] ?? '';
+let userData = process.env['STAND_IN_USER_DATA'] ?? '';
 // How long is too long is for the test to say.
 const browser = await chromium.connectOverCDP(address, { timeout: 0 });
 
@@ -28,17 +30,26 @@ const seen = { privileged: [], permissions: 'not handled', openHandlers: 0, pref
 class App extends EventEmitter {
   name = 'Raft Lab';
   quitting = false;
+  ready = false;
+  isPackaged = process.argv[1]?.includes('app.asar') === true;
 
   async whenReady() {
-    await Promise.resolve();
+    if (!this.ready) await new Promise((resolve) => setImmediate(resolve));
+    this.ready = true;
   }
 
   requestSingleInstanceLock() {
-    return true;
+    return process.env['STAND_IN_SECOND_INSTANCE'] === undefined;
   }
 
   getPath() {
     return userData;
+  }
+
+  /** @param {string} _name @param {string} path */
+  setPath(_name, path) {
+    if (this.ready) throw new Error('the profile is in use once the app is ready');
+    userData = path;
   }
 
   quit() {
@@ -55,8 +66,8 @@ class App extends EventEmitter {
   }
 }
 
-/** @type {((request: Request) => Promise<Response>) | null} */
-let answer = null;
+/** By scheme. @type {Map<string, (request: Request) => Promise<Response>>} */
+const handlers = new Map();
 
 /** @typedef {(contents: unknown, permission: string, answer: (allowed: boolean) => void) => void} PermissionHandler */
 /** Whether a page gets a permission is for the app to say. @type {PermissionHandler} */
@@ -111,6 +122,11 @@ class WebContents extends EventEmitter {
   /** @type {Map<number, MessagePortMain>} */
   ports = new Map();
 
+  /** @param {string} code */
+  async executeJavaScript(code) {
+    return this.page?.evaluate(code);
+  }
+
   setWindowOpenHandler() {
     seen['openHandlers'] = Number(seen['openHandlers']) + 1;
   }
@@ -144,10 +160,16 @@ class WebContents extends EventEmitter {
     await page.exposeBinding('__toPort', (_source, id, data) => {
       this.ports.get(id)?.other?.emit('message', { data });
     });
-    await page.addInitScript(pageSide, readFileSync(preload, 'utf8'));
+    try {
+      await page.addInitScript(pageSide, readFileSync(preload, 'utf8'));
+    } catch (error) {
+      this.emit('preload-error', {}, preload, error);
+    }
     await page.route('**/*', async (route) => {
       const request = { url: toApp(route.request().url()), method: route.request().method() };
-      const response = await answer?.(/** @type {Request} */ (request));
+      const response = await handlers.get(new URL(request.url).protocol.slice(0, -1))?.(
+        /** @type {Request} */ (request),
+      );
       if (!response) return route.abort();
       return route.fulfill({
         status: response.status,
@@ -169,6 +191,7 @@ class BrowserWindow extends EventEmitter {
   /** @param {{ webPreferences: { preload: string } }} options */
   constructor(options) {
     super();
+    requireReady(app.ready, 'BrowserWindow');
     this.options = options;
     seen['preferences'] = options.webPreferences;
     BrowserWindow.all.push(this);
@@ -191,10 +214,15 @@ class BrowserWindow extends EventEmitter {
     await this.webContents.attach(page, this.options.webPreferences.preload);
     page.on('close', () => {
       BrowserWindow.all = BrowserWindow.all.filter((window) => window !== this);
-      if (BrowserWindow.all.length === 0) app.emit('window-all-closed');
+      this.emit('closed');
+      if (BrowserWindow.all.length === 0 && !app.emit('window-all-closed')) app.quit();
     });
     await page.goto(toWeb(url), { timeout: 0 });
     this.emit('ready-to-show');
+  }
+
+  isDestroyed() {
+    return !BrowserWindow.all.includes(this);
   }
 
   show() {
@@ -205,30 +233,31 @@ class BrowserWindow extends EventEmitter {
 class UtilityProcess extends EventEmitter {
   /** @type {number | undefined} */
   pid = undefined;
+  /** @type {PassThrough | null} */
+  stderr = null;
 
-  /** @param {string} path @param {string[]} args */
-  constructor(path, args) {
+  /** @param {string} path @param {string[]} args @param {Electron.ForkOptions} [options] */
+  constructor(path, args, options) {
     super();
+    requireReady(app.ready, 'utilityProcess');
+    const pipesStderr = outputModes(options?.stdio)[1] === 'pipe';
     this.child = fork(path, args, {
       serialization: 'advanced',
-      stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+      stdio: ['ignore', 'ignore', pipesStderr ? 'pipe' : 'ignore', 'ipc'],
       execArgv: ['--import', new URL('./parentPort.mjs', import.meta.url).href],
     });
+    this.stderr = this.child.stderr?.pipe(new PassThrough()) ?? null;
     this.child.once('spawn', () => {
       this.pid = this.child.pid;
       this.emit('spawn');
     });
     this.child.on('message', (message) => this.emit('message', message));
-    this.child.once('exit', (code) => {
-      // As Electron has it: whoever hears of the end finds no pid any more.
-      this.pid = undefined;
-      this.emit('exit', code ?? 1);
-    });
+    this.child.once('exit', (code) => emitExit(this, code ?? 1));
   }
 
   /** @param {import('node:child_process').Serializable} message */
   postMessage(message) {
-    if (this.child.connected) this.child.send(message);
+    if (this.child.connected) this.child.send(message, () => undefined);
   }
 }
 
@@ -243,32 +272,62 @@ function menuItem(items, id) {
 
 process.on('message', (/** @type {{ click?: string, tell?: true }} */ wish) => {
   if (wish.click) menuItem(menu, wish.click)?.click?.();
-  if (wish.tell) process.send?.(seen);
+  if (wish.tell) process.send?.({ ...seen, blockers: [...blockers.values()] });
 });
 
 export const app = new App();
 export const ipcMain = new EventEmitter();
 export const protocol = {
-  registerSchemesAsPrivileged: (/** @type {unknown[]} */ schemes) => (seen['privileged'] = schemes),
-  handle: (/** @type {string} */ _scheme, /** @type {(request: Request) => Promise<Response>} */ handler) =>
-    (answer = handler),
+  /** @param {unknown[]} schemes */
+  registerSchemesAsPrivileged(schemes) {
+    if (app.ready) throw new Error('schemes must be registered before the app is ready');
+    seen['privileged'] = schemes;
+  },
+  /** @param {string} scheme @param {(request: Request) => Promise<Response>} handler */
+  handle(scheme, handler) {
+    requireReady(app.ready, 'protocol.handle');
+    handlers.set(scheme, handler);
+  },
+};
+export const net = {
+  /** @param {Request} request @param {{ bypassCustomProtocolHandlers?: boolean }} [options] */
+  async fetch({ url }, options) {
+    if (options?.bypassCustomProtocolHandlers !== true) throw new Error('the handler would call itself');
+    return fetch(url);
+  },
+};
+const defaultSession = {
+  setPermissionRequestHandler: (/** @type {PermissionHandler} */ handler) => {
+    seen['permissions'] = 'handled';
+    decide = handler;
+  },
+  setPermissionCheckHandler: () => undefined,
+  setDevicePermissionHandler: () => undefined,
+  on: () => undefined,
 };
 export const session = {
-  defaultSession: {
-    setPermissionRequestHandler: (/** @type {PermissionHandler} */ handler) => {
-      seen['permissions'] = 'handled';
-      decide = handler;
-    },
-    setPermissionCheckHandler: () => undefined,
-    setDevicePermissionHandler: () => undefined,
-    on: () => undefined,
+  get defaultSession() {
+    requireReady(app.ready, 'session');
+    return defaultSession;
   },
+};
+/** @type {Map<number, string>} */
+const blockers = new Map();
+let blockerCount = 0;
+export const powerSaveBlocker = {
+  /** @param {string} type */
+  start(type) {
+    blockers.set(blockerCount, type);
+    return blockerCount++;
+  },
+  stop: (/** @type {number} */ id) => blockers.delete(id),
 };
 export const shell = { openExternal: async () => Promise.resolve() };
 export const nativeTheme = { shouldUseDarkColors: false };
 export const dialog = {
   showErrorBox: (/** @type {string} */ title, /** @type {string} */ text) => {
-    process.stderr.write(`${title}: ${text}\n`);
+    // Before that, Linux shows none.
+    if (app.ready) process.send?.({ dialog: `${title}: ${text}` });
   },
 };
 export const Menu = {
@@ -276,6 +335,7 @@ export const Menu = {
   setApplicationMenu: (/** @type {MenuItem[]} */ template) => (menu = template),
 };
 export const utilityProcess = {
-  fork: (/** @type {string} */ path, /** @type {string[]} */ args) => new UtilityProcess(path, args),
+  /** @param {ConstructorParameters<typeof UtilityProcess>} given */
+  fork: (...given) => new UtilityProcess(...given),
 };
 export { BrowserWindow, MessageChannelMain };

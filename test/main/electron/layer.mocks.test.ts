@@ -21,6 +21,9 @@ const { setupMenu } = await import('../../../src/main/electron/menu');
 const { openWindow } = await import('../../../src/main/electron/window');
 const { listStaticFiles } = await import('../../../src/main/windows/staticFiles');
 const { utilitySpawner } = await import('../../../src/main/electron/utilitySpawner');
+const { FailureReporter } = await import('../../../src/main/electron/failures');
+
+const log = { path: '/logs/raft-lab.log', write: vi.fn<(text: string) => void>() };
 
 beforeEach(() => {
   electron.app.removeAllListeners();
@@ -46,7 +49,7 @@ function ask(frame: { origin: string; parent: unknown } | null, id = 1): StandIn
 describe('a line to the lab', () => {
   it('is for the main frame of our own page', async () => {
     const lab = new FakeLab();
-    setupConnections(lab);
+    void setupConnections(lab, APP_ORIGIN);
     const port = ask({ origin: APP_ORIGIN, parent: null });
     expect(lab.windows.size).toBe(1);
     const answered = once(port!, 'message');
@@ -65,14 +68,20 @@ describe('a line to the lab', () => {
     ['a frame that has gone', null],
   ])('is refused to %s', (_who, frame) => {
     const lab = new FakeLab();
-    setupConnections(lab);
+    void setupConnections(lab, APP_ORIGIN);
     expect(ask(frame)).toBeNull();
     expect(lab.windows.size).toBe(0);
   });
 
+  it('is for the development server’s page alone when there is one', () => {
+    void setupConnections(new FakeLab(), 'http://localhost:5173');
+    expect(ask({ origin: 'http://localhost:5174', parent: null })).toBeNull();
+    expect(ask({ origin: 'http://localhost:5173', parent: null })).not.toBeNull();
+  });
+
   it('replaces the one that the same window had before it was reloaded', () => {
     const lab = new FakeLab();
-    setupConnections(lab);
+    void setupConnections(lab, APP_ORIGIN);
     ask({ origin: APP_ORIGIN, parent: null });
     ask({ origin: APP_ORIGIN, parent: null });
     expect(lab.windows.size).toBe(1);
@@ -82,7 +91,7 @@ describe('a line to the lab', () => {
 
   it('ends with its window', () => {
     const lab = new FakeLab();
-    setupConnections(lab);
+    void setupConnections(lab, APP_ORIGIN);
     ask({ origin: APP_ORIGIN, parent: null })!.close();
     expect(lab.windows.size).toBe(0);
   });
@@ -144,7 +153,7 @@ describe('lockdown', () => {
   }
 
   it('lets the page write to the clipboard, which copy buttons need, and denies every other permission', () => {
-    setupLockdown();
+    setupLockdown(APP_ORIGIN);
     const { defaultSession } = electron.session;
     const asked = ['clipboard-sanitized-write', 'clipboard-read', 'media', 'notifications', 'openExternal'];
     const [request] = defaultSession.setPermissionRequestHandler.mock.calls[0] as [
@@ -165,7 +174,7 @@ describe('lockdown', () => {
   });
 
   it('opens no second window, and only known sites in the browser', () => {
-    setupLockdown();
+    setupLockdown(APP_ORIGIN);
     const [open] = contents().setWindowOpenHandler.mock.calls[0] as [(details: { url: string }) => object];
     expect(open({ url: 'https://raft.github.io/raft.pdf' })).toEqual({ action: 'deny' });
     expect(open({ url: 'https://evil.example/' })).toEqual({ action: 'deny' });
@@ -186,7 +195,7 @@ describe('lockdown', () => {
   });
 
   it('stays on our page', () => {
-    setupLockdown();
+    setupLockdown(APP_ORIGIN);
     const page = contents();
     const stopped = (name: string, url: string) => {
       const event = { url, preventDefault: vi.fn() };
@@ -203,7 +212,7 @@ describe('lockdown', () => {
 
 describe('the window', () => {
   it('is sandboxed and isolated, shows our page, and appears when it is drawn', async () => {
-    const window = (await openWindow('/preload.cjs')) as unknown as InstanceType<
+    const window = (await openWindow('/preload.cjs', APP_ORIGIN, log)) as unknown as InstanceType<
       typeof electron.BrowserWindow
     >;
     expect(window.options.webPreferences).toMatchObject({
@@ -217,6 +226,13 @@ describe('the window', () => {
     expect(window.show).not.toHaveBeenCalled();
     window.emit('ready-to-show');
     expect(window.show).toHaveBeenCalled();
+  });
+
+  it('logs the page’s errors', async () => {
+    const { webContents } = await openWindow('/preload.cjs', APP_ORIGIN, log);
+    webContents.emit('console-message', { level: 'info', message: 'fine', sourceId: 'a.js', lineNumber: 1 });
+    webContents.emit('console-message', { level: 'error', message: 'boom', sourceId: 'a.js', lineNumber: 2 });
+    expect(log.write.mock.calls).toEqual([['window: boom (a.js:2)']]);
   });
 
   it('gets what the menu asks, and keeps its own keys', () => {
@@ -236,7 +252,7 @@ describe('the window', () => {
   });
 
   it('goes back and forward between screens, by the menu and by the buttons of a mouse', async () => {
-    const window = (await openWindow('/preload.cjs')) as unknown as InstanceType<
+    const window = (await openWindow('/preload.cjs', APP_ORIGIN, log)) as unknown as InstanceType<
       typeof electron.BrowserWindow
     >;
     electron.BrowserWindow.all.splice(0, Infinity, window);
@@ -248,6 +264,20 @@ describe('the window', () => {
     expect(goBack).toHaveBeenCalledOnce();
     window.emit('app-command', {}, 'browser-forward');
     expect(goForward).toHaveBeenCalledOnce();
+  });
+});
+
+describe('an error after the launch', () => {
+  it('is logged each time and shown once, and the app keeps running', async () => {
+    const failures = new FailureReporter(log);
+    failures.launched();
+    await failures.fail(new Error('first'));
+    await failures.fail(new Error('second'));
+    expect(log.write).toHaveBeenLastCalledWith(expect.stringContaining('second'));
+    expect(electron.dialog.showErrorBox.mock.calls).toEqual([
+      ['Raft Lab has encountered an error', 'first\n\nDetails are in /logs/raft-lab.log'],
+    ]);
+    expect(electron.app.exit).not.toHaveBeenCalled();
   });
 });
 
@@ -271,10 +301,26 @@ describe('the end', () => {
 
 describe('nodes as utility processes', () => {
   function fork() {
-    const node = utilitySpawner('/out/main/node.cjs').fork('raft-lab node A');
+    const node = utilitySpawner('/out/main/node.cjs', log).fork('raft-lab node A');
     const child = electron.utilityProcess.fork.mock.results.at(-1)!.value as StandInProcess;
     return { node, child };
   }
+
+  it('have their stderr logged, also what arrives after their exit', async () => {
+    const { child } = fork();
+    const stderr = child.stderr!;
+    stderr.write('a warning');
+    await expect.poll(() => log.write.mock.calls).toEqual([['raft-lab node A: a warning']]);
+    child.exit(1);
+    await new Promise(setImmediate);
+    stderr.write('last words');
+    await expect.poll(() => log.write.mock.calls.slice(1)).toEqual([['raft-lab node A: last words']]);
+  });
+
+  it('do not take the app with them at a fatal error of V8', () => {
+    fork().child.emit('error', 'FatalError', 'Heap::Allocate', '{"environmentVariables":{}}');
+    expect(log.write.mock.calls).toEqual([['raft-lab node A: FatalError at Heap::Allocate']]);
+  });
 
   it('have a pid once the system has given one', () => {
     const { node, child } = fork();

@@ -1,11 +1,15 @@
 import { EventEmitter } from 'node:events';
+import { PassThrough } from 'node:stream';
 import { vi } from 'vitest';
+import { emitExit, outputModes } from '../../e2e/standIn/rules.mjs';
 
 /** As much of the `electron` module as the app's small layer touches, each part keeping what was done to it. */
 export function electronStandIn() {
   const app = Object.assign(new EventEmitter(), {
     name: 'Raft Lab',
     quit: vi.fn(),
+    exit: vi.fn(),
+    whenReady: () => Promise.resolve(),
   });
   const ipcMain = new EventEmitter();
   const protocol = {
@@ -22,12 +26,17 @@ export function electronStandIn() {
     ipcMain,
     protocol,
     session: { defaultSession },
+    dialog: { showErrorBox: vi.fn() },
     shell: { openExternal: vi.fn(async () => Promise.resolve()) },
     MessageChannelMain: StandInChannel,
     BrowserWindow: StandInWindow,
     Menu: { buildFromTemplate: vi.fn((template: unknown) => template), setApplicationMenu: vi.fn() },
     nativeTheme: { shouldUseDarkColors: true },
-    utilityProcess: { fork: vi.fn(() => new StandInProcess()) },
+    utilityProcess: {
+      fork: vi.fn(
+        (_path: string, _args: string[], options?: Electron.ForkOptions) => new StandInProcess(options),
+      ),
+    },
   };
 }
 
@@ -65,7 +74,10 @@ class StandInWindow extends EventEmitter {
   static readonly all: StandInWindow[] = [];
   static getAllWindows = () => StandInWindow.all;
   static getFocusedWindow = (): StandInWindow | null => StandInWindow.all[0] ?? null;
-  readonly webContents = { send: vi.fn(), navigationHistory: { goBack: vi.fn(), goForward: vi.fn() } };
+  readonly webContents = Object.assign(new EventEmitter(), {
+    send: vi.fn(),
+    navigationHistory: { goBack: vi.fn(), goForward: vi.fn() },
+  });
   readonly loadURL = vi.fn(async () => Promise.resolve());
   readonly show = vi.fn();
   readonly focus = vi.fn();
@@ -82,16 +94,20 @@ class StandInWindow extends EventEmitter {
 
 export class StandInProcess extends EventEmitter {
   pid: number | undefined = undefined;
+  stderr: PassThrough | null;
   readonly postMessage = vi.fn();
+
+  constructor(options?: Electron.ForkOptions) {
+    super();
+    this.stderr = outputModes(options?.stdio)[1] === 'pipe' ? new PassThrough() : null;
+  }
 
   spawn(pid: number): void {
     this.pid = pid;
     this.emit('spawn');
   }
 
-  /** As Electron has it: whoever hears of the end finds no pid any more. */
   exit(code: number): void {
-    this.pid = undefined;
-    this.emit('exit', code);
+    emitExit(this, code);
   }
 }

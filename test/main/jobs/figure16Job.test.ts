@@ -37,7 +37,10 @@ beforeEach(() => {
       });
     });
   };
-  jobs = new JobQueue(() => Promise.resolve(giveBack));
+  jobs = new JobQueue(
+    () => Promise.resolve(giveBack),
+    () => () => undefined,
+  );
   figure16 = new Figure16Job(jobs, measure);
 });
 

@@ -11,13 +11,16 @@ let sweeps: SweepJobs;
 beforeEach(() => {
   told = [];
   storage = new FakeSweepStorage();
-  jobs = new JobQueue(() => {
-    told.push('room');
-    return Promise.resolve(() => {
-      told.push('room back');
-      return Promise.resolve();
-    });
-  });
+  jobs = new JobQueue(
+    () => {
+      told.push('room');
+      return Promise.resolve(() => {
+        told.push('room back');
+        return Promise.resolve();
+      });
+    },
+    () => () => undefined,
+  );
   sweeps = new SweepJobs(jobs, storage, {
     onBegin: (begun) => told.push(`cells ${begun.join(' ')}`),
     onChange: () => undefined,

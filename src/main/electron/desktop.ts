@@ -1,0 +1,87 @@
+import { join } from 'node:path';
+import { app, powerSaveBlocker, type BrowserWindow } from 'electron';
+import type { Cluster } from '../../lab/cluster/cluster';
+import { APP_ORIGIN } from '../../shared/contract/bridge';
+import { labBackend } from '../backend';
+import { writableFolder } from '../folders';
+import type { BlockSleep } from '../jobs/sleepBlocker';
+import { LabService } from '../labService';
+import { listStaticFiles } from '../windows/staticFiles';
+import type { AppLog } from './appLog';
+import { setupAppScheme, setupDevServer } from './appScheme';
+import { setupConnections } from './connections';
+import { setupDownloads } from './downloads';
+import { setupLockdown } from './lockdown';
+import { setupMenu } from './menu';
+import { pageOrigin } from './pageOrigin';
+import { withinLimit } from './timeLimit';
+import { unpacked } from './unpacked';
+import { utilitySpawner } from './utilitySpawner';
+import { openWindow } from './window';
+
+/** A working page connects before it has finished loading; this only covers a delayed message. */
+const CONNECT_MS = 10_000;
+/** Electron reports neither an error nor an exit for a process that it fails to launch. */
+const NODES_START_MS = 60_000;
+
+export interface DesktopOptions {
+  /** The folder of the build. */
+  readonly out: string;
+  readonly runsFolder: string;
+  readonly log: AppLog;
+}
+
+export interface Desktop {
+  readonly lab: LabService<Cluster>;
+  /** Resolves when the page has loaded and connected to the lab, or the window was closed before that. */
+  readonly showWindow: () => Promise<BrowserWindow>;
+  /** Resolves when the cluster that the window starts is running. */
+  readonly nodesStarted: () => Promise<void>;
+}
+
+/** The power assertion behind this also exempts the app from App Nap on macOS. */
+const blockSleep: BlockSleep = () => {
+  const id = powerSaveBlocker.start('prevent-app-suspension');
+  return () => {
+    powerSaveBlocker.stop(id);
+  };
+};
+
+/** Sets up the lab and everything its window needs, for a normal launch and for the self-test. */
+export async function setupDesktop({ out, runsFolder, log }: DesktopOptions): Promise<Desktop> {
+  const origin = pageOrigin(app.isPackaged, process.env);
+  const isBuiltPage = origin === APP_ORIGIN;
+  await app.whenReady();
+  const lab = new LabService(
+    labBackend({
+      host: 'electron',
+      spawner: utilitySpawner(unpacked(join(out, 'main/node.cjs')), log),
+      scenariosFolder: join(out, '../scenarios'),
+      runsFolder: await writableFolder(runsFolder),
+      blockSleep,
+    }),
+  );
+  if (isBuiltPage) setupAppScheme(await listStaticFiles(join(out, 'renderer')), lab.files);
+  else setupDevServer(origin, lab.files);
+  setupLockdown(origin);
+  setupDownloads();
+  setupMenu();
+  const connected = setupConnections(lab, origin);
+  return {
+    lab,
+    async showWindow() {
+      const window = await openWindow(join(out, 'preload/index.cjs'), origin, log);
+      // The development server shows a page's errors itself, and reloads it when they are fixed.
+      if (!isBuiltPage || window.isDestroyed()) return window;
+      const closed = new Promise<void>((resolve) => window.once('closed', resolve));
+      await withinLimit(Promise.race([connected, closed]), CONNECT_MS, "The window's page did not start.");
+      return window;
+    },
+    nodesStarted: () =>
+      withinLimit(
+        lab.firstClusterStarted(),
+        NODES_START_MS,
+        `The nodes did not start within ${NODES_START_MS / 1000} s.`,
+      ),
+  };
+}

@@ -1,0 +1,60 @@
+import { inspect } from 'node:util';
+import { app, dialog } from 'electron';
+import { messageOf } from '../../shared/basics/errors';
+import type { AppLog } from './appLog';
+
+/** Calls `listener` for every error that nothing else handles, in place of Electron's own dialog. */
+export function onUnhandledFailure(listener: (error: unknown) => void): void {
+  process.on('uncaughtException', listener);
+  process.on('unhandledRejection', listener);
+  app.on('render-process-gone', (_event, _contents, { reason, exitCode }) => {
+    if (reason === 'clean-exit') return;
+    listener(new Error(`The window's process ended (${reason}, exit code ${exitCode}).`));
+  });
+  app.on('web-contents-created', (_event, contents) => {
+    contents.on('preload-error', (_failure, path, cause) => {
+      listener(new Error(`The window's preload script ${path} failed: ${cause.message}`, { cause }));
+    });
+  });
+}
+
+/** Logs failures of the desktop app and shows them in a dialog. */
+export class FailureReporter {
+  #phase: 'launching' | 'running' | 'exiting' = 'launching';
+  readonly #shownTitles = new Set<string>();
+
+  constructor(private readonly log: Pick<AppLog, 'path' | 'write'>) {}
+
+  /** From now on a failure does not end the app, which may be in the middle of a sweep. */
+  launched(): void {
+    if (this.#phase === 'launching') this.#phase = 'running';
+  }
+
+  /** Exits with code 1 if the app is still launching. */
+  async fail(error: unknown): Promise<void> {
+    switch (this.#phase) {
+      case 'launching':
+        this.#phase = 'exiting';
+        await this.report('Raft Lab cannot start', error);
+        app.exit(1);
+        return;
+      case 'running':
+        await this.report('Raft Lab has encountered an error', error);
+        return;
+      case 'exiting':
+        this.log.write(inspect(error));
+    }
+  }
+
+  /** Each title is shown once: the dialog blocks the main process, and an error may repeat. */
+  async report(title: string, error: unknown): Promise<void> {
+    this.log.write(`${title}: ${inspect(error)}`);
+    if (this.#shownTitles.has(title)) return;
+    this.#shownTitles.add(title);
+    // On Linux, there is no dialog before the app is ready.
+    await app.whenReady();
+    const { path } = this.log;
+    const details = path === null ? 'No log file could be written.' : `Details are in ${path}`;
+    dialog.showErrorBox(title, `${messageOf(error)}\n\n${details}`);
+  }
+}

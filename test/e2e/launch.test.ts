@@ -1,0 +1,172 @@
+import { once } from 'node:events';
+import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import type { SelfTestResult } from '../../src/main/electron/selfTest';
+import { listStaticFiles } from '../../src/main/windows/staticFiles';
+import { startStandInApp, type StandInApp, type StandInOptions } from './standInApp';
+import { launchSharedChromium, OUT, type SharedChromium } from './support';
+
+let browser: SharedChromium;
+let folder: string;
+let userData: string;
+let app: StandInApp | undefined;
+
+beforeAll(async () => {
+  browser = await launchSharedChromium();
+});
+afterAll(() => browser.close());
+
+beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'raft-lab-launch-'));
+  userData = join(folder, 'user data');
+  await mkdir(userData);
+});
+afterEach(async () => {
+  await app?.kill();
+  for (const page of browser.context.pages().slice(1)) await page.close();
+  await rm(folder, { recursive: true, force: true, maxRetries: 3 });
+});
+
+const start = (options: Partial<StandInOptions>) =>
+  (app = startStandInApp(browser, { userData, ...options }));
+
+/** A copy of the build in which one file is changed; null removes it. */
+async function buildWith(file: string, change: ((text: string) => string) | null): Promise<string> {
+  const out = join(folder, 'app/out');
+  await cp(OUT, out, { recursive: true, filter: (path) => !/\.(map|cache)$/.test(path) });
+  await cp(join(OUT, '../scenarios'), join(out, '../scenarios'), { recursive: true });
+  await writeFile(join(out, '../package.json'), '{ "type": "module" }');
+  const path = join(out, file);
+  await (change === null ? rm(path) : writeFile(path, change(await readFile(path, 'utf8'))));
+  return out;
+}
+
+const brokenNodes = () => buildWith('main/node.cjs', () => 'throw new Error("broken on purpose");');
+
+/** The text of the log file that the only dialog names. */
+async function namedLog({ dialogs }: StandInApp): Promise<string> {
+  expect(dialogs).toHaveLength(1);
+  return readFile(/Details are in (.+)$/.exec(dialogs[0]!)![1]!, 'utf8');
+}
+
+describe('a failed launch shows a dialog that names the log', () => {
+  it.each<[string, string, ((text: string) => string) | null, string]>([
+    ['the page is missing', 'renderer/index.html', null, 'page did not start'],
+    ['the preload script is missing', 'preload/index.cjs', null, 'preload script'],
+    [
+      'an error is not caught',
+      'main/index.js',
+      (text) => `${text}\nsetImmediate(() => { throw new Error('nobody catches this'); });`,
+      'nobody catches this',
+    ],
+  ])('and exits with 1 when %s', async (_case, file, change, expected) => {
+    const failed = start({ out: await buildWith(file, change) });
+    expect(await failed.exitCode).toBe(1);
+    expect(await namedLog(failed)).toContain(expected);
+    expect(failed.dialogs[0]).toMatch(/^Raft Lab cannot start: /);
+    expect(failed.dialogs[0]).toContain(expected);
+  });
+
+  it('in a temporary folder when the user’s folder cannot be written', async () => {
+    await writeFile(join(folder, 'file'), '');
+    const failed = start({ userData: join(folder, 'file'), env: { TMPDIR: folder } });
+    expect(await failed.exitCode).toBe(1);
+    expect(await namedLog(failed)).toContain('Results cannot be written');
+  });
+
+  it('with the nodes’ own output when they cannot start, and keeps the window', async () => {
+    const opened = browser.context.waitForEvent('page');
+    const failed = start({ out: await brokenNodes() });
+    await expect
+      .poll(() => failed.dialogs[0])
+      .toMatch(/^Raft Lab cannot start its nodes: Node . did not start/);
+    await expect.poll(() => namedLog(failed)).toContain('broken on purpose');
+    await (await opened).close();
+    expect(await failed.exitCode).toBe(0);
+  });
+});
+
+describe('--self-test', () => {
+  async function selfTest(options: Partial<StandInOptions>, ...more: string[]) {
+    const file = join(folder, 'results', 'result.json');
+    const tested = start({ args: ['--no-sandbox', `--self-test=${file}`, ...more], ...options });
+    const exitCode = await tested.exitCode;
+    expect(tested.dialogs).toEqual([]);
+    const result = JSON.parse(await readFile(file, 'utf8')) as SelfTestResult;
+    const failedAt = result.steps.find(({ passed }) => !passed)?.name;
+    return { exitCode, ...result, failedAt, log: await readFile(`${file}.log`, 'utf8') };
+  }
+
+  it('passes beside a running app, and touches none of the user’s files', async () => {
+    const env = { STAND_IN_SECOND_INSTANCE: '1', RAFT_LAB_RUNS: join(userData, 'my runs') };
+    const result = await selfTest({ env });
+    expect(result, result.log).toMatchObject({ exitCode: 0, passed: true, error: null, failedAt: undefined });
+    expect(result.steps.at(-1)?.name).toBe('read the scenarios');
+    expect(await readdir(userData)).toEqual([]);
+  });
+
+  it('fails when nodes cannot start', async () => {
+    const result = await selfTest({ out: await brokenNodes() });
+    expect(result).toMatchObject({ exitCode: 1, passed: false, failedAt: 'start the nodes' });
+    expect(result.log).toContain('broken on purpose');
+  });
+
+  it('fails when nodes die as they replace their log', async () => {
+    const refuseRename = `{
+      const fs = require('node:fs');
+      const refusing = (rename) => (from, to, ...rest) => {
+        if (String(to).endsWith('.wal') && fs.existsSync(to)) process.exit(1);
+        return rename(from, to, ...rest);
+      };
+      fs.rename = refusing(fs.rename);
+      fs.renameSync = refusing(fs.renameSync);
+      fs.promises.rename = refusing(fs.promises.rename);
+    }`;
+    const result = await selfTest({ out: await buildWith('main/node.cjs', (text) => refuseRename + text) });
+    expect(result).toMatchObject({ exitCode: 1, passed: false, failedAt: 'compact the logs' });
+    expect(result.error).toContain('ended unexpectedly');
+  });
+
+  it('fails at its time limit when nodes hang', async () => {
+    const out = await buildWith('main/node.cjs', () => 'setInterval(() => {}, 1000);');
+    const result = await selfTest({ out }, '--self-test-limit', '3');
+    expect(result).toMatchObject({ exitCode: 1, error: 'The self-test exceeded its time limit of 3 s.' });
+  });
+
+  it('fails when its window is closed', async () => {
+    const out = await buildWith('main/node.cjs', () => 'setInterval(() => {}, 1000);');
+    const opened = browser.context.waitForEvent('page');
+    const tested = selfTest({ out });
+    const page = await opened;
+    await page.getByRole('button', { name: 'Experiments', exact: true }).waitFor();
+    await page.close();
+    expect(await tested).toMatchObject({ exitCode: 1, passed: false });
+  });
+
+  it('refuses a time limit that is no number, in its default file', async () => {
+    expect(await start({ args: ['--self-test', '--self-test-limit=soon'] }).exitCode).toBe(1);
+    expect(await readFile(join(userData, 'self-test.json'), 'utf8')).toContain('takes a number of seconds');
+  });
+
+  it('works with a development server, which gets no request for an export', async () => {
+    const files = await listStaticFiles(join(OUT, 'renderer'));
+    const requested: string[] = [];
+    const server = createServer(({ url = '' }, response) => {
+      requested.push(url);
+      // Vite answers every unknown path with the page.
+      const { path, contentType } = files.get(url) ?? files.get('/')!;
+      void readFile(path).then((body) => response.setHeader('Content-Type', contentType).end(body));
+    }).listen(0, '127.0.0.1');
+    onTestFinished(() => void server.close());
+    await once(server, 'listening');
+    const env = { ELECTRON_RENDERER_URL: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
+    const result = await selfTest({ env });
+    expect(result, result.log).toMatchObject({ exitCode: 0, passed: true });
+    expect(requested).toContain('/');
+    expect(requested.map(dirname)).not.toContain('/files');
+  });
+});

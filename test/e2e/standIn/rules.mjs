@@ -1,0 +1,42 @@
+/** What Electron refuses, for both stand-ins. They play the strictest host: a Windows app without a console. */
+
+const STDIO_MODES = ['pipe', 'ignore', 'inherit'];
+
+/** @param {boolean} isReady @param {string} api */
+export function requireReady(isReady, api) {
+  if (!isReady) throw new Error(`${api} cannot be used before the app is ready`);
+}
+
+/**
+ * The modes of stdout and stderr of a utility process (lib/browser/api/utility-process.ts).
+ *
+ * @param {string | readonly string[]} [stdio]
+ * @returns {readonly string[]}
+ */
+export function outputModes(stdio = 'inherit') {
+  const [stdin, ...outputs] = typeof stdio === 'string' ? ['ignore', stdio, stdio] : stdio;
+  const modes = outputs.slice(0, 2);
+  if (stdin !== 'ignore') throw new Error("stdin of a utility process must be 'ignore'");
+  if (modes.length < 2 || !modes.every((mode) => STDIO_MODES.includes(mode))) {
+    throw new Error(`stdout and stderr must each be one of ${STDIO_MODES.join(', ')}`);
+  }
+  // If one stream is redirected, Electron hands the other's GetStdHandle() to the child unchecked
+  // (patches/chromium/feat_configure_launch_options_for_service_process.patch).
+  if (modes.filter((mode) => mode === 'inherit').length === 1) {
+    throw new Error("'inherit' beside a redirected stream aborts a Windows app that has no console");
+  }
+  return modes;
+}
+
+/**
+ * Ends a utility process as Electron does: the pid is gone before 'exit', and the listeners of stderr right after it.
+ *
+ * @param {import('node:events').EventEmitter & { pid: number | undefined, stderr: import('node:stream').PassThrough | null }} child
+ * @param {number} code
+ */
+export function emitExit(child, code) {
+  child.pid = undefined;
+  child.emit('exit', code);
+  child.stderr?.removeAllListeners();
+  child.stderr = null;
+}

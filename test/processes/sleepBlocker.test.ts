@@ -1,0 +1,116 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { JobQueue, type Job } from '../../src/main/jobs/jobQueue';
+import { holderCommands, systemSleepBlocker } from '../../src/main/jobs/sleepBlocker';
+
+describe('the job queue', () => {
+  let told: string[];
+  let jobs: JobQueue;
+  const untilStopped: Job = { needs: 'nothing', run: async (signal) => void (await once(signal, 'abort')) };
+
+  beforeEach(() => {
+    told = [];
+    jobs = new JobQueue(
+      () => Promise.reject(new Error('no machine')),
+      () => {
+        told.push('block');
+        return () => told.push('allow');
+      },
+    );
+  });
+
+  it('blocks sleep from the first job to the end of the last', async () => {
+    await jobs.start('measurement', () => Promise.resolve(untilStopped));
+    let finish = (): void => undefined;
+    const running = new Promise<void>((begun) => {
+      const run = () =>
+        new Promise<void>((resolve) => {
+          finish = resolve;
+          begun();
+        });
+      jobs.add({
+        id: 'next',
+        kind: 'sweep',
+        open: () => Promise.resolve({ needs: 'nothing', run }),
+        onProblem() {},
+      });
+    });
+    await jobs.stop('measurement');
+    await running;
+    expect(told).toEqual(['block']);
+    finish();
+    await jobs.close();
+    expect(told).toEqual(['block', 'allow']);
+  });
+
+  it('allows sleep after a job that could not begin, and blocks it again for the next', async () => {
+    await expect(jobs.start('sweep', () => Promise.reject(new Error('no')))).rejects.toThrow('no');
+    await jobs.stop('sweep');
+    await jobs.start('figure16', () => Promise.resolve(untilStopped));
+    expect(told).toEqual(['block', 'allow', 'block']);
+    await jobs.close();
+    expect(told.at(-1)).toBe('allow');
+  });
+});
+
+describe('the operating system’s command', () => {
+  let folder: string;
+  beforeEach(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'raft-lab-awake-'));
+  });
+  afterEach(() => rm(folder, { recursive: true, maxRetries: 3 }));
+
+  function isRunning(pid: number): boolean {
+    try {
+      return process.kill(pid, 0);
+    } catch {
+      return false;
+    }
+  }
+
+  it('is the next one if the first is refused, and ends on release', async () => {
+    const file = join(folder, 'pid');
+    const hold = 'fs.writeFileSync(process.argv[1], `${process.pid}\\n`); setInterval(() => {}, 1000)';
+    const allow = systemSleepBlocker([
+      [process.execPath, '-e', 'process.exit(1)'],
+      [process.execPath, '-e', hold, file],
+    ])();
+    onTestFinished(allow);
+    await expect.poll(() => readFile(file, 'utf8')).toMatch(/\n$/);
+    const pid = Number(await readFile(file, 'utf8'));
+    expect(isRunning(pid)).toBe(true);
+    allow();
+    await expect.poll(() => isRunning(pid)).toBe(false);
+  });
+
+  it('may be missing', () => {
+    expect(systemSleepBlocker([[join(folder, 'missing')]])()).not.toThrow();
+  });
+
+  it('waits for the lab’s process on macOS and Windows', () => {
+    expect(holderCommands('darwin', 42)).toEqual([['caffeinate', '-i', '-w', '42']]);
+    expect(holderCommands('win32', 42)[0]?.at(-1)).toMatch(/State\(2147483649\); Wait-Process -Id 42$/);
+  });
+
+  it.runIf(process.platform === 'linux')(
+    'runs during a measurement, and ends if the lab is killed',
+    async () => {
+      const file = join(folder, 'told');
+      const standIn = `#!/bin/sh\necho "$1" > '${file}'\nshift 3\n"$@"\necho released >> '${file}'\n`;
+      await writeFile(join(folder, 'systemd-inhibit'), standIn, { mode: 0o755 });
+      const words = ['measure', '--engine', 'simulation', '--kind', 'steady', '--trials', '1000000'];
+      const lab = spawn(process.execPath, ['out/main/cli.js', ...words, '--out', folder], {
+        env: { ...process.env, PATH: `${folder}${delimiter}${process.env['PATH'] ?? ''}` },
+        stdio: 'ignore',
+      });
+      onTestFinished(() => void lab.kill('SIGKILL'));
+      await expect.poll(() => readFile(file, 'utf8')).toBe('--what=idle:sleep\n');
+      lab.kill('SIGKILL');
+      await expect.poll(() => readFile(file, 'utf8')).toBe('--what=idle:sleep\nreleased\n');
+    },
+  );
+});
