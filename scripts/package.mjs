@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { fetchElectron, findElectron } from './lib/electron.mjs';
 import { ensureInstalled } from './lib/install.mjs';
-import { PACKAGING } from './lib/packaging.mjs';
+import { PACKAGING, withoutEmptySigningVariables } from './lib/packaging.mjs';
 import { main, ROOT, say, SetupError } from './lib/project.mjs';
 import { run, TO_STDERR } from './lib/run.mjs';
 import { setUp } from './lib/setup.mjs';
@@ -29,7 +29,7 @@ await main(async () => {
       `-c.electronDist=${electron}`,
       ...words,
     ],
-    { stdio: [...TO_STDERR] },
+    { stdio: [...TO_STDERR], env: withoutEmptySigningVariables(process.env) },
   );
   if (code !== 0) throw new SetupError(`electron-builder failed (exit code ${code}); its output is above.`);
   say(`Made: ${join(ROOT, check ? 'dist/check' : 'dist/desktop')}`);

@@ -9,3 +9,17 @@ export const PACKAGING = join(ROOT, 'packaging');
 export function hasPackaging() {
   return process.env['CI'] === 'true' || existsSync(join(PACKAGING, 'node_modules/electron-builder'));
 }
+
+/**
+ * The environment without empty signing variables. GitHub passes a missing secret as an empty string, and on macOS
+ * electron-builder takes an empty CSC_LINK for the path of a certificate.
+ *
+ * @param {NodeJS.ProcessEnv} env
+ * @returns {NodeJS.ProcessEnv}
+ */
+export function withoutEmptySigningVariables(env) {
+  const isSigning = /^(?:(?:WIN_)?CSC|APPLE)_/;
+  return Object.fromEntries(
+    Object.entries(env).filter(([name, value]) => !isSigning.test(name) || value?.trim()),
+  );
+}

@@ -39,6 +39,8 @@ import { sweepsFolderFor } from '../lab/sweep/sweepFiles';
 import { SweepLog } from '../lab/sweep/sweepLog';
 import { traceTrial } from '../lab/replay/trialTrace';
 import { LabError } from '../shared/basics/errors';
+import type { MeasuredSystem } from '../shared/cluster/wantedCluster';
+import type { Sweep } from '../shared/sweep/sweep';
 import { requireSystemHas } from '../shared/systems/measured';
 import { FIGURE_16_LINES } from '../shared/reference/figure16';
 import type { Hello } from '../shared/contract/contract';
@@ -48,7 +50,8 @@ import { startScratchCluster } from './cluster/scratchCluster';
 import { scenarioBackend } from './cluster/scenarioCluster';
 import { systemSleepBlocker, type BlockSleep } from './jobs/sleepBlocker';
 import { SweepMachines } from './jobs/sweepMachines';
-import { settingsFile } from './preferences/settingsFile';
+import { requireProgram } from './preferences/chosenPrograms';
+import { programsIn, settingsFile } from './preferences/settingsFile';
 import { VERSION } from './version';
 
 const makeReport: MakeReport = async (folder, runId) =>
@@ -95,6 +98,13 @@ export function labBackend({
     predicting = Promise.allSettled([predicting, prediction]).then(() => undefined);
     return prediction;
   };
+  const binaryOf = async (system: MeasuredSystem): Promise<string> =>
+    (await requireProgram(system, (await programsIn(runsFolder))?.[system])).path;
+  const membersOf = async (sweep: Sweep) =>
+    membersFor(sweep, spawner, sweep.base.system && (await binaryOf(sweep.base.system)));
+  /** The program of the last cluster of another system. Choosing another does not change a running cluster. */
+  let liveBinary: string | undefined;
+  const openSweep = (log: SweepLog) => machines.open(log, () => membersOf(log.sweep));
   return {
     files,
     blockSleep,
@@ -108,14 +118,18 @@ export function labBackend({
     },
     async prepareCluster({ system, ...settings }) {
       if (system === undefined) return () => startScratchCluster(spawner, settings);
-      const members = await systemSpawner(system, undefined, { slowDisks: true });
+      const binary = await binaryOf(system);
+      const members = await systemSpawner(system, binary, { slowDisks: true });
       const taken = requireSystemHas(system, settings);
-      return () => startScratchCluster(members, taken);
+      return () => {
+        liveBinary = binary;
+        return startScratchCluster(members, taken);
+      };
     },
     act: perform,
     command: sendCommand,
     async openRun(experiment) {
-      const { systemVersion } = await membersFor(experiment, spawner);
+      const { systemVersion } = await membersFor(experiment, spawner, liveBinary);
       const by = { version: VERSION, system: systemVersion };
       const recorder = await RunRecorder.create(runsFolder, experiment, by);
       const traces = await tracesBeside(recorder);
@@ -137,10 +151,10 @@ export function labBackend({
     sweeps: {
       create: async (sweep) => {
         if (sweep.base.engine === 'processes') await predicting;
-        const { systemVersion } = await membersFor(sweep, spawner);
-        return machines.open(await SweepLog.create(sweepsFolder, sweep, VERSION, systemVersion), spawner);
+        const { systemVersion } = await membersOf(sweep);
+        return openSweep(await SweepLog.create(sweepsFolder, sweep, VERSION, systemVersion));
       },
-      open: async (sweepId) => machines.open(await SweepLog.resume(sweepsFolder, sweepId), spawner),
+      open: async (sweepId) => openSweep(await SweepLog.resume(sweepsFolder, sweepId)),
       load: (sweepId) => loadSweep(sweepsFolder, sweepId),
       delete: (sweepId) => deleteSweep(sweepsFolder, sweepId),
     },
@@ -201,7 +215,7 @@ export function labBackend({
       exportComparison: async (request) => files.offer(await exportComparison(runsFolder, request, VERSION)),
       restoreSweep: (undoToken) => restoreSweep(sweepsFolder, undoToken),
       relabelSweep: (change) => relabelSweep(sweepsFolder, change),
-      shareSweeps: (address) => machines.choose(address),
+      shareSweeps: (choice) => machines.choose(choice),
       sweepQueueAddress: () => Promise.resolve(machines.queue),
       listSweeps: () => listSweeps(sweepsFolder),
       loadSweepCell: (request) => loadSweepCell(sweepsFolder, request),

@@ -1,4 +1,4 @@
-import { messageOf } from '../shared/basics/errors';
+import { LabError, messageOf } from '../shared/basics/errors';
 import type { Action } from '../shared/cluster/action';
 import type { ClientCommand, CommandOutcome } from '../shared/cluster/clientCommand';
 import type { EntryHolders } from '../shared/cluster/logView';
@@ -13,6 +13,7 @@ import type { SafetyReport } from '../shared/safety/safetyReport';
 import { monotonicMs } from '../shared/basics/time';
 import { ClusterHost, type ClusterBackend } from './cluster/clusterHost';
 import { ManualElections } from './cluster/manualElections';
+import { ChosenPrograms } from './preferences/chosenPrograms';
 import type { PreferenceStorage } from './preferences/settingsFile';
 import { StoredPreferences } from './preferences/storedPreferences';
 import type { FileOffers } from './windows/fileOffers';
@@ -71,6 +72,7 @@ export type LabFeatures = Omit<
   | keyof LiveCalls
   | keyof WindowCalls
   | keyof StoredPreferences['calls']
+  | keyof ChosenPrograms['calls']
   | keyof OpenScenario<unknown>['calls']
   | keyof MeasurementJob<LiveCluster>['calls']
   | keyof SweepJobs['calls']
@@ -138,9 +140,17 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
       },
     });
     this.figure16 = new Figure16Job(this.jobs, backend.measureFigure16);
+    const programs = new ChosenPrograms(this.preferences, () => {
+      if (this.jobs.queue.length === 0) return;
+      throw new LabError(
+        'busy',
+        'Sweeps are waiting to run with the current programs: let them finish first.',
+      );
+    });
     this.api = {
       ...backend.features,
       ...this.preferences.calls,
+      ...programs.calls,
       ...this.scenario.calls,
       ...this.measurement.calls,
       ...this.sweeps.calls,

@@ -1,4 +1,4 @@
-import { contextBridge, ipcRenderer, type IpcRendererEvent } from 'electron';
+import { contextBridge, ipcRenderer, webUtils, type IpcRendererEvent } from 'electron';
 import { ipcChannel, menuActions, PORT_MESSAGE, type Bridge } from '../shared/contract/bridge';
 
 // The port cannot cross the context bridge itself; a message to the page can carry it.
@@ -29,5 +29,6 @@ const bridge: Bridge = {
       ipcRenderer.off(ipcChannel.saved, onSaved);
     };
   },
+  pathOf: (file) => webUtils.getPathForFile(file),
 };
 contextBridge.exposeInMainWorld('raftLab', bridge);

@@ -13,6 +13,7 @@ import KeysDialog from './shell/KeysDialog.vue';
 import NavRail from './shell/NavRail.vue';
 import { SCREENS } from './shell/screens';
 import { ignoreDroppedFiles } from './shell/droppedFiles';
+import ProgramsDialog from './shell/ProgramsDialog.vue';
 import ReplacementDialog from './shell/ReplacementDialog.vue';
 import StatusBar from './shell/StatusBar.vue';
 import ToastList from './shell/ToastList.vue';
@@ -83,6 +84,7 @@ onBeforeUnmount(() => {
     <CommandPalette />
     <TimelineDialog />
     <SafetyDialog />
+    <ProgramsDialog />
     <ReplacementDialog />
     <ToastList />
   </TooltipProvider>

@@ -49,6 +49,14 @@ export class FakeLab implements HostedLab, LabApi {
     return Promise.reject(new Error('not here'));
   }
 
+  async programs(): Promise<[]> {
+    return Promise.resolve([]);
+  }
+
+  async chooseProgram(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
   async savePreset(): Promise<never> {
     return Promise.reject(new Error('not here'));
   }

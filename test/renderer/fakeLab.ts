@@ -208,6 +208,8 @@ export class FakeLab implements LabApi {
 
   readonly preferences: LabApi['preferences'] = () => this.#stored.calls.preferences();
   readonly remember: LabApi['remember'] = (sections) => this.#stored.calls.remember(sections);
+  readonly programs: LabApi['programs'] = () => Promise.resolve([]);
+  readonly chooseProgram: LabApi['chooseProgram'] = () => Promise.reject(new Error('No program is here.'));
   readonly savePreset: LabApi['savePreset'] = (preset) => this.#stored.calls.savePreset(preset);
   readonly deletePreset: LabApi['deletePreset'] = (name) => this.#stored.calls.deletePreset(name);
   readonly manualElections: LabApi['manualElections'] = () => Promise.resolve([...this.manual]);

@@ -1,4 +1,4 @@
-import type { CallName, LabApi } from '../../src/shared/contract/calls';
+import type { CallName, QueueChoice, LabApi } from '../../src/shared/contract/calls';
 import type { RunData } from '../../src/shared/results/runs/run';
 import type { Labelled } from '../../src/shared/results/labels';
 import { OFFER_PATH, type FileOffer } from '../../src/shared/results/export';
@@ -113,7 +113,8 @@ export class FakeSweeps implements Pick<
   }
 
   /** The one queue that there is is on this machine. */
-  shareSweeps(address: string | null): Promise<string | null> {
+  shareSweeps(choice: QueueChoice | null): Promise<string | null> {
+    const address = choice?.address ?? null;
     if (address !== null && !address.includes('127.0.0.1')) {
       return Promise.reject(new Error(`There is no queue at ${address}.`));
     }

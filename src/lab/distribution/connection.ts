@@ -1,6 +1,8 @@
+import { isIP } from 'node:net';
 import { Redis, type RedisOptions } from 'ioredis';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { queueInWords, type QueueAddress } from '../../shared/sweep/queueAddress';
+import { readCaFile } from '../basics/caFile';
 
 const CONNECT_MS = 10_000;
 /** Something is asked every second: a connection that is silent for so long is dead, ms. */
@@ -20,12 +22,18 @@ export interface SweepQueue {
  * Connects to a queue's Redis. Once it was there, a connection that is lost is made anew, however long that takes, and
  * what was asked meanwhile is asked again.
  *
- * @throws LabError `io` with what is wrong: nobody there, a wrong password, another kind of server
+ * @param caFile PEM certificates to trust instead of the default ones
+ * @throws LabError `io` with what is wrong: nobody there, a wrong password, another kind of server; `bad-file` or
+ * `bad-argument` for a CA file that cannot be used
  */
-export async function connectQueue(address: QueueAddress): Promise<SweepQueue> {
-  await requireRedis(address);
+export async function connectQueue(address: QueueAddress, caFile?: string): Promise<SweepQueue> {
+  if (caFile !== undefined && !address.tls) {
+    throw new LabError('bad-argument', 'A CA file needs a queue with TLS: use rediss://, not redis://.');
+  }
+  const options = optionsOf(address, caFile === undefined ? undefined : await readCaFile(caFile));
+  await requireRedis(address, options);
   const redis = new Redis({
-    ...optionsOf(address),
+    ...options,
     maxRetriesPerRequest: null,
     socketTimeout: SILENT_MS,
     retryStrategy: (attempt) => Math.min(attempt * 100, LONGEST_PAUSE_MS),
@@ -54,7 +62,10 @@ export function sayWhenAway(redis: Redis, signal: AbortSignal, say: (text: strin
   return () => isAway;
 }
 
-function optionsOf({ host, port, tls, username, password, database }: QueueAddress): RedisOptions {
+function optionsOf(
+  { host, port, tls, username, password, database }: QueueAddress,
+  ca?: string[],
+): RedisOptions {
   return {
     host,
     port,
@@ -62,13 +73,14 @@ function optionsOf({ host, port, tls, username, password, database }: QueueAddre
     connectTimeout: CONNECT_MS,
     ...(username !== null && { username }),
     ...(password !== null && { password }),
-    ...(tls && { tls: {} }),
+    // Node sends no SNI by itself, and RFC 6066 forbids it for IP addresses.
+    ...(tls && { tls: { ca, ...(isIP(host) === 0 && { servername: host }) } }),
   };
 }
 
-async function requireRedis(address: QueueAddress): Promise<void> {
+async function requireRedis(address: QueueAddress, options: RedisOptions): Promise<void> {
   const probe = new Redis({
-    ...optionsOf(address),
+    ...options,
     lazyConnect: true,
     enableOfflineQueue: false,
     maxRetriesPerRequest: 0,
@@ -90,10 +102,13 @@ async function requireRedis(address: QueueAddress): Promise<void> {
 
 function noQueue(address: QueueAddress, reason: string): LabError {
   const queue = queueInWords(address);
+  if (/does not match certificate/i.test(reason)) {
+    return new LabError('io', `The certificate of ${queue} is for another host (${reason.trim()}).`);
+  }
   if (/certificate/i.test(reason)) {
     return new LabError(
       'io',
-      `The certificate of ${queue} is not trusted here (${reason}): name its authority’s file in NODE_EXTRA_CA_CERTS.`,
+      `The certificate of ${queue} is not trusted here (${reason}): give the CA file that signed it (--cacert on the command line).`,
     );
   }
   if (/^(NOAUTH|WRONGPASS)\b/.test(reason)) {

@@ -17,8 +17,8 @@ export interface SystemAdapter {
   readonly versionIn: (answer: string) => string | null;
   /** The command line of a member. Writes its files, if it needs any, to its folder, which exists. */
   readonly launch: (member: MemberSetup) => readonly string[] | Promise<readonly string[]>;
-  /** What is to be done once a member's process runs. May fail where the process has ended again. */
-  readonly started?: (member: MemberSetup) => Promise<void>;
+  /** Completes the setup of a running process. If it fails, so does the member. `ended` aborts with the process. */
+  readonly started?: (member: MemberSetup, ended: AbortSignal) => Promise<void>;
   /** Makes the reader of one process's log. */
   readonly logReader: (member: MemberSetup) => LogReader;
   /**

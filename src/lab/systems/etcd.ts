@@ -12,7 +12,7 @@ export const etcd: SystemAdapter = {
   name: 'etcd',
   program: 'etcd',
   howToGet:
-    'install it (Debian and Ubuntu: apt-get install etcd-server; others: github.com/etcd-io/etcd/releases)',
+    'install it (Debian and Ubuntu: apt-get install etcd-server; macOS: brew install etcd; others: github.com/etcd-io/etcd/releases)',
   versionFlag: '--version',
   versionIn: (answer) => /etcd Version: (\S+)/.exec(answer)?.[1] ?? null,
   launch(member) {

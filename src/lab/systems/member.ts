@@ -171,6 +171,7 @@ export class Member implements ForkedProcess, RelayedMember {
     // Killed meanwhile.
     if (this.#hasExited) return;
     reports.begin();
+    const ended = new AbortController();
     this.#process = new MemberProcess(
       {
         ...this.#host,
@@ -186,6 +187,7 @@ export class Member implements ForkedProcess, RelayedMember {
           if (!reports.leads) this.#giveUpWrites();
         },
         onEnd: (code, signal, lastWords) => {
+          ended.abort();
           this.#process = null;
           if (this.#restarts || (signal === null && this.#triesOtherPorts(lastWords))) {
             this.#restarts = false;
@@ -198,7 +200,11 @@ export class Member implements ForkedProcess, RelayedMember {
       },
       words,
     );
-    adapter.started?.(setup).catch(() => undefined);
+    adapter.started?.(setup, ended.signal).catch((error: unknown) => {
+      if (ended.signal.aborted) return;
+      this.#tellWhy(messageOf(error));
+      this.kill('SIGKILL');
+    });
   }
 
   #triesOtherPorts(lastWords: string): boolean {

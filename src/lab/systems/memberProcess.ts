@@ -44,6 +44,7 @@ export class MemberProcess {
       // Its own session: Ctrl+C reaches only the lab. Other variables may be settings of the system.
       detached: process.platform !== 'win32',
       env: { PATH: process.env['PATH'], HOME: setup.folder, TZ: 'UTC' },
+      windowsHide: true,
       stdio: ['ignore', 'ignore', 'pipe', disk ? 'pipe' : 'ignore'],
     });
     const unguard = child.pid === undefined ? null : guard(child.pid);

@@ -10,7 +10,7 @@ export const nats: SystemAdapter = {
   name: 'NATS',
   program: 'nats-server',
   howToGet:
-    'install it (Debian and Ubuntu: apt-get install nats-server; others: github.com/nats-io/nats-server/releases)',
+    'install it (Debian and Ubuntu: apt-get install nats-server; macOS: brew install nats-server; others: github.com/nats-io/nats-server/releases)',
   versionFlag: '--version',
   versionIn: (answer) => /nats-server: v(\S+)/.exec(answer)?.[1] ?? null,
   async launch(member) {

@@ -1,5 +1,5 @@
 import { readFile, rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { addressOf, type MemberSetup, type SystemAdapter } from './adapter';
 import { disableRateLimit, requestOfOvsdb } from './ovsdbClient';
 import { createDatabase, withAddresses } from './ovsdbFile';
@@ -37,14 +37,15 @@ export const ovsdb: SystemAdapter = {
     ];
   },
   // It would leave out votes where there are many writes.
-  started: (member) => disableRateLimit(controlOf(member)),
+  started: (member, ended) => disableRateLimit(controlOf(member), ended),
   logReader: ({ id }) => ovsdbLogReader(id),
   request: requestOfOvsdb,
   callerOf: (firstBytes) => nodeOf(/"from":"([0-9a-f-]+)"/.exec(firstBytes)?.[1] ?? ''),
 };
 
+/** The server would take a relative path to be in its own run directory. It shortens a long one itself. */
 function controlOf({ folder }: MemberSetup): string {
-  return join(folder, 'ctl');
+  return resolve(folder, 'ctl');
 }
 
 /** By server id, as this member is to know them: its own is where it listens, the others' are their relays. */

@@ -4,8 +4,10 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
 import type { Command } from '../../node/kv/command';
 import type { Result } from '../../node/kv/result';
+import { messageOf } from '../../shared/basics/errors';
 import type { MemberSetup } from './adapter';
 import { DATABASE, TABLE } from './ovsdbFile';
+import { withShortSocketPath } from './shortSocketPath';
 
 const answerSchema = z.object({
   id: z.literal(0),
@@ -23,7 +25,7 @@ const resultsSchema = z.array(
   ),
 );
 const AGAIN_MS = 20;
-const MOST_TRIES = 250;
+const MOST_TRIES = 1500;
 
 /** Sends a client's command to a member (RFC 7047). @throws Error when it is not answered, or was not carried out */
 export async function requestOfOvsdb(
@@ -67,17 +69,22 @@ function operationsFor(command: Command): readonly object[] {
   }
 }
 
-/** Lets a server log every message, however many there are. Waits until it takes commands. */
-export async function disableRateLimit(controlSocket: string): Promise<void> {
-  for (let tries = 1; ; tries += 1) {
-    try {
-      await ask({ path: controlSocket }, 'vlog/disable-rate-limit', ['raft'], AbortSignal.timeout(1000));
-      return;
-    } catch (error) {
-      if (tries === MOST_TRIES) throw error;
-      await pause(AGAIN_MS);
+/** Lets a server log every message, however many there are. Waits until it takes commands, or has ended. */
+export function disableRateLimit(controlSocket: string, ended: AbortSignal): Promise<void> {
+  return withShortSocketPath(controlSocket, async (path) => {
+    for (let tries = 1; !ended.aborted; tries += 1) {
+      try {
+        await ask({ path }, 'vlog/disable-rate-limit', ['raft'], ended);
+        return;
+      } catch (cause) {
+        if (tries === MOST_TRIES) {
+          const message = `its control socket ${controlSocket} cannot be used (${messageOf(cause)})`;
+          throw new Error(message, { cause });
+        }
+        await pause(AGAIN_MS);
+      }
     }
-  }
+  });
 }
 
 /** One JSON-RPC call on a connection of its own. @throws Error when it is refused or not answered */

@@ -1,8 +1,9 @@
 import { execFile } from 'node:child_process';
-import { access, constants } from 'node:fs/promises';
-import { delimiter, join, resolve } from 'node:path';
+import { access, constants, stat } from 'node:fs/promises';
+import { posix, resolve, win32 } from 'node:path';
 import { promisify } from 'node:util';
-import { LabError } from '../../shared/basics/errors';
+import { LabError, messageOf } from '../../shared/basics/errors';
+import { plainLine } from '../../shared/basics/plainLine';
 import type { SystemAdapter } from './adapter';
 
 /** A system's program on this machine. */
@@ -13,47 +14,68 @@ export interface Program {
 
 const ANSWER_MS = 10_000;
 
+/** Debian installs servers in sbin, which is not on every user's PATH. */
+const UNIX_FOLDERS = ['/usr/sbin', '/usr/local/sbin'];
+/** Homebrew on Apple silicon and on Intel, and MacPorts: an app started from Finder has none of them on its PATH. */
+const MAC_FOLDERS = ['/opt/homebrew/bin', '/opt/homebrew/sbin', '/usr/local/bin', '/opt/local/bin'];
+
 /**
  * Finds a system's program and asks for its version.
  *
  * @param given its path; absent: the first on the PATH
+ * @param howToGivePath completes "install it, or …"
  * @throws LabError `unsupported` that says how to get it
  */
-export async function findProgram(adapter: SystemAdapter, given?: string): Promise<Program> {
-  const { name, program, howToGet, versionFlag, versionIn } = adapter;
-  const path = given === undefined ? await onThePath(program) : resolve(given);
-  if (path === null) {
-    throw new LabError(
-      'unsupported',
-      `${program} was not found on the PATH: ${howToGet}, or give its path with --binary.`,
-    );
+export async function findProgram(
+  adapter: SystemAdapter,
+  given?: string,
+  howToGivePath = 'give its path with --binary',
+): Promise<Program> {
+  const { program, howToGet } = adapter;
+  const wanted = given === undefined ? undefined : resolve(given);
+  for (const path of candidatePaths(program, wanted, process.platform, process.env['PATH'] ?? '')) {
+    if (await isExecutableFile(path)) return { path, version: await versionOf(adapter, path) };
   }
-  if (!(await isExecutable(path))) {
-    throw new LabError('unsupported', `There is no program ${path}: check --binary, or ${howToGet}.`);
-  }
-  const answer = await promisify(execFile)(path, [versionFlag], { timeout: ANSWER_MS }).catch(() => null);
-  const version = answer && versionIn(answer.stdout + answer.stderr);
-  if (version === null) {
-    throw new LabError('unsupported', `${path} is not ${name}: it does not tell its version.`);
-  }
-  return { path, version };
+  const problem =
+    wanted === undefined ? `${program} was not found on the PATH` : `There is no program ${wanted}`;
+  throw new LabError('unsupported', `${problem}: ${howToGet}, or ${howToGivePath}.`);
 }
 
-async function onThePath(program: string): Promise<string | null> {
-  // Debian has servers in /usr/sbin, which is not on everybody's PATH.
-  const folders = [...(process.env['PATH'] ?? '').split(delimiter), '/usr/sbin', '/usr/local/sbin'];
-  for (const folder of folders) {
-    if (folder === '') continue;
-    const path = join(folder, program);
-    if (await isExecutable(path)) return path;
+/** Where a program may be, in the order of the search. @param given an absolute path */
+export function candidatePaths(
+  program: string,
+  given: string | undefined,
+  platform: NodeJS.Platform,
+  searchPath: string,
+): string[] {
+  if (platform === 'win32') {
+    if (given !== undefined) return /\.exe$/i.test(given) ? [given] : [`${given}.exe`, given];
+    const folders = searchPath.replaceAll('"', '').split(win32.delimiter).filter(Boolean);
+    return folders.map((folder) => win32.join(folder, `${program}.exe`));
   }
-  return null;
+  if (given !== undefined) return [given];
+  const usual = platform === 'darwin' ? [...MAC_FOLDERS, ...UNIX_FOLDERS] : UNIX_FOLDERS;
+  const folders = [...searchPath.split(posix.delimiter).filter(Boolean), ...usual];
+  return folders.map((folder) => posix.join(folder, program));
 }
 
-async function isExecutable(path: string): Promise<boolean> {
+async function versionOf({ name, versionFlag, versionIn }: SystemAdapter, path: string): Promise<string> {
+  let reason = '';
+  try {
+    const options = { timeout: ANSWER_MS, windowsHide: true };
+    const { stdout, stderr } = await promisify(execFile)(path, [versionFlag], options);
+    const version = versionIn(stdout + stderr);
+    if (version !== null) return version;
+  } catch (error) {
+    reason = ` (${plainLine(messageOf(error).trim().split('\n').at(-1) ?? '').slice(0, 200)})`;
+  }
+  throw new LabError('unsupported', `${path} is not ${name}: it does not tell its version${reason}.`);
+}
+
+async function isExecutableFile(path: string): Promise<boolean> {
   try {
     await access(path, constants.X_OK);
-    return true;
+    return (await stat(path)).isFile();
   } catch {
     return false;
   }

@@ -16,7 +16,7 @@ import { ovsdb } from './ovsdb';
 import { findProgram } from './program';
 import { findSyncGate } from './syncGate';
 
-const ADAPTERS: Readonly<Record<MeasuredSystem, SystemAdapter>> = { etcd, nats, ovsdb };
+export const ADAPTERS: Readonly<Record<MeasuredSystem, SystemAdapter>> = { etcd, nats, ovsdb };
 
 export interface SystemSpawner extends Spawner {
   /** "etcd 3.4.23" */

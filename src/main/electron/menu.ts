@@ -10,6 +10,7 @@ export function setupMenu(): void {
       label: 'File',
       submenu: [
         action('Export…', 'export', 'CmdOrCtrl+E'),
+        action('Choose programs…', 'showPrograms'),
         { type: 'separator' },
         { role: isMac ? 'close' : 'quit' },
       ],
@@ -64,7 +65,7 @@ export function setupMenu(): void {
  * The accelerator is shown, not registered: the window handles these keys, except in text fields. macOS can only show
  * registered ones, so there the menu has none.
  */
-function action(label: string, name: MenuAction, accelerator: string): MenuItemConstructorOptions {
+function action(label: string, name: MenuAction, accelerator?: string): MenuItemConstructorOptions {
   return {
     id: name,
     label,

@@ -1,19 +1,25 @@
-import type { Spawner } from '../../lab/spawn/spawner';
 import { runSweep } from '../../lab/sweep/runSweep';
 import type { SweepLog } from '../../lab/sweep/sweepLog';
-import { membersFor } from '../../lab/systems/systemSpawner';
+import type { Members } from '../../lab/systems/systemSpawner';
+import type { QueueChoice } from '../../shared/contract/calls';
 import { queueInWords, type QueueAddress } from '../../shared/sweep/queueAddress';
+import { absolutePathOf } from '../preferences/typedPath';
 import { queueAddressOf } from './queuePassword';
 import type { OpenedSweep } from './sweepJobs';
 import { VERSION } from '../version';
 
+interface Queue {
+  readonly address: QueueAddress;
+  readonly caFile: string | undefined;
+}
+
 /** Where the window's sweeps are done: here, or on the machines that work for a queue. */
 export class SweepMachines {
-  #address: QueueAddress | null = null;
+  #queue: Queue | null = null;
 
   /** The queue without its password; null: sweeps are done here. */
   get queue(): string | null {
-    return this.#address === null ? null : queueInWords(this.#address);
+    return this.#queue === null ? null : queueInWords(this.#queue.address);
   }
 
   /**
@@ -21,36 +27,38 @@ export class SweepMachines {
    *
    * @throws LabError when there is no such queue; nothing changes then
    */
-  async choose(address: string | null): Promise<string | null> {
-    const chosen = address === null ? null : queueAddressOf(address);
+  async choose(choice: QueueChoice | null): Promise<string | null> {
+    const chosen = choice && {
+      address: queueAddressOf(choice.address),
+      caFile: choice.caFile === undefined ? undefined : absolutePathOf(choice.caFile),
+    };
     if (chosen !== null) {
       const { connectQueue } = await import('../../lab/distribution/connection');
-      (await connectQueue(chosen)).redis.disconnect();
+      (await connectQueue(chosen.address, chosen.caFile)).redis.disconnect();
     }
-    this.#address = chosen;
+    this.#queue = chosen;
     return this.queue;
   }
 
-  /** A sweep to be done where that is decided now. @param spawner starts the lab's own nodes */
-  open(log: SweepLog, spawner: Spawner): OpenedSweep {
-    const address = this.#address;
+  /** A sweep to be done where that is decided now. @param members called if it runs here */
+  open(log: SweepLog, members: () => Promise<Members>): OpenedSweep {
+    const queue = this.#queue;
     return {
       log,
-      isElsewhere: address !== null,
+      isElsewhere: queue !== null,
       run: (signal, say) =>
-        address === null ? runHere(log, spawner, signal) : runShared(log, address, signal, say),
+        queue === null ? runHere(log, members, signal) : runShared(log, queue, signal, say),
     };
   }
 }
 
-async function runHere(log: SweepLog, spawner: Spawner, signal: AbortSignal): Promise<void> {
-  const members = await membersFor(log.sweep, spawner);
-  await runSweep(log, { ...members, signal, keepTraces: true });
+async function runHere(log: SweepLog, members: () => Promise<Members>, signal: AbortSignal): Promise<void> {
+  await runSweep(log, { ...(await members()), signal, keepTraces: true });
 }
 
 async function runShared(
   log: SweepLog,
-  address: QueueAddress,
+  { address, caFile }: Queue,
   signal: AbortSignal,
   say: (text: string) => void,
 ): Promise<void> {
@@ -58,5 +66,5 @@ async function runShared(
     import('../../lab/distribution/connection'),
     import('../../lab/distribution/shareSweep'),
   ]);
-  await runSharedSweep(log, { queue: await connectQueue(address), version: VERSION, signal, say });
+  await runSharedSweep(log, { queue: await connectQueue(address, caFile), version: VERSION, signal, say });
 }

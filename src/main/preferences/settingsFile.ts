@@ -14,14 +14,22 @@ export interface PreferenceStorage {
   write(preferences: Preferences): Promise<void>;
 }
 
+const FILE_NAME = 'settings.json';
 const FORMAT = 1;
 const fileSchema = z.looseObject({ format: z.literal(FORMAT) });
 /** A configuration that was pasted into the advisor may contain secrets. */
 const OWNER_ONLY = 0o600;
 
+/** The chosen programs. Changes nothing: damage is repaired and reported by the next `read` of `settingsFile`. */
+export async function programsIn(folder: string): Promise<Preferences['programs']> {
+  const bytes = await readFile(join(folder, FILE_NAME)).catch(() => null);
+  const schema = fileSchema.extend({ programs: preferencesSchema.shape.programs });
+  return bytes === null ? undefined : parseJson(decodeText(bytes), schema)?.programs;
+}
+
 /** `settings.json` in a folder. A damaged file is renamed; its valid sections stay in use. */
 export function settingsFile(folder: string): PreferenceStorage {
-  const path = join(folder, 'settings.json');
+  const path = join(folder, FILE_NAME);
   const write = (preferences: Preferences) =>
     writeWhole(path, formatJson({ format: FORMAT, ...preferences }), OWNER_ONLY);
 

@@ -55,7 +55,8 @@ export class StoredPreferences {
     return (await this.change(({ presets = [] }) => ({ presets: change(presets) }))).presets;
   }
 
-  private change<T extends Preferences>(sectionsFor: (stored: Preferences) => T): Promise<T> {
+  /** @throws if the storage fails */
+  change<T extends Preferences>(sectionsFor: (stored: Preferences) => T): Promise<T> {
     return this.inTurn(async () => {
       const stored = await this.storage.read(this.alert);
       const sections = sectionsFor(stored);

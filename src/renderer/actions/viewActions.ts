@@ -1,4 +1,4 @@
-import { BookOpenCheck, Command, Compass, Grid3x3, History, Keyboard, Radio } from '@lucide/vue';
+import { BookOpenCheck, Command, Compass, FileCog, Grid3x3, History, Keyboard, Radio } from '@lucide/vue';
 import type { Component } from 'vue';
 import { useViewStore, type Screen } from '../state/view/viewStore';
 import type { LabAction } from './action';
@@ -31,6 +31,18 @@ export function viewActions() {
     ),
     showReference: goTo('reference', 'Reference', 'Published experiments beside ours.', BookOpenCheck),
     showRuns: goTo('runs', 'Runs', 'Every measurement kept on disk.', History),
+    showPrograms: {
+      id: 'showPrograms',
+      title: 'Choose programs',
+      about: 'The etcd, NATS and OVSDB binaries that the lab runs.',
+      group: 'View',
+      keys: [],
+      icon: FileCog,
+      blocked: () => null,
+      run: () => {
+        view.programsOpen = true;
+      },
+    },
     showKeys: {
       id: 'showKeys',
       title: 'All keys',

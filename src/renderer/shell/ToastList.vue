@@ -60,6 +60,7 @@ li > svg {
 
 li > span {
   padding: 1px 0;
+  overflow-wrap: anywhere;
 }
 
 .done > svg {

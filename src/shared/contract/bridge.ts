@@ -42,6 +42,7 @@ export const menuActions = [
   'addNode',
   'measure',
   'export',
+  'showPrograms',
   'showKeys',
   'commandPalette',
 ] as const;
@@ -54,6 +55,8 @@ export interface Bridge {
   onMenuAction(listener: (action: MenuAction) => void): () => void;
   /** Told a `SavedFile` each time; returns its unsubscribe. */
   onSaved(listener: (file: unknown) => void): () => void;
+  /** The path of a file that the user has picked. */
+  pathOf(file: File): string;
 }
 
 declare global {
@@ -62,10 +65,10 @@ declare global {
   }
 }
 
-/** One birpc message as JSON text. An error travels as its message, which is all that a person is to see. */
+/** One birpc message as JSON text. An error travels as its message, and its `program` if it has one. */
 export function encodeMessage(message: unknown): string {
   return JSON.stringify(message, (_key, value: unknown) =>
-    value instanceof Error ? { message: value.message } : value,
+    value instanceof Error ? { message: value.message, program: programOf(value) } : value,
   );
 }
 
@@ -78,6 +81,13 @@ export function decodeMessage(data: unknown): unknown {
   if (!isRecord(message)) throw new TypeError('a message is one JSON object');
   const failure = message['e'];
   return isRecord(failure) && typeof failure['message'] === 'string'
-    ? { ...message, e: new Error(failure['message']) }
+    ? { ...message, e: Object.assign(new Error(failure['message']), { program: failure['program'] }) }
     : message;
+}
+
+/** The system whose program an error is about, if it is a `ProgramError` or was one before it was sent. */
+export function programOf(error: unknown): string | undefined {
+  return error instanceof Error && 'program' in error && typeof error.program === 'string'
+    ? error.program
+    : undefined;
 }

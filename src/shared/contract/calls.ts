@@ -42,6 +42,7 @@ import {
   type Preferences,
   type SavedPreset,
 } from './preferences';
+import { programChoiceSchema, typedPathSchema, type ProgramStatus } from './programs';
 
 /** What a window first hears of its lab. */
 export interface Hello {
@@ -86,6 +87,13 @@ export type TraceRequest = z.infer<typeof traceRequestSchema>;
 /** Where trials are: a run, or a sweep's cell. */
 export type TrialsOf = { readonly runId: string } | Readonly<SweepCellRequest>;
 
+const queueChoiceSchema = z.strictObject({
+  address: z.string().max(500),
+  /** Absent: the default certificate authorities. */
+  caFile: typedPathSchema.optional(),
+});
+export type QueueChoice = z.infer<typeof queueChoiceSchema>;
+
 interface Undo {
   readonly undoToken: string;
 }
@@ -104,6 +112,10 @@ export const CALLS = {
   /** Answers all presets. Fails if the name is taken. */
   savePreset: call(savedPresetSchema).answers<readonly SavedPreset[]>(),
   deletePreset: call(presetNameSchema).answers<readonly SavedPreset[]>(),
+  /** The program of each other system, checked now. */
+  programs: call().answers<readonly ProgramStatus[]>(),
+  /** Checks and stores the program for new clusters and sweeps. Fails, and stores nothing, if it cannot be used. */
+  chooseProgram: call(programChoiceSchema).answers<ProgramStatus>(),
 
   /** Ends the running cluster, if any, and starts another. */
   startCluster: call(wantedClusterSchema),
@@ -189,7 +201,7 @@ export const CALLS = {
    * Shares out the sweeps that begin from now on among the machines that work for a queue, `redis://HOST`; null: they
    * run here. Answers what `sweepQueueAddress` does.
    */
-  shareSweeps: call(z.string().max(500).nullable()).answers<string | null>(),
+  shareSweeps: call(queueChoiceSchema.nullable()).answers<string | null>(),
   /** The address of that queue, without its password; null where sweeps run here. */
   sweepQueueAddress: call().answers<string | null>(),
   /** The newest first. */

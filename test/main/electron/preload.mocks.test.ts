@@ -18,9 +18,9 @@ afterEach(() => {
   vi.clearAllMocks();
 });
 
-it('gives the page three things and nothing of Electron', () => {
+it('gives the page four functions and nothing of Electron', () => {
   expect([...exposed.keys()]).toEqual(['raftLab']);
-  expect(Object.keys(bridge)).toEqual(['connect', 'onMenuAction', 'onSaved']);
+  expect(Object.keys(bridge)).toEqual(['connect', 'onMenuAction', 'onSaved', 'pathOf']);
 });
 
 it('asks for a line to the lab and passes its port to our own page only', () => {

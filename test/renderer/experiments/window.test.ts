@@ -303,6 +303,27 @@ describe('sweeps on several machines', () => {
     expect(shown).toMatch(/rack-2\s*0 trials\s*It has another version\./);
   });
 
+  it('are verified with a CA file, which is offered only with TLS', async () => {
+    const { button, text, lab } = await experiments();
+    const share = vi.spyOn(lab.sweeps, 'shareSweeps');
+    const inputs = () => document.querySelectorAll<HTMLInputElement>('[aria-label="Where it runs"] input');
+    const fill = async (index: number, value: string) => {
+      inputs()[index]!.value = value;
+      inputs()[index]!.dispatchEvent(new Event('input'));
+      await pass(0);
+    };
+    await click(button('several machines'));
+    expect(inputs()).toHaveLength(1);
+    await fill(0, 'rediss://127.0.0.1');
+    await fill(1, '/tls/queue.crt');
+    await click(button('Connect'));
+    expect(share).toHaveBeenLastCalledWith({ address: 'rediss://127.0.0.1', caFile: '/tls/queue.crt' });
+    expect(text()).toContain('--cacert FILE');
+    await fill(0, 'redis://127.0.0.1');
+    await click(button('Connect'));
+    expect(share).toHaveBeenLastCalledWith({ address: 'redis://127.0.0.1' });
+  });
+
   it('stay there while the lab cannot leave the queue, and the form says why', async () => {
     const { button, text, lab } = await experiments();
     await click(button('several machines'));

@@ -15,7 +15,7 @@ import { VERSION } from '../../version';
 import { atMostOne, command } from '../commandLine/command';
 import type { Values } from '../commandLine/flag';
 import { binary, json, out } from '../flags/output';
-import { on } from '../flags/queue';
+import { cacert, on } from '../flags/queue';
 import { SWEEP_FLAGS, sweepOf } from '../flags/sweep';
 import { progressInWords, sweepAsJson, sweepAsLines, sweepAsMap } from '../printed/sweep';
 import { EXIT_INTERRUPTED, onInterrupt } from '../terminal/interrupt';
@@ -25,7 +25,7 @@ import { readTextFile } from '../terminal/textFile';
 
 const REDRAW_MS = 200;
 
-const FLAGS = { ...SWEEP_FLAGS, binary, on, out: out('sweeps, beside the runs'), json };
+const FLAGS = { ...SWEEP_FLAGS, binary, on, cacert, out: out('sweeps, beside the runs'), json };
 
 export const sweep = command({
   takes: atMostOne('file'),
@@ -35,13 +35,16 @@ export const sweep = command({
     'sweep --engine simulation --kind steady --vary loss=0%..20%/5 --vary heartbeat=20%..80%/20',
   ],
   run: async (flags, file, context) => {
+    if (flags.on === undefined && flags.cacert !== undefined) {
+      throw new LabError('bad-argument', '--cacert verifies a queue: add --on rediss://HOST:PORT.');
+    }
     if (flags.on !== undefined && flags.binary !== undefined) {
       note('--binary holds for this machine. Each worker has a --binary of its own.');
     }
     // Without its queue there is no reason to begin.
     const membersOf = (wanted: Sweep): Promise<Members> =>
       membersFor(wanted, childSpawner(context.nodeEntry), flags.binary);
-    const start = flags.on === undefined ? runHere(membersOf) : await runOnQueue(flags.on);
+    const start = flags.on === undefined ? runHere(membersOf) : await runOnQueue(flags.on, flags.cacert);
     return runAndPrint(await openSweep(file, flags, membersOf), flags.json, start);
   },
 });
@@ -68,12 +71,12 @@ function runHere(membersOf: (sweep: Sweep) => Promise<Members>): RunSweep {
 }
 
 /** @throws LabError when there is no such queue */
-async function runOnQueue(address: QueueAddress): Promise<RunSweep> {
+async function runOnQueue(address: QueueAddress, caFile: string | undefined): Promise<RunSweep> {
   const [{ connectQueue }, { runSharedSweep }] = await Promise.all([
     import('../../../lab/distribution/connection'),
     import('../../../lab/distribution/shareSweep'),
   ]);
-  const queue = await connectQueue(address);
+  const queue = await connectQueue(address, caFile);
   return (log, hooks) => runSharedSweep(log, { ...hooks, queue, version: VERSION });
 }
 

@@ -7,6 +7,7 @@ import { command, one } from '../commandLine/command';
 import { describeDefault, integer, text } from '../commandLine/flag';
 import { queueAddressOf } from '../../jobs/queuePassword';
 import { binary } from '../flags/output';
+import { cacert } from '../flags/queue';
 import { onInterrupt } from '../terminal/interrupt';
 import { print } from '../terminal/output';
 
@@ -21,9 +22,10 @@ export const worker = command({
       integer({ min: 1, max: MOST_THREADS }, 'Simulations that run side by side'),
     ),
     binary,
+    cacert,
   },
   examples: ['worker redis://127.0.0.1', 'worker rediss://queue.example:6380 --name rack-3'],
-  async run({ name, threads = availableParallelism(), binary }, queue, { nodeEntry }) {
+  async run({ name, threads = availableParallelism(), binary, cacert }, queue, { nodeEntry }) {
     const address = queueAddressOf(queue);
     const [{ connectQueue }, { machineNameFrom, machineNameSchema }, { runWorker }] = await Promise.all([
       import('../../../lab/distribution/connection'),
@@ -41,7 +43,7 @@ export const worker = command({
     const dataFolder = await makeDataFolder();
     try {
       await runWorker({
-        queue: await connectQueue(address),
+        queue: await connectQueue(address, cacert),
         name: machine.data,
         version: VERSION,
         threads,

@@ -1,6 +1,7 @@
 import { createSecureContext, type SecureContext } from 'node:tls';
 import type { EtcdTarget } from '../../../lab/watch/etcdDiscovery';
 import type { Login } from '../../../lab/watch/etcdGateway';
+import { readCaFile } from '../../../lab/basics/caFile';
 import { LabError, messageOf } from '../../../shared/basics/errors';
 import { inSeries } from '../../../shared/basics/format';
 import { describeDefault, milliseconds, text, texts, type Flag, type Values } from '../commandLine/flag';
@@ -114,11 +115,10 @@ function loginOf(user: string | undefined, password: string | undefined): Login 
 async function secureContextOf(files: Pick<Given, 'cacert' | 'cert' | 'key'>): Promise<SecureContext> {
   if ((files.cert === undefined) !== (files.key === undefined))
     throw new LabError('bad-argument', 'A client certificate needs both --cert and --key.');
-  const [ca, cert, key] = await Promise.all(
-    [files.cacert, files.cert, files.key].map(async (path) => path && readTextFile(path)),
+  const ca = files.cacert === undefined ? undefined : await readCaFile(files.cacert);
+  const [cert, key] = await Promise.all(
+    [files.cert, files.key].map(async (path) => path && readTextFile(path)),
   );
-  if (ca?.includes('CERTIFICATE-----') === false)
-    throw new LabError('bad-file', `--cacert: ${files.cacert ?? ''} has no PEM certificate.`);
   try {
     return createSecureContext({ ca, cert, key });
   } catch (cause) {

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, useId, useTemplateRef, watch } from 'vue';
 import { useLabStore } from '../../state/cluster/labStore';
+import PathField from '../../widgets/ui/PathField.vue';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
 import { useMachinesStore } from '../../state/experiments/machinesStore';
 
@@ -15,6 +16,8 @@ const WHERE: readonly { readonly value: Where; readonly name: string }[] = [
   { value: 'machines', name: 'several machines' },
 ];
 const address = ref('redis://127.0.0.1');
+const usesTls = computed(() => address.value.trim().startsWith('rediss:'));
+const caFile = computed(() => (usesTls.value ? machines.caFile.trim() : ''));
 const connected = computed(() => machines.queue !== null);
 /** The queue's address is asked for. */
 const asking = ref(false);
@@ -52,7 +55,7 @@ function choose(chosen: Where): void {
 
 /** The form around it would start its sweep at Enter. */
 function connect(): void {
-  void machines.use(address.value.trim());
+  void machines.use({ address: address.value.trim(), caFile: caFile.value || undefined });
 }
 </script>
 
@@ -85,10 +88,17 @@ function connect(): void {
           {{ machines.connecting ? 'Connecting…' : 'Connect' }}
         </button>
       </div>
+      <PathField
+        v-if="usesTls"
+        v-model="machines.caFile"
+        label="CA file"
+        placeholder="Path of a CA file (optional)"
+        @submit="connect"
+      />
       <p v-if="machines.problem" class="problem" role="alert">{{ machines.problem }}</p>
       <p v-else-if="connected" class="note">
         Sweeps are shared out there. On each machine that is to help:
-        <code>raft-lab worker {{ machines.queue }}</code>
+        <code>raft-lab worker {{ machines.queue }}{{ caFile && ' --cacert FILE' }}</code>
       </p>
       <p v-else class="note">A Redis shares the work out. Until you connect, sweeps run on this machine.</p>
     </template>
@@ -133,5 +143,6 @@ code {
 .problem {
   color: var(--bad);
   font-size: 11.5px;
+  overflow-wrap: anywhere;
 }
 </style>

@@ -1,12 +1,14 @@
 import { defineStore } from 'pinia';
 import { computed, markRaw, ref, shallowRef, watch } from 'vue';
 import type { Action } from '../../../shared/cluster/action';
+import { programOf } from '../../../shared/contract/bridge';
 import type { Hello, LabApi, LabFrame } from '../../../shared/contract/contract';
 import { messageOf } from '../../../shared/basics/errors';
 import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
 import type { ScenarioProgress } from '../../../shared/scenario/progress';
 import type { Connect, ConnectionState } from './connection';
 import { useToastStore } from '../view/toastStore';
+import { useViewStore } from '../view/viewStore';
 import { NOTHING_YET, reduceFrame, type LabView } from './frame';
 import { History } from './history';
 import { LiveBuffers, type LiveSamples } from './liveBuffers';
@@ -23,6 +25,7 @@ interface Shown {
 /** The lab as this window knows it: connection, cluster and events, and the calls that change them. */
 export const useLabStore = defineStore('lab', () => {
   const toasts = useToastStore();
+  const viewStore = useViewStore();
   const connection = shallowRef<ConnectionState>({ kind: 'connecting' });
   const hello = shallowRef<Hello | null>(null);
   const newest = shallowRef<LabView>(NOTHING_YET);
@@ -103,7 +106,8 @@ export const useLabStore = defineStore('lab', () => {
       await ask(lab());
       return true;
     } catch (error) {
-      toasts.problem(messageOf(error));
+      const choose = { label: 'Choose program…', run: () => (viewStore.programsOpen = true) };
+      toasts.problem(messageOf(error), programOf(error) === undefined ? null : choose);
       return false;
     }
   }

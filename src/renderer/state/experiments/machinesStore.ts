@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { ref } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
+import type { QueueChoice } from '../../../shared/contract/calls';
 import { useLabStore } from '../cluster/labStore';
 
 /** Where sweeps run: in this lab, or on the machines that work for a queue. */
@@ -11,6 +12,8 @@ export const useMachinesStore = defineStore('machines', () => {
   /** Why the last one that was asked for cannot be used; empty when it can. */
   const problem = ref('');
   const connecting = ref(false);
+  /** As typed; it outlives the form. */
+  const caFile = ref('');
 
   async function read(): Promise<void> {
     await lab.attempt(async (api) => {
@@ -18,12 +21,12 @@ export const useMachinesStore = defineStore('machines', () => {
     });
   }
 
-  /** Sweeps that begin from now on run there. @param address null: here */
-  async function use(address: string | null): Promise<void> {
+  /** Sweeps that begin from now on run there. @param choice null: here */
+  async function use(choice: QueueChoice | null): Promise<void> {
     if (connecting.value) return;
     connecting.value = true;
     try {
-      queue.value = await lab.lab().shareSweeps(address);
+      queue.value = await lab.lab().shareSweeps(choice);
       problem.value = '';
     } catch (error) {
       problem.value = messageOf(error);
@@ -32,5 +35,5 @@ export const useMachinesStore = defineStore('machines', () => {
     }
   }
 
-  return { queue, problem, connecting, read, use };
+  return { queue, problem, connecting, caFile, read, use };
 });

@@ -50,8 +50,8 @@ export const useToastStore = defineStore('toasts', () => {
     },
     /** What was done and can be taken back; its id. */
     undoable: (text: string, undo: () => void): number => show('done', text, { label: 'Undo', run: undo }),
-    problem: (text: string) => {
-      show('problem', text);
+    problem: (text: string, remedy: ToastAction | null = null) => {
+      show('problem', text, remedy);
     },
   };
 });

@@ -21,6 +21,7 @@ export const useViewStore = defineStore('view', () => {
   const eventsOpen = ref(false);
   const partitionOpen = ref(false);
   const seriesOpen = ref(false);
+  const programsOpen = ref(false);
   /** Null: chosen by the window's height. */
   const lowerPanelPx = ref<number | null>(null);
   /** The browser's copy colours the first paint; the lab's preferences then replace it. */
@@ -49,6 +50,7 @@ export const useViewStore = defineStore('view', () => {
     eventsOpen,
     partitionOpen,
     seriesOpen,
+    programsOpen,
     lowerPanelPx,
     theme,
     lowerRow,

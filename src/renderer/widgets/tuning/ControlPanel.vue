@@ -194,7 +194,7 @@ const durability = computed({
           <SystemField
             v-model="system"
             :disabled="measurement.running || lab.connection.kind !== 'connected'"
-            tip="Whose members run: the lab’s own Raft, or another system’s, whose program must be installed. Another choice takes a new cluster."
+            tip="Whose members run: the lab’s own Raft, or another system’s, whose program must be installed or set with “Choose programs” in the command palette. Another choice takes a new cluster."
           />
         </div>
         <div class="grid wide durability">

@@ -1,0 +1,78 @@
+<script setup lang="ts">
+import { computed, ref, shallowRef } from 'vue';
+import { messageOf } from '../../shared/basics/errors';
+import type { ProgramStatus } from '../../shared/contract/programs';
+import { SYSTEMS } from '../../shared/systems';
+import { useLabStore } from '../state/cluster/labStore';
+import PathField from '../widgets/ui/PathField.vue';
+
+const props = defineProps<{ initial: ProgramStatus }>();
+
+const lab = useLabStore();
+const status = shallowRef(props.initial);
+const typed = ref(props.initial.chosen ?? '');
+const refusal = ref('');
+const checking = ref(false);
+const name = computed(() => SYSTEMS[status.value.system].name);
+
+async function apply(): Promise<void> {
+  if (checking.value) return;
+  checking.value = true;
+  try {
+    const path = typed.value.trim();
+    status.value = await lab.lab().chooseProgram({ system: status.value.system, path: path || null });
+    typed.value = status.value.chosen ?? '';
+    refusal.value = '';
+  } catch (error) {
+    refusal.value = messageOf(error);
+  } finally {
+    checking.value = false;
+  }
+}
+</script>
+
+<template>
+  <section :aria-label="name">
+    <h3>{{ name }}</h3>
+    <PathField
+      v-model="typed"
+      :label="`Path of the ${name} program`"
+      placeholder="Search the PATH"
+      :wrong="refusal !== ''"
+      @submit="apply"
+    >
+      <button type="button" class="button" :aria-disabled="checking" @click="apply">Apply</button>
+    </PathField>
+    <p v-if="refusal" class="refusal selectable" role="alert">Not saved. {{ refusal }}</p>
+    <p class="selectable" :class="{ missing: 'problem' in status }" role="status">
+      {{ 'problem' in status ? status.problem : `Using version ${status.version} at ${status.path}` }}
+    </p>
+  </section>
+</template>
+
+<style scoped>
+section {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 6px;
+  margin-top: 14px;
+}
+
+h3 {
+  font-size: var(--size-body);
+}
+
+p {
+  color: var(--text-soft);
+  font-size: var(--size-small);
+  overflow-wrap: anywhere;
+}
+
+.missing {
+  color: var(--warn);
+}
+
+.refusal {
+  color: var(--bad);
+}
+</style>

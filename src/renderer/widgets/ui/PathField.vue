@@ -1,0 +1,60 @@
+<script setup lang="ts">
+import { useTemplateRef } from 'vue';
+
+/** The path of a file on the lab's machine. Only Electron can browse for one: a browser does not reveal paths. */
+defineProps<{ label: string; placeholder: string; wrong?: boolean }>();
+const emit = defineEmits<{ submit: [] }>();
+const path = defineModel<string>({ required: true });
+
+const bridge = window.raftLab;
+const picker = useTemplateRef<HTMLInputElement>('picker');
+
+function picked(): void {
+  const file = picker.value?.files?.[0];
+  if (bridge === undefined || picker.value === null || file === undefined) return;
+  path.value = bridge.pathOf(file);
+  picker.value.value = '';
+  emit('submit');
+}
+</script>
+
+<template>
+  <div class="path">
+    <span class="field" :class="{ wrong }">
+      <input
+        v-model="path"
+        type="text"
+        autocomplete="off"
+        spellcheck="false"
+        :aria-label="label"
+        :aria-invalid="wrong"
+        :placeholder="placeholder"
+        @keydown.enter.prevent="emit('submit')"
+      />
+    </span>
+    <template v-if="bridge">
+      <input ref="picker" type="file" hidden @change="picked" />
+      <button type="button" class="button" :aria-label="`Browse: ${label}`" @click="picker?.click()">
+        Browse…
+      </button>
+    </template>
+    <slot />
+  </div>
+</template>
+
+<style scoped>
+.path {
+  display: flex;
+  gap: 8px;
+  min-width: 0;
+}
+
+.field {
+  flex: 1;
+  min-width: 0;
+}
+
+.field input {
+  text-align: left;
+}
+</style>

@@ -1,0 +1,69 @@
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { etcd } from '../../src/lab/systems/etcd';
+import { findProgram } from '../../src/lab/systems/program';
+import { isInstalled } from '../processes/support';
+import { LabWindow } from './labWindow';
+import { ARTIFACTS, launchChromium, serveLab } from './support';
+
+it.runIf(isInstalled(etcd) && process.platform !== 'win32')(
+  'a missing program leads to the dialog, and the one chosen there is run and recorded',
+  async () => {
+    const folder = await mkdtemp(join(tmpdir(), 'raft-lab-programs-'));
+    onTestFinished(() => rm(folder, { recursive: true, force: true }));
+    const home = join(folder, `etcd-v9.9.9-${'linux_amd64_'.repeat(12)}`, '<b>my tools');
+    const program = join(home, 'etcd');
+    await mkdir(home, { recursive: true });
+    const script = `#!/bin/sh
+[ "$1" = --version ] && exec echo "etcd Version: 9.9.9"
+touch "$0.ran"
+exec '${(await findProgram(etcd)).path}' "$@"
+`;
+    await writeFile(program, script, { mode: 0o755 });
+    const settings = { format: 1, programs: { etcd: join(folder, 'gone') } };
+    await writeFile(join(folder, 'settings.json'), JSON.stringify(settings));
+    const lab = await serveLab(folder);
+    onTestFinished(async () => void (await lab.end()));
+    const browser = await launchChromium();
+    onTestFinished(() => browser.close());
+    const { page } = await LabWindow.open(browser, lab.url);
+    const restart = page.getByRole('button', { name: /^Restart (with|as|cluster)/ });
+
+    await page.getByLabel('System', { exact: true }).selectOption('etcd');
+    await restart.click();
+    await page.getByRole('button', { name: 'Choose program…' }).click();
+    const row = page.getByRole('dialog', { name: 'Programs' }).getByRole('region', { name: 'etcd' });
+    await row.getByText(/There is no program .*gone/).waitFor();
+    await row.getByRole('textbox').fill(process.execPath);
+    await row.getByRole('textbox').press('Enter');
+    await row.getByText(/Not saved\. .* is not etcd/).waitFor();
+    await page.screenshot({ path: join(ARTIFACTS, 'programs-refused.png') });
+    await row.getByRole('textbox').fill(` "${program}" `);
+    await row.getByRole('button', { name: 'Apply' }).click();
+    await row.getByText(`Using version 9.9.9 at ${program}`).waitFor();
+    expect(await page.getByRole('dialog').evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+    await page.emulateMedia({ colorScheme: 'dark' });
+    await page.screenshot({ path: join(ARTIFACTS, 'programs-dark.png') });
+    await page.keyboard.press('Escape');
+
+    await restart.click();
+    await expect.poll(() => readdir(home)).toContain('etcd.ran');
+    await page
+      .getByRole('button', { name: /^Measure/ })
+      .first()
+      .click();
+    const recorded = async () => {
+      const files = await readdir(folder, { recursive: true });
+      return readFile(
+        join(
+          folder,
+          files.find((file) => file.endsWith('experiment.json'))!,
+        ),
+        'utf8',
+      );
+    };
+    await expect.poll(recorded).toContain('etcd 9.9.9');
+  },
+);

@@ -1,0 +1,45 @@
+import { mkdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { Cluster } from '../../src/lab/cluster/cluster';
+import { ovsdb } from '../../src/lab/systems/ovsdb';
+import { systemSpawner } from '../../src/lab/systems/systemSpawner';
+import { usualSettings } from '../../src/shared/systems/measured';
+import { isInstalled, scratchFolder } from './support';
+
+async function startIn(subfolder: string): Promise<Cluster> {
+  const folder = await scratchFolder();
+  onTestFinished(folder.remove);
+  const dataFolder = join(folder.path, subfolder);
+  await mkdir(dataFolder, { recursive: true });
+  const spawner = await systemSpawner('ovsdb');
+  const cluster = await Cluster.start({ settings: usualSettings('ovsdb'), spawner, dataFolder, seed: 1 });
+  onTestFinished(() => cluster.stop());
+  return cluster;
+}
+
+function spyOnSetup() {
+  const started = vi.spyOn(ovsdb as Required<typeof ovsdb>, 'started');
+  onTestFinished(() => {
+    started.mockRestore();
+  });
+  return started;
+}
+
+it.runIf(isInstalled(ovsdb))('OVSDB’s control socket is reached in a folder of any length', async () => {
+  const started = spyOnSetup();
+  await startIn(join('a long name '.repeat(15), 'é'.repeat(100)));
+  await expect.poll(() => started.mock.calls).toHaveLength(3);
+  await Promise.all(started.mock.results.map(({ value }) => value as Promise<void>));
+  // The setup also resolves when its member has ended.
+  expect(started.mock.calls.map(([, ended]) => ended.aborted)).toEqual([false, false, false]);
+});
+
+it.runIf(isInstalled(ovsdb))('a member whose setup fails ends, and says why', async () => {
+  spyOnSetup().mockRejectedValue(new Error('its control socket cannot be used'));
+  const cluster = await startIn('data');
+  const told: string[] = [];
+  cluster.events.onEvent(({ text }) => told.push(text));
+  await expect.poll(() => told.join('\n')).toContain('its control socket cannot be used');
+  await expect.poll(() => cluster.snapshot().nodes.every(({ process }) => process === 'crashed')).toBe(true);
+});
