@@ -29,7 +29,7 @@ exec '${(await findProgram(etcd)).path}' "$@"
     const browser = await launchChromium();
     onTestFinished(() => browser.close());
     const { page } = await LabWindow.open(browser, lab.url);
-    const restart = page.getByRole('button', { name: /^Restart (with|as|cluster)/ });
+    const restart = page.getByRole('button', { name: 'Restart', exact: true });
 
     await page.getByLabel('System', { exact: true }).selectOption('etcd');
     await restart.click();

@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
+import { nextTick } from 'vue';
 import { click, oneWindow, settle, type, type OpenWindow } from '../support';
 
 const { start, lastCall } = oneWindow();
@@ -310,7 +311,7 @@ describe('sweeps on several machines', () => {
     const fill = async (index: number, value: string) => {
       inputs()[index]!.value = value;
       inputs()[index]!.dispatchEvent(new Event('input'));
-      await pass(0);
+      await nextTick();
     };
     await click(button('several machines'));
     expect(inputs()).toHaveLength(1);
