@@ -25,7 +25,9 @@ exec '${(await findProgram(etcd)).path}' "$@"
     const settings = { format: 1, programs: { etcd: join(folder, 'gone') } };
     await writeFile(join(folder, 'settings.json'), JSON.stringify(settings));
     const lab = await serveLab(folder);
-    onTestFinished(async () => void (await lab.end()));
+    onTestFinished(async () => {
+      await lab.end();
+    });
     const browser = await launchChromium();
     onTestFinished(() => browser.close());
     const { page } = await LabWindow.open(browser, lab.url);

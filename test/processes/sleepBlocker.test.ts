@@ -10,7 +10,12 @@ import { holderCommands, systemSleepBlocker } from '../../src/main/jobs/sleepBlo
 describe('the job queue', () => {
   let told: string[];
   let jobs: JobQueue;
-  const untilStopped: Job = { needs: 'nothing', run: async (signal) => void (await once(signal, 'abort')) };
+  const untilStopped: Job = {
+    needs: 'nothing',
+    run: async (signal) => {
+      await once(signal, 'abort');
+    },
+  };
 
   beforeEach(() => {
     told = [];

@@ -21,9 +21,15 @@ export function onUnhandledFailure(listener: (error: unknown) => void): void {
 /** Logs failures of the desktop app and shows them in a dialog. */
 export class FailureReporter {
   #phase: 'launching' | 'running' | 'exiting' = 'launching';
+  /** A dialog would hold up a logout, which also ends the window's process and the nodes. */
+  #isQuitting = false;
   readonly #shownTitles = new Set<string>();
 
-  constructor(private readonly log: Pick<AppLog, 'path' | 'write'>) {}
+  constructor(private readonly log: Pick<AppLog, 'path' | 'write'>) {
+    app.on('before-quit', () => {
+      this.#isQuitting = true;
+    });
+  }
 
   /** From now on a failure does not end the app, which may be in the middle of a sweep. */
   launched(): void {
@@ -49,7 +55,7 @@ export class FailureReporter {
   /** Each title is shown once: the dialog blocks the main process, and an error may repeat. */
   async report(title: string, error: unknown): Promise<void> {
     this.log.write(`${title}: ${inspect(error)}`);
-    if (this.#shownTitles.has(title)) return;
+    if (this.#isQuitting || this.#shownTitles.has(title)) return;
     this.#shownTitles.add(title);
     // On Linux, there is no dialog before the app is ready.
     await app.whenReady();

@@ -279,6 +279,15 @@ describe('an error after the launch', () => {
     ]);
     expect(electron.app.exit).not.toHaveBeenCalled();
   });
+
+  it('is only logged while the app quits', async () => {
+    const failures = new FailureReporter(log);
+    failures.launched();
+    electron.app.emit('before-quit');
+    await failures.fail(new Error('killed'));
+    expect(log.write).toHaveBeenCalledOnce();
+    expect(electron.dialog.showErrorBox).not.toHaveBeenCalled();
+  });
 });
 
 describe('the end', () => {

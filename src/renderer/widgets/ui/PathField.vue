@@ -45,6 +45,7 @@ function picked(): void {
 <style scoped>
 .path {
   display: flex;
+  align-items: center;
   gap: 8px;
   min-width: 0;
 }
