@@ -412,6 +412,14 @@ describe('a sweep of real processes', () => {
     expect(backend.clusters.map(({ stopped }) => stopped)).toEqual([true]);
   });
 
+  it('keeps its program while it waits', async () => {
+    open();
+    await pass(50);
+    await lab.api.measure(REQUEST);
+    await lab.api.startSweep(sweepOf('processes'));
+    await expect(lab.api.chooseProgram({ system: 'etcd', path: null })).rejects.toThrow('Sweeps are waiting');
+  });
+
   it('begins also where the measurement that it waits for does not come about', async () => {
     open();
     await pass(50);
