@@ -1,4 +1,4 @@
-import { messageOf } from '../shared/basics/errors';
+import { LabError, messageOf } from '../shared/basics/errors';
 import type { Action } from '../shared/cluster/action';
 import type { ClientCommand, CommandOutcome } from '../shared/cluster/clientCommand';
 import type { EntryHolders } from '../shared/cluster/logView';
@@ -13,6 +13,7 @@ import type { SafetyReport } from '../shared/safety/safetyReport';
 import { monotonicMs } from '../shared/basics/time';
 import { ClusterHost, type ClusterBackend } from './cluster/clusterHost';
 import { ManualElections } from './cluster/manualElections';
+import { ChosenPrograms } from './preferences/chosenPrograms';
 import type { PreferenceStorage } from './preferences/settingsFile';
 import { StoredPreferences } from './preferences/storedPreferences';
 import type { FileOffers } from './windows/fileOffers';
@@ -22,6 +23,7 @@ import type { LiveCluster } from './cluster/liveCluster';
 import { MeasurementJob, type OpenedRun } from './jobs/measurementJob';
 import { Figure16Job, type MeasureFigure16 } from './jobs/figure16Job';
 import { JobQueue } from './jobs/jobQueue';
+import type { BlockSleep } from './jobs/sleepBlocker';
 import type { Connection, HostedLab } from './windows/rpc';
 import { OpenScenario, type ScenarioBackend } from './cluster/openScenario';
 import { SweepJobs, type SweepStorage } from './jobs/sweepJobs';
@@ -38,6 +40,7 @@ export interface LabBackend<C extends LiveCluster> extends ClusterBackend<C> {
   readonly scenarios: ScenarioBackend<C>;
   readonly sweeps: SweepStorage;
   readonly measureFigure16: MeasureFigure16;
+  readonly blockSleep: BlockSleep;
   /** Ends its threads; what they were at has ended before. */
   close(): Promise<void>;
   /** What needs no live cluster. */
@@ -69,6 +72,7 @@ export type LabFeatures = Omit<
   | keyof LiveCalls
   | keyof WindowCalls
   | keyof StoredPreferences['calls']
+  | keyof ChosenPrograms['calls']
   | keyof OpenScenario<unknown>['calls']
   | keyof MeasurementJob<LiveCluster>['calls']
   | keyof SweepJobs['calls']
@@ -105,9 +109,9 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     });
     this.live = new ClusterHost(backend, this.windows, this.elections);
     this.jobs = new JobQueue(async (processes) => {
-      await this.firstStart;
+      await this.firstStart?.catch(() => undefined);
       return this.live.makeRoom(processes);
-    });
+    }, backend.blockSleep);
     this.scenario = new OpenScenario(backend.scenarios, this.live, (wish) => {
       this.jobs.requireCluster(wish);
     });
@@ -136,9 +140,17 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
       },
     });
     this.figure16 = new Figure16Job(this.jobs, backend.measureFigure16);
+    const programs = new ChosenPrograms(this.preferences, () => {
+      if (this.jobs.queue.length === 0) return;
+      throw new LabError(
+        'busy',
+        'Sweeps are waiting to run with the current programs: let them finish first.',
+      );
+    });
     this.api = {
       ...backend.features,
       ...this.preferences.calls,
+      ...programs.calls,
       ...this.scenario.calls,
       ...this.measurement.calls,
       ...this.sweeps.calls,
@@ -162,7 +174,9 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
       cells: this.sweeps.cells,
     });
     this.live.watch();
-    if (!this.started) this.firstStart ??= this.startFirstCluster().catch(() => undefined);
+    if (!this.started) this.firstStart ??= this.startFirstCluster();
+    // The windows have been told of a failure.
+    this.firstStart?.catch(() => undefined);
     return {
       api: {
         ...this.api,
@@ -192,6 +206,11 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     this.started = true;
     await this.live.launch(wanted);
     this.rememberCluster();
+  }
+
+  /** Waits for the cluster that the first window has started, if any. @throws LabError if it did not start */
+  async firstClusterStarted(): Promise<void> {
+    await this.firstStart;
   }
 
   private async startFirstCluster(): Promise<void> {
