@@ -51,7 +51,8 @@ import { scenarioBackend } from './cluster/scenarioCluster';
 import { systemSleepBlocker, type BlockSleep } from './jobs/sleepBlocker';
 import { SweepMachines } from './jobs/sweepMachines';
 import { requireProgram } from './preferences/chosenPrograms';
-import { programsIn, settingsFile } from './preferences/settingsFile';
+import { programsFile, type ProgramStorage } from './preferences/programsFile';
+import { settingsFile } from './preferences/settingsFile';
 import { VERSION } from './version';
 
 const makeReport: MakeReport = async (folder, runId) =>
@@ -74,6 +75,8 @@ export interface LabOptions {
   readonly scenariosFolder: string;
   /** Absent: the operating system's command. */
   readonly blockSleep?: BlockSleep;
+  /** Absent: the user's own file. */
+  readonly programs?: ProgramStorage;
 }
 
 /** A laboratory of real processes and of runs on disk. */
@@ -83,6 +86,7 @@ export function labBackend({
   runsFolder,
   scenariosFolder,
   blockSleep = systemSleepBlocker(),
+  programs = programsFile(),
 }: LabOptions): LabBackend<Cluster> {
   const files = new FileOffers();
   /** Runs that are being measured. */
@@ -99,7 +103,7 @@ export function labBackend({
     return prediction;
   };
   const binaryOf = async (system: MeasuredSystem): Promise<string> =>
-    (await requireProgram(system, (await programsIn(runsFolder))?.[system])).path;
+    (await requireProgram(system, (await programs.read())[system])).path;
   const membersOf = async (sweep: Sweep) =>
     membersFor(sweep, spawner, sweep.base.system && (await binaryOf(sweep.base.system)));
   /** The program of the last cluster of another system. Choosing another does not change a running cluster. */
@@ -108,6 +112,7 @@ export function labBackend({
   return {
     files,
     blockSleep,
+    programs,
     preferences: settingsFile(runsFolder),
     hello: {
       version: VERSION,

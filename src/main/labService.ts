@@ -14,6 +14,7 @@ import { monotonicMs } from '../shared/basics/time';
 import { ClusterHost, type ClusterBackend } from './cluster/clusterHost';
 import { ManualElections } from './cluster/manualElections';
 import { ChosenPrograms } from './preferences/chosenPrograms';
+import type { ProgramStorage } from './preferences/programsFile';
 import type { PreferenceStorage } from './preferences/settingsFile';
 import { StoredPreferences } from './preferences/storedPreferences';
 import type { FileOffers } from './windows/fileOffers';
@@ -33,6 +34,7 @@ import { Windows } from './windows/windows';
 export interface LabBackend<C extends LiveCluster> extends ClusterBackend<C> {
   readonly hello: Hello;
   readonly preferences: PreferenceStorage;
+  readonly programs: ProgramStorage;
   /** Follows a person's command to its end. */
   command(cluster: C, command: ClientCommand): Promise<CommandOutcome>;
   openRun(experiment: Experiment): Promise<OpenedRun<C>>;
@@ -139,8 +141,10 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
         this.windows.note(problem, 'warning');
       },
     });
-    this.figure16 = new Figure16Job(this.jobs, backend.measureFigure16);
-    const programs = new ChosenPrograms(this.preferences, () => {
+    this.figure16 = new Figure16Job(this.jobs, backend.measureFigure16, (text) => {
+      this.windows.note(text, 'warning');
+    });
+    const programs = new ChosenPrograms(backend.programs, () => {
       if (this.jobs.queue.length === 0) return;
       throw new LabError(
         'busy',

@@ -23,7 +23,8 @@ exec '${(await findProgram(etcd)).path}' "$@"
 `;
     await writeFile(program, script, { mode: 0o755 });
     const settings = { format: 1, programs: { etcd: join(folder, 'gone') } };
-    await writeFile(join(folder, 'settings.json'), JSON.stringify(settings));
+    await mkdir(join(folder, '.config/raft-lab'), { recursive: true });
+    await writeFile(join(folder, '.config/raft-lab/programs.json'), JSON.stringify(settings));
     const lab = await serveLab(folder);
     onTestFinished(async () => {
       await lab.end();

@@ -96,7 +96,7 @@ export const ENDED_WELL = process.platform === 'win32' ? null : 0;
 export async function serveLab(keptFolder?: string): Promise<ServedLab> {
   const runsFolder = keptFolder ?? (await mkdtemp(join(tmpdir(), 'raft-lab-runs-')));
   const child = spawn(process.execPath, [join(OUT, 'main/cli.js'), 'serve'], {
-    env: { ...process.env, RAFT_LAB_RUNS: runsFolder },
+    env: { ...process.env, RAFT_LAB_RUNS: runsFolder, XDG_CONFIG_HOME: join(runsFolder, '.config') },
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const url = await firstMatch(child, /http:\/\/\S+/);

@@ -231,6 +231,7 @@ export class FakeBackend implements LabBackend<FakeCluster> {
 
   measureFigure16: LabBackend<FakeCluster>['measureFigure16'] = () => Promise.reject(new Error('not here'));
   preferences = memoryStorage();
+  readonly programs = { read: () => Promise.resolve({}), write: () => Promise.resolve() };
   readonly files = new FileOffers();
   readonly features: LabFeatures = {
     advise: () => Promise.reject(new Error('no advice')),

@@ -31,6 +31,9 @@ export async function restoreRun(runsFolder: string, undoToken: string): Promise
   await takeFromTrash(runsFolder, undoToken, 'run');
 }
 
+/** Moves take turns: Windows renames by handle, so two at once can both succeed with the same folder. */
+let lastMove: Promise<unknown> = Promise.resolve();
+
 type Kept = 'run' | 'sweep';
 
 /** What a folder is called in the trash. */
@@ -52,12 +55,14 @@ export async function moveToTrash(
   nowMs = Date.now(),
 ): Promise<string> {
   const [folder, trash] = [join(parent, name), join(parent, TRASH)];
-  const undoToken = await mkdir(trash, { recursive: true })
-    .then(() => renamedInto(trash, folder, name, nowMs))
-    .catch((error: unknown) => {
-      if (!isSystemError(error, 'ENOENT')) throw cannotWrite(folder, error);
-      throw new LabError('no-such-run', `That ${what} is not there any more: it was deleted meanwhile.`);
-    });
+  const move = lastMove
+    .then(() => mkdir(trash, { recursive: true }))
+    .then(() => renamedInto(trash, folder, name, nowMs));
+  lastMove = move.catch(() => undefined);
+  const undoToken = await move.catch((error: unknown) => {
+    if (!isSystemError(error, 'ENOENT')) throw cannotWrite(folder, error);
+    throw new LabError('no-such-run', `That ${what} is not there any more: it was deleted meanwhile.`);
+  });
   // What cannot be removed for good now is tried again with the next deletion.
   await emptyTrash(parent, nowMs).catch(() => undefined);
   return undoToken;

@@ -24,3 +24,5 @@ export async function writeWhole(
     throw cannotWrite(path, error);
   }
 }
+
+export { renameFile };

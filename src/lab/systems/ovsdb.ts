@@ -1,5 +1,6 @@
-import { readFile, rm, writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { removePath } from '../../node/storage/busyFiles';
 import { addressOf, type MemberSetup, type SystemAdapter } from './adapter';
 import { disableRateLimit, requestOfOvsdb } from './ovsdbClient';
 import { createDatabase, withAddresses } from './ovsdbFile';
@@ -24,7 +25,7 @@ export const ovsdb: SystemAdapter = {
         : withAddresses(before, addresses),
     );
     // A process that was killed leaves it behind.
-    await rm(controlOf(member), { force: true });
+    await removePath(controlOf(member));
     return [
       `--remote=ptcp:${clientPort}:127.0.0.1`,
       `--unixctl=${controlOf(member)}`,

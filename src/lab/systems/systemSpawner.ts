@@ -4,6 +4,7 @@ import { isNone } from '../../shared/delays/distribution';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { Sweep } from '../../shared/sweep/sweep';
 import { LAB_PROFILES } from '../../shared/systems/measured';
+import { measureTimerResolution, setTimerResolution } from '../../node/timerResolution';
 import { PauseGuard, pauseUnavailable } from '../cluster/pauseGuard';
 import type { Spawner } from '../spawn/spawner';
 import type { SystemAdapter } from './adapter';
@@ -38,6 +39,8 @@ export async function systemSpawner(
 ): Promise<SystemSpawner> {
   const adapter = ADAPTERS[system];
   const program = await findProgram(adapter, binary);
+  // The relays delay messages with the lab's timers, and no built-in node reports their resolution.
+  setTimerResolution(await measureTimerResolution());
   const { logSuffix } = LAB_PROFILES[system];
   const gate =
     slowDisks && logSuffix !== undefined

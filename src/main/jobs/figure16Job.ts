@@ -14,6 +14,8 @@ export interface Figure16Hooks {
   readonly onLine: (line: ReproducedLine) => void;
   /** Called with the reason when a line cannot be finished. */
   readonly onProblem: (problem: string) => void;
+  /** Trials that start over, nodes that died. */
+  readonly onEvent: (event: { readonly text: string }) => void;
 }
 
 /** Measures the requested lines until the signal aborts; finished lines are kept. */
@@ -29,6 +31,7 @@ export class Figure16Job {
   constructor(
     jobs: JobQueue,
     private readonly measure: MeasureFigure16,
+    private readonly warn: (text: string) => void,
   ) {
     this.calls = {
       measureFigure16: async (request) => {
@@ -60,6 +63,9 @@ export class Figure16Job {
         },
         onProblem: (problem) => {
           change({ problem });
+        },
+        onEvent: ({ text }) => {
+          this.warn(text);
         },
       });
       change({ state: signal.aborted ? 'stopped' : 'done' });

@@ -47,13 +47,25 @@ export class SweepMachines {
       log,
       isElsewhere: queue !== null,
       run: (signal, say) =>
-        queue === null ? runHere(log, members, signal) : runShared(log, queue, signal, say),
+        queue === null ? runHere(log, members, signal, say) : runShared(log, queue, signal, say),
     };
   }
 }
 
-async function runHere(log: SweepLog, members: () => Promise<Members>, signal: AbortSignal): Promise<void> {
-  await runSweep(log, { ...(await members()), signal, keepTraces: true });
+async function runHere(
+  log: SweepLog,
+  members: () => Promise<Members>,
+  signal: AbortSignal,
+  say: (text: string) => void,
+): Promise<void> {
+  await runSweep(log, {
+    ...(await members()),
+    signal,
+    keepTraces: true,
+    onEvent: ({ text }) => {
+      say(text);
+    },
+  });
 }
 
 async function runShared(

@@ -4,7 +4,7 @@ import { messageOf } from '../../shared/basics/errors';
 import { measuredSystemSchema, type MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import type { LabApi } from '../../shared/contract/calls';
 import { ProgramError, type ProgramChoice, type ProgramStatus } from '../../shared/contract/programs';
-import type { StoredPreferences } from './storedPreferences';
+import type { ProgramStorage } from './programsFile';
 import { absolutePathOf } from './typedPath';
 
 /** @param chosen absent: the first on the PATH @throws ProgramError */
@@ -25,19 +25,19 @@ export class ChosenPrograms {
 
   /** @param requireNoneWaiting throws while a sweep waits: it has recorded its program's version already */
   constructor(
-    private readonly preferences: StoredPreferences,
+    private readonly storage: ProgramStorage,
     private readonly requireNoneWaiting: () => void,
   ) {}
 
   private async list(): Promise<ProgramStatus[]> {
-    const { programs } = await this.preferences.read();
-    return Promise.all(measuredSystemSchema.options.map((system) => statusOf(system, programs?.[system])));
+    const programs = await this.storage.read();
+    return Promise.all(measuredSystemSchema.options.map((system) => statusOf(system, programs[system])));
   }
 
   private async choose({ system, path }: ProgramChoice): Promise<ProgramStatus> {
     this.requireNoneWaiting();
     const found = path === null ? null : await requireProgram(system, absolutePathOf(path));
-    await this.preferences.change(({ programs }) => ({ programs: { ...programs, [system]: found?.path } }));
+    await this.storage.write({ ...(await this.storage.read()), [system]: found?.path });
     return found === null ? statusOf(system, undefined) : { system, chosen: found.path, ...found };
   }
 }

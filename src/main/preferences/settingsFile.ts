@@ -1,9 +1,9 @@
-import { readFile, rename } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { isSystemError } from '../../lab/runs/folder';
 import { formatJson, parseJson } from '../../lab/runs/jsonFile';
-import { writeWhole } from '../../lab/runs/wholeFile';
+import { renameFile, writeWhole } from '../../lab/runs/wholeFile';
 import { decodeText } from '../../shared/basics/decodeText';
 import { inSeries } from '../../shared/basics/format';
 import { preferencesSchema, type Preferences } from '../../shared/contract/preferences';
@@ -14,22 +14,14 @@ export interface PreferenceStorage {
   write(preferences: Preferences): Promise<void>;
 }
 
-const FILE_NAME = 'settings.json';
 const FORMAT = 1;
 const fileSchema = z.looseObject({ format: z.literal(FORMAT) });
 /** A configuration that was pasted into the advisor may contain secrets. */
 const OWNER_ONLY = 0o600;
 
-/** The chosen programs. Changes nothing: damage is repaired and reported by the next `read` of `settingsFile`. */
-export async function programsIn(folder: string): Promise<Preferences['programs']> {
-  const bytes = await readFile(join(folder, FILE_NAME)).catch(() => null);
-  const schema = fileSchema.extend({ programs: preferencesSchema.shape.programs });
-  return bytes === null ? undefined : parseJson(decodeText(bytes), schema)?.programs;
-}
-
 /** `settings.json` in a folder. A damaged file is renamed; its valid sections stay in use. */
 export function settingsFile(folder: string): PreferenceStorage {
-  const path = join(folder, FILE_NAME);
+  const path = join(folder, 'settings.json');
   const write = (preferences: Preferences) =>
     writeWhole(path, formatJson({ format: FORMAT, ...preferences }), OWNER_ONLY);
 
@@ -47,7 +39,7 @@ export function settingsFile(folder: string): PreferenceStorage {
     const valid = Object.entries(file ?? {}).filter(([section]) => !invalid.includes(section));
     const kept = preferencesSchema.parse(Object.fromEntries(valid));
     const aside = join(folder, `settings.damaged-${new Date().toISOString().replace(/[:.]/g, '-')}.json`);
-    await rename(path, aside);
+    await renameFile(path, aside);
     const reset = file === null ? 'all settings' : inSeries(invalid);
     onDamage(`The settings file is damaged and was moved to ${aside}. Defaults are used for ${reset}.`);
     await write(kept);

@@ -55,8 +55,7 @@ export class StoredPreferences {
     return (await this.change(({ presets = [] }) => ({ presets: change(presets) }))).presets;
   }
 
-  /** @throws if the storage fails */
-  change<T extends Preferences>(sectionsFor: (stored: Preferences) => T): Promise<T> {
+  private change<T extends Preferences>(sectionsFor: (stored: Preferences) => T): Promise<T> {
     return this.inTurn(async () => {
       const stored = await this.storage.read(this.alert);
       const sections = sectionsFor(stored);

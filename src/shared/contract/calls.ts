@@ -49,7 +49,7 @@ export interface Hello {
   readonly version: string;
   readonly host: 'electron' | 'browser';
   readonly platform: string;
-  /** Why SIGSTOP cannot be used on this platform, for the disabled control; null where it can. */
+  /** Why members of other systems cannot be paused on this platform, for the disabled control; null where it can. */
   readonly pauseUnavailable: string | null;
   readonly runsFolder: string;
 }

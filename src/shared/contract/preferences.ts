@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { clusterSettingsSchema } from '../cluster/settings';
-import { measuredSystemSchema, wantedClusterSchema } from '../cluster/wantedCluster';
+import { wantedClusterSchema } from '../cluster/wantedCluster';
 import { distributionSchema } from '../delays/distribution';
 import { placesSchema } from '../delays/places';
 import { crashModeSchema, experimentSchema, MAX_TRIALS, seedSchema } from '../experiment/experiment';
@@ -111,7 +111,5 @@ export const preferencesSchema = windowPreferencesSchema.extend({
   /** The live cluster's settings, written by the lab. */
   cluster: z.optional(wantedClusterSchema),
   presets: z.array(savedPresetSchema).optional(),
-  /** Absolute paths, written by the lab after it has checked them. */
-  programs: z.partialRecord(measuredSystemSchema, z.string().min(1).optional()).optional(),
 });
 export type Preferences = z.infer<typeof preferencesSchema>;

@@ -70,9 +70,9 @@ describe('a cluster that nobody watches', () => {
 
   it('does not idle while it is measured, load included', async () => {
     await unwatched({ clientLoadPerSecond: 20 });
-    await passing(live.run({ trials: 2 }));
+    await passing(live.run({ kind: 'workload', observeMs: 1000, trials: 2 }));
     expect(toldTo(3).map(({ isIdle }) => isIdle)).toEqual([true, false, true]);
-    expect(live.trials.map(({ clientDowntimeMs }) => clientDowntimeMs! > 0)).toEqual([true, true]);
+    expect(live.trials.map(({ acknowledgedCommands }) => acknowledgedCommands! > 15)).toEqual([true, true]);
   });
 
   it('tells a node that restarts to idle, too', async () => {

@@ -95,7 +95,7 @@ describe('the summary', () => {
     const of = (startedOver: number | null) =>
       summarise([{ ...trialRecord(0), startedOver }, trialRecord(1)], null);
     expect(stripVTControlCharacters(summaryAsText(of(3), EXPERIMENT))).toContain(
-      '3 attempts at a trial were spoiled, by an early election for instance, and started over.',
+      '3 attempts at a trial were spoiled, for example by an early election or a suspended machine, and started over.',
     );
     expect(summaryAsJson(of(3))).toMatchObject({ startedOver: 3 });
     for (const none of [of(0), of(null)]) {

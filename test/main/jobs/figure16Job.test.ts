@@ -23,6 +23,7 @@ const LINE = { steps: [] } as unknown as ReproducedLine;
 let hooks: Figure16Hooks;
 let end: { resolve: () => void; reject: (error: Error) => void };
 const giveBack = vi.fn(() => Promise.resolve());
+const warn = vi.fn<(text: string) => void>();
 let jobs: JobQueue;
 let figure16: Figure16Job;
 
@@ -41,7 +42,7 @@ beforeEach(() => {
     () => Promise.resolve(giveBack),
     () => () => undefined,
   );
-  figure16 = new Figure16Job(jobs, measure);
+  figure16 = new Figure16Job(jobs, measure, warn);
 });
 
 const seen = () => figure16.calls.figure16Measurement();
@@ -100,4 +101,14 @@ describe('measuring Figure 16', () => {
     const parsed = measureFigure16RequestSchema.safeParse({ ...REQUEST, lines: [0] });
     expect(parsed.error?.issues[0]?.message).toContain('the terminal measures it');
   });
+});
+
+it('tells the windows when a trial starts over', async () => {
+  await figure16.calls.measureFigure16(REQUEST);
+  await vi.waitFor(() => {
+    expect(jobs.running).toBe('figure16');
+  });
+  hooks.onEvent({ text: 'Trial 3 starts over' });
+  expect(warn.mock.calls).toEqual([['Trial 3 starts over']]);
+  await figure16.calls.stopMeasuringFigure16();
 });

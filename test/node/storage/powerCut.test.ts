@@ -1,4 +1,4 @@
-import { closeSync, fstatSync, mkdtempSync, rmSync, truncateSync, writeSync } from 'node:fs';
+import { closeSync, fstatSync, mkdtempSync, truncateSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -9,6 +9,7 @@ import type { AppendEntries, Message, Output } from '../../../src/node/raft/type
 import { openWal, type WalIo } from '../../../src/node/storage/wal';
 import { ManualClock, Recorder } from '../fakes';
 import { command, elect, newCore, receive, sent, stepDurably, TIMING, voteReply } from '../raft/support';
+import { removeAbandonedLogs } from './abandonedLogs';
 
 let folder: string;
 let path: string;
@@ -20,7 +21,7 @@ beforeEach(() => {
   disk = new Disk();
 });
 afterEach(() => {
-  rmSync(folder, { recursive: true });
+  removeAbandonedLogs(folder);
 });
 
 /** A real file on a disk that a power cut makes forget what was not synced. */

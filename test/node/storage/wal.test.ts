@@ -4,7 +4,6 @@ import {
   fsyncSync,
   mkdtempSync,
   readFileSync,
-  rmSync,
   statSync,
   truncateSync,
   write,
@@ -22,6 +21,7 @@ import { encodeRecord, FILE_HEADER_BYTES, fileHeader } from '../../../src/node/s
 import { openMemory } from '../../../src/node/storage/storage';
 import { openWal, type WalIo } from '../../../src/node/storage/wal';
 import { DOZEN, persistSequences, stateAfter } from './persists';
+import { removeAbandonedLogs } from './abandonedLogs';
 
 let folder: string;
 let path: string;
@@ -31,7 +31,7 @@ beforeEach(() => {
   path = join(folder, 'node.wal');
 });
 afterEach(() => {
-  rmSync(folder, { recursive: true });
+  removeAbandonedLogs(folder);
 });
 
 const failed = (error: Error) => {
@@ -69,7 +69,7 @@ describe('a write-ahead log', () => {
   it('goes on where it was after each restart', async () => {
     await fc.assert(
       fc.asyncProperty(persistSequences, fc.nat(12), async (persists, cut) => {
-        rmSync(path, { force: true });
+        path = join(mkdtempSync(join(folder, 'run-')), 'node.wal');
         await appendAll(persists.slice(0, cut));
         await appendAll(persists.slice(cut));
         const { restored } = reopen();

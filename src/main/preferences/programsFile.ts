@@ -1,0 +1,54 @@
+import { mkdir, readFile } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { dirname, join } from 'node:path';
+import * as z from 'zod';
+import { isSystemError } from '../../lab/runs/folder';
+import { formatJson, parseJson } from '../../lab/runs/jsonFile';
+import { writeWhole } from '../../lab/runs/wholeFile';
+import { decodeText } from '../../shared/basics/decodeText';
+import { LabError } from '../../shared/basics/errors';
+import { measuredSystemSchema } from '../../shared/cluster/wantedCluster';
+
+const FORMAT = 1;
+const fileSchema = z.object({
+  format: z.literal(FORMAT),
+  programs: z.partialRecord(measuredSystemSchema, z.string().min(1).optional()),
+});
+
+/** Absolute paths by system. */
+export type Programs = z.infer<typeof fileSchema>['programs'];
+
+export interface ProgramStorage {
+  /** @throws LabError `bad-file` */
+  read(): Promise<Programs>;
+  write(programs: Programs): Promise<void>;
+}
+
+/** In the user's own folder: runs folders are passed around, and opening one must not run a program that it names. */
+export function programsPath(platform = process.platform, env = process.env, home = homedir()): string {
+  const usual =
+    platform === 'win32'
+      ? (env['APPDATA'] ?? join(home, 'AppData', 'Roaming'))
+      : join(home, platform === 'darwin' ? 'Library/Application Support' : '.config');
+  const given = env['XDG_CONFIG_HOME'] ?? '';
+  return join(given === '' ? usual : given, 'raft-lab', 'programs.json');
+}
+
+export function programsFile(path = programsPath()): ProgramStorage {
+  return {
+    async read() {
+      const bytes = await readFile(path).catch((error: unknown) => {
+        if (isSystemError(error, 'ENOENT')) return null;
+        throw error;
+      });
+      if (bytes === null) return {};
+      const file = parseJson(decodeText(bytes), fileSchema);
+      if (file === null) throw new LabError('bad-file', `${path} is damaged: repair or delete it.`);
+      return file.programs;
+    },
+    async write(programs) {
+      await mkdir(dirname(path), { recursive: true });
+      await writeWhole(path, formatJson({ format: FORMAT, programs }));
+    },
+  };
+}
