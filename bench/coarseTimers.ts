@@ -16,25 +16,27 @@ const resultSchema = z.object({
   splitVoteRate: z.object({ value: z.number(), low: z.number(), high: z.number() }),
 });
 
-/** One measurement with the 15.6 ms timers of Windows imitated, and at the same time a control. */
+/** Measurements with the 15.6 ms timers of Windows imitated, each at the same time as a control. */
 export async function coarseTimers(): Promise<Figure[]> {
-  const [control, coarse] = await Promise.all([measure(''), measure(`--import ${IMITATION}`)]);
+  return [
+    ...(await compare('coarse timeouts', 'timeouts')),
+    ...(await compare('all waits coarse', 'timeouts,naps')),
+  ];
+}
+
+async function compare(name: string, imitated: string): Promise<Figure[]> {
+  const [control, coarse] = await Promise.all([measure('nothing'), measure(imitated)]);
   const percent = (fraction: number): string => (100 * fraction).toFixed(1);
   const inWords = ({ clean, splitVoteRate: { value, low, high } }: typeof control): string =>
     `${percent(clean / TRIALS)}% clean, ${percent(value)}% split (95% CI ${percent(low)}–${percent(high)}%)`;
   return [
-    told('timers: control', inWords(control)),
-    told('timers: 15.6 ms tick', inWords(coarse)),
-    atMost(
-      'timers: clean trials lost to the tick',
-      (100 * (control.clean - coarse.clean)) / TRIALS,
-      10,
-      'points',
-    ),
+    told(`${name}: control`, inWords(control)),
+    told(`${name}: 15.6 ms tick`, inWords(coarse)),
+    atMost(`${name}: clean trials lost`, (100 * (control.clean - coarse.clean)) / TRIALS, 10, 'points'),
   ];
 }
 
-async function measure(nodeOptions: string): Promise<z.infer<typeof resultSchema>> {
+async function measure(imitated: string): Promise<z.infer<typeof resultSchema>> {
   const runs = await mkdtemp(join(tmpdir(), 'raft-lab-bench-'));
   const flags = ['--trials', String(TRIALS), '--concurrency', '1', '--seed', '1', '--json'];
   try {
@@ -42,7 +44,12 @@ async function measure(nodeOptions: string): Promise<z.infer<typeof resultSchema
       process.execPath,
       [`${ROOT}out/main/cli.js`, 'measure', ...flags],
       {
-        env: { ...process.env, NODE_OPTIONS: nodeOptions, RAFT_LAB_RUNS: runs },
+        env: {
+          ...process.env,
+          NODE_OPTIONS: `--import ${IMITATION}`,
+          IMITATE: imitated,
+          RAFT_LAB_RUNS: runs,
+        },
       },
     );
     return resultSchema.parse(JSON.parse(stdout));

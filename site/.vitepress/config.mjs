@@ -18,7 +18,7 @@ const USE = [
   'logs',
   'simulation',
 ];
-const LOOK_UP = ['glossary', 'inputs', 'files', 'raft', 'safety', 'traces', 'references'];
+const LOOK_UP = ['glossary', 'inputs', 'files', 'raft', 'safety', 'traces', 'references', 'platforms'];
 const WORK_ON = ['architecture', 'releases'];
 const OTHERS = readdirSync(DOCS)
   .filter((name) => name.endsWith('.md'))

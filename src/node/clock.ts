@@ -1,6 +1,6 @@
 import { monotonicMs, watchUntil } from '../shared/basics/time';
 import { TimerHeap, type Due } from './timerHeap';
-import { nap, NAP_MS, timerResolution } from './timerResolution';
+import { NAP_MS, rest, timerResolution } from './timerResolution';
 
 /** A deadline that can be moved. */
 export interface Timer {
@@ -33,8 +33,8 @@ export interface TimeSource {
   readonly afterIo: (wake: () => void) => void;
   /** Blocks until that time, exact to a few µs, and keeps the processor busy. Returns the time. */
   readonly watch: (untilMs: number) => number;
-  /** Blocks for some 0.07 ms longer than that, and leaves the processor to others. */
-  readonly nap: (ms: number) => void;
+  /** Leaves the processor to others for about that long, and goes on in a later turn. */
+  readonly rest: (ms: number, wake: () => void) => void;
 }
 
 const SYSTEM_TIME: TimeSource = {
@@ -50,7 +50,7 @@ const SYSTEM_TIME: TimeSource = {
     setImmediate(wake);
   },
   watch: watchUntil,
-  nap,
+  rest,
 };
 
 /** Timeouts are inexact, so the clock polls from so long before a deadline, ms. */
@@ -168,8 +168,8 @@ export class PreciseClock implements Clock {
     const fromMs = this.time.nowMs();
     const leftMs = dueMs - fromMs;
     if (leftMs > watchMs && leftMs < POLL_WINDOW_MS + this.time.tickMs() + SHORTEST_SLEEP_MS) {
-      this.time.nap(Math.min(NAP_MS, leftMs - watchMs));
-      this.poll();
+      this.askedMs = fromMs;
+      this.time.rest(Math.min(NAP_MS, leftMs - watchMs), this.turn);
       return;
     }
     const nowMs = leftMs <= watchMs ? this.time.watch(Math.min(dueMs, fromMs + LOOK_MS)) : fromMs;

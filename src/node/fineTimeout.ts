@@ -1,5 +1,5 @@
 import { monotonicMs } from '../shared/basics/time';
-import { nap, NAP_MS, timerResolution } from './timerResolution';
+import { NAP_MS, rest, timerResolution } from './timerResolution';
 
 /**
  * `setTimeout` with an accuracy of about 1 ms on every system, for delays that are part of a measurement. Where timers
@@ -16,20 +16,18 @@ export function setFineTimeout(action: () => void, ms: number): () => void {
     };
   }
   const dueMs = monotonicMs() + ms;
+  let isCancelled = false;
   const poll = (): void => {
+    if (isCancelled) return;
     const leftMs = dueMs - monotonicMs();
-    if (leftMs <= 0) {
-      action();
-      return;
-    }
-    nap(Math.min(NAP_MS, leftMs));
-    immediate = setImmediate(poll);
+    if (leftMs <= 0) action();
+    else rest(Math.min(NAP_MS, leftMs), poll);
   };
   const sleepMs = Math.floor(ms - tickMs);
   const timeout = sleepMs > 0 ? setTimeout(poll, sleepMs) : undefined;
-  let immediate = sleepMs > 0 ? undefined : setImmediate(poll);
+  if (timeout === undefined) setImmediate(poll);
   return () => {
+    isCancelled = true;
     clearTimeout(timeout);
-    clearImmediate(immediate);
   };
 }

@@ -1,3 +1,4 @@
+import { randomFill } from 'node:crypto';
 import { monotonicMs } from '../shared/basics/time';
 import type { TimerResolution } from '../shared/cluster/control/toLab';
 
@@ -7,18 +8,20 @@ import type { TimerResolution } from '../shared/cluster/control/toLab';
  */
 
 const FINE: TimerResolution = { tickMs: 0, canNap: true };
-/** Windows changes a process's resolution while it runs, so a finer measurement would not last. */
-const WINDOWS_TICK_MS = 15.625;
+/**
+ * Windows changes a process's resolution while it runs, so a finer measurement would not last. Its blocking waits take
+ * whole ms: a shorter one spins, or lasts until the tick.
+ */
+const WINDOWS: TimerResolution = { tickMs: 15.625, canNap: false };
 /** A 1 ms timeout that takes less than this is as accurate as Node's timers get, ms. */
 const COARSE_FROM_MS = 3.5;
 /** A clock's ticks are this regular; the delays of a busy machine are not, ms. */
 const JITTER_MS = 0.5;
 const MAX_SAMPLES = 12;
 export const NAP_MS = 0.1;
-/** Windows rounds a nap up to a whole ms, and then to the tick. */
 const LONGEST_NAP_MS = 0.9;
 
-let resolution = process.platform === 'win32' ? { tickMs: WINDOWS_TICK_MS, canNap: false } : FINE;
+let resolution = process.platform === 'win32' ? WINDOWS : FINE;
 
 export function timerResolution(): TimerResolution {
   return resolution;
@@ -51,7 +54,8 @@ const SYSTEM_WAITS: Waits = {
 
 /** Takes about 3 ms, or a few ticks. Call it while the process has no I/O, which would end its waits early. */
 export async function measureTimerResolution(waits = SYSTEM_WAITS): Promise<TimerResolution> {
-  const tickMs = waits.platform === 'win32' ? WINDOWS_TICK_MS : await measureTick(waits);
+  if (waits.platform === 'win32') return WINDOWS;
+  const tickMs = await measureTick(waits);
   return tickMs === 0 ? FINE : { tickMs, canNap: napsAreShort(waits) };
 }
 
@@ -85,9 +89,17 @@ function napsAreShort({ nowMs, nap: napOnce }: Waits): boolean {
   return false;
 }
 
-/** Blocks for about 0.07 ms longer than that, and leaves the core to others. Returns at once where naps are coarse. */
-export function nap(ms: number): void {
-  if (resolution.canNap) block(ms);
+const SPARE_BYTE = new Uint8Array(1);
+
+/**
+ * Leaves the core to others for a moment, and calls `wake` in a later turn of the event loop. A nap takes about
+ * 0.07 ms longer than `ms`. Where naps are coarse, a round trip to the thread pool gives up the core without a timer.
+ */
+export function rest(ms: number, wake: () => void): void {
+  if (resolution.canNap) {
+    block(ms);
+    setImmediate(wake);
+  } else randomFill(SPARE_BYTE, wake);
 }
 
 function blockingWait(): (ms: number) => void {

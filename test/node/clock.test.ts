@@ -43,9 +43,10 @@ class FakeLoop implements TimeSource {
     };
   };
   /** A nap takes longer than asked for. */
-  readonly nap = (ms: number) => {
+  readonly rest = (ms: number, wake: () => void) => {
     this.napsMs += ms;
     this.now += ms + 0.07;
+    this.afterIo(wake);
   };
   napsMs = 0;
   readonly afterIo = (wake: () => void) => {

@@ -4,10 +4,12 @@ import { resolve } from 'node:path';
 
 /*
  * Preloaded with `--import`, this makes a process on Linux or macOS behave as on Windows in the ways that matter to the
- * lab. With IMITATE_KEEP_PLATFORM it still reports its own platform, so that the lab has to measure its timers.
+ * lab. Signals and files are always imitated. IMITATE chooses among the rest: `timeouts`, `naps` and `platform`, without
+ * which the lab has to measure its timers.
  */
 
 const TICK_MS = 15.625;
+const imitated = (process.env['IMITATE'] ?? 'timeouts,naps,platform').split(',');
 
 // Timeouts and blocking waits end at the next tick of the system's clock.
 /** @param {number} ms */
@@ -15,16 +17,17 @@ function untilTick(ms) {
   const nowMs = Number(process.hrtime.bigint()) / 1e6;
   return Math.ceil((nowMs + ms) / TICK_MS) * TICK_MS - nowMs;
 }
-globalThis.setTimeout = new Proxy(setTimeout, {
-  /** @param {[() => void, number?, ...unknown[]]} given */
-  apply: (original, _, [action, ms = 1, ...rest]) =>
-    original(action, Math.round(untilTick(Math.max(1, ms))), ...rest),
-});
-Atomics.wait = new Proxy(Atomics.wait, {
-  /** @param {[Int32Array, number, number, number?]} given */
-  apply: (original, _, [cell, index, value, ms = Infinity]) =>
-    original(cell, index, value, ms > 0 ? untilTick(Math.ceil(ms)) : 0),
-});
+const [sleep, block] = [setTimeout, Atomics.wait.bind(Atomics)];
+/** @param {() => void} action @param {unknown[]} rest */
+function coarseSleep(action, ms = 1, ...rest) {
+  return sleep(action, Math.round(untilTick(Math.max(1, ms))), ...rest);
+}
+/** @param {Int32Array} cell @param {number} index @param {number} value */
+function coarseBlock(cell, index, value, ms = Infinity) {
+  return block(cell, index, value, ms > 0 ? untilTick(Math.ceil(ms)) : 0);
+}
+if (imitated.includes('timeouts')) Object.assign(globalThis, { setTimeout: coarseSleep });
+if (imitated.includes('naps')) Object.assign(Atomics, { wait: coarseBlock });
 
 // Only signals that end a process exist.
 const require = createRequire(import.meta.url);
@@ -65,7 +68,7 @@ fs.promises.rm = async (path, options) => {
 };
 syncBuiltinESMExports();
 
-if (process.env['IMITATE_KEEP_PLATFORM'] === undefined) {
+if (imitated.includes('platform')) {
   // Node's own modules read the platform as they load.
   for (const name of ['dgram', 'net', 'os', 'readline', 'tty', 'worker_threads']) require(`node:${name}`);
   Object.defineProperty(process, 'platform', { value: 'win32' });

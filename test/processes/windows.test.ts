@@ -29,7 +29,7 @@ afterEach(async () => {
 
 describe('with the behavior of Windows', () => {
   it('a node finds out that its timers are coarse, whatever the platform is called', async () => {
-    vi.stubEnv('IMITATE_KEEP_PLATFORM', '1');
+    vi.stubEnv('IMITATE', 'timeouts,naps');
     const node = fork(join(ROOT, 'out/main/node.cjs'), { execArgv: [], serialization: 'advanced' });
     const message = toLabSchema.parse((await once(node, 'message'))[0]);
     node.kill();
