@@ -52,6 +52,7 @@ export default defineConfig({
           include: ['test/{shared,node,lab,main,conformance,scripts}/**/*.test.ts'],
           exclude: [...redisOnly, WITH_MOCKS],
           isolate: false,
+          setupFiles: ['test/fineTimers.ts'],
           ...MUST_ASSERT,
         },
       },

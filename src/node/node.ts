@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Answer, Telemetry, ToLab } from '../shared/cluster/control/toLab';
 import type { ClientRequest, NodeConfig, ToNode } from '../shared/cluster/control/toNode';
 import { LabError, messageOf, unreachable } from '../shared/basics/errors';
@@ -30,8 +29,6 @@ import { V8Housekeeping } from './v8Housekeeping';
 const TIMEOUT_STREAM = 0;
 const LINK_STREAM = 1;
 const DISK_STREAM = 2;
-
-const BIND_RETRY_DELAYS_MS = [10, 40, 150, 300, 500, 1000];
 
 /** What the node needs of its process. */
 export interface NodeHost {
@@ -102,7 +99,7 @@ export class RaftNode {
     ({ storage: this.storage, restored: this.restored, tornBytes: this.tornBytes } = this.openStorage());
   }
 
-  /** Binds the socket and tells the lab. @throws LabError `io` when the port is taken */
+  /** Binds the socket and tells the lab. @throws LabError `io` when there is no free port */
   async listen(): Promise<void> {
     this.socket = await this.bind();
     this.host.send({
@@ -117,15 +114,10 @@ export class RaftNode {
     });
   }
 
-  /** The port of a process that was just killed may not be free yet. */
-  private async bind(): Promise<UdpSocket> {
-    const options = { port: this.config.port, onDatagram: this.gate.datagrams(this.inbound.receive) };
-    for (const delayMs of BIND_RETRY_DELAYS_MS) {
-      const socket = await openUdp(options).catch(() => null);
-      if (socket !== null) return socket;
-      await sleep(delayMs);
-    }
-    return await openUdp(options);
+  /** The port that the node had may be taken by now, or still held by its killed process. */
+  private bind(): Promise<UdpSocket> {
+    const onDatagram = this.gate.datagrams(this.inbound.receive);
+    return openUdp({ port: this.config.port, onDatagram }).catch(() => openUdp({ port: 0, onDatagram }));
   }
 
   handle(message: Exclude<ToNode, { type: 'start' }>): void {

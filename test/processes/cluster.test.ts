@@ -1,4 +1,5 @@
 import { fork, type ChildProcess } from 'node:child_process';
+import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
@@ -282,4 +283,24 @@ describe('no orphan', () => {
       return pids;
     });
   });
+});
+
+it('a node whose port was taken while it was down restarts on another, and the leader reaches it', async () => {
+  const { cluster } = await startCluster({ nodes: 3 });
+  const leader = await until('a leader', () => cluster.members.leader);
+  const node = cluster.members.require(leader === 3 ? 2 : 3);
+  const port = node.port!;
+  await perform(cluster, { type: 'crash', node: node.id });
+  const squatter = createSocket('udp4').on('error', () => undefined);
+  onTestFinished(() => void squatter.close());
+  // If this fails, the port is taken all the same.
+  await once(squatter.bind(port, '127.0.0.1'), 'listening').catch(() => undefined);
+  await perform(cluster, { type: 'propose', key: 'while', value: 'down' });
+  const { commitIndex } = cluster.members.require(leader).status;
+  await perform(cluster, { type: 'restart', node: node.id });
+  expect(node.port).not.toBe(port);
+  await until(
+    'it has caught up',
+    () => node.status.leader !== null && node.status.commitIndex >= commitIndex,
+  );
 });

@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { decodeResult } from '../../src/node/kv/result';
 import { encodeCommand } from '../../src/node/kv/command';
-import { openUdp } from '../../src/node/transport/udp';
 import type { NodeConfig } from '../../src/shared/cluster/control/toNode';
 import { monotonicMs } from '../../src/shared/basics/time';
 import { configOf, NodeProcess } from './nodeProcess';
@@ -160,17 +159,6 @@ describe('a node that cannot go on says why and ends', () => {
     const { code, message } = await failure(node);
     expect(code).toBe('log-corrupt');
     expect(message).toContain(walPath);
-  });
-
-  it('when its port is taken', async () => {
-    const socket = await openUdp({ port: 0, onDatagram: () => undefined });
-    const node = forkNode();
-    await node.next('ready');
-    node.send({ type: 'start', config: configOf({ walPath, port: socket.port }) });
-    const { code, message } = await failure(node);
-    await socket.close();
-    expect(code).toBe('io');
-    expect(message).toContain(String(socket.port));
   });
 
   it('when it is sent what it does not understand', async () => {

@@ -1,5 +1,5 @@
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { CAN_SIGNAL, expectGoneWithinASecond, isAlive, scratchFolder, until } from './support';
 import { finishIn, startIn, startWith } from './terminal';
@@ -90,7 +90,7 @@ describe('measure', () => {
       const { trials, runFolder } = JSON.parse(out) as { trials: number; runFolder: string };
       expect(trials).toBe(3000);
       const text = await readFile(join(runFolder, 'trials.csv'), 'utf8');
-      return text.replaceAll(runFolder.slice(runFolder.lastIndexOf('/') + 1), '');
+      return text.replaceAll(basename(runFolder), '');
     };
     const first = await trialsOf();
     expect(first.split('\r\n')[1]).toMatch(/,simulation,leader-crash,/);

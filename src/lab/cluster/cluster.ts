@@ -338,7 +338,14 @@ export class Cluster {
   async recoverNode(id: NodeId): Promise<Recovered> {
     this.requireOpen();
     const node = this.members.require(id);
-    return await node.listen(() => this.#nodeConfigs.config(node));
+    const oldPort = node.port;
+    const recovered = await node.listen(() => this.#nodeConfigs.config(node));
+    if (oldPort !== null && node.port !== oldPort) {
+      // A node that is still starting learns all ports when it joins.
+      const joined = this.members.present.filter(({ process }) => process !== 'starting');
+      for (const peer of joined) peer.send({ type: 'peers', ports: this.members.ports });
+    }
+    return recovered;
   }
 
   /** The second part of `startNode`: the node takes part from now on. */

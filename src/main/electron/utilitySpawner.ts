@@ -17,7 +17,7 @@ export function utilitySpawner(nodeEntry: string, log: Pick<AppLog, 'write'>): S
       reportErrors(child, (text) => {
         log.write(`${name}: ${text}`);
       });
-      // Electron forgets the pid when the process ends, but the pause guard may still ask for it.
+      // Electron forgets the pid when the process ends.
       let lastPid = 0;
       const pidOf = (): number => (lastPid = child.pid ?? lastPid);
       let gone = false;

@@ -55,7 +55,7 @@ export const nodeConfigSchema = z.object({
   /** Seed of this node's generators (timeouts; link conditioner; slow disk). */
   seed: z.int(),
   timing: timingSchema,
-  /** UDP port on 127.0.0.1; 0 lets the system choose. A restarted node asks for the port it had. */
+  /** UDP port on 127.0.0.1; 0 lets the system choose. A restarted node asks for the port it had, and may get another. */
   port: portSchema,
   durability: durabilitySchema,
   /** The write-ahead log's path; null only with durability `memory`. */
