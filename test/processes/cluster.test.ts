@@ -1,10 +1,10 @@
 import { fork, type ChildProcess } from 'node:child_process';
-import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { perform } from '../../src/lab/faults/actions';
 import type { Cluster } from '../../src/lab/cluster/cluster';
+import { openUdp } from '../../src/node/transport/udp';
 import type { NodeSnapshot } from '../../src/shared/cluster/clusterSnapshot';
 import type { LabEvent } from '../../src/shared/cluster/labEvent';
 import type { ClusterSettings } from '../../src/shared/cluster/settings';
@@ -291,10 +291,8 @@ it('a node whose port was taken while it was down restarts on another, and the l
   const node = cluster.members.require(leader === 3 ? 2 : 3);
   const port = node.port!;
   await perform(cluster, { type: 'crash', node: node.id });
-  const squatter = createSocket('udp4').on('error', () => undefined);
-  onTestFinished(() => void squatter.close());
-  // If this fails, the port is taken all the same.
-  await once(squatter.bind(port, '127.0.0.1'), 'listening').catch(() => undefined);
+  const squatter = await vi.waitFor(() => openUdp({ port, onDatagram: () => undefined }), 60_000);
+  onTestFinished(() => squatter.close());
   await perform(cluster, { type: 'propose', key: 'while', value: 'down' });
   const { commitIndex } = cluster.members.require(leader).status;
   await perform(cluster, { type: 'restart', node: node.id });
