@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { createSecureContext, type SecureContext } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { etcd } from '../../src/lab/systems/etcd';
@@ -153,6 +154,24 @@ describe.runIf(isInstalled(etcd))('watch on real etcd', () => {
     expect(out).toContain(`${leader.address} is no longer seen as leader`);
     expect(out).toMatch(/Elections +[1-9]/);
     expect(out).toMatch(/\/metrics, every 100 ms \(no terms/);
+  });
+
+  it('does not take its own suspension for an outage or a pause of the cluster', async () => {
+    const members = await etcdMembers(folder, [{}]);
+    await members[0]!.start();
+    const watch = start(`watch --dial-timeout 60s --command-timeout 2s --endpoints ${members[0]!.address}`);
+    await until('a leader', () => leaderIn(watch));
+    // The member stops first, as both do when their machine sleeps, so that a request is in flight.
+    members[0]!.signal('SIGSTOP');
+    await sleep(150);
+    watch.child.kill('SIGSTOP');
+    await sleep(4000);
+    watch.child.kill('SIGCONT');
+    members[0]!.signal('SIGCONT');
+    await until('the note', () => /The lab was suspended for \d/.test(watch.err()));
+    const out = await finish(watch);
+    expect(out).not.toContain('no longer seen as leader');
+    expect(out).not.toMatch(/longest [3-9]\.\d+ s/);
   });
 
   it('prints a command that does not keep the settings of a leader that keeps being deposed', async () => {

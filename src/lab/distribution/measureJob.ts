@@ -19,6 +19,8 @@ export interface MeasureJobOptions {
   readonly dataFolder: string;
   /** Absent: an alarm clock. */
   readonly setAlarm?: SetAlarm;
+  /** Reports trials that start over, nodes that died, and logs on a tmpfs. */
+  readonly onEvent: (event: { readonly text: string }) => void;
   /** What an earlier machine had done of this job, as it left it. */
   readonly progress: unknown;
   /** Leaves what is done, for a later machine. */
@@ -85,6 +87,7 @@ export async function measureJob(work: SharedWork, options: MeasureJobOptions): 
         experiments: [...visits.keys()].map(({ experiment }) => experiment),
         concurrency: base.concurrency,
         maxClusters: waiting.length,
+        onEvent: options.onEvent,
         ...(options.setAlarm && { setAlarm: options.setAlarm }),
       },
     );

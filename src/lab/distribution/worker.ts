@@ -93,6 +93,8 @@ function aborted(signal: AbortSignal): Promise<void> {
 class SweepWorker {
   readonly #redis: Redis;
   readonly #options: WorkerOptions;
+  /** Each job may warn of the same. */
+  #lastWarning = '';
   readonly #edition: Edition;
   readonly #id: string;
   readonly #sweeps: WantedSweeps;
@@ -216,6 +218,10 @@ class SweepWorker {
         binary,
         dataFolder,
         ...(setAlarm && { setAlarm }),
+        onEvent: ({ text }) => {
+          if (text !== this.#lastWarning) this.#options.say(text);
+          this.#lastWarning = text;
+        },
         progress: job.progress,
         onProgress: (done) => job.updateProgress([...done]),
       });
