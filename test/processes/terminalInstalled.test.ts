@@ -30,7 +30,8 @@ describe('a packed raft-lab', () => {
     expect(packed.status, packed.stderr).toBe(0);
     const [file = ''] = await readdir(folder.path);
     const installed = npm(folder.path, 'install', '--offline', `./${file}`);
-    expect(installed.stderr).toBe('');
+    // Some versions of npm also warn about the machine's own .npmrc.
+    expect(installed.stderr.replace(/^npm warn Unknown (env|user|global) config .*\n/gm, '')).toBe('');
     expect(installed.status).toBe(0);
     const packages = await readdir(join(folder.path, 'node_modules'));
     expect(packages.filter((name) => !name.startsWith('.'))).toEqual(['raft-lab']);
