@@ -26,8 +26,8 @@ export interface SystemAdapter {
    * @throws any error when it is not, or is given up
    */
   readonly request: (member: MemberSetup, command: Command, signal: AbortSignal) => Promise<Result>;
-  /** Who opened a connection between members, by the first bytes that it sent; null where they do not tell. */
-  readonly callerOf: (firstBytes: string, member: MemberSetup) => NodeId | null;
+  /** Who opened a connection between members, by bytes that it sent; null where they do not tell. */
+  readonly callerOf: (sent: string, member: MemberSetup) => NodeId | null;
 }
 
 /** One member, as its process is to start. All ports are on 127.0.0.1. */

@@ -39,8 +39,8 @@ export const etcd: SystemAdapter = {
     return etcdLogReader(ids);
   },
   request: requestOfEtcd,
-  callerOf(firstBytes, member) {
-    const [, caller = ''] = /\r\nX-Server-From: ([0-9a-f]+)\r\n/i.exec(firstBytes) ?? [];
+  callerOf(sent, member) {
+    const [, caller = ''] = /\r\nX-Server-From: ([0-9a-f]+)\r\n/i.exec(sent) ?? [];
     return member.servers.find((id) => memberId(member, id) === caller) ?? null;
   },
 };

@@ -56,8 +56,16 @@ export class Links {
     return heldMs;
   }
 
-  #drawMs(link: number, { cut, delay, loss, lossBursts }: LinkRule, atMs: number): number {
-    if (cut || loss === 1) return Infinity;
+  /** Does any link from or to the member carry nothing? */
+  hasCutAt(member: NodeId): boolean {
+    return [...this.#rules].some(
+      ([link, rule]) => carriesNothing(rule) && (rule.to === member || link === key(member, rule.to)),
+    );
+  }
+
+  #drawMs(link: number, rule: LinkRule, atMs: number): number {
+    if (carriesNothing(rule)) return Infinity;
+    const { delay, loss, lossBursts } = rule;
     const random = this.#random;
     // Only a first try is lost to a burst: how long that lasts is not known ahead.
     const inBurst = lossBursts !== null && this.#bursts.loses(link, lossBursts, atMs);
@@ -93,6 +101,10 @@ export class Links {
     for (const timer of this.#timers) clearTimeout(timer);
     this.#timers.clear();
   }
+}
+
+function carriesNothing({ cut, loss }: LinkRule): boolean {
+  return cut || loss === 1;
 }
 
 function key(from: NodeId, to: NodeId): number {

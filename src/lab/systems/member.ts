@@ -73,8 +73,8 @@ export class Member implements ForkedProcess, RelayedMember {
     return this.#process?.setup.peerPort ?? null;
   }
 
-  callerOf(firstBytes: string): NodeId | null {
-    return this.#process === null ? null : this.#host.adapter.callerOf(firstBytes, this.#process.setup);
+  callerOf(sent: string): NodeId | null {
+    return this.#process === null ? null : this.#host.adapter.callerOf(sent, this.#process.setup);
   }
 
   onMessage(listener: (message: unknown) => void): void {

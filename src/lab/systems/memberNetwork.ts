@@ -9,7 +9,7 @@ import { VoteDelays } from './voteDelays';
 /** Who a relay asks about its member's present process. */
 export interface RelayedMember {
   readonly peerPort: number | null;
-  callerOf(firstBytes: string): NodeId | null;
+  callerOf(sent: string): NodeId | null;
 }
 
 /** The addresses and links of one cluster's members, for as long as any of them is there. */
@@ -74,7 +74,7 @@ export class MemberNetwork {
       member: id,
       links: this.links,
       target: () => this.#members.get(id)?.peerPort ?? null,
-      callerOf: (firstBytes: string) => this.#members.get(id)?.callerOf(firstBytes) ?? null,
+      callerOf: (sent: string) => this.#members.get(id)?.callerOf(sent) ?? null,
     };
     const relay = await Relay.listen(options, port);
     this.#relays.set(id, relay);

@@ -21,8 +21,8 @@ export const nats: SystemAdapter = {
   },
   logReader: ({ servers }) => natsLogReader(new Map(servers.map((id) => [peerName(id), id]))),
   request: () => Promise.reject(new Error('streams have leaders of their own')),
-  callerOf(firstBytes, { servers }) {
-    const [, caller] = /"user":"caller-(\w+)"/.exec(firstBytes) ?? [];
+  callerOf(sent, { servers }) {
+    const [, caller] = /"user":"caller-(\w+)"/.exec(sent) ?? [];
     return servers.find((id) => nodeLetter(id) === caller) ?? null;
   },
 };

@@ -41,7 +41,7 @@ export const ovsdb: SystemAdapter = {
   started: (member, ended) => disableRateLimit(controlOf(member), ended),
   logReader: ({ id }) => ovsdbLogReader(id),
   request: requestOfOvsdb,
-  callerOf: (firstBytes) => nodeOf(/"from":"([0-9a-f-]+)"/.exec(firstBytes)?.[1] ?? ''),
+  callerOf: (sent) => nodeOf(/"from":"([0-9a-f-]+)"/.exec(sent)?.[1] ?? ''),
 };
 
 /** The server would take a relative path to be in its own run directory. It shortens a long one itself. */

@@ -9,13 +9,19 @@ export interface RelayOptions {
   readonly links: Links;
   /** Where the member itself listens now; null while it has no process. */
   readonly target: () => number | null;
-  /** Who opened a connection, by the first bytes that came; null: not known, and such bytes are not held. */
-  readonly callerOf: (firstBytes: string) => NodeId | null;
+  /** Who opened a connection, by bytes that it sent; null: they do not tell. */
+  readonly callerOf: (sent: string) => NodeId | null;
 }
+
+/** A caller's name may be split between two reads: this many bytes of the earlier ones are searched again. */
+const OVERLAP_BYTES = 256;
 
 /**
  * The address at which the other members reach one member. Delay, loss and cuts of links are made here, without root:
  * bytes from the caller travel on the link from it, bytes to the caller on the link back.
+ *
+ * A caller may name itself late: etcd sends Raft messages on connections that it opened for anonymous health probes.
+ * Until it does, its connection could be on any link, so it is held while any link of the member is cut.
  */
 export class Relay {
   readonly #server: Server;
@@ -56,15 +62,22 @@ export class Relay {
       return;
     }
     const callee = connect({ host: '127.0.0.1', port, noDelay: true, allowHalfOpen: true });
-    let from: NodeId | null | undefined;
-    const there = new DelayedPipe(callee, () => (from == null ? 0 : links.holdMs(from, member)));
-    const back = new DelayedPipe(caller, () => (from == null ? 0 : links.holdMs(member, from)));
-    const unsubscribe = links.onChange(() => {
+    let from: NodeId | null = null;
+    let searched = '';
+    const anonymousMs = (): number => (links.hasCutAt(member) ? Infinity : 0);
+    const there = new DelayedPipe(callee, () => (from === null ? anonymousMs() : links.holdMs(from, member)));
+    const back = new DelayedPipe(caller, () => (from === null ? anonymousMs() : links.holdMs(member, from)));
+    const changed = (): void => {
       there.changed();
       back.changed();
-    });
+    };
+    const unsubscribe = links.onChange(changed);
     caller.on('data', (bytes) => {
-      if (from === undefined) from = callerOf(bytes.toString('latin1'));
+      if (from === null) {
+        searched = searched.slice(-OVERLAP_BYTES) + bytes.toString('latin1');
+        from = callerOf(searched);
+        changed();
+      }
       there.send(bytes);
     });
     callee.on('data', (bytes) => {

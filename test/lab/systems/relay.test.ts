@@ -20,15 +20,15 @@ afterEach(() => {
 });
 
 /** Member 2 behind a relay, with a connection from member 1. */
-async function connected(links: Links) {
+async function connected(links: Links, greeting = 'from 1.') {
   const member = createServer().listen(0, '127.0.0.1');
   await once(member, 'listening');
   const { port } = member.address() as AddressInfo;
-  const callerOf = (first: string): number | null => (first.startsWith('from 1') ? 1 : null);
+  const callerOf = (sent: string): number | null => (sent.includes('from 1') ? 1 : null);
   const relay = await Relay.listen({ member: 2, links, target: () => port, callerOf }, 0);
   const caller = connect(relay.port, '127.0.0.1');
   const accepted = once(member, 'connection');
-  caller.write('from 1.');
+  caller.write(greeting);
   const [callee] = (await accepted) as [Socket];
   closing.push(() => {
     caller.destroy();
@@ -59,6 +59,36 @@ it('bytes on a cut link wait until it is mended, and arrive in order', async () 
   links.schedule(1, [{ ...OPEN, to: 2 }]);
   caller.write('c.');
   expect(await readUntil(callee, '.')).toBe('abc.');
+});
+
+it('a caller that names itself late, and in two parts, is on its link from then on', async () => {
+  const links = new Links(seededRandom(1));
+  const { caller, callee } = await connected(links, 'probe.fro');
+  expect(await readUntil(callee, 'fro')).toBe('probe.fro');
+  links.schedule(1, [{ ...OPEN, to: 2, cut: true }]);
+  caller.write('m 1: vote.');
+  callee.write('back.');
+  // The link back is not cut, but it carries this only once the relay knows the caller.
+  expect(await readUntil(caller, '.')).toBe('back.');
+  callee.write('again.');
+  expect(await readUntil(caller, '.')).toBe('again.');
+  expect(callee.read()).toBeNull();
+  links.schedule(1, [{ ...OPEN, to: 2 }]);
+  expect(await readUntil(callee, '.')).toBe('m 1: vote.');
+});
+
+it.each([
+  { from: 3, to: 2 },
+  { from: 2, to: 3 },
+])('an anonymous caller is held while the link $from → $to is cut', async ({ from, to }) => {
+  const links = new Links(seededRandom(1));
+  links.schedule(from, [{ ...OPEN, to, cut: true }]);
+  const anonymous = await connected(links, 'probe.');
+  // A later connection that gets through proves that the relay has read the earlier one.
+  expect(await readUntil((await connected(links)).callee, '.')).toBe('from 1.');
+  expect(anonymous.callee.read()).toBeNull();
+  links.schedule(from, [{ ...OPEN, to }]);
+  expect(await readUntil(anonymous.callee, '.')).toBe('probe.');
 });
 
 it('a link’s delay holds for its own direction alone', async () => {
