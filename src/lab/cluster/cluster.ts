@@ -402,7 +402,8 @@ export class Cluster {
 
   #membershipTold({ membership: told, currentTerm }: NodeStatus): void {
     if (told === undefined) return;
-    for (const event of this.membership.take(told, currentTerm))
+    const terms = this.members.present.map(({ status }) => status.currentTerm);
+    for (const event of this.membership.take(told, currentTerm, Math.max(...terms)))
       this.events.report({ kind: 'info', marker: null, ...event });
     this.tuning.setVoters(this.membership.voters);
   }

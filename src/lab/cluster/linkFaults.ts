@@ -3,8 +3,8 @@ import type { Conditions } from '../../shared/experiment/conditions';
 import type { LinkRule } from '../../shared/cluster/control/toNode';
 import type { Distribution } from '../../shared/delays/distribution';
 import { linkDelay } from '../../shared/delays/places';
-import { LabError } from '../../shared/basics/errors';
-import { nodeLetter, type NodeId } from '../../shared/basics/ids';
+import type { Action } from '../../shared/cluster/action';
+import type { NodeId } from '../../shared/basics/ids';
 import type { LinkConditions } from '../../shared/cluster/linkConditions';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 
@@ -26,6 +26,37 @@ export const NO_FAULTS: LinkFaults = {
   sides: null,
   conditions: new Map(),
 };
+
+const LINK_FAULTS = ['isolate', 'rejoin', 'partition', 'cut', 'mend', 'heal'] as const;
+export type LinkFault = Extract<Action, { type: (typeof LINK_FAULTS)[number] }>;
+
+export function changesLinks({ type }: { readonly type: string }): boolean {
+  return LINK_FAULTS.some((linkFault) => linkFault === type);
+}
+
+/** What a fault makes of the links, on every engine. */
+export function linksAfter(faults: LinkFaults, fault: LinkFault, servers: readonly NodeId[]): LinkFaults {
+  switch (fault.type) {
+    case 'isolate':
+      return isolateNode(faults, fault.node);
+    case 'rejoin':
+      return rejoinNode(faults, fault.node, servers);
+    case 'partition':
+      return partition(faults, fault.groups, servers);
+    case 'cut':
+      return linksOf(fault).reduce((so, [from, to]) => cutLink(so, from, to), faults);
+    case 'mend':
+      return linksOf(fault).reduce((so, [from, to]) => mendLink(so, from, to, servers), faults);
+    case 'heal':
+      return NO_FAULTS;
+  }
+}
+
+/** The directed links that a fault names. */
+export function linksOf({ from, to, both }: Extract<LinkFault, { both: boolean }>): [NodeId, NodeId][] {
+  const there: [NodeId, NodeId] = [from, to];
+  return both ? [there, [to, from]] : [there];
+}
 
 export function isCut(faults: LinkFaults, from: NodeId, to: NodeId): boolean {
   return faults.cut.has(key(from, to)) || cutByGroup(faults, from, to);
@@ -86,7 +117,6 @@ export function rejoinNode(faults: LinkFaults, node: NodeId, servers: readonly N
 /**
  * Cuts all links between groups and mends all links within a group. Servers without a group form one more, in which
  * other cuts stay. Replaces an earlier partition.
- * @throws LabError `bad-argument` for a server that is named twice.
  */
 export function partition(
   faults: LinkFaults,
@@ -98,9 +128,6 @@ export function partition(
   const isolated = new Set(faults.isolated);
   groups.forEach((group, side) => {
     for (const node of group) {
-      if (sides.has(node)) {
-        throw new LabError('bad-argument', `${nodeLetter(node)} can be in one group of a partition only.`);
-      }
       sides.set(node, side);
       if (group.length > 1) isolated.delete(node);
       for (const other of group) cut.delete(key(node, other));

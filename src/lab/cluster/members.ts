@@ -1,6 +1,6 @@
 import type { ToNode } from '../../shared/cluster/control/toNode';
 import { LabError } from '../../shared/basics/errors';
-import { MAX_NODES, nodeLetter, serverIds, type NodeId } from '../../shared/basics/ids';
+import { nodeLetter, serverIds, type NodeId } from '../../shared/basics/ids';
 import type { NodeHandle } from './nodeHandle';
 import { inSeries } from '../../shared/basics/format';
 
@@ -29,33 +29,9 @@ export class Members {
     return this.present.map(({ id }) => id);
   }
 
-  /**
-   * A node that is not in the cluster: one that was removed, or a new one.
-   * @param id null: the first that is free
-   * @throws LabError `bad-argument`
-   */
-  newcomer(id: NodeId | null): NodeHandle {
-    const next = this.#all.length + 1;
-    const wanted = id ?? this.#all.find(({ isRemoved }) => isRemoved)?.id ?? next;
-    if (wanted > MAX_NODES)
-      throw new LabError(
-        'bad-argument',
-        `A cluster has at most ${MAX_NODES} nodes, and this one has them all.`,
-      );
-    if (wanted > next)
-      throw new LabError(
-        'bad-argument',
-        `The next node is ${nodeLetter(next)}: there are no gaps before it.`,
-      );
-    const known = this.#all[wanted - 1];
-    if (known === undefined) {
-      const created = this.#create(wanted);
-      this.#all.push(created);
-      return created;
-    }
-    if (!known.isRemoved)
-      throw new LabError('bad-argument', `${nodeLetter(wanted)} is in the cluster already.`);
-    return known;
+  /** A node that is not in the cluster: one that was removed, or the next new one. */
+  newcomer(id: NodeId): NodeHandle {
+    return (this.#all[id - 1] ??= this.#create(id));
   }
 
   /** The running leader, that of the highest term if there are several; null when nobody leads. */
@@ -80,26 +56,7 @@ export class Members {
   /** @throws LabError `bad-argument` for a node that the cluster does not have */
   require(id: NodeId): NodeHandle {
     const node = this.#find(id);
-    if (node === undefined) {
-      const { servers } = this;
-      const isWithoutGaps = servers.length === servers.at(-1);
-      const names = servers.map(nodeLetter);
-      const which = isWithoutGaps ? `A to ${names.at(-1) ?? ''}` : inSeries(names);
-      throw new LabError(
-        'bad-argument',
-        `This cluster has no node ${nodeLetter(id)}: its nodes are ${which}.`,
-      );
-    }
-    return node;
-  }
-
-  /** @throws LabError `not-running` */
-  requireRunning(id: NodeId): NodeHandle {
-    const node = this.require(id);
-    if (node.process !== 'running') {
-      const how = node.process === 'starting' ? 'is still starting' : `is ${node.process}`;
-      throw new LabError('not-running', `${nodeLetter(id)} ${how}: only a running node can do that.`);
-    }
+    if (node === undefined) throw new LabError('bad-argument', noSuchNode(id, this.servers));
     return node;
   }
 
@@ -122,4 +79,10 @@ export class Members {
     const node = this.#all[id - 1];
     return node?.isRemoved === true ? undefined : node;
   }
+}
+
+export function noSuchNode(id: NodeId, servers: readonly NodeId[]): string {
+  const names = servers.map(nodeLetter);
+  const which = servers.length === servers.at(-1) ? `A to ${names.at(-1) ?? ''}` : inSeries(names);
+  return `This cluster has no node ${nodeLetter(id)}: its nodes are ${which}.`;
 }

@@ -4,11 +4,12 @@ import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
 import { whyNotDone } from '../../shared/systems/support';
 import type { Cluster } from '../cluster/cluster';
-import { NOBODY_LEADS, sendCommand } from '../cluster/sendCommand';
+import { sendCommand } from '../cluster/sendCommand';
 import { condition, cutOrMend, heal, isolate, partitionInto, rejoin } from './linkActions';
 import { addNode, removeNode } from './memberActions';
 import { crash, pause, restart, restartAll, resume, wipe } from './processActions';
 import { setOwnPersist, setOwnRange } from './retuneActions';
+import { firstFreeId, noLeader, requirePossible, type RuledCluster } from './rules';
 import { alignTimers, spreadTimers } from './timerActions';
 
 /**
@@ -19,6 +20,7 @@ export async function perform(cluster: Cluster, action: Action): Promise<void> {
   cluster.requireOpen();
   const whyNot = whyNotDone(action.type, cluster.system);
   if (whyNot !== null) throw new LabError('unsupported', whyNot);
+  requirePossible(action, ruledCluster(cluster));
   switch (action.type) {
     case 'crash':
       await crash(cluster, action.node);
@@ -36,7 +38,7 @@ export async function perform(cluster: Cluster, action: Action): Promise<void> {
       await wipe(cluster, action.node);
       return;
     case 'add':
-      await addNode(cluster, action.node);
+      await addNode(cluster, action.node ?? firstFreeId(cluster));
       return;
     case 'remove':
       await removeNode(cluster, action.node);
@@ -76,7 +78,6 @@ export async function perform(cluster: Cluster, action: Action): Promise<void> {
       await heal(cluster);
       return;
     case 'campaign':
-      requireVoter(cluster, action.node);
       cluster.events.report({
         kind: 'info',
         node: action.node,
@@ -87,7 +88,8 @@ export async function perform(cluster: Cluster, action: Action): Promise<void> {
       cluster.members.send(action.node, { type: 'campaign' });
       return;
     case 'transfer':
-      transfer(cluster, action.to);
+      expectElection(cluster, 'the transfer request');
+      cluster.members.send(requireLeader(cluster), { type: 'transfer', target: action.to });
       return;
     case 'alignTimers':
       await alignTimers(cluster);
@@ -109,27 +111,21 @@ export async function perform(cluster: Cluster, action: Action): Promise<void> {
   }
 }
 
-function requireLeader(cluster: Cluster): NodeId {
-  const { leader } = cluster.members;
-  if (leader === null) {
-    throw new LabError('not-leader', NOBODY_LEADS);
-  }
+/** The cluster as the rules see it now. */
+export function ruledCluster({ servers, members, membership, network }: Cluster): RuledCluster {
+  return {
+    servers,
+    lastId: members.all.length,
+    processOf: (node) => members.all[node - 1]?.process ?? 'crashed',
+    leader: members.leader,
+    membership,
+    links: network.faults,
+  };
+}
+
+function requireLeader({ members: { leader } }: Cluster): NodeId {
+  if (leader === null) throw noLeader();
   return leader;
-}
-
-/** Only these can lead. */
-function requireVoter(cluster: Cluster, node: NodeId): void {
-  cluster.members.requireRunning(node);
-  if (!cluster.membership.voters.includes(node))
-    throw new LabError('bad-argument', `${nodeLetter(node)} has no vote yet: it is still getting the log.`);
-}
-
-function transfer(cluster: Cluster, to: NodeId): void {
-  requireVoter(cluster, to);
-  const leader = requireLeader(cluster);
-  if (leader === to) throw new LabError('bad-argument', `${nodeLetter(to)} is the leader already.`);
-  expectElection(cluster, 'the transfer request');
-  cluster.members.send(leader, { type: 'transfer', target: to });
 }
 
 /** Attributes the next election to a request, unless the leader outlasts it by an election timeout. */

@@ -1,5 +1,4 @@
 import type { Action } from '../../shared/cluster/action';
-import { LabError } from '../../shared/basics/errors';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { conditionsInWords } from '../../shared/cluster/linkConditions';
 import { sleepUntil } from '../basics/wait';
@@ -7,14 +6,8 @@ import type { Cluster } from '../cluster/cluster';
 import {
   conditionLink,
   conditionsOf,
-  cutLink,
-  isSeparated,
-  isCut,
-  isolateNode,
-  mendLink,
-  NO_FAULTS,
-  partition,
-  rejoinNode,
+  linksAfter,
+  type LinkFault,
   type LinkFaults,
 } from '../cluster/linkFaults';
 
@@ -24,12 +17,8 @@ import {
  */
 
 export async function isolate(cluster: Cluster, node: NodeId, atMs?: number): Promise<void> {
-  cluster.members.require(node);
   const who = nodeLetter(node);
-  if (cluster.network.faults.isolated.has(node)) {
-    throw new LabError('bad-argument', `${who} is isolated already.`);
-  }
-  await changeLinks(cluster, isolateNode(cluster.network.faults, node), {
+  await changeLinks(cluster, after(cluster, { type: 'isolate', node }), {
     node,
     text: `${who} is isolated from all others`,
     marker: `isolate ${who}`,
@@ -40,7 +29,7 @@ export async function isolate(cluster: Cluster, node: NodeId, atMs?: number): Pr
 
 /** Ends every cut, isolation and partition, and returns every link to the cluster's settings. */
 export async function heal(cluster: Cluster): Promise<void> {
-  await changeLinks(cluster, NO_FAULTS, {
+  await changeLinks(cluster, after(cluster, { type: 'heal' }), {
     node: null,
     text: 'All links are healed',
     marker: 'heal',
@@ -59,13 +48,8 @@ export async function putBackLinks(cluster: Cluster, faults: LinkFaults): Promis
 }
 
 export async function rejoin(cluster: Cluster, node: NodeId, atMs?: number): Promise<void> {
-  cluster.members.require(node);
-  const { faults } = cluster.network;
   const who = nodeLetter(node);
-  if (!isSeparated(faults, node, cluster.servers)) {
-    throw new LabError('bad-argument', `${who} is not isolated: there is nothing to undo.`);
-  }
-  await changeLinks(cluster, rejoinNode(faults, node, cluster.servers), {
+  await changeLinks(cluster, after(cluster, { type: 'rejoin', node }), {
     node,
     text: `${who} rejoins the others`,
     marker: `rejoin ${who}`,
@@ -74,14 +58,12 @@ export async function rejoin(cluster: Cluster, node: NodeId, atMs?: number): Pro
   });
 }
 
-export async function partitionInto(cluster: Cluster, groups: readonly (readonly NodeId[])[]): Promise<void> {
-  for (const node of groups.flat()) cluster.members.require(node);
-  const faults = partition(cluster.network.faults, groups, cluster.servers);
+export async function partitionInto(cluster: Cluster, groups: NodeId[][]): Promise<void> {
   const named = new Set(groups.flat());
   const rest = cluster.servers.filter((node) => !named.has(node));
   const sides = [...groups, rest].filter((side) => side.length > 0);
   const text = sides.map((side) => side.map(nodeLetter).join(' ')).join(' | ');
-  await changeLinks(cluster, faults, {
+  await changeLinks(cluster, after(cluster, { type: 'partition', groups }), {
     node: null,
     text: sides.length > 1 ? `Partition: ${text}` : 'The partition is gone: all servers are in one group',
     marker: sides.length > 1 ? `partition ${text}` : 'no partition',
@@ -94,31 +76,15 @@ export async function cutOrMend(
   action: Extract<Action, { type: 'cut' | 'mend' }>,
 ): Promise<void> {
   const { from, to, both } = action;
-  requireLink(cluster, from, to);
   const cutting = action.type === 'cut';
-  const links: [NodeId, NodeId][] = both
-    ? [
-        [from, to],
-        [to, from],
-      ]
-    : [[from, to]];
-  const before = cluster.network.faults;
   const [a, b] = [nodeLetter(from), nodeLetter(to)];
-  if (links.every(([x, y]) => isCut(before, x, y) === cutting)) {
-    const link = both ? `${a} and ${b} are` : `The link ${a} → ${b} is`;
-    throw new LabError('bad-argument', cutting ? `${link} cut off already.` : `${link} not cut.`);
-  }
-  const faults = links.reduce(
-    (so, [x, y]) => (cutting ? cutLink(so, x, y) : mendLink(so, x, y, cluster.servers)),
-    before,
-  );
   const arrow = both ? `${a}–${b}` : `${a}→${b}`;
   const text = both
     ? cutting
       ? `${a} is cut off from ${b}`
       : `${a} and ${b} are connected again`
     : `The link ${a} → ${b} is ${cutting ? 'cut' : 'mended'}`;
-  await changeLinks(cluster, faults, {
+  await changeLinks(cluster, after(cluster, action), {
     node: from,
     text,
     marker: `${action.type} ${arrow}`,
@@ -131,7 +97,6 @@ export async function condition(
   action: Extract<Action, { type: 'condition' }>,
 ): Promise<void> {
   const { from, to } = action;
-  requireLink(cluster, from, to);
   const faults = conditionLink(cluster.network.faults, from, to, action);
   const own = conditionsOf(faults, from, to);
   const link = `${nodeLetter(from)} → ${nodeLetter(to)}`;
@@ -165,8 +130,6 @@ async function changeLinks(cluster: Cluster, faults: LinkFaults, change: LinkCha
   await sleepUntil(applyAtMs);
 }
 
-function requireLink(cluster: Cluster, from: NodeId, to: NodeId): void {
-  cluster.members.require(from);
-  cluster.members.require(to);
-  if (from === to) throw new LabError('bad-argument', 'A link has two different ends.');
+function after({ network, servers }: Cluster, fault: LinkFault): LinkFaults {
+  return linksAfter(network.faults, fault, servers);
 }

@@ -1,79 +1,87 @@
-import { LabError } from '../../shared/basics/errors';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
 import type { Cluster } from '../cluster/cluster';
-import { NOBODY_LEADS } from '../cluster/sendCommand';
+import type { MembershipChange } from '../cluster/clusterMembership';
 import { titleOf } from './processActions';
 
-/** The leader is asked again this often, ms: it may have changed, or another change may be under way. */
+/**
+ * A leader may have a change in its log although no majority confirms it, and may commit it at any later time. So a
+ * change is never given up: it is pending until it is committed. Each function here resolves when its change is
+ * complete, or when a warning has said that it is still pending.
+ */
+
+/** The leader is asked again this often, ms: it may have changed, or another change may be in flight. */
 const ASK_EVERY_MS = 50;
-/** Without a majority no change is ever committed. It is given up after this long, ms. */
-const TIMEOUT_MS = 10_000;
+const WARN_AFTER_MS = 10_000;
 
 /**
- * Starts a node and has the leader add it. Resolves when it is a learner; it votes once it has caught up.
- *
- * @param id one that was removed, or the next new one; null: the first that is free
- * @throws LabError `bad-argument`, `not-leader` when nobody leads or no majority confirms it
+ * Starts a node and has the leader add it as a learner; it votes once it has caught up.
+ * @throws LabError `node-failed`
  */
-export async function addNode(cluster: Cluster, id: NodeId | null): Promise<void> {
-  if (cluster.members.leader === null) throw new LabError('not-leader', NOBODY_LEADS);
+export async function addNode(cluster: Cluster, id: NodeId): Promise<void> {
   const node = cluster.members.newcomer(id);
-  try {
-    await cluster.startNewcomer(node);
-    report(cluster, node.id, `${nodeLetter(node.id)} starts, to join the cluster`, 'add');
-    await change(cluster, 'add', node.id);
-  } catch (error) {
-    // It has no process then. Should the change be committed after all, it is a learner that is down.
-    await node.remove();
-    cluster.events.changed(node.id);
-    throw error;
-  }
+  await whilePending(cluster, id, 'add', async () => {
+    try {
+      await cluster.startNewcomer(node);
+    } catch (error) {
+      await node.remove();
+      throw error;
+    }
+    report(cluster, id, `${nodeLetter(id)} starts, to join the cluster`, 'add');
+    await untilCommitted(cluster, id, 'add');
+  });
 }
 
-/**
- * Has the leader remove a node, also one that has crashed, and ends its process. A leader hands over first.
- *
- * @throws LabError `bad-argument`, `not-leader` when nobody leads or no majority confirms it
- */
+/** Has the leader remove a node, also one that has crashed, and ends its process. A leader hands over first. */
 export async function removeNode(cluster: Cluster, id: NodeId): Promise<void> {
   const node = cluster.members.require(id);
-  const { membership, members, elections } = cluster;
-  if (membership.voters.every((voter) => voter === id))
-    throw new LabError(
-      'bad-argument',
-      `${nodeLetter(id)} is the only node that votes: add another one first.`,
-    );
-  if (members.leader === null) throw new LabError('not-leader', NOBODY_LEADS);
   report(cluster, id, `${titleOf(cluster, id)} is to leave the cluster`, 'remove');
-  if (members.leader === id) elections.leaderLost(monotonicMs(), 'the removal', id);
-  await change(cluster, 'remove', id);
-  await until(cluster, () => !node.leads, cluster.tuning.slowed.electionTimeoutMaxMs);
-  await node.remove();
-  cluster.workload.nodeGone(id);
-  cluster.events.changed(id);
+  if (cluster.members.leader === id) cluster.elections.leaderLost(monotonicMs(), 'the removal', id);
+  await whilePending(cluster, id, 'remove', async () => {
+    await untilCommitted(cluster, id, 'remove');
+    await until(cluster, () => !node.leads, cluster.tuning.slowed.electionTimeoutMaxMs);
+    await node.remove();
+    cluster.workload.nodeGone(id);
+  });
 }
 
-function report(cluster: Cluster, node: NodeId, text: string, verb: 'add' | 'remove'): void {
-  cluster.events.report({ kind: 'fault', node, text, marker: `${verb} ${nodeLetter(node)}` });
+function report(cluster: Cluster, node: NodeId, text: string, change: MembershipChange): void {
+  cluster.events.report({ kind: 'fault', node, text, marker: `${change} ${nodeLetter(node)}` });
 }
 
-/** Asks the leader until the change is committed. */
-async function change(cluster: Cluster, type: 'add' | 'remove', server: NodeId): Promise<void> {
-  const untilMs = monotonicMs() + TIMEOUT_MS * cluster.tuning.slowdown;
-  const isDone = (): boolean => cluster.membership.has(server) === (type === 'add');
-  while (!isDone()) {
+async function whilePending(
+  cluster: Cluster,
+  node: NodeId,
+  change: MembershipChange,
+  complete: () => Promise<void>,
+): Promise<void> {
+  const { membership, events, tuning } = cluster;
+  membership.begin(node, change);
+  const completed = complete().finally(() => {
+    membership.end(node);
+    events.changed(node);
+  });
+  let warning: NodeJS.Timeout | undefined;
+  const warned = new Promise<void>((resolve) => {
+    warning = setTimeout(() => {
+      const text = `The ${change === 'add' ? 'addition' : 'removal'} of ${nodeLetter(node)} is pending: it takes effect as soon as a majority confirms it`;
+      events.report({ kind: 'warning', node, text, marker: null, alert: true });
+      resolve();
+    }, WARN_AFTER_MS * tuning.slowdown);
+  });
+  await Promise.race([completed, warned]).finally(() => {
+    clearTimeout(warning);
+  });
+}
+
+/** @throws LabError `not-running` when the cluster stops before */
+async function untilCommitted(cluster: Cluster, server: NodeId, change: MembershipChange): Promise<void> {
+  const isCommitted = (): boolean => cluster.membership.isCommitted(server, change);
+  while (!isCommitted()) {
     cluster.requireOpen();
-    if (monotonicMs() > untilMs) {
-      const what = type === 'add' ? 'added' : 'removed';
-      throw new LabError(
-        'not-leader',
-        `${nodeLetter(server)} could not be ${what}: no majority of ${cluster.membership.inWords} has confirmed it.`,
-      );
-    }
     const { leader } = cluster.members;
-    if (leader !== null) cluster.members.send(leader, { type: 'changeServers', change: type, server });
-    await until(cluster, isDone, ASK_EVERY_MS);
+    if (leader !== null) cluster.members.send(leader, { type: 'changeServers', change, server });
+    await until(cluster, isCommitted, ASK_EVERY_MS);
   }
 }
 

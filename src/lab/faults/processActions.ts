@@ -9,15 +9,12 @@ import { asClause, inSeries } from '../../shared/basics/format';
 
 /**
  * Faults of processes. Each takes effect before the function returns; the promise resolves when its consequences are
- * over.
+ * over. rules.ts says when they are possible.
  */
 
 /** SIGKILL. Resolves when the process has ended. */
 export async function crash(cluster: Cluster, id: NodeId): Promise<void> {
   const node = cluster.members.require(id);
-  if (node.process === 'crashed') {
-    throw new LabError('not-running', `${nodeLetter(id)} has crashed already: restart it first.`);
-  }
   const title = titleOf(cluster, id);
   const wasLeader = cluster.members.leader === id;
   const atMs = monotonicMs();
@@ -37,9 +34,6 @@ export async function crash(cluster: Cluster, id: NodeId): Promise<void> {
 /** Starts a new process with the node's log and port. Resolves when the node takes part. */
 export async function restart(cluster: Cluster, id: NodeId): Promise<void> {
   const who = nodeLetter(id);
-  if (!hasCrashed(cluster, id)) {
-    throw new LabError('bad-argument', `${who} has not crashed: only a crashed node can be restarted.`);
-  }
   const { currentTerm, lastLogIndex, tornBytes } = await cluster.startNode(id);
   const entries = lastLogIndex === 1 ? '1 entry' : `${lastLogIndex} entries`;
   const torn = tornBytes > 0 ? `; a torn write of ${tornBytes} bytes was cut off` : '';
@@ -146,8 +140,6 @@ async function recover(cluster: Cluster, id: NodeId): Promise<Recovered> {
 
 export async function restartAll(cluster: Cluster): Promise<void> {
   const crashed = cluster.servers.filter((id) => cluster.members.require(id).process === 'crashed');
-  if (crashed.length === 0)
-    throw new LabError('bad-argument', 'No node has crashed: there is none to restart.');
   await allEnded(crashed.map((id) => restart(cluster, id)));
 }
 
@@ -157,7 +149,7 @@ export async function restartAll(cluster: Cluster): Promise<void> {
  */
 export function pause(cluster: Cluster, id: NodeId): void {
   requirePausable(cluster.system);
-  const node = cluster.members.requireRunning(id);
+  const node = cluster.members.require(id);
   const title = titleOf(cluster, id);
   const wasLeader = cluster.members.leader === id;
   const atMs = monotonicMs();
@@ -175,7 +167,6 @@ export function pause(cluster: Cluster, id: NodeId): void {
 export function resume(cluster: Cluster, id: NodeId): void {
   const node = cluster.members.require(id);
   const who = nodeLetter(id);
-  if (node.process !== 'paused') throw new LabError('bad-argument', `${who} is not paused.`);
   node.resume();
   cluster.resumed(id);
   cluster.events.report({

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../shared/basics/ids';
 import type { Action } from '../../shared/cluster/action';
 import type { FaultAction, FaultTarget } from '../../shared/experiment/faultSchedule';
+import { noLeader } from './rules';
 
 /** A fault of a fault schedule, for nodes that are known by their ids. */
 export type ResolvedFault =
@@ -15,38 +16,26 @@ export interface Leaders {
   readonly oldLeader: NodeId | null;
 }
 
-/** Replaces `leader` and `oldLeader` by the nodes that they stand for. Null when one of them stands for nobody. */
-export function resolveTargets(fault: FaultAction, leaders: Leaders): ResolvedFault | null {
-  const find = (target: FaultTarget): NodeId | null =>
-    typeof target === 'number' ? target : leaders[target];
-  switch (fault.type) {
-    case 'heal':
-    case 'partition':
-      return fault;
-    case 'transfer': {
-      const to = find(fault.to);
-      return to === null ? null : { type: fault.type, to };
-    }
-    case 'cut':
-    case 'mend': {
-      const [from, to] = [find(fault.from), find(fault.to)];
-      return from === null || to === null ? null : { ...fault, from, to };
-    }
-    case 'slowDisk': {
-      const node = find(fault.node);
-      return node === null ? null : { ...fault, node };
-    }
-    case 'add':
-    case 'remove':
-    case 'crash':
-    case 'restart':
-    case 'pause':
-    case 'resume':
-    case 'isolate':
-    case 'rejoin':
-    case 'campaign': {
-      const node = find(fault.node);
-      return node === null ? null : { type: fault.type, node };
-    }
-  }
+/**
+ * Replaces `leader` and `oldLeader` by the nodes that they stand for.
+ * @throws ImpossibleFault when one of them stands for nobody
+ */
+export function resolveTargets(fault: FaultAction, leaders: Leaders): ResolvedFault {
+  if ('from' in fault) return { ...fault, from: nodeOf(fault.from, leaders), to: nodeOf(fault.to, leaders) };
+  if ('to' in fault) return { ...fault, to: nodeOf(fault.to, leaders) };
+  return 'node' in fault ? { ...fault, node: nodeOf(fault.node, leaders) } : fault;
+}
+
+/** @throws ImpossibleFault when it stands for nobody */
+export function nodeOf(target: FaultTarget, leaders: Leaders): NodeId {
+  const node = typeof target === 'number' ? target : leaders[target];
+  if (node === null) throw noLeader();
+  return node;
+}
+
+/** Does it depend on who leads at its time? */
+export function namesLeader(action: object): boolean {
+  return Object.entries(action).some(
+    ([field, value]) => value === 'leader' && ['node', 'from', 'to', 'through'].includes(field),
+  );
 }

@@ -14,7 +14,6 @@ import type { Change } from '../cluster/tuning';
 
 /** Sets one node's own timeout range; null: the cluster's. Resolves once it has taken effect. */
 export async function setOwnRange(cluster: Cluster, id: NodeId, range: TimeoutRange | null): Promise<void> {
-  cluster.members.require(id);
   await sendTiming(cluster, [id], id, cluster.tuning.setOwnRange(id, range));
 }
 
@@ -57,7 +56,6 @@ export function setPersist(cluster: Cluster, delay: Distribution): void {
 
 /** Sets one node's own delay, which survives restarts; null: the others' delay. */
 export function setOwnPersist(cluster: Cluster, id: NodeId, delay: Distribution | null): void {
-  cluster.members.require(id);
   requireSlowDisks(cluster);
   const change = cluster.disks.setOwnDelay(id, delay);
   cluster.sendDiskDelay(id);

@@ -1,14 +1,21 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { NodeId } from '../../shared/basics/ids';
-import type { ProcessState } from '../../shared/cluster/clusterSnapshot';
 import type { LossBursts } from '../../shared/cluster/lossBursts';
 import type { TimeoutRange } from '../../shared/cluster/settings';
 import type { Distribution } from '../../shared/delays/distribution';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { allEnded } from '../basics/wait';
 import type { Cluster } from '../cluster/cluster';
-import { isCut, isolateNode, linkSnapshots, withLinks, type LinkFaults } from '../cluster/linkFaults';
+import {
+  isCut,
+  isolateNode,
+  linkSnapshots,
+  NO_FAULTS,
+  withLinks,
+  type LinkFaults,
+} from '../cluster/linkFaults';
 import { requirePausable } from '../cluster/pauseGuard';
+import { ruledCluster } from '../faults/actions';
 import { putBackLinks } from '../faults/linkActions';
 import { crash, restart } from '../faults/processActions';
 import {
@@ -18,7 +25,7 @@ import {
   setOwnRange,
   setPersist,
 } from '../faults/retuneActions';
-import { faultStateOf, liveServers } from '../trial/faultHistory';
+import { faultStateOf, liveServers, type FaultState } from '../trial/faultHistory';
 
 /** What an experiment changes in addition to settings, links and processes. */
 interface Adjustments {
@@ -33,12 +40,14 @@ interface Adjustments {
 export class ClusterConditions {
   /** The nodes that take part: they run, are not to be down, and are connected to a majority. */
   readonly participants: readonly NodeId[];
+  /** When the run begins. */
+  readonly voters: readonly NodeId[];
   /** Nodes without a vote when the run begins. They are isolated until it ends, so that none gets one meanwhile. */
   readonly learners: readonly NodeId[];
   readonly #cluster: Cluster;
   readonly #experiment: Experiment;
   readonly #linksBefore: LinkFaults;
-  readonly #upBefore: ReadonlySet<NodeId>;
+  readonly #before: Pick<FaultState, 'up' | 'paused'>;
   readonly #adjustmentsBefore: Adjustments;
   /** The links with which each trial begins. */
   readonly #links: LinkFaults;
@@ -47,11 +56,11 @@ export class ClusterConditions {
   constructor(cluster: Cluster, experiment: Experiment) {
     const { servers, network, tuning, disks } = cluster;
     const { links, down } = experiment.conditions;
-    const faultState = faultStateOf(cluster);
+    const faultState = faultStateOf(ruledCluster(cluster));
     this.#cluster = cluster;
     this.#experiment = experiment;
     this.#linksBefore = network.faults;
-    this.#upBefore = faultState.up;
+    this.#before = faultState;
     this.#adjustmentsBefore = {
       ownRanges: servers.map((id) => [id, tuning.ownRange(id)]),
       candidateRange: tuning.candidateRange,
@@ -60,20 +69,18 @@ export class ClusterConditions {
       lossBursts: network.lossBursts,
     };
     const { voters } = cluster.membership;
+    this.voters = voters;
     this.learners = servers.filter((id) => !voters.includes(id));
     const withoutLearners = this.learners.reduce(isolateNode, network.faults);
     const wanted = withLinks(withoutLearners, links);
     // Links that are right already keep their kind of fault, so that an isolation can still be undone as one.
     this.#links = areEqual(wanted, withoutLearners, servers) ? withoutLearners : wanted;
-    this.participants = liveServers(
-      {
-        ...faultState,
-        fromMs: -Infinity,
-        up: new Set([...faultState.up].filter((id) => !down.includes(id))),
-        isCut: (from, to) => isCut(wanted, from, to),
-      },
-      voters,
-    );
+    this.participants = liveServers({
+      ...faultState,
+      fromMs: -Infinity,
+      up: new Set([...faultState.up].filter((id) => !down.includes(id))),
+      isCut: (from, to) => isCut(wanted, from, to),
+    });
   }
 
   /** Applies what stays for the whole run. Does nothing the second time. */
@@ -96,6 +103,11 @@ export class ClusterConditions {
     await this.#setLinks(this.#links);
   }
 
+  /** Connects all voters, whatever the conditions say. */
+  async connectVoters(): Promise<void> {
+    await this.#setLinks(this.learners.reduce(isolateNode, NO_FAULTS));
+  }
+
   /**
    * Gives back their disks to nodes that the fault schedule had given slow ones. A write of such a node may never end,
    * so the node is crashed.
@@ -103,19 +115,22 @@ export class ClusterConditions {
   async resetDisks(): Promise<void> {
     const { slowDisks, timeline } = this.#experiment.conditions;
     if (!timeline.some(({ action }) => action.type === 'slowDisk')) return;
-    const { disks, servers } = this.#cluster;
-    const before = new Map(this.#adjustmentsBefore.ownPersists);
-    for (const id of servers) {
-      const delay = slowDisks.find(({ node }) => node === id)?.delay ?? before.get(id) ?? null;
+    const { disks, members } = this.#cluster;
+    for (const [id, before] of this.#adjustmentsBefore.ownPersists) {
+      const delay = slowDisks.find(({ node }) => node === id)?.delay ?? before;
       if (isDeepStrictEqual(delay, disks.ownDelay(id))) continue;
       setOwnPersist(this.#cluster, id, delay);
-      if (this.#cluster.members.require(id).process !== 'crashed') await crash(this.#cluster, id);
+      if (members.all[id - 1]?.process !== 'crashed') await crash(this.#cluster, id);
     }
   }
 
-  /** Crashes the nodes that are `down` in the conditions. A paused one is silent already. */
+  /** Crashes the nodes that are `down` in the conditions. One that was paused before the run stays so. */
   async takeDown(): Promise<void> {
-    await Promise.all(this.#absent('running').map((id) => crash(this.#cluster, id)));
+    const up = this.#experiment.conditions.down.filter((id) => {
+      const { process } = this.#cluster.members.require(id);
+      return process !== 'crashed' && !(process === 'paused' && this.#before.paused.has(id));
+    });
+    await Promise.all(up.map((id) => crash(this.#cluster, id)));
   }
 
   async restoreLinks(): Promise<void> {
@@ -126,19 +141,18 @@ export class ClusterConditions {
   async restore(): Promise<void> {
     if (!this.#applied) return;
     await this.#adjust(this.#adjustmentsBefore);
-    const stopped = this.#absent('crashed').filter((id) => this.#upBefore.has(id));
-    await allEnded(stopped.map((id) => restart(this.#cluster, id)));
+    const { members } = this.#cluster;
+    await allEnded(
+      this.#experiment.conditions.down.map(async (id) => {
+        const isUp = members.require(id).process !== 'crashed';
+        if (isUp !== this.#before.up.has(id)) await (isUp ? crash : restart)(this.#cluster, id);
+      }),
+    );
   }
 
   async #setLinks(faults: LinkFaults): Promise<void> {
     const { network, servers } = this.#cluster;
     if (!areEqual(network.faults, faults, servers)) await putBackLinks(this.#cluster, faults);
-  }
-
-  /** The nodes that should be down and have a process in this state. */
-  #absent(process: ProcessState): readonly NodeId[] {
-    const { down } = this.#experiment.conditions;
-    return down.filter((id) => this.#cluster.members.require(id).process === process);
   }
 
   async #adjust(wanted: Adjustments): Promise<void> {

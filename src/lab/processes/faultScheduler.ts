@@ -1,40 +1,58 @@
 import { messageOf } from '../../shared/basics/errors';
+import { asClause } from '../../shared/basics/format';
 import type { NodeId } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
-import type { FaultAction, FaultSchedule } from '../../shared/experiment/faultSchedule';
+import type { Conditions } from '../../shared/experiment/conditions';
+import type { FaultSchedule } from '../../shared/experiment/faultSchedule';
+import { skippedEntry } from '../../shared/experiment/skippedFaults';
 import type { Cluster } from '../cluster/cluster';
+import { changesLinks } from '../cluster/linkFaults';
 import { LEAD_MS } from '../cluster/network';
-import { asClause } from '../../shared/basics/format';
 import { perform } from '../faults/actions';
-import { resolveTargets } from '../faults/resolveTargets';
+import { namesLeader, resolveTargets, type ResolvedFault } from '../faults/resolveTargets';
+import { ImpossibleFault, nodesOf } from '../faults/rules';
 import type { Disturbance } from '../trial/trialObserver';
 import type { SetAlarm } from './alarmClock';
+import { untilFound } from './waiting';
+
+type Scheduled = FaultSchedule[number];
+
+/** A process that has not started by then does not hold up its later faults any longer, ms. */
+const START_PATIENCE_MS = 60_000;
 
 /** Carries out the faults of a trial's fault schedule, each at its time. */
 export class FaultScheduler {
+  /** The entries of `skipped_faults`. */
+  readonly skipped: string[] = [];
   readonly #cluster: Cluster;
+  readonly #conditions: Conditions;
   readonly #setAlarm: SetAlarm;
   readonly #onChange: (fromMs: number) => void;
   readonly #cancels: (() => void)[] = [];
-  #stopped = false;
+  /** By node: the last of the faults that wait for its process to start. */
+  readonly #waiting = new Map<NodeId, Promise<unknown>>();
+  readonly #stop = new AbortController();
 
   /** @param onChange called when a fault has changed processes or links, with the time from which it holds */
-  constructor(cluster: Cluster, setAlarm: SetAlarm, onChange: (fromMs: number) => void) {
+  constructor(
+    cluster: Cluster,
+    conditions: Conditions,
+    setAlarm: SetAlarm,
+    onChange: (fromMs: number) => void,
+  ) {
     this.#cluster = cluster;
+    this.#conditions = conditions;
     this.#setAlarm = setAlarm;
     this.#onChange = onChange;
   }
 
-  start(
-    schedule: FaultSchedule,
-    { scheduledMs, oldLeader }: Pick<Disturbance, 'scheduledMs' | 'oldLeader'>,
-  ): void {
-    for (const { atMs, action } of schedule) {
-      // Nodes need to know of changes to their links some time ahead.
-      const startMs = scheduledMs + atMs - (changesLinks(action) ? LEAD_MS : 0);
+  start({ scheduledMs, oldLeader }: Pick<Disturbance, 'scheduledMs' | 'oldLeader'>): void {
+    for (const [scheduled, startMs] of withStartTimes(this.#conditions.timeline)) {
       this.#cancels.push(
-        this.#setAlarm(Math.max(startMs, monotonicMs()), () => {
-          void this.#perform(action, atMs, oldLeader);
+        this.#setAlarm(Math.max(scheduledMs + startMs, monotonicMs()), () => {
+          this.#perform(scheduled, oldLeader).catch((error: unknown) => {
+            this.#skip(scheduled, error);
+          });
         }),
       );
     }
@@ -42,31 +60,82 @@ export class FaultScheduler {
 
   /** Cancels the faults that are still to come. */
   stop(): void {
-    this.#stopped = true;
+    this.#stop.abort();
     for (const cancel of this.#cancels) cancel();
   }
 
-  /** A fault that is impossible at that moment is left out, and reported. */
-  async #perform(fault: FaultAction, atMs: number, oldLeader: NodeId | null): Promise<void> {
-    try {
-      const action = resolveTargets(fault, { leader: this.#cluster.members.leader, oldLeader });
-      if (action === null) throw new Error('nobody leads then');
-      const done = perform(this.#cluster, action);
-      this.#onChange(monotonicMs() + (changesLinks(fault) ? LEAD_MS : 0));
-      await done;
-      if (!this.#stopped && ['restart', 'add', 'remove'].includes(action.type)) this.#onChange(monotonicMs());
-    } catch (error) {
-      if (this.#stopped) return;
-      this.#cluster.events.report({
-        kind: 'measure',
-        node: null,
-        text: `The fault schedule's ${fault.type} at ${atMs} ms is left out: ${asClause(messageOf(error))}`,
-        marker: null,
-      });
+  async #perform({ action }: Scheduled, oldLeader: NodeId | null): Promise<void> {
+    const fault = resolveTargets(action, { leader: this.#cluster.members.leader, oldLeader });
+    const [node] = changesLinks(fault) ? [] : fault.type === 'add' ? [fault.node] : nodesOf(fault);
+    if (node === undefined || !(this.#waiting.has(node) || this.#isStarting(node))) {
+      await this.#apply(fault);
+      return;
     }
+    // A simulated process starts at once. A real one takes a moment, for which its next faults wait in order.
+    const turn: Promise<{ done: Promise<void> }> = this.#started(node, this.#waiting.get(node)).then(() => {
+      if (this.#waiting.get(node) === turn) this.#waiting.delete(node);
+      return { done: this.#apply(fault) };
+    });
+    this.#waiting.set(node, turn);
+    await (
+      await turn
+    ).done;
+  }
+
+  #isStarting(node: NodeId): boolean {
+    return this.#cluster.members.all[node - 1]?.process === 'starting';
+  }
+
+  async #started(node: NodeId, earlier: Promise<unknown> | undefined): Promise<void> {
+    await earlier;
+    const untilMs = monotonicMs() + START_PATIENCE_MS;
+    await untilFound(this.#cluster, () => !this.#isStarting(node) || null, untilMs, this.#stop.signal);
+  }
+
+  async #apply(fault: ResolvedFault): Promise<void> {
+    const done = perform(this.#cluster, this.#withOwnDisk(fault));
+    this.#onChange(monotonicMs() + (changesLinks(fault) ? LEAD_MS : 0));
+    await done;
+    if (!this.#stop.signal.aborted && fault.type === 'restart') this.#onChange(monotonicMs());
+  }
+
+  /** In a schedule, no delay means the one that the node had when the trial began. */
+  #withOwnDisk(fault: ResolvedFault): ResolvedFault {
+    if (fault.type !== 'slowDisk' || fault.delay !== null) return fault;
+    const own = this.#conditions.slowDisks.find(({ node }) => node === fault.node);
+    return { ...fault, delay: own?.delay ?? null };
+  }
+
+  #skip({ action, atMs }: Scheduled, error: unknown): void {
+    if (this.#stop.signal.aborted) return;
+    this.skipped.push(skippedEntry(action, atMs, error instanceof ImpossibleFault ? error.reason : 'failed'));
+    this.#cluster.events.report({
+      kind: 'measure',
+      node: null,
+      text: `The fault schedule's ${action.type} at ${atMs} ms is left out: ${asClause(messageOf(error))}`,
+      marker: null,
+    });
   }
 }
 
-function changesLinks({ type }: FaultAction): boolean {
-  return ['isolate', 'rejoin', 'partition', 'cut', 'mend', 'heal'].includes(type);
+/**
+ * Nodes learn of a link change `LEAD_MS` ahead, but it never overtakes a fault whose outcome depends on the order: an
+ * earlier link change, a membership change, or, if it names the leader, any earlier fault.
+ *
+ * @returns the faults in order, each with the time at which to begin it, ms after the disturbance
+ */
+function withStartTimes(schedule: FaultSchedule): (readonly [Scheduled, number])[] {
+  let [latestMs, barrierMs] = [-Infinity, -Infinity];
+  return schedule
+    .toSorted((a, b) => a.atMs - b.atMs)
+    .map((scheduled) => {
+      const { action, atMs } = scheduled;
+      const isLinkFault = changesLinks(action);
+      const startMs = isLinkFault
+        ? Math.max(atMs - LEAD_MS, namesLeader(action) ? latestMs : barrierMs)
+        : atMs;
+      latestMs = Math.max(latestMs, startMs);
+      if (isLinkFault || action.type === 'add' || action.type === 'remove') barrierMs = startMs;
+      return [scheduled, startMs];
+    });
 }

@@ -3,8 +3,10 @@ import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
 import { allEnded } from '../basics/wait';
 import type { Cluster } from '../cluster/cluster';
+import { ruledCluster } from '../faults/actions';
 import { addNode } from '../faults/memberActions';
 import { crash, restart, resume } from '../faults/processActions';
+import { whyImpossible } from '../faults/rules';
 import type { Leadership } from '../trial/leadershipTracker';
 import { StabilityCheck } from './stabilityCheck';
 import { untilFound } from './waiting';
@@ -39,7 +41,7 @@ export class Stabiliser {
    * @throws the signal's reason when it aborts
    */
   async stabilise(signal: AbortSignal): Promise<Leadership> {
-    await this.restore();
+    await this.restore(signal);
     const leadership = (await this.#wait(signal)) ?? (await this.#restartAll(signal));
     if (leadership !== null) return leadership;
     throw new LabError(
@@ -48,8 +50,11 @@ export class Stabiliser {
     );
   }
 
-  /** Restarts, resumes and adds again the nodes that take part. A leader tells them at once that it leads. */
-  async restore(): Promise<void> {
+  /**
+   * Restarts, resumes and adds again the nodes that take part. A leader tells them at once that it leads.
+   * @throws LabError `not-leader` when no leader can complete the membership changes
+   */
+  async restore(signal = new AbortController().signal): Promise<void> {
     const { servers } = this.#cluster;
     const isPresent = (id: NodeId): boolean => servers.includes(id);
     await allEnded(
@@ -59,9 +64,33 @@ export class Stabiliser {
         else if (process === 'crashed') await restart(this.#cluster, id);
       }),
     );
-    for (const id of this.#nodes) if (!isPresent(id)) await addNode(this.#cluster, id);
+    await this.#addRemoved(signal);
     const { leader } = this.#cluster.members;
     if (leader !== null) this.#cluster.members.send(leader, { type: 'heartbeat' });
+  }
+
+  /** A removal that is still pending may yet take a node away, so it is waited for. */
+  async #addRemoved(signal: AbortSignal): Promise<void> {
+    const cluster = this.#cluster;
+    const next = (): NodeId | 'none' | null => {
+      if (cluster.membership.pending.size > 0) return null;
+      const node = this.#nodes.find((id) => !cluster.servers.includes(id));
+      if (node === undefined) return 'none';
+      return whyImpossible({ type: 'add', node }, ruledCluster(cluster)) === null ? node : null;
+    };
+    for (let round = 0; round < ROUNDS;) {
+      const node = await untilFound(cluster, next, monotonicMs() + this.#patienceMs, signal);
+      if (node === 'none') return;
+      if (node !== null) await addNode(cluster, node);
+      else {
+        this.#help();
+        round += 1;
+      }
+    }
+    throw new LabError(
+      'not-leader',
+      'The nodes that a trial removed cannot be added again, because no leader reaches a majority: lower the loss, or choose a longer election timeout.',
+    );
   }
 
   /** Gives nodes that `restore` has added again the time to get their votes back. */
@@ -108,7 +137,7 @@ export class Stabiliser {
       this.#cluster.members.send(leader, { type: 'heartbeat' });
       return;
     }
-    const running = this.#nodes.filter((id) => this.#cluster.members.require(id).process === 'running');
+    const running = this.#nodes.filter((id) => this.#cluster.members.runs(id));
     const best = running.toSorted((a, b) => this.#logIndex(b) - this.#logIndex(a))[0];
     if (best !== undefined) this.#cluster.members.send(best, { type: 'campaign' });
   }
@@ -129,7 +158,7 @@ export class Stabiliser {
         if (this.#cluster.members.require(id).process !== 'crashed') await crash(this.#cluster, id);
       }),
     );
-    await this.restore();
+    await this.restore(signal);
     return await this.#wait(signal);
   }
 }

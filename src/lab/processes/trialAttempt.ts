@@ -4,8 +4,9 @@ import type { StampedFact } from '../../shared/cluster/facts';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { Cluster } from '../cluster/cluster';
 import type { Acknowledgement } from '../cluster/clusterEvents';
+import { ruledCluster } from '../faults/actions';
 import { clientDowntimeMs } from '../trial/clientMetrics';
-import { canCommunicate, FaultHistory, faultStateOf, liveServers } from '../trial/faultHistory';
+import { FaultHistory, faultStateOf, liveServers } from '../trial/faultHistory';
 import { finishTrial, type FinishedTrial, type KindColumns } from '../trial/finishedTrial';
 import type { Leadership } from '../trial/leadershipTracker';
 import type { TrialContext } from '../trial/trialContext';
@@ -30,7 +31,7 @@ export interface TrialAttemptOptions {
   /** The nodes that are left out of the run. */
   readonly learners: readonly NodeId[];
   readonly leadership: Leadership;
-  readonly context: Omit<TrialContext, 'connected'>;
+  readonly context: Omit<TrialContext, 'faults' | 'skipped'>;
   readonly setAlarm: SetAlarm;
   readonly replacements: ReplacementProcesses;
   readonly signal: AbortSignal;
@@ -60,8 +61,8 @@ export class TrialAttempt {
   readonly #cleanups: (() => void)[];
   /** The node whose elections before the disturbance do not spoil the trial. */
   #mayElect: NodeId | null = null;
-  /** The node that is being removed. */
-  #leaving: NodeId | null = null;
+  /** Of the membership, as the fault history has it. */
+  #revision: number;
   /** Earlier facts are ignored. */
   #fromMs = -Infinity;
 
@@ -75,8 +76,9 @@ export class TrialAttempt {
     this.trial = context.trial;
     this.signal = signal;
     for (const fact of initialFacts(leadership, nodes)) this.observer.observe(fact);
-    this.faultHistory = new FaultHistory(faultStateOf(cluster));
-    this.#faultScheduler = new FaultScheduler(cluster, setAlarm, (fromMs) => {
+    this.faultHistory = new FaultHistory(faultStateOf(ruledCluster(cluster)));
+    this.#revision = cluster.membership.revision;
+    this.#faultScheduler = new FaultScheduler(cluster, this.experiment.conditions, setAlarm, (fromMs) => {
       this.faultsChanged(fromMs);
     });
     const { lastAcknowledged } = cluster.events;
@@ -87,13 +89,11 @@ export class TrialAttempt {
         this.facts.push(stamped);
         this.observer.observe(stamped);
       }),
+      cluster.events.onChange(() => {
+        if (cluster.membership.revision !== this.#revision) this.faultsChanged();
+      }),
       cluster.events.onAcknowledged((acknowledged) => this.acknowledged.push(acknowledged)),
     ];
-  }
-
-  /** The nodes of which a majority is needed. */
-  get servers(): readonly NodeId[] {
-    return this.cluster.servers.filter((id) => !this.#options.learners.includes(id));
   }
 
   /** Call when the attempt is over, however it ended. */
@@ -175,7 +175,7 @@ export class TrialAttempt {
     this.facts = [];
     this.acknowledged.length = 0;
     this.observer = new TrialObserver();
-    this.faultHistory = new FaultHistory(faultStateOf(this.cluster));
+    this.faultHistory = new FaultHistory(faultStateOf(ruledCluster(this.cluster)));
   }
 
   /** @param what the disturbance in words: "crash". @throws SpoiledTrial when the leader no longer leads its term */
@@ -189,12 +189,11 @@ export class TrialAttempt {
   /** Call when the disturbance has happened. The fault schedule counts from here. */
   disturbed(disturbance: Omit<Disturbance, 'live'>): void {
     this.faultsChanged(disturbance.happenedMs);
-    const live = liveServers(this.faultHistory.latest, this.servers);
-    this.observer.disturbed({ ...disturbance, live });
-    this.#faultScheduler.start(this.experiment.conditions.timeline, disturbance);
+    this.observer.disturbed({ ...disturbance, live: liveServers(this.faultHistory.latest) });
+    this.#faultScheduler.start(disturbance);
   }
 
-  /** As `disturbed`, for a leader that was killed or paused. */
+  /** As `disturbed`, for a leader that was killed or paused, or is being removed. */
   leaderFellSilent(schedule: Schedule, happenedMs: number): void {
     const { leader, term } = this.leadership;
     this.disturbed({
@@ -206,21 +205,14 @@ export class TrialAttempt {
     });
   }
 
-  /** As `leaderFellSilent`, for a leader that is being removed: from now on recovery does not wait for it. */
-  leaderLeaves(schedule: Schedule, happenedMs: number): void {
-    this.#leaving = this.leadership.leader;
-    this.leaderFellSilent(schedule, happenedMs);
-  }
-
-  /** Call when processes or links have changed. @param fromMs since when */
+  /** Call when processes, links or the membership have changed. @param fromMs since when */
   faultsChanged(fromMs = monotonicMs()): void {
     const before = this.faultHistory.latest;
-    const state = faultStateOf(this.cluster);
-    const up = new Set([...state.up].filter((node) => node !== this.#leaving));
-    const now = { fromMs, ...state, up };
+    const now = { fromMs, ...faultStateOf(ruledCluster(this.cluster)) };
+    this.#revision = this.cluster.membership.revision;
     for (const node of before.up) if (!now.up.has(node)) this.observer.crashed(node, fromMs);
     this.faultHistory.add(now);
-    this.observer.setLive(liveServers(now, this.servers));
+    this.observer.setLive(liveServers(now));
   }
 
   /** Has a client been served since then? True where there are no clients. */
@@ -244,11 +236,7 @@ export class TrialAttempt {
   }
 
   get context(): TrialContext {
-    const { faultHistory } = this;
-    return {
-      ...this.#options.context,
-      connected: (a, b, atMs) => canCommunicate(faultHistory.at(atMs), a, b),
-    };
+    return { ...this.#options.context, faults: this.faultHistory, skipped: this.#faultScheduler.skipped };
   }
 
   /** The records of a trial that has recovered, or has reached its time cap. */

@@ -1,4 +1,5 @@
 import { LabError } from '../../shared/basics/errors';
+import { nodeLetter } from '../../shared/basics/ids';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { ExperimentKind } from '../../shared/experiment/experimentKinds';
 import { suspensionInWords } from '../basics/suspension';
@@ -60,6 +61,13 @@ export class TrialRunner {
     this.#options = options;
     this.#conditions = new ClusterConditions(cluster, experiment);
     const { participants } = this.#conditions;
+    const [changing] = cluster.membership.pending.keys();
+    if (changing !== undefined) {
+      throw new LabError(
+        'busy',
+        `${nodeLetter(changing)} is still being added or removed: restore a majority, then measure again.`,
+      );
+    }
     requireEnoughNodes(experiment.kind, cluster.membership.voters.length, participants.length);
     requireBearableLoad(experiment);
     this.#setup = experimentSetup(experiment);
@@ -102,11 +110,22 @@ export class TrialRunner {
 
   /** Undoes everything that was done to the cluster. It may not be stable yet. */
   async restore(): Promise<void> {
-    await this.#conditions.restoreLinks();
     await this.#conditions.resetDisks();
+    await this.#undoRemovals(new AbortController().signal);
+    await this.#conditions.restoreLinks();
     await this.#stabiliser.restore();
     await this.#conditions.restore();
     await this.#stabiliser.untilAllVote();
+  }
+
+  /** A fault schedule can remove any voter, also one that is down or cut off. Adding it again may need all of them. */
+  async #undoRemovals(signal: AbortSignal): Promise<void> {
+    const { cluster, experiment } = this.#options;
+    const { voters, pending } = cluster.membership;
+    const isAsBefore = pending.size === 0 && voters.length === this.#conditions.voters.length;
+    if (isAsBefore || experiment.conditions.timeline.length === 0) return;
+    await this.#conditions.connectVoters();
+    await new Stabiliser(cluster, this.#conditions.voters).stabilise(signal);
   }
 
   /** @throws SuspendedTrial in place of any result or error of work during which the lab was suspended */
@@ -133,9 +152,10 @@ export class TrialRunner {
 
   async #attempt(trial: number, startedOver: number, signal: AbortSignal): Promise<FinishedTrial> {
     const { cluster, experiment, runId, originMs, setAlarm } = this.#options;
-    await this.#conditions.resetLinks();
     await this.#conditions.resetDisks();
-    await this.#stabiliser.restore();
+    await this.#undoRemovals(signal);
+    await this.#conditions.resetLinks();
+    await this.#stabiliser.restore(signal);
     await this.#conditions.takeDown();
     const attempt = new TrialAttempt({
       cluster,

@@ -139,6 +139,10 @@ export const runSummarySchema = z.object({
   clean: z.int(),
   cleanOnly: statisticsSchema,
   startedOver: z.int().optional(),
+  skippedFaults: z
+    .array(z.object({ type: z.string(), atMs: z.number(), reason: z.string(), trials: z.int() }))
+    .readonly()
+    .optional(),
   downtimeIntervals: z.object({ p50: quantileIntervalSchema, p99: quantileIntervalSchema }).optional(),
   runFolder: z.string().nullable(),
   machine: z

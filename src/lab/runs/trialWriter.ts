@@ -104,4 +104,5 @@ function writeOptionalFields(csv: CsvBuffer, trial: TrialRecord): void {
   csv.textField(trial.commitMsCounts);
   csv.numberField(trial.startedOver);
   csv.textField(trial.host);
+  csv.textField(trial.skippedFaults);
 }

@@ -4,7 +4,8 @@ import { packRequests } from '../../node/clientMessages';
 import type { Outcome } from '../../shared/cluster/control/toLab';
 import { electsWhenAsked } from '../../shared/scenario/scenario';
 import type { Cluster } from '../cluster/cluster';
-import { perform } from '../faults/actions';
+import { perform, ruledCluster } from '../faults/actions';
+import { requirePossible } from '../faults/rules';
 import type { NodeView, StepAction, SteppedCluster } from './steppedCluster';
 
 /** More than a scenario can have. */
@@ -127,7 +128,7 @@ export class RealNodes implements SteppedCluster {
   /** Resolves when it has left: the links may change then. */
   #heartbeat(node: NodeId): Promise<void> {
     const { events, members } = this.#cluster;
-    members.requireRunning(node);
+    requirePossible({ type: 'heartbeat', node }, ruledCluster(this.#cluster));
     const atMs = monotonicMs();
     return new Promise((resolve) => {
       const unsubscribe = events.onFact(({ node: from, fact }) => {

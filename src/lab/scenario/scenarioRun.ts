@@ -1,6 +1,5 @@
 import { LabError, messageOf } from '../../shared/basics/errors';
 import type { NodeId } from '../../shared/basics/ids';
-import type { FaultTarget } from '../../shared/experiment/faultSchedule';
 import type { Expectation } from '../../shared/scenario/expectation';
 import type { Check, ScenarioProgress, StepProgress } from '../../shared/scenario/progress';
 import {
@@ -10,7 +9,7 @@ import {
   type Step,
 } from '../../shared/scenario/scenario';
 import { actionInWords } from '../../shared/scenario/words';
-import { resolveTargets } from '../faults/resolveTargets';
+import { namesLeader, nodeOf, resolveTargets } from '../faults/resolveTargets';
 import { checksOf, leaderAmong } from './checks';
 import { StepClients } from './stepClient';
 import type { SteppedCluster } from './steppedCluster';
@@ -100,16 +99,14 @@ export class ScenarioRun {
   }
 
   async #act(action: Exclude<ScenarioAction, { type: 'await' }>): Promise<void> {
-    const leader = namesLeader(action) ? await this.#leader() : null;
+    const needsLeader = namesLeader(action) || action.type === 'transfer';
+    const leaders = { leader: needsLeader ? await this.#leader() : null, oldLeader: null };
     if ('through' in action) {
       const { through, name = null, ...operation } = action;
-      this.#clients.send(operation, target(through, leader), name);
+      this.#clients.send(operation, nodeOf(through, leaders), name);
     } else if (action.type === 'heartbeat') {
-      await this.#cluster.perform({ type: action.type, node: target(action.node, leader) });
-    } else {
-      const fault = resolveTargets(action, { leader, oldLeader: null });
-      if (fault !== null) await this.#cluster.perform(fault);
-    }
+      await this.#cluster.perform({ type: action.type, node: nodeOf(action.node, leaders) });
+    } else await this.#cluster.perform(resolveTargets(action, leaders));
   }
 
   /** Who leads, or is about to: a step may begin with an election. */
@@ -176,14 +173,4 @@ export function stepsAhead({ steps }: Scenario): StepProgress[] {
 function verdictOf(steps: readonly StepProgress[]): ScenarioProgress['verdict'] {
   if (steps.some(({ state }) => state === 'failed')) return 'failed';
   return steps.every(({ state }) => state === 'held') ? 'held' : null;
-}
-
-function namesLeader(action: ScenarioAction): boolean {
-  return Object.values(action).includes('leader');
-}
-
-function target(named: FaultTarget, leader: NodeId | null): NodeId {
-  if (typeof named === 'number') return named;
-  if (leader === null) throw new Error('the leader was not looked up');
-  return leader;
 }

@@ -1,12 +1,13 @@
 import { LabError } from '../../shared/basics/errors';
-import { nodeLetter, serverIds, type NodeId } from '../../shared/basics/ids';
+import { serverIds, type NodeId } from '../../shared/basics/ids';
+import { hasClients, NO_LOAD, usesKeys } from '../../shared/cluster/load';
 import type { NodeStatus, Outcome } from '../../shared/cluster/control/toLab';
 import type { NodeLog } from '../../shared/cluster/logView';
 import { nodeTiming, type ClusterSettings } from '../../shared/cluster/settings';
 import { experimentSchema } from '../../shared/experiment/experiment';
 import { settingsOf, type Scenario } from '../../shared/scenario/scenario';
 import { Applier } from '../../node/applier';
-import { decodeCommand } from '../../node/kv/command';
+import { decodeCommand, encodeCommand } from '../../node/kv/command';
 import { KeyValueStore } from '../../node/kv/store';
 import { RaftCore } from '../../node/raft/core';
 import type { RestoredState } from '../../node/raft/types';
@@ -14,23 +15,19 @@ import { seededRandom } from '../../node/random';
 import { readLog } from '../../node/readLog';
 import { statusOf } from '../../node/telemetry';
 import { MAX_APPEND_BYTES } from '../../node/transport/wireFormat';
+import { changesLinks } from '../cluster/linkFaults';
 import { LEAD_MS } from '../cluster/network';
-import {
-  cutLink,
-  isolateNode,
-  mendLink,
-  NO_FAULTS,
-  partition,
-  rejoinNode,
-  type LinkFaults,
-} from '../cluster/linkFaults';
+import { requirePossible } from '../faults/rules';
+import { VirtualClients } from '../simulation/clients';
 import { SimulatedDelays } from '../simulation/delayModel';
 import { VirtualCluster } from '../simulation/virtualCluster';
+import { VirtualFaults } from '../simulation/virtualFaults';
 import { startingState } from './startingLogs';
 import type { NodeView, StepAction, SteppedCluster } from './steppedCluster';
 
 /** More than a scenario can have. */
 const MAX_ENTRIES = 200;
+const LOAD_CLIENT_ID = 1;
 
 /** What a virtual node's process has besides its core. */
 interface Process {
@@ -46,22 +43,28 @@ interface WaitingClient {
 
 /** A scenario's cluster in virtual time: the same steps always lead to the same end, and no second passes. */
 export class VirtualNodes implements SteppedCluster {
-  readonly servers: readonly NodeId[];
   readonly #settings: ClusterSettings;
   readonly #random = seededRandom(1);
   readonly #delays: SimulatedDelays;
   readonly #cluster: VirtualCluster;
+  readonly #faults: VirtualFaults;
+  readonly #load: VirtualClients | null;
   readonly #processes = new Map<NodeId, Process>();
   readonly #waiting = new Map<number, WaitingClient>();
   #lastRequestId = 0;
   /** Of nodes that have crashed. */
-  readonly #disks = new Map<NodeId, RestoredState>();
   readonly #last = new Map<NodeId, { readonly status: NodeStatus; readonly log: NodeLog }>();
 
+  /** @throws LabError `bad-argument` for a load that virtual time does not have */
   constructor(scenario: Scenario) {
-    this.#settings = settingsOf(scenario);
-    this.servers = serverIds(this.#settings.nodes);
-    const experiment = experimentSchema.parse({ engine: 'simulation', cluster: this.#settings });
+    const settings = (this.#settings = settingsOf(scenario));
+    if (hasClients(settings) && (settings.clients || usesKeys(settings))) {
+      throw new LabError(
+        'bad-argument',
+        'A simulation has no closed-loop clients, values, reads or key skew in its load: use --engine processes.',
+      );
+    }
+    const experiment = experimentSchema.parse({ engine: 'simulation', cluster: { ...settings, ...NO_LOAD } });
     this.#delays = new SimulatedDelays(experiment, { random: this.#random });
     this.#cluster = new VirtualCluster(
       this.#delays,
@@ -69,6 +72,7 @@ export class VirtualNodes implements SteppedCluster {
         fact: ({ node, fact }) => {
           if (fact.type === 'roleChanged' && fact.role !== 'leader')
             this.#processes.get(node)?.applier.loseClients(null);
+          this.#load?.observe(fact);
         },
         confirmed: (node, reads) => {
           const { applier } = this.#processOf(node);
@@ -77,11 +81,38 @@ export class VirtualNodes implements SteppedCluster {
         },
         applied: (node, index) => {
           this.#processOf(node).applier.applyTo(index);
+          this.#load?.applied(node, index);
         },
       },
       true,
     );
-    for (const id of this.servers) this.#start(id, startingState(scenario, id));
+    const cluster = this.#cluster;
+    this.#faults = new VirtualFaults({
+      cluster,
+      servers: serverIds(settings.nodes),
+      durability: settings.durability,
+      start: (node, disk, servers) => {
+        this.#start(node, disk ?? startingState(scenario, node), servers);
+      },
+      setPersist: (node, delay) => {
+        this.#delays.setPersist(node, delay);
+      },
+      ended: (node) => {
+        this.#ended(node);
+      },
+    });
+    for (const id of this.servers) this.#start(id, startingState(scenario, id), this.servers);
+    let sequence = 0;
+    const command = () =>
+      encodeCommand({ type: 'noop', clientId: LOAD_CLIENT_ID, sequence: (sequence += 1) });
+    this.#load = hasClients(settings)
+      ? new VirtualClients({ cluster, random: this.#random, command }, settings)
+      : null;
+    this.#load?.start();
+  }
+
+  get servers(): readonly NodeId[] {
+    return this.#faults.servers;
   }
 
   get nowMs(): number {
@@ -89,13 +120,17 @@ export class VirtualNodes implements SteppedCluster {
   }
 
   perform(action: StepAction): Promise<void> {
-    this.#perform(action);
+    if (action.type === 'heartbeat') {
+      requirePossible(action, this.#faults);
+      this.#cluster.step(action.node, { type: 'heartbeat' });
+    } else this.#faults.perform(action);
+    if (changesLinks(action)) this.#wait(LEAD_MS);
     return Promise.resolve();
   }
 
   request(node: NodeId, command: Uint8Array<ArrayBuffer>): Promise<Outcome | null> {
     const process = this.#processes.get(node);
-    if (process === undefined) return Promise.resolve(null);
+    if (process === undefined || this.#cluster.isPaused(node)) return Promise.resolve(null);
     const { core, applier } = process;
     if (!core.canPropose)
       return Promise.resolve({ ok: false, reason: 'notLeader', leader: core.leader } as const);
@@ -124,7 +159,7 @@ export class VirtualNodes implements SteppedCluster {
 
   /** Its time stands still already. */
   end(): void {
-    this.#disks.clear();
+    this.#waiting.clear();
   }
 
   #view(id: NodeId): NodeView {
@@ -145,94 +180,17 @@ export class VirtualNodes implements SteppedCluster {
     return { id, process: 'crashed', ...last };
   }
 
-  #perform(action: StepAction): void {
-    const { servers } = this;
-    const { faults } = this.#cluster;
-    switch (action.type) {
-      case 'crash':
-        this.#require(action.node);
-        this.#crash(action.node);
-        return;
-      case 'restart': {
-        const disk = this.#disks.get(action.node);
-        if (disk === undefined)
-          throw impossible(
-            `${nodeLetter(action.node)} has not crashed: only a crashed node can be restarted.`,
-          );
-        this.#disks.delete(action.node);
-        this.#start(action.node, disk);
-        return;
-      }
-      case 'pause':
-        this.#require(action.node);
-        this.#cluster.pause(action.node);
-        return;
-      case 'resume':
-        this.#cluster.resume(action.node);
-        return;
-      case 'isolate':
-        this.#setFaults(isolateNode(faults, action.node));
-        return;
-      case 'rejoin':
-        this.#setFaults(rejoinNode(faults, action.node, servers));
-        return;
-      case 'partition':
-        this.#setFaults(partition(faults, action.groups, servers));
-        return;
-      case 'cut':
-      case 'mend':
-        this.#setFaults(this.#cutOrMend(action));
-        return;
-      case 'heal':
-        this.#setFaults(NO_FAULTS);
-        return;
-      case 'add':
-      case 'remove':
-        throw impossible('Servers are added and removed on real nodes only.');
-      case 'slowDisk':
-        this.#delays.setPersist(action.node, action.delay);
-        return;
-      case 'campaign':
-      case 'heartbeat':
-        this.#require(action.node);
-        this.#cluster.step(action.node, { type: action.type });
-        return;
-      case 'transfer': {
-        // A follower passes the request on to its leader.
-        this.#cluster.step(action.to, { type: 'transferLeadership', target: action.to });
-      }
-    }
-  }
-
-  /** As on real nodes, it takes a moment, in which messages on their way arrive. */
-  #setFaults(faults: LinkFaults): void {
-    this.#cluster.setFaults(faults);
-    const untilMs = this.nowMs + LEAD_MS;
+  /** A link change takes a moment on real nodes, in which messages in flight arrive. */
+  #wait(ms: number): void {
+    const untilMs = this.nowMs + ms;
     this.#cluster.plan(untilMs, () => undefined);
     while (this.nowMs < untilMs) this.#cluster.advance();
   }
 
-  #cutOrMend({ type, from, to, both }: Extract<StepAction, { type: 'cut' | 'mend' }>): LinkFaults {
-    const links = both
-      ? ([
-          [from, to],
-          [to, from],
-        ] as const)
-      : ([[from, to]] as const);
-    return links.reduce(
-      (so, [a, b]) => (type === 'cut' ? cutLink(so, a, b) : mendLink(so, a, b, this.servers)),
-      this.#cluster.faults,
-    );
-  }
-
-  #require(id: NodeId): void {
-    if (!this.#processes.has(id)) throw impossible(`${nodeLetter(id)} has crashed: restart it first.`);
-  }
-
-  #start(id: NodeId, restored: RestoredState): void {
+  #start(id: NodeId, restored: RestoredState, servers: readonly NodeId[]): void {
     const config = {
       id,
-      servers: this.servers,
+      servers,
       timing: nodeTiming(this.#settings, null, null),
       random: this.#random,
       maxAppendBytes: MAX_APPEND_BYTES,
@@ -257,15 +215,13 @@ export class VirtualNodes implements SteppedCluster {
   }
 
   /** What the lab still shows of it is what is on its disk. */
-  #crash(id: NodeId): void {
+  #ended(id: NodeId): void {
     const { status, log } = this.#view(id);
     for (const [requestId, client] of [...this.#waiting]) {
       if (client.node === id) this.#answer(requestId, null);
     }
-    const disk = this.#cluster.crash(id);
     this.#processes.delete(id);
-    if (disk !== null) this.#disks.set(id, disk);
-    const lastIndex = disk?.entries.length ?? 0;
+    const lastIndex = this.#cluster.diskOf(id)?.entries.length ?? 0;
     this.#last.set(id, {
       status: { ...status, role: 'follower', leader: null, lastLogIndex: lastIndex, lostElection: false },
       log: { ...log, entries: log.entries.slice(0, lastIndex), lastIndex, followers: null },
@@ -282,8 +238,4 @@ export class VirtualNodes implements SteppedCluster {
     this.#waiting.get(requestId)?.resolve(outcome);
     this.#waiting.delete(requestId);
   }
-}
-
-function impossible(why: string): LabError {
-  return new LabError('bad-argument', why);
 }

@@ -1,11 +1,19 @@
 import type { NodeId } from '../../shared/basics/ids';
 import type { Fact } from '../../shared/cluster/facts';
 import type { Acknowledgement } from '../cluster/clusterEvents';
-import type { TrialSimulator } from './trialSimulator';
+import type { Random } from '../../node/random';
+import type { VirtualCluster } from './virtualCluster';
 import type { Load } from '../../shared/cluster/load';
 import { betweenMs } from '../cluster/arrivals';
 
 const COMMAND = new Uint8Array(16);
+
+interface ClientHost {
+  readonly cluster: VirtualCluster;
+  readonly random: Random;
+  /** Makes the next command. Absent where no node applies commands. */
+  readonly command?: () => Uint8Array<ArrayBuffer>;
+}
 
 interface Command {
   /** When it was due; its latency counts from here. */
@@ -19,7 +27,7 @@ interface Command {
  * is a leader. A new leader is sent at once what the old one has not acknowledged.
  */
 export class VirtualClients {
-  readonly #simulator: TrialSimulator;
+  readonly #host: ClientHost;
   readonly #load: Load;
   /** Due, and not sent to the present leader; the oldest first. */
   #waiting: Command[] = [];
@@ -29,13 +37,13 @@ export class VirtualClients {
   #term = -1;
   readonly #acknowledged: Acknowledgement[] = [];
 
-  constructor(simulator: TrialSimulator, load: Load) {
-    this.#simulator = simulator;
+  constructor(host: ClientHost, load: Load) {
+    this.#host = host;
     this.#load = load;
   }
 
   start(): void {
-    const { cluster, random } = this.#simulator;
+    const { cluster, random } = this.#host;
     this.#planNext(cluster.nowMs + random() * (1000 / this.#load.clientLoadPerSecond));
   }
 
@@ -55,7 +63,7 @@ export class VirtualClients {
 
   /** Sends waiting commands to the leader once the present event is over: a new leader is still taking its role. */
   proposeSoon(): void {
-    const { cluster } = this.#simulator;
+    const { cluster } = this.#host;
     cluster.plan(cluster.nowMs, () => {
       this.#propose();
     });
@@ -64,7 +72,7 @@ export class VirtualClients {
   /** The node has applied its log up to `index`. */
   applied(node: NodeId, index: number): void {
     if (node !== this.#leader) return;
-    const { cluster } = this.#simulator;
+    const { cluster } = this.#host;
     const core = cluster.core(node);
     if (core?.role !== 'leader' || core.currentTerm !== this.#term) return;
     let done = 0;
@@ -77,9 +85,9 @@ export class VirtualClients {
   }
 
   #planNext(dueMs: number): void {
-    this.#simulator.cluster.plan(dueMs, () => {
+    this.#host.cluster.plan(dueMs, () => {
       const { clientLoadPerSecond, arrivals } = this.#load;
-      const { random } = this.#simulator;
+      const { random } = this.#host;
       this.#planNext(dueMs + betweenMs(clientLoadPerSecond, arrivals === 'poisson' ? random : null));
       this.#waiting.push({ dueMs, index: 0 });
       this.#propose();
@@ -87,8 +95,8 @@ export class VirtualClients {
   }
 
   #propose(): void {
-    const { cluster } = this.#simulator;
-    const leader = this.#simulator.leaderNow();
+    const { cluster } = this.#host;
+    const { leader } = cluster;
     const core = leader === null ? null : cluster.core(leader);
     if (leader === null || core?.canPropose !== true) return;
     if (leader !== this.#leader || core.currentTerm !== this.#term) {
@@ -100,7 +108,7 @@ export class VirtualClients {
     for (const command of this.#waiting) {
       command.index = core.lastLogIndex + 1;
       this.#sent.push(command);
-      cluster.step(leader, { type: 'propose', command: COMMAND });
+      cluster.step(leader, { type: 'propose', command: this.#host.command?.() ?? COMMAND });
     }
     this.#waiting = [];
   }

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../shared/basics/ids';
+import { participants } from '../../shared/experiment/participants';
 import type { FinishedTrial } from '../trial/finishedTrial';
 import type { Leadership } from '../trial/leadershipTracker';
 import { OLD_TERM } from './initialState';
@@ -23,37 +24,76 @@ export function observation(simulator: TrialSimulator, trial: number): FinishedT
   return attempt.observe(trial);
 }
 
+/** What a kind does to a stable cluster. */
+interface Disturbance {
+  /** To whom. A follower is away first, and its return is the disturbance. */
+  readonly node: 'leader' | 'follower';
+  readonly begin: 'crash' | 'remove' | 'pause' | 'isolate';
+  /** Ends the outage after `outageMs`; null: the node stays away. */
+  readonly end: 'resume' | 'rejoin' | null;
+}
+
+export const leaderPartition = trialsOf({ node: 'leader', begin: 'isolate', end: 'rejoin' });
+export const leaderPause = trialsOf({ node: 'leader', begin: 'pause', end: 'resume' });
+export const leaderRemoval = trialsOf({ node: 'leader', begin: 'remove', end: null });
+export const rejoinAfterPartition = trialsOf({ node: 'follower', begin: 'isolate', end: 'rejoin' });
+const leaderKilled = trialsOf({ node: 'leader', begin: 'crash', end: null });
+const leaderFrozen = trialsOf({ node: 'leader', begin: 'pause', end: null });
+
+/** A killed leader and a paused one are equally silent, but a fault schedule can tell them apart. */
+export function leaderCrashWithCores(simulator: TrialSimulator, trial: number): FinishedTrial {
+  const { crash, conditions } = simulator.experiment;
+  return (crash === 'pause' && conditions.timeline.length > 0 ? leaderFrozen : leaderKilled)(
+    simulator,
+    trial,
+  );
+}
+
 /**
- * The leader crashes, is removed, paused or cut off, or a follower comes back from isolation. The trial starts over when the
- * leader does not last until then.
- *
- * @throws LabError `bad-argument` when no leader lasts until the disturbance
+ * A trial starts over when the leader does not last until the disturbance. It throws LabError when none does, or when
+ * the disturbance is impossible.
  */
-export function disturbance(simulator: TrialSimulator, trial: number): FinishedTrial {
-  for (let attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
-    const attempt = new TrialAttempt(simulator);
-    const leadership = attempt.stabilise();
-    const finished = leadership === null ? null : disturb(attempt, leadership, trial);
-    if (finished !== null) return finished;
-  }
-  throw simulator.noLeaderLasts();
+function trialsOf(disturbance: Disturbance): (simulator: TrialSimulator, trial: number) => FinishedTrial {
+  return (simulator, trial) => {
+    for (let attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
+      const attempt = new TrialAttempt(simulator);
+      const leadership = attempt.stabilise();
+      const finished = leadership === null ? null : disturb(attempt, disturbance, leadership, trial);
+      if (finished !== null) return finished;
+    }
+    throw simulator.noLeaderLasts();
+  };
 }
 
 /** Null when the leader did not last until the disturbance. */
-function disturb(attempt: TrialAttempt, leadership: Leadership, trial: number): FinishedTrial | null {
+function disturb(
+  attempt: TrialAttempt,
+  { node: whom, begin, end }: Disturbance,
+  leadership: Leadership,
+  trial: number,
+): FinishedTrial | null {
   const { simulator, faults } = attempt;
-  const { kind, outageMs } = simulator.experiment;
-  const isolated = kind === 'rejoin-after-partition' ? isolateFollower(attempt, leadership) : null;
-  const atMs = advanceToDisturbance(attempt, leadership, isolated === null ? 0 : (outageMs ?? 0));
+  const { cluster, observer } = simulator;
   const { leader, term } = leadership;
-  const { stability } = simulator.observer;
-  if (stability?.leader !== leader || stability.term !== term) return null;
+  const outageMs = simulator.experiment.outageMs ?? 0;
+  const isFollower = whom === 'follower';
+  const node = isFollower ? drawFollower(simulator, leader) : leader;
+  const comeBack = (): void => {
+    // The fault schedule may have ended the outage already.
+    const isAway = end === 'resume' ? cluster.isPaused(node) : cluster.faults.isolated.has(node);
+    if (end !== null && isAway && faults.has(node)) faults.perform({ type: end, node });
+  };
 
-  const isolatedTerm = isolated === null ? term : (simulator.cluster.core(isolated)?.currentTerm ?? term);
+  if (isFollower) faults.perform({ type: begin, node });
+  const atMs = advanceToDisturbance(attempt, leadership, isFollower ? outageMs : 0);
+  if (observer.stability?.leader !== leader || observer.stability.term !== term) return null;
+  const termInflation = cluster.termOf(node) - term;
   faults.oldLeader = leader;
-  const returnsMs = isolated === null ? disturbLeader(attempt, leader, atMs) : atMs;
-  if (isolated !== null) faults.perform({ type: 'rejoin', node: isolated });
-  simulator.observer.disturbed({
+  if (isFollower) comeBack();
+  else faults.perform({ type: begin, node });
+  const returnsMs = isFollower ? atMs : atMs + outageMs;
+  if (!isFollower && end !== null) cluster.plan(returnsMs, comeBack);
+  observer.disturbed({
     scheduledMs: atMs,
     happenedMs: atMs,
     oldLeader: leader,
@@ -61,22 +101,18 @@ function disturb(attempt: TrialAttempt, leadership: Leadership, trial: number): 
     live: faults.liveServers(),
   });
   attempt.planFaults(atMs);
-  if (returnsMs === null) return untilRecovered(attempt, trial, atMs);
+  if (end === null) return untilRecovered(attempt, trial, atMs);
   const capMs = untilReturned(attempt, leadership, atMs, returnsMs);
-  if (isolated === null) return attempt.finish(trial, atMs, capMs);
-  const core = simulator.cluster.core(leader);
-  return attempt.finish(trial, atMs, capMs, {
-    termInflation: isolatedTerm - term,
-    leaderDeposed: core?.role !== 'leader' || core.currentTerm !== term,
-  });
+  const core = cluster.core(leader);
+  const leaderDeposed = core?.role !== 'leader' || core.currentTerm !== term;
+  return attempt.finish(trial, atMs, capMs, isFollower ? { termInflation, leaderDeposed } : {});
 }
 
-function isolateFollower(attempt: TrialAttempt, { leader }: Leadership): NodeId {
-  const { present, random } = attempt.simulator;
-  const followers = present.filter((id) => id !== leader);
-  const isolated = followers[Math.floor(random() * followers.length)] ?? leader;
-  attempt.faults.perform({ type: 'isolate', node: isolated });
-  return isolated;
+/** As on real nodes, one that takes part. */
+function drawFollower({ experiment, random }: TrialSimulator, leader: NodeId): NodeId {
+  const taking = participants(experiment.cluster.nodes, experiment.conditions);
+  const followers = taking.filter((id) => id !== leader);
+  return followers[Math.floor(random() * followers.length)] ?? leader;
 }
 
 /**
@@ -96,27 +132,6 @@ function advanceToDisturbance(attempt: TrialAttempt, { leader }: Leadership, wai
   const atMs = heartbeatAtMs + Math.min(offsetMs, waitMs === 0 ? offsetMs : waitMs);
   attempt.advanceTo(atMs);
   return atMs;
-}
-
-/** Crashes, removes, pauses or isolates the leader. @returns when the leader comes back; null when it stays away */
-function disturbLeader({ simulator, faults }: TrialAttempt, leader: NodeId, atMs: number): number | null {
-  const { kind, outageMs } = simulator.experiment;
-  if (kind === 'leader-crash') {
-    faults.perform({ type: 'crash', node: leader });
-    return null;
-  }
-  if (kind === 'leader-removal') {
-    faults.perform({ type: 'remove', node: leader });
-    return null;
-  }
-  const [begin, end] =
-    kind === 'leader-pause' ? (['pause', 'resume'] as const) : (['isolate', 'rejoin'] as const);
-  const returnsMs = atMs + (outageMs ?? 0);
-  faults.perform({ type: begin, node: leader });
-  simulator.cluster.plan(returnsMs, () => {
-    faults.perform({ type: end, node: leader });
-  });
-  return returnsMs;
 }
 
 function untilRecovered(attempt: TrialAttempt, trial: number, disturbedMs: number): FinishedTrial {

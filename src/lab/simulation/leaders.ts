@@ -3,14 +3,16 @@ import { IDEAL } from '../../shared/experiment/environment';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { FinishedTrial } from '../trial/finishedTrial';
 import { fastLeaderCrash, isSimpleLeaderCrash } from './fastLeaderCrash';
-import { disturbance } from './kinds';
+import { leaderCrashWithCores } from './kinds';
 import { TrialSimulator, type Leaders } from './trialSimulator';
 
 /** Earlier crashes times servers. Of three servers chance changes no share of the leaders by more than some 0.05. */
 const EARLIER_VOTES = 900;
 
 export function leaderCrash(simulator: TrialSimulator, trial: number): FinishedTrial {
-  return isSimpleLeaderCrash(simulator) ? fastLeaderCrash(simulator, trial) : disturbance(simulator, trial);
+  return isSimpleLeaderCrash(simulator)
+    ? fastLeaderCrash(simulator, trial)
+    : leaderCrashWithCores(simulator, trial);
 }
 
 /**

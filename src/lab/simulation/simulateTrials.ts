@@ -1,6 +1,13 @@
 import type { ExperimentKind } from '../../shared/experiment/experimentKinds';
 import type { FinishedTrial } from '../trial/finishedTrial';
-import { coldStart, disturbance, observation } from './kinds';
+import {
+  coldStart,
+  leaderPartition,
+  leaderPause,
+  leaderRemoval,
+  observation,
+  rejoinAfterPartition,
+} from './kinds';
 import { leaderCrash, leadersOf } from './leaders';
 import { TrialSimulator, type Simulation, type Tracer } from './trialSimulator';
 
@@ -9,10 +16,10 @@ export type { Simulation } from './trialSimulator';
 const KINDS: Readonly<Record<ExperimentKind, (simulator: TrialSimulator, trial: number) => FinishedTrial>> = {
   'leader-crash': leaderCrash,
   'cold-start': coldStart,
-  'leader-partition': disturbance,
-  'leader-pause': disturbance,
-  'leader-removal': disturbance,
-  'rejoin-after-partition': disturbance,
+  'leader-partition': leaderPartition,
+  'leader-pause': leaderPause,
+  'leader-removal': leaderRemoval,
+  'rejoin-after-partition': rejoinAfterPartition,
   steady: observation,
   workload: observation,
 };

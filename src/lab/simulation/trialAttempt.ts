@@ -1,6 +1,6 @@
 import type { NodeId } from '../../shared/basics/ids';
 import { clientColumns, clientDowntimeMs } from '../trial/clientMetrics';
-import { canCommunicate, connected } from '../trial/faultHistory';
+import { connected } from '../trial/faultHistory';
 import { finishObservation, finishTrial, type FinishedTrial, type KindColumns } from '../trial/finishedTrial';
 import type { Leadership } from '../trial/leadershipTracker';
 import { SpuriousCauses } from '../trial/spuriousCause';
@@ -40,13 +40,16 @@ export class TrialAttempt {
       paused: (node) => heartbeats?.paused(node),
       done: () => {
         observer.setLive(this.faults.liveServers());
+        this.#steadyObserver?.votersChanged(cluster.nowMs);
         this.#clients?.proposeSoon();
       },
     });
     if (heartbeats === null) this.#steadyObserver = null;
     else {
-      const causes = new SpuriousCauses(servers, heartbeatMs, heartbeats);
+      const voters = (): readonly NodeId[] => this.faults.history.latest.voters;
+      const causes = new SpuriousCauses(voters, heartbeatMs, heartbeats);
       this.#steadyObserver = new SteadyObserver(servers, {
+        voters,
         lives: (node) => cluster.core(node) !== null,
         connected: (a, b) => connected(this.faults.history.latest, a, b),
         causeOfMissedHeartbeat: causes.ofMissedHeartbeat,
@@ -112,7 +115,7 @@ export class TrialAttempt {
   planFaults(fromMs: number): void {
     for (const { atMs, action } of this.simulator.experiment.conditions.timeline) {
       this.simulator.cluster.plan(fromMs + atMs, () => {
-        this.faults.perform(action);
+        this.faults.performScheduled(action, atMs);
       });
     }
   }
@@ -163,6 +166,6 @@ export class TrialAttempt {
   }
 
   #context(trial: number): TrialContext {
-    return this.simulator.context(trial, (a, b, atMs) => canCommunicate(this.faults.history.at(atMs), a, b));
+    return { ...this.simulator.context(trial), faults: this.faults.history, skipped: this.faults.skipped };
   }
 }

@@ -17,7 +17,6 @@ import { VirtualCluster, type ClusterObserver } from './virtualCluster';
 
 /** Experiments in virtual time. */
 export interface Simulation {
-  /** A killed leader and a paused one are equally silent, so a leader crash's mode makes no difference here. */
   readonly experiment: Experiment;
   /** For the records; absent where they are not kept. */
   readonly runId?: string;
@@ -61,8 +60,6 @@ export class TrialSimulator {
   /** By leader. */
   readonly #initialStates: (InitialState | undefined)[] = [];
   readonly #initialFaults: LinkFaults;
-  /** What crashed servers left on disk. */
-  #crashedDisks: (RestoredState | null)[] = [];
   #clocks: readonly ServerClock[] = [];
   /** Attempts at the current trial, with this one. */
   #attempts = 0;
@@ -80,7 +77,9 @@ export class TrialSimulator {
     this.#leaders = leaders;
     [this.leader] = leaders;
     this.#initialFaults = withLinks(NO_FAULTS, conditions.links);
-    const mayRestart = conditions.timeline.some(({ action }) => ['restart', 'add'].includes(action.type));
+    const mayRestart = conditions.timeline.some(({ action }) =>
+      ['restart', 'add', 'remove'].includes(action.type),
+    );
     const observesMessages = tracer !== null || kind === 'steady' || kind === 'workload';
     this.cluster = new VirtualCluster(
       this.#delays,
@@ -111,9 +110,9 @@ export class TrialSimulator {
     this.#attempts = 0;
   }
 
-  context(trial: number, connected?: TrialContext['connected']): TrialContext {
+  context(trial: number): TrialContext {
     const startedOver = this.#attempts - 1;
-    return { runId: this.#runId, trial, startedOver, setup: this.#setup, originMs: 0, connected };
+    return { runId: this.#runId, trial, startedOver, setup: this.#setup, originMs: 0 };
   }
 
   /** Begins an attempt: time is 0 and nobody runs. */
@@ -125,7 +124,6 @@ export class TrialSimulator {
     this.observer = new TrialObserver();
     this.attemptObserver = null;
     this.#delays.clear();
-    this.#crashedDisks = [];
     this.#clocks = drawClocks(this.servers, this.experiment.environment, this.random);
   }
 
@@ -157,28 +155,15 @@ export class TrialSimulator {
     );
   }
 
-  /** The running leader of the highest term; null when nobody leads. */
-  leaderNow(): NodeId | null {
-    let leader: NodeId | null = null;
-    let term = -1;
-    for (const id of this.servers) {
-      const core = this.cluster.core(id);
-      if (core?.role !== 'leader' || core.currentTerm <= term || !this.cluster.runs(id)) continue;
-      leader = id;
-      term = core.currentTerm;
-    }
-    return leader;
-  }
-
   clock(id: NodeId): ServerClock {
     return this.#clocks[id - 1] ?? TRUE_CLOCK;
   }
 
-  /** Makes a server's core. @param restored what it finds on its disk */
-  core(id: NodeId, startMs: number, restored: RestoredState | null = this.#initialDisk(id)): RaftCore {
+  /** Makes a server's core. @param restored what it finds on its disk @param servers who voted when its log began */
+  core(id: NodeId, startMs: number, restored = this.#initialDisk(id), servers = this.servers): RaftCore {
     const config = {
       id,
-      servers: this.servers,
+      servers,
       timing: this.#timings[id - 1] ?? timingOf(this.experiment.cluster),
       random: this.random,
       maxAppendBytes: MAX_APPEND_BYTES,
@@ -187,8 +172,8 @@ export class TrialSimulator {
   }
 
   /** Starts a server now. @param restored what it finds on its disk; absent: what it has at the start of a trial */
-  start(id: NodeId, restored = this.#initialDisk(id)): void {
-    this.cluster.start(this.core(id, this.cluster.nowMs, restored), this.clock(id), restored);
+  start(id: NodeId, restored = this.#initialDisk(id), servers = this.servers): void {
+    this.cluster.start(this.core(id, this.cluster.nowMs, restored, servers), this.clock(id), restored);
   }
 
   /** The stable cluster with which the current trial begins. */
@@ -199,16 +184,6 @@ export class TrialSimulator {
 
   #initialDisk(id: NodeId): RestoredState | null {
     return this.initial.disks[id - 1] ?? null;
-  }
-
-  /** Ends a server's process. What it had written stays on its disk. */
-  crash(id: NodeId): void {
-    this.#crashedDisks[id - 1] = this.cluster.crash(id);
-  }
-
-  /** Starts a crashed server with what it left on its disk. */
-  restart(id: NodeId): void {
-    this.start(id, this.#crashedDisks[id - 1] ?? undefined);
   }
 
   noLeaderLasts(): LabError {

@@ -111,12 +111,30 @@ export class VirtualCluster {
     this.#setTimer(node);
   }
 
-  /** Ends a server's process. @returns what is on its disk; null when disks are not kept, or it has crashed already */
-  crash(id: NodeId): RestoredState | null {
-    if (this.#nodes[id] === undefined) return null;
+  /** Ends a server's process. */
+  crash(id: NodeId): void {
     this.#nodes[id] = undefined;
     this.#timers.set(id, Infinity);
-    return this.#disks[id]?.restored() ?? null;
+  }
+
+  /** What a crashed server left on its disk; undefined when disks are not kept, or it never ran. */
+  diskOf(id: NodeId): RestoredState | undefined {
+    return this.#disks[id]?.restored();
+  }
+
+  /** A server's term: of its process, or else on its disk. */
+  termOf(id: NodeId): number {
+    return (this.core(id) ?? this.diskOf(id))?.currentTerm ?? 0;
+  }
+
+  /** The running leader of the highest term; null when nobody leads. */
+  get leader(): NodeId | null {
+    let found: RaftCore | null = null;
+    for (const node of this.#nodes) {
+      if (node?.inbox !== null || node.core.role !== 'leader') continue;
+      if (node.core.currentTerm > (found?.currentTerm ?? -1)) found = node.core;
+    }
+    return found?.id ?? null;
   }
 
   /** Stops a server. Its timers and messages wait. */
@@ -140,11 +158,6 @@ export class VirtualCluster {
   /** The core of a server, paused or not; null when the server is down. */
   core(id: NodeId): RaftCore | null {
     return this.#nodes[id]?.core ?? null;
-  }
-
-  /** Is the server up and not paused? */
-  runs(id: NodeId): boolean {
-    return this.#nodes[id]?.inbox === null;
   }
 
   isPaused(id: NodeId): boolean {

@@ -4,9 +4,9 @@ import type { Candidacy, TermEntry, TermLedger } from './termLedger';
 
 /** Who could vote in a term, and who could communicate. */
 export interface Electorate {
-  /** Size of the cluster, crashed servers included. */
+  /** The number of voters, crashed ones included. */
   readonly servers: number;
-  /** Servers that ran all the time, candidates included. */
+  /** Voters that may have run, candidates included. */
   readonly live: readonly NodeId[];
   /** Do messages pass between the two, both ways? Absent: between all live servers. */
   readonly connected?: (a: NodeId, b: NodeId) => boolean;

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../shared/basics/ids';
 import { connectedToMajority } from '../../shared/experiment/participants';
-import type { Cluster } from '../cluster/cluster';
 import { isCut } from '../cluster/linkFaults';
+import type { RuledCluster } from '../faults/rules';
 
 /** Which processes and links have faults, from one moment on. */
 export interface FaultState {
@@ -10,6 +10,10 @@ export interface FaultState {
   /** Servers that have a process, paused ones included. */
   readonly up: ReadonlySet<NodeId>;
   readonly paused: ReadonlySet<NodeId>;
+  /** Majorities are counted among these. */
+  readonly voters: readonly NodeId[];
+  /** Voters whose removal is pending. */
+  readonly leaving: readonly NodeId[];
   readonly isCut: (from: NodeId, to: NodeId) => boolean;
 }
 
@@ -47,15 +51,18 @@ export class FaultHistory {
   }
 }
 
-/** The present faults of a cluster of real nodes. */
-export function faultStateOf({ servers, members, network }: Cluster): Omit<FaultState, 'fromMs'> {
-  const { faults } = network;
+/** The present faults of a cluster. */
+export function faultStateOf(cluster: RuledCluster): Omit<FaultState, 'fromMs'> {
+  const { servers, processOf, links } = cluster;
+  const { voters, pending } = cluster.membership;
   const serversThatAre = (...states: string[]): ReadonlySet<NodeId> =>
-    new Set(servers.filter((id) => states.includes(members.require(id).process)));
+    new Set(servers.filter((id) => states.includes(processOf(id))));
   return {
     up: serversThatAre('running', 'paused'),
     paused: serversThatAre('paused'),
-    isCut: (from, to) => isCut(faults, from, to),
+    voters,
+    leaving: voters.filter((id) => pending.get(id) === 'remove'),
+    isCut: (from, to) => isCut(links, from, to),
   };
 }
 
@@ -69,9 +76,10 @@ export function canCommunicate(state: FaultState, a: NodeId, b: NodeId): boolean
   return runs(state, a) && runs(state, b) && connected(state, a, b);
 }
 
-/** The servers for which recovery waits: those that run and are connected to a majority. */
-export function liveServers(state: FaultState, servers: readonly NodeId[]): readonly NodeId[] {
-  return connectedToMajority(servers, (a, b) => canCommunicate(state, a, b));
+/** The servers for which recovery waits: the voters that run, are connected to a majority, and are to stay. */
+export function liveServers(state: FaultState): readonly NodeId[] {
+  const reaching = connectedToMajority(state.voters, (a, b) => canCommunicate(state, a, b));
+  return reaching.filter((node) => !state.leaving.includes(node));
 }
 
 function runs({ up, paused }: FaultState, node: NodeId): boolean {

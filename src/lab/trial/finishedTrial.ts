@@ -173,6 +173,7 @@ function recordsOf(
       commitP99Ms: columns.commitP99Ms ?? null,
       startedOver: context.startedOver ?? 0,
       host: null,
+      skippedFaults: context.skipped?.length ? context.skipped.join(' ') : null,
     },
   };
 }

@@ -1,5 +1,5 @@
 import type { Role, StampedFact } from '../../shared/cluster/facts';
-import type { NodeId } from '../../shared/basics/ids';
+import { majorityOf, type NodeId } from '../../shared/basics/ids';
 
 /** Who leads, and in which term. */
 export interface Leadership {
@@ -74,16 +74,20 @@ export class LeadershipTracker {
     return found;
   }
 
-  /** The leader of the highest term, if at least `majority` servers follow it, itself included; else null. */
-  followedBy(majority: number, servers: readonly NodeId[]): Leadership | null {
+  /**
+   * The leader of the highest term, if a majority of the voters follows it; else null.
+   * @param servers who may lead. A leader whose removal is committed is no voter.
+   */
+  followedBy(voters: readonly NodeId[], servers: readonly NodeId[]): Leadership | null {
     const led = this.leaderAmong(servers);
     if (led === null) return null;
-    const followers = servers.filter((node) => {
+    const following = voters.filter((node) => {
+      if (node === led.leader) return true;
       const view = this.#views[node];
       if (view?.role !== 'follower' || view.term !== led.term) return false;
       return view.leader === led.leader && view.leaderTerm === led.term;
     });
-    return followers.length + 1 >= majority ? led : null;
+    return following.length >= majorityOf(voters.length) ? led : null;
   }
 
   /** The stability of the cluster that consists of these nodes; null while it is not stable. */

@@ -23,12 +23,12 @@ export interface HeartbeatTraffic {
 
 /** Finds out why an election began although the leader was alive. */
 export class SpuriousCauses {
-  readonly #servers: readonly NodeId[];
+  readonly #votersAt: (atMs: number) => readonly NodeId[];
   readonly #heartbeatMs: number;
   readonly #traffic: HeartbeatTraffic;
 
-  constructor(servers: readonly NodeId[], heartbeatMs: number, traffic: HeartbeatTraffic) {
-    this.#servers = servers;
+  constructor(votersAt: (atMs: number) => readonly NodeId[], heartbeatMs: number, traffic: HeartbeatTraffic) {
+    this.#votersAt = votersAt;
     this.#heartbeatMs = heartbeatMs;
     this.#traffic = traffic;
   }
@@ -50,7 +50,7 @@ export class SpuriousCauses {
 
   /** Why `leader` did not hear a majority in time (CheckQuorum); null when unknown. */
   readonly ofQuorumLoss = (leader: NodeId, steppedDownMs: number): SpuriousCause | null => {
-    const exchanges = this.#servers
+    const exchanges = this.#votersAt(steppedDownMs)
       .filter((server) => server !== leader)
       .map((follower) => this.#exchange(leader, follower, steppedDownMs));
     const cause = causeOfQuorumLoss(exchanges, steppedDownMs, this.#heartbeatMs);
@@ -119,7 +119,7 @@ export interface Exchange {
  * Why a leader with CheckQuorum did not hear a majority in time (thesis §6.2). One answer more would have been enough:
  * that of the follower whose last answer is the oldest within a majority. The cause is why that answer is so old.
  *
- * @param exchanges one for each other server of the cluster
+ * @param exchanges one for each other voter
  */
 export function causeOfQuorumLoss(
   exchanges: readonly Exchange[],

@@ -5,6 +5,7 @@ import { LeadershipTracker, type Leadership } from './leadershipTracker';
 
 /** What the nodes' facts do not tell. The answers are as of the fact that is being observed. */
 export interface ObservedCluster {
+  readonly voters: () => readonly NodeId[];
   /** Does the node have a process, paused or not? */
   readonly lives: (node: NodeId) => boolean;
   /** Do messages pass between the two, both ways? */
@@ -37,7 +38,6 @@ interface QuorumLoss extends Leadership {
  */
 export class SteadyObserver {
   readonly #servers: readonly NodeId[];
-  readonly #majority: number;
   readonly #surroundings: ObservedCluster;
   readonly #tracker = new LeadershipTracker();
   readonly #causes: Record<SpuriousCause, number>;
@@ -53,14 +53,13 @@ export class SteadyObserver {
 
   constructor(servers: readonly NodeId[], surroundings: ObservedCluster) {
     this.#servers = servers;
-    this.#majority = majorityOf(servers.length);
     this.#surroundings = surroundings;
     this.#causes = { lateHeartbeat: 0, lostDatagrams: 0, stall: 0, paused: 0, asymmetricLink: 0 };
   }
 
   /** The leader that a majority follows. */
   get followed(): Leadership | null {
-    return this.#tracker.followedBy(this.#majority, this.#servers);
+    return this.#tracker.followedBy(this.#surroundings.voters(), this.#servers);
   }
 
   /** The highest term that any server has reported. */
@@ -96,6 +95,11 @@ export class SteadyObserver {
     this.#noteLeadership(atMs);
   }
 
+  /** The voters may have changed. */
+  votersChanged(atMs: number): void {
+    this.#noteLeadership(atMs);
+  }
+
   end(atMs: number): SteadyObservation {
     return {
       observedMs: atMs - this.#fromMs,
@@ -120,11 +124,9 @@ export class SteadyObserver {
   }
 
   #reachesMajority(leader: NodeId): boolean {
-    const { lives, connected } = this.#surroundings;
-    const reached = this.#servers.filter(
-      (node) => node === leader || (lives(node) && connected(leader, node)),
-    );
-    return reached.length >= this.#majority;
+    const { lives, connected, voters } = this.#surroundings;
+    const reached = voters().filter((node) => node === leader || (lives(node) && connected(leader, node)));
+    return reached.length >= majorityOf(voters().length);
   }
 
   #noteLeadership(atMs: number): void {

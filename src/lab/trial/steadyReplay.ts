@@ -26,6 +26,7 @@ export function replayObservation(observed: RecordedObservation): {
     observed;
   let state = faultHistory.at(-Infinity);
   const observer = new SteadyObserver(servers, {
+    voters: () => state.voters,
     lives: (node) => state.up.has(node),
     connected: (a, b) => connected(state, a, b),
     causeOfMissedHeartbeat,
@@ -37,6 +38,7 @@ export function replayObservation(observed: RecordedObservation): {
     for (let next = later[0]; next !== undefined && next.fromMs <= atMs; next = later[0]) {
       for (const node of state.up) if (!next.up.has(node)) observer.crashed(node, next.fromMs);
       state = next;
+      observer.votersChanged(next.fromMs);
       later.shift();
     }
   };

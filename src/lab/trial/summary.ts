@@ -2,6 +2,7 @@ import type { RunSummary, TrialStatistics } from '../../shared/results/runStatis
 import type { DowntimeIntervals, Proportion } from '../../shared/basics/estimates';
 import type { FailedTermClass, TrialPoint, TrialRecord } from '../../shared/results/trialRecord';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
+import { SkippedFaultTally } from '../../shared/experiment/skippedFaults';
 import { wilson } from '../../shared/basics/proportion';
 import { RateLine } from './rateLine';
 import { SortedSamples } from '../statistics/sortedSamples';
@@ -116,10 +117,12 @@ export class SummaryBuilder {
   readonly #sample = new TrialSample();
   /** Undefined while no trial has this column, as in old runs. */
   #startedOver: number | undefined;
+  readonly #skipped = new SkippedFaultTally();
 
   add(trial: TrialRecord): void {
     this.#all.add(trial);
     if (trial.startedOver !== null) this.#startedOver = (this.#startedOver ?? 0) + trial.startedOver;
+    if (trial.skippedFaults !== null) this.#skipped.add(trial.skippedFaults);
     this.#sample.add(trial);
     if (KIND_TRAITS[trial.kind].elects) this.#rates.add(trial.splitTerms > 0);
     if (trial.clean) this.#clean.add(trial);
@@ -133,11 +136,13 @@ export class SummaryBuilder {
   /** @param runFolder where the run is kept; null when it is not kept */
   summary(runFolder: string | null): RunSummary {
     const cleanOnly = this.#clean.statistics();
+    const { skipped } = this.#skipped;
     return {
       ...this.#all.statistics(),
       clean: cleanOnly.trials,
       cleanOnly,
       startedOver: this.#startedOver,
+      ...(skipped.length > 0 && { skippedFaults: skipped }),
       downtimeIntervals: this.#all.intervals(),
       runFolder,
     };

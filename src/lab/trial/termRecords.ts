@@ -2,6 +2,7 @@ import type { NodeId } from '../../shared/basics/ids';
 import type { TermRecord } from '../../shared/results/trialRecord';
 import { insertSorted } from '../basics/insertSorted';
 import { classifyFailedTerm, type Electorate } from './classifyTerm';
+import { canCommunicate } from './faultHistory';
 import type { TrialContext } from './trialContext';
 import type { TermEntry } from './termLedger';
 import type { Disturbance, TrialObserver } from './trialObserver';
@@ -18,13 +19,18 @@ export function termRecords(
   disturbance: Disturbance,
   untilMs: number,
 ): TermRecord[] {
-  const { setup, connected } = context;
-  const electorateAt = (atMs: number): Electorate => ({
-    servers: setup.experiment.cluster.nodes,
-    live: disturbance.live,
-    ...(connected !== undefined && { connected: (a, b) => connected(a, b, atMs) }),
-    untilMs,
-  });
+  const electorateAt = (atMs: number): Electorate => {
+    const state = context.faults?.at(atMs);
+    if (state === undefined)
+      return { servers: context.setup.experiment.cluster.nodes, live: disturbance.live, untilMs };
+    const { voters } = state;
+    return {
+      servers: voters.length,
+      live: voters,
+      connected: (a, b) => canCommunicate(state, a, b),
+      untilMs,
+    };
+  };
   const records: TermRecord[] = [];
   for (const entry of observer.ledger.terms) {
     if (entry.term <= disturbance.oldTerm) continue;

@@ -97,7 +97,8 @@ export class TraceCollector {
         atMs: event.atMs - originMs,
         node: event.node,
         text: event.marker ?? event.text,
-        effect: effectOf(event),
+        // A fault's marker begins with the action's name.
+        effect: effectOf(event.marker?.split(' ')[0] ?? ''),
       })),
     };
     this.#forgetBefore(toMs + originMs);
@@ -123,7 +124,6 @@ const EFFECTS: Readonly<Record<string, TracedDisturbance['effect']>> = {
   rejoin: 'rejoined',
 };
 
-/** A fault's marker begins with the action's name. */
-function effectOf({ marker }: LabEvent): TracedDisturbance['effect'] {
-  return EFFECTS[marker?.split(' ')[0] ?? ''] ?? 'other';
+export function effectOf(action: string): TracedDisturbance['effect'] {
+  return EFFECTS[action] ?? 'other';
 }

@@ -3,7 +3,7 @@ import type { ClusterSettings } from '../../shared/cluster/settings';
 import { distributionLabel } from '../../shared/delays/distribution';
 import { formatPlaces } from '../../shared/delays/placesText';
 import type { Experiment } from '../../shared/experiment/experiment';
-import type { NodeId } from '../../shared/basics/ids';
+import type { FaultHistory } from './faultHistory';
 
 /** A trial's run and number, and what its records need. */
 export interface TrialContext {
@@ -15,8 +15,10 @@ export interface TrialContext {
   readonly setup: ExperimentSetup;
   /** The run's start on the facts' axis. Times in records count from here. */
   readonly originMs: number;
-  /** Did messages pass between the two at that time, both ways? Absent: always. */
-  readonly connected?: (a: NodeId, b: NodeId, atMs: number) => boolean;
+  /** Absent: the trial has no fault but its leader's crash. */
+  readonly faults?: FaultHistory;
+  /** The entries of `skipped_faults`; absent: none. */
+  readonly skipped?: readonly string[];
 }
 
 /** What the records of all trials of an experiment share, calculated once. */

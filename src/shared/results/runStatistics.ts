@@ -1,6 +1,7 @@
 import type { DowntimeIntervals, HourlyRate, Proportion } from '../basics/estimates';
 import { plural } from '../basics/format';
 import type { MachineDelays } from '../delays/machineDelays';
+import type { SkippedFault } from '../experiment/skippedFaults';
 import type { RunSafety } from '../safety/safetyReport';
 import type { FailedTermClass, SpuriousCause } from './trialRecord';
 
@@ -75,6 +76,8 @@ export interface RunSummary extends TrialStatistics {
   readonly cleanOnly: TrialStatistics;
   /** Attempts at trials that were given up before they counted; absent where that was not recorded. */
   readonly startedOver?: number | undefined;
+  /** Absent where every scheduled fault was possible, or where that was not recorded. */
+  readonly skippedFaults?: readonly SkippedFault[] | undefined;
   /** Absent in what was written down before it was there. */
   readonly downtimeIntervals?: DowntimeIntervals | undefined;
   /** Null until the run has a folder. */

@@ -3,6 +3,7 @@ import { columnOf } from '../basics/csv';
 import { nodeIdSchema } from '../basics/ids';
 import { crashModeSchema, engineSchema } from '../experiment/experiment';
 import { experimentKindSchema } from '../experiment/experimentKinds';
+import { SKIPPED_FAULTS_COLUMN } from '../experiment/skippedFaults';
 
 /**
  * The columns of trials.csv that a trial's record has; `lab/runs/settingColumns.ts` has those that follow them. A new one
@@ -101,6 +102,12 @@ export const trialRecordSchema = z.object({
   startedOver: countIfMeasured,
   /** Of real processes in a sweep that several machines shared: the one that it ran on. */
   host: z.string().nullable().default(null),
+  /** Faults of the fault schedule that were impossible at their time, with the reason. */
+  skippedFaults: z
+    .string()
+    .regex(SKIPPED_FAULTS_COLUMN, 'faults with their times and reasons, such as remove@350:noLeader')
+    .nullable()
+    .default(null),
 });
 type Row = z.infer<typeof trialRecordSchema>;
 export type TrialField = keyof Row;

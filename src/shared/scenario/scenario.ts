@@ -5,7 +5,6 @@ import {
   clusterSettingsSchema,
   DEFAULT_SETTINGS,
   MAX_TIMEOUT_MS,
-  timingOf,
   type ClusterSettings,
 } from '../cluster/settings';
 import { operationSchema } from '../cluster/clientCommand';
@@ -18,7 +17,6 @@ import {
   type WrittenEntry,
 } from './expectation';
 import { namedNodeSchema, namedTargetSchema, onNodes, type OnNodes } from './naming';
-import { loadOf } from '../cluster/load';
 
 /** A scenario: steps that are done to a cluster, why, and what is then expected of it. */
 
@@ -96,6 +94,12 @@ export const scenarioSchema = z
       cluster.logs.flatMap(({ node }) => node ?? []),
       ['cluster', 'logs'],
     );
+    if (cluster.leaseReads && electsWhenAsked(cluster)) {
+      refuse(
+        ['cluster', 'leaseReads'],
+        'a lease lasts as long as the shortest election timeout, and blocks elections meanwhile: set electionTimeout, such as 150-300',
+      );
+    }
     const mistake = mistakeInLogs(cluster);
     if (mistake !== null) refuse(['cluster', mistake.field], mistake.words);
     steps.forEach((step, i) => {
@@ -110,8 +114,8 @@ type ScenarioCluster = Scenario['cluster'];
 
 /** The settings with which its cluster starts. */
 export function settingsOf({ cluster }: Scenario): ClusterSettings {
-  const { nodes, latency, loss, durability } = cluster;
-  return { ...timingOf(cluster), nodes, latency, loss, durability, ...loadOf(cluster) };
+  const { term: _term, logs: _logs, ...settings } = cluster;
+  return settings;
 }
 
 /** What is on a node's disk at the beginning. */

@@ -14,23 +14,13 @@ function membersOf(count: number): { members: Members; remove: (id: number) => v
   return { members, remove: (id) => (nodes.get(id)!.isRemoved = true) };
 }
 
-it('a newcomer has the first free letter, or the one that is asked for', () => {
+it('a newcomer is a node that was removed, or the next new one', () => {
   const { members, remove } = membersOf(3);
-  expect(members.newcomer(null).id).toBe(4);
-  expect(members.newcomer(5).id).toBe(5);
-  remove(2);
-  remove(4);
-  expect(members.servers).toEqual([1, 3, 5]);
+  const second = members.require(2);
   expect(members.newcomer(4).id).toBe(4);
-  expect(members.newcomer(null).id).toBe(2);
-  expect(() => members.newcomer(3)).toThrow('C is in the cluster already.');
-  expect(() => members.newcomer(9)).toThrow('The next node is F');
-});
-
-it('a cluster grows from one node to 25', () => {
-  const { members } = membersOf(1);
-  for (let id = 2; id <= 25; id += 1) expect(members.newcomer(null).id).toBe(id);
-  expect(() => members.newcomer(null)).toThrow('at most 25 nodes');
+  remove(2);
+  expect(members.servers).toEqual([1, 3, 4]);
+  expect(members.newcomer(2)).toBe(second);
 });
 
 it('a node that was removed is no node of the cluster', () => {

@@ -124,8 +124,9 @@ export class CheckedCluster {
 
   /** Ends a server's process, and starts another with what the disk has. */
   restart(id: NodeId, downMs: number): void {
-    const disk = this.cluster.crash(id);
-    if (disk === null) return;
+    if (this.cluster.core(id) === null) return;
+    this.cluster.crash(id);
+    const disk = this.cluster.diskOf(id)!;
     this.#take({ type: 'crashed', node: nodeLetter(id), atMs: this.cluster.nowMs });
     const { recovers = (found: RestoredState) => found } = this.#options;
     this.cluster.plan(this.cluster.nowMs + downMs, () => {

@@ -9,7 +9,15 @@ import {
 const SERVERS = [1, 2, 3, 4, 5];
 
 function faultState(given: Partial<FaultState> = {}): FaultState {
-  return { fromMs: 0, up: new Set(SERVERS), paused: new Set(), isCut: () => false, ...given };
+  return {
+    fromMs: 0,
+    up: new Set(SERVERS),
+    paused: new Set(),
+    voters: SERVERS,
+    leaving: [],
+    isCut: () => false,
+    ...given,
+  };
 }
 
 /** Nobody in the group hears anybody outside it, nor the other way round. */
@@ -21,21 +29,26 @@ const apart =
 describe('who is in touch', () => {
   it('is everybody who runs, where nothing is cut', () => {
     const now = faultState({ up: new Set([1, 2, 3, 4]), paused: new Set([4]) });
-    expect(liveServers(now, SERVERS)).toEqual([1, 2, 3]);
+    expect(liveServers(now)).toEqual([1, 2, 3]);
   });
 
   it('is the side of a partition that has a majority', () => {
-    expect(liveServers(faultState({ isCut: apart([1, 2]) }), SERVERS)).toEqual([3, 4, 5]);
+    expect(liveServers(faultState({ isCut: apart([1, 2]) }))).toEqual([3, 4, 5]);
   });
 
   it('is nobody, where no side has one', () => {
     const now = faultState({ up: new Set([1, 2, 3, 4]), isCut: apart([1, 2]) });
-    expect(liveServers(now, SERVERS)).toEqual([]);
+    expect(liveServers(now)).toEqual([]);
+  });
+
+  it('is a majority of the current voters, without those that are about to leave', () => {
+    expect(liveServers(faultState({ up: new Set([1, 2, 4]), voters: [1, 2, 3] }))).toEqual([1, 2]);
+    expect(liveServers(faultState({ leaving: [1] }))).toEqual([2, 3, 4, 5]);
   });
 
   it('a server is reached only over links that work both ways', () => {
     const oneWay = faultState({ isCut: (from, to) => from === 1 && to > 2 });
-    expect(liveServers(oneWay, SERVERS)).toEqual([2, 3, 4, 5]);
+    expect(liveServers(oneWay)).toEqual([2, 3, 4, 5]);
   });
 });
 

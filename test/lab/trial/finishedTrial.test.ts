@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { experimentSetup } from '../../../src/lab/trial/trialContext';
 import { contaminationThresholdMs } from '../../../src/shared/cluster/contamination';
 import { finishObservation, finishTrial, type FinishedTrial } from '../../../src/lab/trial/finishedTrial';
+import { FaultHistory } from '../../../src/lab/trial/faultHistory';
 import { TrialObserver, type Disturbance } from '../../../src/lab/trial/trialObserver';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { NOT_MEASURED, trialRecordSchema } from '../../../src/shared/results/trialColumns';
@@ -267,13 +268,21 @@ describe('terms of a trial', () => {
     for (const fact of [...stands(5100, 2, 4), ...stands(5300, 3, 5), ...leads(5310, 3, 5, [2, 4, 5])]) {
       watch.observe(fact);
     }
+    const state = {
+      up: new Set([2, 3, 4, 5]),
+      paused: new Set<number>(),
+      voters: [1, 2, 3, 4, 5],
+      leaving: [],
+    };
+    const faults = new FaultHistory({ ...state, isCut: (from, to) => from === 2 || to === 2 });
+    faults.add({ ...state, fromMs: 5200, isCut: () => false });
     const { terms } = finishTrial(
       {
         runId: 'a-run',
         trial: 0,
         setup: experimentSetup(experimentSchema.parse({})),
         originMs: 0,
-        connected: (a, b, atMs) => atMs >= 5200 || (a !== 2 && b !== 2),
+        faults,
       },
       watch,
       9000,

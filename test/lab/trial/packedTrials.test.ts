@@ -78,6 +78,7 @@ const ofATrial: Arbitraries<Omit<TrialRecord, keyof typeof ofTheRun>> = {
   commitP99Ms: orNull(number),
   startedOver: orNull(number),
   host: orNull(fc.string()),
+  skippedFaults: orNull(fc.constantFrom('remove@350:noLeader', 'crash@0:notRunning heal@0.5:failed')),
 };
 
 const ofATerm: Arbitraries<Omit<TermRecord, 'runId' | 'trial'>> = {

@@ -20,6 +20,7 @@ beforeEach(() => {
   cause = 'lateHeartbeat';
   causeOfGivingUp = 'lostDatagrams';
   watch = new SteadyObserver(SERVERS, {
+    voters: () => SERVERS,
     lives: (node) => !dead.has(node),
     connected: (a, b) => !cutOff.has(a) && !cutOff.has(b),
     causeOfMissedHeartbeat: () => cause,
@@ -160,6 +161,7 @@ describe('time without a leader', () => {
 
   it('is all the time where nobody has ever led', () => {
     const alone = new SteadyObserver(SERVERS, {
+      voters: () => SERVERS,
       lives: () => true,
       connected: () => true,
       causeOfMissedHeartbeat: () => null,

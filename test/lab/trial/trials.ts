@@ -42,6 +42,7 @@ export function trialWith(given: Partial<TrialRecord> = {}): TrialRecord {
     ...NOT_MEASURED,
     startedOver: 0,
     host: null,
+    skippedFaults: null,
     ...given,
   };
 }

@@ -18,7 +18,8 @@ export async function leaderPartition(attempt: TrialAttempt): Promise<FinishedTr
   const healMs = scheduledMs + (experiment.outageMs ?? 0);
   const returnedMs = await attempt.at(healMs - LEAD_MS, () => {
     const atMs = linksChangeAtMs(healMs);
-    if (cluster.network.faults.isolated.has(leader)) void rejoin(cluster, leader, atMs);
+    if (cluster.network.faults.isolated.has(leader) && cluster.servers.includes(leader))
+      void rejoin(cluster, leader, atMs);
     attempt.faultsChanged(atMs);
     return atMs;
   });

@@ -17,7 +17,7 @@ export async function leaderPause(attempt: TrialAttempt): Promise<FinishedTrial>
     attempt.leaderFellSilent(schedule, happenedMs);
   });
   const returnedMs = await attempt.at(scheduledMs + (experiment.outageMs ?? 0), () => {
-    if (cluster.members.require(leader).process === 'paused') resume(cluster, leader);
+    if (cluster.members.all[leader - 1]?.process === 'paused') resume(cluster, leader);
     attempt.faultsChanged();
     return monotonicMs();
   });

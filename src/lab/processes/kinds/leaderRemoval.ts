@@ -1,5 +1,5 @@
 import { monotonicMs } from '../../../shared/basics/time';
-import { removeNode } from '../../faults/memberActions';
+import { perform } from '../../faults/actions';
 import type { FinishedTrial } from '../../trial/finishedTrial';
 import type { TrialAttempt } from '../trialAttempt';
 
@@ -10,8 +10,8 @@ export async function leaderRemoval(attempt: TrialAttempt): Promise<FinishedTria
   const { removed } = await attempt.at(schedule.scheduledMs, () => {
     attempt.requireLeader('removal');
     const happenedMs = monotonicMs();
-    const removal = removeNode(cluster, leadership.leader);
-    attempt.leaderLeaves(schedule, happenedMs);
+    const removal = perform(cluster, { type: 'remove', node: leadership.leader });
+    attempt.leaderFellSilent(schedule, happenedMs);
     return { removed: removal };
   });
   await removed;

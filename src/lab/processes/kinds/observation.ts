@@ -1,3 +1,4 @@
+import type { NodeId } from '../../../shared/basics/ids';
 import { monotonicMs } from '../../../shared/basics/time';
 import { clientColumns } from '../../trial/clientMetrics';
 import { finishObservation, type FinishedTrial } from '../../trial/finishedTrial';
@@ -26,9 +27,10 @@ export async function observation(attempt: TrialAttempt): Promise<FinishedTrial>
     const untilMs = fromMs + (experiment.observeMs ?? 0);
     await attempt.waitUntil(untilMs + REPORTED_AFTER_MS);
     attempt.requireNoElectionBefore('observation');
-    const causes = new SpuriousCauses(attempt.servers, experiment.cluster.heartbeatMs, heartbeats);
+    const votersAt = (atMs: number): readonly NodeId[] => attempt.faultHistory.at(atMs).voters;
+    const causes = new SpuriousCauses(votersAt, experiment.cluster.heartbeatMs, heartbeats);
     const { observation: steady, ledBy } = replayObservation({
-      servers: attempt.servers,
+      servers: votersAt(-Infinity),
       facts: [...initialFacts(leadership, attempt.nodes), ...attempt.facts],
       faultHistory: attempt.faultHistory,
       fromMs,

@@ -22,11 +22,12 @@ import { whyNotCompared } from '../../../shared/predict/unpredicted';
 import { nonDefaults } from '../../../shared/settings/describe';
 import { SYSTEMS } from '../../../shared/systems';
 import { decimal, percent, proportion, quantileNames, quantiles, row, UNKNOWN } from './rows';
+import { skippedFaultsInWords } from '../../../shared/experiment/skippedFaults';
 import { hasClients, loadInWords } from '../../../shared/cluster/load';
 
 /**
  * The summary of trials for machines: just these keys, in this order; those of `spurious`, `rejoin`, `clients`
- * if measured, `startedOver` if any did, and `safety` of real nodes.
+ * if measured, `startedOver` and `skippedFaults` if there are any, and `safety` of real nodes.
  */
 export function summaryAsJson(summary: RunSummary): object {
   const interval = ({ value, low, high }: Proportion) => ({ value, low, high });
@@ -48,6 +49,7 @@ export function summaryAsJson(summary: RunSummary): object {
       calculatedSpuriousPerDay: summary.calculatedSpuriousPerDay,
     }),
     ...(startedOver > 0 && { startedOver }),
+    ...(summary.skippedFaults && { skippedFaults: summary.skippedFaults }),
     ...(summary.safety && { safety: summary.safety }),
     runFolder: summary.runFolder,
   };
@@ -103,6 +105,7 @@ export function summaryAsText(
     lines.push('', `${contaminated} of ${summary.trials} trials had a timer too late to be called clean.`);
   const startedOver = startedOverInWords(summary);
   if (startedOver !== null) lines.push('', startedOver);
+  if (summary.skippedFaults) lines.push('', ...skippedFaultsInWords(summary));
   if (summary.capped > 0)
     lines.push(
       '',

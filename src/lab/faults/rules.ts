@@ -1,0 +1,252 @@
+import { LabError, unreachable, type LabErrorCode } from '../../shared/basics/errors';
+import { inSeries } from '../../shared/basics/format';
+import { majorityOf, MAX_NODES, nodeLetter, type NodeId } from '../../shared/basics/ids';
+import type { Action } from '../../shared/cluster/action';
+import type { ProcessState } from '../../shared/cluster/clusterSnapshot';
+import type { SkipReason } from '../../shared/experiment/skippedFaults';
+import type { ClusterMembership } from '../cluster/clusterMembership';
+import { isCut, isSeparated, linksOf, type LinkFaults } from '../cluster/linkFaults';
+import { noSuchNode } from '../cluster/members';
+import { NOBODY_LEADS } from '../cluster/sendCommand';
+
+/** Decides whether a fault is possible. Real nodes, simulated trials and scenarios all follow these rules. */
+
+/** What the rules know of a cluster, real or virtual. */
+export interface RuledCluster {
+  /** Ascending, without those that were removed. */
+  readonly servers: readonly NodeId[];
+  /** The highest id so far, also of a node that was removed. */
+  readonly lastId: NodeId;
+  readonly processOf: (node: NodeId) => ProcessState;
+  /** The running leader of the highest term. */
+  readonly leader: NodeId | null;
+  readonly membership: Pick<ClusterMembership, 'voters' | 'pending'>;
+  readonly links: LinkFaults;
+}
+
+export type RuledAction = Action | { readonly type: 'heartbeat'; readonly node: NodeId };
+
+const CODES: Partial<Record<SkipReason, LabErrorCode>> = {
+  notRunning: 'not-running',
+  noLeader: 'not-leader',
+  noMajority: 'not-leader',
+};
+
+/** Why a fault is impossible. Nothing was done to the cluster. */
+export class ImpossibleFault extends LabError {
+  constructor(
+    readonly reason: SkipReason,
+    message: string,
+  ) {
+    super(CODES[reason] ?? 'bad-argument', message);
+  }
+}
+
+type Verdict = ImpossibleFault | null;
+
+/** Null where the fault is possible now. */
+export function whyImpossible(action: RuledAction, cluster: RuledCluster): Verdict {
+  const absent = nodesOf(action).find((node) => !cluster.servers.includes(node));
+  if (absent !== undefined) return new ImpossibleFault('absent', noSuchNode(absent, cluster.servers));
+  const { leader, links, servers, processOf } = cluster;
+  const who = 'node' in action && action.node !== null ? nodeLetter(action.node) : '';
+  switch (action.type) {
+    case 'crash':
+      return unless(
+        processOf(action.node) !== 'crashed',
+        'notRunning',
+        `${who} has crashed already: restart it first.`,
+      );
+    case 'restart':
+      return unless(
+        processOf(action.node) === 'crashed',
+        'notCrashed',
+        `${who} has not crashed: only a crashed node can be restarted.`,
+      );
+    case 'restartAll':
+      return unless(
+        servers.some((node) => processOf(node) === 'crashed'),
+        'notCrashed',
+        'No node has crashed: there is none to restart.',
+      );
+    case 'pause':
+    case 'heartbeat':
+      return whyNotRunning(action.node, cluster);
+    case 'resume':
+      return unless(processOf(action.node) === 'paused', 'notPaused', `${who} is not paused.`);
+    case 'campaign':
+      return whyCannotLead(action.node, cluster);
+    case 'transfer':
+      return (
+        whyCannotLead(action.to, cluster) ??
+        whyNoLeader(cluster) ??
+        unless(leader !== action.to, 'noChange', `${nodeLetter(action.to)} is the leader already.`)
+      );
+    case 'crashLeader':
+    case 'partitionLeader':
+      return whyNoLeader(cluster);
+    case 'add':
+      return whyNotAdded(action.node ?? firstFreeId(cluster), cluster);
+    case 'remove':
+      return whyNotRemoved(action.node, cluster);
+    case 'removeLeader':
+      return leader === null ? noLeader() : whyNotRemoved(leader, cluster);
+    case 'isolate':
+      return unless(!links.isolated.has(action.node), 'noChange', `${who} is isolated already.`);
+    case 'rejoin':
+      return unless(
+        isSeparated(links, action.node, servers),
+        'noChange',
+        `${who} is not isolated: there is nothing to undo.`,
+      );
+    case 'partition': {
+      const twice = action.groups.flat().find((node, at, all) => all.indexOf(node) < at);
+      return twice === undefined
+        ? null
+        : new ImpossibleFault('invalid', `${nodeLetter(twice)} can be in one group of a partition only.`);
+    }
+    case 'cut':
+    case 'mend':
+      return whyNoLink(action) ?? whyLinkUnchanged(action, links);
+    case 'condition':
+      return whyNoLink(action);
+    case 'heal':
+    case 'wipe':
+    case 'slowDisk':
+    case 'nodeTimeout':
+    case 'alignTimers':
+    case 'spreadTimers':
+    case 'propose':
+    case 'slowMotion':
+      return null;
+    default:
+      return unreachable(action);
+  }
+}
+
+/** @throws ImpossibleFault */
+export function requirePossible(action: RuledAction, cluster: RuledCluster): void {
+  const impossible = whyImpossible(action, cluster);
+  if (impossible !== null) throw impossible;
+}
+
+export function noLeader(): ImpossibleFault {
+  return new ImpossibleFault('noLeader', NOBODY_LEADS);
+}
+
+/** The id of a node that is added without one: the first that was removed, or a new one. */
+export function firstFreeId({ servers }: Pick<RuledCluster, 'servers'>): NodeId {
+  const gap = servers.findIndex((node, at) => node !== at + 1);
+  return (gap < 0 ? servers.length : gap) + 1;
+}
+
+/** The nodes that an action needs to be in the cluster. */
+export function nodesOf(action: RuledAction): NodeId[] {
+  if (action.type === 'add') return [];
+  if ('groups' in action) return action.groups.flat();
+  if ('from' in action) return [action.from, action.to];
+  if ('to' in action) return [action.to];
+  return 'node' in action ? [action.node] : [];
+}
+
+function unless(isPossible: boolean, reason: SkipReason, message: string): Verdict {
+  return isPossible ? null : new ImpossibleFault(reason, message);
+}
+
+function whyNoLeader({ leader }: RuledCluster): Verdict {
+  return leader === null ? noLeader() : null;
+}
+
+function whyNotRunning(node: NodeId, { processOf }: RuledCluster): Verdict {
+  const process = processOf(node);
+  const how = process === 'starting' ? 'still starting' : process;
+  return unless(
+    process === 'running',
+    'notRunning',
+    `${nodeLetter(node)} is ${how}: only a running node can do that.`,
+  );
+}
+
+function whyCannotLead(node: NodeId, cluster: RuledCluster): Verdict {
+  return (
+    whyNotRunning(node, cluster) ??
+    unless(
+      cluster.membership.voters.includes(node),
+      'learner',
+      `${nodeLetter(node)} has no vote yet: it is still getting the log.`,
+    )
+  );
+}
+
+function whyNoLink({ from, to }: { readonly from: NodeId; readonly to: NodeId }): Verdict {
+  return unless(from !== to, 'invalid', 'A link has two different ends.');
+}
+
+function whyLinkUnchanged(action: Extract<Action, { type: 'cut' | 'mend' }>, links: LinkFaults): Verdict {
+  const cuts = action.type === 'cut';
+  const [a, b] = [nodeLetter(action.from), nodeLetter(action.to)];
+  return unless(
+    linksOf(action).some(([from, to]) => isCut(links, from, to) !== cuts),
+    'noChange',
+    `${action.both ? `${a} and ${b} are` : `The link ${a} → ${b} is`} ${cuts ? 'cut off already' : 'not cut'}.`,
+  );
+}
+
+function whyNotAdded(node: NodeId, cluster: RuledCluster): Verdict {
+  const { servers, lastId, membership } = cluster;
+  const who = nodeLetter(node);
+  return (
+    unless(
+      node <= MAX_NODES,
+      'invalid',
+      `A cluster has at most ${MAX_NODES} nodes, and this one has them all.`,
+    ) ??
+    unless(
+      node <= lastId + 1,
+      'invalid',
+      `The next node is ${nodeLetter(lastId + 1)}: there are no gaps before it.`,
+    ) ??
+    whyStillChanging(node, cluster) ??
+    unless(!servers.includes(node), 'present', `${who} is in the cluster already.`) ??
+    whyNoMajority(`${who} cannot be added`, membership.voters, cluster)
+  );
+}
+
+/** The remaining voters confirm a removal (thesis §4.1). Those that are about to leave cannot be counted on. */
+function whyNotRemoved(node: NodeId, cluster: RuledCluster): Verdict {
+  const { voters, pending } = cluster.membership;
+  const remaining = voters.filter((voter) => voter !== node && pending.get(voter) !== 'remove');
+  const who = nodeLetter(node);
+  return (
+    whyStillChanging(node, cluster) ??
+    unless(remaining.length > 0, 'lastVoter', `${who} is the only node that votes: add another one first.`) ??
+    whyNoMajority(`${who} cannot be removed`, remaining, cluster)
+  );
+}
+
+function whyStillChanging(node: NodeId, { membership }: RuledCluster): Verdict {
+  const change = membership.pending.get(node);
+  return unless(
+    change === undefined,
+    'changing',
+    `${nodeLetter(node)} is still being ${change === 'add' ? 'added' : 'removed'}: wait until a majority has confirmed that.`,
+  );
+}
+
+/** A change cannot be withdrawn once it is in a log, so one that no majority could confirm is never proposed. */
+function whyNoMajority(what: string, voters: readonly NodeId[], cluster: RuledCluster): Verdict {
+  const { leader, links, processOf } = cluster;
+  if (leader === null) return noLeader();
+  const answers = (node: NodeId): boolean =>
+    node === leader ||
+    (['running', 'starting'].includes(processOf(node)) &&
+      !isCut(links, leader, node) &&
+      !isCut(links, node, leader));
+  const silent = voters.filter((node) => !answers(node));
+  const needed = majorityOf(voters.length);
+  return unless(
+    voters.length - silent.length >= needed,
+    'noMajority',
+    `${what}: ${needed} of ${inSeries(voters.map(nodeLetter))} must confirm it, and the leader does not reach ${inSeries(silent.map(nodeLetter))}. Restart, resume or reconnect ${silent.length === 1 ? 'it' : 'them'} first.`,
+  );
+}

@@ -1,0 +1,66 @@
+import { count, plural } from '../basics/format';
+import type { FaultAction } from './faultSchedule';
+
+/** Scheduled faults that were impossible at their time, as trials record them. */
+
+const REASONS = {
+  absent: 'the node was not in the cluster',
+  present: 'the node was already in the cluster',
+  changing: 'the node was still being added or removed',
+  notRunning: 'the node was not running',
+  notCrashed: 'the node had not crashed',
+  notPaused: 'the node was not paused',
+  learner: 'the node had no vote yet',
+  lastVoter: 'the node was the only voter',
+  noLeader: 'there was no leader',
+  noMajority: 'the leader could not reach a majority to confirm it',
+  noChange: 'it would have changed nothing',
+  invalid: 'it named the same node twice',
+  failed: 'it failed',
+} as const;
+export type SkipReason = keyof typeof REASONS;
+
+/** In how many trials of a run one fault was skipped, for one reason. */
+export interface SkippedFault {
+  readonly type: string;
+  readonly atMs: number;
+  readonly reason: string;
+  readonly trials: number;
+}
+
+const ENTRY = /([a-zA-Z]+)@([\d.e-]+):([a-zA-Z]+)/g;
+export const SKIPPED_FAULTS_COLUMN = new RegExp(`^${ENTRY.source}( ${ENTRY.source})*$`);
+
+/** One entry of the column `skipped_faults`: `remove@350:noLeader`. */
+export function skippedEntry({ type }: FaultAction, atMs: number, reason: SkipReason): string {
+  return `${type}@${atMs}:${reason}`;
+}
+
+/** Counts the column `skipped_faults` over trials. */
+export class SkippedFaultTally {
+  readonly #byEntry = new Map<string, SkippedFault>();
+
+  add(column: string): void {
+    const entries = new Map(Array.from(column.matchAll(ENTRY), ([entry, ...parts]) => [entry, parts]));
+    for (const [entry, [type = '', atMs, reason = '']] of entries) {
+      const trials = (this.#byEntry.get(entry)?.trials ?? 0) + 1;
+      this.#byEntry.set(entry, { type, atMs: Number(atMs), reason, trials });
+    }
+  }
+
+  /** In order of time. */
+  get skipped(): SkippedFault[] {
+    return [...this.#byEntry.values()].sort((a, b) => a.atMs - b.atMs);
+  }
+}
+
+/** One sentence per skipped fault. */
+export function skippedFaultsInWords(summary: {
+  readonly trials: number;
+  readonly skippedFaults?: readonly SkippedFault[] | undefined;
+}): string[] {
+  return (summary.skippedFaults ?? []).map(({ type, atMs, reason, trials }) => {
+    const why = Object.entries(REASONS).find(([known]) => known === reason)?.[1] ?? reason;
+    return `The ${type} at ${atMs} ms was skipped in ${count(trials)} of ${plural(summary.trials, 'trial')}: ${why}.`;
+  });
+}

@@ -1,0 +1,35 @@
+import type { ResolvedFault } from '../../src/lab/faults/resolveTargets';
+import type { Random } from '../../src/node/random';
+import { serverIds, type NodeId } from '../../src/shared/basics/ids';
+
+export type FaultType = ResolvedFault['type'];
+
+/** Draws a fault of one of these types, whether it is possible or not. */
+export function drawFault(
+  random: Random,
+  types: readonly FaultType[],
+  nodes: readonly NodeId[],
+): ResolvedFault {
+  const one = <T>(all: readonly T[]): T => all[Math.floor(random() * all.length)]!;
+  const type = one(types);
+  switch (type) {
+    case 'heal':
+      return { type };
+    case 'partition':
+      return { type, groups: [serverIds(Math.max(...nodes)).filter(() => random() < 0.4)] };
+    case 'cut':
+    case 'mend':
+      return { type, from: one(nodes), to: one(nodes), both: random() < 0.5 };
+    case 'transfer':
+      return { type, to: one(nodes) };
+    case 'slowDisk':
+      return { type, node: one(nodes), delay: one([null, { kind: 'fixed', ms: 5 }]) };
+    default:
+      return { type, node: one(nodes) };
+  }
+}
+
+/** The seeds of a differential test: the usual ones, or as many as `RAFT_LAB_SEEDS` says. */
+export function seeds(usual: number): number[] {
+  return serverIds(Number(process.env['RAFT_LAB_SEEDS'] ?? usual));
+}
