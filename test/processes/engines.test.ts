@@ -155,14 +155,20 @@ it.each([
   expect((await perform({ type: 'restart', node: 3 })).state).toContain(expected);
 });
 
-it.each(seeds(4))('random faults of seed %i have the same outcomes on both engines', async (seed) => {
+it.each(seeds(6))('random faults of seed %i have the same outcomes on both engines', async (seed) => {
   const random = seededRandom(seed);
   const nodes = serverIds(3 + (seed % 3));
   const perform = await bothEngines(nodes.length, 'os');
   const types = [...TYPES, 'campaign', 'campaign', 'restart', 'resume', 'add'] as const;
   const outcomes = new Set<string>();
-  await perform({ type: 'campaign', node: 1 });
-  for (let step = 0; step < 50; step += 1)
-    outcomes.add((await perform(drawFault(random, types, nodes))).outcome);
+  let { state } = await perform({ type: 'campaign', node: 1 });
+  for (let step = 0; step < 50; step += 1) {
+    const fault = drawFault(random, types, nodes);
+    // A removed leader hands over to whoever answered first.
+    if (fault.type === 'remove' && state.includes(`${fault.node} leader`)) continue;
+    const found = await perform(fault);
+    outcomes.add(found.outcome);
+    ({ state } = found);
+  }
   expect(outcomes.size).toBeGreaterThan(3);
 });

@@ -1,4 +1,5 @@
 import { KIND_TRAITS, trialsInWords } from '../../shared/experiment/experimentKinds';
+import { skippedFaultsInWords } from '../../shared/experiment/skippedFaults';
 import { headline } from './headline';
 import { settingsSection } from './settingsSection';
 import {
@@ -48,6 +49,8 @@ function head({ name, tags, note, damage, file, imported, summary }: RunReport):
       ${trialsInWords(kind, summary.trials)}${engine === 'simulation' ? ', in virtual time' : ''}. ${c.nodes}
       nodes, election timeout ${`${c.electionTimeoutMinMs}–${c.electionTimeoutMaxMs}\u00a0ms`}.
     </p>
-    ${damage === null ? null : html`<p class="about">${damage.words}</p>`} ${labelsOf({ tags, note })}
+    ${damage === null ? null : html`<p class="about">${damage.words}</p>`}
+    ${skippedFaultsInWords(summary).map((sentence) => html`<p class="about">${sentence}</p>`)}
+    ${labelsOf({ tags, note })}
   </header>`;
 }

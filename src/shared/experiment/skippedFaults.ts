@@ -28,7 +28,7 @@ export interface SkippedFault {
   readonly trials: number;
 }
 
-const ENTRY = /([a-zA-Z]+)@([\d.e-]+):([a-zA-Z]+)/g;
+const ENTRY = /[a-zA-Z]+@\d+(?:\.\d+)?(?:e-\d+)?:[a-zA-Z]+/;
 export const SKIPPED_FAULTS_COLUMN = new RegExp(`^${ENTRY.source}( ${ENTRY.source})*$`);
 
 /** One entry of the column `skipped_faults`: `remove@350:noLeader`. */
@@ -41,11 +41,15 @@ export class SkippedFaultTally {
   readonly #byEntry = new Map<string, SkippedFault>();
 
   add(column: string): void {
-    const entries = new Map(Array.from(column.matchAll(ENTRY), ([entry, ...parts]) => [entry, parts]));
-    for (const [entry, [type = '', atMs, reason = '']] of entries) {
-      const trials = (this.#byEntry.get(entry)?.trials ?? 0) + 1;
-      this.#byEntry.set(entry, { type, atMs: Number(atMs), reason, trials });
+    for (const entry of new Set(column.split(' '))) {
+      const [type = '', atMs, reason = ''] = entry.split(/[@:]/);
+      this.count({ type, atMs: Number(atMs), reason, trials: 1 });
     }
+  }
+
+  count(skipped: SkippedFault): void {
+    const key = `${skipped.type}@${skipped.atMs}:${skipped.reason}`;
+    this.#byEntry.set(key, { ...skipped, trials: skipped.trials + (this.#byEntry.get(key)?.trials ?? 0) });
   }
 
   /** In order of time. */
@@ -54,11 +58,21 @@ export class SkippedFaultTally {
   }
 }
 
-/** One sentence per skipped fault. */
-export function skippedFaultsInWords(summary: {
+interface Trials {
   readonly trials: number;
   readonly skippedFaults?: readonly SkippedFault[] | undefined;
-}): string[] {
+}
+
+/** As `skippedFaultsInWords`, for all cells of a sweep together. */
+export function skippedInSweep(cells: readonly { readonly summary: Trials }[]): string[] {
+  const tally = new SkippedFaultTally();
+  for (const { summary } of cells) for (const skipped of summary.skippedFaults ?? []) tally.count(skipped);
+  const trials = cells.reduce((sum, { summary }) => sum + summary.trials, 0);
+  return skippedFaultsInWords({ trials, skippedFaults: tally.skipped });
+}
+
+/** One sentence per skipped fault. */
+export function skippedFaultsInWords(summary: Trials): string[] {
   return (summary.skippedFaults ?? []).map(({ type, atMs, reason, trials }) => {
     const why = Object.entries(REASONS).find(([known]) => known === reason)?.[1] ?? reason;
     return `The ${type} at ${atMs} ms was skipped in ${count(trials)} of ${plural(summary.trials, 'trial')}: ${why}.`;

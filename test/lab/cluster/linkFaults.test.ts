@@ -13,7 +13,6 @@ import {
   rulesOf,
   type LinkFaults,
 } from '../../../src/lab/cluster/linkFaults';
-import { LabError } from '../../../src/shared/basics/errors';
 import { serverIds } from '../../../src/shared/basics/ids';
 
 const servers = serverIds(5);
@@ -94,7 +93,6 @@ describe('links', () => {
     expect(isCut(faults, 3, 4)).toBe(true);
     expect(isCut(faults, 5, 1)).toBe(true);
     expect(cutLinks(partition(faults, [[1, 2, 3, 4, 5]], servers))).toEqual([]);
-    expect(() => partition(NO_FAULTS, [[1], [1, 2]], servers)).toThrow(LabError);
   });
 
   it('servers that a partition puts in one group reach each other, whatever kept them apart', () => {

@@ -40,6 +40,20 @@ describe('a failed term', () => {
     );
   });
 
+  it('counts the majority among the nodes that were not removed', () => {
+    const trace = five([stands(2, 260), stands(3, 262)]);
+    const removals = [4, 5].map((node) => ({
+      atMs: 50,
+      node,
+      text: `remove ${'ABCDE'[node - 1]}`,
+      effect: 'down' as const,
+    }));
+    const [term] = failedTermsOf({ ...trace, disturbances: [...removals, ...trace.disturbances] });
+    expect(term?.words).toBe(
+      'B and C timed out within 2 ms; nobody got 2 votes. B had 1: A had crashed; C voted for itself.',
+    );
+  });
+
   it('says why a single candidate was refused', () => {
     const [term] = failedTermsOf(
       five([

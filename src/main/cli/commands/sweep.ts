@@ -17,6 +17,7 @@ import type { Values } from '../commandLine/flag';
 import { binary, json, out } from '../flags/output';
 import { cacert, on } from '../flags/queue';
 import { SWEEP_FLAGS, sweepOf } from '../flags/sweep';
+import { skippedInSweep } from '../../../shared/experiment/skippedFaults';
 import { progressInWords, sweepAsJson, sweepAsLines, sweepAsMap } from '../printed/sweep';
 import { EXIT_INTERRUPTED, onInterrupt } from '../terminal/interrupt';
 import { note, print } from '../terminal/output';
@@ -101,6 +102,7 @@ async function runAndPrint(log: SweepLog, asJson: boolean, run: RunSweep): Promi
     });
     display.end();
     print(report(log, asJson));
+    for (const sentence of skippedInSweep(log.data.cells)) note(sentence);
     if (log.isComplete) return 0;
     const { trialsDone, trialsTotal } = log.progress;
     note(

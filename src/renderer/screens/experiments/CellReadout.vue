@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { skippedFaultsInWords } from '../../../shared/experiment/skippedFaults';
 import type { SweepCell } from '../../../shared/sweep/sweepData';
 import { count, plural } from '../../basics/format';
 import ApplyCell from './ApplyCell.vue';
@@ -59,6 +60,9 @@ const rows = computed(() => {
         <p class="faint small">
           {{ plural(summary.trials, 'trial') }}, {{ count(summary.clean) }} clean,
           {{ count(summary.capped) }} capped. In brackets: 95% intervals.
+        </p>
+        <p v-for="sentence in skippedFaultsInWords(summary)" :key="sentence" class="soft small">
+          {{ sentence }}
         </p>
         <p v-if="problem !== null" class="problem">{{ problem }}</p>
         <footer v-if="chosen !== null">

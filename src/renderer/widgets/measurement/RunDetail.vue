@@ -13,6 +13,7 @@ import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import type { TrialsOf } from '../../../shared/contract/calls';
 import { runSafetyInWords } from '../../../shared/safety/safetyReport';
 import { failedTermsInWords } from '../../../shared/results/failedTerms';
+import { skippedFaultsInWords } from '../../../shared/experiment/skippedFaults';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { furtherMetricsOf } from '../../../shared/results/metrics';
 import { summaryWords } from '../../../shared/results/metricWords';
@@ -104,6 +105,9 @@ const facts = computed<readonly (readonly [string, string])[]>(() => {
         }}<template v-if="info.imported"> · imported from {{ info.imported.fileName }}</template>
       </LabelFields>
       <p v-if="info.damage" class="soft small">{{ info.damage.words }}</p>
+      <p v-for="sentence in skippedFaultsInWords(run.summary)" :key="sentence" class="soft small">
+        {{ sentence }}
+      </p>
       <dl>
         <template v-for="[name, value] in facts" :key="name">
           <dt>{{ name }}</dt>

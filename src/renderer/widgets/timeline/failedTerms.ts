@@ -1,4 +1,4 @@
-import { majorityOf, nodeLetter, serverIds } from '../../../shared/basics/ids';
+import { majorityOf, nodeLetter, serverIds, type NodeId } from '../../../shared/basics/ids';
 import type { StampedFact } from '../../../shared/cluster/facts';
 import type { TrialTrace } from '../../../shared/results/trace';
 import { inSeries } from '../../basics/format';
@@ -53,14 +53,23 @@ function candidaciesOf(facts: readonly StampedFact[]): ReadonlyMap<number, reado
 }
 
 function whyFailed(trace: TrialTrace, stood: readonly Candidacy[]): string {
-  const needed = majorityOf(trace.nodes);
   const best = stood.reduce((most, one) => (one.voters.length > most.voters.length ? one : most));
-  const missing = serverIds(trace.nodes).filter((id) => !best.voters.includes(id));
+  const voters = serverIds(trace.nodes).filter((id) => !wasRemoved(trace, id, best.atMs));
+  const needed = majorityOf(voters.length);
+  const missing = voters.filter((id) => !best.voters.includes(id));
   const why = missingVotes(trace, best, missing);
   const votes = best.voters.length;
   return stood.length === 1
     ? `${whoStood(stood)} and got ${votes} of the ${needed} votes it needed: ${why}.`
     : `${whoStood(stood)}; nobody got ${needed} votes. ${nodeLetter(best.node)} had ${votes}: ${why}.`;
+}
+
+/** A fault's text begins with the action's name. */
+function wasRemoved({ disturbances }: TrialTrace, id: NodeId, byMs: number): boolean {
+  const changes = disturbances.filter(
+    ({ node, atMs, text }) => node === id && atMs <= byMs && /^(add|remove) /.test(text),
+  );
+  return changes.at(-1)?.effect === 'down';
 }
 
 /** "B, C and D timed out within 5 ms". */
