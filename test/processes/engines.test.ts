@@ -155,6 +155,21 @@ it.each([
   expect((await perform({ type: 'restart', node: 3 })).state).toContain(expected);
 });
 
+it('a node that is told to give up a committed entry dies on both engines', async () => {
+  const perform = await bothEngines(3, 'memory');
+  await perform({ type: 'isolate', node: 3 });
+  await perform({ type: 'campaign', node: 1 });
+  await perform({ type: 'isolate', node: 1 });
+  await perform({ type: 'crash', node: 2 });
+  await perform({ type: 'restart', node: 2 });
+  await perform({ type: 'rejoin', node: 3 });
+  await perform({ type: 'cut', from: 2, to: 3, both: true });
+  await perform({ type: 'campaign', node: 3 });
+  await perform({ type: 'mend', from: 2, to: 3, both: true });
+  await perform({ type: 'campaign', node: 3 });
+  expect((await perform({ type: 'heal' })).state).toContain('1 crashed');
+});
+
 it.each(seeds(6))('random faults of seed %i have the same outcomes on both engines', async (seed) => {
   const random = seededRandom(seed);
   const nodes = serverIds(3 + (seed % 3));

@@ -83,6 +83,10 @@ export class VirtualNodes implements SteppedCluster {
           this.#processOf(node).applier.applyTo(index);
           this.#load?.applied(node, index);
         },
+        // As a real node does that is told to give up a committed entry.
+        died: (node) => {
+          this.#ended(node);
+        },
       },
       true,
     );

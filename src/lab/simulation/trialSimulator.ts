@@ -1,5 +1,5 @@
 import { LabError } from '../../shared/basics/errors';
-import { serverIds, type NodeId } from '../../shared/basics/ids';
+import { nodeLetter, serverIds, type NodeId } from '../../shared/basics/ids';
 import { nodeTiming, timingOf, type Timing } from '../../shared/cluster/settings';
 import type { Distribution } from '../../shared/delays/distribution';
 import type { Experiment } from '../../shared/experiment/experiment';
@@ -96,6 +96,7 @@ export class TrialSimulator {
           },
         }),
         applied: (node, index) => this.attemptObserver?.applied?.(node, index),
+        ...(settings.durability === 'memory' && { died: failForLostLogs }),
       },
       mayRestart,
     );
@@ -194,6 +195,13 @@ export class TrialSimulator {
       `No leader lasts until its crash: followers time out before its next heartbeat reaches them. ${remedy}`,
     );
   }
+}
+
+function failForLostLogs(node: NodeId, why: string): never {
+  throw new LabError(
+    'bad-argument',
+    `${nodeLetter(node)} died (${why}): with durability memory, restarted nodes forget committed entries. Choose fsync or os, or restart fewer nodes.`,
+  );
 }
 
 function timingIn({ cluster, conditions }: Experiment, id: NodeId): Timing {

@@ -1,3 +1,4 @@
+import { messageOf } from '../../shared/basics/errors';
 import type { StampedFact } from '../../shared/cluster/facts';
 import type { NodeId } from '../../shared/basics/ids';
 import type { LinkConditions } from '../../shared/cluster/linkConditions';
@@ -20,6 +21,8 @@ export interface ClusterObserver {
   confirmed?(node: NodeId, reads: ConfirmedReads): void;
   /** A node applies its committed entries up to `index`. */
   applied?(node: NodeId, index: number): void;
+  /** A node's core found Raft's guarantees broken, and its process has ended. Absent: the error is thrown. */
+  died?(node: NodeId, why: string): void;
 }
 
 /** A node's writes up to `sequence` are durable: the messages that waited for them may be sent. */
@@ -151,8 +154,8 @@ export class VirtualCluster {
     const inbox = node?.inbox ?? null;
     if (node === undefined || inbox === null) return;
     node.inbox = null;
-    for (const event of inbox) this.#handle(node, event);
-    this.#setTimer(node);
+    for (const event of inbox) if (this.#nodes[id] === node) this.#handle(node, event);
+    if (this.#nodes[id] === node) this.#setTimer(node);
   }
 
   /** The core of a server, paused or not; null when the server is down. */
@@ -269,7 +272,16 @@ export class VirtualCluster {
   #step(node: Node, input: Input): void {
     const nowMs = Math.max(node.coreMs, this.#nowMs * node.clock.rate);
     node.coreMs = nowMs;
-    this.#process(node, node.core.step(input, nowMs));
+    let output: Output;
+    try {
+      output = node.core.step(input, nowMs);
+    } catch (error) {
+      if (this.#observer.died === undefined) throw error;
+      this.crash(node.core.id);
+      this.#observer.died(node.core.id, messageOf(error));
+      return;
+    }
+    this.#process(node, output);
     if (node.core.deadlineMs !== node.deadlineMs) this.#setTimer(node);
   }
 
