@@ -3,7 +3,7 @@ import type { Cluster } from '../../src/lab/cluster/cluster';
 import { sendCommand } from '../../src/lab/cluster/sendCommand';
 import { perform } from '../../src/lab/faults/actions';
 import type { LabEvent } from '../../src/shared/cluster/labEvent';
-import type { ClusterSettings } from '../../src/shared/cluster/settings';
+import { MAX_TIMEOUT_MS, type ClusterSettings } from '../../src/shared/cluster/settings';
 import { isAlive, startCluster, until } from './support';
 
 let events: readonly LabEvent[];
@@ -100,4 +100,45 @@ it('says why a node cannot be added or removed', async () => {
   await expect(perform(c, { type: 'remove', node: 9 })).rejects.toThrow('no node I');
   await perform(c, { type: 'remove', node: 2 });
   await expect(perform(c, { type: 'crash', node: 2 })).rejects.toThrow('no node B: its nodes are A and C.');
+});
+
+/** Only the leader times out, so it stays the leader whatever happens to the others. */
+async function startWithFollowers(settings: Partial<ClusterSettings> = {}) {
+  const never = { electionTimeoutMinMs: MAX_TIMEOUT_MS, electionTimeoutMaxMs: MAX_TIMEOUT_MS };
+  const started = await startCluster({ nodes: 3, ...never, ...settings });
+  await perform(started.cluster, { type: 'campaign', node: 1 });
+  await put(started.cluster, 'x', '1');
+  return started;
+}
+
+it('a removal that would take the majority away is refused, and never takes effect', async () => {
+  const { cluster: c } = await startWithFollowers();
+  await perform(c, { type: 'crash', node: 3 });
+  await expect(perform(c, { type: 'remove', node: 2 })).rejects.toThrow('C cannot be reached');
+  await put(c, 'x', '2');
+  await perform(c, { type: 'restart', node: 3 });
+  await put(c, 'x', '3');
+  expect(c.members.require(1).status.membership).toEqual({
+    voters: [1, 2, 3],
+    learners: [],
+    committed: true,
+  });
+});
+
+it('a removal that loses its majority is reported as pending, and completes when the majority is back', async () => {
+  const { cluster: c, events: told } = await startWithFollowers({ latency: { kind: 'fixed', ms: 300 } });
+  await Promise.all([perform(c, { type: 'remove', node: 3 }), perform(c, { type: 'pause', node: 2 })]);
+  expect(told.at(-1)).toMatchObject({
+    alert: true,
+    text: 'The removal of C is pending: it takes effect as soon as a majority confirms it',
+  });
+  expect(c.servers).toEqual([1, 2, 3]);
+  await expect(perform(c, { type: 'remove', node: 3 })).rejects.toThrow('C is still being removed');
+  const { pid } = c.members.require(3);
+  await perform(c, { type: 'resume', node: 2 });
+  await until('C has ended', () => !isAlive(pid!) && c.membership.pending.size === 0);
+  expect([c.servers, voters(c)]).toEqual([
+    [1, 2],
+    [1, 2],
+  ]);
 });

@@ -3,6 +3,7 @@ import { inSeries } from '../../shared/basics/format';
 import { majorityOf, MAX_NODES, nodeLetter, type NodeId } from '../../shared/basics/ids';
 import type { Action } from '../../shared/cluster/action';
 import type { ProcessState } from '../../shared/cluster/clusterSnapshot';
+import { connectedToMajority } from '../../shared/experiment/participants';
 import type { SkipReason } from '../../shared/experiment/skippedFaults';
 import type { ClusterMembership } from '../cluster/clusterMembership';
 import { isCut, isSeparated, linksOf, type LinkFaults } from '../cluster/linkFaults';
@@ -235,18 +236,22 @@ function whyStillChanging(node: NodeId, { membership }: RuledCluster): Verdict {
 
 /** A change cannot be withdrawn once it is in a log, so one that no majority could confirm is never proposed. */
 function whyNoMajority(what: string, voters: readonly NodeId[], cluster: RuledCluster): Verdict {
-  const { leader, links, processOf } = cluster;
+  const { leader, links, processOf, membership } = cluster;
   if (leader === null) return noLeader();
-  const answers = (node: NodeId): boolean =>
-    node === leader ||
-    (['running', 'starting'].includes(processOf(node)) &&
-      !isCut(links, leader, node) &&
-      !isCut(links, node, leader));
-  const silent = voters.filter((node) => !answers(node));
+  const runs = (node: NodeId): boolean => ['running', 'starting'].includes(processOf(node));
+  const communicate = (a: NodeId, b: NodeId): boolean =>
+    runs(a) && runs(b) && (a === b || (!isCut(links, a, b) && !isCut(links, b, a)));
+  const electable = connectedToMajority(membership.voters, communicate);
+  // A leader that has lost its majority is about to be replaced, if any node can be elected.
+  const leaders = electable.includes(leader) ? [leader] : [leader, ...electable];
+  const silentFor = (asking: NodeId): NodeId[] => voters.filter((node) => !communicate(asking, node));
+  const silent = leaders
+    .map(silentFor)
+    .reduce((fewest, next) => (next.length < fewest.length ? next : fewest));
   const needed = majorityOf(voters.length);
   return unless(
     voters.length - silent.length >= needed,
     'noMajority',
-    `${what}: ${needed} of ${inSeries(voters.map(nodeLetter))} must confirm it, and the leader does not reach ${inSeries(silent.map(nodeLetter))}. Restart, resume or reconnect ${silent.length === 1 ? 'it' : 'them'} first.`,
+    `${what}: ${needed} of ${inSeries(voters.map(nodeLetter))} must confirm it, and ${inSeries(silent.map(nodeLetter))} cannot be reached. Restart, resume or reconnect ${silent.length === 1 ? 'it' : 'them'} first.`,
   );
 }

@@ -13,7 +13,7 @@ const REASONS = {
   learner: 'the node had no vote yet',
   lastVoter: 'the node was the only voter',
   noLeader: 'there was no leader',
-  noMajority: 'the leader could not reach a majority to confirm it',
+  noMajority: 'no majority could have confirmed it',
   noChange: 'it would have changed nothing',
   invalid: 'it named the same node twice',
   failed: 'it failed',

@@ -37,13 +37,21 @@ describe('remove', () => {
       reason: 'noMajority',
       code: 'not-leader',
       message:
-        'B cannot be removed: 2 of A and C must confirm it, and the leader does not reach C. Restart, resume or reconnect it first.',
+        'B cannot be removed: 2 of A and C must confirm it, and C cannot be reached. Restart, resume or reconnect it first.',
     });
   });
 
   it('of a dead node is possible when it gives the others a majority', () => {
     const half = cluster({ servers: [1, 2, 3, 4], processes: { 2: 'crashed', 3: 'crashed' } });
     expect(whyImpossible(removeB, half)).toBeNull();
+  });
+
+  it('is left to the next leader when the present one is cut off', () => {
+    const cutOff = cluster({ servers: [1, 2, 3, 4, 5], links: isolateNode(NO_FAULTS, 1) });
+    expect(whyImpossible(removeB, cutOff)).toBeNull();
+    expect(whyImpossible(removeB, { ...cutOff, links: isolateNode(cutOff.links, 3) })?.reason).toBe(
+      'noMajority',
+    );
   });
 
   it('does not count on voters that are about to leave, or on learners', () => {
