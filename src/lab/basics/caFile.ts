@@ -1,8 +1,6 @@
 import { X509Certificate } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
-import { decodeText } from '../../shared/basics/decodeText';
+import { readTextFile } from './inputFile';
 import { LabError } from '../../shared/basics/errors';
-import { unreadable } from './unreadable';
 
 const CERTIFICATE = /-----BEGIN ((?:TRUSTED |X509 )?CERTIFICATE)-----([^]*?)(?:-----END \1-----|$)/g;
 
@@ -11,11 +9,8 @@ const CERTIFICATE = /-----BEGIN ((?:TRUSTED |X509 )?CERTIFICATE)-----([^]*?)(?:-
  *
  * @throws LabError `bad-file`
  */
-export async function readCaFile(path: string): Promise<string[]> {
-  const bytes = await readFile(path).catch((error: unknown) => {
-    throw unreadable(path, error);
-  });
-  const blocks = [...decodeText(bytes).matchAll(CERTIFICATE)];
+export function readCaFile(path: string): string[] {
+  const blocks = [...readTextFile(path, 'pem').matchAll(CERTIFICATE)];
   if (blocks.length === 0) {
     throw new LabError(
       'bad-file',

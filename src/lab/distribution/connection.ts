@@ -30,7 +30,7 @@ export async function connectQueue(address: QueueAddress, caFile?: string): Prom
   if (caFile !== undefined && !address.tls) {
     throw new LabError('bad-argument', 'A CA file needs a queue with TLS: use rediss://, not redis://.');
   }
-  const options = optionsOf(address, caFile === undefined ? undefined : await readCaFile(caFile));
+  const options = optionsOf(address, caFile === undefined ? undefined : readCaFile(caFile));
   await requireRedis(address, options);
   const redis = new Redis({
     ...options,

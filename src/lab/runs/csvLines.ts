@@ -1,5 +1,7 @@
 import { parse } from 'csv-parse/sync';
 import { z } from 'zod';
+import { withinColumns } from '../../shared/basics/table';
+import { MAX_CSV_LINE, MAX_TABLE_COLUMNS, tooMany } from '../../shared/basics/limits';
 import { columnOf } from '../../shared/basics/csv';
 import { LabError } from '../../shared/basics/errors';
 import { issueInWords } from '../../shared/basics/issues';
@@ -17,7 +19,7 @@ export interface Line {
 }
 
 export function fieldsOf({ text, from, end }: Line): string[] {
-  return text.slice(from, end).split(',');
+  return withinColumns(text.slice(from, end).split(',', MAX_TABLE_COLUMNS + 1));
 }
 
 /** Has it no field with anything in it? */
@@ -112,25 +114,32 @@ export async function* withLineFeeds(
   for await (const piece of pieces) {
     const text = held + piece;
     held = text.endsWith('\r') ? '\r' : '';
-    yield text.slice(0, text.length - held.length).replaceAll(/\r(?!\r*\n)/g, '\n');
+    yield text
+      .slice(0, text.length - held.length)
+      .replaceAll(/\r+\n?/g, (ends) => (ends.endsWith('\n') ? ends : '\n'.repeat(ends.length)));
   }
   if (held !== '') yield '\n';
 }
 
-/** Text in pieces, as whole lines; at the end, what follows the last line break. */
+/** Text in pieces, as whole lines; at the end, what follows the last line break. @throws LimitError */
 export async function* wholeLines(
   pieces: AsyncIterable<string> | Iterable<string>,
+  maxLine = MAX_CSV_LINE,
 ): AsyncGenerator<{ readonly lines: string; readonly isTorn: boolean }> {
   let rest = '';
+  let end = 0;
   for await (const piece of pieces) {
     const text = rest + piece;
-    const end = text.lastIndexOf('\n') + 1;
+    if (rest.length - end + (piece.indexOf('\n') + 1 || piece.length) > maxLine)
+      throw tooMany('The file', maxLine, 'characters in one line');
+    if (piece.includes('\n')) end = rest.length + piece.lastIndexOf('\n') + 1;
     // A header is not separated from a very long first row: only together do they show how the file was saved.
     const isMostlyWhole = end > text.length / 2;
     rest = isMostlyWhole ? text.slice(end) : text;
-    if (isMostlyWhole) yield { lines: text.slice(0, end), isTorn: false };
+    if (!isMostlyWhole) continue;
+    yield { lines: text.slice(0, end), isTorn: false };
+    end = 0;
   }
-  const end = rest.lastIndexOf('\n') + 1;
   if (end > 0) yield { lines: rest.slice(0, end), isTorn: false };
   if (end < rest.length) yield { lines: rest.slice(end), isTorn: true };
 }

@@ -1,6 +1,7 @@
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { storedSize } from '../basics/inputFile';
 import { trialRecordSchema } from '../../shared/results/trialColumns';
 import { SummaryBuilder, type RunDigest } from '../trial/summary';
 import { isSystemError, RUN_FILES, withoutTrials } from './folder';
@@ -85,7 +86,11 @@ async function keepDigestOf(folder: string, csv: Stamp, digest: RunDigest): Prom
 
 /** Null when there is none, or none of this state of the CSV. */
 async function keptDigest(folder: string, csv: Stamp): Promise<RunDigest | null> {
-  const bytes = await readFile(join(folder, RUN_FILES.digest)).catch(() => null);
+  const path = join(folder, RUN_FILES.digest);
+  // A digest is much smaller than its CSV.
+  const bytes = await storedSize(path)
+    .then((size) => (size < csv.bytes ? readFile(path) : null))
+    .catch(() => null);
   if (bytes === null) return null;
   const headEnd = bytes.indexOf('\n');
   const head = parseJson(bytes.toString('utf8', 0, headEnd), headSchema);

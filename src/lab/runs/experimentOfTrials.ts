@@ -1,3 +1,5 @@
+import { LimitError } from '../../shared/basics/limits';
+import { parseLimitedJson } from '../../shared/basics/json';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { issuesInWords } from '../../shared/basics/issues';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../shared/cluster/settings';
@@ -49,8 +51,9 @@ export function experimentOfTrials(file: TrialsFile): RecoveredExperiment {
     );
   let written: unknown;
   try {
-    written = JSON.parse(json.text);
-  } catch {
+    written = parseLimitedJson(json.text, `Line ${json.line}, column experiment`);
+  } catch (error) {
+    if (error instanceof LimitError) throw error;
     throw refuse('this is not valid JSON; a spreadsheet may have cut it off');
   }
   const parsed = experimentSchema.safeParse(written);

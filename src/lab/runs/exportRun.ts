@@ -1,6 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
+import { storedSize } from '../basics/inputFile';
 import type { ExportRequest } from '../../shared/results/export';
 import { textFile, type OutgoingFile } from './outgoingFile';
 import { stateOfRun } from './damage';
@@ -56,6 +57,7 @@ export async function exportRun(
 
 /** The whole lines of a CSV file, without a row that is half written. */
 async function csvFile(fileName: string, path: string): Promise<OutgoingFile> {
+  await storedSize(path);
   let lines = 0;
   let size = 0;
   let wholeSize = 0;

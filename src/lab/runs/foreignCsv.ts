@@ -1,4 +1,5 @@
-import { delimiterOf, rowsOf } from '../../shared/basics/table';
+import { MAX_TABLE_COLUMNS } from '../../shared/basics/limits';
+import { delimiterOf, rowsOf, withinColumns } from '../../shared/basics/table';
 import { endOfLineAt } from './csvLines';
 
 /** How much of a file is read to see whether another program saved it, characters. */
@@ -25,7 +26,7 @@ export function foreignCsv(head: string): ((lines: string) => string) | null {
   const cellsOf = (line: string): readonly string[] =>
     line.includes('"')
       ? (rowsOf(withDoubledQuotes(line), delimiter)[0]?.cells ?? [])
-      : line.split(delimiter).map((cell) => cell.trim());
+      : withinColumns(line.split(delimiter, MAX_TABLE_COLUMNS + 1)).map((cell) => cell.trim());
   const [header = [], row = []] = start
     .trim()
     .split(/\r\n|\n|\r/, 2)

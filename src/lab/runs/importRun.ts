@@ -1,10 +1,9 @@
-import { createReadStream } from 'node:fs';
 import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { readPieces } from '../basics/inputFile';
 import { columnOf } from '../../shared/basics/csv';
 import { decoderFor } from '../../shared/basics/decodeText';
 import { LabError } from '../../shared/basics/errors';
-import { unreadable } from '../basics/unreadable';
 import { foreignCsv } from './foreignCsv';
 import { nameSchema } from '../../shared/results/labels';
 import type { ImportRequest } from '../../shared/results/runs/run';
@@ -203,13 +202,9 @@ function* piecesOf(text: string): Generator<string> {
 
 async function* textOf(path: string): AsyncGenerator<string> {
   let decoder: TextDecoder | null = null;
-  try {
-    for await (const bytes of createReadStream(path, { highWaterMark: PIECE }) as AsyncIterable<Buffer>) {
-      decoder ??= decoderFor(bytes);
-      yield decoder.decode(bytes, { stream: true });
-    }
-  } catch (error) {
-    throw unreadable(path, error);
+  for await (const bytes of readPieces(path)) {
+    decoder ??= decoderFor(bytes);
+    yield decoder.decode(bytes, { stream: true });
   }
 }
 

@@ -1,6 +1,7 @@
-import { readFile } from 'node:fs/promises';
 import type { z } from 'zod';
-import { isSystemError } from './folder';
+import { LabError } from '../../shared/basics/errors';
+import { parseLimitedJson } from '../../shared/basics/json';
+import { readStoredText, systemCodeOf } from '../basics/inputFile';
 
 /** As people read it, with a line break at its end. */
 export function formatJson(value: unknown): string {
@@ -8,16 +9,17 @@ export function formatJson(value: unknown): string {
 }
 
 /**
- * What a JSON file holds; `damaged` where it is empty, cut off, of another form or not ours to read.
+ * What a JSON file holds; `damaged` where it is empty, cut off, past a limit, of another form or not ours to read.
  *
- * @throws what the system says where the file is there and cannot be read
+ * @throws LabError `bad-file` where the file is there and cannot be read
  */
 export async function readJson<T>(path: string, schema: z.ZodType<T>): Promise<T | 'missing' | 'damaged'> {
   try {
-    return parseJson(await readFile(path, 'utf8'), schema) ?? 'damaged';
+    const text = await readStoredText(path);
+    return text === null ? 'missing' : (parseJson(text, schema) ?? 'damaged');
   } catch (error) {
-    if (isSystemError(error, 'ENOENT') || isSystemError(error, 'ENOTDIR')) return 'missing';
-    if (isSystemError(error, 'EISDIR') || isSystemError(error, 'EACCES')) return 'damaged';
+    // A failure of the system, such as too many open files, says nothing about the file.
+    if (error instanceof LabError && ['', 'EACCES'].includes(systemCodeOf(error.cause))) return 'damaged';
     throw error;
   }
 }
@@ -25,7 +27,7 @@ export async function readJson<T>(path: string, schema: z.ZodType<T>): Promise<T
 /** Null where the text is no JSON, or not what the schema takes. */
 export function parseJson<T>(text: string, schema: z.ZodType<T>): T | null {
   try {
-    return schema.safeParse(JSON.parse(text)).data ?? null;
+    return schema.safeParse(parseLimitedJson(text, 'The file')).data ?? null;
   } catch {
     return null;
   }

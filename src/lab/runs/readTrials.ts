@@ -1,5 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { basename, join } from 'node:path';
+import { storedSize } from '../basics/inputFile';
 import { LabError } from '../../shared/basics/errors';
 import { foreignCsv } from './foreignCsv';
 import type { TrialRecord } from '../../shared/results/trialRecord';
@@ -47,6 +48,7 @@ export async function* readLines(
   path: string,
   onRead: (bytes: number) => void = () => undefined,
 ): AsyncGenerator<string> {
+  await storedSize(path);
   const stream = createReadStream(path, { encoding: 'utf8', highWaterMark: READ_BYTES });
   let asOurs: ReturnType<typeof foreignCsv> | undefined;
   try {
@@ -57,8 +59,8 @@ export async function* readLines(
       onRead(stream.bytesRead);
     }
   } catch (error) {
-    if (!isSystemError(error, 'EISDIR') && !isSystemError(error, 'EACCES')) throw error;
-    throw new LabError('bad-file', `${basename(path)} cannot be read: it is a folder, or not yours.`, {
+    if (!isSystemError(error, 'EACCES')) throw error;
+    throw new LabError('bad-file', `${basename(path)} cannot be read: its permissions do not allow it.`, {
       cause: error,
     });
   }

@@ -1,8 +1,10 @@
 import { createReadStream } from 'node:fs';
 import { appendFile, mkdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { z } from 'zod';
+import { wholeLines } from './csvLines';
+import { parseLimitedJson } from '../../shared/basics/json';
+import { storedSize } from '../basics/inputFile';
 import { messageKindSchema } from '../../shared/cluster/control/toLab';
 import { LabError } from '../../shared/basics/errors';
 import { trialRecordSchema } from '../../shared/results/trialColumns';
@@ -120,10 +122,12 @@ async function sizeOf(path: string): Promise<number> {
  */
 export async function cutTraces(folder: string, trials: number): Promise<void> {
   const path = join(folder, TRACES_FILE);
-  const bytes = await readFile(path).catch((error: unknown) => {
-    if (isSystemError(error, 'ENOENT')) return null;
-    throw cannotWrite(path, error);
-  });
+  const bytes = await storedSize(path)
+    .then(() => readFile(path))
+    .catch((error: unknown) => {
+      if (isSystemError(error, 'ENOENT')) return null;
+      throw cannotWrite(path, error);
+    });
   if (bytes === null) return;
   const kept: Uint8Array[] = [];
   for (let from = 0, end = bytes.indexOf('\n'); end !== -1; from = end + 1, end = bytes.indexOf('\n', from)) {
@@ -141,16 +145,15 @@ export async function cutTraces(folder: string, trials: number): Promise<void> {
 export async function loadTrace(runsFolder: string, runId: string, trial: number): Promise<TrialTrace> {
   const path = join(runFolderOf(runsFolder, runId), TRACES_FILE);
   const start = `{"trial":${trial},`;
-  const input = createReadStream(path);
   try {
-    for await (const line of createInterface({ input, crlfDelay: Infinity })) {
-      if (line.startsWith(start)) return parseTrace(line, path);
+    await storedSize(path);
+    const pieces = createReadStream(path, 'utf8') as AsyncIterable<string>;
+    for await (const { lines } of wholeLines(pieces, MOST_BYTES)) {
+      const line = lines.split('\n').find((each) => each.startsWith(start));
+      if (line !== undefined) return parseTrace(line, path);
     }
   } catch (error) {
     if (!isSystemError(error, 'ENOENT')) throw error;
-  } finally {
-    // A reader that stops before the end leaves the file open.
-    input.destroy();
   }
   throw new LabError(
     'no-such-run',
@@ -160,7 +163,7 @@ export async function loadTrace(runsFolder: string, runId: string, trial: number
 
 function parseTrace(line: string, path: string): TrialTrace {
   try {
-    return traceSchema.parse(JSON.parse(line));
+    return traceSchema.parse(parseLimitedJson(line, path, Infinity));
   } catch (error) {
     throw new LabError('bad-file', `${path} is damaged or of another version of Raft Lab.`, { cause: error });
   }

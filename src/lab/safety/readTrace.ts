@@ -1,13 +1,13 @@
 import { crc32 } from 'node:zlib';
+import { asClause } from '../../shared/basics/format';
+import { LimitError, MAX_TRACE_LINE, sizeInWords } from '../../shared/basics/limits';
+import { parseLimitedJson } from '../../shared/basics/json';
 import { decoderFor } from '../../shared/basics/decodeText';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { issuesInWords } from '../../shared/basics/issues';
 import type { ClientEvent } from '../../shared/safety/clientEvent';
 import type { EntryMarks, RaftEvent } from '../../shared/safety/raftEvent';
 import { traceLineSchema, type TraceLine } from '../../shared/safety/traceFormat';
-
-/** No event needs more: a longer line is no trace's. */
-const MAX_LINE_CHARACTERS = 4_000_000;
 
 export interface TraceSource {
   /** For messages: the file's name. */
@@ -62,12 +62,15 @@ async function* linesOf({ name, bytes }: TraceSource): AsyncGenerator<string> {
   let count = 0;
   for await (const piece of bytes) {
     decoder ??= decoderFor(piece);
-    const lines = (rest + decoder.decode(piece, { stream: true })).split('\n');
+    const lines = decoder.decode(piece, { stream: true }).split('\n');
+    lines[0] = rest + (lines[0] ?? '');
+    if (lines[0].length > MAX_TRACE_LINE) {
+      const why = `it is longer than ${sizeInWords(MAX_TRACE_LINE)}. A trace has one event on each line`;
+      throw wrongLine(name, count + 1, why);
+    }
     rest = lines.pop() ?? '';
     count += lines.length;
     yield* lines;
-    if (rest.length > MAX_LINE_CHARACTERS)
-      throw wrongLine(name, count + 1, 'it is longer than 4 MB. A trace has one event on each line');
   }
   rest += decoder?.decode() ?? '';
   if (rest !== '') yield rest;
@@ -76,8 +79,9 @@ async function* linesOf({ name, bytes }: TraceSource): AsyncGenerator<string> {
 function eventOf(text: string, name: string, line: number): TraceEvent {
   let written: unknown;
   try {
-    written = JSON.parse(text);
+    written = parseLimitedJson(text, 'it');
   } catch (error) {
+    if (error instanceof LimitError) throw wrongLine(name, line, asClause(error.message));
     throw wrongLine(name, line, `this is no JSON: ${messageOf(error)}`);
   }
   const { success, data, error } = traceLineSchema.safeParse(written);

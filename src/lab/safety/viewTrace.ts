@@ -1,11 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
-import { LabError } from '../../shared/basics/errors';
-import {
-  MAX_DRAWN_EVENTS,
-  MAX_TRACE_BYTES,
-  type TraceFile,
-  type TraceView,
-} from '../../shared/safety/traceView';
+import { checkSize } from '../../shared/basics/limits';
+import { MAX_DRAWN_EVENTS, type TraceFile, type TraceView } from '../../shared/safety/traceView';
 import { checkTrace } from './checkTrace';
 import type { TraceEvent } from './readTrace';
 
@@ -14,11 +9,7 @@ const PIECE_BYTES = 1 << 16;
 
 /** Checks a trace that a window handed over. @throws LabError `bad-file` */
 export async function viewTrace({ fileName, text }: TraceFile): Promise<TraceView> {
-  if (text.length > MAX_TRACE_BYTES)
-    throw new LabError(
-      'bad-file',
-      'A trace of more than 16 MB is checked in a terminal: raft-lab check FILE.',
-    );
+  checkSize(fileName, text.length, 'windowTrace');
   const events: TraceEvent[] = [];
   const source = { name: fileName, bytes: piecesOf(text) };
   const { report, events: eventCount } = await checkTrace([source], (event) => {

@@ -1,10 +1,10 @@
-import { readdir, readFile, stat } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import { basename, dirname, extname, join, resolve } from 'node:path';
-import { decodeText } from '../../shared/basics/decodeText';
+import { readStoredText } from '../basics/inputFile';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import type { Scenario } from '../../shared/scenario/scenario';
 import { parseScenario } from '../../shared/scenario/scenarioFile';
-import { MAX_SCENARIO_BYTES, type ScenarioInfo, type ScenarioList } from '../../shared/scenario/scenarioInfo';
+import type { ScenarioInfo, ScenarioList } from '../../shared/scenario/scenarioInfo';
 import { fewAtOnce } from '../runs/fewAtOnce';
 import { isSystemError } from '../runs/folder';
 
@@ -61,18 +61,10 @@ export async function findScenario(folders: ScenarioFolders, id: string): Promis
 }
 
 /** @throws LabError `bad-file`: one line for each thing wrong, with its line and column */
-export async function readScenario(path: string): Promise<Scenario> {
-  const read = async (): Promise<Uint8Array> => {
-    const { size } = await stat(path);
-    if (size > MAX_SCENARIO_BYTES) throw new Error(`it has more than ${MAX_SCENARIO_BYTES / 1000} kB`);
-    return readFile(path);
-  };
-  const bytes = await read().catch((error: unknown) => {
-    throw new LabError('bad-file', `${basename(path)} cannot be read: ${messageOf(error)}.`, {
-      cause: error,
-    });
-  });
-  return parseScenario(decodeText(bytes), basename(path));
+async function readScenario(path: string): Promise<Scenario> {
+  const text = await readStoredText(path, 'scenario');
+  if (text === null) throw new LabError('bad-file', `There is no file ${path}.`);
+  return parseScenario(text, basename(path));
 }
 
 /** An id is there once: a file of one's own stands for a shipped one of the same name. */

@@ -1,5 +1,6 @@
 import { appendFile, mkdir, readFile, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { storedSize } from '../basics/inputFile';
 import { removePath } from '../../node/storage/busyFiles';
 import { LabError } from '../../shared/basics/errors';
 import type { RunSummary } from '../../shared/results/runStatistics';
@@ -90,10 +91,12 @@ export class CellFolder {
 
   /** Null where there is none. */
   async #text(file: 'trials' | 'terms'): Promise<string | null> {
-    return readFile(this.#of(file), 'utf8').catch((error: unknown) => {
-      if (isSystemError(error, 'ENOENT')) return null;
-      throw error;
-    });
+    return storedSize(this.#of(file))
+      .then(() => readFile(this.#of(file), 'utf8'))
+      .catch((error: unknown) => {
+        if (isSystemError(error, 'ENOENT')) return null;
+        throw error;
+      });
   }
 
   /** Leaves of a file what is `kept`, or its header where that is not whole. */

@@ -1,11 +1,10 @@
-import { mkdir, readFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import * as z from 'zod';
-import { isSystemError } from '../../lab/runs/folder';
+import { readStoredText } from '../../lab/basics/inputFile';
 import { formatJson, parseJson } from '../../lab/runs/jsonFile';
 import { writeWhole } from '../../lab/runs/wholeFile';
-import { decodeText } from '../../shared/basics/decodeText';
 import { LabError } from '../../shared/basics/errors';
 import { measuredSystemSchema } from '../../shared/cluster/wantedCluster';
 
@@ -37,12 +36,9 @@ export function programsPath(platform = process.platform, env = process.env, hom
 export function programsFile(path = programsPath()): ProgramStorage {
   return {
     async read() {
-      const bytes = await readFile(path).catch((error: unknown) => {
-        if (isSystemError(error, 'ENOENT')) return null;
-        throw error;
-      });
-      if (bytes === null) return {};
-      const file = parseJson(decodeText(bytes), fileSchema);
+      const text = await readStoredText(path);
+      if (text === null) return {};
+      const file = parseJson(text, fileSchema);
       if (file === null) throw new LabError('bad-file', `${path} is damaged: repair or delete it.`);
       return file.programs;
     },

@@ -1,10 +1,8 @@
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { isSystemError } from '../../lab/runs/folder';
+import { readStoredText } from '../../lab/basics/inputFile';
 import { formatJson, parseJson } from '../../lab/runs/jsonFile';
 import { renameFile, writeWhole } from '../../lab/runs/wholeFile';
-import { decodeText } from '../../shared/basics/decodeText';
 import { inSeries } from '../../shared/basics/format';
 import { preferencesSchema, type Preferences } from '../../shared/contract/preferences';
 
@@ -26,12 +24,9 @@ export function settingsFile(folder: string): PreferenceStorage {
     writeWhole(path, formatJson({ format: FORMAT, ...preferences }), OWNER_ONLY);
 
   async function read(onDamage: (message: string) => void): Promise<Preferences> {
-    const bytes = await readFile(path).catch((error: unknown) => {
-      if (isSystemError(error, 'ENOENT')) return null;
-      throw error;
-    });
-    if (bytes === null) return {};
-    const file = parseJson(decodeText(bytes), fileSchema);
+    const text = await readStoredText(path);
+    if (text === null) return {};
+    const file = parseJson(text, fileSchema);
     const parsed = preferencesSchema.loose().safeParse(file);
     if (parsed.success) return parsed.data;
 

@@ -1,12 +1,12 @@
 import type { Server } from 'node:http';
 import { WebSocket, WebSocketServer, type RawData } from 'ws';
+import { FILE_LIMITS } from '../../shared/basics/limits';
 import { SOCKET_PATH } from '../../shared/contract/bridge';
-import { MAX_IMPORT_BYTES } from '../../shared/results/runs/run';
 import type { Channel } from '../windows/rpc';
 import { urlOf, type Gate } from './gate';
 
 /** The largest request is a CSV to import. */
-const MAX_REQUEST_BYTES = MAX_IMPORT_BYTES + (1 << 20);
+const MAX_REQUEST_BYTES = FILE_LIMITS.windowImport.bytes + (1 << 20);
 /** A window that has not answered one ping by the next is gone. */
 const PING_EVERY_MS = 15_000;
 

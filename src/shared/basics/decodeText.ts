@@ -1,3 +1,5 @@
+import { checkSize, type FileKind } from './limits';
+
 /** How much of a file is read to find its encoding, bytes. */
 const SAMPLE = 1000;
 
@@ -20,8 +22,9 @@ export function decodeText(bytes: Uint8Array): string {
   }
 }
 
-/** The text of a file chosen in a window. */
-export async function textOfFile(file: Blob): Promise<string> {
+/** The text of a file chosen in a window. @throws LimitError, whose sentence begins with `name` */
+export async function textOfFile(file: Blob, kind: FileKind, name = 'The file'): Promise<string> {
+  checkSize(name, file.size, kind);
   return decodeText(new Uint8Array(await file.arrayBuffer()));
 }
 

@@ -1,9 +1,17 @@
 import type { z } from 'zod';
 import { inSeries } from './format';
 
+export const MAX_LISTED_ISSUES = 20;
+const MAX_MESSAGE_LENGTH = 1000;
+
+/** A message may quote input of any length. */
+export function shortened(message: string): string {
+  return message.length > MAX_MESSAGE_LENGTH ? `${message.slice(0, MAX_MESSAGE_LENGTH)}…` : message;
+}
+
 /** What a schema refused, in one line: `electionTimeoutMaxMs: the election timeout range runs …; nodes: …`. */
 export function issuesInWords(error: z.core.$ZodError): string {
-  return error.issues.map(issueInWords).join('; ');
+  return shortened(error.issues.slice(0, MAX_LISTED_ISSUES).map(issueInWords).join('; '));
 }
 
 /** The same for the arguments of a call, without their places in it: people did not choose those. */

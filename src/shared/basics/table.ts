@@ -1,3 +1,4 @@
+import { MAX_TABLE_CELLS, MAX_TABLE_COLUMNS, tooMany } from './limits';
 import { LabError } from './errors';
 
 /** Tables as people save them: with commas, semicolons, tabs or bars between the columns, and quotes. */
@@ -41,8 +42,9 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
   let cells: string[] = [];
   let line = 1;
   let rowLine = 1;
+  let cellCount = 0;
   const endRow = (): void => {
-    if (cells.some((cell) => cell !== '')) rows.push({ line: rowLine, cells });
+    if (cells.some((cell) => cell !== '')) rows.push({ line: rowLine, cells: cells.slice() });
     cells = [];
   };
   const between = delimiter === '\t' ? String.raw`\t` : delimiter;
@@ -63,6 +65,8 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
     }
     const [, quoted, plain = '', end = ''] = found;
     cells.push(quoted === undefined ? plain.trim() : quoted.replaceAll('""', '"').trim());
+    withinColumns(cells);
+    if (++cellCount > MAX_TABLE_CELLS) throw tooMany('The file', MAX_TABLE_CELLS, 'cells');
     line += quoted?.match(/\r\n|\n|\r/g)?.length ?? 0;
     if (end === delimiter) continue;
     endRow();
@@ -70,6 +74,12 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
     rowLine = line;
   }
   return rows;
+}
+
+/** @throws LimitError */
+export function withinColumns<Cells extends readonly unknown[]>(cells: Cells): Cells {
+  if (cells.length > MAX_TABLE_COLUMNS) throw tooMany('The file', MAX_TABLE_COLUMNS, 'columns');
+  return cells;
 }
 
 /** `---` between a table's header and its rows, as in Markdown and in databases' shells. */

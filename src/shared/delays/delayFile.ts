@@ -1,5 +1,5 @@
+import { MAX_DELAY_LINES, tooMany } from '../basics/limits';
 import type { Distribution } from './distribution';
-import { LabError } from '../basics/errors';
 import { plural } from '../basics/format';
 import { plainLine } from '../basics/plainLine';
 import { delayColumnIn } from './delayTable';
@@ -12,9 +12,6 @@ import { scaledDelay } from './scaledDelay';
 import { readStallLog } from './stallLog';
 
 export type { DelayFacts, DelayRole };
-
-/** Longer files are refused, in characters: some ten million pings. */
-export const LONGEST_DELAY_FILE = 200_000_000;
 
 /** As in output copied from a terminal. */
 const COLOR_CODE = /(?![\t\n\r])\p{Cc}\[[\d;]*[mK]/gu;
@@ -34,12 +31,7 @@ export interface DelayFile {
  * @throws LabError `bad-file` naming the line, or what to choose from
  */
 export function readDelayFile(saved: string, role: DelayRole, wanted?: string): DelayFile {
-  if (saved.length > LONGEST_DELAY_FILE) {
-    throw new LabError(
-      'bad-file',
-      `The file is longer than ${LONGEST_DELAY_FILE / 1e6} MB: take a part of it.`,
-    );
-  }
+  checkLines(saved);
   const text = saved.replaceAll(COLOR_CODE, '').replaceAll('\u00A0', ' ');
   const { delay, facts, isRoundTrip, what, notes } =
     readMetricsPage(text, role, wanted) ??
@@ -56,6 +48,12 @@ export function readDelayFile(saved: string, role: DelayRole, wanted?: string): 
       [`${what}${isHalved ? ', halved: a round trip is two ways' : ''}`, ...notes].join('; '),
     ),
   };
+}
+
+function checkLines(text: string): void {
+  const lineEnd = /\r\n|\n|\r/g;
+  for (let lines = 1; lineEnd.test(text); lines += 1)
+    if (lines > MAX_DELAY_LINES) throw tooMany('The file', MAX_DELAY_LINES, 'lines');
 }
 
 function readTable(text: string, wanted?: string): Measured {

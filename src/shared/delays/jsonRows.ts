@@ -1,5 +1,7 @@
+import { MAX_DELAY_LINES, MAX_TABLE_CELLS, tooMany } from '../basics/limits';
+import { jsonOrNull } from '../basics/json';
 import { isRecord } from '../basics/isRecord';
-import type { TableRow } from '../basics/table';
+import { withinColumns, type TableRow } from '../basics/table';
 
 /**
  * The rows of a table that is JSON: an array of numbers, of arrays, or of objects, whose keys are the header; one object
@@ -9,11 +11,13 @@ export function jsonRows(text: string): readonly TableRow[] | null {
   if (!/^\s*[[{]/.test(text)) return null;
   const items = parsedJson(text) ?? parsedJson(`[${text.trim().split(/\r?\n/).join(',')}]`);
   if (!Array.isArray(items)) return null;
+  if (items.length > MAX_DELAY_LINES) throw tooMany('The file', MAX_DELAY_LINES, 'rows');
   const groups = items.filter(isRecord);
-  const names = [...new Set(groups.flatMap((group) => Object.keys(group)))];
+  const names = withinColumns([...new Set(groups.flatMap((group) => Object.keys(group)))]);
+  if (names.length * groups.length > MAX_TABLE_CELLS) throw tooMany('The file', MAX_TABLE_CELLS, 'cells');
   const rows = items.map((item: unknown) => {
     if (isRecord(item)) return names.map((name) => item[name]);
-    return Array.isArray(item) ? (item as unknown[]) : [item];
+    return Array.isArray(item) ? withinColumns(item as unknown[]) : [item];
   });
   return [...(names.length > 0 ? [names] : []), ...rows].map((cells, i) => ({
     line: i + 1,
@@ -21,13 +25,9 @@ export function jsonRows(text: string): readonly TableRow[] | null {
   }));
 }
 
-/** Null for invalid JSON. */
+/** Null for invalid JSON. @throws LimitError */
 export function parsedJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
+  return jsonOrNull(text, 'The file', MAX_TABLE_CELLS);
 }
 
 function isValue(cell: unknown): cell is string | number {

@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { MAX_LISTED_ISSUES } from '../basics/issues';
 import { durationMs, rangeMs } from '../basics/quantity';
 import { DEFAULT_SETTINGS, usualHeartbeatMs, type ClusterSettings } from '../cluster/settings';
 import type { MeasuredSystem } from '../cluster/wantedCluster';
@@ -12,7 +13,9 @@ const CLUSTER_FIELDS = ['electionTimeout', 'places', ...Object.keys({ ...loadSha
 /** What was meant by fields that are not there, where that is a cluster's setting: `; write heartbeatMs`. */
 export function clusterFieldsMeant({ keys, path }: z.core.$ZodIssueUnrecognizedKeys): string {
   const bare = (name: string): string => name.toLowerCase().replaceAll(/[^a-z]|ms$/g, '');
-  const meant = keys.flatMap((key) => CLUSTER_FIELDS.find((field) => bare(field) === bare(key)) ?? []);
+  const meant = keys
+    .slice(0, MAX_LISTED_ISSUES)
+    .flatMap((key) => CLUSTER_FIELDS.find((field) => bare(field) === bare(key)) ?? []);
   if (meant.length === 0) return '';
   if (path[0] === 'cluster') return `; write ${meant.join(', ')}`;
   return path.length === 0 ? `; write ${meant.join(', ')} in cluster` : '';

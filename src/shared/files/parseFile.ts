@@ -1,7 +1,7 @@
 import { isNode, isScalar, type Document } from 'yaml';
 import type { z } from 'zod';
 import { LabError } from '../basics/errors';
-import { issueInWords } from '../basics/issues';
+import { issueInWords, MAX_LISTED_ISSUES, shortened } from '../basics/issues';
 import { offsetOf, readYaml } from './yamlText';
 import { clusterFieldsMeant } from './clusterFields';
 import { takenInstead } from './fieldForms';
@@ -40,9 +40,11 @@ export function parseFile<T>(text: string, name: string, form: FileForm<T>, warn
     }
     return parsed.data;
   }
-  const problems = parsed.error.issues.map(
-    (issue) => `${placeOf(offsetOf(document, issue))}: ${problemInWords(issue, document)}`,
-  );
+  const { issues } = parsed.error;
+  const problems = issues
+    .slice(0, MAX_LISTED_ISSUES)
+    .map((issue) => `${placeOf(offsetOf(document, issue))}: ${shortened(problemInWords(issue, document))}`);
+  if (issues.length > problems.length) problems.push(`${name}: and ${issues.length - problems.length} more.`);
   throw new LabError('bad-file', problems.join('\n'));
 }
 
@@ -50,7 +52,11 @@ export function parseFile<T>(text: string, name: string, form: FileForm<T>, warn
 function problemInWords(issue: z.core.$ZodIssue, document: Document.Parsed): string {
   if (issue.code === 'unrecognized_keys') return issueInWords(issue) + clusterFieldsMeant(issue);
   const node: unknown = document.getIn(issue.path, true);
-  const given: unknown = isScalar(node) ? node.value : isNode(node) ? node.toJS(document) : undefined;
+  const given: unknown = isScalar(node)
+    ? node.value
+    : isNode(node)
+      ? node.toJS(document, { maxAliasCount: -1 })
+      : undefined;
   // The table of round trips has sites for names.
   const name = issue.path.includes('roundTrips') ? 'delay' : String(issue.path.at(-1));
   const taken = given === undefined ? null : takenInstead(name, given);

@@ -1,5 +1,6 @@
-import { isMap, isNode, isScalar, LineCounter, parseDocument, type Document, type ErrorCode } from 'yaml';
+import { isMap, isNode, isScalar, LineCounter, type Document, type ErrorCode } from 'yaml';
 import type { z } from 'zod';
+import { yamlDocuments } from '../basics/yamlDocuments';
 import { LabError } from '../basics/errors';
 
 /** Text as people write it in YAML or JSON. */
@@ -24,15 +25,17 @@ export function readYaml(written: string, { name, empty, prepare }: YamlReading)
   // Line ends of old Macs and blanks that do not break: the parser takes them for text.
   const text = written.replaceAll(/\r(?!\n)/g, '\n').replaceAll('\u00A0', ' ');
   const lines = new LineCounter();
-  const document = parseDocument(text, { lineCounter: lines, prettyErrors: false, logLevel: 'error' });
+  const [document, second] = yamlDocuments(text, { name, lines });
   const placeOf = (offset: number): string => {
     const { line, col } = lines.linePos(offset);
     return `${name}:${line}:${col}`;
   };
+  if (document === undefined) throw new LabError('bad-file', `${name} is empty: ${empty}`);
   const [syntaxError] = document.errors;
   if (syntaxError) {
     throw new LabError('bad-file', `${placeOf(syntaxError.pos[0])}: ${yamlProblem(syntaxError.code)}.`);
   }
+  if (second) throw new LabError('bad-file', `${placeOf(second.range[0])}: ${yamlProblem('MULTIPLE_DOCS')}.`);
   prepare?.(document);
   const given = valueOf(document, name);
   // Likely a file that was not saved, or not fetched.
@@ -42,11 +45,11 @@ export function readYaml(written: string, { name, empty, prepare }: YamlReading)
 
 function valueOf(document: Document.Parsed, name: string): unknown {
   try {
-    return document.toJS();
+    return document.toJS({ maxAliasCount: -1 });
   } catch (error) {
     throw new LabError(
       'bad-file',
-      `${name}: an alias such as *name stands for something that is not there, or for too much. Write the value itself.`,
+      `${name}: an alias such as *name stands for something that is not there. Write the value itself.`,
       { cause: error },
     );
   }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { FILE_LIMITS } from '../basics/limits';
 import { distributionSchema } from '../delays/distribution';
 import { seedSchema } from '../experiment/experiment';
 import type { Proportion } from '../basics/estimates';
@@ -77,9 +78,6 @@ export function syncsPerDay({
   return (writesPerSecond * MS_PER_DAY) / 1000;
 }
 
-/** Characters of configuration that are read. */
-const MOST_KEYS_TEXT = 1_000_000;
-
 export const adviceRequestSchema = z.strictObject({
   goal: adviceGoalSchema,
   environment: adviceEnvironmentSchema,
@@ -90,7 +88,7 @@ export const adviceRequestSchema = z.strictObject({
   /** Absent: an implementation that takes any range. */
   system: systemIdSchema.optional(),
   /** The system's configuration, as text; absent: its defaults. */
-  present: z.string().max(MOST_KEYS_TEXT).optional(),
+  present: z.string().max(FILE_LIMITS.configuration.bytes).optional(),
   seed: seedSchema,
 });
 export type AdviceRequest = z.infer<typeof adviceRequestSchema>;

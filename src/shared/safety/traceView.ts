@@ -3,8 +3,6 @@ import type { ClientEvent } from './clientEvent';
 import type { RaftEvent } from './raftEvent';
 import type { SafetyReport } from './safetyReport';
 
-/** What a window can hand over; a longer trace is checked in a terminal. */
-export const MAX_TRACE_BYTES = 16 << 20;
 /** So many events of a trace are drawn. */
 export const MAX_DRAWN_EVENTS = 20_000;
 

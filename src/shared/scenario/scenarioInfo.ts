@@ -1,7 +1,5 @@
 import { z } from 'zod';
-
-/** The longest file that is read; one with all the steps that are allowed is shorter. */
-export const MAX_SCENARIO_BYTES = 500_000;
+import { FILE_LIMITS } from '../basics/limits';
 
 /** A scenario that can be chosen. */
 export interface ScenarioInfo {
@@ -25,6 +23,6 @@ export interface ScenarioList {
 /** One of the list, or the text of any file. */
 export const scenarioChoiceSchema = z.union([
   z.strictObject({ id: z.string().min(1).max(200) }),
-  z.strictObject({ fileName: z.string().min(1).max(200), text: z.string().max(MAX_SCENARIO_BYTES) }),
+  z.strictObject({ fileName: z.string().min(1).max(200), text: z.string().max(FILE_LIMITS.scenario.bytes) }),
 ]);
 export type ScenarioChoice = Readonly<z.infer<typeof scenarioChoiceSchema>>;

@@ -1,24 +1,23 @@
+import { checkSize, LimitError } from '../basics/limits';
 import { SYSTEMS, type SystemId } from '.';
 import { sectionsIn } from './sections';
 import type { Configuration, Problem, SystemSetting } from './system';
 
 export type { Configuration };
 
-/** Longer texts are refused, in characters. Whole configuration files have a tenth of it. */
-const LONGEST_TEXT = 1_000_000;
-
 /**
  * What the keys come to that people paste: flags, environments, code, or whole files in YAML, TOML, JSON, HCL or as
  * properties. Loads the parsers of these formats. An empty text gives the defaults.
  */
 export function readConfiguration(id: SystemId, pasted: string): Configuration | Problem {
-  if (pasted.length > LONGEST_TEXT) {
-    return {
-      problem: `This text has more than ${LONGEST_TEXT} characters: give the part with the timeouts.`,
-    };
+  try {
+    checkSize('This text', pasted.length, 'configuration');
+    const text = asTyped(pasted);
+    return SYSTEMS[id].configuration(text, sectionsIn(text));
+  } catch (error) {
+    if (error instanceof LimitError) return { problem: error.message };
+    throw error;
   }
-  const text = asTyped(pasted);
-  return SYSTEMS[id].configuration(text, sectionsIn(text));
 }
 
 /** The setting of that configuration. */

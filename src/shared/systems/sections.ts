@@ -1,18 +1,26 @@
 import { parse as parseToml } from 'smol-toml';
-import { parseAllDocuments } from 'yaml';
+import { yamlDocuments } from '../basics/yamlDocuments';
+import { MAX_DEPTH, tooDeep } from '../basics/limits';
+import { jsonOrNull } from '../basics/json';
 import { tableSections } from './tableRows';
 import { withoutComments } from './withoutComments';
+
+const NAME = 'This text';
+/** A path is repeated for each key below it, and only its end identifies a setting. */
+const MAX_PATH_LENGTH = 200;
 
 /**
  * A configuration as lines that `KeysInText` reads: `path.to.key = value`. JSON, TOML and YAML go through their own
  * parsers; anything else stays as it is. Each group of settings is a section of its own, as is what a value holds that
  * is a configuration itself: a file in a ConfigMap, a command with its flags.
+ *
+ * @throws LimitError
  */
-export function sectionsIn(text: string): readonly string[] {
+export function sectionsIn(text: string, depth = 0): readonly string[] {
   const rows = tableSections(text);
   if (rows !== null) return rows;
   const trees = readJson(text) ?? readToml(text) ?? readYaml(text);
-  return trees === null ? [text] : trees.flatMap((tree) => sectionsOf(tree, ''));
+  return trees === null ? [text] : trees.flatMap((tree) => sectionsOf(tree, '', depth));
 }
 
 type Group = Readonly<Record<string, unknown>>;
@@ -24,12 +32,8 @@ function isGroup(value: unknown): value is Group {
 /** With comments and commas too many, as in the files of editors. */
 function readJson(text: string): readonly unknown[] | null {
   if (!/^\s*(?:[{[]|\/[/*])/.test(text)) return null;
-  try {
-    const tree: unknown = JSON.parse(withoutComments(text).replaceAll(/,(?=\s*[}\]])/g, ''));
-    return [tree];
-  } catch {
-    return null;
-  }
+  const tree = jsonOrNull(withoutComments(text).replaceAll(/,(?=\s*[}\]])/g, ''), NAME);
+  return tree === null ? null : [tree];
 }
 
 function readToml(text: string): readonly unknown[] | null {
@@ -42,13 +46,13 @@ function readToml(text: string): readonly unknown[] | null {
 
 /** Null also for text that is YAML only by accident, as any sentence is. */
 function readYaml(text: string): readonly unknown[] | null {
-  const documents = parseAllDocuments(text, { uniqueKeys: false, merge: true, logLevel: 'silent' });
-  if (!Array.isArray(documents) || documents.some(({ errors }) => errors.length > 0)) return null;
+  const documents = yamlDocuments(text, { name: NAME, isLenient: true });
+  if (documents.some(({ errors }) => errors.length > 0)) return null;
   try {
-    const trees = documents.map((document) => document.toJS() as unknown);
+    const trees = documents.map((document) => document.toJS({ maxAliasCount: -1 }) as unknown);
     return trees.every(isStructured) ? trees : null;
   } catch {
-    // An alias of what is not there, or so many that they would fill the memory.
+    // An alias of what is not there.
     return null;
   }
 }
@@ -58,34 +62,38 @@ function isStructured(tree: unknown): boolean {
   return isGroup(tree) && Object.keys(tree).every((key) => /^[\w./$ -]+$/.test(key) && !key.includes('  '));
 }
 
-function sectionsOf(tree: unknown, path: string): string[] {
-  if (Array.isArray(tree)) return sectionsOfList(tree, path);
-  if (!isGroup(tree)) return [...sectionsIn(String(tree))];
+function sectionsOf(tree: unknown, path: string, depth: number): readonly string[] {
+  // Dotted keys of TOML and files within values nest without brackets.
+  if (depth > MAX_DEPTH) throw tooDeep(NAME);
+  if (Array.isArray(tree)) return sectionsOfList(tree, path, depth + 1);
+  if (!isGroup(tree)) return sectionsIn(String(tree), depth + 1);
   if (isPair(tree)) return [lineOf(tree)];
   const lines: string[] = [];
-  const others: string[] = [];
+  const others: (readonly string[])[] = [];
   for (const [key, value] of Object.entries(tree)) {
     const name = path === '' ? key : `${path}.${key}`;
     // Some tools print each key with where its value is from: `{ value: "2000", source: "Default" }`.
     const single = isGroup(value) ? value['value'] : value;
     if (isScalar(single) && !holdsSettings(single)) lines.push(`${name} = ${written(single)}`);
-    else if (value !== null) others.push(...sectionsOf(value, name));
+    else if (value !== null) others.push(sectionsOf(value, name.slice(-MAX_PATH_LENGTH), depth + 1));
   }
-  return [lines.join('\n'), ...others];
+  return [lines.join('\n'), ...others.flat()];
 }
 
 /** A command's words, variables as `NAME=value`, or pairs of a name and a value: they belong together. */
-function sectionsOfList(items: readonly unknown[], path: string): string[] {
+function sectionsOfList(items: readonly unknown[], path: string, depth: number): string[] {
   let own = '';
-  const others: string[] = [];
+  let isAfterFlag = false;
+  const others: (readonly string[])[] = [];
   for (const item of items) {
     if (isPair(item)) own += `\n${lineOf(item)}`;
-    else if (typeof item === 'string' && item.includes('\n')) others.push(...sectionsIn(item));
+    else if (typeof item === 'string' && item.includes('\n')) others.push(sectionsIn(item, depth + 1));
     // A flag's value may be the next item.
-    else if (isScalar(item)) own += `${/(?:^|\s)--?[\w-]+$/.test(own) ? ' ' : '\n'}${item}`;
-    else others.push(...sectionsOf(item, path));
+    else if (isScalar(item)) own += `${isAfterFlag ? ' ' : '\n'}${item}`;
+    else others.push(sectionsOf(item, path, depth));
+    isAfterFlag = typeof item === 'string' && /(?:^|\s)-[\w-]+$/.test(item) && !item.includes('\n');
   }
-  return [own, ...others];
+  return [own, ...others.flat()];
 }
 
 /** `{ name: election-timeout, value: "5000" }` */

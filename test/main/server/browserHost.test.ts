@@ -8,11 +8,11 @@ import { Readable } from 'node:stream';
 import { createBirpc } from 'birpc';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
+import { FILE_LIMITS } from '../../../src/shared/basics/limits';
 import { textFile } from '../../../src/lab/runs/outgoingFile';
 import { startBrowserHost, type BrowserHost } from '../../../src/main/server/browserHost';
 import { decodeMessage, encodeMessage } from '../../../src/shared/contract/bridge';
 import type { LabApi, LabFrame, WindowApi } from '../../../src/shared/contract/contract';
-import { MAX_IMPORT_BYTES } from '../../../src/shared/results/runs/run';
 import { emptyFrame, FakeLab } from '../fakeLab';
 
 let folder: string;
@@ -250,7 +250,7 @@ describe('the WebSocket', () => {
   it('ends a connection that sends more than any window would', async () => {
     const socket = await openSocket({ cookie: await cookie(), origin: own() });
     socket.on('error', () => undefined);
-    socket.send('x'.repeat(MAX_IMPORT_BYTES + (1 << 20) + 1));
+    socket.send('x'.repeat(FILE_LIMITS.windowImport.bytes + (1 << 20) + 1));
     await once(socket, 'close');
     expect((await ask('/', { cookie: await cookie() })).status).toBe(200);
   });

@@ -327,9 +327,7 @@ describe('what cannot be taken for sure', () => {
   });
 
   it('is refused at once where it is too long', () => {
-    expect(keysIn('etcd', 'x'.repeat(1_000_001))).toMatch(
-      /^problem: This text has more than 1000000 characters/,
-    );
+    expect(keysIn('etcd', 'x'.repeat(1_000_001))).toMatch(/^problem: This text is larger than 1 MB/);
   });
 });
 

@@ -1,4 +1,5 @@
 import { existsSync, statSync } from 'node:fs';
+import { readTextFile } from '../../../lab/basics/inputFile';
 import { computeAdvice } from '../../../lab/advice/computeAdvice';
 import { systemAdvice, systemAlternatives } from '../../../lab/advice/systemAdvice';
 import { MS_PER_DAY } from '../../../shared/basics/quantity';
@@ -43,7 +44,6 @@ import { adviceAsJson, systemAdviceAsJson } from '../printed/adviceJson';
 import { adviceAsText } from '../printed/advise';
 import { systemAdviceAsText } from '../printed/systemAdvice';
 import { note, print } from '../terminal/output';
-import { readTextFile } from '../terminal/textFile';
 
 const LONGEST_MS = 60_000;
 /** Where only the median round trip is given: slow ones take twice as long. */
@@ -163,7 +163,7 @@ async function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): Prom
       '--no-pre-vote and --no-check-quorum do not apply with --for: the configuration in --present decides.',
     );
   }
-  const present = flags.present === undefined ? undefined : await configurationIn(flags.present);
+  const present = flags.present === undefined ? undefined : configurationIn(flags.present);
   const request = { ...requestOf(flags), system, present };
   const advice = systemAdvice(request);
   print(flags.json ? systemAdviceAsJson(advice, systemAlternatives(request)) : systemAdviceAsText(advice));
@@ -171,8 +171,9 @@ async function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): Prom
 }
 
 /** @param given a file's name, or the text itself */
-async function configurationIn(given: string): Promise<string | undefined> {
-  const content = existsSync(given) && statSync(given).isFile() ? await readTextFile(given) : given;
+function configurationIn(given: string): string | undefined {
+  const content =
+    existsSync(given) && !statSync(given).isDirectory() ? readTextFile(given, 'configuration') : given;
   if (content.trim() !== '') return content;
   note('The configuration in --present is empty, so the defaults are assumed.');
   return undefined;

@@ -1,8 +1,7 @@
-import { createReadStream } from 'node:fs';
 import { basename } from 'node:path';
+import { readPieces } from '../../../lab/basics/inputFile';
 import { checkTrace } from '../../../lab/safety/checkTrace';
 import type { TraceSource } from '../../../lab/safety/readTrace';
-import { unreadable } from '../../../lab/basics/unreadable';
 import { LabError } from '../../../shared/basics/errors';
 import { plural } from '../../../shared/basics/format';
 import { command, several } from '../commandLine/command';
@@ -34,13 +33,5 @@ export const check = command({
 
 function sourceOf(path: string): TraceSource {
   if (path === '-') return { name: 'standard input', bytes: process.stdin as AsyncIterable<Buffer> };
-  return { name: basename(path), bytes: bytesOf(path) };
-}
-
-async function* bytesOf(path: string): AsyncGenerator<Uint8Array> {
-  try {
-    yield* createReadStream(path) as AsyncIterable<Buffer>;
-  } catch (error) {
-    throw unreadable(path, error);
-  }
+  return { name: basename(path), bytes: readPieces(path) };
 }

@@ -1,7 +1,7 @@
 import { access } from 'node:fs/promises';
 import { importFile } from '../../../lab/runs/importRun';
 import { runInfo } from '../../../lab/runs/library';
-import { unreadable } from '../../../lab/basics/unreadable';
+import { unreadable } from '../../../lab/basics/inputFile';
 import { writableFolder } from '../../folders';
 import { VERSION } from '../../version';
 import { command, one } from '../commandLine/command';

@@ -1,7 +1,7 @@
+import { readTextFile } from '../../../lab/basics/inputFile';
 import { parseExperiment } from '../../../shared/sweep/experimentFile';
 import { command, one } from '../commandLine/command';
 import { note } from '../terminal/output';
-import { readTextFile } from '../terminal/textFile';
 import { measureAndPrint, RESULT_FLAGS } from './measure';
 
 export const run = command({
@@ -9,5 +9,5 @@ export const run = command({
   flags: RESULT_FLAGS,
   examples: ['run experiment.yaml --out results'],
   run: async (flags, path, context) =>
-    measureAndPrint(parseExperiment(await readTextFile(path), path, note), flags, context),
+    measureAndPrint(parseExperiment(readTextFile(path, 'experiment'), path, note), flags, context),
 });

@@ -1,8 +1,10 @@
 import { existsSync } from 'node:fs';
+import { basename } from 'node:path';
+import { parseScenario } from '../../../shared/scenario/scenarioFile';
+import { readTextFile } from '../../../lab/basics/inputFile';
 import {
   findScenario,
   listScenarios,
-  readScenario,
   scenariosFolderFor,
   type ScenarioFolders,
 } from '../../../lab/scenario/library';
@@ -59,7 +61,7 @@ export const scenario = command({
 
 /** A file, wherever it is, or the name of one that is listed. @throws LabError `bad-argument`, `bad-file` */
 async function chosenScenario(folders: ScenarioFolders, name: string): Promise<Scenario> {
-  if (existsSync(name)) return readScenario(name);
+  if (existsSync(name)) return parseScenario(readTextFile(name, 'scenario'), basename(name));
   const found = await findScenario(folders, name);
   if (found !== null) return found;
   const ids = (await listScenarios(folders)).scenarios.map(({ id }) => id);

@@ -1,4 +1,5 @@
 import { basename, dirname, resolve } from 'node:path';
+import { readTextFile } from '../../../lab/basics/inputFile';
 import { childSpawner } from '../../../lab/spawn/childSpawner';
 import { membersFor, type Members } from '../../../lab/systems/systemSpawner';
 import { runSweep } from '../../../lab/sweep/runSweep';
@@ -21,7 +22,6 @@ import { progressInWords, sweepAsJson, sweepAsLines, sweepAsMap } from '../print
 import { EXIT_INTERRUPTED, onInterrupt } from '../terminal/interrupt';
 import { note, print } from '../terminal/output';
 import { ProgressDisplay } from '../terminal/progress';
-import { readTextFile } from '../terminal/textFile';
 
 const REDRAW_MS = 200;
 
@@ -128,7 +128,7 @@ async function openSweep(
     const folder = resolve(resume);
     return SweepLog.resume(dirname(folder), basename(folder));
   }
-  const wanted = file === null ? sweepOf(flags) : parseSweep(await readTextFile(file), file, note);
+  const wanted = file === null ? sweepOf(flags) : parseSweep(readTextFile(file, 'experiment'), file, note);
   const folder = flags.out ?? sweepsFolderFor(defaultRunsFolder());
   const { systemVersion } = await membersOf(wanted);
   return SweepLog.create(await writableFolder(folder), wanted, VERSION, systemVersion);

@@ -53,6 +53,6 @@ function delayIn(text: string, name: string, role: DelayRole): GivenDelay {
 
 function delayFromFile(given: string, role: DelayRole): GivenDelay {
   const { path = given, column } = (existsSync(given) ? undefined : WITH_COLUMN.exec(given)?.groups) ?? {};
-  const { delay: read, facts } = readFlagFile(path, (text) => readDelayFile(text, role, column));
+  const { delay: read, facts } = readFlagFile(path, 'delays', (text) => readDelayFile(text, role, column));
   return { delay: read, facts };
 }

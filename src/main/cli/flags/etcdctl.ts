@@ -1,4 +1,5 @@
 import { createSecureContext, type SecureContext } from 'node:tls';
+import { readTextFile } from '../../../lab/basics/inputFile';
 import type { EtcdTarget } from '../../../lab/watch/etcdDiscovery';
 import type { Login } from '../../../lab/watch/etcdGateway';
 import { readCaFile } from '../../../lab/basics/caFile';
@@ -7,7 +8,6 @@ import { inSeries } from '../../../shared/basics/format';
 import { describeDefault, milliseconds, text, texts, type Flag, type Values } from '../commandLine/flag';
 import { typedName } from '../commandLine/words';
 import { note } from '../terminal/output';
-import { readTextFile } from '../terminal/textFile';
 
 const DIAL_TIMEOUT_MS = 2000;
 const COMMAND_TIMEOUT_MS = 1000;
@@ -70,7 +70,7 @@ export async function etcdTargetOf(flags: Given, env: NodeJS.ProcessEnv = proces
   if (usesTls && urls.every(({ protocol }) => protocol === 'http:'))
     note('The TLS settings are not used: every endpoint starts with http://.');
   const login = loginOf(user, password);
-  const secureContext = await secureContextOf(files);
+  const secureContext = secureContextOf(files);
   return { urls, cluster, options: { secureContext, skipTlsVerify, login, dialTimeoutMs, requestTimeoutMs } };
 }
 
@@ -112,13 +112,11 @@ function loginOf(user: string | undefined, password: string | undefined): Login 
   );
 }
 
-async function secureContextOf(files: Pick<Given, 'cacert' | 'cert' | 'key'>): Promise<SecureContext> {
+function secureContextOf(files: Pick<Given, 'cacert' | 'cert' | 'key'>): SecureContext {
   if ((files.cert === undefined) !== (files.key === undefined))
     throw new LabError('bad-argument', 'A client certificate needs both --cert and --key.');
-  const ca = files.cacert === undefined ? undefined : await readCaFile(files.cacert);
-  const [cert, key] = await Promise.all(
-    [files.cert, files.key].map(async (path) => path && readTextFile(path)),
-  );
+  const ca = files.cacert === undefined ? undefined : readCaFile(files.cacert);
+  const [cert, key] = [files.cert, files.key].map((path) => path && readTextFile(path, 'pem'));
   try {
     return createSecureContext({ ca, cert, key });
   } catch (cause) {

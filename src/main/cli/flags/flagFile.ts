@@ -1,6 +1,5 @@
-import { readFileSync } from 'node:fs';
-import { unreadable } from '../../../lab/basics/unreadable';
-import { decodeText } from '../../../shared/basics/decodeText';
+import { readTextFile } from '../../../lab/basics/inputFile';
+import type { FileKind } from '../../../shared/basics/limits';
 import { LabError, messageOf } from '../../../shared/basics/errors';
 import { plainLine } from '../../../shared/basics/plainLine';
 import { note } from '../terminal/output';
@@ -12,22 +11,15 @@ import { note } from '../terminal/output';
  */
 export function readFlagFile<Read extends { readonly readAs: string }>(
   path: string,
+  kind: FileKind,
   read: (text: string) => Read,
 ): Read {
-  const text = textOf(path);
+  const text = readTextFile(path, kind);
   try {
     const result = read(text);
     note(plainLine(`${path}: ${result.readAs}.`));
     return result;
   } catch (error) {
     throw new LabError('bad-file', plainLine(`${path}: ${messageOf(error)}`), { cause: error });
-  }
-}
-
-function textOf(path: string): string {
-  try {
-    return decodeText(readFileSync(path));
-  } catch (error) {
-    throw unreadable(path, error);
   }
 }

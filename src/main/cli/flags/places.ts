@@ -23,5 +23,5 @@ function asTyped(text: string): string {
   const isFile = TABLE_FILE.test(path) || (existsSync(path) && !SETTINGS.places.accepts(text));
   if (!isFile) return text;
   const nodeSites = sites?.split(/[+,]/).map((site) => site.trim());
-  return formatPlaces(readFlagFile(path, (matrix) => readPlacesMatrix(matrix, nodeSites)).places);
+  return formatPlaces(readFlagFile(path, 'places', (matrix) => readPlacesMatrix(matrix, nodeSites)).places);
 }

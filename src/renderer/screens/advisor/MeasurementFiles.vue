@@ -22,7 +22,7 @@ async function load(role: DelayRole, { target }: Event): Promise<void> {
   const file = target.files?.[0];
   if (file === undefined) return;
   try {
-    const { delay, facts, readAs } = readDelayFile(await textOfFile(file), role);
+    const { delay, facts, readAs } = readDelayFile(await textOfFile(file, 'delays'), role);
     checkMeasuredLoss(facts);
     form.value = withFile(form.value, role, { delay, facts, readAs: `${file.name}: ${readAs}.` });
     problem.value = '';

@@ -17,7 +17,8 @@ async function load(): Promise<void> {
   if (file === undefined) return;
   try {
     const warnings: string[] = [];
-    toasts.done(await form.load(await textOfFile(file), file.name, (warning) => warnings.push(warning)));
+    const text = await textOfFile(file, 'experiment', file.name);
+    toasts.done(await form.load(text, file.name, (warning) => warnings.push(warning)));
     if (warnings.length > 0) toasts.problem(warnings.join('\n'));
   } catch (error) {
     toasts.problem(messageOf(error));

@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { MAX_IMPORT_BYTES, type Relabel, type RunInfo } from '../../../shared/results/runs/run';
+import type { Relabel, RunInfo } from '../../../shared/results/runs/run';
 import { messageOf } from '../../../shared/basics/errors';
 import { megabytes } from '../../../shared/basics/format';
 import { MOST_COMPARED, type ComparisonRequest } from '../../../shared/results/runs/comparison';
@@ -157,14 +157,10 @@ export const useRunsStore = defineStore('runs', () => {
 
   async function importFiles(files: readonly File[]): Promise<void> {
     for (const file of files) {
-      if (file.size > MAX_IMPORT_BYTES) {
-        toasts.problem(
-          `${file.name} has ${megabytes(file.size)}, and the window takes up to ${megabytes(MAX_IMPORT_BYTES)}: raft-lab import FILE takes any.`,
-        );
-        continue;
-      }
       try {
-        const info = await lab.lab().importRun({ fileName: file.name, text: await textOfFile(file) });
+        const info = await lab
+          .lab()
+          .importRun({ fileName: file.name, text: await textOfFile(file, 'windowImport') });
         toasts.done(`${info.name} imported`);
       } catch (error) {
         toasts.problem(`${file.name}: ${messageOf(error)}`);

@@ -4,7 +4,7 @@ import { textOfFile } from '../../../shared/basics/decodeText';
 import { messageOf } from '../../../shared/basics/errors';
 import type { SafetyCounts, SafetyReport } from '../../../shared/safety/safetyReport';
 import { asTrace } from '../../../shared/safety/traceFormat';
-import { MAX_TRACE_BYTES, type TraceView } from '../../../shared/safety/traceView';
+import type { TraceView } from '../../../shared/safety/traceView';
 import { PROPERTIES, type Violation } from '../../../shared/safety/violation';
 import { useSaving } from '../export/saving';
 import { useLabStore } from '../cluster/labStore';
@@ -62,13 +62,11 @@ export const useSafetyStore = defineStore('safety', () => {
 
   async function checkFile(file: File): Promise<void> {
     problem.value = null;
-    if (file.size > MAX_TRACE_BYTES) {
-      problem.value = `${file.name} has more than 16 MB. Check it in a terminal: raft-lab check ${file.name}`;
-      return;
-    }
     isReading.value = true;
     try {
-      trace.value = await lab.lab().checkTrace({ fileName: file.name, text: await textOfFile(file) });
+      trace.value = await lab
+        .lab()
+        .checkTrace({ fileName: file.name, text: await textOfFile(file, 'windowTrace', file.name) });
     } catch (error) {
       problem.value = messageOf(error);
     }

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { FolderOpen, TriangleAlert, X } from '@lucide/vue';
 import { computed, useTemplateRef } from 'vue';
+import { messageOf } from '../../../shared/basics/errors';
 import { textOfFile } from '../../../shared/basics/decodeText';
-import { MAX_SCENARIO_BYTES } from '../../../shared/scenario/scenarioInfo';
 import UiTip from '../ui/UiTip.vue';
 import { useScenarioStore } from '../../state/scenario/scenarioStore';
 
@@ -21,9 +21,11 @@ const groups = computed(() => {
 async function openFile(): Promise<void> {
   const file = input.value?.files?.[0];
   if (file === undefined) return;
-  if (file.size > MAX_SCENARIO_BYTES)
-    scenarios.problem = `${file.name} has more than ${MAX_SCENARIO_BYTES / 1000} kB: it is no scenario.`;
-  else await scenarios.open({ fileName: file.name, text: await textOfFile(file) });
+  try {
+    await scenarios.open({ fileName: file.name, text: await textOfFile(file, 'scenario', file.name) });
+  } catch (error) {
+    scenarios.problem = messageOf(error);
+  }
   if (input.value !== null) input.value.value = '';
 }
 </script>

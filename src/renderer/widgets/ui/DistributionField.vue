@@ -70,7 +70,7 @@ async function takeFile(): Promise<void> {
   const file = chooser.value?.files?.[0];
   if (chooser.value === null || file === undefined) return;
   try {
-    const read = readDelayFile(await textOfFile(file), props.oneWay ? 'latency' : 'write');
+    const read = readDelayFile(await textOfFile(file, 'delays'), props.oneWay ? 'latency' : 'write');
     model.value = read.delay;
     await nextTick();
     readAs.value = `${file.name}: ${read.readAs}.`;

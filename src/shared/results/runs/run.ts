@@ -52,9 +52,6 @@ export interface RunData extends RunInfo {
 export const relabelSchema = z.strictObject({ runId: runIdSchema, ...labelChangeSchema.shape });
 export type Relabel = z.infer<typeof relabelSchema>;
 
-/** What a window can hand over; a longer file is imported in a terminal. */
-export const MAX_IMPORT_BYTES = 16 << 20;
-
 /** A trials CSV that becomes a run. */
 export const importSchema = z.strictObject({ fileName: z.string().max(300), text: z.string() });
 export type ImportRequest = z.infer<typeof importSchema>;

@@ -1,0 +1,89 @@
+import { closeSync, createReadStream, fstatSync, openSync, readSync } from 'node:fs';
+import { readFile, stat } from 'node:fs/promises';
+import { decodeText } from '../../shared/basics/decodeText';
+import { LabError, messageOf } from '../../shared/basics/errors';
+import { checkSize, type FileKind } from '../../shared/basics/limits';
+
+/** Reads input files within the limits of their kind. */
+
+const PIECE_BYTES = 1 << 16;
+
+/**
+ * The text of a file that the user names, which may be a pipe or a device. Synchronous, because flags are read so.
+ *
+ * @throws LabError `bad-file`
+ */
+export function readTextFile(path: string, kind: FileKind): string {
+  let fd: number | undefined;
+  try {
+    fd = openSync(path, 'r');
+    checkSize(path, fstatSync(fd).size, kind);
+    const buffer = Buffer.allocUnsafe(PIECE_BYTES);
+    const pieces: Buffer[] = [];
+    let bytes = 0;
+    for (let read = readSync(fd, buffer); read > 0; read = readSync(fd, buffer)) {
+      bytes += read;
+      checkSize(path, bytes, kind);
+      pieces.push(Buffer.from(buffer.subarray(0, read)));
+    }
+    return decodeText(Buffer.concat(pieces));
+  } catch (error) {
+    throw unreadable(path, error);
+  } finally {
+    if (fd !== undefined) closeSync(fd);
+  }
+}
+
+/**
+ * The text of a file that the lab finds in one of its folders; null if there is none.
+ *
+ * @throws LabError `bad-file`
+ */
+export async function readStoredText(path: string, kind: FileKind = 'stored'): Promise<string | null> {
+  try {
+    checkSize(path, await storedSize(path), kind);
+    return decodeText(await readFile(path));
+  } catch (error) {
+    if (['ENOENT', 'ENOTDIR'].includes(systemCodeOf(error))) return null;
+    throw unreadable(path, error);
+  }
+}
+
+/**
+ * Call this before reading a stored file of any length: a pipe or a device in its place would never end.
+ *
+ * @throws LabError `bad-file` unless it is a regular file; the system's error if there is none
+ */
+export async function storedSize(path: string): Promise<number> {
+  const found = await stat(path);
+  if (found.isFile()) return found.size;
+  throw new LabError('bad-file', `${path} cannot be read: it is not a regular file.`);
+}
+
+/** A file of any length that the user names, in pieces. @throws LabError `bad-file` */
+export async function* readPieces(path: string): AsyncGenerator<Uint8Array> {
+  try {
+    yield* createReadStream(path, { highWaterMark: PIECE_BYTES }) as AsyncIterable<Buffer>;
+  } catch (error) {
+    throw unreadable(path, error);
+  }
+}
+
+/** By the system's error code. */
+const REASONS: Readonly<Record<string, (path: string) => string>> = {
+  ENOENT: (path) => `There is no file ${path}.`,
+  EISDIR: (path) => `${path} is a folder: name a file.`,
+  EACCES: (path) => `${path} cannot be read: its permissions do not allow it.`,
+};
+
+/** The error for a file that the system refuses to read. */
+export function unreadable(path: string, error: unknown): LabError {
+  if (error instanceof LabError) return error;
+  const inWords = REASONS[systemCodeOf(error)]?.(path) ?? `${path} cannot be read: ${messageOf(error)}.`;
+  return new LabError('bad-file', inWords, { cause: error });
+}
+
+/** Such as `ENOENT`; empty unless a system call failed. */
+export function systemCodeOf(error: unknown): string {
+  return error instanceof Error && 'syscall' in error && 'code' in error ? String(error.code) : '';
+}

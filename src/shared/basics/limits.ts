@@ -1,0 +1,59 @@
+import { LabError } from './errors';
+
+/** The limits of all input. docs/inputs.md lists them. */
+
+/** Files that are read whole. Traces and the CSV files of runs are streamed, and only their lines are limited. */
+export const FILE_LIMITS = {
+  experiment: { bytes: 4_000_000, of: 'an experiment or sweep file' },
+  scenario: { bytes: 500_000, of: 'a scenario' },
+  configuration: { bytes: 1_000_000, of: 'a configuration: give the part with the timeouts' },
+  places: { bytes: 1_000_000, of: 'a matrix of round trips' },
+  pem: { bytes: 4_000_000, of: 'a certificate or key file' },
+  delays: { bytes: 200_000_000, of: 'a file of delays' },
+  stored: { bytes: 32_000_000, of: 'a stored JSON file' },
+  windowTrace: { bytes: 16 << 20, of: 'a trace in the window: use raft-lab check FILE' },
+  windowImport: { bytes: 16 << 20, of: 'an import in the window: use raft-lab import FILE' },
+} as const;
+export type FileKind = keyof typeof FILE_LIMITS;
+
+export const MAX_DEPTH = 100;
+/** Of YAML, and of JSON that is not a table. */
+export const MAX_TOKENS = 500_000;
+export const MAX_KEYS = 20_000;
+export const MAX_ALIASES = 1000;
+export const MAX_DELAY_LINES = 2_000_000;
+export const MAX_TABLE_CELLS = 5_000_000;
+export const MAX_TABLE_COLUMNS = 1000;
+export const MAX_MATRIX_ROWS = 500;
+/** In characters. One row of a trials CSV holds the whole experiment. */
+export const MAX_CSV_LINE = 8_000_000;
+export const MAX_TRACE_LINE = 4_000_000;
+
+/** Input past a limit. Code that tries several formats in turn must not take it for a syntax error. */
+export class LimitError extends LabError {
+  constructor(message: string) {
+    super('bad-file', message);
+  }
+}
+
+/** "NAME has more than 1,000 aliases, which is the limit." */
+export function tooMany(name: string, limit: number, things: string): LimitError {
+  return new LimitError(
+    `${name} has more than ${limit.toLocaleString('en-US')} ${things}, which is the limit.`,
+  );
+}
+
+export function tooDeep(name: string): LimitError {
+  return tooMany(name, MAX_DEPTH, 'levels of nesting');
+}
+
+/** @throws LimitError */
+export function checkSize(name: string, bytes: number, kind: FileKind): void {
+  const limit = FILE_LIMITS[kind];
+  if (bytes > limit.bytes)
+    throw new LimitError(`${name} is larger than ${sizeInWords(limit.bytes)}, the limit for ${limit.of}.`);
+}
+
+export function sizeInWords(bytes: number): string {
+  return bytes < 1e6 ? `${bytes / 1000} kB` : `${Math.floor(bytes / 1e6)} MB`;
+}
