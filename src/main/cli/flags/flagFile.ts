@@ -1,3 +1,4 @@
+import { shortened } from '../../../shared/basics/issues';
 import { readTextFile } from '../../../lab/basics/inputFile';
 import type { FileKind } from '../../../shared/basics/limits';
 import { LabError, messageOf } from '../../../shared/basics/errors';
@@ -17,9 +18,9 @@ export function readFlagFile<Read extends { readonly readAs: string }>(
   const text = readTextFile(path, kind);
   try {
     const result = read(text);
-    note(plainLine(`${path}: ${result.readAs}.`));
+    note(plainLine(shortened(`${path}: ${result.readAs}.`)));
     return result;
   } catch (error) {
-    throw new LabError('bad-file', plainLine(`${path}: ${messageOf(error)}`), { cause: error });
+    throw new LabError('bad-file', plainLine(shortened(`${path}: ${messageOf(error)}`)), { cause: error });
   }
 }

@@ -1,6 +1,7 @@
 import { timeLeft } from '../../../shared/basics/format';
 import type { MeasurementProgress } from '../../../shared/contract/measurement';
 import { rateInShort } from '../printed/measure';
+import { printable } from './output';
 
 const BAR_WIDTH = 24;
 /** In a pipe: how many lines the whole work has. */
@@ -26,11 +27,11 @@ export class ProgressDisplay {
   /** Progress of any work. `words` is called only when there is something to write. */
   showShare({ done, total }: { readonly done: number; readonly total: number }, words: () => string): void {
     if (this.stream.isTTY === true) {
-      const line = ` ${bar(done / total)}  ${words()}`;
+      const line = ` ${bar(done / total)}  ${printable(words())}`;
       this.stream.write(`\r\x1b[2K${line.slice(0, this.columns - 1)}`);
     } else if (done >= ((this.linesPrinted + 1) * total) / PIPE_LINES) {
       this.linesPrinted = Math.floor((done * PIPE_LINES) / total);
-      this.stream.write(`${words()}\n`);
+      this.stream.write(`${printable(words())}\n`);
     }
   }
 
@@ -43,7 +44,7 @@ export class ProgressDisplay {
   /** A line of its own, above the progress. */
   say(text: string): void {
     this.end();
-    this.stream.write(`${text}\n`);
+    this.stream.write(`${printable(text)}\n`);
   }
 
   /** Leaves the terminal's line empty for what comes next. */
