@@ -47,16 +47,25 @@ const DATA_FOLDER = /^raft-lab-(\d+)-/;
 /**
  * A folder for the nodes' logs of one cluster, removed with the cluster. This also removes folders that killed labs
  * have left.
+ *
+ * @throws LabError `bad-argument` if the temporary folder is missing or cannot be written to
  */
 export async function makeDataFolder(chosen?: string): Promise<string> {
   const parent = chosen ?? (await temporaryFolderOnDisk());
-  const names = await readdir(parent);
-  const left = names.filter((name) => {
-    const owner = DATA_FOLDER.exec(name)?.[1];
-    return owner !== undefined && !isAlive(Number(owner));
-  });
-  await Promise.all(left.map((name) => removeDataFolder(join(parent, name))));
-  return mkdtemp(join(parent, `raft-lab-${process.pid}-`));
+  try {
+    const left = (await readdir(parent)).filter((name) => {
+      const owner = DATA_FOLDER.exec(name)?.[1];
+      return owner !== undefined && !isAlive(Number(owner));
+    });
+    await Promise.all(left.map((name) => removeDataFolder(join(parent, name))));
+    return await mkdtemp(join(parent, `raft-lab-${process.pid}-`));
+  } catch (cause) {
+    throw new LabError(
+      'bad-argument',
+      `The nodes' logs cannot be written to ${parent} (${messageOf(cause)}): set TMPDIR to a folder that you may write to.`,
+      { cause },
+    );
+  }
 }
 
 /** Many Linux systems keep /tmp in memory, and /var/tmp on disk. A TMPDIR is the user's choice, and stays. */

@@ -1,3 +1,4 @@
+import { systemCodeOf } from '../../lab/basics/inputFile';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { plainLine } from '../../shared/basics/plainLine';
 import { COMMANDS } from './commands';
@@ -14,7 +15,11 @@ export async function runCli(words: readonly string[], context: CliContext): Pro
   try {
     return await start(words, context);
   } catch (error) {
-    if (!(error instanceof LabError)) throw error;
+    if (!(error instanceof LabError)) {
+      if (systemCodeOf(error) === '') throw error;
+      note(plainLine(`The system refused an operation (${messageOf(error)}).`));
+      return EXIT_FAILED;
+    }
     // It may quote what came from someone else.
     note(messageOf(error).split('\n').map(plainLine).join('\n'));
     return WRONG.has(error.code) ? EXIT_WRONG_ARGUMENT : EXIT_FAILED;
