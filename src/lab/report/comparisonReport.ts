@@ -1,7 +1,7 @@
 import { whyNoSplitRate } from '../../shared/experiment/experimentKinds';
 import { comparedFigure } from '../../shared/figures/comparedFigure';
 import { splitRatesFigure } from '../../shared/figures/splitRatesFigure';
-import { count, duration, inSeries, percent, plural, UNKNOWN } from '../../shared/basics/format';
+import { count, duration, inSeries, interval, percent, plural, UNKNOWN } from '../../shared/basics/format';
 import { hourlyWords } from '../../shared/results/metricWords';
 import type { Comparison, ComparisonRequest, Estimate } from '../../shared/results/runs/comparison';
 import { textFile, type OutgoingFile } from '../runs/outgoingFile';
@@ -9,7 +9,7 @@ import { compareRuns } from '../compare/compareRuns';
 import { shellLine } from './measureCommand';
 import { figure, htmlPage } from './htmlPage';
 import { html, type Content, type Markup } from './markup';
-import { ms, msInterval, rateInterval } from './numbers';
+import { ms, msInterval } from './numbers';
 import { glossary } from './glossary';
 import { table } from './table';
 
@@ -150,7 +150,7 @@ function splitVotesSection({ runs }: Comparison): Markup {
         count(rate.successes),
         count(rate.n),
         html`<b>${percent(rate.value)}</b>`,
-        rateInterval(rate),
+        interval(rate),
         percent(first.value),
       ]),
     })}

@@ -1,5 +1,5 @@
 import type { Proportion } from '../../shared/basics/estimates';
-import { count, percent, UNKNOWN } from '../../shared/basics/format';
+import { count, interval, percent, UNKNOWN } from '../../shared/basics/format';
 import { html, type Content } from './markup';
 import type { Interval } from './runReport';
 
@@ -9,21 +9,16 @@ export function ms(value: number | null): string {
 }
 
 /** "175.1 – 181.0", with what is not known left open. */
-export function msInterval(interval: Interval | null): string {
-  if (interval === null || (interval.low === null && interval.high === null)) return '';
-  const { low, high } = interval;
+export function msInterval(range: Interval | null): string {
+  if (range === null || (range.low === null && range.high === null)) return '';
+  const { low, high } = range;
   if (high === null) return `at least ${ms(low)}`;
   return low === null ? `at most ${ms(high)}` : `${ms(low)} – ${ms(high)}`;
-}
-
-/** "3.2% – 9.7%". */
-export function rateInterval({ low, high, n }: Proportion): string {
-  return n === 0 ? UNKNOWN : `${percent(low)} – ${percent(high)}`;
 }
 
 /** A rate in a sentence or a cell: with its interval and its n, always. */
 export function rateInFull(rate: Proportion): Content {
   if (rate.value === null) return UNKNOWN;
   return html`<b>${percent(rate.value)}</b>
-    <span class="soft">(95%: ${rateInterval(rate)}; ${count(rate.successes)} of ${count(rate.n)})</span>`;
+    <span class="soft">(95% CI ${interval(rate)}; ${count(rate.successes)} of ${count(rate.n)})</span>`;
 }

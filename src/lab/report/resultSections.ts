@@ -10,14 +10,14 @@ import { readingWords } from '../../shared/results/metricWords';
 import type { FailedTermClass } from '../../shared/results/trialRecord';
 import { KIND_TRAITS, trialsInWords } from '../../shared/experiment/experimentKinds';
 import { FAILED_TERM_IN_WORDS } from '../../shared/results/failedTerms';
-import { count, percent, plural, threeDigits, UNKNOWN } from '../../shared/basics/format';
+import { count, interval, percent, plural, threeDigits, UNKNOWN } from '../../shared/basics/format';
 import { downtimeAxis, downtimeFigure } from '../../shared/figures/downtimeFigure';
 import { splitRateFigure } from '../../shared/figures/splitRateFigure';
 import { termsUsedFigure } from '../../shared/figures/termsUsedFigure';
 import { trialsFigure } from '../../shared/figures/trialsFigure';
 import { figure } from './htmlPage';
 import { html, type Content, type Markup } from './markup';
-import { ms, msInterval, rateInFull, rateInterval } from './numbers';
+import { ms, msInterval, rateInFull } from './numbers';
 import type { RunReport } from './runReport';
 import { table } from './table';
 import { SYSTEMS } from '../../shared/systems';
@@ -175,7 +175,7 @@ function allAndClean(summary: RunSummary, elects: boolean): Markup {
     ...columns.map(([, statistics]) => of(statistics)),
   ];
   const rate = (of: TrialStatistics['splitVoteRate']) =>
-    html`${of.value === null ? UNKNOWN : percent(of.value)} <span class="soft">${rateInterval(of)}</span>`;
+    html`${of.value === null ? UNKNOWN : percent(of.value)} <span class="soft">${interval(of)}</span>`;
   return table({
     kind: 'numbers',
     caption: 'All trials, and the clean ones on their own',

@@ -1,6 +1,6 @@
 import type { Agreement, QuantileComparison, Verdict } from '../../shared/predict/agreement';
 import type { Proportion } from '../../shared/basics/estimates';
-import { percentTick } from '../../shared/basics/format';
+import { interval, percent, percentTick } from '../../shared/basics/format';
 import { kolmogorovSmirnov } from './kolmogorovSmirnov';
 import { ascending, quantile, quantileInterval } from '../../shared/basics/quantile';
 
@@ -139,14 +139,14 @@ function whereItIsGreatest({ atMs, measuredShare, predictedShare }: NonNullable<
 function splitVotesInWords({ verdict, measured, predicted }: Agreement['splitVoteRate']): string {
   if (predicted === null) return 'nothing predicted to compare with';
   if (measured.n === 0) return 'no trials to compare';
-  const interval = `${percentTick(measured.low)} to ${percentTick(measured.high)}, n = ${measured.n}`;
+  const range = `${interval(measured)}, n = ${measured.n}`;
   switch (verdict) {
     case 'agrees':
-      return `agree (${percentTick(predicted)} predicted, within ${interval})`;
+      return `agree (${percent(predicted)} predicted, within ${range})`;
     case 'too-few':
-      return `too few trials to tell (${percentTick(predicted)} predicted; ${interval})`;
+      return `too few trials to tell (${percent(predicted)} predicted; ${range})`;
     case 'differs':
-      return `differ: ${percentTick(predicted)} predicted, ${interval} measured`;
+      return `differ: ${percent(predicted)} predicted, ${range} measured`;
   }
 }
 

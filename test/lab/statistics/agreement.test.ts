@@ -112,13 +112,13 @@ describe('measured split votes beside the predicted rate', () => {
     ).splitVotesInWords;
 
   it.each([
-    [13, 150, 0.052, 'agree (5.2% predicted, within 5.13% to 14.3%, n = 150)'],
-    [40, 150, 0.052, 'differ: 5.2% predicted, 20.2% to 34.3%, n = 150 measured'],
-    [0, 8, 0.052, 'too few trials to tell (5.2% predicted; 0% to 32.4%, n = 8)'],
-    [1, 100, 0, 'differ: 0% predicted, 0.177% to 5.45%, n = 100 measured'],
-    [0, 100, 0, 'agree (0% predicted, within 0% to 3.7%, n = 100)'],
-    [20, 20, 1, 'agree (100% predicted, within 83.9% to 100%, n = 20)'],
-    [19, 19, 1, 'too few trials to tell (100% predicted; 83.2% to 100%, n = 19)'],
+    [13, 150, 0.052, 'agree (5.2% predicted, within 5.1–14.3%, n = 150)'],
+    [40, 150, 0.052, 'differ: 5.2% predicted, 20.2–34.3%, n = 150 measured'],
+    [0, 8, 0.052, 'too few trials to tell (5.2% predicted; 0–32.4%, n = 8)'],
+    [1, 100, 0, 'differ: 0% predicted, 0.18–5.4%, n = 100 measured'],
+    [0, 100, 0, 'agree (0% predicted, within 0–3.7%, n = 100)'],
+    [20, 20, 1, 'agree (100% predicted, within 83.9–100%, n = 20)'],
+    [19, 19, 1, 'too few trials to tell (100% predicted; 83.2–100%, n = 19)'],
     [1, 100, null, 'nothing predicted to compare with'],
   ])('%i of %i, predicted %s: %s', (successes, n, predicted, expected) => {
     expect(words(successes, n, predicted)).toBe(expected);

@@ -87,7 +87,7 @@ describe('the summary', () => {
       summaryAsText(rejoins, experimentSchema.parse({ kind: 'rejoin-after-partition' })),
     );
     expect(text).toMatch(/Term inflation +3\.00\n +at most +3\n +with a higher term +100% \(/);
-    expect(text).toMatch(/Leaders deposed +100\.0% +95% 20\.7% to 100\.0% · 1 of 1/);
+    expect(text).toMatch(/Leaders deposed +100% +95% CI 20\.7–100% · 1 of 1/);
     expect(text).not.toContain('commands a second');
   });
 
@@ -106,8 +106,8 @@ describe('the summary', () => {
 
   it('for people never shows a rate without its interval and count', () => {
     const text = stripVTControlCharacters(summaryAsText(SUMMARY, EXPERIMENT));
-    expect(text).toMatch(/Split-vote rate +10\.0% +95% 1\.79% to 40\.4% · 1 of 10/);
-    expect(text).toMatch(/First-term split rate +0\.00% +95% 0\.00% to 27\.8% · 0 of 10/);
+    expect(text).toMatch(/Split-vote rate +10\.0% +95% CI 1\.8–40\.4% · 1 of 10/);
+    expect(text).toMatch(/First-term split rate +0% +95% CI 0–27\.8% · 0 of 10/);
     expect(text).toContain('1 of 10 trials had a timer too late to be called clean.');
     expect(text).toContain('Kept in /runs/one');
   });
@@ -146,13 +146,13 @@ describe('the summary beside the prediction', () => {
   it('has the predicted numbers under the measured ones, and the verdicts in words', async () => {
     const agreement = await agreementOfRun(run, withoutHurry);
     const text = stripVTControlCharacters(summaryAsText(SUMMARY, EXPERIMENT, comparedWith(agreement!)));
-    expect(text).toMatch(/Split-vote rate +10\.0% +95% .* · 1 of 10 · predicted 0\.0+%\n/);
+    expect(text).toMatch(/Split-vote rate +10\.0% +95% .* · 1 of 10 · predicted (0|<?0\.0+\d*)%\n/);
     expect(text).toMatch(/ {2}predicted +1\d\d\.\d( +[12]\d\d\.\d){3} +1\d\d\.\d\n/);
     expect(text).toContain('Against the model  2000 simulated elections\n');
     expect(text).toMatch(
       /Downtime, clean 9 +differs \(KS 0\.\d\d, limit 0\.45 at n = 9\): the cluster is slower/,
     );
-    expect(text).toMatch(/Split votes, all 10 +differ: .* predicted, 1\.79% to 40\.4%, n = 10 measured/);
+    expect(text).toMatch(/Split votes, all 10 +differ: .* predicted, 1\.8–40\.4%, n = 10 measured/);
     expect(text.indexOf('Kept in')).toBeGreaterThan(text.indexOf('Split votes, all'));
   });
 
@@ -187,7 +187,7 @@ describe('progress', () => {
     for (let done = 0; done <= 100; done += 1) display.show(at(done));
     display.end();
     expect(lines).toHaveLength(10);
-    expect(lines[3]).toBe('40/100 · 4.0 trials/s · 15 s left · split votes 10.0% (1.79% to 40.4%)\n');
+    expect(lines[3]).toBe('40/100 · 4.0 trials/s · 15 s left · split votes 10.0% (1.8–40.4%)\n');
   });
 
   it('on a terminal is one line that fits, and leaves nothing behind', () => {

@@ -24,11 +24,11 @@ async function asJson(flags: string): Promise<Predicted> {
 describe('predict', () => {
   it('is theory with its assumptions, and simulated elections with their intervals', async () => {
     const out = await asText('--latency 15 --trials 5000');
-    expect(out).toMatch(/Split votes in a term +5\.23%\n/);
+    expect(out).toMatch(/Split votes in a term +5\.2%\n/);
     expect(out).toMatch(/Downtime, ms +mean 213\.3 · at least 135\.0\n/);
     expect(out).toMatch(/Assumes +equal logs\n +the same latency for every message\n +no loss\n/);
     expect(out).toContain('5000 elections · an ideal machine · seed 1');
-    expect(out).toMatch(/First-term split rate +\d\.\d\d% +95% \d\.\d\d% to \d\.\d\d% · \d+ of 5000/);
+    expect(out).toMatch(/First-term split rate +\d\.\d% +95% CI \d\.\d–\d\.\d% · \d+ of 5000/);
     expect(out).toMatch(/Downtime, ms +min +p50 +p90 +p95 +p99 +max +mean\n( +\d+\.\d){7}\n/);
   });
 
@@ -64,8 +64,8 @@ describe('predict', () => {
   it('of equal timeouts: all elections split, without latency too, and it says what would break the tie', async () => {
     for (const latency of ['0', '1']) {
       const out = await asText(`--election-timeout 150-150 --latency ${latency} --trials 20`);
-      expect(out).toMatch(/Split votes in a term +100\.0%\n/);
-      expect(out).toMatch(/Split-vote rate +100\.0% .* 20 of 20\n/);
+      expect(out).toMatch(/Split votes in a term +100%\n/);
+      expect(out).toMatch(/Split-vote rate +100% .* 20 of 20\n/);
       expect(out).toContain('20 elections were given up');
       expect(out).toContain('the lateness of timers breaks the tie');
     }

@@ -3,9 +3,9 @@ import type { Advice, AdvicePoint, LeaderOutlook, Verification } from '../../../
 import { adviceFigures, type AdviceFigure } from '../../../shared/predict/adviceFigures';
 import { nodeLetter } from '../../../shared/basics/ids';
 import { placesInWords } from '../../../shared/delays/placesText';
-import { threeDigits } from '../../../shared/basics/format';
+import { interval, percent, threeDigits } from '../../../shared/basics/format';
 import { delayInWords } from '../../../shared/delays/delayWords';
-import { decimal, percent, row } from './rows';
+import { decimal, row } from './rows';
 
 const VERDICTS: Readonly<Record<Verification['verdicts']['splitVotes'], string>> = {
   holds: 'the goal holds',
@@ -41,7 +41,7 @@ export function adviceAsText(advice: Advice): string {
     row('Downtime p99', `${checkedP99(verified)} · ${VERDICTS[verified.verdicts.p99DowntimeMs]}`),
     row(
       'Split votes',
-      `${percent(verified.splitVotes.value ?? 0)}  95% ${percent(verified.splitVotes.low)} to ${percent(verified.splitVotes.high)} · ${VERDICTS[verified.verdicts.splitVotes]}`,
+      `${percent(verified.splitVotes.value ?? 0)}  95% CI ${interval(verified.splitVotes)} · ${VERDICTS[verified.verdicts.splitVotes]}`,
     ),
     ...leaderLines(advice.leaders),
     '',

@@ -1,9 +1,10 @@
 import colors from 'picocolors';
+import { UNKNOWN } from '../../../shared/basics/format';
 import { plainLine } from '../../../shared/basics/plainLine';
 import { countedElections } from '../../../shared/results/metrics';
 import { hourlyWords } from '../../../shared/results/metricWords';
 import type { Comparison, Estimate } from '../../../shared/results/runs/comparison';
-import { decimal, proportion, row, UNKNOWN } from './rows';
+import { decimal, proportion, row } from './rows';
 
 /** Runs side by side, and each against the baseline in words. */
 export function comparisonAsText({ runs: compared, settings, differences, baseline }: Comparison): string {

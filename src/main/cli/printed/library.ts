@@ -1,4 +1,5 @@
 import colors from 'picocolors';
+import { interval, percent, UNKNOWN } from '../../../shared/basics/format';
 import { plainLine } from '../../../shared/basics/plainLine';
 import type { RunInfo } from '../../../shared/results/runs/run';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
@@ -6,7 +7,7 @@ import type { SweepInfo } from '../../../shared/sweep/sweepData';
 import { axisLook } from '../../../shared/sweep/readings';
 import { progressInWords } from '../../../shared/sweep/sweepList';
 import { settingsLine } from './measure';
-import { decimal, headLine, percent, UNKNOWN } from './rows';
+import { decimal, headLine } from './rows';
 import { unknownSettingsInWords } from '../../../shared/settings/describe';
 
 /** A run in three lines. */
@@ -21,7 +22,7 @@ export function runLine(info: RunInfo): string {
   const split =
     splitVoteRate?.value == null || !KIND_TRAITS[experiment.kind].elects
       ? UNKNOWN
-      : `${percent(splitVoteRate.value)} (${percent(splitVoteRate.low)} to ${percent(splitVoteRate.high)})`;
+      : `${percent(splitVoteRate.value)} (${interval(splitVoteRate)})`;
   return [
     `${headLine(info, marks)}  ${colors.dim(settings)}`,
     `  ${colors.dim(plainLine(runId))}`,

@@ -14,14 +14,14 @@ import {
 import { furtherMetricsOf, type MetricId } from '../../../shared/results/metrics';
 import { readingWords } from '../../../shared/results/metricWords';
 import { trialsInWords, whyNoSplitRate } from '../../../shared/experiment/experimentKinds';
-import { capitalised, plural } from '../../../shared/basics/format';
+import { capitalised, interval, percent, plural, UNKNOWN } from '../../../shared/basics/format';
 import { plainLine } from '../../../shared/basics/plainLine';
 import { runSafetyInWords } from '../../../shared/safety/safetyReport';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { whyNotCompared } from '../../../shared/predict/unpredicted';
 import { nonDefaults } from '../../../shared/settings/describe';
 import { SYSTEMS } from '../../../shared/systems';
-import { decimal, percent, proportion, quantileNames, quantiles, row, UNKNOWN } from './rows';
+import { decimal, proportion, quantileNames, quantiles, row } from './rows';
 import { hasClients, loadInWords } from '../../../shared/cluster/load';
 
 /**
@@ -29,15 +29,15 @@ import { hasClients, loadInWords } from '../../../shared/cluster/load';
  * if measured, `startedOver` if any did, and `safety` of real nodes.
  */
 export function summaryAsJson(summary: RunSummary): object {
-  const interval = ({ value, low, high }: Proportion) => ({ value, low, high });
+  const bounded = ({ value, low, high }: Proportion) => ({ value, low, high });
   const { min, p50, p90, p95, p99, max, mean } = summary.downtimeMs;
   const { split, preempted, refused, noQuorum, lost } = summary.failedTerms;
   const { startedOver = 0 } = summary;
   return {
     trials: summary.trials,
     clean: summary.clean,
-    splitVoteRate: interval(summary.splitVoteRate),
-    firstTermSplitRate: interval(summary.firstTermSplitRate),
+    splitVoteRate: bounded(summary.splitVoteRate),
+    firstTermSplitRate: bounded(summary.firstTermSplitRate),
     downtimeMs: { min, p50, p90, p95, p99, max, mean },
     termsUsed: { mean: summary.termsUsed.mean, max: summary.termsUsed.max },
     failedTerms: { split, preempted, refused, noQuorum, lost },
@@ -136,13 +136,13 @@ function furtherRows(summary: RunSummary, experiment: Experiment): string[] {
 
 /** One line for progress: what is known of the rate so far. */
 export function rateInShort(summary: TrialStatistics): string {
-  const { value, low, high } = summary.splitVoteRate;
+  const { value } = summary.splitVoteRate;
   const { spurious, rejoin } = summary;
   if (spurious !== undefined) return plural(spurious.elections, 'spurious election');
   if (rejoin !== undefined) return `${plural(rejoin.leaderDeposed.successes, 'leader')} deposed`;
   return value === null
     ? 'split votes n/a'
-    : `split votes ${percent(value)} (${percent(low)} to ${percent(high)})`;
+    : `split votes ${percent(value)} (${interval(summary.splitVoteRate)})`;
 }
 
 /** The settings in a line: `simulated · 5 nodes · 150–300 ms · …`. */

@@ -1,11 +1,11 @@
 import colors from 'picocolors';
 import { isNone } from '../../../shared/delays/distribution';
-import { assumedPerDay } from '../../../shared/basics/format';
+import { assumedPerDay, percent, UNKNOWN } from '../../../shared/basics/format';
 import type { Prediction, PredictRequest } from '../../../shared/predict/prediction';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { LOOPBACK_ONE_WAY_MS } from '../../../shared/cluster/remarks';
 import { clusterInWords, summaryAsJson } from './measure';
-import { decimal, percent, proportion, quantileNames, quantiles, row, UNKNOWN } from './rows';
+import { decimal, proportion, quantileNames, quantiles, row } from './rows';
 
 /** The prediction for people: theory, the simulation, and what the former takes for granted. */
 export function predictionAsText(

@@ -1,4 +1,5 @@
 import colors from 'picocolors';
+import { interval, percent, UNKNOWN } from '../../../shared/basics/format';
 import type { Proportion } from '../../../shared/basics/estimates';
 import { plainLine } from '../../../shared/basics/plainLine';
 import type { Labelled } from '../../../shared/results/labels';
@@ -6,7 +7,6 @@ import { DOWNTIME_QUANTILES, type DowntimeQuantiles } from '../../../shared/resu
 
 /** Numbers and lines as every report of the terminal writes them. */
 
-export const UNKNOWN = 'n/a';
 const LABEL_WIDTH = 24;
 
 export function row(label: string, text: string): string {
@@ -20,10 +20,11 @@ export function headLine({ name, pinned, tags }: Labelled, marks: readonly strin
 }
 
 /** A rate with its interval and counts. */
-export function proportion({ value, low, high, successes, n }: Proportion): string {
+export function proportion(rate: Proportion): string {
+  const { value, successes, n } = rate;
   if (value === null) return UNKNOWN;
-  const interval = colors.dim(`95% ${percent(low)} to ${percent(high)} · ${successes} of ${n}`);
-  return `${colors.bold(percent(value).padEnd(8))} ${interval}`;
+  const details = colors.dim(`95% CI ${interval(rate)} · ${successes} of ${n}`);
+  return `${colors.bold(percent(value).padEnd(8))} ${details}`;
 }
 
 export function quantileNames(): string {
@@ -33,11 +34,6 @@ export function quantileNames(): string {
 /** Under the names of `quantileNames`. */
 export function quantiles(downtime: DowntimeQuantiles): string {
   return DOWNTIME_QUANTILES.map((name) => decimal(downtime[name], 1).padStart(8)).join('');
-}
-
-export function percent(fraction: number): string {
-  const value = fraction * 100;
-  return `${value.toFixed(value > 0 && value < 0.1 ? 3 : value < 10 ? 2 : 1)}%`;
 }
 
 export function decimal(value: number | null, digits: number): string {

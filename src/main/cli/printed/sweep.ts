@@ -1,7 +1,7 @@
 import colors from 'picocolors';
 import type { RunSummary } from '../../../shared/results/runStatistics';
 import { cellWords, metricTitle, shortWords, summaryWords } from '../../../shared/results/metricWords';
-import { capitalised, plural, timeLeft } from '../../../shared/basics/format';
+import { capitalised, plural, timeLeft, UNKNOWN } from '../../../shared/basics/format';
 import type { SweepCell, SweepData, SweepProgress } from '../../../shared/sweep/sweepData';
 import { machinesInWords, type SweepMachine } from '../../../shared/sweep/machines';
 import { cellAt, gridSize, placesOf } from '../../../shared/sweep/grid';
@@ -18,7 +18,6 @@ import { flagOf, type SettingId } from '../../../shared/settings/settings';
 import { withUnit } from '../../../shared/settings/valueForms';
 import type { SweepAxis } from '../../../shared/sweep/axis';
 import { summaryAsJson } from './measure';
-import { UNKNOWN } from './rows';
 
 const CELL_WIDTH = 9;
 /** Axes that may have a knee, the likeliest first. */

@@ -2,9 +2,9 @@ import colors from 'picocolors';
 import { MIN_PAUSE_MS } from '../../../lab/watch/etcdPauses';
 import { UNKNOWN_LEADER } from '../../../lab/watch/leadershipWatch';
 import type { TimedEvent, Watched, WatchedEndpoint } from '../../../lab/watch/watchEtcd';
-import { plural } from '../../../shared/basics/format';
+import { plural, UNKNOWN } from '../../../shared/basics/format';
 import { spanInWords } from '../../../shared/delays/measured';
-import { row, UNKNOWN } from './rows';
+import { row } from './rows';
 import { electionsSeen, respondingMembers, type AdviseCommand } from './watchAdvice';
 
 export function watchEventInWords(event: TimedEvent): string {
