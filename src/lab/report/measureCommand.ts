@@ -1,25 +1,32 @@
 import { isDeepStrictEqual } from 'node:util';
+import { flagOf, SETTING_IDS, SETTINGS, type SettingId } from '../../shared/settings/settings';
 import { DEFAULT_CONDITIONS } from '../../shared/experiment/conditions';
-import {
-  distributionLabel,
-  formatDistribution,
-  isNone,
-  type Distribution,
-} from '../../shared/delays/distribution';
-import { formatPlaces } from '../../shared/delays/placesText';
+import { distributionLabel, formatDistribution, type Distribution } from '../../shared/delays/distribution';
 import { IDEAL } from '../../shared/experiment/environment';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { precisionWord, DEFAULT_MIN_TRIALS } from '../../shared/experiment/precision';
-import { DEFAULT_SETTINGS } from '../../shared/cluster/settings';
 import { usualSettings } from '../../shared/systems/measured';
 
 /** The experiment without any flag. */
 const DEFAULTS = experimentSchema.parse({});
 
+/** Parts of `electionTimeout`. */
+const RESTATED: readonly SettingId[] = ['electionTimeoutMin', 'electionTimeoutMax', 'timeoutWidth'];
+/** The settings that `measure` has flags for, in the order of a command line. */
+const FLAGGED: readonly SettingId[] = [
+  ...SETTING_IDS.filter((id) => SETTINGS[id].path.startsWith('cluster.') && !RESTATED.includes(id)),
+  'persist',
+  'timerNoise',
+  'crash',
+  'trialCap',
+];
+/** Written even where they have their defaults. */
+const ALWAYS: readonly SettingId[] = ['nodes', 'electionTimeout', 'heartbeat'];
+
 /** The words of `raft-lab measure …` that do the same again; null when only a file can say it. */
 export function measureWords(experiment: Experiment): readonly string[] | null {
-  const { kind, name, engine, system, cluster, environment, conditions, crash } = experiment;
-  const { trials, precision, concurrency, seed, trialCapMs } = experiment;
+  const { kind, name, engine, system, cluster, environment, conditions } = experiment;
+  const { trials, precision, concurrency, seed } = experiment;
   const { persist, timerNoise } = environment;
   const unsaid =
     kind !== 'leader-crash' ||
@@ -28,41 +35,31 @@ export function measureWords(experiment: Experiment): readonly string[] | null {
     !isDeepStrictEqual(environment, { ...IDEAL, persist, timerNoise }) ||
     [cluster.latency, persist, timerNoise].some(isLong);
   if (unsaid) return null;
-  const usual = system === undefined ? DEFAULT_SETTINGS : usualSettings(system);
-  const { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs, clientLoadPerSecond } = cluster;
   const when = (differs: boolean, ...words: readonly string[]) => (differs ? words : []);
   return [
     'raft-lab',
     'measure',
     ...when(engine !== DEFAULTS.engine, '--engine', engine),
     ...(system === undefined ? [] : ['--system', system]),
-    ...['--nodes', String(cluster.nodes)],
-    ...['--election-timeout', system === undefined ? `${minMs}-${maxMs}` : String(minMs)],
-    ...['--heartbeat', String(cluster.heartbeatMs)],
-    ...when(!isNone(cluster.latency), '--latency', formatDistribution(cluster.latency)),
-    ...(cluster.places ? ['--places', formatPlaces(cluster.places)] : []),
-    ...when(cluster.loss > 0, '--loss', String(cluster.loss)),
-    ...when(cluster.preVote, '--pre-vote'),
-    ...when(cluster.checkQuorum && !usual.checkQuorum, '--check-quorum'),
-    ...when(clientLoadPerSecond !== usual.clientLoadPerSecond, '--load', String(clientLoadPerSecond)),
-    ...when(cluster.arrivals === 'poisson', '--arrivals', 'poisson'),
-    ...(cluster.clients ? ['--clients', String(cluster.clients)] : []),
-    ...(cluster.valueBytes ? ['--value-size', String(cluster.valueBytes)] : []),
-    ...(cluster.reads ? ['--reads', String(cluster.reads)] : []),
-    ...(cluster.leaseReads ? ['--lease-reads'] : []),
-    ...(cluster.keySkew ? ['--key-skew', String(cluster.keySkew)] : []),
-    ...when(cluster.durability !== DEFAULT_SETTINGS.durability, '--durability', cluster.durability),
-    ...when(!isNone(persist), '--persist', formatDistribution(persist)),
-    ...when(!isNone(timerNoise), '--timer-noise', formatDistribution(timerNoise)),
-    ...when(crash !== DEFAULTS.crash, '--crash', crash),
+    ...FLAGGED.flatMap((id) => flagWords(id, experiment)),
     ...['--trials', String(trials)],
     ...(precision === null ? [] : ['--precision', precisionWord(precision)]),
     ...['--seed', String(seed)],
     ...when(concurrency !== DEFAULTS.concurrency, '--concurrency', String(concurrency)),
-    ...when(trialCapMs !== DEFAULTS.trialCapMs, '--trial-cap', String(trialCapMs)),
     // A word that begins like a flag must follow "=".
     ...when(name !== DEFAULTS.name, ...(name.startsWith('-') ? [`--name=${name}`] : ['--name', name])),
   ];
+}
+
+function flagWords(id: SettingId, experiment: Experiment): string[] {
+  const { system } = experiment;
+  const usual = system === undefined ? DEFAULTS : { ...DEFAULTS, cluster: usualSettings(system) };
+  // Another system has one election timeout, and derives the range from it.
+  const { read } = SETTINGS[id === 'electionTimeout' && system !== undefined ? 'electionTimeoutMin' : id];
+  const value = read(experiment);
+  if (!ALWAYS.includes(id) && value === read(usual)) return [];
+  if (value === 'off') return [`--no-${flagOf(id)}`];
+  return value === 'on' ? [`--${flagOf(id)}`] : [`--${flagOf(id)}`, value];
 }
 
 /** Thousands of samples are no command line. */
