@@ -44,7 +44,6 @@ export const runSchema = z.string().regex(/^[A-Za-z0-9._-]{1,120}$/);
 
 /** A job of the queue. */
 export const jobSchema = z.object({ run: runSchema, parts: z.array(partSchema).min(1).max(10_000) });
-export type SharedJob = z.infer<typeof jobSchema>;
 
 /** What a worker tells of itself again and again. It is gone when it is not renewed. */
 export const workerSchema = z.object({

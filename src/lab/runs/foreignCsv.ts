@@ -44,11 +44,6 @@ export function foreignCsv(head: string): ((lines: string) => string) | null {
       .join('\n');
 }
 
-/** A whole file as the lab writes it. */
-export function asOwnCsv(text: string): string {
-  return foreignCsv(text)?.(text) ?? text;
-}
-
 /** R's `write.table` escapes the quotes in the experiment's JSON with backslashes. */
 function withDoubledQuotes(line: string): string {
   return line.includes('"{\\"') ? line.replaceAll('\\"', '""') : line;

@@ -11,7 +11,6 @@ const machineTrialsSchema = z.object({
   /** The share of its trials that are clean. */
   clean: z.number().min(0).max(1),
 });
-export type MachineTrials = z.infer<typeof machineTrialsSchema>;
 
 /** A machine that works on a sweep which is shared out, or has done so. */
 export const sweepMachineSchema = z.object({

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { asOwnCsv } from '../../../src/lab/runs/foreignCsv';
+import { foreignCsv } from '../../../src/lab/runs/foreignCsv';
+
+const asOwnCsv = (text: string): string => foreignCsv(text)?.(text) ?? text;
 
 const OWN = 'run_id,latency,clean,downtime_ms\nr,uniform:3:8,true,139.24\nr,15,false,';
 
