@@ -24,7 +24,10 @@ export const MAX_ALIASES = 1000;
 export const MAX_DELAY_LINES = 2_000_000;
 export const MAX_TABLE_CELLS = 5_000_000;
 export const MAX_TABLE_COLUMNS = 1000;
-export const MAX_MATRIX_ROWS = 500;
+export const MAX_MATRIX_ROWS = 200;
+export const MAX_FIO_REPORTS = 10_000;
+/** That the timeouts in a configuration refer to. */
+export const MAX_VARIABLES = 100;
 /** In characters. One row of a trials CSV holds the whole experiment. */
 export const MAX_CSV_LINE = 8_000_000;
 export const MAX_TRACE_LINE = 4_000_000;

@@ -33,7 +33,7 @@ const PLAIN = new RegExp(`^${NUMBER}$`, 'i');
 const PART = new RegExp(String.raw`\s*(${NUMBER})\s*([a-zµμ]+)`, 'iy');
 /** `150-300`, `150–300 ms`, `0.15s..0.3s`, `150 to 300`. */
 const RANGE = new RegExp(
-  String.raw`^(${NUMBER}\s*[a-zµμ]*)\s*(?:[-‐‑‒–—−~]|\.{2,3}|…|\bto\b)\s*(${NUMBER}\s*([a-zµμ]*))$`,
+  String.raw`^(${NUMBER}(?:\s*[a-zµμ]+)?)\s*(?:[-‐‑‒–—−~]|\.{2,3}|…|\bto\b)\s*(${NUMBER}\s*([a-zµμ]*))$`,
   'i',
 );
 
@@ -57,7 +57,8 @@ export function durationMs(text: string, bareMs = 1): number | null {
   while (at < trimmed.length) {
     PART.lastIndex = at;
     const [part = '', amount = '', unit = ''] = PART.exec(trimmed) ?? [];
-    const unitMs = UNITS_MS[unit.toLowerCase()];
+    const name = unit.toLowerCase();
+    const unitMs = Object.hasOwn(UNITS_MS, name) ? UNITS_MS[name] : undefined;
     if (unitMs === undefined) return null;
     sum += Number(amount) * unitMs;
     at += part.length;

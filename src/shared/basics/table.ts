@@ -50,7 +50,7 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
   const between = delimiter === '\t' ? String.raw`\t` : delimiter;
   // One cell with what ends it; in quotes, two quotes are one.
   const cell = new RegExp(
-    String.raw`[ ]*(?:"((?:[^"]|"")*)"[ ]*|(?!")([^${between}\r\n]*))([${between}]|\r\n|\n|\r|$)`,
+    String.raw`[ ]*(?:"([^"]*(?:""[^"]*)*)"[ ]*|(?!")([^${between}\r\n]*))([${between}]|\r\n|\n|\r|$)`,
     'y',
   );
   // A row that is still open at the end of the text has one more cell, an empty one.

@@ -32,7 +32,7 @@ export interface DelayFile {
  */
 export function readDelayFile(saved: string, role: DelayRole, wanted?: string): DelayFile {
   checkLines(saved);
-  const text = saved.replaceAll(COLOR_CODE, '').replaceAll('\u00A0', ' ');
+  const text = saved.replaceAll(COLOR_CODE, '').replaceAll(/[\u00A0\u2028\u2029]/g, ' ');
   const { delay, facts, isRoundTrip, what, notes } =
     readMetricsPage(text, role, wanted) ??
     readFioOutput(text, role, wanted) ??

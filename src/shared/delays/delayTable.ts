@@ -1,5 +1,13 @@
+import { MAX_TABLE_CELLS, MAX_TABLE_COLUMNS, tooMany } from '../basics/limits';
 import { durationMs, plainNumber } from '../basics/quantity';
-import { delimiterOf, isRule, isSpreadsheetError, rowsOf, type TableRow } from '../basics/table';
+import {
+  delimiterOf,
+  isRule,
+  isSpreadsheetError,
+  rowsOf,
+  withinColumns,
+  type TableRow,
+} from '../basics/table';
 import { LONGEST_DELAY_MS } from './distribution';
 import { LabError } from '../basics/errors';
 import { jsonRows } from './jsonRows';
@@ -41,6 +49,7 @@ export function delayColumnIn(text: string, wanted?: string): DelayColumn {
   const { header, rows: body, hasDecimalCommas } = tableIn(text);
   const rows = body.filter((row) => !isSummaryRow(row));
   const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), 0);
+  if (width * rows.length > MAX_TABLE_CELLS) throw tooMany('The file', MAX_TABLE_CELLS, 'cells');
   const columns = Array.from({ length: width }, (_, at): Column => {
     const name = header?.cells[at] ?? null;
     return { at, name, says: timeHeaderOf(name ?? '') };
@@ -230,14 +239,16 @@ function mayBeTitle(row: TableRow | undefined, below: TableRow): boolean {
 
 /** Where only blanks stand between the columns. */
 function inColumns(rows: readonly TableRow[]): readonly TableRow[] {
-  const split = rows.map(({ line, cells }) => ({
-    line,
+  const split: TableRow[] = [];
+  for (const { line, cells } of rows) {
     // A unit stays with its number.
-    cells: cells.length === 1 ? (cells[0] ?? '').split(/\s+(?!(?:[nuµμm]?s|[mu]?secs?)(?:\s|$))/) : [],
-  }));
-  const [first] = split;
-  const isTable = split.every(({ cells }) => cells.length > 1 && cells.length === first?.cells.length);
-  return isTable && rows.some(({ cells }) => delayIn(cells[0] ?? '', 1) === null) ? split : rows;
+    const blanks = /\s+(?!(?:[nuµμm]?s|[mu]?secs?)(?:\s|$))/;
+    const columns = cells.length === 1 ? (cells[0] ?? '').split(blanks, MAX_TABLE_COLUMNS + 1) : [];
+    if (columns.length < 2 || columns.length !== (split[0]?.cells ?? columns).length) return rows;
+    split.push({ line, cells: withinColumns(columns).slice() });
+    if (split.length * columns.length > MAX_TABLE_CELLS) throw tooMany('The file', MAX_TABLE_CELLS, 'cells');
+  }
+  return rows.some(({ cells }) => delayIn(cells[0] ?? '', 1) === null) ? split : rows;
 }
 
 function noDelays(): LabError {

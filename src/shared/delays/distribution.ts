@@ -113,7 +113,7 @@ export const DISTRIBUTION_HELP =
  * @throws LabError `bad-argument`, with what is allowed.
  */
 export function parseDistribution(text: string): Distribution {
-  const spiked = /^(?<usual>.+)\+(?<percent>[^+%]+)%:(?<spike>.+)$/.exec(text.trim())?.groups;
+  const spiked = /^(?<usual>.+)\+(?<percent>[^+%]+)%:(?<spike>.+)$/s.exec(text.trim())?.groups;
   const candidate =
     spiked === undefined
       ? plainCandidate(text.trim())
@@ -144,11 +144,18 @@ function plainCandidate(text: string): unknown {
   if (word === 'empirical') {
     const samplesMs = rest
       .join(':')
-      .split('/')
+      .split('/', MOST_SAMPLES + 1)
       .map((sample) => durationMs(sample));
     return { kind: word, samplesMs };
   }
-  if (word === 'histogram') return { kind: word, buckets: rest.join(':').split('/').map(bucketCandidate) };
+  if (word === 'histogram')
+    return {
+      kind: word,
+      buckets: rest
+        .join(':')
+        .split('/', MOST_SAMPLES + 1)
+        .map(bucketCandidate),
+    };
   const fields = Object.entries(SHORT_FIELDS).find(([kind]) => kind === word)?.[1];
   if (fields?.length !== rest.length) return undefined;
   const read = fields.map((field, i) => [

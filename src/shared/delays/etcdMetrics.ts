@@ -45,7 +45,7 @@ export function uptimeIn(metrics: Metrics): { readonly ms: number; readonly sour
     if (untilGcMs >= MIN_GC_UPTIME_MS) return { ms: untilGcMs, source: 'the last garbage collection' };
   }
   const probes = (metrics.get(`${PEER_ROUND_TRIP}_count`) ?? []).map(({ value }) => value);
-  const fewest = Math.min(...probes);
+  const fewest = probes.reduce((least, count) => Math.min(least, count), Infinity);
   // Counts differ if a peer joined later, or was down and probed more often.
   const isUsable = probes.length > 0 && fewest >= MIN_PROBES && Math.max(...probes) <= 1.5 * fewest;
   return isUsable ? { ms: fewest * MS_PER_PROBE, source: 'the number of peer probes' } : null;

@@ -70,7 +70,7 @@ function bucketsOf({ minMs, maxMs, count, percentiles, bins }: FioLatency): Buck
   // fio reports the middle of a bin, which can lie outside the range of the values.
   const clamped = (ms: number): number => Math.min(LONGEST_DELAY_MS, maxMs ?? ms, Math.max(minMs ?? ms, ms));
   if (bins.length > 0) {
-    const lastMs = Math.max(...bins.map(([ms]) => ms));
+    const lastMs = bins.reduce((longest, [ms]) => Math.max(longest, ms), 0);
     return bins.map(([ms, inBin]) => {
       const atMs = clamped(ms === lastMs ? (maxMs ?? ms) : ms);
       return { fromMs: atMs, toMs: atMs, count: inBin };

@@ -1,3 +1,4 @@
+import { MAX_FIO_REPORTS, tooMany } from '../basics/limits';
 import { LabError } from '../basics/errors';
 import { isRecord } from '../basics/isRecord';
 import { parsedJson } from './jsonRows';
@@ -37,13 +38,14 @@ export function fioJobsIn(text: string): FioJob[] | null {
 }
 
 function jobsInText(text: string): FioJob[] {
-  const blocks = text.split(/^(?=.*\(groupid=\d+, jobs=\d+\))/m);
+  const blocks = text.split(/^(?=.*\(groupid=\d+, jobs=\d+\))/m, MAX_FIO_REPORTS + 1);
+  checkReports(blocks.length);
   return latest(
     blocks.flatMap((block, at) => {
-      const [, name, pid] = /(\S+|All clients): \(groupid=(?:.*?pid=(\d+))?/.exec(block) ?? [];
+      const [, name, pid] = /(?<!\S)(\S+|All clients): \(groupid=(?:.{0,200}?pid=(\d+))?/.exec(block) ?? [];
       const [reads, writes, , fsyncs] = numbersAfter(/issued rwts?: total=([\d,]+)/, block);
       // fio adds fdatasync calls to the counter after that of fsync, which it prints as short reads.
-      const [fdatasyncs] = reads === 0 ? numbersAfter(/issued rwts?:.* short=([\d,]+)/, block) : [];
+      const [fdatasyncs] = reads === 0 ? numbersAfter(/issued rwts?:.{0,200} short=([\d,]+)/, block) : [];
       const [oldWrites] = numbersAfter(/issued *: total=r=\d+\/w=(\d+)/, block);
       const sync = latencyInText(block, 'sync', firstPositive(fsyncs, fdatasyncs, writes));
       const [, ofWrites = ''] = block.split(/\bwrite ?: (?=IOPS|io)/);
@@ -53,6 +55,10 @@ function jobsInText(text: string): FioJob[] {
       return [[`${job.name} ${pid ?? `#${at}`}`, job] as const];
     }),
   );
+}
+
+function checkReports(count: number): void {
+  if (count > MAX_FIO_REPORTS) throw tooMany('The file', MAX_FIO_REPORTS, 'reports of fio jobs');
 }
 
 /** With --status-interval, a job is reported repeatedly, each time with all its values so far. */
@@ -73,14 +79,16 @@ function latencyInText(block: string, name: string, count: number | null): FioLa
   const [, unit = '', min, max] =
     new RegExp(String.raw`\b${name} \((\w+)\): min=${amount}\s*, max=${amount}`, 'i').exec(block) ?? [];
   const [, listUnit = '', list = ''] =
-    new RegExp(String.raw`\b${name} percentiles \((\w+)\):((?:\s*[^\r\n]*th=\[[^\r\n]*)+)`).exec(block) ?? [];
+    new RegExp(String.raw`\b${name} percentiles \((\w+)\):((?:\s*(?=\S)(?=.{0,300}th=\[).*){1,100})`).exec(
+      block,
+    ) ?? [];
   if (max === undefined && list === '') return null;
   return {
     minMs: min === undefined ? null : inMs(min, unit),
     maxMs: max === undefined ? null : inMs(max, unit),
     count,
     percentiles: Array.from(
-      list.replace(/percentiles.*/s, '').matchAll(/([\d.]+)th=\[\s*(\d+)\]/g),
+      list.replace(/percentiles.*/s, '').matchAll(/(?<![\d.])([\d.]+)th=\[\s*(\d+)\]/g),
       ([, percent, value = '']) => [Number(percent), inMs(value, listUnit)],
     ),
     bins: [],
@@ -89,7 +97,7 @@ function latencyInText(block: string, name: string, count: number | null): FioLa
 
 /** Long numbers are abbreviated: `2500.1k`. */
 function inMs(amount: string, unit: string): number {
-  const perMs = PER_MS[unit];
+  const perMs = Object.hasOwn(PER_MS, unit) ? PER_MS[unit] : undefined;
   if (perMs === undefined) throw new LabError('bad-file', `fio has no unit "${unit}".`);
   return (Number.parseFloat(amount) * (MULTIPLES[amount.slice(-1).toLowerCase()] ?? 1)) / perMs;
 }
@@ -108,6 +116,7 @@ function jobsInJson(text: string): FioJob[] {
   if (reports.length === 0) {
     throw new LabError('bad-file', 'The JSON of fio is incomplete. Save all of it with fio --output=FILE.');
   }
+  checkReports(reports.length);
   // Both times are whole seconds, so the reports of one run differ by up to one.
   const runOf = ({ id, startedAt, reportAt }: (typeof reports)[number]): number =>
     reports.find((other) => other.id === id && Math.abs((other.startedAt ?? NaN) - (startedAt ?? NaN)) <= 1)
@@ -119,7 +128,7 @@ function jobsInJson(text: string): FioJob[] {
 function objectsIn(text: string): Record<string, unknown>[] {
   const objects: Record<string, unknown>[] = [];
   const start = /\{\s*"/g;
-  const token = /"(?:[^"\\\n]|\\.)*"|[{}]/g;
+  const token = /"(?:[^"\\\n]|\\.){0,10000}"?|[{}]/g;
   for (let found = start.exec(text); found !== null; found = start.exec(text)) {
     token.lastIndex = found.index;
     let depth = 0;
@@ -129,6 +138,7 @@ function objectsIn(text: string): Record<string, unknown>[] {
       depth += Number(next === '{') - Number(next === '}');
     } while (depth > 0);
     start.lastIndex = token.lastIndex;
+    checkReports(objects.length);
     objects.push(fieldsOf(parsedJson(text.slice(found.index, token.lastIndex))));
   }
   return objects;

@@ -35,7 +35,7 @@ export function refuseLog(text: string, wanted?: string): void {
 
 function isMessage(line: string): boolean {
   if (MESSAGE_FIELD.test(line)) return true;
-  if (!/\d/.test(line) || /^\s*(?:\[?\{?\s*"[^"]*"\s*:|\[\s*\[)/.test(line)) return false;
+  if (!/\d/.test(line) || /^\s*(?:(?:\[\{?\s*|\{\s*)?"[^"]*"\s*:|\[\s*\[)/.test(line)) return false;
   const words = line.match(WORD)?.length ?? 0;
   const signs = Number(LEVEL.test(line)) + Number(hasTimestamp(line));
   return words + 2 * signs >= MIN_WORDS;

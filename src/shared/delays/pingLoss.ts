@@ -12,13 +12,13 @@ export interface PingLine {
 }
 
 /** Each captures the numbers sent and received. The words are left open, because ping is translated. */
-const UNIX_SUMMARY = /(?:^|\s)(\d+) [^\d,]+, (\d+) [^\d,]+,.*\d ?%/;
+const UNIX_SUMMARY = /(?:^|\s)(\d+) [^\d,]+, (\d+) [^\d,]+,.{0,200}\d ?%/;
 const WINDOWS_SUMMARY = /= (\d+)[,，][^=]+= (\d+)[,，][^=]+= \d+/;
 const FPING_SUMMARY = /xmt\/rcv\/%(?:loss|return) = (\d+)\/(\d+)/;
 
 const RUN_START = /\bH?PING6?[ (]/;
 const SEQUENCE = /(?:\bicmp_[sr]eq[= ]|\bseq=| : \[)(\d+)/;
-const HOST = /(\S+)\s+: \[\d+\]|(?:\bfrom |\bip=)(\S+)/;
+const HOST = /(?<!\S)(\S+)\s+: \[\d+\]|(?:\bfrom |\bip=)(\S+)/;
 const TIMEOUT =
   /timed out|general failure|transmit failed|no response|is unreachable|Zeitüberschreitung|d.attente de la demande|espera agotado|richiesta scaduta|esgotado o tempo|请求超时/i;
 /** `Reply from 10.0.0.1: Destination host unreachable.`, which Windows counts as received. */

@@ -1,3 +1,4 @@
+import { MAX_TABLE_CELLS, tooMany } from '../basics/limits';
 import { LabError } from '../basics/errors';
 import { percent, plural } from '../basics/format';
 import { durationMs } from '../basics/quantity';
@@ -11,17 +12,20 @@ import { lossInPing, type PingLoss } from './pingLoss';
 const ANSWER =
   /(?:^(?=.*[sr]eq=\d).*?\b(?:ttl|hlim)=\d+\s.*?[=<]|[=<](?=[\d.,]+\s*ms\s+ttl=)|\[\d+\],.*?\bbytes, |\bis alive \()([\d.,]+)\s*(ms|us|µs|s)\b/i;
 /** `Reply from 2001:db8::1: time<1ms` on Windows, `Probing 10.0.0.2:80/tcp - Port is open - time=15.2ms` of tcping. */
-const ANSWER_FROM = /(?:(?:[\da-f]*:){4,} \S+?|^Probing (?!.*No response).* time)[=<]([\d.,]+)\s*(ms)\s*$/i;
+const ANSWER_FROM =
+  /(?:(?::[\da-f]{0,4}){3}: \S+?|^Probing (?!.*No response).* time)[=<]([\d.,]+)\s*(ms)\s*$/i;
 /** `10.0.0.2 : 15.2 16.0 - 15.5`: one host's answers in ms, from `fping -C`. */
-const ANSWERS_IN_ROW = /^\S+\s+:(?!\s+\d+\s*$)((?:\s+(?:\d+(?:\.\d+)?|-))+)\s*$/;
+const ANSWERS_IN_ROW = /^\S+\s+:(?!\s+\d+\s*$)(\s[\s\d.-]+)$/;
 /** Spares long tables the patterns above. */
 const MAY_BE_PING = /ping|ttl=|hlim=|\s:\s|is alive|[=<][\d.,]+\s*ms|min\/avg|Loss%/i;
+/** A longer line is no answer, and the patterns above would take quadratic time on it. */
+const MAX_ANSWER_LENGTH = 1000;
 const DUPLICATE = /\(DUP!\)|^DUP!|: duplicate for \[/;
 
 /** `4 KiB <<< . (ext4 /dev/sda1): request=2 time=417.5 us` */
 const DISK_REQUEST = /\brequest=\d+ time=([\d.]+ (?:ns|us|ms|s))\s*$/;
 /** The end of what `ping -q` prints, and the head of a table of mtr. */
-const SUMMARY = /\bmin\/avg\/max\b|\bLoss%.*\bAvg\b.*\bBest\b/;
+const SUMMARY = /\bmin\/avg\/max\b|\bLoss%.{0,100}\bAvg\b.{0,100}\bBest\b/;
 
 /** The round trips that ping, hping, fping or tcping printed. Null for any other text. @throws LabError `bad-file` */
 export function readPingOutput(text: string, role: DelayRole): Measured | null {
@@ -55,7 +59,16 @@ interface Answers {
 
 /** Without -q, `fping -C` prints each answer on a line of its own as well. */
 function answersInRows(lines: readonly string[]): Answers | null {
-  const cells = lines.flatMap((line) => ANSWERS_IN_ROW.exec(line)?.[1]?.trim().split(/\s+/) ?? []);
+  let total = 0;
+  const cells = lines.flatMap((line) => {
+    const row =
+      ANSWERS_IN_ROW.exec(line)?.[1]
+        ?.trim()
+        .split(/\s+/, MAX_TABLE_CELLS + 1) ?? [];
+    total += row.length;
+    if (total > MAX_TABLE_CELLS) throw tooMany('The file', MAX_TABLE_CELLS, 'cells');
+    return row.every((cell) => /^(?:\d+(?:\.\d+)?|-)$/.test(cell)) ? row : [];
+  });
   const valuesMs = cells.filter((cell) => cell !== '-').map(Number);
   const loss = { sent: cells.length, lost: cells.length - valuesMs.length, isFromSummary: true };
   return valuesMs.length === 0 ? null : { valuesMs, loss };
@@ -63,6 +76,7 @@ function answersInRows(lines: readonly string[]): Answers | null {
 
 function answersInLines(lines: readonly string[]): Answers {
   const times = lines.map((line) => {
+    if (line.length > MAX_ANSWER_LENGTH) return null;
     const [, amount, unit = ''] = ANSWER.exec(line) ?? ANSWER_FROM.exec(line) ?? [];
     return amount === undefined ? null : durationMs(amount.replace(',', '.') + unit);
   });

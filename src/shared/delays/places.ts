@@ -58,7 +58,11 @@ export type RoundTrip = readonly [a: string, b: string, delay: Distribution];
 /** Sites may have any name, such as `constructor`: only own fields count, here and below. */
 export function tableOf(roundTrips: readonly RoundTrip[]): Places['roundTrips'] {
   const rows = new Map<string, [string, Distribution][]>();
-  for (const [a, b, delay] of roundTrips) rows.set(a, [...(rows.get(a) ?? []), [b, delay]]);
+  for (const [a, b, delay] of roundTrips) {
+    const row = rows.get(a) ?? [];
+    row.push([b, delay]);
+    rows.set(a, row);
+  }
   return Object.fromEntries(Array.from(rows, ([a, row]) => [a, Object.fromEntries(row)]));
 }
 

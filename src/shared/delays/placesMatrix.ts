@@ -1,3 +1,4 @@
+import { MAX_MATRIX_ROWS, tooMany } from '../basics/limits';
 import { LabError } from '../basics/errors';
 import { inSeries, plural } from '../basics/format';
 import { MAX_NODES } from '../basics/ids';
@@ -11,7 +12,7 @@ import { timeHeaderOf } from './timeColumn';
 
 const EMPTY = /^(?:[-–—x*]?|n\/?a|nan|null)$/i;
 /** `london (ms)` */
-const UNIT_SUFFIX = /\s*[[(][^\])]*[\])]$/;
+const UNIT_SUFFIX = /[[(][^\])]{0,20}[\])]$/;
 const SHAPE = 'The first row and the first column name the sites, and each other cell is a round trip.';
 
 export interface PlacesFile {
@@ -91,9 +92,12 @@ interface Matrix {
 function matrixIn(text: string): Matrix {
   const delimiter = delimiterOf(text);
   const written = rowsOf(text, delimiter).filter(({ cells }) => !cells.every(isRule));
+  if (written.length > MAX_MATRIX_ROWS) throw tooMany('The file', MAX_MATRIX_ROWS, 'rows');
+  if (written.some(({ cells }) => cells.findLastIndex((cell) => cell !== '') >= MAX_MATRIX_ROWS))
+    throw tooMany('The file', MAX_MATRIX_ROWS, 'columns');
   // The header is the first row with a site that begins a later row.
-  const begins = (name: string, below: number): boolean =>
-    written.slice(below + 1).some(({ cells }) => isSameName(cells.find((cell) => cell !== '') ?? '', name));
+  const firstNames = written.map(({ cells }) => comparable(cells.find((cell) => cell !== '') ?? ''));
+  const begins = (name: string, below: number): boolean => firstNames.includes(comparable(name), below + 1);
   const at = Math.max(
     0,
     written.findIndex(({ cells }, i) => cells.some((cell) => cell !== '' && begins(cell, i))),
@@ -122,11 +126,11 @@ function unitOf(name: string): number | null {
 }
 
 function withoutUnit(name: string): string {
-  return unitOf(name) === null ? name : name.replace(UNIT_SUFFIX, '');
+  return unitOf(name) === null ? name : name.replace(UNIT_SUFFIX, '').trimEnd();
 }
 
-function isSameName(a: string, b: string): boolean {
-  return withoutUnit(a).toLowerCase() === withoutUnit(b).toLowerCase();
+function comparable(name: string): string {
+  return withoutUnit(name).toLowerCase();
 }
 
 function isBareNumber(cell: string): boolean {

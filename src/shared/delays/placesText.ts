@@ -1,3 +1,4 @@
+import { MAX_NODES } from '../basics/ids';
 import { LabError } from '../basics/errors';
 import { isRecord } from '../basics/isRecord';
 import { delayInWords } from './delayWords';
@@ -116,7 +117,8 @@ export function completedPlaces(sites: readonly string[], given: Given): Places 
   const add = (a: string, b: string, delay: Distribution | null): void => {
     if (delay !== null) roundTrips.push([a, b, delay]);
   };
-  for (const [a, b] of pairsOf(sites)) {
+  // The schema refuses more sites, whose pairs could fill the memory.
+  for (const [a, b] of pairsOf(sites.slice(0, MAX_NODES + 1))) {
     if (isDelay(given)) {
       if (a !== b) add(a, b, given);
       continue;

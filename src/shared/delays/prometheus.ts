@@ -4,8 +4,10 @@ import type { Bucket } from './histogram';
 import { timeHeaderOf } from './timeColumn';
 
 const SAMPLE =
-  /^\s*([a-zA-Z_:][\w:]*)(?:\s*\{(.*)\}\s*|\s+)([+-]?(?:[\d.]+(?:[eE][+-]?\d+)?|Inf)|NaN)(?:\s+([\d.]+))?\s*(?:#.*)?$/;
-const LABEL = /(\w+)\s*=\s*"((?:[^"\\]|\\.)*)"/g;
+  /^\s*([a-zA-Z_:][\w:]*)(?:\s*\{(.*)\}\s*|\s+)([+-]?(?:[\d.]+(?:[eE][+-]?\d+)?|Inf)|NaN)(?:\s+([\d.]+))?\s*(?:#.*)?$/s;
+const LABEL = /\b(\w+)\s*=\s*"((?:[^"\\]|\\.)*)"/g;
+/** A longer line is no sample. */
+const MAX_SAMPLE_LENGTH = 100_000;
 /** Timestamps below this are in seconds (OpenMetrics), others in ms. */
 const FIRST_TIMESTAMP_MS = 1e11;
 
@@ -21,14 +23,15 @@ export type Metrics = ReadonlyMap<string, readonly MetricSample[]>;
 
 /** Does the text have a line such as `# TYPE …` or `name{label="…"} 5`? */
 export function isMetricsPage(text: string): boolean {
-  return /^[^\S\r\n]*(?:# (?:TYPE|HELP) |[a-zA-Z_:][\w:]* ?\{\w+="[^"\n]*".*\}\s*[\d.N])/m.test(text);
+  return /^[^\S\r\n]*(?:# (?:TYPE|HELP) |[a-zA-Z_:][\w:]* ?\{\w+="[^"\r\n]*".*\}\s*[\d.N])/m.test(text);
 }
 
 /** Parses Prometheus's text format. Other lines, such as a shell prompt, are skipped. */
 export function parseMetrics(text: string): Metrics {
   const metrics = new Map<string, MetricSample[]>();
   for (const line of text.split(/[\r\n]+/)) {
-    const [, name, labels = '', value, timestamp] = SAMPLE.exec(line) ?? [];
+    const [, name, labels = '', value, timestamp] =
+      (line.length > MAX_SAMPLE_LENGTH ? null : SAMPLE.exec(line)) ?? [];
     if (name === undefined) continue;
     const samples = metrics.get(name) ?? [];
     metrics.set(name, samples);

@@ -43,13 +43,13 @@ const MESSAGES: readonly StallMessage[] = [
   {
     name: 'long poll interval',
     // OVN's other daemons log the same message, and are not Raft members.
-    sign: /Unreasonably long (?<!(?:northd|ovn-controller|vswitchd).*)\S+ poll interval/,
+    sign: /Unreasonably long (?<!(?:northd|ovn-controller|vswitchd).{0,300})\S+ poll interval/,
     terms: [/Unreasonably long (\S+)/],
     note: 'ovsdb-server logs only intervals of 1 s or more',
   },
   {
     name: 'slow disk operation',
-    sign: /disk slowness detected: .* has been ongoing for /,
+    sign: /disk slowness detected: .{0,1000} has been ongoing for /,
     terms: [/has been ongoing for ([\d.]+s)/],
     repeats: true,
     note: 'CockroachDB logs them before they end, so they lasted longer',
@@ -61,7 +61,11 @@ const MESSAGES: readonly StallMessage[] = [
     repeats: true,
     note: 'Redpanda logs them before they end, so they lasted longer',
   },
-  { name: 'GC pause', sign: /GC\(\d+\) (?:\w: )?Pause .*\dms\s*$/, terms: [/([\d.,]+ms)\s*$/] },
+  {
+    name: 'GC pause',
+    sign: /GC\(\d+\) (?:\w: )?Pause .{0,300}\dms\s*$/,
+    terms: [/(?<![\d.,])([\d.,]+ms)\s*$/],
+  },
 ];
 
 export interface StallLine {

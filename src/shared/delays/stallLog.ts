@@ -15,7 +15,7 @@ const NEARBY_LINES = 3;
 /** Reports of one stall differ by this share at most, as they measure it differently. */
 const SAME_LENGTH = 0.8;
 /** The prefix of `kubectl logs --prefix`, of `docker compose logs`, or the host name in syslog. */
-const SERVER = /^\[pod\/([^/\]]+)|^([\w.-]+) +\| |\d:\d\d\S* (\S+) [\w.-]+\[\d+\]: /;
+const SERVER = /^\[pod\/([^/\]]+)|^([\w.-]+) +\| |\d:\d\d\S{0,30} (\S+) [\w.-]+\[\d+\]: /;
 
 interface Stall extends StallLine {
   readonly atMs: number | null;

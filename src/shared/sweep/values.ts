@@ -6,6 +6,7 @@ export const MAX_CELLS = 2500;
 const VALUES_HELP =
   'values are a list such as 0,5,10, or a range with its step such as 0..30/5 (or its factor: 1..64x2)';
 
+const MAX_RANGE_LENGTH = 500;
 const NUMBER = /\d+(?:\.\d+)?/g;
 /** `from..to/step`, `from..toxfactor`; a step may have the unit of what it is added to. */
 const RANGE = /^(.+?)\.\.(.+?)\s*([/x])\s*(\d+(?:\.\d+)?)\s*(%|[a-zµμ]*)$/;
@@ -19,14 +20,22 @@ const RANGE = /^(.+?)\.\.(.+?)\s*([/x])\s*(\d+(?:\.\d+)?)\s*(%|[a-zµμ]*)$/;
  * @throws LabError `bad-argument` with what is allowed
  */
 export function expandValues(text: string, isValue: (part: string) => boolean = () => false): string[] {
-  const values = text.split(',').flatMap((part) => expandRange(part.trim(), isValue));
-  if (values.length > MAX_CELLS) throw tooMany(text);
+  const values: string[] = [];
+  for (const part of text.split(',')) {
+    values.push(...expandRange(part.trim(), isValue));
+    if (values.length > MAX_CELLS) throw tooMany(text);
+  }
   return values;
 }
 
 function expandRange(text: string, isValue: (part: string) => boolean): string[] {
   if (text === '') throw new LabError('bad-argument', `A value is missing: ${VALUES_HELP}.`);
   if (!text.includes('..') || isValue(text)) return [text];
+  if (text.length > MAX_RANGE_LENGTH)
+    throw new LabError(
+      'bad-argument',
+      `A range of values has at most ${MAX_RANGE_LENGTH} characters: list the values.`,
+    );
   const [, from, to, kind, amount, unit = ''] = RANGE.exec(text) ?? [];
   if (from === undefined || to === undefined || amount === undefined) {
     throw new LabError('bad-argument', `"${text}" has no step: ${VALUES_HELP}.`);

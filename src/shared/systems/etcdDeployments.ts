@@ -146,7 +146,7 @@ const DISTRIBUTIONS: readonly Deployment[] = [
   },
   {
     name: 'RKE',
-    sign: /rancher_kubernetes_engine_config|\brole: *\[.*controlplane|- controlplane$|^ +etcd:.*\n(?: .*\n){0,20}? +(?:extra_args|backup_config|snapshot):/m,
+    sign: /rancher_kubernetes_engine_config|\brole: *\[.{0,200}controlplane|- controlplane$|^ +etcd:.*\n(?: .*\n){0,20}? +(?:extra_args|backup_config|snapshot):/m,
     defaults: RANCHER_DEFAULTS,
     place: 'cluster.yml',
     rollout: 'Run rke up.',

@@ -1,3 +1,4 @@
+import { MAX_VARIABLES, tooMany } from '../basics/limits';
 import { isLogLine } from './logLines';
 import { valueAtStart } from './valueInText';
 import { withoutComments } from './withoutComments';
@@ -29,6 +30,8 @@ const BETWEEN = [
   String.raw`["']?\s*,?\s*["']?(?:variable-)?value["']?\s*[:=]`,
 ].join('|');
 
+const MAX_NAME_LENGTH = 200;
+
 export interface KeySyntax {
   /** Patterns for all names of a key, by precedence. A key without an entry has only its own name. */
   readonly names?: Readonly<Record<string, readonly string[]>>;
@@ -52,18 +55,20 @@ export class KeysInText {
   readonly #sections: readonly string[];
   readonly #syntax: KeySyntax;
   readonly #inferred = new Map<string, number>();
-  /** Names whose value is being looked up: one may not stand for itself. */
-  readonly #under = new Set<string>();
+  /** NaN while a name is being looked up: it may not stand for itself. */
+  readonly #variables = new Map<string, number>();
 
   /**
    * @param sections parts of the text that are about one thing each: in one the last of several values holds; different
    *   values in two are a contradiction
    */
   constructor(text: string, sections: readonly string[], syntax: KeySyntax) {
-    this.text = text;
-    this.active = withoutComments(text);
-    this.isLog = text.split('\n').some(isLogLine);
-    this.#sections = sections.map((section) => withoutComments(section).replaceAll(/\\\r?\n/g, ' '));
+    this.text = squeezed(text);
+    this.active = squeezed(withoutComments(text));
+    this.isLog = this.text.split('\n').some(isLogLine);
+    this.#sections = sections
+      .filter((section) => section !== '')
+      .map((section) => squeezed(withoutComments(section).replaceAll(/\\\r?\n/g, ' ')));
     this.#syntax = syntax;
   }
 
@@ -118,12 +123,23 @@ export class KeysInText {
   }
 
   readonly #resolve = (name: string): number => {
-    if (this.#under.has(name)) return Number.NaN;
-    this.#under.add(name);
+    const known = name.length > MAX_NAME_LENGTH ? Number.NaN : this.#variables.get(name);
+    if (known !== undefined) return known;
+    if (this.#variables.size === MAX_VARIABLES)
+      throw tooMany('This text', MAX_VARIABLES, 'variables in its timeouts');
+    this.#variables.set(name, Number.NaN);
     const value = this.#valuesOf(name.replaceAll('.', String.raw`\.`)).at(-1)?.value ?? Number.NaN;
-    this.#under.delete(name);
+    this.#variables.set(name, value);
     return value;
   };
+}
+
+/** Shortens very long runs of white space, on which many patterns take quadratic time. Line starts are kept. */
+function squeezed(text: string): string {
+  return text.replaceAll(
+    /\s{201,}/g,
+    (run) => run.slice(0, 50) + (run.includes('\n') ? '\n' : '') + run.slice(-100),
+  );
 }
 
 /**

@@ -11,7 +11,7 @@ const LOG_LINE = new RegExp(
     String.raw`^[^#]{0,80}\[(?:TRACE|DEBUG|INFO?|WARN|WRN|ERR|ERROR)\]`,
     String.raw`^(?:[IWEC] \| )?(?:etcdserver|etcdmain|rafthttp|embed|wal|raft|consul|nomad): [a-z]+ `,
     String.raw`^[ \t]*${SOURCE}(?:TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL)[ \t]+[^\s=:]+ \S`,
-    String.raw`\blevel=\w+ (?:\S+=\S+ )*msg=`,
+    String.raw`\blevel=\w+ (?:[^\s=]+=\S+ ){0,20}msg=`,
     // The banner of a HashiCorp agent.
     '^==> (?:Starting )?(?:Consul|Nomad|Vault) ',
     // JSON, and Prometheus metrics.

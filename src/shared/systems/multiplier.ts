@@ -87,9 +87,11 @@ function variantOf(product: Product, given: KeysInText): Variant<Keys> {
 function isOutsideBlock({ key, block }: Product, text: string): boolean {
   const blocks = [...text.matchAll(new RegExp(String.raw`^[ \t]*${block.join(' +"')}"? *\{`, 'gm'))];
   if (blocks.length === 0 || !new RegExp(String.raw`^[ \t]*${key} *=`, 'm').test(text)) return false;
-  return !blocks.some((start) => {
+  return !blocks.some((start, at) => {
     let depth = 0;
-    for (const [token] of text.slice(start.index).matchAll(new RegExp(`[{}]|${key}`, 'g'))) {
+    for (const [token] of text
+      .slice(start.index, blocks[at + 1]?.index)
+      .matchAll(new RegExp(`[{}]|${key}`, 'g'))) {
       if (token === key) return true;
       depth += token === '{' ? 1 : -1;
       if (depth === 0) return false;

@@ -102,7 +102,7 @@ const PROGRAMS: Readonly<Record<string, string>> = {
 export function hasOtherKeyOf(systemId: string, text: string): boolean {
   const names = OTHER_KEYS[systemId]?.join('|') ?? '(?!)';
   const isSet = String.raw`["'\x60]?\s*[:={(\]]|[ \t]+(?:["'\d-]|start|agent)`;
-  const isVariable = '(?<=[A-Z]_[A-Z_]+)(?![A-Z_])';
+  const isVariable = '(?![A-Z_])(?<=[A-Z]_[A-Z_]+)';
   const path = `[:=]\\s*["']?/[\\w./-]*/(?:${PROGRAMS[systemId] ?? '(?!)'})(?=["'\\s]|$)`;
   return new RegExp(`(?<![\\w.-])-{0,2}(?:${names})(?:${isSet}|${isVariable})|${path}`).test(text);
 }

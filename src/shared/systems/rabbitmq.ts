@@ -49,7 +49,7 @@ export const rabbitmq = defineSystem<{ readonly pollIntervalMs: number }>({
     return pollIntervalMs > 0 ? { pollIntervalMs } : null;
   },
   // advanced.config, which overrides rabbitmq.conf: `{aten, [{poll_interval, 1000}]}`
-  names: { [KEY]: [String.raw`aten,\s*\[\s*(?:\{[^}]*\},\s*)*\{poll_interval`, namesOf(KEY)] },
+  names: { [KEY]: [String.raw`aten,\s*\[\s*(?:\{[^}]{0,500}\},\s*){0,50}\{poll_interval`, namesOf(KEY)] },
   inShort: ({ pollIntervalMs }, mark) => `${KEY} ${pollIntervalMs} ms${mark(KEY)}`,
   notes: [
     'This is for a leader’s node that falls silent: paused, or behind a cut. One that crashes closes its connections, which others notice at once, and then the election timeout is 100–600 ms whatever is set here.',

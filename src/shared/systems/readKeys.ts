@@ -27,13 +27,13 @@ export function readKeys(id: SystemId, pasted: string): SystemSetting | Problem 
 }
 
 /** `{{ .Values.timeout | default 5000 }}` of Helm, `{{ timeout | default(5000) }}` of Ansible. */
-const TEMPLATE = /\{\{(?:[^{}]*?\bdefault[ (]*["']?(\d\w*))?[^{}]*\}\}/g;
+const TEMPLATE = /\{\{(?=[^{}]*\}\})(?:[^{}]*?\bdefault[ (]*["']?(\d\w*))?[^{}]*\}\}/g;
 
 /** Without what word processors and chats make of quotes, dashes and blanks, and with what a template leaves open. */
 function asTyped(text: string): string {
   return (
     text
-      .replaceAll(/\r\n?/g, '\n')
+      .replaceAll(/\r\n?|[\u2028\u2029]/g, '\n')
       .replace(/^\uFEFF/, '')
       .replaceAll(/[“”„]/g, '"')
       .replaceAll(/[‘’]/g, "'")

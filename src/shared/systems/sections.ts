@@ -65,6 +65,7 @@ function isStructured(tree: unknown): boolean {
 function sectionsOf(tree: unknown, path: string, depth: number): readonly string[] {
   // Dotted keys of TOML and files within values nest without brackets.
   if (depth > MAX_DEPTH) throw tooDeep(NAME);
+  if (tree === null) return [];
   if (Array.isArray(tree)) return sectionsOfList(tree, path, depth + 1);
   if (!isGroup(tree)) return sectionsIn(String(tree), depth + 1);
   if (isPair(tree)) return [lineOf(tree)];
@@ -75,7 +76,7 @@ function sectionsOf(tree: unknown, path: string, depth: number): readonly string
     // Some tools print each key with where its value is from: `{ value: "2000", source: "Default" }`.
     const single = isGroup(value) ? value['value'] : value;
     if (isScalar(single) && !holdsSettings(single)) lines.push(`${name} = ${written(single)}`);
-    else if (value !== null) others.push(sectionsOf(value, name.slice(-MAX_PATH_LENGTH), depth + 1));
+    else others.push(sectionsOf(value, name.slice(-MAX_PATH_LENGTH), depth + 1));
   }
   return [lines.join('\n'), ...others.flat()];
 }

@@ -26,6 +26,8 @@ const CLOSING = /\s*\)/y;
 /** A value ends here, or the text says something else than a number, as `5,000` does. */
 const END = /\s|[;})\]"'`\\#/|]|,(?!\d)|$/y;
 
+const MAX_BRACKETS = 10;
+
 interface Quantity {
   readonly value: number;
   /** Is it a time, and not a mere number? */
@@ -51,7 +53,7 @@ export function valueAtStart(text: string, bareMs: number, resolve: Resolve): nu
     return Number.isNaN(known) && otherwise !== undefined ? valueAtStart(otherwise, bareMs, resolve) : known;
   }
   const isNegative = bare.startsWith('-');
-  const quantity = sum(bare, isNegative ? 1 : 0, { bareMs, resolve });
+  const quantity = sum(bare, isNegative ? 1 : 0, { bareMs, resolve, brackets: 0 });
   END.lastIndex = quantity?.end ?? 0;
   if (quantity === null || !END.test(bare)) return Number.NaN;
   const value = quantity.hasUnit ? quantity.value : quantity.value * bareMs;
@@ -61,6 +63,8 @@ export function valueAtStart(text: string, bareMs: number, resolve: Resolve): nu
 interface Reading {
   readonly bareMs: number;
   readonly resolve: Resolve;
+  /** How many are open. */
+  readonly brackets: number;
 }
 
 /** `time.Second + 500*time.Millisecond` */
@@ -108,13 +112,14 @@ function factor(text: string, start: number, reading: Reading): Quantity | null 
     return value === null ? null : { value, hasUnit, end: found.end - unitApart.length };
   }
   if (bracket !== undefined || (call !== undefined && /(^|\.)(Duration|float64|int64)$/.test(name))) {
-    const inside = sum(text, found.end, reading);
+    if (reading.brackets === MAX_BRACKETS) return null;
+    const inside = sum(text, found.end, { ...reading, brackets: reading.brackets + 1 });
     const closing = inside && match(CLOSING, text, inside.end);
     return inside && closing && { ...inside, end: closing.end };
   }
   if (call !== undefined) return null;
   const unitMs = name.startsWith('time.') ? GO_UNITS_MS[name.slice('time.'.length)] : undefined;
-  const value = unitMs ?? reading.resolve(name.replace(/^\$|.*\./g, ''));
+  const value = unitMs ?? reading.resolve(name.replace(/^\$?(?:.*\.)?/, ''));
   return Number.isNaN(value) ? null : { value, hasUnit: true, end: found.end };
 }
 

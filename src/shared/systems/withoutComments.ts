@@ -3,11 +3,22 @@
  * that begin with `;`, `!` or `%`. Text in quotes comes first, so that what looks like a comment in it stays, as do the
  * slashes of a URL.
  */
-const QUOTED = String.raw`"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`;
-const BLOCK = String.raw`(?<![\w.*-])/\*[\s\S]*?\*/`;
+const QUOTED = String.raw`(?<!\\)(?:"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*')`;
+const BLOCK_START = String.raw`(?<![\w.*-])/\*`;
 const TO_LINE_END = String.raw`(?<=^|[\s;,(){}[\]])(?:#|//).*|^[ \t]*[;!%].*`;
-const QUOTED_OR_COMMENT = new RegExp(`(${QUOTED})|${BLOCK}|${TO_LINE_END}`, 'gm');
 
 export function withoutComments(text: string): string {
-  return text.replaceAll(QUOTED_OR_COMMENT, (_all, quoted: string | undefined) => quoted ?? ' ');
+  const pattern = new RegExp(`(${QUOTED})|(${BLOCK_START})|${TO_LINE_END}`, 'gm');
+  // Searching from each unclosed block to the end of the text would take quadratic time.
+  const lastBlockEnd = text.lastIndexOf('*/');
+  let kept = '';
+  let from = 0;
+  for (let found = pattern.exec(text); found !== null; found = pattern.exec(text)) {
+    const [, quoted, block] = found;
+    if (quoted !== undefined || (block !== undefined && pattern.lastIndex > lastBlockEnd)) continue;
+    if (block !== undefined) pattern.lastIndex = text.indexOf('*/', pattern.lastIndex) + 2;
+    kept += `${text.slice(from, found.index)} `;
+    from = pattern.lastIndex;
+  }
+  return kept + text.slice(from);
 }
