@@ -10,6 +10,8 @@ export const FILE_LIMITS = {
   places: { bytes: 1_000_000, of: 'a matrix of round trips' },
   pem: { bytes: 4_000_000, of: 'a certificate or key file' },
   delays: { bytes: 200_000_000, of: 'a file of delays' },
+  /** Removing the codes takes a second copy of the text. */
+  colouredDelays: { bytes: 100_000_000, of: 'a file of delays with color codes or no-break spaces' },
   stored: { bytes: 32_000_000, of: 'a stored JSON file' },
   windowTrace: { bytes: 16 << 20, of: 'a trace in the window: use raft-lab check FILE' },
   windowImport: { bytes: 16 << 20, of: 'an import in the window: use raft-lab import FILE' },
@@ -21,10 +23,13 @@ export const MAX_DEPTH = 100;
 export const MAX_TOKENS = 500_000;
 export const MAX_KEYS = 20_000;
 export const MAX_ALIASES = 1000;
+export const MAX_DOCUMENTS = 1000;
 export const MAX_DELAY_LINES = 2_000_000;
 export const MAX_TABLE_CELLS = 5_000_000;
 export const MAX_TABLE_COLUMNS = 1000;
 export const MAX_MATRIX_ROWS = 200;
+/** Samples and their labels. */
+export const MAX_METRIC_VALUES = 1_000_000;
 export const MAX_FIO_REPORTS = 10_000;
 /** That the timeouts in a configuration refer to. */
 export const MAX_VARIABLES = 100;

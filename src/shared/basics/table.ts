@@ -11,6 +11,8 @@ export interface TableRow {
 
 /** How many lines are read to find the column separator. */
 const LINES_LOOKED_AT = 50;
+/** In one cell. Each takes room on the stack of the pattern below. */
+const MAX_QUOTES = 1_000_000;
 const DELIMITERS = [';', '\t', '|'] as const;
 
 /**
@@ -38,11 +40,12 @@ export function delimiterOf(text: string): string {
  * @throws LabError `bad-file` for a quote that is not closed
  */
 export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] {
+  checkCells(text, delimiter);
   const rows: TableRow[] = [];
   let cells: string[] = [];
   let line = 1;
   let rowLine = 1;
-  let cellCount = 0;
+  // An array that has grown keeps spare room, which its copy does not.
   const endRow = (): void => {
     if (cells.some((cell) => cell !== '')) rows.push({ line: rowLine, cells: cells.slice() });
     cells = [];
@@ -50,7 +53,7 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
   const between = delimiter === '\t' ? String.raw`\t` : delimiter;
   // One cell with what ends it; in quotes, two quotes are one.
   const cell = new RegExp(
-    String.raw`[ ]*(?:"([^"]*(?:""[^"]*)*)"[ ]*|(?!")([^${between}\r\n]*))([${between}]|\r\n|\n|\r|$)`,
+    String.raw`[ ]*(?:"([^"]*(?:""[^"]*){0,${MAX_QUOTES}})"[ ]*|(?!")([^${between}\r\n]*))([${between}]|\r\n|\n|\r|$)`,
     'y',
   );
   // A row that is still open at the end of the text has one more cell, an empty one.
@@ -66,7 +69,6 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
     const [, quoted, plain = '', end = ''] = found;
     cells.push(quoted === undefined ? plain.trim() : quoted.replaceAll('""', '"').trim());
     withinColumns(cells);
-    if (++cellCount > MAX_TABLE_CELLS) throw tooMany('The file', MAX_TABLE_CELLS, 'cells');
     line += quoted?.match(/\r\n|\n|\r/g)?.length ?? 0;
     if (end === delimiter) continue;
     endRow();
@@ -74,6 +76,16 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
     rowLine = line;
   }
   return rows;
+}
+
+/** Before any cell is kept, so that a refusal comes at once. */
+function checkCells(text: string, delimiter: string): void {
+  if (text.length <= MAX_TABLE_CELLS) return;
+  let cells = 0;
+  for (const end of [delimiter, '\n']) {
+    for (let at = text.indexOf(end); at !== -1; at = text.indexOf(end, at + 1))
+      if (++cells > MAX_TABLE_CELLS) throw tooMany('The file', MAX_TABLE_CELLS, 'cells');
+  }
 }
 
 /** @throws LimitError */

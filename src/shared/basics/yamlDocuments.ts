@@ -19,6 +19,7 @@ import {
   LimitError,
   MAX_ALIASES,
   MAX_DEPTH,
+  MAX_DOCUMENTS,
   MAX_KEYS,
   MAX_TOKENS,
   tooDeep,
@@ -33,9 +34,6 @@ export interface YamlOptions {
   readonly isLenient?: boolean;
 }
 
-/** The parser reports each bad token, and each report costs a stack trace. */
-const MAX_SYNTAX_ERRORS = 100;
-
 /**
  * The documents of a YAML text. Their values are within the limits even with all aliases expanded. Syntax
  * errors are in each document's `errors`.
@@ -46,7 +44,8 @@ export function yamlDocuments(text: string, options: YamlOptions): Document.Pars
   const { name, isLenient = false } = options;
   // The library's own search for repeated keys takes quadratic time.
   const composer = new Composer({ uniqueKeys: false, logLevel: 'silent', ...(isLenient && { merge: true }) });
-  const documents = [...composer.compose([...tokensOf(text, options)], true, text.length)];
+  const tokens = [...tokensOf(text, options)];
+  const documents = withoutStackTraces(() => [...composer.compose(tokens, true, text.length)]);
   const expansion = new Expansion(name);
   for (const { contents, errors } of documents) {
     expansion.measure(contents, 0, (map) => {
@@ -58,15 +57,27 @@ export function yamlDocuments(text: string, options: YamlOptions): Document.Pars
   return documents;
 }
 
+/** The library makes an Error for each bad token, and their stack traces would take most of the time. */
+function withoutStackTraces<T>(work: () => T): T {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 0;
+  try {
+    return work();
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
+  }
+}
+
 function* tokensOf(text: string, { name, lines }: YamlOptions): Generator<CST.Token> {
   const parser = new Parser(lines?.addNewLine);
   lines?.addNewLine(0);
   let tokens = 0;
-  let errors = 0;
+  let documents = 0;
   for (const lexeme of new Lexer().lex(text)) {
     for (const token of parser.next(lexeme)) {
       yield token;
-      if (token.type === 'error' && ++errors > MAX_SYNTAX_ERRORS) return;
+      if (token.type === 'document' && ++documents >= MAX_DOCUMENTS)
+        throw tooMany(name, MAX_DOCUMENTS, 'documents');
     }
     if (++tokens > MAX_TOKENS) throw tooMany(name, MAX_TOKENS, 'tokens');
     // The stack also holds the document and a scalar.

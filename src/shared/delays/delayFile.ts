@@ -1,4 +1,4 @@
-import { MAX_DELAY_LINES, tooMany } from '../basics/limits';
+import { checkSize, FILE_LIMITS, MAX_CSV_LINE, MAX_DELAY_LINES, tooMany } from '../basics/limits';
 import type { Distribution } from './distribution';
 import { plural } from '../basics/format';
 import { plainLine } from '../basics/plainLine';
@@ -15,6 +15,7 @@ export type { DelayFacts, DelayRole };
 
 /** As in output copied from a terminal. */
 const COLOR_CODE = /(?![\t\n\r])\p{Cc}\[[\d;]*[mK]/gu;
+const ODD_SPACE = /[\u00A0\u2028\u2029]/g;
 
 export interface DelayFile {
   readonly facts: DelayFacts;
@@ -32,7 +33,12 @@ export interface DelayFile {
  */
 export function readDelayFile(saved: string, role: DelayRole, wanted?: string): DelayFile {
   checkLines(saved);
-  const text = saved.replaceAll(COLOR_CODE, '').replaceAll(/[\u00A0\u2028\u2029]/g, ' ');
+  if (
+    saved.length > FILE_LIMITS.colouredDelays.bytes &&
+    (saved.includes('\x1b') || saved.search(ODD_SPACE) !== -1)
+  )
+    checkSize('The file', saved.length, 'colouredDelays');
+  const text = saved.replaceAll(COLOR_CODE, '').replaceAll(ODD_SPACE, ' ');
   const { delay, facts, isRoundTrip, what, notes } =
     readMetricsPage(text, role, wanted) ??
     readFioOutput(text, role, wanted) ??
@@ -52,8 +58,14 @@ export function readDelayFile(saved: string, role: DelayRole, wanted?: string): 
 
 function checkLines(text: string): void {
   const lineEnd = /\r\n|\n|\r/g;
-  for (let lines = 1; lineEnd.test(text); lines += 1)
+  // JSON is often written on one line.
+  const maxLine = /^\s*[[{]/.test(text) ? Infinity : MAX_CSV_LINE;
+  for (let lines = 1, from = 0; from < text.length; lines += 1) {
+    const end = lineEnd.test(text) ? lineEnd.lastIndex : text.length;
     if (lines > MAX_DELAY_LINES) throw tooMany('The file', MAX_DELAY_LINES, 'lines');
+    if (end - from > maxLine) throw tooMany('The file', maxLine, 'characters in one line');
+    from = end;
+  }
 }
 
 function readTable(text: string, wanted?: string): Measured {

@@ -108,6 +108,7 @@ function noAnswers(loss: PingLoss | null): LabError {
 
 /** How long a disk took for each request of ioping. Null for any other text. */
 export function readIopingOutput(text: string): Measured | null {
+  if (!text.includes('request=')) return null;
   const valuesMs = text
     .split(/\r\n|\n|\r/)
     .flatMap((line) => durationMs(DISK_REQUEST.exec(line)?.[1] ?? '') ?? []);

@@ -68,6 +68,11 @@ const MESSAGES: readonly StallMessage[] = [
   },
 ];
 
+/** Faster than reading each line of a long table. */
+export function mayReportStalls(text: string): boolean {
+  return MESSAGES.some(({ sign }) => new RegExp(sign, 'm').test(text));
+}
+
 export interface StallLine {
   readonly message: StallMessage;
   /** Of the line, from 0. */

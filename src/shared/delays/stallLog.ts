@@ -3,7 +3,7 @@ import { inSeries, perDay, plural } from '../basics/format';
 import { MS_PER_DAY } from '../basics/quantity';
 import { timesOfLines } from './logTime';
 import { listed, spanInWords, type DelayRole, type Measured } from './measured';
-import { LATE_HEARTBEAT, SLOW_SYNC, stallLinesIn, type StallLine } from './stallLines';
+import { LATE_HEARTBEAT, mayReportStalls, SLOW_SYNC, stallLinesIn, type StallLine } from './stallLines';
 
 /** A shorter log is one incident, and says nothing about a day. */
 const MIN_SPAN_MS = 600_000;
@@ -24,6 +24,7 @@ interface Stall extends StallLine {
 
 /** The stalls that a log reports. Null if it reports none. @throws LabError `bad-file` */
 export function readStallLog(text: string, role: DelayRole): Measured | null {
+  if (!mayReportStalls(text)) return null;
   const lines = text.split(/\r\n|\n|\r/);
   const reports = stallLinesIn(lines);
   const [first] = reports;
