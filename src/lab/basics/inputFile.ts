@@ -1,5 +1,6 @@
 import { closeSync, createReadStream, fstatSync, openSync, readSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
+import { basename } from 'node:path';
 import { decodeText } from '../../shared/basics/decodeText';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { checkSize, type FileKind } from '../../shared/basics/limits';
@@ -57,7 +58,7 @@ export async function readStoredText(path: string, kind: FileKind = 'stored'): P
 export async function storedSize(path: string): Promise<number> {
   const found = await stat(path);
   if (found.isFile()) return found.size;
-  throw new LabError('bad-file', `${path} cannot be read: it is not a regular file.`);
+  throw new LabError('bad-file', `${basename(path)} cannot be read: it is not a regular file.`);
 }
 
 /** A file of any length that the user names, in pieces. @throws LabError `bad-file` */

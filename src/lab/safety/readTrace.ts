@@ -64,9 +64,10 @@ async function* linesOf({ name, bytes }: TraceSource): AsyncGenerator<string> {
     decoder ??= decoderFor(piece);
     const lines = decoder.decode(piece, { stream: true }).split('\n');
     lines[0] = rest + (lines[0] ?? '');
-    if (lines[0].length > MAX_TRACE_LINE) {
+    const tooLong = lines.findIndex(({ length }) => length > MAX_TRACE_LINE);
+    if (tooLong !== -1) {
       const why = `it is longer than ${sizeInWords(MAX_TRACE_LINE)}. A trace has one event on each line`;
-      throw wrongLine(name, count + 1, why);
+      throw wrongLine(name, count + tooLong + 1, why);
     }
     rest = lines.pop() ?? '';
     count += lines.length;

@@ -28,7 +28,7 @@ export const MAX_DELAY_LINES = 2_000_000;
 export const MAX_TABLE_CELLS = 5_000_000;
 export const MAX_TABLE_COLUMNS = 1000;
 export const MAX_MATRIX_ROWS = 200;
-/** Samples and their labels. */
+/** Lines and labels. */
 export const MAX_METRIC_VALUES = 1_000_000;
 export const MAX_FIO_REPORTS = 10_000;
 /** That the timeouts in a configuration refer to. */
@@ -36,6 +36,7 @@ export const MAX_VARIABLES = 100;
 /** In characters. One row of a trials CSV holds the whole experiment. */
 export const MAX_CSV_LINE = 8_000_000;
 export const MAX_TRACE_LINE = 4_000_000;
+export const MAX_COMMAND_BYTES = 1_000_000;
 
 /** Input past a limit. Code that tries several formats in turn must not take it for a syntax error. */
 export class LimitError extends LabError {
@@ -60,6 +61,17 @@ export function checkSize(name: string, bytes: number, kind: FileKind): void {
   const limit = FILE_LIMITS[kind];
   if (bytes > limit.bytes)
     throw new LimitError(`${name} is larger than ${sizeInWords(limit.bytes)}, the limit for ${limit.of}.`);
+}
+
+/** Do the marks occur more than `limit` times in all? Much faster than parsing the text to find out. */
+export function hasMoreThan(limit: number, marks: readonly string[], text: string): boolean {
+  if (text.length <= limit) return false;
+  let count = 0;
+  for (const mark of marks) {
+    for (let at = text.indexOf(mark); at !== -1; at = text.indexOf(mark, at + 1))
+      if (++count > limit) return true;
+  }
+  return false;
 }
 
 export function sizeInWords(bytes: number): string {

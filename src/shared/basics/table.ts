@@ -1,4 +1,4 @@
-import { MAX_TABLE_CELLS, MAX_TABLE_COLUMNS, tooMany } from './limits';
+import { hasMoreThan, MAX_TABLE_CELLS, MAX_TABLE_COLUMNS, tooMany } from './limits';
 import { LabError } from './errors';
 
 /** Tables as people save them: with commas, semicolons, tabs or bars between the columns, and quotes. */
@@ -40,7 +40,8 @@ export function delimiterOf(text: string): string {
  * @throws LabError `bad-file` for a quote that is not closed
  */
 export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] {
-  checkCells(text, delimiter);
+  if (hasMoreThan(MAX_TABLE_CELLS, [delimiter, '\n'], text))
+    throw tooMany('The file', MAX_TABLE_CELLS, 'cells');
   const rows: TableRow[] = [];
   let cells: string[] = [];
   let line = 1;
@@ -76,16 +77,6 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
     rowLine = line;
   }
   return rows;
-}
-
-/** Before any cell is kept, so that a refusal comes at once. */
-function checkCells(text: string, delimiter: string): void {
-  if (text.length <= MAX_TABLE_CELLS) return;
-  let cells = 0;
-  for (const end of [delimiter, '\n']) {
-    for (let at = text.indexOf(end); at !== -1; at = text.indexOf(end, at + 1))
-      if (++cells > MAX_TABLE_CELLS) throw tooMany('The file', MAX_TABLE_CELLS, 'cells');
-  }
 }
 
 /** @throws LimitError */

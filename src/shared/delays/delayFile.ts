@@ -1,4 +1,11 @@
-import { checkSize, FILE_LIMITS, MAX_CSV_LINE, MAX_DELAY_LINES, tooMany } from '../basics/limits';
+import {
+  checkSize,
+  FILE_LIMITS,
+  hasMoreThan,
+  MAX_CSV_LINE,
+  MAX_DELAY_LINES,
+  tooMany,
+} from '../basics/limits';
 import type { Distribution } from './distribution';
 import { plural } from '../basics/format';
 import { plainLine } from '../basics/plainLine';
@@ -57,13 +64,14 @@ export function readDelayFile(saved: string, role: DelayRole, wanted?: string): 
 }
 
 function checkLines(text: string): void {
-  const lineEnd = /\r\n|\n|\r/g;
+  const lineEnd = text.includes('\n') ? '\n' : '\r';
+  if (['\n', '\r'].some((end) => hasMoreThan(MAX_DELAY_LINES, [end], text)))
+    throw tooMany('The file', MAX_DELAY_LINES, 'lines');
   // JSON is often written on one line.
-  const maxLine = /^\s*[[{]/.test(text) ? Infinity : MAX_CSV_LINE;
-  for (let lines = 1, from = 0; from < text.length; lines += 1) {
-    const end = lineEnd.test(text) ? lineEnd.lastIndex : text.length;
-    if (lines > MAX_DELAY_LINES) throw tooMany('The file', MAX_DELAY_LINES, 'lines');
-    if (end - from > maxLine) throw tooMany('The file', maxLine, 'characters in one line');
+  if (/^\s*[[{]/.test(text)) return;
+  for (let from = 0; from < text.length;) {
+    const end = text.indexOf(lineEnd, from) + 1 || text.length;
+    if (end - from > MAX_CSV_LINE) throw tooMany('The file', MAX_CSV_LINE, 'characters in one line');
     from = end;
   }
 }

@@ -1,4 +1,4 @@
-import { MAX_METRIC_VALUES, tooMany } from '../basics/limits';
+import { hasMoreThan, MAX_METRIC_VALUES, tooMany } from '../basics/limits';
 import { LabError } from '../basics/errors';
 import { LONGEST_DELAY_MS } from './distribution';
 import type { Bucket } from './histogram';
@@ -29,8 +29,9 @@ export function isMetricsPage(text: string): boolean {
 
 /** Parses Prometheus's text format. Other lines, such as a shell prompt, are skipped. */
 export function parseMetrics(text: string): Metrics {
+  if (hasMoreThan(MAX_METRIC_VALUES, ['\n', '='], text))
+    throw tooMany('The page', MAX_METRIC_VALUES, 'lines and labels');
   const metrics = new Map<string, MetricSample[]>();
-  let values = 0;
   for (const line of text.split(/[\r\n]+/)) {
     const [, name, labels = '', value, timestamp] =
       (line.length > MAX_SAMPLE_LENGTH ? null : SAMPLE.exec(line)) ?? [];
@@ -38,11 +39,8 @@ export function parseMetrics(text: string): Metrics {
     const samples = metrics.get(name) ?? [];
     metrics.set(name, samples);
     const at = Number(timestamp);
-    const pairs = Array.from(labels.matchAll(LABEL), ([, key = '', is = '']) => [key, is] as const);
-    values += 1 + pairs.length;
-    if (values > MAX_METRIC_VALUES) throw tooMany('The page', MAX_METRIC_VALUES, 'samples and labels');
     samples.push({
-      labels: Object.fromEntries(pairs),
+      labels: Object.fromEntries(Array.from(labels.matchAll(LABEL), ([, key = '', is = '']) => [key, is])),
       value: Number(value),
       atMs: Number.isNaN(at) ? null : at * (at < FIRST_TIMESTAMP_MS ? 1000 : 1),
     });

@@ -65,9 +65,8 @@ function isStructured(tree: unknown): boolean {
 function sectionsOf(tree: unknown, path: string, depth: number): readonly string[] {
   // Dotted keys of TOML and files within values nest without brackets.
   if (depth > MAX_DEPTH) throw tooDeep(NAME);
-  if (tree === null) return [];
   if (Array.isArray(tree)) return sectionsOfList(tree, path, depth + 1);
-  if (!isGroup(tree)) return sectionsIn(String(tree), depth + 1);
+  if (!isGroup(tree)) return isScalar(tree) ? sectionsIn(String(tree), depth + 1) : [];
   if (isPair(tree)) return [lineOf(tree)];
   const lines: string[] = [];
   const others: (readonly string[])[] = [];

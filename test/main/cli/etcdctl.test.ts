@@ -17,12 +17,12 @@ it.each([
   ['--insecure-skip-tls-verify=false', 'http:'],
   ['--insecure-transport=false', 'https:'],
   ['--insecure-transport', 'http:'],
-])('with "%s", an endpoint without a scheme has %s', async (flags, protocol) => {
-  const { urls } = await targetOf(`--endpoints 127.0.0.1:1,http://127.0.0.1:2 ${flags}`);
+])('with "%s", an endpoint without a scheme has %s', (flags, protocol) => {
+  const { urls } = targetOf(`--endpoints 127.0.0.1:1,http://127.0.0.1:2 ${flags}`);
   expect(urls.map((url) => url.protocol)).toEqual([protocol, 'http:']);
 });
 
-it('reads ETCDCTL_* variables, and lets flags override them', async () => {
+it('reads ETCDCTL_* variables, and lets flags override them', () => {
   const env = {
     ETCDCTL_ENDPOINTS: '127.0.0.1:1, 127.0.0.1:2',
     ETCDCTL_INSECURE_SKIP_TLS_VERIFY: '1',
@@ -30,12 +30,10 @@ it('reads ETCDCTL_* variables, and lets flags override them', async () => {
     ETCDCTL_DIAL_TIMEOUT: '4s',
     ETCDCTL_CACERT: '',
   };
-  const { urls, options } = await targetOf('--dial-timeout 5s', env);
+  const { urls, options } = targetOf('--dial-timeout 5s', env);
   expect(urls.map(({ origin }) => origin)).toEqual(['https://127.0.0.1:1', 'https://127.0.0.1:2']);
   expect(options).toMatchObject({ skipTlsVerify: true, requestTimeoutMs: 3000, dialTimeoutMs: 5000 });
-  await expect(targetOf('', { ...env, ETCDCTL_DIAL_TIMEOUT: 'soon' })).rejects.toThrow(
-    'ETCDCTL_DIAL_TIMEOUT takes',
-  );
+  expect(() => targetOf('', { ...env, ETCDCTL_DIAL_TIMEOUT: 'soon' })).toThrow('ETCDCTL_DIAL_TIMEOUT takes');
 });
 
 it.each([
@@ -44,6 +42,6 @@ it.each([
   ['--user root', { ETCDCTL_PASSWORD: ' b ' }, { name: 'root', password: ' b ' }],
   ['--user root:a', { ETCDCTL_PASSWORD: 'b' }, { name: 'root', password: 'a' }],
   ['', { ETCDCTL_USER: 'root:a' }, { name: 'root', password: 'a' }],
-])('reads the login of "%s" with %o', async (flags, env, login) => {
-  expect((await targetOf(`--endpoints 127.0.0.1:1 ${flags}`, env)).options.login).toEqual(login);
+])('reads the login of "%s" with %o', (flags, env, login) => {
+  expect(targetOf(`--endpoints 127.0.0.1:1 ${flags}`, env).options.login).toEqual(login);
 });

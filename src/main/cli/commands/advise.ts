@@ -133,8 +133,8 @@ export const advise = command({
   run: printAdvice,
 });
 
-async function printAdvice(flags: Values<typeof FLAGS>): Promise<number> {
-  const isFeasible = flags.for === undefined ? printRange(flags) : await printVerdict(flags, flags.for);
+function printAdvice(flags: Values<typeof FLAGS>): number {
+  const isFeasible = flags.for === undefined ? printRange(flags) : printVerdict(flags, flags.for);
   return isFeasible ? 0 : EXIT_INFEASIBLE;
 }
 
@@ -157,7 +157,7 @@ function printRange(flags: Values<typeof FLAGS>): boolean {
   return advice.recommended.feasible;
 }
 
-async function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): Promise<boolean> {
+function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): boolean {
   if (!flags.preVote || !flags.checkQuorum) {
     note(
       '--no-pre-vote and --no-check-quorum do not apply with --for: the configuration in --present decides.',

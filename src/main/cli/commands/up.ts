@@ -85,6 +85,7 @@ async function upUntilInterrupted(
   commands.close();
   stopRestarting?.();
   await endCluster();
+  if (commands.refusal !== null) throw commands.refusal;
   print('All nodes have ended.');
   return 0;
 }

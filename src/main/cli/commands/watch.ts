@@ -50,7 +50,7 @@ export const watch = command({
 });
 
 async function watchUntilInterrupted(flags: Values<typeof FLAGS>): Promise<number> {
-  const cluster = await findCluster(await etcdTargetOf(flags), note);
+  const cluster = await findCluster(etcdTargetOf(flags), note);
   const metricsEveryMs = flags.metricsEvery ?? Math.max(1000, flags.every);
   const stop = new AbortController();
   const takeOff = onInterrupt(() => {

@@ -37,7 +37,7 @@ export const ETCDCTL_FLAGS = {
 type Given = Values<typeof ETCDCTL_FLAGS>;
 
 /** A flag overrides its variable. No error quotes an endpoint, user or password. @throws LabError */
-export async function etcdTargetOf(flags: Given, env: NodeJS.ProcessEnv = process.env): Promise<EtcdTarget> {
+export function etcdTargetOf(flags: Given, env: NodeJS.ProcessEnv = process.env): EtcdTarget {
   const used: string[] = [];
   const variable = <Value>(key: keyof Given, flag: Flag<Value>): Value => {
     const name = `ETCDCTL_${typedName(key).slice(2).replaceAll('-', '_').toUpperCase()}`;

@@ -27,6 +27,9 @@ export class ClusterCommands {
   #last: Promise<void> = Promise.resolve();
   #exit: () => void = () => undefined;
 
+  /** Why the input was refused, if that ended the cluster. */
+  refusal: Error | null = null;
+
   /** Someone wants all nodes to end. */
   readonly exit = new Promise<void>((resolve) => {
     this.#exit = resolve;
@@ -41,6 +44,10 @@ export class ClusterCommands {
       ended: () => {
         // A pipe may end, or never have been there, and the cluster goes on.
         if (this.#input.isInteractive) this.#exit();
+      },
+      refused: (error) => {
+        this.refusal = error;
+        this.#exit();
       },
       complete: (line) => this.#complete(line),
     });

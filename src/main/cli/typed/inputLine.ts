@@ -1,4 +1,5 @@
 import { clearScreenDown, createInterface, cursorTo, moveCursor, type Interface } from 'node:readline';
+import { MAX_COMMAND_BYTES, tooMany } from '../../../shared/basics/limits';
 import { print } from '../terminal/output';
 import { takeKeysFromNpm } from '../terminal/keys';
 import { isInBackground } from './background';
@@ -15,6 +16,8 @@ export interface LineListener {
   line(text: string): void;
   /** Ctrl+D, or the end of a pipe. */
   ended(): void;
+  /** A line in a pipe is too long. Nothing more is read. */
+  refused(error: Error): void;
   /** The words that can stand at the end of a line, whatever its last one begins with. */
   complete(line: string): readonly string[];
 }
@@ -24,6 +27,14 @@ export function openInputLine(listener: LineListener): InputLine {
   const { stdin, stdout } = process;
   if (!stdin.isTTY) {
     const reader = listen(createInterface({ input: stdin }), listener);
+    let lineBytes = 0;
+    stdin.on('data', (piece: Buffer) => {
+      const end = Math.max(piece.lastIndexOf('\n'), piece.lastIndexOf('\r'));
+      lineBytes = end === -1 ? lineBytes + piece.length : piece.length - end - 1;
+      if (lineBytes <= MAX_COMMAND_BYTES) return;
+      reader.close();
+      listener.refused(tooMany('Standard input', MAX_COMMAND_BYTES, 'bytes in one line'));
+    });
     return {
       isInteractive: false,
       print,

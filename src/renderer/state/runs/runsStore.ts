@@ -2,7 +2,6 @@ import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { Relabel, RunInfo } from '../../../shared/results/runs/run';
 import { messageOf } from '../../../shared/basics/errors';
-import { megabytes } from '../../../shared/basics/format';
 import { MOST_COMPARED, type ComparisonRequest } from '../../../shared/results/runs/comparison';
 import { searchRuns } from '../../../shared/results/runs/search';
 import { textOfFile } from '../../../shared/basics/decodeText';
