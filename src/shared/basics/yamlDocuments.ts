@@ -35,8 +35,8 @@ export interface YamlOptions {
 }
 
 /**
- * The documents of a YAML text. Their values are within the limits even with all aliases expanded. Syntax
- * errors are in each document's `errors`.
+ * The documents of a YAML text. Those without `errors` are within the limits even with all aliases expanded;
+ * do not read the values of the others.
  *
  * @throws LimitError
  */
@@ -48,11 +48,12 @@ export function yamlDocuments(text: string, options: YamlOptions): Document.Pars
   const documents = withoutStackTraces(() => [...composer.compose(tokens, true, text.length)]);
   const expansion = new Expansion(name);
   for (const { contents, errors } of documents) {
+    // Bad indentation can look like nesting: the syntax error is the better message.
+    if (errors.length > 0) continue;
     expansion.measure(contents, 0, (map) => {
       const repeated = isLenient ? null : repeatedKeyIn(map);
       if (repeated !== null) errors.push(repeated);
     });
-    errors.sort((a, b) => a.pos[0] - b.pos[0]);
   }
   return documents;
 }
