@@ -1,3 +1,4 @@
+import { hasMoreThan, MAX_TABLE_CELLS, MAX_TABLE_COLUMNS, tooMany } from './limits';
 import { LabError } from './errors';
 
 /** Tables as people save them: with commas, semicolons, tabs or bars between the columns, and quotes. */
@@ -10,6 +11,8 @@ export interface TableRow {
 
 /** How many lines are read to find the column separator. */
 const LINES_LOOKED_AT = 50;
+/** In one cell. Each takes room on the stack of the pattern below. */
+const MAX_QUOTES = 1_000_000;
 const DELIMITERS = [';', '\t', '|'] as const;
 
 /**
@@ -37,18 +40,21 @@ export function delimiterOf(text: string): string {
  * @throws LabError `bad-file` for a quote that is not closed
  */
 export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] {
+  if (hasMoreThan(MAX_TABLE_CELLS, [delimiter, '\n'], text))
+    throw tooMany('The file', MAX_TABLE_CELLS, 'cells');
   const rows: TableRow[] = [];
   let cells: string[] = [];
   let line = 1;
   let rowLine = 1;
+  // An array that has grown keeps spare room, which its copy does not.
   const endRow = (): void => {
-    if (cells.some((cell) => cell !== '')) rows.push({ line: rowLine, cells });
+    if (cells.some((cell) => cell !== '')) rows.push({ line: rowLine, cells: cells.slice() });
     cells = [];
   };
   const between = delimiter === '\t' ? String.raw`\t` : delimiter;
   // One cell with what ends it; in quotes, two quotes are one.
   const cell = new RegExp(
-    String.raw`[ ]*(?:"((?:[^"]|"")*)"[ ]*|(?!")([^${between}\r\n]*))([${between}]|\r\n|\n|\r|$)`,
+    String.raw`[ ]*(?:"([^"]*(?:""[^"]*){0,${MAX_QUOTES}})"[ ]*|(?!")([^${between}\r\n]*))([${between}]|\r\n|\n|\r|$)`,
     'y',
   );
   // A row that is still open at the end of the text has one more cell, an empty one.
@@ -63,6 +69,7 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
     }
     const [, quoted, plain = '', end = ''] = found;
     cells.push(quoted === undefined ? plain.trim() : quoted.replaceAll('""', '"').trim());
+    withinColumns(cells);
     line += quoted?.match(/\r\n|\n|\r/g)?.length ?? 0;
     if (end === delimiter) continue;
     endRow();
@@ -70,6 +77,12 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
     rowLine = line;
   }
   return rows;
+}
+
+/** @throws LimitError */
+export function withinColumns<Cells extends readonly unknown[]>(cells: Cells): Cells {
+  if (cells.length > MAX_TABLE_COLUMNS) throw tooMany('The file', MAX_TABLE_COLUMNS, 'columns');
+  return cells;
 }
 
 /** `---` between a table's header and its rows, as in Markdown and in databases' shells. */

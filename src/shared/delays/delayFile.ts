@@ -1,5 +1,12 @@
+import {
+  checkSize,
+  FILE_LIMITS,
+  hasMoreThan,
+  MAX_CSV_LINE,
+  MAX_DELAY_LINES,
+  tooMany,
+} from '../basics/limits';
 import type { Distribution } from './distribution';
-import { LabError } from '../basics/errors';
 import { plural } from '../basics/format';
 import { plainLine } from '../basics/plainLine';
 import { delayColumnIn } from './delayTable';
@@ -13,11 +20,9 @@ import { readStallLog } from './stallLog';
 
 export type { DelayFacts, DelayRole };
 
-/** Longer files are refused, in characters: some ten million pings. */
-export const LONGEST_DELAY_FILE = 200_000_000;
-
 /** As in output copied from a terminal. */
 const COLOR_CODE = /(?![\t\n\r])\p{Cc}\[[\d;]*[mK]/gu;
+const ODD_SPACE = /[\u00A0\u2028\u2029]/g;
 
 export interface DelayFile {
   readonly facts: DelayFacts;
@@ -34,13 +39,13 @@ export interface DelayFile {
  * @throws LabError `bad-file` naming the line, or what to choose from
  */
 export function readDelayFile(saved: string, role: DelayRole, wanted?: string): DelayFile {
-  if (saved.length > LONGEST_DELAY_FILE) {
-    throw new LabError(
-      'bad-file',
-      `The file is longer than ${LONGEST_DELAY_FILE / 1e6} MB: take a part of it.`,
-    );
-  }
-  const text = saved.replaceAll(COLOR_CODE, '').replaceAll('\u00A0', ' ');
+  checkLines(saved);
+  if (
+    saved.length > FILE_LIMITS.colouredDelays.bytes &&
+    (saved.includes('\x1b') || saved.search(ODD_SPACE) !== -1)
+  )
+    checkSize('The file', saved.length, 'colouredDelays');
+  const text = saved.replaceAll(COLOR_CODE, '').replaceAll(ODD_SPACE, ' ');
   const { delay, facts, isRoundTrip, what, notes } =
     readMetricsPage(text, role, wanted) ??
     readFioOutput(text, role, wanted) ??
@@ -56,6 +61,19 @@ export function readDelayFile(saved: string, role: DelayRole, wanted?: string): 
       [`${what}${isHalved ? ', halved: a round trip is two ways' : ''}`, ...notes].join('; '),
     ),
   };
+}
+
+function checkLines(text: string): void {
+  const lineEnd = text.includes('\n') ? '\n' : '\r';
+  if (['\n', '\r'].some((end) => hasMoreThan(MAX_DELAY_LINES, [end], text)))
+    throw tooMany('The file', MAX_DELAY_LINES, 'lines');
+  // JSON is often written on one line.
+  if (/^\s*[[{]/.test(text)) return;
+  for (let from = 0; from < text.length;) {
+    const end = text.indexOf(lineEnd, from) + 1 || text.length;
+    if (end - from > MAX_CSV_LINE) throw tooMany('The file', MAX_CSV_LINE, 'characters in one line');
+    from = end;
+  }
 }
 
 function readTable(text: string, wanted?: string): Measured {
