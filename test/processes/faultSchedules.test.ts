@@ -135,12 +135,16 @@ describe('on both engines', () => {
       { ...SERVING, commitsSlowly: true },
     ],
     [
-      'each trial begins with all voters, also with one that was down when it was removed',
+      'each trial begins with all voters, also with one that was down and cut off when it was removed',
       {
         nodes: 3,
         trials: 2,
         conditions: { down: [3] },
-        timeline: [at(0, { type: 'remove', node: 3 }), at(CHANGE_MS, { type: 'crash', node: 1 })],
+        timeline: [
+          at(0, { type: 'isolate', node: 3 }),
+          at(0, { type: 'remove', node: 3 }),
+          at(CHANGE_MS, { type: 'crash', node: 1 }),
+        ],
       },
       { alive: 2, skipped: [], endsServing: false, endsLed: false },
     ],

@@ -151,8 +151,10 @@ export class ClusterConditions {
   }
 
   async #setLinks(faults: LinkFaults): Promise<void> {
-    const { network, servers } = this.#cluster;
-    if (!areEqual(network.faults, faults, servers)) await putBackLinks(this.#cluster, faults);
+    const { network, members } = this.#cluster;
+    // A node that was removed finds its cuts again when it comes back.
+    const all = members.all.map(({ id }) => id);
+    if (!areEqual(network.faults, faults, all)) await putBackLinks(this.#cluster, faults);
   }
 
   async #adjust(wanted: Adjustments): Promise<void> {
