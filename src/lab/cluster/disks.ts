@@ -5,6 +5,7 @@ import { isNone, NO_DELAY, type Distribution } from '../../shared/delays/distrib
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { scaledDelay } from '../../shared/delays/scaledDelay';
+import { allPaths } from '../../node/storage/paths';
 import type { Change, Tuning } from './tuning';
 
 /** The nodes' disks: the paths of their logs, and how slow they are made. */
@@ -62,15 +63,16 @@ export class Disks {
   }
 
   /**
-   * Deletes the node's log. The node must not run. Nothing can start it meanwhile, as this is synchronous.
+   * Deletes all of the node's files. The node must not run. Nothing can start it meanwhile, as this is synchronous.
    * @throws LabError `io`
    */
   wipe(id: NodeId): void {
     try {
       // Node retries a busy file only with `recursive`.
-      rmSync(this.logPath(id), { force: true, recursive: true, maxRetries: 5 });
+      for (const path of allPaths(this.logPath(id)))
+        rmSync(path, { force: true, recursive: true, maxRetries: 5 });
     } catch (error) {
-      throw new LabError('io', `${nodeLetter(id)}'s log cannot be removed (${messageOf(error)}).`, {
+      throw new LabError('io', `${nodeLetter(id)}'s disk cannot be wiped (${messageOf(error)}).`, {
         cause: error,
       });
     }

@@ -3,6 +3,7 @@ import { dirname } from 'node:path';
 import { promisify } from 'node:util';
 import type { Durability } from '../../shared/cluster/settings';
 import { renameFile } from './busyFiles';
+import { temporaryPath } from './paths';
 
 const openFile = promisify(open);
 const closeFile = promisify(close);
@@ -23,7 +24,7 @@ export async function replaceFile(
   flag = 0,
   closeOld?: () => Promise<void>,
 ): Promise<number> {
-  const next = `${path}.next`;
+  const next = temporaryPath(path);
   const fd = await openFile(next, constants.O_RDWR | constants.O_CREAT | constants.O_TRUNC | flag, 0o600);
   try {
     let position = 0;

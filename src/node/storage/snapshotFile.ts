@@ -6,6 +6,7 @@ import { ByteReader, ByteWriter } from '../bytes';
 import { configurationBytes, readConfiguration } from '../configurationBytes';
 import { CONFIGURATION_BYTES } from '../raft/configuration';
 import type { Snapshot } from '../raft/types';
+import { snapshotPath } from './paths';
 import { replaceFile } from './replaceFile';
 
 /**
@@ -30,7 +31,7 @@ export class SnapshotFile {
   #last: Promise<void> = Promise.resolve();
 
   constructor(walPath: string, durability: Exclude<Durability, 'memory'>) {
-    this.#path = `${walPath}.snapshot`;
+    this.#path = snapshotPath(walPath);
     this.#durability = durability;
   }
 
