@@ -34,6 +34,10 @@ export class ByteWriter {
     this.offset = this.buffer.writeIntBE(value, this.offset, 6);
   }
 
+  float64(value: number): void {
+    this.offset = this.buffer.writeDoubleBE(value, this.offset);
+  }
+
   boolean(value: boolean): void {
     this.uint8(value ? 1 : 0);
   }
@@ -97,6 +101,13 @@ export class ByteReader {
 
   int48(): number {
     return this.take(6) ? this.buffer.readIntBE(this.offset - 6, 6) : 0;
+  }
+
+  /** A float64 that is finite and above 0. */
+  duration(): number {
+    const value = this.take(8) ? this.buffer.readDoubleBE(this.offset - 8) : 0;
+    if (!(value > 0 && value < Infinity)) this.fail();
+    return this.valid ? value : 0;
   }
 
   /** One byte, 0 or 1. */

@@ -1,13 +1,12 @@
 import type { LogIndex } from '../shared/basics/ids';
 import type { KeyValueStore } from './kv/store';
 import type { RaftCore } from './raft/core';
+import { ENTRY_OBJECT_BYTES } from './raft/log';
 import type { Input, Snapshot } from './raft/types';
 import type { CompactingStorage } from './storage/storage';
 
 /** How much of the log is applied before old entries are given up, bytes in memory. */
 const LOG_BYTES = 8 * 2 ** 20;
-/** What an entry takes in memory besides its command, about. */
-const ENTRY_OBJECT_BYTES = 200;
 /** This share of the applied log is kept: who is a little behind gets entries, not a snapshot. */
 const KEPT_SHARE = 0.25;
 
@@ -58,9 +57,9 @@ export class Compaction {
 
   private compact(snapshot: Snapshot, keep: number): void {
     const { core, step, storage } = this.parts;
-    const before = core.compactedIndex;
+    // A leader's snapshot has replaced the log meanwhile.
+    if (core.compactedIndex >= snapshot.index) return;
     step({ type: 'compact', snapshot, keep });
-    if (core.compactedIndex === before) return;
     // Clients wait while the file is written, so what is kept for followers stays in memory alone.
     const { base, entries, ...hardState } = core.logged;
     const { index, term } = snapshot;

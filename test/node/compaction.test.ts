@@ -4,7 +4,7 @@ import type { Input, Snapshot } from '../../src/node/raft/types';
 import { newCore, stepDurably } from './raft/support';
 
 /** A leader alone, whose log is compacted once 2,000 bytes were applied. */
-function start() {
+function start(step?: (input: Input) => void) {
   const core = newCore({ servers: [1] });
   stepDurably(core, { type: 'campaign' }, 0);
   const saved: { readonly snapshot: Snapshot; readonly done: () => void }[] = [];
@@ -18,7 +18,7 @@ function start() {
       compact: ({ base }) => void compactedTo.push(base.index),
       close: () => Promise.resolve(),
     },
-    step: (input: Input) => void core.step(input, 0),
+    step: step ?? ((input) => void core.step(input, 0)),
     onError: (error) => {
       throw error;
     },
@@ -44,6 +44,15 @@ it('a log that has grown enough gives up what a durable snapshot covers, but for
   expect(compactedTo).toEqual([13]);
   expect(core.entryAt(11).term).toBe(1);
   expect(() => core.entryAt(10)).toThrow('no entry 10: the log has 11 to 13');
+});
+
+it('the file is compacted even when the core keeps all entries in memory', async () => {
+  const { core, saved, compactedTo, apply } = start(() => undefined);
+  apply(12);
+  saved[0]?.done();
+  await Promise.resolve();
+  expect(core.compactedIndex).toBe(0);
+  expect(compactedTo).toEqual([13]);
 });
 
 it('one snapshot is written at a time', async () => {

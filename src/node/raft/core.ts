@@ -18,6 +18,7 @@ import { persisted, takePersist } from './persistence';
 import type { Progress } from './progress';
 import { confirmReads, requestReads } from './reads';
 import { handleInstallSnapshot, handleInstallSnapshotReply } from './snapshot';
+import { compact } from './retention';
 import { changeServers, manageServers, whyNoChange } from './serverChanges';
 import { noEffects, RaftState } from './state';
 import type {
@@ -31,7 +32,6 @@ import type {
   RaftConfig,
   RestoredState,
   ServerChange,
-  Snapshot,
 } from './types';
 
 /**
@@ -156,8 +156,8 @@ export class RaftCore {
 
   /** What its disk has once all writes are done. */
   get logged(): LoggedState {
-    const { currentTerm, votedFor, log } = this.#state;
-    return { currentTerm, votedFor, base: log.base, entries: log.entriesFrom(log.base.index + 1) };
+    const { hardState, log } = this.#state;
+    return { ...hardState, base: log.base, entries: log.entriesFrom(log.base.index + 1) };
   }
 
   /** The term of the entry at `index`; 0 where there is none. */
@@ -200,7 +200,7 @@ export class RaftCore {
         this.#propose(input.commands, input.moreFollow);
         return;
       case 'compact':
-        this.#compact(input.snapshot, input.keep);
+        compact(state, input.snapshot, input.keep);
         return;
       case 'read':
         requestReads(state, input.ids);
@@ -233,14 +233,6 @@ export class RaftCore {
     this.#state.moreFollow = moreFollow;
     for (const command of commands) appendToLog(this.#state, { term: this.currentTerm, command });
     replicate(this.#state);
-  }
-
-  #compact(snapshot: Snapshot, keep: number): void {
-    const state = this.#state;
-    // A leader's newer snapshot has come meanwhile.
-    if (state.snapshot !== null && state.snapshot.index >= snapshot.index) return;
-    state.snapshot = snapshot;
-    state.log.compactTo(snapshot.index - keep);
   }
 
   #receive(message: Message): void {

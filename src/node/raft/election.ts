@@ -14,9 +14,17 @@ export function campaign(state: RaftState, reason: RoleReason): void {
     return;
   }
   const freeMs = promisedUntilMs(state);
-  if (state.nowMs < freeMs) state.electionDeadlineMs = freeMs;
+  if (state.nowMs < freeMs) state.electionDeadlineMs = freeMs + delayAfterLeaseMs(state, reason);
   else if (state.timing.preVote) becomePreCandidate(state, reason);
   else becomeCandidate(state, reason, false);
+}
+
+/**
+ * All followers' promises end at about the same moment, so a timeout that was put off is randomised again (§5.2). The
+ * spread is that of the usual range, T to 2T, with the same maximum.
+ */
+function delayAfterLeaseMs({ random, timing }: RaftState, reason: RoleReason): number {
+  return reason === 'electionTimeout' ? (random() * timing.electionTimeoutMaxMs) / 2 : 0;
 }
 
 /** Thesis §9.6: ask first; neither the term nor the vote changes. */
@@ -58,7 +66,9 @@ function requestVotes(state: RaftState, preVote: boolean, leadershipTransfer: bo
 
 /** RequestVote RPC, receiver implementation (Figure 2), before and after the term rule (§5.1). */
 export function handleRequestVote(state: RaftState, message: RequestVote): void {
-  if (!message.leadershipTransfer && keepsLeader(state, message)) {
+  // A server that has not heard of its removal still obeys a late TimeoutNow.
+  const isSuccessor = message.leadershipTransfer && state.configuration.voters.includes(message.from);
+  if (!isSuccessor && keepsLeader(state, message)) {
     noteAnswer(state, message, 'leaderAlive');
     return;
   }
@@ -155,9 +165,12 @@ function awaitsOwnVote(state: RaftState): boolean {
   return state.role === 'candidate' && areMajority(state, state.votesGranted);
 }
 
-/** Thesis §3.10: the leader itself asks for this election; there is no need to ask first. */
+/**
+ * Thesis §3.10: the leader itself asks for this election; there is no need to ask first. The message may arrive after
+ * the recipient has lost its vote.
+ */
 export function handleTimeoutNow(state: RaftState, message: TimeoutNow): void {
-  if (state.role === 'follower' && message.term === state.currentTerm) {
+  if (state.role === 'follower' && state.isVoter && message.term === state.currentTerm) {
     becomeCandidate(state, 'leadershipTransfer', true);
   }
 }

@@ -1,4 +1,5 @@
 import type { LogIndex } from '../../shared/basics/ids';
+import { renewPromise } from './lease';
 import type { RaftState } from './state';
 import type { AppendEntries, InstallSnapshot } from './types';
 
@@ -29,6 +30,7 @@ export function handleAppendEntries(state: RaftState, message: AppendEntries): v
 
 /** §5.2: a leader of a term at least as high as mine is legitimate; hearing it resets the election timer. */
 export function recogniseLeader(state: RaftState, message: AppendEntries | InstallSnapshot): void {
+  renewPromise(state, message);
   if (state.role !== 'follower') state.becomeFollower('leaderFound', message.from);
   else if (state.leader === message.from) {
     heardLeader(state);

@@ -3,6 +3,7 @@ import type { NodeId } from '../../shared/basics/ids';
 import type { Timing } from '../../shared/cluster/settings';
 import { requestLease } from './lease';
 import { followServers, isRemoved } from './membership';
+import { silenceLimitMs } from './progress';
 import { majorityReached, valuesOfVoters } from './quorum';
 import { appendToLog, replicate, sendEntries, sendHeartbeat, sendHeartbeats } from './replication';
 import type { RaftState } from './state';
@@ -34,7 +35,9 @@ export function retuneLeader(state: RaftState, before: Timing): void {
   state.heartbeatDeadlineMs = Math.min(dueMs, state.heartbeatDeadlineMs);
   const quorumMs = nowMs + timing.electionTimeoutMinMs;
   state.quorumDeadlineMs = before.checkQuorum ? Math.min(state.quorumDeadlineMs, quorumMs) : quorumMs;
-  // Followers keep their promises for the new time.
+  for (const follower of state.progress)
+    follower.responsiveUntilMs = Math.min(follower.responsiveUntilMs, nowMs + silenceLimitMs(timing));
+  // The next messages state the new length, which may release followers from their promises.
   if (timing.leaseMs !== before.leaseMs) state.reads.leases &&= [];
 }
 

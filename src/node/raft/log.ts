@@ -10,6 +10,9 @@ export function entryBytes(entry: Entry): number {
   return ENTRY_OVERHEAD_BYTES + (entry.configuration === undefined ? 0 : CONFIGURATION_BYTES);
 }
 
+/** What an entry takes in memory besides its command, about. */
+export const ENTRY_OBJECT_BYTES = 200;
+
 /** Before the first entry of all. */
 export const LOG_START: LogPosition = { index: 0, term: 0 };
 

@@ -6,7 +6,7 @@ import type { Persist } from './types';
 
 /** After each step: what it has changed that must be on disk; null when nothing is. */
 export function takePersist(state: RaftState): Persist | null {
-  const { effects, log, currentTerm, votedFor } = state;
+  const { effects, log } = state;
   const { installed, hardStateChanged } = effects;
   const changedFrom = installed === null ? effects.logChangedFrom : installed.index + 1;
   if (!hardStateChanged && changedFrom === Infinity) return null;
@@ -15,7 +15,7 @@ export function takePersist(state: RaftState): Persist | null {
   if (changedFrom !== Infinity) awaitDurable(state, changedFrom - 1);
   const persist = {
     sequence,
-    hardState: hardStateChanged || installed !== null ? { currentTerm, votedFor } : null,
+    hardState: hardStateChanged || installed !== null ? state.hardState : null,
     log: changedFrom === Infinity ? null : { fromIndex: changedFrom, entries: log.entriesFrom(changedFrom) },
   };
   return installed === null ? persist : { ...persist, snapshot: installed };

@@ -1,4 +1,5 @@
 import type { LogIndex, NodeId } from '../../shared/basics/ids';
+import type { Timing } from '../../shared/cluster/settings';
 import type { Snapshot } from './types';
 
 /** A snapshot on its way to a follower. */
@@ -6,6 +7,8 @@ export interface SnapshotTransfer {
   readonly snapshot: Required<Snapshot>;
   /** Bytes that have been sent, from the start. */
   sent: number;
+  /** The leader's round when it last sent a part. */
+  sentRound: number;
   /** Bytes that the follower has without a gap. */
   received: number;
   /** The leader's round when `received` last changed. An answer of an earlier round can be older than that. */
@@ -36,12 +39,31 @@ export interface Progress {
   resentIndex: LogIndex;
   /** The entries that it needs are gone: it is sent a snapshot instead. */
   sending: SnapshotTransfer | null;
+  /** It has needed a snapshot and has not caught up since, so compaction keeps the entries that it lacks. */
+  isRecovering: boolean;
   /** The highest `leaderCommit` sent to it. */
   commitSent: LogIndex;
   /** The highest round that it has answered. */
   answeredRound: number;
   /** When the follower last answered (for CheckQuorum). */
   lastContactMs: number;
+  /** It counts as responsive until then; -Infinity before its first answer to this leader. */
+  responsiveUntilMs: number;
+}
+
+/** A follower that is silent for longer than this is taken to be down, ms. A healthy one answers every heartbeat. */
+export function silenceLimitMs({ electionTimeoutMinMs, heartbeatMs }: Timing): number {
+  return Math.max(electionTimeoutMinMs, 2 * heartbeatMs);
+}
+
+export function recordAnswer(follower: Progress, round: number, nowMs: number, timing: Timing): void {
+  follower.lastContactMs = nowMs;
+  follower.responsiveUntilMs = nowMs + silenceLimitMs(timing);
+  follower.answeredRound = Math.max(follower.answeredRound, round);
+}
+
+export function isResponsive(follower: Progress, nowMs: number): boolean {
+  return nowMs <= follower.responsiveUntilMs;
 }
 
 /** A new leader's view: `nextIndex` just after its last entry, `matchIndex` 0 (Figure 2). */
@@ -57,8 +79,10 @@ export function freshProgress(id: NodeId, lastLogIndex: LogIndex, nowMs: number)
     awaitingProbe: false,
     resentIndex: 0,
     sending: null,
+    isRecovering: false,
     commitSent: 0,
     answeredRound: 0,
     lastContactMs: nowMs,
+    responsiveUntilMs: -Infinity,
   };
 }

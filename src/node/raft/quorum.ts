@@ -1,5 +1,5 @@
 import type { NodeId } from '../../shared/basics/ids';
-import type { Progress } from './progress';
+import { isResponsive, type Progress } from './progress';
 import type { RaftState } from './state';
 
 /**
@@ -31,6 +31,17 @@ export function valuesOfVoters(
 /** Are these a majority of the voters? All of them must be voters. */
 export function areMajority(state: RaftState, servers: readonly NodeId[]): boolean {
   return servers.length > state.configuration.voters.length / 2;
+}
+
+/** Leader: could it commit if these were the voters? */
+export function hasResponsiveMajority(
+  { id, progress, nowMs }: RaftState,
+  voters: readonly NodeId[],
+): boolean {
+  const responsive = progress
+    .filter((follower) => isResponsive(follower, nowMs))
+    .map((follower) => follower.id);
+  return voters.filter((voter) => voter === id || responsive.includes(voter)).length > voters.length / 2;
 }
 
 /** So many voters are against it that the others are no majority. */

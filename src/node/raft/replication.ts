@@ -1,6 +1,7 @@
 import type { LogIndex } from '../../shared/basics/ids';
 import { nextCommitIndex } from './commit';
-import type { Progress } from './progress';
+import { sendWithLease } from './lease';
+import { recordAnswer, type Progress } from './progress';
 import { valuesOfVoters } from './quorum';
 import { beginSnapshot, resendLostParts } from './snapshot';
 import type { RaftState } from './state';
@@ -77,7 +78,7 @@ function sendAppend(state: RaftState, follower: Progress, from: LogIndex, entrie
   const prevLogIndex = from - 1;
   state.round += 1;
   follower.commitSent = state.commitIndex;
-  state.effects.sendNow.push({
+  sendWithLease(state, {
     type: 'AppendEntries',
     from: state.id,
     to: follower.id,
@@ -95,8 +96,7 @@ export function handleAppendEntriesReply(state: RaftState, message: AppendEntrie
   if (state.role !== 'leader' || message.term < state.currentTerm) return;
   const follower = state.progress.find((peer) => peer.id === message.from);
   if (follower === undefined) return;
-  follower.lastContactMs = state.nowMs;
-  follower.answeredRound = Math.max(follower.answeredRound, message.round);
+  recordAnswer(follower, message.round, state.nowMs, state.timing);
   if (message.success) acceptMatch(state, follower, message);
   else handleRefusal(state, follower, message);
 }

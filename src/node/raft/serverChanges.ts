@@ -1,6 +1,8 @@
 import { changed, isMember, promoted } from './configuration';
 import { transferLeadership } from './leadership';
 import { followServers, isRemoved } from './membership';
+import { isResponsive } from './progress';
+import { hasResponsiveMajority } from './quorum';
 import { appendToLog, replicate, sendHeartbeat } from './replication';
 import type { RaftState } from './state';
 import type { ChangeRefusal, Configuration, ServerChange } from './types';
@@ -18,7 +20,10 @@ export function whyNoChange(state: RaftState, { type, server }: ServerChange): C
   const { configuration } = state;
   if (type === 'add') return isMember(configuration, server) ? 'known' : null;
   if (!isMember(configuration, server)) return 'unknown';
-  return configuration.voters.every((voter) => voter === server) ? 'lastVoter' : null;
+  if (configuration.learners.includes(server)) return null;
+  const remaining = configuration.voters.filter((voter) => voter !== server);
+  if (remaining.length === 0) return 'lastVoter';
+  return hasResponsiveMajority(state, remaining) ? null : 'noMajority';
 }
 
 function whyFixed(state: RaftState): ChangeRefusal | null {
@@ -64,7 +69,8 @@ function handOver(state: RaftState): void {
 
 /**
  * Thesis §4.2.1: a learner catches up in rounds, each with the entries that came during the one before. When a round takes
- * less than an election timeout, the learner gets its vote: it cannot hold up commits for long.
+ * less than an election timeout, the learner gets its vote: it cannot hold up commits for long. A learner that is down
+ * completes a round too when no entries came, so it must also be responsive.
  */
 function promoteLearner(state: RaftState): void {
   const { progress, nowMs, timing, log } = state;
@@ -73,7 +79,7 @@ function promoteLearner(state: RaftState): void {
     if (catchUp === null || matchIndex < catchUp.endIndex) continue;
     if (nowMs - catchUp.sinceMs > timing.electionTimeoutMinMs) {
       learner.catchUp = { endIndex: log.lastIndex, sinceMs: nowMs };
-    } else if (whyFixed(state) === null) {
+    } else if (isResponsive(learner, nowMs) && whyFixed(state) === null) {
       configure(state, promoted(state.configuration, learner.id));
       return;
     }

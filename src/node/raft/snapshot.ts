@@ -1,6 +1,7 @@
 import { CONFIGURATION_BYTES } from './configuration';
 import { recogniseLeader, reply, roundToAnswer } from './follower';
-import type { Progress } from './progress';
+import { sendWithLease } from './lease';
+import { isResponsive, recordAnswer, type Progress } from './progress';
 import type { PartialSnapshot, RaftState } from './state';
 import type { InstallSnapshot, InstallSnapshotReply, Snapshot } from './types';
 
@@ -8,22 +9,35 @@ import type { InstallSnapshot, InstallSnapshotReply, Snapshot } from './types';
 const MAX_PARTS_IN_FLIGHT = 16;
 const MAX_PART_BYTES = 8192;
 
-/** Leader: the follower needs entries that are gone. */
+/** Leader: the follower needs entries that are gone. One that is down gets the newest snapshot when it answers again. */
 export function beginSnapshot(state: RaftState, follower: Progress): void {
+  if (!isResponsive(follower, state.nowMs)) return;
   if (state.snapshot === null) throw new Error('entries are gone, and there is no snapshot of what they did');
   const { round } = state;
   const configuration = state.log.configurations.at(state.snapshot.index);
   const snapshot = { ...state.snapshot, configuration };
-  follower.sending = { snapshot, sent: 0, received: 0, receivedRound: round, receivedBefore: -1 };
+  follower.sending = {
+    snapshot,
+    sent: 0,
+    sentRound: round,
+    received: 0,
+    receivedRound: round,
+    receivedBefore: -1,
+  };
+  follower.isRecovering = true;
   follower.probing = true;
   sendParts(state, follower);
 }
 
-/** Leader: with each heartbeat. Parts are lost when the follower has got no more of them since the last one. */
+/**
+ * Leader: with each heartbeat. Parts are lost when the follower has got no more of them since the last one, although it has
+ * answered the last part or a later message. Silence proves nothing: the link may be slow, or the follower down.
+ */
 export function resendLostParts(state: RaftState, follower: Progress): void {
   const transfer = follower.sending;
   if (transfer === null) return;
-  if (transfer.received === transfer.receivedBefore) transfer.sent = transfer.received;
+  const isStalled = transfer.received === transfer.receivedBefore;
+  if (isStalled && follower.answeredRound >= transfer.sentRound) transfer.sent = transfer.received;
   transfer.receivedBefore = transfer.received;
   sendParts(state, follower);
 }
@@ -38,7 +52,8 @@ function sendParts(state: RaftState, follower: Progress): void {
     const offset = transfer.sent;
     transfer.sent = Math.min(data.length, offset + partBytes);
     state.round += 1;
-    state.effects.sendNow.push({
+    transfer.sentRound = state.round;
+    sendWithLease(state, {
       type: 'InstallSnapshot',
       from: state.id,
       to: follower.id,
@@ -59,14 +74,16 @@ export function handleInstallSnapshotReply(state: RaftState, message: InstallSna
   if (state.role !== 'leader' || message.term < state.currentTerm) return;
   const follower = state.progress.find((peer) => peer.id === message.from);
   if (follower === undefined) return;
-  follower.lastContactMs = state.nowMs;
-  follower.answeredRound = Math.max(follower.answeredRound, message.round);
+  recordAnswer(follower, message.round, state.nowMs, state.timing);
   const transfer = follower.sending;
   if (transfer === null || message.lastIncludedIndex !== transfer.snapshot.index) return;
-  // Fewer bytes than before: it has started anew, unless the answer is late.
-  if (message.received < transfer.received && message.round <= transfer.receivedRound) return;
-  if (message.received !== transfer.received) transfer.receivedRound = state.round;
-  transfer.sent = message.received < transfer.received ? 0 : Math.max(transfer.sent, message.received);
+  if (message.received < transfer.received) {
+    // The follower has restarted and lost its parts, unless the answer is late.
+    if (message.round > transfer.receivedRound) beginSnapshot(state, follower);
+    return;
+  }
+  if (message.received > transfer.received) transfer.receivedRound = state.round;
+  transfer.sent = Math.max(transfer.sent, message.received);
   transfer.received = message.received;
   sendParts(state, follower);
 }
@@ -82,6 +99,8 @@ export function handleInstallSnapshot(state: RaftState, message: InstallSnapshot
   recogniseLeader(state, message);
   const { lastIncludedIndex: index, lastIncludedTerm: term, configuration } = message;
   if (index > state.commitIndex) {
+    // A late part of a snapshot that the leader has abandoned must not displace the newer one.
+    if (state.partialSnapshot?.leaderTerm === message.term && index < state.partialSnapshot.index) return;
     const partial = addPart(state, message);
     if (partial.received < message.size) {
       replyReceived(state, message, partial.received);
@@ -94,11 +113,11 @@ export function handleInstallSnapshot(state: RaftState, message: InstallSnapshot
 
 /** 2. to 5.: "create new snapshot file if first chunk; write data at given offset; wait for more data chunks". */
 function addPart(state: RaftState, message: InstallSnapshot): PartialSnapshot {
-  const { lastIncludedIndex: index, lastIncludedTerm: term, from: leader, offset, data, size } = message;
+  const { lastIncludedIndex: index, lastIncludedTerm: term, term: leaderTerm, offset, data, size } = message;
   let partial = state.partialSnapshot;
   // Two servers' snapshots of one state can have different bytes.
-  if (partial?.leader !== leader || partial.index !== index || partial.data.length !== size) {
-    partial = { leader, index, term, data: new Uint8Array(size), parts: new Map(), received: 0 };
+  if (partial?.leaderTerm !== leaderTerm || partial.index !== index || partial.data.length !== size) {
+    partial = { leaderTerm, index, term, data: new Uint8Array(size), parts: new Map(), received: 0 };
     state.partialSnapshot = partial;
   }
   partial.data.set(data, offset);

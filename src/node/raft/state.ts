@@ -7,6 +7,7 @@ import type {
   AppendEntries,
   Configuration,
   ConfirmedReads,
+  HardState,
   LogPosition,
   Message,
   RaftConfig,
@@ -59,9 +60,22 @@ export interface PendingReads {
   leases: { readonly round: number; readonly untilMs: number }[] | null;
 }
 
+/** A server's promise to elect no other leader while a lease may last. Times are ms. */
+export interface LeasePromise {
+  untilMs: number;
+  /** The end of whatever the server promised before it started. */
+  inheritedUntilMs: number;
+  /** Of the newest message that stated a lease. */
+  term: Term;
+  round: number;
+  /** `HardState.leaseMs`; 0: none. */
+  persistedMs: number;
+}
+
 /** As a follower: a snapshot of which parts have come. They come in any order. */
 export interface PartialSnapshot extends LogPosition {
-  readonly leader: NodeId;
+  /** The term in which the parts were sent, which identifies their sender. */
+  readonly leaderTerm: Term;
   readonly data: Uint8Array;
   /** Ends of the parts that are there, by their offsets. */
   readonly parts: Map<number, number>;
@@ -90,8 +104,9 @@ export class RaftState {
   role: Role = 'follower';
   leader: NodeId | null = null;
   commitIndex: LogIndex;
-  /** When this server last heard from the leader of its term, ms. For all it knows, it did just before it started. */
-  lastLeaderContactMs: number;
+  /** When this server last heard from the leader of its term, ms. */
+  lastLeaderContactMs = -Infinity;
+  readonly promise: LeasePromise;
   electionFromMs: number;
   electionDeadlineMs = Infinity;
   /** As a follower: entries that came before those that they follow on, in the order of the log. */
@@ -138,7 +153,11 @@ export class RaftState {
     });
     this.commitIndex = Math.min(restored?.commitIndex ?? this.snapshot?.index ?? 0, this.log.lastIndex);
     this.durableIndex = this.log.lastIndex;
-    this.lastLeaderContactMs = nowMs;
+    const persistedMs = restored?.leaseMs ?? 0;
+    // Without a disk, the configured lease is all that the server knows of its promises.
+    const owedMs = Math.max(persistedMs, config.timing.leaseMs ?? 0);
+    const inheritedUntilMs = owedMs > 0 ? nowMs + owedMs : -Infinity;
+    this.promise = { untilMs: -Infinity, inheritedUntilMs, term: this.currentTerm, round: 0, persistedMs };
     this.electionFromMs = nowMs;
     this.effects = noEffects(nowMs);
     this.resetElectionTimer();
@@ -146,6 +165,12 @@ export class RaftState {
 
   get nowMs(): number {
     return this.effects.nowMs;
+  }
+
+  get hardState(): HardState {
+    const { currentTerm, votedFor } = this;
+    const leaseMs = this.promise.persistedMs;
+    return leaseMs === 0 ? { currentTerm, votedFor } : { currentTerm, votedFor, leaseMs };
   }
 
   /** "A server always uses the latest configuration in its log, regardless of whether the entry is committed" (thesis §4.1). */

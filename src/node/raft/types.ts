@@ -38,9 +38,10 @@ export interface ServerChange {
 /**
  * Why a leader does not change the servers now. `changing`: an earlier change is not committed yet. `newLeader`: no entry
  * of its own term is. `known`: the server is there already. `unknown`: it is not. `lastVoter`: nobody would be left to vote.
+ * `noMajority`: no majority of the remaining voters has answered the leader recently.
  */
 export type ChangeRefusal =
-  'notLeader' | 'transferring' | 'changing' | 'newLeader' | 'known' | 'unknown' | 'lastVoter';
+  'notLeader' | 'transferring' | 'changing' | 'newLeader' | 'known' | 'unknown' | 'lastVoter' | 'noMajority';
 
 /** RequestVote RPC (Figure 2). With `preVote`, `term` is the term that the sender would start (thesis §9.6). */
 export interface RequestVote {
@@ -77,6 +78,8 @@ export interface AppendEntries {
   readonly leaderCommit: LogIndex;
   /** Counts this leader's AppendEntries to all followers, from 1. The reply carries it back. */
   readonly round: number;
+  /** For how long an answer promises to elect no other leader, ms. Absent: the leader takes no leases. */
+  readonly leaseMs?: number;
 }
 
 export interface AppendEntriesReply {
@@ -114,6 +117,8 @@ export interface InstallSnapshot {
   readonly data: Uint8Array;
   /** Counted together with AppendEntries. */
   readonly round: number;
+  /** As in AppendEntries. */
+  readonly leaseMs?: number;
 }
 
 /** Answers each part but the one that completes the snapshot: that has an AppendEntriesReply, as the logs match then. */
@@ -176,7 +181,7 @@ export type Input =
     }
   /**
    * This snapshot of what was applied is durable. Entries that it covers are given up, but for the last `keep`: a follower
-   * that is a little behind can still be sent them.
+   * that is a little behind can still be sent them. A leader also keeps what a follower needs after a snapshot.
    */
   | { readonly type: 'compact'; readonly snapshot: Snapshot; readonly keep: number }
   /**
@@ -210,6 +215,8 @@ export interface Persist {
 export interface HardState {
   readonly currentTerm: Term;
   readonly votedFor: NodeId | null;
+  /** The longest lease that the server may still owe to a leader, ms. Absent: none. */
+  readonly leaseMs?: number;
 }
 
 /** What to do after one input, in this order. */

@@ -10,7 +10,7 @@ import type { Entry, LogPosition, Persist } from '../raft/types';
  *
  *     file header:    magic "RaftLab\0" · version u32 · CRC-32 of these u32
  *     record header:  length u32 · sequence u48 · CRC-32 of the payload u32 · CRC-32 of these u32
- *     payload:        flags u8 · [currentTerm u48 · votedFor u8 (0: nobody)]
+ *     payload:        flags u8 · [currentTerm u48 · votedFor u8 (0: nobody) · [leaseMs float64]]
  *                     [base: index u48 · term u48]
  *                     [fromIndex u48 · count u32 · entries: term u48 · length u32 · command]
  *                     end u8 (255)
@@ -32,6 +32,7 @@ export const RECORD_HEADER_BYTES = 18;
 const HAS_HARD_STATE = 1;
 const HAS_LOG = 2;
 const HAS_BASE = 4;
+const HAS_LEASE = 8;
 const BASE_BYTES = 12;
 const NO_COMMAND = 0xffff_ffff;
 const CONFIGURATION = 0xffff_fffe;
@@ -54,9 +55,11 @@ export interface RecordContent extends Pick<Persist, 'hardState' | 'log'> {
 
 /** One record, header and payload. `sequence` is the record's number in its file, from 1. */
 export function encodeRecord({ hardState, log, base }: RecordContent, sequence: number): Buffer {
+  const leaseMs = hardState?.leaseMs;
   const payloadBytes =
     2 +
     (hardState === null ? 0 : 7) +
+    (leaseMs === undefined ? 0 : 8) +
     (base === undefined ? 0 : BASE_BYTES) +
     (log === null
       ? 0
@@ -67,12 +70,14 @@ export function encodeRecord({ hardState, log, base }: RecordContent, sequence: 
   const body = new ByteWriter(payload);
   body.uint8(
     (hardState === null ? 0 : HAS_HARD_STATE) |
+      (leaseMs === undefined ? 0 : HAS_LEASE) |
       (log === null ? 0 : HAS_LOG) |
       (base === undefined ? 0 : HAS_BASE),
   );
   if (hardState !== null) {
     body.uint48(hardState.currentTerm);
     body.uint8(hardState.votedFor ?? 0);
+    if (leaseMs !== undefined) body.float64(leaseMs);
   }
   if (base !== undefined) {
     body.uint48(base.index);
@@ -129,19 +134,23 @@ export function decodePayload(payload: Buffer, header: RecordHeader): RecordCont
   if (payload.length !== header.length || crc32(payload) !== header.payloadCrc) return null;
   const reader = new ByteReader(payload);
   const flags = reader.uint8();
-  const hardState = (flags & HAS_HARD_STATE) === 0 ? null : readHardState(reader);
+  const hardState = (flags & HAS_HARD_STATE) === 0 ? null : readHardState(reader, (flags & HAS_LEASE) !== 0);
   const base = (flags & HAS_BASE) === 0 ? null : { index: reader.uint48(), term: reader.uint48() };
   const log = (flags & HAS_LOG) === 0 ? null : readLog(reader);
   if (reader.uint8() !== END) reader.fail();
-  if (!reader.complete || flags > (HAS_HARD_STATE | HAS_LOG | HAS_BASE)) return null;
+  if (!reader.complete || flags > (HAS_HARD_STATE | HAS_LOG | HAS_BASE | HAS_LEASE)) return null;
   return base === null ? { hardState, log } : { hardState, log, base };
 }
 
-function readHardState(reader: ByteReader): Persist['hardState'] {
+function readHardState(reader: ByteReader, hasLease: boolean): Persist['hardState'] {
   const currentTerm = reader.uint48();
   const votedFor = reader.uint8();
   if (votedFor > MAX_NODES) reader.fail();
-  return { currentTerm, votedFor: votedFor === 0 ? null : votedFor };
+  return {
+    currentTerm,
+    votedFor: votedFor === 0 ? null : votedFor,
+    ...(hasLease && { leaseMs: reader.duration() }),
+  };
 }
 
 function readLog(reader: ByteReader): Persist['log'] {

@@ -13,13 +13,12 @@ export function reachesSnapshot({ base, entries }: LoggedState, { index, term }:
  * The node was stopped after it had written the snapshot, and before it had written the log that follows on it. Entries
  * of the old log are covered by the snapshot, or conflict with it. The node has not voted in a term that it never wrote.
  */
-export function restartLog({ currentTerm, votedFor }: LoggedState, { index, term }: Snapshot): LoggedState {
-  const hardState = currentTerm < term ? { currentTerm: term, votedFor: null } : { currentTerm, votedFor };
-  return { ...hardState, base: { index, term }, entries: [] };
+export function restartLog(state: LoggedState, { index, term }: Snapshot): LoggedState {
+  const newTerm = state.currentTerm < term && { currentTerm: term, votedFor: null };
+  return { ...state, ...newTerm, base: { index, term }, entries: [] };
 }
 
 /** @param snapshot one that the log reaches; null: the log has all entries */
-export function restore(state: LoggedState, snapshot: Snapshot | null): RestoredState {
-  const { currentTerm, votedFor, entries, base } = state;
-  return { currentTerm, votedFor, entries, ...(snapshot !== null && { compacted: { base, snapshot } }) };
+export function restore({ base, ...state }: LoggedState, snapshot: Snapshot | null): RestoredState {
+  return { ...state, ...(snapshot !== null && { compacted: { base, snapshot } }) };
 }

@@ -13,6 +13,7 @@ import { dirname } from 'node:path';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import type { Durability } from '../../shared/cluster/settings';
 import type { LoggedState, Persist, RestoredState, Snapshot } from '../raft/types';
+import { snapshotPath } from './paths';
 import { encodeRecord, FILE_HEADER_BYTES, fileHeader } from './record';
 import { recover } from './recovery';
 import { replaceFile } from './replaceFile';
@@ -152,10 +153,10 @@ class WriteAheadLog implements CompactingStorage {
   }
 
   /** What waits to be written is in `state`, too. */
-  private startAnew({ currentTerm, votedFor, base, entries }: LoggedState, snapshot: Snapshot | null): void {
+  private startAnew({ base, entries, ...hardState }: LoggedState, snapshot: Snapshot | null): void {
     const log = { fromIndex: base.index + 1, entries };
     this.records = 1;
-    const record = encodeRecord({ hardState: { currentTerm, votedFor }, base, log }, this.records);
+    const record = encodeRecord({ hardState, base, log }, this.records);
     this.newFile = { log: [fileHeader(true), record], snapshot };
     this.waiting = [];
     if (!this.writing) this.writeWaiting();
@@ -286,7 +287,7 @@ function syncDirectory(path: string, io: WalIo): void {
 function lacksSnapshot(path: string): LabError {
   return new LabError(
     'log-corrupt',
-    `${path}: the log was compacted, and ${path}.snapshot, which has the rest, is missing or older. Put back an intact ` +
+    `${path}: the log was compacted, and ${snapshotPath(path)}, which has the rest, is missing or older. Put back an intact ` +
       'copy of it, or wipe the disks of the whole cluster and start it afresh.',
   );
 }

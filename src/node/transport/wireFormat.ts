@@ -4,7 +4,7 @@ import { MAX_UINT48, type ByteReader, type ByteWriter } from '../bytes';
 import { readConfiguration, writeConfiguration } from '../configurationBytes';
 import { CONFIGURATION_BYTES } from '../raft/configuration';
 import { ENTRY_OVERHEAD_BYTES, entryBytes } from '../raft/log';
-import type { Entry, Message, MessageType } from '../raft/types';
+import type { AppendEntries, Entry, InstallSnapshot, Message, MessageType } from '../raft/types';
 
 /**
  * The layout of a datagram: a header, the message's fields (big-endian, in the order of `raft/types.ts`), and the
@@ -13,12 +13,12 @@ import type { Entry, Message, MessageType } from '../raft/types';
  *     magic u16 · version u8 · type u8 · cluster u32 · from u8 · to u8 · due u48 · term u48 · fields… · tag 16 bytes
  *
  * Terms, indexes, rounds and stamps are u48. An entry is: term u48 · kind u8 (0 no-op, 1 command, 2 configuration) · length
- * u16 · command or configuration.
+ * u16 · command or configuration. `leaseMs` is a float64, and is left out when the leader takes no leases.
  *
  * A new field needs its size in `bodyBytes`, and a line each in `writeBody` and `readFields`.
  */
 export const MAGIC = 0x524c;
-export const VERSION = 3;
+export const VERSION = 4;
 export const HEADER_BYTES = 22;
 export const TAG_BYTES = 16;
 
@@ -29,7 +29,8 @@ export const MAX_DATAGRAM_BYTES = process.platform === 'linux' ? 60 * 1024 : POR
 
 /** prevLogIndex, prevLogTerm, leaderCommit, round, stamp and the number of entries. */
 const APPEND_FIXED_BYTES = 5 * 6 + 2;
-const EMPTY_APPEND_BYTES = HEADER_BYTES + APPEND_FIXED_BYTES + TAG_BYTES;
+const LEASE_BYTES = 8;
+const EMPTY_APPEND_BYTES = HEADER_BYTES + APPEND_FIXED_BYTES + LEASE_BYTES + TAG_BYTES;
 
 /** The entries' bytes that fit in one AppendEntries (`RaftConfig.maxAppendBytes`). */
 export const MAX_APPEND_BYTES = MAX_DATAGRAM_BYTES - EMPTY_APPEND_BYTES;
@@ -83,11 +84,14 @@ export function bodyBytes(message: Message): number {
     case 'RequestVoteReply':
       return 1 + 1;
     case 'AppendEntries':
-      return message.entries.reduce((sum, entry) => sum + entryBytes(entry), APPEND_FIXED_BYTES);
+      return message.entries.reduce(
+        (sum, entry) => sum + entryBytes(entry),
+        APPEND_FIXED_BYTES + leaseBytes(message),
+      );
     case 'AppendEntriesReply':
       return 1 + 5 * 6;
     case 'InstallSnapshot':
-      return CONFIGURATION_BYTES + 5 * 6 + 2 + message.data.length;
+      return CONFIGURATION_BYTES + 5 * 6 + 2 + message.data.length + leaseBytes(message);
     case 'InstallSnapshotReply':
       return 3 * 6;
     case 'TimeoutNow':
@@ -97,6 +101,10 @@ export function bodyBytes(message: Message): number {
     default:
       return unreachable(message);
   }
+}
+
+function leaseBytes({ leaseMs }: { readonly leaseMs?: number }): number {
+  return leaseMs === undefined ? 0 : LEASE_BYTES;
 }
 
 /** Writes the fields after the header. Throws `RangeError` when a number does not fit its field. */
@@ -120,6 +128,7 @@ export function writeBody(writer: ByteWriter, { message, stampUs }: Envelope): v
       writer.uint48(stampUs);
       writer.uint16(message.entries.length);
       for (const entry of message.entries) writeEntry(writer, entry);
+      if (message.leaseMs !== undefined) writer.float64(message.leaseMs);
       return;
     case 'AppendEntriesReply':
       writer.boolean(message.success);
@@ -138,6 +147,7 @@ export function writeBody(writer: ByteWriter, { message, stampUs }: Envelope): v
       writer.uint48(message.round);
       writer.uint16(message.data.length);
       writer.bytes(message.data);
+      if (message.leaseMs !== undefined) writer.float64(message.leaseMs);
       return;
     case 'InstallSnapshotReply':
       writer.uint48(message.lastIncludedIndex);
@@ -216,10 +226,8 @@ function readFields(
       const stampUs = reader.uint48();
       const entries = readEntries(reader);
       if (prevLogIndex + entries.length > MAX_UINT48) reader.fail();
-      return {
-        message: { type, ...head, prevLogIndex, prevLogTerm, entries, leaderCommit, round },
-        stampUs,
-      };
+      const message = { type, ...head, prevLogIndex, prevLogTerm, entries, leaderCommit, round };
+      return { message: withLease(reader, message), stampUs };
     }
     case 'AppendEntriesReply': {
       const success = reader.boolean();
@@ -240,7 +248,7 @@ function readFields(
       const data = reader.bytes(reader.uint16());
       if (size > MAX_SNAPSHOT_BYTES || offset + data.length > size) reader.fail();
       const last = { lastIncludedIndex, lastIncludedTerm, configuration };
-      return unstamped({ type, ...head, ...last, size, offset, data, round });
+      return unstamped(withLease(reader, { type, ...head, ...last, size, offset, data, round }));
     }
     case 'InstallSnapshotReply': {
       const lastIncludedIndex = reader.uint48();
@@ -258,6 +266,10 @@ function readFields(
     default:
       return unreachable(type);
   }
+}
+
+function withLease(reader: ByteReader, message: AppendEntries | InstallSnapshot): Message {
+  return reader.complete ? message : { ...message, leaseMs: reader.duration() };
 }
 
 function unstamped(message: Message): Envelope {

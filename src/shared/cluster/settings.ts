@@ -47,7 +47,7 @@ export const timingSchema = z
      * al., "Raft Refloated", 2015).
      */
     candidateTimeout: z.optional(timeoutRangeSchema),
-    /** How long a heartbeat lets its leader read without asking; the same on all servers. Absent: no leases. */
+    /** How long a heartbeat lets its leader read without asking. Absent: no leases. */
     leaseMs: z.optional(timeoutMs),
   })
   .check(rangeInOrder);

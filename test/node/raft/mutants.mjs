@@ -1,8 +1,9 @@
 /**
  * Mistakes that a Raft implementation could have, each as a change of one line in src/node/raft. `npm run mutants` makes
- * them one by one, and the tests beside this file have to fail each time. `from` stands once in its file.
+ * them one by one, and the tests beside this file have to fail each time. `from` stands once in its file. With
+ * `torture`, the torture test has to fail as well.
  *
- * @typedef {{ name: string, file: string, from: string, to: string }} Mutant
+ * @typedef {{ name: string, file: string, from: string, to: string, torture?: true }} Mutant
  * @type {readonly Mutant[]}
  */
 export const MUTANTS = [
@@ -225,8 +226,8 @@ export const MUTANTS = [
   {
     name: 'forgets a lease in a restart',
     file: 'state.ts',
-    from: 'this.lastLeaderContactMs = nowMs',
-    to: 'this.lastLeaderContactMs = -Infinity',
+    from: 'owedMs > 0 ? nowMs + owedMs : -Infinity',
+    to: '-Infinity',
   },
   {
     name: 'never sends what a follower misses before entries that came early',
@@ -287,5 +288,104 @@ export const MUTANTS = [
     file: 'serverChanges.ts',
     from: 'if (isRemoved(state)) handOver(state);',
     to: 'if (isRemoved(state)) return;',
+  },
+  {
+    name: 'shortens a promise when it is retuned',
+    file: 'core.ts',
+    from: 'state.timing = timing;',
+    to: 'state.timing = timing; state.promise.untilMs = state.lastLeaderContactMs + (timing.leaseMs ?? 0);',
+    torture: true,
+  },
+  {
+    name: "promises its own lease instead of its leader's",
+    file: 'lease.ts',
+    from: 'leaseMs === undefined ? message : { ...message, leaseMs }',
+    to: 'message',
+    torture: true,
+  },
+  {
+    name: 'forgets a longer lease in a restart',
+    file: 'state.ts',
+    from: 'restored?.leaseMs ?? 0',
+    to: '0',
+    torture: true,
+  },
+  {
+    name: 'lets a late message shorten a promise',
+    file: 'lease.ts',
+    from: ' && (term > promise.term || round > promise.round)',
+    to: '',
+  },
+  {
+    name: 'shortens the lease on disk while a longer promise holds',
+    file: 'lease.ts',
+    from: 'if (leaseMs < promise.persistedMs && promisedUntilMs(state) > state.nowMs + leaseMs) return;',
+    to: '',
+  },
+  {
+    name: 'stands for election at the very end of a lease',
+    file: 'election.ts',
+    from: 'freeMs + delayAfterLeaseMs(state, reason)',
+    to: 'freeMs',
+    torture: true,
+  },
+  {
+    name: 'promotes a learner that is down',
+    file: 'serverChanges.ts',
+    from: 'isResponsive(learner, nowMs) && ',
+    to: '',
+    torture: true,
+  },
+  {
+    name: 'removes a server that the majority needs',
+    file: 'serverChanges.ts',
+    from: "hasResponsiveMajority(state, remaining) ? null : 'noMajority'",
+    to: 'null',
+    torture: true,
+  },
+  {
+    name: 'obeys TimeoutNow without a vote',
+    file: 'election.ts',
+    from: ' && state.isVoter',
+    to: '',
+    torture: true,
+  },
+  {
+    name: 'lets a removed server depose the leader after TimeoutNow',
+    file: 'election.ts',
+    from: ' && state.configuration.voters.includes(message.from)',
+    to: '',
+  },
+  {
+    name: 'drops the entries that follow on a snapshot which it is sending',
+    file: 'snapshot.ts',
+    from: 'follower.isRecovering = true;',
+    to: '',
+    torture: true,
+  },
+  {
+    name: 'keeps entries for a snapshot to a follower that is down',
+    file: 'retention.ts',
+    from: ' || isDown',
+    to: '',
+  },
+  {
+    name: 'keeps any amount of entries for a snapshot',
+    file: 'retention.ts',
+    from: '<= MAX_RETAINED_BYTES',
+    to: '<= Infinity',
+  },
+  {
+    name: 'begins a snapshot for a follower that is down',
+    file: 'snapshot.ts',
+    from: 'if (!isResponsive(follower, state.nowMs)) return;',
+    to: '',
+  },
+  {
+    name: 'repeats a snapshot to a follower that is down',
+    file: 'snapshot.ts',
+    from: ' && follower.answeredRound >= transfer.sentRound',
+    to: '',
+    torture: true,
   },
 ];

@@ -23,11 +23,12 @@ const configured = (term: number, voters: number[], learners: number[] = []): En
   configuration: { voters, learners },
 });
 
-/** Server 1 leads servers 2 and 3, and has committed the entry with which it opened its term. */
+/** Server 1 leads servers 2 and 3, which both have the entry with which it opened its term. */
 function settledLeader(): RaftCore {
   const core = newCore();
   elect(core, [2], 1);
   confirm(core, 2, 1);
+  confirm(core, 3, 1);
   return core;
 }
 

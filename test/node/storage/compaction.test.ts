@@ -76,6 +76,14 @@ const restoredCompacted = {
 };
 
 describe('a log that is compacted', () => {
+  it('keeps the lease that the server may owe', async () => {
+    const { wal } = start();
+    await wal.saveSnapshot(snapshot);
+    wal.compact({ ...compacted, leaseMs: 1500.5 });
+    await wal.close();
+    expect(start().restored).toMatchObject({ currentTerm: 2, leaseMs: 1500.5 });
+  });
+
   it('is restored from the snapshot and the entries that are left, those written meanwhile included', async () => {
     await compact();
     expect(start().restored).toEqual(restoredCompacted);

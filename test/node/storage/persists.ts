@@ -14,10 +14,14 @@ const entry: fc.Arbitrary<Entry> = fc.oneof(
 
 const step = fc.record({
   hardState: fc.option(
-    fc.record({
-      currentTerm: fc.oneof(fc.nat(9), fc.constant(2 ** 48 - 1)),
-      votedFor: fc.option(fc.integer({ min: 1, max: 25 })),
-    }),
+    fc.record(
+      {
+        currentTerm: fc.oneof(fc.nat(9), fc.constant(2 ** 48 - 1)),
+        votedFor: fc.option(fc.integer({ min: 1, max: 25 })),
+        leaseMs: fc.double({ min: 1, max: 60_000, noNaN: true }),
+      },
+      { requiredKeys: ['currentTerm', 'votedFor'] },
+    ),
   ),
   /** How far back the log is cut, and what it is continued with. */
   log: fc.option(fc.record({ back: fc.nat(3), entries: fc.array(entry, { maxLength: 4 }) })),

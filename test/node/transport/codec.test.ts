@@ -64,7 +64,10 @@ describe('a datagram', () => {
     expect(MAX_COMMAND_BYTES).toBeLessThanOrEqual(largest.command.length);
     expect(entryBytes(largest)).toBe(MAX_APPEND_BYTES);
     for (const packed of [fitting, [largest]]) {
-      const bytes = codecOf(1).encode({ message: { ...heartbeat, entries: packed }, stampUs: 0 });
+      const bytes = codecOf(1).encode({
+        message: { ...heartbeat, leaseMs: 150, entries: packed },
+        stampUs: 0,
+      });
       expect(bytes.length).toBeLessThanOrEqual(MAX_DATAGRAM_BYTES);
       expect(decode(bytes)).toMatchObject({ message: { entries: { length: packed.length } } });
     }
@@ -72,7 +75,7 @@ describe('a datagram', () => {
 
   it('is not made of a message or a number that is too large', () => {
     const command = new Uint8Array(MAX_APPEND_BYTES - ENTRY_OVERHEAD_BYTES + 1);
-    const tooLarge = { ...heartbeat, entries: [{ term: 1, command }] };
+    const tooLarge = { ...heartbeat, leaseMs: 150, entries: [{ term: 1, command }] };
     expect(() => codecOf(1).encode({ message: tooLarge, stampUs: 0 })).toThrow(RangeError);
     expect(() => codecOf(1).encode({ message: { ...heartbeat, term: 2 ** 48 }, stampUs: 0 })).toThrow(
       RangeError,

@@ -82,8 +82,10 @@ const message: fc.Arbitrary<Message> = fc
   .filter(({ from, to }) => from !== to);
 
 export const envelopes: fc.Arbitrary<Envelope> = fc
-  .record({ message, stampUs: uint48 })
-  .map(({ message, stampUs }) => {
+  .record({ message, stampUs: uint48, leaseMs: fc.option(fc.double({ min: 1, max: 60_000, noNaN: true })) })
+  .map(({ message, stampUs, leaseMs }) => {
     const stamped = message.type === 'AppendEntries' || message.type === 'AppendEntriesReply';
-    return { message, stampUs: stamped ? stampUs : 0 };
+    const hasLease =
+      leaseMs !== null && (message.type === 'AppendEntries' || message.type === 'InstallSnapshot');
+    return { message: hasLease ? { ...message, leaseMs } : message, stampUs: stamped ? stampUs : 0 };
   });
