@@ -3,15 +3,9 @@ import { main } from './lib/project.mjs';
 import { run } from './lib/run.mjs';
 import { setUp } from './lib/setup.mjs';
 
-const VITEST = [
-  'node_modules/vitest/vitest.mjs',
-  'run',
-  '--project',
-  'unit',
-  '--bail',
-  '1',
-  'test/node/raft',
-];
+const VITEST = ['node_modules/vitest/vitest.mjs', 'run', '--project', 'unit', '--bail', '1'];
+const CORE_TESTS = 'test/node/raft';
+const TORTURE_TEST = 'test/node/torture.test.ts';
 
 /** Do the Raft core's tests fail when the core is wrong? Words after the command choose mutants by their names. */
 await main(async () => {
@@ -19,16 +13,30 @@ await main(async () => {
   const wanted = process.argv.slice(2).join(' ');
   const mutants = MUTANTS.filter(({ name }) => name.includes(wanted));
   let survivors = 0;
-  for (const { name } of mutants) {
-    let log = '';
-    const env = { ...process.env, RAFT_MUTANT: name, NO_COLOR: '1' };
-    await run(process.execPath, VITEST, { env, onOutput: (text) => (log += text) });
-    const failed = /FAIL .*> (.*)/.exec(log);
-    if (failed === null) survivors += 1;
-    process.stdout.write(
-      failed === null ? `SURVIVES  ${name}\n${log}\n` : `found     ${name}\n          by: ${failed[1]}\n`,
-    );
+  for (const { name, torture } of mutants) {
+    const results = [];
+    for (const tests of torture ? [CORE_TESTS, TORTURE_TEST] : [CORE_TESTS])
+      results.push(await runTests(name, tests));
+    const isFound = results.every((result) => result.isFound);
+    if (!isFound) survivors += 1;
+    process.stdout.write(`${isFound ? 'found   ' : 'SURVIVES'}  ${name}\n`);
+    for (const { text } of results) process.stdout.write(`          ${text}\n`);
   }
   process.stdout.write(`${mutants.length - survivors} of ${mutants.length} found\n`);
   if (survivors > 0 || mutants.length === 0) process.exitCode = 1;
 });
+
+/**
+ * @param {string} mutant
+ * @param {string} tests
+ */
+async function runTests(mutant, tests) {
+  let log = '';
+  const env = { ...process.env, RAFT_MUTANT: mutant, NO_COLOR: '1' };
+  await run(process.execPath, [...VITEST, tests], { env, onOutput: (text) => (log += text) });
+  const failed = /FAIL .*> (.*)/.exec(log);
+  return {
+    isFound: failed !== null,
+    text: failed === null ? `not by ${tests}:\n${log}` : `by: ${failed[1]}`,
+  };
+}

@@ -2,8 +2,9 @@
 import { expect, it } from 'vitest';
 import { virtualOrdeal } from '../torture/virtualOrdeal';
 
-it.each(Array.from({ length: 10 }, (_, i) => i + 1))(
-  'nothing acknowledged is lost, whatever happens to servers, disks and links: seed %i',
+// These seeds find every mutant that is marked `torture`. Run `npm run mutants` after a change that alters their histories.
+it.each(Array.from({ length: 8 }, (_, i) => i + 1))(
+  'nothing acknowledged is lost and a majority makes progress, whatever the faults: seed %i',
   async (seed) => {
     const { problems, report } = await virtualOrdeal(seed);
     expect(problems).toEqual([]);

@@ -21,7 +21,7 @@ export interface ClientWorld {
 /** So long a client waits for one server, and then for an operation altogether, ms. */
 const PATIENCE_MS = 400;
 const GIVES_UP_MS = 4000;
-const THINKS_MS = 20;
+const THINKS_MS = 35;
 /** Every other client hardly writes: it stays with a leader that is cut off, and would hear old values there. */
 const READS = [0.95, 0.5] as const;
 const RETRY_MS = 15;
@@ -35,6 +35,7 @@ export class VirtualClient {
   #server: NodeId = 1;
   #isStopped = false;
   #isWaiting = false;
+  #restsUntilMs = 0;
 
   constructor(
     private readonly id: number,
@@ -54,6 +55,11 @@ export class VirtualClient {
     this.#isStopped = true;
   }
 
+  /** Begins no operation for that long. */
+  rest(ms: number): void {
+    this.#restsUntilMs = this.world.nowMs + ms;
+  }
+
   /** Reads a key, for as long as it takes. */
   read(key: string): Promise<void> {
     return new Promise((resolve) => {
@@ -63,7 +69,8 @@ export class VirtualClient {
 
   #later(): void {
     this.world.after(this.random() * 2 * THINKS_MS, () => {
-      if (!this.#isStopped) {
+      if (this.world.nowMs < this.#restsUntilMs) this.#later();
+      else if (!this.#isStopped) {
         this.#begin(this.#operation(), GIVES_UP_MS, () => {
           this.#later();
         });

@@ -73,7 +73,7 @@ export class VirtualDisk {
   }
 
   #append({ hardState, log, snapshot }: Persist): void {
-    if (hardState !== null) this.#log = { ...this.#log, ...hardState };
+    if (hardState !== null) this.#log = { ...hardState, base: this.#log.base, entries: this.#log.entries };
     if (snapshot !== undefined) {
       this.#snapshot = snapshot;
       this.#log = {

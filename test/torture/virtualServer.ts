@@ -7,13 +7,23 @@ import type { NodeId } from '../../src/shared/basics/ids';
 import type { Clock } from '../../src/node/clock';
 import { Compaction } from '../../src/node/compaction';
 import { Driver } from '../../src/node/driver';
+import { encodeStore } from '../../src/node/kv/snapshot';
 import { KeyValueStore } from '../../src/node/kv/store';
 import { foundLog, LogWrites } from '../../src/node/logWrites';
 import { RaftCore } from '../../src/node/raft/core';
 import type { Configuration, Message, ServerChange } from '../../src/node/raft/types';
 import type { Random } from '../../src/node/random';
-import { MAX_APPEND_BYTES } from '../../src/node/transport/wireFormat';
 import type { VirtualDisk } from './virtualDisk';
+
+export interface Sizes {
+  /** Bytes of the log between snapshots. */
+  readonly logBytes: number;
+  /** Also limits the parts of a snapshot. */
+  readonly maxAppendBytes: number;
+}
+
+/** Every store starts with some data, so that a snapshot in small parts takes many round trips. */
+const FIRST_STORE = encodeStore({ values: new Map([['ballast', 'x'.repeat(16_000)]]), sessions: new Map() });
 
 export interface ServerParts {
   readonly id: NodeId;
@@ -23,11 +33,12 @@ export interface ServerParts {
   readonly random: Random;
   readonly clock: Clock;
   readonly disk: VirtualDisk;
-  /** Bytes of the log between snapshots. */
-  readonly logBytes: number;
+  readonly sizes: Sizes;
   readonly send: (message: Message) => void;
   readonly answer: (answers: readonly Answer[]) => void;
   readonly onFact: (fact: Fact, atMs: number) => void;
+  /** As leader it has given a learner a vote. */
+  readonly onPromotion: (learner: NodeId) => void;
   readonly onLog: (news: LogNews, started: boolean) => void;
 }
 
@@ -38,18 +49,20 @@ export class VirtualServer {
   readonly #store = new KeyValueStore();
 
   constructor(parts: ServerParts) {
-    const { id, servers, timing, random, clock, disk, logBytes, onLog } = parts;
+    const { id, servers, timing, random, clock, disk, sizes, onLog } = parts;
+    const { logBytes, maxAppendBytes } = sizes;
     const restored = disk.read();
     onLog(foundLog(restored), true);
-    const config = { id, servers, timing, random, maxAppendBytes: MAX_APPEND_BYTES };
+    const config = { id, servers, timing, random, maxAppendBytes };
     const core = new RaftCore(config, restored, clock.nowMs());
     const snapshot = restored.compacted?.snapshot;
-    if (snapshot !== undefined) this.#store.restore(snapshot.data);
+    this.#store.restore(snapshot?.data ?? FIRST_STORE);
     const storage = disk.open((sequence) => {
       driver.durable(sequence);
     });
     const appliedIndex = snapshot?.index ?? 0;
     const writes = new LogWrites({ appliedIndex, compactedIndex: core.compactedIndex });
+    let { learners } = core.configuration;
     const driver: Driver = new Driver({
       core,
       storage,
@@ -78,6 +91,10 @@ export class VirtualServer {
           writes.add(persist, atMs);
         },
         stepped: () => {
+          const { voters } = core.configuration;
+          if (core.role === 'leader')
+            for (const learner of learners) if (voters.includes(learner)) parts.onPromotion(learner);
+          ({ learners } = core.configuration);
           const news = writes.take(driver.appliedOnDisk, core.compactedIndex);
           if (news !== undefined) onLog(news, false);
         },
@@ -90,6 +107,10 @@ export class VirtualServer {
     this.#driver = driver;
   }
 
+  get id(): NodeId {
+    return this.#core.id;
+  }
+
   get leads(): boolean {
     return this.#core.role === 'leader';
   }
@@ -100,8 +121,20 @@ export class VirtualServer {
     return this.leads && commitIndex === lastLogIndex;
   }
 
+  /** It leads as a voter, and has committed its configuration and an entry of its own term. */
+  get isEstablished(): boolean {
+    const core = this.#core;
+    const hasCommitted = core.isConfigurationCommitted && core.termAt(core.commitIndex) === core.currentTerm;
+    return this.leads && hasCommitted && !this.knowsItHasNoVote;
+  }
+
   get configuration(): Configuration {
     return this.#core.configuration;
+  }
+
+  /** It knows that it is a learner, or has been removed. */
+  get knowsItHasNoVote(): boolean {
+    return this.#core.isConfigurationCommitted && !this.configuration.voters.includes(this.id);
   }
 
   get appliedIndex(): number {
@@ -123,6 +156,10 @@ export class VirtualServer {
 
   campaign(): void {
     this.#driver.step({ type: 'campaign' });
+  }
+
+  retune(timing: Timing): void {
+    this.#driver.step({ type: 'retune', timing });
   }
 
   /** Ignored while that is impossible. */

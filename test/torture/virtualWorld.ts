@@ -8,9 +8,10 @@ import { ClusterSafety } from '../../src/lab/safety/clusterSafety';
 import { EventQueue } from '../../src/lab/simulation/eventQueue';
 import type { Clock, Timer } from '../../src/node/clock';
 import { seededRandom, type Random } from '../../src/node/random';
-import type { Message } from '../../src/node/raft/types';
+import type { Message, MessageType } from '../../src/node/raft/types';
+import { Conduct } from './conduct';
 import { VirtualDisk } from './virtualDisk';
-import { VirtualServer } from './virtualServer';
+import { VirtualServer, type Sizes } from './virtualServer';
 
 /** How the network treats messages, and disks writes, for the time being. */
 export interface Weather {
@@ -33,27 +34,31 @@ interface Place {
   /** Requests that it has not answered. */
   readonly requests: Map<number, (outcome: Outcome | null) => void>;
   starts: number;
+  /** What it runs with once it has been told, and starts with. */
+  timing: Timing;
 }
 
-export interface WorldOptions {
+export interface WorldOptions extends Sizes {
   readonly servers: number;
   /** Servers that run and are in the cluster only once they are added. */
   readonly spares: number;
   readonly seed: number;
   readonly timing: Timing;
-  readonly logBytes: number;
 }
 
 /** Servers, disks, network and clocks in virtual time. The same seed and the same calls always give the same history. */
 export class VirtualWorld {
   readonly servers: readonly NodeId[];
   readonly safety: ClusterSafety;
+  readonly conduct = new Conduct();
   weather = FAIR;
   readonly #options: WorldOptions;
   readonly #random: Random;
   readonly #queue = new EventQueue<() => void>();
   readonly #places = new Map<NodeId, Place>();
   readonly #cut = new Set<string>();
+  #heldType: MessageType | null = null;
+  readonly #held: Message[] = [];
   #nowMs = 0;
   #lastRequestId = 0;
   #onFact: ((fact: StampedFact) => void) | null = null;
@@ -83,6 +88,7 @@ export class VirtualWorld {
         paused: null,
         requests: new Map(),
         starts: 0,
+        timing: options.timing,
       };
       this.#places.set(id, place);
       this.start(id);
@@ -106,6 +112,10 @@ export class VirtualWorld {
       await Promise.resolve();
     }
     if (!isOver()) this.#nowMs = untilMs;
+  }
+
+  runFor(ms: number): Promise<void> {
+    return this.run(this.#nowMs + ms);
   }
 
   tell(event: ClientEvent): void {
@@ -132,17 +142,19 @@ export class VirtualWorld {
     const place = this.#place(id);
     if (place.server !== null) return;
     place.starts += 1;
-    const { timing, logBytes, seed, servers } = this.#options;
+    const { seed, servers } = this.#options;
     place.server = new VirtualServer({
       id,
       servers: id <= servers ? serverIds(servers) : [],
-      timing,
-      logBytes,
+      timing: place.timing,
+      sizes: this.#options,
       random: seededRandom(seed, 100 * place.starts + id),
       clock: this.#clockOf(place),
       disk: place.disk,
       send: (message) => {
-        this.#carry(message);
+        this.conduct.sent(message);
+        if (message.type === this.#heldType) this.#held.push(message);
+        else this.#carry(message);
       },
       answer: (answers) => {
         for (const { requestId, outcome } of answers) {
@@ -154,7 +166,13 @@ export class VirtualWorld {
             });
         }
       },
-      onFact: (fact, atMs) => this.#onFact?.({ node: id, atMs, fact }),
+      onFact: (fact, atMs) => {
+        this.#onFact?.({ node: id, atMs, fact });
+        if (place.server !== null) this.conduct.observed(place.server, fact, atMs);
+      },
+      onPromotion: (learner) => {
+        this.conduct.promoted(id, learner, this.#nowMs);
+      },
       onLog: (news, started) => {
         this.#onLog?.({ ...news, node: id, started });
         this.#onChange?.(id);
@@ -191,8 +209,37 @@ export class VirtualWorld {
     this.#cut.add(`${from}-${to}`);
   }
 
+  isolate(id: NodeId): void {
+    for (const other of this.servers) {
+      this.cut(id, other);
+      this.cut(other, id);
+    }
+  }
+
   heal(): void {
     this.#cut.clear();
+  }
+
+  /** Messages of this type wait in the network until `release`. */
+  hold(type: MessageType): void {
+    this.#heldType = type;
+  }
+
+  release(): void {
+    this.#heldType = null;
+    for (const message of this.#held.splice(0)) this.#carry(message);
+  }
+
+  /** A paused server is told when it resumes. */
+  retune(id: NodeId, timing: Timing): void {
+    const place = this.#place(id);
+    place.timing = timing;
+    this.#at(place, () => place.server?.retune(place.timing));
+  }
+
+  /** Those that are neither down nor paused. */
+  get running(): VirtualServer[] {
+    return this.servers.flatMap((id) => this.at(id) ?? []);
   }
 
   /** The server that runs there; null while it is down or paused. */
@@ -209,7 +256,11 @@ export class VirtualWorld {
       this.after(this.#random() * delayMs, () => {
         if (this.#cut.has(`${message.from}-${message.to}`)) return;
         const place = this.#place(message.to);
-        this.#at(place, () => place.server?.receive(message));
+        this.#at(place, () => {
+          if (place.server === null) return;
+          this.conduct.delivered(message, this.#nowMs);
+          place.server.receive(message);
+        });
       });
     }
   }
