@@ -186,14 +186,14 @@ export class RaftState {
     return this.configuration.voters.includes(this.id);
   }
 
-  /** Until its removal is committed, a server may be needed as leader (thesis §4.2.2). Learners never are. */
+  /**
+   * Until its removal is committed, a server may be needed as leader (thesis §4.2.2). Learners never are. Only the latest
+   * change can be uncommitted, even if a restart has reset the commit index: a leader waits for each before the next.
+   */
   get mayLead(): boolean {
-    return (
-      this.isVoter ||
-      this.log.configurations
-        .open(this.commitIndex)
-        .some(({ configuration }) => configuration.voters.includes(this.id))
-    );
+    if (this.isVoter) return true;
+    const previous = this.log.configurations.open(this.commitIndex).at(-2);
+    return previous?.configuration.voters.includes(this.id) ?? false;
   }
 
   /** §5.2: each reset draws a new timeout. Candidates can have a range of their own. */

@@ -95,6 +95,12 @@ export const EXTENSION_MUTANTS = [
     to: '',
   },
   {
+    name: 'stands for election as a learner that was once a voter',
+    file: 'state.ts',
+    from: '.open(this.commitIndex).at(-2)',
+    to: '.open(this.commitIndex).slice(0, -1).at(0)',
+  },
+  {
     name: 'leads on after its removal',
     file: 'serverChanges.ts',
     from: 'if (isRemoved(state)) handOver(state);',

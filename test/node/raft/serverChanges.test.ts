@@ -268,6 +268,13 @@ describe('thesis §4.2.1: a server that joins', () => {
     expect(core).toMatchObject({ role: 'candidate', currentTerm: 2 });
   });
 
+  it('does not stand for election after a restart because it was a voter before its removal', () => {
+    const log = [entry(1), configured(1, [2, 3]), configured(1, [2, 3], [1])];
+    const core = newCore({}, { currentTerm: 1, entries: log });
+    stepDurably(core, { type: 'tick' }, 1000);
+    expect(core).toMatchObject({ role: 'follower', currentTerm: 1 });
+  });
+
   it('the only server of a cluster adds others', () => {
     const cluster = new ChaosCluster({ servers: 1, spares: 2, seed: 1 });
     cluster.campaign(0);
