@@ -1,8 +1,11 @@
+import { EXTENSION_MUTANTS } from './extensionMutants.mjs';
+
 /**
  * Mistakes that a Raft implementation could have, each as a change of one line in src/node/raft. `npm run mutants` makes
- * them one by one, and the tests beside this file have to fail each time. `from` stands once in its file.
+ * them one by one, and the tests beside this file have to fail each time. `from` stands once in its file. With
+ * `torture`, the torture test has to fail as well.
  *
- * @typedef {{ name: string, file: string, from: string, to: string }} Mutant
+ * @typedef {{ name: string, file: string, from: string, to: string, torture?: true }} Mutant
  * @type {readonly Mutant[]}
  */
 export const MUTANTS = [
@@ -181,82 +184,10 @@ export const MUTANTS = [
     to: '',
   },
   {
-    name: 'uses a lease to its very end',
-    file: 'lease.ts',
-    from: 'USED_SHARE = 0.9',
-    to: 'USED_SHARE = 1',
-  },
-  {
-    name: 'takes a lease that nobody has answered',
-    file: 'lease.ts',
-    from: 'round: round + 1',
-    to: 'round: 0',
-  },
-  {
-    name: 'reads by a lease before it knows what is committed',
-    file: 'reads.ts',
-    from: ' && knowsCommitted(state)',
-    to: '',
-  },
-  {
-    name: 'keeps its lease when it hands over',
-    file: 'leadership.ts',
-    from: 'state.reads.leases = null;',
-    to: '',
-  },
-  {
-    name: 'keeps a lease that was made shorter',
-    file: 'leadership.ts',
-    from: 'timing.leaseMs !== before.leaseMs',
-    to: 'false',
-  },
-  {
-    name: 'votes during a lease',
-    file: 'election.ts',
-    from: 'state.nowMs < promisedUntilMs(state)',
-    to: 'false',
-  },
-  {
-    name: 'stands for election during a lease',
-    file: 'election.ts',
-    from: 'state.nowMs < freeMs',
-    to: 'false',
-  },
-  {
-    name: 'forgets a lease in a restart',
-    file: 'state.ts',
-    from: 'this.lastLeaderContactMs = nowMs',
-    to: 'this.lastLeaderContactMs = -Infinity',
-  },
-  {
     name: 'never sends what a follower misses before entries that came early',
     file: 'replication.ts',
     from: 'message.index < follower.nextIndex)',
     to: 'message.index === follower.nextIndex - 1)',
-  },
-  {
-    name: 'changes servers before an entry of its own term is committed (the correction of 2015)',
-    file: 'serverChanges.ts',
-    from: "if (log.termAt(commitIndex) !== currentTerm) return 'newLeader';",
-    to: '',
-  },
-  {
-    name: 'changes servers while another change is not committed',
-    file: 'serverChanges.ts',
-    from: "return isConfigurationCommitted ? null : 'changing';",
-    to: 'return null;',
-  },
-  {
-    name: 'counts a learner towards majorities',
-    file: 'membership.ts',
-    from: 'follower.isVoter = configuration.voters.includes(server);',
-    to: 'follower.isVoter = true;',
-  },
-  {
-    name: 'counts itself while it is being removed',
-    file: 'quorum.ts',
-    from: 'state.isVoter ? [own] : []',
-    to: '[own]',
   },
   {
     name: 'leads by its own vote before that is on disk',
@@ -264,28 +195,5 @@ export const MUTANTS = [
     from: 'else if (voter !== state.id) becomeLeader(state);',
     to: 'else becomeLeader(state);',
   },
-  {
-    name: 'keeps a configuration whose entry was replaced',
-    file: 'log.ts',
-    from: 'this.#configurations.truncatedFrom(index);',
-    to: '',
-  },
-  {
-    name: 'forgets who is in the cluster when a snapshot takes the place of its log',
-    file: 'log.ts',
-    from: 'new Configurations({ index: base.index, configuration }, base.index, []);',
-    to: 'new Configurations(NOBODY, base.index, []);',
-  },
-  {
-    name: 'stands for election as a learner',
-    file: 'election.ts',
-    from: '!state.mayLead || ',
-    to: '',
-  },
-  {
-    name: 'leads on after its removal',
-    file: 'serverChanges.ts',
-    from: 'if (isRemoved(state)) handOver(state);',
-    to: 'if (isRemoved(state)) return;',
-  },
+  ...EXTENSION_MUTANTS,
 ];

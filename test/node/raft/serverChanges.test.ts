@@ -23,11 +23,12 @@ const configured = (term: number, voters: number[], learners: number[] = []): En
   configuration: { voters, learners },
 });
 
-/** Server 1 leads servers 2 and 3, and has committed the entry with which it opened its term. */
+/** Server 1 leads servers 2 and 3, which both have the entry with which it opened its term. */
 function settledLeader(): RaftCore {
   const core = newCore();
   elect(core, [2], 1);
   confirm(core, 2, 1);
+  confirm(core, 3, 1);
   return core;
 }
 
@@ -265,6 +266,13 @@ describe('thesis §4.2.1: a server that joins', () => {
     );
     stepDurably(core, { type: 'campaign' }, 403);
     expect(core).toMatchObject({ role: 'candidate', currentTerm: 2 });
+  });
+
+  it('does not stand for election after a restart because it was a voter before its removal', () => {
+    const log = [entry(1), configured(1, [2, 3]), configured(1, [2, 3], [1])];
+    const core = newCore({}, { currentTerm: 1, entries: log });
+    stepDurably(core, { type: 'tick' }, 1000);
+    expect(core).toMatchObject({ role: 'follower', currentTerm: 1 });
   });
 
   it('the only server of a cluster adds others', () => {
