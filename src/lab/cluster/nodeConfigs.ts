@@ -5,6 +5,7 @@ import type { ClusterSettings } from '../../shared/cluster/settings';
 import { monotonicMs } from '../../shared/basics/time';
 import { timerResolution } from '../../node/timerResolution';
 import { derivedSeed } from '../basics/seeds';
+import type { ClusterMembership } from './clusterMembership';
 import type { Disks } from './disks';
 import { mayDelayHeartbeats, type Idleness } from './idleness';
 import type { Network } from './network';
@@ -12,7 +13,7 @@ import type { NodeHandle } from './nodeHandle';
 import type { Tuning } from './tuning';
 
 interface ConfiguredCluster {
-  readonly membership: { readonly voters: readonly NodeId[] };
+  readonly membership: Pick<ClusterMembership, 'firstVotersOf'>;
   readonly settings: ClusterSettings;
   readonly tuning: Tuning;
   readonly disks: Disks;
@@ -69,14 +70,10 @@ export class NodeConfigs {
     this.#voters.delete(id);
   }
 
-  /**
-   * Who voted when the node's log began: none for a node that joins, as it learns that from the leader. A log that begins
-   * anew begins with those who vote now.
-   */
+  /** Who voted when the node's log began. */
   #firstServers(id: NodeId, isNewLog: boolean): readonly NodeId[] {
-    const { voters } = this.#cluster.membership;
     const known = isNewLog ? undefined : this.#voters.get(id);
-    const servers = known ?? (voters.includes(id) ? voters : []);
+    const servers = known ?? this.#cluster.membership.firstVotersOf(id);
     this.#voters.set(id, servers);
     return servers;
   }

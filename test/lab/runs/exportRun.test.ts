@@ -1,4 +1,4 @@
-import { appendFile, mkdtemp, readFile, rm } from 'node:fs/promises';
+import { appendFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
@@ -75,6 +75,15 @@ describe('a CSV', () => {
     });
     expect(await contentOf(file)).toBe(await readFile(join(folder, 'trials.csv'), 'utf8'));
     expect(await textOf(runId, 'terms')).toContain('2>2');
+  });
+
+  it('of a run that has the setting columns but no skipped_faults has all columns', async () => {
+    const { runId, folder } = await record(3);
+    const path = join(folder, 'trials.csv');
+    const [whole, trials] = [await readFile(path, 'utf8'), await loadTrials(runsFolder, runId)];
+    await writeFile(path, whole.replace(',skipped_faults,', ',').replaceAll(',,raft-lab,', ',raft-lab,'));
+    expect(await loadTrials(runsFolder, runId)).toEqual(trials);
+    expect(await textOf(runId, 'trials')).toBe(whole);
   });
 
   it('leaves out a row that is half written', async () => {
