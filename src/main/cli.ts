@@ -1,8 +1,11 @@
 import { join } from 'node:path';
+import { setupStreams } from './cli/terminal/streams';
 import { BUILT_FROM_COMMIT, VERSION } from './version';
 
 const OUT = join(import.meta.dirname, '..');
 const words = process.argv.slice(2);
+
+setupStreams();
 
 // Scripts and people ask for the version often, so it loads nothing else.
 if (words[0] === '--version' || words[0] === '-v') {
@@ -10,8 +13,6 @@ if (words[0] === '--version' || words[0] === '-v') {
   const from = BUILT_FROM_COMMIT === null ? '' : ` built from ${BUILT_FROM_COMMIT}`;
   process.stdout.write(`raft-lab/${VERSION} ${machine}${from}\n`);
 } else {
-  // The reader of our output may stop early (`| head`).
-  process.stdout.on('error', () => undefined);
   const { runCli } = await import('./cli/main');
   process.exitCode = await runCli(words, {
     nodeEntry: join(OUT, 'main/node.cjs'),

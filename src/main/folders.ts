@@ -1,10 +1,12 @@
 import { constants } from 'node:fs';
-import { access, mkdir, mkdtemp, readdir, stat } from 'node:fs/promises';
+import { access, mkdir, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { LabError, messageOf } from '../shared/basics/errors';
-import { isInMemory, removeDataFolder } from '../lab/cluster/dataFolder';
+import { isInMemory, makeDataFolderIn, removeAbandonedIn } from '../lab/cluster/dataFolder';
 import { isSystemError } from '../lab/runs/folder';
+import { removeAbandonedData } from '../lab/runs/nodeData';
+import { sweepsFolderFor } from '../lab/sweep/sweepFiles';
 
 /** The default folder of runs: RAFT_LAB_RUNS, else `runs` in the current folder. */
 export function defaultRunsFolder(env: NodeJS.ProcessEnv = process.env): string {
@@ -27,7 +29,15 @@ export async function writableFolder(folder: string): Promise<string> {
       { cause: error },
     );
   }
+  await cleanUpAfterKilledLabs(path);
   return path;
+}
+
+/** Deletes the node data that killed labs left in a folder of results, in its sweeps and in the temporary folder. */
+export async function cleanUpAfterKilledLabs(folder: string): Promise<void> {
+  await removeAbandonedData(folder);
+  await removeAbandonedData(sweepsFolderFor(folder));
+  await removeAbandonedIn(await temporaryFolderOnDisk());
 }
 
 /** Node's own recursive `mkdir` never ends where a folder is that takes no others (/proc). */
@@ -42,8 +52,6 @@ async function makeFolders(path: string): Promise<void> {
   }
 }
 
-const DATA_FOLDER = /^raft-lab-(\d+)-/;
-
 /**
  * A folder for the nodes' logs of one cluster, removed with the cluster. This also removes folders that killed labs
  * have left.
@@ -53,12 +61,7 @@ const DATA_FOLDER = /^raft-lab-(\d+)-/;
 export async function makeDataFolder(chosen?: string): Promise<string> {
   const parent = chosen ?? (await temporaryFolderOnDisk());
   try {
-    const left = (await readdir(parent)).filter((name) => {
-      const owner = DATA_FOLDER.exec(name)?.[1];
-      return owner !== undefined && !isAlive(Number(owner));
-    });
-    await Promise.all(left.map((name) => removeDataFolder(join(parent, name))));
-    return await mkdtemp(join(parent, `raft-lab-${process.pid}-`));
+    return await makeDataFolderIn(parent);
   } catch (cause) {
     throw new LabError(
       'bad-argument',
@@ -78,13 +81,4 @@ export async function temporaryFolderOnDisk(
     () => other,
     () => usual,
   );
-}
-
-function isAlive(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch (error) {
-    return error instanceof Error && 'code' in error && error.code === 'EPERM';
-  }
 }

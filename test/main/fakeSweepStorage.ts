@@ -57,7 +57,15 @@ export class FakeSweepStorage implements SweepStorage {
       remainingMs: null,
       problem: null,
     } as const;
-    const log = { sweepId, sweep, data, progress, cell: () => cells[0]!, onChange: () => undefined };
+    const log = {
+      sweepId,
+      sweep,
+      data,
+      progress,
+      cell: () => cells[0]!,
+      onChange: () => undefined,
+      close: () => Promise.resolve(),
+    };
     const run = (signal: AbortSignal) =>
       new Promise<void>((resolve, reject) => {
         this.begun.push(sweepId);

@@ -1,6 +1,18 @@
-import { statfs } from 'node:fs/promises';
+import { randomBytes } from 'node:crypto';
+import { mkdir, readdir, rmdir, statfs } from 'node:fs/promises';
+import { basename, dirname, join, resolve } from 'node:path';
 import { removePath } from '../../node/storage/busyFiles';
 import type { Durability } from '../../shared/cluster/settings';
+import { isHeld, lockFolder, locksIn } from '../basics/folderLock';
+import { isPidInUse } from '../basics/processIdentity';
+import { guardFolder } from './pauseGuard';
+
+/** In the folder of a run or sweep, the parent of its data folders. */
+export const NODES_FOLDER = 'nodes';
+/** The pid, and a suffix as `mkdtemp` makes it. */
+const DATA_FOLDER = /^raft-lab-(\d+)-[A-Za-z\d]{6}$/;
+/** Cancels the guard of each data folder that this process has. */
+const guards = new Map<string, () => void>();
 
 /** Linux's magic numbers of tmpfs and ramfs. */
 const IN_MEMORY = new Set([0x01021994, 0x858458f6]);
@@ -16,7 +28,48 @@ export async function memoryFolderWarning(folder: string, durability: Durability
   return `The nodes' logs are on a tmpfs, where fsync takes no time, so elections and commits are faster than on a disk: ${folder}`;
 }
 
+/**
+ * Makes a locked folder for the data of nodes. If the lab is killed, a guard process deletes it, or else the next lab.
+ *
+ * @param parent an existing folder, or the `NODES_FOLDER` of a result
+ * @throws the system's error
+ */
+export async function makeDataFolderIn(parent: string): Promise<string> {
+  const folder = resolve(parent, `raft-lab-${process.pid}-${randomBytes(3).toString('hex')}`);
+  const nodes = nodesFolderOf(folder);
+  await mkdir(folder, { recursive: nodes !== undefined, mode: 0o700 });
+  try {
+    await lockFolder(folder);
+    guards.set(folder, guardFolder(folder, nodes));
+    await removeAbandonedIn(parent);
+  } catch (error) {
+    await removeDataFolder(folder);
+    throw error;
+  }
+  return folder;
+}
+
+/** Deletes the data folders in `parent` whose labs have ended. */
+export async function removeAbandonedIn(parent: string): Promise<void> {
+  for (const name of await readdir(parent).catch(() => [])) {
+    const pid = DATA_FOLDER.exec(name)?.[1];
+    if (pid === undefined) continue;
+    const locks = await locksIn(join(parent, name)).catch(() => null);
+    // A folder has no lock in its first moment, or if an earlier version made it.
+    const isInUse = locks === null || (locks.length === 0 ? isPidInUse(Number(pid)) : locks.some(isHeld));
+    if (!isInUse) await removeDataFolder(join(parent, name));
+  }
+}
+
 /** Deletes the logs of clusters that have ended. A folder that cannot be deleted is left: results matter more. */
 export async function removeDataFolder(folder: string): Promise<void> {
   await removePath(folder).catch(() => undefined);
+  guards.get(folder)?.();
+  guards.delete(folder);
+  const nodes = nodesFolderOf(folder);
+  if (nodes !== undefined) await rmdir(nodes).catch(() => undefined);
+}
+
+function nodesFolderOf(dataFolder: string): string | undefined {
+  return basename(dirname(dataFolder)) === NODES_FOLDER ? dirname(dataFolder) : undefined;
 }

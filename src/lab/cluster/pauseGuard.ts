@@ -35,20 +35,38 @@ export class PauseGuard {
   }
 
   #update(): void {
-    this.#shell ??= this.#open();
+    this.#shell ??= startGuard(GUARD);
     this.#shell.stdin?.write(`${[...this.#paused].join(' ')}\n`);
-  }
-
-  #open(): ChildProcess {
-    const shell = spawn('sh', ['-c', GUARD], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
-    shell.on('error', ignore);
-    shell.stdin.on('error', ignore);
-    shell.unref();
-    return shell;
   }
 }
 
-/** Without a shell there is no guard, but pausing still works. */
+/** Waits for the end of its input, as `GUARD` does. Nodes may still write while they end, so it deletes twice. */
+const FOLDER_GUARD =
+  'read -r line; for again in 1 0; do rm -rf -- "$1"; [ -z "$2" ] || rmdir -- "$2"; sleep $again; done';
+
+/**
+ * Deletes a folder as soon as the lab ends, however it ends. Does nothing on Windows.
+ *
+ * @param parent is deleted too, if it is empty then
+ * @returns a function that cancels this
+ */
+export function guardFolder(folder: string, parent = ''): () => void {
+  const shell = process.platform === 'win32' ? null : startGuard(FOLDER_GUARD, 'sh', folder, parent);
+  return () => shell?.kill('SIGKILL');
+}
+
+function startGuard(script: string, ...words: readonly string[]): ChildProcess {
+  const shell: ChildProcess = spawn('sh', ['-c', script, ...words], {
+    detached: true,
+    stdio: ['pipe', 'ignore', 'ignore'],
+  });
+  shell.on('error', ignore);
+  shell.stdin?.on('error', ignore);
+  shell.unref();
+  return shell;
+}
+
+/** Without a shell there is no guard, but everything else still works. */
 function ignore(): void {
   return;
 }

@@ -1,6 +1,8 @@
+import { LabError } from '../../shared/basics/errors';
 import { ecdf } from '../../shared/basics/histogram';
 import {
   COMPARED_QUANTILES,
+  damageInWords,
   type ComparedQuantile,
   type ComparedRun,
   type Comparison,
@@ -39,8 +41,8 @@ export async function compareRuns(runsFolder: string, request: ComparisonRequest
   const { runIds, baseline, trials } = request;
   const infos = await Promise.all(runIds.map((runId) => runInfo(runsFolder, runId)));
   const loaded = await Promise.all(
-    infos.map(({ runId, name, experiment: { kind } }) =>
-      load(runFolderOf(runsFolder, runId), { runId, name, kind }, trials),
+    infos.map(({ runId, name, damage, experiment: { kind } }) =>
+      load(runFolderOf(runsFolder, runId), { runId, name, kind, damage }, trials),
     ),
   );
   const base = loaded.find(({ compared }) => compared.runId === baseline);
@@ -55,10 +57,14 @@ export async function compareRuns(runsFolder: string, request: ComparisonRequest
 
 async function load(
   folder: string,
-  run: Pick<ComparedRun, 'runId' | 'name' | 'kind'>,
+  run: Pick<ComparedRun, 'runId' | 'name' | 'kind' | 'damage'>,
   wanted: ComparisonRequest['trials'],
 ): Promise<Loaded> {
-  const digest = await digestOfRun(folder);
+  const digest = await digestOfRun(folder).catch((error: unknown) => {
+    const [damage] = damageInWords([run]);
+    if (damage === undefined || !(error instanceof LabError)) throw error;
+    throw new LabError(error.code, damage, { cause: error });
+  });
   const statistics = wanted === 'clean' ? digest.summary.cleanOnly : digest.summary;
   const sorted = wanted === 'clean' ? digest.cleanDowntimesMs : digest.downtimesMs;
   const { trials, capped, splitVoteRate, firstTermSplitRate } = statistics;

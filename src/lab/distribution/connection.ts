@@ -3,6 +3,7 @@ import { Redis, type RedisOptions } from 'ioredis';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { queueInWords, type QueueAddress } from '../../shared/sweep/queueAddress';
 import { readCaFile } from '../basics/caFile';
+import { isFull, MAKE_ROOM, QUEUE_IS_FULL } from './queueMemory';
 
 const CONNECT_MS = 10_000;
 /** Something is asked every second: a connection that is silent for so long is dead, ms. */
@@ -23,7 +24,7 @@ export interface SweepQueue {
  * what was asked meanwhile is asked again.
  *
  * @param caFile PEM certificates to trust instead of the default ones
- * @throws LabError `io` with what is wrong: nobody there, a wrong password, another kind of server; `bad-file` or
+ * @throws LabError `io` with what is wrong: nobody there, a wrong password, another kind of server, a full one; `bad-file` or
  * `bad-argument` for a CA file that cannot be used
  */
 export async function connectQueue(address: QueueAddress, caFile?: string): Promise<SweepQueue> {
@@ -92,6 +93,8 @@ async function requireRedis(address: QueueAddress, options: RedisOptions): Promi
   try {
     await probe.connect();
     requireVersion(await probe.info('server'));
+    if (await isFull(probe))
+      throw new LabError('io', `${QUEUE_IS_FULL}: ${MAKE_ROOM} at ${queueInWords(address)}.`);
   } catch (error) {
     if (error instanceof LabError) throw error;
     throw noQueue(address, messageOf(cause ?? error));

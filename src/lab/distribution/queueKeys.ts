@@ -38,7 +38,8 @@ export class NoticeBoard {
   }
 
   async remove(id: string): Promise<void> {
-    await this.#redis.multi().del(this.#key(id)).srem(this.#ids, id).exec();
+    // A full Redis refuses transactions, even those that free memory.
+    await Promise.all([this.#redis.del(this.#key(id)), this.#redis.srem(this.#ids, id)]);
   }
 
   async has(id: string): Promise<boolean> {

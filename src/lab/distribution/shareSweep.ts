@@ -24,6 +24,7 @@ import { machinesOf } from './machinesOf';
 import { OpenJobs } from './openJobs';
 import { portionsOf, type Capacity, type Portions } from './portions';
 import { answersKey, NoticeBoard, PREFIX, queueName } from './queueKeys';
+import { isOutOfMemory, watchMemory } from './queueMemory';
 import { repeat } from './repeat';
 import { SWEEP_KEPT_S } from './wantedSweeps';
 import { WORKER_KEPT_S } from './worker';
@@ -67,9 +68,11 @@ export async function runSharedSweep(log: SweepLog, options: ShareSweepOptions):
  */
 async function shareSweep(log: SweepLog, options: ShareSweepOptions): Promise<void> {
   const shared = new SharedOutSweep(log, options);
+  const stopWatching = watchMemory(options.queue.redis, (text) => options.say?.(text));
   try {
     await shared.run();
   } finally {
+    stopWatching();
     await shared.close();
     options.queue.redis.disconnect();
   }
@@ -153,7 +156,8 @@ class SharedOutSweep {
     this.#reader.disconnect();
     if (this.#redis.status === 'ready') {
       await this.#sweeps.remove(this.#run);
-      await Promise.all(this.#open.ids.map((id) => this.#queue.remove(id)));
+      // Workers drop the jobs that a full queue refuses to remove.
+      await Promise.allSettled(this.#open.ids.map((id) => this.#queue.remove(id)));
       await this.#redis.del(answersKey(this.#run));
     }
     await this.#queue.close();
@@ -222,7 +226,8 @@ class SharedOutSweep {
     }));
     // What the queue does not take is missing there, and handed out again.
     await this.#queue.addBulk(entries).catch((error: unknown) => {
-      if (!this.#options.signal.aborted) this.#sayOnce(`The queue takes no work: ${messageOf(error)}`);
+      if (this.#options.signal.aborted || isOutOfMemory(error)) return;
+      this.#sayOnce(`The queue takes no work: ${messageOf(error)}`);
     });
   }
 
@@ -269,6 +274,7 @@ class SharedOutSweep {
     const job = await this.#queue.getJob(id);
     if (job === undefined) return;
     const { processedBy: machine = 'a machine', failedReason: reason } = job;
+    if (isOutOfMemory(reason)) return job.retry();
     if (isLost(reason) || this.#failures.isEnough(id, machine, this.#able)) {
       await this.#giveUp(id, reason);
       return;

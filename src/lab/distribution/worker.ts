@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker, WaitingError, type Job } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { messageOf } from '../../shared/basics/errors';
@@ -14,6 +15,7 @@ import { MachineUse } from './machineUse';
 import { measureJob } from './measureJob';
 import { jobSchema, sharedSweepHeadSchema, type WorkerState } from './messages';
 import { ANSWERS_KEPT_S, answersKey, NoticeBoard, PREFIX, queueName } from './queueKeys';
+import { isOutOfMemory, watchMemory } from './queueMemory';
 import { repeat } from './repeat';
 import type { SharedWork } from './sharedWork';
 import { simulateJob, SimulatorThreads } from './simulateJob';
@@ -90,6 +92,19 @@ function aborted(signal: AbortSignal): Promise<void> {
   });
 }
 
+/** Retries a write for as long as the queue is full: that is no fault of the trials. */
+async function whenThereIsRoom(write: () => Promise<void>, signal: AbortSignal): Promise<void> {
+  for (;;) {
+    try {
+      await write();
+      return;
+    } catch (error) {
+      if (!isOutOfMemory(error)) throw error;
+    }
+    await sleep(RETRY_MS, undefined, { signal });
+  }
+}
+
 class SweepWorker {
   readonly #redis: Redis;
   readonly #options: WorkerOptions;
@@ -129,6 +144,7 @@ class SweepWorker {
     this.#stopRepeating = [
       repeat(TELL_MS, () => this.#notices.put(this.#id, this.#state)),
       repeat(COMPARE_MS, () => this.#compare()),
+      watchMemory(redis, options.say),
     ];
   }
 
@@ -187,7 +203,7 @@ class SweepWorker {
       sweep,
       parts,
       signal,
-      answer: (bytes) => this.#answer(run, bytes),
+      answer: (bytes) => whenThereIsRoom(() => this.#answer(run, bytes), signal),
       begin: (cell) => {
         const part = { run, cell };
         this.#work.add(part);
@@ -223,7 +239,7 @@ class SweepWorker {
           this.#lastWarning = text;
         },
         progress: job.progress,
-        onProgress: (done) => job.updateProgress([...done]),
+        onProgress: (done) => whenThereIsRoom(() => job.updateProgress([...done]), work.signal),
       });
     } finally {
       goOn();

@@ -1,9 +1,9 @@
-import { join } from 'node:path';
 import type { LabEvent } from '../../shared/cluster/labEvent';
 import type { MeasurementProgress } from '../../shared/contract/measurement';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import { removeDataFolder } from '../cluster/dataFolder';
+import { makeNodeData } from '../runs/nodeData';
 import { RunRecorder } from '../runs/recorder';
 import type { Spawner } from '../spawn/spawner';
 import { onParallelClusters, type ClusterWorker } from './parallelClusters';
@@ -39,8 +39,11 @@ export async function runOnNewClusters(options: RunOnNewClustersOptions): Promis
   const { experiment, runsFolder, version, systemVersion: system, onProgress, signal } = options;
   requireLeader(experiment);
   const recorder = await RunRecorder.create(runsFolder, experiment, { version, system });
+  const dataFolder = await makeNodeData(recorder.folder).catch(async (error: unknown) => {
+    await recorder.discard();
+    throw error;
+  });
   const log = new RunLog(experiment, recorder, onProgress);
-  const dataFolder = join(recorder.folder, 'nodes');
   const delays = new RunDelays();
   const safety = new SafetyOfRun();
   let next = 0;

@@ -3,7 +3,12 @@ import { comparedFigure } from '../../shared/figures/comparedFigure';
 import { splitRatesFigure } from '../../shared/figures/splitRatesFigure';
 import { count, duration, inSeries, interval, percent, plural, UNKNOWN } from '../../shared/basics/format';
 import { hourlyWords } from '../../shared/results/metricWords';
-import type { Comparison, ComparisonRequest, Estimate } from '../../shared/results/runs/comparison';
+import {
+  damageInWords,
+  type Comparison,
+  type ComparisonRequest,
+  type Estimate,
+} from '../../shared/results/runs/comparison';
 import { textFile, type OutgoingFile } from '../runs/outgoingFile';
 import { compareRuns } from '../compare/compareRuns';
 import { shellLine } from './measureCommand';
@@ -71,6 +76,7 @@ function head({ comparison, trials, madeAt }: ComparisonReport): Markup {
       ${plural(total, 'trial')}${trials === 'clean' ? ', without those with a late timer' : ''}, compared with
       ${baselineName(comparison)}.
     </p>
+    ${damageInWords(runs).map((sentence) => html`<p class="about">${sentence}</p>`)}
   </header>`;
 }
 

@@ -23,19 +23,19 @@ import { labelsOf } from './labels';
 import { table } from './table';
 
 /** A sweep on disk: its labels, its settings and the results of its cells. */
-export interface SweepReport extends Pick<SweepInfo, 'name' | 'tags' | 'note'> {
+export interface SweepReport extends Pick<SweepInfo, 'name' | 'tags' | 'note' | 'damage'> {
   readonly file: SweepFile;
   readonly data: SweepData;
 }
 
 /** @throws LabError as `loadSweep` */
 export async function readSweepReport(sweepsFolder: string, sweepId: string): Promise<SweepReport> {
-  const [{ name, tags, note }, file, data] = await Promise.all([
+  const [{ name, tags, note, damage }, file, data] = await Promise.all([
     sweepInfo(sweepsFolder, sweepId),
     readSweepFile(sweepsFolder, sweepId),
     loadSweep(sweepsFolder, sweepId),
   ]);
-  return { name, tags, note, file, data };
+  return { name, tags, note, damage, file, data };
 }
 
 /** The report of a sweep: a map of each number one looks for, where it becomes good enough, and all cells. */
@@ -73,7 +73,7 @@ export function sweepReportPage(report: SweepReport): string {
   );
 }
 
-function head({ name, tags, note, file: { startedAt }, data }: SweepReport): Markup {
+function head({ name, tags, note, damage, file: { startedAt }, data }: SweepReport): Markup {
   const { sweep, cells, trialsDone, complete, cellsDone } = data;
   const day = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'UTC' });
   const axes = sweep.axes.map((axis) => axisLook(axis).label);
@@ -87,7 +87,7 @@ function head({ name, tags, note, file: { startedAt }, data }: SweepReport): Mar
       ${capitalised(axes.join(' × '))}: ${plural(cells.length, 'combination')} of
       settings${complete ? '' : ` (${count(cellsDone)} of them done)`}, ${plural(trialsDone, 'trial')}.
     </p>
-    ${labelsOf({ tags, note })}
+    ${damage === null ? null : html`<p class="about">${damage}</p>`} ${labelsOf({ tags, note })}
   </header>`;
 }
 

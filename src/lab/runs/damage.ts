@@ -31,10 +31,12 @@ export async function stateOfRun(run: OpenRun): Promise<RunState> {
   // Without summary.json the run still goes on, or its lab was killed: the number of trials is unknown.
   const were = known?.summary.trials ?? (stored === 'damaged' && precision === null ? requested : left);
   const lost = left < were ? `${problem ?? 'trials.csv is cut off'}: ${leftOf(left, were)}` : problem;
+  const surplus =
+    known !== null && left > were ? `trials.csv has ${plural(left, 'trial')}, but ${count(were)} were recorded` : null;
   const machine = known?.summary.machine;
   return {
     summary: left === 0 ? (known?.summary ?? null) : summary && { ...summary, ...(machine && { machine }) },
-    damage: damageOf(settings, left, lost),
+    damage: damageOf(settings, left, lost ?? surplus),
   };
 }
 

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { removePath, renameFile } from '../../node/storage/busyFiles';
 import { cannotWrite } from './folder';
 
@@ -14,7 +15,7 @@ export async function writeWhole(
   mode = 0o666,
 ): Promise<void> {
   // A name of its own: a window and a terminal may write at once.
-  const part = `${path}.${randomUUID()}.part`;
+  const part = join(dirname(path), `${randomUUID()}.part`);
   try {
     await writeFile(part, content, { mode });
     await renameFile(part, path);

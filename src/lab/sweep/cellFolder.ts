@@ -1,4 +1,4 @@
-import { appendFile, mkdir, readFile, truncate, writeFile } from 'node:fs/promises';
+import { appendFile, cp, mkdir, readFile, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { storedSize } from '../basics/inputFile';
 import { removePath } from '../../node/storage/busyFiles';
@@ -7,7 +7,7 @@ import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { encodeTerms, TERMS_HEADER } from '../runs/termsCsv';
 import { parseTrials, TRIALS_HEADER } from '../runs/trialsCsv';
-import { cannotWrite, isSystemError, RUN_FILES } from '../runs/folder';
+import { beginRunFolder, cannotWrite, isSystemError, RUN_FILES } from '../runs/folder';
 import { formatJson } from '../runs/jsonFile';
 import type { ExperimentFile } from '../runs/runFiles';
 import { cutTraces } from '../runs/traces';
@@ -17,6 +17,7 @@ import type { FinishedTrial } from '../trial/finishedTrial';
 import { rowEndings } from '../runs/settingColumns';
 import { TrialWriter } from '../runs/trialWriter';
 import { upgradeTrialsFile } from '../runs/upgradeTrials';
+import { BACKUP_FOLDER } from './sweepFiles';
 
 /**
  * One cell on disk: a run's folder, made with its first trials. A sweep has hundreds, so no file stays open; and
@@ -63,13 +64,15 @@ export class CellFolder {
    * The trials that are there, after a stop or a crash of any kind. What was only half written is cut off, files of
    * earlier versions get the columns that they lack, and all can be appended to.
    *
+   * @param onRepair called with a sentence if duplicated trials were set aside
    * @throws LabError `bad-file` when they are not a cell's trials, from 0 on without a gap
    */
-  async recover(): Promise<TrialRecord[]> {
+  async recover(onRepair: (text: string) => void): Promise<TrialRecord[]> {
     const text = await this.#text('trials');
     const trials = text === null ? [] : parseTrials(text);
-    if (trials.some(({ trial }, i) => trial !== i)) {
-      throw new LabError('bad-file', `${this.#of('trials')} has a gap: its trials count from 0, one a line.`);
+    if (text !== null && trials.some(({ trial }, i) => trial !== i)) {
+      onRepair(await this.#setDuplicatesAside(text, trials));
+      return this.recover(onRepair);
     }
     await cutTraces(this.path, trials.length);
     if (text === null) return [];
@@ -83,6 +86,30 @@ export class CellFolder {
     await this.#cut('terms', termsBefore(trials.length, terms), TERMS_HEADER);
 
     return trials;
+  }
+
+  /**
+   * Version 0.1.0 let two processes append to one sweep. Terms and traces do not say which process wrote them, so the
+   * cell is cut before the first trial that both ran.
+   */
+  async #setDuplicatesAside(text: string, trials: readonly TrialRecord[]): Promise<string> {
+    if (trials.every(({ trial }, i) => trial > (trials[i - 1]?.trial ?? -1))) {
+      throw new LabError(
+        'bad-file',
+        `${this.#of('trials')} has a gap: its trials count from 0, one a line. Move its folder out of the sweep to run this cell again.`,
+      );
+    }
+    const inOrder = trials.findIndex(({ trial }, i) => trial !== i);
+    const kept = trials.slice(inOrder).reduce((least, { trial }) => Math.min(least, trial), inOrder);
+    const { runId } = this.#file;
+    const backups = join(this.path, '..', '..', BACKUP_FOLDER);
+    const backup = await beginRunFolder(backups, new Date(), runId, async ({ folder }) => {
+      await cp(this.path, folder, { recursive: true });
+      return folder;
+    });
+    await removePath(this.#of('summary'));
+    await this.#cut('trials', `${text.split('\n', kept + 1).join('\n')}\n`, TRIALS_HEADER);
+    return `${runId} had duplicated trials, and is run again from trial ${kept}. Its previous files are in ${backup}.`;
   }
 
   #of(file: keyof typeof RUN_FILES): string {

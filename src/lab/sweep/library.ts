@@ -1,5 +1,5 @@
 import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import type { RunData } from '../../shared/results/runs/run';
 import { LabError } from '../../shared/basics/errors';
 import type { RunSummary } from '../../shared/results/runStatistics';
@@ -12,6 +12,7 @@ import type {
   SweepInfo,
 } from '../../shared/sweep/sweepData';
 import { cellOf, gridSize, valuesOf } from '../../shared/sweep/grid';
+import { unlock } from '../basics/folderLock';
 import { readAbout, writeAbout } from '../runs/about';
 import { TRIALS_HEADER } from '../runs/trialsCsv';
 import { textFile, type OutgoingFile } from '../runs/outgoingFile';
@@ -20,7 +21,7 @@ import { isSystemError, RUN_FILES } from '../runs/folder';
 import { stateOfRun } from '../runs/damage';
 import { loadRun } from '../runs/library';
 import { openRun } from '../runs/openRun';
-import { moveToTrash, takeFromTrash } from '../runs/trash';
+import { moveToTrash, takeFromTrash, TRASH } from '../runs/trash';
 import { formatJson } from '../runs/jsonFile';
 import { countsOf } from '../trial/stopRule';
 import { summarise } from '../trial/summary';
@@ -37,6 +38,7 @@ import {
   sweepFolderOf,
   type SweepFile,
 } from './sweepFiles';
+import { lockSweep } from './sweepLock';
 import { upgradedRows } from '../runs/upgradeTrials';
 
 const CSV = 'text/csv;charset=utf-8';
@@ -235,11 +237,18 @@ async function* allTrials(
  * Moves a sweep with all its trials to the trash beside the sweeps.
  *
  * @returns what `restoreSweep` takes
- * @throws LabError `no-such-run`, `io`
+ * @throws LabError `no-such-run`, `busy` if it is running, `io`
  */
 export async function deleteSweep(sweepsFolder: string, sweepId: string): Promise<string> {
   await sweepInfo(sweepsFolder, sweepId);
-  return moveToTrash(sweepsFolder, sweepId, 'sweep');
+  const lock = await lockSweep(sweepFolderOf(sweepsFolder, sweepId));
+  try {
+    const undoToken = await moveToTrash(sweepsFolder, sweepId, 'sweep');
+    await unlock(join(sweepsFolder, TRASH, undoToken, basename(lock)));
+    return undoToken;
+  } finally {
+    await unlock(lock);
+  }
 }
 
 /** @throws LabError `no-such-run` when it is not there any more, `io` */

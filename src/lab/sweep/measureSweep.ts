@@ -1,7 +1,7 @@
-import { join } from 'node:path';
 import type { LabEvent } from '../../shared/cluster/labEvent';
 import { removeDataFolder } from '../cluster/dataFolder';
 import type { SetAlarm } from '../processes/alarmClock';
+import { makeNodeData } from '../runs/nodeData';
 import type { Spawner } from '../spawn/spawner';
 import { CellTraces } from './cellTraces';
 import type { SweepLog } from './sweepLog';
@@ -27,7 +27,6 @@ export interface MeasureSweepOptions {
  */
 export async function measureSweep(log: SweepLog, options: MeasureSweepOptions): Promise<void> {
   const { base } = log.sweep;
-  const dataFolder = join(log.folder, 'nodes');
   const traces = options.keepTraces === true ? new CellTraces(log) : null;
   const turns = turnsOfClusters(log);
   const plan: VisitPlan = {
@@ -47,6 +46,7 @@ export async function measureSweep(log: SweepLog, options: MeasureSweepOptions):
     },
     ...(traces && { trace: (cluster, cell) => traces.follow(cluster, cell) }),
   };
+  const dataFolder = await makeNodeData(log.folder);
   try {
     await measureVisits(plan, {
       ...options,

@@ -14,6 +14,8 @@ export const SWEEP_FILES = {
   machines: 'machines.json',
 } as const;
 export const CELLS_FOLDER = 'cells';
+/** Copies of cells as they were before a repair. */
+export const BACKUP_FOLDER = 'backup';
 
 /** The name of a cell's folder, which is its run id: `cell-0007`. */
 export function cellRunId(cell: number): string {

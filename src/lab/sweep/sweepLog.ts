@@ -5,6 +5,7 @@ import type { SweepCell, SweepData, SweepProgress } from '../../shared/sweep/swe
 import type { SweepMachine } from '../../shared/sweep/machines';
 import type { Sweep } from '../../shared/sweep/sweep';
 import { monotonicMs } from '../../shared/basics/time';
+import { unlock } from '../basics/folderLock';
 import { beginRunFolder } from '../runs/folder';
 import { formatJson } from '../runs/jsonFile';
 import { recordedHere } from '../runs/runFiles';
@@ -25,6 +26,7 @@ import {
   type SweepFile,
   type SweepStand,
 } from './sweepFiles';
+import { lockSweep } from './sweepLock';
 
 /** The stand of a sweep is written down this often while it goes on, ms; its trials are as they come. */
 const CHECKPOINT_MS = 5000;
@@ -35,7 +37,7 @@ interface LoggedCell extends PlannedCell {
   readonly folder: CellFolder;
 }
 
-/** A sweep under way: what its cells have and want, on disk and for whoever watches. */
+/** A sweep under way: what its cells have and want, on disk and for whoever watches. Its folder is locked until `end` or `close`. */
 export class SweepLog {
   readonly sweepId: string;
   readonly folder: string;
@@ -44,6 +46,9 @@ export class SweepLog {
   readonly originMs = monotonicMs();
   /** Who works on it, or has, where it is shared out; else null. */
   machines: readonly SweepMachine[] | null = null;
+  /** What was repaired when it was resumed, in sentences. */
+  readonly repairs: string[] = [];
+  readonly #lock: string;
   readonly #startedAt: string;
   readonly #cells: readonly LoggedCell[];
   readonly #pace = new Pace(this.originMs);
@@ -57,11 +62,12 @@ export class SweepLog {
   #checkpointMs = monotonicMs();
   #changed: (cell: number) => void = () => undefined;
 
-  private constructor(folder: string, file: SweepFile, plan: readonly PlannedCell[]) {
+  private constructor(folder: string, file: SweepFile, plan: readonly PlannedCell[], lock: string) {
     const { sweepId, sweep, format, startedAt, versions, host } = file;
     this.sweepId = sweepId;
     this.folder = folder;
     this.sweep = sweep;
+    this.#lock = lock;
     this.#startedAt = startedAt;
     const cellsFolder = join(folder, CELLS_FOLDER);
     this.#cells = plan.map((planned) => {
@@ -95,6 +101,7 @@ export class SweepLog {
     const plan = planNewSweep(sweep);
     const startedAt = new Date();
     return await beginRunFolder(sweepsFolder, startedAt, sweep.name, async ({ runId: sweepId, folder }) => {
+      const lock = await lockSweep(folder);
       const file: SweepFile = {
         format: 1,
         sweepId,
@@ -104,7 +111,7 @@ export class SweepLog {
         ...recordedHere(version, system),
       };
       await writeWhole(join(folder, SWEEP_FILES.sweep), formatJson(file));
-      const log = new SweepLog(folder, file, plan);
+      const log = new SweepLog(folder, file, plan, lock);
       await log.checkpoint();
       return log;
     });
@@ -113,12 +120,20 @@ export class SweepLog {
   /**
    * Opens one that was stopped, or that a crash ended, with all trials that are whole.
    *
-   * @throws LabError `no-such-run`, or `bad-file` when its files cannot be read
+   * @throws LabError `no-such-run`, `busy` if it is running, or `bad-file` when its files cannot be read
    */
   static async resume(sweepsFolder: string, sweepId: string): Promise<SweepLog> {
     const file = await readSweepFile(sweepsFolder, sweepId);
-    const log = new SweepLog(sweepFolderOf(sweepsFolder, sweepId), file, planCells(file.sweep));
-    for (const { log: cell, folder } of log.#cells) cell.recover(await folder.recover());
+    const path = sweepFolderOf(sweepsFolder, sweepId);
+    const log = new SweepLog(path, file, planCells(file.sweep), await lockSweep(path));
+    try {
+      for (const { log: cell, folder } of log.#cells) {
+        cell.recover(await folder.recover((repair) => log.repairs.push(repair)));
+      }
+    } catch (error) {
+      await log.close();
+      throw error;
+    }
     log.#recount();
     log.#trialsBefore = log.#trials;
     return log;
@@ -244,7 +259,13 @@ export class SweepLog {
       throw error;
     } finally {
       this.#endedMs = monotonicMs();
+      await this.close();
     }
+  }
+
+  /** Unlocks the folder of a sweep that will not be run. Does nothing after `end`. */
+  close(): Promise<void> {
+    return unlock(this.#lock);
   }
 
   cell(cell: number): SweepCell {

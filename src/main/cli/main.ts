@@ -4,9 +4,8 @@ import { plainLine } from '../../shared/basics/plainLine';
 import { COMMANDS } from './commands';
 import { helpOf, helpOfAll } from './commandLine/help';
 import { didYouMean } from './commandLine/nearest';
-import { note, print, type CliContext } from './terminal/output';
+import { EXIT_FAILED, note, print, type CliContext } from './terminal/output';
 
-const EXIT_FAILED = 1;
 const EXIT_WRONG_ARGUMENT = 2;
 const WRONG: ReadonlySet<LabError['code']> = new Set(['bad-argument', 'bad-file', 'no-such-run']);
 

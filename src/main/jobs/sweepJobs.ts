@@ -6,7 +6,10 @@ import type { Sweep } from '../../shared/sweep/sweep';
 import type { Job, JobQueue } from './jobQueue';
 
 /** What windows show of a running sweep. */
-export type SweepView = Pick<SweepLog, 'sweepId' | 'sweep' | 'progress' | 'data' | 'cell' | 'onChange'>;
+export type SweepView = Pick<
+  SweepLog,
+  'sweepId' | 'sweep' | 'progress' | 'data' | 'cell' | 'onChange' | 'close'
+>;
 
 /** A sweep that has its folder, and can be resumed. */
 export interface OpenedSweep {
@@ -55,6 +58,8 @@ export class SweepJobs {
   private shown: SweepView | null = null;
   /** The one that runs, or is opened to run. */
   private currentId: string | null = null;
+  /** Opened to run, and locked, but not running yet. */
+  private starting: SweepView | null = null;
 
   constructor(
     private readonly jobs: JobQueue,
@@ -65,17 +70,18 @@ export class SweepJobs {
       startSweep: async (sweep) => {
         if (!jobs.isFree) {
           const { log } = await storage.create(sweep);
+          await log.close();
           this.lineUp(log.sweepId);
           return { sweepId: log.sweepId };
         }
         this.currentId = null;
-        const { sweepId } = await jobs.start('sweep', async () => this.jobOf(await storage.create(sweep)));
+        const { sweepId } = await this.start(async () => this.jobOf(await storage.create(sweep)));
         return { sweepId };
       },
       stopSweep: () => jobs.stop('sweep'),
       resumeSweep: async (sweepId) => {
         if (this.runs(sweepId)) throw new LabError('busy', 'This sweep is running.');
-        if (jobs.isFree) await jobs.start('sweep', () => this.open(sweepId));
+        if (jobs.isFree) await this.start(() => this.open(sweepId));
         else this.lineUp((await storage.load(sweepId)).sweepId);
       },
       queueSweepFirst: (sweepId) => {
@@ -110,12 +116,20 @@ export class SweepJobs {
     return this.jobs.running === 'sweep' && this.currentId === sweepId;
   }
 
+  private start<Opened extends Job>(open: () => Promise<Opened>): Promise<Opened> {
+    return this.jobs.start('sweep', open).catch(async (error: unknown) => {
+      await this.starting?.close();
+      throw error;
+    });
+  }
+
   private lineUp(id: string): void {
     this.jobs.add({
       id,
       kind: 'sweep',
       open: () => this.open(id),
       onProblem: (error) => {
+        void this.starting?.close();
         this.listener.onProblem(`A sweep that had waited did not begin: ${messageOf(error)}`);
       },
     });
@@ -130,16 +144,19 @@ export class SweepJobs {
     const { log } = opened;
     const { onBegin, onChange, onProblem } = this.listener;
     this.currentId = log.sweepId;
+    this.starting = log;
     return {
       sweepId: log.sweepId,
       needs: log.sweep.base.engine === 'processes' && !opened.isElsewhere ? 'machine' : 'nothing',
       run: async (signal) => {
+        this.starting = null;
         this.shown = log;
         onBegin(cellsBegun(log));
         log.onChange(onChange);
         await opened.run(signal, onProblem).catch((error: unknown) => {
           onProblem(`The sweep “${log.sweep.name}” failed: ${messageOf(error)}`);
         });
+        await log.close();
       },
     };
   }

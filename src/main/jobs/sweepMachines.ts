@@ -46,8 +46,10 @@ export class SweepMachines {
     return {
       log,
       isElsewhere: queue !== null,
-      run: (signal, say) =>
-        queue === null ? runHere(log, members, signal, say) : runShared(log, queue, signal, say),
+      run: (signal, say) => {
+        for (const repair of log.repairs) say(repair);
+        return queue === null ? runHere(log, members, signal, say) : runShared(log, queue, signal, say);
+      },
     };
   }
 }

@@ -21,11 +21,9 @@ import { summaryAsJson, summaryAsText } from '../printed/measure';
 import { LabError } from '../../../shared/basics/errors';
 import type { Limit } from '../flags/limit';
 import { EXIT_INTERRUPTED, onInterrupt } from '../terminal/interrupt';
-import { note, print, type CliContext } from '../terminal/output';
+import { EXIT_FAILED, note, print, type CliContext } from '../terminal/output';
 import { ProgressDisplay } from '../terminal/progress';
 import { hasClients, mostPerSecond } from '../../../shared/cluster/load';
-
-const EXIT_FAILED = 1;
 
 /** Flags of what is measured and kept. */
 export const RESULT_FLAGS = { binary, failIf, out: out(), json };

@@ -1,24 +1,29 @@
-import { writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { computePrediction } from '../../../lab/predict/computePrediction';
 import { comparisonReportPage, readComparisonReport } from '../../../lab/report/comparisonReport';
 import { runReportPage } from '../../../lab/report/runPage';
 import { readRunReport } from '../../../lab/report/runReport';
 import { readSweepReport, sweepReportPage } from '../../../lab/report/sweepReport';
+import { writeOutput } from '../../../lab/runs/outputFile';
 import { LabError, messageOf } from '../../../shared/basics/errors';
+import { damageInWords } from '../../../shared/results/runs/comparison';
 import { VERSION } from '../../version';
 import { command, several } from '../commandLine/command';
 import { onOff, text, describeDefault, type Values } from '../commandLine/flag';
 import { COMPARISON_FLAGS, comparisonOf } from '../flags/comparison';
 import { findKept, runsTogether, type Kept } from '../terminal/kept';
 import { openBrowser } from '../terminal/openBrowser';
-import { print } from '../terminal/output';
+import { note, print } from '../terminal/output';
 
 interface Report {
   readonly page: string;
   /** Where it is written by default. */
   readonly path: string;
+  /** A sentence for each damaged run or sweep. */
+  readonly damage: readonly string[];
 }
+
+const STANDARD_OUTPUT = ['/dev/stdout', '/dev/fd/1', '/proc/self/fd/1'];
 
 const FLAGS = {
   out: describeDefault(
@@ -46,11 +51,17 @@ async function writeReport(flags: Values<typeof FLAGS>, names: readonly string[]
   if (first === undefined) {
     throw new LabError('bad-argument', 'A report needs runs, or a sweep, by folder or id.');
   }
-  const { page, path } =
+  const { page, path, damage } =
     found.length === 1 ? await reportOfOne(first, flags) : await comparisonReport(found, flags);
   const out = resolve(flags.out ?? path);
-  await writeFile(out, page).catch((error: unknown) => {
-    throw new LabError('bad-argument', `The report cannot be written to ${out}: ${messageOf(error)}.`, {
+  for (const sentence of damage) note(sentence);
+  if (STANDARD_OUTPUT.includes(out)) {
+    process.stdout.write(page);
+    return 0;
+  }
+  await writeOutput(out, page).catch((error: unknown) => {
+    const reason = messageOf(error instanceof LabError ? error.cause : error);
+    throw new LabError('bad-argument', `The report cannot be written to ${out}: ${reason}.`, {
       cause: error,
     });
   });
@@ -67,18 +78,24 @@ async function reportOfOne({ kind, folder }: Kept, flags: Values<typeof FLAGS>):
 }
 
 async function runReport(folder: string): Promise<Report> {
-  const page = runReportPage(await readRunReport(dirname(folder), basename(folder), computePrediction));
-  return { page, path: join(folder, 'report.html') };
+  const read = await readRunReport(dirname(folder), basename(folder), computePrediction);
+  const damage = damageInWords([{ runId: basename(folder), damage: read.damage }]);
+  return { page: runReportPage(read), path: join(folder, 'report.html'), damage };
 }
 
 async function sweepReport(folder: string): Promise<Report> {
-  const page = sweepReportPage(await readSweepReport(dirname(folder), basename(folder)));
-  return { page, path: join(folder, 'report.html') };
+  const read = await readSweepReport(dirname(folder), basename(folder));
+  const damage = read.damage === null ? [] : [`Sweep ${basename(folder)} is damaged: ${read.damage}`];
+  return { page: sweepReportPage(read), path: join(folder, 'report.html'), damage };
 }
 
 async function comparisonReport(found: readonly Kept[], flags: Values<typeof FLAGS>): Promise<Report> {
   const { runsFolder, runIds } = runsTogether(found);
   const by = { madeAt: new Date().toISOString(), version: VERSION };
-  const page = comparisonReportPage(await readComparisonReport(runsFolder, comparisonOf(runIds, flags), by));
-  return { page, path: 'comparison.html' };
+  const read = await readComparisonReport(runsFolder, comparisonOf(runIds, flags), by);
+  return {
+    page: comparisonReportPage(read),
+    path: 'comparison.html',
+    damage: damageInWords(read.comparison.runs),
+  };
 }

@@ -1,10 +1,10 @@
-import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { childSpawner } from '../../../lab/spawn/childSpawner';
 import { reproduceFigure16 } from '../../../lab/reproduce/runFigure16';
 import { reproduceThesisWan } from '../../../lab/reproduce/thesisWan';
-import { cannotWrite, makeRunFolder } from '../../../lab/runs/folder';
-import { csvRows, type CsvValue } from '../../../shared/basics/csv';
+import { makeRunFolder } from '../../../lab/runs/folder';
+import { writeWhole } from '../../../lab/runs/wholeFile';
+import { csvRows } from '../../../shared/basics/csv';
 import { LabError } from '../../../shared/basics/errors';
 import { FIGURE_16_LINES, type Figure16Line } from '../../../shared/reference/figure16';
 import {
@@ -173,7 +173,7 @@ async function figure16(job: Figure16Job): Promise<Reproduction['reproduced']> {
   }).finally(() => {
     display.end();
   });
-  await writeComparison(join(folder, 'figure-16.csv'), figure16Rows(comparisons));
+  await writeWhole(join(folder, 'figure-16.csv'), csvRows(figure16Rows(comparisons)));
   const isWhole = comparisons.length === lines.length && problems.length === 0 && !signal.aborted;
   const judged = comparisons.flatMap(({ within }) => within ?? []);
   const reproduction = {
@@ -199,7 +199,7 @@ function progressInWords(progress: Figure16Progress, engine: Engine): string {
 
 async function thesisWan({ trials, seed, signal, folder, asJson }: Job): Promise<Reproduction['reproduced']> {
   const comparisons = await reproduceThesisWan({ trials, seed, signal });
-  await writeComparison(join(folder, 'thesis-wan.csv'), thesisWanRows(comparisons));
+  await writeWhole(join(folder, 'thesis-wan.csv'), csvRows(thesisWanRows(comparisons)));
   const reproduction: Reproduction = {
     reproduced:
       comparisons.length === THESIS_WAN_SETTINGS.length ? comparisons.every(({ within }) => within) : null,
@@ -209,17 +209,4 @@ async function thesisWan({ trials, seed, signal, folder, asJson }: Job): Promise
   };
   print(asJson ? thesisWanAsJson(comparisons, reproduction) : thesisWanAsText(comparisons, reproduction));
   return reproduction.reproduced;
-}
-
-/**
- * Writes a comparison's rows as CSV.
- *
- * @throws LabError `io`
- */
-async function writeComparison(path: string, rows: readonly (readonly CsvValue[])[]): Promise<void> {
-  try {
-    await writeFile(path, csvRows(rows));
-  } catch (error) {
-    throw cannotWrite(path, error);
-  }
 }

@@ -1,5 +1,6 @@
 import { listRuns } from '../../../lab/runs/library';
 import { searchRuns } from '../../../shared/results/runs/search';
+import { cleanUpAfterKilledLabs } from '../../folders';
 import { command, several } from '../commandLine/command';
 import { json, runs as runsFlag, runsFolderOf } from '../flags/output';
 import { runLine } from '../printed/library';
@@ -11,6 +12,7 @@ export const runs = command({
   examples: ['runs 150-300 simulation'],
   async run(flags, words) {
     const folder = runsFolderOf(flags);
+    await cleanUpAfterKilledLabs(folder);
     const found = searchRuns(await listRuns(folder), words.join(' '));
     if (flags.json) print(JSON.stringify(found, null, 2));
     else if (found.length === 0) note(`No run in ${folder}${words.length === 0 ? '' : ' has these words'}.`);

@@ -22,10 +22,8 @@ import { engine } from '../flags/experiment';
 import { json } from '../flags/output';
 import { headOfScenario, listedScenarios, stepLines, verdictLine } from '../printed/scenario';
 import { EXIT_INTERRUPTED, onInterrupt } from '../terminal/interrupt';
-import { note, print } from '../terminal/output';
+import { EXIT_FAILED, note, print } from '../terminal/output';
 import { ProgressDisplay } from '../terminal/progress';
-
-const EXIT_FAILED = 1;
 
 /** The exit code is 1 when something was not as expected. */
 export const scenario = command({

@@ -6,12 +6,13 @@ import { runSweep } from '../../../lab/sweep/runSweep';
 import { sweepsFolderFor } from '../../../lab/sweep/sweepFiles';
 import { SweepLog } from '../../../lab/sweep/sweepLog';
 import { crowdedRemark } from '../../../shared/experiment/concurrency';
+import { count, plural } from '../../../shared/basics/format';
 import { LabError } from '../../../shared/basics/errors';
 import type { QueueAddress } from '../../../shared/sweep/queueAddress';
 import { parseSweep } from '../../../shared/sweep/experimentFile';
 import { mostClientLoad } from '../../../shared/sweep/grid';
 import type { Sweep } from '../../../shared/sweep/sweep';
-import { defaultRunsFolder, writableFolder } from '../../folders';
+import { cleanUpAfterKilledLabs, defaultRunsFolder, writableFolder } from '../../folders';
 import { VERSION } from '../../version';
 import { atMostOne, command } from '../commandLine/command';
 import type { Values } from '../commandLine/flag';
@@ -21,7 +22,7 @@ import { SWEEP_FLAGS, sweepOf } from '../flags/sweep';
 import { skippedInSweep } from '../../../shared/experiment/skippedFaults';
 import { progressInWords, sweepAsJson, sweepAsLines, sweepAsMap } from '../printed/sweep';
 import { EXIT_INTERRUPTED, onInterrupt } from '../terminal/interrupt';
-import { note, print } from '../terminal/output';
+import { EXIT_FAILED, note, print } from '../terminal/output';
 import { ProgressDisplay } from '../terminal/progress';
 
 const REDRAW_MS = 200;
@@ -45,8 +46,16 @@ export const sweep = command({
     // Without its queue there is no reason to begin.
     const membersOf = (wanted: Sweep): Promise<Members> =>
       membersFor(wanted, childSpawner(context.nodeEntry), flags.binary);
-    const start = flags.on === undefined ? runHere(membersOf) : await runOnQueue(flags.on, flags.cacert);
-    return runAndPrint(await openSweep(file, flags, membersOf), flags.json, start);
+    const queue = flags.on === undefined ? null : await openQueue(flags.on, flags.cacert);
+    let log: SweepLog | undefined;
+    try {
+      log = await openSweep(file, flags, membersOf);
+      for (const repair of log.repairs) note(repair);
+      return await runAndPrint(log, flags.json, queue?.run ?? runHere(membersOf));
+    } finally {
+      await log?.close();
+      queue?.close();
+    }
   },
 });
 
@@ -72,13 +81,21 @@ function runHere(membersOf: (sweep: Sweep) => Promise<Members>): RunSweep {
 }
 
 /** @throws LabError when there is no such queue */
-async function runOnQueue(address: QueueAddress, caFile: string | undefined): Promise<RunSweep> {
+async function openQueue(
+  address: QueueAddress,
+  caFile: string | undefined,
+): Promise<{ run: RunSweep; close: () => void }> {
   const [{ connectQueue }, { runSharedSweep }] = await Promise.all([
     import('../../../lab/distribution/connection'),
     import('../../../lab/distribution/shareSweep'),
   ]);
   const queue = await connectQueue(address, caFile);
-  return (log, hooks) => runSharedSweep(log, { ...hooks, queue, version: VERSION });
+  return {
+    run: (log, hooks) => runSharedSweep(log, { ...hooks, queue, version: VERSION }),
+    close: () => {
+      queue.redis.disconnect();
+    },
+  };
 }
 
 async function runAndPrint(log: SweepLog, asJson: boolean, run: RunSweep): Promise<number> {
@@ -103,7 +120,7 @@ async function runAndPrint(log: SweepLog, asJson: boolean, run: RunSweep): Promi
     display.end();
     print(report(log, asJson));
     for (const sentence of skippedInSweep(log.data.cells)) note(sentence);
-    if (log.isComplete) return 0;
+    if (log.isComplete) return exitCodeOf(log);
     const { trialsDone, trialsTotal } = log.progress;
     note(
       `Stopped: ${trialsDone} of ${trialsTotal} trials are kept. To go on: raft-lab sweep --resume ${log.folder}`,
@@ -114,6 +131,17 @@ async function runAndPrint(log: SweepLog, asJson: boolean, run: RunSweep): Promi
     display.end();
     takeOff();
   }
+}
+
+/** Failed cells are a result, as long as some cell has not failed. */
+function exitCodeOf({ data: { cells } }: SweepLog): number {
+  const failed = cells.filter(({ state }) => state === 'failed');
+  const [first] = failed;
+  if (first === undefined) return 0;
+  note(
+    `${count(failed.length)} of ${plural(cells.length, 'cell')} failed. Cell ${first.cell}: ${first.problem ?? ''}`,
+  );
+  return failed.length === cells.length ? EXIT_FAILED : 0;
 }
 
 /** What the flags or a file describe, or what is left of an earlier sweep. */
@@ -128,7 +156,9 @@ async function openSweep(
   }
   if (resume !== undefined) {
     const folder = resolve(resume);
-    return SweepLog.resume(dirname(folder), basename(folder));
+    const log = await SweepLog.resume(dirname(folder), basename(folder));
+    await cleanUpAfterKilledLabs(dirname(folder));
+    return log;
   }
   const wanted = file === null ? sweepOf(flags) : parseSweep(readTextFile(file, 'experiment'), file, note);
   const folder = flags.out ?? sweepsFolderFor(defaultRunsFolder());

@@ -3,7 +3,7 @@ import { UNKNOWN } from '../../../shared/basics/format';
 import { plainLine } from '../../../shared/basics/plainLine';
 import { countedElections } from '../../../shared/results/metrics';
 import { hourlyWords } from '../../../shared/results/metricWords';
-import type { Comparison, Estimate } from '../../../shared/results/runs/comparison';
+import { damageInWords, type Comparison, type Estimate } from '../../../shared/results/runs/comparison';
 import { decimal, proportion, row } from './rows';
 
 /** Runs side by side, and each against the baseline in words. */
@@ -55,7 +55,11 @@ export function comparisonAsText({ runs: compared, settings, differences, baseli
     `  ${letterOf(one.runId)} against ${letterOf(baseline)}`,
     ...one.words.map((sentence) => `    ${sentence}`),
   ]);
-  return ['', ...lines, ...sections, ...words, ''].join('\n');
+  const damage = damageInWords(compared).flatMap((sentence) => [
+    '',
+    `  ${colors.yellow(plainLine(sentence))}`,
+  ]);
+  return ['', ...lines, ...damage, ...sections, ...words, ''].join('\n');
 }
 
 function estimate({ value, low, high }: Estimate): string {

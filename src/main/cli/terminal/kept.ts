@@ -3,7 +3,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { RUN_FILES } from '../../../lab/runs/folder';
 import { SWEEP_FILES, sweepsFolderFor } from '../../../lab/sweep/sweepFiles';
 import { LabError } from '../../../shared/basics/errors';
-import { defaultRunsFolder } from '../../folders';
+import { cleanUpAfterKilledLabs, defaultRunsFolder } from '../../folders';
 
 /** A run or a sweep on disk. */
 export interface Kept {
@@ -43,7 +43,9 @@ export async function findKept(name: string, runs = defaultRunsFolder()): Promis
       () => true,
       () => false,
     );
-    if (isThere) return place;
+    if (!isThere) continue;
+    await cleanUpAfterKilledLabs(dirname(place.folder));
+    return place;
   }
   throw new LabError(
     'bad-argument',

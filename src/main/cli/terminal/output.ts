@@ -1,5 +1,7 @@
 import colors from 'picocolors';
 
+export const EXIT_FAILED = 1;
+
 /** What the commands have to work with. */
 export interface CliContext {
   /** The built node entry, out/main/node.cjs. */

@@ -4,7 +4,12 @@ import { computed, shallowRef, watch } from 'vue';
 import { storeToRefs } from 'pinia';
 import { messageOf } from '../../../shared/basics/errors';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
-import type { ComparedRun, Comparison, Estimate } from '../../../shared/results/runs/comparison';
+import {
+  damageInWords,
+  type ComparedRun,
+  type Comparison,
+  type Estimate,
+} from '../../../shared/results/runs/comparison';
 import { count, duration, UNKNOWN } from '../../basics/format';
 import { useExportStore } from '../../state/subject/exportStore';
 import { useLabStore } from '../../state/cluster/labStore';
@@ -102,6 +107,9 @@ function bound(ms: number | null): string {
             </button>
           </UiTip>
         </header>
+        <p v-for="sentence in damageInWords(comparison.runs)" :key="sentence" class="damage selectable">
+          {{ sentence }}
+        </p>
         <div v-for="one in words" :key="one.runId" class="difference selectable">
           <RunKey :index="one.index" />
           <ul>
@@ -252,6 +260,12 @@ h2 {
 
 td .faint {
   white-space: nowrap;
+}
+
+.damage {
+  margin-top: 12px;
+  font-weight: 500;
+  overflow-wrap: anywhere;
 }
 
 .difference {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { ExperimentKind } from '../../experiment/experimentKinds';
-import { runIdSchema } from './run';
+import { runIdSchema, type Damage } from './run';
 import type { SpuriousStatistics } from '../runStatistics';
 import type { Proportion } from '../../basics/estimates';
 import type { Step } from '../../basics/histogram';
@@ -38,6 +38,7 @@ export interface ComparedRun {
   readonly runId: string;
   readonly name: string;
   readonly kind: ExperimentKind;
+  readonly damage: Damage | null;
   readonly trials: number;
   /** Of them, how many hit the time cap: known to be longer than it, and counted as longer than everything. */
   readonly capped: number;
@@ -52,6 +53,13 @@ export interface ComparedRun {
   readonly steps: readonly Step[];
   /** Half the height of its 95% band (Dvoretzky–Kiefer–Wolfowitz). */
   readonly bandHalfWidth: number;
+}
+
+/** A sentence for each run that is damaged. */
+export function damageInWords(runs: readonly Pick<ComparedRun, 'runId' | 'damage'>[]): string[] {
+  return runs.flatMap(({ runId, damage }) =>
+    damage === null ? [] : [`Run ${runId} is damaged: ${damage.words}`],
+  );
 }
 
 /** One run against the baseline: its own value less the baseline's, or divided by it. */

@@ -1,0 +1,87 @@
+import { randomBytes, randomInt } from 'node:crypto';
+import { readdir, readFile, realpath, stat, writeFile } from 'node:fs/promises';
+import { hostname } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { removePath } from '../../node/storage/busyFiles';
+import { livenessOf, ownIdentity, type Liveness } from './processIdentity';
+
+/**
+ * A process locks a folder by creating a file there, and has the lock if it then finds no other living owner's file.
+ * No name is used twice, so deleting a stale lock can never delete a new one. The name identifies the owner, so a lock
+ * is valid even if a crash or a full disk left it empty. Its lines are the host name and the folder's inode and path.
+ */
+const LOCK_NAME = /^([1-9]\d*)-(\d+)-([\da-f]+)-([\da-f]+)-([\da-f]+)-[\da-f]+\.lock$/;
+const MAX_BACKOFF_MS = 50;
+
+export interface FolderLock {
+  readonly path: string;
+  readonly pid: number;
+  /** Empty if unknown. */
+  readonly host: string;
+  /** `ended` also for a lock that was copied with its folder on this machine. */
+  readonly owner: Liveness;
+}
+
+export function isHeld({ owner }: FolderLock): boolean {
+  return owner !== 'ended';
+}
+
+/** All locks in a folder, including stale ones. @throws the system's error */
+export async function locksIn(folder: string): Promise<FolderLock[]> {
+  const locks: FolderLock[] = [];
+  for (const name of await readdir(folder)) {
+    const [, pid, started, machine = '', boot = '', namespace = ''] = LOCK_NAME.exec(name) ?? [];
+    if (pid === undefined) continue;
+    const path = join(folder, name);
+    const identity = { pid: Number(pid), started: Number(started), machine, boot, namespace };
+    const [host = '', ...place] = (await readFile(path, 'utf8').catch(() => '')).split('\n');
+    const owner = await livenessOf(identity);
+    // A move changes the path, and some file systems change inodes. Another machine may see both differently.
+    const isCopy =
+      owner === 'running' &&
+      place.length === 3 &&
+      (await placeOf(folder)).every((part, i) => part !== place[i]);
+    locks.push({ path, pid: identity.pid, host, owner: isCopy ? 'ended' : owner });
+  }
+  return locks;
+}
+
+/**
+ * Locks a folder, and deletes stale locks. A folder that is locked already is not changed.
+ *
+ * @returns the path of the new lock, which is released by deleting it; or the lock that is in the way
+ * @throws the system's error
+ */
+export async function lockFolder(folder: string): Promise<string | FolderLock> {
+  const { pid, started, machine, boot, namespace } = await ownIdentity();
+  for (;;) {
+    const held = (await locksIn(folder)).find(isHeld);
+    if (held !== undefined) return held;
+    const name = [pid, started, machine, boot, namespace, randomBytes(4).toString('hex')].join('-');
+    const path = join(folder, `${name}.lock`);
+    try {
+      await writeFile(path, [hostname(), ...(await placeOf(folder)), ''].join('\n'), { flag: 'wx' });
+      const others = (await locksIn(folder)).filter((lock) => lock.path !== path);
+      if (!others.some(isHeld)) {
+        await Promise.all(others.map((stale) => unlock(stale.path)));
+        return path;
+      }
+    } catch (error) {
+      await unlock(path);
+      throw error;
+    }
+    // Two came at once, and each may have seen the other.
+    await removePath(path);
+    await sleep(randomInt(MAX_BACKOFF_MS));
+  }
+}
+
+/** A lock that cannot be deleted becomes stale when its process ends. */
+export async function unlock(path: string): Promise<void> {
+  await removePath(path).catch(() => undefined);
+}
+
+async function placeOf(folder: string): Promise<string[]> {
+  return [`${(await stat(folder, { bigint: true })).ino}`, await realpath(folder)];
+}

@@ -1,0 +1,45 @@
+import { constants } from 'node:fs';
+import { access, readlink, realpath, stat, writeFile } from 'node:fs/promises';
+import { basename, dirname, join, resolve } from 'node:path';
+import { cannotWrite, isSystemError } from './folder';
+import { writeWhole } from './wholeFile';
+
+/** Where /dev/stdout and its like lead. The shell has such a file open, so it must not be replaced. */
+const DESCRIPTOR = /^\/(dev|proc\/\d+)\/fd\//;
+
+/**
+ * Writes to a path that the user chose. A regular file is written whole or not at all, and keeps its permissions and
+ * the symbolic links to it. Pipes, devices and files in a read-only folder cannot be replaced, and are written in place.
+ *
+ * @throws LabError `io`, with the system's error as its cause
+ */
+export async function writeOutput(path: string, text: string): Promise<void> {
+  const refused = (error: unknown): never => {
+    throw cannotWrite(path, error);
+  };
+  const found = await stat(path).catch((error: unknown) =>
+    isSystemError(error, 'ENOENT') ? null : refused(error),
+  );
+  const target = await followLinks(path).catch(refused);
+  if (found === null) return writeWhole(target, text);
+  const isReplaceable =
+    found.isFile() &&
+    !DESCRIPTOR.test(target) &&
+    (await isWritable(target)) &&
+    (await isWritable(dirname(target)));
+  await (isReplaceable ? writeWhole(target, text, found.mode & 0o777) : writeFile(path, text).catch(refused));
+}
+
+/** Unlike `realpath`, this follows a link to a file that does not exist yet. */
+async function followLinks(path: string): Promise<string> {
+  const real = join(await realpath(dirname(path)), basename(path));
+  const link = DESCRIPTOR.test(real) ? null : await readlink(real).catch(() => null);
+  return link === null ? real : followLinks(resolve(dirname(real), link));
+}
+
+function isWritable(path: string): Promise<boolean> {
+  return access(path, constants.W_OK).then(
+    () => true,
+    () => false,
+  );
+}

@@ -1,0 +1,34 @@
+import { fstatSync, writeFileSync } from 'node:fs';
+
+/** The reader has stopped reading (`| head`), which is no error. */
+const READER_GONE = ['EPIPE', 'ECONNRESET', 'EOF'];
+
+/**
+ * Keeps a command running when its output cannot be written, so that its results still reach the disk. If standard
+ * output is lost, this says so and turns exit code 0 into 1.
+ */
+export function setupStreams(): void {
+  const { stdout, stderr } = process;
+  let isLost = false;
+  stderr.on('error', () => undefined);
+  stdout.on('error', ({ code = '', message }: NodeJS.ErrnoException) => {
+    if (isLost || READER_GONE.includes(code)) return;
+    isLost = true;
+    stderr.write(`Cannot write to standard output (${message}).\n`);
+  });
+  process.on('exit', (code) => {
+    if (isLost && code === 0) process.exitCode = 1;
+  });
+  if (!fstatSync(stdout.fd).isFile()) return;
+  // Node ignores a short write to a file, which is what a disk that fills up gives first.
+  stdout._write = (chunk: Uint8Array, _encoding, done) => {
+    let failure: Error | null = null;
+    try {
+      writeFileSync(stdout.fd, chunk);
+    } catch (error) {
+      if (!(error instanceof Error)) throw error;
+      failure = error;
+    }
+    done(failure);
+  };
+}
