@@ -22,6 +22,8 @@ export class FakeSweepStorage implements SweepStorage {
   readonly sweeps = new Map<string, Sweep>();
   /** Ids in the order in which they began. */
   readonly begun: string[] = [];
+  /** Ids of those that are open, and so locked. */
+  readonly locked = new Set<string>();
   /** Resolves when another begins. */
   another: Promise<void> = Promise.resolve();
   #tellAnother: () => void = () => undefined;
@@ -57,6 +59,11 @@ export class FakeSweepStorage implements SweepStorage {
       remainingMs: null,
       problem: null,
     } as const;
+    this.locked.add(sweepId);
+    const close = () => {
+      this.locked.delete(sweepId);
+      return Promise.resolve();
+    };
     const log = {
       sweepId,
       sweep,
@@ -64,7 +71,7 @@ export class FakeSweepStorage implements SweepStorage {
       progress,
       cell: () => cells[0]!,
       onChange: () => undefined,
-      close: () => Promise.resolve(),
+      close,
     };
     const run = (signal: AbortSignal) =>
       new Promise<void>((resolve, reject) => {

@@ -61,7 +61,9 @@ export async function lockFolder(folder: string): Promise<string | FolderLock> {
     const name = [pid, started, machine, boot, namespace, randomBytes(4).toString('hex')].join('-');
     const path = join(folder, `${name}.lock`);
     try {
-      await writeFile(path, [hostname(), ...(await placeOf(folder)), ''].join('\n'), { flag: 'wx' });
+      await writeFile(path, '', { flag: 'wx' });
+      // A sweep on a full disk must still be deletable.
+      await writeFile(path, [hostname(), ...(await placeOf(folder)), ''].join('\n')).catch(() => undefined);
       const others = (await locksIn(folder)).filter((lock) => lock.path !== path);
       if (!others.some(isHeld)) {
         await Promise.all(others.map((stale) => unlock(stale.path)));

@@ -61,8 +61,10 @@ async function load(
   wanted: ComparisonRequest['trials'],
 ): Promise<Loaded> {
   const digest = await digestOfRun(folder).catch((error: unknown) => {
+    // Say which of the runs cannot be read.
     const [damage] = damageInWords([run]);
-    if (damage === undefined || !(error instanceof LabError)) throw error;
+    if (damage === undefined || !(error instanceof LabError) || error.message.includes(run.runId))
+      throw error;
     throw new LabError(error.code, damage, { cause: error });
   });
   const statistics = wanted === 'clean' ? digest.summary.cleanOnly : digest.summary;

@@ -142,6 +142,51 @@ describe('a sweep that machines share', () => {
     expect(worker.said[1]).toMatch(/^Working on “sweep”, a sweep of \S+\.$/);
   });
 
+  it('is refused by a full queue', async () => {
+    const own = await startRedis(undefined, '--maxmemory', '1');
+    ends.push(() => own.stop());
+    await expect(connectQueue(parseQueueAddress(own.address))).rejects.toThrow(
+      /^The queue is full .*maxmemory/,
+    );
+  });
+
+  it('says when its queue evicts keys or fills up, and loses nothing', async () => {
+    const expected = await bytesOnOneMachine(sweepOf());
+    const { redis: admin } = await connectQueue(parseQueueAddress(redis.address));
+    const configure = (key: string, value: string) => admin.config('SET', key, value);
+    ends.push(async () => {
+      await Promise.all([configure('maxmemory', '0'), configure('maxmemory-policy', 'noeviction')]);
+      admin.disconnect();
+    });
+    await configure('maxmemory-policy', 'allkeys-lru');
+    const worker = await startWorker('only');
+    const saying = (words: string): unknown => expect.stringContaining(words);
+    const patient = { timeout: 20_000 };
+    await expect.poll(() => worker.said, patient).toContainEqual(saying('set it to noeviction'));
+    await configure('maxmemory-policy', 'noeviction');
+
+    const log = await SweepLog.create(folder, sweepOf(), '1.2.3');
+    let filled: Promise<unknown> | undefined;
+    log.onChange(() => {
+      filled ??= configure('maxmemory', '1');
+    });
+    const said: string[] = [];
+    const queue = await connectQueue(parseQueueAddress(redis.address));
+    const ended = runSharedSweep(log, {
+      queue,
+      version: '1.2.3',
+      signal: NEVER,
+      say: (text) => said.push(text),
+    });
+    for (const lines of [said, worker.said]) {
+      await expect.poll(() => lines, patient).toContainEqual(saying('The queue is full'));
+    }
+    await configure('maxmemory', '0');
+    await ended;
+    expect(worker.said).not.toContainEqual(saying('Trials failed'));
+    expect(await bytesOf(log.folder)).toEqual(expected);
+  });
+
   it('loses nothing when its queue is lost with all that was in it', async () => {
     const expected = await bytesOnOneMachine(sweepOf());
     await startWorker('only');

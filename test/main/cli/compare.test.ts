@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -26,6 +26,38 @@ it('says which run each sentence is about, even of runs that have the same name'
       /split-vote rates cannot be told apart .*\(95% −[\d.]+ to \+[\d.]+ percentage points\)/,
     );
     expect(out).toMatch(/ {2}C against B\n {4}The median is 100 ms longer .*\n/);
+  } finally {
+    await rm(folder, { recursive: true });
+  }
+});
+
+it.each([
+  {
+    change: (rows: string[]) => rows.slice(0, 11),
+    words: 'trials.csv is cut off: 10 of 40 trials are left.',
+  },
+  {
+    change: (rows: string[]) => [...rows, ...rows.slice(-2)],
+    words: 'trials.csv has 42 trials, but 40 were recorded.',
+  },
+])('says that a run is damaged, as text, as JSON and in the report: $words', async ({ change, words }) => {
+  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-compare-'));
+  try {
+    const text =
+      RECORDS_HEADER + formatTrials(Array.from({ length: 40 }, (_, trial) => trialWith({ trial })));
+    const imported = () => importRun(folder, { fileName: 'trials.csv', text }, { version: '0.1.0' });
+    const ids = [await imported(), await imported()];
+    const runs = ids.map((id) => join(folder, id));
+    const [trials, page] = [join(runs[1]!, 'trials.csv'), join(folder, 'page.html')];
+    await writeFile(trials, change((await readFile(trials, 'utf8')).split(/(?<=\n)/)).join(''));
+
+    const sentence = `Run ${ids[1]!} is damaged: ${words}`;
+    expect((await raftLab('compare', ...runs)).out).toContain(sentence);
+    expect(JSON.parse((await raftLab('compare --json', ...runs)).out)).toMatchObject({
+      runs: [{ damage: null }, { damage: { words } }],
+    });
+    expect((await raftLab('report', ...runs, '--out', page)).err).toBe(`${sentence}\n`);
+    expect(await readFile(page, 'utf8')).toContain(sentence);
   } finally {
     await rm(folder, { recursive: true });
   }

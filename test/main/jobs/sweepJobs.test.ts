@@ -45,6 +45,14 @@ describe('a sweep', () => {
     expect(told.at(-1)).toBe('room back');
   });
 
+  it('is locked while it runs, but not while it waits or after it failed', async () => {
+    await start('simulation', 'simulation');
+    expect([...storage.locked]).toEqual(['s1']);
+    storage.fail(new Error('no queue'));
+    await begun('s1', 's2');
+    expect([...storage.locked]).toEqual(['s2']);
+  });
+
   it('needs no room for real processes on other machines', async () => {
     storage.isElsewhere = true;
     await start('processes');

@@ -1,0 +1,58 @@
+import { existsSync } from 'node:fs';
+import { mkdir, mkdtemp, readdir, rm, utimes, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { removeAbandonedIn, removeDataFolder } from '../../../src/lab/cluster/dataFolder';
+import { makeNodeData, removeAbandonedData } from '../../../src/lab/runs/nodeData';
+import { endedPid, leaveLock } from '../locks';
+
+const RUN = '2026-01-01T00-00-00Z-run';
+let runs: string;
+
+beforeEach(async () => {
+  runs = await mkdtemp(join(tmpdir(), 'raft-lab-data-'));
+});
+afterEach(() => rm(runs, { recursive: true }));
+
+async function made(...names: string[]): Promise<string> {
+  await mkdir(join(runs, ...names), { recursive: true });
+  return join(runs, ...names);
+}
+
+it.each([RUN, join('2026-01-01T00-00-00Z-reproduce-fig16', RUN)])(
+  'deletes the node data of a dead lab, and no result: %s',
+  async (run) => {
+    await leaveLock(await made(run, 'nodes', `raft-lab-${process.pid}-abcdef`), { started: 1 });
+    await writeFile(join(runs, run, 'trials.csv'), '');
+    await removeAbandonedData(runs);
+    expect(await readdir(join(runs, run))).toEqual(['trials.csv']);
+  },
+);
+
+it('keeps the data of a living lab, and of one on another machine', async () => {
+  const own = await makeNodeData(await made(RUN));
+  const pid = endedPid();
+  const foreign = await made(RUN, 'nodes', `raft-lab-${pid}-abcdef`);
+  await leaveLock(foreign, { pid, machine: '0', boot: '0' });
+  await removeAbandonedData(runs);
+  expect([own, foreign].map(existsSync)).toEqual([true, true]);
+  await removeDataFolder(own);
+});
+
+it('deletes data without an owner after a day without a write, and only in a result', async () => {
+  const [cluster, other] = [await made(RUN, 'nodes', 'cluster-1'), await made('mine', 'nodes', 'cluster-1')];
+  await removeAbandonedData(runs);
+  expect(existsSync(cluster)).toBe(true);
+  for (const path of [cluster, other].flatMap((each) => [each, join(each, '..')])) await utimes(path, 0, 0);
+  await removeAbandonedData(runs);
+  expect([cluster, other].map(existsSync)).toEqual([false, true]);
+});
+
+it('judges a scratch folder without a lock by its pid, and leaves similar names alone', async () => {
+  const pid = endedPid();
+  const kept = [`raft-lab-${pid}-results`, `raft-lab-${process.pid}-abcdef`];
+  for (const name of [...kept, `raft-lab-${pid}-abcdef`]) await made(name);
+  await removeAbandonedIn(runs);
+  expect((await readdir(runs)).sort()).toEqual(kept.sort());
+});
