@@ -217,7 +217,7 @@ describe.each([50, 51])('a stored trials.csv of an earlier version, with %i colu
     const whole = await readFile(path, 'utf8');
     await writeFile(path, firstColumns(csvRows(quotedRows(whole).slice(0, done + 2)), columns).slice(0, -20));
     const resumed = new CellFolder(folder, file);
-    expect(await resumed.recover()).toHaveLength(done);
+    expect(await resumed.recover(expect.unreachable)).toHaveLength(done);
     await resumed.append(trials.slice(done));
     expect(await readFile(path, 'utf8')).toBe(whole);
   });

@@ -237,6 +237,16 @@ describe('the runs on disk', () => {
     expect(opened().text()).toContain('The medians cannot be told apart.');
     expect(opened().text()).toMatch(/election timeout ?150–200 ms ?150–300 ms/);
   });
+
+  it('are said to be damaged when they are compared', async () => {
+    await twoRuns();
+    const { runs } = opened().lab;
+    runs[0] = { ...runs[0]!, damage: { words: 'trials.csv is cut off.', trialsLeft: 1, settings: 'whole' } };
+    for (const box of document.querySelectorAll<HTMLInputElement>('tbody input')) await click(box);
+    await click(opened().button('Compare 2'));
+    await settle();
+    expect(opened().text()).toContain(`Run ${runs[0].runId} is damaged: trials.csv is cut off.`);
+  });
 });
 
 describe('sorting', () => {
