@@ -32,7 +32,9 @@ export async function stateOfRun(run: OpenRun): Promise<RunState> {
   const were = known?.summary.trials ?? (stored === 'damaged' && precision === null ? requested : left);
   const lost = left < were ? `${problem ?? 'trials.csv is cut off'}: ${leftOf(left, were)}` : problem;
   const surplus =
-    known !== null && left > were ? `trials.csv has ${plural(left, 'trial')}, but ${count(were)} were recorded` : null;
+    known !== null && left > were
+      ? `trials.csv has ${plural(left, 'trial')}, but ${count(were)} were recorded`
+      : null;
   const machine = known?.summary.machine;
   return {
     summary: left === 0 ? (known?.summary ?? null) : summary && { ...summary, ...(machine && { machine }) },
