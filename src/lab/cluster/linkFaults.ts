@@ -59,7 +59,12 @@ export function linksOf({ from, to, both }: Extract<LinkFault, { both: boolean }
 }
 
 export function isCut(faults: LinkFaults, from: NodeId, to: NodeId): boolean {
-  return faults.cut.has(key(from, to)) || cutByGroup(faults, from, to);
+  return hasOwnCut(faults, from, to) || cutByGroup(faults, from, to);
+}
+
+/** Is the link cut by itself? Such a cut outlasts an isolation or a partition. */
+export function hasOwnCut(faults: LinkFaults, from: NodeId, to: NodeId): boolean {
+  return faults.cut.has(key(from, to));
 }
 
 /** Would `rejoinNode` change anything? */

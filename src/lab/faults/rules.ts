@@ -6,7 +6,7 @@ import type { ProcessState } from '../../shared/cluster/clusterSnapshot';
 import { connectedToMajority } from '../../shared/experiment/participants';
 import type { SkipReason } from '../../shared/experiment/skippedFaults';
 import type { ClusterMembership } from '../cluster/clusterMembership';
-import { isCut, isSeparated, linksOf, type LinkFaults } from '../cluster/linkFaults';
+import { hasOwnCut, isCut, isSeparated, linksOf, type LinkFaults } from '../cluster/linkFaults';
 import { noSuchNode } from '../cluster/members';
 import { NOBODY_LEADS } from '../cluster/sendCommand';
 
@@ -187,7 +187,7 @@ function whyLinkUnchanged(action: Extract<Action, { type: 'cut' | 'mend' }>, lin
   const cuts = action.type === 'cut';
   const [a, b] = [nodeLetter(action.from), nodeLetter(action.to)];
   return unless(
-    linksOf(action).some(([from, to]) => isCut(links, from, to) !== cuts),
+    linksOf(action).some(([from, to]) => (cuts ? !hasOwnCut(links, from, to) : isCut(links, from, to))),
     'noChange',
     `${action.both ? `${a} and ${b} are` : `The link ${a} → ${b} is`} ${cuts ? 'cut off already' : 'not cut'}.`,
   );

@@ -10,6 +10,7 @@ import {
 } from '../../shared/scenario/scenario';
 import { actionInWords } from '../../shared/scenario/words';
 import { namesLeader, nodeOf, resolveTargets } from '../faults/resolveTargets';
+import { ImpossibleFault } from '../faults/rules';
 import { checksOf, leaderAmong } from './checks';
 import { StepClients } from './stepClient';
 import type { SteppedCluster } from './steppedCluster';
@@ -89,7 +90,7 @@ export class ScenarioRun {
       if (this.#ended) return false;
       if (action.type === 'await') {
         if (!(await this.#await(action, at, 0))) return false;
-      } else await this.#act(action);
+      } else await this.#act(action).catch(unlessSoAlready);
     }
     return this.#await(step.expect, at, this.#lastingMs);
   }
@@ -173,4 +174,9 @@ export function stepsAhead({ steps }: Scenario): StepProgress[] {
 function verdictOf(steps: readonly StepProgress[]): ScenarioProgress['verdict'] {
   if (steps.some(({ state }) => state === 'failed')) return 'failed';
   return steps.every(({ state }) => state === 'held') ? 'held' : null;
+}
+
+/** A step asks for a state, such as a mended link. It does not fail when the cluster is in that state already. */
+function unlessSoAlready(error: unknown): void {
+  if (!(error instanceof ImpossibleFault) || error.reason !== 'noChange') throw error;
 }

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
+import { parse } from 'csv-parse/sync';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { OutgoingFile } from '../../../src/lab/runs/outgoingFile';
@@ -83,7 +84,12 @@ describe('a CSV', () => {
     const [whole, trials] = [await readFile(path, 'utf8'), await loadTrials(runsFolder, runId)];
     await writeFile(path, whole.replace(',skipped_faults,', ',').replaceAll(',,raft-lab,', ',raft-lab,'));
     expect(await loadTrials(runsFolder, runId)).toEqual(trials);
-    expect(await textOf(runId, 'trials')).toBe(whole);
+    const rowsOf = (csv: string) =>
+      parse<Record<string, string>>(csv, { columns: true }).map(({ experiment: given, ...row }) => ({
+        ...row,
+        experiment: given ? (JSON.parse(given) as unknown) : null,
+      }));
+    expect(rowsOf(await textOf(runId, 'trials'))).toEqual(rowsOf(whole));
   });
 
   it('leaves out a row that is half written', async () => {

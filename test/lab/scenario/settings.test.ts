@@ -64,3 +64,8 @@ it('the value "leader" does not wait for a leader', async () => {
   const actions = '{ type: crash, node: A }, { type: set, key: x, value: leader, through: B }';
   expect((await play('', actions)).state).toBe('held');
 });
+
+it('a link change or transfer that changes nothing does not fail its step', async () => {
+  const actions = '{ type: rejoin, node: B }, { type: mend, from: A, to: B }, { type: transfer, to: A }';
+  expect(await play('', actions, 'leader: A')).toMatchObject({ state: 'held', problem: null });
+});

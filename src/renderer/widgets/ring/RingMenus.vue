@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { shallowRef } from 'vue';
+import { shallowRef, watch } from 'vue';
 import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import { useLabStore } from '../../state/cluster/labStore';
@@ -25,6 +25,9 @@ const conditionsOf = shallowRef<{ readonly from: NodeId; readonly to: NodeId } |
 /** Its disk stays, so it can come back. */
 async function remove(node: NodeId): Promise<void> {
   if (!(await lab.act({ type: 'remove', node }))) return;
+  // Without a majority the removal is still pending.
+  const isGone = (): boolean => lab.running?.nodes.every(({ id }) => id !== node) ?? false;
+  if (!isGone()) await new Promise((resolve) => watch(isGone, resolve, { once: true }));
   toasts.undoable(`${nodeLetter(node)} is removed from the cluster.`, () => {
     void lab.act({ type: 'add', node });
   });
