@@ -12,21 +12,14 @@ export function drawFault(
 ): ResolvedFault {
   const one = <T>(all: readonly T[]): T => all[Math.floor(random() * all.length)]!;
   const type = one(types);
-  switch (type) {
-    case 'heal':
-      return { type };
-    case 'partition':
-      return { type, groups: [serverIds(Math.max(...nodes)).filter(() => random() < 0.4)] };
-    case 'cut':
-    case 'mend':
-      return { type, from: one(nodes), to: one(nodes), both: random() < 0.5 };
-    case 'transfer':
-      return { type, to: one(nodes) };
-    case 'slowDisk':
-      return { type, node: one(nodes), delay: one([null, { kind: 'fixed', ms: 5 }]) };
-    default:
-      return { type, node: one(nodes) };
-  }
+  if (type === 'heal') return { type };
+  if (type === 'partition')
+    return { type, groups: [serverIds(Math.max(...nodes)).filter(() => random() < 0.4)] };
+  if (type === 'cut' || type === 'mend')
+    return { type, from: one(nodes), to: one(nodes), both: random() < 0.5 };
+  if (type === 'transfer') return { type, to: one(nodes) };
+  if (type === 'slowDisk') return { type, node: one(nodes), delay: one([null, { kind: 'fixed', ms: 5 }]) };
+  return { type, node: one(nodes) };
 }
 
 /** The seeds of a differential test: the usual ones, or as many as `RAFT_LAB_SEEDS` says. */

@@ -114,8 +114,8 @@ type ScenarioCluster = Scenario['cluster'];
 
 /** The settings with which its cluster starts. */
 export function settingsOf({ cluster }: Scenario): ClusterSettings {
-  const { term: _term, logs: _logs, ...settings } = cluster;
-  return settings;
+  // Unlike the strict schema, this one drops `term` and `logs`.
+  return z.object(clusterSettingsSchema.shape).parse(cluster);
 }
 
 /** What is on a node's disk at the beginning. */
