@@ -13,7 +13,7 @@ import type { AppendEntries, Entry, InstallSnapshot, Message, MessageType } from
  *     magic u16 · version u8 · type u8 · cluster u32 · from u8 · to u8 · due u48 · term u48 · fields… · tag 16 bytes
  *
  * Terms, indexes, rounds and stamps are u48. An entry is: term u48 · kind u8 (0 no-op, 1 command, 2 configuration) · length
- * u16 · command or configuration. `leaseMs` is a float64, and is left out when the leader takes no leases.
+ * u16 · command or configuration. `leaseMs` is a flag u8, followed by a float64 if the leader takes leases.
  *
  * A new field needs its size in `bodyBytes`, and a line each in `writeBody` and `readFields`.
  */
@@ -29,7 +29,7 @@ export const MAX_DATAGRAM_BYTES = process.platform === 'linux' ? 60 * 1024 : POR
 
 /** prevLogIndex, prevLogTerm, leaderCommit, round, stamp and the number of entries. */
 const APPEND_FIXED_BYTES = 5 * 6 + 2;
-const LEASE_BYTES = 8;
+const LEASE_BYTES = 1 + 8;
 const EMPTY_APPEND_BYTES = HEADER_BYTES + APPEND_FIXED_BYTES + LEASE_BYTES + TAG_BYTES;
 
 /** The entries' bytes that fit in one AppendEntries (`RaftConfig.maxAppendBytes`). */
@@ -104,7 +104,7 @@ export function bodyBytes(message: Message): number {
 }
 
 function leaseBytes({ leaseMs }: { readonly leaseMs?: number }): number {
-  return leaseMs === undefined ? 0 : LEASE_BYTES;
+  return leaseMs === undefined ? 1 : LEASE_BYTES;
 }
 
 /** Writes the fields after the header. Throws `RangeError` when a number does not fit its field. */
@@ -128,7 +128,7 @@ export function writeBody(writer: ByteWriter, { message, stampUs }: Envelope): v
       writer.uint48(stampUs);
       writer.uint16(message.entries.length);
       for (const entry of message.entries) writeEntry(writer, entry);
-      if (message.leaseMs !== undefined) writer.float64(message.leaseMs);
+      writeLease(writer, message);
       return;
     case 'AppendEntriesReply':
       writer.boolean(message.success);
@@ -147,7 +147,7 @@ export function writeBody(writer: ByteWriter, { message, stampUs }: Envelope): v
       writer.uint48(message.round);
       writer.uint16(message.data.length);
       writer.bytes(message.data);
-      if (message.leaseMs !== undefined) writer.float64(message.leaseMs);
+      writeLease(writer, message);
       return;
     case 'InstallSnapshotReply':
       writer.uint48(message.lastIncludedIndex);
@@ -268,8 +268,13 @@ function readFields(
   }
 }
 
+function writeLease(writer: ByteWriter, { leaseMs }: AppendEntries | InstallSnapshot): void {
+  writer.boolean(leaseMs !== undefined);
+  if (leaseMs !== undefined) writer.float64(leaseMs);
+}
+
 function withLease(reader: ByteReader, message: AppendEntries | InstallSnapshot): Message {
-  return reader.complete ? message : { ...message, leaseMs: reader.duration() };
+  return reader.boolean() ? { ...message, leaseMs: reader.duration() } : message;
 }
 
 function unstamped(message: Message): Envelope {

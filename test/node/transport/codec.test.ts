@@ -53,8 +53,8 @@ describe('a datagram', () => {
     expect(decode(datagram())).toMatchObject({ dueUs: 0 });
   });
 
-  it('is compact: a heartbeat takes 70 bytes', () => {
-    expect(datagram().length).toBe(70);
+  it('is compact: a heartbeat takes 71 bytes', () => {
+    expect(datagram().length).toBe(71);
   });
 
   it('holds whatever a core may pack into one AppendEntries, and a command of the largest size', () => {
@@ -168,8 +168,8 @@ describe('a datagram is dropped', () => {
     const entry = { term: 1, command: Buffer.from('x') };
     const append = { ...heartbeat, entries: [entry] };
     const appended = untagged(codecOf(1).encode({ message: append, stampUs: 0 }));
-    // A no-op with a command: of the entry's flag, its length (2) and the command (1), the flag is the last but three.
-    expect(decode(with_(appended, appended.length - 4, 0))).toBe('malformed');
+    // A no-op with a command: the entry's flag is followed by its length (2), the command (1) and the lease flag (1).
+    expect(decode(with_(appended, appended.length - 5, 0))).toBe('malformed');
     const atTheEnd = { ...append, prevLogIndex: 2 ** 48 - 1 };
     expect(decode(codecOf(1).encode({ message: atTheEnd, stampUs: 0 }))).toBe('malformed');
   });
