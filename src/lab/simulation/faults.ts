@@ -11,7 +11,7 @@ import { VirtualFaults } from './virtualFaults';
 /** Called right after a fault has taken effect. */
 export interface FaultListener {
   crashed(node: NodeId): void;
-  /** The node has been paused until now. */
+  /** Called before a fault of a paused node, which may end the pause. */
   paused(node: NodeId): void;
   done(): void;
 }
