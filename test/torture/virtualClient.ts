@@ -6,7 +6,7 @@ import { decodeResult } from '../../src/node/kv/result';
 import type { Random } from '../../src/node/random';
 import { pick } from './pick';
 
-type Operation = Exclude<ClientOperation, { type: 'append' }>;
+type Operation = Exclude<ClientOperation, { type: 'append' | 'cas' }>;
 
 /** What a client needs of its cluster. */
 export interface ClientWorld {

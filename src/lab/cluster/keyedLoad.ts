@@ -9,7 +9,7 @@ const ONE_IN = 10;
 /** And not sooner after the last, however many commands there are, ms. */
 const EVERY_MS = 20;
 
-type KeyedOperation = Exclude<ClientOperation, { type: 'append' }>;
+type KeyedOperation = Exclude<ClientOperation, { type: 'append' | 'cas' }>;
 
 /**
  * The commands of a load. Some read or write a few keys, and what their clients do and hear is told, so that there is

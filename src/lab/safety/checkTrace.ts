@@ -26,7 +26,7 @@ export async function checkTrace(
   sources: readonly TraceSource[],
   onEvent: (event: TraceEvent) => void = () => undefined,
 ): Promise<CheckedTrace> {
-  const checker = new SafetyChecker();
+  const checker = new SafetyChecker({ isTrace: true });
   const nodes = new Set<string>();
   const clients = new Set<string>();
   let events = 0;

@@ -26,14 +26,19 @@ export class ClientHistory {
   #operations = 0;
   #undecided = 0;
 
-  constructor({ maxPoints = MAX_POINTS, maxKeys = MAX_KEYS } = {}) {
+  constructor({ maxPoints = MAX_POINTS, maxKeys = MAX_KEYS, isTrace = false } = {}) {
     this.#maxPoints = maxPoints;
-    this.#maxKeys = maxKeys;
+    this.#maxKeys = isTrace ? Infinity : maxKeys;
   }
 
   /** The first ones, in the order in which they were found. */
   get violations(): readonly Violation[] {
     return this.#violations;
+  }
+
+  /** All that were found, listed or not. */
+  get violationCount(): number {
+    return this.#violations.length;
   }
 
   /** Operations that had an answer and were checked. */

@@ -137,6 +137,8 @@ export function valueAfter(operation: ClientOperation, value: Value): Value {
       return null;
     case 'put':
       return operation.value;
+    case 'cas':
+      return operation.to;
     case 'append':
       return (value ?? '') + operation.value;
   }

@@ -5,10 +5,21 @@ import type { SafetyReport } from '../../shared/safety/safetyReport';
 import { ClientHistory } from './clientHistory';
 import { RaftChecker } from './raftChecker';
 
+export interface SafetyOptions {
+  /** Events come from files, and verdicts are needed only after `end`. Otherwise they come from a running cluster. */
+  readonly isTrace?: boolean;
+  /** All voters of the cluster. */
+  readonly members?: readonly string[];
+}
+
 /** Checks all properties: those of Raft, and what clients see. */
 export class SafetyChecker {
   readonly #raft = new RaftChecker();
-  readonly #clients = new ClientHistory();
+  readonly #clients: ClientHistory;
+
+  constructor({ isTrace = false }: SafetyOptions = {}) {
+    this.#clients = new ClientHistory({ isTrace });
+  }
 
   get report(): SafetyReport {
     return {

@@ -4,7 +4,9 @@ import type { EventOrigin } from './raftEvent';
 export type ClientOperation =
   | { readonly type: 'get' | 'delete'; readonly key: string }
   | { readonly type: 'put'; readonly key: string; readonly value: string }
-  | { readonly type: 'append'; readonly key: string; readonly value: string };
+  | { readonly type: 'append'; readonly key: string; readonly value: string }
+  /** Compare-and-set; null is no value. It is `answered` only if it succeeded, and `refused` if the comparison failed. */
+  | { readonly type: 'cas'; readonly key: string; readonly from: string | null; readonly to: string | null };
 
 /** What a client did, and heard. It has one operation at a time: with the next one, it has given up the one before. */
 export type ClientEvent = EventOrigin & { readonly client: string } & (

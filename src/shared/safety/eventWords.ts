@@ -71,6 +71,8 @@ export function operationInWords(operation: ClientOperation): string {
       return `put ${key} = ${valueInWords(operation.value)}`;
     case 'append':
       return `append ${valueInWords(operation.value)} to ${key}`;
+    case 'cas':
+      return `cas ${key} from ${valueInWords(operation.from)} to ${valueInWords(operation.to)}`;
   }
 }
 

@@ -10,9 +10,13 @@ export interface EntryMarks {
 export type RaftHappening =
   /**
    * It runs with this log. `afterIndex`: entries up to there are in a snapshot, so they are those that were committed.
-   * Without a `log` it has what it wrote before, and nothing at its first start.
+   * Without a `log` it has what it wrote before, and nothing at its first start. `members`: all voters of the cluster.
    */
-  | { readonly type: 'started'; readonly log?: EntryMarks & { readonly afterIndex: LogIndex } }
+  | {
+      readonly type: 'started';
+      readonly log?: EntryMarks & { readonly afterIndex: LogIndex };
+      readonly members?: readonly string[];
+    }
   | { readonly type: 'crashed' }
   | { readonly type: 'voted'; readonly term: Term; readonly candidate: string }
   | { readonly type: 'becameLeader'; readonly term: Term }
@@ -29,7 +33,9 @@ export type RaftHappening =
 export interface EventOrigin {
   /** Monotonic ms. */
   readonly atMs?: number;
-  /** In the file that it was read from, from 1. */
+  /** The name of the file that it was read from. No two files of a trace have the same. */
+  readonly file?: string;
+  /** In that file, from 1. */
   readonly line?: number;
 }
 

@@ -21,6 +21,7 @@ const raftLineSchema = z.discriminatedUnion('type', [
     type: z.literal('started'),
     ...ofNode,
     log: z.strictObject({ afterIndex: count.default(0), entries }).optional(),
+    members: z.array(name).min(1).max(100).readonly().optional(),
   }),
   z.strictObject({ type: z.literal('crashed'), ...ofNode }),
   z.strictObject({ type: z.literal('voted'), ...ofNode, term: positive, candidate: name }),
@@ -36,6 +37,7 @@ const operationSchema = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('delete'), key }),
   z.strictObject({ type: z.literal('put'), key, value }),
   z.strictObject({ type: z.literal('append'), key, value }),
+  z.strictObject({ type: z.literal('cas'), key, from: z.nullable(value), to: z.nullable(value) }),
 ]);
 
 const clientLineSchema = z.discriminatedUnion('type', [
@@ -54,6 +56,7 @@ export function asTrace(events: readonly (RaftEvent | ClientEvent)[]): string {
 
 function asLine(event: RaftEvent | ClientEvent): TraceLine {
   const told = { ...event };
+  delete told.file;
   delete told.line;
   if (told.type === 'wrote') {
     const { terms, digests, ...write } = told;

@@ -54,7 +54,7 @@ export class ServedCluster {
   }
 
   /** Any server that believes that it leads is asked, by a new client each time. */
-  #call(operation: Exclude<ClientOperation, { type: 'append' }>): void {
+  #call(operation: Exclude<ClientOperation, { type: 'append' | 'cas' }>): void {
     const { cluster, random } = this.#cluster;
     const leaders = this.#servers.filter((id) => cluster.core(id)?.canPropose);
     const id = leaders[Math.floor(random() * leaders.length)];
