@@ -37,6 +37,7 @@ const folders = {
     'statistics',
     'threads',
     'spawn',
+    'linearizability',
     'safety',
     'cluster',
     'systems',

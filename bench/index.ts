@@ -1,6 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { cpus, totalmem } from 'node:os';
 import { join } from 'node:path';
+import { checker } from './checker';
 import { coarseTimers } from './coarseTimers';
 import { table, type Figure } from './figure';
 import { hiddenWindow } from './hiddenWindow';
@@ -20,6 +21,7 @@ import { window } from './window';
 
 const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   simulation,
+  checker,
   runs,
   sweep,
   machines,

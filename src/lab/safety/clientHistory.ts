@@ -1,34 +1,63 @@
+import { count } from '../../shared/basics/format';
 import type { ClientEvent, ClientEventOf } from '../../shared/safety/clientEvent';
 import type { Violation } from '../../shared/safety/violation';
-import { KeyHistory, type KeyVerdict, type ToldOperation } from './keyHistory';
+import { Budget } from '../linearizability/budget';
+import { endRecord, recordOf, type ClientRecord } from '../linearizability/clientRecord';
+import { violationOf } from '../linearizability/evidence';
+import type { Excerpt } from '../linearizability/excerpt';
+import { KeyCheck } from '../linearizability/keyCheck';
+import { RealTimeOrder } from '../linearizability/realTimeOrder';
 
-/** Points of the search for each part of a key's history: some seconds at most. */
-const MAX_POINTS = 300_000;
-/** Keys whose values are remembered. */
-const MAX_KEYS = 100_000;
-/** Violations that are told. */
-const MAX_VIOLATIONS = 20;
+const MAX_LISTED = 20;
+/** Search steps for hard stretches, a few million per second. A running cluster must not wait long for them. */
+const TRACE_BUDGET = 60_000_000;
+const LIVE_BUDGET = 1_000_000;
+/** Search steps for shrinking the evidence of a trace's first violation, and of any other. */
+const FIRST_EVIDENCE_BUDGET = 5_000_000;
+const EVIDENCE_BUDGET = 300_000;
+/** Operations of a trace that are kept until its end. A longer one is checked as it is read, if it is in order. */
+const MAX_KEPT = 3_000_000;
 
-/**
- * Checks key by key whether what clients do and hear is linearizable, as Herlihy and Wing define it. Events must come in
- * order of time.
- */
+export interface ClientHistoryOptions {
+  /** Events are put in order of time, and checked at the `end`. Otherwise they must arrive in that order. */
+  readonly isTrace?: boolean;
+  readonly budget?: number;
+  readonly maxKept?: number;
+}
+
+/** A client in one file. */
+interface Session {
+  readonly client: string;
+  readonly file: string | undefined;
+  lastMs: number;
+  key: string;
+  waitsFor: ClientRecord | null;
+}
+
+/** Checks key by key whether clients' operations are linearizable, as Herlihy and Wing define it. */
 export class ClientHistory {
-  readonly #maxPoints: number;
-  readonly #maxKeys: number;
-  /** The operation that each client waits for. */
-  readonly #open = new Map<string, ToldOperation>();
-  /** The key that was used last is the last. */
-  readonly #keys = new Map<string, KeyHistory>();
+  readonly #budget: Budget;
+  readonly #maxBudget: number;
+  readonly #maxKept: number;
+  readonly #isTrace: boolean;
+  readonly #sessions = new Map<string, Session[]>();
+  readonly #order = new RealTimeOrder();
+  /** By key; null when operations are checked as they arrive. */
+  #kept: Map<string, ClientRecord[]> | null;
+  readonly #checks = new Map<string, KeyCheck<ClientRecord>>();
   readonly #violations: Violation[] = [];
-  #forgotten = false;
-  #order = 0;
-  #operations = 0;
+  #violationCount = 0;
+  #events = 0;
+  #calls = 0;
+  #checked = 0;
   #undecided = 0;
 
-  constructor({ maxPoints = MAX_POINTS, maxKeys = MAX_KEYS, isTrace = false } = {}) {
-    this.#maxPoints = maxPoints;
-    this.#maxKeys = isTrace ? Infinity : maxKeys;
+  constructor({ isTrace = false, budget, maxKept = MAX_KEPT }: ClientHistoryOptions = {}) {
+    this.#isTrace = isTrace;
+    this.#budget = new Budget(budget ?? (isTrace ? TRACE_BUDGET : LIVE_BUDGET));
+    this.#maxBudget = isTrace ? Infinity : this.#budget.left;
+    this.#maxKept = maxKept;
+    this.#kept = isTrace ? new Map() : null;
   }
 
   /** The first ones, in the order in which they were found. */
@@ -38,119 +67,134 @@ export class ClientHistory {
 
   /** All that were found, listed or not. */
   get violationCount(): number {
-    return this.#violations.length;
+    return this.#violationCount;
   }
 
-  /** Operations that had an answer and were checked. */
+  /** Answered operations that were searched. After `end`, every other answered operation is `undecided`. */
   get checked(): number {
-    return this.#operations;
+    return this.#checked;
   }
 
-  /** Operations that overlap too much: whether they are linearizable takes too long to tell. */
+  /** Operations for which neither an order nor a violation was found. */
   get undecided(): number {
     return this.#undecided;
   }
 
-  /** Why this event cannot follow on the others of its client; null when it can. */
-  contradiction({ type, client }: ClientEvent): string | null {
-    return type === 'called' || this.#open.has(client)
-      ? null
-      : `client ${client} has an answer, but nothing that it waits for`;
+  /** Why this event cannot follow on the others; null when it can. */
+  contradiction(event: ClientEvent): string | null {
+    const { type, client, atMs } = event;
+    const session = this.#sessionOf(event);
+    if (type !== 'called' && session?.waitsFor == null)
+      return `client ${client} has an answer, but nothing that it waits for`;
+    if (type === 'answered' && session?.waitsFor?.type === 'get' && event.value === undefined)
+      return `the answer to client ${client}'s get has no "value": write null for a key without one`;
+    if (atMs !== undefined && session !== undefined && atMs < session.lastMs)
+      return `the time of client ${client} runs backwards, from ${session.lastMs} to ${atMs} ms: use a monotonic clock`;
+    const isTooLong = this.#isTrace && this.#calls >= this.#maxKept;
+    if (isTooLong && (this.#kept === null ? this.#order.disturbs(event) : type === 'called'))
+      return `a trace with more than ${count(this.#maxKept)} client operations must have them in one file, in order of time`;
+    return this.#order.contradiction(event);
   }
 
   take(event: ClientEvent): void {
-    this.#order += 1;
-    if (event.type === 'called') {
-      this.#call(event);
-      return;
-    }
-    const operation = this.#open.get(event.client);
-    if (operation === undefined) return;
-    this.#open.delete(event.client);
-    const { key } = operation.operation;
-    if (event.type === 'refused' || event.type === 'gaveUp') {
-      this.#keys.get(key)?.ended(operation, event.type);
-      return;
-    }
-    operation.answered = event;
-    operation.answeredAt = this.#order;
-    operation.read = event.value ?? null;
-    this.#note(key, this.#keys.get(key)?.answered(operation) ?? null);
+    this.#events += 1;
+    if (this.#isTrace) this.#order.note(event, this.#events);
+    const session = this.#sessionOf(event) ?? this.#newSession(event);
+    session.lastMs = event.atMs ?? session.lastMs;
+    if (event.type === 'called') this.#call(session, event);
+    else this.#end(session, event);
   }
 
-  /** Checks also what still overlaps. Call it when no more events come. */
+  /** Checks what is left. Call it when no more events come. */
   end(): void {
-    for (const [key, history] of this.#keys) this.#note(key, history.check());
-    this.#keys.clear();
-    this.#forgotten = true;
+    for (const [key, records] of this.#kept ?? []) {
+      const check = this.#newCheck(key);
+      this.#order.fill(check.timeline, records);
+      this.#kept?.delete(key);
+      check.timeline.isFinal = true;
+      check.run();
+    }
+    for (const check of this.#checks.values()) {
+      check.timeline.isFinal = true;
+      check.run();
+    }
+    this.#checks.clear();
   }
 
-  #call(event: ClientEventOf<'called'>): void {
-    const { operation, client } = event;
-    const before = this.#open.get(client);
-    if (before !== undefined) this.#keys.get(before.operation.key)?.ended(before, 'gaveUp');
-    const told = {
-      operation,
-      read: null,
-      called: event,
-      calledAt: this.#order,
-      answered: null,
-      answeredAt: Infinity,
-    };
-    this.#open.set(client, told);
-    const history = this.#keys.get(operation.key) ?? new KeyHistory(this.#maxPoints, !this.#forgotten);
-    this.#keys.delete(operation.key);
-    this.#keys.set(operation.key, history);
-    history.called(told);
-    this.#forgetKeys();
+  /** Files may use the same name for different clients. An answer may also be in the file that follows its call's. */
+  #sessionOf({ type, client, file }: ClientEvent): Session | undefined {
+    const sessions = this.#sessions.get(client);
+    const own = sessions?.find((session) => session.file === file);
+    return type === 'called' || own !== undefined ? own : sessions?.find(({ waitsFor }) => waitsFor !== null);
   }
 
-  /** Forgets the key that nobody has used for the longest time. */
-  #forgetKeys(): void {
-    const [oldest] = this.#keys;
-    if (oldest === undefined || this.#keys.size <= this.#maxKeys) return;
-    const [key, history] = oldest;
-    this.#keys.delete(key);
-    if (history.isIdle) {
-      this.#note(key, history.check());
-      this.#forgotten = true;
-    } else this.#keys.set(key, history);
+  #newSession({ client, file }: ClientEvent): Session {
+    const session = { client, file, lastMs: -Infinity, key: '', waitsFor: null };
+    this.#sessions.set(client, [...(this.#sessions.get(client) ?? []), session]);
+    return session;
   }
 
-  #note(key: string, found: KeyVerdict | null): void {
-    if (found === null) return;
-    if (found.verdict === 'tooLong') {
-      this.#undecided += found.operations;
+  #call(session: Session, event: ClientEventOf<'called'>): void {
+    if (session.waitsFor !== null) this.#end(session, { type: 'gaveUp', client: event.client }, true);
+    const { key } = event.operation;
+    const record = recordOf(event, this.#events);
+    session.key = key;
+    session.waitsFor = record;
+    this.#calls += 1;
+    if (this.#kept === null) {
+      this.#checkOf(key).timeline.addCall(record);
       return;
     }
-    this.#operations += found.operations;
-    if (found.verdict === 'violated' && this.#violations.length < MAX_VIOLATIONS)
-      this.#violations.push(violationOf(key, found.shownBy));
+    const records = this.#kept.get(key);
+    if (records === undefined) this.#kept.set(key, [record]);
+    else records.push(record);
+    if (this.#calls >= this.#maxKept && this.#order.isArrivalOrder) {
+      for (const [other, kept] of this.#kept) this.#order.fill(this.#checkOf(other).timeline, kept);
+      this.#kept = null;
+    }
   }
-}
 
-function violationOf(key: string, shownBy: readonly ToldOperation[]): Violation {
-  const events = shownBy.flatMap(({ called, calledAt, answered, answeredAt }) => [
-    { at: calledAt, event: called },
-    ...(answered === null || answeredAt === Infinity ? [] : [{ at: answeredAt, event: answered }]),
-  ]);
-  return {
-    property: 'linearizability',
-    text: textOf(key, shownBy),
-    nodes: [],
-    term: null,
-    index: null,
-    events: events.sort((a, b) => a.at - b.at).map(({ event }) => event),
-  };
-}
+  #end(session: Session, event: Exclude<ClientEvent, { type: 'called' }>, goesOn = false): void {
+    const { key, waitsFor: record } = session;
+    session.waitsFor = null;
+    // A load has a new client for each operation.
+    if (this.#kept === null && !goesOn) this.#sessions.delete(session.client);
+    if (record === null) return;
+    if (record.outcome !== 'pending') {
+      // The search went on without it.
+      if (event.type !== 'gaveUp') this.#undecided += 1;
+      return;
+    }
+    endRecord(record, event, this.#events);
+    if (this.#kept !== null) return;
+    const check = this.#checkOf(key);
+    if (event.type === 'answered') check.timeline.addAnswer(record);
+    this.#budget.left = Math.min(this.#budget.left, this.#maxBudget);
+    check.run();
+  }
 
-/** Names what was answered last: before that, there was an order. */
-function textOf(key: string, shownBy: readonly ToldOperation[]): string {
-  const ended = shownBy.filter(({ answeredAt }) => answeredAt !== Infinity);
-  const last = ended.toSorted((a, b) => a.answeredAt - b.answeredAt).at(-1);
-  const who = last?.called.client ?? '';
-  if (last?.operation.type !== 'get')
-    return `Once ${who} had its answer, no order of the commands on ${JSON.stringify(key)} was possible`;
-  const what = last.read === null ? 'no value' : JSON.stringify(last.read);
-  return `${who} read ${what} from ${JSON.stringify(key)}, which no order of the commands allows`;
+  #checkOf(key: string): KeyCheck<ClientRecord> {
+    let check = this.#checks.get(key);
+    if (check === undefined) this.#checks.set(key, (check = this.#newCheck(key)));
+    return check;
+  }
+
+  #newCheck(key: string): KeyCheck<ClientRecord> {
+    const check: KeyCheck<ClientRecord> = new KeyCheck(this.#budget, {
+      counted: (checked, undecided) => {
+        this.#checked += checked;
+        this.#undecided += undecided;
+      },
+      violated: (proof: Excerpt<ClientRecord>) => {
+        this.#violationCount += 1;
+        if (this.#violations.length === MAX_LISTED) return;
+        const isFirst = this.#isTrace && this.#violationCount === 1;
+        const budget = new Budget(isFirst ? FIRST_EVIDENCE_BUDGET : EVIDENCE_BUDGET);
+        this.#violations.push(
+          violationOf(proof, { key, timeline: check.timeline, order: this.#order, budget }),
+        );
+      },
+    });
+    return check;
+  }
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { ServedCluster } from './clientsOfCluster';
-import { clientsChecked } from './histories';
+import { clientsChecked } from '../linearizability/histories';
 
 it.each([1, 2, 3])('reads through the log are linearizable under crashes and cuts (seed %i)', (seed) => {
   const cluster = new ServedCluster({ nodes: 3, seed }, { readsLocally: false });
@@ -14,7 +14,9 @@ it('finds the stale read of a leader that answers from its own store, and is no 
   const cluster = new ServedCluster({ nodes: 3, seed: 1 }, { readsLocally: true });
   cluster.run(60_000);
   const [violation] = cluster.history.violations;
-  expect(violation?.text).toMatch(/^c\d+ read "\d+" from "x", which no order of the commands allows$/);
+  expect(violation?.text).toMatch(
+    /^c\d+ read "\d+" from "x" after c\d+ had (read|written) "\d+", and no write in between explains it$/,
+  );
   const events = violation!.events.filter((event) => 'client' in event);
   expect(clientsChecked(events).violations[0]?.text).toBe(violation!.text);
   expect(events.length).toBeLessThan(12);

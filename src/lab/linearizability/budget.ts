@@ -1,0 +1,36 @@
+/** Work that a search may still do. It counts steps instead of time, so that a verdict is the same on every machine. */
+export class Budget {
+  left: number;
+
+  constructor(steps: number) {
+    this.left = steps;
+  }
+
+  get isSpent(): boolean {
+    return this.left <= 0;
+  }
+
+  /** Runs `work` with at most `steps` of this budget. */
+  lend<T>(steps: number, work: (budget: Budget) => T): T {
+    const granted = Math.min(steps, this.left);
+    const part = new Budget(granted);
+    const result = work(part);
+    this.left -= granted - part.left;
+    return result;
+  }
+}
+
+/** How many alternatives a search keeps. One that drops any can still find an order, but cannot rule one out. */
+export interface Effort {
+  /** States carried from one answer to the next. */
+  readonly width: number;
+  /** How many more writes of unknown outcome a state may use than the state that uses the fewest. */
+  readonly slack: number;
+}
+
+export const LEAST_EFFORT: Effort = { width: 32, slack: 0 };
+export const GREATER_EFFORTS: readonly Effort[] = [
+  { width: 256, slack: 2 },
+  { width: 2048, slack: Infinity },
+  { width: Infinity, slack: Infinity },
+];

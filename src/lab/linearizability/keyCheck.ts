@@ -1,0 +1,160 @@
+import { Budget, GREATER_EFFORTS, LEAST_EFFORT } from './budget';
+import { decide, excerptOf, type Excerpt } from './excerpt';
+import { isSource, matters, observes, type Operation, type Value } from './operation';
+import { Search } from './search';
+import { Timeline } from './timeline';
+
+/** Steps behind the search that are kept while more can follow. */
+const KEPT_STEPS = 8192;
+/** How far the search goes back for each of `GREATER_EFFORTS`, in steps. */
+const RETRY_STEPS = [64, 512, 2048];
+/** Work that each searched step adds to the budget for failures, which keeps the total linear. */
+const CREDIT_PER_STEP = 100;
+
+export interface KeyListener<O extends Operation> {
+  /** These many answered operations were checked, or were passed over without a verdict. */
+  counted(checked: number, undecided: number): void;
+  violated(proof: Excerpt<O>): void;
+}
+
+/**
+ * Checks one key incrementally.
+ *
+ * A narrow search finds an order for almost every correct history. Where it fails, either a wider one finds an order, or
+ * an exact search of the surrounding excerpt proves that there is none. If the budget allows neither, the operations
+ * there are undecided. After a failure the check resumes from any value.
+ */
+export class KeyCheck<O extends Operation> {
+  readonly timeline = new Timeline<O>();
+  readonly #budget: Budget;
+  readonly #listener: KeyListener<O>;
+  #search = new Search(this.timeline);
+  #countedTo = 0;
+  #hasSkipped = false;
+  #isViolated = false;
+
+  /** @param budget for failures of the narrow search */
+  constructor(budget: Budget, listener: KeyListener<O>) {
+    this.#budget = budget;
+    this.#listener = listener;
+  }
+
+  /** Searches as far as outcomes are known. */
+  run(): void {
+    const { timeline } = this;
+    timeline.resolve();
+    while (!this.#search.advance(timeline.resolvedTo, LEAST_EFFORT, new Budget(Infinity))) {
+      this.#count('checked');
+      this.#recover();
+    }
+    this.#count('checked');
+    if (timeline.isFinal) this.#findUnwrittenValue();
+    else if (this.#search.position - timeline.start > 2 * KEPT_STEPS)
+      timeline.dropBefore(this.#search.position - KEPT_STEPS);
+  }
+
+  #count(as: 'checked' | 'undecided'): void {
+    const steps = this.#search.position - this.#countedTo;
+    if (steps <= 0) return;
+    const { length } = this.timeline.answeredIn(this.#countedTo, this.#search.position);
+    this.#countedTo += steps;
+    this.#budget.left += CREDIT_PER_STEP * steps;
+    this.#listener.counted(as === 'checked' ? length : 0, as === 'checked' ? 0 : length);
+  }
+
+  #recover(): void {
+    const { position, horizon, inFlight } = this.#search;
+    const to = Math.max(horizon, position + 1);
+    const excerpts = this.#excerpts(position, to, new Set(inFlight));
+    const found = this.#budget.lend(this.#budget.left / 2, (budget) =>
+      this.#settle(position, excerpts, budget),
+    );
+    if (found === 'ordered') return;
+    this.#search.skipTo(to);
+    this.#hasSkipped = true;
+    this.#count(found === null ? 'undecided' : 'checked');
+    if (found !== null) this.#violated(found);
+  }
+
+  /** Tries both ways in turn, the cheap attempts first. @returns the proof of a violation; null if undecided */
+  #settle(
+    position: number,
+    excerpts: Iterator<Excerpt<O>, void>,
+    budget: Budget,
+  ): Excerpt<O> | 'ordered' | null {
+    const { droppedAt } = this.#search;
+    for (const [level, effort] of GREATER_EFFORTS.entries()) {
+      const proof = budget.lend(budget.left / 2, (part) => refuted(excerpts, level === 0 ? 3 : 2, part));
+      if (proof !== null) return proof;
+      const back = position - (RETRY_STEPS[level] ?? 0);
+      if (droppedAt < back || budget.isSpent) continue;
+      this.#search.rewind(back);
+      if (budget.lend(budget.left / 3, (part) => this.#search.advance(position + 1, effort, part)))
+        return 'ordered';
+    }
+    const proof = budget.lend(budget.left / 2, (part) => refuted(excerpts, Infinity, part));
+    return proof ?? (this.#searchAgain(position, budget) ? 'ordered' : null);
+  }
+
+  /** An early choice between unknown writes can turn out wrong much later. */
+  #searchAgain(position: number, budget: Budget): boolean {
+    if (this.#hasSkipped || this.timeline.start > 0) return false;
+    return GREATER_EFFORTS.some((effort) => {
+      const search = new Search(this.timeline);
+      if (budget.isSpent || !search.advance(position + 1, effort, budget)) return false;
+      this.#search = search;
+      return true;
+    });
+  }
+
+  /** Excerpts around a failure, each reaching four times as far back. */
+  *#excerpts(position: number, to: number, inFlight: ReadonlySet<Operation>): Generator<Excerpt<O>, void> {
+    const { timeline } = this;
+    const stillOpen = [...inFlight].flatMap(({ answeredAt }) => timeline.at(answeredAt) ?? []);
+    for (let reach = 8; ; reach *= 4) {
+      const from = Math.max(timeline.start, position - reach);
+      const earlier = [...timeline.unknownWrites, ...timeline.answeredIn(from, position), ...stillOpen];
+      const operations = [
+        ...earlier.filter(({ calledAt }) => calledAt < from),
+        ...timeline.calledIn(from, to),
+      ];
+      yield excerptOf(operations, from, to);
+      if (from === timeline.start) return;
+    }
+  }
+
+  /** A value that nobody wrote is a violation even among operations that are undecided. */
+  #findUnwrittenValue(): void {
+    const { timeline } = this;
+    if (!this.#hasSkipped || this.#isViolated || timeline.start > 0 || timeline.hasAppends) return;
+    const operations = timeline.calledIn(0, timeline.end).filter(matters);
+    const firstWrites = new Map<Value, O>();
+    for (const write of operations.toReversed())
+      if (write.type !== 'get') firstWrites.set(write.written, write);
+    const culprit = operations.find((operation) => {
+      if (!observes(operation) || operation.outcome !== 'answered' || operation.seen === null) return false;
+      const write = firstWrites.get(operation.seen);
+      return write === undefined || (write !== operation && !isSource(write, operation, false));
+    });
+    if (culprit !== undefined) this.#violated({ operations: [culprit], from: 0, to: culprit.answeredAt + 1 });
+  }
+
+  #violated(proof: Excerpt<O>): void {
+    this.#isViolated = true;
+    this.#listener.violated(proof);
+  }
+}
+
+/** The first of the next `count` excerpts that is not linearizable. */
+function refuted<O extends Operation>(
+  excerpts: Iterator<Excerpt<O>, void>,
+  count: number,
+  budget: Budget,
+): Excerpt<O> | null {
+  for (let tried = 0; tried < count && !budget.isSpent; tried += 1) {
+    const { done, value } = excerpts.next();
+    if (done === true) break;
+    if (decide(value, budget) === 'violated') return value;
+  }
+  return null;
+}

@@ -1,0 +1,187 @@
+import { leadsTo, matters, observes, type Operation, type Value } from './operation';
+import { ANY, UNSEEN, type Held, type Slot, type State } from './state';
+import type { Timeline } from './timeline';
+import type { UnknownWrites, WriteKind } from './unknownWrites';
+
+/** Operations, other than appends, that are examined ahead of a position. */
+const MAX_AHEAD = 2000;
+
+/** The operations that are called next, up to the horizon: the first answer that rules out seeing what is in flight. */
+export interface Ahead {
+  readonly operations: readonly Operation[];
+  /** All calls before this position were examined. */
+  readonly end: number;
+  /** `pending`: the timeline does not reach the horizon yet. */
+  readonly horizon: 'reached' | 'pending' | 'tooFar';
+}
+
+export function aheadOf(timeline: Timeline, position: number, slots: readonly Slot[]): Ahead {
+  let lastWrite = position;
+  for (const { operation } of slots) {
+    if (operation.type !== 'get' && operation.outcome === 'answered')
+      lastWrite = Math.max(lastWrite, operation.answeredAt);
+  }
+  const { nonAppends, resolvedTo } = timeline;
+  const operations: Operation[] = [];
+  const first = timeline.nonAppendAfter(position);
+  let horizon = Infinity;
+  for (let index = first; ; index += 1) {
+    const operation = nonAppends[index];
+    const end = Math.min(operation?.calledAt ?? Infinity, resolvedTo);
+    if (end > horizon) return { operations, end: horizon + 1, horizon: 'reached' };
+    if (operation === undefined || end === resolvedTo)
+      return { operations, end, horizon: timeline.isFinal ? 'reached' : 'pending' };
+    if (index - first === MAX_AHEAD) return { operations, end, horizon: 'tooFar' };
+    if (!matters(operation)) continue;
+    operations.push(operation);
+    // It takes effect after all writes in flight, and either replaces the value or reveals it.
+    if (operation.calledAt > lastWrite) horizon = Math.min(horizon, operation.answeredAt);
+  }
+}
+
+/** Who can see a value. */
+export interface Interest {
+  /** Reads in flight that returned exactly this value. */
+  reads: bigint;
+  /** Other operations in flight: a `cas`, or one that sees what further writes make of the value. */
+  others: bigint;
+  /** One that is not called yet. */
+  isAhead: boolean;
+}
+
+/** An observed value that only the current value or a write in flight can explain. */
+interface Demand {
+  readonly value: Value;
+  /** 0 if it is not called yet. */
+  readonly observer: bigint;
+  readonly writers: bigint;
+}
+
+const NO_INTEREST: Readonly<Interest> = { reads: 0n, others: 0n, isAhead: false };
+
+/** What the coming reads say about the values that are worth writing, and about states that cannot go on. */
+export class Lookahead {
+  readonly #hasAppends: boolean;
+  readonly #isComplete: boolean;
+  readonly #unknown: UnknownWrites;
+  readonly #wanted = new Map<Value, Interest>();
+  readonly #wantedPrefixes = new Map<Value, Interest>();
+  readonly #demands: Demand[] = [];
+  /** Unknown `put`, `delete` and `cas` whose result somebody can see. */
+  readonly usefulKinds = new Set<WriteKind>();
+
+  /** @param isComplete may it assume that nothing after `ahead` sees what is in flight? */
+  constructor(
+    slots: readonly Slot[],
+    ahead: Ahead,
+    unknown: UnknownWrites,
+    { hasAppends, isComplete }: { readonly hasAppends: boolean; readonly isComplete: boolean },
+  ) {
+    this.#hasAppends = hasAppends;
+    this.#isComplete = isComplete;
+    this.#unknown = unknown;
+    const firstWrites = new Map<Value, number>();
+    for (const { type, written, calledAt } of ahead.operations)
+      if (type !== 'get' && !firstWrites.has(written)) firstWrites.set(written, calledAt);
+    const observe = (operation: Operation, bit: bigint): void => {
+      if (!observes(operation)) return;
+      const { type, seen, answeredAt } = operation;
+      this.#want(seen, type === 'get' ? bit : 0n, type === 'get' ? 0n : bit, bit === 0n);
+      if (answeredAt < ahead.end && !this.#isWrittenLater(seen, answeredAt, firstWrites))
+        this.#demands.push({ value: seen, observer: bit, writers: this.#writersOf(seen, slots) });
+    };
+    for (const { operation, bit } of slots) observe(operation, bit);
+    for (const operation of ahead.operations) observe(operation, 0n);
+  }
+
+  /** A measure of the work that one state takes. */
+  get size(): number {
+    return this.#demands.length + this.usefulKinds.size;
+  }
+
+  /** Can a write of unknown outcome be of use? */
+  get hasUnknownWrites(): boolean {
+    return this.usefulKinds.size > 0 || (this.#hasAppends && this.#unknown.size > 0);
+  }
+
+  interestIn(value: Value): Readonly<Interest> {
+    const exact = this.#wanted.get(value) ?? NO_INTEREST;
+    if (!this.#hasAppends) return exact;
+    let interest = this.#wantedPrefixes.get(value);
+    if (interest === undefined) {
+      interest = { ...exact };
+      for (const [seen, { reads, others, isAhead }] of this.#wanted) {
+        if (seen === value || !leadsTo(value, seen, true)) continue;
+        interest.others |= reads | others;
+        interest.isAhead ||= isAhead;
+      }
+      this.#wantedPrefixes.set(value, interest);
+    }
+    return interest;
+  }
+
+  isWantedLater(value: Value): boolean {
+    return !this.#isComplete || this.interestIn(value).isAhead;
+  }
+
+  /** @param remaining operations in flight that can still take effect */
+  isWantedNow(value: Value, remaining: bigint): boolean {
+    const { reads, others } = this.interestIn(value);
+    return (reads & remaining) !== 0n || (others & remaining) !== 0n;
+  }
+
+  /** False if a coming read cannot be explained from this state. */
+  isViable({ value, must, may }: State): boolean {
+    if (value === ANY) return true;
+    return this.#demands.every(
+      (demand) =>
+        (may & demand.writers) !== 0n ||
+        (demand.observer !== 0n && (must & demand.observer) === 0n) ||
+        (value !== UNSEEN && leadsTo(value, demand.value, this.#hasAppends)),
+    );
+  }
+
+  /** Unknown appends that bring `value` closer to one that is seen. */
+  usefulAppends(value: Held): ReadonlySet<WriteKind> {
+    const kinds = new Set<WriteKind>();
+    if (!this.#hasAppends || this.#unknown.size === 0 || typeof value === 'symbol') return kinds;
+    for (const seen of this.#wanted.keys()) {
+      if (seen === null || !leadsTo(value, seen, true)) continue;
+      for (const kind of this.#unknown.appendsAt(seen, value?.length ?? 0)) kinds.add(kind);
+    }
+    return kinds;
+  }
+
+  #want(value: Value, reads: bigint, others: bigint, isAhead: boolean): void {
+    const open = [{ value, reads, others }];
+    for (let next = open.pop(); next !== undefined; next = open.pop()) {
+      const interest = this.#wanted.get(next.value) ?? { ...NO_INTEREST };
+      const isKnown = (interest.others | next.others) === interest.others && (interest.isAhead || !isAhead);
+      if (isKnown && next.reads === 0n) continue;
+      interest.reads |= next.reads;
+      interest.others |= next.others;
+      interest.isAhead ||= isAhead;
+      this.#wanted.set(next.value, interest);
+      for (const kind of this.#unknown.leadingTo(next.value, this.#hasAppends)) {
+        this.usefulKinds.add(kind);
+        if (kind.example.type === 'cas')
+          open.push({ value: kind.example.seen, reads: 0n, others: reads | others });
+      }
+    }
+  }
+
+  #isWrittenLater(seen: Value, before: number, firstWrites: ReadonlyMap<Value, number>): boolean {
+    if (this.#unknown.leadingTo(seen, this.#hasAppends).length > 0) return true;
+    if (!this.#hasAppends) return (firstWrites.get(seen) ?? Infinity) < before;
+    return [...firstWrites].some(([value, calledAt]) => calledAt < before && leadsTo(value, seen, true));
+  }
+
+  #writersOf(seen: Value, slots: readonly Slot[]): bigint {
+    let writers = 0n;
+    for (const { operation, bit } of slots) {
+      const { type, written } = operation;
+      if (type !== 'get' && type !== 'append' && leadsTo(written, seen, this.#hasAppends)) writers |= bit;
+    }
+    return writers;
+  }
+}

@@ -1,0 +1,104 @@
+import type { Operation } from './operation';
+
+/** Steps that may wait for a pending operation, or for a read that tells the order of appends. */
+const MAX_WAITING = 100_000;
+
+/** The calls and answers on one key in real-time order. Each has a position, from 0. */
+export class Timeline<O extends Operation = Operation> {
+  /** An operation appears once for its call and once for its answer. */
+  #steps: O[] = [];
+  /** In call order. Lookahead uses it to pass over long runs of appends. */
+  #nonAppends: O[] = [];
+  #start = 0;
+  #resolvedTo = 0;
+  readonly #unknownWrites: O[] = [];
+  hasAppends = false;
+  /** Set when no more steps follow. */
+  isFinal = false;
+
+  /** The first position that is kept. */
+  get start(): number {
+    return this.#start;
+  }
+
+  get end(): number {
+    return this.#start + this.#steps.length;
+  }
+
+  /** The position of the first call whose outcome is pending, as of the last `resolve`. Searches stop there. */
+  get resolvedTo(): number {
+    return this.#resolvedTo;
+  }
+
+  /** All that were called before `resolvedTo`, also before `start`. */
+  get unknownWrites(): readonly O[] {
+    return this.#unknownWrites;
+  }
+
+  get nonAppends(): readonly O[] {
+    return this.#nonAppends;
+  }
+
+  at(position: number): O | undefined {
+    return this.#steps[position - this.#start];
+  }
+
+  /** Has so much happened since `position` that the search must go on without waiting? */
+  isOverdue(position: number): boolean {
+    return this.end - position > MAX_WAITING;
+  }
+
+  addCall(operation: O): void {
+    operation.calledAt = this.end;
+    this.#steps.push(operation);
+    if (operation.type === 'append') this.hasAppends = true;
+    else this.#nonAppends.push(operation);
+  }
+
+  addAnswer(operation: O): void {
+    operation.answeredAt = this.end;
+    this.#steps.push(operation);
+  }
+
+  /** An operation that is pending at the end, or overdue, becomes `unknown`. */
+  resolve(): void {
+    for (let next = this.at(this.#resolvedTo); next !== undefined; next = this.at(this.#resolvedTo)) {
+      if (next.outcome === 'pending') {
+        if (!this.isFinal && !this.isOverdue(this.#resolvedTo)) return;
+        next.outcome = 'unknown';
+      }
+      if (next.outcome === 'unknown' && next.type !== 'get') this.#unknownWrites.push(next);
+      this.#resolvedTo += 1;
+    }
+  }
+
+  /** The index in `nonAppends` of the first operation called after `position`. */
+  nonAppendAfter(position: number): number {
+    let [low, high] = [0, this.#nonAppends.length];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if ((this.#nonAppends[middle]?.calledAt ?? Infinity) > position) high = middle;
+      else low = middle + 1;
+    }
+    return low;
+  }
+
+  /** The operations called from `from` up to, but not including, `to`. */
+  calledIn(from: number, to: number): O[] {
+    return this.#slice(from, to).filter(({ calledAt }, i) => calledAt === from + i);
+  }
+
+  answeredIn(from: number, to: number): O[] {
+    return this.#slice(from, to).filter(({ answeredAt }, i) => answeredAt === from + i);
+  }
+
+  dropBefore(position: number): void {
+    this.#nonAppends = this.#nonAppends.slice(this.nonAppendAfter(position - 1));
+    this.#steps = this.#steps.slice(position - this.#start);
+    this.#start = position;
+  }
+
+  #slice(from: number, to: number): O[] {
+    return this.#steps.slice(from - this.#start, Math.max(from, to) - this.#start);
+  }
+}

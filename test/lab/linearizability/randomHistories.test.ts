@@ -1,0 +1,115 @@
+// @module-tag slow
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { Budget } from '../../../src/lab/linearizability/budget';
+import { endRecord, recordOf, type ClientRecord } from '../../../src/lab/linearizability/clientRecord';
+import { decide, excerptOf } from '../../../src/lab/linearizability/excerpt';
+import { RealTimeOrder } from '../../../src/lab/linearizability/realTimeOrder';
+import { Timeline } from '../../../src/lab/linearizability/timeline';
+import type { ClientEvent } from '../../../src/shared/safety/clientEvent';
+import { someOrderExplains } from './everyOrder';
+import { answersIn, clientsChecked, evidenceOf } from './histories';
+import { simulatedClients, type Workload } from './simulatedClients';
+
+const RUNS = Number(process.env['RAFT_LAB_SEEDS'] ?? 1500);
+
+function workloads(stepsPerTick: fc.Arbitrary<number> | null): fc.Arbitrary<Workload> {
+  return fc.record(
+    {
+      seed: fc.nat(),
+      operations: fc.integer({ min: 3, max: 18 }),
+      clients: fc.integer({ min: 2, max: 5 }),
+      types: fc.constantFrom<NonNullable<Workload['types']>>(
+        ['get', 'put'],
+        ['get', 'get', 'put', 'delete'],
+        ['get', 'put', 'cas'],
+        ['get', 'cas', 'cas'],
+        ['get', 'append', 'put'],
+        ['get', 'get', 'append', 'append'],
+        ['get', 'get', 'put', 'append', 'cas', 'delete'],
+      ),
+      values: fc.integer({ min: 2, max: 4 }),
+      timeouts: fc.constantFrom(0, 0.1, 0.3),
+      staleReads: fc.constantFrom(0.15, 0.4),
+      ...(stepsPerTick === null ? {} : { stepsPerTick }),
+    },
+    { requiredKeys: ['seed', 'operations', 'clients', 'types', 'timeouts', 'staleReads'] },
+  );
+}
+
+function inOneFile(events: readonly ClientEvent[]): ClientEvent[] {
+  return events.map((event) => ({ ...event, file: 'evidence' }));
+}
+
+describe('random histories are judged as by trying every order', () => {
+  it.each([
+    ['of a running cluster', false, null],
+    ['in one file', true, null],
+    ['in a file per client, with equal timestamps', true, fc.constantFrom(2, 6, 20, 1000)],
+  ])('%s', { timeout: 600_000 }, (_, isTrace, stepsPerTick) => {
+    const found = { true: 0, false: 0 };
+    fc.assert(
+      fc.property(workloads(stepsPerTick), (workload) => {
+        const events = [...simulatedClients(workload)];
+        const isExplained = someOrderExplains(events);
+        found[`${isExplained}`] += 1;
+        const history = clientsChecked(events, { isTrace });
+        expect(history.violations.length === 0).toBe(isExplained);
+        expect([history.checked, history.undecided]).toEqual([answersIn(events), 0]);
+        if (!isExplained) expect(someOrderExplains(inOneFile(evidenceOf(history)))).toBe(false);
+      }),
+      { numRuns: RUNS, seed: 27 },
+    );
+    expect(Math.min(found.true, found.false)).toBeGreaterThan(RUNS / 5);
+  });
+
+  it('also when they are longer than the lookahead and the checkpoints', { timeout: 600_000 }, () => {
+    fc.assert(
+      fc.property(workloads(fc.constantFrom(2, 6)), (short) => {
+        const events = [...simulatedClients({ ...short, operations: 120, timeouts: 0.03, staleReads: 0.01 })];
+        const history = clientsChecked(events, { isTrace: true });
+        expect([history.violations.length === 0, history.undecided]).toEqual([someOrderExplains(events), 0]);
+      }),
+      { numRuns: RUNS / 25, seed: 27 },
+    );
+  });
+
+  it('or stay undecided when the budget is small, and are never judged wrongly', { timeout: 600_000 }, () => {
+    let undecided = 0;
+    fc.assert(
+      fc.property(workloads(fc.constantFrom(2, 20)), (workload) => {
+        const events = [...simulatedClients(workload)];
+        const history = clientsChecked(events, { isTrace: true, budget: -1000 });
+        expect(history.checked + history.undecided).toBe(answersIn(events));
+        if (history.violations.length > 0) expect(someOrderExplains(events)).toBe(false);
+        else if (history.undecided === 0) expect(someOrderExplains(events)).toBe(true);
+        else undecided += 1;
+      }),
+      { numRuns: RUNS / 3, seed: 27 },
+    );
+    expect(undecided).toBeGreaterThan(0);
+  });
+});
+
+it('no excerpt of a linearizable history is taken for a violation', { timeout: 600_000 }, () => {
+  const bounds = fc.tuple(fc.nat(20), fc.integer({ min: 1, max: 25 }));
+  fc.assert(
+    fc.property(workloads(fc.constantFrom(2, 6, 20)), bounds, (workload, [from, length]) => {
+      const order = new RealTimeOrder();
+      const records: ClientRecord[] = [];
+      for (const [place, event] of [...simulatedClients({ ...workload, staleReads: 0 })].entries()) {
+        order.note(event, place);
+        if (event.type === 'called') records.push(recordOf(event, place));
+        else
+          endRecord(
+            records.findLast(({ client }) => client === event.client)!,
+            event,
+            place,
+          );
+      }
+      order.fill(new Timeline(), records);
+      expect(decide(excerptOf(records, from, from + length), new Budget(1e8))).toBe('holds');
+    }),
+    { numRuns: 2 * RUNS, seed: 27 },
+  );
+});
