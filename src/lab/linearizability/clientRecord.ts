@@ -2,7 +2,7 @@ import type { ClientEvent, ClientEventOf, ClientOperation } from '../../shared/s
 import type { EventOrigin } from '../../shared/safety/raftEvent';
 import { NONE, type Operation, type Value } from './operation';
 
-/** An operation with the origin of its two events. It is flat because a trace keeps millions. */
+/** An operation with the origin of its two events. */
 export interface ClientRecord extends Operation {
   readonly client: string;
   /** Of the events, in the order in which they were taken. */
@@ -41,7 +41,7 @@ export function recordOf(
   };
 }
 
-function writtenBy(operation: ClientOperation): Value {
+export function writtenBy(operation: ClientOperation): Value {
   if (operation.type === 'cas') return operation.to;
   return 'value' in operation ? operation.value : null;
 }

@@ -6,7 +6,6 @@ import { callEventOf, endEventOf, recordOf, type ClientRecord } from './clientRe
 import { decide, type Excerpt } from './excerpt';
 import { deedOf, explanationOf } from './explanation';
 import { isSource, matters, observes, overwrites, type Value } from './operation';
-import type { RealTimeOrder } from './realTimeOrder';
 import { smallestProof } from './smallestProof';
 import type { Timeline } from './timeline';
 
@@ -17,7 +16,8 @@ const MAX_START_VALUES = 10;
 export interface Scene {
   readonly key: string;
   readonly timeline: Timeline<ClientRecord>;
-  readonly order: RealTimeOrder;
+  /** Lists events by `atMs` instead of by arrival. */
+  readonly isByTime: boolean;
   /** For shrinking. */
   readonly budget: Budget;
 }
@@ -86,11 +86,12 @@ function standIn(key: string, value: string): ClientRecord {
   return { ...record, outcome: 'answered', calledAt: -2, answeredAt: -1, endOrder: -1 };
 }
 
-function eventsOf(operations: readonly ClientRecord[], to: number, { key, order }: Scene): ClientEvent[] {
+function eventsOf(operations: readonly ClientRecord[], to: number, { key, isByTime }: Scene): ClientEvent[] {
   const moments = operations.flatMap((record) => {
     const call = { order: record.callOrder, ms: record.callMs, event: callEventOf(record, key) };
     if (record.outcome !== 'refused' && record.answeredAt >= to) return [call];
     return [call, { order: record.endOrder, ms: record.endMs, event: endEventOf(record) }];
   });
-  return moments.sort((a, b) => order.compare(a, b)).map(({ event }) => event);
+  const byTime = (a = -Infinity, b = -Infinity): number => (isByTime && a !== b ? a - b : 0);
+  return moments.sort((a, b) => byTime(a.ms, b.ms) || a.order - b.order).map(({ event }) => event);
 }

@@ -2,10 +2,8 @@ import { Budget, GREATER_EFFORTS, LEAST_EFFORT } from './budget';
 import { decide, excerptOf, type Excerpt } from './excerpt';
 import { isSource, matters, observes, type Operation, type Value } from './operation';
 import { Search } from './search';
-import { Timeline } from './timeline';
+import type { Timeline } from './timeline';
 
-/** Steps behind the search that are kept while more can follow. */
-const KEPT_STEPS = 8192;
 /** How far the search goes back for each of `GREATER_EFFORTS`, in steps. */
 const RETRY_STEPS = [64, 512, 2048];
 /** Work that each searched step adds to the budget for failures, which keeps the total linear. */
@@ -25,16 +23,18 @@ export interface KeyListener<O extends Operation> {
  * there are undecided. After a failure the check resumes from any value.
  */
 export class KeyCheck<O extends Operation> {
-  readonly timeline = new Timeline<O>();
+  readonly timeline: Timeline<O>;
   readonly #budget: Budget;
   readonly #listener: KeyListener<O>;
-  #search = new Search(this.timeline);
+  #search: Search;
   #countedTo = 0;
   #hasSkipped = false;
   #isViolated = false;
 
   /** @param budget for failures of the narrow search */
-  constructor(budget: Budget, listener: KeyListener<O>) {
+  constructor(timeline: Timeline<O>, budget: Budget, listener: KeyListener<O>) {
+    this.timeline = timeline;
+    this.#search = new Search(timeline);
     this.#budget = budget;
     this.#listener = listener;
   }
@@ -48,9 +48,14 @@ export class KeyCheck<O extends Operation> {
       this.#recover();
     }
     this.#count('checked');
-    if (timeline.isFinal) this.#findUnwrittenValue();
-    else if (this.#search.position - timeline.start > 2 * KEPT_STEPS)
-      timeline.dropBefore(this.#search.position - KEPT_STEPS);
+    if (!timeline.isFinal) timeline.trim(this.#search.position);
+  }
+
+  /** Searches to the end. Operations that are still pending have an unknown outcome. */
+  finish(): void {
+    this.timeline.isFinal = true;
+    this.run();
+    this.#findUnwrittenValue();
   }
 
   #count(as: 'checked' | 'undecided'): void {

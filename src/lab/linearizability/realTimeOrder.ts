@@ -1,23 +1,12 @@
 import type { ClientEvent } from '../../shared/safety/clientEvent';
 import type { ClientRecord } from './clientRecord';
-import type { Timeline } from './timeline';
+import type { EventTable } from './eventTable';
+import { MAX_IN_FLIGHT } from './search';
 
 interface FileTimes {
   lastMs: number;
   runsBackwards: boolean;
   hasUntimed: boolean;
-  /** The orders of answers without a time since `lastMs`. */
-  untimedEnds: number[];
-}
-
-/** A call or an answer. */
-interface Moment {
-  readonly record: ClientRecord;
-  readonly isCall: boolean;
-  readonly order: number;
-  readonly ms: number;
-  /** Events of one stream happened in the order of their lines. */
-  readonly stream: string | undefined;
 }
 
 /**
@@ -28,138 +17,100 @@ interface Moment {
  * possible for a call, and as late as possible for an answer.
  */
 export class RealTimeOrder {
+  readonly #table: EventTable;
   readonly #files = new Map<string | undefined, FileTimes>();
-  /** By order, for events without a time in a file that has times. */
-  readonly #bounds = new Map<number, number>();
   #runsBackwards = false;
+  #times: Float64Array | null = null;
 
-  /** Is the order of the events that of their arrival? */
-  get isArrivalOrder(): boolean {
+  constructor(table: EventTable) {
+    this.#table = table;
+  }
+
+  /** Do the times of any file run backwards? */
+  get runsBackwards(): boolean {
+    return this.#runsBackwards;
+  }
+
+  get #isArrivalOrder(): boolean {
     return this.#files.size <= 1 && !this.#runsBackwards;
   }
 
-  /** Would this event be out of arrival order? */
-  disturbs({ file, atMs = Infinity }: ClientEvent): boolean {
-    const times = this.#files.get(file);
-    return times === undefined || atMs < times.lastMs;
-  }
-
   /** Why the event's place in time cannot be told; null if it can. */
-  contradiction({ file, atMs }: ClientEvent): string | null {
+  contradiction({ type, file, atMs }: ClientEvent): string | null {
     const times = this.#files.get(file);
-    if (times === undefined) return null;
+    if (times === undefined || (type !== 'called' && type !== 'answered')) return null;
     const isUnplaced = atMs === undefined ? times.runsBackwards : times.hasUntimed && atMs < times.lastMs;
     return isUnplaced ? 'client events are not in order of time, so each of them needs "atMs"' : null;
   }
 
-  note({ type, file, atMs }: ClientEvent, order: number): void {
+  /** Call for each call and answer. */
+  note({ file, atMs }: ClientEvent): void {
     let times = this.#files.get(file);
     if (times === undefined)
-      this.#files.set(
-        file,
-        (times = { lastMs: -Infinity, runsBackwards: false, hasUntimed: false, untimedEnds: [] }),
-      );
-    if (atMs === undefined) {
-      times.hasUntimed ||= type === 'called' || type === 'answered';
-      if (type === 'answered') times.untimedEnds.push(order);
-      else if (times.lastMs > -Infinity) this.#bounds.set(order, times.lastMs);
-      return;
+      this.#files.set(file, (times = { lastMs: -Infinity, runsBackwards: false, hasUntimed: false }));
+    if (atMs === undefined) times.hasUntimed = true;
+    else {
+      if (atMs < times.lastMs) this.#runsBackwards = times.runsBackwards = true;
+      times.lastMs = atMs;
     }
-    if (atMs < times.lastMs) this.#runsBackwards = times.runsBackwards = true;
-    times.lastMs = atMs;
-    if (times.untimedEnds.length > 0)
-      for (const end of times.untimedEnds.splice(0)) this.#bounds.set(end, atMs);
   }
 
-  /** Orders events for evidence. No event comes before one that precedes it. */
-  compare(
-    a: { order: number; ms: number | undefined },
-    b: { order: number; ms: number | undefined },
-  ): number {
-    return (this.#runsBackwards ? (a.ms ?? 0) - (b.ms ?? 0) : 0) || a.order - b.order;
-  }
-
-  /** @param records all on one key, in the order of their calls' arrival */
-  fill(timeline: Timeline<ClientRecord>, records: readonly ClientRecord[]): void {
-    if (this.isArrivalOrder) {
-      fillByArrival(timeline, records);
-      return;
-    }
-    const moments = records.flatMap((record) => this.#momentsOf(record));
-    moments.sort((a, b) => (a.ms === b.ms ? a.order - b.order : a.ms - b.ms));
-    for (const tie of ties(moments)) {
-      const isOneStream = tie.every(({ stream }) => stream === tie[0]?.stream);
-      for (const { record, isCall } of isOneStream
-        ? tie
-        : tie.sort((a, b) => Number(b.isCall) - Number(a.isCall))) {
-        if (isCall) timeline.addCall(record);
-        else timeline.addAnswer(record);
+  /** Sorts rows of calls and answers in place. Where events of several streams tie, the calls come first. */
+  sort(rows: number[]): void {
+    if (this.#isArrivalOrder) return;
+    const times = (this.#times ??= this.#boundedTimes());
+    const msOf = (row: number | undefined): number | undefined =>
+      row === undefined ? undefined : times[row];
+    rows.sort((a, b) => (msOf(a) === msOf(b) ? 0 : (msOf(a) ?? 0) - (msOf(b) ?? 0)));
+    for (let from = 0, to = 1; from < rows.length; to += 1) {
+      if (msOf(rows[to]) === msOf(rows[from])) continue;
+      const tie = rows.slice(from, to);
+      if (!tie.every((row) => this.#isSameStream(row, tie[0] ?? row))) {
+        tie.sort((a, b) => Number(this.#table.isAnswer(a)) - Number(this.#table.isAnswer(b)));
+        for (const [i, row] of tie.entries()) rows[from + i] = row;
       }
+      from = to;
     }
-    linkWithinStreams(moments.sort((a, b) => a.order - b.order));
   }
 
-  #momentsOf(record: ClientRecord): Moment[] {
-    const { client, callOrder, callMs, callFile, endOrder, endMs, endFile } = record;
-    const moment = (
-      isCall: boolean,
-      order: number,
-      atMs: number | undefined,
-      file: string | undefined,
-    ): Moment => ({
-      record,
-      isCall,
-      order,
-      ms: atMs ?? this.#bounds.get(order) ?? (isCall ? -Infinity : Infinity),
-      stream: this.#files.get(file)?.runsBackwards === true ? `${file ?? ''}\n${client}` : file,
-    });
-    const call = moment(true, callOrder, callMs, callFile);
-    return record.outcome === 'answered' ? [call, moment(false, endOrder, endMs, endFile)] : [call];
+  /** Keeps the order of a stream where `sort` has put a call before an answer that precedes it. */
+  link(called: ClientRecord, inFlight: ReadonlyMap<number, ClientRecord>): void {
+    if (this.#isArrivalOrder || inFlight.size > MAX_IN_FLIGHT || called.outcome === 'refused') return;
+    const { callOrder } = called;
+    const earlier = [...inFlight.values()].filter(
+      ({ endOrder }) => endOrder < callOrder && this.#isSameStream(endOrder, callOrder),
+    );
+    if (earlier.length === 0) return;
+    // Those that precede another of them need no link of their own.
+    const lastCall = Math.max(
+      ...earlier.map((record) => (this.#isSameStream(record.callOrder, callOrder) ? record.callOrder : 0)),
+    );
+    called.after = earlier.filter(({ endOrder }) => endOrder > lastCall);
+    for (const operation of called.after) operation.isFollowed = true;
   }
-}
 
-function fillByArrival(timeline: Timeline<ClientRecord>, records: readonly ClientRecord[]): void {
-  const answered = records
-    .filter(({ outcome }) => outcome === 'answered')
-    .sort((a, b) => a.endOrder - b.endOrder);
-  let next = 0;
-  const addAnswersBefore = (order: number): void => {
-    for (
-      let record = answered[next];
-      record !== undefined && record.endOrder < order;
-      record = answered[++next]
-    )
-      timeline.addAnswer(record);
-  };
-  for (const record of records) {
-    addAnswersBefore(record.callOrder);
-    timeline.addCall(record);
+  #isSameStream(a: number, b: number): boolean {
+    const [first, second] = [this.#table.authorOf(a), this.#table.authorOf(b)];
+    return (
+      first === second || (first.file === second.file && this.#files.get(first.file)?.runsBackwards !== true)
+    );
   }
-  addAnswersBefore(Infinity);
-}
 
-function* ties(sorted: readonly Moment[]): Generator<Moment[]> {
-  for (let from = 0, to = 1; from < sorted.length; to += 1) {
-    if (sorted[to]?.ms === sorted[from]?.ms) continue;
-    yield sorted.slice(from, to);
-    from = to;
-  }
-}
-
-/** Restores, through `after`, the order of each stream where the timeline has a call before an answer that precedes it. */
-function linkWithinStreams(inArrivalOrder: readonly Moment[]): void {
-  /** The answered operations that no other answered one follows. */
-  const latest = new Map<string | undefined, ClientRecord[]>();
-  for (const { record, isCall, stream } of inArrivalOrder) {
-    const earlier = latest.get(stream) ?? [];
-    if (!isCall)
-      latest.set(stream, [...earlier.filter(({ endOrder }) => endOrder > record.callOrder), record]);
-    else if (record.outcome !== 'refused') {
-      const after = earlier.filter(
-        ({ calledAt, answeredAt }) => calledAt < record.calledAt && answeredAt > record.calledAt,
-      );
-      if (after.length > 0) record.after = after;
-      for (const operation of after) operation.isFollowed = true;
+  #boundedTimes(): Float64Array {
+    const table = this.#table;
+    const times = new Float64Array(table.rows);
+    const bound = (row: number, isAnswer: boolean, nearest: Map<string | undefined, number>): void => {
+      const { file } = table.authorOf(row);
+      const ms = table.msOf(row);
+      if (!Number.isNaN(ms)) nearest.set(file, ms);
+      if (table.isAnswer(row) === isAnswer)
+        times[row] = nearest.get(file) ?? (isAnswer ? Infinity : -Infinity);
+    };
+    const [before, after] = [new Map<string | undefined, number>(), new Map<string | undefined, number>()];
+    for (let row = 0; row < table.rows; row += 1) {
+      bound(row, false, before);
+      bound(table.rows - 1 - row, true, after);
     }
+    return times;
   }
 }

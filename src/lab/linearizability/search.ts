@@ -7,7 +7,7 @@ import type { Timeline } from './timeline';
 import { NO_USAGE, spendCommon, UnknownWrites, withOneMore } from './unknownWrites';
 
 /** Operations in flight on one key. With more, nothing is searched until half of them are answered. */
-const MAX_IN_FLIGHT = 1000;
+export const MAX_IN_FLIGHT = 1000;
 /** With more, the search waits for operations that are pending: knowing the coming reads saves most of its work. */
 const FEW_IN_FLIGHT = 4;
 const CHECKPOINT_STEPS = 64;

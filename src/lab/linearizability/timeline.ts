@@ -1,7 +1,11 @@
 import type { Operation } from './operation';
 
-/** Steps that may wait for a pending operation, or for a read that tells the order of appends. */
-const MAX_WAITING = 100_000;
+export interface TimelineLimits {
+  /** Steps that stay behind the search, for proofs and their evidence. */
+  readonly keptSteps: number;
+  /** Steps that may wait for a pending operation, or for a read that tells the order of appends. */
+  readonly maxWaiting: number;
+}
 
 /** The calls and answers on one key in real-time order. Each has a position, from 0. */
 export class Timeline<O extends Operation = Operation> {
@@ -9,12 +13,17 @@ export class Timeline<O extends Operation = Operation> {
   #steps: O[] = [];
   /** In call order. Lookahead uses it to pass over long runs of appends. */
   #nonAppends: O[] = [];
+  readonly #limits: TimelineLimits;
   #start = 0;
   #resolvedTo = 0;
   readonly #unknownWrites: O[] = [];
   hasAppends = false;
   /** Set when no more steps follow. */
   isFinal = false;
+
+  constructor(limits: TimelineLimits = { keptSteps: Infinity, maxWaiting: Infinity }) {
+    this.#limits = limits;
+  }
 
   /** The first position that is kept. */
   get start(): number {
@@ -45,7 +54,7 @@ export class Timeline<O extends Operation = Operation> {
 
   /** Has so much happened since `position` that the search must go on without waiting? */
   isOverdue(position: number): boolean {
-    return this.end - position > MAX_WAITING;
+    return this.end - position > this.#limits.maxWaiting;
   }
 
   addCall(operation: O): void {
@@ -92,7 +101,10 @@ export class Timeline<O extends Operation = Operation> {
     return this.#slice(from, to).filter(({ answeredAt }, i) => answeredAt === from + i);
   }
 
-  dropBefore(position: number): void {
+  /** Drops steps that lie far behind the search. */
+  trim(searchedTo: number): void {
+    const position = searchedTo - this.#limits.keptSteps;
+    if (position - this.#start < this.#limits.keptSteps / 2) return;
     this.#nonAppends = this.#nonAppends.slice(this.nonAppendAfter(position - 1));
     this.#steps = this.#steps.slice(position - this.#start);
     this.#start = position;

@@ -142,19 +142,20 @@ describe('a running cluster', () => {
   });
 });
 
-describe('a trace that is too long to keep', () => {
-  const options = { isTrace: true, maxKept: 100 };
+describe('a trace of several batches', () => {
+  const workload = { ...BUSY, operations: 60_000, clients: 4 };
 
-  it('is checked as it is read', () => {
-    const events = [...simulatedClients({ ...BUSY, operations: 1000 }), ...get('r', 'none')];
-    const history = clientsChecked(events, options);
+  it('is checked to its end, with equal timestamps too', SLOW, () => {
+    const events = [...simulatedClients({ ...workload, stepsPerTick: 5 })];
+    const stale = [...put('w', 'a'), ...put('w', 'b'), ...get('w', 'a')];
+    events.push(...stale.map((event) => ({ ...event, file: 'last', atMs: 1e9 })));
+    const history = clientsChecked(events, { isTrace: true });
     expect([history.violationCount, history.checked]).toEqual([1, answersIn(events)]);
   });
 
-  it('is refused if it would have to be sorted', () => {
-    const events = simulatedClients({ ...BUSY, operations: 1000, stepsPerTick: 1 });
-    expect(() => clientsChecked(events, options)).toThrow(
-      'more than 100 client operations must have them in one file',
-    );
+  it('waits for an answer that takes all of it', SLOW, () => {
+    const [call, answer] = get('slow', 'never written');
+    const history = clientsChecked([call!, ...simulatedClients(workload), answer!], { isTrace: true });
+    expect([history.violationCount, history.undecided]).toEqual([1, 0]);
   });
 });

@@ -1,11 +1,9 @@
 // @module-tag slow
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { Budget } from '../../../src/lab/linearizability/budget';
-import { endRecord, recordOf, type ClientRecord } from '../../../src/lab/linearizability/clientRecord';
 import { decide, excerptOf } from '../../../src/lab/linearizability/excerpt';
-import { RealTimeOrder } from '../../../src/lab/linearizability/realTimeOrder';
-import { Timeline } from '../../../src/lab/linearizability/timeline';
+import { TracedClients } from '../../../src/lab/linearizability/tracedClients';
 import type { ClientEvent } from '../../../src/shared/safety/clientEvent';
 import { someOrderExplains } from './everyOrder';
 import { answersIn, clientsChecked, evidenceOf } from './histories';
@@ -95,19 +93,12 @@ it('no excerpt of a linearizable history is taken for a violation', { timeout: 6
   const bounds = fc.tuple(fc.nat(20), fc.integer({ min: 1, max: 25 }));
   fc.assert(
     fc.property(workloads(fc.constantFrom(2, 6, 20)), bounds, (workload, [from, length]) => {
-      const order = new RealTimeOrder();
-      const records: ClientRecord[] = [];
-      for (const [place, event] of [...simulatedClients({ ...workload, staleReads: 0 })].entries()) {
-        order.note(event, place);
-        if (event.type === 'called') records.push(recordOf(event, place));
-        else
-          endRecord(
-            records.findLast(({ client }) => client === event.client)!,
-            event,
-            place,
-          );
-      }
-      order.fill(new Timeline(), records);
+      const clients = new TracedClients();
+      const newCheck = vi.spyOn(clients.findings, 'newCheck');
+      for (const event of simulatedClients({ ...workload, staleReads: 0 })) clients.take(event);
+      clients.end();
+      const timeline = newCheck.mock.calls[0]![1];
+      const records = timeline.calledIn(0, timeline.end);
       expect(decide(excerptOf(records, from, from + length), new Budget(1e8))).toBe('holds');
     }),
     { numRuns: 2 * RUNS, seed: 27 },

@@ -1,0 +1,60 @@
+import type { ClientEvent, ClientOperation } from '../../shared/safety/clientEvent';
+
+/** A client in one file. It has one operation at a time. */
+export interface Session<Call> {
+  readonly client: string;
+  readonly file: string | undefined;
+  /** The same client name in another file. */
+  readonly namesake: Session<Call> | undefined;
+  lastMs: number;
+  waitsFor: { readonly operation: ClientOperation; readonly call: Call } | null;
+}
+
+/** Pairs answers with calls. */
+export class Sessions<Call> {
+  readonly #byClient = new Map<string, Session<Call>>();
+
+  /** Why this event cannot follow on the others of its client; null if it can. */
+  contradiction(event: ClientEvent): string | null {
+    const { type, client, atMs } = event;
+    const session = type === 'called' ? this.#own(event) : this.waiting(event);
+    if (type !== 'called' && session === undefined)
+      return `client ${client} has an answer, but nothing that it waits for`;
+    if (type === 'answered' && session?.waitsFor?.operation.type === 'get' && event.value === undefined)
+      return `the answer to the get of client ${client} has no "value": write null for a key without one`;
+    if (atMs !== undefined && session !== undefined && atMs < session.lastMs)
+      return `the time of client ${client} runs backwards, from ${session.lastMs} to ${atMs} ms: use a monotonic clock`;
+    return null;
+  }
+
+  /** Files may use the same name for different clients. */
+  of(event: ClientEvent): Session<Call> {
+    const { client, file, atMs } = event;
+    let session = this.#own(event);
+    if (session === undefined) {
+      session = { client, file, namesake: this.#byClient.get(client), lastMs: -Infinity, waitsFor: null };
+      this.#byClient.set(client, session);
+    }
+    if (atMs !== undefined) session.lastMs = atMs;
+    return session;
+  }
+
+  /** Whose operation this event ends. After a log rotation the call is in another file. */
+  waiting(event: ClientEvent): Session<Call> | undefined {
+    let session = this.#own(event);
+    if (session !== undefined) return session.waitsFor === null ? undefined : session;
+    session = this.#byClient.get(event.client);
+    while (session?.waitsFor === null) session = session.namesake;
+    return session;
+  }
+
+  forget(client: string): void {
+    this.#byClient.delete(client);
+  }
+
+  #own({ client, file }: ClientEvent): Session<Call> | undefined {
+    let session = this.#byClient.get(client);
+    while (session !== undefined && session.file !== file) session = session.namesake;
+    return session;
+  }
+}
