@@ -20,7 +20,7 @@ import type { WantedCluster } from '../../src/shared/cluster/wantedCluster';
 import { nodeLetter } from '../../src/shared/basics/ids';
 import { happeningOf } from '../../src/lab/safety/raftFacts';
 import { SafetyChecker } from '../../src/lab/safety/safetyChecker';
-import type { SafetyReport } from '../../src/shared/safety/safetyReport';
+import { countsOf, type SafetyReport } from '../../src/shared/safety/safetyReport';
 import type { TraceFile, TraceView } from '../../src/shared/safety/traceView';
 import { wilson } from '../../src/shared/basics/proportion';
 import { RateLine } from '../../src/lab/trial/rateLine';
@@ -173,7 +173,6 @@ export class FakeLab implements LabApi {
       const happening = happeningOf(fact, node);
       if (happening !== null) this.safety.take({ ...happening, node: nodeLetter(node), atMs });
     }
-    const { violations, ...counts } = this.safety.report;
     const frame: LabFrame = {
       sequence: ++this.#sequence,
       nowMs: this.nowMs,
@@ -183,7 +182,7 @@ export class FakeLab implements LabApi {
       events: this.cluster?.events.splice(0) ?? [],
       messages: this.cluster?.traces.splice(0) ?? [],
       facts,
-      safety: this.cluster && { ...counts, violations: violations.length },
+      safety: this.cluster && countsOf(this.safety.report),
       traceEvery: 1,
       scenario: this.scenarios.progress,
       measure,

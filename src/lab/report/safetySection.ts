@@ -13,8 +13,8 @@ export function safetySection({ summary: { safety } }: Pick<RunReport, 'summary'
     <p>Checked from what nodes and clients reported: ${runSafetyInWords(safety)}.</p>
     ${table({
       kind: 'words',
-      caption: 'What Raft promises, and what it was held against',
-      head: ['Property', 'Verdict', 'Held against'],
+      caption: 'What Raft promises, and what was checked',
+      head: ['Property', 'Verdict', 'Checked'],
       rows: resultsOf(safety).map(({ property, verdict, checked }) => [
         PROPERTIES[property].name,
         VERDICT_WORDS[verdict],

@@ -3,7 +3,7 @@ import type { LogReport } from '../../shared/cluster/logReport';
 import { nodeLetter, type NodeId, type Term } from '../../shared/basics/ids';
 import type { ClientEvent } from '../../shared/safety/clientEvent';
 import type { RaftHappening } from '../../shared/safety/raftEvent';
-import type { SafetyCounts, SafetyReport } from '../../shared/safety/safetyReport';
+import { countsOf, type SafetyCounts, type SafetyReport } from '../../shared/safety/safetyReport';
 import { happeningOf, termOf, usedVoteOf } from './raftFacts';
 import { SafetyChecker } from './safetyChecker';
 
@@ -56,8 +56,7 @@ export class ClusterSafety {
   }
 
   get counts(): SafetyCounts {
-    const { violations, ...counts } = this.report;
-    return { ...counts, violations: violations.length };
+    return countsOf(this.report);
   }
 
   #note(node: NodeId, reported: Reported): void {
@@ -83,10 +82,12 @@ export class ClusterSafety {
         : { type: 'wrote', fromIndex, ...marks };
       this.#note(node, { atMs: durableMs ?? -Infinity, happening });
     }
-    // Its term may have risen since, which makes the check weaker and never wrong.
-    if (appliedIndex > 0)
-      this.#note(node, { atMs: Infinity, happening: { type: 'applied', index: appliedIndex } });
     if (started) this.#take(node);
+    if (appliedIndex === 0) return;
+    const applied = { type: 'applied', index: appliedIndex } as const;
+    // The snapshot that it starts with may be of a term that its last process never reported.
+    if (started) this.#checker.take({ ...applied, node: nodeLetter(node) });
+    else this.#note(node, { atMs: Infinity, happening: applied });
   }
 
   #take(node: NodeId): void {
@@ -96,6 +97,7 @@ export class ClusterSafety {
     // Sorting keeps the order of those with the same time: facts come before what they made a node write.
     reported.sort((a, b) => (a.atMs < b.atMs ? -1 : a.atMs > b.atMs ? 1 : 0));
     const name = nodeLetter(node);
+    // Its term may have risen since it applied, which makes the check weaker and never wrong.
     const term = this.#terms.get(node) ?? 0;
     for (const { atMs, happening } of reported) {
       const time = Number.isFinite(atMs) ? { atMs } : {};

@@ -1,61 +1,120 @@
 import type { LogIndex, Term } from '../../shared/basics/ids';
 import type { RaftEventOf } from '../../shared/safety/raftEvent';
-import { MarkedLog } from './markedLog';
-import type { Told } from './serverRecord';
+import { evidence, writeOf, type Told } from './evidence';
+import { IndexTable } from './indexTable';
+import { isSameEntry, type LogEntry } from './nodeLog';
+import type { ViolationList } from './violationList';
 
-type Applied = Told<RaftEventOf<'applied'>>;
+/** An `applied` event, with bounds on its node's term. They are equal if the event has a `term`. */
+export interface Commit extends Told<RaftEventOf<'applied'>> {
+  readonly earliestTerm: Term;
+  /** The entries were committed in this term or before it. Infinity while no bound is known. */
+  readonly latestTerm: Term;
+}
 
-/** Steps that are kept: one for each term, and one for each event that was the first to apply something. */
-const MAX_STEPS = 20_000;
+export interface AppliedEntry {
+  /** The copy that `commit` applied. */
+  entry: LogEntry;
+  /** The one with the lowest `latestTerm`. */
+  commit: Commit;
+  /** The lowest `earliestTerm` of all commits of this entry. */
+  earliestTerm: Term;
+  isAppliedByTwo: boolean;
+  /** Another entry that was applied at the same index, in violation of State Machine Safety. */
+  readonly next: AppliedEntry | undefined;
+}
 
-/** What servers have applied: the log as it was first applied at each index, by whom, and in which terms. */
+/**
+ * Every entry that a node has applied. Checks State Machine Safety: "if a server has applied a log entry at a given index
+ * to its state machine, no other server will ever apply a different log entry for the same index."
+ */
 export class CommittedLog {
-  readonly log = new MarkedLog();
-  /** Who was the first to apply something, and from which index on; in order of indexes. */
-  #first: { readonly from: LogIndex; readonly applied: Applied }[] = [];
-  /** How much was applied by servers of each term, at least; in order of terms and of indexes. */
-  #ofTerms: { readonly term: Term; readonly index: LogIndex; readonly applied: Applied }[] = [];
+  checked = 0;
+  readonly #violations: ViolationList;
+  readonly #applied = new IndexTable<AppliedEntry>();
 
-  /**
-   * A server of that term has applied its log up to `index`. It does not differ from this one.
-   * @param term that of the entries' commit, or a later one
-   */
-  take(log: MarkedLog, index: LogIndex, term: Term, applied: Applied): void {
-    if (index > this.log.lastIndex) {
-      // Its snapshot has what comes in between.
-      if (log.droppedTo > this.log.lastIndex) this.log.restartAfter(log.droppedTo);
-      const from = this.log.lastIndex + 1;
-      this.log.replaceFrom(from, log.marks(from, index));
-      this.#first.push({ from, applied });
+  constructor(violations: ViolationList) {
+    this.#violations = violations;
+  }
+
+  get forgottenTo(): LogIndex {
+    return this.#applied.forgottenTo;
+  }
+
+  at(index: LogIndex): AppliedEntry | undefined {
+    return this.#applied.get(index);
+  }
+
+  /** In order of index. */
+  *all(): Generator<AppliedEntry> {
+    for (const first of this.#applied.values())
+      for (let each: AppliedEntry | undefined = first; each !== undefined; each = each.next) yield each;
+  }
+
+  /** @param isRepeat the node has applied this index before, as it does after a restart */
+  apply(entry: LogEntry, commit: Commit, isRepeat: boolean): void {
+    if (entry.index <= this.forgottenTo) return;
+    const first = this.at(entry.index);
+    const same = this.#find(entry);
+    if (same === undefined) {
+      const { earliestTerm } = commit;
+      this.#applied.set(entry.index, { entry, commit, earliestTerm, isAppliedByTwo: false, next: first });
+    } else {
+      if (same.commit.event.node !== commit.event.node && !(isRepeat && same.isAppliedByTwo)) {
+        same.isAppliedByTwo = true;
+        this.checked += 1;
+      }
+      this.date(entry, commit);
     }
-    this.#noteTerm(term, index, applied);
+    const other = first === same ? first?.next : first;
+    if (other !== undefined) this.#report(other, entry, commit);
   }
 
-  #noteTerm(term: Term, index: LogIndex, applied: Applied): void {
-    const steps = this.#ofTerms;
-    let place = steps.length;
-    while (place > 0 && (steps[place - 1]?.term ?? 0) > term) place -= 1;
-    const before = steps[place - 1];
-    if (before !== undefined && before.index >= index) return;
-    const from = before?.term === term ? place - 1 : place;
-    let to = place;
-    while ((steps[to]?.index ?? Infinity) <= index) to += 1;
-    steps.splice(from, to - from, { term, index, applied });
-    if (steps.length > MAX_STEPS) steps.shift();
+  /** Narrows the term in which an applied entry was committed. */
+  date(entry: LogEntry, commit: Commit): void {
+    const applied = this.#find(entry);
+    if (applied === undefined) return;
+    applied.earliestTerm = Math.min(applied.earliestTerm, commit.earliestTerm);
+    if (commit.latestTerm >= applied.commit.latestTerm) return;
+    applied.entry = entry;
+    applied.commit = commit;
   }
 
-  /** The event that shows how much was committed before `term` began; null when nothing is known to have been. */
-  appliedBefore(term: Term): Applied | null {
-    return this.#ofTerms.findLast((step) => step.term < term)?.applied ?? null;
+  forgetTo(index: LogIndex): void {
+    this.#applied.forgetTo(index);
   }
 
-  /** Who applied that entry first; null when that is too long ago. */
-  firstApplied(index: LogIndex): Applied | null {
-    return this.#first.findLast(({ from }) => from <= index)?.applied ?? null;
+  #find(entry: LogEntry): AppliedEntry | undefined {
+    let applied = this.at(entry.index);
+    while (applied !== undefined && !isSameEntry(applied.entry, entry)) applied = applied.next;
+    return applied;
   }
 
-  dropTo(index: LogIndex): void {
-    this.log.dropTo(index);
-    if (this.#first.length > MAX_STEPS) this.#first = this.#first.slice(-MAX_STEPS / 2);
+  #report(other: AppliedEntry, entry: LogEntry, commit: Commit): void {
+    const { index, term } = entry;
+    const [first, second] = [other.commit.event.node, commit.event.node];
+    this.#violations.add('stateMachineSafety', second, () => {
+      const which = term === other.entry.term ? 'another command' : `the one of term ${term}`;
+      return {
+        text: `${first} applied the entry of term ${other.entry.term} at index ${index}, and ${second} ${which}`,
+        nodes: [...new Set([first, second])],
+        term,
+        index,
+        events: evidence(
+          [
+            writeOf(other.entry),
+            appliedUpTo(other.commit, index),
+            writeOf(entry),
+            appliedUpTo(commit, index),
+          ],
+          index,
+        ),
+      };
+    });
   }
+}
+
+/** The event of a commit, reduced to the entries up to `index`. */
+export function appliedUpTo({ order, event }: Commit, index: LogIndex): Told<RaftEventOf<'applied'>> {
+  return { order, event: { ...event, index } };
 }

@@ -1,93 +1,141 @@
 import { unreachable } from '../../shared/basics/errors';
 import type { LogIndex, Term } from '../../shared/basics/ids';
-import type { RaftEvent, RaftEventOf } from '../../shared/safety/raftEvent';
+import type { EntryMarks, RaftEvent, RaftEventOf } from '../../shared/safety/raftEvent';
+import type { SafetyReport } from '../../shared/safety/safetyReport';
 import type { SafetyProperty, Violation } from '../../shared/safety/violation';
 import { CommittedLog } from './committedLog';
-import { firstDifference } from './markedLog';
-import { cutTo, forgetOldest, ServerRecord, type Told } from './serverRecord';
+import { Elections } from './elections';
+import type { Told } from './evidence';
+import { LeaderAppendOnly } from './leaderAppendOnly';
+import { LeaderCompleteness } from './leaderCompleteness';
+import { LogMatching } from './logMatching';
+import { Quorums } from './quorums';
+import { ServerRecord } from './serverRecord';
+import { UndatedCommits } from './undatedCommits';
+import { ViolationList } from './violationList';
 
-/** Terms whose leaders are remembered. */
-const MAX_TERMS = 10_000;
-/** Violations that are told. One defect shows in many places. */
-const MAX_VIOLATIONS = 20;
-/** So many committed entries are kept for servers that are behind. */
-const KEPT_ENTRIES = 200_000;
+/** Of a live cluster, the committed entries that are kept for servers that are behind. */
+const KEPT_ENTRIES = 100_000;
+/** Entries are forgotten this many at a time, and at least this many are kept. */
+const FORGOTTEN_AT_ONCE = 2048;
+
+export interface RaftCheckerOptions {
+  /** Nothing is forgotten, and verdicts are complete only after `end`. */
+  readonly isTrace?: boolean;
+  /** All voters of the cluster. Implies `isTrace`. */
+  readonly members?: readonly string[] | undefined;
+  readonly keptEntries?: number;
+}
 
 /**
- * Checks the five properties of the Raft paper's Figure 3, and that each server votes once a term, from what servers say
- * that they do.
+ * Checks the five properties of the Raft paper's Figure 3, One Vote, and, given the members, quorums.
  *
- * The events of one server must come in their order. Those of different servers may come in any order, where `applied`
- * has its term. What all servers have applied alike is dropped, and so is what is far behind the newest committed entry:
- * a server still further behind is checked as a whole once it has caught up.
+ * The events of one server must come in their order. How those of different servers interleave does not affect a verdict:
+ * a server's state follows from its own events alone, and each property compares everything that any two servers ever
+ * reported. For a live cluster that is limited to recent entries and terms, and to `applied` events with a `term`.
  */
 export class RaftChecker {
+  readonly #isTrace: boolean;
   readonly #keptEntries: number;
   readonly #servers = new Map<string, ServerRecord>();
-  readonly #leaders = new Map<Term, Told<RaftEventOf<'becameLeader'>>>();
-  readonly #committed = new CommittedLog();
-  readonly #violations: Violation[] = [];
-  /** What was told already: a log that is wrong once stays so. */
-  readonly #known = new Set<string>();
+  readonly #violations = new ViolationList();
+  readonly #matching = new LogMatching(this.#violations);
+  readonly #committed = new CommittedLog(this.#violations);
+  readonly #undated = new UndatedCommits();
+  readonly #elections: Elections;
+  readonly #appendOnly: LeaderAppendOnly;
+  readonly #completeness: LeaderCompleteness;
+  readonly #quorums: Quorums;
+  readonly #truncated = new Set<string>();
+  /** Every term that a trace names. */
+  readonly #terms = new Set<Term>();
+  #hasStepDowns = false;
+  #hasEnded = false;
   #order = 0;
-  #highestLed: Term = 0;
-  readonly #checked = {
-    electionSafety: 0,
-    leaderAppendOnly: 0,
-    logMatching: 0,
-    leaderCompleteness: 0,
-    stateMachineSafety: 0,
-    oneVote: 0,
-  };
 
-  constructor(keptEntries = KEPT_ENTRIES) {
+  constructor({ isTrace = false, members, keptEntries = KEPT_ENTRIES }: RaftCheckerOptions = {}) {
+    this.#isTrace = isTrace || members !== undefined;
     this.#keptEntries = keptEntries;
+    this.#elections = new Elections(this.#violations, this.#isTrace);
+    this.#appendOnly = new LeaderAppendOnly(this.#violations, this.#isTrace);
+    this.#completeness = new LeaderCompleteness(this.#violations, this.#committed, this.#isTrace);
+    this.#quorums = new Quorums(this.#violations, members ?? []);
   }
 
-  /** The first ones, in the order in which they were found. */
+  /** Capped and append-only, in order of discovery. The first violation of each property is always listed. */
   get violations(): readonly Violation[] {
-    return this.#violations;
+    return this.#violations.listed;
   }
 
-  /** How many events of its kind each property was held against. */
-  get checked(): Readonly<Record<Exclude<SafetyProperty, 'linearizability'>, number>> {
-    return { ...this.#checked };
+  /** Distinct violations, listed or not. */
+  get violationCount(): number {
+    return this.#violations.count;
   }
 
-  /** Why this event cannot follow on the others of its server; null when it can. */
+  get occurrences(): SafetyReport['occurrences'] {
+    return this.#violations.occurrences;
+  }
+
+  get checked(): Omit<SafetyReport['checked'], 'linearizability'> {
+    return {
+      electionSafety: this.#elections.checked.electionSafety,
+      leaderAppendOnly: this.#appendOnly.checked,
+      logMatching: this.#matching.checked,
+      leaderCompleteness: this.#completeness.checked,
+      stateMachineSafety: this.#committed.checked,
+      oneVote: this.#elections.checked.oneVote,
+      ...(this.#quorums.hasMembers && this.#quorums.checked),
+    };
+  }
+
+  get incomplete(): readonly SafetyProperty[] {
+    return [
+      ...(this.#completeness.isIncomplete ? (['leaderCompleteness'] as const) : []),
+      ...this.#quorums.incomplete,
+    ];
+  }
+
+  /** Why this event cannot follow the earlier ones; null when it can. */
   contradiction(event: RaftEvent): string | null {
     const lastIndex = this.#servers.get(event.node)?.log.lastIndex ?? 0;
     if (event.type === 'wrote' && event.fromIndex > lastIndex + 1)
       return `${event.node} writes entry ${event.fromIndex}, but its log ends at ${lastIndex}`;
     if (event.type === 'applied' && event.index > lastIndex)
       return `${event.node} applies entry ${event.index}, but its log ends at ${lastIndex}`;
-    return null;
+    return this.#quorums.contradiction(event);
   }
 
   take(event: RaftEvent): void {
     this.#order += 1;
     const order = this.#order;
-    const server = this.#server(event.node);
+    const server = this.#serverOf(event);
+    if (this.#isTrace) this.#quorums.take(event);
     switch (event.type) {
       case 'started':
         server.leads = null;
         server.lastStart = { order, event };
         if (event.log === undefined) return;
-        server.log.restartAfter(event.log.afterIndex);
-        server.log.replaceFrom(event.log.afterIndex + 1, event.log);
-        server.noteLogEvent({ order, event });
-        server.confirmedIndex = Math.min(server.confirmedIndex, server.log.lastIndex);
-        this.#logMatching(server, event.log.afterIndex + 1);
+        this.#noteEntryTerms(server, event.log);
+        this.#replaceLog(server, { order, event }, event.log.afterIndex + 1, event.log);
+        this.#compact(server, event.log.afterIndex);
         return;
       case 'crashed':
-      case 'steppedDown':
         server.leads = null;
         return;
+      case 'steppedDown':
+        server.leads = null;
+        this.#hasStepDowns = true;
+        return;
       case 'voted':
-        this.#vote(server, { order, event });
+        this.#noteCurrentTerm(server, event.term);
+        this.#elections.vote(server, { order, event });
         return;
       case 'becameLeader':
-        this.#election(server, { order, event });
+        this.#noteCurrentTerm(server, event.term);
+        server.leads = { order, event };
+        this.#elections.elect(server.leads, this.#servers);
+        this.#completeness.elect(server, server.leads);
+        server.changedFrom = Infinity;
         return;
       case 'wrote':
         this.#write(server, { order, event });
@@ -96,265 +144,166 @@ export class RaftChecker {
         this.#apply(server, { order, event });
         return;
       case 'installedSnapshot':
-        // §7: what follows on the snapshot may stay.
-        if (
-          event.index >= server.log.lastIndex ||
-          firstDifference(server.log, this.#committed.log, event.index) !== null
-        )
-          server.log.restartAfter(event.index);
-        server.confirmedIndex = Math.max(server.confirmedIndex, event.index);
+        // A snapshot of more than it has applied comes from another leader.
+        if (event.index > server.highestApplied) server.leads = null;
+        this.#compact(server, event.index);
+        server.mayEndAt = event.index;
         return;
       default:
         unreachable(event);
     }
   }
 
-  #server(name: string): ServerRecord {
-    let server = this.#servers.get(name);
-    if (server === undefined) this.#servers.set(name, (server = new ServerRecord(name)));
+  forgetVotesAfter(node: string, term: Term): void {
+    const votes = this.#servers.get(node)?.votes;
+    for (const later of votes?.keys() ?? []) if (later > term) votes?.delete(later);
+  }
+
+  /** The node's later events are missing. */
+  truncated(node: string): void {
+    this.#truncated.add(node);
+  }
+
+  /** Decides what depends on the whole trace. */
+  end(): void {
+    if (!this.#isTrace || this.#hasEnded) return;
+    this.#hasEnded = true;
+    const terms = this.#truncated.size === 0 ? this.#terms : null;
+    const highestTerm = terms === null ? Infinity : [...terms].reduce((a, b) => Math.max(a, b), 0);
+    const hasStepDowns = this.#hasStepDowns;
+    this.#appendOnly.end((term) => !hasStepDowns && term < highestTerm);
+    const { leaders } = this.#completeness;
+    for (const { commit, fromIndex, toIndex, last } of this.#undated.dated({
+      leaders,
+      terms,
+      hasStepDowns,
+    })) {
+      for (let entry = last; entry !== null && entry.index >= fromIndex; entry = entry.previous)
+        this.#committed.date(entry, commit);
+      this.#completeness.commit(commit, fromIndex, toIndex);
+    }
+    this.#completeness.end();
+    this.#quorums.end({
+      servers: this.#servers,
+      truncated: this.#truncated,
+      elections: leaders,
+      applied: this.#committed.all(),
+      copiesOf: (entry) => this.#matching.copiesOf(entry),
+    });
+  }
+
+  #serverOf(event: RaftEvent): ServerRecord {
+    const known = this.#servers.get(event.node);
+    if (known !== undefined) return known;
+    const server = new ServerRecord(event.node);
+    this.#servers.set(event.node, server);
+    // Entries of term 0 are there from the beginning.
+    const log = event.type === 'started' ? event.log : undefined;
+    if (log !== undefined && (log.afterIndex > 0 || log.terms.some((term) => term > 0)))
+      server.unrecordedVotesTo = Infinity;
     return server;
   }
 
-  forgetVotesAfter(node: string, term: Term): void {
-    this.#server(node).forgetVotesAfter(term);
+  #noteCurrentTerm(server: ServerRecord, term: Term): void {
+    if (this.#isTrace) {
+      this.#terms.add(term);
+      this.#undated.inTerm(server, term);
+      this.#appendOnly.inTerm(server, term);
+      if (server.unrecordedVotesTo === Infinity) server.unrecordedVotesTo = term;
+    }
+    server.reach(term);
   }
 
-  /** §5.2: "Each server will vote for at most one candidate in a given term". */
-  #vote(server: ServerRecord, vote: Told<RaftEventOf<'voted'>>): void {
-    const { term, candidate } = vote.event;
-    if (server.leads !== null && server.leads.event.term < term) server.leads = null;
-    const earlier = server.voteIn(term);
-    if (earlier === undefined) {
-      this.#checked.oneVote += 1;
-      server.noteVote(vote);
-    } else if (earlier.event.candidate !== candidate) {
-      const { lastStart, name } = server;
-      this.#violated(
-        {
-          property: 'oneVote',
-          text: `${name} voted for ${earlier.event.candidate} and for ${candidate} in term ${term}`,
-          nodes: [name],
-          term,
-          index: null,
-        },
-        [earlier, ...(lastStart !== null && lastStart.order > earlier.order ? [lastStart] : []), vote],
-        `${term}`,
-      );
+  #noteEntryTerms(server: ServerRecord, { terms }: EntryMarks): void {
+    let previous: Term | null = null;
+    for (const term of terms) {
+      if (term === previous) continue;
+      previous = term;
+      if (this.#isTrace) this.#terms.add(term);
+      server.reach(term);
     }
-  }
-
-  /** "At most one leader can be elected in a given term." */
-  #election(server: ServerRecord, election: Told<RaftEventOf<'becameLeader'>>): void {
-    const { term } = election.event;
-    server.leads = election;
-    this.#highestLed = Math.max(this.#highestLed, term);
-    const other = this.#leaders.get(term);
-    if (other === undefined) {
-      this.#checked.electionSafety += 1;
-      this.#leaders.set(term, election);
-      forgetOldest(this.#leaders, MAX_TERMS);
-    } else if (other.event.node !== server.name) {
-      const votes = [...this.#servers.values()].flatMap((voter) => voter.voteIn(term) ?? []);
-      this.#violated(
-        {
-          property: 'electionSafety',
-          text: `${other.event.node} and ${server.name} both became leader of term ${term}`,
-          nodes: [other.event.node, server.name],
-          term,
-          index: null,
-        },
-        [...votes, other, election],
-        `${term}`,
-      );
-    }
-    const before = this.#committed.appliedBefore(term);
-    if (before === null) return;
-    this.#checked.leaderCompleteness += 1;
-    this.#leaderCompleteness(server, election, before);
   }
 
   #write(server: ServerRecord, write: Told<RaftEventOf<'wrote'>>): void {
-    const { fromIndex } = write.event;
-    const { leads, log } = server;
-    if (leads !== null) {
-      this.#checked.leaderAppendOnly += write.event.terms.length;
-      if (fromIndex <= log.lastIndex) this.#leaderAppendOnly(server, leads, write);
+    const { event } = write;
+    this.#noteEntryTerms(server, event);
+    this.#appendOnly.write(server, write);
+    const { leads, mayEndAt } = server;
+    if (this.#isTrace && leads !== null) {
+      const { term } = leads.event;
+      if (this.#appendOnly.isOwnAppend(server, event)) this.#undated.inTerm(server, term);
+      if (mayEndAt === event.fromIndex - 1 && event.terms[0] === term)
+        this.#completeness.endLogAt(leads, mayEndAt);
     }
-    log.replaceFrom(fromIndex, write.event);
-    server.noteLogEvent(write);
-    this.#logMatching(server, fromIndex);
+    this.#replaceLog(server, write, event.fromIndex, event);
   }
 
-  /** "A leader never overwrites or deletes entries in its log; it only appends new entries." */
-  #leaderAppendOnly(
-    leader: ServerRecord,
-    election: Told<RaftEventOf<'becameLeader'>>,
-    { order, event }: Told<RaftEventOf<'wrote'>>,
+  #replaceLog(
+    server: ServerRecord,
+    { order, event }: Told<RaftEventOf<'started' | 'wrote'>>,
+    fromIndex: LogIndex,
+    marks: EntryMarks,
   ): void {
-    const { log, name } = leader;
-    const { fromIndex, terms, digests } = event;
-    const before = log.marks(fromIndex, log.lastIndex);
-    const changed = before.terms.findIndex(
-      (term, i) => term !== terms[i] || before.digests[i] !== digests[i],
-    );
-    if (changed < 0) return;
-    const index = fromIndex + changed;
-    const { term } = election.event;
-    const what = changed < terms.length ? 'replaced' : 'deleted';
-    this.#violated(
-      {
-        property: 'leaderAppendOnly',
-        text: `${name}, leader of term ${term}, ${what} entry ${index} of its log`,
-        nodes: [name],
-        term,
-        index,
-      },
-      [...leader.writesOf(index, index), election, { order, event: cutTo(event, index, index) }],
-      `${name} ${term}`,
-      index,
-    );
-  }
-
-  /** "If two logs contain an entry with the same index and term, then they are identical in all entries up to it." */
-  #logMatching(server: ServerRecord, fromIndex: LogIndex): void {
     const { log, name } = server;
-    for (const other of this.#servers.values()) {
-      if (other === server) continue;
-      const last = Math.min(log.lastIndex, other.log.lastIndex);
-      this.#checked.logMatching += Math.max(0, last - fromIndex + 1);
-      const differs = firstDifference(log, other.log, last);
-      if (differs === null) continue;
-      for (let index = Math.max(differs, fromIndex); index <= last; index += 1) {
-        const term = log.termAt(index);
-        if (term === 0 || term !== other.log.termAt(index)) continue;
-        const how = differs === index ? 'with another command' : `but differ before it, at index ${differs}`;
-        this.#violated(
-          {
-            property: 'logMatching',
-            text: `${other.name} and ${name} both have an entry of term ${term} at index ${index}, ${how}`,
-            nodes: [other.name, name],
-            term,
-            index,
-          },
-          [...other.writesOf(differs, index), ...server.writesOf(differs, index)],
-          [name, other.name].sort().join(),
-          differs,
-        );
-        break;
-      }
+    const { lastIndex } = log;
+    const { type, atMs, file, line } = event;
+    const change = { type, node: name, order, term: server.term, atMs, file, line };
+    if (type === 'started') log.compactTo(fromIndex - 1);
+    const changedFrom = log.replaceFrom(fromIndex, marks, change);
+    if (log.lastIndex < lastIndex) server.lastRemoval = change;
+    server.changedFrom = Math.min(server.changedFrom, changedFrom);
+    server.appliedIndex = Math.min(server.appliedIndex, changedFrom - 1);
+    server.mayEndAt = null;
+    for (let entry = log.at(changedFrom); entry !== null; entry = log.at(entry.index + 1))
+      this.#matching.add(entry);
+  }
+
+  #compact(server: ServerRecord, index: LogIndex): void {
+    server.log.compactTo(index);
+    server.highestSnapshot = Math.max(server.highestSnapshot, index);
+  }
+
+  #apply(server: ServerRecord, { order, event }: Told<RaftEventOf<'applied'>>): void {
+    const { log } = server;
+    const { term } = event;
+    if (term !== undefined) {
+      this.#noteCurrentTerm(server, term);
+      // Its term has gone back, which dates all of its entries anew.
+      if (term < server.appliedTerm) server.appliedIndex = 0;
+      server.appliedTerm = term;
     }
-  }
-
-  /** "If a log entry is committed in a given term, then it will be present in the logs of the leaders of all later terms." */
-  #leaderCompleteness(
-    leader: ServerRecord,
-    election: Told<RaftEventOf<'becameLeader'>>,
-    applied: Told<RaftEventOf<'applied'>>,
-  ): void {
-    const committedTo = Math.min(applied.event.index, this.#committed.log.lastIndex);
-    const { log, name } = leader;
-    const index =
-      firstDifference(log, this.#committed.log, committedTo) ??
-      (log.lastIndex < committedTo ? log.lastIndex + 1 : null);
-    if (index === null) return;
-    const { term } = election.event;
-    const by = this.#server(applied.event.node);
-    this.#violated(
-      {
-        property: 'leaderCompleteness',
-        text: `${name} became leader of term ${term} without the committed entry ${index}, which ${by.name} had applied`,
-        nodes: [name, by.name],
-        term,
-        index,
-      },
-      [
-        ...by.writesOf(index, index, applied),
-        upTo(applied, index),
-        ...leader.writesOf(index, index),
-        election,
-      ],
-      `${name} ${term}`,
-      index,
-    );
-  }
-
-  /** "If a server has applied an entry at an index, no other server will ever apply a different one for the same index." */
-  #apply(server: ServerRecord, told: Told<RaftEventOf<'applied'>>): void {
-    const { event } = told;
-    const index = Math.min(event.index, server.log.lastIndex);
-    const term = event.term ?? this.#highestLed;
-    const committed = this.#committed;
-    const differs = firstDifference(server.log, committed.log, index);
-    if (differs === null) {
-      const compared = Math.min(index, committed.log.lastIndex) - server.confirmedIndex;
-      this.#checked.stateMachineSafety += Math.max(0, compared);
-      committed.take(server.log, index, term, told);
-      server.confirmedIndex = Math.max(server.confirmedIndex, index);
-    } else {
-      const first = committed.firstApplied(differs);
-      const other = first === null ? null : this.#server(first.event.node);
-      const [mine, theirs] = [server.log.termAt(differs), committed.log.termAt(differs)];
-      const which = mine === theirs ? 'another command' : `the one of term ${mine}`;
-      this.#violated(
-        {
-          property: 'stateMachineSafety',
-          text: `${other?.name ?? 'Another node'} applied the entry of term ${theirs} at index ${differs}, and ${server.name} ${which}`,
-          nodes: [...(other === null ? [] : [other.name]), server.name],
-          term: mine,
-          index: differs,
-        },
-        [
-          ...(first === null
-            ? []
-            : [...(other?.writesOf(differs, differs, first) ?? []), upTo(first, differs)]),
-          ...server.writesOf(differs, differs),
-          upTo(told, differs),
-        ],
-        server.name,
-        differs,
-      );
+    const toIndex = Math.min(event.index, log.lastIndex);
+    if (toIndex > (server.mayEndAt ?? Infinity)) server.mayEndAt = null;
+    if (toIndex <= server.appliedIndex) return;
+    const fromIndex = Math.max(server.appliedIndex, log.afterIndex) + 1;
+    const last = log.at(toIndex);
+    const earliestTerm = Math.max(term ?? server.term, last?.term ?? 0);
+    const commit = { order, event, earliestTerm, latestTerm: term === undefined ? Infinity : earliestTerm };
+    for (let index = fromIndex; index <= toIndex; index += 1) {
+      const entry = log.at(index);
+      if (entry !== null) this.#committed.apply(entry, commit, index <= server.highestApplied);
     }
-    for (const leader of this.#servers.values()) {
-      if (leader.leads !== null && leader.leads.event.term > term)
-        this.#leaderCompleteness(leader, leader.leads, told);
+    server.appliedIndex = toIndex;
+    server.highestApplied = Math.max(server.highestApplied, toIndex);
+    if (term !== undefined) this.#completeness.commit(commit, fromIndex, toIndex);
+    else if (this.#isTrace)
+      this.#undated.add({ commit, fromIndex, toIndex, last, ledTerm: server.leads?.event.term ?? null });
+    if (!this.#isTrace) this.#forgetOld();
+  }
+
+  /** Forgets what all servers have applied, and what is far behind the newest committed entry. */
+  #forgetOld(): void {
+    let [lowest, highest] = [Infinity, 0];
+    for (const { highestApplied } of this.#servers.values()) {
+      lowest = Math.min(lowest, highestApplied);
+      highest = Math.max(highest, highestApplied);
     }
-    this.#dropOld();
+    const index = Math.max(lowest - FORGOTTEN_AT_ONCE, highest - this.#keptEntries);
+    // Each time, the entries that stay are moved.
+    if (index - this.#committed.forgottenTo < Math.max(FORGOTTEN_AT_ONCE, (highest - index) / 8)) return;
+    for (const { log } of this.#servers.values()) log.forgetTo(index);
+    this.#matching.forgetTo(index);
+    this.#committed.forgetTo(index);
+    this.#completeness.forgetTo(index);
   }
-
-  #dropOld(): void {
-    let oldest = Infinity;
-    for (const { confirmedIndex } of this.#servers.values()) oldest = Math.min(oldest, confirmedIndex);
-    const index = Math.max(oldest, this.#committed.log.lastIndex - this.#keptEntries);
-    for (const server of this.#servers.values()) server.dropTo(index);
-    this.#committed.dropTo(index);
-  }
-
-  /**
-   * @param key tells this violation from others of the same property
-   * @param fromIndex the first entry that matters: what is before it is taken for granted
-   */
-  #violated(
-    what: Omit<Violation, 'events'>,
-    shownBy: readonly Told[],
-    key: string,
-    fromIndex: LogIndex = 1,
-  ): void {
-    const id = `${what.property} ${key}`;
-    if (this.#known.has(id) || this.#violations.length >= MAX_VIOLATIONS) return;
-    this.#known.add(id);
-    const inOrder = [...shownBy].sort((a, b) => a.order - b.order);
-    const events = [...new Set(inOrder.map(({ event }) => event))];
-    this.#violations.push({ ...what, events: [...grantedBefore(fromIndex, events), ...events] });
-  }
-}
-
-/** Starts each server with what all have in common before `index`. */
-function grantedBefore(index: LogIndex, events: readonly RaftEvent[]): RaftEvent[] {
-  if (index <= 1) return [];
-  const log = { afterIndex: index - 1, terms: [], digests: [] };
-  return [...new Set(events.map(({ node }) => node))].map((node) => ({ type: 'started', node, log }));
-}
-
-function upTo({ order, event }: Told<RaftEventOf<'applied'>>, index: LogIndex): Told<RaftEventOf<'applied'>> {
-  return { order, event: { ...event, index: Math.min(event.index, index) } };
 }

@@ -24,7 +24,7 @@ export type RaftHappening =
   | { readonly type: 'steppedDown' }
   /** These entries replace its log from `fromIndex` on. */
   | ({ readonly type: 'wrote'; readonly fromIndex: LogIndex } & EntryMarks)
-  /** It has applied its log up to `index`. `term` is its current one; without it, the highest that had a leader. */
+  /** It has applied its log up to `index`. `term` is its current one; without it, a bound is derived from the trace. */
   | { readonly type: 'applied'; readonly index: LogIndex; readonly term?: Term }
   /** A snapshot replaced its state, and its log, up to `index`. */
   | { readonly type: 'installedSnapshot'; readonly index: LogIndex };

@@ -1,39 +1,68 @@
 import { inSeries, plural } from '../basics/format';
-import { PROPERTIES, SAFETY_PROPERTIES, type SafetyProperty, type Violation } from './violation';
+import {
+  PROPERTIES,
+  QUORUM_PROPERTIES,
+  SAFETY_PROPERTIES,
+  type QuorumProperty,
+  type SafetyProperty,
+  type StandardProperty,
+  type Violation,
+} from './violation';
 
 /** What was checked, and what was found. */
 export interface SafetyReport {
-  /** How many events of its kind each property was held against (`PROPERTIES` says which). */
-  readonly checked: Readonly<Record<SafetyProperty, number>>;
+  /** How many events of its kind were checked for each property (`PROPERTIES` says which). Quorums: only with members. */
+  readonly checked: Readonly<Record<StandardProperty, number> & Partial<Record<QuorumProperty, number>>>;
   /** Clients' operations that overlap too much: whether they are linearizable takes too long to tell. */
   readonly undecided: number;
-  /** The first ones, in the order in which they were found. */
+  /** Properties that some events could neither confirm nor violate, because the trace lacks what would decide them. */
+  readonly incomplete: readonly SafetyProperty[];
+  /** Capped and append-only, in order of discovery. The first violation of each property is always listed. */
   readonly violations: readonly Violation[];
+  /** Distinct violations, listed or not. */
+  readonly violationCount: number;
+  /** How often each violated property was found violated, including repetitions of one violation. */
+  readonly occurrences: Readonly<Partial<Record<SafetyProperty, number>>>;
 }
 
 /** The same for a status line. */
-export interface SafetyCounts extends Omit<SafetyReport, 'violations'> {
+export interface SafetyCounts extends Pick<SafetyReport, 'checked' | 'undecided'> {
+  /** Distinct violations, listed or not. */
   readonly violations: number;
+  /** The length of the report's list. */
+  readonly listed: number;
+}
+
+export function countsOf({ checked, undecided, violations, violationCount }: SafetyReport): SafetyCounts {
+  return { checked, undecided, violations: violationCount, listed: violations.length };
 }
 
 /** The same as a run keeps it. */
-export interface RunSafety extends Omit<SafetyReport, 'violations'> {
+export interface RunSafety extends Pick<SafetyReport, 'checked' | 'undecided'> {
   /** `trace`: the events that show it, as `raft-lab check` reads them. */
-  readonly violations: readonly (Pick<Violation, 'property' | 'text'> & { readonly trace: string })[];
+  readonly violations: readonly {
+    readonly property: StandardProperty;
+    readonly text: string;
+    readonly trace: string;
+  }[];
 }
 
 /** What verdicts follow from. */
-interface Findings extends Omit<SafetyReport, 'violations'> {
+interface Findings extends Pick<SafetyReport, 'checked' | 'undecided'> {
+  readonly incomplete?: SafetyReport['incomplete'];
   readonly violations: readonly Pick<Violation, 'property'>[];
 }
 
-/** `unchecked`: nothing has happened that could have violated it. */
+/** `unchecked`: nothing has happened that could have violated it, or the trace lacks the events that would decide it. */
 export type SafetyVerdict = 'holds' | 'violated' | 'tooLong' | 'unchecked';
 
-export function verdictOf({ checked, undecided, violations }: Findings, of: SafetyProperty): SafetyVerdict {
+export function verdictOf(
+  { checked, undecided, incomplete = [], violations }: Findings,
+  of: SafetyProperty,
+): SafetyVerdict {
   if (violations.some(({ property }) => property === of)) return 'violated';
   if (of === 'linearizability' && undecided > 0) return 'tooLong';
-  return checked[of] > 0 ? 'holds' : 'unchecked';
+  return (checked[of] ?? 0) > 0 && !incomplete.includes(of) ? 'holds' : 'unchecked';
 }
 
 export const VERDICT_WORDS: Readonly<Record<SafetyVerdict, string>> = {
@@ -51,8 +80,9 @@ export interface PropertyResult {
 
 /** Each property's result, in the order in which they are told. */
 export function resultsOf(report: Findings): readonly PropertyResult[] {
-  return SAFETY_PROPERTIES.map((property) => {
-    return { property, verdict: verdictOf(report, property), checked: report.checked[property] };
+  return [...SAFETY_PROPERTIES, ...QUORUM_PROPERTIES].flatMap((property) => {
+    const checked = report.checked[property];
+    return checked === undefined ? [] : [{ property, verdict: verdictOf(report, property), checked }];
   });
 }
 
@@ -74,9 +104,10 @@ export function checkedInWords(checked: SafetyReport['checked']): string | null 
 /** What came of a run's checks, as a sentence without its end. */
 export function runSafetyInWords({ checked, undecided, violations }: RunSafety): string {
   const held = checkedInWords(checked);
-  if (held === null) return 'nothing was there to check';
+  if (held === null && violations.length === 0) return 'nothing was there to check';
+  const among = held === null ? '' : ` in ${held}`;
   const unknown =
     undecided === 0 ? '' : `; ${plural(undecided, 'more command')} would take too long to check`;
-  if (violations.length === 0) return `nothing violated in ${held}${unknown}`;
-  return `${plural(violations.length, 'violation')} in ${held}${unknown}: ${violations.map(({ text }) => text).join('; ')}`;
+  if (violations.length === 0) return `nothing violated${among}${unknown}`;
+  return `${plural(violations.length, 'violation')}${among}${unknown}: ${violations.map(({ text }) => text).join('; ')}`;
 }

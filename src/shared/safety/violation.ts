@@ -12,13 +12,19 @@ export const SAFETY_PROPERTIES = [
   'oneVote',
   'linearizability',
 ] as const;
-export type SafetyProperty = (typeof SAFETY_PROPERTIES)[number];
+export type StandardProperty = (typeof SAFETY_PROPERTIES)[number];
+
+/** Checked only in a trace whose members are known. */
+export const QUORUM_PROPERTIES = ['electionQuorum', 'commitQuorum'] as const;
+export type QuorumProperty = (typeof QUORUM_PROPERTIES)[number];
+
+export type SafetyProperty = StandardProperty | QuorumProperty;
 
 interface PropertyWords {
   readonly name: string;
   /** What it promises. */
   readonly says: string;
-  /** What it is held against, one and many. */
+  /** What is counted as checked, singular and plural. */
   readonly checked: readonly [one: string, many: string];
 }
 
@@ -57,6 +63,16 @@ export const PROPERTIES: Readonly<Record<SafetyProperty, PropertyWords>> = {
     name: 'Linearizability',
     says: 'clients see each command happen once, between its call and its answer',
     checked: ['answered command', 'answered commands'],
+  },
+  electionQuorum: {
+    name: 'Election Quorum',
+    says: 'a leader has the votes of a majority of the members',
+    checked: ['election', 'elections'],
+  },
+  commitQuorum: {
+    name: 'Commit Quorum',
+    says: 'a majority of the members stores each applied entry',
+    checked: ['applied entry', 'applied entries'],
   },
 };
 

@@ -28,3 +28,19 @@ it('a vote that its candidate has counted must survive a restart', () => {
 it('one that nobody has heard of need not: the crash may have come before its write', () => {
   expect(violations(false)).toEqual([]);
 });
+
+it('the snapshot that a node restarts with is not dated by the last term that it reported', () => {
+  const onFact = vi.fn<SafetyFeed['onFact']>();
+  const onLog = vi.fn<SafetyFeed['onLog']>();
+  const onChange = vi.fn<SafetyFeed['onChange']>();
+  const safety = new ClusterSafety({ onFact, onLog, onChange, onClient: vi.fn() });
+  onFact.mock.lastCall![0]({
+    node: 1,
+    atMs: 0,
+    fact: { type: 'roleChanged', role: 'leader', term: 2, reason: 'electionLost' },
+  });
+  onChange.mock.lastCall![0](1);
+  const writes = [{ ...foundLog(null).writes[0]!, fromIndex: 10, afterSnapshot: true }];
+  onLog.mock.lastCall![0]({ node: 2, started: true, writes, appliedIndex: 9, compactedIndex: 9 });
+  expect(safety.report).toMatchObject({ checked: { electionSafety: 1 }, violations: [] });
+});

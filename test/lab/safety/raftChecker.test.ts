@@ -43,8 +43,8 @@ describe('from hand-written events', () => {
     );
   });
 
-  it('checks a server that was away as a whole, once it has caught up with what is still kept', () => {
-    const checker = new RaftChecker(2000);
+  it('checks a live server that was away from the oldest entry that is kept', () => {
+    const checker = new RaftChecker({ keptEntries: 2000 });
     checker.take({ type: 'started', node: 'C' });
     for (let from = 1; from < 20_000; from += 100) {
       for (const node of ['A', 'B']) {
@@ -54,10 +54,11 @@ describe('from hand-written events', () => {
     }
     checker.take(wrote('C', 1, 500));
     checker.take(wrote('C', 501, 501, 7));
-    checker.take({ type: 'applied', node: 'C', index: 501, term: 1 });
+    checker.take(wrote('C', 502, 18_000));
+    checker.take({ type: 'applied', node: 'C', index: 18_000, term: 1 });
     expect(checker.violations).toEqual([]);
-    checker.take(wrote('C', 502, 20_000));
-    expect(checker.violations[0]).toMatchObject({ property: 'logMatching' });
+    checker.take(wrote('C', 18_001, 18_001, 7));
+    expect(violationOf(checker, 'logMatching').index).toBe(18_001);
   });
 
   it('takes over a snapshot, and checks what follows on it', () => {
