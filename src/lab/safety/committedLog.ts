@@ -45,6 +45,15 @@ export class CommittedLog {
     return this.#applied.get(index);
   }
 
+  /** The lowest term of the entries that were applied at this index; 0 if there are none. */
+  lowestTermAt(index: LogIndex): Term {
+    const first = this.at(index);
+    let term = first?.entry.term ?? 0;
+    for (let other = first?.next; other !== undefined; other = other.next)
+      term = Math.min(term, other.entry.term);
+    return term;
+  }
+
   /** In order of index. */
   *all(): Generator<AppliedEntry> {
     for (const first of this.#applied.values())

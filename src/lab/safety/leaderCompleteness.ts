@@ -88,7 +88,11 @@ export class LeaderCompleteness {
   /** Call when the entries from `fromIndex` to `toIndex` are in the committed log. */
   commit(commit: Commit, fromIndex: LogIndex, toIndex: LogIndex): void {
     const { earliestTerm, latestTerm } = commit;
-    if (earliestTerm < latestTerm) this.#possible.add(earliestTerm, toIndex, commit);
+    if (earliestTerm < latestTerm) {
+      // The node may have the entry only in a snapshot, which does not tell its term.
+      const earliest = Math.max(earliestTerm, this.#committed.lowestTermAt(toIndex));
+      this.#possible.add(earliest, toIndex, commit);
+    }
     if (latestTerm < Infinity) this.#certain.add(latestTerm, toIndex, commit);
     if (this.#isTrace || latestTerm >= this.#highestLed) return;
     for (const leader of this.#leaders)
@@ -177,8 +181,8 @@ export class LeaderCompleteness {
 function eventsOf(leader: Leader, { index, commit, entry }: Missing): Told[] {
   const { order, event } = appliedUpTo(commit, index);
   // The events from which a missing term was derived are not part of the evidence.
-  const term = event.term ?? commit.latestTerm;
-  const applied = { order, event: term > 0 ? { ...event, term } : event };
+  const term = event.term ?? Math.max(commit.latestTerm, 1);
+  const applied = { order, event: term < leader.event.term ? { ...event, term } : event };
   const had = entry === null ? { order: order - 0.5, event: startAfter(event.node, index) } : writeOf(entry);
   const own = leader.log.at(index);
   if (own !== null) return [had, applied, writeOf(own), leader];

@@ -191,6 +191,20 @@ describe('in every interleaving', () => {
       expect(verdictsOf(check(order)).leaderCompleteness).toBe('unchecked');
   });
 
+  it('Leader Completeness holds when another node tells the term of what a snapshot contains', () => {
+    const events = [
+      leads('A', 1),
+      leads('A', 2),
+      wrote('A', 1, '2a'),
+      applied('A', 1),
+      leads('A', 3),
+      snapshot('B', 1),
+      applied('B', 1),
+    ];
+    for (const order of interleavings(events))
+      expect(verdictsOf(check(order)).leaderCompleteness).toBe('holds');
+  });
+
   it('a live cluster shows a leader without a committed entry at once', () => {
     const events = [wrote('A', 1, '1a'), applied('A', 1, 1), leads('B', 2), crashed('B')];
     for (const order of interleavings(events))

@@ -37,7 +37,7 @@ it('the snapshot that a node restarts with is not dated by the last term that it
   onFact.mock.lastCall![0]({
     node: 1,
     atMs: 0,
-    fact: { type: 'roleChanged', role: 'leader', term: 2, reason: 'electionLost' },
+    fact: { type: 'roleChanged', role: 'leader', term: 2, reason: 'electionWon' },
   });
   onChange.mock.lastCall![0](1);
   const writes = [{ ...foundLog(null).writes[0]!, fromIndex: 10, afterSnapshot: true }];
