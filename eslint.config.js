@@ -38,6 +38,7 @@ const folders = {
     'threads',
     'spawn',
     'safety',
+    'traces',
     'cluster',
     'systems',
     'watch',

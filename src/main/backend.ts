@@ -20,7 +20,7 @@ import { RunRecorder } from '../lab/runs/recorder';
 import { TraceRecorder } from '../lab/runs/traces';
 import { deleteRun, restoreRun } from '../lab/runs/trash';
 import { SIMULATOR_POOL } from '../lab/simulation/simulatorPool';
-import { viewTrace } from '../lab/safety/viewTrace';
+import { viewTrace } from '../lab/traces/viewTrace';
 import { scenariosFolderFor } from '../lab/scenario/library';
 import type { Spawner } from '../lab/spawn/spawner';
 import { exportSweepCell } from '../lab/sweep/exportCell';

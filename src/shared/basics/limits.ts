@@ -35,7 +35,17 @@ export const MAX_FIO_REPORTS = 10_000;
 export const MAX_VARIABLES = 100;
 /** In characters. One row of a trials CSV holds the whole experiment. */
 export const MAX_CSV_LINE = 8_000_000;
+/** Also of one operation of a Jepsen history. */
 export const MAX_TRACE_LINE = 4_000_000;
+/** Of a node or a client. */
+export const MAX_TRACE_NAME = 100;
+export const MAX_TRACE_KEY = 1000;
+export const MAX_TRACE_VALUE = 100_000;
+/** More are a mistake, such as an id for each message. */
+export const MAX_TRACE_NODES = 100;
+export const MAX_WINDOW_TRACE_FILES = 200;
+/** In a log, before its first Jepsen operation. */
+export const MAX_LINES_BEFORE_HISTORY = 100_000;
 export const MAX_COMMAND_BYTES = 1_000_000;
 
 /** Input past a limit. Code that tries several formats in turn must not take it for a syntax error. */

@@ -20,7 +20,7 @@ import {
 import { exportKindSchema, exportRequestSchema, type FileOffer } from '../results/export';
 import { comparisonRequestSchema, type Comparison } from '../results/runs/comparison';
 import type { SafetyReport } from '../safety/safetyReport';
-import { traceFileSchema, type TraceView } from '../safety/traceView';
+import { traceFilesSchema, type TraceView } from '../safety/traceView';
 import { importSchema, relabelSchema, runIdSchema, type RunData, type RunInfo } from '../results/runs/run';
 import type { TrialTrace } from '../results/trace';
 import { scenarioChoiceSchema, type ScenarioList } from '../scenario/scenarioInfo';
@@ -179,7 +179,7 @@ export const CALLS = {
   /** Makes a run of a trials CSV that was exported earlier. */
   importRun: call(importSchema).answers<RunInfo>(),
   /** Checks a trace that any Raft implementation has written (docs/traces.md). */
-  checkTrace: call(traceFileSchema).answers<TraceView>(),
+  checkTrace: call(traceFilesSchema).answers<TraceView>(),
   compareRuns: call(comparisonRequestSchema).answers<Comparison>(),
   /** Makes a file of a run ready to be fetched. */
   exportRun: call(exportRequestSchema).answers<FileOffer>(),

@@ -1,6 +1,7 @@
 import { inRoom } from '../basics/characters';
+import { plural } from '../basics/format';
 import type { ClientEvent, ClientOperation } from './clientEvent';
-import type { EntryMarks, RaftEvent } from './raftEvent';
+import type { EntryMarks, EventOrigin, RaftEvent } from './raftEvent';
 
 /** Longer texts are cut. */
 const MAX_CHARACTERS = 40;
@@ -8,6 +9,19 @@ const MAX_CHARACTERS = 40;
 /** An event as a sentence without its end: "B votes for A in term 3". */
 export function eventInWords(event: RaftEvent | ClientEvent): string {
   return 'node' in event ? `${event.node} ${raftWords(event)}` : `${event.client} ${clientWords(event)}`;
+}
+
+/** "n1.jsonl, line 5", or "lines 5–8" up to a second event. Empty for an event that is in no file. */
+export function originInWords({ file, line }: EventOrigin, until: EventOrigin | null = null): string {
+  if (line === undefined) return '';
+  const name = file === undefined ? '' : `${file}, `;
+  if (until?.line === undefined || (until.file === file && until.line === line)) return `${name}line ${line}`;
+  if (until.file === file) return `${name}lines ${line}–${until.line}`;
+  return `${name}line ${line} to ${originInWords(until)}`;
+}
+
+export function undecidedInWords(undecided: number): string {
+  return `Linearizability is undecided for ${plural(undecided, 'operation')}: too many overlap to search every order. A violation among them would go unnoticed.`;
 }
 
 function raftWords(event: RaftEvent): string {

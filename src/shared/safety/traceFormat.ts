@@ -1,17 +1,28 @@
 import { z } from 'zod';
+import { MAX_TRACE_KEY, MAX_TRACE_NAME, MAX_TRACE_NODES, MAX_TRACE_VALUE } from '../basics/limits';
 import type { ClientEvent } from './clientEvent';
 import type { EntryMarks, RaftEvent } from './raftEvent';
 
 /** The lines of a trace, as any Raft implementation can write them. docs/traces.md describes them. */
 
-const name = z.string().min(1).max(100);
-const key = z.string().max(1000);
-const value = z.string().max(100_000);
+/** A number stands for its text, unless it is too large to be exact. */
+function orNumber(text: z.ZodString): z.ZodType<string> {
+  return z.preprocess(
+    (given) =>
+      typeof given === 'number' && Math.abs(given) <= Number.MAX_SAFE_INTEGER ? String(given) : given,
+    text,
+  );
+}
+
+const name = orNumber(z.string().min(1).max(MAX_TRACE_NAME));
+const key = orNumber(z.string().max(MAX_TRACE_KEY));
+const value = orNumber(z.string().max(MAX_TRACE_VALUE));
+const command = z.nullable(orNumber(z.string()));
 const count = z.int().min(0);
 const positive = z.int().min(1);
 const atMs = z.number().optional();
 
-const entries = z.array(z.strictObject({ term: positive, command: z.nullable(z.string()) })).max(100_000);
+const entries = z.array(z.strictObject({ term: count, command })).max(100_000);
 
 const ofNode = { node: name, atMs };
 const ofClient = { client: name, atMs };
@@ -21,14 +32,14 @@ const raftLineSchema = z.discriminatedUnion('type', [
     type: z.literal('started'),
     ...ofNode,
     log: z.strictObject({ afterIndex: count.default(0), entries }).optional(),
-    members: z.array(name).min(1).max(100).readonly().optional(),
+    members: z.array(name).min(1).max(MAX_TRACE_NODES).readonly().optional(),
   }),
   z.strictObject({ type: z.literal('crashed'), ...ofNode }),
   z.strictObject({ type: z.literal('voted'), ...ofNode, term: positive, candidate: name }),
   z.strictObject({ type: z.literal('becameLeader'), ...ofNode, term: positive }),
   z.strictObject({ type: z.literal('steppedDown'), ...ofNode }),
   z.strictObject({ type: z.literal('wrote'), ...ofNode, fromIndex: positive, entries }),
-  z.strictObject({ type: z.literal('applied'), ...ofNode, index: count, term: positive.optional() }),
+  z.strictObject({ type: z.literal('applied'), ...ofNode, index: count, term: count.optional() }),
   z.strictObject({ type: z.literal('installedSnapshot'), ...ofNode, index: positive }),
 ]);
 

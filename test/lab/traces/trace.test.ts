@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { checkTrace } from '../../../src/lab/safety/checkTrace';
+import { checkTrace } from '../../../src/lab/traces/checkTrace';
 import { RaftChecker } from '../../../src/lab/safety/raftChecker';
-import type { TraceSource } from '../../../src/lab/safety/readTrace';
+import type { TraceSource } from '../../../src/lab/traces/traceReader';
 import { asTrace } from '../../../src/shared/safety/traceFormat';
-import { CheckedCluster } from './checkedCluster';
+import { CheckedCluster } from '../safety/checkedCluster';
 
 function trace(text: string | Uint8Array, name = 'trace.jsonl'): TraceSource {
   const bytes = typeof text === 'string' ? new TextEncoder().encode(text) : text;
@@ -20,7 +20,7 @@ describe('a trace', () => {
     const inUtf8 = await checkTrace([trace(text)]);
     expect(inUtf8).toMatchObject({ events: 2, nodes: ['a', 'b'], report: { checked: { logMatching: 1 } } });
     // As PowerShell writes.
-    const inUtf16 = { name: 'utf16', bytes: [Buffer.from(text, 'utf16le')] };
+    const inUtf16 = { name: 'trace.jsonl', bytes: [Buffer.from(text, 'utf16le')] };
     expect(await checkTrace([inUtf16])).toEqual(inUtf8);
   });
 
@@ -68,7 +68,7 @@ describe('a trace', () => {
         node,
       );
     const order: (number | undefined)[] = [];
-    await checkTrace([of('a', 1, 5), of('b', 2, 3)], ({ atMs }) => order.push(atMs));
+    await checkTrace([of('a', 1, 5), of('b', 2, 3)], { onEvent: ({ atMs }) => order.push(atMs) });
     expect(order).toEqual([1, 2, 3, undefined, 5, undefined]);
   });
 
@@ -100,7 +100,7 @@ describe('a trace', () => {
     ],
   ])('is refused with the line that is wrong (%#)', async (line, message) => {
     await expect(
-      checkTrace([{ name: 'trace.jsonl', bytes: [Buffer.from(`${WROTE}\n${line}`)] }]),
+      checkTrace([{ name: 'trace.jsonl', bytes: [Buffer.from(`${WROTE}\n${line}\n`)] }]),
     ).rejects.toThrow(message);
   });
 

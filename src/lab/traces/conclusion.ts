@@ -1,0 +1,69 @@
+import { LabError } from '../../shared/basics/errors';
+import { plural } from '../../shared/basics/format';
+import { resultsOf, type PropertyResult, type SafetyReport } from '../../shared/safety/safetyReport';
+import type { CheckedTrace } from '../../shared/safety/traceView';
+import type { ClientCoverage } from './clientCoverage';
+import type { Participants } from './participants';
+import { CutLine } from './traceParser';
+import type { TraceReader } from './traceReader';
+
+interface Reading {
+  readonly readers: readonly TraceReader[];
+  readonly participants: Participants;
+  readonly coverage: ClientCoverage;
+  readonly truncatedNodes: readonly string[];
+  readonly report: SafetyReport;
+}
+
+/** What may be said of a trace, given how much of it could be read. @throws LabError `bad-file` */
+export function conclude(reading: Reading): CheckedTrace {
+  const { readers, participants, coverage, truncatedNodes } = reading;
+  const { cuts, errors } = failuresOf(readers);
+  const { report, warnings: gaps } = coverage.limit(reading.report);
+  const error = errors.length === 0 ? null : errors.join('\n');
+  if (error !== null && report.violations.length === 0) throw new LabError('bad-file', error);
+
+  const { events, nodes, clients } = participants;
+  const isHistory = readers.length > 0 && readers.every((reader) => reader.isHistory);
+  const isEmpty = resultsOf(reading.report).every(({ verdict }) => verdict === 'unchecked');
+  if (isEmpty && (!isHistory || (events === 0 && cuts.length > 0))) {
+    const nothing = `Nothing here can be checked: ${plural(events, 'event')}, and no vote, leader, entry in two logs or client's answer among them.`;
+    throw new LabError('bad-file', [nothing, ...cuts].join('\n'));
+  }
+
+  const results = resultsOf(report).map((result): PropertyResult => {
+    if (isEmpty && result.property === 'linearizability') return { ...result, verdict: 'holds' };
+    const isUnfounded = error !== null && result.verdict === 'holds';
+    return isUnfounded ? { ...result, verdict: 'unchecked', checked: 0 } : result;
+  });
+  const warnings = [
+    ...(error === null ? [] : ['The trace has an error. Only what the events before it prove is reported.']),
+    ...cuts,
+    ...readers.flatMap((reader) => reader.warnings),
+    ...gaps,
+    ...(isEmpty ? ['No operation in this history succeeded, so it is trivially linearizable.'] : []),
+  ];
+  return {
+    files: readers.map(({ name }) => name),
+    isHistory,
+    events,
+    nodes: [...nodes],
+    clients: clients.size,
+    report,
+    results,
+    warnings,
+    isCut: cuts.length > 0,
+    truncatedNodes,
+    error,
+  };
+}
+
+function failuresOf(readers: readonly TraceReader[]): { cuts: string[]; errors: string[] } {
+  const cuts: string[] = [];
+  const errors: string[] = [];
+  for (const { name, failure } of readers) {
+    if (failure === null) continue;
+    (failure instanceof CutLine ? cuts : errors).push(`${name}, line ${failure.line}: ${failure.message}.`);
+  }
+  return { cuts, errors };
+}

@@ -1,0 +1,37 @@
+import { historyParser } from './jepsen/historyParser';
+import { ednSyntax, jsonSyntax } from './jepsen/mapSyntax';
+import { textSyntax } from './jepsen/textSyntax';
+import { jsonlParser } from './jsonlParser';
+import type { ParserOutput, TraceParser } from './traceParser';
+
+export type TraceFormat = 'jsonl' | 'jepsenEdn' | 'jepsenJson' | 'jepsenText';
+
+/** The format is detected from at least this many characters, if the file has them. */
+export const HEAD_LENGTH = 1 << 14;
+
+/** Detects the format from the beginning of a file. */
+export function formatOf(head: string): TraceFormat {
+  const code = head.replaceAll(/^[ \t]*;.*/gm, '').trimStart();
+  if (code === '') return head.includes(';') ? 'jepsenEdn' : 'jsonl';
+  if (/^(?:\[\s*)?\{\s*"/.test(code)) {
+    const name = /"(process|f|node|client)"\s*:/.exec(code)?.[1];
+    const isJepsen = name === 'process' || name === 'f' || /"type"\s*:\s*"invoke"/.test(code);
+    return isJepsen ? 'jepsenJson' : 'jsonl';
+  }
+  if (/^(?:[[(][\s,]*)?(?:\{\s*[:;#]|#_|#[a-z][\w./-]*\s*[{[(]|;)|^(?:\[\s*\]|\(\s*\))\s*$/i.test(code))
+    return 'jepsenEdn';
+  return code.startsWith('{') ? 'jsonl' : 'jepsenText';
+}
+
+export function parserOf(format: TraceFormat, output: ParserOutput): TraceParser {
+  switch (format) {
+    case 'jsonl':
+      return jsonlParser(output);
+    case 'jepsenEdn':
+      return historyParser(output, ednSyntax);
+    case 'jepsenJson':
+      return historyParser(output, jsonSyntax);
+    case 'jepsenText':
+      return historyParser(output, (onRecord) => textSyntax(onRecord, output));
+  }
+}

@@ -1,0 +1,66 @@
+import { inRoom } from '../../../shared/basics/characters';
+import { oneOf } from '../../../shared/basics/issues';
+import { BadLine } from '../traceParser';
+import { keywordOf, printEdn } from './edn';
+
+const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
+const FUNCTIONS = ['read', 'write', 'cas', 'get', 'put', 'append', 'delete'] as const;
+
+/** The fields of a record in a history, as EDN values. A field that is absent is undefined; nil is null. */
+export interface OperationFields {
+  process?: unknown;
+  type?: unknown;
+  f?: unknown;
+  key?: unknown;
+  value?: unknown;
+}
+
+/** The invocation or completion of a client's operation. */
+export interface Operation {
+  readonly line: number;
+  readonly process: unknown;
+  readonly type: (typeof TYPES)[number];
+  readonly f: (typeof FUNCTIONS)[number];
+  readonly key: unknown;
+  readonly value: unknown;
+}
+
+/** Null for the nemesis, which is not a client. @throws BadLine */
+export function operationOf(
+  { process, type, f, key, value }: OperationFields,
+  line: number,
+): Operation | null {
+  if (process === undefined || process === null) throw new BadLine(line, 'the operation has no :process');
+  if (keywordOf(process) === 'nemesis') return null;
+  return {
+    line,
+    process,
+    type: oneAmong(TYPES, type, 'type', line),
+    f: oneAmong(FUNCTIONS, f, 'function', line),
+    key: key ?? undefined,
+    value,
+  };
+}
+
+function oneAmong<Name extends string>(
+  names: readonly Name[],
+  given: unknown,
+  what: string,
+  line: number,
+): Name {
+  const keyword = keywordOf(given);
+  const name = names.find((each) => each === keyword);
+  if (name !== undefined) return name;
+  if (given === undefined) throw new BadLine(line, `the operation has no ${what}`);
+  const supported = oneOf(names.map((each) => `:${each}`));
+  throw new BadLine(line, `the ${what} ${quoted(given, line)} is not supported; it must be ${supported}`);
+}
+
+/** A value for a message. */
+export function quoted(value: unknown, line: number): string {
+  return inRoom(printEdn(value, line), 40);
+}
+
+export function isRead({ f }: Operation): boolean {
+  return f === 'read' || f === 'get';
+}

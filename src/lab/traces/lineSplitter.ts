@@ -1,0 +1,39 @@
+import { MAX_TRACE_LINE, sizeInWords } from '../../shared/basics/limits';
+import { BadLine, type TraceParser } from './traceParser';
+
+/** @param isUnterminated it is the last line, and no line break follows it */
+type OnLine = (text: string, line: number, isUnterminated: boolean) => void;
+
+/** Splits chunks into lines. A line is a slice that keeps its whole chunk in memory, so do not store it. */
+export class LineSplitter implements TraceParser {
+  readonly #onLine: OnLine;
+  #rest = '';
+  #line = 1;
+
+  constructor(onLine: OnLine) {
+    this.#onLine = onLine;
+  }
+
+  push(chunk: string): void {
+    let from = 0;
+    for (let to = chunk.indexOf('\n'); to !== -1; to = chunk.indexOf('\n', from)) {
+      this.#onLine(this.#continued(chunk.slice(from, to)), this.#line, false);
+      this.#rest = '';
+      this.#line += 1;
+      from = to + 1;
+    }
+    this.#rest = this.#continued(chunk.slice(from));
+  }
+
+  end(): void {
+    if (this.#rest !== '') this.#onLine(this.#rest, this.#line, true);
+  }
+
+  #continued(text: string): string {
+    if (this.#rest.length + text.length <= MAX_TRACE_LINE) return this.#rest + text;
+    throw new BadLine(
+      this.#line,
+      `it is longer than ${sizeInWords(MAX_TRACE_LINE)}. A trace has one event on each line`,
+    );
+  }
+}

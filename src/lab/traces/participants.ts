@@ -1,0 +1,37 @@
+import type { TraceEvent } from '../../shared/safety/traceView';
+
+/** Counts the events of a trace, and notes who has events in which file. */
+export class Participants {
+  events = 0;
+  /** In the order in which they appear. */
+  readonly nodes = new Set<string>();
+  readonly clients = new Set<string>();
+  readonly #nodesByFile = new Map<string, Set<string>>();
+  readonly #members: Set<string>;
+
+  constructor(members: readonly string[] = []) {
+    this.#members = new Set(members);
+  }
+
+  take(event: TraceEvent, file: string): void {
+    this.events += 1;
+    if (!('node' in event)) {
+      this.clients.add(event.client);
+      return;
+    }
+    this.nodes.add(event.node);
+    this.#nodesByFile.set(file, (this.#nodesByFile.get(file) ?? new Set<string>()).add(event.node));
+    if (event.type === 'started') for (const member of event.members ?? []) this.#members.add(member);
+  }
+
+  hasNodesIn(file: string): boolean {
+    return this.#nodesByFile.has(file);
+  }
+
+  /** The nodes whose events may be in the lost parts of these files: their own nodes, and members without any event. */
+  nodesCutOffIn(files: readonly string[]): readonly string[] {
+    if (files.length === 0) return [];
+    const silent = [...this.#members].filter((member) => !this.nodes.has(member));
+    return [...new Set([...files.flatMap((file) => [...(this.#nodesByFile.get(file) ?? [])]), ...silent])];
+  }
+}

@@ -1,0 +1,113 @@
+import { StringDecoder } from 'node:string_decoder';
+import { decoderFor } from '../../shared/basics/decodeText';
+import type { TraceEvent } from '../../shared/safety/traceView';
+import { formatOf, HEAD_LENGTH, parserOf } from './formats';
+import { BadLine, type TraceParser } from './traceParser';
+
+export interface TraceSource {
+  /** Shown in messages and evidence. No two sources of a trace have the same. */
+  readonly name: string;
+  readonly bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+}
+
+/** Reads one file of a trace in any format, a chunk at a time. */
+export class TraceReader {
+  readonly name: string;
+  readonly warnings: string[] = [];
+  /** Known after the first `fill`. */
+  isHistory = false;
+  /** What stopped the reading early. The events before it are still delivered. */
+  failure: BadLine | null = null;
+
+  readonly #chunks: AsyncGenerator<string, void>;
+  #parser: TraceParser | null = null;
+  #events: TraceEvent[] = [];
+  #next = 0;
+  #isAtEnd = false;
+
+  constructor({ name, bytes }: TraceSource) {
+    this.name = name;
+    this.#chunks = chunksOf(bytes);
+  }
+
+  /** Undefined when `fill` is needed; if it still is after that, the file has no more events. */
+  get next(): TraceEvent | undefined {
+    return this.#events[this.#next];
+  }
+
+  advance(): void {
+    this.#next += 1;
+  }
+
+  /** Reads on until there is an event, or the file ends. @throws LabError `bad-file` if it cannot be read */
+  async fill(): Promise<void> {
+    this.#events = [];
+    this.#next = 0;
+    while (this.#events.length === 0 && !this.#isAtEnd) {
+      const { done = false, value: chunk } = await this.#chunks.next();
+      this.#isAtEnd = done;
+      try {
+        if (chunk === undefined) this.#parser?.end();
+        else (this.#parser ??= this.#parserFor(chunk)).push(chunk);
+      } catch (error) {
+        if (!(error instanceof BadLine)) throw error;
+        this.failure = error;
+        this.#isAtEnd = true;
+      }
+    }
+  }
+
+  /** Gives up the rest of the file, because an event of it is impossible. */
+  abandon(failure: BadLine): void {
+    this.failure = failure;
+    this.#events = [];
+    this.#isAtEnd = true;
+  }
+
+  async close(): Promise<void> {
+    await this.#chunks.return();
+  }
+
+  #parserFor(head: string): TraceParser {
+    const format = formatOf(head);
+    this.isHistory = format !== 'jsonl';
+    return parserOf(format, {
+      file: this.name,
+      event: (event) => this.#events.push(event),
+      warn: (warning) => this.warnings.push(warning),
+    });
+  }
+}
+
+/** The text in chunks, the first of which is long enough to detect the format. */
+async function* chunksOf(bytes: TraceSource['bytes']): AsyncGenerator<string, void> {
+  let head: Buffer = Buffer.alloc(0);
+  let decoder: Decoder | null = null;
+  for await (const piece of bytes) {
+    if (decoder !== null) {
+      yield decoder.write(piece);
+      continue;
+    }
+    head = Buffer.concat([head, piece]);
+    if (head.length < HEAD_LENGTH) continue;
+    decoder = decoderOf(head);
+    yield decoder.write(head).replace(/^\uFEFF/, '');
+  }
+  if (decoder === null) {
+    decoder = decoderOf(head);
+    yield decoder.write(head).replace(/^\uFEFF/, '');
+  }
+  yield decoder.end();
+}
+
+interface Decoder {
+  write(piece: Uint8Array): string;
+  end(): string;
+}
+
+function decoderOf(head: Uint8Array): Decoder {
+  const decoder = decoderFor(head);
+  // Several times faster than a streaming TextDecoder.
+  if (decoder.encoding === 'utf-8') return new StringDecoder('utf8');
+  return { write: (piece) => decoder.decode(piece, { stream: true }), end: () => decoder.decode() };
+}
