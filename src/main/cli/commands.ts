@@ -87,7 +87,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     load: async () => (await import('./commands/report')).report,
   },
   check: {
-    about: 'Check a trace of any Raft implementation for safety and linearizability',
+    about: 'Check a Raft trace or a Jepsen history for safety and linearizability',
     load: async () => (await import('./commands/check')).check,
   },
   serve: {

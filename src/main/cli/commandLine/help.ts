@@ -14,6 +14,7 @@ export const EXIT_CODES: readonly Row[] = [
     'it failed, or its output could not be written; of sweep: every cell failed, or it is already running; of measure and run: a limit of --fail-if is broken; of advise: no setting meets the goals; of reproduce: the result is not what was published; of check: a property is violated; of scenario: a step did not go as expected',
   ],
   ['2', 'a wrong argument or file; the message says what is allowed'],
+  ['3', 'of check --strict: operations are undecided, or a file is cut off'],
   ['130', 'stopped by Ctrl+C; what was done until then is kept'],
 ];
 export const ENVIRONMENT: readonly Row[] = [

@@ -1,37 +1,66 @@
-import { basename } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { readPieces } from '../../../lab/basics/inputFile';
-import { checkTrace } from '../../../lab/safety/checkTrace';
-import type { TraceSource } from '../../../lab/safety/readTrace';
+import { checkTrace } from '../../../lab/traces/checkTrace';
+import type { TraceSource } from '../../../lab/traces/traceReader';
 import { LabError } from '../../../shared/basics/errors';
-import { plural } from '../../../shared/basics/format';
+import { MAX_TRACE_NAME, MAX_TRACE_NODES } from '../../../shared/basics/limits';
+import { plainLine } from '../../../shared/basics/plainLine';
 import { command, several } from '../commandLine/command';
+import { flag, onOff } from '../commandLine/flag';
 import { json } from '../flags/output';
-import { safetyAsJson, safetyAsText } from '../printed/safety';
-import { print } from '../terminal/output';
+import { traceAsJson, traceAsText } from '../printed/safety';
+import { EXIT_FAILED, note, print } from '../terminal/output';
 
-/** The exit code is 1 when a property is violated. */
+const EXIT_INCOMPLETE = 3;
+const STANDARD_INPUT = 'standard input';
+
 export const check = command({
   takes: several('traces'),
-  flags: { json },
-  examples: ['check trace.jsonl', 'check n1.jsonl n2.jsonl n3.jsonl --json', 'check - < trace.jsonl'],
+  flags: {
+    members: flag('<names>', 'All voters of the cluster, such as n1,n2,n3, to check majorities', membersOf),
+    strict: onOff(`Exit with ${EXIT_INCOMPLETE} if operations are undecided or a file is cut off`),
+    json,
+  },
+  examples: [
+    'check trace.jsonl',
+    'check n1.jsonl n2.jsonl n3.jsonl --members n1,n2,n3 --json',
+    'check store/latest/history.edn --strict',
+    'check - < trace.jsonl',
+  ],
   async run(flags, paths) {
     if (paths.length === 0)
       throw new LabError(
         'bad-argument',
-        'Name the trace to check, or - for standard input. docs/traces.md says how a Raft implementation writes one.',
+        'Name the trace or Jepsen history to check, or - for standard input. docs/traces.md describes the formats.',
       );
-    const { report, events, nodes, clients } = await checkTrace(paths.map(sourceOf));
-    const counts = { events, nodes, clients };
-    if (flags.json) print(JSON.stringify({ ...counts, ...safetyAsJson(report) }, null, 2));
-    else {
-      const who = [plural(nodes.length, 'node'), plural(clients, 'client')].join(' and ');
-      print(`\n${plural(events, 'event')} of ${who}\n\n${safetyAsText(report)}\n`);
-    }
-    return report.violations.length === 0 ? 0 : 1;
+    const trace = await checkTrace(sourcesOf(paths), { members: flags.members });
+    print(flags.json ? JSON.stringify(traceAsJson(trace), null, 2) : `\n${traceAsText(trace)}\n`);
+    if (trace.error !== null) note(trace.error.split('\n').map(plainLine).join('\n'));
+    if (trace.report.violations.length > 0) return EXIT_FAILED;
+    return flags.strict && (trace.isCut || trace.report.undecided > 0) ? EXIT_INCOMPLETE : 0;
   },
 });
 
-function sourceOf(path: string): TraceSource {
-  if (path === '-') return { name: 'standard input', bytes: process.stdin as AsyncIterable<Buffer> };
-  return { name: basename(path), bytes: readPieces(path) };
+function membersOf(text: string, name: string): readonly string[] {
+  const members = text.split(',').map((member) => member.trim());
+  const areNames = members.every(({ length }) => length > 0 && length <= MAX_TRACE_NAME);
+  if (areNames && members.length <= MAX_TRACE_NODES && new Set(members).size === members.length)
+    return members;
+  throw new LabError(
+    'bad-argument',
+    `${name} takes up to ${MAX_TRACE_NODES} different node names separated by commas, such as n1,n2,n3.`,
+  );
+}
+
+/** A file is called by its base name, or by its path where base names collide. */
+function sourcesOf(paths: readonly string[]): TraceSource[] {
+  const places = paths.map((path) => (path === '-' ? path : resolve(path)));
+  const twice = paths.find((_, at) => places.indexOf(places[at] ?? '') !== at);
+  if (twice !== undefined) throw new LabError('bad-argument', `${twice} is named more than once.`);
+  const names = paths.map((path) => (path === '-' ? STANDARD_INPUT : basename(path)));
+  return paths.map((path) => {
+    if (path === '-') return { name: STANDARD_INPUT, bytes: process.stdin as AsyncIterable<Buffer> };
+    const name = basename(path);
+    return { name: names.indexOf(name) === names.lastIndexOf(name) ? name : path, bytes: readPieces(path) };
+  });
 }
