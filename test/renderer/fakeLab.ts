@@ -453,9 +453,9 @@ export class FakeLab implements LabApi {
     return Promise.resolve(structuredClone(this.safety.report));
   }
 
-  async checkTrace(file: TraceFile): Promise<TraceView> {
-    const { viewTrace } = await import('../../src/lab/safety/viewTrace');
-    return viewTrace(file);
+  async checkTrace(files: readonly TraceFile[]): Promise<TraceView> {
+    const { viewTrace } = await import('../../src/lab/traces/viewTrace');
+    return viewTrace(files);
   }
 
   compareRuns(request: ComparisonRequest): Promise<Comparison> {

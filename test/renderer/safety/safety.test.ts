@@ -9,9 +9,9 @@ const { start, opened } = oneWindow();
 const page = readFileSync('docs/traces.md', 'utf8');
 const [, example = ''] = /```jsonl\n(.*?)```/s.exec(page) ?? [];
 
-async function choose(text: string, name = 'trace.jsonl'): Promise<void> {
+async function choose(text: string, name = 'trace.jsonl', ...more: File[]): Promise<void> {
   const input = document.querySelector<HTMLInputElement>('input[aria-label="A trace"]')!;
-  Object.defineProperty(input, 'files', { value: [new File([text], name)], configurable: true });
+  Object.defineProperty(input, 'files', { value: [new File([text], name), ...more], configurable: true });
   input.dispatchEvent(new Event('change'));
   // The file is read and checked piece by piece.
   await expect.poll(() => opened().text()).not.toContain('Checking…');
@@ -62,13 +62,36 @@ it('checks a trace and shows the event that violates a property first', async ()
   const named = [...document.querySelectorAll<SVGTextElement>('.names text')];
   const colours = named.filter((name) => name.textContent.trim() === 'n3').map((name) => name.style.fill);
   expect(colours, 'in the trace, and in the violation').toEqual(['var(--node-3)', 'var(--node-3)']);
-  const events = document.querySelector('[role="slider"][aria-label="Events"]')!;
-  expect(events.getAttribute('aria-valuetext')).toBe('line 12 · n3 becomes leader of term 2');
+  const events = document.querySelector('.whole [role="slider"][aria-label="Events"]')!;
+  expect(events.getAttribute('aria-valuetext')).toBe('trace.jsonl, line 12 · n3 becomes leader of term 2');
   events.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowLeft', bubbles: true }));
   await settle();
-  expect(events.getAttribute('aria-valuetext')).toBe('line 11 · n2 votes for n3 in term 2');
+  expect(events.getAttribute('aria-valuetext')).toBe('trace.jsonl, line 11 · n2 votes for n3 in term 2');
   await click(button('The running cluster'));
   expect(text()).not.toContain('trace.jsonl');
+});
+
+it('draws the operations of a violation in a Jepsen history, and warns of its cut', async () => {
+  const { button, text } = await start();
+  await click(button(/^checked/));
+  await choose('0 :invoke :read nil\n0 :ok :read 7\n1 :inv', 'history.txt');
+  expect(text()).toContain('violatedLinearizability');
+  expect(text()).not.toContain('Election Safety');
+  expect(text()).toContain('history.txt, line 3: the last line is cut off');
+  expect(document.querySelector('tr.offending')!.textContent).toMatch(
+    /get register → "7".*history.txt, lines 1–2/s,
+  );
+});
+
+it('checks several files, and finds the events of a violation by file and line', async () => {
+  const { button, text } = await start();
+  await click(button(/^checked/));
+  const leads = (node: string): string => `{"type":"becameLeader","node":"${node}","term":1}\n`;
+  const others = [new File([leads('n2')], 'log'), new File(['{"type":"crashed","node":"n3"}\noops\n'], 'n3')];
+  await choose(leads('n1'), 'log', ...others);
+  expect(text()).toContain('log, log (2) and n3: 3 events.');
+  expect(document.querySelectorAll('.column.marked')).toHaveLength(2);
+  expect(document.querySelector('[role="alert"]')!.textContent).toMatch(/^n3, line 2: /);
 });
 
 it('says what is wrong with a trace', async () => {

@@ -4,7 +4,7 @@ import { textOfFile } from '../../../shared/basics/decodeText';
 import { messageOf } from '../../../shared/basics/errors';
 import type { SafetyCounts, SafetyReport } from '../../../shared/safety/safetyReport';
 import { asTrace } from '../../../shared/safety/traceFormat';
-import type { TraceView } from '../../../shared/safety/traceView';
+import { checkTraceSize, type TraceView } from '../../../shared/safety/traceView';
 import { PROPERTIES, type Violation } from '../../../shared/safety/violation';
 import { useSaving } from '../export/saving';
 import { useLabStore } from '../cluster/labStore';
@@ -60,14 +60,17 @@ export const useSafetyStore = defineStore('safety', () => {
     moment.pauseAt(atMs, `${PROPERTIES[violation.property].name} is violated: ${violation.text}.`);
   }
 
-  async function checkFile(file: File): Promise<void> {
+  async function checkFiles(files: readonly File[]): Promise<void> {
     problem.value = null;
     isReading.value = true;
     try {
-      trace.value = await lab
-        .lab()
-        .checkTrace({ fileName: file.name, text: await textOfFile(file, 'windowTrace', file.name) });
+      checkTraceSize(files);
+      const texts = files.map(async (file) => {
+        return { fileName: file.name, text: await textOfFile(file, 'windowTrace', file.name) };
+      });
+      trace.value = await lab.lab().checkTrace(await Promise.all(texts));
     } catch (error) {
+      trace.value = null;
       problem.value = messageOf(error);
     }
     isReading.value = false;
@@ -94,7 +97,7 @@ export const useSafetyStore = defineStore('safety', () => {
     renew,
     momentOf,
     showMoment,
-    checkFile,
+    checkFiles,
     closeTrace,
     save,
   };

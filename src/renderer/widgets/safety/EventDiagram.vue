@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import { inRoom } from '../../../shared/basics/characters';
+import type { TraceEvent } from '../../../shared/safety/traceView';
 import { colourToken } from '../ui/colours';
 import { plural } from '../../basics/format';
 import { useSize } from '../ui/useSize';
-import { lanesOf, placeInWords, type TraceEvent } from './eventLanes';
+import { lanesOf, placeInWords } from './eventLanes';
 
 /**
  * Events in their order, each with a column of its own, so that what happened within a microsecond can be told apart.
@@ -317,5 +318,6 @@ figcaption {
   justify-content: space-between;
   gap: 12px;
   min-height: 18px;
+  overflow-wrap: anywhere;
 }
 </style>

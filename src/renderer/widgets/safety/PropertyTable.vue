@@ -1,15 +1,13 @@
 <script setup lang="ts">
 import { Check, CircleHelp, Minus, X } from '@lucide/vue';
-import { computed } from 'vue';
-import { resultsOf, VERDICT_WORDS, type SafetyReport } from '../../../shared/safety/safetyReport';
+import { VERDICT_WORDS, type PropertyResult } from '../../../shared/safety/safetyReport';
 import { PROPERTIES } from '../../../shared/safety/violation';
 import { plural } from '../../basics/format';
 
 /** Each property with its verdict, and what it was held against. */
-const props = defineProps<{ report: SafetyReport }>();
+defineProps<{ results: readonly PropertyResult[] }>();
 
 const ICONS = { holds: Check, violated: X, tooLong: CircleHelp, unchecked: Minus };
-const results = computed(() => resultsOf(props.report));
 </script>
 
 <template>

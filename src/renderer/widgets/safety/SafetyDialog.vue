@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { FolderOpen, X } from '@lucide/vue';
+import { FolderOpen, TriangleAlert, X } from '@lucide/vue';
 import {
   DialogClose,
   DialogContent,
@@ -10,7 +10,12 @@ import {
   DialogTitle,
 } from 'reka-ui';
 import { computed, onBeforeUnmount, ref, useTemplateRef, watch } from 'vue';
+import { inSeries } from '../../../shared/basics/format';
 import { MAX_NODES, nodeLetter, serverIds } from '../../../shared/basics/ids';
+import { undecidedInWords } from '../../../shared/safety/eventWords';
+import { resultsOf } from '../../../shared/safety/safetyReport';
+import { shownResults } from '../../../shared/safety/shownResults';
+import type { TraceEvent } from '../../../shared/safety/traceView';
 import { count, plural } from '../../basics/format';
 import EventDiagram from './EventDiagram.vue';
 import { nodesIn } from './eventLanes';
@@ -24,6 +29,7 @@ const picker = useTemplateRef<HTMLInputElement>('picker');
 const chosen = ref(0);
 const dropping = ref(false);
 
+const MAX_NAMED_FILES = 3;
 const RENEW_MS = 1000;
 let timer: ReturnType<typeof setInterval> | null = null;
 function stopRenewing(): void {
@@ -43,44 +49,56 @@ onBeforeUnmount(stopRenewing);
 
 const about = computed(() => {
   const { trace } = safety;
+  if (safety.problem !== null) return 'The trace could not be checked.';
   if (trace === null) return 'Every running cluster is checked, from what its nodes and clients tell.';
   const drawn =
-    trace.events.length < trace.eventCount
-      ? `, of which the first ${count(trace.events.length)} are drawn`
-      : '';
-  return `${trace.fileName}: ${plural(trace.eventCount, 'event')}${drawn}.`;
+    trace.drawn.length < trace.events ? `, of which the first ${count(trace.drawn.length)} are drawn` : '';
+  const files =
+    trace.files.length > MAX_NAMED_FILES ? plural(trace.files.length, 'file') : inSeries(trace.files);
+  return `${files}: ${plural(trace.events, 'event')}${drawn}.`;
+});
+const results = computed(() => {
+  if (safety.trace !== null) return shownResults(safety.trace);
+  return safety.report === null ? [] : resultsOf(safety.report);
+});
+const problem = computed(() => safety.problem ?? safety.trace?.error ?? null);
+const warnings = computed(() => {
+  const undecided = safety.report?.undecided ?? 0;
+  return [...(undecided === 0 ? [] : [undecidedInWords(undecided)]), ...(safety.trace?.warnings ?? [])];
 });
 /** All that a cluster may have: a violation stays when its nodes have been removed. */
 const LETTERS = serverIds(MAX_NODES).map(nodeLetter);
-const nodes = computed(() => (safety.trace === null ? LETTERS : nodesIn(safety.trace.events)));
-/** An event of a violation may be cut to what matters of it, so it is found by its line. */
+const nodes = computed(() => (safety.trace === null ? LETTERS : nodesIn(safety.trace.drawn)));
+
+/** An event of a violation may be cut to what matters of it, so it is found by its file and line. */
+const placeOf = ({ file, line }: TraceEvent): string => `${line ?? ''} ${file ?? ''}`;
 const marked = computed(() => {
-  const lines = new Set(
-    safety.trace?.report.violations.flatMap(({ events }) => events.map(({ line }) => line)),
-  );
-  return new Set(safety.trace?.events.filter(({ line }) => lines.has(line)));
+  const places = new Set(safety.trace?.report.violations.flatMap(({ events }) => events.map(placeOf)));
+  return new Set(safety.trace?.drawn.filter((event) => places.has(placeOf(event))));
 });
 
 watch(
   () => safety.trace,
   (trace) => {
-    const line = trace?.report.violations[0]?.events.at(-1)?.line;
-    chosen.value = Math.max(0, trace?.events.findIndex((event) => event.line === line) ?? 0);
+    const last = trace?.report.violations[0]?.events.at(-1);
+    const at = last && trace?.drawn.findIndex((event) => placeOf(event) === placeOf(last));
+    chosen.value = Math.max(0, at ?? 0);
   },
 );
 
-function check(file: File | undefined): void {
-  if (file !== undefined) void safety.checkFile(file);
+function check(files: FileList | null | undefined): void {
+  const all = Array.from(files ?? []);
+  if (all.length > 0 && !safety.isReading) void safety.checkFiles(all);
 }
 
 function picked(): void {
-  check(picker.value?.files?.[0]);
+  check(picker.value?.files);
   if (picker.value !== null) picker.value.value = '';
 }
 
 function dropped(event: DragEvent): void {
   dropping.value = false;
-  check(event.dataTransfer?.files[0]);
+  check(event.dataTransfer?.files);
 }
 </script>
 
@@ -100,7 +118,12 @@ function dropped(event: DragEvent): void {
             <DialogTitle as="h2">Safety checks</DialogTitle>
             <DialogDescription class="soft">{{ about }}</DialogDescription>
           </div>
-          <button v-if="safety.trace !== null" type="button" class="button" @click="safety.closeTrace">
+          <button
+            v-if="safety.trace !== null || safety.problem !== null"
+            type="button"
+            class="button"
+            @click="safety.closeTrace"
+          >
             The running cluster
           </button>
           <button type="button" class="button" :disabled="safety.isReading" @click="picker?.click()">
@@ -110,7 +133,8 @@ function dropped(event: DragEvent): void {
             ref="picker"
             type="file"
             hidden
-            accept=".jsonl,.ndjson,.json,.log,.txt"
+            multiple
+            accept=".jsonl,.ndjson,.json,.edn,.log,.txt"
             aria-label="A trace"
             @change="picked"
           />
@@ -118,27 +142,34 @@ function dropped(event: DragEvent): void {
             <X :size="16" aria-hidden="true" />
           </DialogClose>
         </header>
-        <p v-if="safety.problem !== null" class="problem selectable" role="alert">{{ safety.problem }}</p>
+        <p v-if="problem !== null" class="notice problem selectable" role="alert">{{ problem }}</p>
         <div class="parts">
           <p v-if="safety.report === null" class="soft">
-            No cluster is running. Drop a trace of any Raft implementation here to check it.
+            No cluster is running. Drop the files of a Raft trace or a Jepsen history here to check them.
           </p>
-          <template v-else>
-            <PropertyTable :report="safety.report" />
-            <EventDiagram
-              v-if="safety.trace !== null"
-              v-model:chosen="chosen"
-              :events="safety.trace.events"
-              :nodes="nodes"
-              :marked="marked"
-            />
+          <template v-else-if="safety.problem === null">
+            <div v-if="warnings.length > 0" class="notice warnings selectable" role="status">
+              <p v-for="warning in warnings" :key="warning">
+                <TriangleAlert :size="14" aria-hidden="true" />{{ warning }}
+              </p>
+            </div>
+            <PropertyTable :results="results" />
             <ViolationCard
-              v-for="violation in safety.report.violations"
-              :key="`${violation.property} ${violation.text}`"
+              v-for="(violation, at) in safety.report.violations"
+              :key="`${at} ${violation.property} ${violation.text}`"
               :violation="violation"
               :nodes="nodes"
               :is-live="safety.trace === null"
             />
+            <section v-if="safety.trace !== null && safety.trace.drawn.length > 0" class="whole">
+              <h3>The whole trace</h3>
+              <EventDiagram
+                v-model:chosen="chosen"
+                :events="safety.trace.drawn"
+                :nodes="nodes"
+                :marked="marked"
+              />
+            </section>
           </template>
         </div>
       </DialogContent>
@@ -174,6 +205,7 @@ header {
 .grow {
   flex: 1;
   min-width: 0;
+  overflow-wrap: anywhere;
 }
 
 h2 {
@@ -188,10 +220,36 @@ h2 {
   overflow-y: auto;
 }
 
-.problem {
+.whole h3 {
+  margin-bottom: 6px;
+}
+
+.notice {
   padding: 8px 12px;
   border-radius: var(--radius);
-  background: var(--bad-soft);
   overflow-wrap: anywhere;
+}
+
+.problem {
+  flex: none;
+  max-height: 30vh;
+  overflow-y: auto;
+  background: var(--bad-soft);
+  white-space: pre-line;
+}
+
+.warnings {
+  background: var(--warn-soft);
+}
+
+.warnings p {
+  display: flex;
+  gap: 8px;
+}
+
+.warnings svg {
+  flex: none;
+  margin-top: 2px;
+  color: var(--warn);
 }
 </style>

@@ -4,6 +4,7 @@ import { ref } from 'vue';
 import { PROPERTIES, type Violation } from '../../../shared/safety/violation';
 import UiTip from '../ui/UiTip.vue';
 import EventDiagram from './EventDiagram.vue';
+import OperationDiagram from './OperationDiagram.vue';
 import { useSafetyStore } from '../../state/safety/safetyStore';
 
 /** A violation with the few events that show it. */
@@ -36,7 +37,8 @@ const chosen = ref(props.violation.events.length - 1);
         </button>
       </UiTip>
     </header>
-    <EventDiagram v-model:chosen="chosen" :events="violation.events" :nodes="nodes" />
+    <OperationDiagram v-if="violation.property === 'linearizability'" :events="violation.events" />
+    <EventDiagram v-else v-model:chosen="chosen" :events="violation.events" :nodes="nodes" />
   </section>
 </template>
 

@@ -1,10 +1,14 @@
 import type { ClientEvent } from '../../../shared/safety/clientEvent';
-import { eventInWords, operationInWords, valueInWords } from '../../../shared/safety/eventWords';
+import {
+  eventInWords,
+  operationInWords,
+  originInWords,
+  valueInWords,
+} from '../../../shared/safety/eventWords';
 import type { RaftEvent } from '../../../shared/safety/raftEvent';
+import type { TraceEvent } from '../../../shared/safety/traceView';
 
 /** The events of a trace as lanes: one for each node, and below them what clients did, side by side where it overlaps. */
-
-export type TraceEvent = RaftEvent | ClientEvent;
 
 /** More operations at once than this are not drawn. */
 const MAX_CLIENT_LANES = 8;
@@ -184,10 +188,10 @@ function endingOf(event: Exclude<ClientEvent, { type: 'called' }>): string | nul
   }
 }
 
-/** Where and when, and what: "line 12 · n1 votes for n2 in term 3". */
+/** Where and when, and what: "n1.jsonl, line 12 · n1 votes for n2 in term 3". */
 export function placeInWords(event: TraceEvent, fromMs: number | null): string {
   const place = [
-    ...(event.line === undefined ? [] : [`line ${event.line}`]),
+    ...(event.line === undefined ? [] : [originInWords(event)]),
     ...(event.atMs === undefined || fromMs === null ? [] : [`${(event.atMs - fromMs).toFixed(1)} ms`]),
   ];
   return [...place, eventInWords(event)].join(' · ');
