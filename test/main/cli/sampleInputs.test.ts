@@ -1,10 +1,11 @@
 // @module-tag slow
+import { readFileSync } from 'node:fs';
 import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { z } from 'zod';
-import { fixturePath, sampleInput } from '../../testData';
+import { fixturePath } from '../../testData';
 import { raftLab, type Said } from './raftLab';
 
 const patterns = z.array(z.string().transform((text) => new RegExp(text, 'i'))).default([]);
@@ -12,14 +13,18 @@ const patterns = z.array(z.string().transform((text) => new RegExp(text, 'i'))).
 const outcome = z.strictObject({ code: z.int().default(0), shows: patterns, hides: patterns });
 /** In `args`, `{FILE}` stands for a file's path and `<FILE>` for its text. `or` is a second correct outcome. */
 const sampleCase = outcome.extend({ name: z.string(), args: z.array(z.string()), or: outcome.optional() });
-const CASES = z.array(sampleCase).parse(JSON.parse(sampleInput('cases.json')));
+const SETS = ['inputs', 'traces'];
+const CASES = SETS.flatMap((set) => {
+  const cases = z.array(sampleCase).parse(JSON.parse(readFileSync(fixturePath(`${set}/cases.json`), 'utf8')));
+  return cases.map((each) => ({ ...each, set }));
+});
 
 let folder: string;
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'raft-lab-inputs-'));
-  await cp(fixturePath('inputs'), folder, { recursive: true });
-  vi.stubEnv('RAFT_LAB_RUNS', join(folder, 'runs'));
+  for (const set of SETS) await cp(fixturePath(set), join(folder, set), { recursive: true });
+  vi.stubEnv('RAFT_LAB_RUNS', join(folder, 'inputs', 'runs'));
 });
 
 afterAll(async () => {
@@ -27,10 +32,10 @@ afterAll(async () => {
   await rm(folder, { recursive: true });
 });
 
-function expand(word: string): string {
+function expand(word: string, set: string): string {
   return word
-    .replace(/\{([^}]+)\}/g, (_, name: string) => join(folder, name))
-    .replace(/<([^>]+)>/g, (_, name: string) => sampleInput(name));
+    .replace(/\{([^}]+)\}/g, (_, name: string) => join(folder, set, name))
+    .replace(/<([^>]+)>/g, (_, name: string) => readFileSync(join(folder, set, name), 'utf8'));
 }
 
 function mismatches({ code, out, err }: Said, expected: z.infer<typeof outcome>): string[] {
@@ -42,8 +47,8 @@ function mismatches({ code, out, err }: Said, expected: z.infer<typeof outcome>)
   ];
 }
 
-it.each(CASES.map((each) => [each.name, each] as const))('%s', async (_, { args, or, ...expected }) => {
-  const said = await raftLab('', ...args.map(expand));
+it.each(CASES.map((each) => [each.name, each] as const))('%s', async (_, { args, or, set, ...expected }) => {
+  const said = await raftLab('', ...args.map((word) => expand(word, set)));
   const accepted = or !== undefined && mismatches(said, or).length === 0 ? or : expected;
   expect(mismatches(said, accepted), said.out + said.err).toEqual([]);
 });
