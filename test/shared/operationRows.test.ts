@@ -36,3 +36,11 @@ it('keeps the offending operation among 12 rows, however early it was called', (
   expect([rows.length, omitted]).toEqual([12, 9]);
   expect(rows[0]).toMatchObject({ client: 'a', from: 0, to: 23, isOffending: true });
 });
+
+it('shows both ends of a long value', () => {
+  const { rows } = operationRowsOf([
+    called('a'),
+    { type: 'answered', client: 'a', value: `A${'x'.repeat(99)}Z` },
+  ]);
+  expect(rows[0]?.words).toMatch(/^get x → "Ax{18}…x{19}Z"$/);
+});

@@ -32,6 +32,6 @@ export function parserOf(format: TraceFormat, output: ParserOutput): TraceParser
     case 'jepsenJson':
       return historyParser(output, jsonSyntax);
     case 'jepsenText':
-      return historyParser(output, (onRecord) => textSyntax(onRecord, output));
+      return historyParser(output, textSyntax);
   }
 }

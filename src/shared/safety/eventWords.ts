@@ -1,4 +1,4 @@
-import { inRoom } from '../basics/characters';
+import { charactersOf, inRoom } from '../basics/characters';
 import { plural } from '../basics/format';
 import type { ClientEvent, ClientOperation } from './clientEvent';
 import type { EntryMarks, EventOrigin, RaftEvent } from './raftEvent';
@@ -90,6 +90,11 @@ export function operationInWords(operation: ClientOperation): string {
   }
 }
 
+/** A long value loses its middle: values that were appended to differ at their ends. */
 export function valueInWords(value: string | null): string {
-  return value === null ? 'no value' : JSON.stringify(inRoom(value, MAX_CHARACTERS));
+  if (value === null) return 'no value';
+  if (inRoom(value, MAX_CHARACTERS) === value) return JSON.stringify(value);
+  const half = MAX_CHARACTERS / 2;
+  const end = charactersOf(value.slice(-10 * MAX_CHARACTERS)).slice(-half);
+  return JSON.stringify(inRoom(value, half) + end.join(''));
 }

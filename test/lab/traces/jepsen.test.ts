@@ -265,8 +265,11 @@ describe('a history as text', () => {
     },
   );
 
-  it('warns that a number read at the very end may be cut off', () => {
-    expect(parsed('0 :invoke :read nil\n0 :ok :read 1').warnings).toHaveLength(1);
+  it('takes a number at the very end for cut only if it begins a number that was written', () => {
+    const readAfter = (value: number) =>
+      parsed(`0 :invoke :write ${value}\n1 :invoke :read nil\n1 :ok :read 1`);
+    expect(readAfter(12).failure).toMatch(/^CutLine 3/);
+    expect(readAfter(21)).toMatchObject({ failure: null, events: { length: 3 } });
   });
 });
 

@@ -1,7 +1,7 @@
 import { MAX_DEPTH, MAX_LINES_BEFORE_HISTORY, MAX_TOKENS } from '../../../shared/basics/limits';
 import { LineSplitter } from '../lineSplitter';
-import { BadLine, CutLine, type ParserOutput, type TraceParser } from '../traceParser';
-import { parseEdn } from './edn';
+import { BadLine, CutLine, type TraceParser } from '../traceParser';
+import { isPair, parseEdn } from './edn';
 import type { OnRecord } from './historyParser';
 import { plainEdn } from './plainEdn';
 
@@ -20,7 +20,8 @@ const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[[\](){}"]|(?:\\.|[^\s,[\](){}"]){1,1000
 class Incomplete extends BadLine {}
 
 /** Finds the records of history.txt or jepsen.log: "3 :ok :cas [1 2]" among other log lines. */
-export function textSyntax(onRecord: OnRecord, output: ParserOutput): TraceParser {
+export function textSyntax(onRecord: OnRecord): TraceParser {
+  const numbers: number[] = [];
   let hasOperations = false;
   let hasEnded = false;
   let firstLine: number | null = null;
@@ -50,18 +51,15 @@ export function textSyntax(onRecord: OnRecord, output: ParserOutput): TraceParse
     const rest = text.slice(found.index + head.length);
     if (OPERATION.test(rest) && OPERATION.test(rest.replaceAll(/"[^"]*"/g, '')))
       throw new BadLine(line, 'there are two operations on this line');
-    // These are the beginnings of nil, a negative number and a keyword.
-    if (isUnterminated && /^(?:n|ni|-|:)?$/.test(rest)) throw new CutLine(line);
+    if (isUnterminated && mayBeCut(rest, numbers)) throw new CutLine(line);
     // Failed and unknown operations may have anything in place of their value.
     const hasValue = type === 'invoke' || type === 'ok';
     const isWithoutArgument = rest === '' && (f === 'delete' || (type === 'invoke' && isRead));
     const value = hasValue && !isWithoutArgument ? valueOf(rest, line) : undefined;
     onRecord({ process: parseEdn(process, line)[0], type, f, value }, line);
     hasOperations = true;
-    if (isUnterminated && type === 'ok' && isRead && /^\S*\d$/.test(rest))
-      output.warn(
-        `${output.file}, line ${line}: no line break follows, so the value read may be incomplete.`,
-      );
+    const written = isPair(value) && f === 'cas' ? value[1] : value;
+    if (type === 'invoke' && typeof written === 'number') numbers.push(written);
   }
 
   const lines = new LineSplitter((written, line, isUnterminated) => {
@@ -84,6 +82,13 @@ export function textSyntax(onRecord: OnRecord, output: ParserOutput): TraceParse
       if (!hasOperations) throw unrecognized();
     },
   };
+}
+
+/** A value without a closing bracket or quote still parses when it is cut: 1 may be the beginning of 12. */
+function mayBeCut(text: string, writtenNumbers: readonly number[]): boolean {
+  if (/^-?\d{1,15}$/.test(text))
+    return writtenNumbers.some((number) => String(number) !== text && String(number).startsWith(text));
+  return /^[^\s[({"]*$/.test(text) && !['nil', 'true', 'false', ':timed-out'].includes(text);
 }
 
 /** The value at the start of the text. An error column may follow it, which need not be EDN. */

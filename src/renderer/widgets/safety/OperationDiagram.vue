@@ -7,6 +7,9 @@ import { plural } from '../../basics/format';
 /** The operations of a linearizability violation, one in each row, with a bar from call to answer. */
 const props = defineProps<{ events: readonly TraceEvent[] }>();
 
+/** Between the bars of operations that do not overlap, in columns. */
+const GAP = 0.3;
+
 const layout = computed(() => operationRowsOf(props.events));
 const hasOrigins = computed(() => layout.value.rows.some(({ origin }) => origin !== ''));
 const share = (columns: number): string => `${(100 * columns) / layout.value.columns}%`;
@@ -40,7 +43,7 @@ const share = (columns: number): string => `${(100 * columns) / layout.value.col
             <div
               class="bar"
               :class="{ open: row.isOpen }"
-              :style="{ marginLeft: share(row.from), width: share(row.to - row.from + 1) }"
+              :style="{ marginLeft: share(row.from + GAP / 2), width: share(row.to - row.from + 1 - GAP) }"
             >
               {{ row.isOffending ? '✕' : '' }}
             </div>
