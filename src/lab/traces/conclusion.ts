@@ -4,7 +4,7 @@ import { resultsOf, type PropertyResult, type SafetyReport } from '../../shared/
 import type { CheckedTrace } from '../../shared/safety/traceView';
 import type { ClientCoverage } from './clientCoverage';
 import type { Participants } from './participants';
-import { CutLine } from './traceParser';
+import { CutLine, WrongModel } from './traceParser';
 import type { TraceReader } from './traceReader';
 
 interface Reading {
@@ -21,7 +21,8 @@ export function conclude(reading: Reading): CheckedTrace {
   const { cuts, errors } = failuresOf(readers);
   const { report, warnings: gaps } = coverage.limit(reading.report);
   const error = errors.length === 0 ? null : errors.join('\n');
-  if (error !== null && report.violations.length === 0) throw new LabError('bad-file', error);
+  const isMisread = readers.some(({ failure }) => failure instanceof WrongModel);
+  if (error !== null && (isMisread || report.violations.length === 0)) throw new LabError('bad-file', error);
 
   const { events, nodes, clients } = participants;
   const isHistory = readers.length > 0 && readers.every((reader) => reader.isHistory);

@@ -35,3 +35,6 @@ export class CutLine extends BadLine {
     super(line, reason);
   }
 }
+
+/** The line shows that the history tests something else than assumed, so the lines before it prove nothing either. */
+export class WrongModel extends BadLine {}

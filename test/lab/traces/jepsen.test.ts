@@ -87,7 +87,7 @@ describe('a history in EDN', () => {
     ['oops\n', 'but found oops'],
   ])('is refused at the line that is wrong (%#)', (line, reason) => {
     const { events, failure } = parsed(WRITE + line);
-    expect(failure).toMatch(/^BadLine 3: /);
+    expect(failure).toMatch(/^(BadLine|WrongModel) 3: /);
     expect(failure).toContain(reason);
     expect(events).toHaveLength(2);
   });
@@ -102,7 +102,7 @@ describe('a history in EDN', () => {
     [['0 invoke read nil', '0 ok read :timed-out'], 'must be :fail or :info'],
   ])('is refused where %j disagree', (records, reason) => {
     const { failure } = parsed(edn(...records));
-    expect(failure).toMatch(/^BadLine 2: /);
+    expect(failure).toMatch(/^(BadLine|WrongModel) 2: /);
     expect(failure).toContain(reason);
   });
 });
@@ -293,6 +293,11 @@ describe('checking a history', () => {
     const { results, warnings } = await checkTrace([source(text)]);
     expect(results).toContainEqual({ property: 'linearizability', verdict: 'holds', checked: 0 });
     expect(warnings).toEqual(['No operation in this history succeeded, so it is trivially linearizable.']);
+  });
+
+  it('of a counter blames no read before its first unknown function', async () => {
+    const counter = source(edn('0 invoke read nil', '0 ok read 0', '0 invoke add 1'));
+    await expect(checkTrace([counter])).rejects.toThrow('line 3: the function :add is not supported');
   });
 
   it('is refused beside another history, or other clients', async () => {

@@ -1,6 +1,6 @@
 import { inRoom } from '../../../shared/basics/characters';
 import { oneOf } from '../../../shared/basics/issues';
-import { BadLine } from '../traceParser';
+import { BadLine, WrongModel } from '../traceParser';
 import { keywordOf, printEdn } from './edn';
 
 const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
@@ -45,7 +45,7 @@ export function operationOf(
 function oneAmong<Name extends string>(
   names: readonly Name[],
   given: unknown,
-  what: string,
+  what: 'type' | 'function',
   line: number,
 ): Name {
   const keyword = keywordOf(given);
@@ -53,7 +53,8 @@ function oneAmong<Name extends string>(
   if (name !== undefined) return name;
   if (given === undefined) throw new BadLine(line, `the operation has no ${what}`);
   const supported = oneOf(names.map((each) => `:${each}`));
-  throw new BadLine(line, `the ${what} ${quoted(given, line)} is not supported; it must be ${supported}`);
+  const reason = `the ${what} ${quoted(given, line)} is not supported; it must be ${supported}`;
+  throw what === 'function' ? new WrongModel(line, reason) : new BadLine(line, reason);
 }
 
 /** A value for a message. */

@@ -1,6 +1,6 @@
 import { MAX_TRACE_KEY, MAX_TRACE_NAME, MAX_TRACE_VALUE } from '../../../shared/basics/limits';
 import type { ClientOperation } from '../../../shared/safety/clientEvent';
-import { BadLine, type ParserOutput } from '../traceParser';
+import { BadLine, WrongModel, type ParserOutput } from '../traceParser';
 import { isKeyValueFunction, type Dialect } from './dialect';
 import { isPair, keywordOf } from './edn';
 import { quoted, type Operation } from './operation';
@@ -47,7 +47,7 @@ export class Translator {
         `process ${client} invokes an operation before that of line ${earlier} completes`,
       );
     if (isKeyValueFunction(call) && !this.#dialect.emptyIsMissing)
-      throw new BadLine(line, `:${call.f} cannot be used in a history that begins with :read and :write`);
+      throw new WrongModel(line, `:${call.f} cannot be used in a history that begins with :read and :write`);
     const operation = this.#operationOf(call, this.#keyOf(call));
     this.#pending.set(client, { call, operation });
     if (!isEmptyAppend(operation))
@@ -103,7 +103,7 @@ export class Translator {
       case 'append': {
         const value = this.#argumentOf(record);
         if (typeof value !== 'string' || this.#values.of(value, line) !== value)
-          throw new BadLine(line, ':append is supported only in histories whose values are strings');
+          throw new WrongModel(line, ':append is supported only in histories whose values are strings');
         return { type: 'append', key, value };
       }
       case 'cas': {
@@ -118,7 +118,7 @@ export class Translator {
     const { key, line } = record;
     const { keys } = this.#dialect;
     if ((keys === 'field') !== (key !== undefined))
-      throw new BadLine(line, 'some operations have a :key and others do not');
+      throw new WrongModel(line, 'some operations have a :key and others do not');
     if (keys === 'none') return REGISTER;
     return this.#keys.of(keys === 'field' ? key : tupleOf(record)[0], line);
   }
@@ -141,7 +141,7 @@ export class Translator {
 
 function tupleOf({ value, line }: Operation): readonly [unknown, unknown] {
   if (isPair(value)) return value;
-  throw new BadLine(
+  throw new WrongModel(
     line,
     `other operations have [key value] as their value, but this has ${quoted(value, line)}`,
   );
