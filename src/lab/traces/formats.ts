@@ -6,9 +6,6 @@ import type { ParserOutput, TraceParser } from './traceParser';
 
 export type TraceFormat = 'jsonl' | 'jepsenEdn' | 'jepsenJson' | 'jepsenText';
 
-/** The format is detected from at least this many characters, if the file has them. */
-export const HEAD_LENGTH = 1 << 14;
-
 /** Detects the format from the beginning of a file. */
 export function formatOf(head: string): TraceFormat {
   const code = head.replaceAll(/^[ \t]*;.*/gm, '').trimStart();

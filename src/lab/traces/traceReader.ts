@@ -1,7 +1,6 @@
-import { StringDecoder } from 'node:string_decoder';
-import { decoderFor } from '../../shared/basics/decodeText';
 import type { TraceEvent } from '../../shared/safety/traceView';
-import { formatOf, HEAD_LENGTH, parserOf } from './formats';
+import { formatOf, parserOf } from './formats';
+import { textChunks } from './textChunks';
 import { BadLine, type TraceParser } from './traceParser';
 
 export interface TraceSource {
@@ -27,7 +26,7 @@ export class TraceReader {
 
   constructor({ name, bytes }: TraceSource) {
     this.name = name;
-    this.#chunks = chunksOf(bytes);
+    this.#chunks = textChunks(bytes);
   }
 
   /** Undefined when `fill` is needed; if it still is after that, the file has no more events. */
@@ -77,37 +76,4 @@ export class TraceReader {
       warn: (warning) => this.warnings.push(warning),
     });
   }
-}
-
-/** The text in chunks, the first of which is long enough to detect the format. */
-async function* chunksOf(bytes: TraceSource['bytes']): AsyncGenerator<string, void> {
-  let head: Buffer = Buffer.alloc(0);
-  let decoder: Decoder | null = null;
-  for await (const piece of bytes) {
-    if (decoder !== null) {
-      yield decoder.write(piece);
-      continue;
-    }
-    head = Buffer.concat([head, piece]);
-    if (head.length < HEAD_LENGTH) continue;
-    decoder = decoderOf(head);
-    yield decoder.write(head).replace(/^\uFEFF/, '');
-  }
-  if (decoder === null) {
-    decoder = decoderOf(head);
-    yield decoder.write(head).replace(/^\uFEFF/, '');
-  }
-  yield decoder.end();
-}
-
-interface Decoder {
-  write(piece: Uint8Array): string;
-  end(): string;
-}
-
-function decoderOf(head: Uint8Array): Decoder {
-  const decoder = decoderFor(head);
-  // Several times faster than a streaming TextDecoder.
-  if (decoder.encoding === 'utf-8') return new StringDecoder('utf8');
-  return { write: (piece) => decoder.decode(piece, { stream: true }), end: () => decoder.decode() };
 }

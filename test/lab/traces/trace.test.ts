@@ -19,9 +19,18 @@ describe('a trace', () => {
     const text = `\uFEFF${WROTE}\r\n\r\n${WROTE.replace('"a"', '"b"')}`;
     const inUtf8 = await checkTrace([trace(text)]);
     expect(inUtf8).toMatchObject({ events: 2, nodes: ['a', 'b'], report: { checked: { logMatching: 1 } } });
+    expect(await checkTrace([trace(text.replaceAll('\n', ''))])).toEqual(inUtf8);
     // As PowerShell writes.
     const inUtf16 = { name: 'trace.jsonl', bytes: [Buffer.from(text, 'utf16le')] };
     expect(await checkTrace([inUtf16])).toEqual(inUtf8);
+  });
+
+  it('is read in pieces that end within lines and characters', async () => {
+    const lines: (number | undefined)[] = [];
+    const text = `${WROTE}\n${WROTE.replace('"a"', '"é"')}\n`.repeat(300);
+    const { nodes, report } = await checkTrace([trace(text)], { onEvent: ({ line }) => lines.push(line) });
+    expect([nodes, report.violations]).toEqual([['a', 'é'], []]);
+    expect(lines).toEqual(Array.from({ length: 600 }, (_, at) => at + 1));
   });
 
   it('of a broken cluster shows what the checker saw there, and so do the events of a violation', async () => {
