@@ -17,7 +17,7 @@ export function formatOf(head: string): TraceFormat {
   }
   if (/^(?:[[(][\s,]*)?(?:\{\s*[:;#]|#_|#[a-z][\w./-]*\s*[{[(]|;)|^(?:\[\s*\]|\(\s*\))\s*$/i.test(code))
     return 'jepsenEdn';
-  return code.startsWith('{') ? 'jsonl' : 'jepsenText';
+  return /^(?:\{|\[\[)/.test(code) ? 'jsonl' : 'jepsenText';
 }
 
 export function parserOf(format: TraceFormat, output: ParserOutput): TraceParser {

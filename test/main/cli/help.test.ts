@@ -51,7 +51,7 @@ it('help tells all commands, the environment and what an exit code means', async
   expect(code).toBe(0);
   for (const name of Object.keys(COMMANDS)) expect(out).toMatch(new RegExp(`^ {2}${name} +\\S`, 'm'));
   expect(out).toContain('RAFT_LAB_RUNS');
-  expect(out).toMatch(/Exit codes:\n {2}0 .*\n {2}1 .*\n {2}2 .*\n {2}130 /);
+  expect(out).toMatch(/Exit codes:\n {2}0 .*\n {2}1 .*\n {2}2 .*\n {2}3 .*\n {2}130 /);
   for (const same of ['--help', '-h']) expect((await raftLab(same)).out).toBe(out);
 });
 
