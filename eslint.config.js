@@ -39,6 +39,7 @@ const folders = {
     'spawn',
     'linearizability',
     'safety',
+    'traces',
     'cluster',
     'systems',
     'watch',
