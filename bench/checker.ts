@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { readPieces } from '../src/lab/basics/inputFile';
-import { checkTrace } from '../src/lab/safety/checkTrace';
+import { checkTrace } from '../src/lab/traces/checkTrace';
 import type { ClientEvent } from '../src/shared/safety/clientEvent';
 import { asTrace } from '../src/shared/safety/traceFormat';
 import { simulatedClients, type Workload } from '../test/lab/linearizability/simulatedClients';
@@ -95,8 +95,10 @@ async function publicHistory(name: string): Promise<ClientEvent[] | null> {
   const path = join(process.env['RAFT_LAB_TEST_DATA'] ?? '', 'histories', name);
   if (!existsSync(path)) return null;
   const events: ClientEvent[] = [];
-  await checkTrace([{ name, bytes: readPieces(path) }], (event) => {
-    if ('client' in event) events.push(event);
+  await checkTrace([{ name, bytes: readPieces(path) }], {
+    onEvent(event) {
+      if ('client' in event) events.push(event);
+    },
   });
   return events;
 }

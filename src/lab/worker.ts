@@ -5,13 +5,14 @@ import type { AdviseCalls } from './advice/advisor';
 import type { PredictCalls } from './predict/predict';
 import { computePrediction } from './predict/computePrediction';
 import { simulatePacked, type SimulateCalls } from './simulation/simulatorPool';
+import { viewOrRefusal, type TraceCalls } from './traces/viewTraceInThread';
 
 /** Runs in a thread of its own and answers the calls of a `WorkerThread`, one after another. */
 const port = parentPort;
 if (port === null) throw new Error('worker.js is started by the lab, as a worker thread.');
 
-createBirpc<object, AdviseCalls & PredictCalls & SimulateCalls>(
-  { advise, predict: computePrediction, simulate: simulatePacked },
+createBirpc<object, AdviseCalls & PredictCalls & SimulateCalls & TraceCalls>(
+  { advise, predict: computePrediction, simulate: simulatePacked, viewTrace: viewOrRefusal },
   {
     post: (data) => {
       port.postMessage(data);

@@ -20,7 +20,7 @@ import { RunRecorder } from '../lab/runs/recorder';
 import { TraceRecorder } from '../lab/runs/traces';
 import { deleteRun, restoreRun } from '../lab/runs/trash';
 import { SIMULATOR_POOL } from '../lab/simulation/simulatorPool';
-import { viewTrace } from '../lab/traces/viewTrace';
+import { viewTraceInThread } from '../lab/traces/viewTraceInThread';
 import { scenariosFolderFor } from '../lab/scenario/library';
 import type { Spawner } from '../lab/spawn/spawner';
 import { exportSweepCell } from '../lab/sweep/exportCell';
@@ -211,7 +211,7 @@ export function labBackend({
       restoreRun: (undoToken) => restoreRun(runsFolder, undoToken),
       importRun: async (request) =>
         runInfo(runsFolder, await importRun(runsFolder, request, { version: VERSION })),
-      checkTrace: viewTrace,
+      checkTrace: viewTraceInThread,
       compareRuns: (request) => compareRuns(runsFolder, request),
       ...REFERENCES,
       traceTrial: (request) => traceTrial({ runs: runsFolder, sweeps: sweepsFolder }, request),

@@ -57,7 +57,8 @@ export class CommittedLog {
   /** In order of index. */
   *all(): Generator<AppliedEntry> {
     for (const first of this.#applied.values())
-      for (let each: AppliedEntry | undefined = first; each !== undefined; each = each.next) yield each;
+      for (let each: AppliedEntry | undefined = first; each !== undefined; each = each.next)
+        if (each.entry.index > this.forgottenTo) yield each;
   }
 
   /** @param isRepeat the node has applied this index before, as it does after a restart */

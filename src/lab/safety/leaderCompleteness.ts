@@ -43,7 +43,7 @@ interface Missing {
  * higher-numbered terms."
  *
  * A live cluster's leaders are checked when they are elected, and again when a commit of an earlier term arrives. Those of
- * a trace are checked once, at its end.
+ * a trace are checked at its end, and before entries are forgotten.
  */
 export class LeaderCompleteness {
   checked = 0;
@@ -100,7 +100,7 @@ export class LeaderCompleteness {
   }
 
   /** Of a node that is elected again, only the entries that changed since and those that differed are compared. */
-  end(): void {
+  checkAll(): void {
     const previous = new Map<
       string,
       { readonly lastIndex: LogIndex; readonly rivals: readonly AppliedEntry[] }

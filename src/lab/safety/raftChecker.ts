@@ -10,21 +10,19 @@ import { LeaderAppendOnly } from './leaderAppendOnly';
 import { LeaderCompleteness } from './leaderCompleteness';
 import { LogMatching } from './logMatching';
 import { Quorums } from './quorums';
+import { Retention, type RetentionOptions } from './retention';
 import { ServerRecord } from './serverRecord';
 import { UndatedCommits } from './undatedCommits';
 import { ViolationList } from './violationList';
 
-/** Of a live cluster, the committed entries that are kept for servers that are behind. */
-const KEPT_ENTRIES = 100_000;
-/** Entries are forgotten this many at a time, and at least this many are kept. */
-const FORGOTTEN_AT_ONCE = 2048;
+/** The properties that compare old entries. */
+const OF_ENTRIES = ['leaderAppendOnly', 'logMatching', 'leaderCompleteness', 'stateMachineSafety'] as const;
 
-export interface RaftCheckerOptions {
-  /** Nothing is forgotten, and verdicts are complete only after `end`. */
+export interface RaftCheckerOptions extends RetentionOptions {
+  /** Verdicts are complete only after `end`. */
   readonly isTrace?: boolean;
   /** All voters of the cluster. Implies `isTrace`. */
   readonly members?: readonly string[] | undefined;
-  readonly keptEntries?: number;
 }
 
 /**
@@ -36,7 +34,7 @@ export interface RaftCheckerOptions {
  */
 export class RaftChecker {
   readonly #isTrace: boolean;
-  readonly #keptEntries: number;
+  readonly #retention: Retention;
   readonly #servers = new Map<string, ServerRecord>();
   readonly #violations = new ViolationList();
   readonly #matching = new LogMatching(this.#violations);
@@ -53,9 +51,9 @@ export class RaftChecker {
   #hasEnded = false;
   #order = 0;
 
-  constructor({ isTrace = false, members, keptEntries = KEPT_ENTRIES }: RaftCheckerOptions = {}) {
+  constructor({ isTrace = false, members, ...limits }: RaftCheckerOptions = {}) {
     this.#isTrace = isTrace || members !== undefined;
-    this.#keptEntries = keptEntries;
+    this.#retention = new Retention(this.#isTrace, limits);
     this.#elections = new Elections(this.#violations, this.#isTrace);
     this.#appendOnly = new LeaderAppendOnly(this.#violations, this.#isTrace);
     this.#completeness = new LeaderCompleteness(this.#violations, this.#committed, this.#isTrace);
@@ -89,10 +87,13 @@ export class RaftChecker {
   }
 
   get incomplete(): readonly SafetyProperty[] {
-    return [
-      ...(this.#completeness.isIncomplete ? (['leaderCompleteness'] as const) : []),
-      ...this.#quorums.incomplete,
-    ];
+    const incomplete = new Set<SafetyProperty>(this.#quorums.incomplete);
+    const { hasForgotten, hasMissed } = this.#retention;
+    if (this.#completeness.isIncomplete || (hasForgotten && !this.#undated.isEmpty))
+      incomplete.add('leaderCompleteness');
+    if (hasForgotten && this.#quorums.hasMembers) incomplete.add('commitQuorum');
+    if (hasMissed && this.#isTrace) for (const property of OF_ENTRIES) incomplete.add(property);
+    return [...incomplete];
   }
 
   /** Why this event cannot follow the earlier ones; null when it can. */
@@ -133,6 +134,7 @@ export class RaftChecker {
       case 'becameLeader':
         this.#noteCurrentTerm(server, event.term);
         server.leads = { order, event };
+        this.#retention.needs(Math.max(server.appliedIndex, server.highestSnapshot) + 1);
         this.#elections.elect(server.leads, this.#servers);
         this.#completeness.elect(server, server.leads);
         server.changedFrom = Infinity;
@@ -182,7 +184,7 @@ export class RaftChecker {
         this.#committed.date(entry, commit);
       this.#completeness.commit(commit, fromIndex, toIndex);
     }
-    this.#completeness.end();
+    this.#completeness.checkAll();
     this.#quorums.end({
       servers: this.#servers,
       truncated: this.#truncated,
@@ -254,6 +256,8 @@ export class RaftChecker {
     server.changedFrom = Math.min(server.changedFrom, changedFrom);
     server.appliedIndex = Math.min(server.appliedIndex, changedFrom - 1);
     server.mayEndAt = null;
+    this.#retention.needs(fromIndex);
+    this.#retention.wrote(marks.terms.length);
     for (let entry = log.at(changedFrom); entry !== null; entry = log.at(entry.index + 1))
       this.#matching.add(entry);
   }
@@ -276,6 +280,7 @@ export class RaftChecker {
     if (toIndex > (server.mayEndAt ?? Infinity)) server.mayEndAt = null;
     if (toIndex <= server.appliedIndex) return;
     const fromIndex = Math.max(server.appliedIndex, log.afterIndex) + 1;
+    this.#retention.needs(Math.max(server.appliedIndex, server.highestSnapshot) + 1);
     const last = log.at(toIndex);
     const earliestTerm = Math.max(term ?? server.term, last?.term ?? 0);
     const commit = { order, event, earliestTerm, latestTerm: term === undefined ? Infinity : earliestTerm };
@@ -288,19 +293,13 @@ export class RaftChecker {
     if (term !== undefined) this.#completeness.commit(commit, fromIndex, toIndex);
     else if (this.#isTrace)
       this.#undated.add({ commit, fromIndex, toIndex, last, ledTerm: server.leads?.event.term ?? null });
-    if (!this.#isTrace) this.#forgetOld();
+    this.#forgetOld();
   }
 
-  /** Forgets what all servers have applied, and what is far behind the newest committed entry. */
   #forgetOld(): void {
-    let [lowest, highest] = [Infinity, 0];
-    for (const { highestApplied } of this.#servers.values()) {
-      lowest = Math.min(lowest, highestApplied);
-      highest = Math.max(highest, highestApplied);
-    }
-    const index = Math.max(lowest - FORGOTTEN_AT_ONCE, highest - this.#keptEntries);
-    // Each time, the entries that stay are moved.
-    if (index - this.#committed.forgottenTo < Math.max(FORGOTTEN_AT_ONCE, (highest - index) / 8)) return;
+    const index = this.#retention.due(this.#servers.values());
+    if (index === null) return;
+    if (this.#isTrace) this.#completeness.checkAll();
     for (const { log } of this.#servers.values()) log.forgetTo(index);
     this.#matching.forgetTo(index);
     this.#committed.forgetTo(index);

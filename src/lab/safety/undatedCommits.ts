@@ -36,6 +36,10 @@ export class UndatedCommits {
   readonly #open = new Map<string, UndatedCommit[]>();
   readonly #bounded: { readonly commits: readonly UndatedCommit[]; readonly bound: Term }[] = [];
 
+  get isEmpty(): boolean {
+    return this.#open.size === 0 && this.#bounded.length === 0;
+  }
+
   add(undated: UndatedCommit): void {
     const { node } = undated.commit.event;
     const open = this.#open.get(node);

@@ -69,6 +69,7 @@ async function checkEvents(
   });
   const broken = readers.filter(({ failure }) => failure !== null).map(({ name }) => name);
   const truncatedNodes = participants.nodesCutOffIn(broken);
+  for (const node of truncatedNodes) checker.truncated(node);
   checker.end();
   return conclude({ readers, participants, coverage, truncatedNodes, report: checker.report });
 }

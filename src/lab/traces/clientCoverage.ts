@@ -79,15 +79,20 @@ export class ClientCoverage {
 
     const horizonMs = this.#isUnbounded || untimed.length > 0 ? -Infinity : this.#horizonMs;
     const violations = report.violations.filter((violation) => isProven(violation, horizonMs));
+    // Those that are not listed cannot be placed in time.
+    const unproven =
+      (report.occurrences.linearizability ?? 0) -
+      violations.filter(({ property }) => property === 'linearizability').length;
+    const proven = { ...report, violations, violationCount: report.violationCount - unproven };
     const missing = `Client events may be missing from ${inSeries(this.#broken)}`;
     if (horizonMs > -Infinity) {
       warnings.push(`${missing}, so linearizability is checked only before atMs ${horizonMs}.`);
-      return { report: { ...report, violations }, warnings };
+      return { report: proven, warnings };
     }
     if (violations.length === report.violations.length && !this.#hasSkipped) return { report, warnings };
     warnings.push(`${missing}. They may explain what other clients saw, so linearizability is not checked.`);
     return {
-      report: { ...report, violations, checked: { ...report.checked, linearizability: 0 } },
+      report: { ...proven, checked: { ...report.checked, linearizability: 0 } },
       warnings,
     };
   }

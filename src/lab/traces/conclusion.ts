@@ -1,7 +1,8 @@
 import { LabError } from '../../shared/basics/errors';
-import { plural } from '../../shared/basics/format';
+import { inSeries, plural } from '../../shared/basics/format';
 import { resultsOf, type PropertyResult, type SafetyReport } from '../../shared/safety/safetyReport';
 import type { CheckedTrace } from '../../shared/safety/traceView';
+import { PROPERTIES } from '../../shared/safety/violation';
 import type { ClientCoverage } from './clientCoverage';
 import type { Participants } from './participants';
 import { CutLine, WrongModel } from './traceParser';
@@ -42,6 +43,8 @@ export function conclude(reading: Reading): CheckedTrace {
     ...cuts,
     ...readers.flatMap((reader) => reader.warnings),
     ...gaps,
+    ...incompleteInWords(report),
+    ...unlistedInWords(report),
     ...(isEmpty ? ['No operation in this history succeeded, so it is trivially linearizable.'] : []),
   ];
   return {
@@ -57,6 +60,21 @@ export function conclude(reading: Reading): CheckedTrace {
     truncatedNodes,
     error,
   };
+}
+
+function incompleteInWords({ incomplete, violations }: SafetyReport): string[] {
+  const open = incomplete.filter((name) => !violations.some(({ property }) => property === name));
+  if (open.length === 0) return [];
+  const names = inSeries(open.map((property) => PROPERTIES[property].name));
+  return [
+    `${names} could not be decided: the events that would decide it are missing or too far apart. See docs/safety.md.`,
+  ];
+}
+
+function unlistedInWords({ violations, violationCount }: SafetyReport): string[] {
+  return violationCount > violations.length
+    ? [`Only ${violations.length} of ${plural(violationCount, 'violation')} are listed.`]
+    : [];
 }
 
 function failuresOf(readers: readonly TraceReader[]): { cuts: string[]; errors: string[] } {

@@ -1,4 +1,3 @@
-import { setImmediate } from 'node:timers/promises';
 import {
   MAX_DRAWN_EVENTS,
   checkTraceSize,
@@ -8,7 +7,6 @@ import {
 } from '../../shared/safety/traceView';
 import { checkTrace } from './checkTrace';
 
-/** Between two pieces, others have their turn. */
 const PIECE_BYTES = 1 << 16;
 
 /** Checks the files of a trace that a window handed over. @throws LabError `bad-file` */
@@ -30,10 +28,7 @@ export async function viewTrace(files: readonly TraceFile[]): Promise<TraceView>
   return { ...checked, drawn };
 }
 
-async function* piecesOf(text: string): AsyncGenerator<Uint8Array> {
+function* piecesOf(text: string): Generator<Uint8Array> {
   const bytes = Buffer.from(text);
-  for (let from = 0; from < bytes.length; from += PIECE_BYTES) {
-    yield bytes.subarray(from, from + PIECE_BYTES);
-    await setImmediate();
-  }
+  for (let from = 0; from < bytes.length; from += PIECE_BYTES) yield bytes.subarray(from, from + PIECE_BYTES);
 }

@@ -16,7 +16,7 @@ export interface OperationRow {
   readonly to: number;
   /** Without an answer it may take effect at any later time, so its bar runs to the last column. */
   readonly isOpen: boolean;
-  /** It was answered last: no order explains its answer. */
+  /** The `get` or `cas` that was answered last: no order explains its answer. */
   readonly isOffending: boolean;
 }
 
@@ -39,8 +39,9 @@ interface Operation {
 /** Lays out the evidence of a linearizability violation: its last operations, always with the offending one. */
 export function operationRowsOf(events: readonly TraceEvent[]): OperationRows {
   const all = operationsOf(events);
-  const lastAnswer = events.findLast(({ type }) => type === 'answered');
-  const offending = all.find(({ end }) => end === lastAnswer);
+  const [offending] = all
+    .filter(({ call, end }) => end?.type === 'answered' && ['get', 'cas'].includes(call.operation.type))
+    .sort((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0));
   const others = new Set(all.filter((operation) => operation !== offending).slice(1 - MAX_ROWS));
   const shown = all.filter((operation) => operation === offending || others.has(operation));
   const places = shown

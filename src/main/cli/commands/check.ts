@@ -1,4 +1,5 @@
 import { basename, resolve } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
 import { readPieces } from '../../../lab/basics/inputFile';
 import { checkTrace } from '../../../lab/traces/checkTrace';
 import type { TraceSource } from '../../../lab/traces/traceReader';
@@ -18,7 +19,7 @@ export const check = command({
   takes: several('traces'),
   flags: {
     members: flag('<names>', 'All voters of the cluster, such as n1,n2,n3, to check majorities', membersOf),
-    strict: onOff(`Exit with ${EXIT_INCOMPLETE} if operations are undecided or a file is cut off`),
+    strict: onOff(`Exit with ${EXIT_INCOMPLETE} if anything stays undecided or a file is cut off`),
     json,
   },
   examples: [
@@ -33,11 +34,14 @@ export const check = command({
         'bad-argument',
         'Name the trace or Jepsen history to check, or - for standard input. docs/traces.md describes the formats.',
       );
+    // By default V8 lets the heap grow to four times what is in use.
+    setFlagsFromString('--heap-growing-percent=100');
     const trace = await checkTrace(sourcesOf(paths), { members: flags.members });
     print(flags.json ? JSON.stringify(traceAsJson(trace), null, 2) : `\n${traceAsText(trace)}\n`);
     if (trace.error !== null) note(trace.error.split('\n').map(plainLine).join('\n'));
-    if (trace.report.violations.length > 0) return EXIT_FAILED;
-    return flags.strict && (trace.isCut || trace.report.undecided > 0) ? EXIT_INCOMPLETE : 0;
+    const { violations, undecided, incomplete } = trace.report;
+    if (violations.length > 0) return EXIT_FAILED;
+    return flags.strict && (trace.isCut || undecided > 0 || incomplete.length > 0) ? EXIT_INCOMPLETE : 0;
   },
 });
 

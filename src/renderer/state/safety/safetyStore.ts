@@ -25,11 +25,11 @@ export const useSafetyStore = defineStore('safety', () => {
   const report = computed(() => trace.value?.report ?? ofCluster.value);
 
   lab.onFrame(({ safety, nowMs }) => {
-    const before = counts.value?.violations ?? 0;
+    const before = counts.value?.listed ?? 0;
     // Together with the other figures: each new number has the page laid out again.
     if (lab.view.figuresAtMs === nowMs || safety?.violations !== counts.value?.violations)
       counts.value = safety;
-    if ((safety?.violations ?? 0) > before) void stopAtNewest(before);
+    if ((safety?.listed ?? 0) > before) void stopAtNewest(before);
   });
 
   /** Asks for all that was checked of the cluster until now. */
