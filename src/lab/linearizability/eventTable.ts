@@ -4,8 +4,9 @@ import { NONE, type Value } from './operation';
 
 const CHUNK_BITS = 14;
 const CHUNK_ROWS = 1 << CHUNK_BITS;
-/** The numeric columns. */
-const [MS, LINE, TYPE, END, COLUMNS] = [0, 1, 2, 3, 4];
+const IN_CHUNK = CHUNK_ROWS - 1;
+/** The integer columns. A line is 0 if there is none; `END` is a row's own number until its operation ends. */
+const [LINE, TYPE, END, COLUMNS] = [0, 1, 2, 3];
 const TYPES = ['get', 'put', 'delete', 'append', 'cas', 'answered', 'refused'] as const;
 
 export interface Author {
@@ -14,7 +15,8 @@ export interface Author {
 }
 
 interface Chunk {
-  readonly numbers: Float64Array;
+  readonly times: Float64Array;
+  readonly numbers: Int32Array;
   readonly authors: Author[];
   readonly values: Value[];
 }
@@ -48,7 +50,7 @@ export class EventTable {
       event.type,
       event.type === 'answered' ? (event.value ?? null) : null,
     );
-    this.#chunkOf(call).numbers[(call % CHUNK_ROWS) * COLUMNS + END] = row;
+    this.#chunkOf(call).numbers[(call & IN_CHUNK) * COLUMNS + END] = row;
     return row;
   }
 
@@ -58,11 +60,11 @@ export class EventTable {
 
   /** NaN if the event has no time. */
   msOf(row: number): number {
-    return this.#number(row, MS);
+    return this.#chunkOf(row).times[row & IN_CHUNK] ?? NaN;
   }
 
   authorOf(row: number): Author {
-    return this.#chunkOf(row).authors[row % CHUNK_ROWS] ?? { client: '', file: undefined };
+    return this.#chunkOf(row).authors[row & IN_CHUNK] ?? { client: '', file: undefined };
   }
 
   /** The operation called in this row. One with an answer is `pending`, as the answer has no position yet. */
@@ -84,24 +86,29 @@ export class EventTable {
       client,
       callOrder: call,
       endOrder: end,
-      callMs: this.#optional(call, MS),
-      endMs: this.#optional(end, MS),
+      callMs: this.#ms(call),
+      endMs: this.#ms(end),
       callFile: file,
       endFile: this.authorOf(end).file,
-      callLine: this.#optional(call, LINE),
-      endLine: this.#optional(end, LINE),
+      callLine: this.#number(call, LINE) || undefined,
+      endLine: this.#number(end, LINE) || undefined,
     };
   }
 
   #add({ atMs, line }: ClientEvent, author: Author, type: (typeof TYPES)[number], value: Value): number {
     const row = this.#rows;
     this.#rows += 1;
-    if (row % CHUNK_ROWS === 0)
-      this.#chunks.push({ numbers: new Float64Array(CHUNK_ROWS * COLUMNS), authors: [], values: [] });
-    const { numbers, authors, values } = this.#chunkOf(row);
-    const at = (row % CHUNK_ROWS) * COLUMNS;
-    numbers[at + MS] = atMs ?? NaN;
-    numbers[at + LINE] = line ?? NaN;
+    if (row === this.#chunks.length * CHUNK_ROWS)
+      this.#chunks.push({
+        times: new Float64Array(CHUNK_ROWS),
+        numbers: new Int32Array(CHUNK_ROWS * COLUMNS),
+        authors: [],
+        values: [],
+      });
+    const { times, numbers, authors, values } = this.#chunkOf(row);
+    const at = (row & IN_CHUNK) * COLUMNS;
+    times[row & IN_CHUNK] = atMs ?? NaN;
+    numbers[at + LINE] = line ?? 0;
     numbers[at + TYPE] = TYPES.indexOf(type);
     numbers[at + END] = row;
     authors.push(author);
@@ -116,15 +123,15 @@ export class EventTable {
   }
 
   #number(row: number, column: number): number {
-    return this.#chunkOf(row).numbers[(row % CHUNK_ROWS) * COLUMNS + column] ?? NaN;
+    return this.#chunkOf(row).numbers[(row & IN_CHUNK) * COLUMNS + column] ?? 0;
   }
 
-  #optional(row: number, column: number): number | undefined {
-    const value = this.#number(row, column);
-    return Number.isNaN(value) ? undefined : value;
+  #ms(row: number): number | undefined {
+    const ms = this.msOf(row);
+    return Number.isNaN(ms) ? undefined : ms;
   }
 
   #value(row: number): Value {
-    return this.#chunkOf(row).values[row % CHUNK_ROWS] ?? null;
+    return this.#chunkOf(row).values[row & IN_CHUNK] ?? null;
   }
 }

@@ -69,7 +69,13 @@ export class Search {
         return false;
       }
       budget.left -= this.#states.length;
-      if (operation.calledAt === this.#position) this.#call(operation);
+      if (
+        this.#slots.length === 0 &&
+        operation.answeredAt === this.#position + 1 &&
+        this.#passesAlone(operation)
+      )
+        this.#position += 1;
+      else if (operation.calledAt === this.#position) this.#call(operation);
       else {
         const outcome = this.#answer(effort, budget);
         if (outcome !== 'passed') return outcome === 'waiting';
@@ -138,8 +144,18 @@ export class Search {
     spendCommon(checkpoints[0]?.states.map(({ usage }) => usage) ?? []);
   }
 
+  /** The common case of an operation that overlaps no other, and fits every state. */
+  #passesAlone(operation: Operation): boolean {
+    if (!overwrites(operation))
+      return operation.type === 'get' && this.#states.every(({ value }) => value === operation.seen);
+    const value = operation.written;
+    this.#states = this.#states.map(({ usage, cost }) => ({ value, must: 0n, may: 0n, usage, cost }));
+    return true;
+  }
+
   #call(operation: Operation): void {
-    let [taken, after] = [0n, 0n];
+    let taken = 0n;
+    let after = 0n;
     for (const slot of this.#slots) {
       taken |= slot.bit;
       if (operation.after.includes(slot.operation)) after |= slot.bit;
@@ -166,11 +182,7 @@ export class Search {
     const slots = this.#slots;
     const [target] = slots;
     if (target === undefined) return 'passed';
-    const isAlone = slots.length === 1 && this.#states.every(({ must }) => must !== 0n);
-    if (isAlone && overwrites(target.operation)) {
-      const value = target.operation.written;
-      this.#states = this.#states.map(({ usage, cost }) => ({ value, must: 0n, may: 0n, usage, cost }));
-    } else if (this.#states.some(({ must, may }) => ((must | may) & target.bit) !== 0n)) {
+    if (this.#states.some(({ must, may }) => ((must | may) & target.bit) !== 0n)) {
       const ahead = aheadOf(this.#timeline, this.#position, slots);
       // The order of appends can only be told from a later read.
       const needsHorizon =

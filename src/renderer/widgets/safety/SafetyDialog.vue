@@ -50,7 +50,7 @@ onBeforeUnmount(stopRenewing);
 const about = computed(() => {
   const { trace } = safety;
   if (safety.problem !== null) return 'The trace could not be checked.';
-  if (trace === null) return 'Every running cluster is checked, from what its nodes and clients tell.';
+  if (trace === null) return 'The running cluster is checked from what its nodes and clients report.';
   const drawn =
     trace.drawn.length < trace.events ? `, of which the first ${count(trace.drawn.length)} are drawn` : '';
   const files =
