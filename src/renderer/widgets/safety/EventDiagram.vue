@@ -70,7 +70,7 @@ const xOf = (place: number): number => LEFT_PX + place * step.value;
 const yOf = (lane: number): number => TOP_PX + LANE_PX * (lane + 0.5);
 
 watch(
-  () => [chosen.value, props.events] as const,
+  () => [chosen.value, props.events, size.value.width] as const,
   async () => {
     await nextTick();
     const element = box.value;
