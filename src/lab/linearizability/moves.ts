@@ -60,7 +60,9 @@ export class Moves {
     const use = (kind: WriteKind): void => {
       const { example } = kind;
       const value = valueAfter(example, state.value);
-      if (value === undefined || value === state.value || usedOf(state.usage, kind) >= kind.called) return;
+      if (value === undefined || usedOf(state.usage, kind) >= kind.called) return;
+      // Overwriting a value with itself still hides the writes in flight.
+      if (value === state.value && !overwrites(example)) return;
       if (!this.#isWorthWriting(value, state, 0n, false) || (state.may & this.#twinsOf(example)) !== 0n)
         return;
       const charged = { ...state, usage: withOneMore(state.usage, kind), cost: state.cost + 1 };

@@ -47,6 +47,14 @@ describe('known histories', () => {
                                   |- get=3 -|`,
     ],
     [
+      'a write without an answer may restore the value that an unseen write replaced',
+      `
+      |- put 1 -| |-- put 1 --
+                   |--- cas 1>2 ---|
+                    |----- put 3 -----|
+                                         |- cas 2>3 -|`,
+    ],
+    [
       'a refused cas changes nothing',
       `
       |- put 1 -| |- cas 2>3 -! |- get=1 -|`,
