@@ -55,6 +55,12 @@ export interface LogReport {
 /** Takes one line after the other. Null for lines about other things. */
 export type LogReader = (line: string) => LogReport | null;
 
+/** The same for messages without their time and level. */
+export type MessageReader = (message: string) => Omit<LogReport, 'wallMs'> | null;
+
+/** The node that a log calls by this name; null for a stranger. */
+export type NodeLookup = (name: string) => NodeId | null;
+
 /** The member's address for others, as a URL. */
 export function addressOf({ addresses }: MemberSetup, id: NodeId): string {
   return `127.0.0.1:${addresses.get(id) ?? 0}`;

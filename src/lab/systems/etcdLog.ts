@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { NodeId } from '../../shared/basics/ids';
 import type { Fact, Role, RoleReason, VoteReason } from '../../shared/cluster/facts';
-import type { LogReader } from './adapter';
+import type { LogReader, MessageReader, NodeLookup } from './adapter';
 
 /** A line of `--logger=zap`. */
 const lineSchema = z.object({ ts: z.string(), msg: z.string() });
@@ -22,7 +22,7 @@ interface MemberState {
   leader: NodeId | null;
   /** It has just heard no majority for a timeout. */
   quorumLost: boolean;
-  readonly nodeOf: (id: string) => NodeId | null;
+  readonly nodeOf: NodeLookup;
 }
 
 /**
@@ -31,21 +31,21 @@ interface MemberState {
  * @param members by the ids that the log has
  */
 export function etcdLogReader(members: ReadonlyMap<string, NodeId>): LogReader {
-  const state: MemberState = {
-    role: 'follower',
-    term: 0,
-    leader: null,
-    quorumLost: false,
-    nodeOf: (id) => members.get(id) ?? null,
-  };
+  const read = etcdMessageReader((id) => members.get(id) ?? null);
   return (text) => {
     if (!/raft\.node|MsgVote|MsgPreVote|became|new election|stepped down|higher term/.test(text)) return null;
     const line = lineOf(text);
-    if (line === null) return null;
-    const { wallMs, message } = line;
+    const report = line === null ? null : read(line.message);
+    return line === null || report === null ? null : { wallMs: line.wallMs, ...report };
+  };
+}
+
+export function etcdMessageReader(nodeOf: NodeLookup): MessageReader {
+  const state: MemberState = { role: 'follower', term: 0, leader: null, quorumLost: false, nodeOf };
+  return (message) => {
     if (/^raft\.node: \S+ lost leader /.test(message)) {
       state.leader = null;
-      return { wallMs, facts: [], leaderLost: true };
+      return { facts: [], leaderLost: true };
     }
     if (message.includes('stepped down to follower since quorum is not active')) {
       state.quorumLost = true;
@@ -53,7 +53,7 @@ export function etcdLogReader(members: ReadonlyMap<string, NodeId>): LogReader {
     }
     for (const [words, read] of TRANSLATIONS) {
       const found = words.exec(message);
-      if (found !== null) return { wallMs, facts: read(found.slice(1), state) };
+      if (found !== null) return { facts: read(found.slice(1), state) };
     }
     return null;
   };
@@ -84,7 +84,7 @@ const TRANSLATIONS: readonly Translation[] = [
     new RegExp(`^raft\\.node: \\S+ (?:elected leader|changed leader from ${ID} to) ${ID} at term (\\d+)`),
     ([, leader = '', term], state) => {
       state.leader = state.nodeOf(leader);
-      if (state.leader === null || state.role === 'leader') return [];
+      if (state.leader === null || (state.role === 'leader' && state.term === Number(term))) return [];
       return [{ type: 'leaderRecognised', leader: state.leader, term: Number(term) }];
     },
   ],

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../shared/basics/ids';
 import type { Fact, Role } from '../../shared/cluster/facts';
-import type { LogReader } from './adapter';
+import type { LogReader, MessageReader, NodeLookup } from './adapter';
 
 /** A line of `nats-server -D` with TZ=UTC about the group that all members are in: `[pid] date time [DBG] RAFT […]`. */
 const LINE =
@@ -11,7 +11,7 @@ interface MemberState {
   term: number;
   /** The request for a vote that is to be answered next. */
   asked: { readonly candidate: NodeId; readonly term: number } | null;
-  readonly nodeOf: (peer: string) => NodeId | null;
+  readonly nodeOf: NodeLookup;
 }
 
 /**
@@ -20,21 +20,23 @@ interface MemberState {
  * @param members by the names that the log has for them
  */
 export function natsLogReader(members: ReadonlyMap<string, NodeId>): LogReader {
-  const state: MemberState = {
-    role: 'follower',
-    term: 0,
-    asked: null,
-    nodeOf: (peer) => members.get(peer) ?? null,
-  };
+  const read = natsMessageReader((peer) => members.get(peer) ?? null);
   return (text) => {
     const [, year, month, day, time, message = ''] = LINE.exec(text) ?? [];
     if (!/_meta_|metadata leader/.test(text)) return null;
     const wallMs = Date.parse(`${year ?? ''}-${month ?? ''}-${day ?? ''}T${time ?? ''}Z`);
-    if (Number.isNaN(wallMs)) return null;
-    if (message === 'JetStream cluster no metadata leader') return { wallMs, facts: [], leaderLost: true };
+    const report = Number.isNaN(wallMs) ? null : read(message);
+    return report === null ? null : { wallMs, ...report };
+  };
+}
+
+export function natsMessageReader(nodeOf: NodeLookup): MessageReader {
+  const state: MemberState = { role: 'follower', term: 0, asked: null, nodeOf };
+  return (message) => {
+    if (message === 'JetStream cluster no metadata leader') return { facts: [], leaderLost: true };
     for (const [words, read] of TRANSLATIONS) {
       const found = words.exec(message);
-      if (found !== null) return { wallMs, facts: read(found.slice(1), state) };
+      if (found !== null) return { facts: read(found.slice(1), state) };
     }
     return null;
   };

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../shared/basics/ids';
 import type { Fact, Role, VoteReason } from '../../shared/cluster/facts';
-import type { LogReader } from './adapter';
+import type { LogReader, MessageReader, NodeLookup } from './adapter';
 
 /** In its log a server is called by the first four digits of its id. */
 const CALLED = 0xc000;
@@ -18,6 +18,7 @@ export function nodeOf(server: string): NodeId | null {
 
 interface MemberState {
   readonly id: NodeId;
+  readonly lookup: NodeLookup;
   role: Role;
   term: number;
   /** The request for a vote that was read last. */
@@ -26,12 +27,20 @@ interface MemberState {
 
 /** Translates the log of one ovsdb-server process into facts: module raft at level dbg, each line with its time. */
 export function ovsdbLogReader(id: NodeId): LogReader {
-  const state: MemberState = { id, role: 'follower', term: 0, asked: null };
+  const read = ovsdbMessageReader(id, nodeOf);
   return (line) => {
     const [, time = '', message = ''] = /^(\S+Z)\|(.*)$/.exec(line) ?? [];
+    const report = read(message);
+    return report === null ? null : { wallMs: Date.parse(time), ...report };
+  };
+}
+
+export function ovsdbMessageReader(id: NodeId, lookup: NodeLookup): MessageReader {
+  const state: MemberState = { id, role: 'follower', term: 0, asked: null, lookup };
+  return (message) => {
     for (const [words, read] of TRANSLATIONS) {
       const found = words.exec(message);
-      if (found !== null) return { wallMs: Date.parse(time), facts: read(found.slice(1), state) };
+      if (found !== null) return { facts: read(found.slice(1), state) };
     }
     return null;
   };
@@ -62,7 +71,7 @@ const TRANSLATIONS: readonly (readonly [
   [
     /^server (\w{4}) is leader for term (\d+)$/,
     ([server = '', named], state) => {
-      const leader = nodeOf(server);
+      const leader = state.lookup(server);
       const term = Number(named);
       if (leader === null) return [];
       return [...adopt(state, term), ...giveUp(state, term), { type: 'leaderRecognised', leader, term }];
@@ -71,7 +80,7 @@ const TRANSLATIONS: readonly (readonly [
   [
     /<--(\w{4}) vote_request: term=(\d+)/,
     ([server = '', term], state) => {
-      const candidate = nodeOf(server);
+      const candidate = state.lookup(server);
       state.asked = candidate === null ? null : { candidate, term: Number(term) };
       return [];
     },
@@ -83,7 +92,7 @@ const TRANSLATIONS: readonly (readonly [
   [
     /-->(\w{4}) vote_reply: term=(\d+) vote=(\w{4})/,
     ([server = '', term, vote], state) => {
-      const candidate = nodeOf(server);
+      const candidate = state.lookup(server);
       if (candidate === null) return [];
       const reason = vote === server ? 'granted' : 'alreadyVoted';
       return [...adopt(state, Number(term)), answer(candidate, Number(term), reason)];
@@ -91,11 +100,17 @@ const TRANSLATIONS: readonly (readonly [
   ],
   [
     /<--(\w{4}) vote_reply: term=(\d+) vote=(\w{4})/,
-    ([server = '', term, vote = ''], { id }) => {
-      const voter = nodeOf(server);
+    ([server = '', term, vote = ''], state) => {
+      const voter = state.lookup(server);
       if (voter === null) return [];
       return [
-        { type: 'voteCounted', voter, term: Number(term), preVote: false, granted: nodeOf(vote) === id },
+        {
+          type: 'voteCounted',
+          voter,
+          term: Number(term),
+          preVote: false,
+          granted: state.lookup(vote) === state.id,
+        },
       ];
     },
   ],

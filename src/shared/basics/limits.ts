@@ -13,6 +13,7 @@ export const FILE_LIMITS = {
   /** Removing the codes takes a second copy of the text. */
   colouredDelays: { bytes: 100_000_000, of: 'a file of delays with color codes or no-break spaces' },
   stored: { bytes: 32_000_000, of: 'a stored JSON file' },
+  besideLogs: { bytes: 32_000_000, of: 'the files beside logs' },
   windowTrace: { bytes: 16 << 20, of: 'a trace in the window: use raft-lab check FILE' },
   windowImport: { bytes: 16 << 20, of: 'an import in the window: use raft-lab import FILE' },
 } as const;
@@ -46,6 +47,10 @@ export const MAX_TRACE_NODES = 100;
 export const MAX_WINDOW_TRACE_FILES = 200;
 /** In a log, before its first Jepsen operation. */
 export const MAX_LINES_BEFORE_HISTORY = 100_000;
+/** Lines that a diagnosis keeps: those about leaders, starts, stops and stalls. */
+export const MAX_LOG_EVENTS = 300_000;
+/** Files, hosts, pods and containers with such lines. */
+export const MAX_LOG_STREAMS = 2000;
 export const MAX_COMMAND_BYTES = 1_000_000;
 
 /** Input past a limit. Code that tries several formats in turn must not take it for a syntax error. */

@@ -4,7 +4,9 @@ const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', '
 const CLOCK = String.raw`(?<hour>\d\d):(?<minute>\d\d):(?<second>\d\d(?:[.,]\d+)?)`;
 const FORMATS = [
   // ISO 8601 and Go.
-  String.raw`(?<year>\d{4})[-/](?<month>\d\d)[-/](?<day>\d\d)[T ]${CLOCK}(?: ?(?<zone>[+-]\d\d):?(?<zoneMinute>\d\d))?`,
+  String.raw`(?<year>\d{4})[-/](?<month>\d\d)[-/](?<day>\d\d?)[T ]${CLOCK}(?: ?(?<zone>[+-]\d\d):?(?<zoneMinute>\d\d))?`,
+  // Kibana.
+  String.raw`\b(?<month>${MONTHS.join('|')})[a-z]* (?<day>\d\d?)(?:st|nd|rd|th)?,? (?<year>\d{4})(?:,| @) ${CLOCK}`,
   // syslog and journald.
   String.raw`\b(?<month>${MONTHS.join('|')}) +(?<day>\d\d?) ${CLOCK}`,
   // klog, and CockroachDB with a year.
@@ -12,12 +14,41 @@ const FORMATS = [
   // zap's default encoder.
   String.raw`"ts": ?(?<epoch>\d{10}(?:\.\d+)?)[,}]`,
 ].map((pattern) => new RegExp(pattern, 'i'));
+const ANY_FORMAT = new RegExp(
+  `(?:${FORMATS.map(({ source }) => source.replaceAll(/\?<\w+>/g, '?:')).join('|')})Z?`,
+  'gi',
+);
 const YEAR_MS = 365 * MS_PER_DAY;
 /** For timestamps without a year. Not a leap year. */
 const ANY_YEAR = 2001;
 
 export function hasTimestamp(line: string): boolean {
   return FORMATS.some((format) => format.test(line));
+}
+
+export interface LogTime {
+  /** Since 1970. A time without a zone is taken for UTC. */
+  readonly ms: number;
+  /** If not, `ms` is in an arbitrary year. */
+  readonly hasYear: boolean;
+  readonly isWholeSecond: boolean;
+}
+
+/** The timestamp in a text, one with a year if there is one. */
+export function timeIn(text: string): LogTime | null {
+  for (const format of FORMATS) {
+    const fields = format.exec(text)?.groups;
+    if (fields === undefined) continue;
+    const { year, epoch, second } = fields;
+    const hasYear = year?.length === 4 || epoch !== undefined;
+    return { ms: timeOf(fields), hasYear, isWholeSecond: second?.length === 2 };
+  }
+  return null;
+}
+
+/** The text with a space for each timestamp. */
+export function withoutTimestamps(text: string): string {
+  return text.replace(ANY_FORMAT, ' ');
 }
 
 /**

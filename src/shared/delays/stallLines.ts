@@ -48,6 +48,13 @@ const MESSAGES: readonly StallMessage[] = [
     note: 'ovsdb-server logs only intervals of 1 s or more',
   },
   {
+    name: 'slow read loop',
+    sign: /Readloop processing time: /,
+    terms: [/Readloop processing time: (\S+)/],
+    repeats: true,
+    note: 'NATS logs only read loops of 2 s or more, for each connection',
+  },
+  {
     name: 'slow disk operation',
     sign: /disk slowness detected: .{0,1000} has been ongoing for /,
     terms: [/has been ongoing for ([\d.]+s)/],

@@ -17,7 +17,7 @@ const SAME_LENGTH = 0.8;
 /** The prefix of `kubectl logs --prefix`, of `docker compose logs`, or the host name in syslog. */
 const SERVER = /^\[pod\/([^/\]]+)|^([\w.-]+) +\| |\d:\d\d\S{0,30} (\S+) [\w.-]+\[\d+\]: /;
 
-interface Stall extends StallLine {
+export interface Stall extends StallLine {
   readonly atMs: number | null;
   readonly server: string;
 }
@@ -31,7 +31,11 @@ export function readStallLog(text: string, role: DelayRole): Measured | null {
   if (first === undefined) return null;
   if (role !== 'stall') throw notAllDelays(first, role);
   const times = timesOfLines(lines, lines[first.index] ?? '');
-  const stalls = distinct(
+  const hasSyncs = reports.some(({ message }) => message === SLOW_SYNC);
+  // Beside slow syncs, late heartbeats count from the same threshold.
+  const isMinor = ({ message, ms }: StallLine): boolean =>
+    hasSyncs && message === LATE_HEARTBEAT && ms < SLOW_SYNC_MS;
+  const stalls = distinctStalls(
     reports.map((report) => ({
       ...report,
       atMs: times[report.index] ?? null,
@@ -40,7 +44,7 @@ export function readStallLog(text: string, role: DelayRole): Measured | null {
           ?.slice(1)
           .join('') ?? '',
     })),
-  );
+  ).filter((stall) => !isMinor(stall));
   const messages = [...new Set(stalls.map(({ message }) => message))];
   const counts = messages.map((one) =>
     plural(stalls.filter(({ message }) => message === one).length, one.name),
@@ -73,11 +77,9 @@ function notAllDelays({ message, index }: StallLine, role: 'latency' | 'write'):
   );
 }
 
-/** One report per stall. Beside slow syncs, late heartbeats count from the same threshold. */
-function distinct(reports: readonly Stall[]): Stall[] {
-  const hasSyncs = reports.some(({ message }) => message === SLOW_SYNC);
+/** One report per stall. */
+export function distinctStalls<Report extends Stall>(reports: readonly Report[]): Report[] {
   return reports.filter((report, at) => {
-    if (hasSyncs && report.message === LATE_HEARTBEAT && report.ms < SLOW_SYNC_MS) return false;
     const nearby = reports.slice(Math.max(0, at - NEARBY_REPORTS), at + NEARBY_REPORTS + 1);
     return report.message.repeats !== true || !nearby.some((other) => covers(other, report));
   });

@@ -1,0 +1,89 @@
+import type { Member } from './member';
+import type { Sighting } from './sightings';
+
+/** Differences up to this are delays and rounding. */
+const AGREEMENT_MS = 1100;
+const ZONE_STEP_MS = 1_800_000;
+/** Within this of a whole number of half hours, a difference is one of time zones. */
+const ZONE_SLACK_MS = 60_000;
+/** Without terms, each sighting is compared with all others of its leader. */
+const MAX_COMPARED = 100;
+
+export interface ClockOffset {
+  readonly member: Member;
+  readonly reference: Member;
+  readonly aheadMs: number;
+}
+
+/** Moves each log to the clock of the first, by the elections that both have seen. */
+export function alignClocks(sightings: ReadonlyMap<Member, readonly Sighting[]>): ClockOffset[] {
+  const waiting = [...sightings].filter(([{ log }]) => log !== null && log.span !== null);
+  const [first] = waiting.splice(0, 1);
+  if (first === undefined) return [];
+  const [reference] = first;
+  let aligned = first[1];
+  const offsets: ClockOffset[] = [];
+  for (;;) {
+    const estimates = waiting.map(([, own]) => aheadOf(own, aligned));
+    const place = Math.max(
+      0,
+      estimates.findIndex((estimate) => estimate !== null),
+    );
+    const [next] = waiting.splice(place, 1);
+    if (next === undefined) return offsets;
+    const [member, own] = next;
+    const aheadMs = estimates[place] ?? 0;
+    if (Math.abs(aheadMs) > AGREEMENT_MS) {
+      shift(member, -aheadMs);
+      offsets.push({ member, reference, aheadMs });
+    }
+    aligned = [...aligned, ...own];
+  }
+}
+
+/** The difference that most pairs of sightings agree on. Null if they say nothing about it. */
+function aheadOf(own: readonly Sighting[], others: readonly Sighting[]): number | null {
+  const differences = own.slice(0, MAX_COMPARED).flatMap((mine) =>
+    others
+      .filter(
+        ({ leader, term }) =>
+          leader === mine.leader && (term === mine.term || term === null || mine.term === null),
+      )
+      .slice(0, MAX_COMPARED)
+      .flatMap((theirs) => {
+        const ms = differenceOf(mine, theirs);
+        return ms === null ? [] : [{ ms, mine, isCertain: mine.term !== null && theirs.term !== null }];
+      }),
+  );
+  differences.sort((a, b) => a.ms - b.ms);
+  let best: { readonly ms: number; readonly score: number } | null = null;
+  let end = 0;
+  for (const [start, { ms: lowest }] of differences.entries()) {
+    while ((differences[end]?.ms ?? Infinity) <= lowest + AGREEMENT_MS) end += 1;
+    const agreeing = differences.slice(start, end);
+    const ms = agreeing[agreeing.length >>> 1]?.ms ?? lowest;
+    const score = new Set(agreeing.map(({ mine }) => mine)).size;
+    // Without terms, one match may be of two elections that the same member won.
+    const isCredible = score > 1 || agreeing.some(({ isCertain }) => isCertain) || differences.length <= 2;
+    if (!isCredible) continue;
+    if (best === null || score > best.score || (score === best.score && Math.abs(ms) < Math.abs(best.ms)))
+      best = { ms, score };
+  }
+  return best?.ms ?? null;
+}
+
+/** How far the clock of the first is ahead. Null where one of them may simply have learned of the leader late. */
+function differenceOf(mine: Sighting, theirs: Sighting): number | null {
+  const ms = mine.event.atMs - theirs.event.atMs;
+  if (mine.isPrompt && theirs.isPrompt) return ms;
+  const zoneMs = Math.round(ms / ZONE_STEP_MS) * ZONE_STEP_MS;
+  if (zoneMs !== 0 && Math.abs(ms - zoneMs) < ZONE_SLACK_MS) return zoneMs;
+  const isTooEarly = (theirs.isPrompt && ms < 0) || (mine.isPrompt && ms > 0);
+  return isTooEarly && mine.term !== null && theirs.term !== null ? ms : null;
+}
+
+function shift({ log }: Member, byMs: number): void {
+  if (log === null || log.span === null) return;
+  for (const event of log.events) event.atMs += byMs;
+  log.span = { fromMs: log.span.fromMs + byMs, toMs: log.span.toMs + byMs };
+}

@@ -1,0 +1,67 @@
+import { NEARBY_MS, type Episode } from './episode';
+import { is, leaderIn, placeAfter, termOf, type LogEvent, type Member } from './member';
+
+/** How the old leader's own log shows the end of its term. */
+export interface Exit {
+  readonly leader: Member;
+  /** Undefined if its log ends first. */
+  readonly event: LogEvent | undefined;
+  /** Its events of the last seconds before. */
+  readonly before: readonly LogEvent[];
+  /** From the exit until it knows the next leader, restarts, or its log ends. */
+  readonly after: readonly LogEvent[];
+  readonly handingOver: LogEvent | undefined;
+}
+
+/** Null without a log of the old leader that begins in time. */
+export function exitOf(episode: Episode): Exit | null {
+  const { oldLeader: leader, previous } = episode;
+  const span = leader?.log?.span ?? null;
+  if (leader === null || span === null) return null;
+  const events = leader.log?.events ?? [];
+  const win = previous?.leader === leader ? previous.sightings.get(leader) : undefined;
+  const from =
+    win === undefined ? placeAfter(events, previous?.first.event.atMs ?? -Infinity) : win.place + 1;
+  let place = from;
+  while (
+    place < events.length &&
+    !endsTerm(events[place], previous?.leader === leader ? previous.term : null)
+  )
+    place += 1;
+  const event = events[place];
+  // A log that begins after the trouble can still begin with the report of a stall, but not with a restart.
+  const hasBegunInTime = win !== undefined || episode.hasLogOf(leader);
+  if (
+    !hasBegunInTime &&
+    (event === undefined || event.sign.type === 'started' || span.fromMs > episode.atMs + 10 * NEARBY_MS)
+  )
+    return null;
+  if (event?.sign.type === 'started' && event.atMs - span.fromMs < 1000 && win === undefined) return null;
+  const endMs = event?.atMs ?? span.toMs;
+  const before = events.slice(Math.max(from, placeAfter(events, endMs - NEARBY_MS)), place);
+  let end = place;
+  while (end < events.length && !endsSearch(events[end])) end += 1;
+  return {
+    leader,
+    event,
+    before,
+    after: events.slice(place, end + 1),
+    handingOver: before.find(is('handingOver')),
+  };
+}
+
+/** @param term the one that it led */
+function endsTerm(event: LogEvent | undefined, term: number | null): boolean {
+  if (event === undefined) return true;
+  const { sign, member } = event;
+  if (['stopping', 'died', 'started', 'quorumLost', 'higherTerm', 'leaderLost'].includes(sign.type))
+    return true;
+  const leader = leaderIn(event);
+  if (leader !== null) return leader !== member || (term !== null && (termOf(event) ?? term) > term);
+  if (sign.type !== 'fact') return false;
+  return sign.fact.type === 'roleChanged' || sign.fact.type === 'timerFired';
+}
+
+function endsSearch(event: LogEvent | undefined): boolean {
+  return event === undefined || event.sign.type === 'started' || leaderIn(event) !== null;
+}

@@ -1,0 +1,45 @@
+import type { AliasGroup } from './aliases';
+import type { Part } from './writers';
+
+const UUID = /^[\da-f]{8}-[\da-f-]{27}$/;
+const ADDRESS = /:\d+$/;
+const GENERATED_ID = /^(?:[\da-f]{4}|[\da-f]{14,16})$/;
+
+/**
+ * What to call each member: the name in the logs, else its host or pod, else its file if no other member's is called
+ * the same, else its ID or address.
+ */
+export function namesOf(partsByGroup: ReadonlyMap<AliasGroup, readonly Part[]>): Map<AliasGroup, string> {
+  const choices = [...partsByGroup].map(([group, parts]) => {
+    const own = parts.find(({ isShared }) => !isShared)?.stream;
+    const logged = group.aliases.filter((alias) => !alias.startsWith('\0'));
+    const plain = logged.find((alias) => ![UUID, ADDRESS, GENERATED_ID].some((kind) => kind.test(alias)));
+    const isAmongOthers = [...partsByGroup.values()].some((others) => others !== parts && others.length > 0);
+    const files = own !== undefined && (isAmongOthers || logged.length === 0) ? namesInPath(own.file) : [];
+    const source = own === undefined || own.source === '' ? [] : [...namesInSource(own.source)];
+    const fallback = logged.find((alias) => !UUID.test(alias)) ?? group.aliases[0]?.replace('\0', '');
+    const names = [group.name ?? undefined, plain, ...source, ...files, fallback];
+    return { group, names: names.filter((name) => name !== undefined) };
+  });
+  return new Map(
+    choices.map(({ group, names }) => {
+      const isOwn = (name: string): boolean =>
+        choices.every((other) => other.group === group || !other.names.includes(name));
+      return [group, group.name ?? names.find(isOwn) ?? names.at(-1) ?? ''];
+    }),
+  );
+}
+
+/** `pod/container`, `pod container`, or the path that grep or tail prints. */
+function namesInSource(source: string): string[] {
+  if (/\.(?:log|txt)\b/.test(source)) return namesInPath(source);
+  return [source.split(/[/ ]/)[0] ?? source, source];
+}
+
+/** The file without its extensions, then its folders from the innermost. */
+function namesInPath(path: string): string[] {
+  const [file = '', ...folders] = path.split(/[/\\]/).reverse();
+  return [file.replace(/(?:\.(?:log|txt|json|jsonl|out|gz|\d))+$/, ''), ...folders].filter(
+    (name) => name !== '',
+  );
+}

@@ -1,0 +1,85 @@
+import { isTimeout, leaderIn, termOf, type LogEvent, type Member } from './member';
+
+/** A win is logged twice, with and without its term. */
+const SAME_WIN_MS = 1500;
+/** A member that follows a leader this soon after its own start has found one that was elected before. */
+const JOINING_MS = 700;
+
+/** The first line of a log that names a leader for a term. */
+export interface Sighting {
+  readonly event: LogEvent;
+  /** Of the event in its log. */
+  readonly place: number;
+  readonly leader: Member;
+  term: number | null;
+  /** The member saw the election happen, and did not only find its winner in office. */
+  readonly isWitnessed: boolean;
+  /** It was logged within about a round trip of the win. */
+  readonly isPrompt: boolean;
+}
+
+export function sightingsOf(member: Member): Sighting[] {
+  const events = member.log?.events ?? [];
+  const sightings: Sighting[] = [];
+  let from = 0;
+  for (const [place, event] of events.entries()) {
+    const leader = leaderIn(event);
+    if (leader === null) continue;
+    const term = termOf(event);
+    const since = events.slice(from, place);
+    const last = sightings.at(-1);
+    from = place + 1;
+    if (last?.leader === leader && isRepeated(last, event, since)) last.term ??= term;
+    else if (!isCutShort(term, last, place === events.length - 1))
+      sightings.push({ event, place, leader, term, ...circumstances(event, since, last) });
+  }
+  return sightings;
+}
+
+/** The same leader again, with no sign of another election. */
+function isRepeated(last: Sighting, event: LogEvent, since: readonly LogEvent[]): boolean {
+  const term = termOf(event);
+  if (term !== null && last.term !== null) return term === last.term;
+  if (event.atMs - last.event.atMs < SAME_WIN_MS && !since.some(isTimeout)) return true;
+  const { sign } = event;
+  if (sign.type !== 'follows') return false;
+  const isAnnounced = last.event.sign.type === 'follows' && last.event.sign.isNews === true;
+  const isNews = sign.isNews === true && isAnnounced && event.member !== last.leader;
+  return !isNews || since.some(({ sign: { type } }) => type === 'started');
+}
+
+/** A paste can end within the number. */
+function isCutShort(term: number | null, last: Sighting | undefined, isLastEvent: boolean): boolean {
+  return isLastEvent && term !== null && term < (last?.term ?? 0);
+}
+
+function circumstances(
+  event: LogEvent,
+  since: readonly LogEvent[],
+  last: Sighting | undefined,
+): Pick<Sighting, 'isWitnessed' | 'isPrompt'> {
+  const leader = leaderIn(event);
+  const term = termOf(event);
+  const hasVoted = since.some(
+    ({ sign, peer }) =>
+      sign.type === 'fact' &&
+      sign.fact.type === 'voteAnswered' &&
+      sign.fact.granted &&
+      sign.fact.term === term &&
+      peer === leader,
+  );
+  if (hasVoted || (leader === event.member && event.sign.type !== 'follows'))
+    return { isWitnessed: true, isPrompt: true };
+  const start = since.findLast(({ sign }) => sign.type === 'started');
+  const isNew = since.some(({ sign }) => sign.type === 'bootstrapping');
+  const lost = since.findLast(({ sign }) => sign.type === 'leaderLost');
+  // After a short partition, a member finds the leader that it had lost.
+  const isFoundAgain =
+    lost?.peer === leader && last === undefined && (term === null || lost.line.text.includes(`term ${term}`));
+  const isJoining = start !== undefined && (!isNew || event.atMs - start.atMs < JOINING_MS);
+  const wasAway = last?.leader === event.member || since.filter(isTimeout).length > 2;
+  return {
+    isWitnessed: !isFoundAgain && (start === undefined || isNew),
+    isPrompt: !isFoundAgain && !isJoining && !wasAway,
+  };
+}

@@ -1,0 +1,157 @@
+import type { Episode } from './episode';
+import { handoverIn } from './handover';
+import type { Exit } from './leaderExit';
+import { is, type LogEvent, type Member } from './member';
+import { logOf, unknown, wholeLogOf, type Verdict } from './verdict';
+
+/** Clocks may differ by this much unnoticed. */
+export const SLACK_MS = 1500;
+/** A leader that hands over to stop closes its connections within this time. */
+const STOPPING_MS = 5000;
+
+/** For an old leader that handed over, was stopped or died, by its own log; null for any other. */
+export function stopVerdict(episode: Episode, exit: Exit): Verdict | null {
+  const { leader, event, handingOver } = exit;
+  const handover = handoverIn(episode);
+  const signal = event?.sign.type === 'stopping' ? event : undefined;
+  if (signal !== undefined) return shutdown(episode, signal, handingOver ?? handover);
+  if (
+    handover !== undefined ||
+    (handingOver !== undefined && episode.timeouts(episode.won.leader).length === 0)
+  )
+    return transfer(episode, exit, handover);
+  if (event === undefined) return vanished(episode, leader);
+  return event.sign.type === 'died' || event.sign.type === 'started' ? died(episode, event) : null;
+}
+
+function shutdown(episode: Episode, signal: LogEvent, handover: LogEvent | undefined): Verdict {
+  const { member } = signal;
+  const { name } = member;
+  if (handover === undefined && signal.atMs > (episode.firstTimeout?.atMs ?? episode.atMs) + SLACK_MS) {
+    return unknown(
+      ['leader-stall', 'shutdown'],
+      `The leader ${name} logged a signal to stop, but only after the others had missed it.`,
+      `Either it hung before it was stopped, or its clock is ahead. Its service manager's log and the clocks would decide.`,
+      [signal, episode.firstTimeout],
+    );
+  }
+  const takeover = handoverIn(episode);
+  return {
+    cause: 'shutdown',
+    member,
+    explanation: `The leader ${name} was told to stop${handover === undefined ? '' : ', and handed over first'}.`,
+    evidence: [signal, handover, takeover ?? episode.firstTimeout],
+    lostAtMs: takeover?.atMs ?? signal.atMs,
+  };
+}
+
+function transfer(
+  episode: Episode,
+  { leader, event, handingOver }: Exit,
+  handover: LogEvent | undefined,
+): Verdict {
+  const evidence = [handingOver, handover];
+  const startMs = (handingOver ?? handover)?.atMs ?? episode.atMs;
+  const isComplete =
+    leader.log?.isPartial === false &&
+    event !== undefined &&
+    (leader.log.span?.fromMs ?? Infinity) < startMs - 1000;
+  if (!isComplete) return handedOverUnseen(episode, leader, evidence, wholeLogOf(leader));
+  const reason = handingOver?.line.text.includes('snapshot') === true ? ' to write a snapshot' : '';
+  return {
+    cause: 'transfer',
+    member: leader,
+    explanation: `The leader ${leader.name} handed over to ${episode.won.leader.name}${reason}, and logged no signal to stop.`,
+    evidence,
+    lostAtMs: handover?.atMs ?? startMs,
+  };
+}
+
+/** A handover whose reason the old leader's log does not show. */
+export function handedOverUnseen(
+  episode: Episode,
+  leader: Member | null,
+  evidence: readonly (LogEvent | undefined)[],
+  wouldDecide: string,
+): Verdict {
+  const lostAtMs = handoverIn(episode)?.atMs ?? episode.atMs;
+  const reports =
+    leader === null ? [] : episode.reportsOf(leader).filter(({ sign }) => sign.how !== 'silent');
+  const gone = reports.find(({ atMs }) => Math.abs(atMs - episode.atMs) < STOPPING_MS);
+  const name = leader === null ? 'The leader' : `The leader ${leader.name}`;
+  const rest =
+    gone === undefined ? '' : ', and closed its connections within seconds, as one that stops does';
+  const explanation = `${name} handed over to ${episode.won.leader.name}${rest}.`;
+  return { ...unknown(['shutdown', 'transfer'], explanation, wouldDecide, [...evidence, gone]), lostAtMs };
+}
+
+function died(episode: Episode, event: LogEvent): Verdict {
+  const { member, sign } = event;
+  const closed = episode.reportsOf(member).find((report) => report.sign.how !== 'silent');
+  const evidence = [event, closed, episode.firstTimeout];
+  // etcd within k3s logs no signal.
+  const mayHideSignal = member.log?.isPartial !== false || episode.cluster.system === 'k3s';
+  if (sign.type === 'started' && mayHideSignal) {
+    const explanation = `The leader ${member.name} was restarted, and its log does not say why.`;
+    return unknown(['crash', 'shutdown'], explanation, wholeLogOf(member), evidence);
+  }
+  if (sign.type === 'died' && event.atMs > (episode.firstTimeout?.atMs ?? episode.atMs) + SLACK_MS) {
+    const explanation = `The leader ${member.name} was killed, but only after the others had missed it.`;
+    const wouldDecide = 'The kernel log of its host would show whether it ran out of memory first.';
+    return unknown(['leader-stall', 'crash'], explanation, wouldDecide, evidence);
+  }
+  return {
+    cause: 'crash',
+    member,
+    explanation:
+      sign.type === 'died'
+        ? `The process of the leader ${member.name} died.`
+        : `The log of the leader ${member.name} stops without a signal, and goes on with a new start.`,
+    evidence,
+    ...lossAt(episode, sign.type === 'died' ? event : closed),
+  };
+}
+
+/** Its log ends while it leads. */
+function vanished(episode: Episode, leader: Member): Verdict | null {
+  const reports = episode.reportsOf(leader);
+  // Some logs call a peer by an address that none of them connects with its name.
+  const unnamed = episode.followers.flatMap((member) => episode.around(member).filter(is('peerLost')));
+  const refused = [...reports, ...unnamed.filter(({ peer }) => peer === null)].find(
+    ({ sign }) => sign.how === 'refused',
+  );
+  const isAlive = (leader.log?.span?.toMs ?? 0) > (refused?.atMs ?? 0) + SLACK_MS;
+  if (refused === undefined || isAlive || episode.won.leader === leader) return null;
+  const closed = reports.find(({ sign }) => sign.how === 'closed');
+  const evidence = [closed, refused, episode.firstTimeout];
+  const explanation = `The log of the leader ${leader.name} ends without a signal, and connections to it are refused.`;
+  if (leader.log?.isPartial !== false || episode.cluster.system === 'k3s')
+    return unknown(['crash', 'shutdown'], explanation, wholeLogOf(leader), evidence);
+  return { cause: 'crash', member: leader, explanation, evidence, ...lossAt(episode, closed) };
+}
+
+/** For an old leader whose peers cannot connect, where its log is missing; null for any other. */
+export function goneVerdict(episode: Episode, leader: Member): Verdict | null {
+  const reports = episode.reportsOf(leader);
+  const refused = reports.find(({ sign }) => sign.how === 'refused');
+  if (refused === undefined) return null;
+  const closed = reports.find(({ sign, atMs }) => sign.how === 'closed' && atMs <= episode.atMs);
+  const evidence = [closed, refused, episode.firstTimeout];
+  const { log } = episode.won.leader;
+  const hasTimedOut = episode.timeouts(episode.won.leader).length > 0 && log?.isPartial === false;
+  if (episode.cluster.system === 'etcd' && closed !== undefined && hasTimedOut) {
+    const explanation = `The leader ${leader.name} closed its connections and refused new ones. It did not hand over, as etcd does when it is told to stop.`;
+    return { cause: 'crash', member: leader, explanation, evidence, ...lossAt(episode, closed) };
+  }
+  return unknown(
+    closed === undefined ? ['crash', 'shutdown', 'partition'] : ['crash', 'shutdown'],
+    `Connections to the leader ${leader.name} were refused.`,
+    `${logOf(leader)} would show a signal. In Kubernetes, get it with kubectl logs --previous.`,
+    evidence,
+  );
+}
+
+function lossAt(episode: Episode, event: LogEvent | undefined): Pick<Verdict, 'lostAtMs'> {
+  const isFirst = event !== undefined && event.atMs < (episode.firstTimeout?.atMs ?? episode.atMs);
+  return isFirst && !event.line.text.includes('refused') ? { lostAtMs: event.atMs } : {};
+}

@@ -1,0 +1,119 @@
+import type { Findings, LoggedSystem } from '../../shared/diagnosis/findings';
+import { SYSTEMS } from '../../shared/systems';
+import { waitQuantile } from '../../shared/systems/elections';
+import type { LoggedTiming } from '../logs/dialect';
+import { LEASE_MS } from '../logs/hashicorp';
+import { is, isTimeout, placeAfter, quoted, timeOf, type LogEvent, type Member } from './member';
+
+/** A leader checks its lease at most this late, unless it stalls. */
+export const LEASE_SLACK_MS = 100;
+const KEYS = ['electionTimeoutMs', 'heartbeatMs', 'preVote', 'multiplier'] as const;
+
+/** What the settings imply, in ms. */
+export interface Waits {
+  /** From the last heartbeat until a follower times out. */
+  readonly shortestMs: number;
+  readonly longestMs: number;
+  /** How long a leader that runs and hears no majority can go on after its successor has won. */
+  readonly overlapMs: number;
+}
+
+interface Statement {
+  readonly event: LogEvent;
+  readonly atMs: number;
+  /** With everything that was stated before. */
+  readonly timing: LoggedTiming;
+}
+
+/** The timing settings that the logs state or imply, over time. */
+export class TimingHistory {
+  readonly #system: LoggedSystem;
+  readonly #statements: Statement[] = [];
+  readonly #evidence = new Map<(typeof KEYS)[number], LogEvent>();
+  #changedAtMs: number | null = null;
+
+  constructor(system: LoggedSystem, members: readonly Member[]) {
+    this.#system = system;
+    const stated = members.flatMap(({ log }) => (log?.events ?? []).flatMap(statedIn));
+    const hasMultiplier = stated.some(([, { multiplier }]) => multiplier !== undefined);
+    const all = [...stated, ...(hasMultiplier ? [] : multiplierIn(members))];
+    let timing: LoggedTiming = {};
+    for (const [event, next] of all.sort(([a], [b]) => a.atMs - b.atMs)) {
+      const changed = KEYS.filter((key) => next[key] !== undefined && next[key] !== timing[key]);
+      if (changed.length === 0) continue;
+      if (changed.some((key) => timing[key] !== undefined)) this.#changedAtMs = timeOf(event);
+      for (const key of changed) this.#evidence.set(key, event);
+      timing = { ...timing, ...next };
+      this.#statements.push({ event, atMs: event.atMs, timing });
+    }
+  }
+
+  get latest(): Findings['settings'] {
+    return {
+      ...this.#statements.at(-1)?.timing,
+      ...(this.#changedAtMs !== null && { changedAtMs: this.#changedAtMs }),
+      evidence: quoted([...this.#evidence.values()]),
+    };
+  }
+
+  /** What was first stated later is taken to have held before, unless the logs show a change. */
+  at(ms: number): LoggedTiming {
+    const statements = this.#statements;
+    return this.#changedAtMs === null
+      ? (statements.at(-1)?.timing ?? {})
+      : (statements[placeAfter(statements, ms) - 1]?.timing ?? {});
+  }
+
+  /** Null where the logs do not show the timeout. */
+  waitsAt(ms: number): Waits | null {
+    const { electionTimeoutMs, multiplier } = this.at(ms);
+    if (this.#system === 'nats') return this.waitsWith(0, ms);
+    const timeoutMs = multiplier === undefined ? electionTimeoutMs : 2 * LEASE_MS * multiplier;
+    return timeoutMs === undefined ? null : this.waitsWith(timeoutMs, ms);
+  }
+
+  waitsWith(timeoutMs: number, ms: number): Waits {
+    const heartbeatMs = this.at(ms).heartbeatMs ?? timeoutMs / 10;
+    const { follower, stepsDown } = SYSTEMS[this.#system].nearest({
+      timeoutMs,
+      heartbeatMs,
+      widthMs: timeoutMs,
+    }).elections;
+    const shortestMs = waitQuantile(follower, 0);
+    const overlapMs = stepsDown === null ? Infinity : Math.max(0, waitQuantile(stepsDown, 1) - shortestMs);
+    return { shortestMs, longestMs: waitQuantile(follower, 1), overlapMs };
+  }
+}
+
+type Stated = readonly [LogEvent, LoggedTiming];
+
+function statedIn(event: LogEvent, place: number, events: readonly LogEvent[]): Stated[] {
+  const { sign, member } = event;
+  if (sign.type === 'timing') return [[event, sign.timing]];
+  // In etcd's text log, only the way it campaigns shows that PreVote is off.
+  const before = events[place - 1];
+  const isDirect =
+    event.line.text.includes(' became candidate at term ') &&
+    before !== undefined &&
+    isTimeout(before) &&
+    member.log?.isPartial === false;
+  return isDirect && sign.type === 'fact' ? [[event, { preVote: false }]] : [];
+}
+
+/** A leader first reports a silent follower when its lease has passed, and then once per lease. */
+function multiplierIn(members: readonly Member[]): Stated[] {
+  const reports = members
+    .filter(({ log }) => log?.isPartial === false)
+    .flatMap(({ log }) => log?.events.filter(is('peerLost')) ?? [])
+    .flatMap((event) => {
+      const { forMs } = event.sign;
+      // The log may begin after the first report.
+      const isComplete =
+        forMs !== undefined && event.atMs - forMs >= (event.member.log?.span?.fromMs ?? Infinity);
+      return isComplete ? [{ event, forMs }] : [];
+    });
+  const [shortest] = reports.sort((a, b) => a.forMs - b.forMs);
+  if (shortest === undefined || shortest.forMs % LEASE_MS > LEASE_SLACK_MS) return [];
+  const multiplier = Math.floor(shortest.forMs / LEASE_MS);
+  return multiplier >= 1 && multiplier <= 10 ? [[shortest.event, { multiplier }]] : [];
+}

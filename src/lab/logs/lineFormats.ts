@@ -1,0 +1,161 @@
+import { isRecord } from '../../shared/basics/isRecord';
+import { withoutTimestamps } from '../../shared/delays/logTime';
+import type { Dialect, Message } from './dialect';
+import { etcd } from './etcd';
+import { hashicorp } from './hashicorp';
+import { nats } from './nats';
+import { ovsdb } from './ovsdb';
+
+export const DIALECTS: readonly Dialect[] = [etcd, hashicorp, nats, ovsdb];
+
+/** A line in a known log format, with whatever a log collector or a person put before it. */
+export interface LogLine {
+  readonly dialect: Dialect;
+  readonly text: string;
+  /** Where the system's own line begins. */
+  readonly start: number;
+  readonly messageStart: number;
+  /** The host, pod or container that the wrappers name; empty if they name none. */
+  readonly source: string;
+}
+
+const HEADERS = new RegExp(DIALECTS.map(({ headers }) => `(${headers.join('|')})`).join('|'));
+/** Under journald, etcd up to 3.4 leaves out its own time, level and package. */
+const BARE_ETCD =
+  /\betcd2?(?:\[\d+\])?: |(?<=^|\s)(?=(?:raft\.node: )?[0-9a-f]{14,16} (?:became|elected|changed|lost|is starting) )/;
+/** Wrappers are short. A header further on is quoted in another message. */
+const MAX_PREFIX = 300;
+const COLOR_CODE = /(?![\t\n\r])\p{Cc}\[[\d;]*[mK]/gu;
+
+/** Null for a line in no known format. */
+export function parseLine(written: string): LogLine | null {
+  const text = written.includes('\x1b') ? written.replaceAll(COLOR_CODE, '') : written;
+  const found = HEADERS.exec(text);
+  if (found?.index !== 0 && isJsonRecord(text)) return fromJson(text) ?? lineAt(text, found);
+  return lineAt(text, found);
+}
+
+function lineAt(text: string, found: RegExpExecArray | null): LogLine | null {
+  if (found === null) return bareLine(text);
+  const { index: start } = found;
+  const dialect = DIALECTS[found.indexOf(found[0], 1) - 1];
+  if (dialect === undefined || start > MAX_PREFIX) return null;
+  const messageStart = start + found[0].length;
+  return { dialect, text, start, messageStart, source: start === 0 ? '' : sourceOf(text, start) };
+}
+
+function bareLine(text: string): LogLine | null {
+  const found = BARE_ETCD.exec(text);
+  if (found === null || found.index > MAX_PREFIX) return null;
+  const start = found.index + found[0].length;
+  return { dialect: etcd, text, start, messageStart: start, source: sourceOf(text, start) };
+}
+
+/** Process names, the streams of CRI, line numbers, times of day and punctuation. */
+const NOISE =
+  /[\w.@-]+\[\d+\]:|\b(?:etcd2?|k3s|rke2|consul|vault|nomad): |\bstd(?:err|out)(?: [FP])?\b|\bLine \d+:|\d\d:\d\d:\d\d\S*|(?<=^|[\s:])\d+[:-]?(?=\s|$)|(?<=\[)pod\/|[|>[\]"'`]|:(?=\s|$)/g;
+/** In a table copied from Kibana, the host follows the message. */
+const LAST_CELL = /\t([\w.-]+)\s*$/;
+
+/** The host, pod or container in the wrappers around `text` from `start`. */
+export function sourceOf(text: string, start: number): string {
+  const prefix = text.slice(0, start);
+  if (prefix !== last.prefix) {
+    const rest = withoutTimestamps(prefix);
+    if (rest !== last.rest) last.source = rest.replaceAll(NOISE, ' ').trim().replaceAll(/\s+/g, ' ');
+    last.prefix = prefix;
+    last.rest = rest;
+  }
+  return last.source === '' && prefix.endsWith('\t') ? (LAST_CELL.exec(text)?.[1] ?? '') : last.source;
+}
+
+/** Consecutive lines mostly have the same source. */
+const last = { prefix: '', rest: '', source: '' };
+
+function isJsonRecord(text: string): boolean {
+  return text.startsWith('{"') || text.startsWith('{ "');
+}
+
+const LINE_KEYS = ['log', 'MESSAGE', 'message', 'line'];
+const SOURCE_KEYS = ['pod_name', 'pod', 'container_name', '_HOSTNAME', 'hostname', 'host', 'instance'];
+const TIME_KEYS = ['time', '@timestamp', 'timestamp'];
+
+/** A collector's record with the line in a field, or a line of JSON whose keys a tool has reordered. */
+function fromJson(text: string): LogLine | null {
+  const record = recordIn(text);
+  if (record === null) return null;
+  const { level, ts, caller, msg, ...others } = record;
+  if (typeof msg === 'string' && typeof level === 'string' && ts !== undefined) {
+    const ordered = JSON.stringify({ level, ts, caller, msg, ...others });
+    return lineAt(ordered, HEADERS.exec(ordered));
+  }
+  const inner = firstText([record], LINE_KEYS);
+  if (inner === undefined) return null;
+  const places = [record['kubernetes'], record['labels'], record].filter(isRecord);
+  const program = firstText([record], ['SYSLOG_IDENTIFIER']);
+  const wrapped = [
+    firstText([record], TIME_KEYS) ?? journalTime(record),
+    firstText(places, SOURCE_KEYS),
+    program === undefined ? undefined : `${program}[0]:`,
+    inner.trimEnd(),
+  ]
+    .filter((part) => part !== undefined)
+    .join(' ');
+  return lineAt(wrapped, HEADERS.exec(wrapped));
+}
+
+function recordIn(text: string): Readonly<Record<string, unknown>> | null {
+  try {
+    const record: unknown = JSON.parse(text);
+    return isRecord(record) ? record : null;
+  } catch {
+    return null;
+  }
+}
+
+function firstText(
+  records: readonly Readonly<Record<string, unknown>>[],
+  keys: readonly string[],
+): string | undefined {
+  return keys
+    .flatMap((key) => records.map((record) => record[key]))
+    .find((value) => typeof value === 'string');
+}
+
+function journalTime(record: Readonly<Record<string, unknown>>): string | undefined {
+  const time = new Date(Number(record['__REALTIME_TIMESTAMP']) / 1000);
+  return Number.isNaN(time.getTime()) ? undefined : time.toISOString();
+}
+
+interface Matcher {
+  readonly any: RegExp;
+  readonly each: readonly { readonly message: Message; readonly words: RegExp }[];
+}
+
+const MATCHERS = new Map<Dialect, Matcher>(
+  DIALECTS.map((dialect) => [
+    dialect,
+    {
+      any: new RegExp(dialect.messages.map(({ words }) => `(?:${words})`).join('|'), 'iy'),
+      each: dialect.messages.map((message) => ({ message, words: new RegExp(message.words, 'iy') })),
+    },
+  ]),
+);
+
+/** The kind of the message at `start`, and what its pattern captures. Null if it does not concern elections. */
+export function messageAt(
+  dialect: Dialect,
+  text: string,
+  start: number,
+): { readonly message: Message; readonly found: readonly (string | undefined)[] } | null {
+  const matcher = MATCHERS.get(dialect);
+  if (matcher === undefined) return null;
+  matcher.any.lastIndex = start;
+  if (!matcher.any.test(text)) return null;
+  for (const { message, words } of matcher.each) {
+    words.lastIndex = start;
+    const found = words.exec(text);
+    if (found !== null) return { message, found: found.slice(1) };
+  }
+  return null;
+}
