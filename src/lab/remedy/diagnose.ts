@@ -1,0 +1,13 @@
+import type { DiagnoseSettings, Diagnosis } from '../../shared/diagnosis/diagnosis';
+import { readFindings } from '../diagnosis/readFindings';
+import { remedyFor } from './remedy';
+
+type ReadArguments = Parameters<typeof readFindings>;
+
+export type DiagnoseOptions = DiagnoseSettings & NonNullable<ReadArguments[1]>;
+
+/** Reads logs, then advises. @throws LabError as `readFindings`; `bad-argument` if `present` cannot be read */
+export async function diagnose(sources: ReadArguments[0], options: DiagnoseOptions = {}): Promise<Diagnosis> {
+  const { findings, otherFiles } = await readFindings(sources, options);
+  return { ...findings, remedy: remedyFor(findings, otherFiles, options) };
+}

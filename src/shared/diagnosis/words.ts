@@ -1,0 +1,135 @@
+import { count, inSeries, plural, timeLeft } from '../basics/format';
+import { SYSTEMS } from '../systems';
+import { CAUSES, type Cause, type Election, type Findings } from './findings';
+
+/** The wording that the terminal, the report and the window share. */
+
+export const CAUSE_LABELS: Readonly<Record<Cause, string>> = {
+  startup: 'startup',
+  crash: 'crash',
+  shutdown: 'shutdown',
+  transfer: 'transfer',
+  'leader-stall': 'leader stall',
+  'follower-stall': 'follower stall',
+  partition: 'partition',
+  unknown: 'unknown',
+};
+
+/** Each completes "3 followed …". */
+const FOLLOWED: Readonly<Record<Exclude<Cause, 'startup' | 'unknown'>, string>> = {
+  crash: 'a crash',
+  shutdown: 'a shutdown',
+  transfer: 'a leadership transfer',
+  'leader-stall': 'a stall of the leader',
+  'follower-stall': 'a stall of a follower',
+  partition: 'a network partition',
+};
+
+const MS_PER_HOUR = 3_600_000;
+
+/** The elections that need an explanation: all but those at startup. */
+export function incidentsOf({ elections }: Pick<Findings, 'elections'>): readonly Election[] {
+  return elections.filter(({ cause }) => cause !== 'startup');
+}
+
+/** "9 elections in 3 h; 8 followed an fsync of 1.2–3.4 s on the leader; 1 followed a crash" */
+export function headlineOf(findings: Findings): string {
+  const { span, elections, unresolved } = findings;
+  const incidents = incidentsOf(findings);
+  const period = span === null ? 'in these logs' : `in ${periodInWords(span.toMs - span.fromMs)}`;
+  const ending = unresolved === null ? [] : ['the logs end during an election that nobody has won'];
+  if (incidents.length === 0) {
+    const none = unresolved === null ? 'No elections' : 'No completed elections';
+    return [`${none} ${period}${elections.length > 0 ? ', apart from startup' : ''}`, ...ending].join('; ');
+  }
+  const groups = groupsOf(incidents);
+  const causes = groups.map((group) => {
+    const all = incidents.length === 1 ? 'it' : incidents.length === 2 ? 'both' : 'all';
+    return groupInWords(group, groups.length === 1 ? all : count(group.length));
+  });
+  return [`${plural(incidents.length, 'election')} ${period}`, ...causes, ...ending].join('; ');
+}
+
+/** By cause, with slow disks apart; the largest first, and `unknown` last. */
+function groupsOf(incidents: readonly Election[]): Election[][] {
+  const size = (group: readonly Election[]): number => (group[0]?.cause === 'unknown' ? 0 : group.length);
+  return CAUSES.flatMap((cause) => {
+    const all = incidents.filter((election) => election.cause === cause);
+    return [all.filter(followsSlowSync), all.filter((election) => !followsSlowSync(election))];
+  })
+    .filter(({ length }) => length > 0)
+    .sort((a, b) => size(b) - size(a));
+}
+
+function groupInWords(group: readonly Election[], subject: string): string {
+  const [first] = group;
+  if (first === undefined || first.cause === 'unknown' || first.cause === 'startup')
+    return `the logs do not show the cause of ${subject === 'both' ? 'either' : subject === 'all' ? 'any' : subject}`;
+  const lengthsMs = group.flatMap(({ stall }) => stall?.ms ?? []);
+  if (first.cause !== 'leader-stall' || lengthsMs.length < group.length)
+    return `${subject} followed ${FOLLOWED[first.cause]}`;
+  const about = group.some(({ stall }) => stall?.kind === 'inferred') ? 'about ' : '';
+  const what = followsSlowSync(first) ? 'an fsync' : 'a stall';
+  return `${subject} followed ${what} of ${about}${rangeInWords(lengthsMs)} on the leader`;
+}
+
+export function followsSlowSync({ cause, stall }: Election): boolean {
+  return cause === 'leader-stall' && stall?.kind === 'disk';
+}
+
+/** "leader stall (disk)" */
+export function causeInWords({ cause, stall }: Election): string {
+  return `${CAUSE_LABELS[cause]}${stall?.kind === 'disk' ? ' (disk)' : ''}`;
+}
+
+/** "leader stall or partition" */
+export function candidatesInWords({ candidates }: Election): string {
+  return inSeries(
+    candidates.map((cause) => CAUSE_LABELS[cause]),
+    'or',
+  );
+}
+
+/** "1.4 s" or "at least 12 ms"; null where it is not known. */
+export function leaderlessInWords({ leaderless }: Election): string | null {
+  if (leaderless === null) return null;
+  return `${leaderless.isLowerBound ? 'at least ' : ''}${lengthInWords(leaderless.ms)}`;
+}
+
+/** "850 ms", "1.2 s", "3 min" */
+export function lengthInWords(ms: number): string {
+  if (Math.round(ms) < 1000) return `${Math.round(ms)} ms`;
+  return ms < 90_000 ? `${Number((ms / 1000).toFixed(1))} s` : periodInWords(ms);
+}
+
+/** "1.2–3.4 s", or one length if the ends read the same. */
+export function rangeInWords(lengthsMs: readonly number[]): string {
+  const from = lengthInWords(lengthsMs.reduce((a, b) => Math.min(a, b)));
+  const to = lengthInWords(lengthsMs.reduce((a, b) => Math.max(a, b)));
+  if (from === to) return to;
+  const [number = '', ...unit] = from.split(' ');
+  return to.endsWith(` ${unit.join(' ')}`) && unit.length === 1 ? `${number}–${to}` : `${from} to ${to}`;
+}
+
+/** "40 s", "3 h", "3 h 05 min", "12 days" */
+export function periodInWords(ms: number): string {
+  if (ms >= 48 * MS_PER_HOUR) return `${Number((ms / 24 / MS_PER_HOUR).toFixed(1))} days`;
+  return ms < 1000 ? 'less than 1 s' : timeLeft(ms).replace(' 00 min', '');
+}
+
+/** "2026-12-20 14:03:07.120", in UTC unless the log has no time zone. */
+export function timeInWords(atMs: number): string {
+  return new Date(atMs).toISOString().replace('T', ' ').replace('Z', '');
+}
+
+/** "etcd 3.4.23" */
+export function systemInWords({ system, version }: Findings): string {
+  return version === null ? SYSTEMS[system].name : `${SYSTEMS[system].name} ${version}`;
+}
+
+/** "Understood 1180 of 1204 lines in 3 files" */
+export function coverageInWords({ files }: Findings): string {
+  const understood = files.reduce((sum, file) => sum + file.understood, 0);
+  const lines = files.reduce((sum, file) => sum + file.lines, 0);
+  return `Understood ${count(understood)} of ${plural(lines, 'line')} in ${plural(files.length, 'file')}`;
+}
