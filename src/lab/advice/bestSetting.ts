@@ -7,7 +7,7 @@ import type { SystemJudge } from './systemJudge';
 /** The stability model is trusted to within this factor. */
 const MODEL_ERROR = 2;
 /** The next stall may be longer than any that was measured. */
-const HEADROOM = 1.2;
+export const HEADROOM = 1.2;
 /** No supported system has a shorter default. */
 const SHORTEST_USUAL_TIMEOUT_MS = 1000;
 
@@ -54,6 +54,7 @@ function stableWithHeadroomMs(
   const stable = candidates.find(
     (setting) =>
       HEADROOM * timeoutOf(setting) >= floorMs / HEADROOM &&
+      judge.survivesPause(setting) &&
       MODEL_ERROR * judge.initialPerDay(setting.elections) <= judge.goal.spuriousPerDay,
   );
   return stable === undefined ? Infinity : HEADROOM * timeoutOf(stable);

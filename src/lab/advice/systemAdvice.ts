@@ -15,9 +15,12 @@ import { systemAssumptions } from './words';
 
 export type SystemRequest = AdviceRequest & { readonly system: SystemId };
 
-/** @throws LabError `bad-argument` if the configuration cannot be read */
-export function systemAdvice(request: SystemRequest): SystemAdvice {
-  const finding = findingFor(request);
+/**
+ * @param pauseMs a pause of the leader that the advised setting must survive, however rare it is
+ * @throws LabError `bad-argument` if the configuration cannot be read
+ */
+export function systemAdvice(request: SystemRequest, pauseMs = 0): SystemAdvice {
+  const finding = findingFor(request, pauseMs);
   const { system, judge, present, advised, origin } = finding;
   const { name, place, rollout, notes, validation } = system;
   const { elections, timing } = (advised.point.feasible ? advised : present).setting;
@@ -48,11 +51,11 @@ export function systemAlternatives(request: SystemRequest): readonly Alternative
   });
 }
 
-function findingFor(request: SystemRequest): Finding & Pick<SystemAdvice, 'origin'> {
+function findingFor(request: SystemRequest, pauseMs = 0): Finding & Pick<SystemAdvice, 'origin'> {
   const configuration = readConfiguration(request.system, request.present ?? '');
   if ('problem' in configuration) throw new LabError('bad-argument', configuration.problem);
   const { system, setting, isAssumed, origin } = configuration;
-  const judge = new SystemJudge(request, setting);
+  const judge = new SystemJudge(request, setting, pauseMs);
   const present = judge.judge(setting);
   return {
     system,

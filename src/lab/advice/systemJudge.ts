@@ -36,6 +36,8 @@ export class SystemJudge {
   readonly request: AdviceRequest;
   readonly goal: AdviceGoal;
   readonly observed: ObservedRange | null;
+  /** A pause of the leader that a setting must survive, however rare it is; 0 for none. */
+  readonly pauseMs: number;
   readonly #presentPauseMs: number;
   readonly #spurious: SpuriousRates;
   readonly #crashes: number;
@@ -43,10 +45,11 @@ export class SystemJudge {
   readonly #known = new Map<SystemSetting, JudgedSetting>();
 
   /** @param present the setting with which elections were observed */
-  constructor(request: AdviceRequest, present: SystemSetting) {
+  constructor(request: AdviceRequest, present: SystemSetting, pauseMs = 0) {
     const { environment, evidence } = request;
     const syncs = { perDay: syncsPerDay(environment), duration: environment.persist };
     this.request = request;
+    this.pauseMs = pauseMs;
     this.goal = goalsInForce(request);
     this.observed = evidence?.observed ? observedRange(evidence.observed, environment.nodes) : null;
     this.#presentPauseMs = Math.max(1, survivesPauseMs(present.elections));
@@ -73,8 +76,12 @@ export class SystemJudge {
     return this.spurious(rules, Infinity).perDay;
   }
 
-  isStable({ elections }: SystemSetting): boolean {
-    return this.spurious(elections).perDay <= this.goal.spuriousPerDay;
+  survivesPause({ elections }: SystemSetting): boolean {
+    return survivesPauseMs(elections) >= this.pauseMs;
+  }
+
+  isStable(setting: SystemSetting): boolean {
+    return this.survivesPause(setting) && this.spurious(setting.elections).perDay <= this.goal.spuriousPerDay;
   }
 
   heartbeatsPerSecond({ heartbeatMs }: ElectionRules): number {
@@ -127,7 +134,7 @@ export class SystemJudge {
       maxMs: timing.electionTimeoutMaxMs,
       heartbeatMs: timing.heartbeatMs,
       outlook,
-      feasible: GOAL_NAMES.every((name) => meets(this.goal, name, outlook)),
+      feasible: this.survivesPause(setting) && GOAL_NAMES.every((name) => meets(this.goal, name, outlook)),
     };
     const judged = { setting, point, verified };
     if (verified.elections === this.#crashes) this.#known.set(setting, judged);

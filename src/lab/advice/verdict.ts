@@ -6,7 +6,7 @@ import {
   predictedPerDay,
   threeDigits,
 } from '../../shared/basics/format';
-import { GOAL_NAMES, meets, type SpuriousRate } from '../../shared/predict/advice';
+import { GOAL_NAMES, meets } from '../../shared/predict/advice';
 import { periodOf } from '../../shared/predict/adviceFigures';
 import type { SystemAdvice, Verdict } from '../../shared/predict/systemAdvice';
 import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from './candidates';
@@ -16,7 +16,7 @@ import { goalInWords } from './words';
 type Explained = Pick<SystemAdvice, 'verdict' | 'headline' | 'why'>;
 
 /** Beyond this multiple of the default, a longer timeout is only a stopgap. */
-const STOPGAP_FACTOR = 10;
+export const STOPGAP_FACTOR = 10;
 /** A smaller gap between model and observation is within the errors of both. */
 const MOSTLY_UNEXPLAINED = 0.8;
 
@@ -47,7 +47,9 @@ const CAUSES = {
   },
 } as const satisfies Record<string, { verdict: Verdict; headline: string; remedy: string }>;
 
-function mainCause(rate: SpuriousRate): (typeof CAUSES)[keyof typeof CAUSES] {
+function mainCause({ present, judge }: Finding): (typeof CAUSES)[keyof typeof CAUSES] {
+  const rate = present.point.outlook.spurious;
+  if (rate.perDay <= judge.goal.spuriousPerDay) return CAUSES.stalls;
   if ((rate.unexplained ?? 0) > MOSTLY_UNEXPLAINED * rate.perDay) return CAUSES.unexplained;
   const names = ['disk', 'network', 'stalls'] as const;
   return CAUSES[names.reduce((main, name) => (rate[name] > rate[main] ? name : main))];
@@ -107,7 +109,7 @@ function changed(finding: Finding): Explained {
   ) {
     return { verdict: 'raise', headline: 'Raise the timeouts', why };
   }
-  const { verdict, headline } = mainCause(from.spurious);
+  const { verdict, headline } = mainCause(finding);
   return { verdict, headline: `${headline}, and raise the timeouts until then`, why };
 }
 
@@ -124,7 +126,7 @@ function infeasible(finding: Finding): Explained {
       why,
     };
   }
-  const { verdict, headline } = mainCause(present.point.outlook.spurious);
+  const { verdict, headline } = mainCause(finding);
   return { verdict, headline: `${headline}: no setting meets the goals`, why };
 }
 
@@ -140,7 +142,9 @@ function limitOf({ system, present, judge }: Finding): string {
 }
 
 /** Why the present setting is not kept. */
-function problemsOf({ present, isAssumed, judge: { goal, request } }: Finding): readonly string[] {
+function problemsOf(finding: Finding): readonly string[] {
+  const { present, isAssumed, judge } = finding;
+  const { goal, request } = judge;
   const { outlook, feasible } = present.point;
   const subject = isAssumed ? 'the defaults' : 'your settings';
   if (feasible) {
@@ -157,10 +161,13 @@ function problemsOf({ present, isAssumed, judge: { goal, request } }: Finding): 
   const missed = GOAL_NAMES.filter((name) => !meets(goal, name, outlook));
   const others = missed.filter((name) => name !== 'spuriousPerDay' && goal[name] !== Infinity);
   return [
+    ...(judge.survivesPause(present.setting)
+      ? []
+      : [`With ${subject}, a stall of ${duration(judge.pauseMs)} can cause an election.`]),
     ...(missed.includes('spuriousPerDay')
       ? [
           `Spurious elections with ${subject}: ${rate}. The limit is ${threeDigits(goal.spuriousPerDay)} a day.`,
-          mainCause(spurious).remedy,
+          mainCause(finding).remedy,
         ]
       : []),
     ...(p99DowntimeMs === null

@@ -14,10 +14,24 @@ export interface Leaders {
   readonly leader: NodeId | null;
   /** Who led when the trial began. */
   readonly oldLeader: NodeId | null;
+  /** Who `leader` was in the latest earlier fault that named it. */
+  readonly sameLeader?: NodeId | null;
+}
+
+/** Resolves the faults of one trial's schedule, which must come in order. */
+export class ScheduleTargets {
+  #sameLeader: NodeId | null = null;
+
+  /** @throws ImpossibleFault as `resolveTargets` */
+  resolve(fault: FaultAction, leaders: Omit<Leaders, 'sameLeader'>): ResolvedFault {
+    const sameLeader = this.#sameLeader;
+    if (namesLeader(fault)) this.#sameLeader = leaders.leader;
+    return resolveTargets(fault, { ...leaders, sameLeader });
+  }
 }
 
 /**
- * Replaces `leader` and `oldLeader` by the nodes that they stand for.
+ * Replaces `leader`, `oldLeader` and `sameLeader` by the nodes that they stand for.
  * @throws ImpossibleFault when one of them stands for nobody
  */
 export function resolveTargets(fault: FaultAction, leaders: Leaders): ResolvedFault {
@@ -28,7 +42,7 @@ export function resolveTargets(fault: FaultAction, leaders: Leaders): ResolvedFa
 
 /** @throws ImpossibleFault when it stands for nobody */
 export function nodeOf(target: FaultTarget, leaders: Leaders): NodeId {
-  const node = typeof target === 'number' ? target : leaders[target];
+  const node = typeof target === 'number' ? target : (leaders[target] ?? null);
   if (node === null) throw noLeader();
   return node;
 }

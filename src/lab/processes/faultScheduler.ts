@@ -9,7 +9,7 @@ import type { Cluster } from '../cluster/cluster';
 import { changesLinks } from '../cluster/linkFaults';
 import { LEAD_MS } from '../cluster/network';
 import { perform } from '../faults/actions';
-import { namesLeader, resolveTargets, type ResolvedFault } from '../faults/resolveTargets';
+import { namesLeader, ScheduleTargets, type ResolvedFault } from '../faults/resolveTargets';
 import { ImpossibleFault, nodesOf } from '../faults/rules';
 import type { Disturbance } from '../trial/trialObserver';
 import type { SetAlarm } from './alarmClock';
@@ -31,6 +31,7 @@ export class FaultScheduler {
   readonly #cancels: (() => void)[] = [];
   /** By node: the last of the faults that wait for its process to start. */
   readonly #waiting = new Map<NodeId, Promise<unknown>>();
+  readonly #targets = new ScheduleTargets();
   readonly #stop = new AbortController();
 
   /** @param onChange called when a fault has changed processes or links, with the time from which it holds */
@@ -65,7 +66,7 @@ export class FaultScheduler {
   }
 
   async #perform({ action }: Scheduled, oldLeader: NodeId | null): Promise<void> {
-    const fault = resolveTargets(action, { leader: this.#cluster.members.leader, oldLeader });
+    const fault = this.#targets.resolve(action, { leader: this.#cluster.members.leader, oldLeader });
     const [node] = changesLinks(fault) ? [] : fault.type === 'add' ? [fault.node] : nodesOf(fault);
     if (node === undefined || !(this.#waiting.has(node) || this.#isStarting(node))) {
       await this.#apply(fault);
@@ -120,7 +121,7 @@ export class FaultScheduler {
 
 /**
  * Nodes learn of a link change `LEAD_MS` ahead, but it never overtakes a fault whose outcome depends on the order: an
- * earlier link change, a membership change, or, if it names the leader, any earlier fault.
+ * earlier link change, a membership change, or, if it names `leader` or `sameLeader`, any earlier fault.
  *
  * @returns the faults in order, each with the time at which to begin it, ms after the disturbance
  */
@@ -132,10 +133,14 @@ function withStartTimes(schedule: FaultSchedule): (readonly [Scheduled, number])
       const { action, atMs } = scheduled;
       const isLinkFault = changesLinks(action);
       const startMs = isLinkFault
-        ? Math.max(atMs - LEAD_MS, namesLeader(action) ? latestMs : barrierMs)
+        ? Math.max(atMs - LEAD_MS, followsLeader(action) ? latestMs : barrierMs)
         : atMs;
       latestMs = Math.max(latestMs, startMs);
       if (isLinkFault || action.type === 'add' || action.type === 'remove') barrierMs = startMs;
       return [scheduled, startMs];
     });
+}
+
+function followsLeader(action: Scheduled['action']): boolean {
+  return namesLeader(action) || Object.values(action).includes('sameLeader');
 }

@@ -4,10 +4,11 @@ import { remedyFor } from './remedy';
 
 type ReadArguments = Parameters<typeof readFindings>;
 
+export type LogSources = ReadArguments[0];
 export type DiagnoseOptions = DiagnoseSettings & NonNullable<ReadArguments[1]>;
 
 /** Reads logs, then advises. @throws LabError as `readFindings`; `bad-argument` if `present` cannot be read */
-export async function diagnose(sources: ReadArguments[0], options: DiagnoseOptions = {}): Promise<Diagnosis> {
+export async function diagnose(sources: LogSources, options: DiagnoseOptions = {}): Promise<Diagnosis> {
   const { findings, otherFiles } = await readFindings(sources, options);
   return { ...findings, remedy: remedyFor(findings, otherFiles, options) };
 }

@@ -57,6 +57,12 @@ tbody th { width: 1%; padding-right: 28px; font-weight: 500; white-space: nowrap
 .words td:nth-child(2) { font-weight: 500; }
 .words td:nth-child(3) { color: var(--soft); }
 pre { margin: 10px 0 16px; padding: 12px 14px; background: var(--tint); border-radius: 4px; font: 12px/1.55 var(--mono); white-space: pre-wrap; overflow-wrap: anywhere; }
+.election { margin-top: 22px; }
+.election p { margin-bottom: 6px; }
+.diagnosis { overflow-wrap: anywhere; }
+.diagnosis li { margin-bottom: 6px; }
+.diagnosis .plain th, .diagnosis .plain td { min-width: 0; overflow-wrap: break-word; }
+pre .soft { display: block; }
 code { font: 0.86em var(--mono); overflow-wrap: anywhere; }
 details > summary { cursor: pointer; font: 500 13px/1.5 var(--sans); }
 dl.words { display: block; margin: 0; font-size: 14.5px; line-height: 1.5; columns: 2 300px; column-gap: 32px; }

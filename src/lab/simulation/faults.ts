@@ -1,7 +1,7 @@
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import type { FaultAction } from '../../shared/experiment/faultSchedule';
 import { skippedEntry } from '../../shared/experiment/skippedFaults';
-import { resolveTargets, type ResolvedFault } from '../faults/resolveTargets';
+import { ScheduleTargets, type ResolvedFault } from '../faults/resolveTargets';
 import { ImpossibleFault, nodesOf } from '../faults/rules';
 import { FaultHistory, faultStateOf, liveServers } from '../trial/faultHistory';
 import { effectOf } from '../trial/traceCollector';
@@ -21,6 +21,7 @@ export class SimulatedFaults {
   readonly #simulator: TrialSimulator;
   readonly #listener: FaultListener;
   readonly #faults: VirtualFaults;
+  readonly #targets = new ScheduleTargets();
   readonly history: FaultHistory;
   /** The entries of `skipped_faults`. */
   readonly skipped: string[] = [];
@@ -66,7 +67,7 @@ export class SimulatedFaults {
   /** Performs a fault of the fault schedule, or records why it is impossible. */
   performScheduled(action: FaultAction, atMs: number): void {
     try {
-      this.perform(resolveTargets(action, { leader: this.#faults.leader, oldLeader: this.oldLeader }));
+      this.perform(this.#targets.resolve(action, { leader: this.#faults.leader, oldLeader: this.oldLeader }));
     } catch (error) {
       if (!(error instanceof ImpossibleFault)) throw error;
       this.skipped.push(skippedEntry(action, atMs, error.reason));

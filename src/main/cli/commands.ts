@@ -35,6 +35,10 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     blocksSleep: true,
     load: async () => (await import('./commands/run')).run,
   },
+  diagnose: {
+    about: 'Explain the leader elections in logs, and say which settings would have prevented them',
+    load: async () => (await import('./commands/diagnose')).diagnose,
+  },
   watch: {
     about: 'Watch a running etcd, read-only: elections, pauses, disk and network delays',
     blocksSleep: true,

@@ -47,6 +47,8 @@ export const MAX_WINDOW_TRACE_FILES = 200;
 /** In a log, before its first Jepsen operation. */
 export const MAX_LINES_BEFORE_HISTORY = 100_000;
 export const MAX_COMMAND_BYTES = 1_000_000;
+/** Of one diagnosis. */
+export const MAX_LOG_FILES = 10_000;
 
 /** Input past a limit. Code that tries several formats in turn must not take it for a syntax error. */
 export class LimitError extends LabError {

@@ -1,5 +1,6 @@
-import { count, inSeries, plural, timeLeft } from '../basics/format';
+import { capitalised, count, inSeries, plural, timeLeft } from '../basics/format';
 import { SYSTEMS } from '../systems';
+import type { CurrentSetting, OtherFileUse, RatedSetting, RemedyAction } from './diagnosis';
 import { CAUSES, type Cause, type Election, type Findings } from './findings';
 
 /** The wording that the terminal, the report and the window share. */
@@ -94,6 +95,37 @@ export function candidatesInWords({ candidates }: Election): string {
 export function leaderlessInWords({ leaderless }: Election): string | null {
   if (leaderless === null) return null;
   return `${leaderless.isLowerBound ? 'at least ' : ''}${lengthInWords(leaderless.ms)}`;
+}
+
+/** "2 failed terms, 1 with split votes"; null if the first term was won. */
+export function failedTermsInWords({ failedTermCount, splitVotes }: Election): string | null {
+  if (failedTermCount === 0) return null;
+  return `${plural(failedTermCount, 'failed term')}, ${splitVotes === 0 ? 'no split votes' : plural(splitVotes, 'split vote')}`;
+}
+
+export const SOURCE_LABELS: Readonly<Record<CurrentSetting['source'], string>> = {
+  given: 'as you gave them',
+  logs: 'from the logs',
+  file: 'from the configuration file',
+  assumed: 'assumed: the defaults',
+};
+
+/** "survives a stall of 900 ms; a crash costs 1.2 s (p99 2.7 s)" */
+export function ratingInWords({ survivesPauseMs, crashDowntimeMs: { p50, p99 } }: RatedSetting): string {
+  const tail = p99 === null ? '' : ` (p99 ${lengthInWords(p99)})`;
+  const crash = p50 === null ? '' : `; a crash costs ${lengthInWords(p50)}${tail}`;
+  return `always survives a stall of ${lengthInWords(survivesPauseMs)}${crash}`;
+}
+
+/** "Leader stall, 8 elections" */
+export function actionTitle({ cause, elections }: RemedyAction): string {
+  return `${cause === 'unknown' ? 'Unknown cause' : capitalised(CAUSE_LABELS[cause])}, ${plural(elections, 'election')}`;
+}
+
+/** "Used for the disk. 1200 values in …" */
+export function fileUseInWords({ usedAs, detail }: OtherFileUse): string {
+  if (usedAs === null) return `Not used. ${detail}`;
+  return `${usedAs === 'configuration' ? 'Used as the configuration' : `Used for the ${usedAs}`}. ${detail}`;
 }
 
 /** "850 ms", "1.2 s", "3 min" */

@@ -7,9 +7,12 @@ import { distributionSchema } from '../delays/distribution';
 /** The longest time in an experiment, ms: an hour. */
 export const MAX_TRIAL_MS = 3_600_000;
 
-/** A node's number, `leader` (who leads at that time) or `oldLeader` (who led when the trial began). */
-export const faultTargetSchema = z.union([nodeIdSchema, z.enum(['leader', 'oldLeader'])], {
-  error: 'a node is a number from 1, leader or oldLeader',
+/**
+ * A node's number, `leader` (who leads at that time), `oldLeader` (who led when the trial began) or `sameLeader` (who
+ * `leader` was in the latest earlier fault that named it).
+ */
+export const faultTargetSchema = z.union([nodeIdSchema, z.enum(['leader', 'oldLeader', 'sameLeader'])], {
+  error: 'a node is a number from 1, leader, oldLeader or sameLeader',
 });
 export type FaultTarget = z.infer<typeof faultTargetSchema>;
 

@@ -2,8 +2,15 @@ import { LabError } from '../basics/errors';
 import { percent, percentTick } from '../basics/format';
 import { MS_PER_DAY } from '../basics/quantity';
 import type { DelayFacts } from '../delays/delayFile';
+import { delayWithTail } from '../delays/delayTail';
 import { sampleCount, type Distribution } from '../delays/distribution';
-import { MAX_LOSS, MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND, type AdviceEnvironment } from './advice';
+import {
+  ASSUMED_STALLS,
+  MAX_LOSS,
+  MAX_STALLS_PER_DAY,
+  MAX_WRITES_PER_SECOND,
+  type AdviceEnvironment,
+} from './advice';
 import { MAX_ELECTIONS_PER_DAY, type Evidence, type Observation, type Source } from './evidence';
 
 export interface DelayInput {
@@ -24,6 +31,25 @@ export interface AdviceInputs {
 }
 
 type Assumed = Pick<AdviceEnvironment, 'latency' | 'persist' | 'loss' | 'stalls'>;
+
+export const ASSUMED_ROUND_TRIP_MS = 1;
+/** Where only the median round trip is given: slow ones take twice as long. */
+const TAIL_IN_MEDIANS = 2;
+
+export function oneWay(
+  roundTripMs = ASSUMED_ROUND_TRIP_MS,
+  p99Ms = TAIL_IN_MEDIANS * roundTripMs,
+): Distribution {
+  return delayWithTail(roundTripMs / 2, p99Ms / 2);
+}
+
+/** One data center with fast disks. */
+export const ASSUMED_CONDITIONS: Assumed = {
+  latency: oneWay(),
+  persist: { kind: 'lognormal', medianMs: 1, sigma: 0.7 },
+  loss: 0,
+  stalls: ASSUMED_STALLS,
+};
 
 /** Each value is the one entered, else what a file implies, else the assumed one. The evidence records which. */
 export function resolveInputs(

@@ -85,7 +85,7 @@ function section(title: string, rows: readonly Row[], columns: number): string {
 }
 
 /** Lines of at most `width` characters, broken at spaces. */
-function wrap(text: string, width: number): string[] {
+export function wrap(text: string, width: number): string[] {
   const lines = [''];
   for (const word of text.split(' ')) {
     const line = lines.at(-1) ?? '';

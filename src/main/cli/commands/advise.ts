@@ -1,5 +1,3 @@
-import { existsSync, statSync } from 'node:fs';
-import { readTextFile } from '../../../lab/basics/inputFile';
 import { computeAdvice } from '../../../lab/advice/computeAdvice';
 import { systemAdvice, systemAlternatives } from '../../../lab/advice/systemAdvice';
 import { MS_PER_DAY } from '../../../shared/basics/quantity';
@@ -14,10 +12,16 @@ import {
   MAX_WRITES_PER_SECOND,
   type AdviceRequest,
 } from '../../../shared/predict/advice';
-import { checkMeasuredLoss, resolveInputs, type DelayInput } from '../../../shared/predict/adviceInputs';
+import {
+  ASSUMED_CONDITIONS,
+  ASSUMED_ROUND_TRIP_MS,
+  checkMeasuredLoss,
+  oneWay,
+  resolveInputs,
+  type DelayInput,
+} from '../../../shared/predict/adviceInputs';
 import { MAX_ELECTIONS_PER_DAY, type Observation } from '../../../shared/predict/evidence';
-import { delayWithTail } from '../../../shared/delays/delayTail';
-import { formatDistribution, type Distribution } from '../../../shared/delays/distribution';
+import { formatDistribution } from '../../../shared/delays/distribution';
 import { parsePlaces } from '../../../shared/delays/placesText';
 import { LabError } from '../../../shared/basics/errors';
 import { MAX_NODES } from '../../../shared/basics/ids';
@@ -36,6 +40,7 @@ import {
   type Values,
 } from '../commandLine/flag';
 import { checked } from '../flags/checked';
+import { configurationIn } from '../flags/configuration';
 import { delayWithFacts } from '../flags/delay';
 import { seed } from '../flags/experiment';
 import { PLACES_FLAG } from '../flags/places';
@@ -46,12 +51,8 @@ import { systemAdviceAsText } from '../printed/systemAdvice';
 import { note, print } from '../terminal/output';
 
 const LONGEST_MS = 60_000;
-/** Where only the median round trip is given: slow ones take twice as long. */
-const TAIL_IN_MEDIANS = 2;
 const VERIFIED_ELECTIONS = 10_000;
 const EXIT_INFEASIBLE = 1;
-const ASSUMED_ROUND_TRIP_MS = 1;
-const ASSUMED_PERSIST: Distribution = { kind: 'lognormal', medianMs: 1, sigma: 0.7 };
 
 const FLAGS = {
   for: choice(systemIdSchema.options, `Your system: ${systemIdSchema.options.join(', ')}`, '<system>'),
@@ -96,7 +97,7 @@ const FLAGS = {
     'One-way delay instead: lognormal:5:0.5, or empirical:FILE with ping output',
   ),
   persist: describeDefault(
-    formatDistribution(ASSUMED_PERSIST),
+    formatDistribution(ASSUMED_CONDITIONS.persist),
     delayWithFacts('write', 'Time of one log sync, ms, or empirical:FILE with metrics or fio output'),
   ),
   writeRate: describeDefault(
@@ -163,17 +164,15 @@ function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): boolean {
       '--no-pre-vote and --no-check-quorum do not apply with --for: the configuration in --present decides.',
     );
   }
-  const present = flags.present === undefined ? undefined : configurationIn(flags.present);
+  const present = flags.present === undefined ? undefined : presentOf(flags.present);
   const request = { ...requestOf(flags), system, present };
   const advice = systemAdvice(request);
   print(flags.json ? systemAdviceAsJson(advice, systemAlternatives(request)) : systemAdviceAsText(advice));
   return advice.advised.point.feasible;
 }
 
-/** @param given a file's name, or the text itself */
-function configurationIn(given: string): string | undefined {
-  const content =
-    existsSync(given) && !statSync(given).isDirectory() ? readTextFile(given, 'configuration') : given;
+function presentOf(given: string): string | undefined {
+  const content = configurationIn(given);
   if (content.trim() !== '') return content;
   note('The configuration in --present is empty, so the defaults are assumed.');
   return undefined;
@@ -194,7 +193,7 @@ function requestOf(flags: Values<typeof FLAGS>): AdviceRequest {
       writesPerSecond: flags.writeRate,
       observed: observationOf(flags),
     },
-    { latency: oneWay(), persist: ASSUMED_PERSIST, loss: 0, stalls: ASSUMED_STALLS },
+    ASSUMED_CONDITIONS,
   );
   return {
     goal: {
@@ -229,8 +228,4 @@ function latencyOf({ latency, roundTrip, roundTripP99 }: Values<typeof FLAGS>): 
     'bad-argument',
     '--latency (one way) and --round-trip both set the delay: give one of them.',
   );
-}
-
-function oneWay(roundTripMs = ASSUMED_ROUND_TRIP_MS, p99Ms = TAIL_IN_MEDIANS * roundTripMs): Distribution {
-  return delayWithTail(roundTripMs / 2, p99Ms / 2);
 }

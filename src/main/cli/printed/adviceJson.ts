@@ -34,7 +34,7 @@ function keysOf(advice: Omit<Advice, 'map' | 'tookMs'>, systems: readonly System
   };
 }
 
-function systemKeys({
+export function systemKeys({
   description,
   verdict,
   headline,

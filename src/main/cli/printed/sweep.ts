@@ -1,7 +1,7 @@
 import colors from 'picocolors';
 import type { RunSummary } from '../../../shared/results/runStatistics';
 import { cellWords, metricTitle, shortWords, summaryWords } from '../../../shared/results/metricWords';
-import { capitalised, plural, timeLeft, UNKNOWN } from '../../../shared/basics/format';
+import { capitalised, count, plural, timeLeft, UNKNOWN } from '../../../shared/basics/format';
 import type { SweepCell, SweepData, SweepProgress } from '../../../shared/sweep/sweepData';
 import { machinesInWords, type SweepMachine } from '../../../shared/sweep/machines';
 import { cellAt, gridSize, placesOf } from '../../../shared/sweep/grid';
@@ -12,7 +12,8 @@ import {
   FEW_SPURIOUS_ELECTIONS,
   type KneeCriterion,
 } from '../../../shared/sweep/knee';
-import type { Metric, MetricId } from '../../../shared/results/metrics';
+import type { Sweep } from '../../../shared/sweep/sweep';
+import type { MetricId } from '../../../shared/results/metrics';
 import { axisLook, axisTitle, headlinesOf } from '../../../shared/sweep/readings';
 import { flagOf, type SettingId } from '../../../shared/settings/settings';
 import { withUnit } from '../../../shared/settings/valueForms';
@@ -89,16 +90,29 @@ export function sweepAsJson(
 
 /** One plain line a cell, for a pipe. */
 export function sweepAsLines({ sweep, cells, machines = [] }: SweepData): string {
-  const metrics = headlinesOf(sweep);
-  return [...cells.map((cell) => lineOf(sweep.axes, metrics, cell)), ...machinesInWords(machines)].join('\n');
+  return [...cells.map((cell) => lineOf(sweep, cell)), ...machinesInWords(machines)].join('\n');
 }
 
-function lineOf(axes: readonly SweepAxis[], metrics: readonly Metric[], cell: SweepCell): string {
+/** Under a fault schedule the hourly rate depends on how the faults are spaced, so the count is shown too. */
+function countsElections(sweep: Sweep): boolean {
+  return sweep.base.conditions.timeline.length > 0 && headlinesOf(sweep).some(({ id }) => id === 'spurious');
+}
+
+function electionCount(summary: RunSummary | undefined): string {
+  return summary?.spurious === undefined ? UNKNOWN : count(summary.spurious.elections);
+}
+
+function lineOf(sweep: Sweep, cell: SweepCell): string {
   const { values, summary, problem } = cell;
-  const where = axes.map(({ parameter }, axis) => `${flagOf(parameter)}=${values[axis] ?? ''}`).join(' ');
+  const where = sweep.axes
+    .map(({ parameter }, axis) => `${flagOf(parameter)}=${values[axis] ?? ''}`)
+    .join(' ');
   if (problem !== null) return `${where}  ${problem}`;
-  const readings = metrics.map((metric) => `${capitalised(metric.name)} ${summaryWords(metric, summary)}`);
-  return [`${where}  trials ${summary.trials}`, ...readings].join('  ');
+  const counted = countsElections(sweep) ? [`Elections ${electionCount(summary)}`] : [];
+  const readings = headlinesOf(sweep).map(
+    (metric) => `${capitalised(metric.name)} ${summaryWords(metric, summary)}`,
+  );
+  return [`${where}  trials ${summary.trials}`, ...counted, ...readings].join('  ');
 }
 
 /** Rates and downtimes as tables for people: the first axis down, the last across, one pair for each of the others. */
@@ -135,7 +149,15 @@ export function sweepAsMap(data: SweepData, folder: string, columns: number): st
 function list({ sweep, cells }: SweepData, axis: SweepAxis): string[] {
   const [first, ...others] = headlinesOf(sweep);
   if (first === undefined) return [];
-  const heads = ['trials', first.short, '95% from', 'to', ...others.map(({ short }) => short)];
+  const isCounted = countsElections(sweep);
+  const heads = [
+    'trials',
+    ...(isCounted ? ['Elections'] : []),
+    first.short,
+    '95% from',
+    'to',
+    ...others.map(({ short }) => short),
+  ];
   const inColumns = (texts: readonly string[]) =>
     texts.map((text, i) => text.padStart(Math.max(CELL_WIDTH, (heads[i] ?? '').length + 2))).join('');
   const width = labelWidth(axis);
@@ -145,6 +167,7 @@ function list({ sweep, cells }: SweepData, axis: SweepAxis): string[] {
       const reading = first.read(summary);
       const shown = [
         String(summary.trials),
+        ...(isCounted ? [electionCount(summary)] : []),
         cellWords(first, reading),
         ...[reading?.low ?? null, reading?.high ?? null].map((bound) => shortWords(first, bound)),
         ...others.map((metric) => cellWords(metric, metric.read(summary))),
@@ -165,6 +188,9 @@ function maps(data: SweepData, rows: SweepAxis, across: SweepAxis): string[] {
     const given = between.map((axis, i) => inWords(axis, places[i] ?? 0));
     return [
       ...(given.length === 0 ? [] : [colors.bold(`  ${given.join(', ')}`), '']),
+      ...(countsElections(data.sweep)
+        ? table('Elections', rows, across, (row, column) => electionCount(summaryAt(row, column)))
+        : []),
       ...headlinesOf(data.sweep).flatMap((metric) =>
         table(metricTitle(metric), rows, across, (row, column) => {
           const summary = summaryAt(row, column);

@@ -12,8 +12,8 @@ export interface CliContext {
   readonly scenariosFolder: string;
 }
 
-/** Bold, dim and the text colours, or a character that a terminal may obey. */
-const STYLE_OR_CONTROL = /(\p{Cc})\[(?:1|2|22|3[1-69]|9[0-6])m|(?![\n\t])[\p{Cc}\p{Bidi_Control}]/gu;
+/** Bold, dim, underline and the text colours, or a character that a terminal may obey. */
+const STYLE_OR_CONTROL = /(\p{Cc})\[(?:1|2|4|22|24|3[1-69]|9[0-6])m|(?![\n\t])[\p{Cc}\p{Bidi_Control}]/gu;
 
 /**
  * Escapes control characters, which any input may bring into a message. The escapes are those of JSON, so `--json`
