@@ -12,6 +12,7 @@ const USE = [
   'experiments',
   'sweeps',
   'machines',
+  'diagnose',
   'advisor',
   'real-systems',
   'scenarios',

@@ -76,6 +76,7 @@ describe.each(Object.entries(SHELLS))('at the Tab key %s proposes', (name, line)
 
   it.runIf(isHere)('commands, flags and the values of flags', () => {
     expect(proposed('me')).toEqual(['measure']);
+    expect(proposed('diagnose', '--replay-on', 'e')).toEqual(['etcd']);
     expect(proposed('measure', '--elec')).toEqual(['--election-timeout']);
     expect(proposed('measure', '--engine', '')).toEqual(['processes', 'simulation']);
     expect(proposed('reproduce', 'f')).toEqual(['fig16']);

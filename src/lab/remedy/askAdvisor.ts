@@ -5,6 +5,7 @@ import { DEFAULT_GOAL } from '../../shared/predict/advice';
 import { ASSUMED_CONDITIONS, resolveInputs, type AdviceInputs } from '../../shared/predict/adviceInputs';
 import { MAX_ELECTIONS_PER_DAY } from '../../shared/predict/evidence';
 import type { SystemAdvice } from '../../shared/predict/systemAdvice';
+import { HEADROOM } from '../advice/bestSetting';
 import { timeoutOf } from '../advice/candidates';
 import { observedRange } from '../advice/observation';
 import { systemAdvice } from '../advice/systemAdvice';
@@ -43,7 +44,7 @@ export function askAdvisor(situation: Situation): Answer {
   const hasMeasurements = Object.values(inputs).some((input) => input !== undefined);
   const advice = adviceFor(situation, inputs);
   const { point, setting } = advice.advised;
-  if (!hasMeasurements || (point.feasible && timeoutOf(setting) <= stalls.longestTimeoutMs))
+  if (!hasMeasurements || (point.feasible && timeoutOf(setting) <= HEADROOM * stalls.longestTimeoutMs))
     return { advice, hasMeasurements, overruled: null };
   return { advice: adviceFor(situation, {}), hasMeasurements: false, overruled: advice };
 }

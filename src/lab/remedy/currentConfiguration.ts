@@ -1,7 +1,6 @@
 import { LabError } from '../../shared/basics/errors';
 import type { CurrentSetting, OtherFileUse } from '../../shared/diagnosis/diagnosis';
 import type { Findings } from '../../shared/diagnosis/findings';
-import { REPLAY_HEADING } from '../../shared/diagnosis/replayFile';
 import { SYSTEMS } from '../../shared/systems';
 import { configuredTimeoutMs } from '../../shared/systems/elections';
 import { readConfiguration, type Configuration } from '../../shared/systems/readKeys';
@@ -109,7 +108,6 @@ function readFile(findings: Findings, text: string): Read | Problem {
     problem: `It is not a log or a configuration of ${name}, nor metrics, fio or ping output.`,
   };
   if (text.trim() === '') return { problem: 'It is empty.' };
-  if (text.startsWith(REPLAY_HEADING)) return { problem: 'It is a replay from an earlier diagnosis.' };
   // Without the version comment, which would make any text pass for a configuration.
   const alone = readConfiguration(findings.system, text);
   if ('problem' in alone) return TIMING_WORDS.test(text) ? alone : unknown;

@@ -90,7 +90,7 @@ function remedyOf(situation: Situation, answer: Answer, isSizeKnown: boolean): R
     notes: [
       ...configuration.notes,
       ...assumptions,
-      ...stallNotes(situation),
+      ...stallNotes(situation, change?.prevented ?? []),
       ...adviceNotes(answer, change !== null),
     ],
     replay: change && replayOf(situation),
@@ -108,7 +108,7 @@ function rated({ setting, point: { outlook } }: JudgedSetting): RatedSetting {
 /** Null if the advisor changes nothing, or only for reasons that it assumed. */
 function changeOf({ stalls }: Situation, { advice, hasMeasurements }: Answer): SettingChange | null {
   const advised = rated(advice.advised);
-  const prevented = ofKind(stalls, 'timeout', 'earlier')
+  const prevented = ofKind(stalls, 'timeout', 'earlier', 'too-long')
     .filter(({ pauseMs }) => pauseMs !== null && pauseMs <= advised.survivesPauseMs)
     .map(({ place }) => place);
   const { goal } = advice.request;

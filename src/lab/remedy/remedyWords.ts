@@ -75,27 +75,28 @@ function costOf(current: CurrentSetting, change: RatedSetting): string {
 }
 
 /** Why elections that stalls caused are not counted as prevented. */
-export function stallNotes({ findings, stalls, configuration }: Situation): string[] {
+export function stallNotes(
+  { findings, stalls, configuration }: Situation,
+  prevented: readonly number[],
+): string[] {
+  const counted = new Set(prevented);
   const { name, needs } = SYSTEMS[findings.system];
   const said = (kind: StallElection['kind'], words: (lengths: () => string) => string): string[] => {
-    const group = ofKind(stalls, kind);
+    const group = ofKind(stalls, kind).filter(({ place }) => !counted.has(place));
     const lengths = () => rangeInWords(group.flatMap(({ election }) => election.stall?.ms ?? []));
     return group.length === 0 ? [] : [`${plural(group.length, 'election')} ${words(lengths)}`];
   };
   const limit =
     needs === null
-      ? `The built-in timeouts of ${name} always survive only`
-      : 'The longest timeout that is advised always survives only';
+      ? `The built-in timeouts of ${name} always survive only ${lengthInWords(stalls.longestPauseMs)}`
+      : 'That is too long for any reasonable timeout';
   const doubt =
     configuration.source === 'assumed'
       ? 'the default timeouts survive. Either yours are shorter, or the stall was longer than logged'
       : 'the current timeouts survive. The stall was probably longer than logged';
   const changedAt = timeInWords(findings.settings.changedAtMs ?? 0);
   return [
-    ...said(
-      'too-long',
-      (lengths) => `followed a stall of ${lengths()}. ${limit} ${lengthInWords(stalls.longestPauseMs)}.`,
-    ),
+    ...said('too-long', (lengths) => `followed a stall of ${lengths()}. ${limit}.`),
     ...said(
       'unexplained',
       (lengths) => `followed a stall of ${lengths()}, which ${doubt}, so no timeout is certain to help.`,

@@ -24,7 +24,7 @@ export interface StallElection {
 
 export interface StallElections {
   readonly all: readonly StallElection[];
-  /** The longest timeout that is advised. */
+  /** The longest reasonable timeout. The advisor's headroom comes on top of it. */
   readonly longestTimeoutMs: number;
   /** The pause that it survives. */
   readonly longestPauseMs: number;

@@ -65,7 +65,8 @@ export interface OtherFileUse {
 }
 
 /** Where a replay runs: the lab's own nodes in virtual time, or real etcd members. */
-export type ReplayEngine = 'simulation' | 'etcd';
+export const REPLAY_ENGINES = ['simulation', 'etcd'] as const;
+export type ReplayEngine = (typeof REPLAY_ENGINES)[number];
 
 export interface Replay {
   /** Those that `replayFile` accepts for this diagnosis. */

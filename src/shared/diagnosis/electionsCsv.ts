@@ -23,6 +23,8 @@ const COLUMNS: Readonly<Record<string, (election: Election, isPrevented: boolean
   evidence: ({ evidence }) => evidence.map(({ file, line, text }) => `${file}:${line}: ${text}`).join(' | '),
 };
 
+export const CSV_HEADER = Object.keys(COLUMNS).join(',');
+
 /** One row for each election. */
 export function electionsCsv({ elections, remedy: { change } }: Diagnosis): string {
   const prevented = new Set(change?.prevented);

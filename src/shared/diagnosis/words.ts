@@ -44,10 +44,7 @@ export function headlineOf(findings: Findings): string {
     return [`${none} ${period}${elections.length > 0 ? ', apart from startup' : ''}`, ...ending].join('; ');
   }
   const groups = groupsOf(incidents);
-  const causes = groups.map((group) => {
-    const all = incidents.length === 1 ? 'it' : incidents.length === 2 ? 'both' : 'all';
-    return groupInWords(group, groups.length === 1 ? all : count(group.length));
-  });
+  const causes = groups.map((group) => groupInWords(group, groups.length === 1));
   return [`${plural(incidents.length, 'election')} ${period}`, ...causes, ...ending].join('; ');
 }
 
@@ -62,10 +59,11 @@ function groupsOf(incidents: readonly Election[]): Election[][] {
     .sort((a, b) => size(b) - size(a));
 }
 
-function groupInWords(group: readonly Election[], subject: string): string {
-  const [first] = group;
+function groupInWords(group: readonly Election[], isAll: boolean): string {
+  const { 0: first, length } = group;
   if (first === undefined || first.cause === 'unknown' || first.cause === 'startup')
-    return `the logs do not show the cause of ${subject === 'both' ? 'either' : subject === 'all' ? 'any' : subject}`;
+    return `the logs do not show ${!isAll ? `the cause of ${count(length)}` : length === 1 ? 'its cause' : 'their causes'}`;
+  const subject = isAll ? (['it', 'both'][length - 1] ?? 'all') : count(length);
   const lengthsMs = group.flatMap(({ stall }) => stall?.ms ?? []);
   if (first.cause !== 'leader-stall' || lengthsMs.length < group.length)
     return `${subject} followed ${FOLLOWED[first.cause]}`;
@@ -74,7 +72,7 @@ function groupInWords(group: readonly Election[], subject: string): string {
   return `${subject} followed ${what} of ${about}${rangeInWords(lengthsMs)} on the leader`;
 }
 
-export function followsSlowSync({ cause, stall }: Election): boolean {
+function followsSlowSync({ cause, stall }: Election): boolean {
   return cause === 'leader-stall' && stall?.kind === 'disk';
 }
 

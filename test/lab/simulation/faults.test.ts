@@ -34,6 +34,20 @@ it('a leader crash by a pause leaves a leader that can resume', () => {
   expect([skipped('pause'), skipped('kill')]).toEqual([null, 'resume@10:notPaused']);
 });
 
+it('sameLeader is the node that leader last stood for, even after another was elected', () => {
+  const timeline = [
+    at(0, { type: 'resume', node: 'sameLeader' }),
+    ...[100, 3000].flatMap((atMs) => [
+      at(atMs, { type: 'pause', node: 'leader' }),
+      at(atMs + 2000, { type: 'resume', node: 'sameLeader' }),
+    ]),
+  ];
+  const [trial] = trialsOf(
+    simulated({ kind: 'steady', observeMs: 6000, trials: 1, conditions: { timeline } }),
+  );
+  expect(trial).toMatchObject({ skippedFaults: 'resume@0:noLeader', spuriousElections: 2 });
+});
+
 it('a crashed node that is removed and added again has its disk', () => {
   const timeline = [
     at(0, { type: 'transfer', to: 2 }),

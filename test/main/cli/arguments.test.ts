@@ -179,10 +179,10 @@ describe('a wrong argument gets one sentence with what is allowed', () => {
     ['measure --kind steady --precision 0.01 --engine simulation', 'steady needs no election'],
     [
       'launch',
-      'There is no command "launch". The commands are: up, measure, sweep, worker, run, watch, scenario, schema, predict, advise, reproduce, runs, sweeps, label, compare, import, report, check, serve.',
+      'There is no command "launch". The commands are: up, measure, sweep, worker, run, diagnose, watch, scenario, schema, predict, advise, reproduce, runs, sweeps, label, compare, import, report, check, serve.',
     ],
     ['mesure', 'There is no command "mesure". Did you mean measure?'],
-    ['', 'Say what to do first: up, measure, sweep, worker, run, watch, scenario'],
+    ['', 'Say what to do first: up, measure, sweep, worker, run, diagnose, watch, scenario'],
     ['predict --nodes 26', 'whole number of servers from 1 to 25'],
     ['predict --out results', 'predict has no flag --out'],
     ['reproduce', 'Something is missing: it is raft-lab reproduce <what>, and flags'],

@@ -2,12 +2,13 @@ import { resolve } from 'node:path';
 import { diagnose as diagnoseLogs } from '../../../lab/remedy/diagnose';
 import { MIN_NODES } from '../../../lab/remedy/remedy';
 import { diagnosisReportPage } from '../../../lab/report/diagnosisReport';
+import { shellLine } from '../../../lab/report/measureCommand';
 import { writeOutput } from '../../../lab/runs/outputFile';
 import { LabError } from '../../../shared/basics/errors';
 import { megabytes } from '../../../shared/basics/format';
 import { MAX_NODES } from '../../../shared/basics/ids';
 import { plainLine } from '../../../shared/basics/plainLine';
-import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
+import { REPLAY_ENGINES, type Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import { electionsCsv } from '../../../shared/diagnosis/electionsCsv';
 import { replayFile, whyNoReplay } from '../../../shared/diagnosis/replayFile';
 import { VERSION } from '../../version';
@@ -33,10 +34,7 @@ const FLAGS = {
   csv: text('<file>', 'Write the elections as CSV'),
   report: text('<file>', 'Write an HTML report for a postmortem'),
   replay: text('<file>', 'Write a sweep that replays the stalls with the current and the advised settings'),
-  replayOn: describeDefault(
-    'simulation',
-    choice(['simulation', 'etcd'], 'Where that sweep runs', '<engine>'),
-  ),
+  replayOn: describeDefault('simulation', choice(REPLAY_ENGINES, 'Where that sweep runs', '<engine>')),
   json,
 };
 type Given = Values<typeof FLAGS>;
@@ -128,7 +126,7 @@ async function writeFiles(
     note(problem);
     return EXIT_FAILED;
   }
-  const operand = /^[\w./][\w./-]*$/.test(replay) ? replay : 'FILE';
-  await write(replay, replayFile(diagnosis, replayOn), ` Run it with: raft-lab sweep ${operand}`);
+  const next = shellLine(['raft-lab', 'sweep', plainLine(replay.startsWith('-') ? `./${replay}` : replay)]);
+  await write(replay, replayFile(diagnosis, replayOn), ` Run it with: ${next}`);
   return 0;
 }

@@ -3,6 +3,7 @@ import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readPieces, systemCodeOf, unreadable } from '../../../lab/basics/inputFile';
 import type { LogSources } from '../../../lab/remedy/diagnose';
+import { isOwnExport } from '../../../lab/remedy/ownExports';
 import { LabError } from '../../../shared/basics/errors';
 import { MAX_LOG_FILES, tooMany } from '../../../shared/basics/limits';
 
@@ -18,7 +19,7 @@ export interface FoundLogs {
  * The files that operands name: files, folders with everything below them, and `-` for standard input. A file that is
  * reached twice, as through the links in /var/log/containers, is read once.
  *
- * @param outputs files that the command will write. In folders they are left out.
+ * @param outputs files that the command will write. Earlier versions of them in folders are left out.
  * @throws LabError `bad-file`; `bad-argument` if an output would overwrite an input
  */
 export async function findLogs(paths: readonly string[], outputs: readonly string[]): Promise<FoundLogs> {
@@ -39,9 +40,8 @@ export async function findLogs(paths: readonly string[], outputs: readonly strin
     }
     const isNamed = folders.length === 0;
     if (written.has(identity)) {
-      if (isNamed)
-        throw new LabError('bad-argument', `${path} is both an input and an output: choose another output.`);
-      return 0;
+      if (!isNamed && (await isReplaceable(path))) return 0;
+      throw new LabError('bad-argument', `${path} is both an input and an output: choose another output.`);
     }
     if (!isNamed && !found.isFile()) {
       skipped.push(path);
@@ -73,6 +73,11 @@ export async function findLogs(paths: readonly string[], outputs: readonly strin
 }
 
 const identityOf = ({ dev, ino }: BigIntStats): string => `${dev}:${ino}`;
+
+async function isReplaceable(path: string): Promise<boolean> {
+  for await (const first of readPieces(path)) return isOwnExport(first);
+  return true;
+}
 
 function statOf(path: string): Promise<BigIntStats> {
   return stat(path, { bigint: true }).catch((error: unknown) => {

@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest';
+import { headlineOf, leaderlessInWords, rangeInWords } from '../../../src/shared/diagnosis/words';
+import { election, findingsOf, HOUR_MS, lasting, stalled } from '../../lab/remedy/findings';
+
+const slowSyncs = [1200, 1300, 1500, 2000, 2100, 2500, 3000, 3400].map((ms) => stalled(ms));
+
+it.each([
+  [
+    findingsOf([election('crash'), ...slowSyncs], lasting(3 * HOUR_MS)),
+    '9 elections in 3 h; 8 followed an fsync of 1.2–3.4 s on the leader; 1 followed a crash',
+  ],
+  [findingsOf([]), 'No elections in 40 s, apart from startup'],
+  [findingsOf([], { elections: [], span: null }), 'No elections in these logs'],
+  [
+    findingsOf([stalled(3000, 'inferred')]),
+    '1 election in 40 s; it followed a stall of about 3 s on the leader',
+  ],
+  [
+    findingsOf([stalled(3000, 'process'), election('leader-stall')]),
+    '2 elections in 40 s; both followed a stall of the leader',
+  ],
+  [
+    findingsOf([election('unknown'), election('unknown'), election('transfer')]),
+    '3 elections in 40 s; 1 followed a leadership transfer; the logs do not show the cause of 2',
+  ],
+  [findingsOf([election('unknown')]), '1 election in 40 s; the logs do not show its cause'],
+  [
+    findingsOf([], { elections: [], unresolved: { explanation: '', evidence: [] } }),
+    'No completed elections in 40 s; the logs end during an election that nobody has won',
+  ],
+])('headline %#', (findings, headline) => {
+  expect(headlineOf(findings)).toBe(headline);
+});
+
+it('a range keeps both units where they differ', () => {
+  expect([rangeInWords([850, 2000]), rangeInWords([3001, 3004])]).toEqual(['850 ms to 2 s', '3 s']);
+});
+
+it('a lower bound is marked', () => {
+  expect(leaderlessInWords(election('crash', { leaderless: { ms: 12, isLowerBound: true } }))).toBe(
+    'at least 12 ms',
+  );
+});
