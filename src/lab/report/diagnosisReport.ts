@@ -42,8 +42,8 @@ export function diagnosisReportPage(diagnosis: Diagnosis, version: string): stri
         <h1>${title}</h1>
       </header>
       <section class="answer">
-        <p class="lead"><b>${headlineOf(diagnosis)}.</b></p>
-        <p class="lead">${plainLine(remedy.headline)}</p>
+        <p class="lead"><b>${prose(headlineOf(diagnosis))}.</b></p>
+        <p class="lead">${prose(remedy.headline)}</p>
       </section>
       ${section('Elections', overview(diagnosis))}
       ${section('Unresolved', unresolved && [paragraph(unresolved.explanation), quoted(unresolved.evidence)])}
@@ -53,7 +53,7 @@ export function diagnosisReportPage(diagnosis: Diagnosis, version: string): stri
         notes.length === 0
           ? null
           : html`<ul>
-              ${notes.map((note) => html`<li>${plainLine(note)}</li>`)}
+              ${notes.map((note) => html`<li>${prose(note)}</li>`)}
             </ul>`,
       )}
       ${section('Input', input(diagnosis))}
@@ -74,8 +74,13 @@ function section(title: string, content: Content): Markup | null {
       </section>`;
 }
 
+/** A number stays on one line with its unit. */
+function prose(text: string): string {
+  return plainLine(text).replaceAll(/(?<=\d) (?=m?s\b)/g, '\u00a0');
+}
+
 function paragraph(text: string): Markup {
-  return html`<p>${plainLine(text)}</p>`;
+  return html`<p>${prose(text)}</p>`;
 }
 
 function quoted(lines: readonly QuotedLine[]): Markup | null {
@@ -119,10 +124,10 @@ function overview({ elections, span }: Diagnosis): Content {
 
 function remedyParts({ current, change, actions }: Remedy): Content {
   if (change === null && actions.length === 0) return null;
-  const length = (ms: number | null): string => (ms === null ? UNKNOWN : lengthInWords(ms));
+  const length = (ms: number | null): string => (ms === null ? UNKNOWN : prose(lengthInWords(ms)));
   const row = (name: string, { setting, survivesPauseMs, crashDowntimeMs }: RatedSetting, source = '') => [
     name,
-    `${setting.inShort}${source}`,
+    prose(`${setting.inShort}${source}`),
     ...[survivesPauseMs, crashDowntimeMs.p50, crashDowntimeMs.p99].map(length),
   ];
   return [
