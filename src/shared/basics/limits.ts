@@ -52,6 +52,8 @@ export const MAX_LOG_EVENTS = 300_000;
 /** Files, hosts, pods and containers with such lines. */
 export const MAX_LOG_STREAMS = 2000;
 export const MAX_COMMAND_BYTES = 1_000_000;
+/** Of one diagnosis. */
+export const MAX_LOG_FILES = 10_000;
 
 /** Input past a limit. Code that tries several formats in turn must not take it for a syntax error. */
 export class LimitError extends LabError {
