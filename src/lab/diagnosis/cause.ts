@@ -1,5 +1,5 @@
 import type { Cause } from '../../shared/diagnosis/findings';
-import type { Episode } from './episode';
+import { SLACK_MS, type Episode } from './episode';
 import { disruptionVerdict, isolationVerdict, quorumVerdict } from './followerVerdicts';
 import { handoverIn } from './handover';
 import { exitOf, type Exit } from './leaderExit';
@@ -9,28 +9,46 @@ import { startupVerdict } from './startup';
 import { goneVerdict, handedOverUnseen, stopVerdict } from './stopVerdicts';
 import { ANY_FAULT, hostMetricsOf, logOf, unknown, type Verdict } from './verdict';
 
+const ANY_CAUSE: readonly Cause[] = [...ANY_FAULT, 'transfer', 'startup'];
+
 /** Each rule needs lines that rule out the other causes. Where none applies, the cause is `unknown`. */
 export function verdictOn(episode: Episode): Verdict {
   if (timeOf(episode.won.first.event) === null) {
     const explanation = 'These lines have no timestamps, so their causes cannot be told.';
-    return unknown(
-      [...ANY_FAULT, 'transfer', 'startup'],
-      explanation,
-      'The logs with timestamps would decide.',
-      [],
-    );
+    return unknown(ANY_CAUSE, explanation, 'The logs with timestamps would decide.', []);
   }
   const exit = exitOf(episode);
-  return startupVerdict(episode) ?? (exit === null ? byFollowers(episode) : byOldLeader(episode, exit));
+  const verdict =
+    startupVerdict(episode) ?? (exit === null ? byFollowers(episode) : byOldLeader(episode, exit));
+  return verdict.cause === 'unknown' ? widened(verdict, episode, exit) : verdict;
+}
+
+/** A cause stays a candidate if the lines that would show it may have been left out. */
+function widened(verdict: Verdict, episode: Episode, exit: Exit | null): Verdict {
+  const { oldLeader, won, firstTimeout, atMs, waits } = episode;
+  if (exit?.handingOver !== undefined || handoverIn(episode) !== undefined) return verdict;
+  const partial = [oldLeader, won.leader].find((member) => member?.log?.isPartial === true) ?? null;
+  if (partial !== null)
+    return {
+      ...verdict,
+      candidates: ANY_CAUSE,
+      wouldDecide: `The unfiltered log of ${partial.name} would say more.`,
+    };
+  const lossMs = (firstTimeout?.atMs ?? atMs) - (waits?.longestMs ?? SLACK_MS);
+  if (exit === null || (exit.leader.log?.span?.fromMs ?? 0) < lossMs) return verdict;
+  const candidates = [...new Set<Cause>([...(verdict.candidates ?? []), 'crash', 'shutdown'])];
+  return { ...verdict, candidates, wouldDecide: `${logOf(exit.leader)} would say more.` };
 }
 
 function byOldLeader(episode: Episode, exit: Exit): Verdict {
+  const disruption = disruptionVerdict(episode, exit);
   const verdict =
     stopVerdict(episode, exit) ??
     reportedStallVerdict(episode, exit) ??
     quorumVerdict(episode, exit) ??
-    disruptionVerdict(episode, exit) ??
-    silentStallVerdict(episode, exit);
+    (disruption?.cause === 'unknown' ? null : disruption) ??
+    silentStallVerdict(episode, exit) ??
+    disruption;
   if (verdict !== null) return verdict;
   const { leader, event } = exit;
   if (event === undefined) return byFollowers(episode);

@@ -1,8 +1,10 @@
-import type { Member } from './member';
+import { leaderIn, type Member } from './member';
 import type { Sighting } from './sightings';
 
 /** Differences up to this are delays and rounding. */
 const AGREEMENT_MS = 1100;
+/** A new member can take this long to connect, and hears of the leader only then. */
+const CONNECTING_MS = 10_000;
 const ZONE_STEP_MS = 1_800_000;
 /** Within this of a whole number of half hours, a difference is one of time zones. */
 const ZONE_SLACK_MS = 60_000;
@@ -52,11 +54,13 @@ function aheadOf(own: readonly Sighting[], others: readonly Sighting[]): number 
       .slice(0, MAX_COMPARED)
       .flatMap((theirs) => {
         const ms = differenceOf(mine, theirs);
-        return ms === null ? [] : [{ ms, mine, isCertain: mine.term !== null && theirs.term !== null }];
+        if (ms === null) return [];
+        const mayBeDelay = (ms > 0 ? mine : theirs).isFirst && Math.abs(ms) < CONNECTING_MS;
+        return [{ ms, mine, mayBeDelay, isCertain: mine.term !== null && theirs.term !== null }];
       }),
   );
   differences.sort((a, b) => a.ms - b.ms);
-  let best: { readonly ms: number; readonly score: number } | null = null;
+  let best: { readonly ms: number; readonly score: number; readonly mayBeDelay: boolean } | null = null;
   let end = 0;
   for (const [start, { ms: lowest }] of differences.entries()) {
     while ((differences[end]?.ms ?? Infinity) <= lowest + AGREEMENT_MS) end += 1;
@@ -67,19 +71,27 @@ function aheadOf(own: readonly Sighting[], others: readonly Sighting[]): number 
     const isCredible = score > 1 || agreeing.some(({ isCertain }) => isCertain) || differences.length <= 2;
     if (!isCredible) continue;
     if (best === null || score > best.score || (score === best.score && Math.abs(ms) < Math.abs(best.ms)))
-      best = { ms, score };
+      best = { ms, score, mayBeDelay: agreeing.every(({ mayBeDelay }) => mayBeDelay) };
   }
-  return best?.ms ?? null;
+  return best?.mayBeDelay === true ? 0 : (best?.ms ?? null);
 }
 
 /** How far the clock of the first is ahead. Null where one of them may simply have learned of the leader late. */
 function differenceOf(mine: Sighting, theirs: Sighting): number | null {
   const ms = mine.event.atMs - theirs.event.atMs;
-  if (mine.isPrompt && theirs.isPrompt) return ms;
+  const isSameTerm = mine.term !== null && theirs.term !== null;
+  if (mine.isPrompt && theirs.isPrompt)
+    return isSameTerm || isEarliest(mine) === isEarliest(theirs) ? ms : null;
   const zoneMs = Math.round(ms / ZONE_STEP_MS) * ZONE_STEP_MS;
   if (zoneMs !== 0 && Math.abs(ms - zoneMs) < ZONE_SLACK_MS) return zoneMs;
-  const isTooEarly = (theirs.isPrompt && ms < 0) || (mine.isPrompt && ms > 0);
-  return isTooEarly && mine.term !== null && theirs.term !== null ? ms : null;
+  const later = ms < 0 ? theirs : mine;
+  return later.isPrompt && (isSameTerm || later.isFirstWin) ? ms : null;
+}
+
+/** The first election of a new cluster, as far as one log shows. */
+function isEarliest({ isFirst, isFirstWin, event, place }: Sighting): boolean {
+  const before = event.member.log?.events.slice(0, place) ?? [];
+  return isFirst || (isFirstWin && !before.some((earlier) => leaderIn(earlier) !== null));
 }
 
 function shift({ log }: Member, byMs: number): void {

@@ -2,7 +2,7 @@ import type { StampedFact } from '../../shared/cluster/facts';
 import type { Election, ElectionTimeline, FailedTerm } from '../../shared/diagnosis/findings';
 import type { TracedDisturbance } from '../../shared/results/trace';
 import { classifyFailedTerm } from '../trial/classifyTerm';
-import { TermLedger } from '../trial/termLedger';
+import { TermLedger, type Candidacy, type TermEntry } from '../trial/termLedger';
 import { verdictOn } from './cause';
 import type { Episode } from './episode';
 import { is, leaderIn, quoted, timeOf, type LogEvent } from './member';
@@ -38,12 +38,19 @@ export function electionIn(episode: Episode, hasTimeline: boolean): Election {
 }
 
 function leaderlessIn(episode: Episode, { cause, lostAtMs }: Verdict): Election['leaderless'] {
-  const { won, atMs, firstTimeout, waits } = episode;
+  const { won, atMs, firstTimeout, waits, oldLeader } = episode;
   if (cause === 'startup' || !won.first.isPrompt) return null;
-  if (lostAtMs !== undefined && lostAtMs <= atMs) return { ms: atMs - lostAtMs, isLowerBound: false };
+  const sinceLossMs = lostAtMs !== undefined && lostAtMs <= atMs ? Math.round(atMs - lostAtMs) : null;
+  const isRounded = won.first.event.line.time?.isWholeSecond === true;
+  if (sinceLossMs !== null && !isRounded) return { ms: sinceLossMs, isLowerBound: false };
   // A single follower's timeout does not show that the others had lost the leader too.
-  if (firstTimeout === undefined || won.leader === episode.oldLeader) return null;
-  return { ms: Math.max(0, atMs - firstTimeout.atMs) + (waits?.shortestMs ?? 0), isLowerBound: true };
+  if (sinceLossMs === null && (firstTimeout === undefined || won.leader === oldLeader)) return null;
+  const logged = oldLeader === null ? undefined : episode.campaign(won.leader).find(is('waited'));
+  const waitedMs = logged?.sign.ms ?? waits?.shortestMs ?? 0;
+  return {
+    ms: sinceLossMs ?? Math.max(0, atMs - (firstTimeout?.atMs ?? atMs)) + waitedMs,
+    isLowerBound: true,
+  };
 }
 
 function factsIn(events: readonly LogEvent[]): StampedFact[] {
@@ -58,7 +65,7 @@ function failedTermsIn(episode: Episode, { member: affected }: Verdict): FailedT
   const ledger = new TermLedger();
   for (const fact of factsIn(events)) ledger.observe(fact);
   const rivals = new Set(events.filter(is('rival')).map(({ sign }) => sign.term));
-  const away = affected ?? oldLeader;
+  const away = affected ?? (oldLeader === won.leader ? null : oldLeader);
   const electorate = {
     servers: episode.voters ?? Math.max(3, cluster.members.length),
     live: cluster.members.filter((member) => member !== away).map(({ node }) => node),
@@ -70,8 +77,18 @@ function failedTermsIn(episode: Episode, { member: affected }: Verdict): FailedT
     .map((entry) => ({
       term: entry.term,
       candidates: entry.candidacies.map(({ candidate }) => cluster.members[candidate - 1]?.name ?? ''),
-      isSplitVote: rivals.has(entry.term) || classifyFailedTerm(entry, ledger, electorate) === 'split',
+      isSplitVote:
+        rivals.has(entry.term) ||
+        (areSimultaneous(entry) && classifyFailedTerm(entry, ledger, electorate) === 'split'),
     }));
+}
+
+/** A member that is cut off uses the same terms as the others, but at other times. */
+function areSimultaneous({ candidacies }: TermEntry): boolean {
+  const logged = candidacies.filter(({ startedMs }) => startedMs < Infinity);
+  const overlap = (a: Candidacy, b: Candidacy): boolean =>
+    a !== b && a.startedMs <= b.startedMs && b.startedMs <= a.endedMs;
+  return logged.length < candidacies.length || logged.some((a) => logged.some((b) => overlap(a, b)));
 }
 
 function timelineOf(episode: Episode, verdict: Verdict): ElectionTimeline {

@@ -16,6 +16,10 @@ import type { WonTerm } from './wonTerms';
 
 /** What members log this long before the first timeout or after the win can still be about an election. */
 export const NEARBY_MS = 15_000;
+/** Clocks may differ by this much unnoticed. */
+export const SLACK_MS = 1500;
+/** Clocks that agreed this recently still do. */
+const CLOCK_CHECK_MS = 3_600_000;
 /** Timeouts further apart are of different incidents. */
 const CAMPAIGN_GAP_MS = 60_000;
 
@@ -57,14 +61,21 @@ export class Episode {
       this.#before.set(member, before);
       this.#campaigns.set(member, campaignIn(before, won.sightings.get(member)?.event.atMs ?? this.atMs));
     }
-    const witnesses = [won.leader, ...won.sightings.keys(), ...cluster.members];
+    const witnesses = [...won.sightings]
+      .filter(
+        ([member, { isPrompt, event }]) =>
+          member !== won.leader && isPrompt && event.atMs < this.atMs + SLACK_MS,
+      )
+      .map(([member]) => member);
+    witnesses.unshift(won.leader);
+    // Lines that are found only by their time are less certain.
+    if (!won.sightings.has(won.leader)) witnesses.push(...cluster.members);
     const lost = witnesses.map((member) => this.campaign(member).findLast(namesLostLeader)?.peer);
     this.oldLeader = lost.find((leader) => leader !== undefined) ?? previous?.leader ?? null;
-    // OVSDB does not log its timer, which is at most as long as a member has waited.
-    const waited = this.campaign(won.leader).find(is('waited'))?.sign.ms;
-    this.waits =
-      cluster.timing.waitsAt(this.atMs) ??
-      (waited === undefined ? null : { ...cluster.timing.waitsWith(waited, this.atMs), shortestMs: 0 });
+    // OVSDB does not log its timer. It is at most as long as a member has waited.
+    const waitedMs = this.campaign(won.leader).find(is('waited'))?.sign.ms;
+    const atMost = waitedMs === undefined ? null : cluster.timing.waitsWith({ electionTimeoutMs: waitedMs });
+    this.waits = cluster.timing.waitsAt(this.atMs) ?? (atMost === null ? null : { ...atMost, shortestMs: 0 });
     const { sizes } = cluster;
     this.voters = (sizes[placeAfter(sizes, this.atMs) - 1] ?? sizes[0])?.sign.count ?? null;
   }
@@ -119,6 +130,17 @@ export class Episode {
       .flatMap((other) => this.around(other).filter(is('peerLost')))
       .filter(({ peer }) => peer === member)
       .sort((a, b) => a.atMs - b.atMs);
+  }
+
+  /** How far the old leader's clock may be from the winner's, judged by the previous election. */
+  get clockErrorMs(): number {
+    const [a, b] = [this.oldLeader, this.won.leader].map((member) =>
+      member === null ? undefined : this.previous?.sightings.get(member),
+    );
+    const isRecent = this.atMs - (a?.event.atMs ?? -Infinity) < CLOCK_CHECK_MS;
+    if (a?.isPrompt !== true || b?.isPrompt !== true || !isRecent) return SLACK_MS;
+    const isRounded = a.event.line.time?.isWholeSecond !== false;
+    return isRounded ? SLACK_MS : Math.min(SLACK_MS, Math.abs(a.event.atMs - b.event.atMs) + 200);
   }
 
   /** Does the member's log begin before the trouble did? */

@@ -1,4 +1,3 @@
-import { inSeries, plural } from '../../shared/basics/format';
 import {
   MAX_TIMELINES,
   type Election,
@@ -10,12 +9,13 @@ import type { LogStream } from '../logs/logStream';
 import { alignClocks } from './clocks';
 import { electionIn } from './election';
 import { Episode, type Cluster } from './episode';
-import { is, isTimeout, leaderIn, placeAfter, quoted, timeOf, type LogEvent, type Member } from './member';
+import { is, placeAfter, timeOf, type LogEvent } from './member';
 import { membersIn } from './memberLogs';
 import { notesOn, refuseSeveralClusters } from './notes';
 import { sightingsOf } from './sightings';
 import { asLogged, stallsOf } from './stalls';
 import { TimingHistory } from './timing';
+import { unresolvedIn } from './unresolved';
 import { wonTermsOf, type WonTerm } from './wonTerms';
 
 /** Shorter ones fill the logs of busy clusters, and are thinned out when those are read. */
@@ -103,34 +103,4 @@ function stallsIn(
 
 function keyOf({ member, atMs, ms }: LoggedStall): string {
   return `${atMs} ${ms} ${member}`;
-}
-
-/** Members whose logs end while they stand for election, or after they stepped down. */
-function unresolvedIn(members: readonly Member[], last: WonTerm | undefined): Findings['unresolved'] {
-  const searching = members.flatMap((member) => {
-    const events = member.log?.events ?? [];
-    const known = events.findLastIndex((event) => leaderIn(event) !== null);
-    const since = events.slice(known + 1).filter(({ atMs }) => atMs >= (last?.first.event.atMs ?? -Infinity));
-    // hashicorp/raft does not log the leader that ends a candidacy.
-    const place = since.findLastIndex(({ line }) => /entering follower state/i.test(line.text));
-    const timeouts = since.slice(place + 1).filter(isTimeout);
-    const steppedDown = since.find(is('quorumLost'));
-    return timeouts.length > 0 || steppedDown !== undefined ? [{ member, timeouts, steppedDown }] : [];
-  });
-  if (searching.length === 0) return null;
-  const clauses = searching.map(({ member, timeouts, steppedDown }) => {
-    const stood = timeouts.length === 0 ? [] : [`timed out at least ${plural(timeouts.length, 'time')}`];
-    return `${member.name} ${inSeries([...(steppedDown === undefined ? [] : ['lost its majority']), ...stood])}`;
-  });
-  return {
-    explanation: `${clauses.join('; ')}, and the logs name no leader after that. Either the cluster had no majority, or ${searching.length === 1 ? 'this member was' : 'these members were'} cut off from it. Check DNS, TLS and firewalls between the members.`,
-    evidence: quoted(
-      searching.flatMap(({ member, timeouts, steppedDown }) => [
-        steppedDown,
-        timeouts[0],
-        timeouts.at(-1),
-        member.log?.events.findLast(is('peerLost')),
-      ]),
-    ),
-  };
 }

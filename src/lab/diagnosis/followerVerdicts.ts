@@ -1,10 +1,9 @@
 import { duration, inSeries, plural } from '../../shared/basics/format';
-import { NEARBY_MS, type Episode } from './episode';
+import { NEARBY_MS, SLACK_MS, type Episode } from './episode';
 import type { Exit } from './leaderExit';
 import { eventsBetween, is, isTimeout, type EventOf, type LogEvent, type Member } from './member';
 import { asLogged } from './stalls';
 import { stallAt } from './stallVerdicts';
-import { SLACK_MS } from './stopVerdicts';
 import { hostMetricsOf, logOf, unknown, type Verdict } from './verdict';
 
 /** For an old leader that stepped down because it heard no majority; null for any other. */
@@ -147,7 +146,8 @@ function disruptorVerdict(
     first !== undefined &&
     waits !== null &&
     missedMs - (event.atMs - first.atMs) > waits.longestMs + SLACK_MS;
-  if (isComplete && isLate && start === undefined) {
+  const hasWholeTime = (member.log?.span?.fromMs ?? Infinity) < event.atMs - missedMs;
+  if (isComplete && hasWholeTime && isLate && start === undefined) {
     const explanation = `The leader missed ${name} for ${duration(missedMs)}. ${name} timed out only at the end of that time, so it was not running.`;
     const stall = {
       member: name,

@@ -51,7 +51,7 @@ export function exitOf(episode: Episode): Exit | null {
 }
 
 /** @param term the one that it led */
-function endsTerm(event: LogEvent | undefined, term: number | null): boolean {
+export function endsTerm(event: LogEvent | undefined, term: number | null): boolean {
   if (event === undefined) return true;
   const { sign, member } = event;
   if (['stopping', 'died', 'started', 'quorumLost', 'higherTerm', 'leaderLost'].includes(sign.type))

@@ -9,6 +9,8 @@ export interface Member {
   /** Its place among the members, from 1. */
   readonly node: NodeId;
   name: string;
+  /** The logs state its name. */
+  isNamed: boolean;
   log: MemberLog | null;
 }
 

@@ -2,6 +2,7 @@ import type { Fact } from '../../shared/cluster/facts';
 import type { Dialect, Sign } from '../logs/dialect';
 import type { LogStream } from '../logs/logStream';
 import { Aliases, type AliasGroup } from './aliases';
+import { nameAnonymous } from './anonymousLogs';
 import type { LogEvent, Member, MemberLog } from './member';
 import { namesOf } from './memberNames';
 import { linesOf, type ReadLine } from './streamLines';
@@ -20,6 +21,7 @@ export function membersIn(streams: readonly LogStream[], dialect: Dialect, nearM
     }
   }
   const parts = read.flatMap((stream) => partsOf(stream, aliases));
+  nameAnonymous(parts, aliases);
   const partsByGroup = new Map<AliasGroup, Part[]>();
   for (const part of parts) {
     const group = aliases.of(part.writer);
@@ -33,7 +35,7 @@ export function membersIn(streams: readonly LogStream[], dialect: Dialect, nearM
   const memberOf = (group: AliasGroup): Member => {
     const known = byGroup.get(group);
     if (known !== undefined) return known;
-    const member = { node: all.length + 1, name: '', log: null };
+    const member = { node: all.length + 1, name: '', isNamed: false, log: null };
     all.push(member);
     byGroup.set(group, member);
     return member;
@@ -49,7 +51,10 @@ export function membersIn(streams: readonly LogStream[], dialect: Dialect, nearM
   };
   for (const [group, own] of partsByGroup) memberOf(group).log = logOf(memberOf(group), own, dialect, lookup);
   const names = namesOf(new Map([...byGroup.keys()].map((group) => [group, partsByGroup.get(group) ?? []])));
-  for (const [group, member] of byGroup) member.name = names.get(group) ?? '';
+  for (const [group, member] of byGroup) {
+    member.name = names.get(group) ?? '';
+    member.isNamed = group.name !== null;
+  }
   return all;
 }
 
@@ -72,7 +77,7 @@ function logOf(member: Member, parts: readonly Part[], dialect: Dialect, lookup:
     if (signs.some(({ type }) => type === 'started')) read = newReader();
     const facts = kept.signs === undefined ? (read(message)?.facts ?? []) : [];
     for (const sign of [...signs, ...facts.map((fact): Sign => ({ type: 'fact', fact }))]) {
-      if (sign.type === 'self' || sign.type === 'aliases') continue;
+      if (sign.type === 'self' || sign.type === 'aliases' || sign.type === 'leads') continue;
       events.push({ member, sign, peer: peerOf(sign, lookup), line: kept, atMs });
     }
   }

@@ -1,4 +1,5 @@
 import type { AliasGroup } from './aliases';
+import { namesInPath, namesInSource } from './streamNames';
 import type { Part } from './writers';
 
 const UUID = /^[\da-f]{8}-[\da-f-]{27}$/;
@@ -27,19 +28,5 @@ export function namesOf(partsByGroup: ReadonlyMap<AliasGroup, readonly Part[]>):
         choices.every((other) => other.group === group || !other.names.includes(name));
       return [group, group.name ?? names.find(isOwn) ?? names.at(-1) ?? ''];
     }),
-  );
-}
-
-/** `pod/container`, `pod container`, or the path that grep or tail prints. */
-function namesInSource(source: string): string[] {
-  if (/\.(?:log|txt)\b/.test(source)) return namesInPath(source);
-  return [source.split(/[/ ]/)[0] ?? source, source];
-}
-
-/** The file without its extensions, then its folders from the innermost. */
-function namesInPath(path: string): string[] {
-  const [file = '', ...folders] = path.split(/[/\\]/).reverse();
-  return [file.replace(/(?:\.(?:log|txt|json|jsonl|out|gz|\d))+$/, ''), ...folders].filter(
-    (name) => name !== '',
   );
 }

@@ -36,8 +36,14 @@ export async function readFindings(
   }
   const allowance = new Allowance();
   const files: LogFile[] = [];
-  for await (const { name, chunks } of sources)
-    files.push(await readLogFile({ name, chunks: counted(chunks) }, allowance));
+  const uses = new Map<string, number>();
+  for await (const { name, chunks } of sources) {
+    const use = (uses.get(name) ?? 0) + 1;
+    uses.set(name, use);
+    files.push(
+      await readLogFile({ name: use === 1 ? name : `${name} (${use})`, chunks: counted(chunks) }, allowance),
+    );
+  }
 
   const [chosen, ...others] = bySystem(files.flatMap(({ streams }) => streams));
   if (chosen === undefined) throw unknownFormat(files);

@@ -16,36 +16,53 @@ export interface Sighting {
   readonly isWitnessed: boolean;
   /** It was logged within about a round trip of the win. */
   readonly isPrompt: boolean;
+  /** Of a new member, which may have taken some seconds to connect. */
+  readonly isFirst: boolean;
+  /** After a short partition, the member has found the leader that it had lost. */
+  readonly isFoundAgain: boolean;
+  /** The member's first win since its log began with a start, so nobody followed it earlier. */
+  readonly isFirstWin: boolean;
 }
 
 export function sightingsOf(member: Member): Sighting[] {
   const events = member.log?.events ?? [];
   const sightings: Sighting[] = [];
   let from = 0;
+  let mayHaveLed = events[0]?.sign.type !== 'started';
   for (const [place, event] of events.entries()) {
     const leader = leaderIn(event);
     if (leader === null) continue;
-    const term = termOf(event);
+    // A reader that has not seen the candidacy has term 0.
+    const term = termOf(event) === 0 ? null : termOf(event);
     const since = events.slice(from, place);
     const last = sightings.at(-1);
     from = place + 1;
-    if (last?.leader === leader && isRepeated(last, event, since)) last.term ??= term;
-    else if (!isCutShort(term, last, place === events.length - 1))
-      sightings.push({ event, place, leader, term, ...circumstances(event, since, last) });
+    if (last?.leader === leader && isRepeated(last, event, term, since)) last.term ??= term;
+    else if (!isCutShort(term, last, place === events.length - 1)) {
+      const isFirstWin = leader === member && !mayHaveLed;
+      mayHaveLed ||= leader === member;
+      sightings.push({ event, place, leader, term, isFirstWin, ...circumstances(event, since, last) });
+    }
   }
   return sightings;
 }
 
 /** The same leader again, with no sign of another election. */
-function isRepeated(last: Sighting, event: LogEvent, since: readonly LogEvent[]): boolean {
-  const term = termOf(event);
+function isRepeated(
+  last: Sighting,
+  event: LogEvent,
+  term: number | null,
+  since: readonly LogEvent[],
+): boolean {
   if (term !== null && last.term !== null) return term === last.term;
   if (event.atMs - last.event.atMs < SAME_WIN_MS && !since.some(isTimeout)) return true;
-  const { sign } = event;
-  if (sign.type !== 'follows') return false;
-  const isAnnounced = last.event.sign.type === 'follows' && last.event.sign.isNews === true;
-  const isNews = sign.isNews === true && isAnnounced && event.member !== last.leader;
+  if (event.sign.type !== 'follows') return false;
+  const isNews = isAnnouncement(event) && isAnnouncement(last.event) && event.member !== last.leader;
   return !isNews || since.some(({ sign: { type } }) => type === 'started');
+}
+
+function isAnnouncement({ sign }: LogEvent): boolean {
+  return sign.type === 'follows' && sign.isNews === true;
 }
 
 /** A paste can end within the number. */
@@ -57,7 +74,7 @@ function circumstances(
   event: LogEvent,
   since: readonly LogEvent[],
   last: Sighting | undefined,
-): Pick<Sighting, 'isWitnessed' | 'isPrompt'> {
+): Pick<Sighting, 'isWitnessed' | 'isPrompt' | 'isFirst' | 'isFoundAgain'> {
   const leader = leaderIn(event);
   const term = termOf(event);
   const hasVoted = since.some(
@@ -69,17 +86,19 @@ function circumstances(
       peer === leader,
   );
   if (hasVoted || (leader === event.member && event.sign.type !== 'follows'))
-    return { isWitnessed: true, isPrompt: true };
+    return { isWitnessed: true, isPrompt: true, isFirst: false, isFoundAgain: false };
   const start = since.findLast(({ sign }) => sign.type === 'started');
   const isNew = since.some(({ sign }) => sign.type === 'bootstrapping');
   const lost = since.findLast(({ sign }) => sign.type === 'leaderLost');
-  // After a short partition, a member finds the leader that it had lost.
   const isFoundAgain =
-    lost?.peer === leader && last === undefined && (term === null || lost.line.text.includes(`term ${term}`));
+    lost?.peer === leader &&
+    (term === null ? !isAnnouncement(event) : lost.line.text.includes(`term ${term}`));
   const isJoining = start !== undefined && (!isNew || event.atMs - start.atMs < JOINING_MS);
   const wasAway = last?.leader === event.member || since.filter(isTimeout).length > 2;
   return {
     isWitnessed: !isFoundAgain && (start === undefined || isNew),
     isPrompt: !isFoundAgain && !isJoining && !wasAway,
+    isFirst: start !== undefined,
+    isFoundAgain,
   };
 }

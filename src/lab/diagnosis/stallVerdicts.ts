@@ -1,10 +1,9 @@
 import { duration } from '../../shared/basics/format';
-import { LEASE_MS } from '../logs/hashicorp';
-import type { Episode } from './episode';
+import { LEASE_MS } from '../../shared/systems/multiplier';
+import { SLACK_MS, type Episode } from './episode';
 import type { Exit } from './leaderExit';
 import { is, isTimeout, placeAfter, type LogEvent, type Member } from './member';
 import { asLogged, type ReportedStall } from './stalls';
-import { SLACK_MS } from './stopVerdicts';
 import type { Verdict } from './verdict';
 
 /** Stands for the timeout where the logs do not show it: shorter stalls are common, and rarely the cause. */
@@ -79,10 +78,11 @@ export function silentStallVerdict(episode: Episode, { leader, event, before, af
   const lateMs = event.atMs - episode.atMs;
   const missed = [...before, ...after].find(is('missed'));
   // Only the winner's own line says when it won.
-  const isLate = won.first.isPrompt && lateMs > overlapMs + (hasLease ? 0 : SLACK_MS);
+  const isLate = won.first.isPrompt && lateMs > overlapMs + (hasLease ? 0 : episode.clockErrorMs);
+  // Without a lease, trouble with a peer before the election is no sign that it ran afterwards.
+  const sinceMs = hasLease ? -Infinity : episode.atMs;
   const hasRunMeanwhile = before.some(
-    ({ sign, atMs }) =>
-      sign.type === 'peerLost' && atMs < event.atMs - SLACK_MS && atMs > episode.atMs - lateMs,
+    ({ sign, atMs }) => sign.type === 'peerLost' && atMs > sinceMs && atMs < event.atMs - LEASE_MS,
   );
   const isCertain = hasLease ? (firstTimeout !== undefined && isLate) || missed !== undefined : isLate;
   if (!isCertain || hasRunMeanwhile) return null;

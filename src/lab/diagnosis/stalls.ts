@@ -31,7 +31,7 @@ export function stallsOf(member: Member): ReportedStall[] {
   return distinctStalls(reports).map(({ event, ms, message }) => ({
     event,
     atMs: event.atMs,
-    ms,
+    ms: Math.round(ms),
     kind: message === SLOW_SYNC ? 'disk' : 'process',
     isOfLeader: message === LATE_HEARTBEAT,
     what: message.name,

@@ -1,4 +1,4 @@
-import type { Episode } from './episode';
+import { SLACK_MS, type Episode } from './episode';
 import { is, type LogEvent, type Member } from './member';
 import { unknown, type Verdict } from './verdict';
 
@@ -7,22 +7,34 @@ const RECENT_MS = 60_000;
 
 /** For an election among members that have just started; null for any other. */
 export function startupVerdict(episode: Episode): Verdict | null {
-  const { cluster, won, previous } = episode;
+  const { cluster, won, oldLeader } = episode;
   const logged = cluster.members.filter((member) => episode.hasLogOf(member) || won.sightings.has(member));
-  const starts = logged.flatMap((member) => startOf(episode, member) ?? []);
-  const hadLeader = (member: Member): boolean =>
-    episode.campaign(member).some(({ sign }) => sign.type === 'leaderLost' || sign.type === 'handedOver') &&
-    startOf(episode, member) === undefined;
-  if (starts.length === 0 || hadLeader(won.leader)) return null;
-  const isNew = starts.some(({ member }) => episode.before(member).some(is('bootstrapping')));
-  if (starts.length >= episode.majority || (previous === undefined && isNew && !logged.some(hadLeader))) {
-    const explanation =
-      previous === undefined || isNew
-        ? 'The cluster elected its first leader after its members started.'
-        : 'A majority of the members had just started, and elected a leader.';
-    return { cause: 'startup', member: null, explanation, evidence: starts };
+  const starts = logged
+    .flatMap((member) => startOf(episode, member) ?? [])
+    .filter(({ atMs }) => atMs <= episode.atMs + SLACK_MS);
+  const isWinnerRunning = logged.includes(won.leader) && startOf(episode, won.leader) === undefined;
+  if (starts.length === 0 || isWinnerRunning) return null;
+  const startup = (explanation: string): Verdict => ({
+    cause: 'startup',
+    member: null,
+    explanation,
+    evidence: starts,
+  });
+  const isMajority = starts.length >= episode.majority;
+  if (oldLeader !== null) {
+    if (isInitializingVault(episode))
+      return startup('Vault starts Raft a second time when it is initialized.');
+    const wereStopped = [oldLeader, ...starts.map(({ member }) => member)].every((member) =>
+      episode.before(member).some(is('stopping')),
+    );
+    return isMajority && wereStopped
+      ? startup('The cluster was stopped, and elected a leader when it started again.')
+      : null;
   }
-  if (episode.oldLeader !== null || starts.length < logged.length) return null;
+  if (starts.some(({ member }) => episode.before(member).some(is('bootstrapping'))))
+    return startup('The new cluster elected its first leader.');
+  if (isMajority) return startup('A majority of the members had just started, and elected a leader.');
+  if (starts.length < logged.length) return null;
   return unknown(
     ['startup', 'crash', 'shutdown'],
     'The logs begin with a restart, and do not show whether the other members were running or who led before.',
@@ -31,21 +43,27 @@ export function startupVerdict(episode: Episode): Verdict | null {
   );
 }
 
+function isInitializingVault(episode: Episode): boolean {
+  const { cluster, voters, previous, atMs, won } = episode;
+  const isSameProcess = !episode.before(won.leader).some(({ line }) => line.text.startsWith('==>'));
+  const isSoon = atMs - (previous?.first.event.atMs ?? -Infinity) < RECENT_MS;
+  return cluster.system === 'vault' && voters === 1 && isSoon && isSameProcess;
+}
+
 /** Its last start, if it has known no leader since. */
 function startOf(episode: Episode, member: Member): LogEvent | undefined {
   const events = episode.before(member);
   const place = events.findLastIndex(is('started'));
   const start = events[place];
-  if (start === undefined) return undefined;
-  const since = events.slice(place + 1);
-  const knewLeader = since.some(
-    ({ sign, peer }) =>
-      sign.type === 'follows' ||
-      (sign.type === 'leaderLost' && peer !== null) ||
-      (sign.type === 'fact' && sign.fact.type === 'leaderRecognised') ||
-      (sign.type === 'fact' && sign.fact.type === 'roleChanged' && sign.fact.reason === 'leadershipTransfer'),
-  );
-  const isLate = start.atMs > episode.atMs;
+  if (start === undefined || events.slice(place + 1).some(showsLeader)) return undefined;
   const isStale = episode.atMs - start.atMs > RECENT_MS && episode.timeouts(member).length === 0;
-  return knewLeader || isLate || (isStale && episode.cluster.system === 'vault') ? undefined : start;
+  return isStale && episode.cluster.system === 'vault' ? undefined : start;
+}
+
+function showsLeader({ sign, peer }: LogEvent): boolean {
+  if (sign.type !== 'fact') return sign.type === 'follows' || (sign.type === 'leaderLost' && peer !== null);
+  const { fact } = sign;
+  return (
+    fact.type === 'leaderRecognised' || (fact.type === 'roleChanged' && fact.reason === 'leadershipTransfer')
+  );
 }

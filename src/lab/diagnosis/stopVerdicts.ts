@@ -1,11 +1,9 @@
-import type { Episode } from './episode';
+import { SLACK_MS, type Episode } from './episode';
 import { handoverIn } from './handover';
 import type { Exit } from './leaderExit';
 import { is, type LogEvent, type Member } from './member';
 import { logOf, unknown, wholeLogOf, type Verdict } from './verdict';
 
-/** Clocks may differ by this much unnoticed. */
-export const SLACK_MS = 1500;
 /** A leader that hands over to stop closes its connections within this time. */
 const STOPPING_MS = 5000;
 

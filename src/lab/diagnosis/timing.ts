@@ -1,12 +1,13 @@
 import type { Findings, LoggedSystem } from '../../shared/diagnosis/findings';
 import { SYSTEMS } from '../../shared/systems';
-import { waitQuantile } from '../../shared/systems/elections';
+import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
 import type { LoggedTiming } from '../logs/dialect';
-import { LEASE_MS } from '../logs/hashicorp';
+import { LEASE_MS } from '../../shared/systems/multiplier';
+import { loggedConfiguration, loggedTimeoutMs } from './loggedConfiguration';
 import { is, isTimeout, placeAfter, quoted, timeOf, type LogEvent, type Member } from './member';
 
 /** A leader checks its lease at most this late, unless it stalls. */
-export const LEASE_SLACK_MS = 100;
+const LEASE_SLACK_MS = 100;
 const KEYS = ['electionTimeoutMs', 'heartbeatMs', 'preVote', 'multiplier'] as const;
 
 /** What the settings imply, in ms. */
@@ -30,6 +31,7 @@ export class TimingHistory {
   readonly #system: LoggedSystem;
   readonly #statements: Statement[] = [];
   readonly #evidence = new Map<(typeof KEYS)[number], LogEvent>();
+  readonly #waits = new Map<string, Waits | null>();
   #changedAtMs: number | null = null;
 
   constructor(system: LoggedSystem, members: readonly Member[]) {
@@ -66,23 +68,25 @@ export class TimingHistory {
 
   /** Null where the logs do not show the timeout. */
   waitsAt(ms: number): Waits | null {
-    const { electionTimeoutMs, multiplier } = this.at(ms);
-    if (this.#system === 'nats') return this.waitsWith(0, ms);
-    const timeoutMs = multiplier === undefined ? electionTimeoutMs : 2 * LEASE_MS * multiplier;
-    return timeoutMs === undefined ? null : this.waitsWith(timeoutMs, ms);
+    return this.waitsWith(this.at(ms));
   }
 
-  waitsWith(timeoutMs: number, ms: number): Waits {
-    const heartbeatMs = this.at(ms).heartbeatMs ?? timeoutMs / 10;
-    const { follower, stepsDown } = SYSTEMS[this.#system].nearest({
-      timeoutMs,
-      heartbeatMs,
-      widthMs: timeoutMs,
-    }).elections;
-    const shortestMs = waitQuantile(follower, 0);
-    const overlapMs = stepsDown === null ? Infinity : Math.max(0, waitQuantile(stepsDown, 1) - shortestMs);
-    return { shortestMs, longestMs: waitQuantile(follower, 1), overlapMs };
+  waitsWith(settings: LoggedTiming): Waits | null {
+    const logged = { system: this.#system, settings };
+    if (loggedTimeoutMs(logged) === undefined && this.#system !== 'nats') return null;
+    const text = loggedConfiguration(logged);
+    if (!this.#waits.has(text)) {
+      const setting = SYSTEMS[this.#system].read(text);
+      this.#waits.set(text, 'problem' in setting ? null : waitsOf(setting.elections));
+    }
+    return this.#waits.get(text) ?? null;
   }
+}
+
+function waitsOf({ follower, stepsDown }: ElectionRules): Waits {
+  const shortestMs = waitQuantile(follower, 0);
+  const overlapMs = stepsDown === null ? Infinity : Math.max(0, waitQuantile(stepsDown, 1) - shortestMs);
+  return { shortestMs, longestMs: waitQuantile(follower, 1), overlapMs };
 }
 
 type Stated = readonly [LogEvent, LoggedTiming];
@@ -96,6 +100,7 @@ function statedIn(event: LogEvent, place: number, events: readonly LogEvent[]): 
     event.line.text.includes(' became candidate at term ') &&
     before !== undefined &&
     isTimeout(before) &&
+    events[place - 2]?.sign.type !== 'handedOver' &&
     member.log?.isPartial === false;
   return isDirect && sign.type === 'fact' ? [[event, { preVote: false }]] : [];
 }

@@ -5,6 +5,8 @@ import type { Sighting } from './sightings';
 
 /** Without terms, followers that name a leader within this time of each other saw the same election. */
 const SAME_ELECTION_MS = 3000;
+/** Without terms, an error of a clock can go unnoticed. */
+const MAX_SKEW_MS = 120_000;
 
 export interface WonTerm {
   term: number | null;
@@ -60,22 +62,42 @@ function addTo(won: WonTerm, sighting: Sighting): void {
 }
 
 function place(terms: WonTerm[], sighting: Sighting): void {
-  const { leader, event } = sighting;
-  const after = terms.findLastIndex(({ first }) => first.event.atMs <= event.atMs);
-  const isFollower = !isOwnWin(sighting);
-  const same = [terms[after + 1], terms[after]].find(
-    (won) => won?.leader === leader && Math.abs(won.first.event.atMs - event.atMs) < SAME_ELECTION_MS,
-  );
-  const current = terms[after];
-  const isSeenAgain = current?.sightings.has(event.member) === true;
-  const span = leader.log?.isPartial === false ? leader.log.span : null;
-  if (isFollower && same !== undefined) addTo(same, sighting);
-  else if (isFollower && span !== null && span.fromMs < event.atMs && event.atMs < span.toMs) {
-    // The leader's own log would have the election, so this is an earlier one, heard of late.
-    const last = terms.findLast((won) => won.leader === leader && won.first.event.atMs <= event.atMs);
-    if (last !== undefined) addTo(last, sighting);
-  } else if (isFollower && current?.leader === leader && !isSeenAgain) addTo(current, sighting);
-  else terms.splice(after + 1, 0, newTerm(sighting));
+  const after = terms.findLastIndex(({ first }) => first.event.atMs <= sighting.event.atMs);
+  const known = isOwnWin(sighting) ? undefined : electionSeenIn(sighting, terms, after);
+  if (known !== undefined) addTo(known, sighting);
+  else if (!sighting.isFoundAgain || after < 0) terms.splice(after + 1, 0, newTerm(sighting));
+}
+
+/** The known election that a follower's line without a term is about. @param after the last one before that line */
+function electionSeenIn(
+  { leader, event }: Sighting,
+  terms: readonly WonTerm[],
+  after: number,
+): WonTerm | undefined {
+  const [current, next] = [terms[after], terms[after + 1]];
+  const distanceTo = ({ first }: WonTerm): number => Math.abs(first.event.atMs - event.atMs);
+  // A winner's own log may not say what the others call it.
+  const mayBeLeader = (won: WonTerm): boolean =>
+    won.leader === leader || (leader.log === null && isOwnWin(won.first) && !won.leader.isNamed);
+  const same = [current, next]
+    .filter((won) => won !== undefined)
+    .filter((won) => mayBeLeader(won) && distanceTo(won) < SAME_ELECTION_MS)
+    .sort((a, b) => distanceTo(a) - distanceTo(b))[0];
+  if (same !== undefined) return same;
+  const span = leader.log?.span ?? null;
+  if (span !== null && span.fromMs - MAX_SKEW_MS < event.atMs && event.atMs < span.toMs + MAX_SKEW_MS) {
+    // The leader's own log has its wins, so this one was heard of late, or by a wrong clock.
+    const isWin = (won: WonTerm): boolean => won.leader === leader && isOwnWin(won.first);
+    const wins = [
+      terms.findLast((won, at) => at <= after && isWin(won)),
+      terms.find((won, at) => at > after && isWin(won)),
+    ]
+      .filter((won) => won !== undefined)
+      .filter((won) => won.first.event.atMs < event.atMs + MAX_SKEW_MS);
+    const win = wins.find((won) => !won.sightings.has(event.member)) ?? wins[0];
+    if (win !== undefined) return win;
+  }
+  return current?.leader === leader && !current.sightings.has(event.member) ? current : undefined;
 }
 
 /** When terms began again, as after a restore from a snapshot. */

@@ -6,6 +6,7 @@ import { DISORDER_MS, type ReadLine, type StreamLines } from './streamLines';
 export interface Part extends StreamLines {
   /** Its ID, name or address; for a log that has none, the name of the stream. */
   readonly writer: string;
+  readonly isAnonymous: boolean;
   /** The stream has lines of other members too. */
   readonly isShared: boolean;
   /** Lines that name no writer were left out, because members' lines alternate. */
@@ -17,25 +18,28 @@ type Self = Extract<Sign, { type: 'self' }>;
 /** Tells apart the members in a stream, such as logs that were pasted one after another. */
 export function partsOf(whole: StreamLines, aliases: Aliases): Part[] {
   const { stream, lines } = whole;
-  const streamName = `\0${stream.source === '' ? stream.file : stream.source}`;
+  const streamName = `\0${stream.source} in ${stream.file}`.replace('\0 in ', '\0');
   if (!hasSeveralWriters(lines, aliases)) {
-    const writer = joinWriters(lines, aliases) ?? streamName;
-    // Rotated files and several excerpts of one pod may name their writer only once.
-    if (stream.source !== '') aliases.join([writer, streamName]);
-    return [{ ...whole, writer, isShared: false, isMixed: false }];
+    const writer = joinWriters(lines, aliases);
+    const isAnonymous = writer === undefined;
+    return [{ ...whole, writer: writer ?? streamName, isAnonymous, isShared: false, isMixed: false }];
   }
-  return runsOf(lines).flatMap((run, place, runs) => {
-    const part = (own: readonly ReadLine[], writer: string, isMixed: boolean): Part => {
-      const fromMs = own[0]?.atMs ?? 0;
-      const toMs = own.at(-1)?.atMs ?? 0;
-      const span = whole.span === null ? null : { fromMs, toMs };
-      return { stream, lines: own, span, writer, isShared: true, isMixed };
-    };
-    if (hasSeveralWriters(run, aliases))
-      return [...byWriter(run, aliases)].map(([group, own]) => part(own, group.aliases[0] ?? '', true));
-    const writer = joinWriters(run, aliases);
-    return [part(run, writer ?? `${streamName}, part ${place + 1} of ${runs.length}`, false)];
-  });
+  const part = (own: readonly ReadLine[], writer: string, isMixed: boolean): Part => {
+    const span = whole.span === null ? null : { fromMs: own[0]?.atMs ?? 0, toMs: own.at(-1)?.atMs ?? 0 };
+    return { stream, lines: own, span, writer, isAnonymous: false, isShared: true, isMixed };
+  };
+  const parts: Part[] = [];
+  for (const [place, run] of runsOf(lines).entries()) {
+    const last = parts.at(-1);
+    if (hasSeveralWriters(run, aliases)) {
+      for (const [group, own] of byWriter(run, aliases)) parts.push(part(own, group.aliases[0] ?? '', true));
+    } else {
+      const goesOn = last?.isMixed === false && (last.span?.toMs ?? 0) <= (run[0]?.atMs ?? 0);
+      const writer = joinWriters(run, aliases) ?? (goesOn ? last.writer : `${streamName}, part ${place + 1}`);
+      parts.push(part(run, writer, false));
+    }
+  }
+  return parts;
 }
 
 function selvesIn({ signs }: ReadLine): Self[] {
@@ -69,7 +73,9 @@ function runsOf(lines: readonly ReadLine[]): ReadLine[][] {
     const jumpsBack = line.atMs < (run.at(-1)?.atMs ?? Infinity) - DISORDER_MS;
     if (jumpsBack || (isStart && !isStarting)) runs.push((run = []));
     // One start has several messages, and ends with the first about a role.
-    isStarting = isStart || (isStarting && !/became|entering|leader/i.test(line.message));
+    isStarting =
+      isStart ||
+      (isStarting && !/ became |entering \w+ state|leader for|metadata leader/i.test(line.message));
     run.push(line);
   }
   return runs;

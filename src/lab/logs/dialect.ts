@@ -16,6 +16,8 @@ export type Sign =
   | { readonly type: 'self'; readonly kind: 'id' | 'name' | 'address'; readonly alias: string }
   /** Different ways to call one member. */
   | { readonly type: 'aliases'; readonly aliases: readonly string[]; readonly name?: string }
+  /** Who leads a term, the writer if no alias is given. It names a winner whose own log does not. */
+  | { readonly type: 'leads'; readonly term: number; readonly alias?: string }
   | { readonly type: 'version'; readonly version: string }
   | { readonly type: 'timing'; readonly timing: LoggedTiming }
   | { readonly type: 'voters'; readonly count: number }

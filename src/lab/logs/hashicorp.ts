@@ -1,10 +1,8 @@
 import { durationMs } from '../../shared/basics/quantity';
 import type { Fact, Role } from '../../shared/cluster/facts';
+import { LEASE_MS } from '../../shared/systems/multiplier';
 import type { MessageReader } from '../systems/adapter';
 import { failureIn, fieldOf, ifKnown, type Dialect, type Message, type Sign } from './dialect';
-
-/** `LeaderLeaseTimeout` at multiplier 1. */
-export const LEASE_MS = 500;
 
 const LEVEL = String.raw`\[(?:TRACE|DEBUG|INFO|WARN|ERR|ERROR)\] +`;
 const MODULES = String.raw`(?:[a-z][\w./-]*(?::\d+)?: )*`;
@@ -19,7 +17,8 @@ const RAFT: readonly Message[] = [
     read: (_, line) => [
       { type: 'started' },
       ...(/index(?:=|":)0\b/.test(line) ? [{ type: 'bootstrapping' } as const] : []),
-      ...servers(line),
+      // A server that joins is made a voter later, and does not log that.
+      ...servers(line, !line.includes('Nonvoter')),
     ],
   },
   { words: 'updating configuration', read: (_, line) => servers(line) },

@@ -66,7 +66,7 @@ export function sourceOf(text: string, start: number): string {
     last.prefix = prefix;
     last.rest = rest;
   }
-  return last.source === '' && prefix.endsWith('\t') ? (LAST_CELL.exec(text)?.[1] ?? '') : last.source;
+  return last.source === '' && prefix.includes('\t') ? (LAST_CELL.exec(text)?.[1] ?? '') : last.source;
 }
 
 /** Consecutive lines mostly have the same source. */

@@ -7,7 +7,8 @@ import { messageAt, type LogLine } from './lineFormats';
 const KEPT_REPEATS = 40;
 const MAX_KEPT_LENGTH = 4000;
 /** A log of which every line has one of these words was probably searched for them. */
-const SEARCH_WORDS = /raft|lead|elect|term|vote|candidate|heartbeat|state|sync/i;
+const SEARCH_WORDS =
+  /raft|lead|elect|term|vote|candidate|heartbeat|state|sync|became|entering|warn|\bWRN\b|\bERR|error| [WE] \| /i;
 
 /** A line that concerns elections. */
 export interface KeptLine {

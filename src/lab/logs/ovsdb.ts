@@ -1,7 +1,61 @@
 import { ovsdbMessageReader } from '../systems/ovsdbLog';
-import { failureIn, ifKnown, type Dialect } from './dialect';
+import { failureIn, ifKnown, type Dialect, type Message } from './dialect';
 
 const REMOTE = String.raw`(?:tcp|ssl):\S+`;
+
+const MESSAGES: readonly Message[] = [
+  {
+    words: String.raw`local server ID is (\w{4})`,
+    read: ([alias = '']) => [{ type: 'self', kind: 'id', alias }],
+  },
+  {
+    words: String.raw`ovsdb-server \(Open vSwitch\) (\S+)`,
+    read: ([version = '']) => [{ type: 'version', version }],
+  },
+  {
+    words: String.raw`(?:starting to add server|adding) \w{4} \((\w{4}) at (${REMOTE})\)`,
+    read: ([id = '', address = '']) => [{ type: 'aliases', aliases: [id, address] }],
+  },
+  {
+    words: String.raw`terminating with signal (\d+)`,
+    read: ([signal = '']) => [{ type: ['1', '2', '15'].includes(signal) ? 'stopping' : 'died' }],
+  },
+  { words: 'Transferring leadership', read: () => [{ type: 'handingOver' }] },
+  { words: 'received leadership transfer', read: () => [{ type: 'handedOver' }] },
+  {
+    words: String.raw`term (\d+): elected leader by \S+ of (\d+) servers`,
+    read: ([term, count]) => [
+      { type: 'leads', term: Number(term) },
+      // A cluster is created with one server, and the others join.
+      term === '1' ? { type: 'bootstrapping' } : { type: 'voters', count: Number(count) },
+    ],
+  },
+  {
+    words: String.raw`server (\w{4}) is leader for term (\d+)`,
+    read: ([alias = '', term]) => [{ type: 'leads', term: Number(term), alias }],
+  },
+  {
+    words: String.raw`term \d+: (?:(\d+) ms timeout expired, )?starting election`,
+    isFrequent: true,
+    read: ([ms]) => ifKnown(ms, (waited) => ({ type: 'waited', ms: Number(waited) })),
+  },
+  {
+    words: String.raw`Election timer changed from \d+ to (\d+)`,
+    read: ([ms]) => [{ type: 'timing', timing: { electionTimeoutMs: Number(ms) } }],
+  },
+  { words: String.raw`Unreasonably long \S+ poll interval`, read: () => [{ type: 'stall' }] },
+  {
+    words: String.raw`(${REMOTE}): connection attempt failed \((.*)`,
+    isFrequent: true,
+    read: ([peer = '', error = '']) => [{ type: 'peerLost', peer, how: failureIn(error) }],
+  },
+  {
+    words: `(${REMOTE}): no response to inactivity probe`,
+    isFrequent: true,
+    read: ([peer = '']) => [{ type: 'peerLost', peer, how: 'silent' }],
+  },
+  { words: String.raw`(?:\S+ )?(?:<--|-->)\w{4} vote_re|ignoring vote request`, isFrequent: true },
+];
 
 export const ovsdb: Dialect = {
   name: 'OVSDB (ovsdb-server, as in OVN)',
@@ -11,54 +65,17 @@ export const ovsdb: Dialect = {
   ],
   // OVN's other daemons have the same format.
   marks: [['ovsdb', /\|(?:raft|raft_rpc|ovsdb_server)\||\bovsdb-server\b/]],
-  messages: [
-    {
-      words: String.raw`local server ID is (\w{4})`,
-      read: ([alias = '']) => [{ type: 'started' }, { type: 'self', kind: 'id', alias }],
-    },
-    {
-      words: String.raw`ovsdb-server \(Open vSwitch\) (\S+)`,
-      read: ([version = '']) => [{ type: 'started' }, { type: 'version', version }],
-    },
-    {
-      words: String.raw`(?:starting to add server|adding) \w{4} \((\w{4}) at (${REMOTE})\)`,
-      read: ([id = '', address = '']) => [{ type: 'aliases', aliases: [id, address] }],
-    },
-    {
-      words: String.raw`terminating with signal (\d+)`,
-      read: ([signal = '']) => [{ type: ['1', '2', '15'].includes(signal) ? 'stopping' : 'died' }],
-    },
-    { words: 'Transferring leadership', read: () => [{ type: 'handingOver' }] },
-    { words: 'received leadership transfer', read: () => [{ type: 'handedOver' }] },
-    {
-      words: String.raw`term (\d+): elected leader by \S+ of (\d+) servers`,
-      read: ([term, count]) => [
-        { type: 'voters', count: Number(count) },
-        ...(term === '1' ? [{ type: 'bootstrapping' } as const] : []),
-      ],
-    },
-    { words: String.raw`server \w{4} is leader for term` },
-    {
-      words: String.raw`term \d+: (?:(\d+) ms timeout expired, )?starting election`,
-      isFrequent: true,
-      read: ([ms]) => ifKnown(ms, (waited) => ({ type: 'waited', ms: Number(waited) })),
-    },
-    {
-      words: String.raw`Election timer changed from \d+ to (\d+)`,
-      read: ([ms]) => [{ type: 'timing', timing: { electionTimeoutMs: Number(ms) } }],
-    },
-    { words: String.raw`Unreasonably long \S+ poll interval`, read: () => [{ type: 'stall' }] },
-    {
-      words: String.raw`(${REMOTE}): connection attempt failed \((.*)`,
-      isFrequent: true,
-      read: ([peer = '', error = '']) => [{ type: 'peerLost', peer, how: failureIn(error) }],
-    },
-    {
-      words: `(${REMOTE}): no response to inactivity probe`,
-      isFrequent: true,
-      read: ([peer = '']) => [{ type: 'peerLost', peer, how: 'silent' }],
-    },
-    { words: String.raw`(?:\S+ )?(?:<--|-->)\w{4} vote_re|ignoring vote request`, isFrequent: true },
-  ],
+  messages: [...MESSAGES, { words: String.raw`(?<=\|00001\|\w+\|\w+\|)` }].map(withStart),
   readerFor: (self, nodeOf) => () => ovsdbMessageReader(self, nodeOf),
 };
+
+/** A process numbers its messages from 1. Its banner comes only after its first election. */
+function withStart(message: Message): Message {
+  return {
+    ...message,
+    read: (found, line) => [
+      ...(line.includes('|00001|') ? [{ type: 'started' } as const] : []),
+      ...(message.read?.(found, line) ?? []),
+    ],
+  };
+}

@@ -36,7 +36,7 @@ export interface LoggedStall {
   /** When it ended. */
   readonly atMs: number | null;
   readonly ms: number;
-  /** `disk`: a sync. `process`: the member logged the delay but not its reason. `inferred`: from its peers' logs. */
+  /** `disk`: a sync. `process`: the member logged the delay but not its reason. `inferred`: from its peers' logs; it lasted at most so long. */
   readonly kind: 'disk' | 'process' | 'inferred';
   /** Null where the logs do not say who led. */
   readonly wasLeader: boolean | null;
@@ -68,7 +68,7 @@ export interface Election {
   /** Null for `startup`, and where the logs do not show when the previous leader was lost. */
   readonly leaderless: {
     readonly ms: number;
-    /** It is counted from the first timeout, so the followers' wait before that is missing. */
+    /** The logs do not show the moment of the loss, or have whole seconds. */
     readonly isLowerBound: boolean;
   } | null;
   /** Since the previous election. `failedTerms` lists the last 100 at most. */
@@ -129,9 +129,9 @@ export interface Findings {
   };
   /** In order of terms. */
   readonly elections: readonly Election[];
-  /** Candidacies after the last election, which nobody won before the logs end. */
+  /** The last leader was lost, and the logs name no successor. */
   readonly unresolved: { readonly explanation: string; readonly evidence: readonly QuotedLine[] } | null;
-  /** All of them, also those that caused no election, in order of time. */
+  /** Those that caused an election, and all others of 500 ms or more, in order of time. */
   readonly stalls: readonly LoggedStall[];
   /** What limits the answer, such as a missing log or skewed clocks. Each is a sentence. */
   readonly notes: readonly string[];

@@ -12,8 +12,8 @@ import { formatVersion, isBefore, versionIn, withoutPreVote, type PreVote, type 
 /** The largest that Consul and Nomad accept. */
 const LARGEST_MULTIPLIER = 10;
 /** The library's timeouts, at a multiplier of 1. */
-const TIMEOUT_MS = 1000;
-const LEASE_MS = 500;
+export const TIMEOUT_MS = 1000;
+export const LEASE_MS = 500;
 const NS_PER_MS = 1e6;
 /** In the banner that an agent prints at startup, and in `vault status`. */
 const VERSION_LABEL = String.raw`(?:^ {6,}Version: |^Version {2,})`;

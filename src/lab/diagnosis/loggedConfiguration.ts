@@ -2,11 +2,15 @@ import { unreachable } from '../../shared/basics/errors';
 import type { Findings } from '../../shared/diagnosis/findings';
 import { SYSTEMS } from '../../shared/systems';
 import { configuredTimeoutMs } from '../../shared/systems/elections';
+import { TIMEOUT_MS } from '../../shared/systems/multiplier';
 import type { SystemSetting } from '../../shared/systems/system';
 
 /** Turns the settings in logs into the system's own configuration, which is what the advisor reads. */
 
-const MS_PER_MULTIPLIER = 1000;
+interface Logged {
+  readonly system: Findings['system'];
+  readonly settings: Omit<Findings['settings'], 'evidence'>;
+}
 
 /** A comment that names the version, from which the readers infer PreVote. Empty where there is none to name. */
 export function versionComment({ system, version }: Findings): string {
@@ -16,15 +20,15 @@ export function versionComment({ system, version }: Findings): string {
   return `# ${SYSTEMS[system].name} ${release}`;
 }
 
-export function loggedConfiguration(findings: Findings): string {
+export function loggedConfiguration(findings: Logged): string {
   const keys = Object.entries(loggedKeys(findings)).filter(([, value]) => value !== undefined);
   return keys.map(([key, value]) => `${key}=${String(value)}`).join('\n');
 }
 
-function loggedKeys(findings: Findings): Record<string, string | number | boolean | undefined> {
+function loggedKeys(findings: Logged): Record<string, string | number | boolean | undefined> {
   const { heartbeatMs, preVote } = findings.settings;
   const timeoutMs = loggedTimeoutMs(findings);
-  const multiplier = timeoutMs === undefined ? undefined : timeoutMs / MS_PER_MULTIPLIER;
+  const multiplier = timeoutMs === undefined ? undefined : timeoutMs / TIMEOUT_MS;
   const isDisabled = preVote === undefined ? undefined : !preVote;
   switch (findings.system) {
     case 'etcd':
@@ -49,10 +53,8 @@ function loggedKeys(findings: Findings): Record<string, string | number | boolea
   }
 }
 
-export function loggedTimeoutMs({
-  settings: { multiplier, electionTimeoutMs },
-}: Findings): number | undefined {
-  return multiplier === undefined ? electionTimeoutMs : multiplier * MS_PER_MULTIPLIER;
+export function loggedTimeoutMs({ settings: { multiplier, electionTimeoutMs } }: Logged): number | undefined {
+  return multiplier === undefined ? electionTimeoutMs : multiplier * TIMEOUT_MS;
 }
 
 /** Does the setting have every value that the logs state? @param logged the setting of `loggedConfiguration` */

@@ -1,0 +1,144 @@
+import { describe, expect, it } from 'vitest';
+import type { Election } from '../../../src/shared/diagnosis/findings';
+import { asFiles, findingsOf, incident, INCIDENTS, inShort, linesOf, MORE_INCIDENTS } from './incidents';
+
+async function lastElection(name: string, members?: readonly string[]): Promise<Election> {
+  const entries = Object.entries(incident(name).logs).filter(([member]) => members?.includes(member) ?? true);
+  return (await findingsOf(asFiles(Object.fromEntries(entries)))).elections.at(-1)!;
+}
+
+describe('with the logs of all members', () => {
+  it.each(INCIDENTS.map((one) => [one.name, one] as const))('%s', async (_, { logs, truth, cause }) => {
+    const { system, elections, unresolved, members, clusterSize } = await findingsOf(asFiles(logs));
+    expect(elections.map(({ term, leader }) => ({ term, member: leader }))).toEqual(truth.leaders);
+    const later = elections.filter((election) => election.cause !== 'startup');
+    expect(later.map((election) => [election.cause, election.member])).toEqual(
+      Array.from({ length: truth.electionsAfterStartup! }, () => [cause, truth.target!.member]),
+    );
+    expect({ system, unresolved, clusterSize }).toEqual({
+      system: truth.system,
+      unresolved: null,
+      clusterSize: 3,
+    });
+    expect(members).toEqual(['m1', 'm2', 'm3'].map((name) => ({ name, hasLog: true })));
+  });
+
+  /** Their logs do not tell a stall from a partition. */
+  const UNDECIDED = [
+    'etcd35-followers-stall',
+    'nats-follower-partition',
+    'nats-stall',
+    'ovsdb-followers-stall',
+  ];
+
+  it.each(MORE_INCIDENTS.map((one) => [one.name, one] as const))(
+    '%s',
+    async (name, { logs, truth, cause }) => {
+      const { system, elections } = await findingsOf(asFiles(logs));
+      expect(system).toBe(truth.system);
+      expect(elections[0]).toMatchObject({ leader: truth.leaderBefore, cause: 'startup' });
+      expect(elections[1]?.cause).toBe(UNDECIDED.includes(name) ? 'unknown' : cause);
+      expect(elections.at(-1)?.leader).toBe(truth.leaderAfter);
+    },
+  );
+});
+
+it('a slow fsync is named with its length, its line and the time without a leader', async () => {
+  const election = await lastElection('etcd-17');
+  expect(election).toMatchObject({
+    previousLeader: 'm1',
+    stall: { member: 'm1', kind: 'disk', ms: 3001, wasLeader: true },
+    leaderless: { ms: 1162, isLowerBound: false },
+  });
+  for (const { file, line, text } of election.evidence)
+    expect(linesOf(incident('etcd-17').logs[file.replace('.log', '')]!)[line - 1]).toBe(text);
+  expect(election.evidence.some(({ text }) => text.includes('slow fdatasync'))).toBe(true);
+});
+
+it('a late heartbeat is one stall, though it is logged for each peer, and does not blame the disk', async () => {
+  const { stalls } = await findingsOf(asFiles(incident('etcd-01').logs));
+  expect(stalls).toMatchObject([{ member: 'm2', kind: 'process', ms: 6106 }]);
+});
+
+it.each([
+  ['consul-03', 6785],
+  ['ovsdb-stall', 7000],
+])('the stall that is inferred in %s is at least as long as the true one', async (name, trueMs) => {
+  const { stall } = await lastElection(name);
+  expect(stall?.kind).toBe('inferred');
+  expect(stall?.ms).toBeGreaterThanOrEqual(trueMs);
+  expect(stall?.ms).toBeLessThan(trueMs + 3000);
+});
+
+it.each([
+  ['etcd-03', '00:47.787'],
+  ['etcd-16', '01:27.493'],
+  ['etcd-01', '00:27.577'],
+  ['consul-02', '01:50.465'],
+  ['consul-03', '02:10.815'],
+  ['consul-04', '02:33.282'],
+  ['vault-02', '51:35.801'],
+])('the time without a leader in %s agrees with the moment of the fault', async (name, minuteAndSecond) => {
+  const { atMs, leaderless } = await lastElection(name);
+  const trueMs = atMs! - Date.parse(`${new Date(atMs!).toISOString().slice(0, 14)}${minuteAndSecond}Z`);
+  expect(leaderless!.ms).toBeLessThan(trueMs + 150);
+  expect(leaderless!.ms).toBeGreaterThan(leaderless!.isLowerBound ? 0 : trueMs - 150);
+});
+
+it('two candidates at once are a split vote, and the terms of a member that is cut off are not', async () => {
+  expect(await lastElection('consul-04')).toMatchObject({
+    splitVotes: 1,
+    failedTerms: [{ term: 3, isSplitVote: true }],
+  });
+  expect(await lastElection('etcd-text-stall')).toMatchObject({ splitVotes: 1 });
+  expect(await lastElection('etcd-05')).toMatchObject({ splitVotes: 0, failedTermCount: 6 });
+  expect(await lastElection('etcd-text-partition', ['m1', 'm2'])).toMatchObject({ splitVotes: 0 });
+});
+
+it('without the log that would decide, the answer names the candidates and that log', async () => {
+  const stalled = await lastElection('etcd-01', ['m1', 'm3']);
+  expect(stalled).toMatchObject({ cause: 'unknown', member: null, wouldDecide: /log of m2/ });
+  expect(stalled.candidates).toEqual(expect.arrayContaining(['leader-stall', 'partition']));
+  expect((await lastElection('etcd-06', ['m1', 'm3'])).candidates).toEqual(['shutdown', 'transfer']);
+});
+
+it('a leader whose successor is in no log is reported, and not taken for a quiet cluster', async () => {
+  const findings = await findingsOf({ 'm1.log': incident('vault-06').logs['m1']! });
+  expect(inShort(findings)).toEqual(['2:m1 startup', '3:m1 startup']);
+  expect(findings.unresolved?.explanation).toMatch(/the leader m1 was told to stop/);
+  expect(findings.notes.join()).toMatch(/no log of m2.*some may be missing/);
+});
+
+it.each([
+  ['etcd-16', { electionTimeoutMs: 1000, heartbeatMs: 100, preVote: true }],
+  ['etcd-06', { electionTimeoutMs: 1000, heartbeatMs: 100, preVote: false }],
+  ['etcd35-transfer', { electionTimeoutMs: 1000, heartbeatMs: 100, preVote: true }],
+  // It starts with three times the timeouts.
+  ['vault-04', { multiplier: 1, preVote: true }],
+  ['consul-03', { multiplier: 1 }],
+  ['consul-07', {}],
+])('the settings in %s are read, and none is assumed', async (name, expected) => {
+  const { settings } = await findingsOf(asFiles(incident(name).logs));
+  expect({ ...settings, evidence: undefined }).toEqual(expected);
+});
+
+describe('under journald', () => {
+  const journal = (name: string, program: string, insert: string) =>
+    asFiles(incident(name).logs, (text, member) => {
+      const lines = linesOf(text).map((line) => `Dec 26 06:50:30 ${member} ${program}[7]: ${line}`);
+      const restart = lines.findLastIndex((line) => line.includes('Running: '));
+      if (restart > 0 && insert !== '')
+        lines.splice(restart, 0, `2026-12-26T06:50:37+0000 ${member} systemd[1]: ${insert}`);
+      return lines.join('\n');
+    });
+
+  it.each([
+    ['', 'unknown'],
+    ['Stopping k3s.service - Lightweight Kubernetes...', 'shutdown'],
+    ['k3s.service: Main process exited, code=killed, status=9/KILL', 'crash'],
+    ['Stopping etcd-backup.service...', 'unknown'],
+  ])('a restart of k3s, whose etcd logs no signal, after "%s" is %s', async (line, cause) => {
+    const findings = await findingsOf(journal('etcd35-crash', 'k3s', line));
+    expect([findings.system, findings.elections.at(-1)?.cause]).toEqual(['k3s', cause]);
+  });
+});

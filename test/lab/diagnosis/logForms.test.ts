@@ -1,0 +1,283 @@
+import { gzipSync } from 'node:zlib';
+import { describe, expect, it } from 'vitest';
+import {
+  asFiles,
+  findingsOf,
+  incident,
+  inShort,
+  linesOf,
+  readLogs,
+  skewed,
+  timesOf,
+  type Incident,
+  type Logs,
+} from './incidents';
+
+type Wrapper = (line: string, member: string, time: string) => string;
+
+const syslogTime = (time: string): string => `Dec ${time.slice(8, 10)} ${time.slice(11)}`;
+
+const NAMING_WRAPPERS: Readonly<Record<string, Wrapper>> = {
+  compose: (line, member) => `${member}-1   | ${line}\r`,
+  'compose in color': (line, member) => `\x1b[36m${member}  | \x1b[0m${line}`,
+  journald: (line, member, time) => `${syslogTime(time)} ${member} server[811]: ${line}`,
+  'kubectl --prefix --timestamps': (line, member, time) => `[pod/${member}/main] ${time}.123456789Z ${line}`,
+  stern: (line, member) => `${member} main ${line}`,
+  talosctl: (line, member) => `192.0.2.${member.slice(1)}: ${line}`,
+  'grep -n': (line, member, time) => `logs/${member}.log:${time.slice(17)}:${line}`,
+  Kibana: (line, member, time) =>
+    `December ${time.slice(8, 10)}th 2026, ${time.slice(11)}.000\t${line}\t${member}`,
+  'a collector': (log, member, time) =>
+    JSON.stringify({ time: `${time}Z`, log, kubernetes: { pod_name: member } }),
+  'journalctl -o json': (MESSAGE, _HOSTNAME, time) =>
+    JSON.stringify({ __REALTIME_TIMESTAMP: `${Date.parse(`${time}Z`)}000`, _HOSTNAME, MESSAGE }),
+};
+
+const PLAIN_WRAPPERS: Readonly<Record<string, Wrapper>> = {
+  'CRI in local time': (line, _, time) => `${time}.123456789+00:00 stderr F ${line}`,
+  Docker: (line, _, time) => JSON.stringify({ log: `${line}\n`, stream: 'stderr', time: `${time}Z` }),
+  'a quotation': (line) => `>     ${line}`,
+  'an editor': (line, _, time) => `\tLine ${time.slice(17)}: ${line}`,
+};
+
+function wrapped(text: string, member: string, wrapper: Wrapper): string[] {
+  const lines = linesOf(text);
+  const times = timesOf(lines);
+  return lines.map((line, at) => wrapper(line, member, times[at]!));
+}
+
+/** As a collector shows them: all members by time. */
+function merged({ logs }: Incident, wrapper: Wrapper): string[] {
+  return Object.entries(logs)
+    .flatMap(([member, text]) => {
+      const times = timesOf(linesOf(text));
+      return wrapped(text, member, wrapper).map((line, at) => ({ line, time: times[at]! }));
+    })
+    .sort((a, b) => a.time.localeCompare(b.time))
+    .map(({ line }) => line);
+}
+
+function* formsOf(one: Incident): Generator<readonly [string, Logs]> {
+  const { logs } = one;
+  const entries = Object.entries(logs);
+  for (const [name, wrapper] of Object.entries(NAMING_WRAPPERS)) {
+    yield [name, { 'all.txt': merged(one, wrapper).join('\n') }];
+    yield [`${name}, newest first`, { 'all.txt': merged(one, wrapper).reverse().join('\n') }];
+  }
+  for (const [name, wrapper] of Object.entries(PLAIN_WRAPPERS))
+    yield [name, asFiles(logs, (text, member) => wrapped(text, member, wrapper).join('\n'))];
+  yield [
+    'one after another',
+    { paste: entries.map(([member, text]) => `Here is ${member}:\n\`\`\`\n${text}\`\`\`\n`).join('') },
+  ];
+  yield ['tail', { paste: entries.map(([member, text]) => `==> ${member}.log <==\n${text}\n`).join('') }];
+  yield ['cut mid-line', asFiles(logs, (text) => `${text.slice(-40)}${text}${text.slice(0, 30)}`)];
+  yield ['gzip', Object.fromEntries(entries.map(([member, text]) => [`${member}/0.log.gz`, gzipSync(text)]))];
+  yield [
+    'UTF-16',
+    Object.fromEntries(entries.map(([member, text]) => [member, Buffer.from(`\uFEFF${text}`, 'utf16le')])),
+  ];
+  yield [
+    'twice',
+    {
+      ...asFiles(logs),
+      ...Object.fromEntries(entries.map(([member, text]) => [`copy/${member}.log`, text])),
+    },
+  ];
+  yield [
+    'rotated',
+    Object.fromEntries(
+      entries.flatMap(([member, text]) => {
+        const lines = linesOf(text);
+        const half = lines.length >> 1;
+        return [
+          [`${member}/server.log`, lines.slice(half).join('\n')],
+          [`${member}/server.log.1`, lines.slice(0, half).join('\n')],
+        ];
+      }),
+    ),
+  ];
+}
+
+describe.each([
+  'etcd-17',
+  'etcd-06',
+  'etcd-03',
+  'etcd-12',
+  'consul-02',
+  'consul-03',
+  'vault-02',
+  'vault-06',
+  'nats-crash',
+  'ovsdb-shutdown',
+])('%s', (name) => {
+  it('has the same elections in every form', async () => {
+    // Logs of OVSDB do not name their members.
+    const withoutNames = (elections: string[]) =>
+      elections.map((one) => (name.startsWith('ovsdb') ? one.replace(/:\S+/, '') : one));
+    const expected = withoutNames(inShort(await findingsOf(asFiles(incident(name).logs))));
+    const found: Record<string, string[]> = {};
+    for (const [form, files] of formsOf(incident(name)))
+      found[form] = withoutNames(inShort(await findingsOf(files)));
+    expect(found).toEqual(Object.fromEntries(Object.keys(found).map((form) => [form, expected])));
+  });
+});
+
+it.each(['etcd-17', 'etcd-12', 'consul-04'])(
+  'a wrong clock in %s is corrected and reported',
+  async (name) => {
+    const { logs } = incident(name);
+    const expected = inShort(await findingsOf(asFiles(logs)));
+    const findings = await findingsOf(
+      asFiles(logs, (text, member) => (member === 'm2' ? skewed(text, 7200) : text)),
+    );
+    expect(inShort(findings)).toEqual(expected);
+    expect(findings.notes).toContainEqual(
+      expect.stringMatching(/clock of m2 seems to be (2 hours|120 minutes) ahead of that of m1/),
+    );
+  },
+);
+
+it('lines of several members without a source give the elections, and no guess', async () => {
+  const findings = await findingsOf({ paste: merged(incident('etcd-17'), (line) => line).join('\n') });
+  expect(findings.elections.map(({ term }) => term)).toEqual([2, 3]);
+  expect(findings.elections[1]?.cause).toBe('unknown');
+  expect(findings.notes.join()).toMatch(/mixed/);
+});
+
+it('JSON with sorted keys, and zap’s console format, are read', async () => {
+  const records = (text: string) => linesOf(text).map((line) => JSON.parse(line) as Record<string, string>);
+  const sorted = (text: string) =>
+    records(text).map((record) => JSON.stringify(record, Object.keys(record).sort()));
+  const console = (text: string) =>
+    records(text).map(({ ts, level, caller, msg, ...fields }) =>
+      [ts, level, caller, msg, JSON.stringify(fields).replaceAll('":', '": ')].join('\t'),
+    );
+  for (const form of [sorted, console]) {
+    const findings = await findingsOf(asFiles(incident('etcd-17').logs, (text) => form(text).join('\n')));
+    expect(inShort(findings)).toEqual(['2:m1 startup', '3:m3 leader-stall']);
+    expect(findings.settings.electionTimeoutMs).toBe(1000);
+  }
+});
+
+it('etcd’s text under journald, which has only the message, is read', async () => {
+  const bare: Wrapper = (line, member, time) =>
+    `${syslogTime(time)} ${member} etcd[811]: ${line.replace(/^(?:raft.{19} INFO: |.{26} \w \| [\w/]+: )/, '')}`;
+  const findings = await findingsOf({ journal: merged(incident('etcd-06'), bare).join('\n') });
+  expect(inShort(findings)).toEqual(['2:m2 startup', '3:m1 shutdown']);
+  expect(findings.notes.join()).toMatch(/no year/);
+});
+
+it('Nomad, and the messages before structured logging, are read', async () => {
+  const nomad = (text: string) =>
+    text
+      .replaceAll(/agent\.server\b/g, 'nomad')
+      .replaceAll('Consul', 'Nomad')
+      .replaceAll(/ consul /g, ' nomad ');
+  const findings = await findingsOf(asFiles(incident('consul-04').logs, nomad));
+  expect([findings.system, ...inShort(findings)]).toEqual(['nomad', '2:m1 startup', '4:m3 crash']);
+  const old = await findingsOf({
+    'b.log': `
+      2026/03/03 10:00:00 [INFO] agent: Synced service 'web'
+      2026/03/03 10:00:02 [WARN] raft: Heartbeat timeout from "192.0.2.1:8300" reached, starting election
+      2026/03/03 10:00:02 [INFO] raft: Node at 192.0.2.2:8300 [Candidate] entering Candidate state in term 7
+      2026/03/03 10:00:02 [INFO] raft: Duplicate RequestVote for same term: 7
+      2026/03/03 10:00:03 [WARN] raft: Election timeout reached, restarting election
+      2026/03/03 10:00:03 [INFO] raft: Node at 192.0.2.2:8300 [Candidate] entering Candidate state in term 8
+      2026/03/03 10:00:03 [INFO] raft: Election won. Tally: 2
+      2026/03/03 10:00:03 [INFO] raft: Node at 192.0.2.2:8300 [Leader] entering Leader state
+      2026/03/03 10:00:03 [INFO] consul: cluster leadership acquired`,
+  });
+  expect(old.system).toBe('consul');
+  expect(old.elections).toMatchObject([
+    { term: 8, previousLeader: '192.0.2.1:8300', splitVotes: 1, cause: 'unknown' },
+  ]);
+});
+
+it('a paste that ends within a term’s number has no extra election', async () => {
+  const line = (second: number, term: string) =>
+    `raft2026/03/03 10:00:${second} INFO: raft.node: 16bfaba70624bfa5 elected leader 2c6fe7de88030497 at term ${term}`;
+  for (const end of ['12', '13>'])
+    expect(
+      (await findingsOf({ paste: `${line(10, '120')}\n${line(20, end)}` })).elections.map(({ term }) => term),
+    ).toEqual([120]);
+});
+
+it('says how many lines were understood, and hands on the other files', async () => {
+  const { findings, otherFiles } = await readLogs({
+    'm1.log': `$ kubectl logs etcd-0\n\n${incident('etcd-17').logs['m1']!}`,
+    'etcd.yaml': 'election-timeout: 1000\n',
+    db: Buffer.from([1, 0, 0, 2, 0, 0, 0, 3]),
+  });
+  expect(findings.files).toEqual([{ name: 'm1.log', lines: 83, understood: 82 }]);
+  expect(otherFiles).toEqual([
+    { name: 'etcd.yaml', text: 'election-timeout: 1000\n' },
+    { name: 'db', text: null },
+  ]);
+});
+
+it('a cut .gz file gives what it has, and says so', async () => {
+  const { logs } = incident('etcd-17');
+  const noise =
+    '{"level":"info","ts":"2026-12-25T06:57:44.000Z","caller":"mvcc/index.go:1","msg":"compact tree index"}\n';
+  const findings = await findingsOf({
+    ...asFiles(logs),
+    'm1.log': gzipSync(logs['m1']! + noise.repeat(50_000)).subarray(0, -100),
+  });
+  expect(inShort(findings)).toEqual(['2:m1 startup', '3:m3 leader-stall']);
+  expect(findings.notes[0]).toMatch(/m1.log was not read to its end/);
+});
+
+describe('is refused', () => {
+  it.each([
+    ['an empty file', '', /a.log is empty/],
+    [
+      'another program that logs with zap',
+      '{"level":"info","ts":"2026-03-03T10:00:00Z","caller":"main.go:1","msg":"up"}',
+      /known format/,
+    ],
+    [
+      'TiKV’s PD',
+      '[2026/03/03 10:00:01.100 +08:00] [INFO] [raft.go:1] ["16bfaba70624bfa5 became leader at term 2"]',
+      /known format/,
+    ],
+    [
+      'Kafka',
+      '[2026-03-03 10:00:01,100] INFO [RaftManager id=1] Completed transition to Leader',
+      /known format/,
+    ],
+    [
+      'ovn-northd',
+      '2026-03-03T10:00:09.803Z|02100|timeval|WARN|Unreasonably long 5200ms poll interval',
+      /known format/,
+    ],
+    [
+      'a lease of Kubernetes',
+      'E0303 10:00:01.100000 1 leaderelection.go:330] failed to renew lease',
+      /not a Raft election/,
+    ],
+    ['a file without line breaks', 'x'.repeat(5_000_000), /longer than 4 MB/],
+  ])('%s, with the known formats', async (_, text, message) => {
+    const reading = findingsOf({ 'a.log': text });
+    await expect(reading).rejects.toThrow(message);
+    await expect(reading).rejects.toThrow(/etcd.*Consul, Vault and Nomad.*NATS.*OVSDB/);
+  });
+
+  it('logs of two clusters', async () => {
+    const other = Object.entries(incident('ovsdb-stall').logs).map(
+      ([member, text]) => [`sb/${member}.log`, text] as const,
+    );
+    await expect(
+      findingsOf({ ...asFiles(incident('ovsdb-crash').logs), ...Object.fromEntries(other) }),
+    ).rejects.toThrow(/different clusters/);
+  });
+});
+
+it('of two systems, one is diagnosed and the other named', async () => {
+  const findings = await findingsOf({
+    ...asFiles(incident('consul-04').logs),
+    vault: incident('vault-01').logs['m3']!,
+  });
+  expect(inShort(findings)).toEqual(['2:m1 startup', '4:m3 crash']);
+  expect(findings.notes).toContainEqual(expect.stringMatching(/lines of Vault were left out/));
+});
