@@ -1,6 +1,6 @@
 import { asClause, count, inSeries, perDay, plural, predictedPerDay } from '../../shared/basics/format';
 import type { CurrentSetting, RatedSetting, SettingChange } from '../../shared/diagnosis/diagnosis';
-import type { Cause, Findings } from '../../shared/diagnosis/findings';
+import type { Cause, Election, Findings } from '../../shared/diagnosis/findings';
 import {
   incidentsOf,
   lengthInWords,
@@ -33,7 +33,7 @@ export function headlineWithChange(
   return `The advisor recommends ${settings}: ${pause}${cost}.${caveat}`;
 }
 
-export function headlineWithoutChange({ findings, stalls }: Pick<Situation, 'findings' | 'stalls'>): string {
+export function headlineWithoutChange({ findings, stalls, configuration }: Situation): string {
   const incidents = incidentsOf(findings);
   const { name, needs } = SYSTEMS[findings.system];
   const has = (kind: StallElection['kind']): boolean => ofKind(stalls, kind).length > 0;
@@ -41,6 +41,9 @@ export function headlineWithoutChange({ findings, stalls }: Pick<Situation, 'fin
     return `Fix the stalls: ${name} has no settings for its timeouts.`;
   if (has('too-long') || has('timeout'))
     return 'Fix the stalls: no reasonable timeout would have outlasted them.';
+  const disruptions = incidents.filter(isDisruption).length;
+  if (disruptions > 0 && lacksPreVote(findings, configuration))
+    return `Keep the timeouts, and enable PreVote: in ${shareOf(disruptions, incidents.length)}, a follower that had lost contact deposed a working leader.`;
   if (has('unexplained') || has('unknown-length'))
     return 'Find out why members stall: the logs do not show which timeout would have been long enough.';
   if (has('earlier'))
@@ -52,6 +55,16 @@ export function headlineWithoutChange({ findings, stalls }: Pick<Situation, 'fin
   return incidents.length > 0 && incidents.every(({ cause }) => cause === 'unknown')
     ? 'Find the cause first: these logs do not show whether other timeouts would help.'
     : 'These logs give no reason to change the timeouts.';
+}
+
+function isDisruption({ cause, member, previousLeader }: Election): boolean {
+  if (cause === 'follower-stall') return true;
+  return cause === 'partition' && member !== null && previousLeader !== null && member !== previousLeader;
+}
+
+/** NATS cannot have it, and the advisor only assumes that OVSDB does not. */
+function lacksPreVote({ system }: Findings, { setting }: Situation['configuration']): boolean {
+  return system !== 'nats' && system !== 'ovsdb' && !setting.elections.preVote;
 }
 
 /** "8 of these 9 elections" */
@@ -103,7 +116,7 @@ export function stallNotes(
     ),
     ...said(
       'unknown-length',
-      () => 'followed a stall whose length the logs do not show, so no timeout is certain to help.',
+      () => 'followed a stall whose exact length the logs do not show, so no timeout is certain to help.',
     ),
     ...said(
       'earlier',

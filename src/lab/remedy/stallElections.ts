@@ -45,7 +45,8 @@ export function stallElections(findings: Findings, { system, setting }: Configur
   const kindOf = (election: Election, stall: LoggedStall): StallElection['kind'] => {
     if (pauseOf(stall) <= currentPauseMs && isEarlier(election, findings)) return 'earlier';
     if (stall.ms <= currentPauseMs && !isEarlier(election, findings)) return 'unexplained';
-    return pauseOf(stall) <= longestPauseMs ? 'timeout' : 'too-long';
+    if (pauseOf(stall) <= longestPauseMs) return 'timeout';
+    return stall.kind === 'inferred' ? 'unknown-length' : 'too-long';
   };
   const all = findings.elections.flatMap((election, place): StallElection[] => {
     const { cause, stall } = election;
@@ -56,7 +57,7 @@ export function stallElections(findings: Findings, { system, setting }: Configur
   return { all, longestTimeoutMs, longestPauseMs };
 }
 
-/** A length that is inferred from other members' logs may be too short. */
+/** A length that is inferred from other members' logs is an estimate of the longest that it can have been. */
 function pauseOf({ ms, kind }: LoggedStall): number {
   return kind === 'inferred' ? HEADROOM * ms : ms;
 }

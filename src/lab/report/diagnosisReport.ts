@@ -181,7 +181,7 @@ function input(diagnosis: Diagnosis): Content {
   const names = members.map(({ name, hasLog }) => (hasLog ? name : `${name} (no log)`));
   return [
     paragraph(`${coverageInWords(diagnosis)}.${names.length === 0 ? '' : ` Members: ${inSeries(names)}.`}`),
-    current && paragraph(`Settings: ${current.setting.inShort} (${SOURCE_LABELS[current.source]}).`),
+    current && paragraph(`Settings (${SOURCE_LABELS[current.source]}): ${current.setting.inShort}.`),
     table({
       kind: 'plain',
       named: true,

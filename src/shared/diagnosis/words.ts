@@ -41,11 +41,16 @@ export function headlineOf(findings: Findings): string {
   const ending = unresolved === null ? [] : ['the logs end during an election that nobody has won'];
   if (incidents.length === 0) {
     const none = unresolved === null ? 'No elections' : 'No completed elections';
-    return [`${none} ${period}${elections.length > 0 ? ', apart from startup' : ''}`, ...ending].join('; ');
+    const caveat = lacksLogs(findings) ? ['the logs of some members are missing'] : [];
+    return [`${none} ${period}${elections.length > 0 ? ', apart from startup' : ''}`, ...ending, ...caveat].join('; ');
   }
   const groups = groupsOf(incidents);
   const causes = groups.map((group) => groupInWords(group, groups.length === 1));
   return [`${plural(incidents.length, 'election')} ${period}`, ...causes, ...ending].join('; ');
+}
+
+function lacksLogs({ members, clusterSize }: Findings): boolean {
+  return members.filter(({ hasLog }) => hasLog).length < (clusterSize ?? members.length);
 }
 
 /** By cause, with slow disks apart; the largest first, and `unknown` last. */
@@ -67,9 +72,10 @@ function groupInWords(group: readonly Election[], isAll: boolean): string {
   const lengthsMs = group.flatMap(({ stall }) => stall?.ms ?? []);
   if (first.cause !== 'leader-stall' || lengthsMs.length < group.length)
     return `${subject} followed ${FOLLOWED[first.cause]}`;
-  const about = group.some(({ stall }) => stall?.kind === 'inferred') ? 'about ' : '';
+  const lengths = group.some(({ stall }) => stall?.kind === 'inferred')
+ ? `up to ${lengthInWords(lengthsMs.reduce((a, b) => Math.max(a, b)))}` : rangeInWords(lengthsMs);
   const what = followsSlowSync(first) ? 'an fsync' : 'a stall';
-  return `${subject} followed ${what} of ${about}${rangeInWords(lengthsMs)} on the leader`;
+  return `${subject} followed ${what} of ${lengths} on the leader`;
 }
 
 function followsSlowSync({ cause, stall }: Election): boolean {
@@ -102,10 +108,10 @@ export function failedTermsInWords({ failedTermCount, splitVotes }: Election): s
 }
 
 export const SOURCE_LABELS: Readonly<Record<CurrentSetting['source'], string>> = {
-  given: 'as you gave them',
+  given: 'as given',
   logs: 'from the logs',
   file: 'from the configuration file',
-  assumed: 'assumed: the defaults',
+  assumed: 'assumed defaults',
 };
 
 /** "survives a stall of 900 ms; a crash costs 1.2 s (p99 2.7 s)" */

@@ -37,7 +37,7 @@ describe('a longer timeout', () => {
     expect(advice?.request.evidence?.observed).toEqual({ perDay: 48, forMs: 3 * HOUR_MS });
     expect(advice?.request.environment.stalls.perDay).toBeCloseTo((5 * 8) / 3);
     expect(notes.join()).toMatch(
-      /1 election followed a stall of 45 s.*1 election followed a stall whose length/,
+      /1 election followed a stall of 45 s.*1 election followed a stall whose exact length/,
     );
   });
 
@@ -156,6 +156,17 @@ describe('no change is advised', () => {
     expect(headline).toBe(
       'Keep the current settings: with them, 1 of these 2 elections would not have happened.',
     );
+  });
+
+  it('for a long stall whose length is only an upper bound, without calling it too long', () => {
+    expect(remedyFor(findingsOf([stalled(45_000, 'inferred')]), []).headline).toMatch(/do not show which timeout/);
+  });
+
+  it('but PreVote leads the answer where a follower deposed the leader', () => {
+    const headline = (member: string) =>
+      remedyFor(findingsOf([election('partition', { member })], { settings: { preVote: false, evidence: [] } }), []).headline;
+    expect(headline('m3')).toMatch(/^Keep the timeouts, and enable PreVote: in this election/);
+    expect(headline('m1')).not.toContain('PreVote');
   });
 
   it('but PreVote is, after a partition without it', () => {

@@ -112,7 +112,7 @@ function remedyLines(
     current === null || change === null
       ? []
       : [
-          ...paragraph(`Current: ${current.setting.inShort} (${SOURCE_LABELS[current.source]})`),
+          ...paragraph(`Current (${SOURCE_LABELS[current.source]}): ${current.setting.inShort}`),
           ...paragraph(ratingInWords(current), 4),
           ...paragraph(`Advised: ${change.setting.inShort}`),
           ...paragraph(ratingInWords(change), 4),
@@ -153,7 +153,7 @@ function inputLines(diagnosis: Diagnosis, { all }: Layout, paragraph: Paragraph)
     ...(span === null ? [] : paragraph(`From ${timeInWords(span.fromMs)} to ${timeInWords(span.toMs)}`)),
     ...(current === null || change !== null
       ? []
-      : paragraph(`Settings: ${current.setting.inShort} (${SOURCE_LABELS[current.source]})`)),
+      : paragraph(`Settings (${SOURCE_LABELS[current.source]}): ${current.setting.inShort}`)),
     ...paragraph(coverageInWords(diagnosis)),
     ...listed(
       files
