@@ -88,7 +88,7 @@ function preVoteRemedy({ system, settings }: Findings, setting: SystemSetting | 
 }
 
 function membersOf(group: readonly Election[]): string | null {
-  const names = [...new Set(group.flatMap(({ member }) => member ?? []))];
+  const names = [...new Set(group.flatMap(({ member }) => member ?? []))].sort();
   if (names.length === 0) return null;
   return inSeries(names.length > MOST_NAMED ? [...names.slice(0, MOST_NAMED), 'others'] : names);
 }

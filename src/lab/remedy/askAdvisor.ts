@@ -1,6 +1,7 @@
 import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { delayOfSamples } from '../../shared/delays/distribution';
 import type { Findings } from '../../shared/diagnosis/findings';
+import { lacksLogs } from '../../shared/diagnosis/words';
 import { DEFAULT_GOAL } from '../../shared/predict/advice';
 import { ASSUMED_CONDITIONS, resolveInputs, type AdviceInputs } from '../../shared/predict/adviceInputs';
 import { MAX_ELECTIONS_PER_DAY } from '../../shared/predict/evidence';
@@ -95,8 +96,9 @@ function observationIn({ findings, nodes, stalls }: Situation): AdviceInputs['ob
   const { length } = ofKind(stalls, 'timeout', 'unexplained', 'unknown-length').filter(
     ({ election }) => !isEarlier(election, findings),
   );
-  // An election of unknown cause may have followed a stall, so the logs do not show that there were none.
-  if (length === 0 && elections.some(({ cause }) => cause === 'unknown')) return undefined;
+  // An election of unknown cause, or one in a missing log, may have followed a stall.
+  if (length === 0 && (lacksLogs(findings) || elections.some(({ cause }) => cause === 'unknown')))
+    return undefined;
   const observed = { perDay: Math.min(MAX_ELECTIONS_PER_DAY, (length * MS_PER_DAY) / forMs), forMs };
   return observedRange(observed, nodes).least < observed.perDay ? undefined : observed;
 }

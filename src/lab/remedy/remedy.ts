@@ -70,9 +70,10 @@ function remedyOf(situation: Situation, answer: Answer, isSizeKnown: boolean): R
   const { name, needs } = SYSTEMS[findings.system];
   const current = { ...rated(answer.advice.present), source: configuration.source };
   const change = changeOf(situation, answer);
-  const isRelevant = change !== null || stalls.all.length > 0;
+  // With measurements, the notes have the advisor's own warning about assumed timeouts.
+  const namesDefaults = change === null ? stalls.all.length > 0 : !answer.hasMeasurements;
   const assumptions = [
-    ...(isRelevant && current.source === 'assumed' && needs !== null
+    ...(namesDefaults && current.source === 'assumed' && needs !== null
       ? [
           `The logs do not show the timeouts, so the defaults of ${name} are assumed. If yours differ, add your configuration.`,
         ]

@@ -1,4 +1,5 @@
 import { asClause, count, inSeries, perDay, plural, predictedPerDay } from '../../shared/basics/format';
+import { MS_PER_DAY } from '../../shared/basics/quantity';
 import type { CurrentSetting, RatedSetting, SettingChange } from '../../shared/diagnosis/diagnosis';
 import type { Cause, Election, Findings } from '../../shared/diagnosis/findings';
 import {
@@ -141,7 +142,7 @@ export function adviceNotes({ advice, hasMeasurements, overruled }: Answer, isCh
     const [from, to] = [advice.present, advice.advised].map(({ point }) => point.outlook.spurious.perDay);
     const now =
       observed?.forMs !== undefined && observed.perDay === from
-        ? `${perDay(observed.perDay)} now, extrapolated from ${periodInWords(observed.forMs)}`
+        ? `${perDay(observed.perDay)} now, ${observed.forMs < MS_PER_DAY ? 'extrapolated from' : 'over'} ${periodInWords(observed.forMs)}`
         : `${predictedPerDay(from ?? 0)} now, by the advisor’s model`;
     notes.push(
       `Elections against a live leader: ${now}. After the change: ${predictedPerDay(to ?? 0)}.`,

@@ -40,17 +40,22 @@ export function headlineOf(findings: Findings): string {
   const period = span === null ? 'in these logs' : `in ${periodInWords(span.toMs - span.fromMs)}`;
   const ending = unresolved === null ? [] : ['the logs end during an election that nobody has won'];
   if (incidents.length === 0) {
-    const none = unresolved === null ? 'No elections' : 'No completed elections';
+    const none = unresolved === null ? 'No elections found' : 'No completed elections';
     const caveat = lacksLogs(findings) ? ['the logs of some members are missing'] : [];
-    return [`${none} ${period}${elections.length > 0 ? ', apart from startup' : ''}`, ...ending, ...caveat].join('; ');
+    return [
+      `${none} ${period}${elections.length > 0 ? ', apart from startup' : ''}`,
+      ...ending,
+      ...caveat,
+    ].join('; ');
   }
   const groups = groupsOf(incidents);
   const causes = groups.map((group) => groupInWords(group, groups.length === 1));
   return [`${plural(incidents.length, 'election')} ${period}`, ...causes, ...ending].join('; ');
 }
 
-function lacksLogs({ members, clusterSize }: Findings): boolean {
-  return members.filter(({ hasLog }) => hasLog).length < (clusterSize ?? members.length);
+/** A single log that does not state the cluster's size is taken for one of several. */
+export function lacksLogs({ members, clusterSize }: Findings): boolean {
+  return members.filter(({ hasLog }) => hasLog).length < (clusterSize ?? Math.max(2, members.length));
 }
 
 /** By cause, with slow disks apart; the largest first, and `unknown` last. */
@@ -73,7 +78,8 @@ function groupInWords(group: readonly Election[], isAll: boolean): string {
   if (first.cause !== 'leader-stall' || lengthsMs.length < group.length)
     return `${subject} followed ${FOLLOWED[first.cause]}`;
   const lengths = group.some(({ stall }) => stall?.kind === 'inferred')
- ? `up to ${lengthInWords(lengthsMs.reduce((a, b) => Math.max(a, b)))}` : rangeInWords(lengthsMs);
+    ? `up to ${lengthInWords(lengthsMs.reduce((a, b) => Math.max(a, b)))}`
+    : rangeInWords(lengthsMs);
   const what = followsSlowSync(first) ? 'an fsync' : 'a stall';
   return `${subject} followed ${what} of ${lengths} on the leader`;
 }

@@ -159,12 +159,17 @@ describe('no change is advised', () => {
   });
 
   it('for a long stall whose length is only an upper bound, without calling it too long', () => {
-    expect(remedyFor(findingsOf([stalled(45_000, 'inferred')]), []).headline).toMatch(/do not show which timeout/);
+    expect(remedyFor(findingsOf([stalled(45_000, 'inferred')]), []).headline).toMatch(
+      /do not show which timeout/,
+    );
   });
 
   it('but PreVote leads the answer where a follower deposed the leader', () => {
     const headline = (member: string) =>
-      remedyFor(findingsOf([election('partition', { member })], { settings: { preVote: false, evidence: [] } }), []).headline;
+      remedyFor(
+        findingsOf([election('partition', { member })], { settings: { preVote: false, evidence: [] } }),
+        [],
+      ).headline;
     expect(headline('m3')).toMatch(/^Keep the timeouts, and enable PreVote: in this election/);
     expect(headline('m1')).not.toContain('PreVote');
   });
@@ -208,7 +213,7 @@ describe('the current settings', () => {
     const remedy = remedyFor(findingsOf([stalled(3000)]), [file('ETCD_ELECTION_TIMEOUT=5000')]);
     expect(remedy.current).toMatchObject({ source: 'logs', survivesPauseMs: 800 });
     expect(remedy.notes[0]).toMatch(
-      /^etcd.env means election-timeout 5000 ms.* the logs show election-timeout 1000 ms/,
+      /^etcd.env gives election-timeout 5000 ms.* the logs show election-timeout 1000 ms/,
     );
     expect(remedy.otherFiles).toMatchObject([{ usedAs: null }]);
   });
@@ -232,6 +237,12 @@ describe('the current settings', () => {
     );
     expect(() => remedyFor(findings, [], { present: 'election-timeout=10' })).toThrow(/at least 5/);
   });
+});
+
+it('no elections count as an observation only with the logs of all members', () => {
+  const observed = (clusterSize: number) =>
+    remedyFor(findingsOf([], { ...lasting(HOUR_MS), clusterSize }), []).advice?.request.evidence?.observed;
+  expect([observed(3), observed(5)]).toEqual([{ perDay: 0, forMs: HOUR_MS }, undefined]);
 });
 
 describe('other files', () => {

@@ -9,9 +9,12 @@ it.each([
     findingsOf([election('crash'), ...slowSyncs], lasting(3 * HOUR_MS)),
     '9 elections in 3 h; 8 followed an fsync of 1.2–3.4 s on the leader; 1 followed a crash',
   ],
-  [findingsOf([]), 'No elections in 40 s, apart from startup'],
-  [findingsOf([], { clusterSize: 5 }), 'No elections in 40 s, apart from startup; the logs of some members are missing'],
-  [findingsOf([], { elections: [], span: null }), 'No elections in these logs'],
+  [findingsOf([]), 'No elections found in 40 s, apart from startup'],
+  [
+    findingsOf([], { clusterSize: 5 }),
+    'No elections found in 40 s, apart from startup; the logs of some members are missing',
+  ],
+  [findingsOf([], { elections: [], span: null }), 'No elections found in these logs'],
   [
     findingsOf([stalled(3000, 'inferred')]),
     '1 election in 40 s; it followed a stall of up to 3 s on the leader',

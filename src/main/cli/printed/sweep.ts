@@ -93,7 +93,7 @@ export function sweepAsLines({ sweep, cells, machines = [] }: SweepData): string
   return [...cells.map((cell) => lineOf(sweep, cell)), ...machinesInWords(machines)].join('\n');
 }
 
-/** Under a fault schedule the hourly rate depends on how the faults are spaced, so the count is shown too. */
+/** Under a fault schedule the hourly rate depends on how the faults are spaced, so the count is shown, and no knee. */
 function countsElections(sweep: Sweep): boolean {
   return sweep.base.conditions.timeline.length > 0 && headlinesOf(sweep).some(({ id }) => id === 'spurious');
 }
@@ -134,7 +134,7 @@ export function sweepAsMap(data: SweepData, folder: string, columns: number): st
     `${colors.bold(`${data.cells.length} cells`)}  ${colors.dim(`${data.trialsDone} trials · ${data.sweep.base.engine} · seed ${data.sweep.base.seed}`)}`,
     '',
     ...body,
-    ...knees(data),
+    ...(countsElections(data.sweep) ? [] : knees(data)),
     // Lines, where the map is too wide, have them already.
     ...(wide > columns ? [] : machinesInWords(data.machines ?? []).map((sentence) => `  ${sentence}`)),
     ...(failed.length === 0
