@@ -61,8 +61,12 @@ export async function medianRatios(
 }
 
 /** @throws unless the command exits with `exitCode` */
-export async function usageOf(root: string, words: readonly string[], exitCode = 0): Promise<Usage> {
-  const command = ['--import', REPORT_USAGE, join(root, 'out/main/cli.js'), ...words];
+export function usageOf(root: string, words: readonly string[], exitCode = 0): Promise<Usage> {
+  return usageOfScript(join(root, 'out/main/cli.js'), words, exitCode);
+}
+
+export async function usageOfScript(script: string, words: readonly string[], exitCode = 0): Promise<Usage> {
+  const command = ['--import', REPORT_USAGE, script, ...words];
   const { code, stderr } = await new Promise<{ code: unknown; stderr: string }>((resolve) => {
     execFile(process.execPath, command, (error, _, stderr) => {
       resolve({ code: error?.code ?? 0, stderr });
@@ -70,6 +74,6 @@ export async function usageOf(root: string, words: readonly string[], exitCode =
   });
   const usage = /usage (\d+) (\d+)/.exec(stderr);
   if (code !== exitCode || usage === null)
-    throw new Error(`raft-lab ${words.join(' ')} exited with ${String(code)}:\n${stderr}`);
+    throw new Error(`${script} ${words.join(' ')} exited with ${String(code)}:\n${stderr}`);
   return { cpuUs: Number(usage[1]), peakKb: Number(usage[2]) };
 }

@@ -2,6 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { cpus, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { checker } from './checker';
+import { diagnosis } from './diagnosis';
 import { coarseTimers } from './coarseTimers';
 import { table, type Figure } from './figure';
 import { hiddenWindow } from './hiddenWindow';
@@ -22,6 +23,7 @@ import { window } from './window';
 const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   simulation,
   checker,
+  diagnosis,
   runs,
   sweep,
   machines,
