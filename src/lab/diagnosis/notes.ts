@@ -3,6 +3,7 @@ import { duration, inSeries, plural } from '../../shared/basics/format';
 import { plainLine } from '../../shared/basics/plainLine';
 import { spanInWords } from '../../shared/delays/measured';
 import type { Election, LoggedSystem } from '../../shared/diagnosis/findings';
+import { KEPT_OF_CAMPAIGNS } from '../logs/dialect';
 import type { LogStream } from '../logs/logStream';
 import type { ClockOffset } from './clocks';
 import type { Member } from './member';
@@ -60,9 +61,8 @@ export function notesOn(reading: Reading): string[] {
       'NATS logs terms and votes only with -D.',
     ],
     [
-      streams.some(({ isThinned }) => isThinned) &&
-        elections.some(({ failedTermCount }) => failedTermCount >= 40),
-      'Of long series of failed terms, only the first and last 40 were counted.',
+      elections.some(({ failedTermCount }) => failedTermCount >= 2 * KEPT_OF_CAMPAIGNS),
+      `Of a long series of failed terms, only a member's first and last ${KEPT_OF_CAMPAIGNS} are counted.`,
     ],
   ];
   return [

@@ -57,12 +57,15 @@ export type Sign =
   | { readonly type: 'follows'; readonly peer: string; readonly isNews?: boolean }
   | { readonly type: 'fact'; readonly fact: Fact };
 
+export const KEPT_OF_CAMPAIGNS = 40;
+export const KEPT_OF_ERRORS = 10;
+
 /** A kind of message. */
 export interface Message {
   /** Matches from the start of the message, whatever the case. */
   readonly words: string;
-  /** It can fill a log, so only its first and last few between other messages are kept. */
-  readonly isFrequent?: true;
+  /** For a message that can fill a log: how many are kept at each end of a stretch that has only such messages. */
+  readonly kept?: number;
   /** Absent for messages that only the dialect's reader translates. */
   readonly read?: (found: readonly (string | undefined)[], line: string) => readonly Sign[];
 }

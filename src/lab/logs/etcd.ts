@@ -1,6 +1,15 @@
 import { durationMs } from '../../shared/basics/quantity';
 import { etcdMessageReader } from '../systems/etcdLog';
-import { failureIn, fieldOf, ifKnown, type Dialect, type Message, type Sign } from './dialect';
+import {
+  failureIn,
+  fieldOf,
+  ifKnown,
+  KEPT_OF_CAMPAIGNS,
+  KEPT_OF_ERRORS,
+  type Dialect,
+  type Message,
+  type Sign,
+} from './dialect';
 
 const ID = '[0-9a-f]{6,16}';
 const LOG = String.raw`\[logterm: [^\]]*\]`;
@@ -25,24 +34,24 @@ const RAFT: readonly Message[] = [
   { words: String.raw`${ID} \[term \d+\] received MsgTimeoutNow`, read: () => [{ type: 'handedOver' }] },
   {
     words: String.raw`${ID} \[term: \d+\] received a (Msg\w+) message with higher term from (${ID}) \[term: (\d+)\]`,
-    isFrequent: true,
+    kept: KEPT_OF_CAMPAIGNS,
     read: ([kind = '', peer = '', term]) => [
       { type: 'higherTerm', peer, term: Number(term), isLeader: /^Msg(?:App|Heartbeat|Snap)$/.test(kind) },
     ],
   },
-  { words: `${ID} is starting a new election`, isFrequent: true },
+  { words: `${ID} is starting a new election`, kept: KEPT_OF_CAMPAIGNS },
   {
     words: `${ID} became pre-candidate at term`,
-    isFrequent: true,
+    kept: KEPT_OF_CAMPAIGNS,
     read: () => [{ type: 'timing', timing: { preVote: true } }],
   },
-  { words: `${ID} became candidate at term`, isFrequent: true },
-  { words: `${ID} became follower at term`, isFrequent: true },
-  { words: `${ID} received Msg(?:Pre)?VoteResp`, isFrequent: true },
-  { words: `${ID} ${LOG} (?:cast|rejected|ignored) Msg(?:Pre)?Vote`, isFrequent: true },
+  { words: `${ID} became candidate at term`, kept: KEPT_OF_CAMPAIGNS },
+  { words: `${ID} became follower at term`, kept: KEPT_OF_CAMPAIGNS },
+  { words: `${ID} received Msg(?:Pre)?VoteResp`, kept: KEPT_OF_CAMPAIGNS },
+  { words: `${ID} ${LOG} (?:cast|rejected|ignored) Msg(?:Pre)?Vote`, kept: KEPT_OF_CAMPAIGNS },
   {
     words: String.raw`${ID} switched to configuration voters=\(([\d ]+)\)`,
-    isFrequent: true,
+    kept: KEPT_OF_CAMPAIGNS,
     read: ([ids = '']) => [{ type: 'voters', count: ids.split(' ').length }],
   },
 ];
@@ -94,33 +103,33 @@ const TROUBLE: readonly Message[] = [
   {
     // Less than 400 ms late.
     words: String.raw`(?:leader )?failed to send out heartbeat on time.*(?:duration": ?"|timeout for )(?:[0-3]?\d?\d(?:\.\d+)?ms|[\d.]+[µun]s)`,
-    isFrequent: true,
+    kept: KEPT_OF_ERRORS,
     read: (_, line) => lateHeartbeat(line),
   },
   { words: '(?:leader )?failed to send out heartbeat on time', read: (_, line) => lateHeartbeat(line) },
   {
     words: String.raw`failed to read (${ID}) on stream [^(]*\((.*)`,
-    isFrequent: true,
+    kept: KEPT_OF_ERRORS,
     read: ([peer, error]) => peerLost(peer, error),
   },
   {
     words: String.raw`failed to (?:dial|write) (${ID}) on [^(]*\((.*)`,
-    isFrequent: true,
+    kept: KEPT_OF_ERRORS,
     read: ([peer, error]) => peerLost(peer, error),
   },
   {
     words: `(?:cannot get the version of member|health check for peer) (${ID}) (.*)`,
-    isFrequent: true,
+    kept: KEPT_OF_ERRORS,
     read: ([peer, error]) => peerLost(peer, error),
   },
   {
     words: 'peer became inactive',
-    isFrequent: true,
+    kept: KEPT_OF_ERRORS,
     read: (_, line) => peerLost(fieldOf(line, 'peer-id'), fieldOf(line, 'error')),
   },
   {
     words: 'failed to get version|prober detected unhealthy status',
-    isFrequent: true,
+    kept: KEPT_OF_ERRORS,
     read: (_, line) => peerLost(fieldOf(line, 'remote-(?:member|peer)-id'), fieldOf(line, 'error')),
   },
 ];

@@ -2,7 +2,16 @@ import { durationMs } from '../../shared/basics/quantity';
 import type { Fact, Role } from '../../shared/cluster/facts';
 import { LEASE_MS } from '../../shared/systems/multiplier';
 import type { MessageReader } from '../systems/adapter';
-import { failureIn, fieldOf, ifKnown, type Dialect, type Message, type Sign } from './dialect';
+import {
+  failureIn,
+  fieldOf,
+  ifKnown,
+  KEPT_OF_CAMPAIGNS,
+  KEPT_OF_ERRORS,
+  type Dialect,
+  type Message,
+  type Sign,
+} from './dialect';
 
 const LEVEL = String.raw`\[(?:TRACE|DEBUG|INFO|WARN|ERR|ERROR)\] +`;
 const MODULES = String.raw`(?:[a-z][\w./-]*(?::\d+)?: )*`;
@@ -24,10 +33,10 @@ const RAFT: readonly Message[] = [
   { words: 'updating configuration', read: (_, line) => servers(line) },
   { words: `${NODE}entering leader state`, read: (_, line) => [...writer(line), { type: 'won' }] },
   { words: 'election won' },
-  { words: `${NODE}entering candidate state`, isFrequent: true, read: (_, line) => writer(line) },
+  { words: `${NODE}entering candidate state`, kept: KEPT_OF_CAMPAIGNS, read: (_, line) => writer(line) },
   {
     words: `${NODE}entering follower state`,
-    isFrequent: true,
+    kept: KEPT_OF_CAMPAIGNS,
     read: (_, line) => [
       ...writer(line),
       ...ifKnown(fieldOf(line, 'leader(?:-address)?') ?? /\(Leader: "([^"]+)"/.exec(line)?.[1], (peer) => ({
@@ -38,21 +47,25 @@ const RAFT: readonly Message[] = [
   },
   {
     words: 'heartbeat timeout (?:from "([^"]+)" |from "" )?reached, starting election',
-    isFrequent: true,
+    kept: KEPT_OF_CAMPAIGNS,
     read: ([from], line) =>
       ifKnown(from ?? fieldOf(line, 'last-leader(?:-addr)?'), (peer) => ({ type: 'leaderLost', peer })),
   },
-  { words: 'election timeout reached', isFrequent: true },
-  { words: 'pre-vote ', isFrequent: true, read: () => [{ type: 'timing', timing: { preVote: true } }] },
+  { words: 'election timeout reached', kept: KEPT_OF_CAMPAIGNS },
+  {
+    words: 'pre-vote ',
+    kept: KEPT_OF_CAMPAIGNS,
+    read: () => [{ type: 'timing', timing: { preVote: true } }],
+  },
   {
     words: String.raw`duplicate requestVote for same term.*?(?:term=|"term":|^|: )(\d+)(?![\d-])`,
-    isFrequent: true,
+    kept: KEPT_OF_CAMPAIGNS,
     read: ([term]) => [{ type: 'rival', term: Number(term) }],
   },
   { words: 'failed to contact quorum of nodes', read: () => [{ type: 'quorumLost' }] },
   {
     words: String.raw`failed to contact(?: (\S+) in (\S+))?`,
-    isFrequent: true,
+    kept: KEPT_OF_ERRORS,
     read: ([server, time], line) => {
       const peer = server ?? fieldOf(line, 'server-id');
       const forMs = durationMs(time ?? fieldOf(line, 'time') ?? '');
@@ -69,10 +82,10 @@ const RAFT: readonly Message[] = [
   },
   ...['heartbeat', 'appendEntries', 'make requestVote'].map((call): Message => ({
     words: `failed to ${call} `,
-    isFrequent: true,
+    kept: KEPT_OF_ERRORS,
     read: (_, line) => ifKnown(peerIn(line), (peer) => ({ type: 'peerLost', peer, how: failureIn(line) })),
   })),
-  { words: 'pipelining replication', isFrequent: true, read: (_, line) => servers(line, false) },
+  { words: 'pipelining replication', kept: KEPT_OF_ERRORS, read: (_, line) => servers(line, false) },
 ];
 
 /** Messages of Consul, Vault and Nomad around it. */
@@ -105,7 +118,7 @@ const PRODUCTS: readonly Message[] = [
   },
   {
     words: String.raw`adding (?:LAN )?server.*?[ "]([\w.-]+) \(Addr: (?:tcp/)?(${ADDRESS})\)`,
-    isFrequent: true,
+    kept: KEPT_OF_ERRORS,
     read: ([name = '', address = '']) => [{ type: 'aliases', aliases: [name, address], name }],
   },
   {
@@ -127,10 +140,10 @@ const PRODUCTS: readonly Message[] = [
     words: 'stepping down from active operation|(?:successfully )?transferr(?:ing|ed) leadership',
     read: () => [{ type: 'handingOver' }],
   },
-  { words: 'refuting a (?:suspect|dead) message', isFrequent: true, read: () => [{ type: 'missed' }] },
+  { words: 'refuting a (?:suspect|dead) message', kept: KEPT_OF_ERRORS, read: () => [{ type: 'missed' }] },
   {
     words: String.raw`suspect (\S+) has failed`,
-    isFrequent: true,
+    kept: KEPT_OF_ERRORS,
     read: ([peer = '']) => [{ type: 'peerLost', peer, how: 'silent' }],
   },
 ];

@@ -30,10 +30,21 @@ const COLOR_CODE = /(?![\t\n\r])\p{Cc}\[[\d;]*[mK]/gu;
 /** Null for a line in no known format. */
 export function parseLine(written: string): LogLine | null {
   const text = written.includes('\x1b') ? written.replaceAll(COLOR_CODE, '') : written;
-  const found = HEADERS.exec(text);
+  const found = headerIn(text);
   if (found?.index !== 0 && isJsonRecord(text)) return fromJson(text) ?? lineAt(text, found);
   return lineAt(text, found);
 }
+
+/** Wrappers mostly have the same length in consecutive lines, and trying there first saves the search. */
+function headerIn(text: string): RegExpExecArray | null {
+  HEADER_HERE.lastIndex = lastStart;
+  const found = (lastStart > 0 ? HEADER_HERE.exec(text) : null) ?? HEADERS.exec(text);
+  lastStart = found?.index ?? lastStart;
+  return found;
+}
+
+const HEADER_HERE = new RegExp(HEADERS, 'y');
+let lastStart = 0;
 
 function lineAt(text: string, found: RegExpExecArray | null): LogLine | null {
   if (found === null) return bareLine(text);
@@ -60,17 +71,23 @@ const LAST_CELL = /\t([\w.-]+)\s*$/;
 /** The host, pod or container in the wrappers around `text` from `start`. */
 export function sourceOf(text: string, start: number): string {
   const prefix = text.slice(0, start);
-  if (prefix !== last.prefix) {
-    const rest = withoutTimestamps(prefix);
-    if (rest !== last.rest) last.source = rest.replaceAll(NOISE, ' ').trim().replaceAll(/\s+/g, ' ');
-    last.prefix = prefix;
-    last.rest = rest;
+  const rest = withoutTimestamps(prefix);
+  let source = sources.get(rest);
+  if (source === undefined) {
+    if (sources.size >= MAX_CACHED_SOURCES) sources.clear();
+    source = copyOf(rest.replaceAll(NOISE, ' ').trim().replaceAll(/\s+/g, ' '));
+    sources.set(copyOf(rest), source);
   }
-  return last.source === '' && prefix.includes('\t') ? (LAST_CELL.exec(text)?.[1] ?? '') : last.source;
+  return source === '' && prefix.includes('\t') ? (LAST_CELL.exec(text)?.[1] ?? '') : source;
 }
 
-/** Consecutive lines mostly have the same source. */
-const last = { prefix: '', rest: '', source: '' };
+const sources = new Map<string, string>();
+const MAX_CACHED_SOURCES = 1000;
+
+/** A slice would keep the whole chunk of the file in memory. */
+export function copyOf(text: string): string {
+  return Buffer.from(text).toString();
+}
 
 function isJsonRecord(text: string): boolean {
   return text.startsWith('{"') || text.startsWith('{ "');

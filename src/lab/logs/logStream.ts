@@ -1,10 +1,9 @@
 import { timeIn, type LogTime } from '../../shared/delays/logTime';
 import type { LoggedSystem } from '../../shared/diagnosis/findings';
 import type { Dialect, Message, Sign } from './dialect';
-import { messageAt, type LogLine } from './lineFormats';
+import { copyOf, messageAt, type LogLine } from './lineFormats';
 
-/** Of each frequent message, this many are kept at both ends of a stretch without other messages. */
-const KEPT_REPEATS = 40;
+const MAX_BANNER_LINES = 40;
 const MAX_KEPT_LENGTH = 4000;
 /** A log of which every line has one of these words was probably searched for them. */
 const SEARCH_WORDS =
@@ -38,8 +37,6 @@ export class LogStream {
   understood = 0;
   /** It seems to be the output of grep, so the absence of a message proves nothing. */
   isFiltered = true;
-  /** Frequent messages were left out. */
-  isThinned = false;
   firstTime: LogTime | null = null;
   lastTime: LogTime | null = null;
   /** The place of the best mark so far among the dialect's. */
@@ -69,10 +66,10 @@ export class LogStream {
     if (this.firstTime === null || this.#undated.length > 0) this.#date(timeOf(parsed));
     const message = messageAt(this.dialect, text, messageStart)?.message;
     if (message === undefined) return;
-    if (message.isFrequent !== true) this.#flush();
-    else if (this.#isHeldBack(message, parsed, line)) return;
+    if (message.kept === undefined) this.#flush();
+    else if (this.#isHeldBack(message, message.kept, parsed, line)) return;
     const kept = this.#keep(parsed, line);
-    if (kept.time === null && this.#undated.length < KEPT_REPEATS) this.#undated.push(kept);
+    if (kept.time === null && this.#undated.length < MAX_BANNER_LINES) this.#undated.push(kept);
   }
 
   /** A line of the service manager about this member. */
@@ -101,13 +98,12 @@ export class LogStream {
     this.#undated = [];
   }
 
-  #isHeldBack(message: Message, parsed: LogLine, line: number): boolean {
+  #isHeldBack(message: Message, kept: number, parsed: LogLine, line: number): boolean {
     const repeats = this.#repeats.get(message) ?? { count: 0, newest: [] };
     this.#repeats.set(message, repeats);
     repeats.count += 1;
-    if (repeats.count <= KEPT_REPEATS) return false;
-    repeats.newest[(repeats.count - 1) % KEPT_REPEATS] = { parsed, line };
-    this.isThinned ||= repeats.count > 2 * KEPT_REPEATS;
+    if (repeats.count <= kept) return false;
+    repeats.newest[(repeats.count - 1) % kept] = { parsed, line };
     return true;
   }
 
@@ -122,8 +118,7 @@ export class LogStream {
     const kept = {
       file: this.file,
       line,
-      // A pager marks where it cut a line, and a cut number would pass for a smaller one.
-      text: copyOf(text.slice(start, start + MAX_KEPT_LENGTH).replace(/[\w.]{0,40}[>…]$|\t[\w.-]+$/, '')),
+      text: copyOf(withoutSuffix(text.slice(start, start + MAX_KEPT_LENGTH))),
       messageStart: messageStart - start,
       time: timeOf(parsed),
     };
@@ -139,7 +134,8 @@ function timeOf({ text, start, messageStart }: LogLine): LogTime | null {
   return own ?? timeIn(text.slice(0, start));
 }
 
-/** A slice would keep the whole chunk of the file in memory. */
-function copyOf(text: string): string {
-  return Buffer.from(text).toString();
+/** A pager marks where it cut a line, and a cut number would pass for a smaller one. A table may end with the host. */
+function withoutSuffix(text: string): string {
+  if (text.endsWith('>') || text.endsWith('…')) return text.replace(/[\w.]{0,40}.$/, '');
+  return text.includes('\t') ? text.replace(/\t[\w.-]+$/, '') : text;
 }

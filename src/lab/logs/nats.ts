@@ -1,5 +1,5 @@
 import { natsMessageReader } from '../systems/natsLog';
-import { ifKnown, type Dialect } from './dialect';
+import { ifKnown, KEPT_OF_CAMPAIGNS, KEPT_OF_ERRORS, type Dialect } from './dialect';
 
 const CONNECTION = String.raw`\S+ - [a-z]id:\d+ - (?:"[^"]*" - )*`;
 
@@ -39,12 +39,12 @@ export const nats: Dialect = {
     { words: `(?:${CONNECTION})?Readloop processing time`, read: () => [{ type: 'stall' }] },
     {
       words: String.raw`Error trying to connect to route.* dial tcp (\S+): connect: connection refused`,
-      isFrequent: true,
+      kept: KEPT_OF_ERRORS,
       read: ([peer = '']) => [{ type: 'peerLost', peer, how: 'refused' }],
     },
     {
       words: String.raw`${CONNECTION}Router connection closed: (Stale Connection|Client Closed|Read Error)(?: - Remote: (\S+))?`,
-      isFrequent: true,
+      kept: KEPT_OF_ERRORS,
       read: ([reason, remote]) =>
         ifKnown(remote, (peer) => ({
           type: 'peerLost',
@@ -53,9 +53,9 @@ export const nats: Dialect = {
         })),
     },
     { words: 'Switching to leader' },
-    { words: 'Switching to follower', isFrequent: true },
-    { words: '(?:Sending out|Received a) voteRequest', isFrequent: true },
-    { words: '(?:Sending|Received) a voteResponse', isFrequent: true },
+    { words: 'Switching to follower', kept: KEPT_OF_CAMPAIGNS },
+    { words: '(?:Sending out|Received a) voteRequest', kept: KEPT_OF_CAMPAIGNS },
+    { words: '(?:Sending|Received) a voteResponse', kept: KEPT_OF_CAMPAIGNS },
   ],
   readerFor: (_, nodeOf) => () => natsMessageReader(nodeOf),
 };

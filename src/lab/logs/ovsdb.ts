@@ -1,5 +1,5 @@
 import { ovsdbMessageReader } from '../systems/ovsdbLog';
-import { failureIn, ifKnown, type Dialect, type Message } from './dialect';
+import { failureIn, ifKnown, KEPT_OF_CAMPAIGNS, KEPT_OF_ERRORS, type Dialect, type Message } from './dialect';
 
 const REMOTE = String.raw`(?:tcp|ssl):\S+`;
 
@@ -36,7 +36,7 @@ const MESSAGES: readonly Message[] = [
   },
   {
     words: String.raw`term \d+: (?:(\d+) ms timeout expired, )?starting election`,
-    isFrequent: true,
+    kept: KEPT_OF_CAMPAIGNS,
     read: ([ms]) => ifKnown(ms, (waited) => ({ type: 'waited', ms: Number(waited) })),
   },
   {
@@ -46,15 +46,15 @@ const MESSAGES: readonly Message[] = [
   { words: String.raw`Unreasonably long \S+ poll interval`, read: () => [{ type: 'stall' }] },
   {
     words: String.raw`(${REMOTE}): connection attempt failed \((.*)`,
-    isFrequent: true,
+    kept: KEPT_OF_ERRORS,
     read: ([peer = '', error = '']) => [{ type: 'peerLost', peer, how: failureIn(error) }],
   },
   {
     words: `(${REMOTE}): no response to inactivity probe`,
-    isFrequent: true,
+    kept: KEPT_OF_ERRORS,
     read: ([peer = '']) => [{ type: 'peerLost', peer, how: 'silent' }],
   },
-  { words: String.raw`(?:\S+ )?(?:<--|-->)\w{4} vote_re|ignoring vote request`, isFrequent: true },
+  { words: String.raw`(?:\S+ )?(?:<--|-->)\w{4} vote_re|ignoring vote request`, kept: KEPT_OF_CAMPAIGNS },
 ];
 
 export const ovsdb: Dialect = {
