@@ -78,7 +78,8 @@ function stallRemedy(group: readonly Election[], members: string): string {
 
 /** Null where PreVote is on, or not known. */
 function preVoteRemedy({ system, settings }: Findings, setting: SystemSetting | null): string | null {
-  if (settings.preVote ?? setting?.elections.preVote ?? true) return null;
+  const isOn = settings.preVote ?? setting?.elections.preVote;
+  if (isOn !== false) return null;
   const risk = 'a member that lost contact can depose a healthy leader when it returns';
   if (system === 'nats') return `NATS has no PreVote, so ${risk}.`;
   const state = settings.preVote === false ? `PreVote is off, so ${risk}` : `If PreVote is off, ${risk}`;
