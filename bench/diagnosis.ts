@@ -25,7 +25,9 @@ export async function diagnosis(): Promise<Figure[]> {
   try {
     return [
       ...(await measured(folder, 'a file per member', LOG, [0, 1, 2])),
-      ...(await measured(folder, 'one journal', { ...LOG, linesBetween: 6600, hasJournalPrefix: true }, [null])),
+      ...(await measured(folder, 'one journal', { ...LOG, linesBetween: 6600, hasJournalPrefix: true }, [
+        null,
+      ])),
     ];
   } finally {
     await rm(folder, { recursive: true });
@@ -33,7 +35,12 @@ export async function diagnosis(): Promise<Figure[]> {
 }
 
 /** @param members one for each file; null stands for all */
-async function measured(folder: string, name: string, log: BusyLog, members: readonly (number | null)[]): Promise<Figure[]> {
+async function measured(
+  folder: string,
+  name: string,
+  log: BusyLog,
+  members: readonly (number | null)[],
+): Promise<Figure[]> {
   const paths = members.map((_, place) => join(folder, `m${place + 1}.log`));
   let bytes = 0;
   for (const [place, path] of paths.entries()) {

@@ -92,12 +92,18 @@ function unknownFormat(files: readonly LogFile[]): LabError {
   const lines = files.reduce((sum, file) => sum + file.lines, 0);
   const subject = files.length === 1 && first !== undefined ? plainLine(first.name) : 'The input';
   const damage = files.find((file) => file.damage !== null);
+  const lookalike = files.find((file) => file.lookalike !== undefined)?.lookalike;
   const isLease = files.some(({ text }) => text?.includes('leaderelection.go') === true);
   const sentences = [
     lines === 0 && damage === undefined ? `${subject} is empty.` : `${subject} has no log in a known format.`,
     ...(damage === undefined
       ? []
       : [`${plainLine(damage.name)} was not read to its end: ${damage.damage ?? ''}.`]),
+    ...(lookalike === undefined
+      ? []
+      : [
+          `Some lines look like those of ${lookalike.name}, but other programs write the same: include more of the log, with its lines about Raft.`,
+        ]),
     ...(isLease
       ? [
           "Lines of leaderelection.go are about a Kubernetes lease, not a Raft election: give etcd's logs of that time.",

@@ -108,14 +108,14 @@ function statedIn(event: LogEvent, place: number, events: readonly LogEvent[]): 
 /** A leader first reports a silent follower when its lease has passed, and then once per lease. */
 function multiplierIn(members: readonly Member[]): Stated[] {
   const reports = members
-    .filter(({ log }) => log?.isPartial === false)
     .flatMap(({ log }) => log?.events.filter(is('peerLost')) ?? [])
     .flatMap((event) => {
       const { forMs } = event.sign;
-      // The log may begin after the first report.
-      const isComplete =
-        forMs !== undefined && event.atMs - forMs >= (event.member.log?.span?.fromMs ?? Infinity);
-      return isComplete ? [{ event, forMs }] : [];
+      const { log } = event.member;
+      if (forMs === undefined) return [];
+      const hasEarlierReports =
+        log?.isPartial === false && event.atMs - forMs >= (log.span?.fromMs ?? Infinity);
+      return hasEarlierReports || forMs < LEASE_MS + LEASE_SLACK_MS ? [{ event, forMs }] : [];
     });
   const [shortest] = reports.sort((a, b) => a.forMs - b.forMs);
   if (shortest === undefined || shortest.forMs % LEASE_MS > LEASE_SLACK_MS) return [];

@@ -29,6 +29,8 @@ export interface LogFile {
   readonly lines: number;
   /** Those of known systems. */
   readonly streams: readonly LogStream[];
+  /** Of lines in a known format that do not show which program wrote them. */
+  readonly lookalike: Dialect | undefined;
   /** Of a file without them, if it is text and not too long. */
   readonly text: string | null;
   /** Why its end was not read. */
@@ -72,7 +74,7 @@ export async function readLogFile({ name, chunks }: LogSource, allowance: Allowa
   const known = streams.end();
   if (known.length > 0 || damage !== null) text = null;
   allowance.otherText -= text?.length ?? 0;
-  return { name, lines: streams.lines, streams: known, text, damage };
+  return { name, lines: streams.lines, streams: known, lookalike: streams.lookalike, text, damage };
 }
 
 class Streams {
@@ -91,6 +93,10 @@ class Streams {
 
   get isLog(): boolean {
     return this.#all.some(({ system }) => system !== null);
+  }
+
+  get lookalike(): Dialect | undefined {
+    return this.#all.find(({ system, firstTime }) => system === null && firstTime !== null)?.dialect;
   }
 
   add(written: string, line: number): void {

@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import { timeIn, type LogTime } from '../../shared/delays/logTime';
 import type { LoggedSystem } from '../../shared/diagnosis/findings';
 import type { Dialect, Message, Sign } from './dialect';
@@ -50,6 +51,7 @@ export class LogStream {
     this.source = source;
     this.dialect = dialect;
     this.#mark = dialect.marks.length;
+    this.#identify(basename(file));
   }
 
   /** Null while it may be the log of another program. */

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Election } from '../../../src/shared/diagnosis/findings';
 import { asFiles, findingsOf, incident, INCIDENTS, inShort, linesOf, MORE_INCIDENTS } from './incidents';
@@ -141,4 +143,15 @@ describe('under journald', () => {
     const findings = await findingsOf(journal('etcd35-crash', 'k3s', line));
     expect([findings.system, findings.elections.at(-1)?.cause]).toEqual(['k3s', cause]);
   });
+});
+
+it('a few pasted lines that end in a higher term are not taken for a quiet cluster', async () => {
+  const read = (name: string) =>
+    findingsOf({ [name]: readFileSync(join(import.meta.dirname, '../../fixtures/inputs', name)) });
+  const k3s = await read('k3s-journal-log.txt');
+  expect(k3s.unresolved?.explanation).toMatch(/node-a moved to term 9/);
+  expect(k3s.stalls).toMatchObject([{ kind: 'disk', ms: 6200 }]);
+  const consul = await read('consul-log.txt');
+  expect(consul.unresolved?.explanation).toMatch(/lost its majority/);
+  expect(consul.settings.multiplier).toBe(1);
 });

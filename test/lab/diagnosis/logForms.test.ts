@@ -283,7 +283,11 @@ it('of two systems, one is diagnosed and the other named', async () => {
 });
 
 it('members in containers of the same name stay apart', async () => {
-  const withoutStart = (text: string) => linesOf(text).slice(-15).map((line) => `etcd-1  | ${line}`).join('\n');
+  const withoutStart = (text: string) =>
+    linesOf(text)
+      .slice(-15)
+      .map((line) => `etcd-1  | ${line}`)
+      .join('\n');
   const findings = await findingsOf(asFiles(incident('etcd-17').logs, withoutStart));
   expect(findings.members.map(({ name }) => name)).toEqual(['m1', 'm2', 'm3']);
   expect(findings.elections.at(-1)).toMatchObject({ term: 3, leader: 'm3', cause: 'leader-stall' });

@@ -11,21 +11,29 @@ function journalOf(log: BusyLog): string {
 }
 
 it('each of thousands of elections gets its cause', { timeout: 120_000 }, async () => {
-  const { elections, stalls } = await findingsOf({ journal: journalOf({ elections: 3000, linesBetween: 10 }) });
+  const { elections, stalls } = await findingsOf({
+    journal: journalOf({ elections: 3000, linesBetween: 10 }),
+  });
   expect(elections.map(({ term }) => term)).toEqual(Array.from({ length: 3001 }, (_, at) => at + 1));
-  expect(new Set(elections.slice(1).map(({ cause, stall }) => `${cause} ${stall?.ms}`))).toEqual(new Set(['leader-stall 2500']));
+  expect(new Set(elections.slice(1).map(({ cause, stall }) => `${cause} ${stall?.ms}`))).toEqual(
+    new Set(['leader-stall 2500']),
+  );
   expect(stalls).toHaveLength(3000);
   expect(elections.filter(({ timeline }) => timeline !== null)).toHaveLength(MAX_TIMELINES);
 });
 
 it('an election is found among repeated errors', { timeout: 120_000 }, async () => {
-  const { elections, files } = await findingsOf({ journal: journalOf({ elections: 2, linesBetween: 30_000 }) });
+  const { elections, files } = await findingsOf({
+    journal: journalOf({ elections: 2, linesBetween: 30_000 }),
+  });
   expect(elections.slice(1).map(({ cause }) => cause)).toEqual(['leader-stall', 'leader-stall']);
   expect(files[0]?.understood).toBe(files[0]?.lines);
 });
 
 it('logs past the limit are refused', { timeout: 120_000 }, async () => {
-  await expect(findingsOf({ journal: journalOf({ elections: 51_000, linesBetween: 0 }) })).rejects.toThrow(/more than 300,000 lines about elections/);
+  await expect(findingsOf({ journal: journalOf({ elections: 51_000, linesBetween: 0 }) })).rejects.toThrow(
+    /more than 300,000 lines about elections/,
+  );
 });
 
 it('terms that begin again after a restore follow the earlier ones', async () => {
@@ -41,7 +49,10 @@ it('reports its progress, and stops when it is told to', async () => {
   const onProgress = (bytes: number): void => {
     if (progress.push(bytes) === 2) stop.abort();
   };
-  const reading = readFindings([{ name: 'a', chunks: Readable.from(chunks) }], { onProgress, signal: stop.signal });
+  const reading = readFindings([{ name: 'a', chunks: Readable.from(chunks) }], {
+    onProgress,
+    signal: stop.signal,
+  });
   await expect(reading).rejects.toThrow(/aborted/);
   expect(progress).toEqual([chunks[0]!.length, 2 * chunks[0]!.length]);
 });

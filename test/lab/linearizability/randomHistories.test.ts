@@ -89,6 +89,46 @@ describe('random histories are judged as by trying every order', () => {
   });
 });
 
+it(
+  'no correct history with many timeouts and few reads is taken for a violation',
+  { timeout: 600_000 },
+  () => {
+    const workloads: Workload[] = [
+      {
+        seed: 881030943,
+        operations: 600,
+        clients: 5,
+        types: ['get', 'put', 'cas'],
+        values: 5,
+        timeouts: 0.1,
+      },
+      {
+        seed: 282239441,
+        operations: 20,
+        clients: 7,
+        types: ['append', 'delete', 'cas', 'get'],
+        timeouts: 0.2,
+      },
+    ];
+    for (let seed = 0; seed < 4 * RUNS; seed += 1) {
+      const types =
+        seed % 2 === 0 ? (['put', 'cas', 'cas'] as const) : (['append', 'delete', 'cas', 'get'] as const);
+      workloads.push({
+        seed,
+        operations: 30,
+        clients: 3 + (seed % 5),
+        types,
+        values: 2 + (seed % 3),
+        timeouts: 0.2,
+      });
+    }
+    const accused = workloads.filter(
+      (workload) => clientsChecked(simulatedClients(workload), { isTrace: true }).violations.length > 0,
+    );
+    expect(accused).toEqual([]);
+  },
+);
+
 it('no excerpt of a linearizable history is taken for a violation', { timeout: 600_000 }, () => {
   const bounds = fc.tuple(fc.nat(20), fc.integer({ min: 1, max: 25 }));
   fc.assert(

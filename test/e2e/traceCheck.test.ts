@@ -1,0 +1,60 @@
+import { join } from 'node:path';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { ARTIFACTS, ENDED_WELL, launchChromium, newPage, serveLab, type ServedLab } from './support';
+
+let lab: ServedLab;
+let browser: Browser;
+let page: Page;
+
+beforeAll(async () => {
+  lab = await serveLab();
+  browser = await launchChromium();
+  page = await newPage(browser, { viewport: { width: 1280, height: 800 } });
+  await page.goto(lab.url);
+  await page.getByRole('button', { name: /^checked/ }).click();
+});
+
+afterAll(async () => {
+  await browser.close();
+  expect(await lab.end()).toBe(ENDED_WELL);
+});
+
+function check(name: string, lines: readonly string[]): Promise<void> {
+  const buffer = Buffer.from(lines.join('\n'));
+  return page.getByLabel('A trace', { exact: true }).setInputFiles({ name, mimeType: 'text/plain', buffer });
+}
+
+function operation(process: number, f: string, value: string): string[] {
+  return ['invoke', 'ok'].map((type) => `{:process ${process}, :type :${type}, :f :${f}, :value ${value}}`);
+}
+
+it('a Jepsen history with a stale read shows the operations that prove it, and their place in the trace', async () => {
+  const writes = Array.from({ length: 100 }, (_, value) => operation(0, 'write', `${value}`)).flat();
+  await check('history.edn', [...writes, ...operation(1, 'read', '7')]);
+  const dialog = page.getByRole('dialog');
+  await dialog.getByText('history.edn: 202 events.').waitFor();
+  await dialog
+    .getByText(/read "?7"? .* no write in between explains it/)
+    .first()
+    .waitFor();
+  await dialog.getByText('The whole trace').scrollIntoViewIfNeeded();
+  await expect
+    .poll(() =>
+      dialog.evaluate((root) =>
+        Math.max(...[...root.querySelectorAll('.whole *')].map((one) => one.scrollLeft)),
+      ),
+    )
+    .toBeGreaterThan(0);
+  await page.screenshot({ path: join(ARTIFACTS, 'stale-read.png') });
+});
+
+it('a malformed trace replaces that result with its line', async () => {
+  await check('broken.jsonl', ['{"type":"answered","client":"c1"}', '{"type":"nothing"}']);
+  const dialog = page.getByRole('dialog');
+  await dialog
+    .getByText(/line 1/i)
+    .first()
+    .waitFor();
+  expect(await dialog.getByText(/no write in between/).count()).toBe(0);
+});
