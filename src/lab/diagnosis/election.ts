@@ -47,10 +47,8 @@ function leaderlessIn(episode: Episode, { cause, lostAtMs }: Verdict): Election[
   if (sinceLossMs === null && (firstTimeout === undefined || won.leader === oldLeader)) return null;
   const logged = oldLeader === null ? undefined : episode.campaign(won.leader).find(is('waited'));
   const waitedMs = logged?.sign.ms ?? waits?.shortestMs ?? 0;
-  return {
-    ms: sinceLossMs ?? Math.max(0, atMs - (firstTimeout?.atMs ?? atMs)) + waitedMs,
-    isLowerBound: true,
-  };
+  const ms = sinceLossMs ?? Math.max(0, atMs - (firstTimeout?.atMs ?? atMs)) + waitedMs;
+  return ms === 0 ? null : { ms, isLowerBound: true };
 }
 
 function factsIn(events: readonly LogEvent[]): StampedFact[] {

@@ -11,10 +11,10 @@ import { electionIn } from './election';
 import { Episode, type Cluster } from './episode';
 import { is, placeAfter, timeOf, type LogEvent } from './member';
 import { membersIn } from './memberLogs';
-import { notesOn, refuseSeveralClusters } from './notes';
+import { hasRaftLines, notesOn, refuseSeveralClusters } from './notes';
 import { sightingsOf } from './sightings';
 import { asLogged, stallsOf } from './stalls';
-import { TimingHistory } from './timing';
+import { hasUnequalTimeouts, TimingHistory } from './timing';
 import { unresolvedIn } from './unresolved';
 import { wonTermsOf, type WonTerm } from './wonTerms';
 
@@ -61,10 +61,19 @@ export function findingsIn(system: LoggedSystem, streams: readonly LogStream[]):
     members: members.map(({ name, log }) => ({ name, hasLog: log !== null })),
     span: times.length === 0 ? null : { fromMs: Math.min(...times), toMs: Math.max(...times) },
     settings: cluster.timing.latest,
+    ...(!hasRaftLines(members) && { lacksRaftLines: true }),
     elections,
     unresolved: unresolvedIn(members, terms.at(-1)),
     stalls: stallsIn(cluster, terms, elections),
-    notes: notesOn({ system, members, clusterSize, streams, offsets, elections }),
+    notes: notesOn({
+      system,
+      members,
+      clusterSize,
+      streams,
+      offsets,
+      elections,
+      hasUnequalTimeouts: hasUnequalTimeouts(members),
+    }),
   };
 }
 

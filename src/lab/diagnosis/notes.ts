@@ -6,7 +6,7 @@ import type { Election, LoggedSystem } from '../../shared/diagnosis/findings';
 import { KEPT_OF_CAMPAIGNS } from '../logs/dialect';
 import type { LogStream } from '../logs/logStream';
 import type { ClockOffset } from './clocks';
-import type { Member } from './member';
+import type { LogEvent, Member } from './member';
 import type { Sighting } from './sightings';
 
 interface Reading {
@@ -15,6 +15,7 @@ interface Reading {
   readonly clusterSize: number | null;
   readonly streams: readonly LogStream[];
   readonly offsets: readonly ClockOffset[];
+  readonly hasUnequalTimeouts: boolean;
   readonly elections: readonly Election[];
 }
 
@@ -26,14 +27,12 @@ export function notesOn(reading: Reading): string[] {
   const mixed = names(({ log }) => log?.isMixed === true);
   const filtered = names(({ log }) => log?.isPartial === true && !log.isMixed);
   const untimed = names(({ log }) => log?.span === null);
-  const hasRaft = members.some(({ log }) =>
-    log?.events.some(({ sign }) => ['fact', 'won', 'follows'].includes(sign.type)),
-  );
+  const hasRaft = hasRaftLines(members);
   const isCoarse = streams.some(({ kept }) => kept.some(({ time }) => time?.isWholeSecond === true));
   const notes: readonly (readonly [boolean, string])[] = [
     [
-      !hasRaft,
-      'The logs have no lines about roles or votes. If they were filtered, or written above the level info, elections are missing.',
+      reading.hasUnequalTimeouts,
+      'The members last started with different election timeouts. The settings shown are those of the latest start.',
     ],
     [
       mixed !== '',
@@ -70,6 +69,12 @@ export function notesOn(reading: Reading): string[] {
     ...offsets.map(offsetNote),
     ...notes.flatMap(([applies, note]) => (applies ? [note] : [])),
   ];
+}
+
+export function hasRaftLines(members: readonly Member[]): boolean {
+  const isAboutRoles = ({ sign }: LogEvent): boolean =>
+    ['fact', 'won', 'follows', 'quorumLost', 'leaderLost'].includes(sign.type);
+  return members.some(({ log }) => log?.events.some(isAboutRoles));
 }
 
 function missingLogs({ system, members, clusterSize }: Reading): string[] {

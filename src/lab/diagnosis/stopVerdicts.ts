@@ -37,7 +37,7 @@ function shutdown(episode: Episode, signal: LogEvent, handover: LogEvent | undef
   return {
     cause: 'shutdown',
     member,
-    explanation: `The leader ${name} was told to stop${handover === undefined ? '' : ', and handed over first'}.`,
+    explanation: `The leader ${name} was ${signal.line.text.includes('removed') ? 'removed from the cluster' : 'told to stop'}${handover === undefined ? '' : ', and handed over first'}.`,
     evidence: [signal, handover, takeover ?? episode.firstTimeout],
     lostAtMs: takeover?.atMs ?? signal.atMs,
   };

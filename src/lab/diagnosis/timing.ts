@@ -83,6 +83,15 @@ export class TimingHistory {
   }
 }
 
+export function hasUnequalTimeouts(members: readonly Member[]): boolean {
+  const latest = members.flatMap(({ log }) =>
+    (log?.events.filter(is('timing')) ?? [])
+      .flatMap(({ sign: { timing } }) => timing.multiplier ?? timing.electionTimeoutMs ?? [])
+      .slice(-1),
+  );
+  return new Set(latest).size > 1;
+}
+
 function waitsOf({ follower, stepsDown }: ElectionRules): Waits {
   const shortestMs = waitQuantile(follower, 0);
   const overlapMs = stepsDown === null ? Infinity : Math.max(0, waitQuantile(stepsDown, 1) - shortestMs);

@@ -96,7 +96,7 @@ const STARTUP: readonly Message[] = [
 
 const TROUBLE: readonly Message[] = [
   {
-    words: String.raw`received (?:\w+ )?signal[;,] shutting down|closing etcd server`,
+    words: String.raw`received (?:\w+ )?signal[;,] shutting down|closing etcd server|(?:server error.*)?the member has been permanently removed`,
     read: () => [{ type: 'stopping' }],
   },
   { words: 'slow fdatasync|sync duration of ', read: () => [{ type: 'stall' }] },

@@ -133,7 +133,7 @@ const PRODUCTS: readonly Message[] = [
     ],
   },
   {
-    words: String.raw`(?:==> )?caught\b.*(?:terminated|interrupt|"signal":(?:2|15)\b)|==> Vault shutdown triggered|marked as sealed|server starting leave|shutting down server|requesting shutdown`,
+    words: String.raw`(?:==> )?caught\b.*(?:terminated|interrupt|"signal":(?:2|15)\b)|==> Vault shutdown triggered|marked as sealed|server starting leave|shutting down server|requesting shutdown|removed ourself`,
     read: () => [{ type: 'stopping' }],
   },
   {

@@ -5,7 +5,12 @@ import { SYSTEMS } from '../../shared/systems';
 import { configuredTimeoutMs } from '../../shared/systems/elections';
 import { readConfiguration, type Configuration } from '../../shared/systems/readKeys';
 import type { Problem } from '../../shared/systems/system';
-import { agreesWithLogs, loggedConfiguration, loggedTimeoutMs, versionComment } from '../diagnosis/loggedConfiguration';
+import {
+  agreesWithLogs,
+  loggedConfiguration,
+  loggedTimeoutMs,
+  versionComment,
+} from '../diagnosis/loggedConfiguration';
 
 export interface TextFile {
   readonly name: string;

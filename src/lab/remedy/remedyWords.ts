@@ -4,6 +4,7 @@ import type { CurrentSetting, RatedSetting, SettingChange } from '../../shared/d
 import type { Cause, Election, Findings } from '../../shared/diagnosis/findings';
 import {
   incidentsOf,
+  lacksLogs,
   lengthInWords,
   periodInWords,
   rangeInWords,
@@ -49,6 +50,9 @@ export function headlineWithoutChange({ findings, stalls, configuration }: Situa
     return 'Find out why members stall: the logs do not show which timeout would have been long enough.';
   if (has('earlier'))
     return `Keep the current settings: with them, ${shareOf(stalls.all.length, incidents.length)} would not have happened.`;
+  if (findings.unresolved !== null && lacksLogs(findings))
+    return 'Add the logs of the other members: they show whether one of them took over, and why.';
+  if (findings.lacksRaftLines === true) return 'Give the unfiltered logs, written at the level info.';
   if (findings.unresolved !== null)
     return 'If the cluster still has no leader, check that a majority of its members are running and can reach each other.';
   if (incidents.length > 0 && incidents.every(({ cause }) => UNAVOIDABLE.includes(cause)))

@@ -127,6 +127,8 @@ export interface Findings {
     readonly changedAtMs?: number;
     readonly evidence: readonly QuotedLine[];
   };
+  /** The logs have no lines about roles or votes, so they cannot show an election. */
+  readonly lacksRaftLines?: true;
   /** In order of terms. */
   readonly elections: readonly Election[];
   /** The last leader was lost, and the logs name no successor. */

@@ -38,9 +38,11 @@ export function headlineOf(findings: Findings): string {
   const { span, elections, unresolved } = findings;
   const incidents = incidentsOf(findings);
   const period = span === null ? 'in these logs' : `in ${periodInWords(span.toMs - span.fromMs)}`;
-  const ending = unresolved === null ? [] : ['the logs end during an election that nobody has won'];
+  const ending = unresolved === null ? [] : ['a leader was lost, and the logs name no successor'];
+  if (unresolved === null && findings.lacksRaftLines === true)
+    return 'These logs have no lines about roles or votes, so they do not show whether there were elections';
   if (incidents.length === 0) {
-    const none = unresolved === null ? 'No elections found' : 'No completed elections';
+    const none = unresolved === null ? 'No elections found' : 'No won election found';
     const caveat = lacksLogs(findings) ? ['the logs of some members are missing'] : [];
     return [
       `${none} ${period}${elections.length > 0 ? ', apart from startup' : ''}`,
