@@ -23,8 +23,11 @@ export function nameAnonymous(all: readonly Part[], aliases: Aliases): void {
     if (leader !== undefined) aliases.join([leader, part.writer]);
   }
   const taken = new Set(parts.map(({ writer }) => aliases.of(writer)));
-  for (const { stream, writer } of parts) {
-    const name = namesOfStream(stream).find((one) => !taken.has(aliases.find(one) ?? aliases.of(writer)));
+  for (const { stream, writer, isAnonymous } of parts) {
+    const name = namesOfStream(stream).find((one) => {
+      const group = aliases.find(one);
+      return group !== undefined && (!taken.has(group) || (isAnonymous && group.name === one));
+    });
     if (name !== undefined) aliases.join([writer, name]);
   }
 }

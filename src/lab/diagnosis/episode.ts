@@ -6,6 +6,7 @@ import {
   isTimeout,
   leaderIn,
   placeAfter,
+  showsLeading,
   type EventOf,
   type LogEvent,
   type Member,
@@ -71,7 +72,11 @@ export class Episode {
     // Lines that are found only by their time are less certain.
     if (!won.sightings.has(won.leader)) witnesses.push(...cluster.members);
     const lost = witnesses.map((member) => this.campaign(member).findLast(namesLostLeader)?.peer);
-    this.oldLeader = lost.find((leader) => leader !== undefined) ?? previous?.leader ?? null;
+    this.oldLeader =
+      lost.find((leader) => leader !== undefined) ??
+      previous?.leader ??
+      cluster.members.find((member) => this.before(member).some(showsLeading)) ??
+      null;
     // OVSDB does not log its timer. It is at most as long as a member has waited.
     const waitedMs = this.campaign(won.leader).find(is('waited'))?.sign.ms;
     const atMost = waitedMs === undefined ? null : cluster.timing.waitsWith({ electionTimeoutMs: waitedMs });

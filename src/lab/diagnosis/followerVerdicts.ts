@@ -4,11 +4,14 @@ import type { Exit } from './leaderExit';
 import { eventsBetween, is, isTimeout, type EventOf, type LogEvent, type Member } from './member';
 import { asLogged } from './stalls';
 import { stallAt } from './stallVerdicts';
-import { hostMetricsOf, logOf, unknown, type Verdict } from './verdict';
+import { ANY_FAULT, hostMetricsOf, logOf, unknown, type Verdict } from './verdict';
 
 /** For an old leader that stepped down because it heard no majority; null for any other. */
 export function quorumVerdict(episode: Episode, { leader, event, before, after }: Exit): Verdict | null {
-  if (event === undefined || (event.sign.type !== 'quorumLost' && !isTimeout(event))) return null;
+  if (event === undefined) return null;
+  // An OVSDB leader that hears no majority stands for election at once.
+  if (event.sign.type !== 'quorumLost' && !(isTimeout(event) && episode.cluster.system === 'ovsdb'))
+    return null;
   const lostAtMs = Math.min(event.atMs, episode.firstTimeout?.atMs ?? Infinity);
   const faults = episode.followers.flatMap((member) => faultOf(episode, member, event.atMs) ?? []);
   const running = episode.followers.filter(
@@ -139,6 +142,10 @@ function disruptorVerdict(
   if (stood > 1 && leaderRan) {
     const explanation = `${name} kept running, but could not reach the leader, and stood for election ${plural(stood, 'time')}.`;
     return { cause: 'partition', member, explanation, evidence: [missed, first, timeouts.at(-1)] };
+  }
+  if (terms > 1 && event.atMs - (previous?.first.event.atMs ?? -Infinity) < NEARBY_MS) {
+    const explanation = `The term of ${name} had risen while it had no leader, before and after the previous election.`;
+    return unknown(ANY_FAULT, explanation, 'The cause is probably that of the previous election.', [first]);
   }
   const missedMs = missed === undefined ? 0 : event.atMs - missed.atMs + (missed.sign.forMs ?? 0);
   const isComplete = member.log?.isPartial === false && episode.hasLogOf(member);

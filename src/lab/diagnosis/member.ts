@@ -60,6 +60,13 @@ export function leaderIn(event: LogEvent): Member | null {
   return fact.type === 'roleChanged' && fact.role === 'leader' ? member : null;
 }
 
+/** Only a leader, or one that just was, logs these. */
+export function showsLeading({ sign, member, peer }: LogEvent): boolean {
+  if (sign.type === 'higherTerm') return sign.term === undefined;
+  if (sign.type === 'leaderLost') return peer === member;
+  return sign.type === 'quorumLost' || sign.type === 'handingOver' || sign.type === 'deposed';
+}
+
 /** The place of the first event after `ms`. */
 export function placeAfter(events: readonly { readonly atMs: number }[], ms: number): number {
   let [low, high] = [0, events.length];

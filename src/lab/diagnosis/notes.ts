@@ -40,7 +40,7 @@ export function notesOn(reading: Reading): string[] {
     ],
     [
       filtered !== '' && hasRaft,
-      `The log of ${filtered} has only lines about Raft. It may have been filtered, so a missing message is not taken as evidence.`,
+      `The lines of ${filtered} look like the output of grep, so a missing message is not taken as evidence.`,
     ],
     [untimed !== '', `The log of ${untimed} has no timestamps.`],
     [
@@ -73,7 +73,17 @@ export function notesOn(reading: Reading): string[] {
 
 export function hasRaftLines(members: readonly Member[]): boolean {
   const isAboutRoles = ({ sign }: LogEvent): boolean =>
-    ['fact', 'won', 'follows', 'quorumLost', 'leaderLost'].includes(sign.type);
+    [
+      'fact',
+      'won',
+      'follows',
+      'quorumLost',
+      'leaderLost',
+      'higherTerm',
+      'deposed',
+      'hasLeader',
+      'rival',
+    ].includes(sign.type);
   return members.some(({ log }) => log?.events.some(isAboutRoles));
 }
 

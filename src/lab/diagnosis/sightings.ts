@@ -1,4 +1,4 @@
-import { isTimeout, leaderIn, termOf, type LogEvent, type Member } from './member';
+import { isTimeout, leaderIn, showsLeading, termOf, type LogEvent, type Member } from './member';
 
 /** A win is logged twice, with and without its term. */
 const SAME_WIN_MS = 1500;
@@ -94,7 +94,10 @@ function circumstances(
     lost?.peer === leader &&
     (term === null ? !isAnnouncement(event) : lost.line.text.includes(`term ${term}`));
   const isJoining = start !== undefined && (!isNew || event.atMs - start.atMs < JOINING_MS);
-  const wasAway = last?.leader === event.member || since.filter(isTimeout).length > 2;
+  const wasAway =
+    last?.leader === event.member ||
+    since.some((one) => showsLeading(one) || one.sign.type === 'missed') ||
+    since.filter(isTimeout).length > 2;
   return {
     isWitnessed: !isFoundAgain && (start === undefined || isNew),
     isPrompt: !isFoundAgain && !isJoining && !wasAway,

@@ -21,7 +21,10 @@ export function startupVerdict(episode: Episode): Verdict | null {
     evidence: starts,
   });
   const isMajority = starts.length >= episode.majority;
+  const isNew = starts.some(({ member }) => episode.before(member).some(is('bootstrapping')));
   if (oldLeader !== null) {
+    if (isNew && startOf(episode, won.leader) !== undefined && isMajority)
+      return startup('The cluster was created anew, and elected its first leader.');
     if (isInitializingVault(episode))
       return startup('Vault starts Raft a second time when it is initialized.');
     const wereStopped = [oldLeader, ...starts.map(({ member }) => member)].every((member) =>
@@ -31,8 +34,7 @@ export function startupVerdict(episode: Episode): Verdict | null {
       ? startup('The cluster was stopped, and elected a leader when it started again.')
       : null;
   }
-  if (starts.some(({ member }) => episode.before(member).some(is('bootstrapping'))))
-    return startup('The new cluster elected its first leader.');
+  if (isNew) return startup('The new cluster elected its first leader.');
   if (isMajority) return startup('A majority of the members had just started, and elected a leader.');
   if (starts.length < logged.length) return null;
   return unknown(
@@ -53,7 +55,7 @@ function isInitializingVault(episode: Episode): boolean {
 /** Its last start, if it has known no leader since. */
 function startOf(episode: Episode, member: Member): LogEvent | undefined {
   const events = episode.before(member);
-  const place = events.findLastIndex(is('started'));
+  const place = events.findLastIndex(({ sign }) => sign.type === 'started' || sign.type === 'bootstrapping');
   const start = events[place];
   if (start === undefined || events.slice(place + 1).some(showsLeader)) return undefined;
   const isStale = episode.atMs - start.atMs > RECENT_MS && episode.timeouts(member).length === 0;

@@ -1,7 +1,7 @@
 import { SLACK_MS, type Episode } from './episode';
 import { handoverIn } from './handover';
 import type { Exit } from './leaderExit';
-import { is, type LogEvent, type Member } from './member';
+import { is, type EventOf, type LogEvent, type Member } from './member';
 import { logOf, unknown, wholeLogOf, type Verdict } from './verdict';
 
 /** A leader that hands over to stop closes its connections within this time. */
@@ -98,6 +98,8 @@ function died(episode: Episode, event: LogEvent): Verdict {
     const wouldDecide = 'The kernel log of its host would show whether it ran out of memory first.';
     return unknown(['leader-stall', 'crash'], explanation, wouldDecide, evidence);
   }
+  if (sign.type === 'started' && event.atMs > episode.atMs + SLACK_MS && !wasGoneInTime(episode, member))
+    return silentEnd(member, evidence);
   return {
     cause: 'crash',
     member,
@@ -110,14 +112,35 @@ function died(episode: Episode, event: LogEvent): Verdict {
   };
 }
 
+/** What peers log about connections that a member closed or refused, in order of time. */
+function closingsOf(episode: Episode, member: Member): EventOf<'peerLost'>[] {
+  // Some logs call a peer by an address that none of them connects with its name.
+  const unnamed = episode.followers
+    .flatMap((follower) => episode.around(follower).filter(is('peerLost')))
+    .filter(({ peer }) => peer === null);
+  return [...episode.reportsOf(member), ...unnamed]
+    .filter(({ sign }) => sign.how !== 'silent')
+    .sort((a, b) => a.atMs - b.atMs);
+}
+
+/** A process that dies closes its connections at once. One that hangs keeps them open. */
+function wasGoneInTime(episode: Episode, member: Member): boolean {
+  return (closingsOf(episode, member)[0]?.atMs ?? Infinity) <= episode.atMs + SLACK_MS;
+}
+
+function silentEnd({ name }: Member, evidence: Verdict['evidence']): Verdict {
+  return unknown(
+    ['crash', 'leader-stall'],
+    `The log of the leader ${name} stops without a signal, and no peer logged that its connections closed then. Either it died or lost its host, or it hung and was killed later.`,
+    `The kernel log of ${name}'s host (journalctl -k) and the events of its service or pod would show when and why it ended.`,
+    evidence,
+  );
+}
+
 /** Its log ends while it leads. */
 function vanished(episode: Episode, leader: Member): Verdict | null {
-  const reports = episode.reportsOf(leader);
-  // Some logs call a peer by an address that none of them connects with its name.
-  const unnamed = episode.followers.flatMap((member) => episode.around(member).filter(is('peerLost')));
-  const refused = [...reports, ...unnamed.filter(({ peer }) => peer === null)].find(
-    ({ sign }) => sign.how === 'refused',
-  );
+  const reports = closingsOf(episode, leader);
+  const refused = reports.find(({ sign }) => sign.how === 'refused');
   const isAlive = (leader.log?.span?.toMs ?? 0) > (refused?.atMs ?? 0) + SLACK_MS;
   if (refused === undefined || isAlive || episode.won.leader === leader) return null;
   const closed = reports.find(({ sign }) => sign.how === 'closed');
@@ -125,6 +148,7 @@ function vanished(episode: Episode, leader: Member): Verdict | null {
   const explanation = `The log of the leader ${leader.name} ends without a signal, and connections to it are refused.`;
   if (leader.log?.isPartial !== false || episode.cluster.system === 'k3s')
     return unknown(['crash', 'shutdown'], explanation, wholeLogOf(leader), evidence);
+  if (!wasGoneInTime(episode, leader)) return silentEnd(leader, evidence);
   return { cause: 'crash', member: leader, explanation, evidence, ...lossAt(episode, closed) };
 }
 
@@ -132,7 +156,7 @@ function vanished(episode: Episode, leader: Member): Verdict | null {
 export function goneVerdict(episode: Episode, leader: Member): Verdict | null {
   const reports = episode.reportsOf(leader);
   const refused = reports.find(({ sign }) => sign.how === 'refused');
-  if (refused === undefined) return null;
+  if (refused === undefined || !wasGoneInTime(episode, leader)) return null;
   const closed = reports.find(({ sign, atMs }) => sign.how === 'closed' && atMs <= episode.atMs);
   const evidence = [closed, refused, episode.firstTimeout];
   const { log } = episode.won.leader;

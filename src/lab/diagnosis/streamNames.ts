@@ -14,7 +14,7 @@ export function namesInSource(source: string): string[] {
 /** The file without its extensions, then its folders from the innermost. */
 export function namesInPath(path: string): string[] {
   const [file = '', ...folders] = path.split(/[/\\]/).reverse();
-  return [file.replace(/(?:\.(?:log|txt|json|jsonl|out|gz|\d))+$/, ''), ...folders].filter(
-    (name) => name !== '',
-  );
+  return [file.replace(/(?:\.(?:log|txt|json|jsonl|out|gz|\d))+$/, ''), ...folders]
+    .map((name) => name.trim())
+    .filter((name) => name !== '');
 }

@@ -101,7 +101,7 @@ function waitsOf({ follower, stepsDown }: ElectionRules): Waits {
 type Stated = readonly [LogEvent, LoggedTiming];
 
 function statedIn(event: LogEvent, place: number, events: readonly LogEvent[]): Stated[] {
-  const { sign, member } = event;
+  const { sign } = event;
   if (sign.type === 'timing') return [[event, sign.timing]];
   // In etcd's text log, only the way it campaigns shows that PreVote is off.
   const before = events[place - 1];
@@ -110,8 +110,13 @@ function statedIn(event: LogEvent, place: number, events: readonly LogEvent[]): 
     before !== undefined &&
     isTimeout(before) &&
     events[place - 2]?.sign.type !== 'handedOver' &&
-    member.log?.isPartial === false;
+    events.slice(Math.max(0, place - 8), place + 8).some(isVoteCount);
   return isDirect && sign.type === 'fact' ? [[event, { preVote: false }]] : [];
+}
+
+/** A log that has these has all lines of a campaign. */
+function isVoteCount({ sign }: LogEvent): boolean {
+  return sign.type === 'fact' && sign.fact.type === 'voteCounted';
 }
 
 /** A leader first reports a silent follower when its lease has passed, and then once per lease. */

@@ -85,7 +85,9 @@ function electionSeenIn(
     .sort((a, b) => distanceTo(a) - distanceTo(b))[0];
   if (same !== undefined) return same;
   const span = leader.log?.span ?? null;
-  if (span !== null && span.fromMs - MAX_SKEW_MS < event.atMs && event.atMs < span.toMs + MAX_SKEW_MS) {
+  // A log that begins in the middle of a process may lack an earlier win.
+  const earlyMs = leader.log?.events[0]?.sign.type === 'started' ? MAX_SKEW_MS : 0;
+  if (span !== null && span.fromMs - earlyMs < event.atMs && event.atMs < span.toMs + MAX_SKEW_MS) {
     // The leader's own log has its wins, so this one was heard of late, or by a wrong clock.
     const isWin = (won: WonTerm): boolean => won.leader === leader && isOwnWin(won.first);
     const wins = [

@@ -30,6 +30,10 @@ export type Sign =
   | { readonly type: 'handingOver' }
   | { readonly type: 'handedOver' }
   | { readonly type: 'quorumLost' }
+  /** It led until some time ago. */
+  | { readonly type: 'deposed' }
+  /** It refused a vote because it still hears a leader. */
+  | { readonly type: 'hasLeader' }
   /** `isLeader`: the peer leads that term. */
   | {
       readonly type: 'higherTerm';

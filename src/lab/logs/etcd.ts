@@ -62,7 +62,7 @@ const STARTUP: readonly Message[] = [
     words: String.raw`etcd Version: (\d[\w.-]*)`,
     read: ([version = '']) => [{ type: 'started' }, { type: 'version', version }],
   },
-  { words: String.raw`name = (\S+)`, read: ([name]) => named(name) },
+  { words: String.raw`name = (.+)`, read: ([name]) => named(name) },
   {
     words: String.raw`heartbeat = (\d+)ms`,
     read: ([ms]) => [{ type: 'timing', timing: { heartbeatMs: Number(ms) } }],
@@ -81,7 +81,7 @@ const STARTUP: readonly Message[] = [
     ],
   },
   {
-    words: String.raw`published (?:local member.*?)?\{Name:(\S+) `,
+    words: String.raw`published (?:local member.*?)?\{Name:(.+?) ClientURLs`,
     read: ([name]) => named(name),
   },
   {

@@ -62,6 +62,11 @@ const RAFT: readonly Message[] = [
     kept: KEPT_OF_CAMPAIGNS,
     read: ([term]) => [{ type: 'rival', term: Number(term) }],
   },
+  {
+    words: 'rejecting (?:pre-)?vote .*since we have a leader',
+    kept: KEPT_OF_ERRORS,
+    read: () => [{ type: 'hasLeader' }],
+  },
   { words: 'failed to contact quorum of nodes', read: () => [{ type: 'quorumLost' }] },
   {
     words: String.raw`failed to contact(?: (\S+) in (\S+))?`,
@@ -140,6 +145,7 @@ const PRODUCTS: readonly Message[] = [
     words: 'stepping down from active operation|(?:successfully )?transferr(?:ing|ed) leadership',
     read: () => [{ type: 'handingOver' }],
   },
+  { words: 'cluster leadership lost|leadership lost, stopping active', read: () => [{ type: 'deposed' }] },
   { words: 'refuting a (?:suspect|dead) message', kept: KEPT_OF_ERRORS, read: () => [{ type: 'missed' }] },
   {
     words: String.raw`suspect (\S+) has failed`,
@@ -157,10 +163,12 @@ export const hashicorp: Dialect = {
     // Banners, and syslog, which leaves out the time.
     String.raw`(?===> (?:Starting|Vault|Consul|Nomad|Caught) |Node (?:name|I[Dd]): |(?<=  )Version: )`,
     String.raw`${LEVEL}(?=(?:agent|consul|nomad|core|storage|raft)[.:])${MODULES}`,
+    // Collectors that keep the level in a field of its own.
+    String.raw`(?=(?:agent\.server|storage|nomad)\.raft: |(?<=(?:consul|nomad|vault)\[\d+\]: )[a-z][\w.]*: )${MODULES}`,
   ],
   marks: [
     ['vault', /\bstorage\.raft\b|==> Vault |\] +core: |"@module":"core"/],
-    ['nomad', /(?:\] +|"@module":")nomad[.:"]|Starting Nomad agent|\bnomad\[\d+\]: /],
+    ['nomad', /(?:\] +|"@module":")nomad[.:"]|\bnomad\.raft\b|Starting Nomad agent|\bnomad\[\d+\]: /],
     ['consul', /\bagent\.server\b|\] +consul[.:]|Starting Consul agent|\bconsul\[\d+\]: /],
     ['hashicorp-raft', /\braft: |"@module":"[\w.]*raft"/],
   ],
@@ -221,7 +229,7 @@ function roleReader(hasPreVote: boolean): MessageReader {
     }
     const next = /^election won/i.test(message) ? 'leader' : ROLE.exec(message)?.[1]?.toLowerCase();
     if (next === undefined) {
-      if (!/^(?:pre-vote|duplicate|failed to make)/i.test(message) && role === 'follower')
+      if (!/^(?:pre-vote|duplicate|rejecting|failed to make)/i.test(message) && role === 'follower')
         hasTimedOut ??= false;
       return [];
     }

@@ -64,7 +64,7 @@ function bareLine(text: string): LogLine | null {
 
 /** Process names, the streams of CRI, line numbers, times of day and punctuation. */
 const NOISE =
-  /[\w.@-]+\[\d+\]:|\b(?:etcd2?|k3s|rke2|consul|vault|nomad): |\bstd(?:err|out)(?: [FP])?\b|\bLine \d+:|\d\d:\d\d:\d\d\S*|(?<=^|[\s:])\d+[:-]?(?=\s|$)|(?<=\[)pod\/|[|>[\]"'`]|:(?=\s|$)/g;
+  /[\w.@-]+\[\d+\]:|\b(?:etcd2?|k3s|rke2|consul|vault|nomad): |\bstd(?:err|out)(?: [FP])?\b|\bLine \d+:|(?<=\.log):\d+:?|\d\d:\d\d:\d\d\S*|(?<=^|[\s:])\d+[:-]?(?=\s|$)|(?<=\[)pod\/|[|>[\]"'`]|:(?=\s|$)/g;
 /** In a table copied from Kibana, the host follows the message. */
 const LAST_CELL = /\t([\w.-]+)\s*$/;
 

@@ -6,9 +6,11 @@ import { copyOf, messageAt, type LogLine } from './lineFormats';
 
 const MAX_BANNER_LINES = 40;
 const MAX_KEPT_LENGTH = 4000;
-/** A log of which every line has one of these words was probably searched for them. */
-const SEARCH_WORDS =
-  /raft|lead|elect|term|vote|candidate|heartbeat|state|sync|became|entering|warn|\bWRN\b|\bERR|error| [WE] \| /i;
+/** A log of which every line matches one of these was probably searched for it. */
+const SEARCHES = [
+  /raft|lead|elect|term|vote|candidate|heartbeat|state|sync|became|entering/i,
+  /warn|\bWRN\b|\bERR|error| [WE] \| /i,
+];
 
 /** A line that concerns elections. */
 export interface KeptLine {
@@ -36,12 +38,11 @@ export class LogStream {
   /** In the order of the file, after `end`. */
   readonly kept: KeptLine[] = [];
   understood = 0;
-  /** It seems to be the output of grep, so the absence of a message proves nothing. */
-  isFiltered = true;
   firstTime: LogTime | null = null;
   lastTime: LogTime | null = null;
   /** The place of the best mark so far among the dialect's. */
   #mark: number;
+  #searches = SEARCHES;
   #last: LogLine | null = null;
   #undated: KeptLine[] = [];
   readonly #repeats = new Map<Message, Repeats>();
@@ -59,12 +60,18 @@ export class LogStream {
     return this.dialect.marks[this.#mark]?.[0] ?? null;
   }
 
+  /** It seems to be the output of grep, so the absence of a message proves nothing. */
+  get isFiltered(): boolean {
+    return this.#searches.length > 0;
+  }
+
   add(parsed: LogLine, line: number): void {
     const { text, messageStart } = parsed;
     this.understood += 1;
     this.#last = parsed;
     if (this.#mark > 0 && (this.understood <= 1000 || this.system === null)) this.#identify(text);
-    if (this.isFiltered) this.isFiltered = SEARCH_WORDS.test(text.slice(parsed.start));
+    if (this.isFiltered)
+      this.#searches = this.#searches.filter((search) => search.test(text.slice(parsed.start)));
     if (this.firstTime === null || this.#undated.length > 0) this.#date(timeOf(parsed));
     const message = messageAt(this.dialect, text, messageStart)?.message;
     if (message === undefined) return;

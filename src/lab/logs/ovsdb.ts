@@ -65,16 +65,19 @@ export const ovsdb: Dialect = {
   ],
   // OVN's other daemons have the same format.
   marks: [['ovsdb', /\|(?:raft|raft_rpc|ovsdb_server)\||\bovsdb-server\b/]],
-  messages: [...MESSAGES, { words: String.raw`(?<=\|00001\|\w+\|\w+\|)` }].map(withStart),
+  messages: [
+    ...MESSAGES,
+    { words: String.raw`(?<=\|00001\|vlog\|INFO\|)(?!.*(?:northd|controller|vswitchd))` },
+  ].map(withStart),
   readerFor: (self, nodeOf) => () => ovsdbMessageReader(self, nodeOf),
 };
 
-/** A process numbers its messages from 1. Its banner comes only after its first election. */
+/** A process numbers its messages from 1, and so do its threads and its clients. Its banner comes only after its first election. */
 function withStart(message: Message): Message {
   return {
     ...message,
     read: (found, line) => [
-      ...(line.includes('|00001|') ? [{ type: 'started' } as const] : []),
+      ...(/\|00001\|(?:vlog|raft|ovsdb_server)\|/.test(line) ? [{ type: 'started' } as const] : []),
       ...(message.read?.(found, line) ?? []),
     ],
   };

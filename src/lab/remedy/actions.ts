@@ -6,6 +6,8 @@ import { rangeInWords } from '../../shared/diagnosis/words';
 import type { SystemSetting } from '../../shared/systems/system';
 
 const MOST_NAMED = 5;
+/** A leader that hands over is replaced sooner than this. */
+const HANDOVER_MS = 500;
 
 /** What helps against each cause, apart from timeouts. @param setting null if it is not known */
 export function actionsFor(findings: Findings, setting: SystemSetting | null): RemedyAction[] {
@@ -44,7 +46,9 @@ function sentencesFor(
     case 'shutdown':
       return [
         `If you did not plan to stop ${members ?? 'the leader'}, find out what did: a package upgrade, a node drain or a failed liveness probe.`,
-        'In planned maintenance, transfer leadership first and restart the leader last.',
+        group.some(({ leaderless }) => (leaderless?.ms ?? 0) > HANDOVER_MS)
+          ? 'In planned maintenance, transfer leadership first and restart the leader last.'
+          : null,
       ];
     case 'transfer':
       return [

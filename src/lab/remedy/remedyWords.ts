@@ -3,8 +3,8 @@ import { MS_PER_DAY } from '../../shared/basics/quantity';
 import type { CurrentSetting, RatedSetting, SettingChange } from '../../shared/diagnosis/diagnosis';
 import type { Cause, Election, Findings } from '../../shared/diagnosis/findings';
 import {
+  otherStallsInWords,
   incidentsOf,
-  lacksLogs,
   lengthInWords,
   periodInWords,
   rangeInWords,
@@ -45,19 +45,23 @@ export function headlineWithoutChange({ findings, stalls, configuration }: Situa
     return 'Fix the stalls: no reasonable timeout would have outlasted them.';
   const disruptions = incidents.filter(isDisruption).length;
   if (disruptions > 0 && lacksPreVote(findings, configuration))
-    return `Keep the timeouts, and enable PreVote: in ${shareOf(disruptions, incidents.length)}, a follower that had lost contact deposed a working leader.`;
+    return `Keep the timeouts, and ${findings.system === 'etcd' || findings.system === 'k3s' ? 'enable PreVote' : 'run a version with PreVote enabled'}: in ${shareOf(disruptions, incidents.length)}, a follower that had lost contact deposed a working leader.`;
   if (has('unexplained') || has('unknown-length'))
     return 'Find out why members stall: the logs do not show which timeout would have been long enough.';
   if (has('earlier'))
     return `Keep the current settings: with them, ${shareOf(stalls.all.length, incidents.length)} would not have happened.`;
-  if (findings.unresolved !== null && lacksLogs(findings))
-    return 'Add the logs of the other members: they show whether one of them took over, and why.';
+  const { unresolved } = findings;
+  if (unresolved?.isCutOff === true)
+    return 'Check the connections of the member that keeps standing for election: DNS, TLS and firewalls.';
+  if (unresolved !== null) {
+    return unresolved.isPartial === true
+      ? 'Give the whole logs of all members: they show whether one of them took over, and why.'
+      : 'If the cluster still has no leader, check that a majority of its members are running and can reach each other.';
+  }
   if (findings.lacksRaftLines === true) return 'Give the unfiltered logs, written at the level info.';
-  if (findings.unresolved !== null)
-    return 'If the cluster still has no leader, check that a majority of its members are running and can reach each other.';
   if (incidents.length > 0 && incidents.every(({ cause }) => UNAVOIDABLE.includes(cause)))
     return `No timeout would have prevented ${shareOf(incidents.length, incidents.length, 'any')}.`;
-  return incidents.length > 0 && incidents.every(({ cause }) => cause === 'unknown')
+  return incidents.some(({ cause }) => cause === 'unknown')
     ? 'Find the cause first: these logs do not show whether other timeouts would help.'
     : 'These logs give no reason to change the timeouts.';
 }
@@ -112,7 +116,8 @@ export function stallNotes(
     configuration.source === 'assumed'
       ? 'the default timeouts survive. Either yours are shorter, or the stall was longer than logged'
       : 'the current timeouts survive. The stall was probably longer than logged';
-  const changedAt = timeInWords(findings.settings.changedAtMs ?? 0);
+  const { changedAtMs } = findings.settings;
+  const others = otherStallsInWords(findings);
   return [
     ...said('too-long', (lengths) => `followed a stall of ${lengths()}. ${limit}.`),
     ...said(
@@ -123,10 +128,17 @@ export function stallNotes(
       'unknown-length',
       () => 'followed a stall whose exact length the logs do not show, so no timeout is certain to help.',
     ),
-    ...said(
-      'earlier',
-      () => `happened before the settings changed at ${changedAt}, and cannot happen with the current ones.`,
-    ),
+    ...said('earlier', () => 'happened under shorter timeouts. The current ones survive such a stall.'),
+    ...(changedAtMs === undefined
+      ? []
+      : [
+          `The settings changed at ${timeInWords(changedAtMs)}. Earlier elections happened under other ones.`,
+        ]),
+    ...(others === null
+      ? []
+      : [
+          `Besides the causes of elections, the logs show ${others}. Requests wait for such stalls at any timeout.`,
+        ]),
   ];
 }
 
@@ -148,10 +160,10 @@ export function adviceNotes({ advice, hasMeasurements, overruled }: Answer, isCh
       observed?.forMs !== undefined && observed.perDay === from
         ? `${perDay(observed.perDay)} now, ${observed.forMs < MS_PER_DAY ? 'extrapolated from' : 'over'} ${periodInWords(observed.forMs)}`
         : `${predictedPerDay(from ?? 0)} now, by the advisor’s model`;
-    notes.push(
-      `Elections against a live leader: ${now}. After the change: ${predictedPerDay(to ?? 0)}.`,
-      ...advice.warnings,
-    );
+    // Where the model predicts none, it is the stalls in the logs that call for the change.
+    if ((from ?? 0) > advice.request.goal.spuriousPerDay)
+      notes.push(`Elections against a live leader: ${now}. After the change: ${predictedPerDay(to ?? 0)}.`);
+    notes.push(...advice.warnings);
   } else if (overruled === null) {
     notes.push(
       'These logs give no daily rate. The advice covers the stalls in them, and the next one may be longer.',

@@ -1,9 +1,10 @@
 import type { Election, Findings, LoggedStall } from '../../shared/diagnosis/findings';
 import { SYSTEMS } from '../../shared/systems';
+import { configuredTimeoutMs } from '../../shared/systems/elections';
 import type { Configuration } from '../../shared/systems/readKeys';
-import { HEADROOM } from '../advice/bestSetting';
 import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from '../advice/candidates';
 import { STOPGAP_FACTOR } from '../advice/verdict';
+import { loggedTimeoutMs } from '../diagnosis/loggedConfiguration';
 import { survivesPauseMs } from '../predict/stallModel';
 
 /** A stall alone does not justify a longer timeout than this, or than twice the current one. */
@@ -42,24 +43,22 @@ export function stallElections(findings: Findings, { system, setting }: Configur
   );
   const currentPauseMs = survivesPauseMs(setting.elections);
   const longestPauseMs = Math.max(currentPauseMs, survivesPauseMs((longest ?? setting).elections));
+  const isRaised = configuredTimeoutMs(setting.elections) > (loggedTimeoutMs(findings) ?? Infinity);
   const kindOf = (election: Election, stall: LoggedStall): StallElection['kind'] => {
-    if (pauseOf(stall) <= currentPauseMs && isEarlier(election, findings)) return 'earlier';
-    if (stall.ms <= currentPauseMs && !isEarlier(election, findings)) return 'unexplained';
-    if (pauseOf(stall) <= longestPauseMs) return 'timeout';
+    const hadOtherSettings = isRaised || isEarlier(election, findings);
+    if (stall.ms <= currentPauseMs) return hadOtherSettings ? 'earlier' : 'unexplained';
+    // An inferred length is an upper bound, so the current settings may be enough.
+    if (hadOtherSettings && stall.kind === 'inferred') return 'unknown-length';
+    if (stall.ms <= longestPauseMs) return 'timeout';
     return stall.kind === 'inferred' ? 'unknown-length' : 'too-long';
   };
   const all = findings.elections.flatMap((election, place): StallElection[] => {
     const { cause, stall } = election;
     if (cause !== 'leader-stall' && cause !== 'follower-stall') return [];
     if (stall === null) return [{ place, election, pauseMs: null, kind: 'unknown-length' }];
-    return [{ place, election, pauseMs: pauseOf(stall), kind: kindOf(election, stall) }];
+    return [{ place, election, pauseMs: stall.ms, kind: kindOf(election, stall) }];
   });
   return { all, longestTimeoutMs, longestPauseMs };
-}
-
-/** A length that is inferred from other members' logs is an estimate of the longest that it can have been. */
-function pauseOf({ ms, kind }: LoggedStall): number {
-  return kind === 'inferred' ? HEADROOM * ms : ms;
 }
 
 /** Did it happen before the settings last changed? */

@@ -132,7 +132,14 @@ export interface Findings {
   /** In order of terms. */
   readonly elections: readonly Election[];
   /** The last leader was lost, and the logs name no successor. */
-  readonly unresolved: { readonly explanation: string; readonly evidence: readonly QuotedLine[] } | null;
+  readonly unresolved: {
+    readonly explanation: string;
+    readonly evidence: readonly QuotedLine[];
+    /** Other members still had a leader. */
+    readonly isCutOff?: boolean;
+    /** Logs are missing or filtered, so they may lack an election. */
+    readonly isPartial?: boolean;
+  } | null;
   /** Those that caused an election, and all others of 500 ms or more, in order of time. */
   readonly stalls: readonly LoggedStall[];
   /** What limits the answer, such as a missing log or skewed clocks. Each is a sentence. */

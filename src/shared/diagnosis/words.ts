@@ -38,21 +38,41 @@ export function headlineOf(findings: Findings): string {
   const { span, elections, unresolved } = findings;
   const incidents = incidentsOf(findings);
   const period = span === null ? 'in these logs' : `in ${periodInWords(span.toMs - span.fromMs)}`;
-  const ending = unresolved === null ? [] : ['a leader was lost, and the logs name no successor'];
-  if (unresolved === null && findings.lacksRaftLines === true)
-    return 'These logs have no lines about roles or votes, so they do not show whether there were elections';
+  const lost =
+    unresolved?.isCutOff === true
+      ? 'a member stands for election while others have a leader'
+      : 'a leader was lost, and the logs name no successor';
+  const ending = unresolved === null ? [] : [lost];
   if (incidents.length === 0) {
-    const none = unresolved === null ? 'No elections found' : 'No won election found';
+    const stalls = otherStallsInWords(findings);
+    const shown = stalls === null ? [] : [`the logs show ${stalls}`];
+    if (unresolved === null && findings.lacksRaftLines === true)
+      return ['Without lines about roles or votes, these logs cannot show elections', ...shown].join('; ');
+    const what = `${unresolved === null ? 'elections' : 'won election'}${findings.system === 'nats' ? ' of the metadata leader' : ''}`;
+    const startups = elections.length > 2 ? `${count(elections.length)} at startups` : 'startup';
     const caveat = lacksLogs(findings) ? ['the logs of some members are missing'] : [];
-    return [
-      `${none} ${period}${elections.length > 0 ? ', apart from startup' : ''}`,
-      ...ending,
-      ...caveat,
-    ].join('; ');
+    const none = `No ${what} found ${period}${elections.length > 0 ? `, apart from ${startups}` : ''}`;
+    return [none, ...ending, ...shown, ...caveat].join('; ');
   }
   const groups = groupsOf(incidents);
   const causes = groups.map((group) => groupInWords(group, groups.length === 1));
   return [`${plural(incidents.length, 'election')} ${period}`, ...causes, ...ending].join('; ');
+}
+
+/** "4 fsyncs of 2.5 s on m3": the stalls that are the cause of no election. Null without any. */
+export function otherStallsInWords({ stalls, elections }: Findings): string | null {
+  const causes = new Set(
+    elections.flatMap(({ stall }) => (stall === null ? [] : `${stall.atMs} ${stall.member}`)),
+  );
+  const others = stalls.filter(({ atMs, member }) => !causes.has(`${atMs} ${member}`));
+  const groups = (['fsync', 'stall'] as const).flatMap((name) => {
+    const group = others.filter(({ kind }) => (kind === 'disk') === (name === 'fsync'));
+    const members = inSeries([...new Set(group.map(({ member }) => member))].sort());
+    return group.length === 0
+      ? []
+      : `${plural(group.length, name)} of ${rangeInWords(group.map(({ ms }) => ms))} on ${members}`;
+  });
+  return groups.length === 0 ? null : groups.join(', and ');
 }
 
 /** A single log that does not state the cluster's size is taken for one of several. */
