@@ -78,6 +78,7 @@ const folders = {
       'tuning',
       'runs',
       'experiments',
+      'diagnosis',
       'subject',
       'advisor',
       'reference',
@@ -96,7 +97,7 @@ const folders = {
       'scenario',
       'tuning',
     ].map((name) => `widgets/${name}`),
-    ...['live', 'runs', 'experiments', 'advisor', 'reference'].map((name) => `screens/${name}`),
+    ...['live', 'runs', 'experiments', 'advisor', 'diagnose', 'reference'].map((name) => `screens/${name}`),
     'shell',
   ],
 };

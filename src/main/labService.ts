@@ -13,6 +13,8 @@ import type { SafetyReport } from '../shared/safety/safetyReport';
 import { monotonicMs } from '../shared/basics/time';
 import { ClusterHost, type ClusterBackend } from './cluster/clusterHost';
 import { ManualElections } from './cluster/manualElections';
+import { ClusterWatch } from './diagnosis/clusterWatch';
+import { LogReading } from './diagnosis/logReading';
 import { ChosenPrograms } from './preferences/chosenPrograms';
 import type { ProgramStorage } from './preferences/programsFile';
 import type { PreferenceStorage } from './preferences/settingsFile';
@@ -67,7 +69,7 @@ type LiveCalls = Pick<
 >;
 
 /** Calls that are about the window that makes them. */
-type WindowCalls = Pick<LabApi, 'watchLogs' | 'setVisible'>;
+type WindowCalls = Pick<LabApi, 'watchLogs' | 'setVisible' | keyof LogReading['calls'] | keyof ClusterWatch['calls']>;
 
 export type LabFeatures = Omit<
   LabApi,
@@ -181,9 +183,13 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     if (!this.started) this.firstStart ??= this.startFirstCluster();
     // The windows have been told of a failure.
     this.firstStart?.catch(() => undefined);
+    const reading = new LogReading(this.files);
+    const watch = new ClusterWatch();
     return {
       api: {
         ...this.api,
+        ...reading.calls,
+        ...watch.calls,
         watchLogs: async (range) => {
           opened.watchLogs(range);
           return Promise.resolve();
@@ -196,6 +202,8 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
       },
       close: () => {
         opened.close();
+        void reading.close();
+        watch.close();
         this.live.watch();
       },
     };

@@ -8,11 +8,11 @@ import { useLabStore } from './state/cluster/labStore';
 import SafetyDialog from './widgets/safety/SafetyDialog.vue';
 import CommandPalette from './shell/CommandPalette.vue';
 import ConnectionBanner from './shell/ConnectionBanner.vue';
+import DropHint from './shell/DropHint.vue';
 import EventsDrawer from './shell/EventsDrawer.vue';
 import KeysDialog from './shell/KeysDialog.vue';
 import NavRail from './shell/NavRail.vue';
 import { SCREENS } from './shell/screens';
-import { ignoreDroppedFiles } from './shell/droppedFiles';
 import ProgramsDialog from './shell/ProgramsDialog.vue';
 import ReplacementDialog from './shell/ReplacementDialog.vue';
 import StatusBar from './shell/StatusBar.vue';
@@ -20,7 +20,7 @@ import ToastList from './shell/ToastList.vue';
 import TopBar from './shell/TopBar.vue';
 import { useHistory } from './shell/useHistory';
 import { useViewStore } from './state/view/viewStore';
-import TimelineDialog from './widgets/timeline/TimelineDialog.vue';
+import TrialDialog from './widgets/timeline/TrialDialog.vue';
 import { meaningOf, pressOf } from './actions/shortcuts';
 
 const lab = useLabStore();
@@ -60,7 +60,6 @@ onMounted(() => {
       perform(actions[id]);
     }),
     window.raftLab?.onSaved(saving.heard),
-    ignoreDroppedFiles(),
   ];
 });
 onBeforeUnmount(() => {
@@ -82,10 +81,11 @@ onBeforeUnmount(() => {
     <EventsDrawer />
     <KeysDialog />
     <CommandPalette />
-    <TimelineDialog />
+    <TrialDialog />
     <SafetyDialog />
     <ProgramsDialog />
     <ReplacementDialog />
+    <DropHint />
     <ToastList />
   </TooltipProvider>
 </template>

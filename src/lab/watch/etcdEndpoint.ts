@@ -46,6 +46,7 @@ export class EtcdEndpoint {
   readonly #gateway: EtcdGateway;
   #state: EndpointState = { source: null, problem: null, id: null, clusterId: null, version: null };
   #retry = { atMs: 0, afterMs: FIRST_RETRY_MS };
+  #isResponding = false;
 
   constructor(url: URL, options: EndpointOptions) {
     this.name = url.host;
@@ -60,13 +61,21 @@ export class EtcdEndpoint {
     return this.#state;
   }
 
+  /** Whether the last poll was answered. */
+  get isResponding(): boolean {
+    return this.#isResponding;
+  }
+
   /** The member's view of the leader: from its status or, where that is refused, from its metrics. */
   async poll(): Promise<MemberAnswer> {
     try {
-      return await (monotonicMs() < this.#retry.atMs
+      const answer = await (monotonicMs() < this.#retry.atMs
         ? this.#pollMetrics(this.#state.problem)
         : this.#pollStatus());
+      this.#isResponding = true;
+      return answer;
     } catch (error) {
+      this.#isResponding = false;
       // It may come back with another configuration.
       if (!(error instanceof Refusal)) this.#retry = { atMs: 0, afterMs: FIRST_RETRY_MS };
       if (this.#state.source === null) this.#state = { ...this.#state, problem: plainLine(messageOf(error)) };

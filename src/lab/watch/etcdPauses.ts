@@ -22,10 +22,12 @@ export interface Pause {
 export class PauseProbe {
   readonly pauses: Pause[] = [];
   readonly #connection: Pick<HttpConnection, 'send'>;
+  readonly #onPause: ((pause: Pause) => void) | undefined;
   #fastestMs = Infinity;
 
-  constructor(connection: Pick<HttpConnection, 'send'>) {
+  constructor(connection: Pick<HttpConnection, 'send'>, onPause?: (pause: Pause) => void) {
     this.#connection = connection;
+    this.#onPause = onPause;
   }
 
   async probe(signal: AbortSignal): Promise<void> {
@@ -40,7 +42,9 @@ export class PauseProbe {
     this.#fastestMs = Math.min(this.#fastestMs, tookMs);
     const ms = Math.round(tookMs - this.#fastestMs);
     // No connection survives a crash or restart, so a late response on an old one comes from the same process.
-    if (response.isReused && ms >= MIN_PAUSE_MS) this.pauses.push({ startMs, ms });
+    if (!response.isReused || ms < MIN_PAUSE_MS) return;
+    this.pauses.push({ startMs, ms });
+    this.#onPause?.({ startMs, ms });
   }
 }
 

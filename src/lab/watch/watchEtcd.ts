@@ -16,6 +16,9 @@ export type TimedEvent = WatchEvent & { readonly at: string };
 
 export type WatchedEndpoint = { readonly endpoint: string } & EndpointState;
 
+export const DEFAULT_EVERY_MS = 100;
+export const DEFAULT_METRICS_EVERY_MS = 1000;
+
 export interface WatchOptions {
   /** Polling interval of the status and of the pause probe. */
   readonly everyMs: number;
@@ -25,6 +28,8 @@ export interface WatchOptions {
   readonly forMs?: number | undefined;
   readonly signal: AbortSignal;
   readonly onEvent: (event: TimedEvent) => void;
+  /** Called when a pause is over, before it is classified. */
+  readonly onPause?: (member: string, pause: Pause) => void;
   /** Called at the start for each endpoint that does not serve its status, and whenever a source changes. */
   readonly onSource: (endpoint: WatchedEndpoint) => void;
   readonly onNote: (note: string) => void;
@@ -47,7 +52,7 @@ export async function watchEtcd({ endpoints, voters }: EtcdCluster, options: Wat
   const { everyMs, metricsEveryMs, onNote } = options;
   const firstScrapes = endpoints.map((endpoint) => endpoint.scrape().catch(() => null));
   const probing = new AbortController();
-  const pauses = endpoints.map((endpoint) => findPauses(endpoint, everyMs, probing.signal));
+  const pauses = endpoints.map((endpoint) => findPauses(endpoint, options, probing.signal));
   setMaxListeners(0, probing.signal, options.signal);
   const suspension = new SuspensionWatch((forMs) => {
     onNote(
@@ -125,9 +130,9 @@ async function followLeader(
   };
 }
 
-async function findPauses(endpoint: EtcdEndpoint, everyMs: number, signal: AbortSignal): Promise<Pause[]> {
+async function findPauses(endpoint: EtcdEndpoint, { everyMs, onPause }: WatchOptions, signal: AbortSignal): Promise<Pause[]> {
   const connection = endpoint.connect();
-  const probe = new PauseProbe(connection);
+  const probe = new PauseProbe(connection, (pause) => onPause?.(endpoint.name, pause));
   await repeat(
     signal,
     () => Infinity,

@@ -148,6 +148,8 @@ export function measurementActions() {
       blocked: () => {
         const shown = subject.onScreen;
         if (shown.type === 'none') return shown.why;
+        if (shown.type === 'diagnosis') return 'Open an election in the list: its timeline is there.';
+        if (shown.type === 'watch') return 'A watch has no timelines.';
         if (shown.type !== 'run') return 'Open a single run or cell first.';
         return traced(shown.run).length === 0 ? 'No trial has a timeline yet.' : null;
       },

@@ -45,6 +45,11 @@ export function pressOf(event: KeyboardEvent): KeyPress {
     mod: event.metaKey || event.ctrlKey,
     alt: event.altKey,
     focus: isText ? 'text' : isButton ? 'button' : 'elsewhere',
-    covered: document.querySelector('[role="dialog"], [role="menu"]') !== null,
+    covered: isCovered(),
   };
+}
+
+/** Whether a menu or a dialog is open. */
+export function isCovered(): boolean {
+  return document.querySelector('[role="dialog"], [role="menu"]') !== null;
 }

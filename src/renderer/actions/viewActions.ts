@@ -1,4 +1,4 @@
-import { BookOpenCheck, Command, Compass, FileCog, Grid3x3, History, Keyboard, Radio } from '@lucide/vue';
+import { BookOpenCheck, Command, Compass, FileCog, FileSearch, Grid3x3, History, Keyboard, Radio } from '@lucide/vue';
 import type { Component } from 'vue';
 import { useViewStore, type Screen } from '../state/view/viewStore';
 import type { LabAction } from './action';
@@ -29,6 +29,10 @@ export function viewActions() {
       'A range and a heartbeat for your goals, in your system’s own keys.',
       Compass,
     ),
+    showDiagnose: {
+      ...goTo('diagnose', 'Diagnose', 'Why your cluster elected a new leader, from its logs or by watching etcd.', FileSearch),
+      keys: ['d'],
+    },
     showReference: goTo('reference', 'Reference', 'Published experiments beside ours.', BookOpenCheck),
     showRuns: goTo('runs', 'Runs', 'Every measurement kept on disk.', History),
     showPrograms: {

@@ -1,19 +1,41 @@
+import { onBeforeUnmount, onMounted, ref, type Ref } from 'vue';
+import { isCovered } from '../actions/shortcuts';
+import { useDiagnosisStore } from '../state/diagnosis/diagnosisStore';
+import { droppedFiles } from '../state/diagnosis/logFiles';
+
 /**
- * A file that is dropped where nothing takes it would replace the window: the browser opens it. Such files are ignored.
+ * Files that are dropped where nothing else takes them are diagnosed; over a dialog they are ignored. Left to the
+ * browser, they would replace the window.
  *
- * @returns how to stop that
+ * @returns whether files that would be diagnosed are over the window
  */
-export function ignoreDroppedFiles(): () => void {
-  const hold = (event: DragEvent): void => {
-    const { dataTransfer } = event;
+export function useDroppedFiles(): Readonly<Ref<boolean>> {
+  const diagnosis = useDiagnosisStore();
+  const isOver = ref(false);
+
+  function onDrag(event: DragEvent): void {
+    const { dataTransfer, type } = event;
+    isOver.value = false;
     if (event.defaultPrevented || !dataTransfer?.types.includes('Files')) return;
     event.preventDefault();
-    dataTransfer.dropEffect = 'none';
-  };
-  window.addEventListener('dragover', hold);
-  window.addEventListener('drop', hold);
-  return () => {
-    window.removeEventListener('dragover', hold);
-    window.removeEventListener('drop', hold);
-  };
+    if (isCovered()) dataTransfer.dropEffect = 'none';
+    else if (type === 'drop') void diagnosis.add(droppedFiles(dataTransfer));
+    else isOver.value = true;
+  }
+
+  function onLeave({ relatedTarget }: DragEvent): void {
+    if (relatedTarget === null) isOver.value = false;
+  }
+
+  const listening = new AbortController();
+  onMounted(() => {
+    const { signal } = listening;
+    window.addEventListener('dragover', onDrag, { signal });
+    window.addEventListener('drop', onDrag, { signal });
+    window.addEventListener('dragleave', onLeave, { signal });
+  });
+  onBeforeUnmount(() => {
+    listening.abort();
+  });
+  return isOver;
 }

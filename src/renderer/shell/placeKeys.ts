@@ -25,9 +25,9 @@ export const PLACE_KEYS: readonly {
     keys: [
       { caps: [',', '.'], does: 'Previous event, next event' },
       { caps: ['F'], does: 'The next failed term' },
-      { caps: ['PgUp', 'PgDn'], does: 'Previous trial, next trial' },
+      { caps: ['PgUp', 'PgDn'], does: 'Previous trial or election, next one' },
       { caps: ['←', '→'], does: 'Earlier, later' },
-      { caps: ['+', '−', '0'], does: 'Zoom in, zoom out, show the whole trial' },
+      { caps: ['+', '−', '0'], does: 'Zoom in, zoom out, show all of it' },
     ],
   },
   {

@@ -1,6 +1,7 @@
-import { BookOpenCheck, Compass, Grid3x3, History, Radio } from '@lucide/vue';
+import { BookOpenCheck, Compass, FileSearch, Grid3x3, History, Radio } from '@lucide/vue';
 import { type Component } from 'vue';
 import AdvisorView from '../screens/advisor/AdvisorView.vue';
+import DiagnoseView from '../screens/diagnose/DiagnoseView.vue';
 import ExperimentsView from '../screens/experiments/ExperimentsView.vue';
 import LiveView from '../screens/live/LiveView.vue';
 import ReferenceView from '../screens/reference/ReferenceView.vue';
@@ -19,6 +20,7 @@ export const SCREENS: Readonly<Record<Screen, ScreenEntry>> = {
   live: { name: 'Live', icon: Radio, view: LiveView },
   experiments: { name: 'Experiments', icon: Grid3x3, view: ExperimentsView },
   advisor: { name: 'Advisor', icon: Compass, view: AdvisorView },
+  diagnose: { name: 'Diagnose', icon: FileSearch, view: DiagnoseView },
   reference: { name: 'Reference', icon: BookOpenCheck, view: ReferenceView },
   runs: { name: 'Runs', icon: History, view: RunsView },
 };

@@ -1,6 +1,7 @@
 import { computed, nextTick, onBeforeUnmount, onMounted, watch } from 'vue';
 import { useSweepStore } from '../state/experiments/sweepStore';
 import { useLabStore } from '../state/cluster/labStore';
+import { useDiagnosisStore } from '../state/diagnosis/diagnosisStore';
 import { useRunsStore } from '../state/runs/runsStore';
 import { hashOf, placeOf, type Place } from './address';
 import { useViewStore } from '../state/view/viewStore';
@@ -14,11 +15,13 @@ export function useHistory(): void {
   const view = useViewStore();
   const runs = useRunsStore();
   const sweeps = useSweepStore();
+  const diagnosis = useDiagnosisStore();
 
   const here = computed(() => hashOf({ screen: view.screen, open: openOn(view.screen) }));
 
   function openOn(screen: Place['screen']): readonly string[] {
     if (screen === 'live') return view.lowerRow === 'logs' ? [view.lowerRow] : [];
+    if (screen === 'diagnose') return diagnosis.source === 'watch' ? [diagnosis.source] : [];
     if (screen === 'runs') return runs.shown;
     return screen === 'experiments' ? sweeps.shown : [];
   }
@@ -32,6 +35,7 @@ export function useHistory(): void {
     arrived = false;
     view.screen = screen;
     if (screen === 'live') view.lowerRow = open[0] === 'logs' ? 'logs' : 'charts';
+    if (screen === 'diagnose') diagnosis.source = open[0] === 'watch' ? 'watch' : 'logs';
     // By then a screen that is left has closed its parts.
     await nextTick();
     if (screen === 'runs') await runs.show(open);

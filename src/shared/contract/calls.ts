@@ -5,6 +5,7 @@ import { logRangeSchema, type EntryHolders } from '../cluster/logView';
 import type { ManualElection } from '../cluster/manualElection';
 import { retuneSchema } from '../cluster/settings';
 import { wantedClusterSchema } from '../cluster/wantedCluster';
+import type { Diagnosis } from '../diagnosis/diagnosis';
 import { adviceRequestSchema, type Advice } from '../predict/advice';
 import type { SystemAdvice } from '../predict/systemAdvice';
 import type { RunAgreement } from '../predict/agreement';
@@ -34,6 +35,7 @@ import {
   type SweepInfo,
 } from '../sweep/sweepData';
 import { sweepSchema } from '../sweep/sweep';
+import { chunkSchema, diagnosisRequestSchema, type ReadingStep } from './diagnosing';
 import { measurementRequestSchema } from './measurement';
 import {
   presetNameSchema,
@@ -43,6 +45,7 @@ import {
   type SavedPreset,
 } from './preferences';
 import { programChoiceSchema, typedPathSchema, type ProgramStatus } from './programs';
+import { watchRequestSchema, type WatchProgress } from './watching';
 
 /** What a window first hears of its lab. */
 export interface Hello {
@@ -159,6 +162,21 @@ export const CALLS = {
   advise: call(adviceRequestSchema).answers<Advice | SystemAdvice>(),
   /** Ends the question under way, if there is one: it fails. */
   stopAdvising: call(),
+
+  /** Begins to diagnose files that this window has, in a thread. It ends the window's earlier diagnosis. */
+  startDiagnosis: call(diagnosisRequestSchema).answers<ReadingStep<Diagnosis>>(),
+  /** Supplies what the last step asked for. */
+  sendChunk: call(chunkSchema).answers<ReadingStep<Diagnosis>>(),
+  /** Ends this window's diagnosis, and forgets its result. An open call fails. */
+  closeDiagnosis: call(),
+  /** Makes the report of this window's diagnosis ready to be fetched. */
+  exportDiagnosis: call().answers<FileOffer>(),
+  /** Watches an etcd cluster in place of the one that this window watched. Fails if no member can be read. */
+  startWatch: call(watchRequestSchema),
+  /** Takes the number of entries that the window has. */
+  watchProgress: call(z.int().min(0)).answers<WatchProgress>(),
+  /** Answers when the summary is ready. */
+  stopWatch: call(),
 
   listRuns: call().answers<readonly RunInfo[]>(),
   loadRun: call(runIdSchema).answers<RunData>(),

@@ -1,12 +1,13 @@
 import { closeAll, findCluster } from '../../../lab/watch/etcdDiscovery';
-import { watchEtcd } from '../../../lab/watch/watchEtcd';
+import { adviseCommandOf } from '../../../lab/watch/watchAdvice';
+import { DEFAULT_EVERY_MS, DEFAULT_METRICS_EVERY_MS, watchEtcd } from '../../../lab/watch/watchEtcd';
+import { sourceInWords } from '../../../lab/watch/watchWords';
 import { LabError } from '../../../shared/basics/errors';
 import { command, type Operands } from '../commandLine/command';
 import { choice, describeDefault, milliseconds, withDefault, type Values } from '../commandLine/flag';
 import { ETCDCTL_FLAGS, etcdTargetOf } from '../flags/etcdctl';
 import { json } from '../flags/output';
-import { sourceInWords, watchEventInWords, watchedAsText } from '../printed/watch';
-import { adviseCommandOf } from '../printed/watchAdvice';
+import { watchEventInWords, watchedAsText } from '../printed/watch';
 import { onInterrupt } from '../terminal/interrupt';
 import { note, print } from '../terminal/output';
 
@@ -15,7 +16,7 @@ const LONGEST_MS = 30 * 24 * 3_600_000;
 const FLAGS = {
   system: withDefault(choice(['etcd'], 'The system to watch', '<name>'), 'etcd'),
   ...ETCDCTL_FLAGS,
-  every: withDefault(milliseconds({ min: 10, max: 60_000 }, 'Polling interval, ms'), 100),
+  every: withDefault(milliseconds({ min: 10, max: 60_000 }, 'Polling interval, ms'), DEFAULT_EVERY_MS),
   metricsEvery: describeDefault(
     '1000, or --every if that is longer',
     milliseconds({ min: 100, max: 60_000 }, 'Polling interval where only /metrics is available, ms'),
@@ -51,7 +52,7 @@ export const watch = command({
 
 async function watchUntilInterrupted(flags: Values<typeof FLAGS>): Promise<number> {
   const cluster = await findCluster(etcdTargetOf(flags), note);
-  const metricsEveryMs = flags.metricsEvery ?? Math.max(1000, flags.every);
+  const metricsEveryMs = flags.metricsEvery ?? Math.max(DEFAULT_METRICS_EVERY_MS, flags.every);
   const stop = new AbortController();
   const takeOff = onInterrupt(() => {
     stop.abort();

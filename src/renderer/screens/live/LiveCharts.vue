@@ -11,6 +11,7 @@ import { useSubjectStore } from '../../state/subject/subjectStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import CommitChart from '../../widgets/charts/CommitChart.vue';
 import DowntimeChart from '../../widgets/charts/DowntimeChart.vue';
+import { useLiveTerms } from '../../widgets/charts/liveTerms';
 import SplitVoteChart from '../../widgets/charts/SplitVoteChart.vue';
 import TermsChart from '../../widgets/charts/TermsChart.vue';
 import KindCard from '../../widgets/measurement/KindCard.vue';
@@ -22,6 +23,7 @@ const pins = usePinStore();
 const prediction = usePredictionStore();
 const subject = useSubjectStore();
 const tuning = useTuningStore();
+const terms = useLiveTerms();
 
 const kind = computed(() => measurement.options.kind);
 const pinned = computed(() => pins.pinned.filter(({ experiment }) => experiment.kind === kind.value));
@@ -38,7 +40,7 @@ const invitation = computed(() => {
 
 <template>
   <div class="charts">
-    <TermsChart />
+    <TermsChart :source="terms" />
     <CommitChart />
     <DowntimeChart
       :current="subject.run"

@@ -10,6 +10,7 @@ import {
 } from '../../../shared/predict/advice';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import type { WindowPreferences } from '../../../shared/contract/preferences';
+import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import { messageOf } from '../../../shared/basics/errors';
 import type { Retune, Timing } from '../../../shared/cluster/settings';
 import { isMeasured, type WantedCluster } from '../../../shared/cluster/wantedCluster';
@@ -20,11 +21,13 @@ import { nonDefaultConditions } from '../../../shared/settings/describe';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { same } from '../../basics/same';
+import { useToastStore } from '../view/toastStore';
 import { useViewStore } from '../view/viewStore';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useApplying } from '../tuning/useApplying';
 import { NO_FAULTS } from '../cluster/setup';
 import { usePreferencesStore } from '../preferences/preferencesStore';
+import { diagnosedInputs } from './diagnosedInputs';
 import { FIRST_ENVIRONMENT, inputsOf, type EnvironmentForm } from './environment';
 import { checkedBy, checkedOn } from './liveCheck';
 import type { Measurement } from '../measurement/measurement';
@@ -163,6 +166,18 @@ export const useAdvisorStore = defineStore('advisor', () => {
     },
   );
 
+  /** Opens the screen with the inputs of a diagnosis in place of the form's. */
+  function adopt(diagnosis: Diagnosis): void {
+    const before = inputs.value;
+    const diagnosed = diagnosedInputs(diagnosis, before);
+    if (diagnosed === null) return;
+    inputs.value = diagnosed;
+    advice.value = null;
+    view.screen = 'advisor';
+    const which = diagnosis.remedy.change === null ? 'current' : 'advised';
+    useToastStore().undoable(`The form has the ${which} configuration of the diagnosis`, () => (inputs.value = before));
+  }
+
   /** Why nothing can be tried now, or null. */
   const blocked = computed(applying.blocked);
 
@@ -257,6 +272,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
     ask,
     stop,
     open,
+    adopt,
     tryLive,
     measureLive,
   };

@@ -203,4 +203,4 @@ export function unmeasuredTails({ settings, measured }: Cluster): readonly strin
   return sentences;
 }
 
-const rounded = (value: number): number => Number(value.toPrecision(3));
+export const rounded = (value: number): number => Number(value.toPrecision(3));

@@ -35,9 +35,12 @@ export function usualWayMs(messages: readonly TracedMessage[]): number {
   return ways.sort((a, b) => a - b)[Math.floor(ways.length / 2)] ?? 0;
 }
 
-/** @param facts of all nodes, in order of time: a question is told with its answer, and a refusal with its reason */
-export function stepInWords(step: Step, facts: readonly StampedFact[]): string {
-  return 'message' in step ? messageInWords(step.message, facts) : changeInWords(step.node, step.change);
+/**
+ * @param facts of all nodes, in order of time: a question is told with its answer, and a refusal with its reason
+ * @param nameOf of a node that changes
+ */
+export function stepInWords(step: Step, facts: readonly StampedFact[], nameOf = nodeLetter): string {
+  return 'message' in step ? messageInWords(step.message, facts) : changeInWords(nameOf(step.node), step.change);
 }
 
 /** @param facts as for `stepInWords` */
@@ -127,8 +130,7 @@ const WHY_STAND: Readonly<Partial<Record<RoleReason, string>>> = {
   preVoteWon: 'would get a majority, and ',
 };
 
-function changeInWords(node: NodeId, change: NodeChange): string {
-  const who = nodeLetter(node);
+function changeInWords(who: string, change: NodeChange): string {
   if (change.type === 'snapshotInstalled')
     return `${who} has its leader’s snapshot, in place of its log up to entry ${change.index}`;
   const { role, term, reason } = change;

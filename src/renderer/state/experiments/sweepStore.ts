@@ -115,14 +115,16 @@ export const useSweepStore = defineStore('sweep', () => {
     ));
   }
 
-  /** Starts a sweep and opens it; one that has to wait is shown in the queue. */
-  async function start(sweep: Sweep, show?: MetricId): Promise<void> {
-    if (blocked.value !== null) return;
+  /** Starts a sweep and opens it; one that has to wait is shown in the queue. Resolves to whether it did either. */
+  async function start(sweep: Sweep, show?: MetricId): Promise<boolean> {
+    if (blocked.value !== null) return false;
+    let isAccepted = false;
     const waits = waitsFor.value !== null;
     starting.value = true;
     await lab.attempt(async (api) => {
       if (replacement.atStake !== null && (await isDeclined(sweep, api))) return;
       const { sweepId } = await api.startSweep(sweep);
+      isAccepted = true;
       if (waits) {
         close();
         return;
@@ -132,6 +134,7 @@ export const useSweepStore = defineStore('sweep', () => {
       void readList();
     });
     starting.value = false;
+    return isAccepted;
   }
 
   const stop = (): Promise<boolean> => lab.attempt((api) => api.stopSweep());

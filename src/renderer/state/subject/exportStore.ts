@@ -1,10 +1,13 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import type { LabApi, TrialsOf } from '../../../shared/contract/calls';
+import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
+import { electionsCsv } from '../../../shared/diagnosis/electionsCsv';
 import type { ExportKind, FileOffer } from '../../../shared/results/export';
 import type { SweepExportKind } from '../../../shared/sweep/sweepData';
 import { plural } from '../../basics/format';
 import { useLabStore } from '../cluster/labStore';
+import { useWatchStore } from '../diagnosis/watchStore';
 import { useSweepStore } from '../experiments/sweepStore';
 import { useSaving } from '../export/saving';
 import { useViewStore } from '../view/viewStore';
@@ -47,6 +50,7 @@ export const useExportStore = defineStore('export', () => {
   const subject = useSubjectStore();
   const curve = useCurveStore();
   const sweeps = useSweepStore();
+  const watched = useWatchStore();
   const saving = useSaving();
 
   const saveOffer = (ask: (api: LabApi) => Promise<FileOffer>) =>
@@ -55,6 +59,11 @@ export const useExportStore = defineStore('export', () => {
     saveOffer((api) =>
       'runId' in of ? api.exportRun({ ...of, kind }) : api.exportSweepCell({ ...of, kind }),
     );
+
+  function saveElections(diagnosis: Diagnosis): void {
+    const content = new Blob([electionsCsv(diagnosis)], { type: 'text/csv;charset=utf-8' });
+    saving.saveFile('elections.csv', content, diagnosis.elections.length);
+  }
 
   const ofSubject = computed((): readonly Export[] => {
     const shown = subject.onScreen;
@@ -65,6 +74,13 @@ export const useExportStore = defineStore('export', () => {
         return OF_SWEEP.map((one) => ({ ...one, save: () => sweeps.exportAs(one.kind) }));
       case 'comparison':
         return [{ ...REPORT, save: () => saveOffer((api) => api.exportComparison(shown.request)) }];
+      case 'diagnosis':
+        return [
+          { title: 'Elections', format: 'CSV', about: 'one row per election', save: () => { saveElections(shown.diagnosis); } },
+          { ...REPORT, save: () => saveOffer((api) => api.exportDiagnosis()) },
+        ];
+      case 'watch':
+        return [{ title: 'Events', format: 'CSV', about: 'one row per leader change or pause', save: () => { saving.saveTable('watch', watched.table()); } }];
       case 'none':
         return [];
     }

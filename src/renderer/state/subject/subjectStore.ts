@@ -3,11 +3,14 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
 import type { ManualElection } from '../../../shared/cluster/manualElection';
 import type { TrialsOf } from '../../../shared/contract/calls';
+import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import type { ComparisonRequest } from '../../../shared/results/runs/comparison';
 import { titleOfRun } from '../../../shared/results/runs/title';
 import { plural } from '../../basics/format';
 import { useLabStore } from '../cluster/labStore';
 import { experimentOf, sameSetup } from '../cluster/setup';
+import { useDiagnosisStore } from '../diagnosis/diagnosisStore';
+import { useWatchStore } from '../diagnosis/watchStore';
 import { useSweepStore } from '../experiments/sweepStore';
 import { measurementOf, type Measurement } from '../measurement/measurement';
 import { useMeasurementStore } from '../measurement/measurementStore';
@@ -23,6 +26,8 @@ export type Subject =
   | { readonly type: 'run'; readonly name: string; readonly of: TrialsOf; readonly run: Measurement }
   | { readonly type: 'sweep'; readonly name: string }
   | { readonly type: 'comparison'; readonly name: string; readonly request: ComparisonRequest }
+  | { readonly type: 'diagnosis'; readonly name: string; readonly diagnosis: Diagnosis }
+  | { readonly type: 'watch'; readonly name: string }
   | { readonly type: 'none'; readonly why: string };
 
 /**
@@ -37,6 +42,8 @@ export const useSubjectStore = defineStore('subject', () => {
   const results = useResultsStore();
   const runs = useRunsStore();
   const sweeps = useSweepStore();
+  const logs = useDiagnosisStore();
+  const watched = useWatchStore();
 
   const selectedId = ref<string | null>(null);
   usePreferencesStore().bind('selectedRun', selectedId);
@@ -142,6 +149,13 @@ export const useSubjectStore = defineStore('subject', () => {
     return { type: 'run', name: `${name}: ${openCell.run.name}`, of, run: cell };
   }
 
+  function onDiagnose(): Subject {
+    if (logs.source === 'watch')
+      return watched.entries.length === 0 ? none('Watch a cluster first.') : { type: 'watch', name: 'Watch of etcd' };
+    const { diagnosis } = logs;
+    return diagnosis === null ? none('Diagnose some logs first.') : { type: 'diagnosis', name: 'Diagnosis', diagnosis };
+  }
+
   const onScreen = computed((): Subject => {
     switch (view.screen) {
       case 'live':
@@ -150,6 +164,8 @@ export const useSubjectStore = defineStore('subject', () => {
         return onRuns();
       case 'experiments':
         return onExperiments();
+      case 'diagnose':
+        return onDiagnose();
       case 'advisor':
       case 'reference':
         return none('This screen shows no run. A chart’s own menu saves its data.');

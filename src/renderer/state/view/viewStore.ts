@@ -2,7 +2,7 @@ import { defineStore } from 'pinia';
 import { ref, watchEffect } from 'vue';
 import type { NodeId } from '../../../shared/basics/ids';
 
-export const SCREEN_NAMES = ['live', 'experiments', 'advisor', 'reference', 'runs'] as const;
+export const SCREEN_NAMES = ['live', 'experiments', 'advisor', 'diagnose', 'reference', 'runs'] as const;
 export type Screen = (typeof SCREEN_NAMES)[number];
 export type Theme = 'system' | 'light' | 'dark';
 

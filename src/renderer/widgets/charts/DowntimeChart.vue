@@ -1,29 +1,26 @@
 <script setup lang="ts">
 import { CircleCheck, CircleHelp, PinOff, TriangleAlert } from '@lucide/vue';
-import { computed, ref, useTemplateRef } from 'vue';
+import { computed, ref } from 'vue';
 import type { TrialsOf } from '../../../shared/contract/calls';
 import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { titleOfRun } from '../../../shared/results/runs/title';
 import { NO_SPREAD } from '../../../shared/results/spread';
-import { colourOf, dashOf, faded } from '../ui/colours';
 import type { PinnedRun } from '../../state/runs/pinStore';
 import type { RunAgreement } from '../../../shared/predict/agreement';
-import { count, duration, percent, percentTick, plural } from '../../basics/format';
+import { count, duration, percent, plural } from '../../basics/format';
 import { madeWord, type Measurement } from '../../state/measurement/measurement';
 import type { ManualElection } from '../../../shared/cluster/manualElection';
 import UiTip from '../ui/UiTip.vue';
 import { traced, useTimelineStore } from '../../state/timeline/timelineStore';
 import ChartCard from './ChartCard.vue';
-import { axis, baseOptions, type LabDataset } from './chartjs';
 import { downtimeView, shareAt, trialsAt } from '../../state/measurement/downtime';
 import {
   downtimeFigure,
   downtimePoints,
   downtimeTable,
-  FIRST_LOOK,
   type DrawnDowntime,
 } from './downtimeExport';
-import { useChart } from './useChart';
+import DowntimePlot from './DowntimePlot.vue';
 
 /** How long crashes left the cluster without a leader: bins, and the share at or below each duration. */
 const props = defineProps<{
@@ -44,7 +41,6 @@ const props = defineProps<{
 
 const emit = defineEmits<{ unpin: [runId: string] }>();
 const timeline = useTimelineStore();
-const canvas = useTemplateRef<HTMLCanvasElement>('canvas');
 // Compared by identity: progress comes often, new trials only now and then.
 const spread = computed(() => props.current?.spread ?? NO_SPREAD);
 const spreadBefore = computed(() => props.before?.spread ?? NO_SPREAD);
@@ -58,80 +54,6 @@ const view = computed(() =>
   ),
 );
 const hoverMs = ref<number | null>(null);
-let drawn: unknown = null;
-/** The bars' width is worked out from it, px. */
-let drawnWidth = 0;
-
-const { chart } = useChart({
-  canvas,
-  intervalMs: 80,
-  options: (c) => {
-    drawn = null;
-    return baseOptions({
-      x: axis(c, { grid: false, ticks: { maxTicksLimit: 6, callback: (value) => count(Number(value)) } }),
-      y: axis(c, { min: 0, ticks: { precision: 0, maxTicksLimit: 4 } }),
-      share: {
-        ...axis(c, {
-          min: 0,
-          max: 1.02,
-          grid: false,
-          ticks: {
-            stepSize: 0.5,
-            callback: (value) => (Number(value) > 1 ? '' : percentTick(Number(value))),
-          },
-        }),
-        position: 'right',
-      },
-    });
-  },
-  data: (options, c) => {
-    const width = chart()?.chartArea.width ?? 200;
-    if (drawn === view.value && drawnWidth === width) return null;
-    drawn = view.value;
-    drawnWidth = width;
-    const { bins, measured, before, predicted, pinned, manualMs, minMs, maxMs } = view.value;
-    const { x, y } = options.scales ?? {};
-    if (x !== undefined) [x.min, x.max] = [minMs, maxMs];
-    if (y !== undefined) {
-      y.max = Math.max(1, ...(bins?.counts ?? [])) * 1.08;
-      y.display = bins !== null;
-    }
-    const curve = (data: typeof measured, colour: string, dash: number[], thick: number): LabDataset => ({
-      type: 'line',
-      data: [...data],
-      yAxisID: 'share',
-      borderColor: colour,
-      borderDash: dash,
-      borderWidth: thick,
-      stepped: data.length < 60 ? 'before' : false,
-    });
-    return [
-      {
-        type: 'line',
-        data: manualMs.map((ms) => ({ x: Math.min(ms, maxMs), y: 0.05 })),
-        yAxisID: 'share',
-        pointBorderColor: c.surface,
-        showLine: false,
-        pointRadius: 5,
-        pointBackgroundColor: c.warn,
-        pointStyle: manualMs.map((ms) => (ms > maxMs ? 'triangle' : 'rectRot')),
-        pointRotation: 90,
-        clip: false,
-      },
-      curve(predicted, c.soft, [4, 3], 1.4),
-      curve(before, faded(c.faint, 0.75), [], 1.2),
-      ...pinned.map((steps, i) => curve(steps, colourOf(c, FIRST_LOOK + i), dashOf(FIRST_LOOK + i), 1.5)),
-      curve(measured, c.accent, [], 2),
-      {
-        type: 'bar',
-        data:
-          bins === null ? [] : bins.counts.map((n, i) => ({ x: bins.start + (i + 0.5) * bins.width, y: n })),
-        backgroundColor: faded(c.accent, 0.34),
-        barThickness: bins === null ? 1 : Math.max(1, (width * bins.width) / (maxMs - minMs) - 1),
-      },
-    ];
-  },
-});
 
 const name = computed(() => madeWord(props.current));
 /** Words in place of a picture; empty if there is one. */
@@ -176,23 +98,16 @@ const reading = computed(() => {
   return `≤ ${duration(at)}: ${known.join(', ')}`;
 });
 
-function hover(event: PointerEvent): void {
-  const x = chart()?.scales['x'];
-  if (x !== undefined)
-    hoverMs.value = Math.min(x.max, Math.max(x.min, x.getValueForPixel(event.offsetX) ?? 0));
-}
-
 /** A bar opens its trials. */
-function openTrials(event: PointerEvent): void {
-  hover(event);
+function openTrials(atMs: number): void {
   const { current } = props;
   const { bins } = view.value;
-  if (current === null || hoverMs.value === null || bins === null) return;
+  if (current === null || bins === null) return;
   const { timelines: of = { runId: current.runId } } = props;
   if (of === null) return;
-  const trials = trialsAt(traced(current), bins, hoverMs.value);
+  const trials = trialsAt(traced(current), bins, atMs);
   if (trials.length === 0) return;
-  const fromMs = bins.start + Math.floor((hoverMs.value - bins.start) / bins.width) * bins.width;
+  const fromMs = bins.start + Math.floor((atMs - bins.start) / bins.width) * bins.width;
   const about = `downtime ${duration(fromMs)} to ${duration(fromMs + bins.width)}`;
   void timeline.open({ of, runName: titleOfRun(current.experiment), trials, about });
 }
@@ -252,7 +167,7 @@ const drawnNow = computed<DrawnDowntime>(() => ({
         </li>
       </ul>
     </template>
-    <canvas ref="canvas" @pointermove="hover" @pointerleave="hoverMs = null" @click="openTrials"></canvas>
+    <DowntimePlot v-model:hover-ms="hoverMs" :view="view" @choose="openTrials" />
     <p v-if="nothing" class="empty" :class="{ beside: predictedMs.length > 0 }">{{ nothing }}</p>
   </ChartCard>
 </template>

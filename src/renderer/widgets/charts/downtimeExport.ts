@@ -2,7 +2,7 @@ import { dashOf } from '../ui/colours';
 import type { ChartPoints, TableData } from '../../state/export/chartFile';
 import { duration, percent, plural } from '../../basics/format';
 import type { PinnedRun } from '../../state/runs/pinStore';
-import { ecdf } from '../../../shared/basics/histogram';
+import { ecdf, type Step } from '../../../shared/basics/histogram';
 import { spreadFigure } from '../../../shared/figures/downtimeFigure';
 import { seriesColour } from '../../../shared/figures/look';
 import type { DowntimeSpread } from '../../../shared/results/spread';
@@ -60,22 +60,21 @@ export function downtimePoints({ name, pinned, view }: DrawnDowntime): ChartPoin
   };
 }
 
-export function downtimeTable({ view: { bins, measured, predicted, manualMs } }: DrawnDowntime): TableData {
-  const head = ['downtime', 'trials', 'at or below', 'predicted'];
-  const manual = manualMs.map((ms) => [duration(ms), 'manual', '', percent(shareAt(predicted, ms))]);
-  if (bins === null) return { head: manual.length === 0 ? [] : head, rows: manual };
-  return {
-    head,
-    rows: bins.counts
-      .map((n, i) => {
-        const to = bins.start + (i + 1) * bins.width;
-        return [
-          `${Number((to - bins.width).toFixed(2))}–${Number(to.toFixed(2))} ms`,
-          String(n),
-          percent(shareAt(measured, to)),
-          percent(shareAt(predicted, to)),
-        ];
-      })
-      .concat(manual),
-  };
+export function downtimeTable({ view }: DrawnDowntime): TableData {
+  const { predicted, manualMs } = view;
+  const rows = [
+    ...binRows(view, predicted),
+    ...manualMs.map((ms) => [duration(ms), 'manual', '', percent(shareAt(predicted, ms))]),
+  ];
+  return { head: rows.length === 0 ? [] : ['downtime', 'trials', 'at or below', 'predicted'], rows };
+}
+
+/** Each bin's range and count, and the share up to its end: the measured one, then those of other curves. */
+export function binRows({ bins, measured }: DowntimeView, ...curves: (readonly Step[])[]): string[][] {
+  if (bins === null) return [];
+  return bins.counts.map((n, i) => {
+    const to = bins.start + (i + 1) * bins.width;
+    const range = `${Number((to - bins.width).toFixed(2))}–${Number(to.toFixed(2))} ms`;
+    return [range, String(n), ...[measured, ...curves].map((steps) => percent(shareAt(steps, to)))];
+  });
 }

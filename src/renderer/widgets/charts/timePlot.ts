@@ -1,11 +1,11 @@
 import { scaleOf, ticksOf } from '../../../shared/figures/axis';
 import { faded, type Colours } from '../ui/colours';
 import { partsOf, type Point } from './bucket';
+import type { ClockTick } from './period';
 import type { Mark } from './timeMarks';
 
-/** A line over the last minute. */
 export interface TimeLine {
-  /** `x` is seconds before now, ≤ 0; a `y` that is NaN is a gap. */
+  /** `x` is seconds before the end of the axis, ≤ 0; a `y` that is NaN is a gap. */
   readonly points: readonly Point[];
   readonly colour: string;
   readonly dash: readonly number[];
@@ -25,6 +25,8 @@ export interface TimePicture {
   };
   /** Values hold until the next one. */
   readonly stepped: boolean;
+  /** Absent: seconds before now. */
+  readonly ticks?: readonly ClockTick[];
   readonly marks: readonly Mark[];
   /** The shared cursor's place, seconds before now; null without one. */
   readonly cursor: number | null;
@@ -55,7 +57,7 @@ const Y_TICKS = 4;
 const LINE_PX = 1.6;
 
 /**
- * Draws the last minute. It is drawn ten times a second, and a charting library spent most of that time on laying out
+ * Draws `shownS` seconds. The live cluster is drawn ten times a second, and a charting library spent most of that time on laying out
  * unchanged axes. Returns where the lines are.
  */
 export function drawTimePlot(
@@ -99,11 +101,8 @@ export function drawTimePlot(
   }
   context.stroke();
   context.textBaseline = 'top';
-  const step = secondsStep(context, area, shownS);
-  for (let s = -shownS; s <= 0; s += step) {
-    context.textAlign = s === -shownS ? 'left' : s === 0 ? 'right' : 'center';
-    context.fillText(secondsLabel(s, shownS), x(s), area.bottom + LABEL_GAP_PX);
-  }
+  if (picture.ticks === undefined) drawSeconds(context, area, x, shownS);
+  else drawClock(context, area, x, picture.ticks);
 
   drawMarks(context, area, x, picture.marks, picture.cursor, colours);
   context.save();
@@ -150,6 +149,24 @@ function drawLine(
     context.lineTo(x(part.at(-1)?.x ?? 0), floor);
     context.lineTo(x(part[0]?.x ?? 0), floor);
     context.fill();
+  }
+}
+
+function drawSeconds(context: CanvasRenderingContext2D, area: Area, x: (seconds: number) => number, shownS: number): void {
+  const step = secondsStep(context, area, shownS);
+  for (let s = -shownS; s <= 0; s += step) {
+    context.textAlign = s === -shownS ? 'left' : s === 0 ? 'right' : 'center';
+    context.fillText(secondsLabel(s, shownS), x(s), area.bottom + LABEL_GAP_PX);
+  }
+}
+
+/** A label that an edge would cut is left out. */
+function drawClock(context: CanvasRenderingContext2D, area: Area, x: (seconds: number) => number, ticks: readonly ClockTick[]): void {
+  context.textAlign = 'center';
+  for (const tick of ticks) {
+    const [px, half] = [x(tick.x), context.measureText(tick.label).width / 2];
+    if (px - half >= 0 && px + half <= area.right + MARGIN_PX)
+      context.fillText(tick.label, px, area.bottom + LABEL_GAP_PX);
   }
 }
 

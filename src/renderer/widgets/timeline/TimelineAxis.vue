@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import type { TrialTrace } from '../../../shared/results/trace';
 import { duration } from '../../basics/format';
 import { phasesOf } from './lanes';
+import { zeroMsOf, type Timeline } from './timeline';
 import { tickWords, ticksOf, type Viewport } from './viewport';
 
 /** Behind the lanes: a trial's phases, and the time from its disturbance on. Lengths are px. */
 const props = defineProps<{
-  trace: TrialTrace;
+  trace: Timeline;
   view: Viewport;
   left: number;
   /** Between the two edges. */
@@ -27,14 +27,14 @@ const xOf = (ms: number): number =>
 
 /** What of them is in sight. */
 const phases = computed(() =>
-  phasesOf(props.trace).map(({ name, fromMs, toMs }) => {
+  phasesOf(props.trace).map(({ name, fromMs, toMs, isLowerBound }) => {
     const x = Math.max(props.left, xOf(fromMs));
     const width = Math.max(0, Math.min(props.left + props.inner, xOf(toMs)) - x);
-    return { name, x, width, words: `${name} ${duration(toMs - fromMs)}` };
+    return { name, x, width, words: `${name} ${isLowerBound === true ? '≥ ' : ''}${duration(toMs - fromMs)}` };
   }),
 );
 const ticks = computed(() => {
-  const zeroMs = props.trace.record.scheduledCrashMs;
+  const zeroMs = zeroMsOf(props.trace);
   const relative = { fromMs: props.view.fromMs - zeroMs, toMs: props.view.toMs - zeroMs };
   const times = ticksOf(relative, props.inner / TICK_EVERY_PX);
   return times.map((ms) => ({ x: xOf(ms + zeroMs), words: tickWords(ms, times) }));
@@ -44,7 +44,7 @@ const ticks = computed(() => {
 <template>
   <g>
     <g v-for="phase in phases" :key="phase.name">
-      <rect class="phase" :class="phase.name" :x="phase.x" y="0" :width="phase.width" :height="bottom" />
+      <rect class="phase" :class="phase.name === 'no leader' ? 'election' : phase.name" :x="phase.x" y="0" :width="phase.width" :height="bottom" />
       <text
         v-if="phase.width > phase.words.length * LETTER_PX"
         class="phase-name"

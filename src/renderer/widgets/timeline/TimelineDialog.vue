@@ -9,39 +9,33 @@ import {
   DialogRoot,
   DialogTitle,
 } from 'reka-ui';
-import { computed, shallowRef } from 'vue';
-import { nodeLetter } from '../../../shared/basics/ids';
-import { count, duration, plural } from '../../basics/format';
+import { shallowRef } from 'vue';
+import { count } from '../../basics/format';
 import UiTip from '../ui/UiTip.vue';
 import TimelineLegend from './TimelineLegend.vue';
 import TimelinePlot from './TimelinePlot.vue';
-import { useTimelineStore } from '../../state/timeline/timelineStore';
+import type { Timeline } from './timeline';
 import { useEvents } from './useEvents';
 import { panned, zoomed, type Viewport } from './viewport';
 
-/** One trial, from its first failed term on, event by event; and the next trial at a key. */
-const timeline = useTimelineStore();
+/** One of several timelines, event by event. */
+const props = defineProps<{
+  of: 'trial' | 'election';
+  title: string;
+  story: string;
+  /** What the timelines have in common: "slowest first". */
+  order: string;
+  /** From 0. */
+  position: number;
+  total: number;
+  trace: Timeline | null;
+  /** Shown while there is no trace. */
+  absence: string;
+}>();
+const emit = defineEmits<{ leaf: [step: 1 | -1]; close: [] }>();
 const view = shallowRef<Viewport>({ fromMs: 0, toMs: 1 });
 
-const story = computed(() => {
-  const record = timeline.trace?.record;
-  if (record === undefined) return '';
-  const failed = [
-    [record.splitTerms, 'split'],
-    [record.preemptedTerms, 'preempted'],
-    [record.refusedTerms, 'refused'],
-    [record.noQuorumTerms, 'without quorum'],
-    [record.lostTerms, 'lost'],
-  ] as const;
-  const terms = failed.filter(([n]) => n > 0).map(([n, word]) => `${plural(n, 'term')} ${word}`);
-  const end =
-    record.newLeader === null
-      ? 'no new leader by the time cap'
-      : `${nodeLetter(record.newLeader)} leads term ${record.newTerm ?? '?'} after ${duration(record.downtimeMs)}`;
-  return [...terms, end].join(', ');
-});
-
-const { event, failed, failedTerms, words, whole, nextFailed, move } = useEvents(() => timeline.trace, view);
+const { event, failed, failedTerms, words, whole, nextFailed, move } = useEvents(() => props.trace, view);
 
 /** Keys act from the start, and no button shows its tip. */
 function focusAll(event: Event): void {
@@ -50,7 +44,12 @@ function focusAll(event: Event): void {
 }
 
 function key(press: KeyboardEvent): void {
-  const { trace } = timeline;
+  if (press.key === 'PageUp' || press.key === 'PageDown') {
+    press.preventDefault();
+    emit('leaf', press.key === 'PageUp' ? -1 : 1);
+    return;
+  }
+  const { trace } = props;
   if (trace === null) return;
   const all = { fromMs: trace.fromMs, toMs: trace.toMs };
   const length = view.value.toMs - view.value.fromMs;
@@ -69,8 +68,6 @@ function key(press: KeyboardEvent): void {
     '.': () => {
       move(1);
     },
-    PageUp: () => void timeline.leaf(-1),
-    PageDown: () => void timeline.leaf(1),
   };
   const doIt = does[press.key];
   if (doIt === undefined) return;
@@ -80,52 +77,44 @@ function key(press: KeyboardEvent): void {
 </script>
 
 <template>
-  <DialogRoot :open="timeline.choice !== null" @update:open="(open) => !open && timeline.close()">
+  <DialogRoot open @update:open="emit('close')">
     <DialogPortal>
       <DialogOverlay class="veil" />
       <DialogContent
-        v-if="timeline.choice !== null"
         class="floating timeline"
         @keydown="key"
         @open-auto-focus="focusAll"
       >
         <header>
           <div class="grow">
-            <DialogTitle as="h2"
-              >Trial {{ count(timeline.trial ?? 0) }} of {{ timeline.choice.runName }}</DialogTitle
-            >
-            <DialogDescription class="soft">{{
-              story || 'Every timeout, vote and message of one trial.'
-            }}</DialogDescription>
+            <DialogTitle as="h2">{{ title }}</DialogTitle>
+            <DialogDescription class="soft">{{ story }}</DialogDescription>
           </div>
-          <span class="faint">
-            {{ timeline.choice.about }}, {{ count(timeline.position + 1) }} of
-            {{ count(timeline.choice.trials.length) }}
-          </span>
-          <UiTip text="The trial before." keys="PageUp">
+          <span class="faint">{{ order }}, {{ count(position + 1) }} of {{ count(total) }}</span>
+          <UiTip :text="`The ${of} before.`" keys="PageUp">
             <button
               type="button"
               class="button icon-only"
-              aria-label="Previous trial"
-              :disabled="timeline.position === 0"
-              @click="timeline.leaf(-1)"
+              :aria-label="`Previous ${of}`"
+              :disabled="position === 0"
+              @click="emit('leaf', -1)"
             >
               <ChevronLeft :size="16" aria-hidden="true" />
             </button>
           </UiTip>
-          <UiTip text="The next trial." keys="PageDown">
+          <UiTip :text="`The next ${of}.`" keys="PageDown">
             <button
               type="button"
               class="button icon-only"
-              aria-label="Next trial"
-              :disabled="timeline.position === timeline.choice.trials.length - 1"
-              @click="timeline.leaf(1)"
+              :aria-label="`Next ${of}`"
+              :disabled="position === total - 1"
+              @click="emit('leaf', 1)"
             >
               <ChevronRight :size="16" aria-hidden="true" />
             </button>
           </UiTip>
-          <UiTip text="The whole trial." keys="0">
-            <button type="button" class="button icon-only" aria-label="Whole trial" @click="whole">
+          <UiTip :text="`The whole ${of}.`" keys="0">
+            <button type="button" class="button icon-only" :aria-label="`Whole ${of}`" @click="whole">
               <Maximize2 :size="14" aria-hidden="true" />
             </button>
           </UiTip>
@@ -133,8 +122,7 @@ function key(press: KeyboardEvent): void {
             <X :size="16" aria-hidden="true" />
           </DialogClose>
         </header>
-        <p v-if="timeline.problem !== null" class="empty soft">{{ timeline.problem }}</p>
-        <p v-else-if="timeline.trace === null" class="empty soft">Replaying the trial…</p>
+        <p v-if="trace === null" class="empty soft">{{ absence }}</p>
         <template v-else>
           <div class="told">
             <p role="status">{{ words }}</p>
@@ -154,9 +142,9 @@ function key(press: KeyboardEvent): void {
               Next event <kbd aria-hidden="true">.</kbd>
             </button>
           </div>
-          <TimelinePlot v-model:view="view" :trace="timeline.trace" :event="event" />
+          <TimelinePlot v-model:view="view" :trace="trace" :event="event" />
+          <TimelineLegend :of="of" with-keys />
         </template>
-        <TimelineLegend v-if="timeline.problem === null" />
       </DialogContent>
     </DialogPortal>
   </DialogRoot>

@@ -1,3 +1,11 @@
+<script setup lang="ts">
+defineProps<{
+  /** Logs have no messages. */
+  of: 'trial' | 'election';
+  withKeys?: boolean;
+}>();
+</script>
+
 <template>
   <ul class="legend" aria-label="What is drawn">
     <li>
@@ -16,6 +24,10 @@
     <li>
       <svg viewBox="0 0 22 12"><line class="timeout" x1="11" x2="11" y1="0" y2="12" /></svg>timeout ends
     </li>
+    <li v-if="of === 'election'">
+      <svg viewBox="0 0 22 12"><path class="cross fault" d="M7.5 2.5l7 7m0-7l-7 7" /></svg>logged event
+    </li>
+    <template v-else>
     <li>
       <svg viewBox="0 0 22 12"><path class="solid" d="M11 1l5 5l-5 5l-5-5z" /></svg>vote asked
     </li>
@@ -37,9 +49,10 @@
         <rect class="hollow" x="13" y="2" width="8" height="8" /></svg
       >snapshot
     </li>
+    </template>
     <li class="keys">
-      <kbd>←</kbd><kbd>→</kbd> move <kbd>+</kbd><kbd>−</kbd> zoom <kbd>0</kbd> all <kbd>F</kbd> failed term
-      <kbd>PgUp</kbd><kbd>PgDn</kbd> trials · ms from the crash
+      <template v-if="withKeys"><kbd>←</kbd><kbd>→</kbd> move <kbd>+</kbd><kbd>−</kbd> zoom <kbd>0</kbd> all <kbd>F</kbd> failed term
+      <kbd>PgUp</kbd><kbd>PgDn</kbd> {{ of }}s · </template>ms from the {{ of === 'trial' ? 'crash' : 'win' }}
     </li>
   </ul>
 </template>
@@ -85,6 +98,10 @@ circle {
   fill: none;
   stroke: var(--text-soft);
   stroke-width: 1.6;
+}
+
+.fault {
+  stroke: var(--bad);
 }
 
 .dead {

@@ -1,7 +1,6 @@
 <script setup lang="ts">
-import { computed, shallowRef, useTemplateRef } from 'vue';
-import { nodeLetter, serverIds, type NodeId } from '../../../shared/basics/ids';
-import type { TrialTrace } from '../../../shared/results/trace';
+import { computed, shallowRef, useId, useTemplateRef } from 'vue';
+import { serverIds, type NodeId } from '../../../shared/basics/ids';
 import { colourToken } from '../ui/colours';
 import { ordinal } from '../../basics/format';
 import { useSize } from '../ui/useSize';
@@ -9,19 +8,24 @@ import { lookOf, messageWords, shownMessages } from './arrows';
 import type { TimelineEvent } from './events';
 import { marksOf, spansOf } from './lanes';
 import { labelOf, spanWords } from './spanWords';
+import { namesOf, type Timeline } from './timeline';
 import TimelineAxis from './TimelineAxis.vue';
 import { usePanning } from './usePanning';
 import type { Viewport } from './viewport';
 
 /** A space–time diagram: time runs to the right, each node has its lane, messages cross between them. */
 const props = defineProps<{
-  trace: TrialTrace;
+  trace: Timeline;
   /** The one that is looked at. */
   event: TimelineEvent | null;
+  /** No panning or zooming: the wheel scrolls the page. */
+  still?: boolean;
 }>();
 const view = defineModel<Viewport>('view', { required: true });
 
 const LEFT_PX = 46;
+const NAME_LETTER_PX = 7;
+const LONGEST_NAME = 22;
 const RIGHT_PX = 16;
 const TOP_PX = 40;
 const BOTTOM_PX = 26;
@@ -32,7 +36,15 @@ const box = useTemplateRef<HTMLDivElement>('box');
 const size = useSize(box);
 const pointed = shallowRef<{ readonly words: string; readonly x: number; readonly y: number } | null>(null);
 
-const innerPx = computed(() => Math.max(1, size.value.width - LEFT_PX - RIGHT_PX));
+const clipId = useId();
+const nameOf = computed(() => namesOf(props.trace));
+const nodes = computed(() => serverIds(props.trace.nodes));
+/** Names of members often differ only at their end. */
+const laneNames = computed(() =>
+  nodes.value.map(nameOf.value).map((name) => (name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name)),
+);
+const leftPx = computed(() => LEFT_PX + NAME_LETTER_PX * (Math.max(...laneNames.value.map(({ length }) => length)) - 1));
+const innerPx = computed(() => Math.max(1, size.value.width - leftPx.value - RIGHT_PX));
 const scale = computed(() => innerPx.value / (view.value.toMs - view.value.fromMs));
 const laneStep = computed(() =>
   props.trace.nodes < 2
@@ -41,29 +53,28 @@ const laneStep = computed(() =>
 );
 const bottomPx = computed(() => TOP_PX + 2 * BAR_PX + laneStep.value * (props.trace.nodes - 1));
 
-const xOf = (ms: number): number => LEFT_PX + (ms - view.value.fromMs) * scale.value;
+const xOf = (ms: number): number => leftPx.value + (ms - view.value.fromMs) * scale.value;
 const yOf = (node: NodeId): number => TOP_PX + BAR_PX + laneStep.value * (node - 1);
 const { dragging, wheel, press, drag, release } = usePanning(view, {
   all: () => props.trace,
   scale: () => scale.value,
   msAt: (clientX) => {
-    const left = LEFT_PX + (box.value?.getBoundingClientRect().left ?? 0);
+    const left = leftPx.value + (box.value?.getBoundingClientRect().left ?? 0);
     return view.value.fromMs + (clientX - left) / scale.value;
   },
 });
 
-const nodes = computed(() => serverIds(props.trace.nodes));
 const spans = computed(() => spansOf(props.trace));
 const shownSpans = computed(() =>
   spans.value
     .filter((span) => span.toMs >= view.value.fromMs && span.fromMs <= view.value.toMs)
     .map((span) => {
-      const x = Math.max(LEFT_PX, xOf(span.fromMs));
-      const width = Math.min(LEFT_PX + innerPx.value, xOf(span.toMs)) - x;
+      const x = Math.max(leftPx.value, xOf(span.fromMs));
+      const width = Math.min(leftPx.value + innerPx.value, xOf(span.toMs)) - x;
       return { span, x, width: Math.max(1, width), label: labelOf(span, width) };
     }),
 );
-const marks = computed(() => marksOf(props.trace, nodeLetter));
+const marks = computed(() => marksOf(props.trace, nameOf.value));
 const shownMarks = computed(() =>
   marks.value.filter((mark) => mark.atMs >= view.value.fromMs && mark.atMs <= view.value.toMs),
 );
@@ -107,9 +118,8 @@ function point(words: string, event: PointerEvent): void {
   <div
     ref="box"
     class="plot"
-    :class="{ dragging }"
-    @wheel.prevent="wheel"
-    @pointerdown="press"
+    :class="{ dragging, still }"
+    v-on="still ? {} : { wheel, pointerdown: press }"
     @pointermove="drag"
     @pointerup="release"
     @pointerleave="
@@ -122,11 +132,11 @@ function point(words: string, event: PointerEvent): void {
       :width="size.width"
       :height="size.height"
       role="img"
-      aria-label="Timeline of the trial"
+      :aria-label="`Timeline of the ${'record' in trace ? 'trial' : 'election'}`"
     >
       <defs>
-        <clipPath id="timeline-inside">
-          <rect :x="LEFT_PX" y="0" :width="innerPx" :height="size.height" />
+        <clipPath :id="clipId">
+          <rect :x="leftPx" y="0" :width="innerPx" :height="size.height" />
         </clipPath>
         <pattern
           id="timeline-hatch"
@@ -139,11 +149,11 @@ function point(words: string, event: PointerEvent): void {
         </pattern>
       </defs>
 
-      <g clip-path="url(#timeline-inside)">
+      <g :clip-path="`url(#${clipId})`">
         <TimelineAxis
           :trace="trace"
           :view="view"
-          :left="LEFT_PX"
+          :left="leftPx"
           :inner="innerPx"
           :top="TOP_PX - 14"
           :bottom="bottomPx + 6"
@@ -173,12 +183,12 @@ function point(words: string, event: PointerEvent): void {
           class="span"
           :class="[span.state, { cut: span.cutOff }]"
           :style="{ '--node': colourToken(span.node) }"
-          @pointermove="point(spanWords(span), $event)"
+          @pointermove="point(spanWords(span, nameOf(span.node)), $event)"
           @pointerleave="pointed = null"
         >
           <rect class="reach" :x="x" :y="yOf(span.node) - BAR_PX" :width="width" :height="2 * BAR_PX" />
           <line
-            v-if="span.state === 'down'"
+            v-if="span.state === 'down' || span.state === 'unknown'"
             class="dead"
             :x1="x"
             :x2="x + width"
@@ -232,8 +242,8 @@ function point(words: string, event: PointerEvent): void {
       </g>
 
       <g v-for="node in nodes" :key="node" class="name" :style="{ '--node': colourToken(node) }">
-        <circle cx="22" :cy="yOf(node)" r="11" />
-        <text x="22" :y="yOf(node) + 4">{{ nodeLetter(node) }}</text>
+        <rect x="11" :y="yOf(node) - 11" :width="leftPx - 24" height="22" rx="11" />
+        <text :x="leftPx / 2 - 1" :y="yOf(node) + 4">{{ laneNames[node - 1] }}</text>
       </g>
     </svg>
     <p

@@ -1,17 +1,20 @@
 import { isNotable, stepInWords, stepsOf, type Step } from '../../state/cluster/steps';
-import type { TracedDisturbance, TrialTrace } from '../../../shared/results/trace';
+import type { TracedDisturbance } from '../../../shared/results/trace';
 import { capitalised } from '../../basics/format';
+import { namesOf, type Timeline } from './timeline';
 
 /** What one goes through in a trial, one after another: votes, new roles, and what was done to the cluster. */
 export type TimelineEvent = Step | { readonly atMs: number; readonly disturbance: TracedDisturbance };
 
 /** In order of time. */
-export function eventsOf({ messages, facts, disturbances }: TrialTrace): readonly TimelineEvent[] {
+export function eventsOf({ messages, facts, disturbances }: Timeline): readonly TimelineEvent[] {
   const steps = stepsOf(messages, facts).filter(isNotable);
   const done = disturbances.map((disturbance) => ({ atMs: disturbance.atMs, disturbance }));
   return [...done, ...steps].sort((a, b) => a.atMs - b.atMs);
 }
 
-export function eventInWords(event: TimelineEvent, trace: TrialTrace): string {
-  return 'disturbance' in event ? capitalised(event.disturbance.text) : stepInWords(event, trace.facts);
+export function eventInWords(event: TimelineEvent, trace: Timeline): string {
+  if (!('disturbance' in event)) return stepInWords(event, trace.facts, namesOf(trace));
+  // The text from a log may begin with a member's name.
+  return 'record' in trace ? capitalised(event.disturbance.text) : event.disturbance.text;
 }

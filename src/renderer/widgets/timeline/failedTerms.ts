@@ -1,8 +1,10 @@
 import { majorityOf, nodeLetter, serverIds, type NodeId } from '../../../shared/basics/ids';
 import type { StampedFact } from '../../../shared/cluster/facts';
+import type { Election } from '../../../shared/diagnosis/findings';
 import type { TrialTrace } from '../../../shared/results/trace';
 import { inSeries } from '../../basics/format';
 import { missingVotes, type Candidacy } from './missingVotes';
+import type { LoggedTrace, Timeline } from './timeline';
 
 /** A term that had a candidate and no leader, from its first candidate to the next term's. */
 export interface FailedTerm {
@@ -14,7 +16,7 @@ export interface FailedTerm {
 }
 
 /** In order of terms. */
-export function failedTermsOf(trace: TrialTrace): readonly FailedTerm[] {
+export function failedTermsOf(trace: Timeline): readonly FailedTerm[] {
   const candidacies = candidaciesOf(trace.facts);
   const led = new Set(
     trace.facts.flatMap(({ fact }) =>
@@ -27,8 +29,20 @@ export function failedTermsOf(trace: TrialTrace): readonly FailedTerm[] {
     const [first] = stood;
     if (first === undefined || led.has(term)) return [];
     const next = candidacies.get(terms[i + 1] ?? -1)?.[0];
-    return [{ term, fromMs: first.atMs, toMs: next?.atMs ?? trace.toMs, words: whyFailed(trace, stood) }];
+    const words = 'record' in trace ? whyFailed(trace, stood) : loggedFailure(trace, term);
+    return words === null ? [] : [{ term, fromMs: first.atMs, toMs: next?.atMs ?? trace.toMs, words }];
   });
+}
+
+/** Logs lack too many votes for `whyFailed`, and the term may have been won outside the timeline. */
+function loggedFailure({ election }: LoggedTrace, term: number): string | null {
+  const failed = election.failedTerms.find((one) => one.term === term);
+  return failed === undefined ? null : failedTermInWords(failed);
+}
+
+export function failedTermInWords({ candidates, isSplitVote }: Election['failedTerms'][number]): string {
+  if (isSplitVote) return `split vote between ${inSeries(candidates)}.`;
+  return `${candidates.length === 0 ? 'no winner' : `${inSeries(candidates)} did not win`}.`;
 }
 
 /** By term, those of one term in order of time. */

@@ -1,9 +1,13 @@
 import type { Fact, Role } from '../../../shared/cluster/facts';
 import { serverIds, type NodeId } from '../../../shared/basics/ids';
-import type { TracedDisturbance, TrialTrace } from '../../../shared/results/trace';
+import type { TracedDisturbance } from '../../../shared/results/trace';
+import type { Timeline } from './timeline';
 
-/** A follower is `refused` from when a majority refused it its votes until another election or leader. */
-type Standing = Role | 'refused';
+/**
+ * A follower is `refused` from when a majority refused it its votes until another election or leader. `unknown`: the
+ * logs do not say.
+ */
+type Standing = Role | 'refused' | 'unknown';
 
 /** A time in which a node was one thing. */
 export interface Span {
@@ -11,7 +15,8 @@ export interface Span {
   readonly fromMs: number;
   readonly toMs: number;
   readonly state: Standing | 'down' | 'paused';
-  readonly term: number;
+  /** Null where the logs do not say. */
+  readonly term: number | null;
   readonly cutOff: boolean;
 }
 
@@ -26,7 +31,7 @@ export interface Mark {
 interface LaneState {
   readonly process: 'up' | 'down' | 'paused';
   readonly role: Standing;
-  readonly term: number;
+  readonly term: number | null;
   readonly cutOff: boolean;
 }
 
@@ -35,11 +40,11 @@ type LaneEvent =
   | { readonly atMs: number; readonly disturbance: TracedDisturbance };
 
 /** Every node's spans, node by node, each lane without a gap from the trace's start to its end. */
-export function spansOf(trace: TrialTrace): readonly Span[] {
+export function spansOf(trace: Timeline): readonly Span[] {
   return serverIds(trace.nodes).flatMap((node) => laneOf(trace, node));
 }
 
-function laneOf(trace: TrialTrace, node: NodeId): Span[] {
+function laneOf(trace: Timeline, node: NodeId): Span[] {
   const events: LaneEvent[] = [
     ...trace.facts.filter((stamped) => stamped.node === node),
     ...trace.disturbances
@@ -47,12 +52,13 @@ function laneOf(trace: TrialTrace, node: NodeId): Span[] {
       .map((disturbance) => ({ atMs: disturbance.atMs, disturbance })),
   ].toSorted((a, b) => a.atMs - b.atMs);
   const spans: Span[] = [];
+  const hasTerms = 'record' in trace || trace.election.term !== null;
   let state = firstState(trace, node);
   let fromMs = trace.fromMs;
   const close = (toMs: number): void => {
     if (toMs <= fromMs) return;
     const { process, role, term, cutOff } = state;
-    spans.push({ node, fromMs, toMs, state: process === 'up' ? role : process, term, cutOff });
+    spans.push({ node, fromMs, toMs, state: process === 'up' ? role : process, term: hasTerms ? term : null, cutOff });
     fromMs = toMs;
   };
   for (const event of events) {
@@ -65,13 +71,16 @@ function laneOf(trace: TrialTrace, node: NodeId): Span[] {
   return spans;
 }
 
-function firstState({ startsWith, record }: TrialTrace, node: NodeId): LaneState {
-  return {
-    process: 'up',
-    role: startsWith?.leader === node ? 'leader' : 'follower',
-    term: startsWith?.term ?? record.oldTerm,
-    cutOff: false,
-  };
+function firstState(trace: Timeline, node: NodeId): LaneState {
+  const { startsWith } = trace;
+  const term = startsWith?.term ?? ('record' in trace ? trace.record.oldTerm : null);
+  if (startsWith?.leader === node) return { process: 'up', role: 'leader', term, cutOff: false };
+  const isKnown = 'record' in trace || (startsWith !== null && trace.members[node - 1]?.hasLog === true);
+  const isStarting =
+    'election' in trace && trace.disturbances.find((one) => one.node === node)?.effect === 'up';
+  return isKnown && !isStarting
+    ? { process: 'up', role: 'follower', term, cutOff: false }
+    : { process: 'up', role: 'unknown', term: null, cutOff: false };
 }
 
 /** The same object when nothing changes that is drawn. */
@@ -98,7 +107,7 @@ function after(state: LaneState, event: LaneEvent): LaneState {
   if (fact.type === 'roleChanged')
     return standing(state, fact.reason === 'electionLost' ? 'refused' : fact.role, fact.term);
   if (fact.type === 'termAdvanced' || fact.type === 'leaderRecognised')
-    return standing(state, state.role === 'refused' ? 'follower' : state.role, fact.term);
+    return standing(state, state.role === 'refused' || state.role === 'unknown' ? 'follower' : state.role, fact.term);
   return state;
 }
 
@@ -107,7 +116,7 @@ function standing(state: LaneState, role: Standing, term: number): LaneState {
 }
 
 /** Timeouts and disturbances, in order of time. */
-export function marksOf(trace: TrialTrace, letter: (node: NodeId) => string): readonly Mark[] {
+export function marksOf(trace: Timeline, letter: (node: NodeId) => string): readonly Mark[] {
   const marks = trace.facts.flatMap(({ node, atMs, fact }): Mark[] => {
     if (fact.type === 'timerFired' && fact.timer === 'election') {
       const late = fact.lateMs >= 0.005 ? `, ${fact.lateMs.toFixed(2)} ms late` : '';
@@ -121,16 +130,22 @@ export function marksOf(trace: TrialTrace, letter: (node: NodeId) => string): re
   return [...marks, ...done].sort((a, b) => a.atMs - b.atMs);
 }
 
-/** One part of a trial between two of its stamps. */
+/** One part of a trial between two of its stamps, or a logged time without a leader. */
 export interface Phase {
-  readonly name: 'detection' | 'election' | 'recovery';
+  readonly name: 'detection' | 'election' | 'recovery' | 'no leader';
   readonly fromMs: number;
   readonly toMs: number;
+  readonly isLowerBound?: boolean;
 }
 
 /** Crash to detected, to elected, to recovered: as far as the trial came. */
-export function phasesOf({ record }: TrialTrace): readonly Phase[] {
-  const { scheduledCrashMs, detectedMs, electedMs, recoveredMs } = record;
+export function phasesOf(trace: Timeline): readonly Phase[] {
+  if ('election' in trace) {
+    const { leaderless } = trace.election;
+    if (leaderless === null) return [];
+    return [{ name: 'no leader', fromMs: -leaderless.ms, toMs: 0, isLowerBound: leaderless.isLowerBound }];
+  }
+  const { scheduledCrashMs, detectedMs, electedMs, recoveredMs } = trace.record;
   const phases: Phase[] = [];
   if (detectedMs === null) return phases;
   phases.push({ name: 'detection', fromMs: scheduledCrashMs, toMs: detectedMs });

@@ -1,4 +1,3 @@
-import { nodeLetter } from '../../../shared/basics/ids';
 import { duration } from '../../basics/format';
 import type { Span } from './lanes';
 
@@ -10,10 +9,12 @@ const NAMES: Readonly<Record<Span['state'], string>> = {
   leader: 'leader',
   down: 'down',
   paused: 'paused',
+  unknown: 'not in the logs',
 };
 
 /** What fits on a bar that wide: its state and term, the term alone, or nothing. */
 export function labelOf({ state, term }: Span, widthPx: number): string {
+  if (term === null) return widthPx > NAMES[state].length * 6.2 + 8 ? NAMES[state] : '';
   const long =
     state === 'follower'
       ? `term ${term}`
@@ -24,7 +25,7 @@ export function labelOf({ state, term }: Span, widthPx: number): string {
   return state !== 'down' && widthPx > 20 ? String(term) : '';
 }
 
-export function spanWords({ node, state, term, fromMs, toMs, cutOff }: Span): string {
+export function spanWords({ state, term, fromMs, toMs, cutOff }: Span, name: string): string {
   const where = cutOff ? ', cut off' : '';
-  return `${nodeLetter(node)}: ${NAMES[state]}${where}, term ${term}, for ${duration(toMs - fromMs)}`;
+  return `${name}: ${NAMES[state]}${where}${term === null ? '' : `, term ${term}`}, for ${duration(toMs - fromMs)}`;
 }

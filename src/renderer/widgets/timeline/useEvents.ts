@@ -1,8 +1,8 @@
 import { computed, shallowRef, watch, type ShallowRef } from 'vue';
-import type { TrialTrace } from '../../../shared/results/trace';
 import { duration } from '../../basics/format';
 import { eventInWords, eventsOf, type TimelineEvent } from './events';
 import { failedTermsOf, type FailedTerm } from './failedTerms';
+import { zeroMsOf, type Timeline } from './timeline';
 import { within, type Viewport } from './viewport';
 
 /** A failed term is shown with so much before and after it, as a share of its length. */
@@ -11,7 +11,7 @@ const MARGIN = 0.15;
 const LEAST_SHARE = 0.05;
 
 /** Goes through a trial's failed terms and single events, and moves what is shown with them. */
-export function useEvents(trace: () => TrialTrace | null, view: ShallowRef<Viewport>) {
+export function useEvents(trace: () => Timeline | null, view: ShallowRef<Viewport>) {
   const event = shallowRef<TimelineEvent | null>(null);
   const failed = shallowRef<FailedTerm | null>(null);
   const events = computed(() => {
@@ -27,20 +27,21 @@ export function useEvents(trace: () => TrialTrace | null, view: ShallowRef<Viewp
     const shown = trace();
     if (shown === null) return '';
     if (event.value !== null) {
-      const atMs = event.value.atMs - shown.record.scheduledCrashMs;
+      const atMs = event.value.atMs - zeroMsOf(shown);
       return `${duration(atMs)}: ${eventInWords(event.value, shown)}.`;
     }
     if (failed.value !== null) return `Term ${failed.value.term}: ${failed.value.words}`;
-    return 'No term failed.';
+    return 'record' in shown ? 'No term failed.' : shown.election.explanation;
   });
 
-  watch(trace, fit, { flush: 'sync' });
+  watch(trace, fit, { flush: 'sync', immediate: true });
 
-  /** The first failed term; where none failed, the whole trial. */
+  /** The first failed term of a trial. Otherwise everything: the cause of a logged election precedes its terms. */
   function fit(): void {
     whole();
     failed.value = null;
-    nextFailed();
+    const shown = trace();
+    if (shown !== null && 'record' in shown) nextFailed();
   }
 
   function whole(): void {

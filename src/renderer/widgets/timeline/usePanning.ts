@@ -14,7 +14,9 @@ export function usePanning(view: Ref<Viewport>, { all, scale, msAt }: Axis) {
   const start = shallowRef<{ readonly x: number; readonly view: Viewport } | null>(null);
   const dragging = computed(() => start.value !== null);
 
-  function wheel({ deltaX, deltaY, clientX }: WheelEvent): void {
+  function wheel(event: WheelEvent): void {
+    event.preventDefault();
+    const { deltaX, deltaY, clientX } = event;
     view.value =
       Math.abs(deltaX) > Math.abs(deltaY)
         ? panned(view.value, deltaX / scale(), all())

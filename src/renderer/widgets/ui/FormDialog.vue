@@ -2,13 +2,13 @@
 import UiDialog from './UiDialog.vue';
 
 /** A dialog with Cancel and one action. The slot takes labels and their fields. */
-defineProps<{ title: string; about: string; action: string; problem?: string | null; disabled?: boolean }>();
+defineProps<{ title: string; about: string; action: string; problem?: string | null; disabled?: boolean; wide?: boolean }>();
 const emit = defineEmits<{ submit: [] }>();
 const open = defineModel<boolean>('open', { required: true });
 </script>
 
 <template>
-  <UiDialog v-model:open="open" :title="title" :about="about">
+  <UiDialog v-model:open="open" :title="title" :about="about" :wide="wide">
     <form @submit.prevent="!problem && !disabled && emit('submit')">
       <slot />
       <p v-if="problem" role="alert">{{ problem }}</p>

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { EtcdEnvironment } from '../../../src/lab/watch/etcdEnvironment';
 import type { Watched } from '../../../src/lab/watch/watchEtcd';
-import { adviseCommandOf } from '../../../src/main/cli/printed/watchAdvice';
+import { adviseCommandOf } from '../../../src/lab/watch/watchAdvice';
 import { parseDistribution } from '../../../src/shared/delays/distribution';
 import { raftLab } from './raftLab';
 

@@ -1,19 +1,13 @@
-import type { MemberPause } from '../../../lab/watch/etcdPauses';
-import type { Watched } from '../../../lab/watch/watchEtcd';
-import { plural } from '../../../shared/basics/format';
-import { MAX_NODES } from '../../../shared/basics/ids';
-import { MS_PER_DAY } from '../../../shared/basics/quantity';
-import { delayOfSamples, formatDistribution } from '../../../shared/delays/distribution';
-import { spanInWords } from '../../../shared/delays/measured';
-import { MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND } from '../../../shared/predict/advice';
-import { MAX_ELECTIONS_PER_DAY } from '../../../shared/predict/evidence';
-
-export interface AdviseCommand {
-  /** Holds nothing but numbers from the servers, and needs no quoting in any shell. */
-  readonly command: string;
-  /** What the command assumes or lacks. */
-  readonly notes: readonly string[];
-}
+import type { MemberPause } from './etcdPauses';
+import type { Watched } from './watchEtcd';
+import { plural } from '../../shared/basics/format';
+import { MAX_NODES } from '../../shared/basics/ids';
+import { MS_PER_DAY } from '../../shared/basics/quantity';
+import type { AdviseCommand } from '../../shared/contract/watching';
+import { delayOfSamples, formatDistribution } from '../../shared/delays/distribution';
+import { spanInWords } from '../../shared/delays/measured';
+import { MAX_STALLS_PER_DAY, MAX_WRITES_PER_SECOND } from '../../shared/predict/advice';
+import { MAX_ELECTIONS_PER_DAY } from '../../shared/predict/evidence';
 
 interface Part {
   readonly flags: readonly string[];

@@ -1,0 +1,105 @@
+import { randomUUID } from 'node:crypto';
+import { LabError } from '../../shared/basics/errors';
+import {
+  CHUNK_BYTES,
+  type Chunk,
+  type ChunkRequest,
+  type DiagnosisRequest,
+  type ReadingStep,
+} from '../../shared/contract/diagnosing';
+
+export interface StreamedFile {
+  readonly name: string;
+  readonly chunks: AsyncIterable<Uint8Array>;
+}
+
+export type ReadFiles<Result> = (
+  files: readonly StreamedFile[],
+  options: { readonly signal: AbortSignal },
+) => Promise<Result>;
+
+/** The calls of worker.ts for files that a window has. */
+export interface ExchangeCalls<Result> {
+  /** @throws what the reader throws */
+  startReading(request: DiagnosisRequest): Promise<ReadingStep<Result>>;
+  /** @throws what the reader throws; LabError `bad-argument` for a chunk that is not awaited */
+  supplyChunk(chunk: Chunk): Promise<ReadingStep<Result>>;
+}
+
+interface Waiting {
+  readonly request: ChunkRequest;
+  readonly resolve: (bytes: Uint8Array) => void;
+}
+
+/** Runs a reader of streams once, on files that the caller supplies chunk by chunk, as the reader needs them. */
+export class FileExchange<Result> {
+  readonly #read: ReadFiles<Result>;
+  readonly #stop = new AbortController();
+  readonly #waiting: Waiting[] = [];
+  #outcome: { readonly result: Result } | { readonly error: unknown } | null = null;
+  #onChange = (): void => undefined;
+
+  readonly calls: ExchangeCalls<Result> = {
+    startReading: ({ files }) => {
+      const streams = files.map((name, file) => ({ name, chunks: this.#chunksOf(file) }));
+      this.#read(streams, { signal: this.#stop.signal }).then(
+        (result) => {
+          this.#end({ result });
+        },
+        (error: unknown) => {
+          this.#end({ error });
+        },
+      );
+      return this.#nextStep();
+    },
+    supplyChunk: async ({ id, base64 }) => {
+      if (this.#waiting[0]?.request.id !== id)
+        throw new LabError('bad-argument', 'The lab is not waiting for this part of the file.');
+      this.#waiting.shift()?.resolve(Buffer.from(base64, 'base64'));
+      return this.#nextStep();
+    },
+  };
+
+  constructor(read: ReadFiles<Result>) {
+    this.#read = read;
+  }
+
+  /** An open call fails. */
+  close(): void {
+    this.#end({ error: new LabError('busy', 'The reading was cancelled.') });
+    this.#stop.abort();
+  }
+
+  #end(outcome: { readonly result: Result } | { readonly error: unknown }): void {
+    this.#outcome ??= outcome;
+    this.#onChange();
+  }
+
+  async #nextStep(): Promise<ReadingStep<Result>> {
+    for (;;) {
+      if (this.#outcome !== null && 'error' in this.#outcome) throw this.#outcome.error;
+      if (this.#outcome !== null) return { type: 'done', result: this.#outcome.result };
+      if (this.#waiting[0] !== undefined) return this.#waiting[0].request;
+      await new Promise<void>((resolve) => (this.#onChange = resolve));
+    }
+  }
+
+  /** One chunk ahead, so that the next one travels while this one is parsed. */
+  async *#chunksOf(file: number): AsyncGenerator<Uint8Array> {
+    let next: Promise<Uint8Array> | null = this.#ask(file, 0);
+    for (let offset = CHUNK_BYTES; next !== null; offset += CHUNK_BYTES) {
+      const bytes: Uint8Array = await next;
+      next = bytes.length === CHUNK_BYTES ? this.#ask(file, offset) : null;
+      // The request leaves before the reader takes the thread.
+      await new Promise(setImmediate);
+      if (bytes.length > 0) yield bytes;
+    }
+  }
+
+  #ask(file: number, offset: number): Promise<Uint8Array> {
+    return new Promise((resolve) => {
+      this.#waiting.push({ request: { type: 'read', id: randomUUID(), file, offset }, resolve });
+      this.#onChange();
+    });
+  }
+}

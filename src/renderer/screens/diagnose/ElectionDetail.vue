@@ -1,0 +1,84 @@
+<script setup lang="ts">
+import { Maximize2 } from '@lucide/vue';
+import { computed } from 'vue';
+import { plainLine } from '../../../shared/basics/plainLine';
+import type { Election } from '../../../shared/diagnosis/findings';
+import { candidatesInWords } from '../../../shared/diagnosis/words';
+import { plural } from '../../basics/format';
+import { failedTermInWords } from '../../widgets/timeline/failedTerms';
+import type { LoggedTrace } from '../../widgets/timeline/timeline';
+import TimelineLegend from '../../widgets/timeline/TimelineLegend.vue';
+import TimelinePlot from '../../widgets/timeline/TimelinePlot.vue';
+import QuotedLines from './QuotedLines.vue';
+
+const props = defineProps<{ election: Election; isPrevented: boolean; trace: LoggedTrace | null; withoutTimeline: string }>();
+const emit = defineEmits<{ enlarge: [] }>();
+
+const LISTED_TERMS = 5;
+const AXIS_PX = 90;
+const LANE_PX = 38;
+
+const failedTerms = computed(() => {
+  const { failedTermCount, failedTerms } = props.election;
+  if (failedTermCount === 0) return null;
+  const listed = failedTerms.slice(-LISTED_TERMS).map((one) => `Term ${one.term}: ${failedTermInWords(one)}`);
+  const omission = listed.length > 0 && listed.length < failedTermCount ? ['…'] : [];
+  return [`${plural(failedTermCount, 'term')} before it had no leader.`, ...omission, ...listed].join(' ');
+});
+</script>
+
+<template>
+  <div class="about">
+    <p>{{ plainLine(election.explanation) }}</p>
+    <p v-if="election.candidates.length > 0"><strong>Possible causes:</strong> {{ candidatesInWords(election) }}.</p>
+    <p v-if="election.wouldDecide !== null"><strong>To decide:</strong> {{ plainLine(election.wouldDecide) }}</p>
+    <p v-if="failedTerms !== null" class="soft">{{ plainLine(failedTerms) }}</p>
+    <p v-if="isPrevented" class="prevented">With the advised settings, this election would not have happened.</p>
+    <QuotedLines :lines="election.evidence" />
+    <p v-if="trace === null" class="faint">{{ withoutTimeline }}</p>
+    <template v-else>
+      <div class="timeline" :style="{ height: `${AXIS_PX + LANE_PX * (trace.nodes - 1)}px` }">
+        <TimelinePlot :view="trace" :trace="trace" :event="null" still />
+      </div>
+      <footer>
+        <TimelineLegend of="election" />
+        <button type="button" class="button small-button" @click="emit('enlarge')">
+          <Maximize2 :size="13" aria-hidden="true" />Open timeline
+        </button>
+      </footer>
+    </template>
+  </div>
+</template>
+
+<style scoped>
+.about {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 6px;
+  padding: 0 0 8px 20px;
+}
+
+p {
+  max-width: 120ch;
+}
+
+strong {
+  font-weight: 600;
+}
+
+.prevented {
+  color: var(--good);
+}
+
+.timeline {
+  display: flex;
+  flex-direction: column;
+}
+
+footer {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) auto;
+  align-items: center;
+  gap: 14px;
+}
+</style>

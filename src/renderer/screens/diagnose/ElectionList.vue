@@ -1,0 +1,162 @@
+<script setup lang="ts">
+import { ChevronDown, ChevronRight } from '@lucide/vue';
+import { computed, nextTick, ref, useId } from 'vue';
+import { plainLine } from '../../../shared/basics/plainLine';
+import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
+import { CAUSES, MAX_TIMELINES, type Cause, type Election } from '../../../shared/diagnosis/findings';
+import { CAUSE_LABELS, causeInWords, leaderlessInWords, timeInWords } from '../../../shared/diagnosis/words';
+import { count, UNKNOWN } from '../../basics/format';
+import { loggedTraceOf } from '../../widgets/timeline/timeline';
+import TimelineDialog from '../../widgets/timeline/TimelineDialog.vue';
+import SelectField from '../../widgets/ui/SelectField.vue';
+import ElectionDetail from './ElectionDetail.vue';
+import PagedTable from './PagedTable.vue';
+
+/** Every election in order of terms; one is open with its evidence. */
+const props = defineProps<{ diagnosis: Diagnosis }>();
+
+const COLUMNS = ['Term', 'Time', 'Winner', 'Without a leader', 'Split votes', 'Cause'];
+
+const id = useId();
+const cause = ref<Cause | 'all'>('all');
+const all = computed(() => props.diagnosis.elections.map((election, place) => ({ election, place })));
+const rows = computed(() => all.value.filter(({ election }) => cause.value === 'all' || election.cause === cause.value));
+const causes = computed(() => [
+  { value: 'all' as const, name: `All causes (${count(all.value.length)})` },
+  ...CAUSES.flatMap((value) => {
+    const { length } = all.value.filter(({ election }) => election.cause === value);
+    return length === 0 ? [] : { value, name: `${CAUSE_LABELS[value]} (${count(length)})` };
+  }),
+]);
+const prevented = computed(() => new Set(props.diagnosis.remedy.change?.prevented));
+
+/** A place in all elections. The first that needs an explanation is open from the start. */
+const openPlace = ref(all.value.find(({ election }) => election.cause !== 'startup')?.place ?? null);
+const position = ref(0);
+const isEnlarged = ref(false);
+const openRow = computed(() => rows.value.findIndex(({ place }) => place === openPlace.value));
+const open = computed(() => rows.value[openRow.value]?.election ?? null);
+const trace = computed(() => open.value && loggedTraceOf(open.value, props.diagnosis.members));
+const withoutTimeline = computed(() =>
+  open.value?.atMs === null
+    ? 'There is no timeline, because these log lines have no timestamps.'
+    : `Only the last ${count(MAX_TIMELINES)} elections have a timeline.`,
+);
+
+function titleOf({ term, leader }: Election): string {
+  return `${term === null ? 'Election' : `Term ${term}`}, won by ${plainLine(leader)}`;
+}
+
+function filter(wanted: Cause | 'all'): void {
+  cause.value = wanted;
+  position.value = 0;
+}
+
+function leaf(step: 1 | -1): void {
+  const next = openRow.value + step;
+  const row = rows.value[next];
+  if (row !== undefined) [position.value, openPlace.value] = [next, row.place];
+}
+
+/** The button that opened the dialog is gone if another election is open by now. */
+async function closeDialog(): Promise<void> {
+  isEnlarged.value = false;
+  await nextTick();
+  document.getElementById(`${id}-${openPlace.value ?? ''}`)?.focus();
+}
+</script>
+
+<template>
+  <PagedTable v-model:position="position" title="Elections" :columns="COLUMNS" :rows="rows" empty="None.">
+    <template #tools>
+      <SelectField :model-value="cause" label="Cause" hide-label :options="causes" @update:model-value="filter" />
+    </template>
+    <template #default="{ row: { election, place } }">
+      <tr class="election" @click="openPlace = openPlace === place ? null : place">
+        <td class="unbroken">
+          <button :id="`${id}-${place}`" type="button" :aria-expanded="openPlace === place" :aria-label="titleOf(election)">
+            <component :is="openPlace === place ? ChevronDown : ChevronRight" :size="14" aria-hidden="true" />
+            {{ election.term }}
+          </button>
+        </td>
+        <td class="unbroken soft">{{ election.atMs === null ? UNKNOWN : timeInWords(election.atMs) }}</td>
+        <td>{{ plainLine(election.leader) }}</td>
+        <td class="unbroken">{{ leaderlessInWords(election) ?? UNKNOWN }}</td>
+        <td>{{ count(election.splitVotes) }}</td>
+        <td class="unbroken"><span class="cause" :class="election.cause">{{ causeInWords(election) }}</span></td>
+      </tr>
+      <tr v-if="openPlace === place" class="detail">
+        <td :colspan="COLUMNS.length">
+          <ElectionDetail
+            :election="election"
+            :is-prevented="prevented.has(place)"
+            :trace="trace"
+            :without-timeline="withoutTimeline"
+            @enlarge="isEnlarged = true"
+          />
+        </td>
+      </tr>
+    </template>
+  </PagedTable>
+  <TimelineDialog
+    v-if="isEnlarged && open !== null"
+    of="election"
+    :title="titleOf(open)"
+    :story="`Cause: ${causeInWords(open)}. Times are from the members’ own clocks.`"
+    :order="cause === 'all' ? 'all causes' : CAUSE_LABELS[cause]"
+    :position="openRow"
+    :total="rows.length"
+    :trace="trace"
+    :absence="withoutTimeline"
+    @leaf="leaf"
+    @close="closeDialog"
+  />
+</template>
+
+<style scoped>
+.election {
+  cursor: pointer;
+}
+
+.election:hover {
+  background: var(--inset);
+}
+
+.election button {
+  display: inline-flex;
+  align-items: center;
+  gap: 4px;
+  min-width: 24px;
+  height: 24px;
+  padding: 0 4px 0 2px;
+  border: 0;
+  border-radius: var(--radius-small);
+  background: none;
+  font-weight: 600;
+  vertical-align: middle;
+  cursor: pointer;
+}
+
+.election + tr.detail {
+  border-top: 0;
+}
+
+.cause {
+  padding: 2px 8px;
+  border-radius: 10px;
+  background: var(--warn-soft);
+  color: var(--warn);
+  font-weight: 540;
+}
+
+.cause:is(.startup, .shutdown, .transfer) {
+  background: var(--inset-strong);
+  color: var(--text-soft);
+}
+
+.cause.unknown {
+  background: none;
+  color: var(--text-soft);
+  box-shadow: inset 0 0 0 1px var(--control-line);
+}
+</style>

@@ -1,0 +1,126 @@
+<script setup lang="ts">
+import { ClipboardPaste, FilePlus, FolderPlus, X } from '@lucide/vue';
+import { computed, ref, useTemplateRef } from 'vue';
+import { sizeInWords } from '../../../shared/basics/limits';
+import { plainLine } from '../../../shared/basics/plainLine';
+import { count, plural } from '../../basics/format';
+import { useDiagnosisStore } from '../../state/diagnosis/diagnosisStore';
+import { chosenFiles, type LogFile } from '../../state/diagnosis/logFiles';
+import PasteDialog from './PasteDialog.vue';
+
+/** The files of the diagnosis, what became of each, and the ways to add more. */
+const store = useDiagnosisStore();
+const filePicker = useTemplateRef<HTMLInputElement>('filePicker');
+const folderPicker = useTemplateRef<HTMLInputElement>('folderPicker');
+const addButton = useTemplateRef<HTMLButtonElement>('addButton');
+const isPasting = ref(false);
+
+const rows = computed(() => store.files.map((one) => ({ name: one.name, ...useOf(one) })));
+
+function useOf({ name, file }: LogFile): { readonly words: string; readonly isUnused: boolean } {
+  const other = store.diagnosis?.remedy.otherFiles.find((one) => one.name === name);
+  if (other !== undefined) {
+    const use = other.usedAs === null ? 'Not used' : `Used for the ${other.usedAs}`;
+    return { words: `${use}. ${other.detail}`, isUnused: other.usedAs === null };
+  }
+  const log = store.diagnosis?.files.find((one) => one.name === name);
+  if (log === undefined) return { words: sizeInWords(Math.ceil(file.size / 1000) * 1000), isUnused: false };
+  const words = `${count(log.understood)} of ${plural(log.lines, 'line')} understood`;
+  return { words, isUnused: log.understood === 0 };
+}
+
+function picked({ target }: Event): void {
+  if (!(target instanceof HTMLInputElement)) return;
+  const files = chosenFiles(target.files ?? []);
+  // The same file can be chosen again after it was removed.
+  target.value = '';
+  void store.add(files);
+}
+
+/** The button that had the focus disappears. @param name null: all */
+function remove(name: string | null): void {
+  addButton.value?.focus();
+  if (name === null) store.clear();
+  else void store.remove(name);
+}
+</script>
+
+<template>
+  <div class="add" role="group" aria-label="Add logs">
+    <button ref="addButton" type="button" class="button small-button" @click="filePicker?.click()">
+      <FilePlus :size="13" aria-hidden="true" />Files
+    </button>
+    <button type="button" class="button small-button" @click="folderPicker?.click()">
+      <FolderPlus :size="13" aria-hidden="true" />Folder
+    </button>
+    <button type="button" class="button small-button" @click="isPasting = true">
+      <ClipboardPaste :size="13" aria-hidden="true" />Paste
+    </button>
+    <input ref="filePicker" type="file" multiple hidden aria-label="Log files" @change="picked" />
+    <input ref="folderPicker" type="file" webkitdirectory hidden aria-label="Log folder" @change="picked" />
+    <PasteDialog v-model:open="isPasting" @paste-text="store.paste" />
+  </div>
+  <p v-if="rows.length === 0" class="faint">No files yet.</p>
+  <template v-else>
+    <header>
+      <h2>{{ plural(rows.length, 'file') }}</h2>
+      <button type="button" class="button quiet small-button" @click="remove(null)">Remove all</button>
+    </header>
+    <ul aria-label="Files">
+      <li v-for="{ name, words, isUnused } in rows" :key="name">
+        <div class="selectable">
+          <p class="name">{{ plainLine(name) }}</p>
+          <p class="small" :class="isUnused ? 'unused' : 'faint'">{{ plainLine(words) }}</p>
+        </div>
+        <button type="button" class="button quiet icon-only" :aria-label="`Remove ${name}`" @click="remove(name)">
+          <X :size="14" aria-hidden="true" />
+        </button>
+      </li>
+    </ul>
+  </template>
+</template>
+
+<style scoped>
+.add {
+  display: flex;
+  gap: 5px;
+}
+
+.add .button {
+  flex: 1;
+  padding: 0 4px;
+}
+
+header,
+li {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+  gap: 6px;
+}
+
+ul {
+  min-height: 60px;
+  margin: -6px -4px 0 0;
+  padding-right: 4px;
+  overflow-y: auto;
+}
+
+li {
+  padding: 5px 0;
+  border-top: 1px solid var(--line);
+  overflow-wrap: anywhere;
+}
+
+li button {
+  flex: none;
+}
+
+.name {
+  font-weight: 540;
+}
+
+.unused {
+  color: var(--warn);
+}
+</style>

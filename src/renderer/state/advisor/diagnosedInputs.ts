@@ -1,0 +1,56 @@
+import { MS_PER_DAY } from '../../../shared/basics/quantity';
+import type { WindowPreferences } from '../../../shared/contract/preferences';
+import type { DelayFacts, DelayFile } from '../../../shared/delays/delayFile';
+import { medianOf, p99Of } from '../../../shared/delays/delayTail';
+import type { Distribution } from '../../../shared/delays/distribution';
+import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
+import type { AdviceRequest } from '../../../shared/predict/advice';
+import { sourceOf, type InputName } from '../../../shared/predict/evidence';
+import { FIRST_ENVIRONMENT, rounded, type EnvironmentForm } from './environment';
+
+type Inputs = NonNullable<WindowPreferences['advisor']>;
+
+/**
+ * The Advisor's inputs for a diagnosis; null if it has no advice. An advised change takes the place of the current
+ * configuration: it rests on the longest stall, which is no input of the Advisor, so the Advisor would not repeat it.
+ */
+export function diagnosedInputs({ remedy: { advice, change } }: Diagnosis, present: Inputs): Inputs | null {
+  if (advice === null) return null;
+  const { system, request } = advice;
+  const observed = change === null ? request.evidence?.observed?.perDay : undefined;
+  return {
+    system,
+    goal: request.goal,
+    statedGoals: request.statedGoals ?? [],
+    form: formOf(request),
+    presentKeys: { ...present.presentKeys, [system]: change?.setting.text ?? request.present ?? '' },
+    observed: { ...present.observed, [system]: observed ?? null },
+  };
+}
+
+function formOf({ environment, evidence }: AdviceRequest): EnvironmentForm {
+  const { nodes, latency, persist, loss, stalls, writesPerSecond, preVote, checkQuorum } = environment;
+  const isMeasured = (input: InputName): boolean => sourceOf(evidence, input) === 'measured';
+  const file = (input: InputName, delay: Distribution, facts: DelayFacts): DelayFile | null =>
+    isMeasured(input) ? { delay, facts, readAs: 'From the files on the Diagnose screen.' } : null;
+  const syncs = evidence?.syncs;
+  return {
+    ...FIRST_ENVIRONMENT,
+    nodes,
+    preVote,
+    checkQuorum,
+    roundTripMs: rounded(2 * medianOf(latency)),
+    roundTripP99Ms: rounded(2 * p99Of(latency)),
+    persistMs: rounded(medianOf(persist)),
+    persistP99Ms: rounded(p99Of(persist)),
+    lossPercent: rounded(100 * loss),
+    files: {
+      latency: file('latency', latency, isMeasured('loss') ? { loss } : {}),
+      write: file('persist', persist, {
+        ...(syncs !== undefined && { count: syncs }),
+        ...(syncs !== undefined && writesPerSecond && { spanMs: (1000 * syncs) / writesPerSecond }),
+      }),
+      stall: file('stalls', stalls.duration, isMeasured('stallRate') ? { count: stalls.perDay, spanMs: MS_PER_DAY } : {}),
+    },
+  };
+}

@@ -1,0 +1,107 @@
+import { defineStore } from 'pinia';
+import { computed, ref, shallowRef } from 'vue';
+import { messageOf } from '../../../shared/basics/errors';
+import { CHUNK_BYTES } from '../../../shared/contract/diagnosing';
+import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
+import { useLabStore } from '../cluster/labStore';
+import { useToastStore } from '../view/toastStore';
+import { useViewStore } from '../view/viewStore';
+import { base64Chunk, withFiles, type LogFile } from './logFiles';
+
+export type DiagnosisSource = 'logs' | 'watch';
+
+/** Only `done` has a result, so none can outlive the files that it is of. */
+export type Reading =
+  | { readonly state: 'empty' | 'cancelled' }
+  | { readonly state: 'reading'; readonly bytes: number; readonly totalBytes: number }
+  | { readonly state: 'failed'; readonly problem: string }
+  | { readonly state: 'done'; readonly diagnosis: Diagnosis };
+
+/** The files on the Diagnose screen, and what the lab finds in them. */
+export const useDiagnosisStore = defineStore('diagnosis', () => {
+  const lab = useLabStore();
+  const toasts = useToastStore();
+  const view = useViewStore();
+  const source = ref<DiagnosisSource>('logs');
+  const files = shallowRef<readonly LogFile[]>([]);
+  const reading = shallowRef<Reading>({ state: 'empty' });
+  const diagnosis = computed(() => (reading.value.state === 'done' ? reading.value.diagnosis : null));
+  /** Counts readings: one that is no longer the latest ends silently. */
+  let latest = 0;
+  let pastes = 0;
+
+  async function read(): Promise<void> {
+    const mine = ++latest;
+    const all = files.value;
+    const totalBytes = all.reduce((sum, { file }) => sum + file.size, 0);
+    let bytes = 0;
+    reading.value = { state: 'reading', bytes, totalBytes };
+    try {
+      let step = await lab.lab().startDiagnosis({ files: all.map(({ name }) => name) });
+      while (mine === latest && step.type === 'read') {
+        const wanted = all[step.file];
+        if (wanted === undefined) throw new RangeError(`There is no file ${step.file}.`);
+        const base64 = await base64Chunk(wanted, step.offset);
+        if (mine !== latest) return;
+        // The lab stops early in a file that it cannot use.
+        const before = all.slice(0, step.file).reduce((sum, { file }) => sum + file.size, 0);
+        bytes = Math.max(bytes, before + Math.min(wanted.file.size, step.offset + CHUNK_BYTES));
+        reading.value = { state: 'reading', bytes, totalBytes };
+        step = await lab.lab().sendChunk({ id: step.id, base64 });
+      }
+      if (mine === latest && step.type === 'done') reading.value = { state: 'done', diagnosis: step.result };
+    } catch (error) {
+      if (mine === latest) end({ state: 'failed', problem: messageOf(error) });
+    }
+  }
+
+  function end(how: Reading): void {
+    latest++;
+    reading.value = how;
+    // A lab that has gone has nothing left to close.
+    lab.lab().closeDiagnosis().catch(() => undefined);
+  }
+
+  /** Shows the screen, and diagnoses all files again. */
+  async function add(added: readonly LogFile[] | Promise<readonly LogFile[]>): Promise<void> {
+    view.screen = 'diagnose';
+    source.value = 'logs';
+    try {
+      const given = await added;
+      if (given.length === 0) throw new Error('There are no files in this folder.');
+      const all = withFiles(files.value, given);
+      if (all.length === files.value.length)
+        throw new Error(given.length === 1 ? 'This file is added already.' : 'These files are added already.');
+      files.value = all;
+    } catch (error) {
+      toasts.problem(messageOf(error));
+      return;
+    }
+    await read();
+  }
+
+  async function paste(text: string): Promise<void> {
+    const name = `pasted-${++pastes}`;
+    await add([{ name, file: new File([text], name) }]);
+  }
+
+  async function remove(name: string): Promise<void> {
+    files.value = files.value.filter((file) => file.name !== name);
+    if (files.value.length === 0) end({ state: 'empty' });
+    else await read();
+  }
+
+  function clear(): void {
+    files.value = [];
+    end({ state: 'empty' });
+  }
+
+  function cancel(): void {
+    end({ state: 'cancelled' });
+  }
+
+  // The lab forgets a diagnosis with its connection, and could not make its report.
+  lab.onConnected(() => reading.value.state === 'done' && read());
+
+  return { source, files, reading, diagnosis, add, paste, remove, clear, cancel, read };
+});

@@ -1,0 +1,95 @@
+import { tooMany } from '../../../shared/basics/limits';
+import { CHUNK_BYTES, MAX_LOG_FILES } from '../../../shared/contract/diagnosing';
+
+/** A file that the user added. The browser reads it from disk when a chunk is needed. */
+export interface LogFile {
+  /** Unique among the files; within a folder, its path. */
+  readonly name: string;
+  readonly file: File;
+}
+
+export function chosenFiles(files: Iterable<File>): LogFile[] {
+  return Array.from(files, (file) => ({ name: file.webkitRelativePath || file.name, file }));
+}
+
+/** Must be called while the drop event is handled: the browser empties the transfer afterwards. */
+export async function droppedFiles(transfer: DataTransfer): Promise<LogFile[]> {
+  const dropped = [...transfer.items].map((item) => ({ entry: item.webkitGetAsEntry(), file: item.getAsFile() }));
+  const files: LogFile[] = [];
+  for (const { entry, file } of dropped) {
+    if (entry?.isDirectory === true) await addEntry(entry, files);
+    else if (file !== null) files.push({ name: file.name, file });
+  }
+  return files;
+}
+
+const isFolder = (entry: FileSystemEntry): entry is FileSystemDirectoryEntry => entry.isDirectory;
+const isFile = (entry: FileSystemEntry): entry is FileSystemFileEntry => entry.isFile;
+
+async function addEntry(entry: FileSystemEntry, files: LogFile[]): Promise<void> {
+  if (isFile(entry)) {
+    const file = await new Promise<File>((resolve, reject) => {
+      entry.file(resolve, reject);
+    });
+    checkCount(files.push({ name: entry.fullPath.slice(1), file }));
+  } else if (isFolder(entry)) {
+    const reader = entry.createReader();
+    // Each call answers only some of the entries.
+    for (;;) {
+      const batch = await new Promise<FileSystemEntry[]>((resolve, reject) => {
+        reader.readEntries(resolve, reject);
+      });
+      if (batch.length === 0) return;
+      for (const child of batch) if (!child.name.startsWith('.')) await addEntry(child, files);
+    }
+  }
+}
+
+/**
+ * A file that is there already is not added again. Another of the same name gets a number, because members' logs are
+ * often named alike.
+ *
+ * @throws LimitError
+ */
+export function withFiles(present: readonly LogFile[], added: readonly LogFile[]): LogFile[] {
+  const fresh = added.filter((one) => !present.some((other) => isSame(one, other)));
+  checkCount(present.length + fresh.length);
+  const names = new Set(present.map(({ name }) => name));
+  const named = fresh
+    .toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+    .map(({ name, file }) => {
+      let unique = name;
+      for (let n = 2; names.has(unique); n++) unique = name.replace(/(?<=[^/])(?=\.[^/]*$)|$/, ` (${n})`);
+      names.add(unique);
+      return { name: unique, file };
+    });
+  return [...present, ...named];
+}
+
+function isSame({ file: a }: LogFile, { file: b }: LogFile): boolean {
+  return a.name === b.name && a.size === b.size && a.lastModified === b.lastModified;
+}
+
+function checkCount(count: number): void {
+  if (count > MAX_LOG_FILES) throw tooMany('The selection', MAX_LOG_FILES, 'files');
+}
+
+/** @throws Error with a message for people */
+export function base64Chunk({ name, file }: LogFile, offset: number): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.onload = () => {
+      const url = typeof reader.result === 'string' ? reader.result : '';
+      const comma = url.indexOf(',');
+      resolve(comma === -1 ? '' : url.slice(comma + 1));
+    };
+    reader.onerror = () => {
+      reject(
+        new Error(
+          `${name} cannot be read. It may have changed or moved since it was added. Remove it and add it again; if it is still being written, add a copy.`,
+        ),
+      );
+    };
+    reader.readAsDataURL(file.slice(offset, offset + CHUNK_BYTES));
+  });
+}

@@ -1,0 +1,77 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue';
+import { lengthInWords } from '../../../shared/diagnosis/words';
+import { spreadFigure } from '../../../shared/figures/downtimeFigure';
+import { NO_SPREAD, spreadOf } from '../../../shared/results/spread';
+import { count, percent, plural } from '../../basics/format';
+import type { ElectionHistory } from '../../state/diagnosis/electionHistory';
+import type { TableData } from '../../state/export/chartFile';
+import { downtimeView, shareAt } from '../../state/measurement/downtime';
+import ChartCard from './ChartCard.vue';
+import { binRows } from './downtimeExport';
+import DowntimePlot from './DowntimePlot.vue';
+
+/** How long the elections of logs or of a watch took. */
+const props = defineProps<{ title: string; history: ElectionHistory; empty: string }>();
+
+const hoverMs = ref<number | null>(null);
+const spread = computed(() => spreadOf(props.history.gapsMs, props.history.gapsMs.length));
+const view = computed(() => downtimeView(spread.value, NO_SPREAD, []));
+const longest = computed(() => {
+  const { gapsMs, lowerBounds } = props.history;
+  const ms = gapsMs.at(-1);
+  return ms === undefined ? null : `${lowerBounds > 0 ? '≥ ' : ''}${lengthInWords(ms)}`;
+});
+const basis = computed(() => {
+  const { gapsMs, lowerBounds, unknownGaps } = props.history;
+  return [
+    plural(gapsMs.length, 'election'),
+    ...(lowerBounds > 0 ? [plural(lowerBounds, 'is a lower bound', 'are lower bounds')] : []),
+    ...(unknownGaps > 0 ? [`${count(unknownGaps)} more of unknown length`] : []),
+  ].join(' · ');
+});
+
+const table = (): TableData => ({ head: ['time', 'elections', 'at or below'], rows: binRows(view.value) });
+const points = () => ({ columns: ['time_ms'], rows: props.history.gapsMs.map((ms) => [ms]) });
+
+function figure(): string {
+  return spreadFigure({
+    spread: spread.value,
+    fromMs: view.value.minMs,
+    toMs: view.value.maxMs,
+    predictedMs: [],
+    bandHalfWidth: null,
+    heading: { title: props.title, about: basis.value },
+  });
+}
+</script>
+
+<template>
+  <ChartCard
+    :title="title"
+    about="How many elections took how long, and the share at or below it."
+    :label="longest === null ? empty : `${title}: ${basis}; the longest is ${longest}.`"
+    :table="table"
+    :figure="figure"
+    :points="points"
+    :file-name="title"
+  >
+    <template #reading>
+      <span v-if="hoverMs !== null && longest !== null" class="hovered"
+        >≤ {{ lengthInWords(hoverMs) }}: {{ percent(shareAt(view.measured, hoverMs)) }}</span
+      >
+      <span v-else-if="longest !== null"
+        >longest <strong>{{ longest }}</strong></span
+      >
+    </template>
+    <template #key>
+      <ul v-if="longest !== null">
+        <li>ms · {{ basis }}</li>
+      </ul>
+    </template>
+    <DowntimePlot v-if="longest !== null" v-model:hover-ms="hoverMs" :view="view" />
+    <p v-else class="empty">{{ empty }}</p>
+  </ChartCard>
+</template>
+
+<style scoped src="./measured.css"></style>

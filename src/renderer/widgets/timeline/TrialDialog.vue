@@ -1,0 +1,45 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { nodeLetter } from '../../../shared/basics/ids';
+import { count, duration, plural } from '../../basics/format';
+import { useTimelineStore } from '../../state/timeline/timelineStore';
+import TimelineDialog from './TimelineDialog.vue';
+
+/** The timelines of the chosen trials. */
+const timeline = useTimelineStore();
+
+const story = computed(() => {
+  const record = timeline.trace?.record;
+  if (record === undefined) return '';
+  const failed = [
+    [record.splitTerms, 'split'],
+    [record.preemptedTerms, 'preempted'],
+    [record.refusedTerms, 'refused'],
+    [record.noQuorumTerms, 'without quorum'],
+    [record.lostTerms, 'lost'],
+  ] as const;
+  const terms = failed.filter(([n]) => n > 0).map(([n, word]) => `${plural(n, 'term')} ${word}`);
+  const end =
+    record.newLeader === null
+      ? 'no new leader by the time cap'
+      : `${nodeLetter(record.newLeader)} leads term ${record.newTerm ?? '?'} after ${duration(record.downtimeMs)}`;
+  return [...terms, end].join(', ');
+});
+
+</script>
+
+<template>
+  <TimelineDialog
+    v-if="timeline.choice !== null"
+    of="trial"
+    :title="`Trial ${count(timeline.trial ?? 0)} of ${timeline.choice.runName}`"
+    :story="story || 'Every timeout, vote and message of one trial.'"
+    :order="timeline.choice.about"
+    :position="timeline.position"
+    :total="timeline.choice.trials.length"
+    :trace="timeline.trace"
+    :absence="timeline.problem ?? 'Replaying the trial…'"
+    @leaf="timeline.leaf"
+    @close="timeline.close"
+  />
+</template>
