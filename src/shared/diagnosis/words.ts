@@ -1,5 +1,6 @@
-import { count, inSeries, plural, timeLeft } from '../basics/format';
+import { capitalised, count, inSeries, plural, timeLeft } from '../basics/format';
 import { SYSTEMS } from '../systems';
+import type { CurrentSetting, OtherFileUse, RatedSetting, RemedyAction } from './diagnosis';
 import { CAUSES, type Cause, type Election, type Findings } from './findings';
 
 /** The wording that the terminal, the report and the window share. */
@@ -43,10 +44,7 @@ export function headlineOf(findings: Findings): string {
     return [`${none} ${period}${elections.length > 0 ? ', apart from startup' : ''}`, ...ending].join('; ');
   }
   const groups = groupsOf(incidents);
-  const causes = groups.map((group) => {
-    const all = incidents.length === 1 ? 'it' : incidents.length === 2 ? 'both' : 'all';
-    return groupInWords(group, groups.length === 1 ? all : count(group.length));
-  });
+  const causes = groups.map((group) => groupInWords(group, groups.length === 1));
   return [`${plural(incidents.length, 'election')} ${period}`, ...causes, ...ending].join('; ');
 }
 
@@ -61,10 +59,11 @@ function groupsOf(incidents: readonly Election[]): Election[][] {
     .sort((a, b) => size(b) - size(a));
 }
 
-function groupInWords(group: readonly Election[], subject: string): string {
-  const [first] = group;
+function groupInWords(group: readonly Election[], isAll: boolean): string {
+  const { 0: first, length } = group;
   if (first === undefined || first.cause === 'unknown' || first.cause === 'startup')
-    return `the logs do not show the cause of ${subject === 'both' ? 'either' : subject === 'all' ? 'any' : subject}`;
+    return `the logs do not show ${!isAll ? `the cause of ${count(length)}` : length === 1 ? 'its cause' : 'their causes'}`;
+  const subject = isAll ? (['it', 'both'][length - 1] ?? 'all') : count(length);
   const lengthsMs = group.flatMap(({ stall }) => stall?.ms ?? []);
   if (first.cause !== 'leader-stall' || lengthsMs.length < group.length)
     return `${subject} followed ${FOLLOWED[first.cause]}`;
@@ -73,7 +72,7 @@ function groupInWords(group: readonly Election[], subject: string): string {
   return `${subject} followed ${what} of ${about}${rangeInWords(lengthsMs)} on the leader`;
 }
 
-export function followsSlowSync({ cause, stall }: Election): boolean {
+function followsSlowSync({ cause, stall }: Election): boolean {
   return cause === 'leader-stall' && stall?.kind === 'disk';
 }
 
@@ -94,6 +93,37 @@ export function candidatesInWords({ candidates }: Election): string {
 export function leaderlessInWords({ leaderless }: Election): string | null {
   if (leaderless === null) return null;
   return `${leaderless.isLowerBound ? 'at least ' : ''}${lengthInWords(leaderless.ms)}`;
+}
+
+/** "2 failed terms, 1 with split votes"; null if the first term was won. */
+export function failedTermsInWords({ failedTermCount, splitVotes }: Election): string | null {
+  if (failedTermCount === 0) return null;
+  return `${plural(failedTermCount, 'failed term')}, ${splitVotes === 0 ? 'no split votes' : plural(splitVotes, 'split vote')}`;
+}
+
+export const SOURCE_LABELS: Readonly<Record<CurrentSetting['source'], string>> = {
+  given: 'as you gave them',
+  logs: 'from the logs',
+  file: 'from the configuration file',
+  assumed: 'assumed: the defaults',
+};
+
+/** "survives a stall of 900 ms; a crash costs 1.2 s (p99 2.7 s)" */
+export function ratingInWords({ survivesPauseMs, crashDowntimeMs: { p50, p99 } }: RatedSetting): string {
+  const tail = p99 === null ? '' : ` (p99 ${lengthInWords(p99)})`;
+  const crash = p50 === null ? '' : `; a crash costs ${lengthInWords(p50)}${tail}`;
+  return `always survives a stall of ${lengthInWords(survivesPauseMs)}${crash}`;
+}
+
+/** "Leader stall, 8 elections" */
+export function actionTitle({ cause, elections }: RemedyAction): string {
+  return `${cause === 'unknown' ? 'Unknown cause' : capitalised(CAUSE_LABELS[cause])}, ${plural(elections, 'election')}`;
+}
+
+/** "Used for the disk. 1200 values in …" */
+export function fileUseInWords({ usedAs, detail }: OtherFileUse): string {
+  if (usedAs === null) return `Not used. ${detail}`;
+  return `${usedAs === 'configuration' ? 'Used as the configuration' : `Used for the ${usedAs}`}. ${detail}`;
 }
 
 /** "850 ms", "1.2 s", "3 min" */
