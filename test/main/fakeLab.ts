@@ -177,6 +177,34 @@ export class FakeLab implements HostedLab, LabApi {
     return Promise.reject(new Error('not here'));
   }
 
+  async startDiagnosis(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
+  async sendChunk(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
+  async closeDiagnosis(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
+  async exportDiagnosis(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
+  async startWatch(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
+  async watchProgress(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
+  async stopWatch(): Promise<never> {
+    return Promise.reject(new Error('not here'));
+  }
+
   async compareRuns(): Promise<never> {
     return Promise.reject(new Error('not here'));
   }

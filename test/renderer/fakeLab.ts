@@ -51,6 +51,7 @@ import { systemAdvice } from '../../src/lab/advice/systemAdvice';
 import type { SystemAdvice } from '../../src/shared/predict/systemAdvice';
 import { fakeAdvice } from './fakeAdvice';
 import { FakeCluster } from './fakeCluster';
+import { FakeDiagnosis } from './fakeDiagnosis';
 import { FakeScenarios } from './fakeScenarios';
 import { FakeSweeps } from './fakeSweeps';
 import { threeServers } from './timeline/trace';
@@ -94,6 +95,14 @@ export class FakeLab implements LabApi {
   /** Tests tell it what goes wrong. */
   readonly safety = new SafetyChecker();
   readonly scenarios = new FakeScenarios();
+  readonly diagnosis = new FakeDiagnosis();
+  readonly startDiagnosis = this.diagnosis.calls.startDiagnosis;
+  readonly sendChunk = this.diagnosis.calls.sendChunk;
+  readonly closeDiagnosis = this.diagnosis.calls.closeDiagnosis;
+  readonly exportDiagnosis = this.diagnosis.calls.exportDiagnosis;
+  readonly startWatch = this.diagnosis.calls.startWatch;
+  readonly watchProgress = this.diagnosis.calls.watchProgress;
+  readonly stopWatch = this.diagnosis.calls.stopWatch;
   /** What `predict` answers with; null rejects. */
   simulate = true;
   /** Advice comes only when this is false. */

@@ -1,5 +1,5 @@
 import { diagnose } from '../../lab/remedy/diagnose';
-import { diagnosisPage } from '../../lab/report/diagnosisPage';
+import { diagnosisReportPage } from '../../lab/report/diagnosisReport';
 import { textFile } from '../../lab/runs/outgoingFile';
 import { FileExchange, type ExchangeCalls } from '../../lab/threads/fileExchange';
 import { builtWorkerEntry, WorkerThread } from '../../lab/threads/workerThread';
@@ -7,6 +7,7 @@ import { LabError } from '../../shared/basics/errors';
 import type { LabApi } from '../../shared/contract/calls';
 import type { ReadingStep } from '../../shared/contract/diagnosing';
 import type { Diagnosis } from '../../shared/diagnosis/diagnosis';
+import { VERSION } from '../version';
 import type { FileOffers } from '../windows/fileOffers';
 
 type Step = ReadingStep<Diagnosis>;
@@ -32,7 +33,7 @@ export class LogReading {
     exportDiagnosis: async () => {
       if (this.#diagnosis === null)
         throw new LabError('not-running', 'There is no diagnosis to export: add logs first.');
-      const page = diagnosisPage(this.#diagnosis);
+      const page = diagnosisReportPage(this.#diagnosis, VERSION);
       return Promise.resolve(this.files.offer(textFile('diagnosis.html', 'text/html', page)));
     },
   } satisfies Partial<LabApi>;

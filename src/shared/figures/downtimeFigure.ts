@@ -1,4 +1,4 @@
-import { count, duration, percentTick, plural } from '../basics/format';
+import { capitalised, count, duration, percentTick, plural } from '../basics/format';
 import { ecdf, histogram, niceStep, type Step } from '../basics/histogram';
 import type { DowntimeSpread } from '../results/spread';
 import { bandAround, isStepped, TAIL, withEnds } from './curve';
@@ -56,10 +56,14 @@ export interface SpreadFigure extends Omit<DowntimeFigure, 'downtimesMs' | 'capp
   readonly toMs: number;
   /** Downtimes of manual elections, marked along the axis. */
   readonly manualMs?: readonly number[];
+  /** What was timed, and what is counted; absent: the downtime of trials. */
+  readonly words?: { readonly time: string; readonly counted: string };
 }
 
+const OF_TRIALS = { time: 'downtime', counted: 'trial' };
+
 export function spreadFigure(figure: SpreadFigure): string {
-  const { spread, fromMs, toMs, predictedMs, bandHalfWidth, beside = [], heading } = figure;
+  const { spread, fromMs, toMs, predictedMs, bandHalfWidth, beside = [], heading, words = OF_TRIALS } = figure;
   const { bins, trials: total } = spread;
   const bars = (bins?.counts ?? []).map((value, i) => {
     const from = (bins?.start ?? 0) + i * (bins?.width ?? 0);
@@ -109,10 +113,10 @@ export function spreadFigure(figure: SpreadFigure): string {
   return plotSvg({
     ...SIZE,
     ...(heading === undefined ? {} : { heading }),
-    description: `Downtime of ${plural(total, 'trial')}: histogram and distribution from ${duration(fromMs)} to ${duration(toMs)}.`,
-    x: { label: 'downtime, ms', min: fromMs, max: toMs, tick: count, ticks: 9 },
+    description: `${capitalised(words.time)} of ${plural(total, words.counted)}: histogram and distribution from ${duration(fromMs)} to ${duration(toMs)}.`,
+    x: { label: `${words.time}, ms`, min: fromMs, max: toMs, tick: count, ticks: 9 },
     y: {
-      label: `trials per ${bins === null ? 'bin' : duration(bins.width)}`,
+      label: `${words.counted}s per ${bins === null ? 'bin' : duration(bins.width)}`,
       min: 0,
       max: top,
       tick: count,
@@ -149,9 +153,10 @@ function keyOf({
   bandHalfWidth,
   beside = [],
   manualMs = [],
+  words = OF_TRIALS,
 }: SpreadFigure): KeyEntry[] {
   return [
-    { name: 'trials', colour: 'grey', mark: 'area' },
+    { name: `${words.counted}s`, colour: 'grey', mark: 'area' },
     {
       name: bandHalfWidth === null ? 'share at or below' : 'share at or below, 95% band',
       colour: 'accent',

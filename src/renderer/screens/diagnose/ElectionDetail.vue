@@ -3,8 +3,7 @@ import { Maximize2 } from '@lucide/vue';
 import { computed } from 'vue';
 import { plainLine } from '../../../shared/basics/plainLine';
 import type { Election } from '../../../shared/diagnosis/findings';
-import { candidatesInWords } from '../../../shared/diagnosis/words';
-import { plural } from '../../basics/format';
+import { candidatesInWords, failedTermsInWords } from '../../../shared/diagnosis/words';
 import { failedTermInWords } from '../../widgets/timeline/failedTerms';
 import type { LoggedTrace } from '../../widgets/timeline/timeline';
 import TimelineLegend from '../../widgets/timeline/TimelineLegend.vue';
@@ -20,10 +19,11 @@ const LANE_PX = 38;
 
 const failedTerms = computed(() => {
   const { failedTermCount, failedTerms } = props.election;
-  if (failedTermCount === 0) return null;
+  const total = failedTermsInWords(props.election);
+  if (total === null) return null;
   const listed = failedTerms.slice(-LISTED_TERMS).map((one) => `Term ${one.term}: ${failedTermInWords(one)}`);
   const omission = listed.length > 0 && listed.length < failedTermCount ? ['…'] : [];
-  return [`${plural(failedTermCount, 'term')} before it had no leader.`, ...omission, ...listed].join(' ');
+  return [`${total}.`, ...omission, ...listed].join(' ');
 });
 </script>
 

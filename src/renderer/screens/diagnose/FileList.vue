@@ -3,6 +3,7 @@ import { ClipboardPaste, FilePlus, FolderPlus, X } from '@lucide/vue';
 import { computed, ref, useTemplateRef } from 'vue';
 import { sizeInWords } from '../../../shared/basics/limits';
 import { plainLine } from '../../../shared/basics/plainLine';
+import { fileUseInWords } from '../../../shared/diagnosis/words';
 import { count, plural } from '../../basics/format';
 import { useDiagnosisStore } from '../../state/diagnosis/diagnosisStore';
 import { chosenFiles, type LogFile } from '../../state/diagnosis/logFiles';
@@ -19,10 +20,7 @@ const rows = computed(() => store.files.map((one) => ({ name: one.name, ...useOf
 
 function useOf({ name, file }: LogFile): { readonly words: string; readonly isUnused: boolean } {
   const other = store.diagnosis?.remedy.otherFiles.find((one) => one.name === name);
-  if (other !== undefined) {
-    const use = other.usedAs === null ? 'Not used' : `Used for the ${other.usedAs}`;
-    return { words: `${use}. ${other.detail}`, isUnused: other.usedAs === null };
-  }
+  if (other !== undefined) return { words: fileUseInWords(other), isUnused: other.usedAs === null };
   const log = store.diagnosis?.files.find((one) => one.name === name);
   if (log === undefined) return { words: sizeInWords(Math.ceil(file.size / 1000) * 1000), isUnused: false };
   const words = `${count(log.understood)} of ${plural(log.lines, 'line')} understood`;

@@ -10,6 +10,7 @@ import ElectionList from './ElectionList.vue';
 import HistoryCharts from './HistoryCharts.vue';
 import NoLogs from './NoLogs.vue';
 import RemedyCard from './RemedyCard.vue';
+import ReplayPanel from './ReplayPanel.vue';
 
 const store = useDiagnosisStore();
 const history = computed(() => store.diagnosis && historyOfLogs(store.diagnosis));
@@ -26,6 +27,7 @@ const progress = computed(() => {
   <template v-else-if="store.diagnosis !== null && history !== null">
     <AnswerCard :diagnosis="store.diagnosis" />
     <RemedyCard :diagnosis="store.diagnosis" />
+    <ReplayPanel v-if="store.diagnosis.remedy.replay !== null" :replay="store.diagnosis.remedy.replay" />
     <template v-if="store.diagnosis.elections.length > 0">
       <HistoryCharts
         :history="history"

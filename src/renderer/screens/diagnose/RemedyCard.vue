@@ -1,34 +1,26 @@
 <script setup lang="ts">
-import { Compass, Download, Play } from '@lucide/vue';
+import { Compass } from '@lucide/vue';
 import { computed } from 'vue';
 import { plainLine } from '../../../shared/basics/plainLine';
-import type { Diagnosis, ReplayEngine } from '../../../shared/diagnosis/diagnosis';
-import { CAUSE_LABELS, lengthInWords } from '../../../shared/diagnosis/words';
-import { capitalised, UNKNOWN } from '../../basics/format';
+import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
+import { actionTitle, ratingInWords, SOURCE_LABELS } from '../../../shared/diagnosis/words';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
-import { useReplay } from '../../state/diagnosis/useReplay';
 import CopyableText from '../../widgets/ui/CopyableText.vue';
-import SegmentedField from '../../widgets/ui/SegmentedField.vue';
 import UiTip from '../../widgets/ui/UiTip.vue';
 import QuotedLines from './QuotedLines.vue';
 
-/** What to do, and the way to try it. */
 const props = defineProps<{ diagnosis: Diagnosis }>();
 const advisor = useAdvisorStore();
-const { engine, blocked, save, run } = useReplay(() => props.diagnosis);
 const remedy = computed(() => props.diagnosis.remedy);
 
-const ENGINES: Readonly<Record<ReplayEngine, string>> = { simulation: 'Simulation', etcd: 'Real etcd' };
-const engines = computed(() => (remedy.value.replay?.engines ?? []).map((value) => ({ value, name: ENGINES[value] })));
 const settings = computed(() => {
   const { current, change } = remedy.value;
   if (current === null || change === null) return [];
   return [
-    { name: current.source === 'assumed' ? 'Assumed' : 'Current', ...current },
-    { name: 'Advised', ...change },
+    { name: `Current (${SOURCE_LABELS[current.source]})`, rated: current },
+    { name: 'Advised', rated: change },
   ];
 });
-const orUnknown = (ms: number | null): string => (ms === null ? UNKNOWN : lengthInWords(ms));
 </script>
 
 <template>
@@ -46,31 +38,19 @@ const orUnknown = (ms: number | null): string => (ms === null ? UNKNOWN : length
     </header>
     <p class="lead">{{ plainLine(remedy.headline) }}</p>
     <template v-if="remedy.change !== null">
-      <table>
-        <thead>
-          <tr>
-            <td></td>
-            <th scope="col">Settings</th>
-            <th scope="col">Survives a stall of</th>
-            <th scope="col">No leader after a crash, p50 / p99</th>
-          </tr>
-        </thead>
-        <tbody>
-          <tr v-for="{ name, setting, survivesPauseMs, crashDowntimeMs } in settings" :key="name">
-            <th scope="row">{{ name }}</th>
-            <td>{{ setting.inShort }}</td>
-            <td>{{ lengthInWords(survivesPauseMs) }}</td>
-            <td>{{ orUnknown(crashDowntimeMs.p50) }} / {{ orUnknown(crashDowntimeMs.p99) }}</td>
-          </tr>
-        </tbody>
-      </table>
+      <dl>
+        <template v-for="{ name, rated } in settings" :key="name">
+          <dt>{{ name }}</dt>
+          <dd>{{ rated.setting.inShort }} <span class="soft">· {{ ratingInWords(rated) }}</span></dd>
+        </template>
+      </dl>
       <CopyableText v-for="(text, i) in remedy.change.steps" :key="text" :text="text">
         <span v-if="remedy.change.steps.length > 1" class="faint">Step {{ i + 1 }}, on all servers</span>
       </CopyableText>
     </template>
     <ul v-if="remedy.actions.length > 0" class="bullets">
-      <li v-for="{ cause, text } in remedy.actions" :key="text">
-        <strong>{{ capitalised(CAUSE_LABELS[cause]) }}:</strong> {{ plainLine(text) }}
+      <li v-for="action in remedy.actions" :key="action.text">
+        <strong>{{ actionTitle(action) }}:</strong> {{ plainLine(action.text) }}
       </li>
     </ul>
     <ul v-if="remedy.notes.length > 0" class="bullets soft" aria-label="Assumptions">
@@ -84,16 +64,6 @@ const orUnknown = (ms: number | null): string => (ms === null ? UNKNOWN : length
       <summary class="soft">Settings in the logs</summary>
       <QuotedLines :lines="diagnosis.settings.evidence" />
     </details>
-    <footer v-if="remedy.replay !== null" class="buttons">
-      <p><strong>Try it:</strong> replay these stalls with both settings.</p>
-      <SegmentedField v-if="engines.length > 1" v-model="engine" label="Replay on" :options="engines" />
-      <button type="button" class="button small-button" @click="save">
-        <Download :size="13" aria-hidden="true" />Save replay file
-      </button>
-      <button type="button" class="button primary small-button" :disabled="blocked !== null" :title="blocked ?? undefined" @click="run">
-        <Play :size="13" aria-hidden="true" />Run replay
-      </button>
-    </footer>
   </section>
 </template>
 
@@ -112,24 +82,7 @@ strong {
   font-weight: 600;
 }
 
-th,
-td {
-  padding: 4px 14px 4px 0;
-  font-weight: 400;
-  text-align: left;
-  overflow-wrap: normal;
-}
-
-thead {
-  color: var(--text-faint);
-  font-size: var(--size-small);
-}
-
-tbody tr {
-  border-top: 1px solid var(--line);
-}
-
-tbody th {
+dt {
   font-weight: 560;
 }
 
@@ -142,14 +95,4 @@ details > :not(summary) {
   margin-top: 4px;
 }
 
-footer {
-  margin-top: 2px;
-  padding-top: 9px;
-  border-top: 1px solid var(--line);
-}
-
-.panel footer p {
-  flex: 1;
-  max-width: none;
-}
 </style>

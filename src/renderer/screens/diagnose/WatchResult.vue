@@ -86,16 +86,6 @@ const status = computed(() => {
 
 <style scoped src="./diagnose.css"></style>
 <style scoped>
-dl {
-  display: grid;
-  grid-template-columns: max-content minmax(0, 1fr);
-  gap: 2px 20px;
-}
-
-dd {
-  grid-column: 2;
-}
-
 .elected {
   font-weight: 560;
 }

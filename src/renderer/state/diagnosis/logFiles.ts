@@ -1,5 +1,5 @@
-import { tooMany } from '../../../shared/basics/limits';
-import { CHUNK_BYTES, MAX_LOG_FILES } from '../../../shared/contract/diagnosing';
+import { MAX_LOG_FILES, tooMany } from '../../../shared/basics/limits';
+import { CHUNK_BYTES } from '../../../shared/contract/diagnosing';
 
 /** A file that the user added. The browser reads it from disk when a chunk is needed. */
 export interface LogFile {
@@ -40,7 +40,7 @@ async function addEntry(entry: FileSystemEntry, files: LogFile[]): Promise<void>
         reader.readEntries(resolve, reject);
       });
       if (batch.length === 0) return;
-      for (const child of batch) if (!child.name.startsWith('.')) await addEntry(child, files);
+      for (const child of batch) await addEntry(child, files);
     }
   }
 }
@@ -52,7 +52,8 @@ async function addEntry(entry: FileSystemEntry, files: LogFile[]): Promise<void>
  * @throws LimitError
  */
 export function withFiles(present: readonly LogFile[], added: readonly LogFile[]): LogFile[] {
-  const fresh = added.filter((one) => !present.some((other) => isSame(one, other)));
+  const known = new Set(present.map(identityOf));
+  const fresh = added.filter((one) => !known.has(identityOf(one)));
   checkCount(present.length + fresh.length);
   const names = new Set(present.map(({ name }) => name));
   const named = fresh
@@ -66,8 +67,8 @@ export function withFiles(present: readonly LogFile[], added: readonly LogFile[]
   return [...present, ...named];
 }
 
-function isSame({ file: a }: LogFile, { file: b }: LogFile): boolean {
-  return a.name === b.name && a.size === b.size && a.lastModified === b.lastModified;
+function identityOf({ file }: LogFile): string {
+  return `${file.lastModified} ${file.size} ${file.name}`;
 }
 
 function checkCount(count: number): void {

@@ -115,16 +115,16 @@ export const useSweepStore = defineStore('sweep', () => {
     ));
   }
 
-  /** Starts a sweep and opens it; one that has to wait is shown in the queue. Resolves to whether it did either. */
-  async function start(sweep: Sweep, show?: MetricId): Promise<boolean> {
-    if (blocked.value !== null) return false;
-    let isAccepted = false;
+  /** Starts a sweep and opens it; one that has to wait is shown in the queue. Resolves to its id, or null. */
+  async function start(sweep: Sweep, show?: MetricId): Promise<string | null> {
+    if (blocked.value !== null) return null;
+    let started: string | null = null;
     const waits = waitsFor.value !== null;
     starting.value = true;
     await lab.attempt(async (api) => {
       if (replacement.atStake !== null && (await isDeclined(sweep, api))) return;
       const { sweepId } = await api.startSweep(sweep);
-      isAccepted = true;
+      started = sweepId;
       if (waits) {
         close();
         return;
@@ -134,7 +134,7 @@ export const useSweepStore = defineStore('sweep', () => {
       void readList();
     });
     starting.value = false;
-    return isAccepted;
+    return started;
   }
 
   const stop = (): Promise<boolean> => lab.attempt((api) => api.stopSweep());

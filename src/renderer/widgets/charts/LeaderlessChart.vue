@@ -41,6 +41,7 @@ function figure(): string {
     toMs: view.value.maxMs,
     predictedMs: [],
     bandHalfWidth: null,
+    words: { time: props.title.toLowerCase(), counted: 'election' },
     heading: { title: props.title, about: basis.value },
   });
 }

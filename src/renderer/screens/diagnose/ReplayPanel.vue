@@ -1,0 +1,111 @@
+<script setup lang="ts">
+import { Download, Grid3x3, Play, Square } from '@lucide/vue';
+import { computed } from 'vue';
+import type { Replay, ReplayEngine } from '../../../shared/diagnosis/diagnosis';
+import { rangeInWords } from '../../../shared/diagnosis/words';
+import { axisLook, settingsOf } from '../../../shared/sweep/readings';
+import { count, UNKNOWN } from '../../basics/format';
+import { useReplayStore } from '../../state/diagnosis/replayStore';
+import SegmentedField from '../../widgets/ui/SegmentedField.vue';
+import SweepProgressBar from '../experiments/SweepProgressBar.vue';
+
+/** Replays the stalls, and compares the elections with each setting. */
+const props = defineProps<{ replay: Replay }>();
+const store = useReplayStore();
+
+const ENGINES: Readonly<Record<ReplayEngine, string>> = { simulation: 'Simulation', etcd: 'Real etcd' };
+const engines = computed(() => props.replay.engines.map((value) => ({ value, name: ENGINES[value] })));
+const isBusy = computed(() => store.isRunning || store.isWaiting);
+
+const rows = computed(() => {
+  const axes = store.result?.sweep.axes.map(axisLook) ?? [];
+  return (store.result?.cells ?? []).map((cell, number) => {
+    const elections = cell?.summary.spurious?.elections;
+    const stalls = (cell?.summary.trials ?? 0) * props.replay.stallsMs.length;
+    return {
+      settings: settingsOf(axes, number).map((pair) => pair.join(' ')).join(', '),
+      stalls: count(stalls),
+      elections: cell?.problem ?? (elections === undefined || stalls === 0 ? UNKNOWN : count(elections)),
+    };
+  });
+});
+const caption = computed(() => {
+  const where = store.result?.sweep.base.system === undefined ? 'The lab’s own nodes, simulated' : 'Real etcd members';
+  return store.result?.state === 'stopped' ? `${where}. The replay was stopped.` : where;
+});
+</script>
+
+<template>
+  <section class="card panel" aria-label="Try it">
+    <header class="buttons">
+      <h2>Try it</h2>
+      <p class="soft">Pause the leader for {{ rangeInWords(replay.stallsMs) }} with both settings.</p>
+      <SegmentedField v-if="engines.length > 1" v-model="store.engine" label="Replay on" :options="engines" />
+      <button type="button" class="button small-button" @click="store.save">
+        <Download :size="13" aria-hidden="true" />Save file
+      </button>
+      <button type="button" class="button small-button" :class="{ primary: !isBusy }" @click="isBusy ? store.stop() : store.run()">
+        <component :is="isBusy ? Square : Play" :size="13" aria-hidden="true" />{{ isBusy ? 'Stop replay' : 'Run replay' }}
+      </button>
+    </header>
+    <p v-if="store.isWaiting" role="status">The replay waits in the queue: one sweep or measurement runs at a time.</p>
+    <template v-else-if="store.result !== null">
+      <p v-if="store.result.problem !== null" class="problem" role="alert">{{ store.result.problem }}</p>
+      <table class="selectable">
+        <thead>
+          <tr>
+            <th scope="col">{{ caption }}</th>
+            <th scope="col">Stalls</th>
+            <th scope="col">Elections</th>
+          </tr>
+        </thead>
+        <tbody>
+          <tr v-for="{ settings, stalls, elections } in rows" :key="settings">
+            <th scope="row">{{ settings }}</th>
+            <td>{{ stalls }}</td>
+            <td>{{ elections }}</td>
+          </tr>
+        </tbody>
+      </table>
+      <footer class="buttons">
+        <SweepProgressBar v-if="store.isRunning" :view="store.result" />
+        <button type="button" class="button small-button" @click="store.openSweep">
+          <Grid3x3 :size="13" aria-hidden="true" />Open in Experiments
+        </button>
+      </footer>
+    </template>
+  </section>
+</template>
+
+<style scoped src="./diagnose.css"></style>
+<style scoped>
+.panel header p {
+  flex: 1;
+  max-width: none;
+  margin-left: 4px;
+}
+
+th,
+td {
+  padding: 4px 14px 4px 0;
+  font-weight: 400;
+  text-align: left;
+}
+
+thead {
+  color: var(--text-faint);
+  font-size: var(--size-small);
+}
+
+tbody tr {
+  border-top: 1px solid var(--line);
+}
+
+td:last-child {
+  font-weight: 600;
+}
+
+footer button {
+  margin-left: auto;
+}
+</style>
