@@ -15,7 +15,13 @@ const port = parentPort;
 if (port === null) throw new Error('worker.js is started by the lab, as a worker thread.');
 
 createBirpc<object, AdviseCalls & PredictCalls & SimulateCalls & TraceCalls & ExchangeCalls<Diagnosis>>(
-  { advise, predict: computePrediction, simulate: simulatePacked, viewTrace: viewOrRefusal, ...new FileExchange(diagnose).calls },
+  {
+    advise,
+    predict: computePrediction,
+    simulate: simulatePacked,
+    viewTrace: viewOrRefusal,
+    ...new FileExchange(diagnose).calls,
+  },
   {
     post: (data) => {
       port.postMessage(data);

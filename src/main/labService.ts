@@ -69,7 +69,10 @@ type LiveCalls = Pick<
 >;
 
 /** Calls that are about the window that makes them. */
-type WindowCalls = Pick<LabApi, 'watchLogs' | 'setVisible' | keyof LogReading['calls'] | keyof ClusterWatch['calls']>;
+type WindowCalls = Pick<
+  LabApi,
+  'watchLogs' | 'setVisible' | keyof LogReading['calls'] | keyof ClusterWatch['calls']
+>;
 
 export type LabFeatures = Omit<
   LabApi,

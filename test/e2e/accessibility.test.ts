@@ -1,52 +1,26 @@
-import { readFile } from 'node:fs/promises';
-import { createRequire } from 'node:module';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { findings, loadAxe } from './axe';
 import { launchChromium, newPage, serveLab, type ServedLab } from './support';
 
 /** What axe-core finds on each screen and panel, in both themes: nothing that keeps somebody from using it. */
 let lab: ServedLab;
 let browser: Browser;
 let page: Page;
-let axe: string;
 
 beforeAll(async () => {
-  axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
   lab = await serveLab();
   browser = await launchChromium();
   page = await newPage(browser, { viewport: { width: 1280, height: 800 } });
   await page.goto(lab.url);
   await page.getByText(/leads term \d+/).waitFor();
-  await page.evaluate(axe);
+  await loadAxe(page);
 });
 
 afterAll(async () => {
   await browser.close();
   await lab.end();
 });
-
-interface Violation {
-  readonly id: string;
-  readonly impact: string;
-  readonly nodes: readonly { readonly html: string }[];
-}
-
-/** Serious and critical findings, each with its first element. */
-async function findings(): Promise<readonly string[]> {
-  // A colour on its way to another may have too little contrast.
-  await page.evaluate(async () => {
-    const transitions = document.getAnimations().filter((animation) => animation instanceof CSSTransition);
-    await Promise.allSettled(transitions.map(({ finished }) => finished));
-  });
-  // A node's name tells in words what its disc shows in figures: it has all of them, in another order.
-  const violations = await page.evaluate<readonly Violation[]>(
-    `axe.run(document, { resultTypes: ['violations'], rules: { 'label-content-name-mismatch': { enabled: false } } })
-      .then(({ violations }) => violations)`,
-  );
-  return violations
-    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-    .map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`);
-}
 
 /** What opens over a screen or in the place of a part of it: how one comes there, and away again. */
 const PANELS: Readonly<
@@ -124,13 +98,14 @@ describe.each(['light', 'dark'] as const)('in the %s', (colorScheme) => {
     ['Live', 'Election timeout'],
     ['Experiments', 'Earlier sweeps'],
     ['Advisor', 'Which system'],
+    ['Diagnose', 'Why did my cluster'],
     ['Reference', 'More randomness'],
     ['Runs', 'No runs yet'],
   ])('%s can be used by everybody', async (screen, shows) => {
     await page.emulateMedia({ colorScheme });
     await page.getByRole('button', { name: screen, exact: true }).click();
     await page.getByText(shows).first().waitFor();
-    expect(await findings()).toEqual([]);
+    expect(await findings(page)).toEqual([]);
   });
 
   it('a verdict with its rollout can be used by everybody', async () => {
@@ -140,7 +115,7 @@ describe.each(['light', 'dark'] as const)('in the %s', (colorScheme) => {
     await page.getByLabel('Elections observed').fill('12');
     await page.keyboard.press('Enter');
     await page.getByText('Raise the timeouts').waitFor();
-    const found = await findings();
+    const found = await findings(page);
     await page.getByRole('button', { name: 'Reset' }).click();
     expect(found).toEqual([]);
   });
@@ -149,7 +124,7 @@ describe.each(['light', 'dark'] as const)('in the %s', (colorScheme) => {
     await page.emulateMedia({ colorScheme });
     await page.getByRole('button', { name: 'Live', exact: true }).click();
     await open();
-    const found = await findings();
+    const found = await findings(page);
     await leave();
     expect(found).toEqual([]);
   });

@@ -33,7 +33,12 @@ export class FakeDiagnosis {
     sendChunk: (chunk) => this.#exchange!.calls.supplyChunk(chunk),
     closeDiagnosis: () => Promise.resolve(this.#exchange?.close()),
     exportDiagnosis: () =>
-      Promise.resolve({ fileName: 'diagnosis.html', mimeType: 'text/html', path: `${OFFER_PATH}report`, rows: null }),
+      Promise.resolve({
+        fileName: 'diagnosis.html',
+        mimeType: 'text/html',
+        path: `${OFFER_PATH}report`,
+        rows: null,
+      }),
     startWatch: (request) => {
       this.watchRequests.push(request);
       this.#summary = null;
@@ -49,12 +54,17 @@ export class FakeDiagnosis {
         summary: this.#summary,
       }),
     stopWatch: () => {
-      this.#summary = { rows: [['Watched', '1 member']], advise: { command: 'raft-lab advise --for etcd', notes: [] } };
+      this.#summary = {
+        rows: [['Watched', '1 member']],
+        advise: { command: 'raft-lab advise --for etcd', notes: [] },
+      };
       return this.#unlessBroken(undefined);
     },
   } satisfies Partial<LabApi>;
 
   #unlessBroken<T>(answer: T): Promise<T> {
-    return this.watchProblem === null ? Promise.resolve(answer) : Promise.reject(new Error(this.watchProblem));
+    return this.watchProblem === null
+      ? Promise.resolve(answer)
+      : Promise.reject(new Error(this.watchProblem));
   }
 }

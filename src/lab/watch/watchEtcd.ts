@@ -130,7 +130,11 @@ async function followLeader(
   };
 }
 
-async function findPauses(endpoint: EtcdEndpoint, { everyMs, onPause }: WatchOptions, signal: AbortSignal): Promise<Pause[]> {
+async function findPauses(
+  endpoint: EtcdEndpoint,
+  { everyMs, onPause }: WatchOptions,
+  signal: AbortSignal,
+): Promise<Pause[]> {
   const connection = endpoint.connect();
   const probe = new PauseProbe(connection, (pause) => onPause?.(endpoint.name, pause));
   await repeat(

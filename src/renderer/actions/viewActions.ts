@@ -1,4 +1,14 @@
-import { BookOpenCheck, Command, Compass, FileCog, FileSearch, Grid3x3, History, Keyboard, Radio } from '@lucide/vue';
+import {
+  BookOpenCheck,
+  Command,
+  Compass,
+  FileCog,
+  FileSearch,
+  Grid3x3,
+  History,
+  Keyboard,
+  Radio,
+} from '@lucide/vue';
 import type { Component } from 'vue';
 import { useViewStore, type Screen } from '../state/view/viewStore';
 import type { LabAction } from './action';
@@ -30,7 +40,12 @@ export function viewActions() {
       Compass,
     ),
     showDiagnose: {
-      ...goTo('diagnose', 'Diagnose', 'Why your cluster elected a new leader, from its logs or by watching etcd.', FileSearch),
+      ...goTo(
+        'diagnose',
+        'Diagnose',
+        'Why your cluster elected a new leader, from its logs or by watching etcd.',
+        FileSearch,
+      ),
       keys: ['d'],
     },
     showReference: goTo('reference', 'Reference', 'Published experiments beside ours.', BookOpenCheck),

@@ -4,7 +4,10 @@ import { typedPathSchema } from './programs';
 /** The connection flags of `raft-lab watch`. The window's requests never use ETCDCTL_* variables. */
 export const watchRequestSchema = z.strictObject({
   /** Separated by commas. */
-  endpoints: z.string().max(10_000).regex(/[^\s,]/, 'must name an endpoint'),
+  endpoints: z
+    .string()
+    .max(10_000)
+    .regex(/[^\s,]/, 'must name an endpoint'),
   cluster: z.boolean(),
   cacert: typedPathSchema.optional(),
   cert: typedPathSchema.optional(),

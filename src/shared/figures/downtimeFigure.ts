@@ -63,7 +63,16 @@ export interface SpreadFigure extends Omit<DowntimeFigure, 'downtimesMs' | 'capp
 const OF_TRIALS = { time: 'downtime', counted: 'trial' };
 
 export function spreadFigure(figure: SpreadFigure): string {
-  const { spread, fromMs, toMs, predictedMs, bandHalfWidth, beside = [], heading, words = OF_TRIALS } = figure;
+  const {
+    spread,
+    fromMs,
+    toMs,
+    predictedMs,
+    bandHalfWidth,
+    beside = [],
+    heading,
+    words = OF_TRIALS,
+  } = figure;
   const { bins, trials: total } = spread;
   const bars = (bins?.counts ?? []).map((value, i) => {
     const from = (bins?.start ?? 0) + i * (bins?.width ?? 0);

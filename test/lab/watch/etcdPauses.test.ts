@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { classifyPauses, PauseProbe, type MemberPauses } from '../../../src/lab/watch/etcdPauses';
+import { classifyPauses, PauseProbe, type MemberPauses, type Pause } from '../../../src/lab/watch/etcdPauses';
 import type { HttpResponse } from '../../../src/lab/watch/httpConnection';
 
 describe('the probe', () => {
@@ -9,17 +9,22 @@ describe('the probe', () => {
   /** The pauses found if a first request takes 80 ms, and a second one ends as `respond` has it. */
   async function pausesAfter(respond: () => Partial<HttpResponse>): Promise<number[]> {
     const steps = [after(80), respond];
-    const probe = new PauseProbe({
-      send: () =>
-        Promise.resolve().then(() => ({
-          status: 200,
-          text: '',
-          dateMs: null,
-          isReused: true,
-          ...steps.shift()!(),
-        })),
-    });
+    const told: Pause[] = [];
+    const probe = new PauseProbe(
+      {
+        send: () =>
+          Promise.resolve().then(() => ({
+            status: 200,
+            text: '',
+            dateMs: null,
+            isReused: true,
+            ...steps.shift()!(),
+          })),
+      },
+      (pause) => told.push(pause),
+    );
     while (steps.length > 0) await probe.probe(new AbortController().signal);
+    expect(told).toEqual(probe.pauses);
     return probe.pauses.map(({ ms }) => ms);
   }
 

@@ -54,12 +54,14 @@ describe('the runs on disk', () => {
     expect(sortedRuns(runs, { by: 'split', descending: true }).at(-1)?.name).toBe('Wide');
   });
 
-  it('are made of files that are dropped anywhere on their screen; elsewhere a file falls, and opens nothing', async () => {
+  it('are made of files that are dropped anywhere on their screen; elsewhere a file is not imported', async () => {
     await twoRuns();
     const drop = async (on: Element, types: readonly string[]): Promise<boolean> => {
       const event = new Event('drop', { bubbles: true, cancelable: true });
       const files = [new File(['trial\n1\n1\n'], 'trials.csv')];
-      on.dispatchEvent(Object.assign(event, { dataTransfer: { types, files, dropEffect: 'copy' } }));
+      on.dispatchEvent(
+        Object.assign(event, { dataTransfer: { types, files, items: [], dropEffect: 'copy' } }),
+      );
       await vi.waitFor(() => settle());
       return event.defaultPrevented;
     };
@@ -69,8 +71,8 @@ describe('the runs on disk', () => {
     });
     const asked = opened().lab.calls.length;
     await click(opened().button('Live'));
-    expect(await drop(document.querySelector('.live')!, ['Files'])).toBe(true);
     expect(await drop(document.querySelector('.live')!, ['text/plain'])).toBe(false);
+    expect(await drop(document.querySelector('.live')!, ['Files'])).toBe(true);
     expect(
       opened()
         .lab.calls.slice(asked)

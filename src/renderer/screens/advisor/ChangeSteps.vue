@@ -13,7 +13,12 @@ const advisor = useAdvisorStore();
     <h3>
       Rollout <span class="faint">for {{ advice.description.place }}</span>
     </h3>
-    <CopyableText v-for="({ setting: { text } }, i) in advice.change" :key="text" :text="text" :disabled="advisor.stale">
+    <CopyableText
+      v-for="({ setting: { text } }, i) in advice.change"
+      :key="text"
+      :text="text"
+      :disabled="advisor.stale"
+    >
       <span v-if="advice.change.length > 1" class="faint">Step {{ i + 1 }}, on all servers</span>
     </CopyableText>
     <p>

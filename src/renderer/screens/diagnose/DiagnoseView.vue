@@ -19,7 +19,8 @@ const SOURCES = [
 
 function onPaste(event: ClipboardEvent): void {
   const { target, clipboardData } = event;
-  const isInField = target instanceof Element && target.closest('input:not([type="file"]), textarea') !== null;
+  const isInField =
+    target instanceof Element && target.closest('input:not([type="file"]), textarea') !== null;
   if (store.source !== 'logs' || clipboardData === null || isInField || isCovered()) return;
   const text = clipboardData.getData('text/plain');
   if (clipboardData.files.length > 0) void store.add(chosenFiles(clipboardData.files));

@@ -10,7 +10,12 @@ import TimelineLegend from '../../widgets/timeline/TimelineLegend.vue';
 import TimelinePlot from '../../widgets/timeline/TimelinePlot.vue';
 import QuotedLines from './QuotedLines.vue';
 
-const props = defineProps<{ election: Election; isPrevented: boolean; trace: LoggedTrace | null; withoutTimeline: string }>();
+const props = defineProps<{
+  election: Election;
+  isPrevented: boolean;
+  trace: LoggedTrace | null;
+  withoutTimeline: string;
+}>();
 const emit = defineEmits<{ enlarge: [] }>();
 
 const LISTED_TERMS = 5;
@@ -30,10 +35,16 @@ const failedTerms = computed(() => {
 <template>
   <div class="about">
     <p>{{ plainLine(election.explanation) }}</p>
-    <p v-if="election.candidates.length > 0"><strong>Possible causes:</strong> {{ candidatesInWords(election) }}.</p>
-    <p v-if="election.wouldDecide !== null"><strong>To decide:</strong> {{ plainLine(election.wouldDecide) }}</p>
+    <p v-if="election.candidates.length > 0">
+      <strong>Possible causes:</strong> {{ candidatesInWords(election) }}.
+    </p>
+    <p v-if="election.wouldDecide !== null">
+      <strong>To decide:</strong> {{ plainLine(election.wouldDecide) }}
+    </p>
     <p v-if="failedTerms !== null" class="soft">{{ plainLine(failedTerms) }}</p>
-    <p v-if="isPrevented" class="prevented">With the advised settings, this election would not have happened.</p>
+    <p v-if="isPrevented" class="prevented">
+      With the advised settings, this election would not have happened.
+    </p>
     <QuotedLines :lines="election.evidence" />
     <p v-if="trace === null" class="faint">{{ withoutTimeline }}</p>
     <template v-else>

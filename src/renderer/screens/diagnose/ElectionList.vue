@@ -20,7 +20,9 @@ const COLUMNS = ['Term', 'Time', 'Winner', 'Without a leader', 'Split votes', 'C
 const id = useId();
 const cause = ref<Cause | 'all'>('all');
 const all = computed(() => props.diagnosis.elections.map((election, place) => ({ election, place })));
-const rows = computed(() => all.value.filter(({ election }) => cause.value === 'all' || election.cause === cause.value));
+const rows = computed(() =>
+  all.value.filter(({ election }) => cause.value === 'all' || election.cause === cause.value),
+);
 const causes = computed(() => [
   { value: 'all' as const, name: `All causes (${count(all.value.length)})` },
   ...CAUSES.flatMap((value) => {
@@ -69,12 +71,23 @@ async function closeDialog(): Promise<void> {
 <template>
   <PagedTable v-model:position="position" title="Elections" :columns="COLUMNS" :rows="rows" empty="None.">
     <template #tools>
-      <SelectField :model-value="cause" label="Cause" hide-label :options="causes" @update:model-value="filter" />
+      <SelectField
+        :model-value="cause"
+        label="Cause"
+        hide-label
+        :options="causes"
+        @update:model-value="filter"
+      />
     </template>
     <template #default="{ row: { election, place } }">
       <tr class="election" @click="openPlace = openPlace === place ? null : place">
         <td class="unbroken">
-          <button :id="`${id}-${place}`" type="button" :aria-expanded="openPlace === place" :aria-label="titleOf(election)">
+          <button
+            :id="`${id}-${place}`"
+            type="button"
+            :aria-expanded="openPlace === place"
+            :aria-label="titleOf(election)"
+          >
             <component :is="openPlace === place ? ChevronDown : ChevronRight" :size="14" aria-hidden="true" />
             {{ election.term }}
           </button>
@@ -83,7 +96,9 @@ async function closeDialog(): Promise<void> {
         <td>{{ plainLine(election.leader) }}</td>
         <td class="unbroken">{{ leaderlessInWords(election) ?? UNKNOWN }}</td>
         <td>{{ count(election.splitVotes) }}</td>
-        <td class="unbroken"><span class="cause" :class="election.cause">{{ causeInWords(election) }}</span></td>
+        <td class="unbroken">
+          <span class="cause" :class="election.cause">{{ causeInWords(election) }}</span>
+        </td>
       </tr>
       <tr v-if="openPlace === place" class="detail">
         <td :colspan="COLUMNS.length">

@@ -70,7 +70,12 @@ function remove(name: string | null): void {
           <p class="name">{{ plainLine(name) }}</p>
           <p class="small" :class="isUnused ? 'unused' : 'faint'">{{ plainLine(words) }}</p>
         </div>
-        <button type="button" class="button quiet icon-only" :aria-label="`Remove ${name}`" @click="remove(name)">
+        <button
+          type="button"
+          class="button quiet icon-only"
+          :aria-label="`Remove ${name}`"
+          @click="remove(name)"
+        >
           <X :size="14" aria-hidden="true" />
         </button>
       </li>

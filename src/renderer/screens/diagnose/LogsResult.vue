@@ -18,7 +18,9 @@ const progress = computed(() => {
   if (store.reading.state !== 'reading') return null;
   const { bytes, totalBytes } = store.reading;
   const amount = totalBytes < 1e6 ? 'Reading…' : `${megabytes(bytes)} of ${megabytes(totalBytes)} read`;
-  return bytes < totalBytes ? { share: bytes / totalBytes, words: amount } : { share: 1, words: 'Finding causes and advice…' };
+  return bytes < totalBytes
+    ? { share: bytes / totalBytes, words: amount }
+    : { share: 1, words: 'Finding causes and advice…' };
 });
 </script>
 
@@ -32,7 +34,9 @@ const progress = computed(() => {
       <HistoryCharts
         :history="history"
         gap-title="Time without a leader"
-        :without-gaps="history.unknownGaps > 0 ? 'The logs do not show when the leaders were lost.' : 'No leader was lost.'"
+        :without-gaps="
+          history.unknownGaps > 0 ? 'The logs do not show when the leaders were lost.' : 'No leader was lost.'
+        "
       />
       <ElectionList :diagnosis="store.diagnosis" />
     </template>

@@ -15,16 +15,20 @@ const COMMANDS = [
     <h2 class="headline">Why did my cluster elect a new leader?</h2>
     <p>Drop the members’ logs anywhere in this window, or paste them. Folders and .gz files work too.</p>
     <p class="soft">
-      Logs of etcd (also in k3s and kubeadm), Consul, Vault, Nomad, NATS and OVSDB are detected. Add one for every member:
-      often only the old leader’s log shows the cause. A configuration file, a metrics page or fio output improves the
-      advice.
+      Logs of etcd (also in k3s and kubeadm), Consul, Vault, Nomad, NATS and OVSDB are detected. Add one for
+      every member: often only the old leader’s log shows the cause. A configuration file, a metrics page or
+      fio output improves the advice.
     </p>
     <table class="selectable">
-      <caption class="soft">To get a member’s log</caption>
+      <caption class="soft">
+        To get a member’s log
+      </caption>
       <tbody>
         <tr v-for="[name, command] in COMMANDS" :key="name">
           <th scope="row">{{ name }}</th>
-          <td><code>{{ command }}</code></td>
+          <td>
+            <code>{{ command }}</code>
+          </td>
         </tr>
       </tbody>
     </table>

@@ -4,7 +4,12 @@ import { computed } from 'vue';
 import { count } from '../../basics/format';
 
 /** A card with a table of any length, a page at a time. The default slot renders the `tr` elements of a row. */
-const props = defineProps<{ title: string; columns: readonly string[]; rows: readonly Row[]; empty: string }>();
+const props = defineProps<{
+  title: string;
+  columns: readonly string[];
+  rows: readonly Row[];
+  empty: string;
+}>();
 /** The page that has this row is shown. From 0. */
 const position = defineModel<number>('position', { default: 0 });
 defineSlots<{ default(props: { row: Row }): unknown; tools?(): unknown }>();
@@ -29,7 +34,9 @@ const turns = computed(() => [
       <h2>{{ title }}</h2>
       <slot name="tools" />
       <template v-if="lastPage > 0">
-        <span class="faint range">{{ count(first + 1) }}–{{ count(first + shown.length) }} of {{ count(rows.length) }}</span>
+        <span class="faint range"
+          >{{ count(first + 1) }}–{{ count(first + shown.length) }} of {{ count(rows.length) }}</span
+        >
         <button
           v-for="{ name, icon, to } in turns"
           :key="name"

@@ -41,7 +41,9 @@ const settings = computed(() => {
       <dl>
         <template v-for="{ name, rated } in settings" :key="name">
           <dt>{{ name }}</dt>
-          <dd>{{ rated.setting.inShort }} <span class="soft">· {{ ratingInWords(rated) }}</span></dd>
+          <dd>
+            {{ rated.setting.inShort }} <span class="soft">· {{ ratingInWords(rated) }}</span>
+          </dd>
         </template>
       </dl>
       <CopyableText v-for="(text, i) in remedy.change.steps" :key="text" :text="text">
@@ -94,5 +96,4 @@ summary {
 details > :not(summary) {
   margin-top: 4px;
 }
-
 </style>

@@ -23,14 +23,17 @@ const rows = computed(() => {
     const elections = cell?.summary.spurious?.elections;
     const stalls = (cell?.summary.trials ?? 0) * props.replay.stallsMs.length;
     return {
-      settings: settingsOf(axes, number).map((pair) => pair.join(' ')).join(', '),
+      settings: settingsOf(axes, number)
+        .map((pair) => pair.join(' '))
+        .join(', '),
       stalls: count(stalls),
       elections: cell?.problem ?? (elections === undefined || stalls === 0 ? UNKNOWN : count(elections)),
     };
   });
 });
 const caption = computed(() => {
-  const where = store.result?.sweep.base.system === undefined ? 'The lab’s own nodes, simulated' : 'Real etcd members';
+  const where =
+    store.result?.sweep.base.system === undefined ? 'The lab’s own nodes, simulated' : 'Real etcd members';
   return store.result?.state === 'stopped' ? `${where}. The replay was stopped.` : where;
 });
 </script>
@@ -44,11 +47,20 @@ const caption = computed(() => {
       <button type="button" class="button small-button" @click="store.save">
         <Download :size="13" aria-hidden="true" />Save file
       </button>
-      <button type="button" class="button small-button" :class="{ primary: !isBusy }" @click="isBusy ? store.stop() : store.run()">
-        <component :is="isBusy ? Square : Play" :size="13" aria-hidden="true" />{{ isBusy ? 'Stop replay' : 'Run replay' }}
+      <button
+        type="button"
+        class="button small-button"
+        :class="{ primary: !isBusy }"
+        @click="isBusy ? store.stop() : store.run()"
+      >
+        <component :is="isBusy ? Square : Play" :size="13" aria-hidden="true" />{{
+          isBusy ? 'Stop replay' : 'Run replay'
+        }}
       </button>
     </header>
-    <p v-if="store.isWaiting" role="status">The replay waits in the queue: one sweep or measurement runs at a time.</p>
+    <p v-if="store.isWaiting" role="status">
+      The replay waits in the queue: one sweep or measurement runs at a time.
+    </p>
     <template v-else-if="store.result !== null">
       <p v-if="store.result.problem !== null" class="problem" role="alert">{{ store.result.problem }}</p>
       <table class="selectable">

@@ -46,7 +46,9 @@ function submit(): void {
         <summary>TLS and authentication</summary>
         <div class="more">
           <div v-for="{ flag, name } in FILES" :key="flag">
-            <span class="name" aria-hidden="true">{{ name }} <code>--{{ flag }}</code></span>
+            <span class="name" aria-hidden="true"
+              >{{ name }} <code>--{{ flag }}</code></span
+            >
             <PathField v-model="form[flag]" :label="name" placeholder="Full path of a PEM file" />
           </div>
           <SwitchRow
@@ -57,7 +59,9 @@ function submit(): void {
           />
           <label>
             <span class="name">User <code aria-hidden="true">--user</code></span>
-            <span class="field"><input v-model="form.user" type="text" spellcheck="false" aria-label="User" /></span>
+            <span class="field"
+              ><input v-model="form.user" type="text" spellcheck="false" aria-label="User"
+            /></span>
           </label>
           <label>
             <span class="name">Password</span>
@@ -66,14 +70,20 @@ function submit(): void {
         </div>
       </details>
     </fieldset>
-    <button type="submit" class="button" :class="{ primary: isIdle }" :aria-disabled="store.state === 'stopping'">
+    <button
+      type="submit"
+      class="button"
+      :class="{ primary: isIdle }"
+      :aria-disabled="store.state === 'stopping'"
+    >
       <component :is="isIdle ? Play : Square" :size="14" aria-hidden="true" />
       {{ isIdle ? 'Start watching' : store.state === 'stopping' ? 'Stopping…' : 'Stop watching' }}
     </button>
   </form>
   <ul v-if="store.state === 'watching'" class="small selectable" aria-label="Members">
     <li v-for="{ url, isResponding } in store.progress?.endpoints ?? []" :key="url">
-      {{ url }} <span :class="isResponding ? 'faint' : 'problem'">{{ isResponding ? 'responds' : 'no response' }}</span>
+      {{ url }}
+      <span :class="isResponding ? 'faint' : 'problem'">{{ isResponding ? 'responds' : 'no response' }}</span>
     </li>
   </ul>
 </template>

@@ -15,7 +15,9 @@ const store = useWatchStore();
 const LIMITS =
   'A watch sees no causes: for those, add the members’ logs under Logs. A gap is the time between two sightings of a leader. It is not the downtime of clients, because a leader that waits for its disk or is cut off still answers as leader.';
 
-const history = computed(() => store.progress && historyOfWatch(store.entries, store.progress.fromMs, store.progress.toMs));
+const history = computed(
+  () => store.progress && historyOfWatch(store.entries, store.progress.fromMs, store.progress.toMs),
+);
 const newestFirst = computed(() => store.entries.toReversed().sort((a, b) => b.atMs - a.atMs));
 const headline = computed(() => {
   const { fromMs = 0, toMs = 0 } = store.progress ?? {};
@@ -26,7 +28,8 @@ const headline = computed(() => {
 const status = computed(() => {
   if (store.state === 'idle') return 'The watch has ended.';
   const last = store.entries.findLast(({ type }) => type !== 'pause');
-  const leader = last === undefined || last.type === 'lost' ? 'No leader is seen.' : `The leader is ${last.member}.`;
+  const leader =
+    last === undefined || last.type === 'lost' ? 'No leader is seen.' : `The leader is ${last.member}.`;
   return `Watching. ${leader}`;
 });
 </script>
@@ -36,7 +39,8 @@ const status = computed(() => {
     <section class="card panel selectable" aria-label="What was seen">
       <h2 class="headline">{{ headline }}</h2>
       <p v-if="store.problem !== null" class="problem" role="alert">
-        The watch broke off, and nothing after {{ timeInWords(store.progress.toMs) }} UTC is shown. {{ store.problem }}
+        The watch broke off, and nothing after {{ timeInWords(store.progress.toMs) }} UTC is shown.
+        {{ store.problem }}
       </p>
       <p v-else role="status">{{ plainLine(status) }}</p>
       <p class="soft">{{ LIMITS }}</p>
@@ -58,8 +62,17 @@ const status = computed(() => {
         <li v-for="note in store.progress.summary.advise.notes" :key="note">{{ note }}</li>
       </ul>
     </section>
-    <HistoryCharts :history="history" gap-title="Gaps at elections" without-gaps="No election has been seen." />
-    <PagedTable title="Elections and pauses" :columns="['Time (UTC)', 'Term', 'Event']" :rows="newestFirst" empty="No leader has been seen.">
+    <HistoryCharts
+      :history="history"
+      gap-title="Gaps at elections"
+      without-gaps="No election has been seen."
+    />
+    <PagedTable
+      title="Elections and pauses"
+      :columns="['Time (UTC)', 'Term', 'Event']"
+      :rows="newestFirst"
+      empty="No leader has been seen."
+    >
       <template #default="{ row }">
         <tr>
           <td class="unbroken soft">{{ timeInWords(row.atMs) }}</td>

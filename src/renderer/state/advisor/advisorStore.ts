@@ -175,7 +175,10 @@ export const useAdvisorStore = defineStore('advisor', () => {
     advice.value = null;
     view.screen = 'advisor';
     const which = diagnosis.remedy.change === null ? 'current' : 'advised';
-    useToastStore().undoable(`The form has the ${which} configuration of the diagnosis`, () => (inputs.value = before));
+    useToastStore().undoable(
+      `The form has the ${which} configuration of the diagnosis`,
+      () => (inputs.value = before),
+    );
   }
 
   /** Why nothing can be tried now, or null. */

@@ -50,7 +50,11 @@ function formOf({ environment, evidence }: AdviceRequest): EnvironmentForm {
         ...(syncs !== undefined && { count: syncs }),
         ...(syncs !== undefined && writesPerSecond && { spanMs: (1000 * syncs) / writesPerSecond }),
       }),
-      stall: file('stalls', stalls.duration, isMeasured('stallRate') ? { count: stalls.perDay, spanMs: MS_PER_DAY } : {}),
+      stall: file(
+        'stalls',
+        stalls.duration,
+        isMeasured('stallRate') ? { count: stalls.perDay, spanMs: MS_PER_DAY } : {},
+      ),
     },
   };
 }

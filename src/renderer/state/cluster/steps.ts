@@ -40,7 +40,9 @@ export function usualWayMs(messages: readonly TracedMessage[]): number {
  * @param nameOf of a node that changes
  */
 export function stepInWords(step: Step, facts: readonly StampedFact[], nameOf = nodeLetter): string {
-  return 'message' in step ? messageInWords(step.message, facts) : changeInWords(nameOf(step.node), step.change);
+  return 'message' in step
+    ? messageInWords(step.message, facts)
+    : changeInWords(nameOf(step.node), step.change);
 }
 
 /** @param facts as for `stepInWords` */

@@ -59,7 +59,10 @@ export const useDiagnosisStore = defineStore('diagnosis', () => {
     latest++;
     reading.value = how;
     // A lab that has gone has nothing left to close.
-    lab.lab().closeDiagnosis().catch(() => undefined);
+    lab
+      .lab()
+      .closeDiagnosis()
+      .catch(() => undefined);
   }
 
   /** Shows the screen, and diagnoses all files again. */
@@ -71,7 +74,9 @@ export const useDiagnosisStore = defineStore('diagnosis', () => {
       if (given.length === 0) throw new Error('There are no files in this folder.');
       const all = withFiles(files.value, given);
       if (all.length === files.value.length)
-        throw new Error(given.length === 1 ? 'This file is added already.' : 'These files are added already.');
+        throw new Error(
+          given.length === 1 ? 'This file is added already.' : 'These files are added already.',
+        );
       files.value = all;
     } catch (error) {
       toasts.problem(messageOf(error));

@@ -44,8 +44,14 @@ export function historyOfLogs({ span, members, elections }: Findings): ElectionH
   };
 }
 
-export function historyOfWatch(entries: readonly WatchEntry[], fromMs: number, toMs: number): ElectionHistory {
-  const won = entries.flatMap(({ atMs, term, member }) => (term === null ? [] : { atMs, term, leader: member }));
+export function historyOfWatch(
+  entries: readonly WatchEntry[],
+  fromMs: number,
+  toMs: number,
+): ElectionHistory {
+  const won = entries.flatMap(({ atMs, term, member }) =>
+    term === null ? [] : { atMs, term, leader: member },
+  );
   const hasLeader = entries.some(({ type }) => type === 'leads');
   return {
     fromMs,

@@ -14,7 +14,10 @@ export function chosenFiles(files: Iterable<File>): LogFile[] {
 
 /** Must be called while the drop event is handled: the browser empties the transfer afterwards. */
 export async function droppedFiles(transfer: DataTransfer): Promise<LogFile[]> {
-  const dropped = [...transfer.items].map((item) => ({ entry: item.webkitGetAsEntry(), file: item.getAsFile() }));
+  const dropped = [...transfer.items].map((item) => ({
+    entry: item.webkitGetAsEntry(),
+    file: item.getAsFile(),
+  }));
   const files: LogFile[] = [];
   for (const { entry, file } of dropped) {
     if (entry?.isDirectory === true) await addEntry(entry, files);

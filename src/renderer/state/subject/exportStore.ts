@@ -76,11 +76,27 @@ export const useExportStore = defineStore('export', () => {
         return [{ ...REPORT, save: () => saveOffer((api) => api.exportComparison(shown.request)) }];
       case 'diagnosis':
         return [
-          { title: 'Elections', format: 'CSV', about: 'one row per election', save: () => { saveElections(shown.diagnosis); } },
+          {
+            title: 'Elections',
+            format: 'CSV',
+            about: 'one row per election',
+            save: () => {
+              saveElections(shown.diagnosis);
+            },
+          },
           { ...REPORT, save: () => saveOffer((api) => api.exportDiagnosis()) },
         ];
       case 'watch':
-        return [{ title: 'Events', format: 'CSV', about: 'one row per leader change or pause', save: () => { saving.saveTable('watch', watched.table()); } }];
+        return [
+          {
+            title: 'Events',
+            format: 'CSV',
+            about: 'one row per leader change or pause',
+            save: () => {
+              saving.saveTable('watch', watched.table());
+            },
+          },
+        ];
       case 'none':
         return [];
     }

@@ -151,9 +151,13 @@ export const useSubjectStore = defineStore('subject', () => {
 
   function onDiagnose(): Subject {
     if (logs.source === 'watch')
-      return watched.entries.length === 0 ? none('Watch a cluster first.') : { type: 'watch', name: 'Watch of etcd' };
+      return watched.entries.length === 0
+        ? none('Watch a cluster first.')
+        : { type: 'watch', name: 'Watch of etcd' };
     const { diagnosis } = logs;
-    return diagnosis === null ? none('Diagnose some logs first.') : { type: 'diagnosis', name: 'Diagnosis', diagnosis };
+    return diagnosis === null
+      ? none('Diagnose some logs first.')
+      : { type: 'diagnosis', name: 'Diagnosis', diagnosis };
   }
 
   const onScreen = computed((): Subject => {

@@ -14,12 +14,7 @@ import UiTip from '../ui/UiTip.vue';
 import { traced, useTimelineStore } from '../../state/timeline/timelineStore';
 import ChartCard from './ChartCard.vue';
 import { downtimeView, shareAt, trialsAt } from '../../state/measurement/downtime';
-import {
-  downtimeFigure,
-  downtimePoints,
-  downtimeTable,
-  type DrawnDowntime,
-} from './downtimeExport';
+import { downtimeFigure, downtimePoints, downtimeTable, type DrawnDowntime } from './downtimeExport';
 import DowntimePlot from './DowntimePlot.vue';
 
 /** How long crashes left the cluster without a leader: bins, and the share at or below each duration. */

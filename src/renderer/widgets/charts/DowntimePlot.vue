@@ -100,5 +100,10 @@ function choose(event: MouseEvent): void {
 </script>
 
 <template>
-  <canvas ref="canvas" @pointermove="hoverMs = msAt($event)" @pointerleave="hoverMs = null" @click="choose"></canvas>
+  <canvas
+    ref="canvas"
+    @pointermove="hoverMs = msAt($event)"
+    @pointerleave="hoverMs = null"
+    @click="choose"
+  ></canvas>
 </template>

@@ -45,13 +45,21 @@ function figure(): string {
       <ul v-if="source.names.length > 0">
         <li v-for="(name, i) in source.names" :key="name" :title="name">
           <svg width="18" height="4" aria-hidden="true">
-            <path d="M0 2h18" :style="{ stroke: colourToken(i + 1) }" :stroke-dasharray="dashOf(i + 1).join(' ')" />
+            <path
+              d="M0 2h18"
+              :style="{ stroke: colourToken(i + 1) }"
+              :stroke-dasharray="dashOf(i + 1).join(' ')"
+            />
           </svg>
           <span>{{ name }}</span>
         </li>
       </ul>
     </template>
-    <TimePlot v-if="source.period === null || source.empty === null" :picture="picture" :period="source.period" />
+    <TimePlot
+      v-if="source.period === null || source.empty === null"
+      :picture="picture"
+      :period="source.period"
+    />
     <p v-if="source.empty !== null" class="empty">{{ source.empty }}</p>
   </ChartCard>
 </template>

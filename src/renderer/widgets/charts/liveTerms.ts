@@ -56,7 +56,8 @@ export function useLiveTerms(): ComputedRef<TermsSource> {
   }
 
   const data: Pick<TermsSource, 'lines' | 'reading' | 'figure' | 'points' | 'table'> = {
-    lines: (nowMs, c) => (lab.buffers.nodes.size > MOST_APART ? groupedLines(nowMs, c) : linesApart(nowMs, c)),
+    lines: (nowMs, c) =>
+      lab.buffers.nodes.size > MOST_APART ? groupedLines(nowMs, c) : linesApart(nowMs, c),
     reading(seconds) {
       const nowMs = lab.buffers.clock.at(performance.now());
       if (nowMs === null) return null;

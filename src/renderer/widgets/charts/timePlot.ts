@@ -152,7 +152,12 @@ function drawLine(
   }
 }
 
-function drawSeconds(context: CanvasRenderingContext2D, area: Area, x: (seconds: number) => number, shownS: number): void {
+function drawSeconds(
+  context: CanvasRenderingContext2D,
+  area: Area,
+  x: (seconds: number) => number,
+  shownS: number,
+): void {
   const step = secondsStep(context, area, shownS);
   for (let s = -shownS; s <= 0; s += step) {
     context.textAlign = s === -shownS ? 'left' : s === 0 ? 'right' : 'center';
@@ -161,7 +166,12 @@ function drawSeconds(context: CanvasRenderingContext2D, area: Area, x: (seconds:
 }
 
 /** A label that an edge would cut is left out. */
-function drawClock(context: CanvasRenderingContext2D, area: Area, x: (seconds: number) => number, ticks: readonly ClockTick[]): void {
+function drawClock(
+  context: CanvasRenderingContext2D,
+  area: Area,
+  x: (seconds: number) => number,
+  ticks: readonly ClockTick[],
+): void {
   context.textAlign = 'center';
   for (const tick of ticks) {
     const [px, half] = [x(tick.x), context.measureText(tick.label).width / 2];

@@ -46,7 +46,13 @@ export function wonTerms(history: ElectionHistory): TermsSource {
     empty: last === undefined ? withoutTerms : null,
     names: last === undefined ? [] : members,
     lines: (_, c) =>
-      lines.map(({ node, dash, points }) => ({ points, dash, colour: colourOf(c, node), fill: null, asidePx: 0 })),
+      lines.map(({ node, dash, points }) => ({
+        points,
+        dash,
+        colour: colourOf(c, node),
+        fill: null,
+        asidePx: 0,
+      })),
     reading(seconds) {
       const atMs = toMs + seconds * 1000;
       const held = won.findLast((one) => one.atMs <= atMs);
@@ -58,7 +64,13 @@ export function wonTerms(history: ElectionHistory): TermsSource {
       return {
         heading: { title: 'Terms', about: `from ${timeInWords(fromMs)}` },
         description: 'Each term that was won, in the colour of its winner.',
-        x: { label: 'time', min: xOf(fromMs), max: 0, at: [...ticks.keys()], tick: (x) => ticks.get(x) ?? '' },
+        x: {
+          label: 'time',
+          min: xOf(fromMs),
+          max: 0,
+          at: [...ticks.keys()],
+          tick: (x) => ticks.get(x) ?? '',
+        },
         lines,
         marks,
       };

@@ -30,7 +30,12 @@ const phases = computed(() =>
   phasesOf(props.trace).map(({ name, fromMs, toMs, isLowerBound }) => {
     const x = Math.max(props.left, xOf(fromMs));
     const width = Math.max(0, Math.min(props.left + props.inner, xOf(toMs)) - x);
-    return { name, x, width, words: `${name} ${isLowerBound === true ? '≥ ' : ''}${duration(toMs - fromMs)}` };
+    return {
+      name,
+      x,
+      width,
+      words: `${name} ${isLowerBound === true ? '≥ ' : ''}${duration(toMs - fromMs)}`,
+    };
   }),
 );
 const ticks = computed(() => {
@@ -44,7 +49,14 @@ const ticks = computed(() => {
 <template>
   <g>
     <g v-for="phase in phases" :key="phase.name">
-      <rect class="phase" :class="phase.name === 'no leader' ? 'election' : phase.name" :x="phase.x" y="0" :width="phase.width" :height="bottom" />
+      <rect
+        class="phase"
+        :class="phase.name === 'no leader' ? 'election' : phase.name"
+        :x="phase.x"
+        y="0"
+        :width="phase.width"
+        :height="bottom"
+      />
       <text
         v-if="phase.width > phase.words.length * LETTER_PX"
         class="phase-name"

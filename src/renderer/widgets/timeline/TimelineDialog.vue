@@ -80,11 +80,7 @@ function key(press: KeyboardEvent): void {
   <DialogRoot open @update:open="emit('close')">
     <DialogPortal>
       <DialogOverlay class="veil" />
-      <DialogContent
-        class="floating timeline"
-        @keydown="key"
-        @open-auto-focus="focusAll"
-      >
+      <DialogContent class="floating timeline" @keydown="key" @open-auto-focus="focusAll">
         <header>
           <div class="grow">
             <DialogTitle as="h2">{{ title }}</DialogTitle>

@@ -28,31 +28,33 @@ defineProps<{
       <svg viewBox="0 0 22 12"><path class="cross fault" d="M7.5 2.5l7 7m0-7l-7 7" /></svg>logged event
     </li>
     <template v-else>
-    <li>
-      <svg viewBox="0 0 22 12"><path class="solid" d="M11 1l5 5l-5 5l-5-5z" /></svg>vote asked
-    </li>
-    <li>
-      <svg viewBox="0 0 22 12"><path class="hollow" d="M11 1l5 5l-5 5l-5-5z" /></svg>given
-    </li>
-    <li>
-      <svg viewBox="0 0 22 12"><path class="cross" d="M7.5 2.5l7 7m0-7l-7 7" /></svg>refused or lost
-    </li>
-    <li>
-      <svg viewBox="0 0 22 12">
-        <line class="thin" x1="1" x2="18" y1="6" y2="6" />
-        <circle cx="18" cy="6" r="2.4" /></svg
-      >heartbeat, reply
-    </li>
-    <li>
-      <svg viewBox="0 0 22 12">
-        <line class="thick" x1="1" x2="13" y1="6" y2="6" />
-        <rect class="hollow" x="13" y="2" width="8" height="8" /></svg
-      >snapshot
-    </li>
+      <li>
+        <svg viewBox="0 0 22 12"><path class="solid" d="M11 1l5 5l-5 5l-5-5z" /></svg>vote asked
+      </li>
+      <li>
+        <svg viewBox="0 0 22 12"><path class="hollow" d="M11 1l5 5l-5 5l-5-5z" /></svg>given
+      </li>
+      <li>
+        <svg viewBox="0 0 22 12"><path class="cross" d="M7.5 2.5l7 7m0-7l-7 7" /></svg>refused or lost
+      </li>
+      <li>
+        <svg viewBox="0 0 22 12">
+          <line class="thin" x1="1" x2="18" y1="6" y2="6" />
+          <circle cx="18" cy="6" r="2.4" /></svg
+        >heartbeat, reply
+      </li>
+      <li>
+        <svg viewBox="0 0 22 12">
+          <line class="thick" x1="1" x2="13" y1="6" y2="6" />
+          <rect class="hollow" x="13" y="2" width="8" height="8" /></svg
+        >snapshot
+      </li>
     </template>
     <li class="keys">
-      <template v-if="withKeys"><kbd>←</kbd><kbd>→</kbd> move <kbd>+</kbd><kbd>−</kbd> zoom <kbd>0</kbd> all <kbd>F</kbd> failed term
-      <kbd>PgUp</kbd><kbd>PgDn</kbd> {{ of }}s · </template>ms from the {{ of === 'trial' ? 'crash' : 'win' }}
+      <template v-if="withKeys"
+        ><kbd>←</kbd><kbd>→</kbd> move <kbd>+</kbd><kbd>−</kbd> zoom <kbd>0</kbd> all <kbd>F</kbd> failed term
+        <kbd>PgUp</kbd><kbd>PgDn</kbd> {{ of }}s · </template
+      >ms from the {{ of === 'trial' ? 'crash' : 'win' }}
     </li>
   </ul>
 </template>

@@ -41,9 +41,13 @@ const nameOf = computed(() => namesOf(props.trace));
 const nodes = computed(() => serverIds(props.trace.nodes));
 /** Names of members often differ only at their end. */
 const laneNames = computed(() =>
-  nodes.value.map(nameOf.value).map((name) => (name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name)),
+  nodes.value
+    .map(nameOf.value)
+    .map((name) => (name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name)),
 );
-const leftPx = computed(() => LEFT_PX + NAME_LETTER_PX * (Math.max(...laneNames.value.map(({ length }) => length)) - 1));
+const leftPx = computed(
+  () => LEFT_PX + NAME_LETTER_PX * (Math.max(...laneNames.value.map(({ length }) => length)) - 1),
+);
 const innerPx = computed(() => Math.max(1, size.value.width - leftPx.value - RIGHT_PX));
 const scale = computed(() => innerPx.value / (view.value.toMs - view.value.fromMs));
 const laneStep = computed(() =>

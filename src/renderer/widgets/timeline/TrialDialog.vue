@@ -25,7 +25,6 @@ const story = computed(() => {
       : `${nodeLetter(record.newLeader)} leads term ${record.newTerm ?? '?'} after ${duration(record.downtimeMs)}`;
   return [...terms, end].join(', ');
 });
-
 </script>
 
 <template>

@@ -58,7 +58,14 @@ function laneOf(trace: Timeline, node: NodeId): Span[] {
   const close = (toMs: number): void => {
     if (toMs <= fromMs) return;
     const { process, role, term, cutOff } = state;
-    spans.push({ node, fromMs, toMs, state: process === 'up' ? role : process, term: hasTerms ? term : null, cutOff });
+    spans.push({
+      node,
+      fromMs,
+      toMs,
+      state: process === 'up' ? role : process,
+      term: hasTerms ? term : null,
+      cutOff,
+    });
     fromMs = toMs;
   };
   for (const event of events) {
@@ -107,7 +114,11 @@ function after(state: LaneState, event: LaneEvent): LaneState {
   if (fact.type === 'roleChanged')
     return standing(state, fact.reason === 'electionLost' ? 'refused' : fact.role, fact.term);
   if (fact.type === 'termAdvanced' || fact.type === 'leaderRecognised')
-    return standing(state, state.role === 'refused' || state.role === 'unknown' ? 'follower' : state.role, fact.term);
+    return standing(
+      state,
+      state.role === 'refused' || state.role === 'unknown' ? 'follower' : state.role,
+      fact.term,
+    );
   return state;
 }
 

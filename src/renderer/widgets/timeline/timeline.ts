@@ -22,5 +22,7 @@ export function zeroMsOf(trace: Timeline): number {
 }
 
 export function namesOf(trace: Timeline): (node: NodeId) => string {
-  return 'record' in trace ? nodeLetter : (node) => plainLine(trace.members[node - 1]?.name ?? nodeLetter(node));
+  return 'record' in trace
+    ? nodeLetter
+    : (node) => plainLine(trace.members[node - 1]?.name ?? nodeLetter(node));
 }

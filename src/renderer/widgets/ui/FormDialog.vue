@@ -2,7 +2,14 @@
 import UiDialog from './UiDialog.vue';
 
 /** A dialog with Cancel and one action. The slot takes labels and their fields. */
-defineProps<{ title: string; about: string; action: string; problem?: string | null; disabled?: boolean; wide?: boolean }>();
+defineProps<{
+  title: string;
+  about: string;
+  action: string;
+  problem?: string | null;
+  disabled?: boolean;
+  wide?: boolean;
+}>();
 const emit = defineEmits<{ submit: [] }>();
 const open = defineModel<boolean>('open', { required: true });
 </script>

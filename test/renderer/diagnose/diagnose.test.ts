@@ -1,0 +1,306 @@
+import { describe, expect, it, vi } from 'vitest';
+import { useAdvisorStore } from '../../../src/renderer/state/advisor/advisorStore';
+import { useDiagnosisStore } from '../../../src/renderer/state/diagnosis/diagnosisStore';
+import type { WatchEntry } from '../../../src/shared/contract/watching';
+import type { Diagnosis } from '../../../src/shared/diagnosis/diagnosis';
+import { diagnosisOf, election, findingsOf, stalled } from '../../lab/remedy/findings';
+import { WATCH_START_MS } from '../fakeDiagnosis';
+import { choose, click, oneWindow, settle, type OpenWindow } from '../support';
+
+const { start, opened } = oneWindow();
+
+const CRASH = diagnosisOf(findingsOf([election('crash')]));
+const STALLS = diagnosisOf(findingsOf([stalled(1200), stalled(3400)]));
+
+const shows = (words: string) =>
+  vi.waitFor(
+    () => {
+      expect(opened().text()).toContain(words);
+    },
+    { timeout: 20_000 },
+  );
+
+function drop(files: Readonly<Record<string, string>>): void {
+  const items = Object.entries(files).map(([name, text]) => ({
+    webkitGetAsEntry: () => null,
+    getAsFile: () => new File([text], name),
+  }));
+  const event = new Event('drop', { bubbles: true, cancelable: true });
+  document
+    .querySelector('main')!
+    .dispatchEvent(Object.assign(event, { dataTransfer: { types: ['Files'], items } }));
+}
+
+async function diagnosed(diagnosis: Diagnosis): Promise<OpenWindow> {
+  const open = await start();
+  open.lab.diagnosis.answer = () => diagnosis;
+  drop({ 'all.log': 'text' });
+  await shows('What to do');
+  return open;
+}
+
+const rows = (): string[] =>
+  [...document.querySelectorAll('tr.election')].map((row) =>
+    [...row.children].map((cell) => cell.textContent.trim()).join(' | '),
+  );
+
+describe('the files', () => {
+  it('are asked for at D, with an address of their own', async () => {
+    const { press, text } = await start();
+    await press('d');
+    expect(text()).toContain('Drop the members’ logs');
+    expect(text()).toContain('Everything stays on this machine');
+    expect(location.hash).toBe('#/diagnose');
+  });
+
+  it('are all diagnosed again when one is dropped, pasted or removed', async () => {
+    const { lab, button } = await start();
+    const answer = vi.fn(() => CRASH);
+    lab.diagnosis.answer = answer;
+    const got = (files: object) =>
+      vi.waitFor(() => {
+        expect(answer).toHaveBeenLastCalledWith(files);
+      });
+    drop({ 'etcd.log': 'one', empty: '' });
+    await got({ 'etcd.log': 'one', empty: '' });
+    drop({ 'etcd.log': 'another' });
+    await got({ 'etcd.log': 'one', empty: '', 'etcd (2).log': 'another' });
+    await click(button('Remove etcd.log'));
+    const clipboardData = { files: [], getData: () => 'größe' };
+    window.dispatchEvent(Object.assign(new Event('paste'), { clipboardData }));
+    await got({ empty: '', 'etcd (2).log': 'another', 'pasted-1': 'größe' });
+  });
+
+  it('are not taken while a dialog is open', async () => {
+    const { press } = await start();
+    await press('?');
+    drop({ 'm1.log': 'text' });
+    await settle();
+    expect(useDiagnosisStore().files).toEqual([]);
+  });
+
+  it('say how many lines were understood, or why they were not used', async () => {
+    const otherFiles = [{ name: 'cat.png', usedAs: null, detail: 'It is binary.' }];
+    await diagnosed({ ...CRASH, remedy: { ...CRASH.remedy, otherFiles } });
+    drop({ 'cat.png': 'x' });
+    await shows('Not used. It is binary.');
+    await shows('98 of 100 lines understood');
+  });
+
+  it('leave no earlier result after an error', async () => {
+    const { lab, text, press } = await diagnosed(CRASH);
+    lab.diagnosis.answer = () => Promise.reject(new Error('These logs are of two clusters.'));
+    drop({ 'other.log': 'text' });
+    await shows('two clusters');
+    expect(text()).not.toContain('followed a crash');
+    await press('e');
+    expect(text()).toContain('Diagnose some logs first.');
+  });
+
+  it('are not answered by a reading that was cancelled or replaced', async () => {
+    const { lab, button, text } = await start();
+    const waiting: ((diagnosis: Diagnosis) => void)[] = [];
+    lab.diagnosis.answer = () => new Promise((resolve) => waiting.push(resolve));
+    const reached = (n: number) => vi.waitUntil(() => waiting.length === n);
+    drop({ 'm1.log': 'text' });
+    await reached(1);
+    await click(button('Cancel'));
+    waiting[0]!(STALLS);
+    await settle();
+    expect(text()).toContain('The diagnosis was cancelled.');
+    await click(button('Read again'));
+    await reached(2);
+    drop({ 'm2.log': 'text' });
+    await reached(3);
+    expect(text()).not.toContain('cancelled');
+    waiting[2]!(CRASH);
+    waiting[1]!(STALLS);
+    await shows('it followed a crash');
+  });
+});
+
+describe('the elections', () => {
+  it('mark lower bounds in the list and the histogram, and leave out what is not known', async () => {
+    const { text } = await diagnosed(
+      diagnosisOf(
+        findingsOf([
+          election('crash', { leaderless: { ms: 12, isLowerBound: true }, splitVotes: 1 }),
+          election('partition', { leaderless: null }),
+        ]),
+      ),
+    );
+    expect(rows().slice(1)).toEqual([
+      '3 | 2026-01-05 08:00:20.000 | m2 | at least 12 ms | 1 | crash',
+      '4 | 2026-01-05 08:00:20.000 | m2 | n/a | 0 | partition',
+    ]);
+    expect(text()).toContain('longest ≥ 12 ms');
+    expect(text()).toContain('1 election · 1 is a lower bound · 1 more of unknown length');
+  });
+
+  it('name the candidates of an unknown cause, and show log lines as text', async () => {
+    const evidence = [{ file: 'm2.log', line: 7, member: 'm2', atMs: null, text: '<img src=x> \u202elost' }];
+    const unknown = election('unknown', {
+      candidates: ['crash', 'partition'],
+      wouldDecide: 'The log of m1.',
+      evidence,
+    });
+    const { text } = await diagnosed(diagnosisOf(findingsOf([unknown])));
+    expect(text()).toContain('Possible causes: crash or partition.');
+    expect(text()).toContain('To decide: The log of m1.');
+    expect(text()).toContain('m2.log:7<img src=x> lost');
+    expect(document.querySelector('img')).toBeNull();
+  });
+
+  it('come a page at a time, and can be filtered by cause', async () => {
+    const many = Array.from({ length: 3000 }, (_, i) => election(i === 2000 ? 'transfer' : 'crash'));
+    const { button, text } = await diagnosed(diagnosisOf(findingsOf(many)));
+    expect(rows()).toHaveLength(25);
+    await click(button('Last page'));
+    expect(text()).toContain('3001–3001 of 3001');
+    await choose('Cause', 'transfer (1)');
+    expect(rows()).toEqual([expect.stringMatching(/^2003 .* transfer$/)]);
+  });
+
+  it('have a timeline with the members’ names, which claims nothing of a member without a log', async () => {
+    const fact = { type: 'roleChanged', role: 'leader', term: 3, reason: 'electionWon' } as const;
+    const timeline = {
+      fromMs: -2000,
+      toMs: 500,
+      startsWith: { leader: 1, term: 2 },
+      facts: [{ atMs: 0, node: 2, fact }],
+      disturbances: [],
+    };
+    const members = ['m1', 'm2', 'm3'].map((name) => ({ name, hasLog: name !== 'm3' }));
+    const { button, text } = await diagnosed(
+      diagnosisOf(findingsOf([election('crash', { timeline })], { members })),
+    );
+    const texts = (selector: string) =>
+      [...document.querySelectorAll(selector)].map((one) => one.textContent.trim());
+    expect(texts('.plot .name')).toEqual(['m1', 'm2', 'm3']);
+    expect(texts('.plot .span')).toEqual(['leader, term 2', 'term 2', 'leader, term 3', 'not in the logs']);
+    await click(button('Open timeline'));
+    await click(button('Next event'));
+    expect(text()).toContain('0 ms: m2 has a majority of the votes, and leads term 3.');
+    await click(button('Previous election'));
+    expect(text()).toContain('Term 2, won by m2');
+  });
+
+  it('are saved as CSV at E', async () => {
+    const { press, text } = await diagnosed(STALLS);
+    const made = vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:x');
+    vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
+    await press('e');
+    expect(await (made.mock.lastCall![0] as Blob).text()).toMatch(/^term,time,leader/);
+    expect(text()).toContain('elections.csv saved to your downloads — 3 rows');
+  });
+});
+
+describe('the remedy', () => {
+  it('opens in the Advisor with the advised configuration, which Undo takes back', async () => {
+    const { button } = await diagnosed(STALLS);
+    const before = useAdvisorStore().inputs;
+    await click(button('Open in Advisor'));
+    expect(location.hash).toBe('#/advisor');
+    expect(useAdvisorStore().request).toMatchObject({
+      system: 'etcd',
+      present: STALLS.remedy.change!.setting.text,
+      environment: { nodes: 3 },
+    });
+    await click(button('Undo'));
+    expect(useAdvisorStore().inputs).toEqual(before);
+  });
+
+  it('is replayed as a sweep, whose result goes with the diagnosis', async () => {
+    const { button, lab, pass, text } = await diagnosed(STALLS);
+    await click(button('Real etcd'));
+    await click(button('Run replay'));
+    await shows('Real etcd members');
+    expect(lab.sweeps.kept).toMatchObject([{ sweep: { name: 'replay', base: { system: 'etcd' } } }]);
+    await pass(200);
+    lab.diagnosis.answer = () => ({ ...STALLS, notes: ['Another.'] });
+    drop({ 'm2.log': 'text' });
+    await shows('Another.');
+    expect(text()).not.toContain('Real etcd members');
+  });
+});
+
+describe('a watch', () => {
+  const entry = (
+    type: WatchEntry['type'],
+    seconds: number,
+    term: number | null,
+    ms: number | null,
+  ): WatchEntry => ({
+    type,
+    atMs: WATCH_START_MS + 1000 * seconds,
+    member: 'a:1',
+    term,
+    ms,
+    text: `(${type})`,
+  });
+
+  async function fill(selector: string, value: string): Promise<void> {
+    const field = document.querySelector<HTMLInputElement>(selector)!;
+    field.value = value;
+    field.dispatchEvent(new Event('input'));
+    await settle();
+  }
+
+  async function watchForm(): Promise<OpenWindow> {
+    const open = await start();
+    await open.press('d');
+    await click(open.button('Watch etcd'));
+    return open;
+  }
+
+  it('contacts nothing until an endpoint is typed, and stores nothing of the form', async () => {
+    const { lab, button } = await watchForm();
+    await click(button('Start watching'));
+    await shows('Enter the client URL');
+    expect(lab.diagnosis.watchRequests).toEqual([]);
+    await fill('[aria-label="Endpoints"]', '127.0.0.1:1\n127.0.0.1:2');
+    await fill('[type="password"]', 's3cret');
+    await click(button('Start watching'));
+    await shows('A password needs a user.');
+    await fill('[aria-label="User"]', 'root');
+    await click(button('Start watching'));
+    expect(lab.diagnosis.watchRequests).toMatchObject([
+      { endpoints: '127.0.0.1:1,127.0.0.1:2', login: { user: 'root', password: 's3cret' } },
+    ]);
+    await click(button('Stop watching'));
+    expect(JSON.stringify([await lab.preferences(), localStorage, location.href])).not.toMatch(
+      /s3cret|127\.0\.0\.1:2/,
+    );
+  });
+
+  it('shows elections and pauses as they come, and a summary at the end', async () => {
+    const { lab, button, text } = await watchForm();
+    lab.diagnosis.entries.push(entry('leads', 0, 2, null));
+    await fill('[aria-label="Endpoints"]', '127.0.0.1:1');
+    await click(button('Start watching'));
+    await shows('0 elections and 0 pauses seen in 40 s');
+    lab.diagnosis.entries.push(
+      entry('elected', 9, 3, 1500),
+      entry('pause', 7, null, 3000),
+      entry('lost', 20, null, null),
+    );
+    await shows('1 election and 1 pause seen');
+    expect(text().match(/\(\w+\)/g)).toEqual(['(UTC)', '(lost)', '(elected)', '(pause)', '(leads)']);
+    expect(text()).toContain('No leader is seen.');
+    expect(text()).toContain('longest 1.5 s');
+    expect(text()).toContain('not the downtime of clients');
+    await click(button('Stop watching'));
+    await shows('raft-lab advise --for etcd');
+    expect(text()).toContain('The watch has ended.');
+  });
+
+  it('says so when it breaks off', async () => {
+    const { lab, button, text } = await watchForm();
+    await fill('[aria-label="Endpoints"]', '127.0.0.1:1');
+    await click(button('Start watching'));
+    await shows('Watching.');
+    lab.diagnosis.watchProblem = 'The lab is not connected.';
+    await shows('The watch broke off');
+    expect(text()).not.toContain('Watching.');
+  });
+});

@@ -1,0 +1,50 @@
+import { expect, it } from 'vitest';
+import { diagnosedInputs } from '../../../src/renderer/state/advisor/diagnosedInputs';
+import { FIRST_ENVIRONMENT, inputsOf } from '../../../src/renderer/state/advisor/environment';
+import { historyOfLogs } from '../../../src/renderer/state/diagnosis/electionHistory';
+import { clockTicks } from '../../../src/renderer/widgets/charts/period';
+import { wonTerms } from '../../../src/renderer/widgets/charts/wonTerms';
+import { windowPreferencesSchema } from '../../../src/shared/contract/preferences';
+import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
+import {
+  diagnosisOf,
+  election,
+  findingsOf,
+  HOUR_MS,
+  lasting,
+  stalled,
+  START_MS,
+} from '../../lab/remedy/findings';
+
+it.each([
+  [40_000, ['08:00:00', '08:00:10', '08:00:20', '08:00:30', '08:00:40']],
+  [3 * HOUR_MS, ['08:00', '09:00', '10:00', '11:00']],
+  [30 * HOUR_MS, ['01-05 12:00', '01-06 00:00', '01-06 12:00']],
+  [72 * HOUR_MS, ['2026-01-06', '2026-01-07', '2026-01-08']],
+])('an axis of %d ms has round times', (ms, labels) => {
+  expect(clockTicks({ fromMs: START_MS, toMs: START_MS + ms }, 4).map(({ label }) => label)).toEqual(labels);
+});
+
+it('draws each term in its winner’s line until the next is won', () => {
+  const terms = wonTerms(historyOfLogs(findingsOf([election('crash', { leader: 'm3' })])));
+  const drawn = terms.figure().lines.map(({ points }) => points.map(({ x, y }) => `${x}:${y}`).join(' '));
+  expect(drawn).toEqual(['', '-39:2 -39:2 -20:2 -20:NaN', '-20:2 -20:3 0:3 0:NaN']);
+  expect(terms.reading(-21)).toBe('2026-01-05 08:00:19  term 2, won by m2');
+});
+
+it('says why logs have no terms chart', () => {
+  const without = (changed: object) =>
+    wonTerms(historyOfLogs(findingsOf([], { elections: [election('crash', changed)] }))).empty;
+  expect(without({ term: null })).toBe('These logs have no terms.');
+  expect(without({ atMs: null })).toBe('These logs have no timestamps.');
+});
+
+it('gives the Advisor the measured stalls, in a form that can be stored', () => {
+  const diagnosis = diagnosisOf(findingsOf([stalled(1200), stalled(1500)], lasting(3 * HOUR_MS)));
+  const before = { goal: DEFAULT_GOAL, form: FIRST_ENVIRONMENT, presentKeys: { consul: 'kept' } };
+  const inputs = diagnosedInputs(diagnosis, before)!;
+  const { environment, evidence } = inputsOf(inputs.form);
+  expect(evidence.sources).toMatchObject({ stalls: 'measured', stallRate: 'measured', persist: 'assumed' });
+  expect(environment.stalls).toEqual(diagnosis.remedy.advice!.request.environment.stalls);
+  expect(windowPreferencesSchema.parse({ advisor: inputs }).advisor?.presentKeys.consul).toBe('kept');
+});
