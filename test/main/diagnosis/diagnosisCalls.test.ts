@@ -49,12 +49,10 @@ describe('a diagnosis', () => {
       'm2.log': await logOf('m2.log'),
       'm3.log': await logOf('m3.log'),
     });
-    const truth = JSON.parse((await logOf('truth.json')).toString()) as {
-      leaders: { term: number; leader: string }[];
-    };
-    const won = (all: readonly { term: number | null; leader: string }[]) =>
-      all.map(({ term, leader }) => [term, leader]);
-    expect(won(elections)).toEqual(won(truth.leaders));
+    expect(elections).toMatchObject([
+      { term: 2, leader: 'm2', cause: 'startup' },
+      { term: 3, leader: 'm1', cause: 'leader-stall' },
+    ]);
     const { path } = await api.exportDiagnosis();
     expect(await text(lab.files.take(path)!.open())).toContain('m2.log');
     await expect(other.api.exportDiagnosis()).rejects.toThrow('no diagnosis');

@@ -1,0 +1,139 @@
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { gzipSync } from 'node:zlib';
+import type { Browser, Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { CHUNK_BYTES } from '../../src/shared/contract/diagnosing';
+import { fakeEtcd, metricsPage, STATUS, status } from '../lab/watch/fakeEtcd';
+import { findings, loadAxe } from './axe';
+import { LabWindow } from './labWindow';
+import { ARTIFACTS, ENDED_WELL, launchChromium, serveLab, type ServedLab } from './support';
+
+/** The Diagnose screen on the built lab, whose thread reads the logs. The tests follow each other. */
+const SLOW_DISK = fileURLToPath(new URL('../fixtures/incidents/etcd-17', import.meta.url));
+
+let lab: ServedLab;
+let browser: Browser;
+let window: LabWindow;
+let page: Page;
+let scratch: string;
+
+beforeAll(async () => {
+  scratch = await mkdtemp(join(tmpdir(), 'raft-lab-diagnose-'));
+  lab = await serveLab();
+  browser = await launchChromium();
+  window = await LabWindow.open(browser, lab.url);
+  page = window.page;
+  await loadAxe(page);
+});
+
+afterAll(async () => {
+  await browser.close();
+  await rm(scratch, { recursive: true });
+  expect(await lab.end()).toBe(ENDED_WELL);
+  expect(window.errors).toEqual([]);
+});
+
+const region = (name: string): Locator => page.getByRole('region', { name, exact: true });
+const hasFocus = (locator: Locator) => locator.evaluate((element) => element === document.activeElement);
+
+/** As from a file manager: only then does the page see folders. */
+async function drop(...files: string[]): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  const data = { items: [], files, dragOperationsMask: 1 };
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    await session.send('Input.dispatchDragEvent', { type, x: 600, y: 300, data });
+  await session.detach();
+}
+
+async function saved(button: string): Promise<string> {
+  const download = page.waitForEvent('download');
+  await window.button(button).click();
+  return readFile(await (await download).path(), 'utf8');
+}
+
+async function expectAccessible(): Promise<void> {
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme });
+    expect(await findings(page)).toEqual([]);
+  }
+}
+
+it('diagnoses a folder that is dropped on Live', async () => {
+  await drop(SLOW_DISK);
+  await region('What happened').getByText(/^1 election in .*fsync of 3 s on the leader/).waitFor();
+  expect(await region('Source').innerText()).toMatch(/etcd-17\/truth\.json\s+Not used/);
+  expect(await region('Elections').getByRole('list', { name: 'Log lines' }).innerText()).toMatch(/etcd-17\/m1\.log:\d+/);
+  await expectAccessible();
+  await page.screenshot({ path: join(ARTIFACTS, 'diagnose.png') });
+});
+
+it('saves the elections, the report and the replay', async () => {
+  expect(await window.export('Save CSV')).toMatchObject([
+    { term: '2', leader: 'm1', cause: 'startup' },
+    { term: '3', leader: 'm3', cause: 'leader-stall' },
+  ]);
+  expect(await saved('Save report')).toMatch(/^<!doctype html>[^]*fsync of 3 s/);
+  expect(await saved('Save file')).toContain('engine: simulation');
+});
+
+it('replays the stall: elections with the current settings, and none with the advised', async () => {
+  await window.button('Run replay').click();
+  const rows = region('Try it').locator('tbody tr');
+  await expect
+    .poll(() => rows.allInnerTexts())
+    .toEqual([expect.stringMatching(/\t200\t[1-9]\d\d$/), expect.stringMatching(/\t200\t0$/)]);
+});
+
+it('steps through timelines by keyboard, and returns to the election that was shown last', async () => {
+  await window.button('Open timeline').press('Enter');
+  await page.getByRole('dialog', { name: 'Term 3, won by m3' }).waitFor();
+  await expectAccessible();
+  await page.keyboard.press('PageUp');
+  await page.getByRole('dialog', { name: 'Term 2, won by m1' }).waitFor();
+  await page.keyboard.press('Escape');
+  await expect.poll(() => hasFocus(window.button('Term 2, won by m1'))).toBe(true);
+});
+
+it('lists the known formats for a file that is no log, and shows no result', async () => {
+  await window.button('Remove all').click();
+  await window.button('Paste').click();
+  await window.field('Text').fill('Dear team,\nthe cluster is slow.');
+  await window.button('Add').click();
+  await page.getByRole('alert').getByText(/etcd[^]*Consul/).waitFor();
+  expect(await region('What happened').count()).toBe(0);
+  await expectAccessible();
+});
+
+it('reads every line of a log of several chunks, and of a compressed one', async () => {
+  const [m1, m2] = await Promise.all(['m1', 'm2'].map((name) => readFile(join(SLOW_DISK, `${name}.log`), 'utf8')));
+  const last = `${m1!.trimEnd().split('\n').at(-1)!}\n`;
+  const long = m1! + last.repeat((3 * CHUNK_BYTES) / last.length);
+  const paths = [join(scratch, 'm1.log'), join(scratch, 'm2.log.gz')] as const;
+  await writeFile(paths[0], long);
+  await writeFile(paths[1], gzipSync(m2!));
+  await window.field('Log files').setInputFiles(paths);
+  await region('What happened').waitFor();
+  const files = await region('Source').innerText();
+  for (const text of [long, m2!]) expect(files).toContain(`of ${text.trimEnd().split('\n').length} lines understood`);
+});
+
+it('watches a cluster, at an address that a reload comes back to', async () => {
+  let raftTerm = '3';
+  const { address } = await fakeEtcd({ [STATUS]: () => status({ raftTerm }), '/metrics': () => [200, metricsPage()] });
+  await window.button('Watch etcd').click();
+  await page.getByText('TLS and authentication').click();
+  await window.field('Endpoints').fill(address);
+  await window.button('Start watching').click();
+  await page.getByText(`${address} leads term 3`).waitFor();
+  raftTerm = '4';
+  await page.getByText(`${address} leads term 4: elected`).waitFor();
+  await window.button('Stop watching').click();
+  await region('Summary').getByText(/^raft-lab advise --for etcd/).waitFor();
+  await expectAccessible();
+  await page.reload();
+  await page.getByText('Watch a running etcd cluster').waitFor();
+  expect(await window.field('Endpoints').inputValue()).toBe('');
+});
