@@ -63,9 +63,13 @@ async function expectAccessible(): Promise<void> {
 
 it('diagnoses a folder that is dropped on Live', async () => {
   await drop(SLOW_DISK);
-  await region('What happened').getByText(/^1 election in .*fsync of 3 s on the leader/).waitFor();
+  await region('What happened')
+    .getByText(/^1 election in .*fsync of 3 s on the leader/)
+    .waitFor();
   expect(await region('Source').innerText()).toMatch(/etcd-17\/truth\.json\s+Not used/);
-  expect(await region('Elections').getByRole('list', { name: 'Log lines' }).innerText()).toMatch(/etcd-17\/m1\.log:\d+/);
+  expect(await region('Elections').getByRole('list', { name: 'Log lines' }).innerText()).toMatch(
+    /etcd-17\/m1\.log:\d+/,
+  );
   await expectAccessible();
   await page.screenshot({ path: join(ARTIFACTS, 'diagnose.png') });
 });
@@ -75,7 +79,7 @@ it('saves the elections, the report and the replay', async () => {
     { term: '2', leader: 'm1', cause: 'startup' },
     { term: '3', leader: 'm3', cause: 'leader-stall' },
   ]);
-  expect(await saved('Save report')).toMatch(/^<!doctype html>[^]*fsync of 3 s/);
+  expect(await saved('Save report')).toMatch(/^<!doctype html>[^]*fsync of 3\ss/);
   expect(await saved('Save file')).toContain('engine: simulation');
 });
 
@@ -83,8 +87,11 @@ it('replays the stall: elections with the current settings, and none with the ad
   await window.button('Run replay').click();
   const rows = region('Try it').locator('tbody tr');
   await expect
-    .poll(() => rows.allInnerTexts())
-    .toEqual([expect.stringMatching(/\t200\t[1-9]\d\d$/), expect.stringMatching(/\t200\t0$/)]);
+    .poll(() => Promise.all([rows.first().innerText(), rows.last().innerText()]))
+    .toEqual([
+      'Current · Election timeout 900–1900 ms, PreVote off\t200\t200',
+      'Advised · Election timeout 4500–9500 ms, PreVote on\t200\t0',
+    ]);
 });
 
 it('steps through timelines by keyboard, and returns to the election that was shown last', async () => {
@@ -102,13 +109,18 @@ it('lists the known formats for a file that is no log, and shows no result', asy
   await window.button('Paste').click();
   await window.field('Text').fill('Dear team,\nthe cluster is slow.');
   await window.button('Add').click();
-  await page.getByRole('alert').getByText(/etcd[^]*Consul/).waitFor();
+  await page
+    .getByRole('alert')
+    .getByText(/etcd[^]*Consul/)
+    .waitFor();
   expect(await region('What happened').count()).toBe(0);
   await expectAccessible();
 });
 
 it('reads every line of a log of several chunks, and of a compressed one', async () => {
-  const [m1, m2] = await Promise.all(['m1', 'm2'].map((name) => readFile(join(SLOW_DISK, `${name}.log`), 'utf8')));
+  const [m1, m2] = await Promise.all(
+    ['m1', 'm2'].map((name) => readFile(join(SLOW_DISK, `${name}.log`), 'utf8')),
+  );
   const last = `${m1!.trimEnd().split('\n').at(-1)!}\n`;
   const long = m1! + last.repeat((3 * CHUNK_BYTES) / last.length);
   const paths = [join(scratch, 'm1.log'), join(scratch, 'm2.log.gz')] as const;
@@ -117,12 +129,16 @@ it('reads every line of a log of several chunks, and of a compressed one', async
   await window.field('Log files').setInputFiles(paths);
   await region('What happened').waitFor();
   const files = await region('Source').innerText();
-  for (const text of [long, m2!]) expect(files).toContain(`of ${text.trimEnd().split('\n').length} lines understood`);
+  for (const text of [long, m2!])
+    expect(files).toContain(`of ${text.trimEnd().split('\n').length} lines understood`);
 });
 
 it('watches a cluster, at an address that a reload comes back to', async () => {
   let raftTerm = '3';
-  const { address } = await fakeEtcd({ [STATUS]: () => status({ raftTerm }), '/metrics': () => [200, metricsPage()] });
+  const { address } = await fakeEtcd({
+    [STATUS]: () => status({ raftTerm }),
+    '/metrics': () => [200, metricsPage()],
+  });
   await window.button('Watch etcd').click();
   await page.getByText('TLS and authentication').click();
   await window.field('Endpoints').fill(address);
@@ -131,7 +147,9 @@ it('watches a cluster, at an address that a reload comes back to', async () => {
   raftTerm = '4';
   await page.getByText(`${address} leads term 4: elected`).waitFor();
   await window.button('Stop watching').click();
-  await region('Summary').getByText(/^raft-lab advise --for etcd/).waitFor();
+  await region('Summary')
+    .getByText(/^raft-lab advise --for etcd/)
+    .waitFor();
   await expectAccessible();
   await page.reload();
   await page.getByText('Watch a running etcd cluster').waitFor();

@@ -6,6 +6,9 @@ import { UNKNOWN_LEADER } from './leadershipWatch';
 import { electionsSeen, respondingMembers } from './watchAdvice';
 import type { TimedEvent, Watched, WatchedEndpoint } from './watchEtcd';
 
+export const UNWATCHED_MEMBERS =
+  'Give --endpoints of all members, or --cluster: the loss of a leader that is not watched is seen an election timeout late.';
+
 export function entryOfEvent(event: TimedEvent): WatchEntry {
   const member = event.leader === UNKNOWN_LEADER ? 'an unidentified member' : event.leader;
   return {

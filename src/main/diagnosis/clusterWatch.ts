@@ -1,7 +1,13 @@
 import { closeAll, findCluster, type EtcdCluster, type EtcdTarget } from '../../lab/watch/etcdDiscovery';
 import { adviseCommandOf } from '../../lab/watch/watchAdvice';
 import { DEFAULT_EVERY_MS, DEFAULT_METRICS_EVERY_MS, watchEtcd } from '../../lab/watch/watchEtcd';
-import { entryOfEvent, entryOfPause, sourceInWords, watchedRows } from '../../lab/watch/watchWords';
+import {
+  entryOfEvent,
+  entryOfPause,
+  sourceInWords,
+  UNWATCHED_MEMBERS,
+  watchedRows,
+} from '../../lab/watch/watchWords';
 import { LabError } from '../../shared/basics/errors';
 import type { LabApi } from '../../shared/contract/calls';
 import type { WatchEntry, WatchProgress, WatchRequest, WatchSummary } from '../../shared/contract/watching';
@@ -25,6 +31,7 @@ export class ClusterWatch {
         closeAll(cluster.endpoints);
         throw new LabError('busy', 'The watch was cancelled.');
       }
+      if ((cluster.voters ?? 0) > cluster.endpoints.length) notes.push(UNWATCHED_MEMBERS);
       this.#watch = new RunningWatch(cluster, notes, signal);
     },
     watchProgress: async (knownEntries) => {

@@ -177,7 +177,13 @@ describe('the elections', () => {
     const texts = (selector: string) =>
       [...document.querySelectorAll(selector)].map((one) => one.textContent.trim());
     expect(texts('.plot .name')).toEqual(['m1', 'm2', 'm3']);
-    expect(texts('.plot .span')).toEqual(['leader, term 2', 'term 2', 'leader, term 3', 'not in the logs']);
+    expect(texts('.plot .span')).toEqual([
+      'leader, term 2',
+      'not in the logs',
+      'term 2',
+      'leader, term 3',
+      'not in the logs',
+    ]);
     await click(button('Open timeline'));
     await click(button('Next event'));
     expect(text()).toContain('0 ms: m2 has a majority of the votes, and leads term 3.');

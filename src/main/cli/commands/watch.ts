@@ -1,7 +1,7 @@
 import { closeAll, findCluster } from '../../../lab/watch/etcdDiscovery';
 import { adviseCommandOf } from '../../../lab/watch/watchAdvice';
 import { DEFAULT_EVERY_MS, DEFAULT_METRICS_EVERY_MS, watchEtcd } from '../../../lab/watch/watchEtcd';
-import { sourceInWords } from '../../../lab/watch/watchWords';
+import { sourceInWords, UNWATCHED_MEMBERS } from '../../../lab/watch/watchWords';
 import { LabError } from '../../../shared/basics/errors';
 import { command, type Operands } from '../commandLine/command';
 import { choice, describeDefault, milliseconds, withDefault, type Values } from '../commandLine/flag';
@@ -73,11 +73,7 @@ async function watchUntilInterrupted(flags: Values<typeof FLAGS>): Promise<numbe
     takeOff();
     closeAll(cluster.endpoints);
   });
-  if (watched.environment.members > cluster.endpoints.length) {
-    note(
-      'Give --endpoints of all members, or --cluster: the loss of a leader that is not watched is seen an election timeout late.',
-    );
-  }
+  if (watched.environment.members > cluster.endpoints.length) note(UNWATCHED_MEMBERS);
   const advise = adviseCommandOf(watched);
   print(flags.json ? JSON.stringify({ ...watched, advise }, null, 2) : watchedAsText(watched, advise));
   return 0;

@@ -42,7 +42,8 @@ const settings = computed(() => {
         <template v-for="{ name, rated } in settings" :key="name">
           <dt>{{ name }}</dt>
           <dd>
-            {{ rated.setting.inShort }} <span class="soft">· {{ ratingInWords(rated) }}</span>
+            {{ rated.setting.inShort }}
+            <p class="soft">{{ ratingInWords(rated) }}</p>
           </dd>
         </template>
       </dl>

@@ -19,10 +19,12 @@ const isBusy = computed(() => store.isRunning || store.isWaiting);
 
 const rows = computed(() => {
   const axes = store.result?.sweep.axes.map(axisLook) ?? [];
-  return (store.result?.cells ?? []).map((cell, number) => {
+  return (store.result?.cells ?? []).map((cell, number, { length }) => {
     const elections = cell?.summary.spurious?.elections;
     const stalls = (cell?.summary.trials ?? 0) * props.replay.stallsMs.length;
     return {
+      // The file lists the current value of each axis first.
+      name: number === 0 ? 'Current' : number === length - 1 ? 'Advised' : 'Mixed',
       settings: settingsOf(axes, number)
         .map((pair) => pair.join(' '))
         .join(', '),
@@ -72,8 +74,10 @@ const caption = computed(() => {
           </tr>
         </thead>
         <tbody>
-          <tr v-for="{ settings, stalls, elections } in rows" :key="settings">
-            <th scope="row">{{ settings }}</th>
+          <tr v-for="{ name, settings, stalls, elections } in rows" :key="settings">
+            <th scope="row">
+              {{ name }} <span class="soft">· {{ settings }}</span>
+            </th>
             <td>{{ stalls }}</td>
             <td>{{ elections }}</td>
           </tr>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
+import { histogram } from '../../../shared/basics/histogram';
 import { lengthInWords } from '../../../shared/diagnosis/words';
 import { spreadFigure } from '../../../shared/figures/downtimeFigure';
 import { NO_SPREAD, spreadOf } from '../../../shared/results/spread';
@@ -14,9 +15,22 @@ import DowntimePlot from './DowntimePlot.vue';
 /** How long the elections of logs or of a watch took. */
 const props = defineProps<{ title: string; history: ElectionHistory; empty: string }>();
 
+const BINS = 20;
+const SHORTEST_AXIS_MS = 20;
+
 const hoverMs = ref<number | null>(null);
-const spread = computed(() => spreadOf(props.history.gapsMs, props.history.gapsMs.length));
-const view = computed(() => downtimeView(spread.value, NO_SPREAD, []));
+/** From 0: logs often have one or two elections, whose own range would be a hairline. */
+const spread = computed(() => {
+  const { gapsMs } = props.history;
+  const bins = histogram([0, ...gapsMs, Math.max(SHORTEST_AXIS_MS, gapsMs.at(-1) ?? 0)], BINS);
+  const counts = bins?.counts.map((n, i, { length }) => n - Number(i === 0) - Number(i === length - 1)) ?? [];
+  return { ...spreadOf(gapsMs, gapsMs.length), bins: bins && { ...bins, counts } };
+});
+const view = computed(() => {
+  const { bins } = spread.value;
+  const maxMs = bins === null ? SHORTEST_AXIS_MS : bins.width * (bins.counts.length + 1);
+  return { ...downtimeView(spread.value, NO_SPREAD, []), minMs: 0, maxMs };
+});
 const longest = computed(() => {
   const { gapsMs, lowerBounds } = props.history;
   const ms = gapsMs.at(-1);
@@ -67,7 +81,8 @@ function figure(): string {
     </template>
     <template #key>
       <ul v-if="longest !== null">
-        <li>ms · {{ basis }}</li>
+        <li class="basis">{{ basis }}</li>
+        <li>share at or below, ms</li>
       </ul>
     </template>
     <DowntimePlot v-if="longest !== null" v-model:hover-ms="hoverMs" :view="view" />
@@ -76,3 +91,12 @@ function figure(): string {
 </template>
 
 <style scoped src="./measured.css"></style>
+
+<style scoped>
+.key .basis::before {
+  width: 8px;
+  height: 8px;
+  border: 0;
+  background: color-mix(in srgb, var(--accent) 34%, transparent);
+}
+</style>

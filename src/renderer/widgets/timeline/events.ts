@@ -1,6 +1,7 @@
 import { isNotable, stepInWords, stepsOf, type Step } from '../../state/cluster/steps';
 import type { TracedDisturbance } from '../../../shared/results/trace';
 import { capitalised } from '../../basics/format';
+import { STATE_NAMES } from './spanWords';
 import { namesOf, type Timeline } from './timeline';
 
 /** What one goes through in a trial, one after another: votes, new roles, and what was done to the cluster. */
@@ -14,7 +15,10 @@ export function eventsOf({ messages, facts, disturbances }: Timeline): readonly 
 }
 
 export function eventInWords(event: TimelineEvent, trace: Timeline): string {
-  if (!('disturbance' in event)) return stepInWords(event, trace.facts, namesOf(trace));
-  // The text from a log may begin with a member's name.
-  return 'record' in trace ? capitalised(event.disturbance.text) : event.disturbance.text;
+  const nameOf = namesOf(trace);
+  if ('change' in event && 'role' in event.change && 'election' in trace && trace.election.term === null)
+    return `${nameOf(event.node)} becomes ${STATE_NAMES[event.change.role]}`;
+  if (!('disturbance' in event)) return stepInWords(event, trace.facts, nameOf);
+  const { node, text } = event.disturbance;
+  return 'election' in trace && node !== null ? `${text} (${nameOf(node)})` : capitalised(text);
 }

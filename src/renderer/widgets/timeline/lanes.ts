@@ -1,7 +1,7 @@
 import type { Fact, Role } from '../../../shared/cluster/facts';
 import { serverIds, type NodeId } from '../../../shared/basics/ids';
 import type { TracedDisturbance } from '../../../shared/results/trace';
-import type { Timeline } from './timeline';
+import type { LoggedTrace, Timeline } from './timeline';
 
 /**
  * A follower is `refused` from when a majority refused it its votes until another election or leader. `unknown`: the
@@ -52,7 +52,6 @@ function laneOf(trace: Timeline, node: NodeId): Span[] {
       .map((disturbance) => ({ atMs: disturbance.atMs, disturbance })),
   ].toSorted((a, b) => a.atMs - b.atMs);
   const spans: Span[] = [];
-  const hasTerms = 'record' in trace || trace.election.term !== null;
   let state = firstState(trace, node);
   let fromMs = trace.fromMs;
   const close = (toMs: number): void => {
@@ -63,7 +62,8 @@ function laneOf(trace: Timeline, node: NodeId): Span[] {
       fromMs,
       toMs,
       state: process === 'up' ? role : process,
-      term: hasTerms ? term : null,
+      // A log's timeline has 0 for a term that is not known.
+      term: term === 0 && 'election' in trace ? null : term,
       cutOff,
     });
     fromMs = toMs;
@@ -74,8 +74,26 @@ function laneOf(trace: Timeline, node: NodeId): Span[] {
     close(Math.min(event.atMs, trace.toMs));
     state = next;
   }
+  if ('election' in trace && isOutdated(state, node, trace)) {
+    const lostMs = state.role === 'leader' ? -(trace.election.leaderless?.ms ?? 0) : 0;
+    close(Math.min(trace.toMs, Math.max(lostMs, events.at(-1)?.atMs ?? -Infinity)));
+    state = UNKNOWN;
+  }
   close(trace.toMs);
   return spans;
+}
+
+const UNKNOWN: LaneState = { process: 'up', role: 'unknown', term: null, cutOff: false };
+
+/** Whether a member's last logged state is from before the election, so that it may not have lasted. */
+function isOutdated(
+  { process, role, term }: LaneState,
+  node: NodeId,
+  { election, members }: LoggedTrace,
+): boolean {
+  if (process !== 'up' || role === 'unknown') return false;
+  if (election.term !== null) return term === null || term < election.term;
+  return role === 'leader' && members[node - 1]?.name !== election.leader;
 }
 
 function firstState(trace: Timeline, node: NodeId): LaneState {
@@ -85,9 +103,7 @@ function firstState(trace: Timeline, node: NodeId): LaneState {
   const isKnown = 'record' in trace || (startsWith !== null && trace.members[node - 1]?.hasLog === true);
   const isStarting =
     'election' in trace && trace.disturbances.find((one) => one.node === node)?.effect === 'up';
-  return isKnown && !isStarting
-    ? { process: 'up', role: 'follower', term, cutOff: false }
-    : { process: 'up', role: 'unknown', term: null, cutOff: false };
+  return isKnown && !isStarting ? { process: 'up', role: 'follower', term, cutOff: false } : UNKNOWN;
 }
 
 /** The same object when nothing changes that is drawn. */

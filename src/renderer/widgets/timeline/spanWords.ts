@@ -1,7 +1,7 @@
 import { duration } from '../../basics/format';
 import type { Span } from './lanes';
 
-const NAMES: Readonly<Record<Span['state'], string>> = {
+export const STATE_NAMES: Readonly<Record<Span['state'], string>> = {
   follower: 'follower',
   preCandidate: 'pre-candidate',
   candidate: 'candidate',
@@ -14,18 +14,18 @@ const NAMES: Readonly<Record<Span['state'], string>> = {
 
 /** What fits on a bar that wide: its state and term, the term alone, or nothing. */
 export function labelOf({ state, term }: Span, widthPx: number): string {
-  if (term === null) return widthPx > NAMES[state].length * 6.2 + 8 ? NAMES[state] : '';
+  if (term === null) return widthPx > STATE_NAMES[state].length * 6.2 + 8 ? STATE_NAMES[state] : '';
   const long =
     state === 'follower'
       ? `term ${term}`
       : state === 'down' || state === 'refused'
         ? state
-        : `${NAMES[state]}, term ${term}`;
+        : `${STATE_NAMES[state]}, term ${term}`;
   if (widthPx > long.length * 6.2 + 8) return long;
   return state !== 'down' && widthPx > 20 ? String(term) : '';
 }
 
 export function spanWords({ state, term, fromMs, toMs, cutOff }: Span, name: string): string {
   const where = cutOff ? ', cut off' : '';
-  return `${name}: ${NAMES[state]}${where}${term === null ? '' : `, term ${term}`}, for ${duration(toMs - fromMs)}`;
+  return `${name}: ${STATE_NAMES[state]}${where}${term === null ? '' : `, term ${term}`}, for ${duration(toMs - fromMs)}`;
 }
