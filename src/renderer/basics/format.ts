@@ -24,3 +24,10 @@ export function dayAndTime(startedAt: string): string {
   const date = new Date(startedAt);
   return (date.getFullYear() === new Date().getFullYear() ? thisYear : earlier).format(date);
 }
+
+const LONGEST_NAME = 22;
+
+/** A member's name for a label. Its end stays, where the names of members usually differ. */
+export function shortName(name: string): string {
+  return name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name;
+}

@@ -3,7 +3,7 @@ import { MAX_LOG_FILES } from '../basics/limits';
 
 /** How a window hands its files to the lab: the lab asks for one chunk at a time, so neither holds a whole file. */
 
-export const CHUNK_BYTES = 512 << 10;
+export const CHUNK_BYTES = 1 << 20;
 
 export const diagnosisRequestSchema = z.strictObject({
   /** Their names. */

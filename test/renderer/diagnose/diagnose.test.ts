@@ -191,6 +191,20 @@ describe('the elections', () => {
     expect(text()).toContain('Term 2, won by m2');
   });
 
+  it('show a winner without a log as leader, and nothing of an old leader without one', async () => {
+    const timeline = {
+      fromMs: -2000,
+      toMs: 1000,
+      startsWith: { leader: 1, term: 2 },
+      facts: [],
+      disturbances: [],
+    };
+    const members = ['m1', 'm2'].map((name) => ({ name, hasLog: false }));
+    await diagnosed(diagnosisOf(findingsOf([election('unknown', { timeline })], { members })));
+    const spans = [...document.querySelectorAll('.plot .span')].map((span) => span.textContent.trim());
+    expect(spans).toEqual(['not in the logs', 'not in the logs', 'leader, term 3']);
+  });
+
   it('are saved as CSV at E', async () => {
     const { press, text } = await diagnosed(STALLS);
     const made = vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:x');
@@ -212,6 +226,7 @@ describe('the remedy', () => {
       present: STALLS.remedy.change!.setting.text,
       environment: { nodes: 3 },
     });
+    await shows('This verdict is for the configuration that Diagnose advises');
     await click(button('Undo'));
     expect(useAdvisorStore().inputs).toEqual(before);
   });

@@ -3,12 +3,14 @@ import { CircleArrowDown, CircleArrowUp, CircleCheck, TriangleAlert, Wrench } fr
 import { computed } from 'vue';
 import type { SystemAdvice, Verdict } from '../../../shared/predict/systemAdvice';
 import { SYSTEMS } from '../../../shared/systems';
+import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import ChangeSteps from './ChangeSteps.vue';
 import LeaderTable from './LeaderTable.vue';
 import SettingCard from './SettingCard.vue';
 
 /** The verdict for one system, then the evidence and the rollout. */
 const props = defineProps<{ advice: SystemAdvice }>();
+const advisor = useAdvisorStore();
 
 const ICONS: Partial<Record<Verdict, typeof Wrench>> = {
   keep: CircleCheck,
@@ -23,6 +25,10 @@ const tone = computed(() =>
 <template>
   <div class="page selectable">
     <section class="card" aria-label="Verdict" aria-live="polite">
+      <p v-if="advisor.isAdvised" class="warning">
+        <TriangleAlert :size="14" aria-hidden="true" />This verdict is for the configuration that Diagnose
+        advises, not for the one in your logs.
+      </p>
       <h2>
         <component
           :is="ICONS[advice.verdict] ?? Wrench"
@@ -39,7 +45,13 @@ const tone = computed(() =>
     </section>
     <div class="pair">
       <SettingCard
-        :title="advice.request.present === undefined ? 'Defaults' : 'Current'"
+        :title="
+          advisor.isAdvised
+            ? 'Advised by Diagnose'
+            : advice.request.present === undefined
+              ? 'Defaults'
+              : 'Current'
+        "
         :of="advice.present"
         :advice="advice"
       >

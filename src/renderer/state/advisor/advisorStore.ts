@@ -166,12 +166,17 @@ export const useAdvisorStore = defineStore('advisor', () => {
     },
   );
 
+  const advisedText = ref<string | null>(null);
+  /** The form's configuration is one that a diagnosis advises, and not the one that runs. */
+  const isAdvised = computed(() => request.value.present === advisedText.value);
+
   /** Opens the screen with the inputs of a diagnosis in place of the form's. */
   function adopt(diagnosis: Diagnosis): void {
     const before = inputs.value;
     const diagnosed = diagnosedInputs(diagnosis, before);
     if (diagnosed === null) return;
     inputs.value = diagnosed;
+    advisedText.value = diagnosis.remedy.change?.setting.text ?? null;
     advice.value = null;
     view.screen = 'advisor';
     const which = diagnosis.remedy.change === null ? 'current' : 'advised';
@@ -276,6 +281,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
     stop,
     open,
     adopt,
+    isAdvised,
     tryLive,
     measureLive,
   };

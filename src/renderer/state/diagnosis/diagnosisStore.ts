@@ -6,7 +6,7 @@ import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import { useLabStore } from '../cluster/labStore';
 import { useToastStore } from '../view/toastStore';
 import { useViewStore } from '../view/viewStore';
-import { base64Chunk, withFiles, type LogFile } from './logFiles';
+import { chunkReader, withFiles, type LogFile } from './logFiles';
 
 export type DiagnosisSource = 'logs' | 'watch';
 
@@ -34,6 +34,7 @@ export const useDiagnosisStore = defineStore('diagnosis', () => {
     const mine = ++latest;
     const all = files.value;
     const totalBytes = all.reduce((sum, { file }) => sum + file.size, 0);
+    const readChunk = chunkReader();
     let bytes = 0;
     reading.value = { state: 'reading', bytes, totalBytes };
     try {
@@ -41,7 +42,7 @@ export const useDiagnosisStore = defineStore('diagnosis', () => {
       while (mine === latest && step.type === 'read') {
         const wanted = all[step.file];
         if (wanted === undefined) throw new RangeError(`There is no file ${step.file}.`);
-        const base64 = await base64Chunk(wanted, step.offset);
+        const base64 = await readChunk(wanted, step.offset);
         if (mine !== latest) return;
         // The lab stops early in a file that it cannot use.
         const before = all.slice(0, step.file).reduce((sum, { file }) => sum + file.size, 0);

@@ -78,8 +78,22 @@ function checkCount(count: number): void {
   if (count > MAX_LOG_FILES) throw tooMany('The selection', MAX_LOG_FILES, 'files');
 }
 
+/** Reads chunks as base64. The one after each is read ahead, while the lab works. */
+export function chunkReader(): (from: LogFile, offset: number) => Promise<string> {
+  let ahead: { readonly from: LogFile; readonly offset: number; readonly chunk: Promise<string> } | null =
+    null;
+  return (from, offset) => {
+    const chunk = ahead?.from === from && ahead.offset === offset ? ahead.chunk : base64Chunk(from, offset);
+    const next = offset + CHUNK_BYTES;
+    ahead = next < from.file.size ? { from, offset: next, chunk: base64Chunk(from, next) } : null;
+    // Its error is reported if the lab asks for it.
+    ahead?.chunk.catch(() => undefined);
+    return chunk;
+  };
+}
+
 /** @throws Error with a message for people */
-export function base64Chunk({ name, file }: LogFile, offset: number): Promise<string> {
+function base64Chunk({ name, file }: LogFile, offset: number): Promise<string> {
   return new Promise((resolve, reject) => {
     const reader = new FileReader();
     reader.onload = () => {

@@ -73,7 +73,8 @@ function figure(): string {
   >
     <template #reading>
       <span v-if="hoverMs !== null && longest !== null" class="hovered"
-        >≤ {{ lengthInWords(hoverMs) }}: {{ percent(shareAt(view.measured, hoverMs)) }}</span
+        >≤ {{ lengthInWords(hoverMs) }}: {{ history.lowerBounds > 0 ? 'at most' : '' }}
+        {{ percent(shareAt(view.measured, hoverMs)) }}</span
       >
       <span v-else-if="longest !== null"
         >longest <strong>{{ longest }}</strong></span

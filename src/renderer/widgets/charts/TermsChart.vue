@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { linesFigure } from '../../../shared/figures/linesFigure';
-import { count } from '../../basics/format';
+import { count, shortName } from '../../basics/format';
 import { colourToken, dashOf, type Colours } from '../ui/colours';
 import { rangeOf } from './bucket';
 import ChartCard from './ChartCard.vue';
@@ -51,7 +51,7 @@ function figure(): string {
               :stroke-dasharray="dashOf(i + 1).join(' ')"
             />
           </svg>
-          <span>{{ name }}</span>
+          {{ shortName(name) }}
         </li>
       </ul>
     </template>
@@ -73,12 +73,5 @@ function figure(): string {
 
 li path {
   stroke-width: 2;
-}
-
-li span {
-  overflow: hidden;
-  max-width: 160px;
-  text-overflow: ellipsis;
-  white-space: nowrap;
 }
 </style>

@@ -19,7 +19,7 @@ const props = defineProps<{
 
 const TICK_EVERY_PX = 90;
 /** So near to the edge a tick's words would be cut off in their middle. */
-const LAST_TICK_PX = 20;
+const EDGE_PX = 20;
 const LETTER_PX = 6.1;
 
 const xOf = (ms: number): number =>
@@ -68,7 +68,12 @@ const ticks = computed(() => {
     </g>
     <g v-for="tick in ticks" :key="tick.x">
       <line class="grid" :x1="tick.x" :x2="tick.x" :y1="top" :y2="bottom" />
-      <text class="tick" :class="{ last: tick.x > left + inner - LAST_TICK_PX }" :x="tick.x" :y="bottom + 16">
+      <text
+        class="tick"
+        :class="{ first: tick.x < left + EDGE_PX, last: tick.x > left + inner - EDGE_PX }"
+        :x="tick.x"
+        :y="bottom + 16"
+      >
         {{ tick.words }}
       </text>
     </g>
@@ -105,6 +110,10 @@ const ticks = computed(() => {
   fill: var(--text-faint);
   font-size: 11px;
   text-anchor: middle;
+}
+
+.tick.first {
+  text-anchor: start;
 }
 
 .tick.last {

@@ -2,7 +2,7 @@
 import { computed, shallowRef, useId, useTemplateRef } from 'vue';
 import { serverIds, type NodeId } from '../../../shared/basics/ids';
 import { colourToken } from '../ui/colours';
-import { ordinal } from '../../basics/format';
+import { ordinal, shortName } from '../../basics/format';
 import { useSize } from '../ui/useSize';
 import { lookOf, messageWords, shownMessages } from './arrows';
 import type { TimelineEvent } from './events';
@@ -25,7 +25,6 @@ const view = defineModel<Viewport>('view', { required: true });
 
 const LEFT_PX = 46;
 const NAME_LETTER_PX = 7;
-const LONGEST_NAME = 22;
 const RIGHT_PX = 16;
 const TOP_PX = 40;
 const BOTTOM_PX = 26;
@@ -39,12 +38,7 @@ const pointed = shallowRef<{ readonly words: string; readonly x: number; readonl
 const clipId = useId();
 const nameOf = computed(() => namesOf(props.trace));
 const nodes = computed(() => serverIds(props.trace.nodes));
-/** Names of members often differ only at their end. */
-const laneNames = computed(() =>
-  nodes.value
-    .map(nameOf.value)
-    .map((name) => (name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name)),
-);
+const laneNames = computed(() => nodes.value.map(nameOf.value).map(shortName));
 const leftPx = computed(
   () => LEFT_PX + NAME_LETTER_PX * (Math.max(...laneNames.value.map(({ length }) => length)) - 1),
 );

@@ -99,11 +99,12 @@ function isOutdated(
 function firstState(trace: Timeline, node: NodeId): LaneState {
   const { startsWith } = trace;
   const term = startsWith?.term ?? ('record' in trace ? trace.record.oldTerm : null);
-  if (startsWith?.leader === node) return { process: 'up', role: 'leader', term, cutOff: false };
   const isKnown = 'record' in trace || (startsWith !== null && trace.members[node - 1]?.hasLog === true);
   const isStarting =
     'election' in trace && trace.disturbances.find((one) => one.node === node)?.effect === 'up';
-  return isKnown && !isStarting ? { process: 'up', role: 'follower', term, cutOff: false } : UNKNOWN;
+  return isKnown && !isStarting
+    ? { process: 'up', role: startsWith?.leader === node ? 'leader' : 'follower', term, cutOff: false }
+    : UNKNOWN;
 }
 
 /** The same object when nothing changes that is drawn. */

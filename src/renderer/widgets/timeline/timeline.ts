@@ -13,7 +13,20 @@ export type Timeline = TrialTrace | LoggedTrace;
 
 export function loggedTraceOf(election: Election, members: readonly LoggedMember[]): LoggedTrace | null {
   const { timeline } = election;
-  return timeline && { ...timeline, election, members, nodes: members.length, messages: [], traceEvery: 1 };
+  if (timeline === null) return null;
+  const winner = members.findIndex(({ name, hasLog }) => name === election.leader && !hasLog) + 1;
+  // A winner without a log has no fact of its own: its peers name it.
+  const fact = {
+    type: 'roleChanged',
+    role: 'leader',
+    term: election.term ?? 0,
+    reason: 'electionWon',
+  } as const;
+  const facts =
+    winner === 0
+      ? timeline.facts
+      : [...timeline.facts, { atMs: 0, node: winner, fact }].sort((a, b) => a.atMs - b.atMs);
+  return { ...timeline, facts, election, members, nodes: members.length, messages: [], traceEvery: 1 };
 }
 
 /** The origin of the axis: the crash of a trial, or the end of a logged election. */
