@@ -104,7 +104,7 @@ function base64Chunk({ name, file }: LogFile, offset: number): Promise<string> {
     reader.onerror = () => {
       reject(
         new Error(
-          `${name} cannot be read. It may have changed or moved since it was added. Remove it and add it again; if it is still being written, add a copy.`,
+          `${name} cannot be read: you may lack permission, or it has changed since it was added. Remove it, and add a copy.`,
         ),
       );
     };
