@@ -137,6 +137,11 @@ describe('the elections', () => {
     expect(text()).toContain('1 election · 1 is a lower bound · 1 more of unknown length');
   });
 
+  it('claim no number of split votes for logs without terms', async () => {
+    await diagnosed(diagnosisOf(findingsOf([], { elections: [election('crash', { term: null })] })));
+    expect(rows()[0]).toMatch(/n\/a \| crash$/);
+  });
+
   it('name the candidates of an unknown cause, and show log lines as text', async () => {
     const evidence = [{ file: 'm2.log', line: 7, member: 'm2', atMs: null, text: '<img src=x> \u202elost' }];
     const unknown = election('unknown', {

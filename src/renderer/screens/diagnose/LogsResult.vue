@@ -32,6 +32,7 @@ const progress = computed(() => {
     <ReplayPanel v-if="store.diagnosis.remedy.replay !== null" :replay="store.diagnosis.remedy.replay" />
     <template v-if="store.diagnosis.elections.length > 0">
       <HistoryCharts
+        v-if="history.won.length > 0 || history.gapsMs.length > 0"
         :history="history"
         gap-title="Time without a leader"
         :without-gaps="
