@@ -1,17 +1,24 @@
 import { isNotable, stepInWords, stepsOf, type Step } from '../../state/cluster/steps';
-import type { TracedDisturbance, TrialTrace } from '../../../shared/results/trace';
+import type { TracedDisturbance } from '../../../shared/results/trace';
 import { capitalised } from '../../basics/format';
+import { STATE_NAMES } from './spanWords';
+import { namesOf, type Timeline } from './timeline';
 
 /** What one goes through in a trial, one after another: votes, new roles, and what was done to the cluster. */
 export type TimelineEvent = Step | { readonly atMs: number; readonly disturbance: TracedDisturbance };
 
 /** In order of time. */
-export function eventsOf({ messages, facts, disturbances }: TrialTrace): readonly TimelineEvent[] {
+export function eventsOf({ messages, facts, disturbances }: Timeline): readonly TimelineEvent[] {
   const steps = stepsOf(messages, facts).filter(isNotable);
   const done = disturbances.map((disturbance) => ({ atMs: disturbance.atMs, disturbance }));
   return [...done, ...steps].sort((a, b) => a.atMs - b.atMs);
 }
 
-export function eventInWords(event: TimelineEvent, trace: TrialTrace): string {
-  return 'disturbance' in event ? capitalised(event.disturbance.text) : stepInWords(event, trace.facts);
+export function eventInWords(event: TimelineEvent, trace: Timeline): string {
+  const nameOf = namesOf(trace);
+  if ('change' in event && 'role' in event.change && 'election' in trace && trace.election.term === null)
+    return `${nameOf(event.node)} becomes ${STATE_NAMES[event.change.role]}`;
+  if (!('disturbance' in event)) return stepInWords(event, trace.facts, nameOf);
+  const { node, text } = event.disturbance;
+  return 'election' in trace && node !== null ? `${text} (${nameOf(node)})` : capitalised(text);
 }
