@@ -26,7 +26,11 @@ export function alignClocks(sightings: ReadonlyMap<Member, readonly Sighting[]>)
   let aligned = first[1];
   const offsets: ClockOffset[] = [];
   for (;;) {
-    const estimates = waiting.map(([, own]) => aheadOf(own, aligned));
+    // Bounds are used only when no log is left that can be aligned exactly.
+    const exact = waiting.map(([, own]) => aheadOf(own.filter(isPrompt), aligned.filter(isPrompt)));
+    const estimates = exact.some((ms) => ms !== null)
+      ? exact
+      : waiting.map(([, own]) => aheadOf(own, aligned));
     const place = Math.max(
       0,
       estimates.findIndex((estimate) => estimate !== null),
@@ -41,6 +45,10 @@ export function alignClocks(sightings: ReadonlyMap<Member, readonly Sighting[]>)
     }
     aligned = [...aligned, ...own];
   }
+}
+
+function isPrompt(sighting: Sighting): boolean {
+  return sighting.isPrompt;
 }
 
 /** The difference that most pairs of sightings agree on. Null if they say nothing about it. */

@@ -25,7 +25,10 @@ export function electionIn(episode: Episode, hasTimeline: boolean): Election {
     leaderless: atMs === null ? null : leaderlessIn(episode, verdict),
     failedTermCount: failed.length,
     failedTerms: failed.slice(-MAX_FAILED_TERMS),
-    splitVotes: failed.filter(({ isSplitVote }) => isSplitVote).length,
+    splitVotes:
+      won.term === null && failed.length === 0
+        ? null
+        : failed.filter(({ isSplitVote }) => isSplitVote).length,
     cause: verdict.cause,
     member: verdict.member?.name ?? null,
     stall: verdict.stall ?? null,

@@ -98,7 +98,8 @@ function died(episode: Episode, event: LogEvent): Verdict {
     const wouldDecide = 'The kernel log of its host would show whether it ran out of memory first.';
     return unknown(['leader-stall', 'crash'], explanation, wouldDecide, evidence);
   }
-  if (sign.type === 'started' && event.atMs > episode.atMs + SLACK_MS && !wasGoneInTime(episode, member))
+  const wasBackInTime = episode.won.sightings.get(member)?.isPrompt === true;
+  if (sign.type === 'started' && !wasBackInTime && !wasGoneInTime(episode, member))
     return silentEnd(member, evidence);
   return {
     cause: 'crash',

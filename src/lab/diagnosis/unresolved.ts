@@ -83,7 +83,7 @@ function troubleOf(member: Member, last: WonTerm | undefined, isPartial: boolean
 function showsElection({ sign }: LogEvent): boolean {
   if (sign.type !== 'fact') return sign.type === 'higherTerm' || sign.type === 'rival';
   return (
-    sign.fact.type === 'termAdvanced' || (sign.fact.type === 'roleChanged' && sign.fact.role === 'candidate')
+    sign.fact.type === 'termAdvanced' || (sign.fact.type === 'roleChanged' && sign.fact.role !== 'follower')
   );
 }
 

@@ -116,7 +116,7 @@ function overview({ elections, span }: Diagnosis): Content {
         plainLine(election.leader),
         causeInWords(election),
         leaderlessInWords(election) ?? UNKNOWN,
-        election.splitVotes,
+        election.splitVotes ?? '',
       ]),
     }),
   ];

@@ -74,7 +74,8 @@ export interface Election {
   /** Since the previous election. `failedTerms` lists the last 100 at most. */
   readonly failedTermCount: number;
   readonly failedTerms: readonly FailedTerm[];
-  readonly splitVotes: number;
+  /** Null where the logs have no terms. */
+  readonly splitVotes: number | null;
   readonly cause: Cause;
   /** The member that crashed, stopped, handed over, stalled or was cut off. */
   readonly member: string | null;

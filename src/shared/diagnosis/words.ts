@@ -131,7 +131,7 @@ export function leaderlessInWords({ leaderless }: Election): string | null {
 
 /** "2 failed terms, 1 with split votes"; null if the first term was won. */
 export function failedTermsInWords({ failedTermCount, splitVotes }: Election): string | null {
-  if (failedTermCount === 0) return null;
+  if (failedTermCount === 0 || splitVotes === null) return null;
   return `${plural(failedTermCount, 'failed term')}, ${splitVotes === 0 ? 'no split votes' : plural(splitVotes, 'split vote')}`;
 }
 

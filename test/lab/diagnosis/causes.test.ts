@@ -25,9 +25,10 @@ describe('with the logs of all members', () => {
     expect(members).toEqual(['m1', 'm2', 'm3'].map((name) => ({ name, hasLog: true })));
   });
 
-  /** Their logs do not tell a stall from a partition. */
+  /** Their logs do not tell a stall from a partition or from the loss of a host. */
   const UNDECIDED = [
     'etcd35-followers-stall',
+    'etcd35-hang-then-kill',
     'nats-follower-partition',
     'nats-stall',
     'ovsdb-followers-stall',
@@ -154,4 +155,68 @@ it('a few pasted lines that end in a higher term are not taken for a quiet clust
   const consul = await read('consul-log.txt');
   expect(consul.unresolved?.explanation).toMatch(/lost its majority/);
   expect(consul.settings.multiplier).toBe(1);
+});
+
+it.each([
+  [
+    'a lost leader',
+    'Mar 03 10:00:01 a etcd[1]: raft.node: 16bfaba70624bfa5 lost leader 2c6fe7de88030497 at term 9',
+    /lost its leader/,
+  ],
+  [
+    'a higher term',
+    '2026/03/03 10:00:01 [ERR] raft: peer 192.0.2.2:4647 has newer term, stopping replication',
+    /stepped down/,
+  ],
+  [
+    'lost leadership',
+    '2026-03-03T10:00:01.100Z [INFO]  agent.server: cluster leadership lost',
+    /stepped down/,
+  ],
+  [
+    'a candidacy',
+    '2026-03-03T10:00:01.100Z [INFO]  storage.raft: entering candidate state: term=243',
+    /term 243/,
+  ],
+  [
+    'a member that the others refuse',
+    [1, 3, 5]
+      .flatMap((second) => [
+        `Mar 03 10:00:0${second} a consul[7]: raft: Election timeout reached, restarting election`,
+        `Mar 03 10:00:0${second} b consul[7]: raft: Rejecting vote request from 192.0.2.1:8300 since we have a leader: 192.0.2.3:8300`,
+      ])
+      .join('\n'),
+    /a timed out at least 3 times, while b still had a leader/,
+  ],
+])('%s without a winner is reported', async (_, paste, explanation) => {
+  expect((await findingsOf({ paste })).unresolved?.explanation).toMatch(explanation);
+});
+
+it('a stalled leader’s late lines are not taken for a wrong clock', async () => {
+  const since = (text: string) =>
+    linesOf(text)
+      .filter((line) => /T07:02:1\d/.test(line))
+      .join('\n');
+  const findings = await findingsOf(asFiles(incident('consul-03').logs, since));
+  expect(inShort(findings)).toEqual(['4:m2 leader-stall']);
+  expect(findings.notes.join()).not.toMatch(/clock/);
+});
+
+it('a cluster that is created anew starts up, and has not crashed', async () => {
+  const later = Object.entries(asFiles(incident('etcd-03').logs)).map(
+    ([name, text]) => [`new/${name}`, text] as const,
+  );
+  const findings = await findingsOf({ ...asFiles(incident('etcd-17').logs), ...Object.fromEntries(later) });
+  expect(inShort(findings)).toEqual(['2:m1 startup', '3:m3 leader-stall', '2:m3 startup', '3:m2 crash']);
+});
+
+it('a client in the log of OVSDB is no restart of the server', async () => {
+  const client = '2026-12-26T06:50:20Z|00001|reconnect|INFO|unix:/run/db.sock: connecting...\n';
+  expect(
+    (await findingsOf(asFiles(incident('ovsdb-crash').logs, (text) => text + client))).unresolved,
+  ).toBeNull();
+});
+
+it('split votes are unknown in logs without terms', async () => {
+  expect((await lastElection('nats-crash')).splitVotes).toBeNull();
 });

@@ -41,10 +41,18 @@ describe('a longer timeout', () => {
     );
   });
 
-  it('leaves a margin for a stall whose length is inferred', () => {
-    expect(remedyFor(findingsOf([stalled(3000, 'inferred')]), []).change?.survivesPauseMs).toBeGreaterThan(
-      4000,
-    );
+  it('covers the upper bound of an inferred stall, with headroom', () => {
+    const { change } = remedyFor(findingsOf([stalled(3000, 'inferred')]), []);
+    expect(change?.survivesPauseMs).toBeGreaterThanOrEqual(3600);
+  });
+
+  it('is not advised again once it has been applied', () => {
+    const present = '--election-timeout=5000 --heartbeat-interval=500';
+    const { headline, change } = remedyFor(findingsOf([stalled(3000)]), [], { present });
+    expect([headline, change]).toEqual([
+      'Keep the current settings: with them, this election would not have happened.',
+      null,
+    ]);
   });
 
   it('comes with PreVote where the logs show that it is off', () => {

@@ -45,3 +45,12 @@ it('a lower bound is marked', () => {
     'at least 12 ms',
   );
 });
+
+it('names stalls that caused no election, and logs that cannot show one', () => {
+  const stalls = [1500, 2500].map(
+    (ms) => ({ member: 'm3', atMs: ms, ms, kind: 'disk', wasLeader: false }) as const,
+  );
+  expect(headlineOf(findingsOf([], { stalls, lacksRaftLines: true }))).toBe(
+    'Without lines about roles or votes, these logs cannot show elections; the logs show 2 fsyncs of 1.5–2.5 s on m3',
+  );
+});

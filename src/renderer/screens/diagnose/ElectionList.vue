@@ -95,7 +95,7 @@ async function closeDialog(): Promise<void> {
         <td class="unbroken soft">{{ election.atMs === null ? UNKNOWN : timeInWords(election.atMs) }}</td>
         <td>{{ plainLine(election.leader) }}</td>
         <td class="unbroken">{{ leaderlessInWords(election) ?? UNKNOWN }}</td>
-        <td>{{ election.term === null ? UNKNOWN : count(election.splitVotes) }}</td>
+        <td>{{ election.splitVotes === null ? UNKNOWN : count(election.splitVotes) }}</td>
         <td class="unbroken">
           <span class="cause" :class="election.cause">{{ causeInWords(election) }}</span>
         </td>
