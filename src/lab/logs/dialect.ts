@@ -81,6 +81,8 @@ export interface Dialect {
   readonly system: LoggedSystem;
   /** Regular expressions without groups. Each matches a line from its own start to the start of the message. */
   readonly headers: readonly string[];
+  /** A simpler expression that matches every line with one of the headers. It saves searching the others. */
+  readonly hint: string;
   /** Other programs use the same log format. A log is of the first system that one of its lines matches. */
   readonly marks: readonly (readonly [LoggedSystem, RegExp])[];
   readonly messages: readonly Message[];

@@ -144,6 +144,7 @@ export const etcd: Dialect = {
     // zap's console format.
     String.raw`${DATE_TIME}\S*\s+(?:debug|info|warn|error|fatal|panic)\s+(?:\S+\s+)?\S+\.go:\d+\s+`,
   ],
+  hint: String.raw`\{"level"|[-/]\d\d[-/]\d\d?[T ]`,
   marks: [
     ['k3s', /\b(?:k3s|rke2)\b/],
     [

@@ -166,6 +166,7 @@ export const hashicorp: Dialect = {
     // Collectors that keep the level in a field of its own.
     String.raw`(?=(?:agent\.server|storage|nomad)\.raft: |(?<=(?:consul|nomad|vault)\[\d+\]: )[a-z][\w.]*: )${MODULES}`,
   ],
+  hint: String.raw`\[[A-Z]{3,5}\] |\{"@|==> |Node [nI]|Version: |\.raft: |(?:consul|nomad|vault)\[`,
   marks: [
     ['vault', /\bstorage\.raft\b|==> Vault |\] +core: |"@module":"core"/],
     ['nomad', /(?:\] +|"@module":")nomad[.:"]|\bnomad\.raft\b|Starting Nomad agent|\bnomad\[\d+\]: /],

@@ -20,9 +20,12 @@ export interface LogLine {
 }
 
 const HEADERS = new RegExp(DIALECTS.map(({ headers }) => `(${headers.join('|')})`).join('|'));
+const HEADER_HERE = new RegExp(HEADERS, 'y');
+const HINTS = new RegExp([...new Set(DIALECTS.map(({ hint }) => hint))].join('|'));
 /** Under journald, etcd up to 3.4 leaves out its own time, level and package. */
 const BARE_ETCD =
   /\betcd2?(?:\[\d+\])?: |(?<=^|\s)(?=(?:raft\.node: )?[0-9a-f]{14,16} (?:became|elected|changed|lost|is starting) )/;
+const BARE_HINT = /etcd2?[[:]| (?:became|elected|changed|lost|is starting) /;
 /** Wrappers are short. A header further on is quoted in another message. */
 const MAX_PREFIX = 300;
 const COLOR_CODE = /(?![\t\n\r])\p{Cc}\[[\d;]*[mK]/gu;
@@ -30,20 +33,23 @@ const COLOR_CODE = /(?![\t\n\r])\p{Cc}\[[\d;]*[mK]/gu;
 /** Null for a line in no known format. */
 export function parseLine(written: string): LogLine | null {
   const text = written.includes('\x1b') ? written.replaceAll(COLOR_CODE, '') : written;
-  const found = headerIn(text);
-  if (found?.index !== 0 && isJsonRecord(text)) return fromJson(text) ?? lineAt(text, found);
-  return lineAt(text, found);
+  if (!isJsonRecord(text)) return lineAt(text, headerIn(text));
+  const found = headerAt(text, 0);
+  return found === null ? (fromJson(text) ?? lineAt(text, headerIn(text))) : lineAt(text, found);
+}
+
+function headerAt(text: string, start: number): RegExpExecArray | null {
+  HEADER_HERE.lastIndex = start;
+  return HEADER_HERE.exec(text);
 }
 
 /** Wrappers mostly have the same length in consecutive lines, and trying there first saves the search. */
 function headerIn(text: string): RegExpExecArray | null {
-  HEADER_HERE.lastIndex = lastStart;
-  const found = (lastStart > 0 ? HEADER_HERE.exec(text) : null) ?? HEADERS.exec(text);
+  const found = headerAt(text, lastStart) ?? (HINTS.test(text) ? HEADERS.exec(text) : null);
   lastStart = found?.index ?? lastStart;
   return found;
 }
 
-const HEADER_HERE = new RegExp(HEADERS, 'y');
 let lastStart = 0;
 
 function lineAt(text: string, found: RegExpExecArray | null): LogLine | null {
@@ -56,7 +62,7 @@ function lineAt(text: string, found: RegExpExecArray | null): LogLine | null {
 }
 
 function bareLine(text: string): LogLine | null {
-  const found = BARE_ETCD.exec(text);
+  const found = BARE_HINT.test(text) ? BARE_ETCD.exec(text) : null;
   if (found === null || found.index > MAX_PREFIX) return null;
   const start = found.index + found[0].length;
   return { dialect: etcd, text, start, messageStart: start, source: sourceOf(text, start) };
@@ -101,24 +107,19 @@ const TIME_KEYS = ['time', '@timestamp', 'timestamp'];
 function fromJson(text: string): LogLine | null {
   const record = recordIn(text);
   if (record === null) return null;
-  const { level, ts, caller, msg, ...others } = record;
+  const { level, ts, caller, msg } = record;
   if (typeof msg === 'string' && typeof level === 'string' && ts !== undefined) {
-    const ordered = JSON.stringify({ level, ts, caller, msg, ...others });
-    return lineAt(ordered, HEADERS.exec(ordered));
+    const ordered = JSON.stringify({ level, ts, caller, msg, ...record });
+    return lineAt(ordered, headerAt(ordered, 0));
   }
   const inner = firstText([record], LINE_KEYS);
   if (inner === undefined) return null;
   const places = [record['kubernetes'], record['labels'], record].filter(isRecord);
   const program = firstText([record], ['SYSLOG_IDENTIFIER']);
-  const wrapped = [
-    firstText([record], TIME_KEYS) ?? journalTime(record),
-    firstText(places, SOURCE_KEYS),
-    program === undefined ? undefined : `${program}[0]:`,
-    inner.trimEnd(),
-  ]
-    .filter((part) => part !== undefined)
-    .join(' ');
-  return lineAt(wrapped, HEADERS.exec(wrapped));
+  const time = firstText([record], TIME_KEYS) ?? journalTime(record);
+  const source = firstText(places, SOURCE_KEYS) ?? '';
+  const wrapped = `${time} ${source} ${program === undefined ? '' : `${program}[0]: `}${inner.trimEnd()}`;
+  return lineAt(wrapped, headerIn(wrapped));
 }
 
 function recordIn(text: string): Readonly<Record<string, unknown>> | null {
@@ -134,14 +135,18 @@ function firstText(
   records: readonly Readonly<Record<string, unknown>>[],
   keys: readonly string[],
 ): string | undefined {
-  return keys
-    .flatMap((key) => records.map((record) => record[key]))
-    .find((value) => typeof value === 'string');
+  for (const key of keys) {
+    for (const record of records) {
+      const value = record[key];
+      if (typeof value === 'string') return value;
+    }
+  }
+  return undefined;
 }
 
-function journalTime(record: Readonly<Record<string, unknown>>): string | undefined {
+function journalTime(record: Readonly<Record<string, unknown>>): string {
   const time = new Date(Number(record['__REALTIME_TIMESTAMP']) / 1000);
-  return Number.isNaN(time.getTime()) ? undefined : time.toISOString();
+  return Number.isNaN(time.getTime()) ? '' : time.toISOString();
 }
 
 interface Matcher {

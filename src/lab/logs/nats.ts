@@ -10,6 +10,7 @@ export const nats: Dialect = {
   headers: [
     String.raw`(?:\[\d+\] )?\d{4}/\d\d/\d\d \d\d:\d\d:\d\d\S* \[(?:INF|WRN|DBG|TRC|FTL|ERR(?=\] (?![a-z]+[.:])))\] +(?:RAFT \[\w+ - _meta_\] )?`,
   ],
+  hint: String.raw`\[[A-Z]{3,5}\] `,
   marks: [['nats', /JetStream|nats-server|_meta_| - [rc]id:\d+ - /]],
   messages: [
     { words: 'Starting nats-server', read: () => [{ type: 'started' }] },

@@ -63,6 +63,7 @@ export const ovsdb: Dialect = {
   headers: [
     String.raw`(?:\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\S{0,10}|ovs)\|\d+\|[^|]+\|(?:DBG|INFO|WARN|ERR|EMER)\|`,
   ],
+  hint: String.raw`\|\d+\|`,
   // OVN's other daemons have the same format.
   marks: [['ovsdb', /\|(?:raft|raft_rpc|ovsdb_server)\||\bovsdb-server\b/]],
   messages: [
