@@ -45,7 +45,7 @@ export function headlineWithoutChange({ findings, stalls, configuration }: Situa
     return 'Fix the stalls: no reasonable timeout would have outlasted them.';
   const disruptions = incidents.filter(isDisruption).length;
   if (disruptions > 0 && lacksPreVote(findings, configuration))
-    return `Keep the timeouts, and ${findings.system === 'etcd' || findings.system === 'k3s' ? 'enable PreVote' : 'run a version with PreVote enabled'}: in ${shareOf(disruptions, incidents.length)}, a follower that had lost contact deposed a working leader.`;
+    return `${findings.system === 'etcd' || findings.system === 'k3s' ? 'Enable PreVote' : 'Run a version with PreVote enabled'}: in ${shareOf(disruptions, incidents.length)}, a follower that had lost contact deposed a working leader.`;
   if (has('unexplained') || has('unknown-length'))
     return 'Find out why members stall: the logs do not show which timeout would have been long enough.';
   if (has('earlier'))
@@ -137,7 +137,7 @@ export function stallNotes(
     ...(others === null
       ? []
       : [
-          `Besides the causes of elections, the logs show ${others}. Requests wait for such stalls at any timeout.`,
+          `The logs ${stalls.all.length > 0 ? 'also ' : ''}show ${others}. Requests wait for such stalls at any timeout.`,
         ]),
   ];
 }

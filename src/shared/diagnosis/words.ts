@@ -48,11 +48,11 @@ export function headlineOf(findings: Findings): string {
     const shown = stalls === null ? [] : [`the logs show ${stalls}`];
     if (unresolved === null && findings.lacksRaftLines === true)
       return ['Without lines about roles or votes, these logs cannot show elections', ...shown].join('; ');
-    const what = `${unresolved === null ? 'elections' : 'won election'}${findings.system === 'nats' ? ' of the metadata leader' : ''}`;
+    const what = findings.system === 'nats' ? 'elections of the metadata leader' : 'elections';
     const startups = elections.length > 2 ? `${count(elections.length)} at startups` : 'startup';
     const caveat = lacksLogs(findings) ? ['the logs of some members are missing'] : [];
     const none = `No ${what} found ${period}${elections.length > 0 ? `, apart from ${startups}` : ''}`;
-    return [none, ...ending, ...shown, ...caveat].join('; ');
+    return [unresolved === null ? none : capitalised(lost), ...shown, ...caveat].join('; ');
   }
   const groups = groupsOf(incidents);
   const causes = groups.map((group) => groupInWords(group, groups.length === 1));

@@ -178,7 +178,7 @@ describe('no change is advised', () => {
         findingsOf([election('partition', { member })], { settings: { preVote: false, evidence: [] } }),
         [],
       ).headline;
-    expect(headline('m3')).toMatch(/^Keep the timeouts, and enable PreVote: in this election/);
+    expect(headline('m3')).toMatch(/^Enable PreVote: in this election/);
     expect(headline('m1')).not.toContain('PreVote');
   });
 

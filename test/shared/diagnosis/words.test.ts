@@ -30,7 +30,7 @@ it.each([
   [findingsOf([election('unknown')]), '1 election in 40 s; the logs do not show its cause'],
   [
     findingsOf([], { elections: [], unresolved: { explanation: '', evidence: [] } }),
-    'No won election found in 40 s; a leader was lost, and the logs name no successor',
+    'A leader was lost, and the logs name no successor',
   ],
 ])('headline %#', (findings, headline) => {
   expect(headlineOf(findings)).toBe(headline);
