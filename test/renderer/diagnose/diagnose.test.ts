@@ -138,7 +138,9 @@ describe('the elections', () => {
   });
 
   it('claim no number of split votes for logs without terms', async () => {
-    await diagnosed(diagnosisOf(findingsOf([], { elections: [election('crash', { term: null })] })));
+    await diagnosed(
+      diagnosisOf(findingsOf([], { elections: [election('crash', { term: null, splitVotes: null })] })),
+    );
     expect(rows()[0]).toMatch(/n\/a \| crash$/);
   });
 
