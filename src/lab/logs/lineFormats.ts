@@ -1,4 +1,5 @@
 import { isRecord } from '../../shared/basics/isRecord';
+import { COLOR_CODE } from '../../shared/basics/plainLine';
 import { withoutTimestamps } from '../../shared/delays/logTime';
 import type { Dialect, Message } from './dialect';
 import { etcd } from './etcd';
@@ -28,7 +29,6 @@ const BARE_ETCD =
 const BARE_HINT = /etcd2?[[:]| (?:became|elected|changed|lost|is starting) /;
 /** Wrappers are short. A header further on is quoted in another message. */
 const MAX_PREFIX = 300;
-const COLOR_CODE = /(?![\t\n\r])\p{Cc}\[[\d;]*[mK]/gu;
 
 /** Null for a line in no known format. */
 export function parseLine(written: string): LogLine | null {

@@ -1,5 +1,6 @@
 import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { delayOfSamples } from '../../shared/delays/distribution';
+import { MIN_SPAN_MS } from '../../shared/delays/stallLog';
 import type { Findings } from '../../shared/diagnosis/findings';
 import { lacksLogs } from '../../shared/diagnosis/words';
 import { DEFAULT_GOAL } from '../../shared/predict/advice';
@@ -13,9 +14,6 @@ import { systemAdvice } from '../advice/systemAdvice';
 import type { CurrentConfiguration } from './currentConfiguration';
 import type { MeasuredFiles } from './measuredFiles';
 import { isEarlier, ofKind, type StallElections } from './stallElections';
-
-/** Shorter logs show one incident, and say nothing about a day. */
-const MIN_SPAN_FOR_RATES_MS = 600_000;
 
 export interface Situation {
   readonly findings: Findings;
@@ -73,7 +71,7 @@ function adviceFor(
 /** Leaves out stalls that no timeout covers, and slow syncs that stop no heartbeats or that the metrics count already. */
 function stallsIn({ findings, configuration, measured, stalls }: Situation): AdviceInputs['stall'] {
   const { span, members } = findings;
-  if (span === null || span.toMs - span.fromMs < MIN_SPAN_FOR_RATES_MS) return undefined;
+  if (span === null || span.toMs - span.fromMs < MIN_SPAN_MS) return undefined;
   const countsSyncs =
     configuration.setting.elections.diskStallsLeader === true && measured.disk?.isMetrics !== true;
   const lengthsMs = findings.stalls
@@ -92,7 +90,7 @@ function observationIn({ findings, nodes, stalls }: Situation): AdviceInputs['ob
   const { span, settings, elections } = findings;
   if (span === null) return undefined;
   const forMs = span.toMs - (settings.changedAtMs ?? span.fromMs);
-  if (forMs < MIN_SPAN_FOR_RATES_MS) return undefined;
+  if (forMs < MIN_SPAN_MS) return undefined;
   const { length } = ofKind(stalls, 'timeout', 'unexplained', 'unknown-length').filter(
     ({ election }) => !isEarlier(election, findings),
   );

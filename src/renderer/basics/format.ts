@@ -27,7 +27,13 @@ export function dayAndTime(startedAt: string): string {
 
 const LONGEST_NAME = 22;
 
-/** A member's name for a label. Its end stays, where the names of members usually differ. */
-export function shortName(name: string): string {
-  return name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name;
+/** Members' names differ at their end, or just before the domain that they share. */
+export function shortNames(names: readonly string[]): string[] {
+  if (names.every(({ length }) => length <= LONGEST_NAME)) return [...names];
+  const [first = ''] = names;
+  const endings = [...first.matchAll(/\.(?=\D)/g)].map(({ index }) => first.slice(index));
+  const domain = endings.find((ending) => names.every((name) => name.endsWith(ending))) ?? '';
+  return names
+    .map((name) => name.slice(0, name.length - domain.length))
+    .map((name) => (name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name));
 }

@@ -8,7 +8,7 @@ import {
 } from '../basics/limits';
 import type { Distribution } from './distribution';
 import { plural } from '../basics/format';
-import { plainLine } from '../basics/plainLine';
+import { COLOR_CODE, plainLine } from '../basics/plainLine';
 import { delayColumnIn } from './delayTable';
 import { readFioOutput } from './fioOutput';
 import { listed, type DelayFacts, type DelayRole, type Measured } from './measured';
@@ -20,8 +20,6 @@ import { readStallLog } from './stallLog';
 
 export type { DelayFacts, DelayRole };
 
-/** As in output copied from a terminal. */
-const COLOR_CODE = /(?![\t\n\r])\p{Cc}\[[\d;]*[mK]/gu;
 const ODD_SPACE = /[\u00A0\u2028\u2029]/g;
 
 export interface DelayFile {

@@ -6,7 +6,7 @@ import { listed, spanInWords, type DelayRole, type Measured } from './measured';
 import { LATE_HEARTBEAT, mayReportStalls, SLOW_SYNC, stallLinesIn, type StallLine } from './stallLines';
 
 /** A shorter log is one incident, and says nothing about a day. */
-const MIN_SPAN_MS = 600_000;
+export const MIN_SPAN_MS = 600_000;
 /** etcd's threshold for a slow sync. */
 const SLOW_SYNC_MS = 1000;
 /** How many reports before and after one can be of the same stall; without timestamps, how many lines. */

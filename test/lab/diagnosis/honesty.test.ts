@@ -37,7 +37,7 @@ async function wrongCauses(
         ...(mayBeStartup && term !== null ? [] : [cause]),
       ];
       // Logs that begin with the restart of all members show a startup.
-      if (isAllRestarted) truths.push('startup');
+      if (isAllRestarted && variant.startsWith('since')) truths.push('startup');
       if (!said.some((one) => truths.includes(one)))
         wrong.push(`${variant}: term ${term} is ${said.join(' or ')}`);
       if (election.cause === 'unknown' && (wouldDecide === null || candidates.length < 2))

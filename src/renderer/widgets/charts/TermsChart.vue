@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { linesFigure } from '../../../shared/figures/linesFigure';
-import { count, shortName } from '../../basics/format';
+import { count, shortNames } from '../../basics/format';
 import { colourToken, dashOf, type Colours } from '../ui/colours';
 import { rangeOf } from './bucket';
 import ChartCard from './ChartCard.vue';
@@ -19,6 +19,13 @@ function picture(endMs: number, c: Colours): Pick<TimePicture, 'lines' | 'y' | '
   const pad = Math.max(0.5, (high - low) * 0.08);
   return { lines, y: { min: low - pad, max: high + pad, whole: true, tick: count }, stepped: true };
 }
+
+/** A longer legend would leave no room for the plot. Pointing at a term still names its winner. */
+const MAX_LEGEND_CHARACTERS = 150;
+const legend = computed(() => {
+  const names = shortNames(props.source.names);
+  return names.join('').length > MAX_LEGEND_CHARACTERS ? [] : names;
+});
 
 const reading = computed(() => (timeCursor.value === null ? null : props.source.reading(timeCursor.value)));
 
@@ -42,8 +49,8 @@ function figure(): string {
       ><span :class="{ hovered: reading }">{{ reading ?? source.explanation }}</span></template
     >
     <template #key>
-      <ul v-if="source.names.length > 0">
-        <li v-for="(name, i) in source.names" :key="name" :title="name">
+      <ul v-if="legend.length > 0">
+        <li v-for="(name, i) in legend" :key="i" :title="source.names[i]">
           <svg width="18" height="4" aria-hidden="true">
             <path
               d="M0 2h18"
@@ -51,7 +58,7 @@ function figure(): string {
               :stroke-dasharray="dashOf(i + 1).join(' ')"
             />
           </svg>
-          {{ shortName(name) }}
+          {{ name }}
         </li>
       </ul>
     </template>

@@ -2,7 +2,7 @@
 import { computed, shallowRef, useId, useTemplateRef } from 'vue';
 import { serverIds, type NodeId } from '../../../shared/basics/ids';
 import { colourToken } from '../ui/colours';
-import { ordinal, shortName } from '../../basics/format';
+import { ordinal, shortNames } from '../../basics/format';
 import { useSize } from '../ui/useSize';
 import { lookOf, messageWords, shownMessages } from './arrows';
 import type { TimelineEvent } from './events';
@@ -38,7 +38,7 @@ const pointed = shallowRef<{ readonly words: string; readonly x: number; readonl
 const clipId = useId();
 const nameOf = computed(() => namesOf(props.trace));
 const nodes = computed(() => serverIds(props.trace.nodes));
-const laneNames = computed(() => nodes.value.map(nameOf.value).map(shortName));
+const laneNames = computed(() => shortNames(nodes.value.map(nameOf.value)));
 const leftPx = computed(
   () => LEFT_PX + NAME_LETTER_PX * (Math.max(...laneNames.value.map(({ length }) => length)) - 1),
 );
