@@ -72,7 +72,7 @@ const system = computed({ get: () => tuning.system, set: tuning.planSystem });
 /** Why a setting cannot be changed: these members do not take it. */
 const fixed = computed(() => (setting: keyof ClusterSettings) => whyNotSet(setting, tuning.system));
 const DURABILITY =
-  'What a node does before it answers: fsync writes through to the disk, as Raft asks; OS leaves that to the page cache; memory keeps nothing. Another choice takes a new cluster.';
+  'How a node persists its state before it replies. fsync flushes to disk, as Raft requires; OS writes to the page cache only; memory persists nothing. Changing this requires a new cluster.';
 const DURABILITIES: readonly { readonly value: Durability; readonly name: string }[] = [
   { value: 'fsync', name: 'fsync' },
   { value: 'os', name: 'OS' },
@@ -87,12 +87,12 @@ const durability = computed({
 </script>
 
 <template>
-  <section class="card panel" aria-label="Settings of the cluster">
+  <section class="card panel" aria-label="Cluster settings">
     <div class="settings">
       <div class="rows">
         <header>
           <UiTip
-            text="How long a follower waits for its leader before it stands for election. Each node draws a new time from this range at every reset (§5.2)."
+            text="How long a follower waits to hear from the leader before it starts an election. Each node picks a random timeout from this range every time it resets its timer (§5.2)."
             side="left"
           >
             <h2>Election timeout</h2>
@@ -137,7 +137,7 @@ const durability = computed({
             :disabled="locked || fixed('heartbeatMs') !== null"
             :tip="
               fixed('heartbeatMs') ??
-              'How often the leader sends a heartbeat. The default is half the shortest timeout, as in the Raft paper’s Figure 16.'
+              'How often the leader sends a heartbeat. The default is half the minimum election timeout, as in the Raft paper’s Figure 16.'
             "
           />
           <NumberField v-model="lossPercent" v-bind="settingNumberField('loss')" :disabled="locked" />
@@ -160,7 +160,7 @@ const durability = computed({
               :disabled="locked || fixed('preVote') !== null"
               :tip="
                 fixed('preVote') ??
-                'Before a node starts an election it asks whether it could win one, so that a node that was cut off does not return with a higher term (thesis §9.6). With CheckQuorum, such a node cannot depose a healthy leader.'
+                'A node checks that it could win before it starts an election, so a partitioned node does not rejoin with a higher term (thesis §9.6). With CheckQuorum, such a node cannot depose a healthy leader.'
               "
             />
           </div>
@@ -189,12 +189,12 @@ const durability = computed({
             v-bind="NUMBER_FIELDS.nodes"
             label="Nodes"
             :disabled="locked"
-            tip="How many processes the cluster has. Another number needs a new cluster: the running one ends."
+            tip="Cluster size, one process per node. Changing it replaces the running cluster."
           />
           <SystemField
             v-model="system"
             :disabled="measurement.running || lab.connection.kind !== 'connected'"
-            tip="Whose members run: the lab’s own Raft, or another system’s, whose program must be installed or set with “Choose programs” in the command palette. Another choice takes a new cluster."
+            tip="The Raft implementation to run: the built-in one, or another system. Its binary must be installed, or set with “Choose programs” in the command palette. Changing this requires a new cluster."
           />
         </div>
         <div class="grid wide durability">
