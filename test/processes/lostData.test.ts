@@ -108,7 +108,7 @@ describe.runIf(existsSync('/dev/full'))('output that cannot be written', () => {
   it('leaves the previous report, and nothing else', async () => {
     await writeFile(join(folder, 'report.html'), 'previous');
     const { status, stderr } = shell(`lab ${SIMULATE}; ulimit -f 1; lab report runs/* --out report.html`);
-    expect(stderr).toContain('The report cannot be written');
+    expect(stderr).toContain('Cannot write the report');
     expect(status).toBe(2);
     expect(await readFile(join(folder, 'report.html'), 'utf8')).toBe('previous');
     expect((await readdir(folder)).sort()).toEqual(['report.html', 'runs']);

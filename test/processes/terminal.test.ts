@@ -106,7 +106,7 @@ describe('measure', () => {
     const { code, out } = await finish('run', 'short.yaml', '--out', 'results');
     expect(code).toBe(0);
     expect(out).toContain('2 leader crashes  3 nodes · 50–100 ms · heartbeat 25 ms');
-    expect(out).toMatch(/Kept in \S+-short/);
+    expect(out).toMatch(/Saved to \S+-short/);
   });
 
   it.runIf(CAN_SIGNAL)('stopped by Ctrl+C keeps what is done, and leaves no node', async () => {
@@ -127,7 +127,7 @@ describe('measure', () => {
     const { trials } = JSON.parse(lab.out()) as { trials: number };
     expect(trials).toBeGreaterThan(1);
     expect(await rows()).toBe(trials);
-    expect(lab.err()).toContain(`Stopped: ${trials} of 5000 trials are kept.`);
+    expect(lab.err()).toContain(`Stopped: ${trials} of 5000 trials were saved.`);
   });
 });
 
@@ -166,7 +166,7 @@ describe('up', () => {
       await until('the restart', () => /restarts from its log/.test(lab.out()));
       lab.child.kill('SIGINT');
       expect(await lab.ended).toEqual({ code: 0, signal: null });
-      expect(lab.out()).toContain('All nodes have ended.');
+      expect(lab.out()).toContain('All nodes have stopped.');
       for (const pid of pids) expect(isAlive(pid)).toBe(false);
     },
   );
@@ -187,9 +187,9 @@ describe('up', () => {
     expect(answers[0]).toMatch(/^set x to 5: committed as entry 2 · /);
     expect(answers[2]).toMatch(/^get x: x is 5 · as of entry \d+ · /);
     expect(answers[3]).toMatch(/^delete x: committed as entry \d+ · /);
-    expect(lab.out()).toMatch(/^There is no command fly here/m);
+    expect(lab.out()).toMatch(/^Unknown command fly here/m);
     expect(lab.out()).toMatch(/^\w crashed +no-op ·1 +x←5 ·1/m);
-    expect(lab.out()).toContain('All nodes have ended.');
+    expect(lab.out()).toContain('All nodes have stopped.');
   });
 
   it('leaves no node behind when it is killed itself', async () => {

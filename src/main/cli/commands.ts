@@ -12,11 +12,12 @@ interface Listed {
 /** All commands by name, in the order of help. Each is in the file of its name, and what it prints in `printed/`. */
 export const COMMANDS: Readonly<Record<string, Listed>> = {
   up: {
-    about: 'Start a cluster and print what happens; Ctrl+\\ kills the leader, Ctrl+C ends the cluster',
+    about: 'Start a cluster and print its events; Ctrl+\\ kills the leader, Ctrl+C stops the cluster',
     load: async () => (await import('./commands/up')).up,
   },
   measure: {
-    about: 'Crash the leader many times and measure split votes and downtime; --kind has other experiments',
+    about:
+      'Crash the leader repeatedly and measure split votes and downtime; --kind selects other experiments',
     blocksSleep: true,
     load: async () => (await import('./commands/measure')).measure,
   },
@@ -26,7 +27,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     load: async () => (await import('./commands/sweep')).sweep,
   },
   worker: {
-    about: 'Work on the sweeps that others share out with sweep --on',
+    about: 'Run as a worker for sweeps distributed with sweep --on',
     blocksSleep: true,
     load: async () => (await import('./commands/worker')).worker,
   },
@@ -36,7 +37,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     load: async () => (await import('./commands/run')).run,
   },
   diagnose: {
-    about: 'Explain the leader elections in logs, and say which settings would have prevented them',
+    about: 'Explain the leader elections in logs, and suggest settings that would have prevented them',
     load: async () => (await import('./commands/diagnose')).diagnose,
   },
   watch: {
@@ -45,7 +46,8 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     load: async () => (await import('./commands/watch')).watch,
   },
   scenario: {
-    about: 'Play a scenario step by step on real nodes and check what happens; without a name, list them',
+    about:
+      'Play a scenario step by step on real nodes and check the outcome; without a name, list the scenarios',
     blocksSleep: true,
     load: async () => (await import('./commands/scenario')).scenario,
   },
@@ -54,24 +56,25 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     load: async () => (await import('./commands/schema')).schema,
   },
   predict: {
-    about: 'Predict leader crashes, from theory and from elections in virtual time',
+    about: 'Predict the outcome of leader crashes, from theory and simulation',
     load: async () => (await import('./commands/predict')).predict,
   },
   advise: {
-    about: 'Find an election timeout and a heartbeat for your goals, in your system’s own keys',
+    about:
+      'Find an election timeout and heartbeat interval that meet your goals, as configuration for your system',
     load: async () => (await import('./commands/advise')).advise,
   },
   reproduce: {
-    about: 'Repeat a published experiment: fig16 (the Raft paper) or thesis-wan (Ongaro’s thesis)',
+    about: 'Reproduce a published experiment: fig16 (the Raft paper) or thesis-wan (Ongaro’s thesis)',
     blocksSleep: true,
     load: async () => (await import('./commands/reproduce')).reproduce,
   },
   runs: {
-    about: 'List the runs; with words, those that match all of them',
+    about: 'List runs, optionally only those that match all the given words',
     load: async () => (await import('./commands/runs')).runs,
   },
   sweeps: {
-    about: 'List the sweeps; with words, those that match all of them',
+    about: 'List sweeps, optionally only those that match all the given words',
     load: async () => (await import('./commands/sweeps')).sweeps,
   },
   label: {
@@ -87,7 +90,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     load: async () => (await import('./commands/import')).importTrials,
   },
   report: {
-    about: 'Write a report of a run, a comparison or a sweep as one HTML page',
+    about: 'Write a single-page HTML report of a run, comparison or sweep',
     load: async () => (await import('./commands/report')).report,
   },
   check: {

@@ -70,7 +70,7 @@ function findCommand(name: string): { name: string } & (typeof COMMANDS)[string]
   const names = Object.keys(COMMANDS);
   const problem =
     name === '' || name.startsWith('-')
-      ? 'Say what to do first'
-      : `There is no command "${name}".${didYouMean(name, names)} The commands are`;
+      ? 'Specify a command'
+      : `Unknown command "${name}".${didYouMean(name, names)} Available commands`;
   throw new LabError('bad-argument', `${problem}: ${names.join(', ')}. See raft-lab help.`);
 }

@@ -50,7 +50,7 @@ type Heartbeat = { readonly ms: number } | { readonly share: number };
 
 const HEARTBEATS: ValueForm<Heartbeat> = {
   unit: 'ms',
-  allowed: `a number of milliseconds from ${HEARTBEAT.min} to ${HEARTBEAT.max}, or a share of the shortest timeout such as 50%`,
+  allowed: `a number of milliseconds from ${HEARTBEAT.min} to ${HEARTBEAT.max}, or a percentage of the minimum timeout such as 50%`,
   parse: (text) => {
     if (text.endsWith('%')) {
       const share = SHARES.parse(text);
@@ -80,7 +80,7 @@ const onRealNodes = ({ engine }: ExperimentFrame): boolean => engine === 'proces
 export const CLUSTER_SETTINGS = {
   nodes: setting('nodes', {
     label: 'Nodes',
-    about: 'Servers of the cluster, all voters.',
+    about: 'Number of servers in the cluster, all voters.',
     path: 'cluster.nodes',
     listed: 'always',
     example: '3..9/2',
@@ -91,7 +91,7 @@ export const CLUSTER_SETTINGS = {
   }),
   electionTimeout: setting('electionTimeout', {
     label: 'Election timeout',
-    about: 'A follower draws each timeout from this range, with equal probability.',
+    about: 'A follower picks each timeout uniformly at random from this range.',
     path: 'cluster.electionTimeoutMaxMs',
     listed: 'always',
     example: '150-155,150-175,150-200,150-300',
@@ -106,8 +106,8 @@ export const CLUSTER_SETTINGS = {
       inCluster(experiment, { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs }),
   }),
   electionTimeoutMin: setting('electionTimeoutMin', {
-    label: 'Shortest election timeout',
-    about: 'The lower end of the range that every election timeout is drawn from.',
+    label: 'Minimum election timeout',
+    about: 'Lower bound of the election timeout range.',
     path: 'cluster.electionTimeoutMinMs',
     listed: 'never',
     example: '50..300/50',
@@ -124,8 +124,8 @@ export const CLUSTER_SETTINGS = {
     },
   }),
   electionTimeoutMax: setting('electionTimeoutMax', {
-    label: 'Longest election timeout',
-    about: 'The upper end of the range that every election timeout is drawn from.',
+    label: 'Maximum election timeout',
+    about: 'Upper bound of the election timeout range.',
     path: 'cluster.electionTimeoutMaxMs',
     listed: 'never',
     example: '175..300/25',
@@ -135,8 +135,8 @@ export const CLUSTER_SETTINGS = {
     apply: (electionTimeoutMaxMs, experiment) => inCluster(experiment, { electionTimeoutMaxMs }),
   }),
   timeoutWidth: setting('timeoutWidth', {
-    label: 'Width of the timeout range',
-    about: 'How much longer the longest election timeout is than the shortest.',
+    label: 'Timeout range width',
+    about: 'Difference between the maximum and minimum election timeout.',
     path: 'cluster.electionTimeoutMaxMs',
     listed: 'never',
     example: '10..150/20',
@@ -150,7 +150,7 @@ export const CLUSTER_SETTINGS = {
   }),
   heartbeat: setting('heartbeat', {
     label: 'Heartbeat',
-    about: 'How often the leader sends a heartbeat to its followers.',
+    about: 'Interval between the leader’s heartbeats.',
     path: 'cluster.heartbeatMs',
     listed: 'always',
     example: '20%..80%/20',
@@ -167,7 +167,7 @@ export const CLUSTER_SETTINGS = {
   }),
   latency: setting('latency', {
     label: 'Latency',
-    about: 'Added to every message on every link, one way.',
+    about: 'One-way delay added to every message on every link.',
     path: 'cluster.latency',
     listed: 'always',
     given: true,
@@ -178,8 +178,8 @@ export const CLUSTER_SETTINGS = {
     apply: (latency, experiment) => inCluster(experiment, { latency }),
   }),
   places: setting('places', {
-    label: 'Places',
-    about: 'The site of each node; links between sites take half of the sites’ round trip.',
+    label: 'Sites',
+    about: 'The site of each node. The one-way delay between two sites is half their round trip.',
     path: 'cluster.places',
     given: true,
     example: 'none,a+b+c@1,us-east+us-east+london',
@@ -189,7 +189,7 @@ export const CLUSTER_SETTINGS = {
   }),
   loss: setting('loss', {
     label: 'Loss',
-    about: 'The share of packets that are lost, on every link, independently.',
+    about: 'Fraction of packets lost, independently on every link.',
     path: 'cluster.loss',
     listed: 'inFull',
     given: true,
@@ -201,7 +201,7 @@ export const CLUSTER_SETTINGS = {
   }),
   preVote: setting('preVote', {
     label: 'PreVote',
-    about: 'Before a node starts an election it asks whether it could win one (thesis §9.6).',
+    about: 'Before starting an election, a node checks whether it could win (thesis §9.6).',
     path: 'cluster.preVote',
     listed: 'inFull',
     example: 'off,on',
@@ -213,7 +213,7 @@ export const CLUSTER_SETTINGS = {
   checkQuorum: setting('checkQuorum', {
     label: 'CheckQuorum',
     about:
-      'A leader that hears no majority for a timeout steps down, and followers with a live leader ignore candidates.',
+      'A leader steps down if it does not hear from a majority within a timeout, and followers with a live leader ignore candidates.',
     path: 'cluster.checkQuorum',
     listed: 'inFull',
     example: 'off,on',
@@ -224,8 +224,7 @@ export const CLUSTER_SETTINGS = {
   }),
   load: setting('load', {
     label: 'Client load',
-    about:
-      'Commands that clients write through the leader. Each resets the followers’ timers as a heartbeat does.',
+    about: 'Rate of client commands sent to the leader. Each resets the followers’ timers, like a heartbeat.',
     path: 'cluster.clientLoadPerSecond',
     listed: 'inFull',
     given: true,
@@ -237,8 +236,7 @@ export const CLUSTER_SETTINGS = {
   }),
   arrivals: setting('arrivals', {
     label: 'Arrivals',
-    about:
-      'Commands of the client load are due at equal intervals (even), or independently of each other (poisson).',
+    about: 'Client commands arrive at fixed intervals (even) or independently of each other (poisson).',
     path: 'cluster.arrivals',
     given: true,
     example: arrivalsSchema.options.join(','),
@@ -249,7 +247,7 @@ export const CLUSTER_SETTINGS = {
   clients: setting('clients', {
     label: 'Clients',
     about:
-      'A closed load: so many clients, which each send the next command as soon as the last is answered.',
+      'Number of closed-loop clients. Each sends its next command as soon as the previous one is answered.',
     path: 'cluster.clients',
     given: true,
     example: '1,8,64,500',
@@ -261,7 +259,7 @@ export const CLUSTER_SETTINGS = {
   }),
   valueSize: setting('valueSize', {
     label: 'Value size',
-    about: 'Each command of the load writes a value of so many bytes; 0: most change nothing.',
+    about: 'Bytes written by each load command. With 0, most commands change nothing.',
     path: 'cluster.valueBytes',
     given: true,
     example: '64,1024,8000',
@@ -272,7 +270,7 @@ export const CLUSTER_SETTINGS = {
   }),
   reads: setting('reads', {
     label: 'Reads',
-    about: 'The share of the load’s commands that read a key. A read needs no entry in the log.',
+    about: 'Fraction of load commands that read a key. Reads add no log entry.',
     path: 'cluster.reads',
     given: true,
     example: '0%..100%/25',
@@ -284,7 +282,7 @@ export const CLUSTER_SETTINGS = {
   leaseReads: setting('leaseReads', {
     label: 'Lease reads',
     about:
-      'The leader reads without asking a majority while its lease lasts. This assumes that no clock stops, and that clocks’ rates differ by less than 10%.',
+      'The leader serves reads without contacting a majority while its lease lasts. Assumes that no clock stops and that clock rates differ by less than 10%.',
     path: 'cluster.leaseReads',
     example: 'off,on',
     ...ON_OFF,
@@ -294,8 +292,7 @@ export const CLUSTER_SETTINGS = {
   }),
   keySkew: setting('keySkew', {
     label: 'Key skew',
-    about:
-      'How much the load prefers some of its keys: the n-th is used in proportion to 1 / n^skew; 0: all alike.',
+    about: 'Zipf exponent of key popularity: the n-th key is used in proportion to 1 / n^skew (0: uniform).',
     path: 'cluster.keySkew',
     given: true,
     example: '0,0.99',
@@ -307,7 +304,8 @@ export const CLUSTER_SETTINGS = {
   }),
   durability: setting('durability', {
     label: 'Durability',
-    about: 'Where data is before a node replies: on disk (fsync), in the page cache (os), or only in memory.',
+    about:
+      'Where data is stored before a node replies: on disk (fsync), in the page cache (os), or only in memory.',
     path: 'cluster.durability',
     listed: 'inFull',
     example: durabilitySchema.options.join(','),

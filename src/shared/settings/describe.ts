@@ -21,7 +21,7 @@ const OTHERS: readonly Description[] = [
   {
     ...inFile,
     label: 'System',
-    about: 'Whose members were measured, in place of the lab’s own nodes.',
+    about: 'The system measured instead of the built-in nodes.',
     path: 'system',
     speaksForItself: true,
     isDefault: ({ system }) => system === undefined,
@@ -29,7 +29,7 @@ const OTHERS: readonly Description[] = [
   },
   {
     ...inFile,
-    label: 'Single disks',
+    label: 'Per-node disks',
     about: 'Nodes with slower durable writes than the others.',
     path: 'conditions.slowDisks',
     speaksForItself: true,
@@ -41,8 +41,8 @@ const OTHERS: readonly Description[] = [
   },
   {
     ...inFile,
-    label: 'Single links',
-    about: 'Links with other conditions than the rest, in every trial.',
+    label: 'Per-link conditions',
+    about: 'Links whose conditions differ from the rest, in every trial.',
     path: 'conditions.links',
     speaksForItself: true,
     isDefault: ({ conditions }) => conditions.links.length === 0,
@@ -51,7 +51,7 @@ const OTHERS: readonly Description[] = [
   {
     ...inFile,
     label: 'Down',
-    about: 'Crashed or paused before the first trial, and left so.',
+    about: 'Nodes crashed or paused before the first trial and left that way.',
     path: 'conditions.down',
     speaksForItself: true,
     isDefault: ({ conditions }) => conditions.down.length === 0,
@@ -60,11 +60,11 @@ const OTHERS: readonly Description[] = [
   {
     ...inFile,
     label: 'Fault schedule',
-    about: 'Faults at set times of each trial, listed in the experiment file.',
+    about: 'Faults at fixed times in each trial, listed in the experiment file.',
     path: 'conditions.timeline',
     speaksForItself: true,
     isDefault: ({ conditions }) => conditions.timeline.length === 0,
-    valueInWords: ({ conditions }) => `${plural(conditions.timeline.length, 'fault')} at set times`,
+    valueInWords: ({ conditions }) => `${plural(conditions.timeline.length, 'fault')} at fixed times`,
   },
   {
     ...always,
@@ -77,7 +77,7 @@ const OTHERS: readonly Description[] = [
   {
     ...always,
     label: 'Seed',
-    about: 'It decides all random values.',
+    about: 'Determines all random values.',
     path: 'seed',
     isDefault: ({ seed }) => seed === DEFAULTS.seed,
     valueInWords: ({ seed }) => String(seed),
@@ -120,7 +120,7 @@ export function describeSettings(
 export function unknownSettingsInWords(unknownSettings: readonly string[] = []): string | null {
   if (unknownSettings.length === 0) return null;
   const labels = unknownSettings.map((path) => inSentence(labelAt(path) ?? plainLine(path)));
-  return `Unknown, because the CSV does not have them: ${labels.join(', ')}.`;
+  return `Unknown (not in the CSV): ${labels.join(', ')}.`;
 }
 
 /** The label of the setting at this path of an experiment; null where there is none. */

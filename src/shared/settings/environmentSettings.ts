@@ -23,7 +23,7 @@ export function burstsInWords({ meanLengthMs, meanGapMs, loss }: LossBursts): st
 const LOSS_BURSTS: ValueForm<LossBursts> = {
   unit: 'ms',
   allowed:
-    'mean gap and length of bursts in ms such as 1000:20, and the loss in them if it is not 1: 1000:20:0.5',
+    'mean gap and burst length in ms such as 1000:20, plus the loss during a burst if it is not 1: 1000:20:0.5',
   parse: (text) => {
     const [gap = '', length = '', share = '1', ...rest] = text.split(':');
     const [meanGapMs, meanLengthMs] = [timeIn(gap, 0, MAX_TRIAL_MS), timeIn(length, 0, MAX_TRIAL_MS)];
@@ -41,7 +41,7 @@ const LOSS_BURSTS: ValueForm<LossBursts> = {
 /** `4:3:2:1:0`, server 1 first. */
 const EXTRA_ENTRIES: ValueForm<Environment['extraEntries']> = {
   unit: null,
-  allowed: 'entries beyond what all share, server 1 first, such as 4:3:2:1:0',
+  allowed: 'extra entries per server, server 1 first, such as 4:3:2:1:0',
   parse: (text) => {
     const given = environmentSchema.shape.extraEntries.safeParse(
       text.split(':').map((part) => (/^\d+$/.test(part.trim()) ? Number(part) : Number.NaN)),
@@ -55,7 +55,7 @@ const EXTRA_ENTRIES: ValueForm<Environment['extraEntries']> = {
 
 const TIMER_PHASES: ValueForm<Environment['timerPhase']> = {
   unit: 'ms',
-  allowed: 'shared, own, or the milliseconds from 0 to 1000 at which all ticks fall together',
+  allowed: 'shared, own, or an offset from 0 to 1000 ms at which all ticks coincide',
   parse: (text) => (text === 'shared' || text === 'own' ? text : timeIn(text, 0, 1000)),
   format: String,
   order: (phase) => (phase === 'shared' ? -2 : phase === 'own' ? -1 : phase),
@@ -65,7 +65,7 @@ export const ENVIRONMENT_SETTINGS = {
   persist: setting('persist', {
     label: 'Durable write',
     about:
-      'The time of a durable write, before a candidate asks and before each voter answers. On real nodes the least time: a slow disk takes longer.',
+      'Duration of a durable write, which precedes each vote request and reply. On real nodes this is a minimum: a slow disk takes longer.',
     path: 'environment.persist',
     given: true,
     example: '0..10/2',
@@ -75,7 +75,8 @@ export const ENVIRONMENT_SETTINGS = {
   }),
   timerNoise: setting('timerNoise', {
     label: 'Timer noise',
-    about: 'How late a timer fires. Lateness near the width of the timeout range splits votes of its own.',
+    about:
+      'How late a timer fires. Lateness close to the width of the timeout range causes split votes by itself.',
     path: 'environment.timerNoise',
     given: true,
     example: '0,uniform:0:1,uniform:0:4',
@@ -86,7 +87,7 @@ export const ENVIRONMENT_SETTINGS = {
   }),
   timerQuantum: setting('timerQuantum', {
     label: 'Timer tick',
-    about: 'Timers fire only at ticks; this is the time between two.',
+    about: 'Interval between ticks. Timers fire only on a tick.',
     path: 'environment.timerQuantumMs',
     given: true,
     example: '0,1,4,15.6',
@@ -97,7 +98,7 @@ export const ENVIRONMENT_SETTINGS = {
   }),
   timerPhase: setting('timerPhase', {
     label: 'Timer phase',
-    about: 'Ticks fall together on all servers (shared, or at a given time), or each server has its own.',
+    about: 'Ticks coincide on all servers (shared, or at a given offset), or each server has its own phase.',
     path: 'environment.timerPhase',
     given: true,
     example: 'shared,own',
@@ -108,7 +109,7 @@ export const ENVIRONMENT_SETTINGS = {
   }),
   clockDrift: setting('clockDrift', {
     label: 'Clock drift',
-    about: 'Each server’s clock is fast or slow by its own share, at most this.',
+    about: 'Maximum fraction by which each server’s clock runs fast or slow.',
     path: 'environment.clockDriftPpm',
     given: true,
     example: '0,100,10000',
@@ -118,8 +119,8 @@ export const ENVIRONMENT_SETTINGS = {
     apply: (clockDriftPpm, experiment) => inEnvironment(experiment, { clockDriftPpm }),
   }),
   ownLatency: setting('ownLatency', {
-    label: 'The network’s own latency',
-    about: 'One-way latency in addition to the one that is set.',
+    label: 'Base network latency',
+    about: 'One-way latency in addition to the configured latency.',
     path: 'environment.ownLatency',
     given: true,
     example: '0.05,0.2,0.5',
@@ -129,8 +130,8 @@ export const ENVIRONMENT_SETTINGS = {
     apply: (ownLatency, experiment) => inEnvironment(experiment, { ownLatency }),
   }),
   reaction: setting('reaction', {
-    label: 'Reaction to a message',
-    about: 'From a message’s arrival until its server acts upon it.',
+    label: 'Message processing delay',
+    about: 'Time from a message’s arrival until the server acts on it.',
     path: 'environment.reaction',
     given: true,
     example: '0,1,exponential:1',
@@ -140,9 +141,9 @@ export const ENVIRONMENT_SETTINGS = {
     apply: (reaction, experiment) => inEnvironment(experiment, { reaction }),
   }),
   lossBursts: setting('lossBursts', {
-    label: 'Bursts of loss',
+    label: 'Loss bursts',
     about:
-      'Times when packets are lost, besides the loss that is always there. Each link has its own; times are means.',
+      'Periods of packet loss in addition to the constant loss. Each link has its own bursts; the times are means.',
     path: 'environment.lossBursts',
     given: true,
     example: 'none,1000:20,1000:100',
@@ -153,7 +154,7 @@ export const ENVIRONMENT_SETTINGS = {
   extraEntries: setting('extraEntries', {
     label: 'Unequal logs',
     about:
-      'Uncommitted entries beyond what all share, by server. On real nodes the old leader’s come first; in a simulation server A’s.',
+      'Uncommitted entries beyond the common prefix, per server. The first number is the old leader’s on real nodes, and server A’s in a simulation.',
     path: 'environment.extraEntries',
     given: true,
     example: 'equal,4:3:2:1:0',

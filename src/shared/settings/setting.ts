@@ -130,7 +130,7 @@ export function setting<T>(id: SettingId, definition: Definition<T>): Setting {
   const parse = (text: string): T => {
     const value = definition.parse(text.trim());
     if (value !== null) return value;
-    throw new LabError('bad-argument', `${label} takes ${allowed}; "${text}" is not one.`);
+    throw new LabError('bad-argument', `${label} must be ${allowed}; got "${text}".`);
   };
   const accepts = (text: string): boolean => {
     try {

@@ -32,7 +32,7 @@ type NodeTimeout = Conditions['nodeTimeouts'][number];
 /** `1:100-120+2:150-300`. */
 const NODE_TIMEOUTS: ValueForm<readonly NodeTimeout[]> = {
   unit: 'ms',
-  allowed: 'ranges of single nodes such as 1:100-120+2:150-300',
+  allowed: 'per-node ranges such as 1:100-120+2:150-300',
   parse: (text) => {
     const own = text.split('+').map(nodeTimeout);
     return own.every((each) => each !== null) ? own : null;
@@ -52,7 +52,7 @@ function nodeTimeout(text: string): NodeTimeout | null {
 
 const LEADERS: ValueForm<NodeId> = {
   unit: null,
-  allowed: 'the number of a node',
+  allowed: 'a node number',
   parse: (text) => wholeNumberIn(text, 1, MAX_NODES),
   format: String,
   inWords: (node) => `${nodeLetter(node)} leads`,
@@ -62,7 +62,7 @@ const LEADERS: ValueForm<NodeId> = {
 export const TRIAL_SETTINGS = {
   kind: setting('kind', {
     label: 'Kind',
-    about: 'What is done in a trial.',
+    about: 'What happens in each trial.',
     path: 'kind',
     listed: 'always',
     given: true,
@@ -81,7 +81,7 @@ export const TRIAL_SETTINGS = {
   }),
   candidateTimeout: setting('candidateTimeout', {
     label: 'Candidates’ timeout',
-    about: 'The range of a candidate’s timeout, instead of the followers’ range.',
+    about: 'Timeout range for candidates, instead of the followers’ range.',
     path: 'conditions.candidateTimeout',
     example: 'same,25-50,300-600',
     ...orWord('same', TIMEOUT_RANGES),
@@ -89,8 +89,8 @@ export const TRIAL_SETTINGS = {
     apply: ({ is }, experiment) => inConditions(experiment, { candidateTimeout: is }),
   }),
   nodeTimeouts: setting('nodeTimeouts', {
-    label: 'Single nodes’ timeouts',
-    about: 'Nodes with another range than the cluster’s.',
+    label: 'Per-node timeouts',
+    about: 'Nodes whose timeout range differs from the cluster’s.',
     path: 'conditions.nodeTimeouts',
     speaksForItself: true,
     example: 'none,1:100-120,1:100-120+2:100-120',
@@ -100,7 +100,7 @@ export const TRIAL_SETTINGS = {
   }),
   leader: setting('leader', {
     label: 'Leader',
-    about: 'The node that leads when a trial begins; elected: whichever the last trial left as leader.',
+    about: 'The leader at the start of each trial; elected keeps the leader from the previous trial.',
     path: 'conditions.leader',
     speaksForItself: true,
     example: 'elected,1,2,3',
@@ -124,7 +124,7 @@ export const TRIAL_SETTINGS = {
   }),
   outage: setting('outage', {
     label: 'Outage',
-    about: 'How long the partition or the pause lasts.',
+    about: 'Duration of the partition or pause.',
     path: 'outageMs',
     listed: 'always',
     given: true,
@@ -137,7 +137,7 @@ export const TRIAL_SETTINGS = {
   }),
   observe: setting('observe', {
     label: 'Observation',
-    about: 'How long each trial is watched.',
+    about: 'How long each trial is observed.',
     path: 'observeMs',
     listed: 'always',
     given: true,
@@ -150,7 +150,7 @@ export const TRIAL_SETTINGS = {
   }),
   trialCap: setting('trialCap', {
     label: 'Time cap',
-    about: 'A trial that takes longer ends there, and counts as longer than all others.',
+    about: 'A trial is stopped at this limit and counts as longer than all others.',
     path: 'trialCapMs',
     listed: 'inFull',
     given: true,
@@ -161,8 +161,7 @@ export const TRIAL_SETTINGS = {
   }),
   synchronisedHeartbeat: setting('synchronisedHeartbeat', {
     label: 'Synchronised heartbeat',
-    about:
-      'Just before the disturbance a heartbeat reaches everyone, so that all followers’ timers start together.',
+    about: 'All followers receive a heartbeat just before the fault, so their timers start together.',
     path: 'conditions.synchronisedHeartbeat',
     given: true,
     example: 'off,on',
@@ -172,14 +171,15 @@ export const TRIAL_SETTINGS = {
     apply: (synchronisedHeartbeat, experiment) => inConditions(experiment, { synchronisedHeartbeat }),
   }),
   crashOffset: setting('crashOffset', {
-    label: 'Offset in the heartbeat',
-    about: 'How much of the heartbeat interval has passed at the disturbance; uniform: drawn anew each time.',
+    label: 'Heartbeat offset',
+    about:
+      'Fraction of the heartbeat interval elapsed at the fault; uniform picks it at random in each trial.',
     path: 'conditions.crashOffset',
     given: true,
     example: 'uniform,0%..100%/25',
     ...orWord('uniform', {
       ...SHARES,
-      allowed: 'a share of the interval from 0 to 1, or a percentage such as 50%',
+      allowed: 'a fraction of the interval from 0 to 1, or a percentage such as 50%',
     }),
     belongsTo: ({ kind }) => KIND_TRAITS[kind].struck,
     of: ({ conditions: { crashOffset } }) => ({ is: crashOffset === 'uniform' ? null : crashOffset }),

@@ -98,7 +98,7 @@ export const DELAYS: ValueForm<Distribution> = {
 
 export const TIMEOUT_RANGES: ValueForm<TimeoutRange> = {
   unit: 'ms',
-  allowed: `a range of milliseconds from 1 to ${MAX_TIMEOUT_MS}, the smaller first, such as 150-300`,
+  allowed: `a range of milliseconds from 1 to ${MAX_TIMEOUT_MS}, minimum first, such as 150-300`,
   parse: (text) => {
     const [minMs, maxMs] = rangeMs(text) ?? [0, 0];
     return minMs < 1 || maxMs > MAX_TIMEOUT_MS || minMs > maxMs ? null : { minMs, maxMs };

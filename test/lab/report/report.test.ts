@@ -73,7 +73,7 @@ describe('the report of a run', () => {
     expect(words).toContain(
       'Not compared with a prediction, which does not know these conditions: C 50–60 ms, B→C cut.',
     );
-    for (const row of ['Single nodes’ timeouts C 50–60 ms', 'Single links B→C cut', 'Down E down'])
+    for (const row of ['Per-node timeouts C 50–60 ms', 'Per-link conditions B→C cut', 'Down E down'])
       expect(words).toContain(row);
   });
 
@@ -134,10 +134,10 @@ describe('the report of a run', () => {
     };
     const words = wordsOf(await pageOf({ engine: 'simulation', environment }));
     for (const row of [
-      'Timer tick 4 ms Timers fire only at ticks',
+      'Timer tick 4 ms Interval between ticks. Timers fire only on a tick',
       'Timer phase own',
       'Clock drift 20000 ppm',
-      'Bursts of loss 20 ms long, 1000 ms apart, 50% lost',
+      'Loss bursts 20 ms long, 1000 ms apart, 50% lost',
       'Unequal logs 3, 1',
     ])
       expect(words).toContain(row);
@@ -263,6 +263,6 @@ it.each(['etcd', 'nats', 'ovsdb'] as const)(
 
 it('the report of an import without a system claims none', async () => {
   const page = await pageOf({}, TRIALS, { fileName: 'old', runId: 'old' });
-  expect(page).toContain('does not have them: system, durability');
+  expect(page).toContain('): system, durability');
   expect(page).not.toMatch(/\bUDP\b|same core/);
 });

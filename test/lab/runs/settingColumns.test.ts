@@ -170,7 +170,7 @@ describe('export and import', () => {
 
   it('do not turn unknown settings into defaults', async () => {
     const once = await imported(firstColumns(await csvOf(ETCD), 51));
-    expect(runLine(once)).toContain('does not have them: system, durability, client load');
+    expect(runLine(once)).toContain('): system, durability, client load');
     const csv = await exported(once.runId);
     expect(csv).not.toMatch(/raft-lab|fsync|default/);
     expect((await imported(csv)).unknownSettings).toEqual(once.unknownSettings);

@@ -96,7 +96,7 @@ describe('advise', () => {
   it.each([
     ['--goal-p99 soon', /--goal-p99 takes a number of milliseconds from 5 to 120000.*; "soon" is not one/],
     ['--for zookeeper', /--for takes etcd, k3s, consul, .* or rabbitmq; "zookeeper" is not one/],
-    ['--round-trip 2 --latency 1', /give one of them/],
+    ['--round-trip 2 --latency 1', /use only one/],
     ['--loss 0.9', /--loss takes a probability from 0 to 0.5.*; "0.9" is not one/],
     ['--present election-timeout=100', /--present needs --for/],
     ['--elections-per-day 3', /--elections-per-day needs --for/],
@@ -115,7 +115,7 @@ describe('advise --places', () => {
     const { out } = await raftLab(
       'advise --places new-york+new-york+london@80 --round-trip 0.5 --goal-p99 3000 --persist 1',
     );
-    const [, rows = ''] = out.split('Who should lead');
+    const [, rows = ''] = out.split('Leader placement');
     const row = (site: string): number[] =>
       Array.from(new RegExp(`${site} \\([A-C, ]+\\)(.*)`).exec(rows)?.[1]?.matchAll(/[\d.]+/g) ?? [], Number);
     const [commitMs = 0, p50Ms = 0] = row('new-york');

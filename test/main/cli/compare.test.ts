@@ -65,6 +65,6 @@ it.each([
 
 it('without two runs says what it takes, in its own words', async () => {
   for (const line of ['compare', 'compare one']) {
-    expect((await raftLab(line)).err).toBe('A comparison needs two runs or more, by folder or id.\n');
+    expect((await raftLab(line)).err).toBe('A comparison needs at least two runs, by folder or id.\n');
   }
 });

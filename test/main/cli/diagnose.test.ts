@@ -94,7 +94,7 @@ describe('input', () => {
     pipeIn({ isTTY: true });
     expect(await raftLab('diagnose')).toMatchObject({
       code: 2,
-      err: expect.stringContaining('Name the log') as string,
+      err: expect.stringContaining('Specify log') as string,
     });
   });
 
@@ -118,7 +118,7 @@ describe('input', () => {
   it.runIf(CAN_LINK).each(['.', 'loop'])('is refused with a link to %s', async (target) => {
     const folder = folderWithLogs();
     symlinkSync(target, join(folder, 'loop'));
-    expect(await refusal(folder)).toMatch(/loop is a loop of symbolic links/);
+    expect(await refusal(folder)).toMatch(/loop is a symbolic link loop/);
   });
 
   it.runIf(CAN_LINK && process.getuid?.() !== 0)('is refused if it cannot be read', async () => {
@@ -136,7 +136,7 @@ describe('input', () => {
   it.each([
     ['--replay-on etcd', /needs --replay/],
     ['--csv a --report ./a', /different files/],
-    ['--csv -', /name of a file/],
+    ['--csv -', /need a file/],
     ['--present election-timeout=10', /at least 5/],
   ])('is refused with %s', async (flags, problem) => {
     expect(await refusal(SLOW_DISK, ...flags.split(' '))).toMatch(problem);

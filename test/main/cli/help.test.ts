@@ -60,7 +60,7 @@ it('the help of a command is one page, however it is asked for', async () => {
   expect(help).toMatch(
     /^Find an election timeout .*\n\nUsage:\n {2}\$ raft-lab advise \[flags\]\n\nFlags:\n/,
   );
-  expect(help).toMatch(/--no-pre-vote +Without PreVote$/m);
+  expect(help).toMatch(/--no-pre-vote +Disable PreVote$/m);
   for (const same of ['advise --help', 'advise -h', 'advise --nodes 5 --help']) {
     expect((await raftLab(same)).out).toBe(help);
   }
@@ -69,7 +69,7 @@ it('the help of a command is one page, however it is asked for', async () => {
 it('help for what is no command says what there is', async () => {
   expect(await raftLab('help mesure')).toMatchObject({
     code: 2,
-    err: expect.stringMatching(/^There is no command "mesure"\. Did you mean measure\?/) as string,
+    err: expect.stringMatching(/^Unknown command "mesure"\. Did you mean measure\?/) as string,
   });
 });
 

@@ -59,8 +59,8 @@ describe('raft-lab label', () => {
   });
 
   it.each([
-    [[], /Say what to change/],
-    [['--pin', '--unpin'], /--pin and --unpin contradict each other/],
+    [[], /Specify what to change/],
+    [['--pin', '--unpin'], /--pin and --unpin cannot be used together/],
     [['--name', ' '], /a name is not empty/],
     [['--tags', 'x'.repeat(25)], /a tag has at most 24/],
   ])('says what is wrong with %j, and changes nothing', async (flags, words) => {

@@ -34,6 +34,6 @@ describe('a limit on a run', () => {
     'downtime p99 > soon',
     'latency p99 > 3',
   ])('of another form is refused with what it looks like: %j', (text) => {
-    expect(() => parseLimit(text)).toThrow('It is a limit such as "downtime p99 > 2000"');
+    expect(() => parseLimit(text)).toThrow('It is a threshold such as "downtime p99 > 2000"');
   });
 });

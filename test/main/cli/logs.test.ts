@@ -41,7 +41,7 @@ it('logs are printed below each other, with marks for what is open, doomed or go
     'B crashed  a long … ·2   y←1 ·2✕',
     'C          ends at 8',
     'A has entries 1 to 9 in a snapshot.',
-    'x←5 ·3: of term 3 · ?: not known to be committed · ✕: will be replaced',
+    'x←5 ·3: term 3 · ?: not known to be committed · ✕: will be replaced',
   ]);
 });
 

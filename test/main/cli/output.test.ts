@@ -108,8 +108,8 @@ describe('the summary', () => {
     const text = stripVTControlCharacters(summaryAsText(SUMMARY, EXPERIMENT));
     expect(text).toMatch(/Split-vote rate +10\.0% +95% CI 1\.8–40\.4% · 1 of 10/);
     expect(text).toMatch(/First-term split rate +0% +95% CI 0–27\.8% · 0 of 10/);
-    expect(text).toContain('1 of 10 trials had a timer too late to be called clean.');
-    expect(text).toContain('Kept in /runs/one');
+    expect(text).toContain('1 of 10 trials were contaminated by a late timer.');
+    expect(text).toContain('Saved to /runs/one');
   });
 
   it('names the servers and the load it was measured under', () => {
@@ -148,7 +148,7 @@ describe('the summary beside the prediction', () => {
     const text = stripVTControlCharacters(summaryAsText(SUMMARY, EXPERIMENT, comparedWith(agreement!)));
     expect(text).toMatch(/Split-vote rate +10\.0% +95% .* · 1 of 10 · predicted (0|<?0\.0+\d*)%\n/);
     expect(text).toMatch(/ {2}predicted +1\d\d\.\d( +[12]\d\d\.\d){3} +1\d\d\.\d\n/);
-    expect(text).toContain('Against the model  2000 simulated elections\n');
+    expect(text).toContain('Compared with the model  2000 simulated elections\n');
     expect(text).toMatch(
       /Downtime, clean 9 +differs \(KS 0\.\d\d, limit 0\.45 at n = 9\): the cluster is slower/,
     );

@@ -24,10 +24,10 @@ async function asJson(flags: string): Promise<Predicted> {
 describe('predict', () => {
   it('is theory with its assumptions, and simulated elections with their intervals', async () => {
     const out = await asText('--latency 15 --trials 5000');
-    expect(out).toMatch(/Split votes in a term +5\.2%\n/);
+    expect(out).toMatch(/Split votes per term +5\.2%\n/);
     expect(out).toMatch(/Downtime, ms +mean 213\.3 · at least 135\.0\n/);
     expect(out).toMatch(/Assumes +equal logs\n +the same latency for every message\n +no loss\n/);
-    expect(out).toContain('5000 elections · an ideal machine · seed 1');
+    expect(out).toContain('5000 elections · ideal machine · seed 1');
     expect(out).toMatch(/First-term split rate +\d\.\d% +95% CI \d\.\d–\d\.\d% · \d+ of 5000/);
     expect(out).toMatch(/Downtime, ms +min +p50 +p90 +p95 +p99 +max +mean\n( +\d+\.\d){7}\n/);
   });
@@ -64,16 +64,16 @@ describe('predict', () => {
   it('of equal timeouts: all elections split, without latency too, and it says what would break the tie', async () => {
     for (const latency of ['0', '1']) {
       const out = await asText(`--election-timeout 150-150 --latency ${latency} --trials 20`);
-      expect(out).toMatch(/Split votes in a term +100%\n/);
+      expect(out).toMatch(/Split votes per term +100%\n/);
       expect(out).toMatch(/Split-vote rate +100% .* 20 of 20\n/);
-      expect(out).toContain('20 elections were given up');
-      expect(out).toContain('the lateness of timers breaks the tie');
+      expect(out).toContain('20 elections reached the time cap');
+      expect(out).toContain(', timer jitter breaks the tie');
     }
   });
 
   it('without latency says that no message takes any time, and what it takes on loopback', async () => {
     expect(await asText('--trials 20')).toContain(
-      'messages take no time there; on loopback some 0.05 ms (--latency 0.05)',
+      'messages take no time in a simulation; on loopback they take about 0.05 ms (--latency 0.05)',
     );
     expect(await asText('--trials 20 --latency 1')).not.toContain('on loopback');
   });
@@ -81,7 +81,7 @@ describe('predict', () => {
   it('says what is not known, and what was given up, where next to nobody wins', async () => {
     const out = await asText('--election-timeout 150-150 --latency 10 --trials 20');
     expect(out).toMatch(/mean n\/a · at least 115\.0/);
-    expect(out).toContain('20 elections were given up');
+    expect(out).toContain('20 elections reached the time cap');
   });
 
   it('says why nothing is simulated where no leader lasts', async () => {

@@ -40,8 +40,8 @@ describe('raft-lab report', () => {
     const run = await recorded('alone');
     for (const flags of [['--baseline', run], ['--clean']]) {
       const { err } = await raftLab('report', run, ...flags);
-      expect(err).toMatch(/belong to the report of several runs/);
+      expect(err).toMatch(/apply only to a report of several runs/);
     }
-    expect((await raftLab('report')).err).toMatch(/A report needs runs/);
+    expect((await raftLab('report')).err).toMatch(/Specify one or more runs/);
   });
 });

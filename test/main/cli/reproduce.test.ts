@@ -27,7 +27,7 @@ describe('reproduce thesis-wan', () => {
     expect(code).toBe(0);
     expect(out).toMatch(/none +430 +4\d\d\.\d +4\d\d\.\d +4\d\d\.\d +[+−]\d\.\d% {2}within/);
     expect(out).toMatch(/\n {2}2 +632 +6\d\d\.\d/);
-    expect(out).toContain('Reproduced. It takes means within 4% of the published ones.');
+    expect(out).toContain('Reproduced. Requires means within 4% of the published values.');
     expect(await keptCsv('thesis-wan.csv')).toHaveLength(4);
   });
 
@@ -54,7 +54,7 @@ describe('stopped before its end', () => {
     process.emit('SIGINT');
     const { code, out } = await stopped;
     expect(code).toBe(130);
-    expect(out).toContain('Not judged. It takes all that was asked for');
+    expect(out).toContain('Not evaluated. Requires all requested results');
     expect(await keptCsv('thesis-wan.csv')).toHaveLength(1);
   });
 });
@@ -66,9 +66,9 @@ describe('reproduce fig16', () => {
     expect(out).toMatch(
       /150–151 +paper +86\.2 +434\.4 +1198 +3132 +3906 +5982 +8232 +1536\n +ours( +[\d.]+){8}/,
     );
-    expect(out).toContain('not judged');
+    expect(out).toContain('not evaluated');
     expect(out).toContain('Not reproduced.');
-    expect(out).toContain('With 2 trials chance alone moves a share by up to 0.96');
+    expect(out).toContain('With 2 trials, chance alone shifts a fraction by up to 0.96');
     const csv = await keptCsv('figure-16.csv');
     expect(csv[0]).toMatch(/^engine,election_timeout_min_ms,.*,published_ms,.*,our_ms,relative_difference$/);
     expect(csv).toHaveLength(1 + 10 * 11);
@@ -89,17 +89,17 @@ describe('reproduce fig16 of the line without randomness alone', () => {
   it('is no reproduction: that line is not judged', async () => {
     const { code, out } = await reproduce('fig16 --trials 2 --lines 150-150');
     expect(code).toBe(1);
-    expect(out).toContain('Not judged. It takes all that was asked for');
+    expect(out).toContain('Not evaluated. Requires all requested results');
     expect(out).not.toContain('Reproduced.');
   });
 });
 
 describe('what cannot be reproduced gets one sentence', () => {
   it.each<[string, RegExp]>([
-    ['fig17', /^reproduce takes fig16 or thesis-wan; "fig17" is not one\.$/],
-    ['fig16 --lines 150-155,150-156', /^--lines takes some of 150-150,.*; "150-156" is not one\.$/],
+    ['fig17', /^reproduce expects fig16 or thesis-wan; got "fig17"\.$/],
+    ['fig16 --lines 150-155,150-156', /^--lines must be a subset of 150-150,.*; "150-156" is not one\.$/],
     ['fig16 --concurrency 0', /a whole number of clusters from 1 to 16/],
-    ['thesis-wan --lines 150-155', /^--lines belongs to reproduce fig16/],
+    ['thesis-wan --lines 150-155', /^--lines applies only to reproduce fig16/],
     ['thesis-wan --engine processes', /^reproduce thesis-wan needs --engine simulation/],
     ['fig16 --engine steam', /processes or simulation/],
     ['fig16 --trials 1', /a whole number from 2 to 1000000; "1" is not one/],

@@ -40,12 +40,12 @@ describe('the flags of a sweep', () => {
 
   it.each([
     ['', /needs --vary NAME=VALUES/],
-    ['--vary latency', /--vary takes NAME=VALUES.*"latency" is not that/],
-    ['--vary latency=', /--vary takes NAME=VALUES/],
-    ['--vary colour=1', /NAME one of kind, nodes, election-timeout/],
+    ['--vary latency', /--vary must be NAME=VALUES.*"latency"/],
+    ['--vary latency=', /--vary must be NAME=VALUES/],
+    ['--vary colour=1', /NAME is one of kind, nodes, election-timeout/],
     ['--vary latency=5..1/1', /leads nowhere/],
     ['--vary latency=soon', /"soon" is not a delay/],
-    ['--vary election-timeout-max=100', /^The cell with Longest election timeout 100 ms cannot be/],
+    ['--vary election-timeout-max=100', /^The cell with Maximum election timeout 100 ms cannot be/],
   ])('are refused in a sentence: %s', (vary, problem) => {
     expect(() => sweepIn(`${SIMULATED} ${vary}`)).toThrow(problem);
   });

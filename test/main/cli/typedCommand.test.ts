@@ -45,16 +45,16 @@ describe('what is typed while a cluster runs', () => {
   });
 
   it.each([
-    ['sett x 5', /no command sett here\. Did you mean set\?/],
+    ['sett x 5', /Unknown command sett here\. Did you mean set\?/],
     ['set', /^set needs a key: set x 5/],
     ['set x', /^set needs a value: set x 5/],
-    ['get two words', /nothing after it, but there is words/],
+    ['get two words', /Unexpected words/],
     [`get ${'k'.repeat(201)}`, /1 to 200 characters/],
     ['get ""', /needs a key/],
-    ['via F get x', /no node F: they are called A to E/],
-    ['via B logs', /stands set, get or delete/],
-    ['logs 0', /the number of an entry/],
-    ['exit now', /nothing after it/],
+    ['via F get x', /no node F: the nodes are A to E/],
+    ['via B logs', /NODE must be followed by set, get or delete/],
+    ['logs 0', /expects an entry/],
+    ['exit now', /Unexpected/],
   ])('%s is told what is wrong', (line, message) => {
     expect(() => read(line)).toThrow(message);
   });

@@ -43,7 +43,7 @@ describe('what is not the default in an experiment', () => {
     };
     expect(nonDefaults(experimentSchema.parse({ conditions }))).toEqual([
       'synchronised heartbeat off',
-      '1 fault at set times',
+      '1 fault at fixed times',
     ]);
   });
 

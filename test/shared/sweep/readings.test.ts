@@ -37,7 +37,7 @@ describe('what a cell shows', () => {
       value: 0.12,
       failed: false,
       short: '12.0%',
-      words: 'Width of the timeout range 10 ms, Latency 1 ms: split-vote rate 12.0% (7.0–19.8%), 100 trials',
+      words: 'Timeout range width 10 ms, Latency 1 ms: split-vote rate 12.0% (7.0–19.8%), 100 trials',
     });
     expect([untried?.value, missing?.value]).toEqual([null, null]);
     const [censored] = readingsOf(axes, [cell(0, summary(1, 9))], metricOf('p99', METRICS));
@@ -51,7 +51,7 @@ describe('what a cell shows', () => {
       value: null,
       failed: true,
       short: 'fail',
-      words: 'Width of the timeout range 10 ms, Latency 1 ms: failed. Too few servers.',
+      words: 'Timeout range width 10 ms, Latency 1 ms: failed. Too few servers.',
     });
   });
 
@@ -142,7 +142,7 @@ describe('what a cell shows', () => {
 
   it('names settings with their units, and shares in percent', () => {
     expect(settingsOf(axes, 3)).toEqual([
-      ['Width of the timeout range', '50 ms'],
+      ['Timeout range width', '50 ms'],
       ['Latency', '10 ms'],
     ]);
     expect(axisTitle(axisLook({ parameter: 'loss', values: ['0.05'] }))).toBe('Loss');

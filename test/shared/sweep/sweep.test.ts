@@ -89,7 +89,7 @@ describe('a sweep', () => {
         { parameter: 'electionTimeout', values: '150-300' },
         { parameter: 'timeoutWidth', values: '5' },
       ],
-      /Election timeout and Width of the timeout range set the same value/,
+      /Election timeout and Timeout range width set the same value/,
     ],
     [
       'too many cells',
@@ -105,12 +105,12 @@ describe('a sweep', () => {
         { parameter: 'latency', values: '1,2' },
         { parameter: 'electionTimeoutMax', values: '300,100' },
       ],
-      /The cell with Latency 1 ms, Longest election timeout 100 ms cannot be: .*smaller to the larger/,
+      /The cell with Latency 1 ms, Maximum election timeout 100 ms cannot be: .*smaller to the larger/,
     ],
     [
       'a cell whose settings are out of bounds, and what the setting takes',
       [{ parameter: 'electionTimeoutMin', values: '150,59900' }],
-      /The cell with Shortest election timeout 59900 ms cannot be: Election timeout takes at most 60000 ms/,
+      /The cell with Minimum election timeout 59900 ms cannot be: Election timeout takes at most 60000 ms/,
     ],
   ])('is refused with %s', (_what, axes, problem) => {
     expect(problemsOf(axes)).toMatch(problem);

@@ -94,7 +94,7 @@ describe('etcd’s keys are found in', () => {
     ['a shell script', 'TIMEOUT=5000\netcd --heartbeat-interval=500 --election-timeout=${TIMEOUT}'],
     ['a chat, which changes dashes and quotes', '–heartbeat-interval=“500” —election-timeout=“5000”'],
     [
-      'a chart’s template, with its defaults',
+      'a chart’s template, with the system’s defaults',
       'env:\n{{- if .Values.slow }}\n- name: ETCD_HEARTBEAT_INTERVAL\n  value: {{ .Values.beat | default 500 | quote }}\n{{- end }}\n- name: ETCD_ELECTION_TIMEOUT\n  value: "{{ timeout | default(5000) }}"',
     ],
     ['a sentence', 'our election-timeout is 5000 ms and the heartbeat-interval 500 ms'],

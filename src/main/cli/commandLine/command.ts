@@ -71,7 +71,8 @@ export function command<Of extends Flags, Given>(definition: Definition<Of, Give
 }
 
 function wrongOperands(name: string, usage: string, operands: readonly string[]): LabError {
-  const problem = operands.length === 0 ? 'Something is missing' : `"${operands.at(-1) ?? ''}" is too much`;
+  const problem =
+    operands.length === 0 ? 'Missing argument' : `Unexpected argument "${operands.at(-1) ?? ''}"`;
   const form = `raft-lab ${[name, usage].filter((part) => part !== '').join(' ')}`;
-  return new LabError('bad-argument', `${problem}: it is ${form}, and flags. See raft-lab help ${name}.`);
+  return new LabError('bad-argument', `${problem}. Usage: ${form} [flags]. See raft-lab help ${name}.`);
 }

@@ -36,9 +36,9 @@ complete -c raft-lab -f -a '(__raft_lab)'`,
 };
 
 /** `raft-lab help completion`. */
-export const COMPLETION_HELP = `Completes commands and flags at the Tab key.
+export const COMPLETION_HELP = `Enables tab completion of commands and flags.
 
-Put this into your shell's start-up file:
+Add this to your shell's startup file:
   ~/.bashrc                   source <(raft-lab completion bash)
   ~/.zshrc                    source <(raft-lab completion zsh)
   ~/.config/fish/config.fish  raft-lab completion fish | source`;
@@ -49,7 +49,7 @@ export function printScript([shell = '']: readonly string[]): number {
   if (script === undefined) {
     throw new LabError(
       'bad-argument',
-      `completion takes ${oneOf(Object.keys(SCRIPTS))}; "${shell}" is not one. See raft-lab help completion.`,
+      `completion expects ${oneOf(Object.keys(SCRIPTS))}; got "${shell}". See raft-lab help completion.`,
     );
   }
   print(script);
@@ -69,7 +69,11 @@ async function candidatesFor(before: readonly string[], typed: string): Promise<
   const [name, ...given] = before;
   const commands = Object.entries(COMMANDS).map(([each, { about }]): Candidate => [each, about]);
   if (name === undefined)
-    return [...commands, ['help', 'The flags of a command'], ['completion', 'For your shell']];
+    return [
+      ...commands,
+      ['help', 'Show the flags of a command'],
+      ['completion', 'Print a shell completion script'],
+    ];
   if (name === 'help') return commands;
   if (name === 'completion') return Object.keys(SCRIPTS).map((shell) => [shell, '']);
   const found = COMMANDS[name];

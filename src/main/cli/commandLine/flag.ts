@@ -47,7 +47,7 @@ export function flag<Value>(
     absent: undefined,
     ...(choices && { choices }),
     read([text = '', ...more], name) {
-      if (more.length > 0) throw new LabError('bad-argument', `${name} is given more than once.`);
+      if (more.length > 0) throw new LabError('bad-argument', `${name} can be given only once.`);
       return read(text.trim(), name);
     },
   };
@@ -126,7 +126,7 @@ export function milliseconds(limits: Limits, about: string): Flag<number | undef
 /** A probability or a share: `0.05` or `5%`. */
 export function share(limits: Limits, about: string): Flag<number | undefined> {
   const allowed = `a probability from ${limits.min} to ${limits.max}, or a percentage such as 5%`;
-  return flag('<p>', `${about}, ${limits.min} to ${limits.max} or in %`, (given, name) => {
+  return flag('<p>', `${about}, ${limits.min} to ${limits.max} or a percentage`, (given, name) => {
     const value = shareIn(given);
     return isWithin(value, limits) ? value : refuse(name, given, allowed);
   });
@@ -137,5 +137,5 @@ function isWithin(value: number | null, { min, max }: Limits): value is number {
 }
 
 function refuse(name: string, given: string, allowed: string): never {
-  throw new LabError('bad-argument', `${name} takes ${allowed}; "${given}" is not one.`);
+  throw new LabError('bad-argument', `${name} must be ${allowed}; got "${given}".`);
 }

@@ -8,22 +8,19 @@ type Row = readonly [term: string, meaning: string];
 const FEWEST_COLUMNS = 60;
 
 export const EXIT_CODES: readonly Row[] = [
-  ['0', 'done'],
+  ['0', 'success'],
   [
     '1',
-    'it failed, or its output could not be written; of sweep: every cell failed, or it is already running; of measure and run: a limit of --fail-if is broken; of advise: no setting meets the goals; of reproduce: the result is not what was published; of check: a property is violated; of scenario: a step did not go as expected',
+    'the command failed, or its output could not be written. Also: every cell failed or the sweep is already running (sweep), a --fail-if threshold is exceeded (measure, run), no setting meets the goals (advise), the result differs from the published one (reproduce), a property is violated (check), a step did not go as expected (scenario)',
   ],
-  ['2', 'a wrong argument or file; the message says what is allowed'],
-  ['3', 'of check --strict: operations are undecided, or a file is cut off'],
-  ['130', 'stopped by Ctrl+C; what was done until then is kept'],
+  ['2', 'invalid argument or file; the message says what is allowed'],
+  ['3', 'operations are undecided or a file is truncated (check --strict)'],
+  ['130', 'interrupted by Ctrl+C; completed work is saved'],
 ];
 export const ENVIRONMENT: readonly Row[] = [
-  [
-    'RAFT_LAB_RUNS',
-    'Folder of the runs, for all commands (default: runs, in this folder). Sweeps are beside it.',
-  ],
-  ['RAFT_LAB_QUEUE_PASSWORD', 'Password of the queue of worker and sweep --on, if its address has none.'],
-  ['ETCDCTL_*', 'Connection flags of watch, named as for etcdctl: ETCDCTL_ENDPOINTS, ETCDCTL_PASSWORD, …'],
+  ['RAFT_LAB_RUNS', 'Runs folder for all commands (default: ./runs). Sweeps are stored next to it.'],
+  ['RAFT_LAB_QUEUE_PASSWORD', 'Queue password for worker and sweep --on, if the address has none.'],
+  ['ETCDCTL_*', 'Connection flags for watch, as in etcdctl: ETCDCTL_ENDPOINTS, ETCDCTL_PASSWORD, …'],
 ];
 
 /** `raft-lab help`: all commands, and what they share. */
@@ -34,9 +31,9 @@ export function helpOfAll(commands: readonly Row[], columns: number): string {
     section(
       'Help',
       [
-        ['help <command>', 'The flags of a command, with examples'],
-        ['completion <shell>', 'Print the completions for bash, zsh or fish'],
-        ['--version', 'The version of raft-lab and of Node'],
+        ['help <command>', 'Show the flags of a command, with examples'],
+        ['completion <shell>', 'Print the completion script for bash, zsh or fish'],
+        ['--version', 'Print the raft-lab and Node versions'],
       ],
       columns,
     ),
@@ -50,7 +47,7 @@ export function helpOf(name: string, about: string, command: Command, columns: n
   return [
     `${about}.`,
     `Usage:\n  $ ${usageOf(name, command)}`,
-    section('Flags', [...flagRows(command), ['--help', 'This page']], columns),
+    section('Flags', [...flagRows(command), ['--help', 'Show this help']], columns),
     `Examples:\n${command.examples.map((example) => `  $ raft-lab ${example}`).join('\n')}`,
   ].join('\n\n');
 }

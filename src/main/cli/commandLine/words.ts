@@ -73,15 +73,12 @@ function isSwitch({ placeholder }: Flag<unknown>): boolean {
 function switchValue({ key, name, flag, value }: FoundFlag): string {
   if (value === undefined) return String(name === typedName(key));
   if (flag.choices !== undefined && name === typedName(key)) return value;
-  throw new LabError('bad-argument', `${name} is a switch and takes no value: it is there or it is not.`);
+  throw new LabError('bad-argument', `${name} is a switch and takes no value.`);
 }
 
 function missingValue(command: string, { name, flag }: FoundFlag): LabError {
   const form = `${name} ${flag.placeholder ?? ''}`;
-  return new LabError(
-    'bad-argument',
-    `${name} needs a value after it: ${form}. See raft-lab help ${command}.`,
-  );
+  return new LabError('bad-argument', `${name} needs a value: ${form}. See raft-lab help ${command}.`);
 }
 
 function unknownFlag(command: string, flags: Flags, word: string): LabError {
@@ -90,6 +87,6 @@ function unknownFlag(command: string, flags: Flags, word: string): LabError {
   const meant = didYouMean(name, Object.keys(flags).map(typedName));
   return new LabError(
     'bad-argument',
-    `${command} has no flag ${name}.${meant} See raft-lab help ${command}.`,
+    `Unknown flag ${name} for ${command}.${meant} See raft-lab help ${command}.`,
   );
 }

@@ -56,33 +56,40 @@ const EXIT_INFEASIBLE = 1;
 
 const FLAGS = {
   for: choice(systemIdSchema.options, `Your system: ${systemIdSchema.options.join(', ')}`, '<system>'),
-  present: describeDefault('its defaults', text('<config>', 'Its current configuration, as text or a file')),
+  present: describeDefault(
+    'the system’s defaults',
+    text('<config>', 'Current configuration, as text or a file'),
+  ),
   electionsPerDay: number(
     'elections',
     { min: 0, max: MAX_ELECTIONS_PER_DAY },
-    'Unplanned elections that you observe per day',
+    'Observed unplanned elections per day',
   ),
-  observedFor: milliseconds(
-    { min: 1000, max: 3650 * MS_PER_DAY },
-    'How long you observed them, such as 10m or 30d',
-  ),
+  observedFor: milliseconds({ min: 1000, max: 3650 * MS_PER_DAY }, 'Observation period, such as 10m or 30d'),
   goalP99: describeDefault(
     `no limit with --for, else ${DEFAULT_GOAL.p99DowntimeMs}`,
-    milliseconds({ min: 5, max: 120_000 }, 'Longest p99 downtime after a leader crash, ms'),
+    milliseconds({ min: 5, max: 120_000 }, 'Maximum p99 downtime after a leader crash, ms'),
   ),
   maxSpuriousPerDay: withDefault(
-    number('elections', { min: 1e-9, max: 100_000 }, 'Elections a day against a healthy leader, at most'),
+    number('elections', { min: 1e-9, max: 100_000 }, 'Maximum elections per day against a healthy leader'),
     DEFAULT_GOAL.spuriousPerDay,
   ),
   maxSplit: describeDefault(
     `no limit with --for, else ${DEFAULT_GOAL.splitVotes}`,
-    share({ min: 1e-6, max: 1 }, 'Highest share of crashes that split votes'),
+    share({ min: 1e-6, max: 1 }, 'Maximum fraction of crashes with a split vote'),
   ),
   maxHeartbeats: describeDefault(
     'no limit',
-    number('heartbeats per second', { min: 0.1, max: 100_000 }, 'Most heartbeats a second from the leader'),
+    number(
+      'heartbeats per second',
+      { min: 0.1, max: 100_000 },
+      'Maximum heartbeats per second from the leader',
+    ),
   ),
-  nodes: describeDefault('5', integer({ min: 3, max: MAX_NODES }, 'Servers; with --places as many as sites')),
+  nodes: describeDefault(
+    '5',
+    integer({ min: 3, max: MAX_NODES }, 'Number of servers (with --places, one per site)'),
+  ),
   places: PLACES_FLAG,
   roundTrip: describeDefault(
     String(ASSUMED_ROUND_TRIP_MS),
@@ -90,15 +97,15 @@ const FLAGS = {
   ),
   roundTripP99: describeDefault(
     'twice the median',
-    milliseconds({ min: 0, max: LONGEST_MS }, 'Its 99th percentile, ms'),
+    milliseconds({ min: 0, max: LONGEST_MS }, '99th percentile of the round trip, ms'),
   ),
   latency: delayWithFacts(
     'latency',
-    'One-way delay instead: lognormal:5:0.5, or empirical:FILE with ping output',
+    'One-way delay instead of a round trip: lognormal:5:0.5, or empirical:FILE with ping output',
   ),
   persist: describeDefault(
     formatDistribution(ASSUMED_CONDITIONS.persist),
-    delayWithFacts('write', 'Time of one log sync, ms, or empirical:FILE with metrics or fio output'),
+    delayWithFacts('write', 'Log sync latency, ms, or empirical:FILE with metrics or fio output'),
   ),
   writeRate: describeDefault(
     `from the metrics, else ${ASSUMED_WRITES_PER_SECOND}`,
@@ -114,10 +121,10 @@ const FLAGS = {
   ),
   stall: describeDefault(
     formatDistribution(ASSUMED_STALLS.duration),
-    delayWithFacts('stall', 'Length of a stall, ms, or empirical:FILE with a log'),
+    delayWithFacts('stall', 'Stall duration, ms, or empirical:FILE with a log'),
   ),
-  preVote: onOff('Without PreVote', true),
-  checkQuorum: onOff('Without CheckQuorum', true),
+  preVote: onOff('Disable PreVote', true),
+  checkQuorum: onOff('Disable CheckQuorum', true),
   seed: withDefault(seed, 1),
   json,
 };
@@ -161,7 +168,7 @@ function printRange(flags: Values<typeof FLAGS>): boolean {
 function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): boolean {
   if (!flags.preVote || !flags.checkQuorum) {
     note(
-      '--no-pre-vote and --no-check-quorum do not apply with --for: the configuration in --present decides.',
+      '--no-pre-vote and --no-check-quorum do not apply with --for: set them in the --present configuration.',
     );
   }
   const present = flags.present === undefined ? undefined : presentOf(flags.present);
@@ -226,6 +233,6 @@ function latencyOf({ latency, roundTrip, roundTripP99 }: Values<typeof FLAGS>): 
   if (latency === undefined) return { delay: oneWay(roundTrip, roundTripP99) };
   throw new LabError(
     'bad-argument',
-    '--latency (one way) and --round-trip both set the delay: give one of them.',
+    '--latency (one way) and --round-trip both set the delay: use only one.',
   );
 }

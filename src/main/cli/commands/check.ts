@@ -19,7 +19,7 @@ export const check = command({
   takes: several('traces'),
   flags: {
     members: flag('<names>', 'All voters of the cluster, such as n1,n2,n3, to check majorities', membersOf),
-    strict: onOff(`Exit with ${EXIT_INCOMPLETE} if anything stays undecided or a file is cut off`),
+    strict: onOff(`Exit ${EXIT_INCOMPLETE} if any operation is undecided or a file is truncated`),
     json,
   },
   examples: [
@@ -32,7 +32,7 @@ export const check = command({
     if (paths.length === 0)
       throw new LabError(
         'bad-argument',
-        'Name the trace or Jepsen history to check, or - for standard input. docs/traces.md describes the formats.',
+        'Specify the trace or Jepsen history to check, or - for standard input. docs/traces.md describes the formats.',
       );
     // By default V8 lets the heap grow to four times what is in use.
     setFlagsFromString('--heap-growing-percent=100');
@@ -52,7 +52,7 @@ function membersOf(text: string, name: string): readonly string[] {
     return members;
   throw new LabError(
     'bad-argument',
-    `${name} takes up to ${MAX_TRACE_NODES} different node names separated by commas, such as n1,n2,n3.`,
+    `${name} must be a comma-separated list of up to ${MAX_TRACE_NODES} distinct node names, such as n1,n2,n3.`,
   );
 }
 
@@ -60,7 +60,7 @@ function membersOf(text: string, name: string): readonly string[] {
 function sourcesOf(paths: readonly string[]): TraceSource[] {
   const places = paths.map((path) => (path === '-' ? path : resolve(path)));
   const twice = paths.find((_, at) => places.indexOf(places[at] ?? '') !== at);
-  if (twice !== undefined) throw new LabError('bad-argument', `${twice} is named more than once.`);
+  if (twice !== undefined) throw new LabError('bad-argument', `${twice} is listed more than once.`);
   const names = paths.map((path) => (path === '-' ? STANDARD_INPUT : basename(path)));
   return paths.map((path) => {
     if (path === '-') return { name: STANDARD_INPUT, bytes: process.stdin as AsyncIterable<Buffer> };

@@ -27,14 +27,17 @@ const REDRAW_MS = 200;
 const FLAGS = {
   present: describeDefault(
     'from the logs or a file among them, else the defaults',
-    text('<config>', 'The current configuration, as text or a file'),
+    text('<config>', 'Current configuration, as text or a file'),
   ),
   nodes: describeDefault('from the logs', integer({ min: MIN_NODES, max: MAX_NODES }, 'Voting members')),
   all: onOff(`Print every election, not only the last ${ELECTIONS_SHOWN}`),
   csv: text('<file>', 'Write the elections as CSV'),
   report: text('<file>', 'Write an HTML report for a postmortem'),
   replay: text('<file>', 'Write a sweep that replays the stalls with the current and the advised settings'),
-  replayOn: describeDefault('simulation', choice(REPLAY_ENGINES, 'Where that sweep runs', '<engine>')),
+  replayOn: describeDefault(
+    'simulation',
+    choice(REPLAY_ENGINES, 'Engine for the --replay sweep', '<engine>'),
+  ),
   json,
 };
 type Given = Values<typeof FLAGS>;
@@ -52,7 +55,7 @@ export const diagnose = command({
     if (paths.length === 0 && process.stdin.isTTY)
       throw new LabError(
         'bad-argument',
-        'Name the log files or folders, or pipe a log in. See raft-lab help diagnose.',
+        'Specify log files or folders, or pipe in a log. See raft-lab help diagnose.',
       );
     const outputs = outputsOf(flags);
     const present = presentOf(flags);
@@ -74,10 +77,10 @@ export const diagnose = command({
 
 function outputsOf({ csv, report, replay, replayOn }: Given): string[] {
   if (replayOn !== undefined && replay === undefined)
-    throw new LabError('bad-argument', '--replay-on needs --replay with the file to write.');
+    throw new LabError('bad-argument', '--replay-on needs --replay FILE.');
   const paths = [csv, report, replay].filter((path) => path !== undefined);
   if (paths.some((path) => path === '' || path === '-'))
-    throw new LabError('bad-argument', '--csv, --report and --replay take the name of a file.');
+    throw new LabError('bad-argument', '--csv, --report and --replay need a file name.');
   if (new Set(paths.map((path) => resolve(path))).size < paths.length)
     throw new LabError('bad-argument', '--csv, --report and --replay need different files.');
   return paths;

@@ -30,7 +30,7 @@ export const importTrials = command({
       return 0;
     } catch (error) {
       if (!stop.signal.aborted) throw error;
-      note('Stopped: nothing is imported.');
+      note('Stopped: nothing was imported.');
       return EXIT_INTERRUPTED;
     } finally {
       takeOff();

@@ -12,10 +12,10 @@ import { findKept } from '../terminal/kept';
 import { print } from '../terminal/output';
 
 const FLAGS = {
-  name: text('<text>', 'Its name'),
-  tags: text('<list>', 'Its tags, separated by commas; "" for none'),
-  note: text('<text>', 'A note on it'),
-  pin: onOff('Keep it at the top of the list'),
+  name: text('<text>', 'Name of the run or sweep'),
+  tags: text('<list>', 'Comma-separated tags; "" for none'),
+  note: text('<text>', 'Free-text note'),
+  pin: onOff('Pin it to the top of the list'),
   unpin: onOff('Undo --pin'),
   json,
 };
@@ -41,8 +41,7 @@ export const label = command({
 
 /** @throws LabError `bad-argument`, also when nothing is to change */
 function changeOf({ name, tags, note, pin, unpin }: Values<typeof FLAGS>): LabelChange {
-  if (pin && unpin)
-    throw new LabError('bad-argument', '--pin and --unpin contradict each other: give one of them.');
+  if (pin && unpin) throw new LabError('bad-argument', '--pin and --unpin cannot be used together.');
   const change = checked(labelChangeSchema, {
     ...(name !== undefined && { name }),
     ...(tags !== undefined && { tags: tags.split(',').filter((tag) => tag.trim() !== '') }),
@@ -50,7 +49,7 @@ function changeOf({ name, tags, note, pin, unpin }: Values<typeof FLAGS>): Label
     ...(pin !== unpin && { pinned: pin }),
   });
   if (Object.keys(change).length === 0) {
-    throw new LabError('bad-argument', 'Say what to change: --name, --tags, --note, --pin or --unpin.');
+    throw new LabError('bad-argument', 'Specify what to change: --name, --tags, --note, --pin or --unpin.');
   }
   return change;
 }

@@ -98,7 +98,7 @@ export async function measureAndPrint(
       print(summaryAsText(summary, experiment, agreement && comparedWith(agreement)));
     }
     if (stop.signal.aborted) {
-      note(`Stopped: ${summary.trials} of ${experiment.trials} trials are kept.`);
+      note(`Stopped: ${summary.trials} of ${experiment.trials} trials were saved.`);
       return EXIT_INTERRUPTED;
     }
     const broken = checks.filter(({ failed }) => failed);
@@ -114,10 +114,10 @@ export async function measureAndPrint(
 function requireCheckable(limits: readonly Limit[], { trials, cluster }: Experiment): void {
   for (const { text, fewestTrials, ofClients } of limits) {
     if (trials < fewestTrials) {
-      throw new LabError('bad-argument', `"${text}" needs ${fewestTrials} trials at least, not ${trials}.`);
+      throw new LabError('bad-argument', `"${text}" needs at least ${fewestTrials} trials, not ${trials}.`);
     }
     if (ofClients && !hasClients(cluster)) {
-      throw new LabError('bad-argument', `"${text}" needs clients: add --load 50, for instance.`);
+      throw new LabError('bad-argument', `"${text}" needs clients: add --load 50, for example.`);
     }
   }
 }

@@ -18,10 +18,10 @@ export const predict = command({
     electionTimeout: CELL_FLAGS.electionTimeout,
     system: {
       ...CELL_FLAGS.system,
-      about: 'Predict for members of this system, which need not be installed',
+      about: 'Predict for this system; it need not be installed',
     },
     trials: withDefault(
-      integer({ min: 0, max: MOST_ELECTIONS }, 'Simulated elections, 0 for theory alone'),
+      integer({ min: 0, max: MOST_ELECTIONS }, 'Number of simulated elections (0: theory only)'),
       20_000,
     ),
     seed: withDefault(seed, 1),

@@ -27,11 +27,11 @@ const STANDARD_OUTPUT = ['/dev/stdout', '/dev/fd/1', '/proc/self/fd/1'];
 
 const FLAGS = {
   out: describeDefault(
-    'report.html in the folder, or comparison.html here',
-    text('<file>', 'Where to write it'),
+    'report.html in the result folder, or ./comparison.html',
+    text('<file>', 'Output file'),
   ),
   ...COMPARISON_FLAGS,
-  open: onOff('Open it in the browser, too'),
+  open: onOff('Also open the report in a browser'),
 };
 
 export const report = command({
@@ -49,7 +49,7 @@ async function writeReport(flags: Values<typeof FLAGS>, names: readonly string[]
   const found = await Promise.all(names.map((name) => findKept(name)));
   const [first] = found;
   if (first === undefined) {
-    throw new LabError('bad-argument', 'A report needs runs, or a sweep, by folder or id.');
+    throw new LabError('bad-argument', 'Specify one or more runs, or a sweep, by folder or id.');
   }
   const { page, path, damage } =
     found.length === 1 ? await reportOfOne(first, flags) : await comparisonReport(found, flags);
@@ -61,7 +61,7 @@ async function writeReport(flags: Values<typeof FLAGS>, names: readonly string[]
   }
   await writeOutput(out, page).catch((error: unknown) => {
     const reason = messageOf(error instanceof LabError ? error.cause : error);
-    throw new LabError('bad-argument', `The report cannot be written to ${out}: ${reason}.`, {
+    throw new LabError('bad-argument', `Cannot write the report to ${out}: ${reason}.`, {
       cause: error,
     });
   });
@@ -72,7 +72,7 @@ async function writeReport(flags: Values<typeof FLAGS>, names: readonly string[]
 
 async function reportOfOne({ kind, folder }: Kept, flags: Values<typeof FLAGS>): Promise<Report> {
   if (flags.baseline !== undefined || flags.clean) {
-    throw new LabError('bad-argument', '--baseline and --clean belong to the report of several runs.');
+    throw new LabError('bad-argument', '--baseline and --clean apply only to a report of several runs.');
   }
   return await (kind === 'run' ? runReport(folder) : sweepReport(folder));
 }

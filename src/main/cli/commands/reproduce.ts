@@ -44,8 +44,8 @@ const EXPERIMENTS = ['fig16', 'thesis-wan'];
 
 const FLAGS = {
   trials: describeDefault(
-    '1000 a line of fig16, 10000 a setting of thesis-wan',
-    integer({ min: 2, max: MAX_TRIALS }, 'Trials or elections'),
+    '1000 per fig16 line, 10000 per thesis-wan setting',
+    integer({ min: 2, max: MAX_TRIALS }, 'Number of trials or elections'),
   ),
   seed: withDefault(seed, 1),
   engine: withDefault(
@@ -53,7 +53,7 @@ const FLAGS = {
     'simulation',
   ),
   lines: describeDefault(
-    'all; on real nodes the nine randomised ones',
+    'all; on real nodes, the nine randomised ones',
     flag('<ranges>', 'Only these lines of fig16, such as 150-155,12-24', readLines),
   ),
   concurrency,
@@ -75,7 +75,7 @@ async function reproduceAndPrint(
   context: CliContext,
 ): Promise<number> {
   if (!EXPERIMENTS.includes(what)) {
-    throw new LabError('bad-argument', `reproduce takes ${oneOf(EXPERIMENTS)}; "${what}" is not one.`);
+    throw new LabError('bad-argument', `reproduce expects ${oneOf(EXPERIMENTS)}; got "${what}".`);
   }
   const { engine, concurrency, trials, seed, json: asJson } = flags;
   if (what === 'thesis-wan') requireNoneOf(flags);
@@ -95,7 +95,7 @@ async function reproduceAndPrint(
         ? await figure16({ ...job, context, engine, lines, concurrency, trials: trials ?? 1000 })
         : await thesisWan({ ...job, trials: trials ?? 10_000 });
     if (!stop.signal.aborted) return reproduced === true ? 0 : EXIT_OTHERWISE;
-    note('Stopped: only what was completed is compared.');
+    note('Stopped: only completed results are compared.');
     return EXIT_INTERRUPTED;
   } finally {
     takeOff();
@@ -107,12 +107,12 @@ function requireNoneOf(flags: Values<typeof FLAGS>): void {
   if (flags.engine === 'processes') {
     throw new LabError(
       'bad-argument',
-      'reproduce thesis-wan needs --engine simulation: it has no crash, only timers that all start together, which real nodes do not do.',
+      'reproduce thesis-wan needs --engine simulation: instead of a crash, all timers start at the same instant, which real nodes cannot do.',
     );
   }
   for (const name of ['lines', 'concurrency'] as const) {
     if (flags[name] === undefined) continue;
-    throw new LabError('bad-argument', `--${name} belongs to reproduce fig16: thesis-wan has none.`);
+    throw new LabError('bad-argument', `--${name} applies only to reproduce fig16, not to thesis-wan.`);
   }
 }
 
@@ -123,7 +123,7 @@ function readLines(text: string): readonly Figure16Line[] {
   const names = FIGURE_16_LINES.map(nameOf);
   const stranger = wanted.find((name) => !names.includes(name));
   if (stranger !== undefined) {
-    throw new LabError('bad-argument', `--lines takes some of ${names.join(',')}; "${stranger}" is not one.`);
+    throw new LabError('bad-argument', `--lines must be a subset of ${names.join(',')}; got "${stranger}".`);
   }
   return FIGURE_16_LINES.filter((line) => wanted.includes(nameOf(line)));
 }

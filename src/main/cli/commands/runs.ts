@@ -15,7 +15,8 @@ export const runs = command({
     await cleanUpAfterKilledLabs(folder);
     const found = searchRuns(await listRuns(folder), words.join(' '));
     if (flags.json) print(JSON.stringify(found, null, 2));
-    else if (found.length === 0) note(`No run in ${folder}${words.length === 0 ? '' : ' has these words'}.`);
+    else if (found.length === 0)
+      note(`No runs in ${folder}${words.length === 0 ? '' : ' match these words'}.`);
     else print(found.map(runLine).join('\n'));
     return 0;
   },

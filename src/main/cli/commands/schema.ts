@@ -29,7 +29,7 @@ export function experimentJsonSchema(): object {
       if (zodSchema === clusterSettingsSchema) {
         delete jsonSchema.required;
         jsonSchema.properties = {
-          electionTimeout: { type: 'string', description: 'Instead of its two ends: 150-300' },
+          electionTimeout: { type: 'string', description: 'Both bounds as one range, such as 150-300' },
           ...jsonSchema.properties,
         };
       }

@@ -13,10 +13,10 @@ export const serve = command({
   takes: nothing,
   flags: {
     port: describeDefault(
-      'any free one',
+      'any free port',
       withDefault(integer({ min: 0, max: 65_535 }, 'Port on 127.0.0.1'), 0),
     ),
-    open: onOff('Open the browser, too'),
+    open: onOff('Also open a browser'),
   },
   examples: ['serve --port 8080'],
   async run({ port, open }, _, { nodeEntry, rendererFolder, scenariosFolder }) {
@@ -29,7 +29,7 @@ export const serve = command({
       }),
     );
     const host = await startBrowserHost({ lab, rendererFolder, port });
-    print(`Raft Lab: ${host.url}\nCtrl+C ends it.`);
+    print(`Raft Lab: ${host.url}\nPress Ctrl+C to stop.`);
     if (open) await openBrowser(host.url);
     await untilInterrupted();
     await host.close();

@@ -27,7 +27,7 @@ import { ProgressDisplay } from '../terminal/progress';
 
 const REDRAW_MS = 200;
 
-const FLAGS = { ...SWEEP_FLAGS, binary, on, cacert, out: out('sweeps, beside the runs'), json };
+const FLAGS = { ...SWEEP_FLAGS, binary, on, cacert, out: out('sweeps, next to the runs folder'), json };
 
 export const sweep = command({
   takes: atMostOne('file'),
@@ -38,10 +38,10 @@ export const sweep = command({
   ],
   run: async (flags, file, context) => {
     if (flags.on === undefined && flags.cacert !== undefined) {
-      throw new LabError('bad-argument', '--cacert verifies a queue: add --on rediss://HOST:PORT.');
+      throw new LabError('bad-argument', '--cacert applies only to a queue: add --on rediss://HOST:PORT.');
     }
     if (flags.on !== undefined && flags.binary !== undefined) {
-      note('--binary holds for this machine. Each worker has a --binary of its own.');
+      note('--binary applies only to this machine. Each worker has its own --binary.');
     }
     // Without its queue there is no reason to begin.
     const membersOf = (wanted: Sweep): Promise<Members> =>
@@ -123,7 +123,7 @@ async function runAndPrint(log: SweepLog, asJson: boolean, run: RunSweep): Promi
     if (log.isComplete) return exitCodeOf(log);
     const { trialsDone, trialsTotal } = log.progress;
     note(
-      `Stopped: ${trialsDone} of ${trialsTotal} trials are kept. To go on: raft-lab sweep --resume ${log.folder}`,
+      `Stopped: ${trialsDone} of ${trialsTotal} trials were saved. To resume: raft-lab sweep --resume ${log.folder}`,
     );
     return EXIT_INTERRUPTED;
   } finally {
@@ -152,7 +152,7 @@ async function openSweep(
 ): Promise<SweepLog> {
   const { resume, vary } = flags;
   if ([resume !== undefined, file !== null, vary.length > 0].filter(Boolean).length > 1) {
-    throw new LabError('bad-argument', 'sweep takes one of these: a file, --vary, or --resume.');
+    throw new LabError('bad-argument', 'sweep needs exactly one of: a file, --vary or --resume.');
   }
   if (resume !== undefined) {
     const folder = resolve(resume);

@@ -9,7 +9,7 @@ import { note, print } from '../terminal/output';
 
 export const sweeps = command({
   takes: several('words'),
-  flags: { runs: { ...runs, about: 'Folder of the runs that the sweeps are beside' }, json },
+  flags: { runs: { ...runs, about: 'Runs folder; sweeps are stored next to it' }, json },
   examples: ['sweeps latency simulation'],
   async run(flags, words) {
     await cleanUpAfterKilledLabs(runsFolderOf(flags));
@@ -17,7 +17,7 @@ export const sweeps = command({
     const found = searchSweeps(await listSweeps(folder), words.join(' '));
     if (flags.json) print(JSON.stringify(found, null, 2));
     else if (found.length === 0)
-      note(`No sweep in ${folder}${words.length === 0 ? '' : ' has these words'}.`);
+      note(`No sweeps in ${folder}${words.length === 0 ? '' : ' match these words'}.`);
     else print(found.map(sweepLine).join('\n'));
     return 0;
   },

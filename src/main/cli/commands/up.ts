@@ -37,11 +37,8 @@ export const up = command({
   takes: nothing,
   flags: {
     ...CLUSTER_FLAGS,
-    restartAfter: milliseconds(
-      { min: 0, max: LONGEST_REST_MS },
-      'Bring killed nodes back after this long, ms',
-    ),
-    persist: describeDefault('as long as the disk needs', delay('Least time of one durable write, ms')),
+    restartAfter: milliseconds({ min: 0, max: LONGEST_REST_MS }, 'Restart killed nodes after this delay, ms'),
+    persist: describeDefault('the disk’s own latency', delay('Minimum duration of a durable write, ms')),
     seed: describeDefault('random', seed),
   },
   examples: ['up --nodes 3 --election-timeout 150-300 --restart-after 2000'],
@@ -86,7 +83,7 @@ async function upUntilInterrupted(
   stopRestarting?.();
   await endCluster();
   if (commands.refusal !== null) throw commands.refusal;
-  print('All nodes have ended.');
+  print('All nodes have stopped.');
   return 0;
 }
 
@@ -97,7 +94,7 @@ function printNodes(cluster: Cluster): void {
     const text = `${nodeLetter(id)}${site} is process ${pid ?? 'n/a'} on UDP port ${port ?? 'n/a'}`;
     print(eventLine(0, { kind: 'info', node: id, text }));
   }
-  print(colors.dim('Ctrl+\\ kills the leader, Ctrl+C ends the cluster. Type set x 5, get x, or help.'));
+  print(colors.dim('Ctrl+\\ kills the leader, Ctrl+C stops the cluster. Type set x 5, get x, or help.'));
 }
 
 function eventLine(

@@ -23,7 +23,7 @@ const FLAGS = {
   ),
   for: describeDefault(
     'until Ctrl+C',
-    milliseconds({ min: 1, max: LONGEST_MS }, 'Stop after this long, such as 10m'),
+    milliseconds({ min: 1, max: LONGEST_MS }, 'Watch duration, such as 10m'),
   ),
   json,
 };
@@ -35,7 +35,7 @@ const onlyFlags: Operands<null> = {
     if (words.length === 0) return null;
     throw new LabError(
       'bad-argument',
-      'watch takes only flags. Separate endpoints with commas, and quote values with spaces. See raft-lab help watch.',
+      'watch accepts only flags. Separate endpoints with commas, and quote values with spaces. See raft-lab help watch.',
     );
   },
 };

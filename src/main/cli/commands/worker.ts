@@ -17,10 +17,13 @@ const MOST_THREADS = 256;
 export const worker = command({
   takes: one('queue'),
   flags: {
-    name: describeDefault('its host name', text('<name>', 'What this machine is called, also in trials.csv')),
+    name: describeDefault(
+      'the host name',
+      text('<name>', 'Name of this machine, also recorded in trials.csv'),
+    ),
     threads: describeDefault(
-      'one for each processor',
-      integer({ min: 1, max: MOST_THREADS }, 'Simulations that run side by side'),
+      'one per core',
+      integer({ min: 1, max: MOST_THREADS }, 'Number of parallel simulations'),
     ),
     binary,
     cacert,
@@ -35,7 +38,7 @@ export const worker = command({
     ]);
     const machine = machineNameSchema.safeParse(name ?? machineNameFrom(hostname()));
     if (!machine.success) {
-      throw new LabError('bad-argument', `--name takes ${machine.error.issues[0]?.message ?? ''}.`);
+      throw new LabError('bad-argument', `--name must be ${machine.error.issues[0]?.message ?? ''}.`);
     }
     const stop = new AbortController();
     const takeOff = onInterrupt(() => {

@@ -6,8 +6,8 @@ import { checked } from './checked';
 
 /** How runs are compared. */
 export const COMPARISON_FLAGS = {
-  baseline: describeDefault('the first', text('<run>', 'Compare the other runs with this one')),
-  clean: onOff('Leave out trials with a late timer'),
+  baseline: describeDefault('the first run', text('<run>', 'Run to compare the others with')),
+  clean: onOff('Exclude trials with a late timer'),
 } satisfies Flags;
 
 /**
@@ -29,5 +29,5 @@ export function comparisonOf(
 /** @throws LabError `bad-argument` */
 export function requireSeveral(runs: readonly string[]): void {
   if (runs.length >= 2) return;
-  throw new LabError('bad-argument', 'A comparison needs two runs or more, by folder or id.');
+  throw new LabError('bad-argument', 'A comparison needs at least two runs, by folder or id.');
 }

@@ -25,7 +25,7 @@ export function oneWayDelay(about: string): Flag<Distribution | undefined> {
     const { delay: read, facts } = delayIn(text, name, 'latency');
     const loss = facts?.loss ?? 0;
     if (loss > 0)
-      note(`${name} takes only the delays from this file. For its loss, use --loss ${percent(loss)}.`);
+      note(`${name} reads only the delays from this file. To apply its loss, use --loss ${percent(loss)}.`);
     return read;
   });
 }

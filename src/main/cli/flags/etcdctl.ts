@@ -21,17 +21,11 @@ export const ETCDCTL_FLAGS = {
   cert: text('<file>', 'Client certificate, PEM'),
   key: text('<file>', 'Client key, PEM'),
   user: secret('<name[:password]>', 'User for authentication'),
-  password: secret('<password>', 'Its password; ETCDCTL_PASSWORD keeps it out of the process list'),
+  password: secret('<password>', 'Password; ETCDCTL_PASSWORD keeps it out of the process list'),
   insecureSkipTlsVerify: booleanSwitch('Do not verify server certificates'),
   insecureTransport: booleanSwitch('With =false, use https even without certificate flags'),
-  dialTimeout: describeDefault(
-    String(DIAL_TIMEOUT_MS),
-    milliseconds(TIMEOUTS, 'Timeout of a connection, ms'),
-  ),
-  commandTimeout: describeDefault(
-    String(COMMAND_TIMEOUT_MS),
-    milliseconds(TIMEOUTS, 'Timeout of a poll, ms'),
-  ),
+  dialTimeout: describeDefault(String(DIAL_TIMEOUT_MS), milliseconds(TIMEOUTS, 'Connection timeout, ms')),
+  commandTimeout: describeDefault(String(COMMAND_TIMEOUT_MS), milliseconds(TIMEOUTS, 'Poll timeout, ms')),
 };
 
 type Given = Values<typeof ETCDCTL_FLAGS>;
@@ -92,7 +86,7 @@ function urlsIn(given: readonly string[], scheme: string): URL[] {
     if (isHttp && !`${url.pathname}${url.search}${url.hash}`.includes('@')) return url;
     throw new LabError(
       'bad-argument',
-      `Endpoint ${i + 1} is not valid: --endpoints takes HOST:PORT, http://HOST:PORT or https://HOST:PORT.`,
+      `Endpoint ${i + 1} is invalid: --endpoints must be HOST:PORT, http://HOST:PORT or https://HOST:PORT.`,
     );
   });
 }
@@ -108,7 +102,7 @@ function loginOf(user: string | undefined, password: string | undefined): Login 
   if (colon > 0) return { name: user.slice(0, colon), password: user.slice(colon + 1) };
   throw new LabError(
     'bad-argument',
-    '--user needs a name and a password: set ETCDCTL_PASSWORD, or give --password or --user NAME:PASSWORD.',
+    '--user needs a name and a password: set ETCDCTL_PASSWORD, or use --password or --user NAME:PASSWORD.',
   );
 }
 
@@ -139,7 +133,7 @@ function booleanSwitch(about: string): Flag<boolean | undefined> {
       const value = given.at(-1) ?? '';
       if (/^(?:1|t|true)$/i.test(value)) return true;
       if (/^(?:0|f|false)$/i.test(value)) return false;
-      throw new LabError('bad-argument', `${name} takes true or false.`);
+      throw new LabError('bad-argument', `${name} must be true or false.`);
     },
   };
 }

@@ -36,18 +36,18 @@ const MOST_CLUSTERS = 16;
 
 export const seed: Flag<number | undefined> = describeDefault(
   '1',
-  integer({ min: 0, max: MAX_SEED }, 'Random seed; the same seed repeats the same draws'),
+  integer({ min: 0, max: MAX_SEED }, 'Random seed; the same seed gives the same random values'),
 );
 
 export const concurrency: Flag<'auto' | number | undefined> = describeDefault(
   'auto',
-  flag('<n>', 'Clusters side by side (simulation: threads), or auto', (given, name) => {
+  flag('<n>', 'Number of parallel clusters (threads in a simulation), or auto', (given, name) => {
     const clusters = Number(given);
     if (given === 'auto') return given;
     if (Number.isInteger(clusters) && clusters >= 1 && clusters <= MOST_CLUSTERS) return clusters;
     throw new LabError(
       'bad-argument',
-      `${name} takes auto or a whole number of clusters from 1 to ${MOST_CLUSTERS}; "${given}" is not one.`,
+      `${name} must be auto or a whole number of clusters from 1 to ${MOST_CLUSTERS}; got "${given}".`,
     );
   }),
 );
@@ -56,7 +56,7 @@ export const concurrency: Flag<'auto' | number | undefined> = describeDefault(
 const timeoutOrKey: SettingFlag = {
   ...CLUSTER_FLAGS.electionTimeout,
   placeholder: '<min-max>',
-  about: `${CLUSTER_FLAGS.electionTimeout.about}; with --system one number, which is the system’s own key`,
+  about: `${CLUSTER_FLAGS.electionTimeout.about}. With --system, a single number: that system’s election timeout option`,
   read: (texts, name) => {
     const [text = ''] = texts;
     const keyMs = texts.length === 1 ? durationMs(text) : null;
@@ -85,11 +85,7 @@ export const CELL_FLAGS = {
   ...CLUSTER_FLAGS,
   electionTimeout: timeoutOrKey,
   engine,
-  system: choice(
-    measuredSystemSchema.options,
-    'Measure the members of this system instead of the lab’s own nodes',
-    '<name>',
-  ),
+  system: choice(measuredSystemSchema.options, 'Measure this system instead of the built-in nodes', '<name>'),
   persist: settingDelay('persist'),
   timerNoise: settingDelay('timerNoise'),
   kind: settingFlag('kind', '<kind>'),
@@ -108,10 +104,10 @@ export const EXPERIMENT_FLAGS = {
   ...CELL_FLAGS,
   trials: describeDefault(
     `100; with --precision at most ${DEFAULT_MAX_TRIALS}`,
-    integer({ min: 1, max: MAX_TRIALS }, 'How many trials'),
+    integer({ min: 1, max: MAX_TRIALS }, 'Number of trials'),
   ),
   precision: precision(
-    'End when the split-vote rate is precise to ± p, such as 0.01 or 1%, or p50 or p99 of downtime to ± ms, such as p50:5',
+    'Stop when the split-vote rate is known to ± p (such as 0.01 or 1%), or p50 or p99 downtime to ± ms (such as p50:5)',
   ),
 } satisfies Flags;
 

@@ -33,7 +33,7 @@ const COMPARED = {
 
 const FORM = /^(downtime|clients?|split[ -]votes?)(?:\s+(min|p50|p90|p95|p99|max|mean))?\s*(>=?)\s*(\S+)$/i;
 const HELP =
-  'a limit such as "downtime p99 > 2000", "clients p90 > 1.5s" or "split votes > 10%"; downtime and clients take ' +
+  'a threshold such as "downtime p99 > 2000", "clients p90 > 1.5s" or "split votes > 10%"; downtime and clients accept ' +
   DOWNTIME_QUANTILES.join(', ');
 
 /** @throws LabError `bad-argument` that says what a limit looks like */
@@ -43,7 +43,7 @@ export function parseLimit(text: string): Limit {
   const limit = isSplit ? shareIn(amount) : durationMs(amount);
   const name = DOWNTIME_QUANTILES.find((each) => each === quantile?.toLowerCase()) ?? null;
   if (limit === null || isSplit !== (name === null)) {
-    throw new LabError('bad-argument', `"${text}" is no limit. It is ${HELP}.`);
+    throw new LabError('bad-argument', `Invalid threshold "${text}". Use ${HELP}.`);
   }
   const isBroken = COMPARED[comparison === '>=' ? '>=' : '>'];
   const ofClients = what.toLowerCase().startsWith('client');
@@ -60,7 +60,7 @@ export function parseLimit(text: string): Limit {
       const subject =
         name === null ? 'the split-vote rate' : `${ofClients ? 'clients’ downtime' : 'downtime'} ${name}`;
       const amountInWords =
-        value === null ? 'not known' : name === null ? percent(value) : `${value.toFixed(1)} ms`;
+        value === null ? 'unknown' : name === null ? percent(value) : `${value.toFixed(1)} ms`;
       return {
         failed: value === null || isBroken(value, limit),
         value,

@@ -95,6 +95,6 @@ async function namesIn(folder: string): Promise<string[]> {
 function loopAt(path: string): LabError {
   return new LabError(
     'bad-file',
-    `${path} is a loop of symbolic links. Remove it, or name the log files themselves.`,
+    `${path} is a symbolic link loop. Remove it, or specify the log files directly.`,
   );
 }

@@ -8,21 +8,18 @@ import { onOff, text, describeDefault, type Flag } from '../commandLine/flag';
 /** As `defaultRunsFolder` has it. */
 const RUNS_FOLDER = 'RAFT_LAB_RUNS, else runs';
 
-export const json: Flag<boolean> = onOff('Print the result as JSON and nothing else');
+export const json: Flag<boolean> = onOff('Print only the result, as JSON');
 
 export const binary: Flag<string | undefined> = describeDefault(
-  'the first on the PATH',
-  text('<file>', 'Program of the system that is measured (--system)'),
+  'the first match on the PATH',
+  text('<file>', 'Executable of the measured system (--system)'),
 );
 
 /** Where a result gets its folder. */
 export const out = (usual = RUNS_FOLDER): Flag<string | undefined> =>
-  describeDefault(usual, text('<dir>', 'Folder for the result, which gets a folder of its own there'));
+  describeDefault(usual, text('<dir>', 'Parent folder; the result is saved in a new subfolder'));
 
-export const runs: Flag<string | undefined> = describeDefault(
-  RUNS_FOLDER,
-  text('<dir>', 'Folder of the runs'),
-);
+export const runs: Flag<string | undefined> = describeDefault(RUNS_FOLDER, text('<dir>', 'Runs folder'));
 
 /** The folder that `--runs` names. */
 export function runsFolderOf(flags: { readonly runs: string | undefined }): string {
@@ -33,7 +30,7 @@ export function runsFolderOf(flags: { readonly runs: string | undefined }): stri
 export const failIf: Flag<readonly Limit[]> = {
   placeholder: '<limit>',
   about:
-    'Exit with 1 where this holds of the result, such as "downtime p99 > 2000", "clients p90 > 1.5s" or "split votes > 10%"; may be repeated',
+    'Exit 1 if this threshold is exceeded, such as "downtime p99 > 2000", "clients p90 > 1.5s" or "split votes > 10%"; may be repeated',
   absent: [],
   read: (given) => given.map(parseLimit),
 };

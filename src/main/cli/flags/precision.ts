@@ -20,7 +20,7 @@ export function precision(about: string): Flag<Precision | undefined> {
     if (parsed.success) return parsed.data;
     throw new LabError(
       'bad-argument',
-      `${name} takes half the width of the split-vote rate’s interval, 0.0001 to 0.5, or that of ${PRECISE_QUANTILES.join(' or ')} of downtime in ms, such as p50:5; "${text}" is neither.`,
+      `${name} must be the CI half-width of the split-vote rate (0.0001 to 0.5), or of ${PRECISE_QUANTILES.join(' or ')} downtime in ms, such as p50:5; got "${text}".`,
     );
   });
 }

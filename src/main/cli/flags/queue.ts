@@ -4,11 +4,11 @@ import { flag, text, type Flag } from '../commandLine/flag';
 
 export const on: Flag<QueueAddress | undefined> = flag(
   '<queue>',
-  'Share it out among the machines on which raft-lab worker runs, by the Redis at redis://HOST',
+  'Distribute the sweep to machines running raft-lab worker, via the Redis server at redis://HOST',
   (address) => queueAddressOf(address),
 );
 
 export const cacert: Flag<string | undefined> = text(
   '<file>',
-  'CA certificates, PEM, that verify a rediss:// queue instead of the default ones',
+  'CA certificates (PEM) to verify a rediss:// queue, instead of the default ones',
 );

@@ -21,7 +21,7 @@ export function settingFlag(id: SettingId, placeholder: string): SettingFlag {
   const { accepts, canonical, allowed, options } = SETTINGS[id];
   const read = (text: string, name: string): string => {
     if (accepts(text)) return canonical(text);
-    throw new LabError('bad-argument', `${name} takes ${allowed}; "${text}" is not one.`);
+    throw new LabError('bad-argument', `${name} must be ${allowed}; got "${text}".`);
   };
   return describeDefault(usualOf(id), flag(placeholder, meaningOf(id), read, options ?? undefined));
 }
@@ -55,7 +55,7 @@ export function settingDelay(id: SettingId): SettingFlag {
  */
 export function withSettings(flags: SettingTexts, system?: MeasuredSystem): Experiment {
   if (Number(flags.load ?? 0) > 0 && Number(flags.clients ?? 0) > 0)
-    throw new LabError('bad-argument', 'A load is open or closed: give --load or --clients, not both.');
+    throw new LabError('bad-argument', 'Use either --load (open-loop) or --clients (closed-loop), not both.');
   const own = system === undefined;
   const texts = {
     ...flags,
@@ -87,5 +87,5 @@ function meaningOf(id: SettingId): string {
   const sentence = asClause(about);
   return options?.every((option) => about.includes(option)) === true
     ? sentence
-    : `${sentence}. Takes ${allowed}`;
+    : `${sentence}. Accepts ${allowed}`;
 }

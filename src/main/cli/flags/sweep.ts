@@ -15,14 +15,14 @@ export const PARAMETER_NAMES = SETTING_IDS.map(flagOf).join(', ');
 export const SWEEP_FLAGS = {
   vary: texts(
     '<name=values>',
-    `What to vary, up to 4 of these: a list 0,5,10 or a range with its step 0..30/5. Names: ${PARAMETER_NAMES}`,
+    `Setting to vary (up to 4), with a list (0,5,10) or a range and step (0..30/5). Names: ${PARAMETER_NAMES}`,
   ),
   trials: describeDefault(
     `${DEFAULT_TRIALS.simulation} simulated, ${DEFAULT_TRIALS.processes} real`,
-    integer({ min: 1, max: MAX_TRIALS }, 'Trials of each cell; with --precision at most so many'),
+    integer({ min: 1, max: MAX_TRIALS }, 'Trials per cell (with --precision, the maximum)'),
   ),
-  precision: precision('End each cell when it is this precise, as in measure'),
-  resume: text('<folder>', 'Go on with a sweep that was stopped or interrupted'),
+  precision: precision('Stop each cell at this precision, as in measure'),
+  resume: text('<folder>', 'Resume a stopped or interrupted sweep'),
   ...CELL_FLAGS,
 } satisfies Flags;
 
@@ -70,7 +70,7 @@ function axesOf(vary: readonly string[]): GivenAxis[] {
     if (parameter !== undefined && values.trim() !== '') return { parameter, values };
     throw new LabError(
       'bad-argument',
-      `--vary takes NAME=VALUES, such as latency=1..21/5, with NAME one of ${PARAMETER_NAMES}; "${given}" is not that.`,
+      `--vary must be NAME=VALUES, such as latency=1..21/5, where NAME is one of ${PARAMETER_NAMES}; got "${given}".`,
     );
   });
 }

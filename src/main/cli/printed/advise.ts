@@ -8,9 +8,9 @@ import { delayInWords } from '../../../shared/delays/delayWords';
 import { decimal, row } from './rows';
 
 const VERDICTS: Readonly<Record<Verification['verdicts']['splitVotes'], string>> = {
-  holds: 'the goal holds',
-  fails: 'the goal does not hold',
-  unclear: 'the limit lies within the interval',
+  holds: 'goal met',
+  fails: 'goal not met',
+  unclear: 'the limit is within the CI',
 };
 
 /** A range for an implementation that takes any. */
@@ -28,16 +28,14 @@ export function adviceAsText(advice: Advice): string {
     '  This range is for your own implementation. For etcd, Consul or another system, add --for <system>.',
     ...(request.statedGoals?.includes('p99DowntimeMs')
       ? []
-      : [
-          `  The downtime goal of ${request.goal.p99DowntimeMs} ms is a default: state yours with --goal-p99.`,
-        ]),
+      : [`  The downtime goal of ${request.goal.p99DowntimeMs} ms is a default: set yours with --goal-p99.`]),
     ...why.map((sentence) => `  ${sentence}`),
     '',
     colors.bold('Predicted'),
     ...adviceFigures(request, recommended.outlook).map(figureRow),
     row('Downtime p50', `${decimal(recommended.outlook.p50DowntimeMs, 0)} ms`),
     '',
-    `${colors.bold('Checked')}  ${colors.dim(`${verified.elections} simulated crashes with other random numbers`)}`,
+    `${colors.bold('Checked')}  ${colors.dim(`${verified.elections} simulated crashes with a different seed`)}`,
     row('Downtime p99', `${checkedP99(verified)} · ${VERDICTS[verified.verdicts.p99DowntimeMs]}`),
     row(
       'Split votes',
@@ -62,7 +60,7 @@ export function leaderLines(leaders: readonly LeaderOutlook[]): string[] {
   const columns = ['commit', 'downtime p50', 'p99', 'split votes'];
   return [
     '',
-    `${colors.bold('Who should lead')}  ${colors.dim('the first')}`,
+    `${colors.bold('Leader placement')}  ${colors.dim('best first')}`,
     colors.dim(`  ${''.padEnd(width)}${columns.map((column) => column.padStart(14)).join('')}`),
     ...leaders.map((leader) => {
       const { commitMs, p50DowntimeMs, p99DowntimeMs, splitVotes } = leader;
@@ -96,5 +94,5 @@ export function figureRow({ label, value, goal, basis }: AdviceFigure): string {
 }
 
 function checkedP99({ p99DowntimeMs: { value, low, high } }: Verification): string {
-  return `${decimal(value, 0)} ms  95% ${decimal(low, 0)} to ${decimal(high, 0)} ms`;
+  return `${decimal(value, 0)} ms  95% CI ${decimal(low, 0)} to ${decimal(high, 0)} ms`;
 }

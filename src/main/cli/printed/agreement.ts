@@ -12,7 +12,7 @@ export function comparedWith(agreement: RunAgreement): ComparedWith {
   return {
     predicted,
     inWords: [
-      `${colors.bold('Against the model')}  ${colors.dim(how)}`,
+      `${colors.bold('Compared with the model')}  ${colors.dim(how)}`,
       '',
       ...verdicts(clean.trials === all.trials ? '' : `, clean ${clean.trials}`, clean),
       ...(clean.trials === all.trials ? [] : verdicts(`, all ${all.trials}`, all)),

@@ -25,7 +25,7 @@ export function comparisonAsText({ runs: compared, settings, differences, baseli
         values.map((value) => value ?? UNKNOWN),
       ),
     ),
-    ...(settings.length === 0 ? ['', '  The same settings.'] : []),
+    ...(settings.length === 0 ? ['', '  Identical settings.'] : []),
     ...section(
       'Split-vote rate',
       compared.map((run) => proportion(run.splitVoteRate)),
@@ -52,7 +52,7 @@ export function comparisonAsText({ runs: compared, settings, differences, baseli
   const letterOf = (id: string) => letter(compared.findIndex(({ runId }) => runId === id));
   const words = differences.flatMap((one) => [
     '',
-    `  ${letterOf(one.runId)} against ${letterOf(baseline)}`,
+    `  ${letterOf(one.runId)} vs ${letterOf(baseline)}`,
     ...one.words.map((sentence) => `    ${sentence}`),
   ]);
   const damage = damageInWords(compared).flatMap((sentence) => [
@@ -63,5 +63,5 @@ export function comparisonAsText({ runs: compared, settings, differences, baseli
 }
 
 function estimate({ value, low, high }: Estimate): string {
-  return `${decimal(value, 1).padEnd(8)} ${colors.dim(`95% ${decimal(low, 1)} to ${decimal(high, 1)}`)}`;
+  return `${decimal(value, 1).padEnd(8)} ${colors.dim(`95% CI ${decimal(low, 1)} to ${decimal(high, 1)}`)}`;
 }

@@ -76,7 +76,7 @@ function electionLines({ elections }: Diagnosis, { all }: Layout, paragraph: Par
     ];
   });
   if (hidden > 0)
-    blocks.unshift(paragraph(`${count(hidden)} earlier not shown: add --all, --csv FILE or --json.`));
+    blocks.unshift(paragraph(`${count(hidden)} earlier not shown: use --all, --csv FILE or --json.`));
   return separated(blocks);
 }
 
@@ -129,7 +129,7 @@ function rolloutLines({ place, steps, rollout }: SettingChange, paragraph: Parag
   return [
     ...paragraph(`For ${place}:`),
     ...steps.flatMap((text, i) => [
-      ...(steps.length === 1 ? [] : [`  Step ${i + 1} of ${steps.length}, on all servers:`]),
+      ...(steps.length === 1 ? [] : [`  Step ${i + 1} of ${steps.length}:`]),
       ...text.split('\n').map((line) => `    ${colors.cyan(line)}`),
     ]),
     ...paragraph(rollout),

@@ -25,7 +25,7 @@ export function printedLogs(logs: LogsView, processes: ReadonlyMap<NodeId, Proce
     `${' '.repeat(NAME_WIDTH)}${colors.dim(numbers.join('').trimEnd())}`,
     ...logs.nodes.map((log) => logLine(log, logs.fromIndex, processes.get(log.id) ?? 'running')),
     ...snapshotLines(logs.nodes),
-    colors.dim('x←5 ·3: of term 3 · ?: not known to be committed · ✕: will be replaced'),
+    colors.dim('x←5 ·3: term 3 · ?: not known to be committed · ✕: will be replaced'),
   ].join('\n');
 }
 

@@ -94,7 +94,7 @@ export function summaryAsText(
     row('Downtime, ms', quantileNames()),
     row(`  all ${summary.trials}`, quantiles(summary.downtimeMs)),
     row(`  clean ${summary.clean}`, quantiles(summary.cleanOnly.downtimeMs)),
-    ...(summary.clients === undefined ? [] : [row('  of clients', quantiles(summary.clients.downtimeMs))]),
+    ...(summary.clients === undefined ? [] : [row('  for clients', quantiles(summary.clients.downtimeMs))]),
     ...(compared === null
       ? []
       : [row('  predicted', predictedQuantiles(compared.predicted.downtimeMs)), '', ...compared.inWords]),
@@ -102,18 +102,18 @@ export function summaryAsText(
   const whyNotPredicted = compared === null ? whyNotCompared(experiment) : null;
   if (whyNotPredicted !== null) lines.push('', whyNotPredicted);
   if (contaminated > 0)
-    lines.push('', `${contaminated} of ${summary.trials} trials had a timer too late to be called clean.`);
+    lines.push('', `${contaminated} of ${summary.trials} trials were contaminated by a late timer.`);
   const startedOver = startedOverInWords(summary);
   if (startedOver !== null) lines.push('', startedOver);
   if (summary.skippedFaults) lines.push('', ...skippedFaultsInWords(summary));
   if (summary.capped > 0)
     lines.push(
       '',
-      `${summary.capped} of ${summary.trials} trials ended at the time cap and have no downtime.`,
+      `${summary.capped} of ${summary.trials} trials reached the time cap and have no downtime value.`,
     );
   if (summary.safety !== undefined)
     lines.push('', `Safety checks: ${plainLine(runSafetyInWords(summary.safety))}.`);
-  if (summary.runFolder !== null) lines.push('', `Kept in ${colors.underline(summary.runFolder)}`);
+  if (summary.runFolder !== null) lines.push('', `Saved to ${colors.underline(summary.runFolder)}`);
   return `${lines.join('\n')}\n`;
 }
 

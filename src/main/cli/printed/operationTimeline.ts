@@ -19,9 +19,9 @@ export function operationTimeline(events: readonly TraceEvent[]): string[] {
   const lines = rows.map(({ isOffending, origin }, at) => {
     const text = [clients[at], bars[at], words[at]].join('  ');
     const line = isOffending ? colors.red(`  > ${text}`) : `    ${text}`;
-    return `${line}  ${colors.dim(origin === '' ? 'the history before' : plainLine(origin))}`;
+    return `${line}  ${colors.dim(origin === '' ? 'earlier history' : plainLine(origin))}`;
   });
-  const more = `    ${colors.dim(`${plural(omitted, 'earlier operation')} not shown; --json has all`)}`;
+  const more = `    ${colors.dim(`${plural(omitted, 'earlier operation')} not shown; --json lists all`)}`;
   return omitted === 0 ? lines : [more, ...lines];
 }
 

@@ -15,12 +15,12 @@ export function predictionAsText(
   const { splitProbability, meanDowntimeMs, floorMs } = theory;
   const lines = [
     '',
-    `${colors.bold('A leader crash')}  ${colors.dim(clusterInWords(settings).join(' · '))}`,
+    `${colors.bold('Leader crash')}  ${colors.dim(clusterInWords(settings).join(' · '))}`,
     '',
     ...(system === undefined
       ? [
           colors.bold('Theory'),
-          row('Split votes in a term', splitProbability === null ? UNKNOWN : percent(splitProbability)),
+          row('Split votes per term', splitProbability === null ? UNKNOWN : percent(splitProbability)),
           row('Downtime, ms', `mean ${decimal(meanDowntimeMs, 1)} · at least ${decimal(floorMs, 1)}`),
         ]
       : []),
@@ -31,14 +31,14 @@ export function predictionAsText(
     const { summary } = simulated;
     lines.push(
       '',
-      `${colors.bold('Simulated')}  ${colors.dim(`${summary.trials} elections · an ideal machine · seed ${seed}`)}`,
+      `${colors.bold('Simulated')}  ${colors.dim(`${summary.trials} elections · ideal machine · seed ${seed}`)}`,
       ...ideals(settings).map((ideal) => row('', colors.dim(ideal))),
       row('First-term split rate', proportion(summary.firstTermSplitRate)),
       row('Split-vote rate', proportion(summary.splitVoteRate)),
       row('Downtime, ms', quantileNames()),
       row('', quantiles(summary.downtimeMs)),
     );
-    if (summary.capped > 0) lines.push(row('', `${summary.capped} elections were given up`));
+    if (summary.capped > 0) lines.push(row('', `${summary.capped} elections reached the time cap`));
   }
   lines.push(
     '',
@@ -52,11 +52,11 @@ export function predictionAsText(
 /** What an ideal machine does not have, where the numbers depend on it. */
 function ideals({ electionTimeoutMinMs, electionTimeoutMaxMs, latency }: ClusterSettings): string[] {
   if (electionTimeoutMinMs === electionTimeoutMaxMs) {
-    return ['equal timeouts tie for ever there; on a real machine the lateness of timers breaks the tie'];
+    return ['equal timeouts tie forever in a simulation; on a real machine, timer jitter breaks the tie'];
   }
   if (!isNone(latency)) return [];
   return [
-    `messages take no time there; on loopback some ${LOOPBACK_ONE_WAY_MS} ms (--latency ${LOOPBACK_ONE_WAY_MS})`,
+    `messages take no time in a simulation; on loopback they take about ${LOOPBACK_ONE_WAY_MS} ms (--latency ${LOOPBACK_ONE_WAY_MS})`,
   ];
 }
 

@@ -38,18 +38,18 @@ export function figure16AsText(
     'distance'.padStart(WIDTH + 1);
   const lines = [
     '',
-    `${colors.bold('Raft paper, Figure 16')}: downtime, ms  ${colors.dim(`${engine === 'processes' ? 'real nodes' : 'simulated'} · ${trials} trials a line · seed ${seed}`)}`,
+    `${colors.bold('Raft paper, Figure 16')}: downtime, ms  ${colors.dim(`${engine === 'processes' ? 'real nodes' : 'simulated'} · ${trials} trials per line · seed ${seed}`)}`,
     '',
     `  ${colors.dim(head)}`,
     ...comparisons.flatMap(figure16Lines),
     '',
     verdict(
       reproduced,
-      'medians within 5% (150–151: 15%) and shares within 0.08 of the published ones; 150–150 is not judged',
+      'medians within 5% (150–151: 15%) and fractions within 0.08 of the published values; 150–150 is not evaluated',
     ),
     ...(trials < FIGURE_16_ENOUGH_TRIALS
       ? [
-          `With ${trials} trials chance alone moves a share by up to ${dkwHalfWidth(trials).toFixed(2)}: a reproduction takes ${FIGURE_16_ENOUGH_TRIALS} or more.`,
+          `With ${trials} trials, chance alone shifts a fraction by up to ${dkwHalfWidth(trials).toFixed(2)}: a reproduction needs at least ${FIGURE_16_ENOUGH_TRIALS}.`,
         ]
       : []),
     '',
@@ -124,7 +124,7 @@ export function thesisWanAsText(
   };
   const lines = [
     '',
-    `${colors.bold("Ongaro's thesis, wide area")}: mean time to elect, ms  ${colors.dim(`simulated · ${trials} elections a setting · seed ${seed}`)}`,
+    `${colors.bold("Ongaro's thesis, wide area")}: mean time to elect, ms  ${colors.dim(`simulated · ${trials} elections per setting · seed ${seed}`)}`,
     '',
     colors.dim(row(['failed of 5', 'thesis', 'ours', '95% from', 'to', 'difference'])),
     ...comparisons.map(({ failed, publishedMeanMs, simulated, meanDifference, within }) => {
@@ -133,7 +133,7 @@ export function thesisWanAsText(
       return `${row([failed === 0 ? 'none' : String(failed), ...cells, percentDifference(meanDifference)])}  ${mark(within)}`;
     }),
     '',
-    verdict(reproduced, `means within ${THESIS_WAN_TOLERANCE * 100}% of the published ones`),
+    verdict(reproduced, `means within ${THESIS_WAN_TOLERANCE * 100}% of the published values`),
     '',
     keptIn(folder),
   ];
@@ -157,17 +157,17 @@ function percentDifference(ratio: number): string {
 }
 
 function mark(within: boolean | null): string {
-  if (within === null) return colors.dim('not judged');
+  if (within === null) return colors.dim('not evaluated');
   return within ? colors.green('within') : colors.red('outside');
 }
 
 function verdict(reproduced: boolean | null, meaning: string): string {
   if (reproduced === null)
-    return `${colors.bold('Not judged')}. ${colors.dim(`It takes all that was asked for, with ${meaning}.`)}`;
+    return `${colors.bold('Not evaluated')}. ${colors.dim(`Requires all requested results, with ${meaning}.`)}`;
   const word = reproduced ? colors.green('Reproduced') : colors.red('Not reproduced');
-  return `${colors.bold(word)}. ${colors.dim(`It takes ${meaning}.`)}`;
+  return `${colors.bold(word)}. ${colors.dim(`Requires ${meaning}.`)}`;
 }
 
 function keptIn(folder: string): string {
-  return `Kept in ${colors.underline(folder)}`;
+  return `Saved to ${colors.underline(folder)}`;
 }

@@ -37,7 +37,7 @@ export function traceAsText(trace: CheckedTrace): string {
   );
   const warnings = warningsOf(trace).map((text) => `  ${colors.yellow(`Warning: ${plainLine(text)}`)}`);
   const parts = [
-    [`${plural(trace.events, 'event')} of ${who}`],
+    [`${plural(trace.events, 'event')} from ${who}`],
     table,
     warnings,
     ...report.violations.map(violationLines),
@@ -67,7 +67,7 @@ function eventLines(events: readonly TraceEvent[]): string[] {
   const more = events.length - shown.length;
   return [
     ...shown.map(({ origin, words }) => `    ${colors.dim(origin.padEnd(width))}  ${words}`),
-    ...(more > 0 ? [`    ${colors.dim(`and ${plural(more, 'event')} more`)}`] : []),
+    ...(more > 0 ? [`    ${colors.dim(`and ${plural(more, 'more event')}`)}`] : []),
   ];
 }
 

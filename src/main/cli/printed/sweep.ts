@@ -39,12 +39,12 @@ const WISHES: readonly {
   {
     id: 'spurious',
     criterion: FEW_SPURIOUS_ELECTIONS,
-    words: 'Spurious elections stay at one an hour or fewer',
+    words: 'Spurious elections stay at one per hour or fewer',
   },
   {
     id: 'calculatedSpurious',
     criterion: FEW_CALCULATED_SPURIOUS,
-    words: 'Spurious elections, with assumed stalls, stay at one a day or fewer',
+    words: 'Spurious elections, with assumed stalls, stay at one per day or fewer',
   },
 ];
 
@@ -66,7 +66,7 @@ const MOST_MACHINES_NAMED = 8;
 /** `2 machines, by cell: rack-1 on 3, 7; rack-2 on 5` */
 function workInWords(machines: readonly SweepMachine[]): string {
   const busy = machines.filter(({ cells }) => cells.length > 0);
-  if (busy.length === 0) return 'no machine works on it';
+  if (busy.length === 0) return 'no active workers';
   const named = busy.slice(0, MOST_MACHINES_NAMED);
   const work = named.map(({ name, cells }) => `${name} on ${cells.map((cell) => cell + 1).join(', ')}`);
   const more = busy.length > named.length ? '; …' : '';
@@ -137,10 +137,8 @@ export function sweepAsMap(data: SweepData, folder: string, columns: number): st
     ...(countsElections(data.sweep) ? [] : knees(data)),
     // Lines, where the map is too wide, have them already.
     ...(wide > columns ? [] : machinesInWords(data.machines ?? []).map((sentence) => `  ${sentence}`)),
-    ...(failed.length === 0
-      ? []
-      : [`${failed.length} cells could have no trials: ${failed[0]?.problem ?? ''}`, '']),
-    `Kept in ${colors.underline(folder)}`,
+    ...(failed.length === 0 ? [] : [`${failed.length} cells could not run: ${failed[0]?.problem ?? ''}`, '']),
+    `Saved to ${colors.underline(folder)}`,
   ];
   return `${lines.join('\n')}\n`;
 }
@@ -210,7 +208,7 @@ function table(
   const width = labelWidth(rows);
   const cellWidth = columnWidth(across);
   return [
-    `  ${colors.bold(title)}  ${colors.dim(`down: ${titleOf(rows)} · across: ${titleOf(across)}`)}`,
+    `  ${colors.bold(title)}  ${colors.dim(`rows: ${titleOf(rows)} · columns: ${titleOf(across)}`)}`,
     colors.dim(`  ${' '.repeat(width)}${across.values.map((value) => value.padStart(cellWidth)).join('')}`),
     ...rows.values.map((value, row) => {
       const cells = across.values.map((_, column) => shown(row, column).padStart(cellWidth));
@@ -233,8 +231,8 @@ function knees({ sweep, cells }: SweepData): string[] {
     const found = kneesOf(axes, cells, along, criterion).map(({ places, certain }) => {
       const others = axes.flatMap((other, i) => (i === along ? [] : [inWords(other, places[i] ?? 0)]));
       const place = places[along] ?? null;
-      const from = place === null ? 'at none of these' : `from ${axis.values[place] ?? ''} on`;
-      const chance = place === null || certain ? '' : colors.dim(' (their intervals reach above that)');
+      const from = place === null ? 'at none of these values' : `from ${axis.values[place] ?? ''} upwards`;
+      const chance = place === null || certain ? '' : colors.dim(' (their CIs extend above that)');
       return `    ${[others.join(', '), from].filter((part) => part !== '').join(': ')}${chance}`;
     });
     return [`  ${colors.bold(words)}  ${colors.dim(titleOf(axis))}`, ...found, ''];

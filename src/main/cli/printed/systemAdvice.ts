@@ -45,7 +45,7 @@ function rolloutLines({ description: { place, rollout }, change }: SystemAdvice)
     '',
     `${colors.bold('Rollout')}  ${colors.dim(`for ${place}`)}`,
     ...change.flatMap(({ setting }, i) => [
-      ...(change.length === 1 ? [] : [`  Step ${i + 1} of ${change.length}, on all servers:`]),
+      ...(change.length === 1 ? [] : [`  Step ${i + 1} of ${change.length}:`]),
       ...setting.text.split('\n').map((line) => `    ${colors.cyan(line)}`),
     ]),
     `  ${rollout}`,

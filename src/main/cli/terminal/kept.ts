@@ -19,7 +19,10 @@ export interface Kept {
 export function runsTogether(found: readonly Kept[]): { runsFolder: string; runIds: string[] } {
   const runsFolder = dirname(found[0]?.folder ?? '');
   if (found.some(({ kind, folder }) => kind === 'sweep' || dirname(folder) !== runsFolder)) {
-    throw new LabError('bad-argument', 'Runs of one folder can be compared: a sweep is reported on its own.');
+    throw new LabError(
+      'bad-argument',
+      'Only runs from the same folder can be compared. A sweep is reported on its own.',
+    );
   }
   return { runsFolder, runIds: found.map(({ folder }) => basename(folder)) };
 }
@@ -49,6 +52,6 @@ export async function findKept(name: string, runs = defaultRunsFolder()): Promis
   }
   throw new LabError(
     'bad-argument',
-    `There is no run or sweep "${name}", neither as a folder nor in ${runs} or ${sweeps}: name a folder (it has ${RUN_FILES.experiment} or ${SWEEP_FILES.sweep} in it) or an id.`,
+    `No run or sweep "${name}" was found, either as a folder or in ${runs} or ${sweeps}. Specify an id, or a folder that contains ${RUN_FILES.experiment} or ${SWEEP_FILES.sweep}.`,
   );
 }

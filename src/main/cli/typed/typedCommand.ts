@@ -19,17 +19,17 @@ export type TypedCommand =
 
 /** Each with what it does, as `help` lists them. */
 export const TYPED_FORMS = [
-  ['set KEY VALUE', 'writes a value'],
-  ['get KEY', 'reads it'],
-  ['delete KEY', 'deletes it'],
-  ['via NODE …', 'asks that node first: via B get x'],
-  ['logs [ENTRY]', 'shows the newest entries of all logs, or those from that one on'],
-  ['kill [NODE]', 'kills a node, or the leader'],
-  ['restart [NODE]', 'starts a killed node again, or all of them'],
-  ['add [NODE]', 'adds a new node to the cluster, or one that was removed'],
-  ['remove NODE', 'removes a node from the cluster, or the leader: remove leader'],
-  ['help', 'shows these commands'],
-  ['exit', 'ends all nodes'],
+  ['set KEY VALUE', 'write a value'],
+  ['get KEY', 'read a value'],
+  ['delete KEY', 'delete a key'],
+  ['via NODE …', 'send the command to this node first: via B get x'],
+  ['logs [ENTRY]', 'show the latest entries of all logs, or those from the given index'],
+  ['kill [NODE]', 'kill a node, or the leader'],
+  ['restart [NODE]', 'restart a killed node, or all of them'],
+  ['add [NODE]', 'add a new or previously removed node to the cluster'],
+  ['remove NODE', 'remove a node from the cluster, or the leader: remove leader'],
+  ['help', 'show these commands'],
+  ['exit', 'stop all nodes'],
 ] as const;
 
 export const TYPED_NAMES: readonly string[] = TYPED_FORMS.map(([form]) => form.split(' ')[0] ?? '');
@@ -70,7 +70,7 @@ export function readTyped(line: string, nodes: number): TypedCommand | null {
       requireEnd(name, rest);
       return { type: name.toLowerCase() === 'help' ? 'help' : 'exit' };
     default:
-      throw wrong(`There is no command ${name} here.${didYouMean(name, TYPED_NAMES)} help lists them all.`);
+      throw wrong(`Unknown command ${name}.${didYouMean(name, TYPED_NAMES)} Type help to list the commands.`);
   }
 }
 
@@ -79,15 +79,16 @@ function operationOf(text: string): ClientCommand['operation'] {
   const type = name.toLowerCase();
   const [key, value] = firstWord(rest);
   if (type !== 'set' && type !== 'get' && type !== 'delete')
-    throw wrong('After via and a node stands set, get or delete: via B get x.');
+    throw wrong('via NODE must be followed by set, get or delete: via B get x.');
   if (key === '') throw wrong(`${type} needs a key: ${type} x${type === 'set' ? ' 5' : ''}.`);
-  if (type === 'set' && value === '') throw wrong(`set needs a value: set ${key} 5. An empty one is "".`);
+  if (type === 'set' && value === '')
+    throw wrong(`set needs a value: set ${key} 5. Use "" for an empty value.`);
   if (type !== 'set') requireEnd(`${type} ${key}`, value);
   const parsed = operationSchema.safeParse(
     type === 'set' ? { type, key, value: unquoted(value) } : { type, key },
   );
   if (parsed.success) return parsed.data;
-  throw wrong('A key has 1 to 200 characters, a value at most 2000.');
+  throw wrong('A key must have 1 to 200 characters, and a value at most 2000.');
 }
 
 /** The first word, or what stands in quotes there, and what follows it. */
@@ -103,18 +104,17 @@ function unquoted(text: string): string {
 function nodeOf(letter: string, nodes: number): NodeId {
   const node = serverIds(nodes).find((id) => nodeLetter(id) === letter.toUpperCase());
   if (node !== undefined) return node;
-  throw wrong(`There is no node ${letter}: they are called A to ${nodeLetter(nodes)}.`);
+  throw wrong(`Unknown node ${letter}: the nodes are A to ${nodeLetter(nodes)}.`);
 }
 
 function indexOf(text: string): number {
   const index = Number(text);
   if (Number.isSafeInteger(index) && index > 0) return index;
-  throw wrong(`logs takes the number of an entry, as in logs 90: ${text} is none.`);
+  throw wrong(`logs expects an entry index, as in logs 90; got ${text}.`);
 }
 
 function requireEnd(name: string, rest: string): void {
-  if (rest !== '')
-    throw wrong(`${name} has nothing after it, but there is ${rest}. A key with spaces needs quotes.`);
+  if (rest !== '') throw wrong(`Unexpected ${rest} after ${name}. A key with spaces needs quotes.`);
 }
 
 function wrong(message: string): LabError {
