@@ -139,7 +139,7 @@ function remedyParts({ current, change, actions }: Remedy): Content {
           rows: [row('Current', current, ` (${SOURCE_LABELS[current.source]})`), row('Advised', change)],
         }),
         paragraph(
-          `For ${change.place}${change.steps.length > 1 ? ', each step on all servers before the next' : ''}:`,
+          `For ${change.place}${change.steps.length > 1 ? ' (let each step take effect on every server before the next)' : ''}:`,
         ),
         change.steps.map((step) => html`<pre class="command">${step}</pre>`),
         paragraph(change.rollout),

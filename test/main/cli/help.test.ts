@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { COMMANDS } from '../../../src/main/cli/commands';
-import { readWords } from '../../../src/main/cli/commandLine/words';
+import { readWords, typedName } from '../../../src/main/cli/commandLine/words';
 import { clusterIn, experimentIn, raftLab, sweepIn, wordsOf } from './raftLab';
 
 async function helpOf(command: string): Promise<string> {
@@ -58,12 +58,62 @@ it('help tells all commands, the environment and what an exit code means', async
 it('the help of a command is one page, however it is asked for', async () => {
   const help = await helpOf('advise');
   expect(help).toMatch(
-    /^Find an election timeout .*\n\nUsage:\n {2}\$ raft-lab advise \[flags\]\n\nFlags:\n/,
+    /^Find an election timeout .*\n\nUsage:\n {2}\$ raft-lab advise \[flags\]\n\nSystem flags:\n/,
   );
   expect(help).toMatch(/--no-pre-vote +Disable PreVote$/m);
   for (const same of ['advise --help', 'advise -h', 'advise --nodes 5 --help']) {
     expect((await raftLab(same)).out).toBe(help);
   }
+});
+
+describe('the flags in help', () => {
+  /** The flags under each heading. */
+  const sectionsIn = (help: string): Record<string, string[]> =>
+    Object.fromEntries(
+      [...help.matchAll(/^(.*flags):\n((?: .*\n)+)/gim)].map(([, title = '', rows = '']) => [
+        title,
+        rows.match(/(?<=^ {2})--[\w-]+/gm) ?? [],
+      ]),
+    );
+
+  it.each(Object.keys(COMMANDS))(
+    'of %s are each listed once, at most twelve under a heading',
+    async (name) => {
+      const { flags } = await COMMANDS[name]!.load();
+      const sections = Object.values(sectionsIn(await helpOf(name)));
+      expect(
+        sections
+          .flat()
+          .map((flag) => flag.replace(/^--no-/, '--'))
+          .sort(),
+      ).toEqual([...Object.keys(flags).map(typedName), '--help'].sort());
+      for (const listed of sections) expect(listed.length).toBeLessThanOrEqual(12);
+    },
+  );
+
+  it('are grouped by subject where there are many, as in the man page', async () => {
+    const sections = sectionsIn(await helpOf('measure'));
+    expect(sections['Network flags']).toEqual(['--latency', '--places', '--loss']);
+    expect(sections['Output flags']).toEqual(['--fail-if', '--out', '--json']);
+    expect(Object.entries(sections).at(-1)).toEqual(['Other flags', ['--help']]);
+    expect((await raftLab('manual')).out).toContain('.PP\nNetwork flags:\n.TP\n.B \\-\\-latency');
+    expect(Object.keys(sectionsIn(await helpOf('label')))).toEqual(['Flags']);
+  });
+});
+
+it.each([
+  ['measure --engine simulation --clients 4', 'needs --engine processes'],
+  ['measure --engine simulation --reads 50%', 'only --load and'],
+  ['measure --timer-noise 1', 'need --engine simulation'],
+  ['measure --kind workload', 'set --load above 0'],
+  ['measure --kind leader-pause --outage 5000 --trial-cap 2000', '--outage < --trial-cap'],
+  ['measure --kind steady --crash pause', 'use --kind leader-pause'],
+  ['sweep --engine simulation --vary clients=1,2', 'only --load and'],
+])('the error of %s names flags, not the fields of a file', async (line, expected) => {
+  const { code, err } = await raftLab(line);
+  expect(code).toBe(2);
+  expect(err).toContain(expected);
+  expect(err).not.toMatch(/\b[a-z]+[A-Z]|engine: /);
 });
 
 it('help for what is no command says what there is', async () => {

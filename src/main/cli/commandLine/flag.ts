@@ -2,11 +2,31 @@ import { durationMs, plainNumber, shareIn } from '../../../shared/basics/quantit
 import { LabError } from '../../../shared/basics/errors';
 import { oneOf } from '../../../shared/basics/issues';
 
+/** The headings of a long list of flags, in the order of help. */
+export const FLAG_GROUPS = [
+  'Sweep',
+  'System',
+  'Goal',
+  'Connection',
+  'Polling',
+  'Cluster',
+  'Network',
+  'Disk and timing',
+  'Load',
+  'Trial',
+  'Run',
+  'Distribution',
+  'Output',
+] as const;
+export type FlagGroup = (typeof FLAG_GROUPS)[number];
+
 /** A flag of a command: its help, and how its value is read. */
 export interface Flag<Value> {
   /** The placeholder of its value in help, such as `<ms>`; null for a switch. */
   readonly placeholder: string | null;
   readonly about: string;
+  /** The heading that help lists it under; see `grouped`. */
+  readonly group?: FlagGroup;
   /** What holds without the flag, in words. */
   readonly defaultInWords?: string;
   /** What holds without the flag. */
@@ -70,6 +90,11 @@ export function withDefault<Value>(
 /** The same flag, with what help says of its default, where that depends on other things. */
 export function describeDefault<Value>(inWords: string, given: Flag<Value>): Flag<Value> {
   return { ...given, defaultInWords: inWords };
+}
+
+/** The same flags, which help and the man page list under one heading. */
+export function grouped<Of extends Flags>(group: FlagGroup, flags: Of): Of {
+  return Object.fromEntries(Object.entries(flags).map(([key, each]) => [key, { ...each, group }])) as Of;
 }
 
 /** A switch. One that is on without being there is turned off by `--no-…`. */

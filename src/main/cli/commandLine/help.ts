@@ -1,8 +1,9 @@
 import type { Command } from './command';
-import type { Flag } from './flag';
+import { FLAG_GROUPS, type Flag } from './flag';
 import { typedName } from './words';
 
 type Row = readonly [term: string, meaning: string];
+type Section = readonly [title: string, rows: readonly Row[]];
 
 /** Narrower than this, columns are no help. */
 const FEWEST_COLUMNS = 60;
@@ -44,10 +45,12 @@ export function helpOfAll(commands: readonly Row[], columns: number): string {
 
 /** `raft-lab help measure`. */
 export function helpOf(name: string, about: string, command: Command, columns: number): string {
+  const sections = flagSections(command, [['--help', 'Show this help']]);
+  const width = termWidth(sections.flatMap(([, rows]) => rows));
   return [
     `${about}.`,
     `Usage:\n  $ ${usageOf(name, command)}`,
-    section('Flags', [...flagRows(command), ['--help', 'Show this help']], columns),
+    ...sections.map(([title, rows]) => section(title, rows, columns, width)),
     `Examples:\n${command.examples.map((example) => `  $ raft-lab ${example}`).join('\n')}`,
   ].join('\n\n');
 }
@@ -56,8 +59,16 @@ export function usageOf(name: string, { takes }: Command): string {
   return ['raft-lab', name, takes.usage, '[flags]'].filter((part) => part !== '').join(' ');
 }
 
-export function flagRows({ flags }: Command): Row[] {
-  return Object.entries(flags).map(([key, flag]): Row => [flagTerm(key, flag), flagMeaning(flag)]);
+/** The flags of a command under their headings. Those without a group come last, followed by `more`. */
+export function flagSections({ flags }: Command, more: readonly Row[] = []): Section[] {
+  const rowsOf = (group: string | undefined): Row[] =>
+    Object.entries(flags)
+      .filter(([, flag]) => flag.group === group)
+      .map(([key, flag]) => [flagTerm(key, flag), flagMeaning(flag)]);
+  const hasRows = ([, rows]: Section): boolean => rows.length > 0;
+  const groups = FLAG_GROUPS.map((group): Section => [`${group} flags`, rowsOf(group)]).filter(hasRows);
+  const others: Section = [groups.length === 0 ? 'Flags' : 'Other flags', [...rowsOf(undefined), ...more]];
+  return [...groups, others].filter(hasRows);
 }
 
 /** `--nodes <n>`; what is on by default is shown by the word that turns it off. */
@@ -71,8 +82,11 @@ function flagMeaning({ about, defaultInWords }: Flag<unknown>): string {
   return defaultInWords === undefined ? about : `${about} (default: ${defaultInWords})`;
 }
 
-function section(title: string, rows: readonly Row[], columns: number): string {
-  const width = Math.max(...rows.map(([term]) => term.length)) + 4;
+function termWidth(rows: readonly Row[]): number {
+  return Math.max(...rows.map(([term]) => term.length)) + 4;
+}
+
+function section(title: string, rows: readonly Row[], columns: number, width = termWidth(rows)): string {
   const lines = rows.map(([term, meaning]) => {
     const room = columns - width;
     const wrapped = columns < FEWEST_COLUMNS ? [meaning] : wrap(meaning, room);

@@ -1,7 +1,7 @@
 import { VERSION } from '../../version';
 import { COMMANDS } from '../commands';
 import { print } from '../terminal/output';
-import { ENVIRONMENT, EXIT_CODES, flagRows, usageOf } from './help';
+import { ENVIRONMENT, EXIT_CODES, flagSections, usageOf } from './help';
 
 /** `raft-lab manual`: the man page, in the form of man(7). The release puts it beside the program. */
 export async function printManual(): Promise<number> {
@@ -13,7 +13,11 @@ export async function printManual(): Promise<number> {
         `${text(about)}.`,
         '.PP',
         `.B ${text(usageOf(name, command))}`,
-        ...flagRows(command).flatMap(entry),
+        ...flagSections(command).flatMap(([title, rows]) => [
+          '.PP',
+          `${text(title)}:`,
+          ...rows.flatMap(entry),
+        ]),
         ...(command.examples.length === 0 ? [] : ['.PP', 'Examples:', '.nf']),
         ...command.examples.map((example) => `.RS\n${text(`raft-lab ${example}`)}\n.RE`),
         ...(command.examples.length === 0 ? [] : ['.fi']),

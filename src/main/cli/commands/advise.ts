@@ -29,6 +29,7 @@ import { systemIdSchema, type SystemId } from '../../../shared/systems';
 import { command, nothing } from '../commandLine/command';
 import {
   choice,
+  grouped,
   integer,
   milliseconds,
   number,
@@ -55,76 +56,99 @@ const VERIFIED_ELECTIONS = 10_000;
 const EXIT_INFEASIBLE = 1;
 
 const FLAGS = {
-  for: choice(systemIdSchema.options, `Your system: ${systemIdSchema.options.join(', ')}`, '<system>'),
-  present: describeDefault(
-    'the system’s defaults',
-    text('<config>', 'Current configuration, as text or a file'),
-  ),
-  electionsPerDay: number(
-    'elections',
-    { min: 0, max: MAX_ELECTIONS_PER_DAY },
-    'Observed unplanned elections per day',
-  ),
-  observedFor: milliseconds({ min: 1000, max: 3650 * MS_PER_DAY }, 'Observation period, such as 10m or 30d'),
-  goalP99: describeDefault(
-    `no limit with --for, else ${DEFAULT_GOAL.p99DowntimeMs}`,
-    milliseconds({ min: 5, max: 120_000 }, 'Maximum p99 downtime after a leader crash, ms'),
-  ),
-  maxSpuriousPerDay: withDefault(
-    number('elections', { min: 1e-9, max: 100_000 }, 'Maximum elections per day against a healthy leader'),
-    DEFAULT_GOAL.spuriousPerDay,
-  ),
-  maxSplit: describeDefault(
-    `no limit with --for, else ${DEFAULT_GOAL.splitVotes}`,
-    share({ min: 1e-6, max: 1 }, 'Maximum fraction of crashes with a split vote'),
-  ),
-  maxHeartbeats: describeDefault(
-    'no limit',
-    number(
-      'heartbeats per second',
-      { min: 0.1, max: 100_000 },
-      'Maximum heartbeats per second from the leader',
+  ...grouped('System', {
+    for: choice(systemIdSchema.options, `Your system: ${systemIdSchema.options.join(', ')}`, '<system>'),
+    present: describeDefault(
+      'the system’s defaults',
+      text('<config>', 'Current configuration, as text or a file'),
     ),
-  ),
-  nodes: describeDefault(
-    '5',
-    integer({ min: 3, max: MAX_NODES }, 'Number of servers (with --places, one per site)'),
-  ),
-  places: PLACES_FLAG,
-  roundTrip: describeDefault(
-    String(ASSUMED_ROUND_TRIP_MS),
-    milliseconds({ min: 0, max: LONGEST_MS }, 'Median round trip between servers, ms'),
-  ),
-  roundTripP99: describeDefault(
-    'twice the median',
-    milliseconds({ min: 0, max: LONGEST_MS }, '99th percentile of the round trip, ms'),
-  ),
-  latency: delayWithFacts(
-    'latency',
-    'One-way delay instead of a round trip: lognormal:5:0.5, or empirical:FILE with ping output',
-  ),
-  persist: describeDefault(
-    formatDistribution(ASSUMED_CONDITIONS.persist),
-    delayWithFacts('write', 'Log sync latency, ms, or empirical:FILE with metrics or fio output'),
-  ),
-  writeRate: describeDefault(
-    `from the metrics, else ${ASSUMED_WRITES_PER_SECOND}`,
-    number('syncs per second', { min: 0, max: MAX_WRITES_PER_SECOND }, 'Log syncs per second on each server'),
-  ),
-  loss: describeDefault(
-    'from the ping output, else 0',
-    share({ min: 0, max: MAX_LOSS }, 'Probability that a message is lost'),
-  ),
-  stallsPerDay: describeDefault(
-    `from the log, else ${ASSUMED_STALLS.perDay}`,
-    number('stalls', { min: 0, max: MAX_STALLS_PER_DAY }, 'Stalls per day on each node'),
-  ),
-  stall: describeDefault(
-    formatDistribution(ASSUMED_STALLS.duration),
-    delayWithFacts('stall', 'Stall duration, ms, or empirical:FILE with a log'),
-  ),
-  preVote: onOff('Disable PreVote', true),
-  checkQuorum: onOff('Disable CheckQuorum', true),
+    electionsPerDay: number(
+      'elections',
+      { min: 0, max: MAX_ELECTIONS_PER_DAY },
+      'Observed unplanned elections per day',
+    ),
+    observedFor: milliseconds(
+      { min: 1000, max: 3650 * MS_PER_DAY },
+      'Observation period, such as 10m or 30d',
+    ),
+  }),
+  ...grouped('Goal', {
+    goalP99: describeDefault(
+      `no limit with --for, else ${DEFAULT_GOAL.p99DowntimeMs}`,
+      milliseconds({ min: 5, max: 120_000 }, 'Maximum p99 downtime after a leader crash, ms'),
+    ),
+    maxSpuriousPerDay: withDefault(
+      number('elections', { min: 1e-9, max: 100_000 }, 'Maximum elections per day against a healthy leader'),
+      DEFAULT_GOAL.spuriousPerDay,
+    ),
+    maxSplit: describeDefault(
+      `no limit with --for, else ${DEFAULT_GOAL.splitVotes}`,
+      share({ min: 1e-6, max: 1 }, 'Maximum fraction of crashes with a split vote'),
+    ),
+    maxHeartbeats: describeDefault(
+      'no limit',
+      number(
+        'heartbeats per second',
+        { min: 0.1, max: 100_000 },
+        'Maximum heartbeats per second from the leader',
+      ),
+    ),
+  }),
+  ...grouped('Cluster', {
+    nodes: describeDefault(
+      '5',
+      integer({ min: 3, max: MAX_NODES }, 'Number of servers (with --places, one per site)'),
+    ),
+  }),
+  ...grouped('Network', {
+    places: PLACES_FLAG,
+    roundTrip: describeDefault(
+      String(ASSUMED_ROUND_TRIP_MS),
+      milliseconds({ min: 0, max: LONGEST_MS }, 'Median round trip between servers, ms'),
+    ),
+    roundTripP99: describeDefault(
+      'twice the median',
+      milliseconds({ min: 0, max: LONGEST_MS }, '99th percentile of the round trip, ms'),
+    ),
+    latency: delayWithFacts(
+      'latency',
+      'One-way delay instead of a round trip: lognormal:5:0.5, or empirical:FILE with ping output',
+    ),
+  }),
+  ...grouped('Disk and timing', {
+    persist: describeDefault(
+      formatDistribution(ASSUMED_CONDITIONS.persist),
+      delayWithFacts('write', 'Log sync latency, ms, or empirical:FILE with metrics or fio output'),
+    ),
+    writeRate: describeDefault(
+      `from the metrics, else ${ASSUMED_WRITES_PER_SECOND}`,
+      number(
+        'syncs per second',
+        { min: 0, max: MAX_WRITES_PER_SECOND },
+        'Log syncs per second on each server',
+      ),
+    ),
+  }),
+  ...grouped('Network', {
+    loss: describeDefault(
+      'from the ping output, else 0',
+      share({ min: 0, max: MAX_LOSS }, 'Probability that a message is lost'),
+    ),
+  }),
+  ...grouped('Disk and timing', {
+    stallsPerDay: describeDefault(
+      `from the log, else ${ASSUMED_STALLS.perDay}`,
+      number('stalls', { min: 0, max: MAX_STALLS_PER_DAY }, 'Stalls per day on each node'),
+    ),
+    stall: describeDefault(
+      formatDistribution(ASSUMED_STALLS.duration),
+      delayWithFacts('stall', 'Stall duration, ms, or empirical:FILE with a log'),
+    ),
+  }),
+  ...grouped('Cluster', {
+    preVote: onOff('Disable PreVote', true),
+    checkQuorum: onOff('Disable CheckQuorum', true),
+  }),
   seed: withDefault(seed, 1),
   json,
 };

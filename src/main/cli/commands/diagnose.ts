@@ -13,7 +13,7 @@ import { electionsCsv } from '../../../shared/diagnosis/electionsCsv';
 import { replayFile, whyNoReplay } from '../../../shared/diagnosis/replayFile';
 import { VERSION } from '../../version';
 import { command, several } from '../commandLine/command';
-import { choice, describeDefault, integer, onOff, text, type Values } from '../commandLine/flag';
+import { choice, describeDefault, grouped, integer, onOff, text, type Values } from '../commandLine/flag';
 import { configurationIn } from '../flags/configuration';
 import { findLogs, type FoundLogs } from '../flags/logSources';
 import { json } from '../flags/output';
@@ -25,20 +25,24 @@ import { ProgressDisplay } from '../terminal/progress';
 const REDRAW_MS = 200;
 
 const FLAGS = {
-  present: describeDefault(
-    'from the logs or a file among them, else the defaults',
-    text('<config>', 'Current configuration, as text or a file'),
-  ),
-  nodes: describeDefault('from the logs', integer({ min: MIN_NODES, max: MAX_NODES }, 'Voting members')),
-  all: onOff(`Print every election, not only the last ${ELECTIONS_SHOWN}`),
-  csv: text('<file>', 'Write the elections as CSV'),
-  report: text('<file>', 'Write an HTML report for a postmortem'),
-  replay: text('<file>', 'Write a sweep that replays the stalls with the current and the advised settings'),
-  replayOn: describeDefault(
-    'simulation',
-    choice(REPLAY_ENGINES, 'Engine for the --replay sweep', '<engine>'),
-  ),
-  json,
+  ...grouped('System', {
+    present: describeDefault(
+      'from the logs or a file among them, else the defaults',
+      text('<config>', 'Current configuration, as text or a file'),
+    ),
+    nodes: describeDefault('from the logs', integer({ min: MIN_NODES, max: MAX_NODES }, 'Voting members')),
+  }),
+  ...grouped('Output', {
+    all: onOff(`Print every election, not only the last ${ELECTIONS_SHOWN}`),
+    csv: text('<file>', 'Write the elections as CSV'),
+    report: text('<file>', 'Write an HTML report for a postmortem'),
+    replay: text('<file>', 'Write a sweep that replays the stalls with the current and the advised settings'),
+    replayOn: describeDefault(
+      'simulation',
+      choice(REPLAY_ENGINES, 'Engine for the --replay sweep', '<engine>'),
+    ),
+    json,
+  }),
 };
 type Given = Values<typeof FLAGS>;
 

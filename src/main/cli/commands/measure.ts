@@ -13,7 +13,7 @@ import { remarksOn } from '../../../shared/cluster/remarks';
 import { defaultRunsFolder, writableFolder } from '../../folders';
 import { VERSION } from '../../version';
 import { command, nothing } from '../commandLine/command';
-import type { Values } from '../commandLine/flag';
+import { grouped, type Values } from '../commandLine/flag';
 import { EXPERIMENT_FLAGS, experimentOf, noteDefaults } from '../flags/experiment';
 import { binary, failIf, json, out } from '../flags/output';
 import { agreementAsJson, comparedWith } from '../printed/agreement';
@@ -30,7 +30,7 @@ export const RESULT_FLAGS = { binary, failIf, out: out(), json };
 
 export const measure = command({
   takes: nothing,
-  flags: { ...EXPERIMENT_FLAGS, ...RESULT_FLAGS },
+  flags: { ...EXPERIMENT_FLAGS, ...grouped('Output', RESULT_FLAGS), ...grouped('Cluster', { binary }) },
   examples: [
     'measure --nodes 5 --election-timeout 150-300 --latency 15 --trials 200',
     'measure --engine simulation --latency 15 --trials 100000',

@@ -2,7 +2,7 @@ import { requireEnoughNodes } from '../../../lab/trial/requireQuorum';
 import { computePrediction } from '../../../lab/predict/computePrediction';
 import { remarksOn } from '../../../shared/cluster/remarks';
 import { command, nothing } from '../commandLine/command';
-import { integer, withDefault } from '../commandLine/flag';
+import { grouped, integer, withDefault } from '../commandLine/flag';
 import { CLUSTER_FLAGS } from '../flags/cluster';
 import { CELL_FLAGS, clusterOf, noteDefaults, seed } from '../flags/experiment';
 import { json } from '../flags/output';
@@ -20,12 +20,16 @@ export const predict = command({
       ...CELL_FLAGS.system,
       about: 'Predict for this system; it need not be installed',
     },
-    trials: withDefault(
-      integer({ min: 0, max: MOST_ELECTIONS }, 'Number of simulated elections (0: theory only)'),
-      20_000,
-    ),
-    seed: withDefault(seed, 1),
-    json,
+    ...grouped('Run', {
+      trials: withDefault(
+        integer({ min: 0, max: MOST_ELECTIONS }, 'Number of simulated elections (0: theory only)'),
+        20_000,
+      ),
+      seed: withDefault(seed, 1),
+    }),
+    ...grouped('Output', {
+      json,
+    }),
   },
   examples: [
     'predict --nodes 5 --election-timeout 150-300 --latency 15',

@@ -15,7 +15,7 @@ import type { Sweep } from '../../../shared/sweep/sweep';
 import { cleanUpAfterKilledLabs, defaultRunsFolder, writableFolder } from '../../folders';
 import { VERSION } from '../../version';
 import { atMostOne, command } from '../commandLine/command';
-import type { Values } from '../commandLine/flag';
+import { grouped, type Values } from '../commandLine/flag';
 import { binary, json, out } from '../flags/output';
 import { cacert, on } from '../flags/queue';
 import { SWEEP_FLAGS, sweepOf } from '../flags/sweep';
@@ -27,7 +27,12 @@ import { ProgressDisplay } from '../terminal/progress';
 
 const REDRAW_MS = 200;
 
-const FLAGS = { ...SWEEP_FLAGS, binary, on, cacert, out: out('sweeps, next to the runs folder'), json };
+const FLAGS = {
+  ...SWEEP_FLAGS,
+  ...grouped('Cluster', { binary }),
+  ...grouped('Distribution', { on, cacert }),
+  ...grouped('Output', { out: out('sweeps, next to the runs folder'), json }),
+};
 
 export const sweep = command({
   takes: atMostOne('file'),

@@ -13,7 +13,7 @@ import { monotonicMs } from '../../../shared/basics/time';
 import { remarksOn } from '../../../shared/cluster/remarks';
 import { startScratchCluster } from '../../cluster/scratchCluster';
 import { command, nothing } from '../commandLine/command';
-import { describeDefault, milliseconds } from '../commandLine/flag';
+import { describeDefault, grouped, milliseconds } from '../commandLine/flag';
 import { CLUSTER_FLAGS } from '../flags/cluster';
 import { delay } from '../flags/delay';
 import { clusterOf, seed } from '../flags/experiment';
@@ -37,8 +37,15 @@ export const up = command({
   takes: nothing,
   flags: {
     ...CLUSTER_FLAGS,
-    restartAfter: milliseconds({ min: 0, max: LONGEST_REST_MS }, 'Restart killed nodes after this delay, ms'),
-    persist: describeDefault('the disk’s own latency', delay('Minimum duration of a durable write, ms')),
+    ...grouped('Cluster', {
+      restartAfter: milliseconds(
+        { min: 0, max: LONGEST_REST_MS },
+        'Restart killed nodes after this delay, ms',
+      ),
+    }),
+    ...grouped('Disk and timing', {
+      persist: describeDefault('the disk’s own latency', delay('Minimum duration of a durable write, ms')),
+    }),
     seed: describeDefault('random', seed),
   },
   examples: ['up --nodes 3 --election-timeout 150-300 --restart-after 2000'],

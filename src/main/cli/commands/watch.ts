@@ -4,7 +4,14 @@ import { DEFAULT_EVERY_MS, DEFAULT_METRICS_EVERY_MS, watchEtcd } from '../../../
 import { sourceInWords, UNWATCHED_MEMBERS } from '../../../lab/watch/watchWords';
 import { LabError } from '../../../shared/basics/errors';
 import { command, type Operands } from '../commandLine/command';
-import { choice, describeDefault, milliseconds, withDefault, type Values } from '../commandLine/flag';
+import {
+  choice,
+  describeDefault,
+  grouped,
+  milliseconds,
+  withDefault,
+  type Values,
+} from '../commandLine/flag';
 import { ETCDCTL_FLAGS, etcdTargetOf } from '../flags/etcdctl';
 import { json } from '../flags/output';
 import { watchEventInWords, watchedAsText } from '../printed/watch';
@@ -14,17 +21,21 @@ import { note, print } from '../terminal/output';
 const LONGEST_MS = 30 * 24 * 3_600_000;
 
 const FLAGS = {
-  system: withDefault(choice(['etcd'], 'The system to watch', '<name>'), 'etcd'),
-  ...ETCDCTL_FLAGS,
-  every: withDefault(milliseconds({ min: 10, max: 60_000 }, 'Polling interval, ms'), DEFAULT_EVERY_MS),
-  metricsEvery: describeDefault(
-    '1000, or --every if that is longer',
-    milliseconds({ min: 100, max: 60_000 }, 'Polling interval where only /metrics is available, ms'),
-  ),
-  for: describeDefault(
-    'until Ctrl+C',
-    milliseconds({ min: 1, max: LONGEST_MS }, 'Watch duration, such as 10m'),
-  ),
+  ...grouped('Connection', {
+    system: withDefault(choice(['etcd'], 'The system to watch', '<name>'), 'etcd'),
+    ...ETCDCTL_FLAGS,
+  }),
+  ...grouped('Polling', {
+    every: withDefault(milliseconds({ min: 10, max: 60_000 }, 'Polling interval, ms'), DEFAULT_EVERY_MS),
+    metricsEvery: describeDefault(
+      '1000, or --every if that is longer',
+      milliseconds({ min: 100, max: 60_000 }, 'Polling interval where only /metrics is available, ms'),
+    ),
+    for: describeDefault(
+      'until Ctrl+C',
+      milliseconds({ min: 1, max: LONGEST_MS }, 'Watch duration, such as 10m'),
+    ),
+  }),
   json,
 };
 

@@ -19,6 +19,7 @@ import { LAB_PROFILES } from '../../../shared/systems/measured';
 import {
   choice,
   flag,
+  grouped,
   integer,
   text,
   describeDefault,
@@ -84,31 +85,45 @@ export const engine = describeDefault(
 export const CELL_FLAGS = {
   ...CLUSTER_FLAGS,
   electionTimeout: timeoutOrKey,
-  engine,
-  system: choice(measuredSystemSchema.options, 'Measure this system instead of the built-in nodes', '<name>'),
-  persist: settingDelay('persist'),
-  timerNoise: settingDelay('timerNoise'),
-  kind: settingFlag('kind', '<kind>'),
-  outage: settingFlag('outage', '<ms>'),
-  observe: settingFlag('observe', '<ms>'),
-  candidateTimeout: settingFlag('candidateTimeout', '<min-max>'),
-  leader: settingFlag('leader', '<node>'),
-  crash: settingFlag('crash', '<kind>'),
-  trialCap: settingFlag('trialCap', '<ms>'),
-  concurrency,
-  seed,
-  name: text('<text>', 'Name of the result'),
+  ...grouped('Cluster', {
+    engine,
+    system: choice(
+      measuredSystemSchema.options,
+      'Measure this system instead of the built-in nodes',
+      '<name>',
+    ),
+  }),
+  ...grouped('Disk and timing', {
+    persist: settingDelay('persist'),
+    timerNoise: settingDelay('timerNoise'),
+  }),
+  ...grouped('Trial', {
+    kind: settingFlag('kind', '<kind>'),
+    outage: settingFlag('outage', '<ms>'),
+    observe: settingFlag('observe', '<ms>'),
+    candidateTimeout: settingFlag('candidateTimeout', '<min-max>'),
+    leader: settingFlag('leader', '<node>'),
+    crash: settingFlag('crash', '<kind>'),
+    trialCap: settingFlag('trialCap', '<ms>'),
+  }),
+  ...grouped('Run', {
+    concurrency,
+    seed,
+    name: text('<text>', 'Name of the result'),
+  }),
 } satisfies Flags;
 
 export const EXPERIMENT_FLAGS = {
   ...CELL_FLAGS,
-  trials: describeDefault(
-    `100; with --precision at most ${DEFAULT_MAX_TRIALS}`,
-    integer({ min: 1, max: MAX_TRIALS }, 'Number of trials'),
-  ),
-  precision: precision(
-    'Stop when the split-vote rate is known to ± p (such as 0.01 or 1%), or p50 or p99 downtime to ± ms (such as p50:5)',
-  ),
+  ...grouped('Run', {
+    trials: describeDefault(
+      `100; with --precision at most ${DEFAULT_MAX_TRIALS}`,
+      integer({ min: 1, max: MAX_TRIALS }, 'Number of trials'),
+    ),
+    precision: precision(
+      'Stop when the split-vote rate is known to ± p (such as 0.01 or 1%), or p50 or p99 downtime to ± ms (such as p50:5)',
+    ),
+  }),
 } satisfies Flags;
 
 /** @throws LabError `bad-argument` where flags do not go together */
@@ -157,8 +172,22 @@ export function clusterOf(flags: Values<typeof CLUSTER_FLAGS> & Pick<Experiment,
   throw refusal(issues, given);
 }
 
+/** Schemas name the fields of files: `outageMs` becomes `--outage`, and `engine: simulation` `--engine simulation`. */
+export function withFlagNames(message: string): string {
+  const flagOfField = (field: string): string => {
+    const id = SETTING_IDS.find(
+      (each) => each in EXPERIMENT_FLAGS && SETTINGS[each].path.split('.').at(-1) === field,
+    );
+    return id === undefined ? field : typedName(id);
+  };
+  return message.replaceAll(/(?<!-)\b(engine|kind): /g, '--$1 ').replaceAll(/\b[a-z]+[A-Z]\w*/g, flagOfField);
+}
+
 function refusal(issues: readonly z.core.$ZodIssue[], frame: ExperimentFrame): LabError {
-  return new LabError('bad-argument', `${issues.map((issue) => issueOfFlag(issue, frame)).join('; ')}.`);
+  return new LabError(
+    'bad-argument',
+    `${withFlagNames(issues.map((issue) => issueOfFlag(issue, frame)).join('; '))}.`,
+  );
 }
 
 /** `--outage: nothing lasts in steady: …`. */

@@ -4,8 +4,8 @@ import { DEFAULT_MAX_TRIALS } from '../../../shared/experiment/precision';
 import { flagOf, SETTING_IDS, type SettingId } from '../../../shared/settings/settings';
 import { systemParameter } from '../../../shared/files/clusterFields';
 import { sweepSchema, type Sweep, type SweepInput } from '../../../shared/sweep/sweep';
-import { integer, text, texts, describeDefault, type Flags, type Values } from '../commandLine/flag';
-import { CELL_FLAGS, experimentOf } from './experiment';
+import { grouped, integer, text, texts, describeDefault, type Flags, type Values } from '../commandLine/flag';
+import { CELL_FLAGS, experimentOf, withFlagNames } from './experiment';
 import { precision, within } from './precision';
 
 const DEFAULT_TRIALS: Readonly<Record<Experiment['engine'], number>> = { simulation: 1000, processes: 100 };
@@ -13,16 +13,18 @@ const DEFAULT_TRIALS: Readonly<Record<Experiment['engine'], number>> = { simulat
 export const PARAMETER_NAMES = SETTING_IDS.map(flagOf).join(', ');
 
 export const SWEEP_FLAGS = {
-  vary: texts(
-    '<name=values>',
-    `Setting to vary (up to 4), with a list (0,5,10) or a range and step (0..30/5). Names: ${PARAMETER_NAMES}`,
-  ),
-  trials: describeDefault(
-    `${DEFAULT_TRIALS.simulation} simulated, ${DEFAULT_TRIALS.processes} real`,
-    integer({ min: 1, max: MAX_TRIALS }, 'Trials per cell (with --precision, the maximum)'),
-  ),
-  precision: precision('Stop each cell at this precision, as in measure'),
-  resume: text('<folder>', 'Resume a stopped or interrupted sweep'),
+  ...grouped('Sweep', {
+    vary: texts(
+      '<name=values>',
+      `Setting to vary (up to 4), with a list (0,5,10) or a range and step (0..30/5). Names: ${PARAMETER_NAMES}`,
+    ),
+    trials: describeDefault(
+      `${DEFAULT_TRIALS.simulation} simulated, ${DEFAULT_TRIALS.processes} real`,
+      integer({ min: 1, max: MAX_TRIALS }, 'Trials per cell (with --precision, the maximum)'),
+    ),
+    precision: precision('Stop each cell at this precision, as in measure'),
+    resume: text('<folder>', 'Resume a stopped or interrupted sweep'),
+  }),
   ...CELL_FLAGS,
 } satisfies Flags;
 
@@ -49,7 +51,10 @@ export function sweepOf(flags: SweepValues): Sweep {
   const parsed = sweepSchema.safeParse(given);
   if (parsed.success) return parsed.data;
   // The place in the sweep's data says nothing to who wrote flags.
-  throw new LabError('bad-argument', parsed.error.issues.map(({ message }) => `${message}.`).join(' '));
+  throw new LabError(
+    'bad-argument',
+    withFlagNames(parsed.error.issues.map(({ message }) => `${message}.`).join(' ')),
+  );
 }
 
 interface GivenAxis {

@@ -1,4 +1,5 @@
 import colors from 'picocolors';
+import { stepHeading } from '../../../shared/predict/systemAdvice';
 import { count, inSeries, plural } from '../../../shared/basics/format';
 import { plainLine } from '../../../shared/basics/plainLine';
 import type { Diagnosis, Remedy, SettingChange } from '../../../shared/diagnosis/diagnosis';
@@ -129,7 +130,7 @@ function rolloutLines({ place, steps, rollout }: SettingChange, paragraph: Parag
   return [
     ...paragraph(`For ${place}:`),
     ...steps.flatMap((text, i) => [
-      ...(steps.length === 1 ? [] : [`  Step ${i + 1} of ${steps.length}:`]),
+      ...(steps.length === 1 ? [] : [`  ${stepHeading(i, steps.length)}:`]),
       ...text.split('\n').map((line) => `    ${colors.cyan(line)}`),
     ]),
     ...paragraph(rollout),

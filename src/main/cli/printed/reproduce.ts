@@ -126,7 +126,7 @@ export function thesisWanAsText(
     '',
     `${colors.bold("Ongaro's thesis, wide area")}: mean time to elect, ms  ${colors.dim(`simulated · ${trials} elections per setting · seed ${seed}`)}`,
     '',
-    colors.dim(row(['failed of 5', 'thesis', 'ours', '95% from', 'to', 'difference'])),
+    colors.dim(row(['failed of 5', 'thesis', 'ours', '95% CI from', 'to', 'difference'])),
     ...comparisons.map(({ failed, publishedMeanMs, simulated, meanDifference, within }) => {
       const { mean, low, high } = simulated;
       const cells = [publishedMeanMs.toFixed(0), mean.toFixed(1), low.toFixed(1), high.toFixed(1)];

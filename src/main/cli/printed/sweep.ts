@@ -152,7 +152,7 @@ function list({ sweep, cells }: SweepData, axis: SweepAxis): string[] {
     'trials',
     ...(isCounted ? ['Elections'] : []),
     first.short,
-    '95% from',
+    '95% CI from',
     'to',
     ...others.map(({ short }) => short),
   ];

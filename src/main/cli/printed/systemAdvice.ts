@@ -2,6 +2,7 @@ import colors from 'picocolors';
 import { plainLine } from '../../../shared/basics/plainLine';
 import { systemFigures } from '../../../shared/predict/adviceFigures';
 import {
+  stepHeading,
   spuriousWhileChanging,
   type JudgedSetting,
   type SystemAdvice,
@@ -45,7 +46,7 @@ function rolloutLines({ description: { place, rollout }, change }: SystemAdvice)
     '',
     `${colors.bold('Rollout')}  ${colors.dim(`for ${place}`)}`,
     ...change.flatMap(({ setting }, i) => [
-      ...(change.length === 1 ? [] : [`  Step ${i + 1} of ${change.length}:`]),
+      ...(change.length === 1 ? [] : [`  ${stepHeading(i, change.length)}:`]),
       ...setting.text.split('\n').map((line) => `    ${colors.cyan(line)}`),
     ]),
     `  ${rollout}`,
