@@ -104,9 +104,13 @@ function observation({ judge, present }: Finding): string | null {
   return `An observation${periodOf(given)} is too short to confirm the goal: it does not rule out ${count(Math.ceil(most))} elections a day (95% confidence).`;
 }
 
-function extrapolation({ advised, present }: Finding): string | null {
+function extrapolation({ judge, advised, present }: Finding): string | null {
   if (advised === present || (advised.point.outlook.spurious.unexplained ?? 0) === 0) return null;
-  return `A count of elections does not tell how long the stalls were. The estimate assumes ${RARER_PER_TIMEOUT} times fewer elections for each further multiple of your timeout. Count them again after the change.`;
+  const knowsStalls = judge.pauseMs > 0 || sourceOf(judge.request.evidence, 'stalls') !== 'assumed';
+  const basis = knowsStalls
+    ? 'The election rate with the new timeout is extrapolated from the observed rate.'
+    : 'An election count does not show how long the stalls were.';
+  return `${basis} The estimate assumes ${RARER_PER_TIMEOUT} times fewer elections for each further multiple of your timeout. Count the elections again after the change.`;
 }
 
 function thinEvidence(finding: Finding): string | null {

@@ -152,8 +152,20 @@ describe('observed elections', () => {
     const spurious = (of: 'present' | 'advised') =>
       systemFigures(advice, advice[of]).find(({ name }) => name === 'spuriousPerDay');
     expect(advice.verdict).toBe('raise');
-    expect(spurious('present')).toMatchObject({ value: '12 a day', basis: 'observed' });
+    expect(spurious('present')).toMatchObject({ value: '12 per day', basis: 'observed' });
     expect(spurious('advised')?.basis).toContain('assumed stall length');
+  });
+
+  it('are said to show no stall lengths only where none are known', () => {
+    const caveatOf = (given: Given, pauseMs?: number) =>
+      systemAdvice(requestFor('etcd', { observed: { perDay: 12 }, ...given }), pauseMs).warnings.find(
+        (warning) => warning.includes('times fewer elections'),
+      );
+    expect(caveatOf({})).toContain('does not show how long the stalls were');
+    for (const caveat of [caveatOf({ stall: delay('300') }), caveatOf({}, 1200)]) {
+      expect(caveat).toContain('extrapolated from the observed rate');
+      expect(caveat).not.toContain('how long the stalls were');
+    }
   });
 
   it('override an alarmed model, which is said', () => {
