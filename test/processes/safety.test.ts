@@ -9,7 +9,7 @@ it('a cluster under load whose leaders are killed keeps every promise, and each 
     const before = cluster.safety.report.checked;
     const leader = await until('a leader', () => cluster.members.leader);
     await until(
-      'commands checked',
+      'commands are checked',
       () => cluster.safety.report.checked.linearizability > before.linearizability + 50,
     );
     await perform(cluster, { type: 'crash', node: leader });

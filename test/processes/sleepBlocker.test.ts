@@ -20,7 +20,7 @@ describe('the job queue', () => {
   beforeEach(() => {
     told = [];
     jobs = new JobQueue(
-      () => Promise.reject(new Error('no active workers')),
+      () => Promise.reject(new Error('no machine')),
       () => {
         told.push('block');
         return () => told.push('allow');

@@ -135,7 +135,7 @@ describe('clusters side by side whose clients keep each other waiting', () => {
   const clients =
     '--kind workload --nodes 1 --durability memory --load 30 --observe 100 --out results --json';
   const sideBySide =
-    /^2 clusters side by side, each with 30 commands a second, wait for .*\. auto takes one\.$/m;
+    /^2 parallel clusters, each with 30 commands per second, compete for .*\. auto runs one\.$/m;
 
   it.each([
     ['measure', '--trials 2'],
@@ -187,7 +187,7 @@ describe('up', () => {
     expect(answers[0]).toMatch(/^set x to 5: committed as entry 2 · /);
     expect(answers[2]).toMatch(/^get x: x is 5 · as of entry \d+ · /);
     expect(answers[3]).toMatch(/^delete x: committed as entry \d+ · /);
-    expect(lab.out()).toMatch(/^Unknown command fly here/m);
+    expect(lab.out()).toMatch(/^Unknown command fly\./m);
     expect(lab.out()).toMatch(/^\w crashed +no-op ·1 +x←5 ·1/m);
     expect(lab.out()).toContain('All nodes have stopped.');
   });

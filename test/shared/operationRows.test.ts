@@ -20,7 +20,7 @@ it('draws an operation without an answer to the end, and marks the one answered 
   expect(rows).toMatchObject([
     { words: 'get x → "1"', origin: 'f, lines 1–3', from: 0, to: 2, isOpen: false, isOffending: true },
     {
-      words: 'get x, no answer yet',
+      words: 'get x, no response yet',
       origin: 'f, line 2 to g, line 1',
       from: 1,
       to: 3,

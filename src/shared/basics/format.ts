@@ -96,13 +96,13 @@ const HOURS_OF_A_DAY = 24;
 const OFTEN_A_DAY = 100;
 const DAYS_OF_A_YEAR = 365.25;
 
-/** A daily rate in the unit that suits it: "4.2 an hour", "0.43 a day", "3 a year". */
+/** A daily rate in the unit that suits it: "4.2 per hour", "0.43 per day", "3 per year". */
 export function perDay(value: number): string {
   if (value === 0) return 'none';
-  if (value > MINUTES_OF_A_DAY) return '> 1 a minute';
-  if (value >= OFTEN_A_DAY) return `${Number((value / HOURS_OF_A_DAY).toPrecision(2))} an hour`;
-  if (value >= 0.1) return `${Number(value.toPrecision(2))} a day`;
-  return `${Number((value * DAYS_OF_A_YEAR).toPrecision(2))} a year`;
+  if (value > MINUTES_OF_A_DAY) return '> 1 per minute';
+  if (value >= OFTEN_A_DAY) return `${Number((value / HOURS_OF_A_DAY).toPrecision(2))} per hour`;
+  if (value >= 0.1) return `${Number(value.toPrecision(2))} per day`;
+  return `${Number((value * DAYS_OF_A_YEAR).toPrecision(2))} per year`;
 }
 
 /** The same for a model's rate. No input says enough about rare stalls to support a figure below one per year. */

@@ -34,11 +34,11 @@ function reasonOf(issue: z.core.$ZodIssue): string {
   if (code === 'too_small' && message.startsWith('Too small:'))
     return `${issue.inclusive === false ? 'more than' : 'at least'} ${sizeInWords(issue.minimum, issue.origin)}`;
   if (!message.startsWith('Invalid ') && code !== 'unrecognized_keys') return message;
-  if (code === 'unrecognized_keys') return `there is no ${oneOf(issue.keys.map(quoted))} here`;
+  if (code === 'unrecognized_keys') return `unknown field ${oneOf(issue.keys.map(quoted))}`;
   const taken = takenBy(issue);
   if (taken === null) return nearestReason(issue);
   // JSON and YAML have no `undefined`: what is not there is missing.
-  return message.endsWith('received undefined') ? `missing, takes ${taken}` : `takes ${taken}`;
+  return message.endsWith('received undefined') ? `missing, expected ${taken}` : `expected ${taken}`;
 }
 
 /** For a value that fits none of several kinds: what is wrong with it, taken as the nearest kind. */
@@ -48,7 +48,7 @@ function nearestReason({ message, ...issue }: z.core.$ZodIssue): string {
   if (nearest !== undefined) return nearest.map(issueInWords).join('; ');
   // Zod names the words that tell kinds apart in quotes.
   const words = Array.from(message.matchAll(/'([^']+)'/g), ([, word = '']) => word);
-  return words.length > 0 ? `takes ${oneOf(words)}` : 'this does not belong here';
+  return words.length > 0 ? `expected ${oneOf(words)}` : 'not allowed here';
 }
 
 const TYPES: Readonly<Record<string, string>> = {

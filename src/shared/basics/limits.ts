@@ -6,14 +6,14 @@ import { LabError } from './errors';
 export const FILE_LIMITS = {
   experiment: { bytes: 4_000_000, of: 'an experiment or sweep file' },
   scenario: { bytes: 500_000, of: 'a scenario' },
-  configuration: { bytes: 1_000_000, of: 'a configuration: give the part with the timeouts' },
-  places: { bytes: 1_000_000, of: 'a matrix of round trips' },
+  configuration: { bytes: 1_000_000, of: 'a configuration: include only the part with the timeouts' },
+  places: { bytes: 1_000_000, of: 'a round-trip matrix' },
   pem: { bytes: 4_000_000, of: 'a certificate or key file' },
-  delays: { bytes: 200_000_000, of: 'a file of delays' },
+  delays: { bytes: 200_000_000, of: 'a delay file' },
   /** Removing the codes takes a second copy of the text. */
-  colouredDelays: { bytes: 100_000_000, of: 'a file of delays with color codes or no-break spaces' },
+  colouredDelays: { bytes: 100_000_000, of: 'a delay file with color codes or no-break spaces' },
   stored: { bytes: 32_000_000, of: 'a stored JSON file' },
-  besideLogs: { bytes: 32_000_000, of: 'the files beside logs' },
+  besideLogs: { bytes: 32_000_000, of: 'the files that accompany logs' },
   windowTrace: { bytes: 16 << 20, of: 'a trace in the window: use raft-lab check FILE' },
   windowImport: { bytes: 16 << 20, of: 'an import in the window: use raft-lab import FILE' },
 } as const;

@@ -64,7 +64,7 @@ export function rowsOf(text: string, delimiter = delimiterOf(text)): TableRow[] 
     if (found === null) {
       throw new LabError(
         'bad-file',
-        `Line ${line}: a quote is opened and not closed, or has text after it: ${text.slice(at, at + 30)}`,
+        `Line ${line}: a quote is not closed, or is followed by text: ${text.slice(at, at + 30)}`,
       );
     }
     const [, quoted, plain = '', end = ''] = found;

@@ -9,12 +9,12 @@ type Command = EntryView['command'];
 
 /** Entries without a key: in a cell, and in words. */
 const OTHERS: Readonly<Record<string, { readonly short: string; readonly words: string }>> = {
-  load: { short: 'load', words: 'a command of the steady load, which changes nothing' },
-  leader: { short: '·', words: 'the no-op with which a new leader begins (§8)' },
-  snapshot: { short: '', words: 'gone from the log: a snapshot has what it did' },
+  load: { short: 'load', words: 'a background load command, which changes nothing' },
+  leader: { short: '·', words: 'the no-op that a new leader appends first (§8)' },
+  snapshot: { short: '', words: 'compacted: its effect is in a snapshot' },
   unknown: {
     short: '?',
-    words: 'a command that nobody can tell: its node has crashed, and no other node has it',
+    words: 'an unknown command: its node has crashed, and no other node has it',
   },
 };
 
@@ -44,7 +44,7 @@ export function commandInWords(command: Command): string {
   if (!('key' in command)) return OTHERS[command.type]?.words ?? '';
   switch (command.type) {
     case 'set':
-      return `set ${plainLine(command.key)} to ${command.value === '' ? 'nothing' : plainLine(command.value)}`;
+      return `set ${plainLine(command.key)} to ${command.value === '' ? 'an empty value' : plainLine(command.value)}`;
     case 'get':
     case 'delete':
       return `${command.type} ${plainLine(command.key)}`;
@@ -71,7 +71,7 @@ function serversInShort({ voters, learners }: Servers): string {
 
 /** "A, B and C vote from here on, and D learns". */
 function serversInWords({ voters, learners }: Servers): string {
-  const vote = `${inSeries(voters.map(nodeLetter))} ${voters.length === 1 ? 'votes' : 'vote'} from here on`;
+  const vote = `${inSeries(voters.map(nodeLetter))} ${voters.length === 1 ? 'votes' : 'vote'} from this entry on`;
   if (learners.length === 0) return vote;
-  return `${vote}, and ${inSeries(learners.map(nodeLetter))} ${learners.length === 1 ? 'learns' : 'learn'}`;
+  return `${vote}, and ${inSeries(learners.map(nodeLetter))} ${learners.length === 1 ? 'is a learner' : 'are learners'}`;
 }

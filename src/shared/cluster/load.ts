@@ -34,7 +34,7 @@ export const loadShape = {
 export type Load = z.output<z.ZodMiniObject<typeof loadShape>>;
 
 export const NOT_BOTH_LOADS = {
-  error: 'a load is open or closed: give clientLoadPerSecond or clients, not both',
+  error: 'use either clientLoadPerSecond (open-loop) or clients (closed-loop), not both',
   path: ['clients'],
 };
 

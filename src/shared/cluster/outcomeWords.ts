@@ -29,7 +29,7 @@ export function outcomeInWords(
     word: 'committed',
     rest: [
       `as entry ${index}`,
-      ...(missing ? [`there was no ${key}`] : []),
+      ...(missing ? [`${key} did not exist`] : []),
       answered,
       `${onDisk.length} of ${nodes} had it on disk`,
       ...way,
@@ -39,5 +39,5 @@ export function outcomeInWords(
 
 function detourInWords({ node, why }: Detour): string {
   const letter = nodeLetter(node);
-  return why === 'redirected' ? `${letter} named the leader` : `${letter} did not confirm it`;
+  return why === 'redirected' ? `${letter} redirected to the leader` : `${letter} did not confirm it`;
 }

@@ -35,22 +35,22 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
   const widthInDelays = width / oneWayMs;
 
   if (s.nodes > 1) {
-    if (s.loss === 1) warn('At 100% loss no message arrives: nobody can be elected.');
+    if (s.loss === 1) warn('At 100% loss no message arrives, so no leader can be elected.');
     if (s.heartbeatMs >= s.electionTimeoutMinMs)
       warn(
         `Heartbeats every ${ms(s.heartbeatMs)} are too slow for a ${ms(s.electionTimeoutMinMs)} timeout: followers depose a live leader.`,
       );
     if (2 * oneWayMs >= s.electionTimeoutMinMs)
       warn(
-        `A vote takes ${ms(2 * oneWayMs)}, longer than the ${ms(s.electionTimeoutMinMs)} timeout: candidates give up before they can win.`,
+        `A vote takes ${ms(2 * oneWayMs)}, longer than the ${ms(s.electionTimeoutMinMs)} timeout: candidates time out before they can win.`,
       );
-    if (width === 0) warn('All timeouts are the same: elections split over and over.');
+    if (width === 0) warn('All timeouts are equal: elections end in split votes repeatedly.');
     else if (widthInDelays <= 1)
-      warn(`The range is no wider than the link delay: nearly every election splits its votes.`);
+      warn(`The range is no wider than the link delay: nearly every election has a split vote.`);
     if (s.loss >= 0.3 && s.loss < 1)
       warn(`At ${Number((s.loss * 100).toPrecision(3))}% loss, elections are won and lost by luck.`);
     if (s.loss > 0 && 2 * s.heartbeatMs > s.electionTimeoutMinMs && s.heartbeatMs < s.electionTimeoutMinMs)
-      warn('One lost heartbeat starts an election: fit two or more into the shortest timeout.');
+      warn('One lost heartbeat starts an election: fit at least two into the minimum timeout.');
     if (width > 0 && widthInDelays > 1 && widthInDelays < RANGE_TOO_NARROW_IN_DELAYS && s.nodes > 2)
       warn(
         `The range is ${Number(widthInDelays.toPrecision(2))} × the link delay: expect split votes; the thesis advises about 10 ×.`,
@@ -58,14 +58,14 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
     if (s.nodes % 2 === 0)
       remarks.push({
         level: 'note',
-        text: `${s.nodes} nodes survive ${s.nodes - majorityOf(s.nodes)} crash${s.nodes - majorityOf(s.nodes) === 1 ? '' : 'es'}, no more than ${s.nodes - 1} do.`,
+        text: `${s.nodes} nodes tolerate ${s.nodes - majorityOf(s.nodes)} crash${s.nodes - majorityOf(s.nodes) === 1 ? '' : 'es'}, the same as ${s.nodes - 1}.`,
       });
     if (widthInDelays >= RANGE_SHOWS_NO_SPLITS_IN_DELAYS)
       remarks.push({
         level: 'note',
         text:
           addedMs === 0
-            ? `Loopback takes about ${ms(oneWayMs)}: the network alone splits next to no votes. Add link delay or narrow the range.`
+            ? `Loopback takes about ${ms(oneWayMs)}: the network alone causes almost no split votes. Add link delay or narrow the range.`
             : 'The range is over 200 × the link delay: split votes will be too rare to see.',
       });
     else if (remarks.length === 0 && widthInDelays <= 2 * ADVISED_RANGE_IN_DELAYS)
@@ -73,7 +73,11 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
         level: 'good',
         text: `The range is ${Number(widthInDelays.toPrecision(2))} × the link delay (${delayInWords(slowestLink(s))}): the thesis advises about 10 ×.`,
       });
-  } else remarks.push({ level: 'note', text: 'One node is its own majority: it leads at once and alone.' });
+  } else
+    remarks.push({
+      level: 'note',
+      text: 'A single node is its own majority, so it becomes leader immediately.',
+    });
   return remarks;
 }
 
@@ -83,9 +87,9 @@ const TOO_LATE = 0.2;
 /** What to know where the machine cannot keep up with the cluster; null while it can, or where that is not known. */
 export function latenessRemark(s: ClusterSettings, timerLateP99Ms: number | null): Remark | null {
   if (timerLateP99Ms === null || timerLateP99Ms < TOO_LATE * s.electionTimeoutMinMs) return null;
-  const load = s.clientLoadPerSecond > 0 ? ', or less load' : '';
+  const load = s.clientLoadPerSecond > 0 ? ' or less load' : '';
   return {
     level: 'warning',
-    text: `Timers are ${ms(Math.round(timerLateP99Ms))} late: ${s.nodes} nodes are too many here now. Take fewer${load}.`,
+    text: `Timers are ${ms(Math.round(timerLateP99Ms))} late: ${s.nodes} nodes are too many for this machine right now. Use fewer nodes${load}.`,
   };
 }

@@ -12,7 +12,7 @@ const timeoutMs = z.number().check(z.minimum(1), z.maximum(MAX_TIMEOUT_MS));
 /** A range of election timeouts, ms. */
 export const timeoutRangeSchema = z.strictObject({ minMs: timeoutMs, maxMs: timeoutMs }).check(
   z.refine(({ minMs, maxMs }) => minMs <= maxMs, {
-    error: 'a range goes from the smaller to the larger value, e.g. minMs: 150, maxMs: 300',
+    error: 'the minimum must not exceed the maximum, e.g. minMs: 150, maxMs: 300',
     path: ['maxMs'],
   }),
 );
@@ -34,7 +34,7 @@ const timingShape = {
 const rangeInOrder = z.refine<{ electionTimeoutMinMs: number; electionTimeoutMaxMs: number }>(
   (t) => t.electionTimeoutMinMs <= t.electionTimeoutMaxMs,
   {
-    error: 'the election timeout range goes from the smaller to the larger value, e.g. 150-300',
+    error: 'the minimum election timeout must not exceed the maximum, e.g. 150-300',
     path: ['electionTimeoutMaxMs'],
   },
 );

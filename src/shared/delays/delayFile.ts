@@ -55,9 +55,7 @@ export function readDelayFile(saved: string, role: DelayRole, wanted?: string): 
   return {
     delay: isHalved ? scaledDelay(delay, 0.5) : delay,
     facts,
-    readAs: plainLine(
-      [`${what}${isHalved ? ', halved: a round trip is two ways' : ''}`, ...notes].join('; '),
-    ),
+    readAs: plainLine([`${what}${isHalved ? ', halved to get the one-way delay' : ''}`, ...notes].join('; ')),
   };
 }
 
@@ -79,14 +77,14 @@ function readTable(text: string, wanted?: string): Measured {
   const { valuesMs, name, isRoundTrip, isBare, summaryLines, missing } = delayColumnIn(text, wanted);
   const of = name === null ? '' : ` of column ${name}`;
   const [firstSummary] = summaryLines;
-  const summaries = `${plural(summaryLines.length, 'summary row')} left out`;
+  const summaries = `${plural(summaryLines.length, 'summary row')} skipped`;
   return {
     ...listed(valuesMs),
     isRoundTrip,
-    what: `${plural(valuesMs.length, 'value')}${of}${isBare ? ', taken for ms' : ''}`,
+    what: `${plural(valuesMs.length, 'value')}${of}${isBare ? ', assumed to be ms' : ''}`,
     notes: [
       ...(firstSummary === undefined ? [] : [`${summaries}, starting at line ${firstSummary}`]),
-      ...(missing === 0 ? [] : [`${plural(missing, 'row')} without a value left out`]),
+      ...(missing === 0 ? [] : [`${plural(missing, 'row')} without a value skipped`]),
     ],
   };
 }

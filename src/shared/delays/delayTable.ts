@@ -65,7 +65,7 @@ export function delayColumnIn(text: string, wanted?: string): DelayColumn {
     if (isSpreadsheetError(cell)) {
       throw new LabError(
         'bad-file',
-        `Line ${line} has the spreadsheet error "${cell}" where a delay belongs. Correct the cell or remove the row.`,
+        `Line ${line} has the spreadsheet error "${cell}" instead of a delay. Correct the cell or remove the row.`,
       );
     }
     if (!hasDecimalCommas && /^\d{1,3}(,\d{3})+$/.test(cell)) {
@@ -79,7 +79,7 @@ export function delayColumnIn(text: string, wanted?: string): DelayColumn {
     if (value !== null) return [value];
     throw new LabError(
       'bad-file',
-      `Line ${line} has "${cell.slice(0, 40)}" where a delay belongs: a number of ms from 0 to ${LONGEST_DELAY_MS}.`,
+      `Line ${line} has "${cell.slice(0, 40)}" instead of a delay: expected a number of ms from 0 to ${LONGEST_DELAY_MS}.`,
     );
   });
   if (valuesMs.length === 0) throw noDelays();
@@ -104,7 +104,7 @@ function chosen(columns: readonly Column[], rows: readonly TableRow[], wanted?: 
     const at = names.findIndex((name) => name.toLowerCase() === wanted.toLowerCase());
     const found = columns[at] ?? columns[Number(wanted) - 1];
     if (found !== undefined) return found;
-    throw new LabError('bad-file', `There is no column ${wanted}. The columns are ${names.join(', ')}.`);
+    throw new LabError('bad-file', `There is no column ${wanted}. Available columns: ${names.join(', ')}.`);
   }
   const best = Math.max(...columns.map(({ says }) => says.rank));
   const possible = columns.filter(({ at, says }) => !says.isOtherNumber && canBeDelays(rows, at));
@@ -115,7 +115,7 @@ function chosen(columns: readonly Column[], rows: readonly TableRow[], wanted?: 
   const choice = candidates.map(({ at }) => names[at] ?? '');
   throw new LabError(
     'bad-file',
-    `Several columns can be delays: ${choice.join(', ')}. Name one after the file, as in empirical:FILE#${choice[0]}, or leave the others out.`,
+    `Several columns could hold the delays: ${choice.join(', ')}. Select one with empirical:FILE#${choice[0]}, or remove the others.`,
   );
 }
 
@@ -185,7 +185,7 @@ function tableIn(text: string): DelayTable {
       const [number = ''] = row.cells;
       throw new LabError(
         'bad-file',
-        `Line ${row.line} has "${number.replace('.', ',')}": one number, or two? Write ${number}, or give the columns names in the first line.`,
+        `Line ${row.line} has "${number.replace('.', ',')}", which could be one number or two. Write ${number}, or add a header row with column names.`,
       );
     }
   }
@@ -254,6 +254,6 @@ function inColumns(rows: readonly TableRow[]): readonly TableRow[] {
 function noDelays(): LabError {
   return new LabError(
     'bad-file',
-    'The file has no delays: a column of numbers is wanted, in ms or with a unit in its header.',
+    'The file has no delays: expected a column of numbers, in ms or with a unit in its header.',
   );
 }

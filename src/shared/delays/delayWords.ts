@@ -36,13 +36,13 @@ export function delayInWords(d: Distribution): string {
     case 'normal':
       return `normal ${d.meanMs} ± ${d.sdMs} ms`;
     case 'lognormal':
-      return `lognormal of median ${d.medianMs} ms and σ ${d.sigma}`;
+      return `lognormal with median ${d.medianMs} ms and σ ${d.sigma}`;
     case 'exponential':
-      return `exponential of mean ${d.meanMs} ms`;
+      return `exponential with mean ${d.meanMs} ms`;
     case 'empirical':
     case 'histogram': {
       const count = sampleCount(d) ?? 0;
-      return `${count} ${count === 1 ? 'sample' : 'samples'} of median ${roundedMedian(d)} ms`;
+      return `${count} ${count === 1 ? 'sample' : 'samples'} with median ${roundedMedian(d)} ms`;
     }
     case 'spikes':
       return `${delayInWords(d.usual)} with ${percentTick(d.share)} ${delayInWords(d.spike)}`;

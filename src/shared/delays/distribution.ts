@@ -18,7 +18,7 @@ const plainKinds = [
   z
     .strictObject({ kind: z.literal('uniform'), minMs: ms, maxMs: ms })
     .check(
-      z.refine((d) => d.minMs <= d.maxMs, { error: 'the smaller bound comes first, e.g. uniform:30:40' }),
+      z.refine((d) => d.minMs <= d.maxMs, { error: 'the lower bound must come first, e.g. uniform:30:40' }),
     ),
   z.strictObject({ kind: z.literal('normal'), meanMs: ms, sdMs: ms }),
   z.strictObject({
@@ -105,7 +105,7 @@ export function delayOfSamples(valuesMs: readonly number[]): Distribution {
 
 export const DISTRIBUTION_HELP =
   'a delay is a number of milliseconds (0 to 60000), or uniform:MIN:MAX, normal:MEAN:SD, lognormal:MEDIAN:SIGMA, ' +
-  'exponential:MEAN, empirical:MS/MS/… or histogram:FROM-TO:COUNT/…; with spikes in 1% of the cases: 15+1%:exponential:200';
+  'exponential:MEAN, empirical:MS/MS/… or histogram:FROM-TO:COUNT/…; with spikes in 1% of cases: 15+1%:exponential:200';
 
 /**
  * Reads the short form that people type: `15`, `15ms`, `0.015s`, `uniform:30:40`, `normal:5:1`, `lognormal:5:0.5`, `exponential:5`,

@@ -23,9 +23,9 @@ export function readFioOutput(text: string, role: DelayRole, wanted?: string): M
   const all = fioJobsIn(text);
   if (all === null) return null;
   if (role === 'latency')
-    throw refusal('This is the output of fio, which measures a disk. For network latency, use ping.');
+    throw refusal('This is fio output, which measures a disk. For network latency, use ping.');
   if (all.length === 0)
-    throw refusal('This output of fio has no readable results. Use --output-format=normal or json.');
+    throw refusal('This fio output has no readable results. Use --output-format=normal or json.');
   const jobs = jobsNamed(all, wanted);
   const isOfWrites = wanted === WRITES && !all.some(({ name, sync }) => name === WRITES && sync !== null);
   const latencies = jobs.flatMap(({ sync, write, hasSyncedWrites }) => {
@@ -33,7 +33,7 @@ export function readFioOutput(text: string, role: DelayRole, wanted?: string): M
   });
   if (latencies.length === 0) {
     throw refusal(
-      `This output of fio has no sync latencies: it ran without --fdatasync or --fsync, or is older than 3.5. Run ${COMMAND} on the disk of the log. If it ran with --sync=1, each write includes a sync: use empirical:FILE#${WRITES}.`,
+      `This fio output has no sync latencies: it ran without --fdatasync or --fsync, or is older than 3.5. Run ${COMMAND} on the disk that holds the log. If it ran with --sync=1, each write includes a sync: use empirical:FILE#${WRITES}.`,
     );
   }
   const buckets = mergedBuckets(latencies.flatMap(bucketsOf));
@@ -45,8 +45,8 @@ export function readFioOutput(text: string, role: DelayRole, wanted?: string): M
   const notes = [
     isOfWrites && 'these include a sync only if fio ran with --sync=1',
     !isOfWrites && noun === 'write' && 'each includes a sync, because fio ran with --sync',
-    skipped > 0 && `${plural(skipped, 'job')} without ${noun}s left out`,
-    count === null && `their number is not in the file (assumed: ${NOMINAL_COUNT})`,
+    skipped > 0 && `${plural(skipped, 'job')} without ${noun}s skipped`,
+    count === null && `their count is not in the file (assumed: ${NOMINAL_COUNT})`,
     latencies.some(({ maxMs }) => maxMs === null) && 'the maximum is missing, so the tail may be longer',
   ];
   return {
@@ -63,7 +63,7 @@ function jobsNamed(jobs: readonly FioJob[], wanted?: string): readonly FioJob[] 
   if (named.length > 0) return named;
   if (wanted === undefined || wanted === WRITES || wanted === 'sync') return jobs;
   const names = [...new Set(jobs.map(({ name }) => name))];
-  throw refusal(`There is no job ${wanted}. The jobs are ${names.join(', ')}.`);
+  throw refusal(`There is no job ${wanted}. Available jobs: ${names.join(', ')}.`);
 }
 
 function bucketsOf({ minMs, maxMs, count, percentiles, bins }: FioLatency): Bucket[] {
@@ -80,7 +80,7 @@ function bucketsOf({ minMs, maxMs, count, percentiles, bins }: FioLatency): Buck
   const [first, last] = [points[0], points.at(-1)];
   if (first === undefined || last === undefined || first[0] > 50 || last[0] < TAIL_PERCENT) {
     throw refusal(
-      `This output of fio lacks percentiles from the median to the ${TAIL_PERCENT}th. Include all its lines, and run it with the default --percentile_list.`,
+      `This fio output lacks percentiles from the median to the ${TAIL_PERCENT}th. Include all its lines, and run it with the default --percentile_list.`,
     );
   }
   const buckets: Bucket[] = [];

@@ -58,7 +58,7 @@ function jobsInText(text: string): FioJob[] {
 }
 
 function checkReports(count: number): void {
-  if (count > MAX_FIO_REPORTS) throw tooMany('The file', MAX_FIO_REPORTS, 'reports of fio jobs');
+  if (count > MAX_FIO_REPORTS) throw tooMany('The file', MAX_FIO_REPORTS, 'fio job reports');
 }
 
 /** With --status-interval, a job is reported repeatedly, each time with all its values so far. */
@@ -98,7 +98,7 @@ function latencyInText(block: string, name: string, count: number | null): FioLa
 /** Long numbers are abbreviated: `2500.1k`. */
 function inMs(amount: string, unit: string): number {
   const perMs = Object.hasOwn(PER_MS, unit) ? PER_MS[unit] : undefined;
-  if (perMs === undefined) throw new LabError('bad-file', `fio has no unit "${unit}".`);
+  if (perMs === undefined) throw new LabError('bad-file', `Unknown fio unit "${unit}".`);
   return (Number.parseFloat(amount) * (MULTIPLES[amount.slice(-1).toLowerCase()] ?? 1)) / perMs;
 }
 
@@ -114,7 +114,7 @@ function jobsInJson(text: string): FioJob[] {
     });
   });
   if (reports.length === 0) {
-    throw new LabError('bad-file', 'The JSON of fio is incomplete. Save all of it with fio --output=FILE.');
+    throw new LabError('bad-file', 'The fio JSON is incomplete. Save all of it with fio --output=FILE.');
   }
   checkReports(reports.length);
   // Both times are whole seconds, so the reports of one run differ by up to one.

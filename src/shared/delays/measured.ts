@@ -33,8 +33,7 @@ export function listed(valuesMs: readonly number[]): Pick<Measured, 'delay' | 'f
   return {
     delay: delayOfSamples(valuesMs),
     facts: { count: valuesMs.length },
-    notes:
-      capped === 0 ? [] : [`${plural(capped, 'value')} shortened to the limit of ${LONGEST_DELAY_MS} ms`],
+    notes: capped === 0 ? [] : [`${plural(capped, 'value')} capped at the limit of ${LONGEST_DELAY_MS} ms`],
   };
 }
 

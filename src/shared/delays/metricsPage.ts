@@ -42,7 +42,7 @@ export function readMetricsPage(text: string, role: DelayRole, wanted?: string):
   const leaderChanges = leaderChangesIn(metrics);
   const notes = overflowNotes(histogram);
   if (name === PEER_ROUND_TRIP)
-    notes.push('etcd records a smoothed average, which hides latency spikes, so prefer the output of ping');
+    notes.push('etcd records a smoothed average, which hides latency spikes, so prefer ping output');
   if (name.startsWith('etcd_disk_') && name !== WAL_FSYNC && role === 'write')
     notes.push(`etcd's log syncs are in ${WAL_FSYNC} instead`);
   if (uptime !== null) notes.push(`uptime about ${spanInWords(uptime.ms)}, estimated from ${uptime.source}`);
@@ -87,6 +87,6 @@ function chooseHistogram(names: readonly string[], role: DelayRole, wanted?: str
   const more = choices.length > MAX_LISTED ? ` and ${choices.length - MAX_LISTED} more` : '';
   throw new LabError(
     'bad-file',
-    `${problem}: ${choices.slice(0, MAX_LISTED).join(', ')}${more}. Name one after the file, as in empirical:FILE#NAME.`,
+    `${problem}: ${choices.slice(0, MAX_LISTED).join(', ')}${more}. Select one with empirical:FILE#NAME.`,
   );
 }

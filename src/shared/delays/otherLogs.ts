@@ -29,7 +29,7 @@ export function refuseLog(text: string, wanted?: string): void {
   if (headers.some((header) => namesDelays(header, last, wanted))) return;
   throw new LabError(
     'bad-file',
-    `Line ${lines.indexOf(first) + 1} looks like a log message: "${plainLine(first).slice(0, 60)}". This log has no delays that can be read. Known are etcd's slow syncs and late heartbeats, ovsdb-server's long poll intervals, NATS's slow read loops, CockroachDB's slow disk operations, Redpanda's reactor stalls and JVM GC pauses. For anything else, put the durations in a column with a header such as duration_ms.`,
+    `Line ${lines.indexOf(first) + 1} looks like a log message: "${plainLine(first).slice(0, 60)}". This log has no readable delays. Supported: etcd's slow syncs and late heartbeats, ovsdb-server's long poll intervals, NATS's slow read loops, CockroachDB's slow disk operations, Redpanda's reactor stalls and JVM GC pauses. For anything else, put the durations in a column with a header such as duration_ms.`,
   );
 }
 

@@ -43,11 +43,11 @@ export function readPingOutput(text: string, role: DelayRole): Measured | null {
     delay,
     facts: { ...facts, ...(loss !== null && role === 'latency' && { loss: oneWayLoss(loss) }) },
     isRoundTrip: true,
-    what: `${plural(valuesMs.length, 'answer')} to ping`,
+    what: `${plural(valuesMs.length, 'ping response')}`,
     notes: [
       ...notes,
       ...(loss !== null && loss.lost > 0 ? [lossInWords(loss)] : []),
-      ...(duplicates > 0 ? [`${plural(duplicates, 'duplicate')} left out`] : []),
+      ...(duplicates > 0 ? [`${plural(duplicates, 'duplicate')} skipped`] : []),
     ],
   };
 }
@@ -93,7 +93,7 @@ function oneWayLoss({ sent, lost }: PingLoss): number {
 
 function lossInWords(loss: PingLoss): string {
   const { sent, lost, isFromSummary } = loss;
-  const source = isFromSummary ? '' : ', counted from missing answers';
+  const source = isFromSummary ? '' : ', counted from missing responses';
   return `${lost} of ${sent} lost (${percent(lost / sent)}${source}), which is ${percent(oneWayLoss(loss))} each way`;
 }
 
@@ -102,7 +102,7 @@ function noAnswers(loss: PingLoss | null): LabError {
     'bad-file',
     loss !== null && loss.lost === loss.sent
       ? `None of the ${loss.sent} pings was answered. Check that the host is reachable and allows ICMP.`
-      : 'The file has only averages. The time of each answer is wanted: use ping without -q.',
+      : 'The file has only averages. The time of each response is needed: run ping without -q.',
   );
 }
 
@@ -113,5 +113,5 @@ export function readIopingOutput(text: string): Measured | null {
     .split(/\r\n|\n|\r/)
     .flatMap((line) => durationMs(DISK_REQUEST.exec(line)?.[1] ?? '') ?? []);
   if (valuesMs.length === 0) return null;
-  return { ...listed(valuesMs), isRoundTrip: false, what: `${plural(valuesMs.length, 'request')} of ioping` };
+  return { ...listed(valuesMs), isRoundTrip: false, what: `${plural(valuesMs.length, 'ioping request')}` };
 }

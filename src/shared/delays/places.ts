@@ -11,7 +11,7 @@ import { scaledDelay } from './scaledDelay';
 /** Without the characters that separate sites in text. */
 const siteSchema = z.string().check(
   z.regex(/^[^\s+@:=,][^+@:=,]{0,39}$/, {
-    error: 'the name of a site has 1 to 40 letters, digits and hyphens',
+    error: 'a site name must have 1 to 40 letters, digits and hyphens',
   }),
 );
 
@@ -38,7 +38,7 @@ export const placesSchema = placesFields.check((context) => {
     code: 'custom',
     input: context.value,
     path: ['roundTrips'],
-    message: `there is no round trip between ${a} and ${b}: give one in ms; known are those between ${inSeries(REGIONS.map(({ site }) => site))}`,
+    message: `there is no round trip between ${a} and ${b}: specify one in ms; round trips are built in for ${inSeries(REGIONS.map(({ site }) => site))}`,
   });
 });
 
@@ -117,7 +117,7 @@ function hasGaps(nodes: readonly NodeId[]): boolean {
 }
 
 export const MORE_SITES_THAN_NODES = {
-  error: 'there are more sites than nodes: name one site for each node at most',
+  error: 'there are more sites than nodes: specify at most one site per node',
   path: ['places', 'sites'],
 };
 

@@ -34,7 +34,7 @@ export function readPlacesMatrix(text: string, nodeSites?: readonly string[]): P
     const name = withoutUnit(cell);
     if (!isSite(name) || durationMs(name) !== null) {
       throw refusal(
-        `Line ${line} has "${name.slice(0, 50)}" where the name of a site belongs: not a number, and 1 to 40 characters without + @ : = or a comma. ${SHAPE}`,
+        `Line ${line} has "${name.slice(0, 50)}" instead of a site name, which must not be a number and must have 1 to 40 characters without + @ : = or a comma. ${SHAPE}`,
       );
     }
     if (isSummaryLabel(name))
@@ -72,10 +72,10 @@ export function readPlacesMatrix(text: string, nodeSites?: readonly string[]): P
   const hasUnit = captionUnitMs !== null || columns.cells.some((name) => unitOf(name) !== null);
   const isBare = !hasUnit && rows.some(({ cells }) => cells.slice(1).some((cell) => isBareNumber(cell)));
   const clauses = [
-    `round trips between ${inSeries([...new Set(sites)])}${isBare ? ', taken for ms' : ''}`,
-    isOneWay && 'the values are one way, and were doubled',
+    `round trips between ${inSeries([...new Set(sites)])}${isBare ? ', assumed to be ms' : ''}`,
+    isOneWay && 'the values are one-way and were doubled',
     asymmetric.length > 0 &&
-      `the two directions differ for ${plural(asymmetric.length, 'pair')}, so each takes half of the value in its sender's row`,
+      `the two directions differ for ${plural(asymmetric.length, 'pair')}, so each uses half of the value in its sender's row`,
   ];
   return { places, readAs: clauses.filter((clause) => clause !== false).join('; ') };
 }
@@ -105,7 +105,7 @@ function matrixIn(text: string): Matrix {
   const [header, ...body] = written.slice(at).filter(({ cells }, i) => i === 0 || !cells[0]?.startsWith('#'));
   if (header === undefined || body.length === 0 || header.cells.length < 2)
     throw refusal(
-      `This is not a matrix of round trips. ${SHAPE} Separate cells with commas, semicolons or tabs.`,
+      `This is not a round-trip matrix. ${SHAPE} Separate cells with commas, semicolons or tabs.`,
     );
   const margin = Math.min(...body.map(({ cells }) => cells.findIndex((cell) => cell !== '')));
   const rows = body.map(({ line, cells }) => ({ line, cells: cells.slice(margin) }));
@@ -143,7 +143,7 @@ function msIn(cell: string, line: number, unitMs: number, delimiter: string): nu
   const ms = durationMs(cell.replace(',', '.'), unitMs);
   if (ms !== null && ms <= LONGEST_DELAY_MS) return ms;
   throw refusal(
-    `Line ${line} has "${cell.slice(0, 40)}" where a round trip belongs: a time from 0 to ${LONGEST_DELAY_MS} ms. ${SHAPE}`,
+    `Line ${line} has "${cell.slice(0, 40)}" instead of a round trip: expected a time from 0 to ${LONGEST_DELAY_MS} ms. ${SHAPE}`,
   );
 }
 
@@ -153,13 +153,13 @@ function refuseRepeats(names: readonly string[], of: string): void {
 }
 
 function unknownSite(site: string, all: readonly string[]): never {
-  throw refusal(`There is no site ${site}. The sites are ${inSeries(all)}.`);
+  throw refusal(`There is no site ${site}. Available sites: ${inSeries(all)}.`);
 }
 
 function checkSites(sites: readonly string[], roundTrips: Places['roundTrips']): void {
   if (sites.length < 2 || sites.length > MAX_NODES) {
     throw refusal(
-      `There are ${plural(sites.length, 'site')}, and a cluster has 2 to ${MAX_NODES}. Name the site of each node, as in a+a+b@FILE.`,
+      `There are ${plural(sites.length, 'site')}, but a cluster has 2 to ${MAX_NODES} nodes. Specify the site of each node, as in a+a+b@FILE.`,
     );
   }
   const [a, b] = pairsOf(sites).find(([x, y]) => x !== y && roundTripOf({ roundTrips }, x, y) === null) ?? [];

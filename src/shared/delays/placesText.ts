@@ -17,7 +17,7 @@ import { knownRoundTripMs } from './regions';
 /** Places as people write them, in flags and files. */
 
 export const PLACES_HELP =
-  'the sites of the nodes, such as us-east+us-east+london, with the round trips in ms that are not known: a+a+b@a:b=70, or a+b+c@1 for all';
+  'the site of each node, such as us-east+us-east+london, plus any round trips that are not built in, in ms: a+a+b@a:b=70, or a+b+c@1 for all';
 
 /** Round trips as they are given: one for all pairs of sites, or those of some pairs. */
 type Given = Distribution | Places['roundTrips'];

@@ -60,7 +60,7 @@ export function readStallLog(text: string, role: DelayRole): Measured | null {
     notes: [
       note,
       ...notes,
-      ...(dropped > 0 ? [`${plural(dropped, 'repeated or minor report')} left out`] : []),
+      ...(dropped > 0 ? [`${plural(dropped, 'repeated or minor report')} skipped`] : []),
       ...messages.flatMap((message) => message.note ?? []),
     ],
   };
@@ -69,11 +69,11 @@ export function readStallLog(text: string, role: DelayRole): Measured | null {
 function notAllDelays({ message, index }: StallLine, role: 'latency' | 'write'): LabError {
   const instead =
     role === 'write'
-      ? 'A log holds only the slow ones, so it is not the distribution of all syncs: for that, use a metrics page or the output of fio.'
-      : 'That is not network latency: for that, use the output of ping.';
+      ? 'A log records only slow syncs, not the distribution of all syncs: use a metrics page or fio output instead.'
+      : 'That is not network latency: use ping output instead.';
   return new LabError(
     'bad-file',
-    `This is a log, and line ${index + 1} reports a ${message.name}. ${instead} Give the log to the advisor as stalls (advise --stall empirical:FILE).`,
+    `This is a log, and line ${index + 1} reports a ${message.name}. ${instead} Pass the log to the advisor as stalls (advise --stall empirical:FILE).`,
   );
 }
 
@@ -112,5 +112,5 @@ function rateOf(
   const rate = `${perDay((stalls.length * MS_PER_DAY) / spanMs)}${servers > 1 ? ` on each of ${servers} servers` : ''}`;
   const caveat =
     coveredMs < MS_PER_DAY ? ', extrapolated to the whole day (--stalls-per-day overrides it)' : '';
-  return { spanMs, note: `${covered}, which makes ${rate}${caveat}` };
+  return { spanMs, note: `${covered}, which gives ${rate}${caveat}` };
 }

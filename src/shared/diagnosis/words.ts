@@ -21,8 +21,8 @@ const FOLLOWED: Readonly<Record<Exclude<Cause, 'startup' | 'unknown'>, string>> 
   crash: 'a crash',
   shutdown: 'a shutdown',
   transfer: 'a leadership transfer',
-  'leader-stall': 'a stall of the leader',
-  'follower-stall': 'a stall of a follower',
+  'leader-stall': 'a leader stall',
+  'follower-stall': 'a follower stall',
   partition: 'a network partition',
 };
 
@@ -40,7 +40,7 @@ export function headlineOf(findings: Findings): string {
   const period = span === null ? 'in these logs' : `in ${periodInWords(span.toMs - span.fromMs)}`;
   const lost =
     unresolved?.isCutOff === true
-      ? 'a member stands for election while others have a leader'
+      ? 'a member starts elections while others have a leader'
       : 'a leader was lost, and the logs name no successor';
   const ending = unresolved === null ? [] : [lost];
   if (incidents.length === 0) {
@@ -49,7 +49,7 @@ export function headlineOf(findings: Findings): string {
     if (unresolved === null && findings.lacksRaftLines === true)
       return ['Without lines about roles or votes, these logs cannot show elections', ...shown].join('; ');
     const what = findings.system === 'nats' ? 'elections of the metadata leader' : 'elections';
-    const startups = elections.length > 2 ? `${count(elections.length)} at startups` : 'startup';
+    const startups = elections.length > 2 ? `${count(elections.length)} at startup` : 'startup';
     const caveat = lacksLogs(findings) ? ['the logs of some members are missing'] : [];
     const none = `No ${what} found ${period}${elections.length > 0 ? `, apart from ${startups}` : ''}`;
     return [unresolved === null ? none : capitalised(lost), ...shown, ...caveat].join('; ');

@@ -14,7 +14,7 @@ export function crowdedRemark(
   if (engine !== 'processes' || concurrency === 'auto' || concurrency === 1) return null;
   if (clientLoadPerSecond <= LIGHT_LOAD_PER_SECOND) return null;
   const load = Number.isFinite(clientLoadPerSecond)
-    ? `${clientLoadPerSecond} commands a second`
-    : 'clients that never rest';
-  return `${concurrency} clusters side by side, each with ${load}, wait for each other’s processors: their latencies and downtimes are then not one cluster’s. auto takes one.`;
+    ? `${clientLoadPerSecond} commands per second`
+    : 'closed-loop clients';
+  return `${concurrency} parallel clusters, each with ${load}, compete for CPU, so their latencies and downtimes do not represent a single cluster. auto runs one.`;
 }

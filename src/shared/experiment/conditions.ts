@@ -12,7 +12,7 @@ import { faultScheduleSchema } from './faultSchedule';
 
 /** When in the heartbeat interval the disturbance comes. */
 const offsetSchema = z.union([z.literal('uniform'), z.number().min(0).max(1)], {
-  error: '"uniform", or a share of the heartbeat interval from 0 to 1',
+  error: '"uniform", or a fraction of the heartbeat interval from 0 to 1',
 });
 
 /** A directed link that differs from the cluster's settings. Absent fields are the cluster's. */
@@ -25,7 +25,7 @@ const linkSchema = z
     delay: z.optional(distributionSchema),
     duplicate: z.optional(linkRuleSchema.shape.duplicate),
   })
-  .refine(({ from, to }) => from !== to, { error: 'a link connects two different nodes', path: ['to'] });
+  .refine(({ from, to }) => from !== to, { error: 'a link must connect two different nodes', path: ['to'] });
 
 export const conditionsSchema = z.strictObject({
   /**
@@ -44,22 +44,22 @@ export const conditionsSchema = z.strictObject({
   /** Timeout ranges of single servers. */
   nodeTimeouts: z
     .array(z.strictObject({ node: nodeIdSchema, range: timeoutRangeSchema }))
-    .refine((own) => areDistinct(own.map(({ node }) => node)), { error: 'one range for each node' })
+    .refine((own) => areDistinct(own.map(({ node }) => node)), { error: 'at most one range per node' })
     .default([]),
   /** How long durable writes of single servers take at least, in place of `environment.persist`. */
   slowDisks: z
     .array(z.strictObject({ node: nodeIdSchema, delay: distributionSchema }))
-    .refine((own) => areDistinct(own.map(({ node }) => node)), { error: 'one delay for each node' })
+    .refine((own) => areDistinct(own.map(({ node }) => node)), { error: 'at most one delay per node' })
     .default([]),
   /** Links when a trial begins. */
   links: z
     .array(linkSchema)
     .refine((own) => areDistinct(own.map(({ from, to }) => `${from}>${to}`)), {
-      error: 'one entry for each link and direction',
+      error: 'at most one entry per link and direction',
     })
     .default([]),
   /** Servers that are down when a trial begins. */
-  down: z.array(nodeIdSchema).refine(areDistinct, { error: 'each node once' }).default([]),
+  down: z.array(nodeIdSchema).refine(areDistinct, { error: 'each node may appear only once' }).default([]),
   /** The fault schedule. */
   timeline: faultScheduleSchema.default([]),
 });

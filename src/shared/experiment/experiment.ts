@@ -100,7 +100,7 @@ function* contradictionsIn(fields: Fields): Generator<Contradiction> {
     yield {
       path: ['environment'],
       message:
-        'real nodes take only persist, lossBursts and extraEntries: own latency, reaction, timer noise and coarse or drifting clocks need engine: simulation',
+        'base latency, processing delay, timer noise and coarse or drifting clocks need engine: simulation; real nodes support only durable write time, loss bursts and unequal logs',
     };
   }
   yield* realLoadIn(fields);
@@ -120,7 +120,7 @@ function* realLoadIn({ engine, cluster }: Fields): Generator<Contradiction> {
     yield {
       path: ['cluster', field],
       message:
-        'commands take no processor time in a simulation, which has only clientLoadPerSecond and arrivals: this needs engine: processes',
+        'this needs engine: processes, because commands use no CPU time in a simulation, which supports only clientLoadPerSecond and arrivals',
     };
   }
 }
@@ -129,9 +129,12 @@ function* impossibleLeaderIn({ kind, cluster, conditions }: Fields): Generator<C
   const { leader } = conditions;
   if (leader === undefined || leader > cluster.nodes) return;
   const path = ['conditions', 'leader'];
-  if (kind === 'cold-start') yield { path, message: 'nobody leads before a cold start' };
+  if (kind === 'cold-start') yield { path, message: 'there is no leader before a cold start' };
   else if (!participants(cluster.nodes, conditions).includes(leader)) {
-    yield { path, message: `node ${leader} is down or cut off, so it cannot lead: choose another one` };
+    yield {
+      path,
+      message: `node ${leader} is down or cut off, so it cannot be the leader: choose another node`,
+    };
   }
 }
 
@@ -142,7 +145,7 @@ function* unsuitedToSystemIn(fields: Fields): Generator<Contradiction> {
   if (engine === 'simulation') {
     yield {
       path: ['system'],
-      message: `${SYSTEMS[system].name} cannot be simulated: leave out engine: simulation`,
+      message: `${SYSTEMS[system].name} cannot be simulated: remove engine: simulation`,
     };
   }
   const setting = systemSetting(system, cluster);
@@ -178,13 +181,13 @@ function* imprecisionIn({ kind, trials = DEFAULT_MAX_TRIALS, precision }: Fields
   if (!KIND_TRAITS[kind].elects) {
     yield {
       path: ['precision'],
-      message: `${kind} needs no election, so it cannot end by precision: give a number of trials`,
+      message: `${kind} involves no election, so it cannot stop at a precision: specify a number of trials`,
     };
   }
   if (precision.minTrials > trials) {
     yield {
       path: ['precision', 'minTrials'],
-      message: `the run has at most ${trials} trials (trials): choose no more than that`,
+      message: `must not exceed the run’s ${trials} trials`,
     };
   }
 }
@@ -198,7 +201,7 @@ function* unequalLogsIn(fields: Fields): Generator<Contradiction> {
     yield {
       path,
       message:
-        'a working leader makes all logs equal: they can differ only in leader-crash without clients or timeline, and in cold-start',
+        'a working leader makes all logs equal: they can differ only in leader-crash without clients or a timeline, and in cold-start',
     };
   }
   if (engine === 'simulation') return;
@@ -223,11 +226,14 @@ function* foreignFieldsIn(fields: Fields): Generator<Contradiction> {
   if (crash === 'pause' && kind !== 'leader-crash') {
     yield {
       path: ['crash'],
-      message: 'this belongs to leader-crash; for a pause that ends, use kind leader-pause',
+      message: 'applies only to leader-crash; for a temporary pause, use kind: leader-pause',
     };
   }
   if (outageMs !== null && !outage) {
-    yield { path: ['outageMs'], message: `${kind} has no outage: this belongs to ${kindsWith('outage')}` };
+    yield {
+      path: ['outageMs'],
+      message: `${kind} has no outage: this applies only to ${kindsWith('outage')}`,
+    };
   }
   if (outage && (outageMs ?? DEFAULT_OUTAGE_MS) >= trialCapMs) {
     yield {
@@ -238,31 +244,31 @@ function* foreignFieldsIn(fields: Fields): Generator<Contradiction> {
   if (observeMs !== null && !observes) {
     yield {
       path: ['observeMs'],
-      message: `a ${kind} trial ends with recovery: this belongs to ${kindsWith('observes')}`,
+      message: `a ${kind} trial ends with recovery: this applies only to ${kindsWith('observes')}`,
     };
   }
   if (!struck && !conditions.synchronisedHeartbeat) {
     yield {
       path: ['conditions', 'synchronisedHeartbeat'],
-      message: `${kind} has no synchronised heartbeat: this belongs to ${kindsWith('struck')}`,
+      message: `${kind} has no synchronised heartbeat: this applies only to ${kindsWith('struck')}`,
     };
   }
   if (struck && !conditions.synchronisedHeartbeat && conditions.crashOffset !== 'uniform') {
     yield {
       path: ['conditions', 'crashOffset'],
-      message: 'this counts from the synchronised heartbeat: without one it must be uniform',
+      message: 'the offset is measured from the synchronised heartbeat: without one, it must be uniform',
     };
   }
   if (!struck && conditions.crashOffset !== 'uniform') {
     yield {
       path: ['conditions', 'crashOffset'],
-      message: `${kind} has no such moment: this belongs to ${kindsWith('struck')}`,
+      message: `${kind} has no heartbeat offset: this applies only to ${kindsWith('struck')}`,
     };
   }
   if (kind === 'workload' && !hasClients(cluster) && whyNotKind(kind, fields.system) === null) {
     yield {
       path: ['cluster', 'clientLoadPerSecond'],
-      message: 'a workload needs clients: more than 0 commands a second, or a number of clients',
+      message: 'a workload needs clients: set clientLoadPerSecond above 0, or a number of clients',
     };
   }
 }

@@ -60,44 +60,46 @@ export interface KindWords {
 export const KIND_WORDS: Readonly<Record<ExperimentKind, KindWords>> = {
   'leader-crash': {
     title: 'Leader crash',
-    about: 'The leader is killed or paused: time until all follow another leader.',
+    about: 'Kills or pauses the leader and measures the time until all nodes follow a new one.',
     trial: ['leader crash', 'leader crashes'],
   },
   'cold-start': {
     title: 'Cold start',
-    about: 'All servers start at once: time until all follow one leader.',
+    about: 'Starts all servers at once and measures the time until all follow one leader.',
     trial: ['cold start', 'cold starts'],
   },
   'leader-partition': {
     title: 'Leader partition',
-    about: 'The leader is cut off for a while: time until the others follow another leader.',
-    trial: ['partition of the leader', 'partitions of the leader'],
+    about: 'Isolates the leader temporarily and measures the time until the others follow a new one.',
+    trial: ['leader partition', 'leader partitions'],
   },
   'leader-pause': {
     title: 'Leader pause',
-    about: 'The leader’s process is stopped for a while: time until the others follow another leader.',
-    trial: ['pause of the leader', 'pauses of the leader'],
+    about:
+      'Pauses the leader’s process temporarily and measures the time until the others follow a new leader.',
+    trial: ['leader pause', 'leader pauses'],
   },
   'leader-removal': {
     title: 'Leader removal',
     about:
-      'The leader is removed from the cluster and hands over: time until the others follow another leader.',
-    trial: ['removal of the leader', 'removals of the leader'],
+      'Removes the leader, which transfers leadership, and measures the time until the others follow a new one.',
+    trial: ['leader removal', 'leader removals'],
   },
   'rejoin-after-partition': {
     title: 'Rejoin',
     about:
-      'A follower is cut off and comes back: how much its term has grown, and whether that deposes the leader.',
+      'Isolates a follower, reconnects it, and measures how far its term has grown and whether that deposes the leader.',
     trial: ['rejoin after a partition', 'rejoins after a partition'],
   },
   steady: {
     title: 'Steady',
-    about: 'Nothing disturbs the cluster: spurious elections per hour.',
-    trial: ['observation of a steady cluster', 'observations of a steady cluster'],
+    about: 'Leaves the cluster undisturbed and counts spurious elections per hour.',
+    trial: ['steady-state observation', 'steady-state observations'],
   },
   workload: {
     title: 'Workload',
-    about: 'Clients write: commit latency, throughput and the longest time without an acknowledgement.',
+    about:
+      'Runs client writes and measures commit latency, throughput and the longest time without an acknowledgement.',
     trial: ['observation under load', 'observations under load'],
   },
 };
@@ -112,7 +114,7 @@ export function trialsInWords(kind: ExperimentKind, trials: number): string {
 export function whyNoSplitRate(kind: ExperimentKind): string | null {
   if (KIND_TRAITS[kind].elects) return null;
   const many = KIND_WORDS[kind].trial[1];
-  return `There is no split-vote rate: ${many} need no election.`;
+  return `There is no split-vote rate: ${many} involve no election.`;
 }
 
 /** The kinds with a trait, as a list in words: "leader-pause and leader-partition". */

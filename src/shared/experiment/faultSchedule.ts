@@ -12,7 +12,7 @@ export const MAX_TRIAL_MS = 3_600_000;
  * `leader` was in the latest earlier fault that named it).
  */
 export const faultTargetSchema = z.union([nodeIdSchema, z.enum(['leader', 'oldLeader', 'sameLeader'])], {
-  error: 'a node is a number from 1, leader, oldLeader or sameLeader',
+  error: 'a node must be a number from 1, leader, oldLeader or sameLeader',
 });
 export type FaultTarget = z.infer<typeof faultTargetSchema>;
 

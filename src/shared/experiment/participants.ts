@@ -45,7 +45,7 @@ export function whyNoLeader(
 ): string | null {
   return loss < 1 || nodes === 1 || kind === 'cold-start'
     ? null
-    : 'At 100% loss no message arrives and nobody can lead: set a lower loss.';
+    : 'At 100% loss no message arrives, so no leader can be elected: set a lower loss.';
 }
 
 /** Leaves out conditions of servers that no participant can hear. */

@@ -10,7 +10,7 @@ const REASONS = {
   notRunning: 'the node was not running',
   notCrashed: 'the node had not crashed',
   notPaused: 'the node was not paused',
-  learner: 'the node had no vote yet',
+  learner: 'the node was not a voter yet',
   lastVoter: 'the node was the only voter',
   noLeader: 'there was no leader',
   noMajority: 'no majority could have confirmed it',

@@ -8,7 +8,7 @@ export type MissOf = (point: AdvicePoint) => Miss | null;
 
 /** What the hatches of a map stand for. */
 export const HATCHED = [
-  { miss: 'p99DowntimeMs', words: 'too long a downtime' },
+  { miss: 'p99DowntimeMs', words: 'downtime too long' },
   { miss: 'spuriousPerDay', words: 'too many spurious elections' },
   { miss: 'splitVotes', words: 'too many split votes' },
   { miss: 'heartbeatsPerSecond', words: 'too many heartbeats, or too little time between them' },
@@ -35,9 +35,9 @@ export function adviceFigure(
       title: 'All settings',
       about: `Recommended: ${range} with a heartbeat of ${Number(recommended.heartbeatMs.toPrecision(3))} ms`,
     },
-    description: `Which election timeouts meet all goals; recommended is ${range}.`,
+    description: `Election timeouts that meet all goals; the recommended range is ${range}.`,
     columns: { label: 'minimum timeout, ms', values: minsMs.map(String) },
-    rows: { label: 'width of the range, ms', values: widthsMs.map(String) },
+    rows: { label: 'range width, ms', values: widthsMs.map(String) },
     panels: [
       {
         title: null,

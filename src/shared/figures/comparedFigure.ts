@@ -29,9 +29,9 @@ export function comparedFigure(
   return plotSvg({
     ...SIZE,
     ...given,
-    description: `Distribution of downtime of ${runs.map(({ name, trials }) => `${name} (${plural(trials, 'trial')})`).join(', ')}.`,
+    description: `Downtime distribution of ${runs.map(({ name, trials }) => `${name} (${plural(trials, 'trial')})`).join(', ')}.`,
     x: { label: 'downtime, ms', min: minMs, max: maxMs, tick: count, ticks: 9 },
-    y: { label: 'share at or below', min: 0, max: 1.03, tick: percentTick, at: QUARTERS },
+    y: { label: 'cumulative fraction', min: 0, max: 1.03, tick: percentTick, at: QUARTERS },
     // All bands first: none lies over a curve.
     layers: [...layers.map(([band]) => band), ...layers.map(([, line]) => line)].filter(
       (layer) => layer !== undefined,

@@ -131,7 +131,7 @@ export function spreadFigure(figure: SpreadFigure): string {
       tick: count,
       whole: true,
     },
-    right: { label: 'share at or below', min: 0, max: 1.06, tick: shareTick, ticks: 4 },
+    right: { label: 'cumulative fraction', min: 0, max: 1.06, tick: shareTick, ticks: 4 },
     layers,
     key: keyOf(figure),
   });
@@ -167,7 +167,7 @@ function keyOf({
   return [
     { name: `${words.counted}s`, colour: 'grey', mark: 'area' },
     {
-      name: bandHalfWidth === null ? 'share at or below' : 'share at or below, 95% band',
+      name: bandHalfWidth === null ? 'cumulative fraction' : 'cumulative fraction, 95% band',
       colour: 'accent',
       mark: 'line',
     },

@@ -51,7 +51,7 @@ export function electionsFigure(
   return plotSvg({
     ...SIZE,
     description: `The terms of ${plural(marks.length, 'election')} over time, by cause.`,
-    x: { label: `${unit.name} since the logs begin`, min: 0, max: end, tick: String, ticks: 8 },
+    x: { label: `${unit.name} since the start of the logs`, min: 0, max: end, tick: String, ticks: 8 },
     y: { label: 'term', min: Math.max(0, lowest - 1), max: highest + 1, tick: count, whole: true },
     layers: [
       { kind: 'line', points: [...thinned(marks), { x: end, y: last.y }], colour: 'axis', stepped: true },

@@ -89,7 +89,7 @@ export function figure16Figure({ heading, curves, minMs, maxMs, logarithmic }: F
       tick: count,
       ticks: 7,
     },
-    y: { label: 'share at or below', min: 0, max: 1.03, tick: percentTick, at: QUARTERS },
+    y: { label: 'cumulative fraction', min: 0, max: 1.03, tick: percentTick, at: QUARTERS },
     layers,
     key: curves.map(({ index, line }) => {
       const { colour, dash, shape } = figure16Look(index);

@@ -51,9 +51,9 @@ export function splitRateFigure(figure: SplitRateFigure): string {
   layers.push({ kind: 'line', points, colour: 'accent' });
   const key: KeyEntry[] = [
     { name: 'rate so far', colour: 'accent', mark: 'line' },
-    ...(known.length === 0 ? [] : [{ name: '95% interval', colour: 'accent', mark: 'area' } as const]),
+    ...(known.length === 0 ? [] : [{ name: '95% CI', colour: 'accent', mark: 'area' } as const]),
     ...(predicted === null ? [] : [{ name: predictedName, colour: 'soft', mark: 'dashed' } as const]),
-    ...(before.length === 0 ? [] : [{ name: 'run before', colour: 'grey', mark: 'line' } as const]),
+    ...(before.length === 0 ? [] : [{ name: 'previous run', colour: 'grey', mark: 'line' } as const]),
   ];
   return plotSvg({
     ...SIZE,

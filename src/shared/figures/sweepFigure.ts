@@ -120,7 +120,7 @@ function sweepLine({ sweep, cells, arrangement, metric, knee, heading }: SweepFi
     layers,
     key: [
       { name: metric.name, mark: 'line', colour: 'accent', dot: 'dot' },
-      ...(banded ? [{ name: '95% interval', mark: 'area', colour: 'accent' } as const] : []),
+      ...(banded ? [{ name: '95% CI', mark: 'area', colour: 'accent' } as const] : []),
       ...(failed.length === 0 ? [] : [{ name: 'failed', mark: 'cross', colour: 'warm' } as const]),
       ...(knees.length === 0 ? [] : [{ name: 'knee', mark: 'square', colour: 'ink', hollow: true } as const]),
     ],

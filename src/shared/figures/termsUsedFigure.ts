@@ -29,7 +29,7 @@ export function termsUsedFigure({ shares, heading }: TermsUsedFigure): string {
       whole: true,
       ticks: 16,
     },
-    y: { label: 'share of trials', min: 0, max: Math.min(1, highest) * 1.04, tick: percentTick },
+    y: { label: 'fraction of trials', min: 0, max: Math.min(1, highest) * 1.04, tick: percentTick },
     layers: [
       {
         kind: 'bars',

@@ -17,7 +17,7 @@ export function thesisWanFigure(
 ): string {
   return rowsFigure({
     ...given,
-    description: 'Published means of the wide-area experiment beside ours.',
+    description: 'Published means of the wide-area experiment compared with ours.',
     x: { label: 'mean time to elect, ms', min: 400, max: 680, tick: count, ticks: 7 },
     rows: THESIS_WAN_SETTINGS.map(({ publishedMeanMs }, i) => {
       const { mean = null, low = null, high = null } = ours[i]?.simulated ?? {};
@@ -35,7 +35,7 @@ export function thesisWanFigure(
       };
     }),
     key: [
-      { name: 'ours, with its 95% interval', colour: 'accent', mark: 'dot' },
+      { name: 'ours, with 95% CI', colour: 'accent', mark: 'dot' },
       { name: 'published', colour: 'ink', mark: 'diamond', hollow: true },
       { name: `published ± ${THESIS_WAN_TOLERANCE * 100}%`, colour: 'grey', mark: 'area' },
     ],

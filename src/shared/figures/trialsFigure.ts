@@ -42,7 +42,7 @@ export function trialsFigure({ trials, heading }: TrialsFigure): string {
   return plotSvg({
     ...SIZE,
     ...(heading === undefined ? {} : { heading }),
-    description: `Downtime of ${plural(trials.length, 'trial')} in their order.`,
+    description: `Downtime of ${plural(trials.length, 'trial')}, in order.`,
     x: { label: 'trial', min: 0, max: trials.at(-1)?.place ?? 1, tick: count, ticks: 8, whole: true },
     y: { label: 'downtime, ms', min: 0, max: top, tick: count },
     layers: seen.map(({ points: at, shape, colour }): Layer => ({ kind: 'dots', points: at, shape, colour })),

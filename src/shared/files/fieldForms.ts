@@ -53,7 +53,7 @@ const FORMS: readonly FieldForm[] = [
   {
     fits: oneOf('loss', 'reads', 'duplicate', 'crashOffset', 'halfWidth'),
     read: shareIn,
-    takes: 'a share from 0 to 1, or a percentage such as 5%',
+    takes: 'a fraction from 0 to 1, or a percentage such as 5%',
   },
   {
     fits: oneOf('preVote', 'checkQuorum', 'leaseReads', 'synchronisedHeartbeat', 'cut'),

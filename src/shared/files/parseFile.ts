@@ -62,5 +62,5 @@ function problemInWords(issue: z.core.$ZodIssue, document: Document.Parsed): str
   const taken = given === undefined ? null : takenInstead(name, given);
   if (taken === null) return issueInWords(issue);
   const place = issue.path.map(String).join('.');
-  return `${place}: takes ${taken}${typeof given === 'string' ? `; "${given}" is not one` : ''}`;
+  return `${place}: expected ${taken}${typeof given === 'string' ? `; got "${given}"` : ''}`;
 }

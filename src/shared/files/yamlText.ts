@@ -49,7 +49,7 @@ function valueOf(document: Document.Parsed, name: string): unknown {
   } catch (error) {
     throw new LabError(
       'bad-file',
-      `${name}: an alias such as *name stands for something that is not there. Write the value itself.`,
+      `${name}: an alias such as *name refers to an undefined anchor. Write the value itself.`,
       { cause: error },
     );
   }
@@ -76,20 +76,19 @@ export function offsetOf(document: Document.Parsed, issue: z.core.$ZodIssue): nu
 /** The mistakes in a text that is not valid YAML. JSON is YAML, too. */
 const YAML_PROBLEMS: Readonly<Partial<Record<ErrorCode, string>>> = {
   MULTIPLE_DOCS:
-    'a second document begins here; one file has one experiment, sweep or scenario, so make two files of it',
-  DUPLICATE_KEY: 'this field is there twice; leave one of them out',
-  TAB_AS_INDENT: 'a tab stands at the beginning of the line; indent with blanks',
-  BAD_INDENT: 'this line is not indented as those around it; fields of one group begin in one column',
-  MISSING_CHAR: 'a quote, a bracket, a comma or a colon is missing here',
-  BLOCK_AS_IMPLICIT_KEY: 'a line has one field and its value; put quotes around a value with a colon in it',
+    'a second document begins here; a file holds one experiment, sweep or scenario, so split it into two files',
+  DUPLICATE_KEY: 'this field appears twice; remove one',
+  TAB_AS_INDENT: 'the line is indented with a tab; use spaces',
+  BAD_INDENT: 'inconsistent indentation; fields of the same group must start in the same column',
+  MISSING_CHAR: 'a quote, bracket, comma or colon is missing here',
+  BLOCK_AS_IMPLICIT_KEY: 'only one field is allowed per line; quote values that contain a colon',
   MULTILINE_IMPLICIT_KEY: 'a field needs a colon and its value on the same line',
-  UNEXPECTED_TOKEN:
-    'something here does not fit what stands before it; look for a missing quote, comma or bracket',
-  BAD_DQ_ESCAPE: 'a backslash in double quotes begins a special character; use single quotes',
-  BAD_SCALAR_START: 'a value cannot begin with this character; put quotes around it',
-  BAD_ALIAS: 'a value that begins with * or & needs quotes around it',
+  UNEXPECTED_TOKEN: 'unexpected content; look for a missing quote, comma or bracket',
+  BAD_DQ_ESCAPE: 'a backslash in double quotes starts an escape sequence; use single quotes',
+  BAD_SCALAR_START: 'a value cannot begin with this character; quote it',
+  BAD_ALIAS: 'a value that begins with * or & must be quoted',
 };
 
 function yamlProblem(code: ErrorCode): string {
-  return YAML_PROBLEMS[code] ?? 'this is neither YAML nor JSON from here on';
+  return YAML_PROBLEMS[code] ?? 'invalid YAML or JSON from here on';
 }

@@ -49,7 +49,7 @@ export function adviceFigures(request: AdviceRequest, outlook: Outlook): readonl
   const figures = GOAL_NAMES.flatMap((name): AdviceFigure[] => {
     const most = goal[name];
     if (most === null) return [];
-    const limit = name === 'spuriousPerDay' ? `${threeDigits(most)} a day` : inUnit(name, most);
+    const limit = name === 'spuriousPerDay' ? `${threeDigits(most)} per day` : inUnit(name, most);
     return [
       {
         name,

@@ -97,7 +97,7 @@ export function checkMeasuredLoss(facts: DelayFacts | null | undefined): void {
   if (loss <= MAX_LOSS) return;
   throw new LabError(
     'bad-file',
-    `The pings show a loss of ${percent(loss)} each way, and the advisor models at most ${percentTick(MAX_LOSS)}. No timeout makes up for that: fix the network first. If the host was down or limits ICMP, measure again.`,
+    `The pings show a loss of ${percent(loss)} each way, and the advisor models at most ${percentTick(MAX_LOSS)}. No timeout compensates for that: fix the network first. If the host was down or limits ICMP, measure again.`,
   );
 }
 

@@ -18,5 +18,5 @@ export function whyNotCompared({ engine, kind, cluster, conditions }: Experiment
   if (engine !== 'processes' || kind !== 'leader-crash') return null;
   const leftOut = unpredicted(conditions, cluster.nodes);
   if (leftOut.length === 0) return null;
-  return `Not compared with a prediction, which does not know these conditions: ${leftOut.join(', ')}.`;
+  return `Not compared with a prediction, because the model does not cover these conditions: ${leftOut.join(', ')}.`;
 }

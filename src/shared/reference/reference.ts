@@ -131,7 +131,7 @@ export const measureFigure16RequestSchema = z.strictObject({
     .array(figure16RequestSchema.shape.line)
     .min(1)
     .refine((lines) => lines.every((line) => isRandomised(FIGURE_16_LINES[line])), {
-      error: 'a line without randomness takes real nodes an hour: the terminal measures it',
+      error: 'a line without randomness takes an hour on real nodes: measure it from the command line',
     }),
   trials: z.int().min(2).max(MOST_MEASURED_TRIALS),
   seed: seedSchema,

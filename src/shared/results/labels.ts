@@ -7,20 +7,20 @@ import { plainLine } from '../basics/plainLine';
 const plainText = z.string().transform(plainLine);
 
 export const nameSchema = plainText.pipe(
-  z.string().min(1, 'a name is not empty').max(80, 'a name has at most 80 characters'),
+  z.string().min(1, 'a name must not be empty').max(80, 'a name must have at most 80 characters'),
 );
 const tagSchema = plainText
   .transform((tag) => tag.toLowerCase())
-  .pipe(z.string().min(1, 'a tag is not empty').max(24, 'a tag has at most 24 characters'));
+  .pipe(z.string().min(1, 'a tag must not be empty').max(24, 'a tag must have at most 24 characters'));
 
 export const labelsSchema = z.strictObject({
   /** Absent: the name it began with. */
   name: nameSchema.optional(),
   tags: z
     .array(tagSchema)
-    .max(12, 'there are at most 12 tags')
+    .max(12, 'at most 12 tags are allowed')
     .transform((tags) => [...new Set(tags)]),
-  note: z.string().max(2000, 'a note has at most 2000 characters'),
+  note: z.string().max(2000, 'a note must have at most 2000 characters'),
   /** Kept in sight: at the top of the list. */
   pinned: z.boolean(),
 });

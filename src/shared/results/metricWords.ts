@@ -29,9 +29,9 @@ export function tickWords({ unit }: Unit, value: number): string {
 
 const UNIT_IN_TITLE = {
   ms: ', ms',
-  perHour: ', an hour',
-  perDay: ', a day',
-  perSecond: ', a second',
+  perHour: ', per hour',
+  perDay: ', per day',
+  perSecond: ', per second',
   share: '',
   count: '',
 } as const satisfies Record<Metric['unit'], string>;
@@ -72,11 +72,11 @@ function numberWords(metric: Unit, value: number | null): string {
     case 'ms':
       return duration(value);
     case 'perHour':
-      return `${shortWords(metric, value)} an hour`;
+      return `${shortWords(metric, value)} per hour`;
     case 'perDay':
       return assumedPerDay(value);
     case 'perSecond':
-      return `${shortWords(metric, value)} a second`;
+      return `${shortWords(metric, value)} per second`;
     case 'share':
     case 'count':
       return shortWords(metric, value);

@@ -97,5 +97,5 @@ export interface RunSummary extends TrialStatistics {
 export function startedOverInWords({ startedOver = 0 }: Pick<RunSummary, 'startedOver'>): string | null {
   if (startedOver === 0) return null;
   const were = startedOver === 1 ? 'was' : 'were';
-  return `${plural(startedOver, 'attempt')} at a trial ${were} spoiled, for example by an early election or a suspended machine, and started over.`;
+  return `${plural(startedOver, 'trial attempt')} ${were} invalidated, for example by an early election or a suspended machine, and retried.`;
 }

@@ -34,7 +34,7 @@ export const SPURIOUS_CAUSE_IN_WORDS: Readonly<Record<SpuriousCause | 'unknown',
   stall: 'stalled process',
   paused: 'paused process',
   asymmetricLink: 'one-way link',
-  unknown: 'not known',
+  unknown: 'unknown',
 };
 
 /** The column that counts each cause. */

@@ -35,20 +35,20 @@ function raftWords(event: RaftEvent): string {
     case 'becameLeader':
       return `becomes leader of term ${event.term}`;
     case 'steppedDown':
-      return 'leads no more';
+      return 'stops being leader';
     case 'wrote':
       return event.terms.length === 0
-        ? `removes its log from ${event.fromIndex} on`
+        ? `truncates its log from index ${event.fromIndex}`
         : `writes ${entriesInWords(event.fromIndex, event)}`;
     case 'applied':
       return `has applied its log up to ${event.index}`;
     case 'installedSnapshot':
-      return `takes over a snapshot up to ${event.index}`;
+      return `installs a snapshot up to ${event.index}`;
   }
 }
 
 function logInWords({ afterIndex, ...marks }: EntryMarks & { readonly afterIndex: number }): string {
-  const snapshot = afterIndex === 0 ? [] : [`what all have up to ${afterIndex}`];
+  const snapshot = afterIndex === 0 ? [] : [`the common prefix up to ${afterIndex}`];
   const entries = marks.terms.length === 0 ? [] : [entriesInWords(afterIndex + 1, marks)];
   return [...snapshot, ...entries].join(' and ') || 'an empty log';
 }
@@ -67,7 +67,7 @@ function clientWords(event: ClientEvent): string {
     case 'called':
       return `calls ${operationInWords(event.operation)}`;
     case 'answered':
-      return event.value === undefined ? 'is answered' : `reads ${valueInWords(event.value)}`;
+      return event.value === undefined ? 'gets a response' : `reads ${valueInWords(event.value)}`;
     case 'refused':
       return 'is refused';
     case 'gaveUp':

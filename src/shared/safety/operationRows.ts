@@ -84,7 +84,7 @@ function operationsOf(events: readonly TraceEvent[]): readonly Operation[] {
 }
 
 function outcomeOf(end: Operation['end']): string {
-  if (end === null || end.type === 'gaveUp') return ', no answer yet';
+  if (end === null || end.type === 'gaveUp') return ', no response yet';
   if (end.type === 'refused') return ', refused';
   return end.value === undefined ? '' : ` → ${valueInWords(end.value)}`;
 }

@@ -68,7 +68,7 @@ export function verdictOf(
 export const VERDICT_WORDS: Readonly<Record<SafetyVerdict, string>> = {
   holds: 'holds',
   violated: 'violated',
-  tooLong: 'too long to tell',
+  tooLong: 'undecided',
   unchecked: 'not checked',
 };
 
@@ -104,10 +104,10 @@ export function checkedInWords(checked: SafetyReport['checked']): string | null 
 /** What came of a run's checks, as a sentence without its end. */
 export function runSafetyInWords({ checked, undecided, violations }: RunSafety): string {
   const held = checkedInWords(checked);
-  if (held === null && violations.length === 0) return 'nothing was there to check';
+  if (held === null && violations.length === 0) return 'nothing to check';
   const among = held === null ? '' : ` in ${held}`;
   const unknown =
     undecided === 0 ? '' : `; ${plural(undecided, 'more command')} would take too long to check`;
-  if (violations.length === 0) return `nothing violated${among}${unknown}`;
+  if (violations.length === 0) return `no violations${among}${unknown}`;
   return `${plural(violations.length, 'violation')}${among}${unknown}: ${violations.map(({ text }) => text).join('; ')}`;
 }

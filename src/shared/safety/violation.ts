@@ -37,22 +37,22 @@ export const PROPERTIES: Readonly<Record<SafetyProperty, PropertyWords>> = {
   leaderAppendOnly: {
     name: 'Leader Append-Only',
     says: 'a leader only appends to its log',
-    checked: ['entry of a leader', 'entries of leaders'],
+    checked: ['leader entry', 'leader entries'],
   },
   logMatching: {
     name: 'Log Matching',
-    says: 'logs that share an entry’s index and term are the same up to it',
-    checked: ['entry in two logs', 'entries in two logs'],
+    says: 'logs that have an entry with the same index and term are identical up to that entry',
+    checked: ['entry compared across logs', 'entries compared across logs'],
   },
   leaderCompleteness: {
     name: 'Leader Completeness',
-    says: 'what was committed is in the logs of all later leaders',
+    says: 'committed entries are in the logs of all later leaders',
     checked: ['election after a commit', 'elections after a commit'],
   },
   stateMachineSafety: {
     name: 'State Machine Safety',
-    says: 'no two servers apply different entries at an index',
-    checked: ['entry that two applied', 'entries that two applied'],
+    says: 'no two servers apply different entries at the same index',
+    checked: ['entry compared across nodes', 'entries compared across nodes'],
   },
   oneVote: {
     name: 'One Vote',
@@ -61,8 +61,8 @@ export const PROPERTIES: Readonly<Record<SafetyProperty, PropertyWords>> = {
   },
   linearizability: {
     name: 'Linearizability',
-    says: 'clients see each command happen once, between its call and its answer',
-    checked: ['answered command', 'answered commands'],
+    says: 'each command appears to take effect once, between its call and its response',
+    checked: ['completed command', 'completed commands'],
   },
   electionQuorum: {
     name: 'Election Quorum',

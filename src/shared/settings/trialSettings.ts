@@ -80,7 +80,7 @@ export const TRIAL_SETTINGS = {
     }),
   }),
   candidateTimeout: setting('candidateTimeout', {
-    label: 'Candidates’ timeout',
+    label: 'Candidate timeout',
     about: 'Timeout range for candidates, instead of the followers’ range.',
     path: 'conditions.candidateTimeout',
     example: 'same,25-50,300-600',

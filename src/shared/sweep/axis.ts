@@ -20,7 +20,7 @@ export const sweepAxisSchema = z
       const plain = written.map((value) => canonical(value));
       const twice = plain.find((value, i) => plain.indexOf(value) !== i);
       if (twice === undefined) return { parameter, values: plain };
-      context.addIssue({ code: 'custom', path: ['values'], message: `${label} has ${twice} twice` });
+      context.addIssue({ code: 'custom', path: ['values'], message: `${label} lists ${twice} twice` });
     } catch (error) {
       if (!(error instanceof LabError)) throw error;
       context.addIssue({ code: 'custom', path: ['values'], message: asClause(error.message) });

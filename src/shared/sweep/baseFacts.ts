@@ -22,9 +22,9 @@ export function baseFacts({ base, axes, stop, heartbeat }: Sweep): readonly Fact
     return [[inSentence(label), own ?? '']];
   });
   const end = 'trials' in stop ? `after ${count(stop.trials)} trials` : `at ${precisionInWords(stop)}`;
-  return [...shared, ['a cell ends', end]];
+  return [...shared, ['each cell stops', end]];
 }
 
 function shareInWords({ cluster: { heartbeatMs, electionTimeoutMinMs } }: Sweep['base']): string {
-  return `${Number(((heartbeatMs / electionTimeoutMinMs) * 100).toPrecision(3))}% of the shortest timeout`;
+  return `${Number(((heartbeatMs / electionTimeoutMinMs) * 100).toPrecision(3))}% of the minimum timeout`;
 }

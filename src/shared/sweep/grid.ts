@@ -98,7 +98,7 @@ export function cellOf(
   const parsed = experimentSchema.safeParse(experiment);
   if (parsed.success) return { experiment: parsed.data };
   const why = parsed.error.issues.map(whyNot).join('; ');
-  return { illegal: `The cell with ${where} cannot be: ${why}` };
+  return { illegal: `The cell with ${where} is invalid: ${why}` };
 }
 
 /** "Election timeout takes at most 60000 ms". Settings that conflict have whole sentences. */
@@ -108,7 +108,7 @@ function whyNot(issue: z.core.$ZodIssue): string {
   const setting = SETTING_IDS.map((id) => SETTINGS[id]).find(({ path }) => path === place);
   return issue.code === 'custom' || setting === undefined
     ? words
-    : `${setting.label} takes ${withUnit(words, setting.unit)}`;
+    : `${setting.label} must be ${withUnit(words, setting.unit)}`;
 }
 
 function withProportionalHeartbeat(experiment: Experiment, { cluster }: Experiment): Experiment {

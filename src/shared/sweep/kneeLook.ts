@@ -43,19 +43,21 @@ export function kneeLook(
     );
   const price = `spurious elections, with assumed stalls, are at most ${thresholdWords('perDay', thresholds.perDay)}`;
   if (knees.length === 0) {
-    return costly ? { ...NOTHING, sentence: `Nothing is framed: nowhere ${price}.` } : NOTHING;
+    return costly
+      ? { ...NOTHING, sentence: `Nothing is outlined: there is no cell where ${price}.` }
+      : NOTHING;
   }
   const others = axes.filter((_, i) => i !== along).map((other) => inSentence(axisLook(other).label));
-  const each = others.length === 0 ? 'Framed' : `Framed for each ${others.join(' and ')}`;
+  const each = others.length === 0 ? 'Outlined' : `Outlined for each ${others.join(' and ')}`;
   const label = inSentence(axisLook(axis).label);
   const unit = thresholdUnit(metric);
   const chance = knees.every(([, certain]) => certain)
     ? ''
-    : '; dashed where more trials may still say otherwise';
+    : '; dashed where more trials could change the result';
   const sentence =
     criterion.kind === 'least'
-      ? `${each}: the value of ${label} with the least ${metric.name}${costly ? ` where ${price}` : ''}.`
-      : `${each}: the smallest value of ${label} from which on the ${metric.name} stays at most ${thresholdWords(unit ?? 'share', criterion.threshold)}${chance}.`;
+      ? `${each}: the value of ${label} with the lowest ${metric.name}${costly ? ` where ${price}` : ''}.`
+      : `${each}: the smallest value of ${label} from which the ${metric.name} stays at or below ${thresholdWords(unit ?? 'share', criterion.threshold)}${chance}.`;
   return { cells: new Map(knees), sentence };
 }
 

@@ -68,7 +68,7 @@ function decoded(part: string): string {
 
 /** Does not repeat what was typed: a password may be in it. */
 function notOne(): LabError {
-  return new LabError('bad-argument', `The address of a queue reads ${FORM}.`);
+  return new LabError('bad-argument', `A queue address must have the form ${FORM}.`);
 }
 
 function requireSafe({ host, tls, password }: QueueAddress): void {
@@ -76,7 +76,7 @@ function requireSafe({ host, tls, password }: QueueAddress): void {
   const lacks = [...(tls ? [] : ['TLS']), ...(password === null ? ['password'] : [])].join(' and no ');
   throw new LabError(
     'bad-argument',
-    `A queue on another machine needs TLS and a password, and this address has no ${lacks}: it reads rediss://:PASSWORD@HOST:PORT. Only a queue on this machine (127.0.0.1) does without.`,
+    `A queue on another machine needs TLS and a password, but this address has no ${lacks}: use rediss://:PASSWORD@HOST:PORT. Only a queue on this machine (127.0.0.1) is exempt.`,
   );
 }
 

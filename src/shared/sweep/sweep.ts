@@ -29,7 +29,7 @@ const stopSchema = z
   ])
   .refine((stop) => 'trials' in stop || stop.minTrials <= stop.maxTrials, {
     path: ['maxTrials'],
-    error: 'the most trials of a cell cannot be fewer than the fewest',
+    error: 'the maximum number of trials per cell must not be below the minimum',
   }) satisfies z.ZodType<StopRule>;
 export type SweepStop = z.infer<typeof stopSchema>;
 
@@ -41,8 +41,8 @@ export const sweepSchema = z
     base: experimentSchema,
     axes: z
       .array(sweepAxisSchema)
-      .min(1, { error: 'a sweep varies one setting at least', abort: true })
-      .max(MAX_AXES, { error: `a sweep varies ${MAX_AXES} settings at most`, abort: true }),
+      .min(1, { error: 'a sweep must vary at least one setting', abort: true })
+      .max(MAX_AXES, { error: `a sweep can vary at most ${MAX_AXES} settings`, abort: true }),
     stop: stopSchema.default({ trials: 1000 }),
     /**
      * The heartbeat where no axis varies it: `proportional` keeps the base's share of the shortest timeout in every
@@ -58,7 +58,7 @@ export const sweepSchema = z
     }
     const without = kindsOf(sweep).find((kind) => !KIND_TRAITS[kind].elects);
     if (!('trials' in sweep.stop) && without !== undefined) {
-      const message = `${without} has no elections, so its cells end after a number of trials`;
+      const message = `${without} has no elections, so its cells need a fixed number of trials`;
       context.addIssue({ code: 'custom', path: ['stop'], message });
     }
     for (let cell = 0; cell < gridSize(sweep.axes); cell += 1) {
@@ -81,8 +81,8 @@ function conflictOf(axes: readonly SweepAxis[]): string | null {
       const other = decided.get(what);
       if (other !== undefined) {
         return other === label
-          ? `${label} is there twice: put all its values on one axis`
-          : `${other} and ${label} set the same value: take one of them`;
+          ? `${label} appears twice: put all its values on one axis`
+          : `${other} and ${label} set the same value: use only one`;
       }
       decided.set(what, label);
     }
@@ -94,5 +94,5 @@ function tooManyCells(axes: readonly SweepAxis[]): string | null {
   const cells = gridSize(axes);
   return cells <= MAX_CELLS
     ? null
-    : `${axes.map(({ values }) => values.length).join(' × ')} are ${cells} cells: a sweep has at most ${MAX_CELLS}`;
+    : `${axes.map(({ values }) => values.length).join(' × ')} makes ${cells} cells: a sweep can have at most ${MAX_CELLS}`;
 }

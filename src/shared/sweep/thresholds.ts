@@ -16,16 +16,16 @@ const share = (value: number): Threshold => ({ value, words: `${value * 100}%` }
 export const THRESHOLDS: Readonly<Record<keyof Thresholds, readonly Threshold[]>> = {
   share: [0.001, 0.01, 0.05, 0.1].map(share),
   perHour: [
-    { value: 1 / 24, words: 'one a day' },
-    { value: 1, words: 'one an hour' },
-    { value: 10, words: '10 an hour' },
-    { value: 60, words: 'one a minute' },
+    { value: 1 / 24, words: 'one per day' },
+    { value: 1, words: 'one per hour' },
+    { value: 10, words: '10 per hour' },
+    { value: 60, words: 'one per minute' },
   ],
   perDay: [
-    { value: 1 / 30, words: 'one a month' },
-    { value: 1 / 7, words: 'one a week' },
-    { value: 1, words: 'one a day' },
-    { value: 24, words: 'one an hour' },
+    { value: 1 / 30, words: 'one per month' },
+    { value: 1 / 7, words: 'one per week' },
+    { value: 1, words: 'one per day' },
+    { value: 24, words: 'one per hour' },
   ],
 };
 

@@ -4,7 +4,7 @@ import { LabError } from '../basics/errors';
 export const MAX_CELLS = 2500;
 
 const VALUES_HELP =
-  'values are a list such as 0,5,10, or a range with its step such as 0..30/5 (or its factor: 1..64x2)';
+  'values must be a list such as 0,5,10, or a range with a step such as 0..30/5 (or a factor: 1..64x2)';
 
 const MAX_RANGE_LENGTH = 500;
 const NUMBER = /\d+(?:\.\d+)?/g;
@@ -34,7 +34,7 @@ function expandRange(text: string, isValue: (part: string) => boolean): string[]
   if (text.length > MAX_RANGE_LENGTH)
     throw new LabError(
       'bad-argument',
-      `A range of values has at most ${MAX_RANGE_LENGTH} characters: list the values.`,
+      `A range can have at most ${MAX_RANGE_LENGTH} characters: list the values instead.`,
     );
   const [, from, to, kind, amount, unit = ''] = RANGE.exec(text) ?? [];
   if (from === undefined || to === undefined || amount === undefined) {
@@ -46,14 +46,14 @@ function expandRange(text: string, isValue: (part: string) => boolean): string[]
   ) {
     throw new LabError(
       'bad-argument',
-      `"${from}", "${to}" and the step "${amount}${unit}" are not of one form: ${VALUES_HELP}.`,
+      `"${from}", "${to}" and the step "${amount}${unit}" do not have the same form: ${VALUES_HELP}.`,
     );
   }
   const start = numbersOf(from);
   const end = numbersOf(to);
   const step = Number(amount);
   const count = kind === 'x' ? factorsBetween(start, end, step) : stepsBetween(start, end, step);
-  if (count === null) throw new LabError('bad-argument', `"${text}" leads nowhere: ${VALUES_HELP}.`);
+  if (count === null) throw new LabError('bad-argument', `"${text}" never reaches its end: ${VALUES_HELP}.`);
   if (count >= MAX_CELLS) throw tooMany(text);
   return Array.from({ length: count + 1 }, (_, i) => {
     let at = 0;
@@ -95,5 +95,5 @@ function tidy(value: number): number {
 }
 
 function tooMany(text: string): LabError {
-  return new LabError('bad-argument', `"${text}" is more than ${MAX_CELLS} values: choose a longer step.`);
+  return new LabError('bad-argument', `"${text}" gives more than ${MAX_CELLS} values: use a larger step.`);
 }

@@ -27,11 +27,11 @@ export const cockroachdb = defineSystem<CockroachKeys>({
   id: 'cockroachdb',
   name: 'CockroachDB',
   about:
-    'From 25.2 on a follower supports its leader’s store for 3 s after a heartbeat, then waits a few ticks drawn at random.',
+    'Since 25.2, a follower supports its leader’s store for 3 s after a heartbeat, then waits a random number of ticks.',
   sources: [
     'cockroachdb/cockroach pkg/base/config.go (defaultStoreLiveness…, defaultRaftTickInterval, …ElectionTimeoutJitterTicks)',
     'cockroachdb/cockroach guide “Leader Lease Interval & Failover” (deFortify skips the election timeout; votes are refused while the leader is supported)',
-    'cockroachdb/cockroach pull requests 91947 (2 s) and 142361 (the range’s width as a key)',
+    'cockroachdb/cockroach pull requests 91947 (2 s) and 142361 (the range width as an option)',
     'cockroachdb/cockroach pkg/kv/kvserver/storeliveness/support_manager.go (startLoop, handleMessages)',
   ],
   validation: notValidated('CockroachDB'),
@@ -40,7 +40,7 @@ export const cockroachdb = defineSystem<CockroachKeys>({
   needs:
     'a support duration above the store liveness heartbeat, a tick interval, and at least one jitter tick',
   place: 'the environment of every node’s process',
-  rollout: 'Restart one node after the other, each drained first (cockroach node drain).',
+  rollout: 'Drain and restart one node at a time (cockroach node drain).',
   defaultKeys: { supportMs: 3000, heartbeatMs: 1000, tickMs: 500, jitterTicks: 4 },
   elections({ supportMs, heartbeatMs, tickMs, jitterTicks }) {
     const supportedMs = supportMs + EXPIRY_INTERVAL_MS / 2;
@@ -93,8 +93,8 @@ export const cockroachdb = defineSystem<CockroachKeys>({
       `${jitterTicks} jitter ticks${mark('COCKROACH_RAFT_ELECTION_TIMEOUT_JITTER_TICKS')} of ${tickMs} ms${mark('COCKROACH_RAFT_TICK_INTERVAL')}`,
     ].join(', '),
   notes: [
-    'This is for versions from 25.2 on, which have leader leases. Before, Raft’s own election timeout decided, and clients waited for a lease of 6 s besides.',
-    'These variables are for the database’s own developers: test before you rely on them, and give every node the same. Support must outlast --max-offset (500 ms as installed) by several heartbeats, or leases lapse while all is well.',
+    'This applies to 25.2 and later, which have leader leases. Earlier versions used Raft’s own election timeout, and clients also waited for a 6 s lease.',
+    'These variables are meant for CockroachDB’s developers: test before relying on them, and use the same values on every node. Support must outlast --max-offset (default 500 ms) by several heartbeats, or leases expire in a healthy cluster.',
   ],
 });
 

@@ -14,9 +14,9 @@ const CONSUL: Product = {
   ],
   validation:
     'The failover model was compared with 126 leader kills of Consul 1.7.3, which has no PreVote; with PreVote, only with Vault. The stability model was not compared with real Consul.',
-  place: 'the agent’s configuration, on servers',
+  place: 'the agent configuration of each server',
   rollout:
-    'Restart one server after the other, the leader last, after it has handed over (consul operator raft transfer-leader).',
+    'Restart one server at a time, the leader last, after transferring leadership (consul operator raft transfer-leader).',
   key: 'raft_multiplier',
   block: ['performance'],
   defaultMultiplier: 5,
@@ -25,7 +25,7 @@ const CONSUL: Product = {
   whyNot: (text) => {
     const roles = Array.from(text.matchAll(/(?<![\w.-])server"?\s*[:=]\s*(true|false)/g), ([, is]) => is);
     return roles.includes('false') && !roles.includes('true') && !text.includes('raft_multiplier')
-      ? 'This configures a Consul client, which takes no part in elections. Give the configuration of a server.'
+      ? 'This configures a Consul client, which takes no part in elections. Provide the configuration of a server.'
       : null;
   },
 };

@@ -105,9 +105,9 @@ export function etcdDefinition(
     id: 'etcd',
     name: name ?? 'etcd',
     about:
-      'Counts ticks of heartbeat-interval since the last heartbeat, and gives up after one to two times election-timeout.',
+      'Counts heartbeat-interval ticks since the last heartbeat, and starts an election after one to two times election-timeout.',
     sources: [
-      'etcd-io/etcd server/embed/config.go (keys, defaults, Validate)',
+      'etcd-io/etcd server/embed/config.go (options, defaults, Validate)',
       'etcd-io/etcd server/etcdserver/raft.go (start: one loop ticks, sends and saves)',
       'etcd-io/raft raft.go (tickElection; reset: the timeout is drawn once per term; Step: votes ignored within the lease; MsgCheckQuorum)',
       'etcd.io/docs op-guide/configuration, tuning',
@@ -118,7 +118,7 @@ export function etcdDefinition(
     place: deployment.place,
     rollout:
       deployment.rollout ??
-      'Restart one member after the other, the leader last, after it has handed over (etcdctl move-leader).',
+      'Restart one member at a time, the leader last, after transferring leadership (etcdctl move-leader).',
     names: NAMES,
     defaultKeys: { ...defaults, preVote: etcdPreVote(version).enabled },
     elections,
@@ -149,15 +149,15 @@ export function etcdDefinition(
     },
     whyNot: (text) =>
       /datastore[-_]endpoint["']?[ :=]+["']?\w/i.test(text)
-        ? 'This server uses an external datastore, not embedded etcd. If that datastore is etcd, give its own configuration.'
+        ? 'This server uses an external datastore, not embedded etcd. If that datastore is etcd, provide its own configuration.'
         : null,
     inShort: ({ heartbeatIntervalMs, electionTimeoutMs, preVote }, mark) =>
       `${timeoutKey} ${electionTimeoutMs} ms${mark(timeoutKey)}, ${heartbeatKey} ${heartbeatIntervalMs} ms${mark(heartbeatKey)}${preVote ? '' : withoutPreVote({ ...current, enabled: false })}`,
     notes: [
-      `The range’s width cannot be set: it is as long as ${timeoutKey}.`,
+      `The range width is not configurable: it equals ${timeoutKey}.`,
       'Use the same values on every member. PreVote is on by default since etcd 3.5, and off in 3.4. Without it, one failover in ten or more loses a term: members ignore votes until they have counted all their ticks.',
       ...(deployment === FLAGS
-        ? ['In the environment the keys are ETCD_HEARTBEAT_INTERVAL and ETCD_ELECTION_TIMEOUT.']
+        ? ['The environment variables are ETCD_HEARTBEAT_INTERVAL and ETCD_ELECTION_TIMEOUT.']
         : []),
       ...(note === undefined ? [] : [note]),
     ],
@@ -195,7 +195,7 @@ function applyProfile(given: KeysInText, { profiles, note }: Deployment): string
   if (name === undefined) return note === undefined ? [] : [note];
   const profile = new Map(Object.entries(profiles)).get(name);
   if (profile === undefined) {
-    given.problem ??= `controlPlaneHardwareSpeed takes ${Object.keys(profiles).join(' or ')}; "${name}" is not one.`;
+    given.problem ??= `controlPlaneHardwareSpeed must be ${Object.keys(profiles).join(' or ')}; got "${name}".`;
     return [];
   }
   given.infer('heartbeat-interval', profile.heartbeatIntervalMs);
@@ -211,14 +211,14 @@ export const etcd = defineSystem({
 export const ETCD_IN_LAB: LabProfile = {
   // Released experiment files rely on PreVote being off.
   defaults: `# etcd ${formatVersion(PRE_VOTE_FLAG_SINCE)}`,
-  preVoteNote: `PreVote is off, as in etcd ${formatVersion(PRE_VOTE_FLAG_SINCE)}. Since ${formatVersion(PRE_VOTE_DEFAULT_SINCE)} it is on by default: add --pre-vote for that.`,
+  preVoteNote: `PreVote is off, as in etcd ${formatVersion(PRE_VOTE_FLAG_SINCE)}. Since ${formatVersion(PRE_VOTE_DEFAULT_SINCE)} it is on by default: add --pre-vote to match.`,
   text: ({ heartbeatMs, electionTimeoutMinMs, preVote }) =>
     `--heartbeat-interval=${heartbeatMs} --election-timeout=${electionTimeoutMinMs} --pre-vote=${preVote}`,
   loadPerSecond: 50,
   logSuffix: '.wal',
   fixed: {
-    electionTimeoutMaxMs: 'etcd derives the longest timeout from the shortest.',
+    electionTimeoutMaxMs: 'etcd derives the maximum timeout from the minimum.',
     checkQuorum: 'etcd always has CheckQuorum.',
-    durability: 'etcd always writes through to the disk.',
+    durability: 'etcd always syncs to disk.',
   },
 };

@@ -242,7 +242,7 @@ const SYNTAXES: readonly Deployment[] = [
   },
   {
     sign: /^[ \t]*(?:election-timeout|heartbeat-interval|pre-vote|data-dir|initial-cluster|listen-\w+-urls):/m,
-    place: 'the configuration file of etcd',
+    place: 'the etcd configuration file',
     write: lines((name, value) => `${name}: ${value}`),
   },
 ];
@@ -253,7 +253,7 @@ const TIMING = /election[-_]?timeout|heartbeat[-_]?interval/i;
 export function deploymentIn(given: KeysInText): Deployment {
   const deployment = matchingDeployment(given);
   if (deployment.withoutEtcd?.test(given.active) === true) {
-    given.problem ??= `This ${deployment.name ?? 'cluster'} configuration uses an external datastore. If that datastore is etcd, give its own configuration.`;
+    given.problem ??= `This ${deployment.name ?? 'cluster'} configuration uses an external datastore. If that datastore is etcd, provide its own configuration.`;
   }
   return deployment;
 }

@@ -62,7 +62,7 @@ export function hashicorpPreVote(
 }
 
 export const HASHICORP_SLOW_DISK =
-  'Heartbeats are sent and answered apart from log writes, so a slow sync delays commits but does not by itself depose the leader.';
+  'Heartbeats are sent and answered independently of log writes, so a slow sync delays commits but does not by itself depose the leader.';
 
 export const HASHICORP_SOURCES = [
   'hashicorp/raft raft.go (runFollower; requestVote and requestPreVote: refused while a leader is known; checkLeaderLease; processHeartbeat)',
@@ -70,23 +70,23 @@ export const HASHICORP_SOURCES = [
 ];
 
 export const HASHICORP_NOTE =
-  'A heartbeat does not restart the timer: a server looks every T to 2T whether it heard the leader within T, and refuses its vote until it has missed it itself. So the timeout that completes a majority decides, not the first: with five servers an outage takes 1.85 T at the median and 2.6 T at p99.';
+  'A heartbeat does not reset the timer: every T to 2T, a server checks whether it heard from the leader within T, and it refuses to vote until its own check fails. The timeout that completes a majority therefore decides, not the first: with five servers, the median outage is 1.85 T and p99 is 2.6 T.';
 
 /** hashicorp/raft, the library in Consul, Nomad, Vault and others: Go durations; whole milliseconds are written. */
 export const hashicorpRaft = defineSystem<HashicorpKeys>({
   id: 'hashicorp-raft',
   name: NAME,
   about:
-    'Looks every one to two HeartbeatTimeouts whether the leader was heard within the last; a candidate waits one to two ElectionTimeouts.',
+    'Checks every one to two HeartbeatTimeouts whether it heard from the leader within the last one; a candidate waits one to two ElectionTimeouts.',
   sources: ['hashicorp/raft config.go (DefaultConfig, ValidateConfig)', ...HASHICORP_SOURCES],
   validation:
     'The failover model was compared with leader kills of Vault 2.0.1 (with PreVote) and Consul 1.7.3 (without). The stability model was not compared with a real cluster.',
   slowDisk: HASHICORP_SLOW_DISK,
   needs:
-    'a LeaderLeaseTimeout (500 ms as installed) of 5 ms or more, a HeartbeatTimeout no shorter than it, and an ElectionTimeout no shorter than that',
+    'a LeaderLeaseTimeout (default 500 ms) of at least 5 ms, a HeartbeatTimeout at least as long, and an ElectionTimeout at least as long as that',
   place: 'raft.Config in Go',
   rollout:
-    'Restart one server after the other, the leader last, after it has handed over (LeadershipTransfer).',
+    'Restart one server at a time, the leader last, after transferring leadership (LeadershipTransfer).',
   defaultKeys: { heartbeatTimeoutMs: 1000, electionTimeoutMs: 1000, leaderLeaseTimeoutMs: 500 },
   // Go's durations are nanoseconds.
   bareMs: 1e-6,
@@ -118,7 +118,7 @@ export const hashicorpRaft = defineSystem<HashicorpKeys>({
   },
   notes: [
     HASHICORP_NOTE,
-    'Heartbeats cannot be set: the leader sends one every T ÷ 10 to T ÷ 5. A leader that hears no majority for LeaderLeaseTimeout steps down, and so does one that itself stood still for that long. PreVote is on since 1.7.',
+    'The heartbeat interval is not configurable: the leader sends one every T ÷ 10 to T ÷ 5. A leader steps down if it does not hear from a majority for LeaderLeaseTimeout, or if it stalls for that long. PreVote is on since 1.7.',
   ],
 });
 

@@ -26,9 +26,9 @@ export const kafka = defineSystem<KafkaKeys>({
   id: 'kafka',
   name: 'Kafka KRaft',
   about:
-    'A controller stands for election when no fetch from the leader has succeeded for fetch.timeout.ms; a candidate waits one to two election.timeout.ms for votes.',
+    'A controller starts an election when no fetch from the leader has succeeded for fetch.timeout.ms; a candidate waits one to two election.timeout.ms for votes.',
   sources: [
-    'apache/kafka raft/src/main/java/org/apache/kafka/raft/QuorumConfig.java (keys, defaults)',
+    'apache/kafka raft/src/main/java/org/apache/kafka/raft/QuorumConfig.java (options, defaults)',
     'apache/kafka FollowerState.java (fetchTimer, canGrantVote), ProspectiveState.java, LeaderState.java (checkQuorumTimer), QuorumState.java (randomElectionTimeoutMs), KafkaRaftClient.java (MAX_FETCH_WAIT_MS)',
     'KIP-1236 (lower bound of the fetch timeout)',
     'apache/kafka KafkaRaftClient.java (pollLeader, flushLeaderLog)',
@@ -36,9 +36,9 @@ export const kafka = defineSystem<KafkaKeys>({
   validation: notValidated('Kafka'),
   slowDisk: 'The thread that answers fetches also flushes the metadata log, so a slow sync acts as a pause.',
   needs:
-    'a controller.quorum.fetch.timeout.ms above 500, which an idle fetch takes, and a controller.quorum.election.timeout.ms above 0',
+    'a controller.quorum.fetch.timeout.ms above 500 (the duration of an idle fetch), and a controller.quorum.election.timeout.ms above 0',
   place: 'server.properties of every controller',
-  rollout: 'Restart one controller after the other, the active one last.',
+  rollout: 'Restart one controller at a time, the active one last.',
   defaultKeys: { fetchTimeoutMs: 2000, electionTimeoutMs: 1000 },
   elections: ({ fetchTimeoutMs, electionTimeoutMs }) => ({
     heartbeatMs: FETCH_WAIT_MS,
@@ -71,15 +71,15 @@ export const kafka = defineSystem<KafkaKeys>({
   },
   whyNot: (text) =>
     ZOOKEEPER.test(text) && !KRAFT.test(text)
-      ? 'These brokers have ZooKeeper, which elects their controller: Kafka has no Raft there.'
+      ? 'These brokers use ZooKeeper to elect their controller, not Raft.'
       : null,
   // Confluent's images (cp-kafka) have version numbers of their own.
   variant: (given) => ({ origin: [modelledSince('Kafka', [4, 0], versionIn(given, '(?<!cp-)kafka'))] }),
   inShort: ({ fetchTimeoutMs, electionTimeoutMs }, mark) =>
     `fetch.timeout.ms ${fetchTimeoutMs}${mark('controller.quorum.fetch.timeout.ms')}, election.timeout.ms ${electionTimeoutMs}${mark('controller.quorum.election.timeout.ms')}`,
   notes: [
-    'The first timeout is not drawn at random: controllers differ by when they last fetched, up to 500 ms. From 4.0 on each refuses pre-votes until its own has run out (KIP-996), so the one that completes a majority decides.',
-    'An idle fetch takes 500 ms, which cannot be set; a fetch timeout under 1000 ms would depose healthy leaders (KIP-1236).',
+    'The first timeout is not randomised: controllers differ only in when they last fetched, by up to 500 ms. Since 4.0, each refuses pre-votes until its own timeout has expired (KIP-996), so the one that completes a majority decides.',
+    'An idle fetch takes 500 ms, which is not configurable; a fetch timeout under 1000 ms would depose healthy leaders (KIP-1236).',
     'After a lost election a candidate backs off, up to election.backoff.max.ms.',
   ],
 });

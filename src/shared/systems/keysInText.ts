@@ -88,9 +88,9 @@ export class KeysInText {
       const name = /^[\w.-]+$/.test(first.name) ? first.name : key;
       const other = found.find(({ value }) => value !== first.value);
       if (found.some(({ value }) => Number.isNaN(value)))
-        this.problem ??= `${name} has no number in this text.`;
+        this.problem ??= `${name} has no numeric value in this text.`;
       else if (other !== undefined) {
-        this.problem ??= `${name} is ${first.value} in one place of this text and ${other.value} in another: give the settings of one server.`;
+        this.problem ??= `${name} is set to both ${first.value} and ${other.value} in this text: provide the settings of one server.`;
       }
       return first.value;
     }

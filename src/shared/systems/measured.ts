@@ -37,7 +37,7 @@ export function systemSetting(system: MeasuredSystem, settings: ClusterSettings)
   const { text, fixed } = LAB_PROFILES[system];
   const taken = (['heartbeatMs', 'electionTimeoutMinMs'] as const).filter((key) => !(key in fixed));
   if (!taken.every((key) => Number.isInteger(settings[key]))) {
-    return { problem: `${known.name} takes whole milliseconds.` };
+    return { problem: `${known.name} accepts only whole milliseconds.` };
   }
   return known.read(text(settings));
 }

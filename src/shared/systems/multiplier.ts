@@ -138,7 +138,7 @@ function definitionOf(product: Product, installation: Installation): SystemDefin
     },
     inShort: ({ multiplier }, mark) => `${key} ${multiplier}${mark(key)}${withoutPreVote(preVote)}`,
     notes: [
-      `The timeout T is ${key} seconds. ${name} accepts nothing below a second.`,
+      `The timeout T equals ${key} in seconds. ${name} accepts nothing below one second.`,
       HASHICORP_NOTE,
       `${name} has PreVote since ${formatVersion(preVoteSince)}. Without it, nearly every failover of three servers loses a term, whatever the multiplier.`,
     ],

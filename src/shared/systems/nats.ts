@@ -9,7 +9,8 @@ const LOST_QUORUM_MS = 10_000;
 export const nats = defineSystem<Record<string, never>>({
   id: 'nats',
   name: 'NATS JetStream',
-  about: 'Gives up 4 to 9 s after the last heartbeat, which come every second: constants of the server.',
+  about:
+    'Starts an election 4 to 9 s after the last heartbeat; heartbeats are sent every second. Both are hard-coded.',
   sources: [
     'nats-io/nats-server server/raft.go (minElectionTimeoutDefault, maxElectionTimeoutDefault, hbIntervalDefault, randElectionTimeout, lostQuorum)',
     'nats-io/nats-server server/raft.go (runAsLeader, storeToWAL), server/filestore.go (defaultSyncInterval)',
@@ -42,19 +43,19 @@ export const nats = defineSystem<Record<string, never>>({
     [
       '# JetStream’s Raft timing is built in (server/raft.go):',
       '#   election timeout 4 s to 9 s, heartbeat 1 s',
-      '# nats-server.conf has no key for it.',
+      '# nats-server.conf has no option for it.',
     ].join('\n'),
   parse: () => ({}),
   inShort: () => 'election timeout 4–9 s, heartbeat 1 s (built in)',
   notes: [
-    'Nothing can be set. It has no PreVote: one server that misses its heartbeats deposes the leader. A leader without a majority steps down after 10 to 20 s.',
-    'A server that is shut down in an orderly way hands its leaderships over first, and so do not wait for the timeout.',
+    'The timing is not configurable. There is no PreVote, so one server that misses heartbeats deposes the leader. A leader without a majority steps down after 10 to 20 s.',
+    'A server that shuts down gracefully transfers its leaderships first, so the others do not wait for the timeout.',
   ],
 });
 
 const NO_KEY = 'NATS has no setting for this.';
 /** Clients wait for those, not for the metadata leader that the lab measures. */
-const STREAMS = 'NATS’s streams have leaders of their own.';
+const STREAMS = 'NATS streams have their own leaders.';
 
 export const NATS_IN_LAB: LabProfile = {
   defaults: '',

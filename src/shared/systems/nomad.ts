@@ -21,7 +21,7 @@ export const NOMAD: Product = {
   sign: /\bserver"?\s*(?:[:=]\s*)?\{\s*(?:[^{}]{0,500}\W)?(?:bootstrap_expect|raft_multiplier|enabled\s*=)|\b(?:heartbeat_grace|server_join)\b/,
   whyNot: (text) =>
     /^(?:client|job "[^"]*") \{/m.test(text) && !/\bserver"?\s*[:=]?\s*\{|raft_multiplier/.test(text)
-      ? 'This is a Nomad client or job, which takes no part in elections. Give the configuration of a server.'
+      ? 'This is a Nomad client or job, which takes no part in elections. Provide the configuration of a server.'
       : null,
 };
 

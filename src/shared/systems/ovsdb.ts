@@ -31,7 +31,7 @@ export const ovsdb = defineSystem<OvsdbKeys>({
   id: 'ovsdb',
   name: 'OVSDB',
   about:
-    'Gives up a silent leader after the election timer and up to a second more. Heartbeats come three times as often as the timer.',
+    'Starts an election after the election timer plus up to one second. The leader sends three heartbeats per election timer.',
   sources: [
     'openvswitch/ovs ovsdb/raft.c (raft_reset_election_timer, raft_reset_ping_timer, raft_should_suppress_disruptive_server)',
     'ovsdb-server(1), cluster/change-election-timer',
@@ -43,7 +43,8 @@ export const ovsdb = defineSystem<OvsdbKeys>({
     'A separate thread syncs the log, so a slow sync does not delay heartbeats. Long poll intervals of the main loop do: enter them as pauses.',
   needs: 'an election timer from 100 to 600000 ms',
   place: 'a shell on the leader',
-  rollout: 'One command on the leader changes all servers. It may at most double the timer: repeat it.',
+  rollout:
+    'One command on the leader updates all servers. Each command can at most double the timer, so repeat it as needed.',
   maxGrowth: 2,
   names: {
     // ovsdb-tool, ovs-appctl, cluster/status, the log, operators and charms
@@ -55,7 +56,7 @@ export const ovsdb = defineSystem<OvsdbKeys>({
   variant,
   whyNot: (text) =>
     new Set(text.match(/(?<=Election timer: )\d+/g)).size > 1
-      ? 'This text shows different election timers: give the cluster/status of one database.'
+      ? 'This text shows different election timers: provide the cluster/status of one database.'
       : null,
   defaultKeys: { electionTimerMs: 1000 },
   elections: ({ electionTimerMs }) => {
@@ -81,8 +82,8 @@ export const ovsdb = defineSystem<OvsdbKeys>({
   },
   inShort: ({ electionTimerMs }, mark) => `election timer ${electionTimerMs} ms${mark('election-timer')}`,
   notes: [
-    'The range’s width cannot be set: it is always a second.',
-    'ovs-appctl needs the server’s control socket: -t /var/run/ovn/ovnnb_db.ctl, for instance. cluster/status shows the timer.',
+    'The range width is not configurable: it is always one second.',
+    'ovs-appctl needs the server’s control socket: -t /var/run/ovn/ovnnb_db.ctl, for example. cluster/status shows the timer.',
   ],
 });
 
@@ -93,10 +94,10 @@ export const OVSDB_IN_LAB: LabProfile = {
   writesOneByOne: true,
   fixed: {
     electionTimeoutMaxMs: 'OVSDB waits up to a second longer than its election timer.',
-    heartbeatMs: 'OVSDB sends three heartbeats in each election timer.',
+    heartbeatMs: 'OVSDB sends three heartbeats per election timer.',
     preVote: 'OVSDB has no setting for PreVote.',
     checkQuorum: 'OVSDB always has CheckQuorum.',
-    durability: 'OVSDB always writes through to the disk.',
+    durability: 'OVSDB always syncs to disk.',
   },
 };
 
@@ -115,7 +116,7 @@ function variant(given: KeysInText): Variant<OvsdbKeys> {
     const isSeconds = timer < SHORTEST_MS && MAY_BE_SECONDS.test(given.active);
     given.infer('election-timer', isSeconds ? timer * 1000 : timer);
     if (isSeconds)
-      origin.push(`The timer of ${timer} is taken as seconds: OVSDB accepts no less than ${SHORTEST_MS} ms.`);
+      origin.push(`The timer of ${timer} is read as seconds: OVSDB accepts no less than ${SHORTEST_MS} ms.`);
   }
   if (shorter !== undefined && longer !== undefined) {
     origin.push(

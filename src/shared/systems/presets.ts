@@ -16,7 +16,7 @@ export const PRESETS: readonly Preset[] = [
     id: 'raft-paper',
     name: 'Raft paper',
     about:
-      'The 150–300 ms of the paper with 15 ms added to every link, so that about one crash in twenty splits the vote.',
+      'The paper’s 150–300 ms with 15 ms added to every link, so that about one crash in twenty causes a split vote.',
     change: {
       electionTimeoutMinMs: 150,
       electionTimeoutMaxMs: 300,
@@ -31,7 +31,7 @@ export const PRESETS: readonly Preset[] = [
     id: 'narrow',
     name: 'Narrow range',
     about:
-      'Only 5 ms between the shortest and the longest timeout, at 0.5 ms delay: the split-vote rate of the paper’s range at 15 ms, without its waiting.',
+      'A range only 5 ms wide, at 0.5 ms delay: the split-vote rate of the paper’s range at 15 ms, with less waiting.',
     change: {
       electionTimeoutMinMs: 150,
       electionTimeoutMaxMs: 155,
@@ -46,7 +46,7 @@ export const PRESETS: readonly Preset[] = [
     id: 'lan',
     name: 'One data centre',
     about:
-      'Around half a millisecond between servers lets timeouts shrink to 50–100 ms: a crash costs under a tenth of a second.',
+      'With about 0.5 ms between servers, timeouts can shrink to 50–100 ms: a crash costs less than 0.1 s.',
     change: {
       electionTimeoutMinMs: 50,
       electionTimeoutMaxMs: 100,
@@ -61,7 +61,7 @@ export const PRESETS: readonly Preset[] = [
     id: 'wan',
     name: 'Across regions',
     about:
-      'The wide-area setting of Ongaro’s thesis: 30–40 ms one way and timeouts of 300–600 ms, about nine delays wide.',
+      'The wide-area setting of Ongaro’s thesis: 30–40 ms one way and timeouts of 300–600 ms, a range about nine times the delay.',
     change: {
       electionTimeoutMinMs: 300,
       electionTimeoutMaxMs: 600,
@@ -74,9 +74,9 @@ export const PRESETS: readonly Preset[] = [
   },
   {
     id: 'localhost',
-    name: 'Localhost as it is',
+    name: 'Plain localhost',
     about:
-      'No added delay. Loopback takes about 0.05 ms, for which theory has a few split votes in a million: what splits more of them is this machine, its disk and its processors.',
+      'No added delay. Loopback takes about 0.05 ms, for which theory predicts a few split votes per million; any more come from this machine’s disk and CPU.',
     change: {
       electionTimeoutMinMs: 150,
       electionTimeoutMaxMs: 300,
@@ -94,7 +94,7 @@ export const SYSTEM_PRESETS: readonly Preset[] = Object.values(SYSTEMS).map(
   ({ id, name, about, installed }) => ({
     id,
     name,
-    about: `As installed: ${installed.inShort}. ${about}`,
+    about: `Defaults: ${installed.inShort}. ${about}`,
     change: installed.timing,
   }),
 );

@@ -18,19 +18,19 @@ export const rabbitmq = defineSystem<{ readonly pollIntervalMs: number }>({
   id: 'rabbitmq',
   name: 'RabbitMQ',
   about:
-    'A failure detector looks every poll interval whether the leader’s node was heard; after that the election timeout is one poll interval and up to a second.',
+    'A failure detector checks every poll interval whether it heard from the leader’s node; the election timeout is then one poll interval plus up to one second.',
   sources: [
     'rabbitmq/ra src/ra_server_proc.erl (election_timeout_action, node_event and DOWN in follower)',
     'rabbitmq/aten src/aten_detector.erl, aten_emitter.erl',
-    'rabbitmq/rabbitmq-server pull requests 2450 (poll_interval 5000), 6632 (raft.adaptive_failure_detector.poll_interval) and 15564 (more keys)',
+    'rabbitmq/rabbitmq-server pull requests 2450 (poll_interval 5000), 6632 (raft.adaptive_failure_detector.poll_interval) and 15564 (more options)',
     'rabbitmq/ra src/ra_log_wal.erl',
   ],
   validation: notValidated('RabbitMQ'),
   slowDisk:
-    'The WAL is synced by a process apart from the failure detector, so a slow sync delays commits but does not by itself depose the leader.',
+    'The WAL is synced by a process separate from the failure detector, so a slow sync delays commits but does not by itself depose the leader.',
   needs: 'a poll_interval above 0 ms',
   place: 'rabbitmq.conf',
-  rollout: 'Restart one node after the other, each drained first (rabbitmq-upgrade drain).',
+  rollout: 'Drain and restart one node at a time (rabbitmq-upgrade drain).',
   defaultKeys: { pollIntervalMs: 5000 },
   elections: ({ pollIntervalMs }) => ({
     heartbeatMs: BEAT_MS,
@@ -52,7 +52,7 @@ export const rabbitmq = defineSystem<{ readonly pollIntervalMs: number }>({
   names: { [KEY]: [String.raw`aten,\s*\[\s*(?:\{[^}]{0,500}\},\s*){0,50}\{poll_interval`, namesOf(KEY)] },
   inShort: ({ pollIntervalMs }, mark) => `${KEY} ${pollIntervalMs} ms${mark(KEY)}`,
   notes: [
-    'This is for a leader’s node that falls silent: paused, or behind a cut. One that crashes closes its connections, which others notice at once, and then the election timeout is 100–600 ms whatever is set here.',
-    'The range’s width cannot be set. The failure detector’s other settings, its beats of 100 ms among them, have keys only in versions from 2026 on. The sum of a poll’s phase and a drawn second is not quite even; the lab’s nearest range is from one poll interval to two and a second.',
+    'This applies when the leader’s node goes silent (paused or partitioned). A node that crashes closes its connections, which the others notice immediately; the election timeout is then 100–600 ms regardless of this setting.',
+    'The range width is not configurable. The failure detector’s other settings, including its 100 ms heartbeats, are configurable only in versions from 2026 on. The poll phase plus a random second is not quite uniform; the nearest range in the lab runs from one poll interval to two intervals plus one second.',
   ],
 });

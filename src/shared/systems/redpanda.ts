@@ -13,7 +13,7 @@ interface RedpandaKeys {
 export const redpanda = defineSystem<RedpandaKeys>({
   id: 'redpanda',
   name: 'Redpanda',
-  about: 'Looks every 1 to 1.5 election timeouts whether the leader was heard within the last.',
+  about: 'Checks every 1 to 1.5 election timeouts whether it heard from the leader within the last one.',
   sources: [
     'redpanda-data/redpanda src/v/config/configuration.cc (election_timeout_ms, raft_heartbeat_interval_ms)',
     'redpanda-data/redpanda src/v/raft/consensus.cc (should_skip_vote, arm_vote_timeout, get_node_priority, next_target_priority, maybe_step_down)',
@@ -25,7 +25,7 @@ export const redpanda = defineSystem<RedpandaKeys>({
     'Lightweight heartbeats continue while appends are in flight, so a slow sync is assumed not to depose the leader. This is unconfirmed for slow followers and for versions without them.',
   needs: 'an election_timeout_ms above 0, and a raft_heartbeat_interval_ms of 1 or more',
   place: 'a shell with rpk',
-  rollout: 'All brokers take each line at once, without a restart.',
+  rollout: 'Each command applies to all brokers immediately, without a restart.',
   defaultKeys: { electionTimeoutMs: 1500, heartbeatIntervalMs: 150 },
   elections({ electionTimeoutMs, heartbeatIntervalMs }) {
     const longestMs = (1 + JITTER_SHARE) * electionTimeoutMs;
@@ -65,8 +65,8 @@ export const redpanda = defineSystem<RedpandaKeys>({
   inShort: ({ electionTimeoutMs, heartbeatIntervalMs }, mark) =>
     `election_timeout_ms ${electionTimeoutMs}${mark('election_timeout_ms')}, raft_heartbeat_interval_ms ${heartbeatIntervalMs}${mark('raft_heartbeat_interval_ms')}`,
   notes: [
-    'A heartbeat does not restart the timer: a broker looks every T to 1.5 T whether it heard the leader within T, so it waits T to 2.5 T from the last heartbeat.',
-    'Replicas are ranked, and the first one leads where it can. The figures are for its crash: then nobody may stand at its first timeout, and the third replica not before its fourth.',
-    'The range’s width cannot be set. The property is election_timeout_ms, without “raft_” before it.',
+    'A heartbeat does not reset the timer: every T to 1.5 T, a broker checks whether it heard from the leader within T, so it waits T to 2.5 T after the last heartbeat.',
+    'Replicas are ranked by priority, and the first leads whenever it can. The figures are for its crash: no replica may then start an election at its first timeout, and the third not before its fourth.',
+    'The range width is not configurable. The property is election_timeout_ms, without a “raft_” prefix.',
   ],
 });

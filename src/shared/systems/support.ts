@@ -74,5 +74,5 @@ export function whyOverloaded(system: MeasuredSystem | undefined, settings: Clus
   const roundTripMs = 2 * medianOf(slowestLink(settings));
   const most = Math.floor((MOST_BUSY * 1000) / roundTripMs);
   if (settings.clientLoadPerSecond <= most) return null;
-  return `${SYSTEMS[system].name} writes one command in a round trip, here ${Math.round(roundTripMs)} ms: choose a load of at most ${most} a second, not ${settings.clientLoadPerSecond}.`;
+  return `${SYSTEMS[system].name} writes one command per round trip, here ${Math.round(roundTripMs)} ms: use a load of at most ${most} per second, not ${settings.clientLoadPerSecond}.`;
 }

@@ -177,23 +177,23 @@ function configurationOf<Keys>(base: SystemDefinition<Keys>, given: KeysInText):
   if (text.trim() === '') return { system, setting: installed, isAssumed, origin };
   if (given.isLog && defaulted.size > 0) {
     return {
-      problem: `This text has log or metrics lines, and does not show ${[...defaulted].join(', ')}. Give the configuration of ${name} alone, or a startup log that has these values.`,
+      problem: `This text has log or metrics lines, and does not show ${[...defaulted].join(', ')}. Provide only the configuration of ${name}, or a startup log that has these values.`,
     };
   }
   if (given.read.size === 0 && !variant.isRecognised && !hasOtherKeyOf(id, text)) {
     return {
-      problem: `This text sets none of ${name}’s keys for election timing. As installed: ${installed.inShort}.`,
+      problem: `This text sets none of ${name}’s election timing options. Defaults: ${installed.inShort}.`,
     };
   }
   if (given.problem !== null) return { problem: given.problem };
   if (keys === null) {
     const hasBare = definition.bareMs !== undefined && /[:=]\s*\d+\s*(?:[,;}\n]|$)/.test(text);
-    const note = hasBare ? ' Numbers without a unit are nanoseconds there.' : '';
+    const note = hasBare ? ' Numbers without a unit are read as nanoseconds.' : '';
     return { problem: `${name} needs ${needs ?? 'nothing'}.${note}` };
   }
   const setting = settingOf(definition, keys, (key) => (defaulted.has(key) ? ' (default)' : ''));
   if (timingSchema.safeParse(setting.timing).success) return { system, setting, isAssumed, origin };
   return {
-    problem: `${setting.inShort}: the lab knows timeouts from 1 to ${MAX_TIMEOUT_MS} ms, this is beyond.`,
+    problem: `${setting.inShort} is out of range: the lab supports timeouts from 1 to ${MAX_TIMEOUT_MS} ms.`,
   };
 }

@@ -46,7 +46,7 @@ const definitionOf = ({
   id: 'tikv',
   name: 'TiKV',
   about:
-    'Counts base ticks since the last heartbeat, and gives up after a number drawn from a range of its own.',
+    'Counts base ticks since the last heartbeat, and starts an election after a random number of ticks from a configurable range.',
   sources: [
     'tikv/tikv components/raftstore/src/store/config.rs (defaults; validate)',
     'tikv/raft-rs src/raft.rs (reset_randomized_election_timeout; step: votes ignored within the lease)',
@@ -56,10 +56,9 @@ const definitionOf = ({
   slowDisk:
     'With store-io-pool-size 0, the default before 8.0, the threads that send heartbeats also sync the log, so a slow sync acts as a pause. Otherwise separate threads sync it; whether slow followers then depose the leader is unconfirmed.',
   needs:
-    'raft-election-timeout-ticks above raft-heartbeat-ticks, a minimum no lower than it, a maximum above that, and a raft-store-max-leader-lease (9 s as installed) at least one tick shorter than the election timeout',
+    'raft-election-timeout-ticks above raft-heartbeat-ticks, a minimum no lower than it, a maximum above that, and a raft-store-max-leader-lease (default 9 s) at least one tick shorter than the election timeout',
   place: isTiup ? 'the TiUP topology (tiup cluster edit-config)' : 'tikv.toml',
-  rollout:
-    'Restart one store after the other, each after its leaders have moved away (tiup cluster reload does so).',
+  rollout: 'Restart one store at a time, after moving its leaders away (tiup cluster reload does this).',
   defaultKeys: {
     tickMs: 1000,
     heartbeatTicks: 2,
@@ -159,16 +158,16 @@ const definitionOf = ({
       ...(isUsual
         ? []
         : [
-            `${minTicks}${mark('raft-min-election-timeout-ticks')} to ${maxTicks - 1}${mark('raft-max-election-timeout-ticks')} drawn`,
+            `${minTicks}${mark('raft-min-election-timeout-ticks')} to ${maxTicks - 1}${mark('raft-max-election-timeout-ticks')} randomised`,
           ]),
       ...(preVote ? [] : ['no prevote']),
     ].join(', ');
   },
   notes: [
-    'The minimum is one tick above the election timeout: as installed they are equal, and stores ignore votes until they have counted all their ticks, so that one failover in ten takes longer.',
-    'Both ends of the range can be set, in whole ticks. Every region ticks on its own: short ticks cost processor time on stores with many.',
-    'The same on every store. TiKV starts only if raft-store-max-leader-lease is at least one tick shorter than the election timeout.',
-    'Regions without traffic hibernate: their leader sends no heartbeats until something wakes them.',
+    'The minimum is one tick above the election timeout. By default they are equal, and stores ignore votes until they have counted all their ticks, so one failover in ten takes longer.',
+    'Both ends of the range are configurable, in whole ticks. Each region ticks separately, so short ticks cost CPU time on stores with many regions.',
+    'Use the same values on every store. TiKV starts only if raft-store-max-leader-lease is at least one tick shorter than the election timeout.',
+    'Idle regions hibernate: their leader sends no heartbeats until something wakes them.',
   ],
 });
 

@@ -63,7 +63,7 @@ describe('the report of several runs', () => {
     expect(page).toContain(
       'Spurious elections are 3 times as frequent: 150 in 1800.0 s against 50 in 1800.0 s',
     );
-    expect(page).toContain('300 an hour (254–352)');
+    expect(page).toContain('300 per hour (254–352)');
   });
 
   it('of clean trials says that others are left out', async () => {

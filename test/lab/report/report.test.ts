@@ -71,7 +71,7 @@ describe('the report of a run', () => {
     };
     const words = wordsOf(await pageOf({ conditions }));
     expect(words).toContain(
-      'Not compared with a prediction, which does not know these conditions: C 50–60 ms, B→C cut.',
+      'Not compared with a prediction, because the model does not cover these conditions: C 50–60 ms, B→C cut.',
     );
     for (const row of ['Per-node timeouts C 50–60 ms', 'Per-link conditions B→C cut', 'Down E down'])
       expect(words).toContain(row);
@@ -230,8 +230,8 @@ describe('the report of a run', () => {
     const page = await pageOf({ kind: 'steady' }, trials);
     requireWellFormed(page);
     const words = wordsOf(page);
-    expect(words).toContain('Spurious-election rate 3.6 an hour');
-    expect(words).toContain('The run has 200 observations of a steady cluster.');
+    expect(words).toContain('Spurious-election rate 3.6 per hour');
+    expect(words).toContain('The run has 200 steady-state observations.');
     expect(words).toContain('cause: late heartbeat 2');
     expect(page).not.toContain('<h2>Downtime</h2>');
   });
@@ -263,6 +263,6 @@ it.each(['etcd', 'nats', 'ovsdb'] as const)(
 
 it('the report of an import without a system claims none', async () => {
   const page = await pageOf({}, TRIALS, { fileName: 'old', runId: 'old' });
-  expect(page).toContain('): system, durability');
+  expect(page).toContain('(not in the CSV): system, durability');
   expect(page).not.toMatch(/\bUDP\b|same core/);
 });

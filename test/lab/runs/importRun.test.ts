@@ -187,7 +187,7 @@ describe('nothing is left of an import', () => {
     ['an empty file', '', /is empty/],
     ['a file without trials', RECORDS_HEADER, /no trials/],
     [
-      'a trial that is there twice',
+      'a trial that appears twice',
       RECORDS_HEADER + good + good,
       /Line 3, column trial: there is a trial 0 above/,
     ],
@@ -195,14 +195,14 @@ describe('nothing is left of an import', () => {
     [
       'an unknown word',
       RECORDS_HEADER + good.replace(',kill,', ',reboot,'),
-      /^Line 2, column crash_mode: takes kill.* or \w+, but the cell has "reboot"\.$/,
+      /^Line 2, column crash_mode: expected kill.* or \w+, but the cell has "reboot"\.$/,
     ],
     [
       'a word for a number, below lines that end in CR',
       csvOf([trialWith(), trialWith({ trial: 1, downtimeMs: 777 })])
         .replace(',777,', ',soon,')
         .replaceAll('\r\n', '\r'),
-      /^Line 3, column downtime_ms: takes a number, but the cell has "soon"\.$/,
+      /^Line 3, column downtime_ms: expected a number, but the cell has "soon"\.$/,
     ],
     ['a row that is cut off', RECORDS_HEADER + good + good.slice(0, 40), /Line 3 has \d+ fields/],
   ])('of %s', async (_what, csv, words) => {

@@ -240,7 +240,7 @@ describe('runs beside each other', () => {
     ]);
     const [difference] = compared.differences;
     expect(difference?.splitVoteRate.value).toBeNull();
-    expect(difference?.words[1]).toMatch(/observations of a steady cluster need no election\.$/);
+    expect(difference?.words[1]).toMatch(/steady-state observations involve no election\.$/);
   });
 
   it('of a steady cluster have no downtime that could be shorter than a crash’s, and say when none had any', async () => {
@@ -256,7 +256,7 @@ describe('runs beside each other', () => {
     const [first] = await against(crash);
     expect(first).toMatchObject({ medianMs: { value: null }, ks: null });
     expect(first?.words[0]).toBe(
-      'Downtime is not compared: leader crashes always cause one, observations of a steady cluster may have none.',
+      'Downtime is not compared: leader crashes always cause one, steady-state observations may have none.',
     );
     expect(first?.words).toHaveLength(2);
     const [back, calmBoth] = await against(one);

@@ -278,7 +278,7 @@ describe('a simulated sweep', () => {
   it('with a cell that no engine can run is refused before it begins, by name', async () => {
     const sweep = sweepOf({ axes: [{ parameter: 'nodes', values: '5,2' }] });
     await expect(SweepLog.create(folder, sweep, '1.2.3')).rejects.toThrow(
-      /The cell with Nodes 2 cannot be: .*3 nodes/,
+      /The cell with Nodes 2 is invalid: .*3 nodes/,
     );
     expect(await readdir(folder)).toEqual([]);
   });

@@ -23,7 +23,7 @@ it('keeps every digit of a long integer, and refuses a number that has lost some
   expect(told(line('9007199254740993'))).toEqual([
     '1: 9007199254740993 votes for a:9007199254740993 in term 1',
   ]);
-  expect(parsed(line('9007199254740993.0')).failure).toBe('BadLine 1: node: takes text');
+  expect(parsed(line('9007199254740993.0')).failure).toBe('BadLine 1: node: expected text');
 });
 
 it('reads back the client events that it writes', () => {

@@ -83,12 +83,12 @@ describe('a trace', () => {
 
   it.each([
     ['{"type":"voted"', /^trace.jsonl, line 2: this is no JSON: /],
-    ['[1]', 'trace.jsonl, line 2: takes fields.'],
-    ['{"type":"vote","node":"a"}', /^trace.jsonl, line 2: type: takes started, crashed, .* or gaveUp\.$/],
-    ['{"type":"voted","node":"a","term":1}', 'trace.jsonl, line 2: candidate: missing, takes text.'],
+    ['[1]', 'trace.jsonl, line 2: expected fields.'],
+    ['{"type":"vote","node":"a"}', /^trace.jsonl, line 2: type: expected started, crashed, .* or gaveUp\.$/],
+    ['{"type":"voted","node":"a","term":1}', 'trace.jsonl, line 2: candidate: missing, expected text.'],
     [
       '{"type":"voted","node":"a","term":1,"candidate":"b","trem":2}',
-      'trace.jsonl, line 2: there is no "trem" here.',
+      'trace.jsonl, line 2: unknown field "trem".',
     ],
     ['{"type":"voted","node":"a","term":0,"candidate":"b"}', 'trace.jsonl, line 2: term: at least 1.'],
     [

@@ -10,7 +10,7 @@ describe('an experiment that needs a leader', () => {
   it('is refused at 100% loss, with the reason', () => {
     expect(() => {
       requireLeader(experiment('leader-crash', { loss: 1 }));
-    }).toThrow('At 100% loss no message arrives and nobody can lead: set a lower loss.');
+    }).toThrow('At 100% loss no message arrives, so no leader can be elected: set a lower loss.');
   });
 
   it.each([

@@ -94,15 +94,15 @@ describe('advise', () => {
   });
 
   it.each([
-    ['--goal-p99 soon', /--goal-p99 takes a number of milliseconds from 5 to 120000.*; "soon" is not one/],
-    ['--for zookeeper', /--for takes etcd, k3s, consul, .* or rabbitmq; "zookeeper" is not one/],
+    ['--goal-p99 soon', /--goal-p99 must be a number of milliseconds from 5 to 120000.*; got "soon"/],
+    ['--for zookeeper', /--for must be etcd, k3s, consul, .* or rabbitmq; got "zookeeper"/],
     ['--round-trip 2 --latency 1', /use only one/],
-    ['--loss 0.9', /--loss takes a probability from 0 to 0.5.*; "0.9" is not one/],
+    ['--loss 0.9', /--loss must be a probability from 0 to 0.5.*; got "0.9"/],
     ['--present election-timeout=100', /--present needs --for/],
     ['--elections-per-day 3', /--elections-per-day needs --for/],
     ['--for etcd --observed-for 1h', /--observed-for needs --elections-per-day/],
     ['--for etcd --present election-timeout=100', /^etcd needs an election-timeout of at least 5 heartbeat/],
-    ['--max-split 0', /--max-split takes a probability from 0.000001 to 1.*; "0" is not one/],
+    ['--max-split 0', /--max-split must be a probability from 0.000001 to 1.*; got "0"/],
   ])('refuses %s', async (flags, sentence) => {
     const { code, err } = await raftLab(`advise ${flags}`);
     expect(code).toBe(2);

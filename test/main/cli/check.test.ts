@@ -105,7 +105,7 @@ describe('raft-lab check', () => {
   it('says what is wrong with a file, and ends with 2', async () => {
     const wrong = await raftLab('check', saved('wrong.jsonl', example.replace(/.*\n$/, '{}')));
     expect(wrong).toMatchObject({ code: 2, out: '' });
-    expect(wrong.err).toMatch(/^wrong\.jsonl, line 12: type: takes started, /);
+    expect(wrong.err).toMatch(/^wrong\.jsonl, line 12: type: expected started, /);
     const none = join(folder, 'none.jsonl');
     expect((await raftLab('check', none)).err).toBe(`There is no file ${none}.\n`);
     expect((await raftLab('check', folder)).err).toBe(`${folder} is a folder: name a file.\n`);

@@ -21,11 +21,11 @@ it('says which run each sentence is about, even of runs that have the same name'
     }
     const names = [runIds[0]!, runIds[1]!, join(folder, runIds[2]!)];
     const { out } = await raftLab('compare', ...names, '--runs', folder, '--baseline', runIds[1]!);
-    expect(out).toMatch(/ {2}A against B\n {4}The median is 100 ms shorter .*\n/);
+    expect(out).toMatch(/ {2}A vs B\n {4}The median is 100 ms shorter .*\n/);
     expect(out).toMatch(
       /split-vote rates cannot be told apart .*\(95% −[\d.]+ to \+[\d.]+ percentage points\)/,
     );
-    expect(out).toMatch(/ {2}C against B\n {4}The median is 100 ms longer .*\n/);
+    expect(out).toMatch(/ {2}C vs B\n {4}The median is 100 ms longer .*\n/);
   } finally {
     await rm(folder, { recursive: true });
   }

@@ -33,7 +33,7 @@ describe('a delay on the command line', () => {
   });
 
   it('is taken from a CSV file', async () => {
-    const path = join(folder, '.csv');
+    const path = join(folder, 'one way.csv');
     await writeFile(path, 'ms\n0.4\n0.2\n');
     expect(latencyIn(`empirical:${path}`)).toEqual({ kind: 'empirical', samplesMs: [0.2, 0.4] });
   });

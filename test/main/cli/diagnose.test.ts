@@ -171,7 +171,7 @@ it('with nothing to replay it prints the diagnosis and exits with 1', async () =
   );
   expect({ code, err }).toEqual({
     code: 1,
-    err: 'There is nothing to replay: no other settings are advised.\n',
+    err: 'There is nothing to replay: no other settings are recommended.\n',
   });
   expect(out).toContain('Elections');
 });

@@ -33,7 +33,9 @@ it('reads ETCDCTL_* variables, and lets flags override them', () => {
   const { urls, options } = targetOf('--dial-timeout 5s', env);
   expect(urls.map(({ origin }) => origin)).toEqual(['https://127.0.0.1:1', 'https://127.0.0.1:2']);
   expect(options).toMatchObject({ skipTlsVerify: true, requestTimeoutMs: 3000, dialTimeoutMs: 5000 });
-  expect(() => targetOf('', { ...env, ETCDCTL_DIAL_TIMEOUT: 'soon' })).toThrow('ETCDCTL_DIAL_TIMEOUT takes');
+  expect(() => targetOf('', { ...env, ETCDCTL_DIAL_TIMEOUT: 'soon' })).toThrow(
+    'ETCDCTL_DIAL_TIMEOUT must be',
+  );
 });
 
 it.each([

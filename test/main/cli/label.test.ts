@@ -61,8 +61,8 @@ describe('raft-lab label', () => {
   it.each([
     [[], /Specify what to change/],
     [['--pin', '--unpin'], /--pin and --unpin cannot be used together/],
-    [['--name', ' '], /a name is not empty/],
-    [['--tags', 'x'.repeat(25)], /a tag has at most 24/],
+    [['--name', ' '], /a name must not be empty/],
+    [['--tags', 'x'.repeat(25)], /a tag must have at most 24/],
   ])('says what is wrong with %j, and changes nothing', async (flags, words) => {
     const { folder: sweep } = await SweepLog.create(join(folder, 'sweeps'), SWEEP, '1.2.3');
     expect((await raftLab('label', sweep, ...flags)).err).toMatch(words);

@@ -23,7 +23,7 @@ describe('a limit on a run', () => {
 
   it('is broken as well where its number is not known: a check that cannot tell must not pass', () => {
     const check = parseLimit('clients p99 > 2000').check(summary);
-    expect(check).toEqual({ failed: true, value: null, inWords: 'clients’ downtime p99 is not known' });
+    expect(check).toEqual({ failed: true, value: null, inWords: 'clients’ downtime p99 is unknown' });
   });
 
   it.each([
@@ -34,6 +34,6 @@ describe('a limit on a run', () => {
     'downtime p99 > soon',
     'latency p99 > 3',
   ])('of another form is refused with what it looks like: %j', (text) => {
-    expect(() => parseLimit(text)).toThrow('It is a threshold such as "downtime p99 > 2000"');
+    expect(() => parseLimit(text)).toThrow('Use a threshold such as "downtime p99 > 2000"');
   });
 });

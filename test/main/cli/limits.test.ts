@@ -81,7 +81,7 @@ describe.each([
 it.each([
   [PRESENT, 'dotted keys', `${'a.'.repeat(10_000)}a = 1`, /100 levels/],
   [PRESENT, 'variables', `election-timeout=v0\n${lines(5000, (i) => `v${i} = v${i + 1}`)}`, /100 variables/],
-  [PRESENT, 'brackets in a value', `--election-timeout=${'('.repeat(100_000)}1`, /has no number/],
+  [PRESENT, 'brackets in a value', `--election-timeout=${'('.repeat(100_000)}1`, /has no numeric value/],
   [DELAYS, 'nesting', '['.repeat(100_000), /100 levels/],
   [DELAYS, 'lines', '1\n'.repeat(2_000_001), /2,000,000 lines/],
   [DELAYS, 'columns', '1,'.repeat(1001), /1,000 columns/],

@@ -77,7 +77,7 @@ describe('the summary', () => {
       experimentSchema.parse({ kind: 'workload', cluster }),
     );
     expect(stripVTControlCharacters(text)).toMatch(
-      /Throughput +3120 a second\n +offered +5000 a second\n +acknowledged +31.204\n/,
+      /Throughput +3120 per second\n +offered +5000 per second\n +acknowledged +31.204\n/,
     );
   });
 
@@ -95,7 +95,7 @@ describe('the summary', () => {
     const of = (startedOver: number | null) =>
       summarise([{ ...trialRecord(0), startedOver }, trialRecord(1)], null);
     expect(stripVTControlCharacters(summaryAsText(of(3), EXPERIMENT))).toContain(
-      '3 attempts at a trial were spoiled, for example by an early election or a suspended machine, and started over.',
+      '3 trial attempts were invalidated, for example by an early election or a suspended machine, and retried.',
     );
     expect(summaryAsJson(of(3))).toMatchObject({ startedOver: 3 });
     for (const none of [of(0), of(null)]) {
@@ -125,7 +125,7 @@ describe('the summary', () => {
       const text = stripVTControlCharacters(
         summaryAsText(SUMMARY, experimentSchema.parse({ kind, cluster })),
       );
-      expect(text).toMatch(/Split-vote rate +n\/a +There is no split-vote rate: .* need no election\./);
+      expect(text).toMatch(/Split-vote rate +n\/a +There is no split-vote rate: .* involve no election\./);
       expect(text).not.toContain('First-term split rate');
     }
   });
@@ -153,7 +153,7 @@ describe('the summary beside the prediction', () => {
       /Downtime, clean 9 +differs \(KS 0\.\d\d, limit 0\.45 at n = 9\): the cluster is slower/,
     );
     expect(text).toMatch(/Split votes, all 10 +differ: .* predicted, 1\.8–40\.4%, n = 10 measured/);
-    expect(text.indexOf('Kept in')).toBeGreaterThan(text.indexOf('Split votes, all'));
+    expect(text.indexOf('Saved to')).toBeGreaterThan(text.indexOf('Split votes, all'));
   });
 
   it('for machines has verdicts, distances and differences', async () => {

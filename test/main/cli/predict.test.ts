@@ -42,9 +42,9 @@ describe('predict', () => {
 
   it('has what the timeouts cost while no leader crashes, with what that rests on', async () => {
     const out = await asText('--election-timeout 50-100 --trials 0');
-    expect(out).toMatch(/Without a crash\n +Spurious elections +8\.\d a day \(stalls assumed\)\n/);
+    expect(out).toMatch(/Without a crash\n +Spurious elections +8\.\d per day \(stalls assumed\)\n/);
     expect(out).toMatch(
-      / Late or lost heartbeats, by the links’ delay and loss: none predicted\.\n +Stalls .*: 8\.\d a day\.\n/,
+      / Late or lost heartbeats, by the links’ delay and loss: none predicted\.\n +Stalls .*: 8\.\d per day\.\n/,
     );
     const { spurious } = await asJson('--election-timeout 50-100 --trials 0');
     expect(spurious.perDay).toBe(spurious.network + spurious.stalls);

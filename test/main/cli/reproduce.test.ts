@@ -97,12 +97,12 @@ describe('reproduce fig16 of the line without randomness alone', () => {
 describe('what cannot be reproduced gets one sentence', () => {
   it.each<[string, RegExp]>([
     ['fig17', /^reproduce expects fig16 or thesis-wan; got "fig17"\.$/],
-    ['fig16 --lines 150-155,150-156', /^--lines must be a subset of 150-150,.*; "150-156" is not one\.$/],
+    ['fig16 --lines 150-155,150-156', /^--lines must be a subset of 150-150,.*; got "150-156"\.$/],
     ['fig16 --concurrency 0', /a whole number of clusters from 1 to 16/],
     ['thesis-wan --lines 150-155', /^--lines applies only to reproduce fig16/],
     ['thesis-wan --engine processes', /^reproduce thesis-wan needs --engine simulation/],
     ['fig16 --engine steam', /processes or simulation/],
-    ['fig16 --trials 1', /a whole number from 2 to 1000000; "1" is not one/],
+    ['fig16 --trials 1', /a whole number from 2 to 1000000; got "1"/],
     ['fig16 --seed -1', /from 0 to/],
   ])('%s', async (line, sentence) => {
     const { code, out, err } = await reproduce(line);

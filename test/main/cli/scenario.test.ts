@@ -66,7 +66,7 @@ describe('raft-lab scenario', () => {
     );
     expect(code).toBe(2);
     expect(err).toContain('own.yaml:4:');
-    expect(err).toContain('there is no "nod" here');
+    expect(err).toContain('unknown field "nod"');
   });
 
   it('ends with 2 for a name that nothing has, and proposes one', async () => {

@@ -43,9 +43,9 @@ describe('the flags of a sweep', () => {
     ['--vary latency', /--vary must be NAME=VALUES.*"latency"/],
     ['--vary latency=', /--vary must be NAME=VALUES/],
     ['--vary colour=1', /NAME is one of kind, nodes, election-timeout/],
-    ['--vary latency=5..1/1', /leads nowhere/],
+    ['--vary latency=5..1/1', /never reaches its end/],
     ['--vary latency=soon', /"soon" is not a delay/],
-    ['--vary election-timeout-max=100', /^The cell with Maximum election timeout 100 ms cannot be/],
+    ['--vary election-timeout-max=100', /^The cell with Maximum election timeout 100 ms is invalid/],
   ])('are refused in a sentence: %s', (vary, problem) => {
     expect(() => sweepIn(`${SIMULATED} ${vary}`)).toThrow(problem);
   });
@@ -59,6 +59,6 @@ it('the table of a sweep has a unit only where its values have none of their own
   );
   const data = { sweepId: '', startedAt: '', sweep, complete: false, cells, cellsDone: 0, trialsDone: 0 };
   expect(stripVTControlCharacters(sweepAsMap(data, '', 200))).toContain(
-    'down: Latency, ms · across: Heartbeat\n',
+    'rows: Latency, ms · columns: Heartbeat\n',
   );
 });

@@ -45,16 +45,16 @@ describe('what is typed while a cluster runs', () => {
   });
 
   it.each([
-    ['sett x 5', /Unknown command sett here\. Did you mean set\?/],
+    ['sett x 5', /Unknown command sett\. Did you mean set\?/],
     ['set', /^set needs a key: set x 5/],
     ['set x', /^set needs a value: set x 5/],
-    ['get two words', /Unexpected words/],
+    ['get two words', /Unexpected words after get/],
     [`get ${'k'.repeat(201)}`, /1 to 200 characters/],
     ['get ""', /needs a key/],
-    ['via F get x', /no node F: the nodes are A to E/],
+    ['via F get x', /Unknown node F: the nodes are A to E/],
     ['via B logs', /NODE must be followed by set, get or delete/],
     ['logs 0', /expects an entry/],
-    ['exit now', /Unexpected/],
+    ['exit now', /Unexpected now after exit/],
   ])('%s is told what is wrong', (line, message) => {
     expect(() => read(line)).toThrow(message);
   });

@@ -87,12 +87,12 @@ it('prints no password of a URL', async () => {
 
 it.each([
   ['--user root hunter2', 'watch accepts only flags'],
-  ['--user:root:hunter2', 'Unknown flag --user.'],
+  ['--user:root:hunter2', 'Unknown flag --user for watch.'],
   ['--pasword=hunter2', 'Did you mean --password?'],
   ['--password hunter2', '--password needs --user'],
   ['--user hunter2', 'set ETCDCTL_PASSWORD'],
-  ['--endpoints ftp://root:hunter2@127.0.0.1', 'Endpoint 2 is not valid'],
-  ['--endpoints http://127.0.0.1:12/hunter2@127.0.0.1', 'Endpoint 2 is not valid'],
+  ['--endpoints ftp://root:hunter2@127.0.0.1', 'Endpoint 2 is invalid'],
+  ['--endpoints http://127.0.0.1:12/hunter2@127.0.0.1', 'Endpoint 2 is invalid'],
   ['--insecure-transport=hunter2', 'must be true or false'],
   ['--cert package.json', 'needs both --cert and --key'],
   ['--cacert package.json', 'has no PEM certificate'],

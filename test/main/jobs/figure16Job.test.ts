@@ -99,7 +99,7 @@ describe('measuring Figure 16', () => {
 
   it('has lines with randomness alone: the other takes an hour', () => {
     const parsed = measureFigure16RequestSchema.safeParse({ ...REQUEST, lines: [0] });
-    expect(parsed.error?.issues[0]?.message).toContain('the terminal measures it');
+    expect(parsed.error?.issues[0]?.message).toContain('measure it from the command line');
   });
 });
 

@@ -5,7 +5,7 @@ it('says who is in the cluster from an entry on', () => {
   expect(shortCommand({ type: 'servers', voters: [1, 2, 3], learners: [4] })).toBe('ABC+D');
   expect(shortCommand({ type: 'servers', voters: [2], learners: [] })).toBe('B');
   expect(commandInWords({ type: 'servers', voters: [1, 2, 3], learners: [4] })).toBe(
-    'A, B and C vote from here on, and D learns',
+    'A, B and C vote from this entry on, and D is a learner',
   );
-  expect(commandInWords({ type: 'servers', voters: [2], learners: [] })).toBe('B votes from here on');
+  expect(commandInWords({ type: 'servers', voters: [2], learners: [] })).toBe('B votes from this entry on');
 });

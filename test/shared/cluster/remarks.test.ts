@@ -21,18 +21,18 @@ describe('advice on legal settings', () => {
   });
 
   it('warns that a range no wider than the delay splits nearly every election', () => {
-    expect(texts({ electionTimeoutMaxMs: 165 })[0]).toContain('nearly every election splits');
+    expect(texts({ electionTimeoutMaxMs: 165 })[0]).toContain('nearly every election has a split vote');
     expect(texts({ electionTimeoutMaxMs: 180 })[0]).toContain(
       'The range is 2 × the link delay: expect split',
     );
   });
 
   it('warns that equal timeouts leave ties to timer noise', () => {
-    expect(texts({ electionTimeoutMaxMs: 150 })[0]).toContain('All timeouts are the same');
+    expect(texts({ electionTimeoutMaxMs: 150 })[0]).toContain('All timeouts are equal');
   });
 
   it('warns that a round trip longer than the timeout lets no candidate win', () => {
-    expect(texts({ latency: { kind: 'uniform', minMs: 70, maxMs: 90 } })[0]).toContain('candidates give up');
+    expect(texts({ latency: { kind: 'uniform', minMs: 70, maxMs: 90 } })[0]).toContain('candidates time out');
   });
 
   it('warns about loss when one missed heartbeat starts an election, and when loss decides elections', () => {
@@ -43,8 +43,8 @@ describe('advice on legal settings', () => {
 
   it('puts the most harmful first: what leaves no leader, then what splits votes', () => {
     const harms = texts({ loss: 1, heartbeatMs: 200, electionTimeoutMaxMs: 180 });
-    expect(harms.map((text) => /nobody|depose|expect split/.exec(text)?.[0])).toEqual([
-      'nobody',
+    expect(harms.map((text) => /no leader|depose|expect split/.exec(text)?.[0])).toEqual([
+      'no leader',
       'depose',
       'expect split',
     ]);
@@ -53,19 +53,19 @@ describe('advice on legal settings', () => {
   it('explains why localhost shows no split votes, from the measured round trip where there is one', () => {
     const local = { latency: { kind: 'fixed', ms: 0 } } as const;
     expect(texts(local)).toEqual([
-      'note: Loopback takes about 0.05 ms: the network alone splits next to no votes. Add link delay or narrow the range.',
+      'note: Loopback takes about 0.05 ms: the network alone causes almost no split votes. Add link delay or narrow the range.',
     ]);
     expect(texts(local, 0.24)[0]).toContain('Loopback takes about 0.12 ms');
   });
 
   it('notes that an even cluster survives no more crashes than one node fewer', () => {
-    expect(texts({ nodes: 4 })[0]).toBe('note: 4 nodes survive 1 crash, no more than 3 do.');
-    expect(texts({ nodes: 2 })[0]).toBe('note: 2 nodes survive 0 crashes, no more than 1 do.');
+    expect(texts({ nodes: 4 })[0]).toBe('note: 4 nodes tolerate 1 crash, the same as 3.');
+    expect(texts({ nodes: 2 })[0]).toBe('note: 2 nodes tolerate 0 crashes, the same as 1.');
   });
 
   it('speaks of nothing but itself to a cluster of one', () => {
     expect(texts({ nodes: 1, heartbeatMs: 500, electionTimeoutMaxMs: 150 })).toEqual([
-      'note: One node is its own majority: it leads at once and alone.',
+      'note: A single node is its own majority, so it becomes leader immediately.',
     ]);
   });
 });
@@ -74,8 +74,12 @@ describe('late timers', () => {
   it.each([
     [29, 20, null],
     [null, 20, null],
-    [117.3, 20, 'Timers are 117 ms late: 5 nodes are too many here now. Take fewer, or less load.'],
-    [117.3, 0, 'Timers are 117 ms late: 5 nodes are too many here now. Take fewer.'],
+    [
+      117.3,
+      20,
+      'Timers are 117 ms late: 5 nodes are too many for this machine right now. Use fewer nodes or less load.',
+    ],
+    [117.3, 0, 'Timers are 117 ms late: 5 nodes are too many for this machine right now. Use fewer nodes.'],
   ])('of %s ms at %i commands a second and timeouts from 150 ms on', (lateMs, clientLoadPerSecond, text) => {
     expect(latenessRemark({ ...paper, clientLoadPerSecond }, lateMs)?.text ?? null).toBe(text);
   });

@@ -13,7 +13,7 @@ describe('delays in a table', () => {
   it.each<[string, string, readonly number[]]>([
     ['one column', '3\n\n1\n', [1, 3]],
     [
-      'one column with a header, and a column of notes',
+      'the same column with a header, and a column of notes',
       'one_way_ms,note\r\n1.5,\r\n0.2,cold\r\n0.7,"a, b"\r\n',
       [0.2, 0.7, 1.5],
     ],
@@ -68,9 +68,9 @@ describe('delays in a table', () => {
   });
 
   it('say which rows were left out', () => {
-    expect(readDelayFile('ms\n1\nNA\n2', 'write').readAs).toContain('1 row without a value left out');
+    expect(readDelayFile('ms\n1\nNA\n2', 'write').readAs).toContain('1 row without a value skipped');
     expect(readDelayFile(sampleInput('delays-total-row.csv'), 'write').readAs).toBe(
-      '5 values of column rtt_ms; 1 summary row left out, starting at line 7',
+      '5 values of column rtt_ms; 1 summary row skipped, starting at line 7',
     );
   });
 
@@ -79,28 +79,28 @@ describe('delays in a table', () => {
     expect(delaysIn(text, 'avg_ms')).toEqual([2, 5]);
     expect(delaysIn(text, '3')).toEqual([3, 6]);
     expect(() => delaysIn(text, 'p99')).toThrow(
-      'There is no column p99. The columns are min_ms, avg_ms, max_ms.',
+      'There is no column p99. Available columns: min_ms, avg_ms, max_ms.',
     );
   });
 
   it.each([
-    ['min_ms,avg_ms\n1,2', 'Several columns can be delays: min_ms, avg_ms. Name one after the file'],
-    ['13.5,14.5\n12.5,11', 'Several columns can be delays: 1, 2.'],
-    ['time_s,value\n0.1,1.2\n0.2,1.4', 'Several columns can be delays: time_s, value.'],
+    ['min_ms,avg_ms\n1,2', 'Several columns could hold the delays: min_ms, avg_ms. Select one with'],
+    ['13.5,14.5\n12.5,11', 'Several columns could hold the delays: 1, 2.'],
+    ['time_s,value\n0.1,1.2\n0.2,1.4', 'Several columns could hold the delays: time_s, value.'],
     ['latency_ms\n-0.5\n0.4', 'Line 2 has "-0.5"'],
     ['rpc_seconds{quantile="0.5"} 0.01', 'These metrics have no histogram'],
-    ['12,41\n12,53', 'Line 1 has "12,41": one number, or two?'],
+    ['12,41\n12,53', 'Line 1 has "12,41", which could be one number or two.'],
     ['"latency_ms","host"\n"1,234","a"', 'Line 2 has "1,234": write 1.234 or 1234.'],
     ['1\nfast\n', 'Line 2 has "fast"'],
     ['ms\n1\n-4\n', 'Line 3 has "-4"'],
     ['1\n70000\n', 'Line 2 has "70000"'],
-    ['1\n"2\n3', 'Line 2: a quote is opened and not closed'],
+    ['1\n"2\n3', 'Line 2: a quote is not closed'],
     [sampleInput('delays-first-cell-error.csv'), 'Line 2 has the spreadsheet error "#DIV/0!"'],
     ['#WERT!\n1\n2', 'Line 1 has the spreadsheet error "#WERT!"'],
     ['ms\n1\n#N/A\n2', 'Line 3 has the spreadsheet error "#N/A"'],
     ['host,latency_seconds\na,failed\nb,0.021', 'Line 2 has "failed"'],
     ['latency_seconds\nfailed\n0.021', 'Line 2 has "failed"'],
-    ['64,1.5\n64,oops\n64,1.7', 'Several columns can be delays: 1, 2.'],
+    ['64,1.5\n64,oops\n64,1.7', 'Several columns could hold the delays: 1, 2.'],
     ['ms\n10\n12\n14\n16\n52', 'Line 6 has "52", the total of the rows above'],
     ['host,ms\na,10\nb,12\nc,14\nd,16\n,13', 'Line 6 has "13", the average of the rows above'],
     ['ms\n10\n12\nTotal\n22', 'Line 4 has "Total"'],
@@ -160,7 +160,7 @@ describe('round trips that a tool printed are halved:', () => {
   ])('%s', (_tool, text) => {
     expect(delaysIn(text)).toEqual([7.6, 8]);
     const [what] = readDelayFile(text, 'latency').readAs.split('; ');
-    expect(what).toBe('2 answers to ping, halved: a round trip is two ways');
+    expect(what).toBe('2 ping responses, halved to get the one-way delay');
   });
 
   it('but not where the delay is no message’s', () => {
@@ -182,7 +182,7 @@ it('takes the requests of ioping as they are, without the first, which warms the
   expect(readDelayFile(text, 'write')).toEqual({
     delay: { kind: 'empirical', samplesMs: [0.4175, 1.25] },
     facts: { count: 2 },
-    readAs: '2 requests of ioping',
+    readAs: '2 ioping requests',
   });
 });
 

@@ -7,10 +7,10 @@ it.each([
   ['15', '15 ms'],
   ['uniform:30:40', 'uniform 30–40 ms'],
   ['normal:5:1', 'normal 5 ± 1 ms'],
-  ['lognormal:5:0.5', 'lognormal of median 5 ms and σ 0.5'],
-  ['exponential:2.5', 'exponential of mean 2.5 ms'],
-  ['empirical:0.25', '1 sample of median 0.25 ms'],
-  ['empirical:3/1.2345/0.2/9', '4 samples of median 1.23 ms'],
+  ['lognormal:5:0.5', 'lognormal with median 5 ms and σ 0.5'],
+  ['exponential:2.5', 'exponential with mean 2.5 ms'],
+  ['empirical:0.25', '1 sample with median 0.25 ms'],
+  ['empirical:3/1.2345/0.2/9', '4 samples with median 1.23 ms'],
   ['15+1%:uniform:100:200', '15 ms with 1% uniform 100–200 ms'],
 ])('the delay %s reads "%s"', (typed, words) => {
   expect(delayInWords(parseDistribution(typed))).toBe(words);

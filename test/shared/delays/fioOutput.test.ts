@@ -51,7 +51,7 @@ describe('the text output of fio', () => {
     expect(figuresIn(text)).toEqual([2, 4, 9, 1200]);
     const { facts, readAs } = readDelayFile(text, 'write');
     expect(facts).toEqual({});
-    expect(readAs).toMatch(/number is not in the file.*maximum is missing/);
+    expect(readAs).toMatch(/count is not in the file.*maximum is missing/);
   });
 
   it('adds up its jobs', () => {
@@ -99,9 +99,9 @@ describe('the JSON output of fio', () => {
       [5, 99],
       [2010, 1],
     ]);
-    expect(readDelayFile(text, 'write').readAs).toContain('1 job without syncs left out');
+    expect(readDelayFile(text, 'write').readAs).toContain('1 job without syncs skipped');
     expect(readDelayFile(text, 'write', 'slow').facts.count).toBe(100);
-    expect(() => readDelayFile(text, 'write', 'x')).toThrow('The jobs are fast, slow, reader.');
+    expect(() => readDelayFile(text, 'write', 'x')).toThrow('Available jobs: fast, slow, reader.');
   });
 
   it('counts the interim reports of a run once, and separate runs each', () => {
@@ -125,7 +125,7 @@ describe('the JSON output of fio', () => {
 it.each([
   ['a run without syncs', sampleInput('fio-no-sync.txt'), 'ran without --fdatasync or --fsync'],
   ['terse output', '3;fio-3.33;a;0;0;0;0;1.000000%=0;200;8691', 'Use --output-format=normal or json'],
-  ['JSON that is cut off', JSON_TEXT.slice(0, -40), 'The JSON of fio is incomplete'],
+  ['JSON that is cut off', JSON_TEXT.slice(0, -40), 'The fio JSON is incomplete'],
   ['text that is cut off', TEXT.slice(0, TEXT.indexOf('70.00th=[ 7700]')), 'lacks percentiles'],
 ])('fio: %s is refused', (_what, text, words) => {
   expect(() => readDelayFile(text, 'write')).toThrow(words);

@@ -33,20 +33,20 @@ it('keeps both directions where they differ, and the round trip within a site', 
 
 it('places the nodes in the sites that are named', () => {
   expect(placesIn(FULL, ['c', 'C', 'a'])).toBe('c+c+a@c:a=20.5');
-  expect(() => placesIn(FULL, ['a', 'd'])).toThrow('There is no site d. The sites are a, b and c.');
+  expect(() => placesIn(FULL, ['a', 'd'])).toThrow('There is no site d. Available sites: a, b and c.');
 });
 
 it.each([
   [',london,paris\nlondon,,\nparis,,', 'There is no round trip between london and paris'],
-  [',a,b\na,,fast', 'Line 2 has "fast" where a round trip belongs'],
+  [',a,b\na,,fast', 'Line 2 has "fast" instead of a round trip'],
   [',a,b\na,,-3', 'Line 2 has "-3"'],
   [',a,b\na,,"1,200"', 'Line 2 has "1,200": write 1.200 or 1200.'],
   [',a,b\na,0,20,5', 'Line 2 has "5" in a column without a site'],
   [',a,b\na,,1\na,,2', 'Two rows are named a'],
-  [',a,b:1\na,,1', 'Line 1 has "b:1" where the name of a site belongs'],
+  [',a,b:1\na,,1', 'Line 1 has "b:1" instead of a site name, which must'],
   ['0,10,20\n10,0,30\n20,30,0', 'The first row and the first column name the sites'],
   [`${FULL}Average,15,20,25`, 'Line 5 has "Average", which is not a site'],
-  ['', 'This is not a matrix of round trips'],
+  ['', 'This is not a round-trip matrix'],
 ])('refuses %j', (text, words) => {
   expect(() => placesIn(text)).toThrow(words);
 });

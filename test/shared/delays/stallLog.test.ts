@@ -73,7 +73,7 @@ describe('stalls in a log', () => {
 
   it('are shortened to the longest delay, with a note', () => {
     expect(stallsIn(sync('wal:', '1m2.5s'))).toEqual([60_000]);
-    expect(readDelayFile(sync('wal:', '1m2.5s'), 'stall').readAs).toContain('1 value shortened');
+    expect(readDelayFile(sync('wal:', '1m2.5s'), 'stall').readAs).toContain('1 value capped at');
   });
 
   it('need a unit', () => {
@@ -81,7 +81,7 @@ describe('stalls in a log', () => {
   });
 
   it('are neither all syncs nor latency', () => {
-    expect(() => readDelayFile(sync('wal:'), 'write')).toThrow(/only the slow ones.*--stall/);
+    expect(() => readDelayFile(sync('wal:'), 'write')).toThrow(/only slow syncs.*--stall/);
     expect(() => readDelayFile(sync('wal:'), 'latency')).toThrow('not network latency');
   });
 });
@@ -121,7 +121,7 @@ describe('the time that a log covers', () => {
 
   it('says when less than a day is extrapolated', () => {
     const { readAs } = readDelayFile(sync('Mar 3 10:00:00') + sync('Mar 3 22:00:00'), 'stall');
-    expect(readAs).toContain('it covers 12 hours, which makes 4 a day, extrapolated');
+    expect(readAs).toContain('it covers 12 hours, which gives 4 per day, extrapolated');
   });
 });
 

@@ -21,7 +21,7 @@ it.each([
   ],
   [
     findingsOf([stalled(3000, 'process'), election('leader-stall')]),
-    '2 elections in 40 s; both followed a stall of the leader',
+    '2 elections in 40 s; both followed a leader stall',
   ],
   [
     findingsOf([election('unknown'), election('unknown'), election('transfer')]),

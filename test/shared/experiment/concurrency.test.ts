@@ -7,7 +7,7 @@ import { mostClientLoad } from '../../../src/shared/sweep/grid';
 describe('clusters with clients side by side', () => {
   it('says what a given number of real clusters does to what clients wait for', () => {
     expect(crowdedRemark({ engine: 'processes', concurrency: 2 }, 200)).toBe(
-      '2 clusters side by side, each with 200 commands a second, wait for each other’s processors: their latencies and downtimes are then not one cluster’s. auto takes one.',
+      '2 parallel clusters, each with 200 commands per second, compete for CPU, so their latencies and downtimes do not represent a single cluster. auto runs one.',
     );
   });
 

@@ -38,20 +38,23 @@ describe('an experiment', () => {
   });
 
   it.each<[object, string]>([
-    [{ outageMs: 500 }, 'outageMs: leader-crash has no outage: this belongs to leader-partition'],
+    [{ outageMs: 500 }, 'outageMs: leader-crash has no outage: this applies only to leader-partition'],
     [{ kind: 'leader-pause', observeMs: 500 }, 'observeMs: a leader-pause trial ends with recovery'],
     [{ kind: 'leader-pause', outageMs: 500, trialCapMs: 400 }, 'outageMs: the outage must end before'],
     [{ kind: 'leader-pause', trialCapMs: 400 }, 'trialCapMs: the outage must end before'],
-    [{ kind: 'cold-start', crash: 'pause' }, 'crash: this belongs to leader-crash'],
+    [{ kind: 'cold-start', crash: 'pause' }, 'crash: applies only to leader-crash'],
     [
       { kind: 'cold-start', conditions: { synchronisedHeartbeat: false } },
       'conditions.synchronisedHeartbeat: cold-start has no synchronised heartbeat',
     ],
     [
       { kind: 'steady', conditions: { crashOffset: 0.5 } },
-      'conditions.crashOffset: steady has no such moment',
+      'conditions.crashOffset: steady has no heartbeat offset',
     ],
-    [{ environment: { ownLatency: { kind: 'fixed', ms: 1 } } }, 'environment: real nodes take only persist'],
+    [
+      { environment: { ownLatency: { kind: 'fixed', ms: 1 } } },
+      'environment: base latency, processing delay, timer noise',
+    ],
     [
       { environment: { extraEntries: [1, 2] } },
       'environment.extraEntries: real nodes get these entries from their leader: the first number must be the largest',
@@ -65,10 +68,10 @@ describe('an experiment', () => {
       'environment.extraEntries: a working leader makes all logs equal',
     ],
     [{ kind: 'workload' }, 'cluster.clientLoadPerSecond: a workload needs clients'],
-    [{ cluster: { ...withLoad, clients: 5 } }, 'cluster.clients: a load is open or closed'],
+    [{ cluster: { ...withLoad, clients: 5 } }, 'cluster.clients: use either'],
     [
       { engine: 'simulation', cluster: { ...DEFAULT_SETTINGS, clients: 5 } },
-      'cluster.clients: commands take no processor time in a simulation',
+      'cluster.clients: this needs engine: processes, because commands use no CPU time in a simulation',
     ],
     [
       { conditions: { nodeTimeouts: [{ node: 6, range: { minMs: 10, maxMs: 20 } }] } },
@@ -90,11 +93,11 @@ describe('an experiment', () => {
     ],
     [
       { engine: 'simulation', conditions: { leader: 2, down: [2] } },
-      'conditions.leader: node 2 is down or cut off, so it cannot lead',
+      'conditions.leader: node 2 is down or cut off, so it cannot be the leader',
     ],
     [
       { kind: 'cold-start', conditions: { leader: 2 } },
-      'conditions.leader: nobody leads before a cold start',
+      'conditions.leader: there is no leader before a cold start',
     ],
     [
       { conditions: { timeline: [{ atMs: 0, action: { type: 'cut', from: 'leader', to: 7 } }] } },
@@ -106,11 +109,11 @@ describe('an experiment', () => {
     ],
     [
       { conditions: { candidateTimeout: { minMs: 3, maxMs: 2 } } },
-      'conditions.candidateTimeout.maxMs: a range',
+      'conditions.candidateTimeout.maxMs: the minimum must not exceed',
     ],
     [
       { conditions: { crashOffset: 'late' } },
-      'conditions.crashOffset: "uniform", or a share of the heartbeat interval from 0 to 1',
+      'conditions.crashOffset: "uniform", or a fraction of the heartbeat interval from 0 to 1',
     ],
   ])('says what does not go together: %j', (given, start) => {
     expect(problemsOf(given)).toHaveLength(1);

@@ -48,7 +48,7 @@ describe('what a prediction leaves out', () => {
   it('is why real leader crashes are not compared; of others nobody asks', () => {
     const lossy = { conditions: { links: [{ from: 2, to: 3, loss: 0.1 }] } };
     expect(whyNotCompared(experimentSchema.parse(lossy))).toBe(
-      'Not compared with a prediction, which does not know these conditions: B→C loss 10%.',
+      'Not compared with a prediction, because the model does not cover these conditions: B→C loss 10%.',
     );
     expect(whyNotCompared(experimentSchema.parse({ ...lossy, kind: 'steady' }))).toBeNull();
     expect(whyNotCompared(experimentSchema.parse({ conditions: { down: [5] } }))).toBeNull();

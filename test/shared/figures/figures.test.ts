@@ -91,11 +91,11 @@ describe('the other figures', () => {
     const rates = [1, 2, 3, 4].map((n) => ({ n, value: 0.25, interval: { low: 0.1, high: 0.6 } }));
     const svg = splitRateFigure({ rates, predicted: 0.052 });
     requireWellFormed(svg);
-    expect(svg).toContain('95% interval');
+    expect(svg).toContain('95% CI');
     expect(svg).toContain('theory');
     const bare = splitRateFigure({ rates: rates.map((r) => ({ ...r, interval: null })), predicted: null });
     requireWellFormed(bare);
-    expect(bare).not.toContain('95% interval');
+    expect(bare).not.toContain('95% CI');
     expect(splitRateFigure({ rates: [], predicted: null })).not.toMatch(/NaN|Infinity/);
   });
 

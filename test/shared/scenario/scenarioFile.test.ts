@@ -57,9 +57,9 @@ describe('a scenario file', () => {
       'a.yaml:5:19: steps.0.do.0: there is no Q: this cluster has 5 nodes, A to E',
     ],
     ['  - { say: s, do: { type: crash, node: AB } }', 'a.yaml:5:40: steps.0.do.0.node: a node is a letter'],
-    ['  - { say: s, do: { type: explode } }', 'a.yaml:5:27: steps.0.do.0.type: takes crash, restart,'],
+    ['  - { say: s, do: { type: explode } }', 'a.yaml:5:27: steps.0.do.0.type: expected crash, restart,'],
     ['  - { say: s, expect: { term: two } }', 'a.yaml:5:31: steps.0.expect.term: takes a term, or what'],
-    ['  - { say: s, expect: { leeder: A } }', 'a.yaml:5:25: steps.0.expect: there is no "leeder" here'],
+    ['  - { say: s, expect: { leeder: A } }', 'a.yaml:5:25: steps.0.expect: unknown field "leeder"'],
     ['  - { do: { type: heal } }', 'a.yaml:5:5: steps.0.say: missing'],
   ])('names the line and column of what is wrong: %j', (step, start) => {
     expect(() => withSteps(step)).toThrow(LabError);

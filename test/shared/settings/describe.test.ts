@@ -26,15 +26,15 @@ describe('what is not the default in an experiment', () => {
   it('is all told, and defaults are not', () => {
     expect(nonDefaults(USUAL)).toEqual([]);
     expect(nonDefaults(UNUSUAL)).toEqual([
-      'candidates’ timeout 50–100 ms',
+      'candidate timeout 50–100 ms',
       'B 100–120 ms',
-      'offset in the heartbeat 50%',
+      'heartbeat offset 50%',
       'durable write 4 ms',
       'timer noise uniform 0–1 ms',
       'timer tick 4 ms',
       'clock drift 100 ppm',
-      'the network’s own latency 0.2 ms',
-      'bursts of loss 20 ms long, 1000 ms apart, 50% lost',
+      'base network latency 0.2 ms',
+      'loss bursts 20 ms long, 1000 ms apart, 50% lost',
       'unequal logs 2, 1',
     ]);
     const conditions = {
@@ -73,8 +73,8 @@ describe('what is not the default in an experiment', () => {
     );
     const valueOf = (name: string) => settings.find((setting) => setting.name === name)?.values;
     expect(valueOf('loss')).toBeUndefined();
-    expect(valueOf('bursts of loss')).toEqual(['none', '20 ms long, 1000 ms apart, 50% lost']);
-    expect(valueOf('candidates’ timeout')).toEqual(['same', '50–100 ms']);
-    expect(valueOf('single nodes’ timeouts')).toEqual(['none', 'B 100–120 ms']);
+    expect(valueOf('loss bursts')).toEqual(['none', '20 ms long, 1000 ms apart, 50% lost']);
+    expect(valueOf('candidate timeout')).toEqual(['same', '50–100 ms']);
+    expect(valueOf('per-node timeouts')).toEqual(['none', 'B 100–120 ms']);
   });
 });

@@ -136,7 +136,7 @@ describe.each(SETTING_IDS)('%s', (id) => {
 
   it('refuses what is none, with what is allowed', () => {
     for (const text of ['', 'x', '-1', '1e99', 'NaN', '5 miles']) {
-      expect(() => parameter.canonical(text)).toThrow(/ (takes|is not a delay)/);
+      expect(() => parameter.canonical(text)).toThrow(/ (must be|is not a delay)/);
     }
   });
 

@@ -68,7 +68,7 @@ describe('an experiment file', () => {
     ['cluster:\n  nodes: 5\n  nodez: 3', 'a.yaml:3:3: cluster', 'unknown key inside'],
     [
       'cluster:\n  electionTimeoutMinMs: 300\n  electionTimeoutMaxMs: 150',
-      'a.yaml:3:25: cluster.electionTimeoutMaxMs: the election timeout range',
+      'a.yaml:3:25: cluster.electionTimeoutMaxMs: the minimum election timeout must not exceed',
       'reversed range',
     ],
     ['cluster:\n  nodes: 3\n  latency: gamma:1', 'a.yaml:3:12: cluster.latency', 'distribution'],
@@ -79,7 +79,7 @@ describe('an experiment file', () => {
     ],
     [
       'trials: 5\nenvironment:\n  timerNoise: 5',
-      'a.yaml:3:3: environment: real nodes take only persist',
+      'a.yaml:3:3: environment: base latency, processing delay, timer noise',
       'real nodes with',
     ],
     ['cluster: five', 'a.yaml:1:10: cluster', 'no mapping'],
@@ -146,28 +146,31 @@ describe('an experiment file', () => {
   it.each([
     [
       'cluster:\n  latency: 15 apples',
-      /^a\.yaml:2:12: cluster\.latency: takes a delay: .*; "15 apples" is not one$/,
+      /^a\.yaml:2:12: cluster\.latency: expected a delay: .*; got "15 apples"$/,
     ],
-    ['cluster:\n  latency: [1]', /^a\.yaml:2:12: cluster\.latency: takes a delay: /],
+    ['cluster:\n  latency: [1]', /^a\.yaml:2:12: cluster\.latency: expected a delay: /],
     [
       'cluster:\n  latency: {kind: gamma}',
-      /^a\.yaml:2:19: cluster\.latency\.kind: takes fixed, uniform, .* or spikes$/,
+      /^a\.yaml:2:19: cluster\.latency\.kind: expected fixed, uniform, .* or spikes$/,
     ],
-    ['cluster:\n  loss: lots', /takes a share from 0 to 1, or a percentage such as 5%; "lots" is not one$/],
+    ['cluster:\n  loss: lots', /expected a fraction from 0 to 1, or a percentage such as 5%; got "lots"$/],
     [
       'cluster:\n  heartbeatMs: fast',
-      /takes a number of ms, or a time such as 150ms or 0\.15s; "fast" is not one$/,
+      /expected a number of ms, or a time such as 150ms or 0\.15s; got "fast"$/,
     ],
     ['cluster:\n  heartbeatMs: 99s', /^a\.yaml:2:16: cluster\.heartbeatMs: at most 60000$/],
     [
       'axes: [{parameter: loss, values: [0, 1]}]\nstop: {foo: 1}',
-      /^a\.yaml:2:7: stop: .*there is no "foo" here/,
+      /^a\.yaml:2:7: stop: .*unknown field "foo"/,
     ],
-    ['trials: 5\n---\ntrials: 6', /^a\.yaml:2:1: a second document begins here; .* make two files of it\.$/],
-    ['trials: 5\n\tseed: 3', /^a\.yaml:2:1: a tab stands at the beginning/],
-    ['nodes: 3', /^a\.yaml:1:1: there is no "nodes" here; write nodes in cluster$/],
-    ['cluster: {heart_beat: 5}', /there is no "heart_beat" here; write heartbeatMs$/],
-    ['name: "x', /^a\.yaml:1:9: a quote, a bracket, a comma or a colon is missing here\.$/],
+    [
+      'trials: 5\n---\ntrials: 6',
+      /^a\.yaml:2:1: a second document begins here; .* split it into two files\.$/,
+    ],
+    ['trials: 5\n\tseed: 3', /^a\.yaml:2:1: the line is indented with a tab/],
+    ['nodes: 3', /^a\.yaml:1:1: unknown field "nodes"; write nodes in cluster$/],
+    ['cluster: {heart_beat: 5}', /unknown field "heart_beat"; write heartbeatMs$/],
+    ['name: "x', /^a\.yaml:1:9: a quote, bracket, comma or colon is missing here\.$/],
   ])('says what a field takes, in words of its own: %j', (text, words) => {
     expect(() => parseEither(text, 'a.yaml')).toThrow(words);
   });
@@ -181,7 +184,7 @@ describe('an experiment file', () => {
       placesIn('{ sites: [us-east, us-east, london], roundTrips: { london: { us-east: 80 } } }').places,
     ).toEqual(places);
     expect(() => placesIn('{ sites: [a, b, c], roundTrips: { a: { b: far } } }')).toThrow(
-      /^a\.yaml:1:\d+: cluster\.places\.roundTrips\.a\.b: takes a delay/,
+      /^a\.yaml:1:\d+: cluster\.places\.roundTrips\.a\.b: expected a delay/,
     );
     expect(() => placesIn('{ sites: [a, b, c] }')).toThrow('there is no round trip between a and b');
   });

@@ -28,9 +28,7 @@ describe('the knee', () => {
       [2, true],
       [5, false],
     ]);
-    expect(look.sentence).toMatch(
-      /^Framed for each latency: the smallest value of width of the timeout range/,
-    );
+    expect(look.sentence).toMatch(/^Outlined for each latency: the smallest value of timeout range width/);
   });
 
   it('of a time is where it is least', () => {
@@ -52,7 +50,7 @@ describe('the knee', () => {
       const look = lookAt([12, 0.5, 0.1]);
       expect([...look.cells]).toEqual([[2, true]]);
       expect(look.sentence).toMatch(
-        /least p99 downtime where spurious elections, with assumed stalls, are at most one a day\.$/,
+        /lowest p99 downtime where spurious elections, with assumed stalls, are at most one per day\.$/,
       );
       expect([...lookAt([12, 0.5, 0.1], p99, { ...DEFAULT_THRESHOLDS, perDay: 24 }).cells]).toEqual([
         [0, true],
@@ -63,9 +61,9 @@ describe('the knee', () => {
       expect(lookAt([12, 5, 2])).toEqual({
         cells: new Map(),
         sentence:
-          'Nothing is framed: nowhere spurious elections, with assumed stalls, are at most one a day.',
+          'Nothing is outlined: there is no cell where spurious elections, with assumed stalls, are at most one per day.',
       });
-      expect(lookAt([0, 0, 0]).sentence).toMatch(/least p99 downtime\.$/);
+      expect(lookAt([0, 0, 0]).sentence).toMatch(/lowest p99 downtime\.$/);
     });
 
     it('of the cost itself is the shortest from which on it is bearable, which more trials do not change', () => {
@@ -74,7 +72,7 @@ describe('the knee', () => {
         [2, true],
         [3, true],
       ]);
-      expect(look.sentence).toMatch(/stays at most one a day\.$/);
+      expect(look.sentence).toMatch(/stays at or below one per day\.$/);
     });
   });
 });

@@ -46,11 +46,13 @@ describe('the address of a queue', () => {
     'redis://127.0.0.1?x=1',
     'redis://:%zz@127.0.0.1',
   ])('is refused where it is none, with the form that it has: %j', (text) => {
-    expect(() => parseQueueAddress(text)).toThrow('The address of a queue reads redis://HOST:PORT');
+    expect(() => parseQueueAddress(text)).toThrow('A queue address must have the form redis://HOST:PORT');
   });
 
   it('is refused where it is too long to be one', () => {
-    expect(() => parseQueueAddress(`redis://127.0.0.1:6379/${'0'.repeat(600)}`)).toThrow('reads redis://');
+    expect(() => parseQueueAddress(`redis://127.0.0.1:6379/${'0'.repeat(600)}`)).toThrow(
+      'must have the form redis://',
+    );
   });
 
   it('is shown without its password', () => {

@@ -121,8 +121,8 @@ describe('what a cell shows', () => {
       ...empty,
       spurious: { ...NO_CAUSES, elections: 0, observedMs: 1, perHour: { value, low, high } },
     });
-    expect(summaryWords(spurious, of(378, 340, 420))).toBe('378 an hour (340–420)');
-    expect(summaryWords(spurious, of(0, 0, 3.69))).toBe('0.0 an hour (at most 3.7)');
+    expect(summaryWords(spurious, of(378, 340, 420))).toBe('378 per hour (340–420)');
+    expect(summaryWords(spurious, of(0, 0, 3.69))).toBe('0.0 per hour (at most 3.7)');
     expect(summaryWords(spurious, empty)).toBe('n/a');
     expect(tickWords(spurious, 200)).toBe('200/h');
   });
@@ -133,8 +133,8 @@ describe('what a cell shows', () => {
       ...summary(0, 100),
       calculatedSpuriousPerDay,
     });
-    expect(summaryWords(calculated, of(12))).toBe('12 a day (stalls assumed)');
-    expect(summaryWords(calculated, of(0.01))).toBe('3.7 a year (stalls assumed)');
+    expect(summaryWords(calculated, of(12))).toBe('12 per day (stalls assumed)');
+    expect(summaryWords(calculated, of(0.01))).toBe('3.7 per year (stalls assumed)');
     expect(summaryWords(calculated, of(null))).toBe('n/a');
     expect(readingsOf(axes, [cell(0, of(0.001))], calculated)[0]?.short).toBe('<0.01');
     expect(tickWords(calculated, 0.1)).toBe('0.1/day');
@@ -152,10 +152,10 @@ describe('what a cell shows', () => {
 
   it('says what all cells have in common and leaves out what is varied', () => {
     const facts = new Map(baseFacts(sweep));
-    expect(facts.get('shortest election timeout')).toBe('150 ms');
+    expect(facts.get('minimum election timeout')).toBe('150 ms');
     expect(facts.has('latency')).toBe(false);
     expect(facts.has('loss')).toBe(false);
-    expect(facts.get('a cell ends')).toBe('after 1000 trials');
+    expect(facts.get('each cell stops')).toBe('after 1000 trials');
   });
 });
 

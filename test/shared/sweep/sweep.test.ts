@@ -68,12 +68,12 @@ describe('a sweep', () => {
 
   it.each([
     ['an unknown parameter', [{ parameter: 'colour', values: '1' }], /Invalid option/],
-    ['a value twice', [{ parameter: 'latency', values: '5,0,5.0' }], /Latency has 5 twice/],
-    ['no axis', [], /^a sweep varies one setting at least$/],
+    ['a value twice', [{ parameter: 'latency', values: '5,0,5.0' }], /Latency lists 5 twice/],
+    ['no axis', [], /^a sweep must vary at least one setting$/],
     [
       'too many axes',
       ['nodes', 'loss', 'load', 'latency', 'preVote'].map((parameter) => ({ parameter, values: '0' })),
-      /a sweep varies 4 settings at most/,
+      /a sweep can vary at most 4 settings/,
     ],
     [
       'two axes of one parameter',
@@ -97,7 +97,7 @@ describe('a sweep', () => {
         { parameter: 'loss', values: '0..0.5/0.01' },
         { parameter: 'latency', values: '0..50/1' },
       ],
-      /51 × 51 are 2601 cells: a sweep has at most 2500/,
+      /51 × 51 makes 2601 cells: a sweep can have at most 2500/,
     ],
     [
       'a cell whose settings do not go together, by name',
@@ -105,12 +105,12 @@ describe('a sweep', () => {
         { parameter: 'latency', values: '1,2' },
         { parameter: 'electionTimeoutMax', values: '300,100' },
       ],
-      /The cell with Latency 1 ms, Maximum election timeout 100 ms cannot be: .*smaller to the larger/,
+      /The cell with Latency 1 ms, Maximum election timeout 100 ms is invalid: .*must not exceed the maximum/,
     ],
     [
       'a cell whose settings are out of bounds, and what the setting takes',
       [{ parameter: 'electionTimeoutMin', values: '150,59900' }],
-      /The cell with Minimum election timeout 59900 ms cannot be: Election timeout takes at most 60000 ms/,
+      /The cell with Minimum election timeout 59900 ms is invalid: Election timeout must be at most 60000 ms/,
     ],
   ])('is refused with %s', (_what, axes, problem) => {
     expect(problemsOf(axes)).toMatch(problem);
@@ -128,7 +128,7 @@ describe('a sweep that ends its cells by precision', () => {
     const stop = { halfWidth: 0.01 };
     const axes = [{ parameter: 'latency', values: '1,2' }];
     expect(() => sweepSchema.parse({ base: { kind: 'steady' }, axes, stop })).toThrow(
-      /has no elections, so its cells end after a number of trials/,
+      /has no elections, so its cells need a fixed number of trials/,
     );
     expect(sweepSchema.safeParse({ base: { kind: 'cold-start' }, axes, stop }).success).toBe(true);
   });

@@ -258,7 +258,7 @@ describe('the origin', () => {
     ['etcd', sampleInput('etcd-34-pod.yaml'), 'PreVote is off, inferred from etcd 3.4'],
     ['etcd', 'controlPlaneHardwareSpeed: ""', 'Slower on Azure'],
     ['kafka', 'image: apache/kafka:3.7.0\nKAFKA_NODE_ID: 1', 'the figures do not apply'],
-    ['ovsdb', 'OVN_NB_RAFT_ELECTION_TIMER=10', 'taken as seconds'],
+    ['ovsdb', 'OVN_NB_RAFT_ELECTION_TIMER=10', 'read as seconds'],
     ['etcd', 'token: abc\nserver: https://10.0.0.1:6443', 'the defaults of k3s are assumed'],
     ['etcd', 'token: abc\ncni: cilium', 'the defaults of RKE2 are assumed'],
     ['etcd', 'name = "pd-1"\nclient-urls = "http://a:2379"', 'the defaults of PD are assumed'],
@@ -302,7 +302,7 @@ it.each<[SystemId, string, RegExp]>([
   [
     'tikv',
     '| tikv | a:1 | raftstore.raft-heartbeat-ticks | 2 |\n| tikv | b:1 | raftstore.raft-heartbeat-ticks | 3 |',
-    /2 in one place/,
+    /set to both 2 and 3/,
   ],
 ])('%s refuses %j', (id, text, problem) => {
   expect(() => read(id, text)).toThrow(problem);

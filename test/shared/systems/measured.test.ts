@@ -19,7 +19,7 @@ describe('an experiment on etcd', () => {
     expect(etcd({ electionTimeoutMinMs: 300 }).error?.issues[0]?.message).toContain(
       'at least 5 heartbeat-intervals',
     );
-    expect(etcd({ heartbeatMs: 7.5 }).error?.issues[0]?.message).toBe('etcd takes whole milliseconds');
+    expect(etcd({ heartbeatMs: 7.5 }).error?.issues[0]?.message).toBe('etcd accepts only whole milliseconds');
   });
 
   it('is refused with what only the lab’s own nodes have', () => {
@@ -108,7 +108,7 @@ describe('a file', () => {
   it('gets a warning for each setting that the system does not follow, with its line', () => {
     expect(warningsOf('system: ovsdb\ncluster:\n  preVote: true\n  heartbeatMs: 50\n')).toEqual([
       'f.yaml:3:12: preVote is ignored: OVSDB has no setting for PreVote. It is off, not on.',
-      'f.yaml:4:16: heartbeatMs is ignored: OVSDB sends three heartbeats in each election timer. It is 333, not 50.',
+      'f.yaml:4:16: heartbeatMs is ignored: OVSDB sends three heartbeats per election timer. It is 333, not 50.',
     ]);
     expect(
       warningsOf('system: nats\ncluster: { electionTimeout: 500, clientLoadPerSecond: 5 }'),
@@ -151,7 +151,7 @@ describe('a file', () => {
 
   it('is told why NATS has no workload, and nothing else', () => {
     expect(() => parseExperiment('system: nats\nkind: workload', 'f.yaml')).toThrow(
-      /^f\.yaml:2:7: kind: NATS’s streams have leaders of their own$/,
+      /^f\.yaml:2:7: kind: NATS streams have their own leaders$/,
     );
   });
 });

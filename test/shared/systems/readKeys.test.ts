@@ -131,12 +131,12 @@ describe('hashicorp/raft’s keys are found in Go', () => {
       'c.HeartbeatTimeout = 2*time.Second\nc.ElectionTimeout = 2*time.Second\nif c.HeartbeatTimeout == 0 {}';
     expect(keysIn('hashicorp-raft', checked)).toContain(timeout(2000));
     expect(keysIn('hashicorp-raft', 'c.HeartbeatTimeout *= 2')).toMatch(
-      /^problem: HeartbeatTimeout has no number/,
+      /^problem: HeartbeatTimeout has no numeric value/,
     );
     expect(keysIn('hashicorp-raft', 'c.HeartbeatTimeout = fromFlags()')).toMatch(/^problem/);
     expect(keysIn('hashicorp-raft', 'c.HeartbeatTimeout, c.ElectionTimeout = a, b')).toMatch(/^problem/);
     expect(keysIn('hashicorp-raft', 'c.HeartbeatTimeout = 3000')).toMatch(
-      /without a unit are nanoseconds there\.$/,
+      /without a unit are read as nanoseconds\.$/,
     );
   });
 });
@@ -245,7 +245,7 @@ it.each([
   'ETCD_ELECTION_TIMEOUT="1,5s"',
   'ETCD_ELECTION_TIMEOUT={{ etcd_election_timeout }}',
 ])('half a number is none: %s', (text) => {
-  expect(keysIn('etcd', text)).toMatch(/^problem: .* has no number in this text\.$/);
+  expect(keysIn('etcd', text)).toMatch(/^problem: .* has no numeric value in this text\.$/);
 });
 
 it('a system’s PreVote may be off', () => {
@@ -314,14 +314,14 @@ describe('what cannot be taken for sure', () => {
     const text =
       'services:\n  a:\n    environment: {ETCD_ELECTION_TIMEOUT: 1000}\n  b:\n    environment: {ETCD_ELECTION_TIMEOUT: 5000}';
     expect(keysIn('etcd', text)).toBe(
-      'problem: ETCD_ELECTION_TIMEOUT is 1000 in one place of this text and 5000 in another: give the settings of one server.',
+      'problem: ETCD_ELECTION_TIMEOUT is set to both 1000 and 5000 in this text: provide the settings of one server.',
     );
   });
 
   it('is said: a key without a number', () => {
     expect(keysIn('etcd', 'election-timeout:\nheartbeat-interval: 100')).toMatch(/^election|^problem/);
     expect(keysIn('etcd', '--election-timeout=$TIMEOUT')).toBe(
-      'problem: election-timeout has no number in this text.',
+      'problem: election-timeout has no numeric value in this text.',
     );
     expect(keysIn('etcd', '--election-timeout=5000x')).toMatch(/^problem/);
   });

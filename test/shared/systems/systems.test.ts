@@ -91,7 +91,7 @@ describe('the texts', () => {
     expect(text('tikv')).toContain('raft-base-tick-interval = "25ms"');
     expect(text('cockroachdb')).toContain('COCKROACH_STORE_LIVENESS_SUPPORT_DURATION=150ms');
     expect(text('kafka')).toContain('controller.quorum.fetch.timeout.ms=1000');
-    expect(text('nats')).toMatch(/no key/);
+    expect(text('nats')).toMatch(/no option/);
     expect(text('ovsdb')).toBe('ovs-appctl cluster/change-election-timer DATABASE 200');
     expect(text('redpanda')).toContain('rpk cluster config set election_timeout_ms 200');
     expect(text('rabbitmq')).toBe('raft.adaptive_failure_detector.poll_interval = 200');
@@ -245,10 +245,10 @@ describe('what people have', () => {
   it('is not taken for as installed where it has none of the keys, or a key without a number', () => {
     expect(SYSTEMS.etcd.read('election_timeout=500')).toEqual({
       problem:
-        'This text sets none of etcd’s keys for election timing. As installed: election-timeout 1000 ms, heartbeat-interval 100 ms.',
+        'This text sets none of etcd’s election timing options. Defaults: election-timeout 1000 ms, heartbeat-interval 100 ms.',
     });
     const unreadable = SYSTEMS.etcd.read('--election-timeout=$TIMEOUT');
-    expect(unreadable).toEqual({ problem: 'election-timeout has no number in this text.' });
+    expect(unreadable).toEqual({ problem: 'election-timeout has no numeric value in this text.' });
     expect(SYSTEMS.tikv.read('raft-max-election-timeout-ticks = many')).toHaveProperty('problem');
   });
 });
@@ -278,7 +278,7 @@ it.each<[SystemId, number, string]>([
   ['k3s', 2, 'election-timeout 10000 ms, heartbeat-interval 1000 ms'],
   ['vault', 0.6, 'performance_multiplier 3'],
   ['nomad', 20, 'raft_multiplier 10'],
-  ['tikv', 2, 'tick 2000 ms, heartbeat 2, election timeout 10 ticks, 11 to 19 drawn'],
+  ['tikv', 2, 'tick 2000 ms, heartbeat 2, election timeout 10 ticks, 11 to 19 randomised'],
   ['cockroachdb', 2, 'store support 6100 ms, heartbeat 2000 ms, 4 jitter ticks of 1000 ms'],
 ])('the defaults of %s times %d are round values', (id, factor, inShort) => {
   const { follower, heartbeatMs } = SYSTEMS[id].installed.elections;

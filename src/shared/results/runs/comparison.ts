@@ -14,14 +14,16 @@ export const comparisonRequestSchema = z
     runIds: z
       .array(runIdSchema)
       .min(2, 'a comparison needs at least two runs')
-      .max(MOST_COMPARED, `at most ${MOST_COMPARED} runs are compared at once`),
+      .max(MOST_COMPARED, `at most ${MOST_COMPARED} runs can be compared at once`),
     /** The run that the others are compared with. */
     baseline: runIdSchema,
     /** `clean`: without trials that had a timer too late. */
     trials: z.enum(['all', 'clean']),
   })
-  .refine(({ runIds }) => new Set(runIds).size === runIds.length, { error: 'each run is named once' })
-  .refine(({ runIds, baseline }) => runIds.includes(baseline), { error: 'the baseline is one of the runs' });
+  .refine(({ runIds }) => new Set(runIds).size === runIds.length, { error: 'each run may appear only once' })
+  .refine(({ runIds, baseline }) => runIds.includes(baseline), {
+    error: 'the baseline must be one of the runs',
+  });
 export type ComparisonRequest = z.infer<typeof comparisonRequestSchema>;
 
 /** An estimate with its 95% interval; a bound is null with too few trials. */
