@@ -19,14 +19,14 @@ type Joined = (from: NodeId, to: NodeId) => boolean;
 
 /** Which links are left. */
 const TOPOLOGIES: Readonly<Record<string, Joined>> = {
-  'A, the leader, is cut off': (from, to) => from !== A && to !== A,
-  'A still sends, but hears nobody': (_from, to) => to !== A,
-  'A still hears, but reaches nobody': (from) => from !== A,
-  'A and E have lost each other': (from, to) => from + to !== 6 || from === 3,
-  'a ring: each has two neighbours': (from, to) => [1, 4].includes(Math.abs(from - to)),
-  'a star: all reach only C': (from, to) => from === 3 || to === 3,
-  'a follower, E, hears nobody': (_from, to) => to !== 5,
-  'E hears only D': (from, to) => to !== 5 || from === 4,
+  'A is isolated': (from, to) => from !== A && to !== A,
+  'A cannot receive': (_from, to) => to !== A,
+  'A cannot send': (from) => from !== A,
+  'A–E is cut': (from, to) => from + to !== 6 || from === 3,
+  Ring: (from, to) => [1, 4].includes(Math.abs(from - to)),
+  'Star around C': (from, to) => from === 3 || to === 3,
+  'E cannot receive': (_from, to) => to !== 5,
+  'E receives only from D': (from, to) => to !== 5 || from === 4,
 };
 
 const MODES = [
@@ -97,8 +97,8 @@ function outcome(joined: Joined, mode: (typeof MODES)[number], seed: number): st
   const before = committed();
   elected = 0;
   runUntil(SETTLED_MS + WATCHED_MS);
-  if (committed() === before) return 'stands still';
-  return elected === 0 ? 'commits' : 'unrest';
+  if (committed() === before) return 'stalls';
+  return elected === 0 ? 'commits' : 'churn';
 }
 
 /** The same in every run, or the table would say too much. */
