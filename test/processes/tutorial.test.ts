@@ -1,0 +1,96 @@
+// @module-tag slow
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { scratchFolder } from './support';
+import { startWith } from './terminal';
+
+interface Step {
+  /** As on the page, without `$ raft-lab`. */
+  readonly command: string;
+  /** The lines after `>`. */
+  readonly typed: readonly string[];
+  readonly shown: readonly string[];
+}
+
+const page = readFileSync(new URL('../../docs/tutorial.md', import.meta.url), 'utf8');
+
+const steps = [...page.matchAll(/^```console\n(.*?)^```/gms)]
+  .flatMap(([, block = '']) => block.split(/^\$ raft-lab /m).slice(1))
+  .map((text): Step => {
+    const [command = '', ...lines] = text.split('\n');
+    return {
+      command,
+      typed: lines.filter((line) => line.startsWith('> ')).map((line) => line.slice(2)),
+      shown: lines.filter((line) => !line.startsWith('> ')),
+    };
+  });
+
+/**
+ * The part of a line that is the same in every run: the label of a table row, or the first two words of a sentence.
+ * Numbers, units and the letters of nodes are skipped.
+ */
+function labelOf(line: string): string | undefined {
+  const row = /^ *([A-Za-z][a-z, -]+?)(?: {2}|$)/.exec(line)?.[1];
+  const label = row ?? /[A-Za-z][a-z-]{2,}(?: [a-z-]+)?/.exec(line)?.[0];
+  // ", all" and ", clean" appear only if a timer was late.
+  return label?.split(',')[0];
+}
+
+let folder: Awaited<ReturnType<typeof scratchFolder>>;
+
+beforeAll(async () => {
+  folder = await scratchFolder();
+  vi.stubEnv('RAFT_LAB_RUNS', join(folder.path, 'runs'));
+});
+
+afterAll(async () => {
+  vi.unstubAllEnvs();
+  await folder.remove();
+});
+
+/** What a shell makes of `parent/*ending`. */
+function expand(word: string): string[] {
+  const [parent = '', ending] = word.split('/*');
+  if (ending === undefined) return [word];
+  return readdirSync(join(folder.path, parent))
+    .filter((name) => name.endsWith(ending))
+    .map((name) => join(parent, name));
+}
+
+it('every command and its output are found on the page', () => {
+  expect(steps).toHaveLength(page.match(/^\$ /gm)?.length ?? 0);
+  expect(steps.flatMap(({ shown }) => shown.map(labelOf))).toEqual(
+    expect.arrayContaining(['elected in', 'Split-vote rate', 'Failed terms', 'predicted', 'Safety checks']),
+  );
+});
+
+it.each(steps)(
+  'raft-lab $command succeeds and prints the labels shown',
+  async ({ command, typed, shown }) => {
+    const input = typed.length === 0 ? null : `${typed.join('\n')}\n`;
+    const { ended, out, err } = startWith(input, folder.path, ...command.split(' ').flatMap(expand));
+    const { code } = await ended;
+    expect(code, err()).toBe(0);
+    const labels = shown.flatMap((line) => labelOf(line) ?? []);
+    expect(
+      labels.filter((label) => !out().includes(label)),
+      out(),
+    ).toEqual([]);
+  },
+);
+
+it('the sweep finds the range that the page names', () => {
+  const [sweep = ''] = expand('sweeps/*-election-timeout');
+  const [header = [], ...cells] = readFileSync(join(folder.path, sweep, 'cells.csv'), 'utf8')
+    .trim()
+    .split('\r\n')
+    .map((row) => row.split(','));
+  const first = cells.find((cell) => Number(cell[header.indexOf('split_vote_rate_high')]) < 0.01);
+  expect(page).toContain(`150–${first?.[header.indexOf('election_timeout_max_ms')]} ms is the narrowest`);
+});
+
+it('the exports that the page names exist', () => {
+  expect(readdirSync(folder.path)).toEqual(expect.arrayContaining(['comparison.html', 'ranges.html']));
+  expect(readdirSync(join(folder.path, ...expand('runs/*-wide')))).toContain('trials.csv');
+});

@@ -1,0 +1,40 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { z } from 'zod';
+
+const ROOT = new URL('../../', import.meta.url);
+/** Longer than this, the manual is no longer read: shorten another page first. */
+const MOST_WORDS = 25_000;
+
+const read = (path: string): string => readFileSync(new URL(path, ROOT), 'utf8');
+const files = readdirSync(new URL('docs/', ROOT)).filter((name) => name.endsWith('.md'));
+const contents = z
+  .array(z.object({ group: z.string(), pages: z.array(z.string()) }))
+  .parse(JSON.parse(read('docs/contents.json')));
+
+it('docs/contents.json lists every page exactly once', () => {
+  expect(contents.flatMap(({ pages }) => pages.map((page) => `${page}.md`)).sort()).toEqual(
+    [...files].sort(),
+  );
+});
+
+it('the README lists the same pages in the same groups, under their titles', () => {
+  const listed = [...read('README.md').matchAll(/^\| (\w[^|]*?) +\| (\[.*)$/gm)].map(
+    ([, group, links = '']) => ({
+      group,
+      links: links.match(/\[.*?\]\(.*?\)/g),
+    }),
+  );
+  const titleOf = (page: string) => /^# (.*)/.exec(read(`docs/${page}.md`))?.[1];
+  expect(listed).toEqual(
+    contents.map(({ group, pages }) => ({
+      group,
+      links: pages.map((page) => `[${titleOf(page)}](docs/${page}.md)`),
+    })),
+  );
+});
+
+it('the README and the pages have at most 25,000 words, counted as by wc -w', () => {
+  const text = ['README.md', ...files.map((name) => `docs/${name}`)].map(read).join('\n');
+  expect(text.match(/\S+/g)?.length).toBeLessThanOrEqual(MOST_WORDS);
+});
