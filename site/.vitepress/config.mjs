@@ -1,30 +1,11 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { defineConfig } from 'vitepress';
 
 const DOCS = new URL('../../docs/', import.meta.url);
 const ICON = readFileSync(new URL('../../src/renderer/icon.svg', import.meta.url), 'base64');
 
-/** The pages in docs/, in the order in which one needs them; one that is not named here is among the last. */
-const USE = [
-  'live',
-  'measuring',
-  'prediction',
-  'experiments',
-  'sweeps',
-  'machines',
-  'diagnose',
-  'advisor',
-  'real-systems',
-  'scenarios',
-  'logs',
-  'simulation',
-];
-const LOOK_UP = ['glossary', 'inputs', 'files', 'raft', 'safety', 'traces', 'references', 'platforms'];
-const WORK_ON = ['architecture', 'releases'];
-const OTHERS = readdirSync(DOCS)
-  .filter((name) => name.endsWith('.md'))
-  .map((name) => name.slice(0, -3))
-  .filter((name) => ![...USE, ...LOOK_UP, ...WORK_ON].includes(name));
+/** @type {{ group: string, pages: string[] }[]} */
+const CONTENTS = JSON.parse(readFileSync(new URL('contents.json', DOCS), 'utf8'));
 
 export default defineConfig({
   title: 'Raft Lab',
@@ -53,14 +34,12 @@ export default defineConfig({
     outline: [2, 3],
     sidebar: [
       { text: 'Raft Lab', link: '/' },
-      { text: 'Use it', items: USE.map(pageOf) },
-      { text: 'Look it up', items: [...LOOK_UP, ...OTHERS].map(pageOf) },
-      {
-        text: 'Work on it',
-        items: [...WORK_ON.map(pageOf), { text: 'Contributing', link: '/CONTRIBUTING' }],
-      },
+      ...CONTENTS.map(({ group, pages }) => ({ text: group, items: pages.map(pageOf) })),
     ],
-    nav: [{ text: 'Changelog', link: '/CHANGELOG' }],
+    nav: [
+      { text: 'Contributing', link: '/CONTRIBUTING' },
+      { text: 'Changelog', link: '/CHANGELOG' },
+    ],
   },
 });
 
