@@ -45,13 +45,13 @@ const PANELS: Readonly<
     },
   },
   'all keys': {
-    open: () => press('?', 'They work when no text field has the cursor.'),
+    open: () => press('?', 'Shortcuts work when no text field has focus.'),
     leave: closeDialog,
   },
   'the safety checks of a trace': {
     async open() {
       await page.getByRole('button', { name: /^checked/ }).click();
-      await page.getByLabel('A trace', { exact: true }).setInputFiles({
+      await page.getByLabel('Trace', { exact: true }).setInputFiles({
         name: 'trace.jsonl',
         mimeType: 'application/jsonl',
         buffer: Buffer.from(TWO_LEADERS),
@@ -96,7 +96,7 @@ async function closeDialog(): Promise<void> {
 describe.each(['light', 'dark'] as const)('in the %s', (colorScheme) => {
   it.each([
     ['Live', 'Election timeout'],
-    ['Experiments', 'Earlier sweeps'],
+    ['Experiments', 'Saved sweeps'],
     ['Advisor', 'Which system'],
     ['Diagnose', 'Why did my cluster'],
     ['Reference', 'More randomness'],

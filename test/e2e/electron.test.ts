@@ -96,7 +96,7 @@ describe('the Electron app', () => {
     await page.getByRole('button', { name: 'Experiments', exact: true }).click();
     await page.getByRole('button', { name: 'File', exact: true }).click();
     await page.getByRole('button', { name: 'Copy', exact: true }).click();
-    await page.getByText('The file is on the clipboard').waitFor();
+    await page.getByText('Copied to the clipboard').waitFor();
   });
 
   it('broke no rule of its own policy', () => {

@@ -72,7 +72,7 @@ class Walk {
       expect((await this.exportAsShown(run))[0]!['run_id']).toBe(run.runId);
       if (this.random() < 0.7) {
         await this.window.button('Apply to the live cluster').click();
-        await this.window.page.getByText('has the settings of this run').waitFor();
+        await this.window.page.getByText('now uses the settings of this run').waitFor();
         this.setup = run;
       }
       await this.window.button('Live').click();

@@ -22,7 +22,7 @@ afterAll(async () => {
 
 function check(name: string, lines: readonly string[]): Promise<void> {
   const buffer = Buffer.from(lines.join('\n'));
-  return page.getByLabel('A trace', { exact: true }).setInputFiles({ name, mimeType: 'text/plain', buffer });
+  return page.getByLabel('Trace', { exact: true }).setInputFiles({ name, mimeType: 'text/plain', buffer });
 }
 
 function operation(process: number, f: string, value: string): string[] {
@@ -38,7 +38,7 @@ it('a Jepsen history with a stale read shows the operations that prove it, and t
     .getByText(/read "?7"? .* no write in between explains it/)
     .first()
     .waitFor();
-  await dialog.getByText('The whole trace').scrollIntoViewIfNeeded();
+  await dialog.getByText('Full trace').scrollIntoViewIfNeeded();
   await expect
     .poll(() =>
       dialog.evaluate((root) =>

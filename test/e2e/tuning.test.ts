@@ -67,7 +67,7 @@ it('three measured ranges are three points, which export one by one and together
 it('a chart can be enlarged, and Escape restores it', async () => {
   const width = async () => (await window.field('Downtime').boundingBox())!.width;
   const before = await width();
-  await window.button('More on Downtime').click();
+  await window.button('Options for Downtime').click();
   await window.choose('Enlarge');
   expect(await width()).toBeGreaterThan(1100);
   await window.page.keyboard.press('Escape');

@@ -143,7 +143,7 @@ describe('a lab that goes away', () => {
     await page.setViewportSize({ width: 1280, height: 800 });
     await lab.end();
     ended = true;
-    await page.getByRole('alert').getByText('The lab does not answer.').waitFor();
+    await page.getByRole('alert').getByText('The lab is not responding.').waitFor();
     expect(await page.getByRole('button', { name: /^Node A/ }).count()).toBe(1);
   });
 });

@@ -40,11 +40,11 @@ describe('launch', () => {
     await pass(1500);
     lab.lose(1);
     await settle();
-    expect(document.querySelector('[role="alert"]')?.textContent).toContain('The lab does not answer.');
+    expect(document.querySelector('[role="alert"]')?.textContent).toContain('The lab is not responding.');
     expect(button('Crash leader').getAttribute('aria-disabled')).toBe('true');
     lab.lose(5);
     await settle();
-    expect(text()).toContain('open the address that it printed');
+    expect(text()).toContain('open the address it printed');
   });
 });
 
@@ -90,9 +90,7 @@ describe('tuning', () => {
     await pass(1500);
     await type(field('Heartbeat'), 'soon');
     expect(field('Heartbeat').getAttribute('aria-invalid')).toBe('true');
-    expect(field('Heartbeat').getAttribute('aria-description')).toBe(
-      'A number from 0.5 to 60000 ms, please.',
-    );
+    expect(field('Heartbeat').getAttribute('aria-description')).toBe('Enter a number from 0.5 to 60000 ms.');
     await type(field('Link delay, one way'), 'uniform:40:30');
     expect(field('Link delay, one way').getAttribute('aria-description')).toContain('is not a delay');
     expect(lab.calls.some((call) => call.name === 'retune')).toBe(false);
@@ -194,7 +192,7 @@ describe('tuning', () => {
     await click(button('Presets'));
     await click(button(/^etcd/));
     expect(lastCall('retune')).toMatchObject({ preVote: true, checkQuorum: true });
-    expect(text()).toContain('etcd is set. Left as it was: link delay 15 ms, places, load 20/s.');
+    expect(text()).toContain('etcd applied. Unchanged: link delay 15 ms, places, load 20/s.');
     await pass(100);
     await click(button('Presets'));
     await click(button('Narrow range'));
@@ -218,7 +216,7 @@ describe('tuning', () => {
     await pass(1500);
     await type(field('Nodes'), '7');
     await pass(100);
-    expect(text()).toContain('7 nodes, fsync: takes a new cluster.');
+    expect(text()).toContain('7 nodes, fsync: requires a new cluster.');
     expect(lab.calls.some((call) => call.name === 'startCluster')).toBe(false);
     await click(button(/^Restart$/));
     await pass(1500);
@@ -249,11 +247,11 @@ describe('faults', () => {
     await pass(1500);
     await press('p');
     await pass(2000);
-    expect(text()).toMatch(/2 parts: [A-E]/);
+    expect(text()).toMatch(/2 partitions: [A-E]/);
     expect(text()).toContain('old leader');
     await press('h');
     await pass(500);
-    expect(text()).not.toContain('2 parts');
+    expect(text()).not.toContain('2 partitions');
   });
 
   it('parts the cluster into groups by drag and by arrow keys, and says who can still elect', async () => {
@@ -264,7 +262,7 @@ describe('faults', () => {
     const chip = (node: number) => dialog.querySelector<HTMLElement>(`[data-chip="${node}"]`)!;
     const submit = () =>
       dialog.querySelector('form')!.dispatchEvent(new Event('submit', { cancelable: true }));
-    expect(dialog.textContent).toContain('All nodes hear each other.');
+    expect(dialog.textContent).toContain('All nodes can reach each other.');
     chip(4).dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight' }));
     await settle();
     expect(document.activeElement).toBe(chip(4));
@@ -283,7 +281,7 @@ describe('faults', () => {
         [2, 4],
       ],
     });
-    expect(text()).toMatch(/2 parts: A C E/);
+    expect(text()).toMatch(/2 partitions: A C E/);
     await press('g');
     expect(document.querySelector('[aria-label="Side 2"]')!.querySelectorAll('[data-chip]')).toHaveLength(2);
   });
@@ -348,7 +346,7 @@ describe('faults', () => {
     await pass(1500);
     document.querySelector('[data-node="3"]')!.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter' }));
     await settle();
-    await click(button('Own timeout range…'));
+    await click(button('Timeout range…'));
     await type(field('From'), '50');
     document.querySelector('[role="dialog"] form')!.dispatchEvent(new Event('submit', { cancelable: true }));
     await settle();
@@ -361,7 +359,7 @@ describe('faults', () => {
     document.querySelector('[data-node="3"]')!.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter' }));
     await settle();
     await click(button('Slow disk…'));
-    await type(field('A durable write takes'), 'uniform:5:20');
+    await type(field('Write latency'), 'uniform:5:20');
     document.querySelector('[role="dialog"] form')!.dispatchEvent(new Event('submit', { cancelable: true }));
     await settle();
     const delay = { kind: 'uniform', minMs: 5, maxMs: 20 };
@@ -440,10 +438,10 @@ describe('faults', () => {
     await pass(1500);
     await press(' ');
     const terms = async (): Promise<string | undefined> => {
-      await click(button('More on Terms'));
+      await click(button('Options for Terms'));
       await click(button('Show data'));
       const told = document.querySelector('section[aria-label="Terms"] tbody')?.textContent;
-      await click(button('More on Terms'));
+      await click(button('Options for Terms'));
       await click(button('Show chart'));
       return told;
     };
@@ -459,7 +457,7 @@ describe('faults', () => {
       .querySelector('[data-node="1"]')!
       .dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
     await settle();
-    expect(text()).toContain('Restartfrom its disk');
+    expect(text()).toContain('Restartfrom disk');
   });
 });
 
@@ -521,7 +519,7 @@ describe('measuring', () => {
     await pass(66);
     lab.failMeasure('No space left on device');
     await pass(66);
-    expect(text()).toContain('The measurement has ended: No space left on device');
+    expect(text()).toContain('The measurement stopped: No space left on device');
     expect(lab.calls.some(({ name }) => name === 'agreement')).toBe(false);
   });
 
@@ -587,7 +585,7 @@ describe('measuring', () => {
     await pass(4000);
     await press('m');
     await pass(4000);
-    expect(text()).toContain('run before');
+    expect(text()).toContain('previous run');
     await click(button('Runs'));
     await settle();
     expect(document.querySelectorAll('tbody tr')).toHaveLength(2);
@@ -613,7 +611,7 @@ describe('measuring', () => {
   it('shows a chart’s data as a table', async () => {
     const { pass, button } = await measured(4);
     await pass(5000);
-    await click(button('More on Downtime'));
+    await click(button('Options for Downtime'));
     await click(button('Show data'));
     const rows = [...document.querySelectorAll('section[aria-label="Downtime"] tbody tr')];
     const crashes = rows.map((row) => Number(row.children[1]?.textContent));
@@ -667,7 +665,7 @@ describe('finding one’s way', () => {
     const { pass, press, text } = await start();
     await pass(200);
     await press('?');
-    expect(document.querySelector('[role="dialog"]')?.textContent).toContain('Keys');
+    expect(document.querySelector('[role="dialog"]')?.textContent).toContain('Keyboard shortcuts');
     expect(text()).toContain('Select a node');
     expect(text()).toContain('The next failed term');
   });

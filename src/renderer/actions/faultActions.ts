@@ -28,7 +28,7 @@ export function faultActions() {
         ? 'No cluster is running.'
         : null;
   const noFaults = (): string | null =>
-    noCluster() ?? (measurement.running ? 'A measurement is running: faults would spoil it.' : null);
+    noCluster() ?? (measurement.running ? 'Faults cannot be injected while a measurement is running.' : null);
   const noLeader = (): string | null =>
     noFaults() ?? (lab.running?.leader === null ? 'There is no leader right now.' : null);
   const anyCrashed = (): boolean => lab.running?.nodes.some((node) => node.process === 'crashed') ?? false;
@@ -37,7 +37,8 @@ export function faultActions() {
     crashLeader: {
       id: 'crashLeader',
       title: 'Crash leader',
-      about: 'Kills the leader’s process (SIGKILL). The others notice when their election timeouts end.',
+      about:
+        'Kills the leader’s process (SIGKILL). The other nodes notice when their election timeouts expire.',
       group: 'Faults',
       keys: ['k'],
       icon: Skull,
@@ -47,7 +48,7 @@ export function faultActions() {
     restartAll: {
       id: 'restartAll',
       title: 'Restart crashed',
-      about: 'Starts every crashed node again; each recovers term, vote and log from its disk.',
+      about: 'Restarts every crashed node. Each recovers its term, vote and log from disk.',
       group: 'Faults',
       keys: ['r'],
       icon: RotateCcw,
@@ -57,7 +58,7 @@ export function faultActions() {
     addNode: {
       id: 'addNode',
       title: 'Add a node',
-      about: 'Starts one more node. It gets the log first, and votes once it has caught up.',
+      about: 'Adds a node as a learner. It becomes a voter once its log has caught up.',
       group: 'Faults',
       keys: ['n'],
       icon: CirclePlus,
@@ -71,7 +72,7 @@ export function faultActions() {
       id: 'partitionLeader',
       title: 'Partition leader',
       about:
-        'Cuts every link of the leader. It still takes itself for the leader while the others elect a new one.',
+        'Cuts all of the leader’s links. It still considers itself the leader while the others elect a new one.',
       group: 'Faults',
       keys: ['p'],
       icon: Split,
@@ -93,11 +94,11 @@ export function faultActions() {
     heal: {
       id: 'heal',
       title: 'Heal',
-      about: 'Mends every cut and returns every link to the cluster’s delay and loss.',
+      about: 'Restores all cut links and resets every link to the cluster-wide delay and loss.',
       group: 'Faults',
       keys: ['h'],
       icon: HeartPulse,
-      blocked: () => noFaults() ?? (lab.running?.links.length === 0 ? 'No link is cut or changed.' : null),
+      blocked: () => noFaults() ?? (lab.running?.links.length === 0 ? 'No links are cut or modified.' : null),
       run: () => void lab.act({ type: 'heal' }),
     },
     alignTimers: {

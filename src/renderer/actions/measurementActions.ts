@@ -78,7 +78,7 @@ export function measurementActions() {
     stopMeasure: {
       id: 'stopMeasure',
       title: 'Stop measuring',
-      about: 'Ends the measurement; the trials that are done are kept.',
+      about: 'Stops the measurement. Completed trials are kept.',
       group: 'Measure',
       keys: [],
       icon: FlaskConical,
@@ -88,8 +88,7 @@ export function measurementActions() {
     startSweep: {
       id: 'startSweep',
       title: 'Start sweep',
-      about:
-        'Runs the sweep that is written in the form on the Experiments screen; while another runs, it waits in the queue.',
+      about: 'Runs the sweep defined on the Experiments screen, or queues it if another is running.',
       group: 'Measure',
       keys: [],
       icon: Play,
@@ -103,11 +102,11 @@ export function measurementActions() {
     resumeSweep: {
       id: 'resumeSweep',
       title: 'Resume sweep',
-      about: 'Resumes the open sweep, or the one that was stopped last.',
+      about: 'Resumes the open sweep, or the most recently stopped one.',
       group: 'Measure',
       keys: [],
       icon: StepForward,
-      blocked: () => sweeps.blocked ?? (sweeps.unfinished === null ? 'No sweep was stopped.' : null),
+      blocked: () => sweeps.blocked ?? (sweeps.unfinished === null ? 'There is no stopped sweep.' : null),
       run: () => {
         if (sweeps.unfinished !== null) void sweeps.resume(sweeps.unfinished.sweepId);
       },
@@ -116,7 +115,7 @@ export function measurementActions() {
       id: 'stopSweep',
       title: 'Stop sweep',
       about:
-        'Ends the sweep that runs. What is done is kept, and it can be resumed; the next in the queue begins.',
+        'Stops the running sweep and starts the next in the queue. Completed trials are kept, so you can resume it.',
       group: 'Measure',
       keys: [],
       icon: Square,
@@ -141,14 +140,14 @@ export function measurementActions() {
     timelines: {
       id: 'timelines',
       title: 'Timelines',
-      about: 'Every message of the trials on screen, the slowest first.',
+      about: 'Shows every message of the trials on screen, slowest trial first.',
       group: 'Measure',
       keys: ['t'],
       icon: ChartGantt,
       blocked: () => {
         const shown = subject.onScreen;
         if (shown.type === 'none') return shown.why;
-        if (shown.type === 'diagnosis') return 'Open an election in the list: its timeline is there.';
+        if (shown.type === 'diagnosis') return 'Open an election in the list to see its timeline.';
         if (shown.type === 'watch') return 'A watch has no timelines.';
         if (shown.type !== 'run') return 'Open a single run or cell first.';
         return traced(shown.run).length === 0 ? 'No trial has a timeline yet.' : null;
@@ -161,7 +160,7 @@ export function measurementActions() {
     undoRetune: {
       id: 'undoRetune',
       title: 'Undo retune',
-      about: 'Returns the cluster to the settings before the last change.',
+      about: 'Reverts the last change to the cluster settings.',
       group: 'Measure',
       keys: ['mod+z'],
       icon: Undo2,

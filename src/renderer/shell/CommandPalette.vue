@@ -44,7 +44,7 @@ function choose(action: LabAction): void {
       <DialogOverlay class="veil" />
       <DialogContent class="floating palette">
         <DialogTitle class="unseen">Find an action</DialogTitle>
-        <DialogDescription class="unseen">Type a part of its name.</DialogDescription>
+        <DialogDescription class="unseen">Type part of its name.</DialogDescription>
         <ListboxRoot highlight-on-hover>
           <div class="search">
             <Search :size="16" aria-hidden="true" />
@@ -69,7 +69,7 @@ function choose(action: LabAction): void {
               <span class="grow about">{{ action.blocked() ?? action.about }}</span>
               <kbd v-if="action.keys[0]">{{ keyCap(action.keys[0]) }}</kbd>
             </ListboxItem>
-            <p v-if="found.length === 0" class="none soft">No action is called that.</p>
+            <p v-if="found.length === 0" class="none soft">No matching actions.</p>
           </ListboxContent>
         </ListboxRoot>
       </DialogContent>

@@ -10,9 +10,9 @@ const lab = useLabStore();
   <div v-if="lab.connection.kind === 'lost'" class="banner" role="alert">
     <CloudOff :size="16" aria-hidden="true" />
     <p>
-      <strong>The lab does not answer.</strong> The window shows its last state and tries to connect again…
+      <strong>The lab is not responding.</strong> Showing the last known state and reconnecting…
       <template v-if="lab.connection.attempt > 3">
-        If you started Raft Lab again, open the address that it printed.
+        If you restarted Raft Lab, open the address it printed.
       </template>
     </p>
   </div>

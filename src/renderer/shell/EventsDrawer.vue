@@ -59,9 +59,7 @@ watch([() => events.value.at(-1)?.sequence, () => view.eventsOpen], async ([, op
         <span class="text">{{ event.text }}</span>
       </li>
     </ol>
-    <p v-if="events.length === 0" class="none soft">
-      Nothing has happened yet. Crash the leader with K and watch.
-    </p>
+    <p v-if="events.length === 0" class="none soft">No events yet. Press K to crash the leader.</p>
   </aside>
 </template>
 

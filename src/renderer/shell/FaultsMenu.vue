@@ -35,7 +35,7 @@ const faults = Object.values(useActions()).filter((action) => action.group === '
           </span>
           <kbd v-if="action.keys[0]">{{ keyCap(action.keys[0]) }}</kbd>
         </DropdownMenuItem>
-        <p class="menu-label">One node or link: click it in the ring.</p>
+        <p class="menu-label">For a single node or link, click it in the ring.</p>
       </DropdownMenuContent>
     </DropdownMenuPortal>
   </DropdownMenuRoot>

@@ -14,8 +14,8 @@ const GROUPS = ['Faults', 'Measure', 'View'] as const satisfies readonly LabActi
 <template>
   <UiDialog
     v-model:open="view.keysOpen"
-    title="Keys"
-    about="They work when no text field has the cursor."
+    title="Keyboard shortcuts"
+    about="Shortcuts work when no text field has focus."
     wide
   >
     <div class="groups">
@@ -36,7 +36,7 @@ const GROUPS = ['Faults', 'Measure', 'View'] as const satisfies readonly LabActi
               Select a node<span class="about">Shows its details. Enter on a node opens its menu.</span>
             </dd>
             <dt><kbd>Esc</kbd></dt>
-            <dd>Close<span class="about">Closes what is open, and deselects the node.</span></dd>
+            <dd>Close<span class="about">Closes the open dialog or menu, and deselects the node.</span></dd>
           </template>
         </dl>
       </section>

@@ -10,10 +10,10 @@ import { leaderStatus } from './leaderStatus';
 const props = defineProps<{ cluster: ClusterSnapshot }>();
 
 const TIPS = {
-  leading: 'Who leads, and in which term. A new term begins with every election.',
+  leading: 'The current leader and term. Every election starts a new term.',
   electing: 'A majority is connected, but has no leader yet. A leader that is cut off from it cannot commit.',
   noMajority:
-    'Nothing commits until a majority of the voters run and reach each other. Heal the links, or restart or resume nodes.',
+    'Nothing commits until a majority of the voters are running and can reach each other. Heal the links, or restart or resume nodes.',
 };
 const status = computed(() => leaderStatus(props.cluster));
 </script>

@@ -26,7 +26,7 @@ watch(
   <UiDialog
     v-model:open="view.programsOpen"
     title="Programs"
-    about="The programs that new clusters and sweeps of other systems run. Enter a full path, or leave the field empty to search the PATH."
+    about="The binaries used for new clusters and sweeps of other systems. Enter a full path, or leave the field empty to search the PATH."
     wide
   >
     <p v-if="programs === null" class="soft" role="status">Checking…</p>

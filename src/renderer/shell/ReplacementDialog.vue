@@ -11,7 +11,7 @@ const replacement = useReplacementStore();
     open
     :title="replacement.question.title"
     :about="replacement.question.reason"
-    action="End it and continue"
+    action="Stop it and continue"
     @update:open="replacement.question?.answer(false)"
     @submit="replacement.question?.answer(true)"
   />

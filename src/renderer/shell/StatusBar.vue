@@ -27,11 +27,11 @@ const lateFromMs = computed(() => {
   const fromMs = contaminationThresholdMs(lab.cluster.settings);
   return (lab.cluster.timerLateP99Ms ?? 0) > fromMs ? fromMs : null;
 });
-const LATENESS = '99 of 100 election timers fire within this time after their deadline.';
+const LATENESS = '99% of election timers fire within this time of their deadline.';
 const latenessTold = computed(() =>
   lateFromMs.value === null
-    ? `${LATENESS} Late timers fake split votes.`
-    : `${LATENESS} Above ${duration(lateFromMs.value)} a trial counts as contaminated: this machine is too busy. Take fewer nodes or less client load, or close other programs.`,
+    ? `${LATENESS} Late timers cause artificial split votes.`
+    : `${LATENESS} Above ${duration(lateFromMs.value)} a trial counts as contaminated: this machine is too busy. Use fewer nodes or less client load, or close other programs.`,
 );
 const contaminated = computed(() => {
   const run = subject.onScreen.type === 'run' ? subject.onScreen.run : null;
@@ -51,7 +51,7 @@ const contaminated = computed(() => {
         @click="view.eventsOpen = !view.eventsOpen"
       >
         <ChevronUp :size="13" aria-hidden="true" />
-        <span v-if="latest === undefined" class="faint">Nothing has happened yet.</span>
+        <span v-if="latest === undefined" class="faint">No events yet.</span>
         <span v-else :key="latest.sequence" class="event"
           ><EventTime :at-ms="latest.atMs" /> {{ latest.text }}</span
         >
@@ -79,7 +79,7 @@ const contaminated = computed(() => {
         </div>
       </UiTip>
     </dl>
-    <PopoverButton label="Details" :icon="Info" tip="Frame rate and process ids." side="top"
+    <PopoverButton label="Details" :icon="Info" tip="Frame rate and process IDs." side="top"
       ><WindowDetails
     /></PopoverButton>
   </footer>

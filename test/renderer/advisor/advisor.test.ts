@@ -52,7 +52,7 @@ describe('the advisor screen', () => {
     expect(questions()).toHaveLength(1);
     expect(open.text()).toMatch(/Recommended ?200–400 ms election timeout ?50 ms heartbeat/);
     expect(open.text()).toMatch(/p99 downtime ≤ 500 ms ?all inputs assumed ?340 ms ?met/);
-    expect(open.text()).toMatch(/split votes ≤ 1.0% ?all inputs assumed ?0.18% ?met ?0.20% \(.*\) holds/);
+    expect(open.text()).toMatch(/split votes ≤ 1.0% ?all inputs assumed ?0.18% ?met ?0.20% \(.*\) passes/);
     expect(open.text()).toMatch(/spurious elections ≤ 1 a day.*calculated/);
   });
 
@@ -94,9 +94,9 @@ describe('the advisor screen', () => {
     await openAdvisor();
     expect(open.text()).toMatch(/Simulating elections over many ranges/);
     await click(open.button('Stop'));
-    expect(open.text()).toMatch(/press Ask again/);
+    expect(open.text()).toMatch(/press Recalculate/);
     open.lab.adviceWaits = false;
-    await click(open.button('Ask again'));
+    await click(open.button('Recalculate'));
     expect(open.text()).toMatch(/Recommended/);
   });
 
@@ -105,7 +105,7 @@ describe('the advisor screen', () => {
     await type(open.field('Downtime, p99'), '20');
     vi.advanceTimersByTime(400);
     await settle();
-    expect(open.text()).toMatch(/No setting meets all goals\. The nearest ?50–70 ms/);
+    expect(open.text()).toMatch(/No setting meets all goals\. Closest match ?50–70 ms/);
     expect(open.text()).toMatch(/missed/);
   });
 
@@ -141,7 +141,9 @@ describe('the advisor screen', () => {
     await open.pass(99);
     await click(open.button('Measure 100 crashes'));
     expect(open.lab.calls.map(({ name }) => name)).not.toContain('measure');
-    expect(useAdvisorStore().uncheckable).toBe('The check needs all nodes up and alike. Here: E down.');
+    expect(useAdvisorStore().uncheckable).toBe(
+      'The check needs all nodes running and configured identically. Currently: E down.',
+    );
   });
 
   it('measures crashes as the advice assumes them: with the environment’s durable writes and without clients', async () => {
@@ -268,7 +270,7 @@ describe('the environment form', () => {
     const quiet = cluster({ persistP99Ms: null });
     expect(environmentOfCluster(quiet, FIRST_ENVIRONMENT)).toMatchObject({ persistMs: 0.6, persistP99Ms: 3 });
     expect(unmeasuredTails(quiet).join()).toMatch(
-      /^There were too few durable writes for a p99, so 5 medians/,
+      /^There were too few durable writes for a p99, so it is assumed to be 5 times the median/,
     );
     const unknown = cluster({ persistMs: null, persistP99Ms: null, roundTripP99Ms: null });
     expect(environmentOfCluster(unknown, FIRST_ENVIRONMENT)).toMatchObject({

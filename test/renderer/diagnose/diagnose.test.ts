@@ -108,7 +108,7 @@ describe('the files', () => {
     waiting[0]!(STALLS);
     await settle();
     expect(text()).toContain('The diagnosis was cancelled.');
-    await click(button('Read again'));
+    await click(button('Retry'));
     await reached(2);
     drop({ 'm2.log': 'text' });
     await reached(3);
@@ -153,7 +153,7 @@ describe('the elections', () => {
     });
     const { text } = await diagnosed(diagnosisOf(findingsOf([unknown])));
     expect(text()).toContain('Possible causes: crash or partition.');
-    expect(text()).toContain('To decide: The log of m1.');
+    expect(text()).toContain('To narrow it down: The log of m1.');
     expect(text()).toContain('m2.log:7<img src=x> lost');
     expect(document.querySelector('img')).toBeNull();
   });
@@ -193,7 +193,7 @@ describe('the elections', () => {
     ]);
     await click(button('Open timeline'));
     await click(button('Next event'));
-    expect(text()).toContain('0 ms: m2 has a majority of the votes, and leads term 3.');
+    expect(text()).toContain('0 ms: m2 wins a majority of the votes and becomes leader of term 3.');
     await click(button('Previous election'));
     expect(text()).toContain('Term 2, won by m2');
   });
@@ -233,7 +233,7 @@ describe('the remedy', () => {
       present: STALLS.remedy.change!.setting.text,
       environment: { nodes: 3 },
     });
-    await shows('This verdict is for the configuration that Diagnose advises');
+    await shows('This verdict is for the configuration that Diagnose recommends');
     await click(button('Undo'));
     expect(useAdvisorStore().inputs).toEqual(before);
   });
@@ -289,7 +289,7 @@ describe('a watch', () => {
     await fill('[aria-label="Endpoints"]', '127.0.0.1:1\n127.0.0.1:2');
     await fill('[type="password"]', 's3cret');
     await click(button('Start watching'));
-    await shows('A password needs a user.');
+    await shows('Enter a user name for this password.');
     await fill('[aria-label="User"]', 'root');
     await click(button('Start watching'));
     expect(lab.diagnosis.watchRequests).toMatchObject([
@@ -314,9 +314,9 @@ describe('a watch', () => {
     );
     await shows('1 election and 1 pause seen');
     expect(text().match(/\(\w+\)/g)).toEqual(['(UTC)', '(lost)', '(elected)', '(pause)', '(leads)']);
-    expect(text()).toContain('No leader is seen.');
+    expect(text()).toContain('No leader is visible.');
     expect(text()).toContain('longest 1.5 s');
-    expect(text()).toContain('not the downtime of clients');
+    expect(text()).toContain('not client downtime');
     await click(button('Stop watching'));
     await shows('raft-lab advise --for etcd');
     expect(text()).toContain('The watch has ended.');
@@ -328,7 +328,7 @@ describe('a watch', () => {
     await click(button('Start watching'));
     await shows('Watching.');
     lab.diagnosis.watchProblem = 'The lab is not connected.';
-    await shows('The watch broke off');
+    await shows('The watch was interrupted');
     expect(text()).not.toContain('Watching.');
   });
 });

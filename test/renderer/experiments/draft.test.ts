@@ -35,7 +35,7 @@ describe('the form of a sweep', () => {
       '20',
     ]);
     expect(readAxis({ key: 0, parameter: 'latency', text: 'soon' }).problem).toContain('is not a delay');
-    expect(readAxis({ key: 0, parameter: 'nodes', text: '3,3' }).problem).toBe('3 is there twice.');
+    expect(readAxis({ key: 0, parameter: 'nodes', text: '3,3' }).problem).toBe('3 is listed twice.');
   });
 
   it('counts cells and crashes before it is started', () => {
@@ -219,7 +219,7 @@ describe('the time a sweep may take', () => {
   it('is told as the longest where cells end when they are precise enough: how many trials that takes is not known', () => {
     const precise = sweepSchema.parse({ base: {}, axes: sweep.axes, stop: { halfWidth: 0.01 } });
     const counted = sweepSchema.parse({ base: {}, axes: sweep.axes });
-    expect(estimateInWords(precise, 1000, null)).toBe('at most about 15 min');
+    expect(estimateInWords(precise, 1000, null)).toBe('up to about 15 min');
     expect(estimateInWords(counted, 1000, null)).toBe('about 15 min');
   });
 

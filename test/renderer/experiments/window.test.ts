@@ -17,7 +17,7 @@ describe('experiments', () => {
   it('offers questions, a form, and says what is kept when nothing is yet', async () => {
     const { text } = await experiments();
     expect(text()).toContain('How wide must the range be?');
-    expect(text()).toContain('Your own sweep');
+    expect(text()).toContain('Custom sweep');
     expect(text()).toContain('None yet.');
   });
 
@@ -27,7 +27,9 @@ describe('experiments', () => {
       ['{ engine: processes, concurrency: 2, cluster: { clientLoadPerSecond: 200 } }'],
       'busy.yaml',
     );
-    const input = document.querySelector<HTMLInputElement>('input[type="file"][aria-label^="A sweep’s"]')!;
+    const input = document.querySelector<HTMLInputElement>(
+      'input[type="file"][aria-label="Sweep or experiment file"]',
+    )!;
     Object.defineProperty(input, 'files', { value: [file], configurable: true });
     input.dispatchEvent(new Event('change'));
     await vi.waitFor(
@@ -36,7 +38,7 @@ describe('experiments', () => {
       },
       { timeout: 30_000 },
     );
-    await click(button('Take auto'));
+    await click(button('Use auto'));
     expect(text()).not.toContain('clusters side by side');
   });
 
@@ -68,12 +70,12 @@ describe('experiments', () => {
     first.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
     await settle();
     expect(document.activeElement?.getAttribute('data-cell')).not.toBe(first.getAttribute('data-cell'));
-    expect(document.querySelector('[aria-label="The cell"]')?.textContent).toContain('median downtime');
+    expect(document.querySelector('[aria-label="Cell details"]')?.textContent).toContain('median downtime');
     document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
     await settle();
-    expect(text()).toContain('Back to the map');
-    await click(button('Back to the map'));
-    expect(text()).not.toContain('Back to the map');
+    expect(text()).toContain('Back to the sweep');
+    await click(button('Back to the sweep'));
+    expect(text()).not.toContain('Back to the sweep');
     expect(cells()).toHaveLength(72);
   });
 
@@ -89,7 +91,7 @@ describe('experiments', () => {
     failed.focus();
     failed.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
     await settle();
-    expect(document.querySelector('[aria-label="The cell"]')?.textContent).toContain('No leader lasts.');
+    expect(document.querySelector('[aria-label="Cell details"]')?.textContent).toContain('No leader lasts.');
     expect(document.querySelector('[aria-label="Messages"]')?.textContent.trim()).toBe('');
     await click(button('All experiments'));
     expect(text()).toContain('complete, 1 failed');
@@ -112,7 +114,7 @@ describe('experiments', () => {
 
   describe('while a sweep runs', () => {
     const queue = (): string[] =>
-      [...document.querySelectorAll('[aria-label="Waiting sweeps"] li')].map((row) =>
+      [...document.querySelectorAll('[aria-label="Queued sweeps"] li')].map((row) =>
         row.textContent.replace(/\s+/g, ' ').trim(),
       );
 
@@ -124,7 +126,7 @@ describe('experiments', () => {
       await pass(99);
       await click(button('All experiments'));
       await click(button('Does a faster heartbeat help?'));
-      await click(button('How much loss can it bear?'));
+      await click(button('How much loss is tolerable?'));
       await pass(33);
       return open;
     }
@@ -133,7 +135,7 @@ describe('experiments', () => {
       const { button, pass, text, lab } = await threeStarted();
       expect(queue()).toEqual([
         expect.stringMatching(/^1 ?Does a faster heartbeat help\? ?\d+ cells, [\d\s]+ trials ?about \d+ /),
-        expect.stringMatching(/^2 ?How much loss can it bear\?/),
+        expect.stringMatching(/^2 ?How much loss is tolerable\?/),
       ]);
       expect(text()).toMatch(/waiting.*waiting.*running/);
       expect(button('Queue sweep').getAttribute('aria-disabled')).toBe('false');
@@ -146,10 +148,10 @@ describe('experiments', () => {
 
     it('the order of those that wait can be changed, and one taken out stays in the list', async () => {
       const { button, pass, text } = await threeStarted();
-      await click(button('Run How much loss can it bear? next'));
+      await click(button('Run How much loss is tolerable? next'));
       await pass(33);
       expect(queue()[0]).toMatch(/^1 ?How much loss/);
-      await click(button('Take Does a faster heartbeat help? out of the queue'));
+      await click(button('Remove Does a faster heartbeat help? from the queue'));
       await pass(33);
       expect(queue()).toHaveLength(1);
       expect(text()).toContain('0 of 36 cells done');
@@ -157,7 +159,7 @@ describe('experiments', () => {
 
     it('the one that is looked at stays open when the next begins, with all its cells', async () => {
       const { pass, text } = await threeStarted();
-      await click(document.querySelector('[aria-label="The running sweep"] .name')!);
+      await click(document.querySelector('[aria-label="Running sweep"] .name')!);
       await pass(3000);
       expect(text()).toContain('72 cells, 72 000 trials');
       expect(cells()).toHaveLength(72);
@@ -166,14 +168,14 @@ describe('experiments', () => {
 
     it('an open one that waits says so, and can be told not to', async () => {
       const { button, pass, text } = await threeStarted();
-      await click(document.querySelector('[aria-label="Waiting sweeps"] .name')!);
-      expect(text()).toContain('waits for its turn');
-      await click(button('Leave the queue'));
+      await click(document.querySelector('[aria-label="Queued sweeps"] .name')!);
+      expect(text()).toContain('queued');
+      await click(button('Remove from queue'));
       await pass(33);
       expect(text()).toMatch(/stopped: 0 of \d+ cells done/);
       await click(button('Resume'));
       await pass(33);
-      expect(text()).toContain('waits for its turn');
+      expect(text()).toContain('queued');
     });
   });
 
@@ -223,7 +225,7 @@ describe('experiments', () => {
     expect(document.querySelector('tbody .name')?.textContent).toContain('Servers');
     await click(button('Pin Servers'));
     expect(button('Pin Servers').getAttribute('aria-pressed')).toBe('true');
-    expect(text()).not.toContain('No sweep has all these words');
+    expect(text()).not.toContain('No sweeps match your search');
   });
 
   it('draws one parameter as a line, whose values the keyboard reaches', async () => {
@@ -234,7 +236,7 @@ describe('experiments', () => {
     const plot = document.querySelector<HTMLElement>('[role="application"]')!;
     plot.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
     await settle();
-    expect(document.querySelector('[aria-label="The cell"]')?.textContent).toMatch(/Nodes\s*3/);
+    expect(document.querySelector('[aria-label="Cell details"]')?.textContent).toMatch(/Nodes\s*3/);
   });
 });
 
@@ -255,10 +257,10 @@ describe('one’s own sweep', () => {
     const { button, field, pass } = open;
     await pass(1500);
     await click(button('Experiments'));
-    await click(button('As the live cluster'));
+    await click(button('From the live cluster'));
     await type(field('Values of Latency'), '5,10');
-    await type(field('Trials a cell'), '50');
-    document.querySelector('form[aria-label="Your own sweep"]')?.dispatchEvent(new Event('submit'));
+    await type(field('Trials per cell'), '50');
+    document.querySelector('form[aria-label="Custom sweep"]')?.dispatchEvent(new Event('submit'));
     await settle();
     expect(lastCall('startSweep')).toMatchObject({
       base: { cluster: { nodes: 7, electionTimeoutMinMs: 200, clientLoadPerSecond: 0 } },
@@ -286,10 +288,10 @@ describe('sweeps on several machines', () => {
     const { button, field, pass, text, lab } = await experiments();
     await click(button('several machines'));
     expect(text()).toContain('Until you connect, sweeps run on this machine.');
-    await type(field('Address of the queue'), 'redis://10.0.0.9');
+    await type(field('Queue address'), 'redis://10.0.0.9');
     await click(button('Connect'));
     expect(document.querySelector('[role="alert"]')?.textContent).toContain('no queue at redis://10.0.0.9');
-    await type(field('Address of the queue'), 'redis://127.0.0.1');
+    await type(field('Queue address'), 'redis://127.0.0.1');
     await click(button('Connect'));
     expect(text()).toContain('raft-lab worker redis://127.0.0.1');
 
@@ -307,7 +309,7 @@ describe('sweeps on several machines', () => {
   it('are verified with a CA file, which is offered only with TLS', async () => {
     const { button, text, lab } = await experiments();
     const share = vi.spyOn(lab.sweeps, 'shareSweeps');
-    const inputs = () => document.querySelectorAll<HTMLInputElement>('[aria-label="Where it runs"] input');
+    const inputs = () => document.querySelectorAll<HTMLInputElement>('[aria-label="Run on"] input');
     const fill = async (index: number, value: string) => {
       inputs()[index]!.value = value;
       inputs()[index]!.dispatchEvent(new Event('input'));
@@ -334,6 +336,6 @@ describe('sweeps on several machines', () => {
     expect(text()).toContain('It does not answer.');
     await click(button('this machine'));
     expect(text()).not.toContain('It does not answer.');
-    expect(document.querySelector('[aria-label="Where it runs"] input')).toBeNull();
+    expect(document.querySelector('[aria-label="Run on"] input')).toBeNull();
   });
 });

@@ -61,7 +61,7 @@ describe('what is said of a saved file', () => {
     expect(texts()).toEqual([
       'done: trials.csv saved as /home/me/trials.csv',
       'problem: trials.csv was not saved: you cancelled it.',
-      expect.stringMatching(/^problem: trials.csv could not be saved as .* room on its disk\.$/),
+      expect.stringMatching(/^problem: trials.csv could not be saved as .* enough free space\.$/),
     ]);
   });
 

@@ -10,7 +10,7 @@ describe('who takes part, beside Measure', () => {
       inFull: 'D is down or cut off: without the leader, 3 of 5 are left to vote in each trial.',
     });
     expect(participationOf('steady', { ...DEFAULT_CONDITIONS, down: [4, 5] }, 5)?.inFull).toBe(
-      'D, E are down or cut off, and left so in all trials.',
+      'D, E are down or cut off, in every trial.',
     );
   });
 });

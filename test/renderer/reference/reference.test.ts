@@ -38,8 +38,8 @@ describe('the Reference screen', () => {
     await click(button('Reproduce'));
     await finished('reproduceFigure16', FIGURE_16_LINES.length);
     expect(askedFor('reproduceFigure16')[0]).toEqual({ line: 1, trials: 1000, seed: 1 });
-    expect(text()).toContain('not judged: luck alone');
-    expect(text()).toMatch(/(Reproduced: every judged line|Not reproduced: \d lines? outside)/);
+    expect(text()).toContain('not judged: depends on chance');
+    expect(text()).toMatch(/(Reproduced: every judged line|Not reproduced: \d lines? out of tolerance)/);
     expect(button('CSV').getAttribute('aria-disabled')).toBe('false');
   });
 
@@ -186,7 +186,7 @@ describe('the verdict on a line', () => {
     expect(overall([good, null], 1000)).toEqual({ within: null, words: '1 of 2 lines' });
     expect(overall([good, { within: null, words: '' }], 1000).within).toBe(true);
     expect(overall([good, { within: false, words: '' }], 50).words).toBe(
-      'Not reproduced: 1 line outside, but 50 trials a line are few',
+      'Not reproduced: 1 line out of tolerance, but with only 50 trials per line',
     );
   });
 });

@@ -163,7 +163,7 @@ describe('what is cut', () => {
     expect(summary([])).toBeNull();
     expect(summary([cut(1, 2)])).toBe('1 cut one way');
     expect(summary([cut(1, 2), ...cutAll([3], [4])])).toBe('1 link cut, 1 cut one way');
-    expect(summary(cutAll([1, 2], [3, 4]))).toBe('2 parts:  A B  |  C D');
+    expect(summary(cutAll([1, 2], [3, 4]))).toBe('2 partitions:  A B  |  C D');
   });
 });
 
@@ -188,7 +188,9 @@ describe('how a node is drawn', () => {
   it('tells a candidate that lost, and waits for its timeout, from other followers', () => {
     const lost = { ...follower, leader: null, lostElection: true };
     expect(nodeState(lost, null)).toBe('lostElection');
-    expect(describeNode(lost, cluster, false)).toContain('refused by a majority, waits for its next timeout');
+    expect(describeNode(lost, cluster, false)).toContain(
+      'rejected by a majority, waiting for its next timeout',
+    );
   });
 
   it('counts votes of candidates only', () => {
@@ -208,7 +210,7 @@ describe('how a node is drawn', () => {
     expect(learnt(learner, learning.nodes)).toBe(0.64);
     expect(learnt(before, learning.nodes)).toBeNull();
     expect(votersOf(learning).length).toBe(2);
-    expect(describeNode(learner, learning, false)).toContain('has 64% of the log, no vote yet');
+    expect(describeNode(learner, learning, false)).toContain('has 64% of the log, non-voting');
   });
 
   it('drains its arc from full to empty over its election timeout', () => {
@@ -250,7 +252,7 @@ describe('the menu of a node', () => {
       'Isolate',
       'Campaign now',
       'Transfer leadership here',
-      'Own timeout range…',
+      'Timeout range…',
       'Slow disk…',
       'Wipe disk…',
       'Remove from the cluster',
@@ -263,7 +265,7 @@ describe('the menu of a node', () => {
     const slow = nodeMenu(snapshot(), follower, null).find((item) => item.title === 'Slow disk…');
     expect(slow?.hint).toBe('uniform 5–20 ms');
     const node = snapshot().nodes.find(({ id }) => id === follower)!;
-    expect(describeNode(node, snapshot(), false)).toContain('slow disk, uniform 5–20 ms a write');
+    expect(describeNode(node, snapshot(), false)).toContain('slow disk, uniform 5–20 ms per write');
     await lab.act({ type: 'slowDisk', node: follower, delay: null });
   });
 
@@ -273,7 +275,9 @@ describe('the menu of a node', () => {
     const slow = nodeMenu(snapshot(), follower, null).find((item) => item.title === 'Slow disk…');
     expect(slow?.hint).toBe('100 samples of median 49 ms');
     const node = snapshot().nodes.find(({ id }) => id === follower)!;
-    expect(describeNode(node, snapshot(), false)).toContain('slow disk, 100 samples of median 49 ms a write');
+    expect(describeNode(node, snapshot(), false)).toContain(
+      'slow disk, 100 samples of median 49 ms per write',
+    );
     await lab.act({ type: 'slowDisk', node: follower, delay: null });
   });
 
@@ -307,7 +311,7 @@ describe('the menu of a node', () => {
     await lab.act({ type: 'resume', node: follower });
     await lab.act({ type: 'isolate', node: follower });
     expect(titles(follower)[2]).toBe('Rejoin');
-    expect(nodeLinksMenu(snapshot(), follower).every((item) => item.title.startsWith('Mend'))).toBe(true);
+    expect(nodeLinksMenu(snapshot(), follower).every((item) => item.title.startsWith('Restore'))).toBe(true);
     await lab.act({ type: 'heal' });
     expect(nodeLinksMenu(snapshot(), follower).every((item) => item.title.startsWith('Cut'))).toBe(true);
   });
@@ -326,7 +330,7 @@ describe('the menu of a node', () => {
       linkMenu(snapshot(), 1, 2)
         .map((item) => item.title)
         .slice(0, 3),
-    ).toEqual(['Mend both ways', 'Mend A → B only', 'Cut B → A only']);
+    ).toEqual(['Restore both ways', 'Restore A → B only', 'Cut B → A only']);
     expect(dragAction(snapshot(), 2, 1, false)).toEqual({ type: 'mend', from: 2, to: 1, both: true });
     expect(dragAction(snapshot(), 2, 1, true)).toEqual({ type: 'cut', from: 2, to: 1, both: false });
   });

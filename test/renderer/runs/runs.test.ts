@@ -33,7 +33,7 @@ describe('the runs on disk', () => {
     search.value = 'no such thing';
     search.dispatchEvent(new Event('input'));
     await settle();
-    expect(opened().text()).toContain('No run has all of these words');
+    expect(opened().text()).toContain('No runs match your search');
   });
 
   it('whose trials need no election have n/a for split votes, which says why', async () => {
@@ -41,7 +41,7 @@ describe('the runs on disk', () => {
     const { runs } = opened().lab;
     const wide = runs.find(({ name }) => name === 'Wide')!;
     Object.assign(wide, { experiment: { ...wide.experiment, kind: 'steady' } });
-    await click(opened().button('Read again'));
+    await click(opened().button('Refresh'));
     const splitsOf = (name: string) =>
       [...document.querySelectorAll('tbody tr')]
         .find((row) => row.textContent.includes(name))!
@@ -130,14 +130,14 @@ describe('the runs on disk', () => {
     await twoRuns();
     const run = opened().lab.runs.find(({ name }) => name === 'Wide')!;
     Object.assign(run, { tags: ['lan', 'wan', 'quiet', 'rack-12'] });
-    await click(opened().button('Read again'));
+    await click(opened().button('Refresh'));
     const row = [...document.querySelectorAll('tbody tr')].find((one) => one.textContent.includes('Wide'))!;
     const shown = (): string[] =>
       [...row.querySelectorAll('.tag:not(.few)')].map((tag) => tag.textContent.trim());
     expect(shown()).toEqual(['4 tags']);
     expect(row.querySelector('.tag')?.getAttribute('title')).toBe('lan, wan, quiet, rack-12');
     Object.assign(run, { tags: ['lan', 'wan'] });
-    await click(opened().button('Read again'));
+    await click(opened().button('Refresh'));
     expect(shown()).toEqual(['lan', 'wan']);
   });
 

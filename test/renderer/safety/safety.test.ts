@@ -10,7 +10,7 @@ const page = readFileSync('docs/traces.md', 'utf8');
 const [, example = ''] = /```jsonl\n(.*?)```/s.exec(page) ?? [];
 
 async function choose(text: string, name = 'trace.jsonl', ...more: File[]): Promise<void> {
-  const input = document.querySelector<HTMLInputElement>('input[aria-label="A trace"]')!;
+  const input = document.querySelector<HTMLInputElement>('input[aria-label="Trace"]')!;
   Object.defineProperty(input, 'files', { value: [new File([text], name), ...more], configurable: true });
   input.dispatchEvent(new Event('change'));
   // The file is read and checked piece by piece.

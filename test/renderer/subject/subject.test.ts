@@ -103,7 +103,7 @@ describe('table, charts and Export', () => {
     await click(document.querySelector('tbody tr:last-child .name')!);
     await press('Export CSV');
     expect(lastCall('exportRun')).toEqual({ runId, kind: 'trials' });
-    await press('More to export');
+    await press('More export options');
     await press('Report HTML');
     expect(lastCall('exportRun')).toEqual({ runId, kind: 'report' });
     await window.press('t');
@@ -157,7 +157,7 @@ describe('the live cluster', () => {
     );
     await press('Apply to the live cluster');
     expect(lastCall('act')).toEqual({ type: 'crash', node: 2 });
-    expect(text()).toMatch(/has the settings of this cell, except: .*5 ms/);
+    expect(text()).toMatch(/now uses the settings of this cell, except: .*5 ms/);
   });
 
   it('replaces a scenario only when the user agrees, and never inherits its timeouts', async () => {
@@ -171,11 +171,11 @@ describe('the live cluster', () => {
     await lab.openScenario({ id: 'figure-8' });
     await openSweep({ engine: 'simulation' }, 0);
     await press('Apply to the live cluster');
-    expect(text()).toContain('End the scenario');
+    expect(text()).toContain('Stop the scenario');
     await press('Cancel');
     expect([lastCall('retune'), lab.cluster!.settings.electionTimeoutMinMs]).toEqual([undefined, 60_000]);
     await press('Apply to the live cluster');
-    await press('End it and continue');
+    await press('Stop it and continue');
     expect(lab.cluster!.settings).toMatchObject({ nodes: 3, electionTimeoutMinMs: 150 });
     await press('Undo');
     expect(lab.cluster!.settings).toEqual(FIRST_SETTINGS);
@@ -190,7 +190,7 @@ describe('the live cluster', () => {
     await pass(500);
     await press(first);
     for (const button of then) await press(button);
-    expect(text()).toContain('End the running etcd cluster?');
+    expect(text()).toContain('Stop the running etcd cluster?');
     await press('Cancel');
     expect([lab.cluster!.snapshot().system, lastCall('startSweep')]).toEqual(['etcd', undefined]);
   });

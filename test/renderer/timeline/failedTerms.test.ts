@@ -36,7 +36,7 @@ describe('a failed term', () => {
     const [term] = failedTermsOf(five([stands(2, 260), stands(3, 262), stands(4, 264.2), counted(2, 5)]));
     expect(term).toMatchObject({ term: TERM, fromMs: 260, toMs: 300 });
     expect(term?.words).toBe(
-      'B, C and D timed out within 5 ms; nobody got 3 votes. B had 2: A had crashed; C and D voted for themselves.',
+      'B, C and D timed out within 5 ms; no candidate got 3 votes. B had 2: A had crashed; C and D voted for themselves.',
     );
   });
 
@@ -50,7 +50,7 @@ describe('a failed term', () => {
     }));
     const [term] = failedTermsOf({ ...trace, disturbances: [...removals, ...trace.disturbances] });
     expect(term?.words).toBe(
-      'B and C timed out within 2 ms; nobody got 2 votes. B had 1: A had crashed; C voted for itself.',
+      'B and C timed out within 2 ms; no candidate got 2 votes. B had 1: A had crashed; C voted for itself.',
     );
   });
 
@@ -64,7 +64,7 @@ describe('a failed term', () => {
       ]),
     );
     expect(term?.words).toBe(
-      'Only B timed out and got 1 of the 3 votes it needed: A had crashed; C and D refused, as B’s log is behind; E still heard a leader.',
+      'Only B timed out and got 1 of the 3 votes it needed: A had crashed; C and D refused because B’s log was behind; E still had a leader.',
     );
   });
 

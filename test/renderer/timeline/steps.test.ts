@@ -23,12 +23,12 @@ describe('a message in words', () => {
 
   it.each([
     [[answered('logBehind')], 'its own log is more up to date than B’s'],
-    [[answered('leaderAlive')], 'it still hears its leader'],
-    [[answered('staleTerm')], 'term 4 is over for it'],
+    [[answered('leaderAlive')], 'it is still hearing from its leader'],
+    [[answered('staleTerm')], 'it is already past term 4'],
     [[stands(C, 90), answered('alreadyVoted')], 'it voted for itself in this term'],
-    [[answered('alreadyVoted')], 'it has voted in this term'],
+    [[answered('alreadyVoted')], 'it has already voted in this term'],
   ])('says why a vote is refused: %#', (facts, why) => {
-    expect(messageInWords(refusal, facts)).toBe(`C refuses B its vote: ${why}`);
+    expect(messageInWords(refusal, facts)).toBe(`C refuses to vote for B: ${why}`);
     expect(messageInWords(message({}), facts)).toBe(`B asks C for its vote in term 4; C refuses: ${why}`);
   });
 
@@ -39,12 +39,12 @@ describe('a message in words', () => {
       fact: { type: 'voteAnswered', candidate, term, preVote: false, granted: true, reason: 'granted' },
     });
     const facts = [gives(1, 3, 50), gives(4, 4, 95), answered('alreadyVoted'), gives(5, 5, 200)];
-    expect(messageInWords(refusal, facts)).toBe('C refuses B its vote: it voted for D in this term');
+    expect(messageInWords(refusal, facts)).toBe('C refuses to vote for B: it voted for D in this term');
   });
 
   it('tells a pre-vote from a vote, which the answer’s kind does not', () => {
     const given = message({ kind: 'voteGranted', from: C, to: B, sentMs: 110, arrivedMs: 120 });
-    expect(messageInWords(given, [answered('granted')])).toBe('C gives B its vote in term 4');
+    expect(messageInWords(given, [answered('granted')])).toBe('C votes for B in term 4');
     expect(messageInWords(given, [answered('granted', true)])).toBe('C would vote for B in term 4');
     expect(messageInWords(message({ kind: 'preVote' }), [answered('granted', true)])).toBe(
       'B asks C whether it would vote for it in term 4; C would',
@@ -64,8 +64,8 @@ describe('a message in words', () => {
       fact: { type: 'appendRefused', leader: B, prevLogIndex: 17 },
     };
     const told = message({ kind: 'appendRefused', from: C, to: B, sentMs: 110 });
-    expect(messageInWords(told, [refused])).toBe('C refuses entries of B: their logs differ at entry 17');
-    expect(messageInWords(told, [])).toBe('C refuses what B sends: it is in a later term');
+    expect(messageInWords(told, [refused])).toBe('C rejects entries from B: their logs differ at entry 17');
+    expect(messageInWords(told, [])).toBe('C rejects a message from B: C is in a later term');
   });
 });
 
@@ -74,8 +74,8 @@ it('steps are messages, each halfway, and new roles, in order of time', () => {
   const steps = stepsOf([message({}), message({ kind: 'heartbeat', sentMs: 60, arrivedMs: null })], facts);
   expect(steps.map(({ atMs }) => atMs)).toEqual([65, 99, 105]);
   expect(steps.map((step) => stepInWords(step, facts))).toEqual([
-    'B sends C a heartbeat of term 4; it never arrives',
-    'B hears no leader until its timeout ends, and stands for election in term 4',
-    'B asks C for its vote in term 4; C gives it',
+    'B sends C a heartbeat in term 4; it never arrives',
+    'B times out waiting for a leader and starts an election in term 4',
+    'B asks C for its vote in term 4; C grants it',
   ]);
 });

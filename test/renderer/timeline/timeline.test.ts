@@ -83,7 +83,7 @@ describe('marks and phases', () => {
   it('tell timeouts with their lateness, and what was done', () => {
     expect(marksOf(threeServers(), nodeLetter).map(({ words }) => words)).toEqual([
       'crash A',
-      'B’s election timeout ends, 0.10 ms late',
+      'B’s election timeout expires, 0.10 ms late',
     ]);
   });
 
@@ -104,7 +104,7 @@ describe('messages', () => {
     const { messages, facts } = threeServers();
     const [, , lost, asked] = messages;
     expect(messageWords(asked!, facts)).toBe(
-      'B asks C for its vote in term 2; C gives it (5.00 ms on its way)',
+      'B asks C for its vote in term 2; C grants it (5.00 ms in flight)',
     );
     expect(messageWords(lost!, facts)).toBe('B asks A for its vote in term 2; it never arrives');
   });

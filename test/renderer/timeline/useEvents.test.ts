@@ -29,7 +29,7 @@ describe('a timeline', () => {
     const trace = unlucky();
     const { words, view, failedTerms, nextFailed } = opened(trace);
     const [first, second] = failedTerms.value;
-    expect(words.value).toMatch(/^Term 2: .* timed out within \d+ ms; nobody got 3 votes\. /);
+    expect(words.value).toMatch(/^Term 2: .* timed out within \d+ ms; no candidate got 3 votes\. /);
     expect(view.value.fromMs).toBeLessThanOrEqual(first!.fromMs);
     expect(view.value.toMs).toBeGreaterThanOrEqual(first!.toMs);
     expect(view.value.toMs - view.value.fromMs).toBeLessThan(trace.toMs - trace.fromMs);
@@ -49,8 +49,8 @@ describe('a timeline', () => {
       expect(event.value?.atMs).toBeGreaterThanOrEqual(view.value.fromMs);
       expect(event.value?.atMs).toBeLessThanOrEqual(view.value.toMs);
     }
-    expect(told[0]).toMatch(/^\d+(\.\d+)? ms: .*stands for election in term 2\.$/);
-    expect(told).toContainEqual(expect.stringMatching(/leads term \d+\.$/));
+    expect(told[0]).toMatch(/^\d+(\.\d+)? ms: .*starts an election in term 2\.$/);
+    expect(told).toContainEqual(expect.stringMatching(/becomes leader of term \d+\.$/));
     move(-1);
     expect(words.value).toBe(told.at(-3));
   });

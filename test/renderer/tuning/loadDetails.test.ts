@@ -6,11 +6,11 @@ const { start } = oneWindow();
 it('sets clients that wait for each answer in place of a rate, and is marked then', async () => {
   const { lab, pass, button, field } = await start();
   await pass(1000);
-  await click(button('Details of the load'));
+  await click(button('Load options'));
   await type(field('Clients'), '32');
   await type(field('Reads'), '50');
   await pass(500);
   await settle();
   expect(lab.cluster?.settings).toMatchObject({ clients: 32, clientLoadPerSecond: 0, reads: 0.5 });
-  expect(button('Details of the load').classList).toContain('marked');
+  expect(button('Load options').classList).toContain('marked');
 });

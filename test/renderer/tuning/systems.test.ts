@@ -7,7 +7,7 @@ it('members of etcd take the place of the lab’s own nodes, and what they canno
   const { pass, text, button, field } = await start();
   await pass(1500);
   await choose('System', 'etcd');
-  expect(text()).toContain('3 members of etcd: takes a new cluster.');
+  expect(text()).toContain('3 members of etcd: requires a new cluster.');
   expect(field('from').value).toBe('1000');
   // Nothing has happened to the running cluster, and nothing does.
   await click(button('Keep'));
@@ -33,5 +33,5 @@ it('what is given to the live cluster reaches it while members of another system
   await settle();
   await click(button('Try it live'));
   expect(lastCall('retune')).toMatchObject({ electionTimeoutMinMs: 200, electionTimeoutMaxMs: 400 });
-  expect(text()).not.toContain('takes a new cluster');
+  expect(text()).not.toContain('requires a new cluster');
 });

@@ -105,7 +105,7 @@ describe('prediction beside measurement', () => {
   });
 
   it('says of what is not simulated beside a measurement when it will be', () => {
-    expect(by(ask(0), true).source).toMatch(/^Not simulated until the measurement has ended/);
+    expect(by(ask(0), true).source).toMatch(/^Not simulated until the measurement finishes/);
     expect(by(ask(0)).source).toMatch(/^Not simulated\. /);
   });
 

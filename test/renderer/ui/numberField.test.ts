@@ -47,7 +47,7 @@ describe('a number', () => {
     const { input, told } = field(75);
     await input.setValue('0.1');
     expect(input.attributes('aria-invalid')).toBe('true');
-    expect(input.attributes('aria-description')).toBe('A number from 0.5 to 1000 ms, please.');
+    expect(input.attributes('aria-description')).toBe('Enter a number from 0.5 to 1000 ms.');
     await input.trigger('blur');
     expect([input.element.value, told()]).toEqual(['75', undefined]);
   });
@@ -55,7 +55,7 @@ describe('a number', () => {
   it('with a fraction is refused where only whole ones count', async () => {
     const { input, told } = field(100, { whole: true });
     await input.setValue('100.5');
-    expect(input.attributes('aria-description')).toBe('A whole number from 0.5 to 1000 ms, please.');
+    expect(input.attributes('aria-description')).toBe('Enter a whole number from 0.5 to 1000 ms.');
     await input.trigger('blur');
     expect([input.element.value, told()]).toEqual(['100', undefined]);
     await input.setValue('101');
@@ -68,7 +68,7 @@ describe('a number', () => {
     await input.trigger('focus');
     expect(tip()).toEqual({ text: 'How often.', held: false });
     await input.setValue('0.1');
-    expect(tip()).toEqual({ text: 'A number from 0.5 to 1000 ms, please.', held: true });
+    expect(tip()).toEqual({ text: 'Enter a number from 0.5 to 1000 ms.', held: true });
     await input.trigger('blur');
     expect(tip()).toEqual({ text: 'How often.', held: false });
   });

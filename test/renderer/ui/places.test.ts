@@ -7,7 +7,7 @@ const { start } = oneWindow();
 it('nodes are put into several sites, and the ring says where each is', async () => {
   const { window, pass, button, field, lab } = await start();
   await pass(1000);
-  await click(button('Places'));
+  await click(button('Sites'));
   await click(button('Two regions'));
   expect(field('us-east – london').value).toBe('80');
   await type(field('Site of C'), 'mars:1');
@@ -23,7 +23,7 @@ it('nodes are put into several sites, and the ring says where each is', async ()
     roundTrips: { 'us-east': { mars: { kind: 'fixed', ms: 90 } } },
   });
   expect(window.get('[data-node="3"]').text()).toContain('mars');
-  await click(button('Places'));
+  await click(button('Sites'));
   await click(button('One site'));
   await pass(500);
   expect(lab.cluster!.settings.places).toBeNull();
@@ -34,7 +34,7 @@ it('round trips that have no field are as they were when the places are applied'
   const places = parsePlaces('a+a+b@a:a=5@a:b=70@b:a=20');
   const { pass, button, field, lab } = await start({ settings: { nodes: 3, places } });
   await pass(1000);
-  await click(button('Places'));
+  await click(button('Sites'));
   await type(field('Site of B'), 'b');
   await click(button('Apply'));
   await pass(500);

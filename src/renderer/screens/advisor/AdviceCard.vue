@@ -18,7 +18,7 @@ const advisor = useAdvisorStore();
 
 const rows = computed(() => goalRows(props.advice.request, props.advice.recommended, props.advice.verified));
 const VERDICTS = {
-  holds: { icon: CircleCheck, name: 'holds' },
+  holds: { icon: CircleCheck, name: 'passes' },
   fails: { icon: CircleX, name: 'fails' },
   unclear: { icon: CircleHelp, name: 'unclear' },
 };
@@ -28,7 +28,7 @@ const VERDICTS = {
   <section class="card advice" aria-label="Recommendation" aria-live="polite">
     <p class="kicker" :class="{ missed: !advice.recommended.feasible }">
       <component :is="advice.recommended.feasible ? CircleCheck : CircleX" :size="15" aria-hidden="true" />{{
-        advice.recommended.feasible ? 'Recommended' : 'No setting meets all goals. The nearest'
+        advice.recommended.feasible ? 'Recommended' : 'No setting meets all goals. Closest match'
       }}
     </p>
     <div class="point">
@@ -46,7 +46,7 @@ const VERDICTS = {
       </p>
       <p class="large selectable">
         {{ duration(advice.recommended.outlook.survivesPauseMs) }}
-        <span class="what">leader pause survived</span>
+        <span class="what">leader pause tolerated</span>
       </p>
     </div>
 

@@ -87,7 +87,7 @@ const enlarged = ref(false);
 </script>
 
 <template>
-  <section class="card map" :class="{ enlarged }" aria-label="Map of the settings">
+  <section class="card map" :class="{ enlarged }" aria-label="Heatmap of the settings">
     <header>
       <h2>All settings</h2>
       <p class="reading selectable" role="status">
@@ -100,7 +100,7 @@ const enlarged = ref(false);
       class="plot"
       tabindex="0"
       role="img"
-      :aria-label="`Minimum timeout across, width of the range up. Recommended: ${rangeInWords(advice.recommended)}. Arrow keys read other settings.`"
+      :aria-label="`Minimum timeout on the x-axis, range width on the y-axis. Recommended: ${rangeInWords(advice.recommended)}. Use the arrow keys to inspect other settings.`"
       @pointermove="point"
       @pointerleave="cursor = null"
       @keydown="move"

@@ -41,7 +41,7 @@ const every = computed(() => Math.max(1, Math.ceil(TICK_PX / props.grid.cellWidt
       :transform="`translate(9 ${grid.top + (grid.height - BOTTOM_PX) / 2}) rotate(-90)`"
       text-anchor="middle"
     >
-      width of the range, ms
+      range width, ms
     </text>
   </g>
 </template>

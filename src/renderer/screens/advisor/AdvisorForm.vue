@@ -25,7 +25,7 @@ const advisor = useAdvisorStore();
         <Square :size="13" aria-hidden="true" />Stop
       </button>
       <button v-else type="button" class="button" @click="advisor.ask()">
-        <RefreshCw :size="14" aria-hidden="true" />Ask again
+        <RefreshCw :size="14" aria-hidden="true" />Recalculate
       </button>
       <ResetButton
         what="Advisor inputs"

@@ -56,10 +56,10 @@ onMounted(() => {
         <template v-else>
           <Compass :size="26" aria-hidden="true" />
           <p v-if="measure.running">
-            A measurement is running, and simulating would disturb it. The answer comes when it is over, or
-            now when you press Ask again.
+            A measurement is running, and simulating would disturb it. The advice appears when it finishes.
+            Press Recalculate to run it now.
           </p>
-          <p v-else>Set your goals and your environment on the left, then press Ask again.</p>
+          <p v-else>Set your goals and environment on the left, then press Recalculate.</p>
         </template>
       </section>
     </div>

@@ -95,7 +95,7 @@ function takeCluster(): void {
     <UiTip
       :text="
         noCluster ||
-        'Takes nodes, loss, PreVote and CheckQuorum from the running cluster, with its latest measured round trips and durable writes, median and p99.'
+        'Copies the node count, loss, PreVote and CheckQuorum from the running cluster, with its latest measured round-trip and durable write times (median and p99).'
       "
     >
       <button
@@ -109,7 +109,7 @@ function takeCluster(): void {
     </UiTip>
   </header>
   <p v-for="remark in remarks" :key="remark" class="remark" role="status">{{ remark }}</p>
-  <div class="presets" role="group" aria-label="Known environments">
+  <div class="presets" role="group" aria-label="Environment presets">
     <UiTip v-for="preset in ENVIRONMENTS" :key="preset.id" :text="preset.about">
       <button type="button" class="button small-button" @click="form = withPreset(form, preset)">
         {{ preset.name }}
@@ -130,7 +130,7 @@ function takeCluster(): void {
       :min="0"
       :max="10000"
       :step="0.5"
-      tip="Between two servers, there and back. Each way takes half of it."
+      tip="Round-trip time between two servers. Each direction takes half."
     />
     <NumberField
       v-model="roundTripP99"
@@ -141,7 +141,7 @@ function takeCluster(): void {
       :min="0"
       :max="20000"
       :step="1"
-      tip="One round trip in a hundred takes longer. The tail between and beyond is lognormal."
+      tip="1% of round trips take longer. The tail is modelled as lognormal."
     />
     <span class="label">Durable write</span>
     <NumberField
@@ -153,7 +153,7 @@ function takeCluster(): void {
       :min="0"
       :max="10000"
       :step="0.5"
-      tip="An fsync: the candidate pays one before it asks for votes, and each voter before it answers."
+      tip="fsync latency. A candidate syncs once before it requests votes, and each voter before it replies."
     />
     <NumberField
       v-model="persistP99"
@@ -164,7 +164,7 @@ function takeCluster(): void {
       :min="0"
       :max="20000"
       :step="1"
-      tip="One write in a hundred takes longer."
+      tip="1% of writes take longer."
     />
   </div>
   <div class="field-grid">
@@ -176,11 +176,11 @@ function takeCluster(): void {
       :min="0"
       :max="MAX_WRITES_PER_SECOND"
       :step="10"
-      tip="Log syncs per second on each server. The more there are, the more often a slow one stalls the leader."
+      tip="Log syncs per second on each server. At higher rates, slow syncs stall the leader more often."
     />
     <NumberField
       v-model="loss"
-      label="Lost messages"
+      label="Message loss"
       unit="%"
       :min="0"
       :max="50"
@@ -189,22 +189,22 @@ function takeCluster(): void {
     />
     <NumberField
       v-model="stallsPerDay"
-      label="Stalls a day, each node"
+      label="Daily stalls per node"
       unit=""
       :min="0"
       :max="1000000"
       :step="1"
-      tip="How often a node stalls: garbage collection, a full disk queue, a busy processor. Stalls depose most leaders."
+      tip="How often a node stalls: garbage collection, a full disk queue, a busy CPU. Stalls cause most leader changes."
     />
     <NumberField
       v-if="!files.stall"
       v-model="stall"
-      label="Length of a stall, mean"
+      label="Mean stall duration"
       unit="ms"
       :min="0"
       :max="60000"
       :step="5"
-      tip="The mean of an exponential distribution: one stall in a hundred is 4.6 times as long, one in a million 14 times."
+      tip="The mean of an exponential distribution: 1% of stalls exceed 4.6 times the mean, and one in a million exceeds 14 times."
     />
     <NumberField
       v-model="nodes"
@@ -214,19 +214,19 @@ function takeCluster(): void {
       :min="3"
       :max="MAX_NODES"
       :step="1"
-      tip="Servers that vote."
+      tip="Number of voting servers."
     />
   </div>
   <div v-if="!hasSystem" class="switches">
     <SwitchRow
       v-model="preVote"
       label="PreVote"
-      tip="Ask whether an election could be won before starting one. Guards the leader only together with CheckQuorum."
+      tip="A node checks that it could win before it starts an election. Protects the leader only when combined with CheckQuorum."
     />
     <SwitchRow
       v-model="checkQuorum"
       label="CheckQuorum"
-      tip="Voters that hear their leader ignore candidates; a leader that hears no majority steps down."
+      tip="Voters in contact with their leader ignore candidates, and a leader that loses contact with a majority steps down."
     />
   </div>
 </template>

@@ -57,7 +57,7 @@ const heartbeats = computed({
       :min="5"
       :max="120000"
       :step="50"
-      tip="One leader crash in a hundred may leave the cluster without a leader for longer than this."
+      tip="At most 1% of leader crashes may leave the cluster without a leader for longer than this."
     />
     <NumberField
       v-model="spurious"
@@ -66,7 +66,7 @@ const heartbeats = computed({
       :min="0.001"
       :max="100000"
       :step="1"
-      tip="The most elections against a leader that is alive and connected. 0.0027 is one a year."
+      tip="Maximum rate of elections started while the leader is alive and connected. 0.0027 is one per year."
     />
     <NumberField
       v-model="splitPercent"
@@ -76,7 +76,7 @@ const heartbeats = computed({
       :min="0.0001"
       :max="100"
       :step="0.5"
-      tip="The share of leader crashes after which votes may split, so that the first candidates all lose."
+      tip="Maximum percentage of leader crashes followed by a split vote, where none of the first candidates wins."
     />
     <NumberField
       v-model="heartbeats"
@@ -85,7 +85,7 @@ const heartbeats = computed({
       :min="0"
       :max="100000"
       :step="10"
-      tip="The most heartbeats a second that the leader sends to all followers together. 0: no limit."
+      tip="Maximum total heartbeats per second from the leader to all followers. 0 means no limit."
     />
   </div>
 </template>

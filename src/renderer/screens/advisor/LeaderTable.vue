@@ -10,14 +10,14 @@ defineProps<{ leaders: readonly LeaderOutlook[] }>();
 </script>
 
 <template>
-  <table class="selectable" aria-label="Who should lead">
+  <table class="selectable" aria-label="Leader placement">
     <thead>
       <tr>
         <UiTip
-          text="The site where writes commit soonest; among equals the one whose crash costs the shortest downtime."
+          text="The best site has the lowest commit latency. Ties go to the site with the shortest downtime after a leader crash."
           side="left"
         >
-          <th scope="col">who should lead</th>
+          <th scope="col">leader site</th>
         </UiTip>
         <th scope="col">commit</th>
         <th scope="col">downtime, p50</th>
@@ -30,11 +30,11 @@ defineProps<{ leaders: readonly LeaderOutlook[] }>();
         :key="site"
       >
         <th scope="row">
-          <Crown v-if="i === 0" :size="13" aria-label="should lead" />
+          <Crown v-if="i === 0" :size="13" aria-label="recommended" />
           {{ site }} <span class="faint">{{ nodes.map(nodeLetter).join(' ') }}</span>
         </th>
         <td>{{ duration(commitMs) }}</td>
-        <UiTip :text="`${percent(splitVotes)} of its crashes split votes.`">
+        <UiTip :text="`${percent(splitVotes)} of leader crashes at this site cause a split vote.`">
           <td>{{ duration(p50DowntimeMs) }}</td>
         </UiTip>
         <td>{{ duration(p99DowntimeMs) }}</td>

@@ -23,7 +23,7 @@ const goals = computed(() => (run.value === null ? [] : checkedGoals(props, run.
 <template>
   <div v-if="run !== null" class="check selectable">
     <UiTip
-      text="Measured on this machine: link delay, loss and how long durable writes take at least are the environment’s, the processor and its stalls are this machine’s own. In brackets: 95% intervals; unclear where the goal lies within one."
+      text="Measured with the environment’s link delay, loss and minimum durable write time, but with this machine’s CPU and stalls. Brackets show 95% CIs. A result is unclear if the goal lies within its CI."
       side="top"
     >
       <button type="button" class="source" @click="view.screen = 'live'">
@@ -33,7 +33,7 @@ const goals = computed(() => (run.value === null ? [] : checkedGoals(props, run.
     <p v-for="goal in goals" :key="goal.name" :class="goal.verdict">
       {{ goal.label }} <strong>{{ goal.measured }}</strong>
       <component :is="ICONS[goal.verdict]" v-if="goal.verdict" :size="13" aria-hidden="true" />
-      <span class="word">{{ goal.verdict }}</span>
+      <span class="word">{{ goal.verdict === 'holds' ? 'passes' : goal.verdict }}</span>
     </p>
   </div>
 </template>

@@ -13,7 +13,7 @@ const problem = ref('');
 
 const ROLES = [
   { role: 'write', name: 'Disk', about: 'A metrics page, fio output or a CSV file' },
-  { role: 'latency', name: 'Network', about: 'The output of ping or a CSV file' },
+  { role: 'latency', name: 'Network', about: 'ping output or a CSV file' },
   { role: 'stall', name: 'Stalls', about: 'An etcd or OVSDB log, a histogram or a CSV file' },
 ] as const;
 

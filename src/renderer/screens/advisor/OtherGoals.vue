@@ -21,7 +21,7 @@ const rows = computed(() => {
 <template>
   <table v-if="rows.length > 0" class="others selectable">
     <caption>
-      What would change it
+      With different goals
     </caption>
     <tbody>
       <tr v-for="row in rows" :key="row.instead">

@@ -27,7 +27,7 @@ const tone = computed(() =>
     <section class="card" aria-label="Verdict" aria-live="polite">
       <p v-if="advisor.isAdvised" class="warning">
         <TriangleAlert :size="14" aria-hidden="true" />This verdict is for the configuration that Diagnose
-        advises, not for the one in your logs.
+        recommends, not for the one in your logs.
       </p>
       <h2>
         <component

@@ -46,7 +46,7 @@ onBeforeUnmount(() => {
         {{
           store.source === 'logs'
             ? 'Everything stays on this machine. Files are neither uploaded nor stored.'
-            : 'The lab connects only to this cluster, and changes no key, member or setting. The password is not stored. The top bar’s faults act only on the lab’s own nodes.'
+            : 'The lab connects only to this cluster, and changes no key, member or setting. The password is not stored. Faults in the top bar affect only the lab’s local cluster.'
         }}
       </p>
     </section>

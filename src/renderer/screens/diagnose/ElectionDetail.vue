@@ -39,7 +39,7 @@ const failedTerms = computed(() => {
       <strong>Possible causes:</strong> {{ candidatesInWords(election) }}.
     </p>
     <p v-if="election.wouldDecide !== null">
-      <strong>To decide:</strong> {{ plainLine(election.wouldDecide) }}
+      <strong>To narrow it down:</strong> {{ plainLine(election.wouldDecide) }}
     </p>
     <p v-if="failedTerms !== null" class="soft">{{ plainLine(failedTerms) }}</p>
     <p v-if="isPrevented" class="prevented">

@@ -50,7 +50,7 @@ const progress = computed(() => {
     </template>
     <p v-else role="status">The diagnosis was cancelled.</p>
     <button type="button" class="button" @click="progress === null ? store.read() : store.cancel()">
-      {{ progress === null ? 'Read again' : 'Cancel' }}
+      {{ progress === null ? 'Retry' : 'Cancel' }}
     </button>
   </section>
 </template>

@@ -35,7 +35,7 @@ const rows = computed(() => {
 });
 const caption = computed(() => {
   const where =
-    store.result?.sweep.base.system === undefined ? 'The lab’s own nodes, simulated' : 'Real etcd members';
+    store.result?.sweep.base.system === undefined ? 'Built-in nodes, simulated' : 'Real etcd members';
   return store.result?.state === 'stopped' ? `${where}. The replay was stopped.` : where;
 });
 </script>
@@ -61,7 +61,7 @@ const caption = computed(() => {
       </button>
     </header>
     <p v-if="store.isWaiting" role="status">
-      The replay waits in the queue: one sweep or measurement runs at a time.
+      The replay is queued: only one sweep or measurement runs at a time.
     </p>
     <template v-else-if="store.result !== null">
       <p v-if="store.result.problem !== null" class="problem" role="alert">{{ store.result.problem }}</p>

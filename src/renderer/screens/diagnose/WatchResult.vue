@@ -13,7 +13,7 @@ import PagedTable from './PagedTable.vue';
 const store = useWatchStore();
 
 const LIMITS =
-  'A watch sees no causes: for those, add the members’ logs under Logs. A gap is the time between two sightings of a leader. It is not the downtime of clients, because a leader that waits for its disk or is cut off still answers as leader.';
+  'Watching cannot determine causes: for those, add the members’ logs under Logs. A gap is the time between two observations of a leader. It is not client downtime, because a leader that is blocked on its disk or partitioned still reports itself as leader.';
 
 const history = computed(
   () => store.progress && historyOfWatch(store.entries, store.progress.fromMs, store.progress.toMs),
@@ -29,17 +29,17 @@ const status = computed(() => {
   if (store.state === 'idle') return 'The watch has ended.';
   const last = store.entries.findLast(({ type }) => type !== 'pause');
   const leader =
-    last === undefined || last.type === 'lost' ? 'No leader is seen.' : `The leader is ${last.member}.`;
+    last === undefined || last.type === 'lost' ? 'No leader is visible.' : `The leader is ${last.member}.`;
   return `Watching. ${leader}`;
 });
 </script>
 
 <template>
   <template v-if="store.progress !== null && history !== null">
-    <section class="card panel selectable" aria-label="What was seen">
+    <section class="card panel selectable" aria-label="Observations">
       <h2 class="headline">{{ headline }}</h2>
       <p v-if="store.problem !== null" class="problem" role="alert">
-        The watch broke off, and nothing after {{ timeInWords(store.progress.toMs) }} UTC is shown.
+        The watch was interrupted, so nothing after {{ timeInWords(store.progress.toMs) }} UTC is shown.
         {{ store.problem }}
       </p>
       <p v-else role="status">{{ plainLine(status) }}</p>

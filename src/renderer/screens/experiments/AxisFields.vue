@@ -28,7 +28,7 @@ const note = computed(() => {
 });
 const tip = computed(
   () =>
-    `${parameter.value.label} takes ${parameter.value.allowed}. A list: 0,5,10. A range with its step: 0..30/5, or its factor: 1..64x2.`,
+    `${parameter.value.label} takes ${parameter.value.allowed}. Enter a list (0,5,10), a range with a step (0..30/5) or a range with a factor (1..64x2).`,
 );
 
 function type(event: Event): void {

@@ -9,8 +9,8 @@ const facts = computed(() => baseFacts(props.sweep));
 </script>
 
 <template>
-  <section aria-label="The same in all cells">
-    <h3>The same in all cells</h3>
+  <section aria-label="Base settings">
+    <h3>Base settings</h3>
     <dl>
       <template v-for="[name, value] in facts" :key="name">
         <dt>{{ name }}</dt>

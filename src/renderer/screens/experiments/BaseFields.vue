@@ -69,7 +69,7 @@ const environment = (part: Partial<Environment>) => {
       v-if="!hidden.has('heartbeat')"
       :model-value="cluster.heartbeatMs"
       v-bind="settingNumberField('heartbeat')"
-      :tip="`${SETTINGS.heartbeat.about} If the sweep varies the shortest timeout, the heartbeat stays in proportion.`"
+      :tip="`${SETTINGS.heartbeat.about} If the sweep varies the minimum timeout, the heartbeat scales with it.`"
       @update:model-value="emit('cluster', { heartbeatMs: $event })"
     />
     <DistributionField
@@ -120,7 +120,7 @@ const environment = (part: Partial<Environment>) => {
       :min="0"
       :max="MAX_SEED"
       :step="1"
-      tip="Each cell’s seed comes from it: the same seed repeats the same sweep."
+      tip="Each cell’s seed is derived from this. The same seed reproduces the sweep."
       @update:model-value="emit('base', { seed: $event })"
     />
     <div v-if="!hidden.has('preVote')" class="row">

@@ -43,7 +43,7 @@ const rows = computed(() => {
 </script>
 
 <template>
-  <section class="card readout" aria-label="The cell" aria-live="polite">
+  <section class="card readout" aria-label="Cell details" aria-live="polite">
     <template v-if="cell !== null">
       <h2>
         <span v-for="[label, value] in settings" :key="label" class="setting">
@@ -59,7 +59,7 @@ const rows = computed(() => {
         </dl>
         <p class="faint small">
           {{ plural(summary.trials, 'trial') }}, {{ count(summary.clean) }} clean,
-          {{ count(summary.capped) }} capped. In brackets: 95% intervals.
+          {{ count(summary.capped) }} capped. Brackets show 95% CIs.
         </p>
         <p v-for="sentence in skippedFaultsInWords(summary)" :key="sentence" class="soft small">
           {{ sentence }}
@@ -67,18 +67,18 @@ const rows = computed(() => {
         <p v-if="problem !== null" class="problem">{{ problem }}</p>
         <footer v-if="chosen !== null">
           <button type="button" class="button small-button" @click="sweeps.showCell(chosen)">
-            Its trials
+            Open trials
           </button>
           <ApplyCell :sweep="view.sweep" :cell="chosen" />
         </footer>
-        <p v-else class="faint small">A click opens its trials.</p>
+        <p v-else class="faint small">Click the cell to open its trials.</p>
       </template>
       <p v-else-if="problem !== null" class="problem">{{ problem }}</p>
-      <p v-else class="soft">Its first trial has not ended yet.</p>
+      <p v-else class="soft">The first trial has not finished yet.</p>
     </template>
     <p v-else class="soft hint">
-      Point at a cell, or go there with Tab and the arrow keys, to read all its numbers. A click or Enter
-      opens its trials.
+      Hover over a cell, or select it with Tab and the arrow keys, to see its metrics. Click or press Enter to
+      open its trials.
     </p>
     <BaseFacts :sweep="view.sweep" />
   </section>

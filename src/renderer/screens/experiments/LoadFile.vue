@@ -29,7 +29,7 @@ async function load(): Promise<void> {
 
 <template>
   <UiTip
-    text="Loads a sweep’s file into the form, or an experiment’s file into the settings of all cells (YAML or JSON)."
+    text="Loads a sweep file into the form, or an experiment file into the base settings (YAML or JSON)."
   >
     <button type="button" class="button" @click="input?.click()">
       <FolderOpen :size="15" aria-hidden="true" />Load
@@ -40,7 +40,7 @@ async function load(): Promise<void> {
     class="unseen"
     type="file"
     tabindex="-1"
-    aria-label="A sweep’s or an experiment’s file"
+    aria-label="Sweep or experiment file"
     accept=".yaml,.yml,.json"
     @change="load"
   />

@@ -22,10 +22,10 @@ const thresholds = defineModel<Thresholds>('thresholds', { required: true });
 const options = computed(() => props.metrics.map(({ id, short }) => ({ value: id, name: short })));
 const axisOptions = computed(() => props.axes.map(({ label }, i) => ({ value: String(i), name: label })));
 const PLACES: readonly { readonly place: Place; readonly name: string }[] = [
-  { place: 'columns', name: 'across' },
-  { place: 'rows', name: 'upright' },
-  { place: 'panels', name: 'side by side' },
-  { place: 'held', name: 'held at' },
+  { place: 'columns', name: 'x-axis' },
+  { place: 'rows', name: 'y-axis' },
+  { place: 'panels', name: 'panels' },
+  { place: 'held', name: 'fixed' },
 ];
 const places = computed(() =>
   props.axes.length < 3
@@ -51,7 +51,7 @@ const knees = computed(() =>
     ? []
     : THRESHOLDS[kneeUnit.value].map(({ value, words }) => ({
         value: String(value),
-        name: `knee at ${words}`,
+        name: `threshold ${words}`,
       })),
 );
 
@@ -77,14 +77,14 @@ function hold(value: string): void {
 <template>
   <div class="controls">
     <UiTip :text="shown.about">
-      <div><SegmentedField v-model="metric" label="What the map shows" :options="options" /></div>
+      <div><SegmentedField v-model="metric" label="Metric shown" :options="options" /></div>
     </UiTip>
     <span class="space"></span>
     <template v-for="one in places" :key="one.place">
       <span class="faint">{{ one.name }}</span>
       <SelectField
         :model-value="one.axis"
-        :label="`Parameter ${one.name}`"
+        :label="`Parameter: ${one.name}`"
         hide-label
         :options="axisOptions"
         @update:model-value="put(one.place, $event)"
@@ -93,7 +93,7 @@ function hold(value: string): void {
     <SelectField
       v-if="held !== null"
       :model-value="held.value"
-      label="Its value"
+      label="Fixed value"
       hide-label
       :options="held.options"
       @update:model-value="hold"
@@ -106,9 +106,9 @@ function hold(value: string): void {
     <SelectField
       v-if="kneeUnit !== null"
       :model-value="String(thresholds[kneeUnit])"
-      label="Knee"
+      label="Threshold"
       hide-label
-      tip="The knee is the smallest value from which on the rate stays at or below this."
+      tip="Marks the threshold crossing: the smallest value from which the rate stays at or below this threshold."
       :options="knees"
       @update:model-value="setThreshold"
     />

@@ -63,7 +63,7 @@ const how = computed(
       </g>
       <g v-if="knee" :transform="`translate(${failed ? 126 : 58} 0)`">
         <rect class="knee" width="16" :height="BAR.height" rx="2" />
-        <text class="note" x="22" y="8.5">knee</text>
+        <text class="note" x="22" y="8.5">threshold crossing</text>
       </g>
     </g>
   </g>

@@ -30,7 +30,7 @@ const presets = SWEEP_PRESETS.map((preset) => {
         :text="
           sweeps.blocked ??
           sweeps.waitsFor ??
-          'Runs in virtual time, in a few seconds; the live cluster is left alone.'
+          'Runs in virtual time and takes a few seconds. The live cluster is not affected.'
         "
       >
         <button
@@ -49,11 +49,11 @@ const presets = SWEEP_PRESETS.map((preset) => {
           >
         </button>
       </UiTip>
-      <UiTip text="Puts this sweep into the form, to change it first.">
+      <UiTip text="Loads this sweep into the form for editing.">
         <button
           type="button"
           class="button quiet icon-only"
-          :aria-label="`Change “${preset.question}” first`"
+          :aria-label="`Edit “${preset.question}”`"
           @click="form.write(preset.sweep)"
         >
           <PencilLine :size="14" aria-hidden="true" />

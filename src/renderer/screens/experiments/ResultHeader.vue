@@ -49,7 +49,7 @@ const words = computed(() => {
   const { state, cells, cellsDone, trialsDone, problem } = props.view;
   const failed = cells.filter((cell) => cell?.state === 'failed').length;
   const done = `${plural(trialsDone, 'trial')}${failed === 0 ? '' : `, ${plural(failed, 'cell')} failed`}`;
-  if (waits.value) return `waits for its turn${trialsDone === 0 ? '' : `: ${done}`}`;
+  if (waits.value) return `queued${trialsDone === 0 ? '' : `: ${done}`}`;
   switch (state) {
     case 'running':
       return '';
@@ -58,7 +58,7 @@ const words = computed(() => {
     case 'stopped':
       return `stopped: ${count(cellsDone)} of ${plural(cells.length, 'cell')} done, ${done}`;
     case 'failed':
-      return `failed after ${done}: ${problem ?? 'for an unknown reason'}`;
+      return `failed after ${done}: ${problem ?? 'reason unknown'}`;
   }
 });
 
@@ -79,10 +79,10 @@ function change(): void {
     <ActionButton v-if="running" :action="actions.stopSweep" label="Stop" small />
     <UiTip
       v-else-if="waits"
-      text="Takes it out of the queue. Finished trials are kept, and it can be resumed."
+      text="Removes the sweep from the queue. Finished trials are kept, so you can resume it."
     >
       <button type="button" class="button small-button" @click="sweeps.unqueue(view.sweepId)">
-        <X :size="13" aria-hidden="true" />Leave the queue
+        <X :size="13" aria-hidden="true" />Remove from queue
       </button>
     </UiTip>
     <UiTip
@@ -103,9 +103,9 @@ function change(): void {
         <Tag :size="13" aria-hidden="true" />Label
       </button>
     </UiTip>
-    <UiTip text="Loads this sweep into the form, to change it and run it again.">
+    <UiTip text="Loads this sweep into the form, so you can edit it and run it again.">
       <button type="button" class="button small-button" @click="change">
-        <PencilLine :size="13" aria-hidden="true" />Change
+        <PencilLine :size="13" aria-hidden="true" />Edit
       </button>
     </UiTip>
     <DropdownMenuRoot>
@@ -121,19 +121,19 @@ function change(): void {
             <FileSpreadsheet :size="15" aria-hidden="true" />All trials, CSV
           </DropdownMenuItem>
           <DropdownMenuItem class="menu-item" @select="saveChart(chart, 'csv')">
-            <FileSpreadsheet :size="15" aria-hidden="true" />What is drawn, CSV
+            <FileSpreadsheet :size="15" aria-hidden="true" />Chart data, CSV
           </DropdownMenuItem>
           <DropdownMenuItem class="menu-item" @select="saveChart(chart, 'png')">
-            <ImageDown :size="15" aria-hidden="true" />Picture, PNG
+            <ImageDown :size="15" aria-hidden="true" />Image, PNG
           </DropdownMenuItem>
           <DropdownMenuItem class="menu-item" @select="saveChart(chart, 'svg')">
-            <ImageDown :size="15" aria-hidden="true" />Picture, SVG
+            <ImageDown :size="15" aria-hidden="true" />Image, SVG
           </DropdownMenuItem>
           <DropdownMenuItem class="menu-item" @select="sweeps.exportAs('report')">
             <FileText :size="15" aria-hidden="true" />Report, HTML
           </DropdownMenuItem>
           <DropdownMenuItem class="menu-item" @select="fileOpen = true">
-            <FileCode :size="15" aria-hidden="true" />The sweep as a file…
+            <FileCode :size="15" aria-hidden="true" />Sweep file…
           </DropdownMenuItem>
         </DropdownMenuContent>
       </DropdownMenuPortal>

@@ -13,7 +13,7 @@ const actions = useActions();
 </script>
 
 <template>
-  <section class="card running" aria-label="The running sweep">
+  <section class="card running" aria-label="Running sweep">
     <SweepName :sweep-id="view.sweepId" :name="sweeps.nameOf(view)" />
     <SweepProgressBar :view="view" />
     <ActionButton :action="actions.stopSweep" label="Stop" small />

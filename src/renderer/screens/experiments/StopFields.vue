@@ -17,8 +17,8 @@ const props = defineProps<{
 const emit = defineEmits<{ change: [part: Partial<StopDraft>] }>();
 
 const RULES = computed(() => [
-  { value: 'trials' as const, name: 'after so many trials' },
-  { value: 'precision' as const, name: 'when precise enough', blocked: props.imprecise },
+  { value: 'trials' as const, name: 'fixed trial count' },
+  { value: 'precision' as const, name: 'target precision', blocked: props.imprecise },
 ]);
 const PRECISE = [
   { value: 'split', name: 'split-vote rate' },
@@ -31,20 +31,20 @@ const PRECISE = [
   <div class="stop">
     <SegmentedField
       :model-value="stop.rule"
-      label="When a cell ends"
+      label="Stopping rule"
       :options="RULES"
       @update:model-value="emit('change', { rule: $event })"
     />
     <div v-if="stop.rule === 'trials'" class="field-grid">
       <NumberField
         :model-value="stop.trials"
-        label="Trials a cell"
+        label="Trials per cell"
         unit=""
         whole
         :min="1"
         :max="MAX_TRIALS"
         :step="100"
-        tip="Four times as many halve the interval."
+        tip="Four times as many trials halve the confidence interval."
         @update:model-value="emit('change', { trials: $event })"
       />
     </div>
@@ -65,24 +65,24 @@ const PRECISE = [
       />
       <NumberField
         :model-value="stop.minTrials"
-        label="Trials, at least"
+        label="Min trials"
         unit=""
         whole
         :min="1"
         :max="MAX_TRIALS"
         :step="50"
-        tip="No cell ends earlier: quantiles need trials, even if the rate is precise."
+        tip="Every cell runs at least this many trials. Quantiles need them even if the rate is already precise."
         @update:model-value="emit('change', { minTrials: $event })"
       />
       <NumberField
         :model-value="stop.maxTrials"
-        label="Trials, at most"
+        label="Max trials"
         unit=""
         whole
         :min="1"
         :max="MAX_TRIALS"
         :step="1000"
-        tip="A cell ends here even if it is not precise enough."
+        tip="A cell stops after this many trials, even if the target precision is not reached."
         @update:model-value="emit('change', { maxTrials: $event })"
       />
     </div>

@@ -17,7 +17,7 @@ const measurement = computed(() => measurementOf(props.run));
 </script>
 
 <template>
-  <SweepHeader back="Back to the map" :name="sweeps.nameOf(view)" @back="sweeps.closeCell()">
+  <SweepHeader back="Back to the sweep" :name="sweeps.nameOf(view)" @back="sweeps.closeCell()">
     <ApplyCell :sweep="view.sweep" :cell="number" />
   </SweepHeader>
   <RunDetail v-if="measurement !== null" :info="run" :run="measurement" :cell="cell" />

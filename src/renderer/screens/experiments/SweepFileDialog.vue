@@ -22,9 +22,9 @@ watch(open, async (shown) => {
 async function copy(): Promise<void> {
   try {
     await navigator.clipboard.writeText(text.value);
-    toasts.done('The file is on the clipboard');
+    toasts.done('Copied to the clipboard');
   } catch {
-    toasts.problem('The browser does not let the window copy: select the text instead.');
+    toasts.problem('Clipboard access is blocked. Select the text and copy it manually.');
   }
 }
 
@@ -37,8 +37,8 @@ function download(): void {
   <UiDialog
     v-model:open="open"
     wide
-    title="The sweep as a file"
-    :about="`raft-lab sweep ${fileNameOf(sweep)} runs it in a terminal.`"
+    title="Sweep file"
+    :about="`To run it in a terminal: raft-lab sweep ${fileNameOf(sweep)}`"
   >
     <pre class="selectable" tabindex="0">{{ text }}</pre>
     <footer>

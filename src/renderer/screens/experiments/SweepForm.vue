@@ -30,7 +30,7 @@ const nameId = useId();
 
 const engines = computed(() => {
   const blocked =
-    form.draft.base.system === undefined ? null : 'Only the lab’s own nodes run in virtual time.';
+    form.draft.base.system === undefined ? null : 'Only built-in nodes can run in virtual time.';
   return [
     { value: 'simulation', name: 'virtual time', blocked },
     { value: 'processes', name: 'real processes' },
@@ -47,7 +47,7 @@ const free = computed(() => {
 const imprecise = computed(() =>
   kindsIn(form.draft).every((kind) => KIND_TRAITS[kind].elects)
     ? null
-    : 'Only kinds with elections can end by precision.',
+    : 'A target precision requires a trial type with elections.',
 );
 /** Only a file says how many clusters are side by side. */
 const crowded = computed(() => {
@@ -68,9 +68,9 @@ function rename(event: Event): void {
 </script>
 
 <template>
-  <form class="card form" aria-label="Your own sweep" @submit.prevent="start">
+  <form class="card form" aria-label="Custom sweep" @submit.prevent="start">
     <header>
-      <h2>Your own sweep</h2>
+      <h2>Custom sweep</h2>
       <label :for="nameId" class="unseen">Name</label>
       <span class="field name">
         <input
@@ -90,7 +90,7 @@ function rename(event: Event): void {
       <section aria-label="Vary">
         <h3>
           Vary
-          <UiTip text="One more parameter: every combination of values is a cell.">
+          <UiTip text="Varies another parameter. Each combination of values is one cell.">
             <button
               type="button"
               class="button quiet small-button"
@@ -116,8 +116,8 @@ function rename(event: Event): void {
         </ul>
         <p v-if="form.reading.problem" class="problem" role="alert">{{ form.reading.problem }}</p>
       </section>
-      <section aria-label="A trial">
-        <h3>A trial</h3>
+      <section aria-label="Trial">
+        <h3>Trial</h3>
         <TrialFields
           :base="form.draft.base"
           :free="free"
@@ -125,13 +125,13 @@ function rename(event: Event): void {
           @change="form.editBase($event)"
         />
       </section>
-      <section aria-label="Each cell ends">
-        <h3>Each cell ends</h3>
+      <section aria-label="Stopping rule">
+        <h3>Stopping rule</h3>
         <StopFields :stop="form.draft.stop" :imprecise="imprecise" @change="form.setStop($event)" />
       </section>
-      <section aria-label="The same in all cells">
+      <section aria-label="Base settings">
         <h3>
-          The same in all cells
+          Base settings
           <UiTip
             :text="form.live === null ? 'No cluster is running.' : 'Copies the settings of the live cluster.'"
           >
@@ -141,14 +141,14 @@ function rename(event: Event): void {
               :aria-disabled="form.live === null"
               @click="form.takeLive()"
             >
-              <Radio :size="13" aria-hidden="true" />As the live cluster
+              <Radio :size="13" aria-hidden="true" />From the live cluster
             </button>
           </UiTip>
         </h3>
         <div class="field-grid">
           <SystemField
             :model-value="form.draft.base.system"
-            tip="Which Raft implementation is measured. Another system’s program must be installed; timing and load start from its defaults."
+            tip="The Raft implementation to measure. Another system’s binary must be installed; timing and load start from its defaults."
             @update:model-value="form.edit(withSystem(form.draft, $event))"
           />
         </div>
@@ -159,8 +159,8 @@ function rename(event: Event): void {
           @update:model-value="form.setEngine($event)"
         />
         <p v-if="form.draft.base.engine === 'processes'" class="note">
-          Real nodes take about a second a trial, more with long timeouts, outages or observations. The live
-          cluster ends first, and a new one with its settings starts afterwards.
+          Real nodes take about a second per trial, more with long timeouts, outages or observation periods.
+          The live cluster is stopped first, and a new one with the same settings starts afterwards.
         </p>
         <p v-if="crowded" class="note warning">
           {{ crowded }}
@@ -169,7 +169,7 @@ function rename(event: Event): void {
             class="button quiet small-button"
             @click="form.editBase({ concurrency: 'auto' })"
           >
-            Take auto
+            Use auto
           </button>
         </p>
         <BaseFields

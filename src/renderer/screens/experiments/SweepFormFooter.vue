@@ -38,7 +38,7 @@ const time = computed(() => {
       <strong>{{ size }}</strong> <span class="faint">{{ time }}</span>
     </p>
     <LoadFile />
-    <UiTip text="This sweep as a file, to keep or to run in a terminal.">
+    <UiTip text="Shows this sweep as a file that you can save or run in a terminal.">
       <button
         type="button"
         class="button"
@@ -52,7 +52,7 @@ const time = computed(() => {
       :text="
         blocked ??
         sweeps.waitsFor ??
-        `Runs ${count(form.reading.cells ?? 0)} cells in turns and fills in the map.`
+        `Runs ${count(form.reading.cells ?? 0)} cells in rotation and plots the results as they arrive.`
       "
     >
       <button type="submit" class="button primary" :aria-disabled="blocked !== null">

@@ -14,7 +14,7 @@ const sweeps = useSweepStore();
   <UiDialog
     v-model:open="open"
     title="Name, tags, note"
-    about="The list of sweeps shows them, and its search finds them."
+    about="These are shown in the list of sweeps and are searchable."
   >
     <LabelFields
       class="fields"

@@ -147,7 +147,7 @@ function key(event: KeyboardEvent): void {
     class="plot"
     role="application"
     tabindex="0"
-    :aria-label="`${label} Arrow keys go from value to value, Enter opens its trials.`"
+    :aria-label="`${label} Use the arrow keys to select a value, and Enter to open its trials.`"
     @keydown="key"
   >
     <canvas ref="canvas" @pointermove="hover" @pointerleave="leave" @click="open(cellUnder($event))"></canvas>

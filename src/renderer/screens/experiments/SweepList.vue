@@ -33,21 +33,22 @@ const rows = computed(() =>
 </script>
 
 <template>
-  <section class="card list" aria-label="Earlier sweeps">
+  <section class="card list" aria-label="Saved sweeps">
     <header>
-      <h2>Earlier sweeps</h2>
+      <h2>Saved sweeps</h2>
       <label v-if="(sweeps.list?.length ?? 0) > 1" class="field search">
-        <span class="unseen">Find sweeps</span>
-        <input v-model="query" type="search" placeholder="Find by name, tag or kind…" />
+        <span class="unseen">Search sweeps</span>
+        <input v-model="query" type="search" placeholder="Search by name, tag or type…" />
       </label>
     </header>
     <p v-if="sweeps.listProblem" class="message" role="alert">{{ sweeps.listProblem }}</p>
-    <p v-else-if="sweeps.list === null" class="message soft" role="status">Reading the sweeps…</p>
+    <p v-else-if="sweeps.list === null" class="message soft" role="status">Loading sweeps…</p>
     <p v-else-if="rows.length === 0 && query.trim() !== ''" class="message soft">
-      No sweep has all these words.
+      No sweeps match your search.
     </p>
     <p v-else-if="rows.length === 0" class="message soft">
-      None yet. Click a question above, or write your own sweep; each is kept here with all its trials.
+      None yet. Click a question above, or define a custom sweep. Every sweep is saved here with all its
+      trials.
     </p>
     <table v-else>
       <thead>

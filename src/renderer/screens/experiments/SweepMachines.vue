@@ -14,7 +14,7 @@ const rows = computed(() =>
     name,
     trials: plural(trials, 'trial'),
     work: running.value
-      ? (problem ?? (cells.length === 0 ? 'waits' : `on ${plural(cells.length, 'cell')}: ${placesOf(cells)}`))
+      ? (problem ?? (cells.length === 0 ? 'idle' : `on ${plural(cells.length, 'cell')}: ${placesOf(cells)}`))
       : '',
     isAway: running.value && problem !== null,
   })),
@@ -29,7 +29,7 @@ function placesOf(cells: readonly number[]): string {
 
 <template>
   <section class="card machines" aria-label="Machines">
-    <p v-if="rows.length === 0" class="soft">No machine works on this sweep yet.</p>
+    <p v-if="rows.length === 0" class="soft">No machine is working on this sweep yet.</p>
     <ul v-else>
       <li v-for="row in rows" :key="row.name" :title="row.work || undefined">
         <strong>{{ row.name }}</strong>

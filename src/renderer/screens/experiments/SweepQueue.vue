@@ -30,8 +30,8 @@ const rows = computed(() =>
 </script>
 
 <template>
-  <section class="card queue" aria-label="Waiting sweeps">
-    <h2>{{ measuring.running ? 'Next, when the measurement is over' : 'Next' }}</h2>
+  <section class="card queue" aria-label="Queued sweeps">
+    <h2>{{ measuring.running ? 'Next, after the measurement' : 'Next' }}</h2>
     <ol>
       <li v-for="(row, i) in rows" :key="row.sweepId">
         <span class="faint">{{ i + 1 }}</span>
@@ -48,11 +48,11 @@ const rows = computed(() =>
             <ArrowUpToLine :size="13" aria-hidden="true" />
           </button>
         </UiTip>
-        <UiTip text="Take it out of the queue; it stays in the list below">
+        <UiTip text="Remove from the queue; it stays in the list below">
           <button
             type="button"
             class="button quiet icon-only out"
-            :aria-label="`Take ${row.name} out of the queue`"
+            :aria-label="`Remove ${row.name} from the queue`"
             @click="sweeps.unqueue(row.sweepId)"
           >
             <X :size="13" aria-hidden="true" />

@@ -42,7 +42,7 @@ function withoutFaults(): void {
     <div class="field-grid kind">
       <SelectField
         :model-value="base.kind"
-        label="Kind"
+        label="Type"
         :options="kinds"
         @update:model-value="emit('kind', $event)"
       />
@@ -55,7 +55,7 @@ function withoutFaults(): void {
     <ParameterFields :ids="CONDITIONS" :free="free" :experiment="base" @change="emit('change', $event)" />
     <p v-if="faults.length > 0" class="note">
       {{ faults.join(', ') }}, from the file.
-      <button type="button" class="button quiet small-button" @click="withoutFaults">Leave out</button>
+      <button type="button" class="button quiet small-button" @click="withoutFaults">Remove</button>
     </p>
   </details>
 </template>

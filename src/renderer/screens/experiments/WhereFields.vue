@@ -60,17 +60,12 @@ function connect(): void {
 </script>
 
 <template>
-  <section ref="section" aria-label="Where it runs">
-    <h3>Where it runs</h3>
-    <SegmentedField
-      :model-value="where"
-      label="Where it runs"
-      :options="WHERE"
-      @update:model-value="choose"
-    />
+  <section ref="section" aria-label="Run on">
+    <h3>Run on</h3>
+    <SegmentedField :model-value="where" label="Run on" :options="WHERE" @update:model-value="choose" />
     <template v-if="where === 'machines'">
       <div class="queue">
-        <label :for="id" class="unseen">Address of the queue</label>
+        <label :for="id" class="unseen">Queue address</label>
         <span class="field" :class="{ wrong: machines.problem !== '' }">
           <input
             :id="id"
@@ -97,10 +92,12 @@ function connect(): void {
       />
       <p v-if="machines.problem" class="problem" role="alert">{{ machines.problem }}</p>
       <p v-else-if="connected" class="note">
-        Sweeps are shared out there. On each machine that is to help:
+        Sweeps are distributed through this queue. On each worker machine, run:
         <code>raft-lab worker {{ machines.queue }}{{ caFile && ' --cacert FILE' }}</code>
       </p>
-      <p v-else class="note">A Redis shares the work out. Until you connect, sweeps run on this machine.</p>
+      <p v-else class="note">
+        A Redis server distributes the work. Until you connect, sweeps run on this machine.
+      </p>
     </template>
   </section>
 </template>

@@ -28,7 +28,7 @@ export function estimateMs(sweep: Sweep, trials: number, last: SweepView | null)
 export function estimateInWords(sweep: Sweep, trials: number, last: SweepView | null): string {
   const ms = estimateMs(sweep, trials, last);
   if (ms === null) return '';
-  return `${'trials' in sweep.stop ? 'about' : 'at most about'} ${timeLeft(ms)}`;
+  return `${'trials' in sweep.stop ? 'about' : 'up to about'} ${timeLeft(ms)}`;
 }
 
 /** Trials that are left of a sweep that does not run: at the most, where cells end by precision. */

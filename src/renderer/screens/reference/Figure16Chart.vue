@@ -129,7 +129,7 @@ const reading = computed(() => {
   >
     <template #reading>
       <strong v-if="reading">{{ reading }}</strong>
-      <template v-else>lines: ours · marks: published</template>
+      <template v-else>lines: ours · markers: published</template>
     </template>
     <template #key>
       <ul>

@@ -77,7 +77,7 @@ function pin(line: number): void {
   <div class="charts">
     <Figure16Chart
       title="More randomness"
-      about="Downtime with ever wider ranges above 150 ms: the upper panel of Figure 16."
+      about="Downtime with increasingly wide ranges above 150 ms: the upper panel of Figure 16."
       :lines="upperLines"
       :logarithmic="true"
       :min-ms="50"
@@ -88,7 +88,7 @@ function pin(line: number): void {
     />
     <Figure16Chart
       title="Shorter timeouts"
-      about="Downtime with ever shorter timeouts: the lower panel of Figure 16."
+      about="Downtime with increasingly short timeouts: the lower panel of Figure 16."
       :lines="lowerLines"
       :logarithmic="false"
       :min-ms="0"

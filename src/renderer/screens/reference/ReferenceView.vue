@@ -66,15 +66,17 @@ const progress = computed(() =>
 /** The other experiment runs: this one waits for it. */
 const elsewhere = computed(() => {
   const other = WHICH.find(({ value }) => value === reference.running);
-  return other === undefined ? null : `${other.name} is being simulated: wait for its end, or stop it there.`;
+  return other === undefined
+    ? null
+    : `${other.name} is being simulated. Wait for it to finish, or stop it there.`;
 });
 const tip = computed(
   () =>
     reference.blocked ??
     elsewhere.value ??
     (reference.real
-      ? `Crashes real leaders, ${count(reference.trials)} times on each of the ${FIGURE_16_RANDOMISED.length} lines with randomness, with the fitted delays injected: minutes a line. The live cluster ends first, and a new one with its settings starts afterwards.`
-      : `Simulates ${count(reference.trials)} elections for each with the same Raft core, on all processors: a few seconds.`),
+      ? `Crashes real leaders, ${count(reference.trials)} times on each of the ${FIGURE_16_RANDOMISED.length} lines with randomness, with the fitted delays injected. Takes minutes per line. The live cluster is stopped first, and a new one with the same settings starts afterwards.`
+      : `Simulates ${count(reference.trials)} elections per setting with the same Raft core, using all CPU cores. Takes a few seconds.`),
 );
 
 function saveCsv(): void {
@@ -104,12 +106,12 @@ function saveCsv(): void {
         <span v-if="progress" class="faint small">{{ progress }}</span>
       </div>
       <span class="trials-of faint small">{{
-        reference.open === 'figure-16' ? 'crashes a line' : 'elections each'
+        reference.open === 'figure-16' ? 'crashes per line' : 'elections each'
       }}</span>
       <SegmentedField
         v-model="trials"
         class="trials"
-        label="Trials a line"
+        label="Trials per line"
         :options="TRIALS"
         :disabled="reference.running !== null"
       />
@@ -132,7 +134,7 @@ function saveCsv(): void {
           <FlaskConical :size="15" aria-hidden="true" />{{ action }}
         </button>
       </UiTip>
-      <UiTip text="Saves the published numbers beside ours as CSV.">
+      <UiTip text="Saves the published results and ours as CSV.">
         <button
           type="button"
           class="button"

@@ -60,7 +60,7 @@ const label = computed(
   <ChartCard
     class="chart"
     title="Mean time to elect a leader"
-    about="Published means and ours, with our 95% interval."
+    about="Published means and ours, with our 95% CI."
     :label="label"
     :table="table"
     :figure="() => thesisWanFigure(reference.thesisWan)"

@@ -27,7 +27,7 @@ export function figure16Verdict({
   within,
 }: Figure16Comparison): LineVerdict {
   const tolerance = figure16Tolerance(line);
-  if (tolerance === null) return { within, words: 'not judged: luck alone' };
+  if (tolerance === null) return { within, words: 'not judged: depends on chance' };
   if (within === true) return { within, words: 'reproduced' };
   const reasons = [
     Math.abs(medianDifference) > tolerance.median
@@ -58,10 +58,10 @@ export function overall(lines: readonly (LineVerdict | null)[], trials: number):
   if (judged.length < lines.length)
     return { within: null, words: `${judged.length} of ${plural(lines.length, 'line')}` };
   const outside = judged.filter(({ within }) => within === false).length;
-  const few = trials < FIGURE_16_ENOUGH_TRIALS ? `, but ${trials} trials a line are few` : '';
+  const few = trials < FIGURE_16_ENOUGH_TRIALS ? `, but with only ${trials} trials per line` : '';
   return outside === 0
     ? { within: true, words: `Reproduced: every judged line within tolerance${few}` }
-    : { within: false, words: `Not reproduced: ${plural(outside, 'line')} outside${few}` };
+    : { within: false, words: `Not reproduced: ${plural(outside, 'line')} out of tolerance${few}` };
 }
 
 /** "150–155 ms, 340 of 1000; 12 contaminated; 18 min left". */

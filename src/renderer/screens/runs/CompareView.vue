@@ -89,19 +89,19 @@ function bound(ms: number | null): string {
   <p v-else-if="comparison === null" class="card message soft" role="status">Comparing…</p>
   <div v-else class="compare" :class="{ few: comparison.runs.length <= FEW }">
     <div class="right">
-      <section class="card part words" aria-label="In words" aria-live="polite">
+      <section class="card part words" aria-label="Summary" aria-live="polite">
         <header>
-          <h2>In words</h2>
+          <h2>Summary</h2>
           <div class="against faint">
             <SelectField
               v-model="baseline"
               label="against"
-              tip="The run that the others are compared with."
+              tip="The baseline run that the others are compared with."
               :options="baselines"
             />
           </div>
-          <SegmentedField v-model="trials" label="Which trials" :options="WHICH" />
-          <UiTip text="All of this as one page of HTML, to read, print or pass on.">
+          <SegmentedField v-model="trials" label="Trials to include" :options="WHICH" />
+          <UiTip text="Saves this comparison as a single HTML page.">
             <button type="button" class="button small-button" @click="exports.primary?.save()">
               <FileText :size="13" aria-hidden="true" />Report
             </button>
@@ -138,7 +138,7 @@ function bound(ms: number | null): string {
           </tr>
           <tr v-if="comparison.settings.length === 0">
             <th scope="row">settings</th>
-            <td :colspan="comparison.runs.length">the same in all</td>
+            <td :colspan="comparison.runs.length">identical</td>
           </tr>
           <tr class="line">
             <th scope="row">trials</th>
@@ -154,7 +154,7 @@ function bound(ms: number | null): string {
             </td>
           </tr>
           <tr v-if="comparison.runs.some(({ spurious }) => spurious !== null)">
-            <th scope="row">spurious elections an hour</th>
+            <th scope="row">spurious elections per hour</th>
             <td v-for="run in comparison.runs" :key="run.runId">
               {{ hourly(run.spurious?.perHour?.value) }}
               <span v-if="run.spurious?.perHour" class="faint"

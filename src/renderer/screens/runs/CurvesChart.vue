@@ -16,7 +16,7 @@ const calm = computed(() => props.runs.every(({ steps }) => steps.every(({ x }) 
 
 function figure(): string {
   return comparedFigure(props.runs, {
-    heading: { title: 'Downtime compared', about: 'share of trials at or below, with 95% bands' },
+    heading: { title: 'Downtime compared', about: 'cumulative distribution, with 95% bands' },
   });
 }
 
@@ -45,16 +45,16 @@ function table(): TableData {
 <template>
   <ChartCard
     title="Downtime"
-    about="The share of trials at or below each downtime, with its 95% band."
+    about="Cumulative distribution of downtime, with 95% confidence bands."
     :label="`Distribution of downtime of ${runs.map(({ name }) => name).join(', ')}.`"
     :table="table"
     :figure="figure"
     :points="points"
     file-name="compared-downtime"
   >
-    <template #reading>share of trials at or below, with 95% bands</template>
+    <template #reading>cumulative distribution, with 95% bands</template>
     <StillFigure :figure="(size) => comparedFigure(runs, size)" />
-    <p v-if="calm" class="empty">No downtime: a leader was there all the time.</p>
+    <p v-if="calm" class="empty">No downtime: the cluster always had a leader.</p>
   </ChartCard>
 </template>
 

@@ -16,7 +16,7 @@ defineProps<{
       Reading {{ plural(info.experiment.trials, 'trial') }} of <strong>{{ info.name }}</strong>
     </p>
     <progress :value="share" max="1" :aria-label="`Reading ${info.name}`"></progress>
-    <p class="faint small">The result is stored with the run: next time it opens at once.</p>
+    <p class="faint small">The result is cached, so the run will open immediately next time.</p>
   </section>
 </template>
 

@@ -23,8 +23,7 @@ const top = computed(() => {
 });
 const chart: SavableChart = {
   fileName: 'compared-split-votes',
-  figure: () =>
-    splitRatesFigure(props.runs, { title: 'Split votes compared', about: 'with their 95% intervals' }),
+  figure: () => splitRatesFigure(props.runs, { title: 'Split votes compared', about: 'with 95% CIs' }),
   points: () => ({
     columns: ['run', 'run_id', 'trials', 'split', 'split_vote_rate', 'low_95', 'high_95'],
     rows: props.runs.map(({ name, runId, splitVoteRate: { n, successes, value, low, high } }) => [
@@ -45,7 +44,7 @@ const enlarged = ref(false);
 <template>
   <section class="card dots" :class="{ enlarged }" aria-label="Split-vote rates">
     <header>
-      <h2>Split votes <span class="faint">with their 95% intervals</span></h2>
+      <h2>Split votes <span class="faint">with 95% CIs</span></h2>
       <ChartMenu v-model:enlarged="enlarged" title="Split votes" :chart="chart" />
     </header>
     <ul>

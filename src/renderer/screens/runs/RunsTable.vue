@@ -26,7 +26,7 @@ const HEAD: readonly { readonly title: string; readonly sort?: SortKey; readonly
   { title: 'trials', sort: 'trials', tip: '' },
   { title: 'split votes', sort: 'split', tip: 'With the 95% Wilson interval.' },
   { title: 'downtime p50', sort: 'p50', tip: '' },
-  { title: 'p99', sort: 'p99', tip: 'n/a below 100 trials: there it would be the maximum.' },
+  { title: 'p99', sort: 'p99', tip: 'n/a with fewer than 100 trials, where it would equal the maximum.' },
 ];
 
 /** The current run has no summary on disk yet; its numbers come with the frames. */

@@ -41,7 +41,7 @@ function dropped(event: DragEvent): void {
 }
 
 const compareBlocked = computed(() =>
-  store.chosen.length < 2 ? 'Tick two or more runs to see them beside each other.' : '',
+  store.chosen.length < 2 ? 'Select two or more runs to compare them.' : '',
 );
 
 function compare(): void {
@@ -73,7 +73,7 @@ onBeforeUnmount(store.close);
           :experiment="store.opened.info.experiment"
           :source="
             hasUnknownSettings(store.opened.info)
-              ? 'this run, with defaults for those that its CSV lacks'
+              ? 'this run, with defaults for any missing from its CSV'
               : 'this run'
           "
           @applied="subject.selectedId = store.opened.info.runId"
@@ -111,17 +111,17 @@ onBeforeUnmount(store.close);
             }}
           </button>
         </UiTip>
-        <UiTip text="Imports a trials CSV as a run. Dropping the file here does the same.">
+        <UiTip text="Imports a trials CSV as a run. You can also drop the file here.">
           <button type="button" class="button small-button" @click="picker?.click()">
             <Upload :size="13" aria-hidden="true" />Import
           </button>
         </UiTip>
         <input ref="picker" type="file" accept=".csv,text/csv" multiple hidden @change="picked" />
-        <UiTip :text="`Read ${lab.hello?.runsFolder ?? 'the folder'} again`">
+        <UiTip :text="`Reload runs from ${lab.hello?.runsFolder ?? 'the folder'}`">
           <button
             type="button"
             class="button small-button icon-only"
-            aria-label="Read again"
+            aria-label="Refresh"
             @click="store.list"
           >
             <RefreshCw :size="13" aria-hidden="true" />
@@ -130,12 +130,12 @@ onBeforeUnmount(store.close);
       </header>
       <section class="card list">
         <p v-if="store.problem" class="message" role="alert">{{ store.problem }}</p>
-        <p v-else-if="store.all === null" class="message soft" role="status">Reading the runs…</p>
+        <p v-else-if="store.all === null" class="message soft" role="status">Loading runs…</p>
         <p v-else-if="store.all.length === 0" class="message soft">
-          No runs yet. Go to Live and press M to measure, or drop a trials CSV here; every run is kept.
+          No runs yet. Go to Live and press M to measure, or drop a trials CSV here. Every run is saved.
         </p>
         <p v-else-if="store.found.length === 0" class="message soft">
-          No run has all of these words. Escape clears the search.
+          No runs match your search. Press Escape to clear it.
         </p>
         <RunsTable v-else @open="store.open" />
       </section>

@@ -181,7 +181,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
     view.screen = 'advisor';
     const which = diagnosis.remedy.change === null ? 'current' : 'advised';
     useToastStore().undoable(
-      `The form has the ${which} configuration of the diagnosis`,
+      `Loaded the ${which} configuration from the diagnosis`,
       () => (inputs.value = before),
     );
   }
@@ -195,7 +195,9 @@ export const useAdvisorStore = defineStore('advisor', () => {
     if (blocked.value !== null || cluster === null || measure.own === null) return blocked.value;
     if (cluster.nodes !== advice.value?.request.environment.nodes) return null;
     const own = nonDefaultConditions(measure.own, cluster.nodes);
-    return own.length === 0 ? null : `The check needs all nodes up and alike. Here: ${own.join(', ')}.`;
+    return own.length === 0
+      ? null
+      : `The check needs all nodes running and configured identically. Currently: ${own.join(', ')}.`;
   });
 
   /** The real crashes of this timing in the environment of the advice, or null. */

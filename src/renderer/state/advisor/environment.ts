@@ -40,19 +40,19 @@ export const ENVIRONMENTS: readonly [EnvironmentPreset, ...EnvironmentPreset[]] 
   {
     id: 'datacentre',
     name: 'Data centre',
-    about: 'Servers of one data centre: half a millisecond there and back, local SSDs.',
+    about: 'Servers in one data centre: 0.5 ms round trip, local SSDs.',
     form: { roundTripMs: 0.5, roundTripP99Ms: 2, persistMs: 1, persistP99Ms: 5, lossPercent: 0 },
   },
   {
     id: 'zones',
     name: 'Three zones',
-    about: 'Servers in zones of one cloud region, with network disks.',
+    about: 'Servers in availability zones of one cloud region, with network-attached disks.',
     form: { roundTripMs: 1.5, roundTripP99Ms: 5, persistMs: 3, persistP99Ms: 15, lossPercent: 0.01 },
   },
   {
     id: 'wide-area',
     name: 'Wide area',
-    about: 'Servers on one continent: 70 ms there and back, and a line that loses a packet now and then.',
+    about: 'Servers on one continent: 70 ms round trip, with occasional packet loss.',
     form: { roundTripMs: 70, roundTripP99Ms: 110, persistMs: 3, persistP99Ms: 15, lossPercent: 0.1 },
   },
 ];
@@ -196,8 +196,8 @@ export function unmeasuredTails({ settings, measured }: Cluster): readonly strin
   if (settings.durability !== 'memory' && persistP99Ms === null) {
     sentences.push(
       persistMs === null
-        ? 'There was no durable write yet, so that field is unchanged.'
-        : `There were too few durable writes for a p99, so ${ASSUMED_TAIL.persist} medians are assumed. With client load there are soon enough.`,
+        ? 'There have been no durable writes yet, so that field is unchanged.'
+        : `There were too few durable writes for a p99, so it is assumed to be ${ASSUMED_TAIL.persist} times the median. Add client load to collect more.`,
     );
   }
   return sentences;

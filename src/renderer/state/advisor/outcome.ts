@@ -35,12 +35,11 @@ export const LABELS: Readonly<Record<GoalName, string>> = {
 };
 
 const ABOUT: Readonly<Record<GoalName, string>> = {
-  p99DowntimeMs: 'One leader crash in a hundred leaves the cluster without a leader for longer than this.',
+  p99DowntimeMs: '1% of leader crashes leave the cluster without a leader for longer than this.',
   spuriousPerDay:
-    'Elections against a leader that is alive and connected. Calculated: they are too rare to count.',
-  splitVotes: 'The share of leader crashes after which votes split, so that a term has no winner.',
-  heartbeatsPerSecond:
-    'Heartbeats that the leader sends to all followers together; as many answers come back.',
+    'Elections started while the leader is alive and connected. Calculated, because they are too rare to count.',
+  splitVotes: 'The fraction of leader crashes followed by a split vote, where a term has no winner.',
+  heartbeatsPerSecond: 'Total heartbeats the leader sends to all followers. Each one gets a reply.',
 };
 
 export function goalRows(

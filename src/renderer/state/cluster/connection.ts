@@ -78,7 +78,7 @@ export function connectOver(
         timeout: 120_000,
       });
       channel.onClose(() => {
-        rpc.$close(new Error('The lab went away before it answered.'));
+        rpc.$close(new Error('The lab disconnected before it responded.'));
         lost();
       });
       lab = rpc;
@@ -99,7 +99,7 @@ function openSocket(): Promise<Channel> {
   const socket = new WebSocket(`${scheme}://${location.host}${SOCKET_PATH}`);
   return new Promise((resolve, reject) => {
     socket.addEventListener('error', () => {
-      reject(new Error('The lab does not answer.'));
+      reject(new Error('The lab is not responding.'));
     });
     socket.addEventListener('open', () => {
       resolve({

@@ -31,7 +31,7 @@ export const useReplacementStore = defineStore('replacement', () => {
         question.value = null;
         resolve(allowed);
       };
-      question.value = { title: `End ${what}?`, reason, answer };
+      question.value = { title: `Stop ${what}?`, reason, answer };
     });
   }
 

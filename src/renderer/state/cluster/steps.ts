@@ -63,31 +63,31 @@ function said(message: TracedMessage, facts: readonly StampedFact[]): string {
     case 'voteGranted':
       return causeOf(message, 'voteAnswered', facts)?.fact.preVote === true
         ? `${a} would vote for ${b} in term ${term}`
-        : `${a} gives ${b} its vote in term ${term}`;
+        : `${a} votes for ${b} in term ${term}`;
     case 'voteRefused': {
       const refused = causeOf(message, 'voteAnswered', facts);
       const why = refused && refusalInWords(refused, facts);
-      return `${a} refuses ${b} its vote${why === null ? '' : `: ${why}`}`;
+      return `${a} refuses to vote for ${b}${why === null ? '' : `: ${why}`}`;
     }
     case 'heartbeat':
-      return `${a} sends ${b} a heartbeat of term ${term}`;
+      return `${a} sends ${b} a heartbeat in term ${term}`;
     case 'append':
       return `${a} sends ${b} entries in term ${term}`;
     case 'appendOk':
-      return `${a} tells ${b} that its log agrees`;
+      return `${a} tells ${b} that its log matches`;
     case 'appendRefused': {
       const refused = causeOf(message, 'appendRefused', facts);
-      if (refused === null) return `${a} refuses what ${b} sends: it is in a later term`;
-      return `${a} refuses entries of ${b}: their logs differ at entry ${refused.fact.prevLogIndex}`;
+      if (refused === null) return `${a} rejects a message from ${b}: ${a} is in a later term`;
+      return `${a} rejects entries from ${b}: their logs differ at entry ${refused.fact.prevLogIndex}`;
     }
     case 'snapshot':
-      return `${a} sends ${b} a part of its snapshot`;
+      return `${a} sends ${b} a snapshot chunk`;
     case 'snapshotOk':
-      return `${a} tells ${b} that it has that part`;
+      return `${a} acknowledges the snapshot chunk from ${b}`;
     case 'timeoutNow':
-      return `${a} asks ${b} to stand for election at once`;
+      return `${a} asks ${b} to start an election immediately`;
     case 'transferRequest':
-      return `${a} asks ${b} for its leadership`;
+      return `${a} asks ${b} to transfer leadership to it`;
   }
 }
 
@@ -122,33 +122,33 @@ function reply({ kind, from, to, term, sentMs }: TracedMessage, facts: readonly 
   const why = refusalInWords(answer, facts);
   const voter = nodeLetter(to);
   if (why !== null) return `; ${voter} refuses: ${why}`;
-  return kind === 'preVote' ? `; ${voter} would` : `; ${voter} gives it`;
+  return kind === 'preVote' ? `; ${voter} would` : `; ${voter} grants it`;
 }
 
 const WHY_STAND: Readonly<Partial<Record<RoleReason, string>>> = {
-  electionTimeout: 'hears no leader until its timeout ends, and ',
-  campaignRequested: 'is asked to, and ',
-  leadershipTransfer: 'is asked to by its leader, and ',
-  preVoteWon: 'would get a majority, and ',
+  electionTimeout: 'times out waiting for a leader and ',
+  campaignRequested: 'is asked to campaign and ',
+  leadershipTransfer: 'is asked by the leader to take over and ',
+  preVoteWon: 'wins the pre-vote and ',
 };
 
 function changeInWords(who: string, change: NodeChange): string {
   if (change.type === 'snapshotInstalled')
-    return `${who} has its leader’s snapshot, in place of its log up to entry ${change.index}`;
+    return `${who} installs the leader’s snapshot, which replaces its log up to entry ${change.index}`;
   const { role, term, reason } = change;
   const why = WHY_STAND[reason] ?? '';
   switch (role) {
     case 'preCandidate':
       return `${who} ${why}asks who would vote for it in term ${term + 1}`;
     case 'candidate':
-      return `${who} ${why}stands for election in term ${term}`;
+      return `${who} ${why}starts an election in term ${term}`;
     case 'leader':
-      return `${who} has a majority of the votes, and leads term ${term}`;
+      return `${who} wins a majority of the votes and becomes leader of term ${term}`;
     case 'follower':
-      if (reason === 'higherTerm') return `${who} hears of term ${term}, and follows`;
-      if (reason === 'quorumLost') return `${who} hears no majority, and leads no more`;
-      if (reason === 'electionLost') return `${who} is refused by a majority, and waits for its next timeout`;
-      return `${who} follows in term ${term}`;
+      if (reason === 'higherTerm') return `${who} sees term ${term} and becomes a follower`;
+      if (reason === 'quorumLost') return `${who} loses contact with a majority and steps down`;
+      if (reason === 'electionLost') return `${who} is rejected by a majority and waits for its next timeout`;
+      return `${who} is a follower in term ${term}`;
   }
 }
 

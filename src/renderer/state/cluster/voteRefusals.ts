@@ -13,14 +13,14 @@ export function refusalInWords(refused: StampedFact, facts: readonly StampedFact
     case 'granted':
       return null;
     case 'staleTerm':
-      return `term ${fact.term} is over for it`;
+      return `it is already past term ${fact.term}`;
     case 'logBehind':
       return `its own log is more up to date than ${nodeLetter(fact.candidate)}’s`;
     case 'leaderAlive':
-      return 'it still hears its leader';
+      return 'it is still hearing from its leader';
     case 'alreadyVoted': {
       const voted = votedFor(refused.node, fact.term, refused.atMs, facts);
-      if (voted === null) return 'it has voted in this term';
+      if (voted === null) return 'it has already voted in this term';
       return `it voted for ${voted === refused.node ? 'itself' : nodeLetter(voted)} in this term`;
     }
   }

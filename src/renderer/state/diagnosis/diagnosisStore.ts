@@ -76,7 +76,7 @@ export const useDiagnosisStore = defineStore('diagnosis', () => {
       const all = withFiles(files.value, given);
       if (all.length === files.value.length)
         throw new Error(
-          given.length === 1 ? 'This file is added already.' : 'These files are added already.',
+          given.length === 1 ? 'This file has already been added.' : 'These files have already been added.',
         );
       files.value = all;
     } catch (error) {

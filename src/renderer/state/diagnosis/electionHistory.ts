@@ -34,7 +34,8 @@ export function historyOfLogs({ span, members, elections }: Findings): ElectionH
     won: elections.flatMap(({ atMs, term, leader }) =>
       atMs === null || term === null || span === null ? [] : { atMs, term, leader: plainLine(leader) },
     ),
-    withoutTerms: elections.length === 0 ? 'No term was won in these logs.' : `These logs have no ${lacks}.`,
+    withoutTerms:
+      elections.length === 0 ? 'No leader was elected in these logs.' : `These logs have no ${lacks}.`,
     marks: incidents
       .flatMap(({ atMs, cause }) => (atMs === null ? [] : { atMs, label: CAUSE_LABELS[cause] }))
       .sort((a, b) => a.atMs - b.atMs),

@@ -73,7 +73,7 @@ export const useWatchStore = defineStore('watch', () => {
   function requestWith(password: string): WatchRequest {
     const { endpoints, cluster, cacert, cert, key, insecureSkipTlsVerify, user } = form;
     if (!/[^\s,]/.test(endpoints)) throw new Error('Enter the client URL of at least one member.');
-    if (user === '' && password !== '') throw new Error('A password needs a user.');
+    if (user === '' && password !== '') throw new Error('Enter a user name for this password.');
     return {
       endpoints: endpoints.replaceAll(/\s*\n\s*/g, ','),
       cluster,

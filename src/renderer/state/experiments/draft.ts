@@ -95,7 +95,7 @@ export function readAxis({ parameter, text }: AxisDraft): AxisReading {
     const twice = values.find((value, i) => values.indexOf(value) !== i);
     return twice === undefined
       ? { values, problem: null }
-      : { values: null, problem: `${twice} is there twice.` };
+      : { values: null, problem: `${twice} is listed twice.` };
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
     return { values: null, problem: error.message };

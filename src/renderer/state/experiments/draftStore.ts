@@ -32,7 +32,7 @@ export const useDraftStore = defineStore('sweepDraft', () => {
   const unready = computed(
     () =>
       reading.value.problem ??
-      (reading.value.sweep === null ? 'Some values cannot be read: see the marked field.' : null),
+      (reading.value.sweep === null ? 'Some values are invalid: see the highlighted field.' : null),
   );
 
   function edit(change: Partial<SweepDraft>): void {
@@ -71,11 +71,11 @@ export const useDraftStore = defineStore('sweepDraft', () => {
     const read = parseEither(text, name, warn);
     if (read.type === 'sweep') {
       write(read.sweep);
-      return `The form has the sweep of ${name}`;
+      return `Loaded the sweep from ${name}`;
     }
     const { kind, engine, system } = read.experiment;
     draft.value = { ...withFrame(withSystem(draft.value, system), { kind, engine }), base: read.experiment };
-    return `All cells share the experiment of ${name}; what is varied stays`;
+    return `Loaded the base settings from ${name}; the varied parameters are unchanged`;
   }
 
   /** The settings that the live cluster runs with now. */

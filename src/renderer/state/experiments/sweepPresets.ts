@@ -27,7 +27,7 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
     id: 'width',
     question: 'How wide must the range be?',
     about:
-      'Timeout ranges of 10 to 300 ms against one-way latencies of 1 to 30 ms. About ten latencies keep splits rare.',
+      'Timeout ranges of 10 to 300 ms against one-way latencies of 1 to 30 ms. At about 10× the latency, splits are rare.',
     metric: 'split',
     sweep: {
       name: 'How wide must the range be?',
@@ -42,7 +42,7 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
   {
     id: 'network',
     question: 'Which timeouts for which network?',
-    about: 'Ranges from 25–50 to 500–1000 ms against latency. Framed: the shortest that rarely split votes.',
+    about: 'Ranges from 25–50 to 500–1000 ms against latency. Outlined: the shortest with few split votes.',
     metric: 'split',
     sweep: {
       name: 'Which timeouts for which network?',
@@ -77,7 +77,7 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
     id: 'heartbeat',
     question: 'Does a faster heartbeat help?',
     about:
-      'Heartbeats of 10% to 90% of the shortest timeout, at four latencies. With rare ones a crash is noticed sooner.',
+      'Heartbeats of 10% to 90% of the minimum timeout, at four latencies. At longer intervals a crash is noticed sooner.',
     metric: 'mean',
     sweep: {
       name: 'Does a faster heartbeat help?',
@@ -91,11 +91,11 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
   },
   {
     id: 'loss',
-    question: 'How much loss can it bear?',
-    about: 'Datagrams lost against cluster size: lost votes are requested again, and every round costs time.',
+    question: 'How much loss is tolerable?',
+    about: 'Packet loss against cluster size: lost votes are requested again, and every round costs time.',
     metric: 'p99',
     sweep: {
-      name: 'How much loss can it bear?',
+      name: 'How much loss is tolerable?',
       base: simulated({}),
       axes: [
         { parameter: 'loss', values: '0%,1%,2%,5%,10%,20%,30%' },

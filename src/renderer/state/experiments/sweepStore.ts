@@ -58,8 +58,8 @@ export const useSweepStore = defineStore('sweep', () => {
   });
   /** What a sweep that is started now waits for, or null. */
   const waitsFor = computed(() => {
-    if (running.value || queue.value.length > 0) return 'Waits in the queue: one sweep runs at a time.';
-    return measurement.running ? 'Waits in the queue until the measurement is over.' : null;
+    if (running.value || queue.value.length > 0) return 'Queued: only one sweep runs at a time.';
+    return measurement.running ? 'Queued until the measurement finishes.' : null;
   });
 
   lab.onFrame(({ sweep, sweepQueue }) => {

@@ -67,6 +67,7 @@ async function pngOf(svg: string): Promise<Blob> {
   const picture = await new Promise<Blob | null>((resolve) => {
     canvas.toBlob(resolve, 'image/png');
   });
-  if (picture === null) throw new Error('This browser cannot make a PNG of it. Save the SVG instead.');
+  if (picture === null)
+    throw new Error('This browser cannot render the chart as PNG. Save it as SVG instead.');
   return picture;
 }

@@ -24,6 +24,8 @@ export async function download(offer: FileOffer): Promise<void> {
     .then((answer) => (answer.ok ? answer.blob() : null))
     .catch(() => null);
   if (content === null)
-    throw new Error(`${offer.fileName} could not be fetched, and nothing was saved: try to export it again.`);
+    throw new Error(
+      `${offer.fileName} could not be downloaded, so nothing was saved. Try exporting it again.`,
+    );
   save(offer.fileName, content);
 }

@@ -45,7 +45,7 @@ export function useSaving() {
         break;
       case 'interrupted':
         toasts.problem(
-          `${fileName} could not be saved${path === '' ? '' : ` as ${path}`}: choose a folder that can be written to, with room on its disk.`,
+          `${fileName} could not be saved${path === '' ? '' : ` as ${path}`}: choose a writable folder with enough free space.`,
         );
         break;
     }

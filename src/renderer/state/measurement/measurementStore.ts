@@ -32,7 +32,7 @@ export const useMeasurementStore = defineStore('measurement', () => {
     // The advisor or another window may have started it.
     if (current?.state === 'running') Object.assign(options, taskOf(current.experiment));
     if (wasRunning && current?.state === 'failed')
-      toasts.problem(`The measurement has ended: ${current.problem ?? 'for an unknown reason'}`);
+      toasts.problem(`The measurement stopped: ${current.problem ?? 'reason unknown'}`);
   });
 
   /** Null for a run with nothing to compare it with, and until the lab has answered. */

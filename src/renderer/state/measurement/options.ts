@@ -107,7 +107,7 @@ export function unfit(
   cluster: Pick<ClusterSettings, 'nodes' | 'loss' | 'clientLoadPerSecond' | 'clients'>,
 ): string | null {
   if (cluster.nodes < 3 && KIND_TRAITS[kind].struck)
-    return 'With fewer than three nodes no majority is left after a crash: measure cold starts, or a steady cluster.';
+    return 'With fewer than three nodes, a crash leaves no majority. Measure cold starts or a steady cluster instead.';
   if (kind === 'workload' && !hasClients(cluster))
     return 'A workload needs clients: set a client load first.';
   return whyNoLeader(kind, cluster);

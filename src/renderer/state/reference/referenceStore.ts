@@ -75,9 +75,9 @@ export const useReferenceStore = defineStore('reference', () => {
   const blocked = computed(() => {
     if (lab.connection.kind !== 'connected') return 'The lab is not connected.';
     if (measurement.running)
-      return 'A measurement is running and needs the processors: wait for its end, or stop it.';
+      return 'A measurement is running and needs the CPU. Wait for it to finish, or stop it.';
     if (measured.running)
-      return 'Figure 16 is being measured on real nodes, which need the processors: wait for its end, or stop it.';
+      return 'Figure 16 is being measured on real nodes, which need the CPU. Wait for it to finish, or stop it.';
     return null;
   });
 

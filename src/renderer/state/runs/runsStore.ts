@@ -78,7 +78,7 @@ export const useRunsStore = defineStore('runs', () => {
 
   function choose(runId: string, on: boolean): void {
     if (on && chosen.value.length >= MOST_COMPARED) {
-      toasts.problem(`At most ${MOST_COMPARED} runs are compared at once.`);
+      toasts.problem(`You can compare up to ${MOST_COMPARED} runs at once.`);
       return;
     }
     chosen.value = on ? [...chosen.value, runId] : chosen.value.filter((one) => one !== runId);

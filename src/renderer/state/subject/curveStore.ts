@@ -60,7 +60,7 @@ export const useCurveStore = defineStore('curve', () => {
   const seriesBlocked = computed(() => {
     if (lab.scenario !== null) return 'A scenario is open: leave it to measure.';
     if (axis.value === null) return 'This system has no election timeout to vary.';
-    if (sweeps.running) return 'A sweep is running: wait for its end, or stop it.';
+    if (sweeps.running) return 'A sweep is running. Wait for it to finish, or stop it.';
     return applying.blocked() ?? sweeps.blocked ?? unfit({ kind: 'leader-crash' }, tuning.settings);
   });
 

@@ -30,7 +30,7 @@ const REPORT: Described = { title: 'Report', format: 'HTML', about: 'one page to
 const OF_RUN: readonly (Described & { readonly kind: ExportKind })[] = [
   { kind: 'trials', title: 'Trials', format: 'CSV', about: 'one row per trial' },
   { kind: 'terms', title: 'Terms', format: 'CSV', about: 'one row per term that had a candidate' },
-  { kind: 'summary', title: 'Summary', format: 'JSON', about: 'rates with intervals, quantiles' },
+  { kind: 'summary', title: 'Summary', format: 'JSON', about: 'rates with 95% CIs, quantiles' },
   { kind: 'json', title: 'Everything', format: 'JSON', about: 'experiment, summary and every trial' },
   { kind: 'report', ...REPORT },
   { kind: 'experiment', title: 'Experiment file', format: 'JSON', about: 'repeats this run' },
@@ -38,7 +38,7 @@ const OF_RUN: readonly (Described & { readonly kind: ExportKind })[] = [
 
 const OF_SWEEP: readonly (Described & { readonly kind: SweepExportKind })[] = [
   { kind: 'cells', title: 'Cells', format: 'CSV', about: 'one row per cell' },
-  { kind: 'trials', title: 'Trials', format: 'CSV', about: 'one row per trial of any cell' },
+  { kind: 'trials', title: 'Trials', format: 'CSV', about: 'one row per trial, all cells' },
   { kind: 'report', ...REPORT },
   { kind: 'sweep', title: 'Sweep file', format: 'JSON', about: 'repeats this sweep' },
 ];

@@ -29,7 +29,7 @@ export const NOTHING_PREDICTED: Predicted = {
 
 export function predictedBy(estimate: Estimate, measuring = false): Predicted {
   const { splitVotes, downtimesMs, theory, assumptions } = estimate;
-  const unsimulated = measuring ? 'Not simulated until the measurement has ended.' : 'Not simulated.';
+  const unsimulated = measuring ? 'Not simulated until the measurement finishes.' : 'Not simulated.';
   const simulated = `${count(splitVotes.n)} simulated elections. The interval covers their sampling error only.`;
   const formulas = `Theory: ${percent(theory.splitProbability)} split votes, mean downtime ${duration(theory.meanDowntimeMs)}, floor ${duration(theory.floorMs)}.`;
   return {
@@ -51,7 +51,7 @@ export function predictedForRun(predicted: RunAgreement['predicted']): Predicted
     p50Ms: downtimeMs.p50,
     p99Ms: downtimeMs.p99,
     downtimesMs,
-    source: `${count(elections)} elections, simulated with the delays that the machine had during this run. Assumes ${assumptions.join(', ')}.`,
+    source: `${count(elections)} elections, simulated with the delays measured on the machine during this run. Assumes ${assumptions.join(', ')}.`,
   };
 }
 

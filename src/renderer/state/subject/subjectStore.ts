@@ -97,7 +97,7 @@ export const useSubjectStore = defineStore('subject', () => {
   const absence = computed(() => {
     if (lab.scenario !== null) return 'A scenario is open: leave it to measure.';
     if (result.value === null) return 'These settings have not been measured: press M.';
-    if (run.value === null) return fromDisk.value?.problem ?? 'Reading the run…';
+    if (run.value === null) return fromDisk.value?.problem ?? 'Loading the run…';
     return run.value.done === 0 ? 'The first trial has not finished yet.' : null;
   });
   /** What Measure would call its run. */
@@ -153,7 +153,7 @@ export const useSubjectStore = defineStore('subject', () => {
     if (logs.source === 'watch')
       return watched.entries.length === 0
         ? none('Watch a cluster first.')
-        : { type: 'watch', name: 'Watch of etcd' };
+        : { type: 'watch', name: 'etcd watch' };
     const { diagnosis } = logs;
     return diagnosis === null
       ? none('Diagnose some logs first.')
@@ -172,7 +172,7 @@ export const useSubjectStore = defineStore('subject', () => {
         return onDiagnose();
       case 'advisor':
       case 'reference':
-        return none('This screen shows no run. A chart’s own menu saves its data.');
+        return none('There is no run on this screen. Use a chart’s menu to save its data.');
     }
   });
 

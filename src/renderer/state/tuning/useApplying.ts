@@ -22,7 +22,7 @@ export function useApplying() {
   /** Why nothing can be applied now, or null. */
   function blocked(): string | null {
     if (lab.connection.kind !== 'connected') return 'The lab is not connected.';
-    return measurement.running ? 'A measurement is running: wait for its end, or stop it.' : null;
+    return measurement.running ? 'A measurement is running. Wait for it to finish, or stop it.' : null;
   }
 
   /**
@@ -49,7 +49,7 @@ export function useApplying() {
       if (tuning.needsRestart) tuning.keep();
       return tuning.commit(settings);
     }
-    if (!(await replacement.allow('These settings need a new cluster in its place.'))) return false;
+    if (!(await replacement.allow('These settings require replacing it with a new cluster.'))) return false;
     if (!(await tuning.replaceCluster(wanted))) return false;
     for (const fault of actionsFor(faults ?? NO_FAULTS)) if (!(await lab.act(fault))) return false;
     return true;
@@ -78,13 +78,13 @@ export function useApplying() {
     const { settings, system, own } = setupOf(experiment);
     const left = beyondSetup(experiment);
     const except = left.length === 0 ? '' : `, except: ${left.join(', ')}`;
-    const message = `The live cluster has the settings of ${source}${except}.`;
+    const message = `The live cluster now uses the settings of ${source}${except}.`;
     return applyUndoably(message, { ...settings, system }, own, taskOf(experiment));
   }
 
   const reset = (): Promise<boolean> =>
     applyUndoably(
-      'Cluster settings and measurement options are reset.',
+      'Cluster settings and measurement options were reset.',
       FIRST_SETTINGS,
       NO_FAULTS,
       DEFAULT_OPTIONS,

@@ -37,7 +37,7 @@ const FORMATS: readonly {
 }[] = [
   { format: 'png', name: 'Save as PNG', icon: ImageDown },
   { format: 'svg', name: 'Save as SVG, for print', icon: FileImage },
-  { format: 'csv', name: 'Save its data as CSV', icon: FileSpreadsheet },
+  { format: 'csv', name: 'Save data as CSV', icon: FileSpreadsheet },
 ];
 </script>
 
@@ -47,7 +47,7 @@ const FORMATS: readonly {
       <Minimize2 :size="13" aria-hidden="true" />Restore size <kbd aria-hidden="true">Esc</kbd>
     </button>
     <DropdownMenuRoot>
-      <DropdownMenuTrigger class="button quiet icon-only" :aria-label="`More on ${title}`">
+      <DropdownMenuTrigger class="button quiet icon-only" :aria-label="`Options for ${title}`">
         <Ellipsis :size="15" aria-hidden="true" />
       </DropdownMenuTrigger>
       <DropdownMenuPortal>

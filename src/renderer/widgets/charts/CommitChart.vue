@@ -25,7 +25,7 @@ const chosen = ref<CommitMode>('index');
 /** Why commit indexes cannot be shown: null where they can. */
 const blocked = computed(() => {
   const system = lab.cluster?.system;
-  return system === undefined ? null : `${SYSTEMS[system].name} does not tell its members’ commit indexes.`;
+  return system === undefined ? null : `${SYSTEMS[system].name} does not report its members’ commit indexes.`;
 });
 const modes = computed(() =>
   COMMIT_MODES.map((one) => ({ ...one, blocked: one.ofNodes ? blocked.value : null })),
@@ -79,7 +79,7 @@ const now = computed(() => {
 const label = computed(() =>
   lab.cluster === null
     ? 'Committed: no cluster is running.'
-    : `Committed: ${about.value?.label ?? ''} over the last minute; ${count(lab.cluster.commitsPerSecond)} commits a second now.`,
+    : `Committed: ${about.value?.label ?? ''} over the last minute; ${count(lab.cluster.commitsPerSecond)} commits per second now.`,
 );
 /** Latencies of a millisecond need their fractions; entries have none. */
 function tick(value: number): string {
@@ -135,13 +135,13 @@ function table(): TableData {
     :file-name="`committed-${mode}`"
   >
     <template #tools>
-      <SegmentedField v-model="mode" class="modes" label="Which values to show" :options="modes" />
+      <SegmentedField v-model="mode" class="modes" label="Values to show" :options="modes" />
     </template>
     <template #key>
       <p v-if="lab.cluster !== null" class="now">{{ hovered ?? now }}</p>
     </template>
     <TimePlot :picture="picture" />
-    <p v-if="lab.cluster === null" class="empty">Commits are drawn as soon as a cluster runs.</p>
+    <p v-if="lab.cluster === null" class="empty">Commits appear once a cluster is running.</p>
   </ChartCard>
 </template>
 

@@ -58,9 +58,9 @@ const nothing = computed(() => {
   const longest = spread.value.steps.at(-1)?.x;
   if (longest === undefined)
     return current.done === 1
-      ? 'The one trial so far did not end by the time cap.'
-      : `None of the ${plural(current.done, 'trial')} ended by the time cap: no downtime is known.`;
-  return longest === 0 ? 'No downtime: a leader was there all the time.' : '';
+      ? 'The only trial so far hit the time cap.'
+      : `All ${plural(current.done, 'trial')} hit the time cap, so the downtime is unknown.`;
+  return longest === 0 ? 'No downtime: the cluster always had a leader.' : '';
 });
 const hasTrials = computed(() => (props.current?.done ?? 0) > 0);
 const hasKey = computed(
@@ -120,7 +120,7 @@ const drawnNow = computed<DrawnDowntime>(() => ({
 <template>
   <ChartCard
     title="Downtime"
-    about="How many trials had which downtime, and the share at or below it."
+    about="Histogram and cumulative distribution of downtime per trial."
     :label="
       current === null
         ? 'Downtime: nothing measured yet.'
@@ -153,7 +153,7 @@ const drawnNow = computed<DrawnDowntime>(() => ({
         <li v-if="hasTrials" class="measured">{{ name }}</li>
         <li v-if="predictedMs.length > 0" class="predicted">predicted</li>
         <li v-if="view.manualMs.length > 0" class="manual">{{ count(view.manualMs.length) }} manual</li>
-        <li v-if="before !== null" class="before">run before</li>
+        <li v-if="before !== null" class="before">previous run</li>
         <li v-for="(run, i) in pinned ?? []" :key="run.runId" class="pinned" :class="`look-${i}`">
           <span class="name" :title="run.name">{{ run.name }}</span>
           <button type="button" :aria-label="`Unpin ${run.name}`" @click="emit('unpin', run.runId)">

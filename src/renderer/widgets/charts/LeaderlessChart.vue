@@ -45,7 +45,7 @@ const basis = computed(() => {
   ].join(' · ');
 });
 
-const table = (): TableData => ({ head: ['time', 'elections', 'at or below'], rows: binRows(view.value) });
+const table = (): TableData => ({ head: ['time', 'elections', 'cumulative'], rows: binRows(view.value) });
 const points = () => ({ columns: ['time_ms'], rows: props.history.gapsMs.map((ms) => [ms]) });
 
 function figure(): string {
@@ -64,7 +64,7 @@ function figure(): string {
 <template>
   <ChartCard
     :title="title"
-    about="How many elections took how long, and the share at or below it."
+    about="Histogram and cumulative distribution of election durations."
     :label="longest === null ? empty : `${title}: ${basis}; the longest is ${longest}.`"
     :table="table"
     :figure="figure"
@@ -83,7 +83,7 @@ function figure(): string {
     <template #key>
       <ul v-if="longest !== null">
         <li class="basis">{{ basis }}</li>
-        <li>share at or below, ms</li>
+        <li>cumulative % by time, ms</li>
       </ul>
     </template>
     <DowntimePlot v-if="longest !== null" v-model:hover-ms="hoverMs" :view="view" />

@@ -155,7 +155,7 @@ function table(): TableData {
       <ul v-if="!isEmpty || predicted !== null">
         <li v-if="!isEmpty" class="measured">{{ madeWord(current) }}, 95% CI</li>
         <li v-if="predicted !== null" class="predicted">predicted</li>
-        <li v-if="before !== null && before.rates.length > 0" class="before">run before</li>
+        <li v-if="before !== null && before.rates.length > 0" class="before">previous run</li>
       </ul>
     </template>
     <canvas ref="canvas" @pointermove="hover" @pointerleave="hoverN = null"></canvas>

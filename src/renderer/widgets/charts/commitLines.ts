@@ -18,7 +18,7 @@ export const COMMIT_MODES: readonly {
 }[] = [
   { value: 'index', name: 'index', ofNodes: true, label: 'commit index', column: 'commit_index' },
   { value: 'rate', name: 'rate', ofNodes: false, label: 'commits per second', column: 'commits_per_second' },
-  { value: 'lag', name: 'lag', ofNodes: true, label: 'entries behind the foremost', column: 'lag_entries' },
+  { value: 'lag', name: 'lag', ofNodes: true, label: 'commit lag, entries', column: 'lag_entries' },
   {
     value: 'latency',
     name: 'latency',

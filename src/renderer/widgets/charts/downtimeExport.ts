@@ -34,7 +34,7 @@ export function downtimeFigure({ spread, before, pinned, predictedMs, view }: Dr
     beside: [
       ...(before === null
         ? []
-        : [{ name: 'run before', steps: before.steps, colour: 'grey', dash: [] } as const]),
+        : [{ name: 'previous run', steps: before.steps, colour: 'grey', dash: [] } as const]),
       ...pinned.map(({ name, spread: { steps } }, i) => ({
         name,
         steps,
@@ -66,7 +66,7 @@ export function downtimeTable({ view }: DrawnDowntime): TableData {
     ...binRows(view, predicted),
     ...manualMs.map((ms) => [duration(ms), 'manual', '', percent(shareAt(predicted, ms))]),
   ];
-  return { head: rows.length === 0 ? [] : ['downtime', 'trials', 'at or below', 'predicted'], rows };
+  return { head: rows.length === 0 ? [] : ['downtime', 'trials', 'cumulative', 'predicted'], rows };
 }
 
 /** Each bin's range and count, and the share up to its end: the measured one, then those of other curves. */

@@ -96,7 +96,7 @@ export function useLiveTerms(): ComputedRef<TermsSource> {
     about: 'The term of each node over the last minute, every five seconds.',
     label: `Term of each node over the last minute; the highest is ${term.value}.`,
     explanation: (nodeCount.value ?? 0) > MOST_APART ? 'one line if equal' : 'per node',
-    empty: nodeCount.value === null ? 'Terms are drawn as soon as a cluster runs.' : null,
+    empty: nodeCount.value === null ? 'Terms appear once a cluster is running.' : null,
     names: [],
   }));
 }

@@ -37,7 +37,7 @@ export function wonTerms(history: ElectionHistory): TermsSource {
   const last = won.at(-1);
   return {
     period: { fromMs, toMs, marks },
-    about: `The terms that were won; the last ${count(TABLE_ROWS)} at most.`,
+    about: `Terms that elected a leader (up to the last ${count(TABLE_ROWS)}).`,
     label:
       last === undefined
         ? withoutTerms
@@ -63,7 +63,7 @@ export function wonTerms(history: ElectionHistory): TermsSource {
       const ticks = new Map(clockTicks({ fromMs, toMs }, FIGURE_TICKS).map(({ x, label }) => [x, label]));
       return {
         heading: { title: 'Terms', about: `from ${timeInWords(fromMs)}` },
-        description: 'Each term that was won, in the colour of its winner.',
+        description: 'Each term that elected a leader, coloured by the winner.',
         x: {
           label: 'time',
           min: xOf(fromMs),

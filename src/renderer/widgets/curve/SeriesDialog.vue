@@ -52,7 +52,7 @@ function start(): void {
   <FormDialog
     v-model:open="view.seriesOpen"
     :title="`Measure several ${what}`"
-    about="Runs a sweep on real nodes with all other settings and faults as they are now. The live cluster stops meanwhile. The sweep is kept under Experiments."
+    about="Runs a sweep on real nodes with the current settings and faults. The live cluster is stopped while it runs. The sweep is saved under Experiments."
     :action="action"
     :problem="typeof sweep === 'string' ? sweep : curve.seriesBlocked"
     @submit="start"

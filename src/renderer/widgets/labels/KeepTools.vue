@@ -13,7 +13,7 @@ function remove(event: MouseEvent): void {
 </script>
 
 <template>
-  <UiTip :text="pinned ? 'Unpin' : 'Pin: keep it at the top'">
+  <UiTip :text="pinned ? 'Unpin' : 'Pin to the top'">
     <button
       type="button"
       class="button quiet icon-only"
@@ -24,7 +24,7 @@ function remove(event: MouseEvent): void {
       <Pin :size="13" :fill="pinned ? 'currentColor' : 'none'" aria-hidden="true" />
     </button>
   </UiTip>
-  <UiTip text="Delete, with Undo">
+  <UiTip text="Delete (can be undone)">
     <button
       type="button"
       class="button quiet icon-only"

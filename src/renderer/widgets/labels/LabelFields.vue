@@ -40,7 +40,7 @@ const tagsProblem = computed(() => {
   const issue = parsed.error?.issues[0];
   if (issue === undefined) return '';
   const tag = wantedTags.value[Number(issue.path[1])];
-  return `${capitalised(issue.message)}: ${tag === undefined ? `these are ${wantedTags.value.length}` : `“${tag}” has ${tag.length}`}.`;
+  return `${capitalised(issue.message)}: ${tag === undefined ? `you entered ${wantedTags.value.length}` : `“${tag}” has ${tag.length}`}.`;
 });
 const problemId = useId();
 
@@ -87,7 +87,7 @@ function giveUp(event: Event): void {
         :class="{ wrong: tagsProblem !== '' }"
         :aria-invalid="tagsProblem !== ''"
         :aria-describedby="tagsProblem === '' ? undefined : problemId"
-        placeholder="none; separate them by commas"
+        placeholder="comma-separated"
         @blur="takeTags"
         @keydown.enter.prevent="leave"
         @keydown.esc="giveUp"

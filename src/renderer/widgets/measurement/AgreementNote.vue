@@ -41,7 +41,7 @@ const tip = computed(() => {
       : `These are the ${count(shown.value.trials)} clean trials; all ${count(all.trials)}: ${rest.join('; ')}.`;
   const measured = machineFacts(machine).map(([what, ms]) => `${what} ${duration(ms)}`);
   const machineTold = measured.length === 0 ? '' : ` on a machine like this one (${measured.join(', ')})`;
-  return `${trials}${clipped} Compared with ${count(predicted.elections)} simulated elections${machineTold}. KS is the greatest difference between the two curves; chance exceeds its limit one time in twenty.`;
+  return `${trials}${clipped} Compared with ${count(predicted.elections)} simulated elections${machineTold}. KS is the largest distance between the two distributions; it exceeds its limit by chance 5% of the time.`;
 });
 
 function rowsOf({ verdict, downtimeInWords, splitVoteRate, splitVotesInWords }: Agreement) {

@@ -23,7 +23,7 @@ async function apply(): Promise<void> {
   <UiTip
     :text="
       applying.blocked() ??
-      'Applies timeouts, network, load and faults. Other nodes, durability, system or faults start a new cluster.'
+      'Applies timeouts, network, load and faults. A different node count, durability, system or set of faults starts a new cluster.'
     "
   >
     <button

@@ -30,7 +30,7 @@ const groups = computed(() =>
   <div class="split">
     <ActionButton :action="actions.export" bare />
     <DropdownMenuRoot>
-      <DropdownMenuTrigger class="button" aria-label="More to export" :disabled="groups.length === 0">
+      <DropdownMenuTrigger class="button" aria-label="More export options" :disabled="groups.length === 0">
         <ChevronDown :size="14" aria-hidden="true" />
       </DropdownMenuTrigger>
       <DropdownMenuPortal>

@@ -54,7 +54,7 @@ const words = computed(() => {
 });
 const precision = computed(() => precisionOf(measurement.options));
 const HOW =
-  'Kill: SIGKILL, and a fresh process recovers from the log. Pause: the process stalls until the trial is over, which is quicker.';
+  'Kill: SIGKILL, then a new process recovers from the log. Pause: the process is suspended until the trial ends, which is faster.';
 const modes = computed(() => [
   { value: 'kill' as const, name: 'kill' },
   {
@@ -104,7 +104,7 @@ function start(): void {
         <PopoverContent class="floating" align="end" :side-offset="6" :collision-padding="8">
           <form class="options" @submit.prevent="start">
             <div class="grid">
-              <SelectField v-model="measurement.options.kind" label="What is measured" :options="kinds" />
+              <SelectField v-model="measurement.options.kind" label="Trial type" :options="kinds" />
             </div>
             <p class="soft">{{ kind.about }}</p>
             <div class="grid">
@@ -123,53 +123,49 @@ function start(): void {
                 :min="1"
                 :max="MAX_TRIALS"
                 :step="50"
-                tip="How often it is done. Each begins with a stable cluster; more trials, narrower interval."
+                tip="Number of trials. Each starts from a stable cluster. More trials narrow the confidence interval."
               />
               <template v-else>
                 <HalfWidthField
                   v-model:half-width="measurement.options.halfWidth"
                   v-model:half-width-ms="measurement.options.halfWidthMs"
                   :of="'halfWidth' in precision ? 'split' : precision.downtime"
-                  ends="It"
+                  ends="The measurement"
                 />
                 <NumberField
                   v-model="measurement.options.mostTrials"
-                  label="Trials, at most"
+                  label="Max trials"
                   unit=""
                   whole
                   :min="DEFAULT_MIN_TRIALS"
                   :max="MAX_TRIALS"
                   :step="500"
-                  tip="It ends after this many trials, precise or not."
+                  tip="Stops after this many trials, even if the target precision is not reached."
                 />
               </template>
               <template v-if="measurement.options.kind === 'leader-crash'">
-                <UiTip :text="HOW" side="left"><span>How</span></UiTip>
-                <SegmentedField
-                  v-model="measurement.options.crash"
-                  label="How the leader is crashed"
-                  :options="modes"
-                />
+                <UiTip :text="HOW" side="left"><span>Crash mode</span></UiTip>
+                <SegmentedField v-model="measurement.options.crash" label="Crash mode" :options="modes" />
               </template>
               <NumberField
                 v-if="traits.outage"
                 v-model="measurement.options.outageMs"
-                label="It lasts"
+                label="Outage"
                 unit="ms"
                 :min="1"
                 :max="MAX_OUTAGE_MS"
                 :step="100"
-                tip="How long the cut or the pause of each trial lasts."
+                tip="Duration of the partition or pause in each trial."
               />
               <NumberField
                 v-if="traits.observes"
                 v-model="measurement.options.observeMs"
-                label="Each is watched for"
+                label="Trial duration"
                 unit="ms"
                 :min="100"
                 :max="MAX_TRIAL_MS"
                 :step="1000"
-                tip="How long one trial lasts. For rare events the total time of all trials counts."
+                tip="How long each trial observes the cluster. For rare events, the total time across all trials is what matters."
               />
               <NumberField
                 v-model="measurement.options.seed"
@@ -179,11 +175,11 @@ function start(): void {
                 :min="0"
                 :max="MAX_SEED"
                 :step="1"
-                tip="The times of the crashes are drawn from it: the same seed gives the same schedule."
+                tip="Random seed for the crash times. The same seed gives the same schedule."
               />
             </div>
             <p v-if="inForce.length > 0" class="soft in-force">
-              Stays as it is, and is recorded: {{ inForce.join(', ') }}.
+              Kept in effect and recorded: {{ inForce.join(', ') }}.
             </p>
             <p v-if="tuning.unmeasurable" class="why">{{ tuning.unmeasurable }}</p>
             <button type="submit" class="button primary" :disabled="tuning.unmeasurable !== null">

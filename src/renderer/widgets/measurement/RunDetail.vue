@@ -62,7 +62,7 @@ const facts = computed<readonly (readonly [string, string])[]>(() => {
       ({ label, value }) => [inSentence(label), value ?? UNKNOWN] as const,
     ),
     ['trials', `${count(s.trials)}, ${count(s.clean)} clean, ${count(s.capped)} capped`],
-    ...(s.startedOver ? ([['attempts that started over', count(s.startedOver)]] as const) : []),
+    ...(s.startedOver ? ([['restarted attempts', count(s.startedOver)]] as const) : []),
     ...(s.safety ? ([['safety checks', runSafetyInWords(s.safety)]] as const) : []),
     ...furtherMetricsOf(experiment).flatMap((metric) => [
       [metric.name, summaryWords(metric, s)] as const,
@@ -71,7 +71,7 @@ const facts = computed<readonly (readonly [string, string])[]>(() => {
     ...(KIND_TRAITS[kind].elects
       ? ([
           ['split-vote rate', rate(s.splitVoteRate)],
-          ['of the first term alone', rate(s.firstTermSplitRate)],
+          ['in the first term only', rate(s.firstTermSplitRate)],
         ] as const)
       : []),
     ['failed terms', failedTermsInWords(s.failedTerms)],
@@ -93,7 +93,7 @@ const facts = computed<readonly (readonly [string, string])[]>(() => {
 
 <template>
   <div class="detail">
-    <section class="card facts" aria-label="The run">
+    <section class="card facts" aria-label="Run details">
       <h2 v-if="cell !== undefined">{{ info.name }}</h2>
       <LabelFields
         v-else
@@ -141,7 +141,7 @@ const facts = computed<readonly (readonly [string, string])[]>(() => {
       :before="null"
       :predicted-ms="agreement?.predicted.downtimesMs ?? []"
       :agreement="agreement"
-      empty="No trial of this run ended."
+      empty="No trial in this run finished."
       :timelines="traces"
     />
     <SplitVoteChart

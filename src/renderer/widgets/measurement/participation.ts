@@ -26,6 +26,6 @@ export function participationOf(
     inShort: `${taking.length} of ${nodes} take part`,
     inFull: votes
       ? `${who}: without the leader, ${left} of ${nodes} are left to vote in each trial.`
-      : `${who}, and left so in all trials.`,
+      : `${who}, in every trial.`,
   };
 }

@@ -84,7 +84,7 @@ async function apply(own: boolean): Promise<void> {
   <OwnConditionsDialog
     :open="link !== null"
     :title="`Link ${names[0]} – ${names[1]}`"
-    about="Conditions of its own, in place of the cluster’s. They act on every datagram from now on."
+    about="Overrides the cluster-wide network conditions for this link. Applies to every datagram from now on."
     @close="emit('close')"
     @own="apply(true)"
     @usual="apply(false)"
@@ -103,7 +103,7 @@ async function apply(own: boolean): Promise<void> {
       :min="0"
       :max="100"
       :step="1"
-      tip="The share of datagrams on this link that vanish."
+      tip="The percentage of datagrams dropped on this link."
     />
     <DistributionField
       v-model="values.delay"
@@ -118,7 +118,7 @@ async function apply(own: boolean): Promise<void> {
       :min="0"
       :max="100"
       :step="1"
-      tip="The share of datagrams on this link that arrive twice."
+      tip="The percentage of datagrams delivered twice on this link."
     />
   </OwnConditionsDialog>
 </template>

@@ -49,8 +49,8 @@ const rows = computed<readonly (readonly [string, string])[]>(() => {
       : []),
     ...(node.ownRange === null
       ? []
-      : ([['own timeouts', `${node.ownRange.minMs}–${node.ownRange.maxMs} ms`]] as const)),
-    ...(node.ownPersist === null ? [] : ([['own writes', delayInWords(node.ownPersist)]] as const)),
+      : ([['timeout range', `${node.ownRange.minMs}–${node.ownRange.maxMs} ms`]] as const)),
+    ...(node.ownPersist === null ? [] : ([['slow disk', delayInWords(node.ownPersist)]] as const)),
     ['process', node.pid === null ? 'none' : String(node.pid)],
     ...(isOwn ? ([['memory', megabytes(node.rssBytes)]] as const) : []),
     [isOwn ? 'UDP port' : 'peer port', node.port === null ? UNKNOWN : String(node.port)],
@@ -71,12 +71,7 @@ const rows = computed<readonly (readonly [string, string])[]>(() => {
       <span class="state"
         >{{ stateWord(nodeState(snapshot, cluster.leader)) }}{{ isolated ? ', isolated' : '' }}</span
       >
-      <button
-        type="button"
-        class="button quiet icon-only"
-        aria-label="Let go of the node"
-        @click="emit('close')"
-      >
+      <button type="button" class="button quiet icon-only" aria-label="Deselect node" @click="emit('close')">
         <X :size="14" aria-hidden="true" />
       </button>
     </header>

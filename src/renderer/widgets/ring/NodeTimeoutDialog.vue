@@ -42,7 +42,7 @@ function apply(own: boolean): void {
   <OwnConditionsDialog
     :open="node !== null"
     :title="`Election timeout of ${letter}`"
-    :about="`Only ${letter} draws its timeouts from this range. A shorter one makes it the likely next leader.`"
+    :about="`Overrides the timeout range for ${letter} only. Shorter timeouts make it the likely next leader.`"
     @close="emit('close')"
     @own="apply(true)"
     @usual="apply(false)"
@@ -52,14 +52,14 @@ function apply(own: boolean): void {
       v-bind="NUMBER_FIELDS.electionTimeoutMin"
       label="From"
       :step="5"
-      :tip="`The shortest timeout that ${letter} may draw.`"
+      :tip="`The minimum election timeout for ${letter}.`"
     />
     <NumberField
       v-model="range.maxMs"
       v-bind="NUMBER_FIELDS.electionTimeoutMax"
       label="To"
       :step="5"
-      :tip="`The longest timeout that ${letter} may draw.`"
+      :tip="`The maximum election timeout for ${letter}.`"
     />
   </OwnConditionsDialog>
 </template>

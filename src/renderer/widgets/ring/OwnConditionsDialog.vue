@@ -11,7 +11,7 @@ const emit = defineEmits<{ close: []; own: []; usual: [] }>();
     <form @submit.prevent="emit('own')">
       <slot />
       <footer>
-        <button type="button" class="button" @click="emit('usual')">As the cluster’s</button>
+        <button type="button" class="button" @click="emit('usual')">Use cluster settings</button>
         <button type="submit" class="button primary">Apply</button>
       </footer>
     </form>

@@ -70,7 +70,7 @@ function apply(): void {
   <UiDialog
     v-model:open="view.partitionOpen"
     title="Partition"
-    about="Drag nodes to a side, or send one with the arrow keys. Nodes on different sides no longer hear each other."
+    about="Drag nodes to a side, or move them with the arrow keys. Nodes on different sides cannot reach each other."
     wide
   >
     <form @submit.prevent="apply">
@@ -103,16 +103,16 @@ function apply(): void {
             >
               {{ nodeLetter(node) }}
             </button>
-            <span v-if="column.members.length === 0" class="faint">nobody</span>
+            <span v-if="column.members.length === 0" class="faint">no nodes</span>
           </div>
           <p class="faint">{{ column.prospects }}</p>
         </section>
       </div>
       <footer>
-        <span class="soft words">{{ whole ? 'All nodes hear each other.' : inWords(sides) }}</span>
+        <span class="soft words">{{ whole ? 'All nodes can reach each other.' : inWords(sides) }}</span>
         <button type="button" class="button" @click="view.partitionOpen = false">Cancel</button>
         <button type="submit" class="button primary" :disabled="whole && !parted">
-          {{ whole && parted ? 'Mend' : 'Partition' }}
+          {{ whole && parted ? 'Heal' : 'Partition' }}
         </button>
       </footer>
     </form>

@@ -17,9 +17,9 @@ const ofDrag = computed(() => {
   if (props.drag === null) return null;
   if (props.blocked !== null) return props.blocked;
   const { from, over, oneWay } = props.drag;
-  if (over === null) return 'Drop on another node to cut or mend their link. Shift: this direction only.';
+  if (over === null) return 'Drop on another node to cut or restore their link. Shift: this direction only.';
   const { type } = dragAction(props.cluster, from, over, oneWay);
-  return `${type === 'cut' ? 'Cut' : 'Mend'} ${nodeLetter(from)} ${oneWay ? '→' : '↔'} ${nodeLetter(over)}`;
+  return `${type === 'cut' ? 'Cut' : 'Restore'} ${nodeLetter(from)} ${oneWay ? '→' : '↔'} ${nodeLetter(over)}`;
 });
 </script>
 

@@ -8,9 +8,9 @@ const still = prefersReducedMotion();
 
 <template>
   <UiTip
-    text="Each shape is a real datagram in its sender’s colour. It is drawn for a quarter of a second at least: on loopback it takes a twentieth of a millisecond. A cross is a refusal, or a datagram lost on its way."
+    text="Each shape is a real datagram in its sender’s colour. It is shown for at least 250 ms, although delivery on loopback takes about 0.05 ms. A cross marks a rejection or a lost datagram."
   >
-    <ul class="legend" aria-label="Shapes of messages">
+    <ul class="legend" aria-label="Message legend">
       <li>
         <svg viewBox="-6 -6 12 12" aria-hidden="true"><circle class="fill" r="3.6" /></svg>heartbeat
       </li>
@@ -30,11 +30,11 @@ const still = prefersReducedMotion();
       </li>
       <li>
         <svg viewBox="-6 -6 12 12" aria-hidden="true"><path class="fill" d="M0-5 5 0 0 5-5 0Z" /></svg>vote
-        asked
+        request
       </li>
       <li>
         <svg viewBox="-6 -6 12 12" aria-hidden="true"><path class="line" d="M0-4.5 4.5 0 0 4.5-4.5 0Z" /></svg
-        >given
+        >granted
       </li>
       <li v-if="still">not animated</li>
     </ul>

@@ -28,7 +28,7 @@ async function remove(node: NodeId): Promise<void> {
   // Without a majority the removal is still pending.
   const isGone = (): boolean => lab.running?.nodes.every(({ id }) => id !== node) ?? false;
   if (!isGone()) await new Promise((resolve) => watch(isGone, resolve, { once: true }));
-  toasts.undoable(`${nodeLetter(node)} is removed from the cluster.`, () => {
+  toasts.undoable(`${nodeLetter(node)} was removed from the cluster.`, () => {
     void lab.act({ type: 'add', node });
   });
 }

@@ -31,9 +31,9 @@ const gone = computed(() => props.state === 'crashed' || props.state === 'starti
   <g class="words" :class="side" :transform="`translate(${x} ${y})`">
     <text y="-11">
       <tspan v-if="candidate" class="strong">candidate</tspan>
-      <tspan v-else-if="state === 'lostElection'" class="strong warn">refused by most</tspan>
+      <tspan v-else-if="state === 'lostElection'" class="strong warn">lost election</tspan>
       <tspan v-else-if="isolated && !gone" class="strong warn">isolated</tspan>
-      <tspan v-else-if="state === 'learner'" class="strong">no vote yet</tspan>
+      <tspan v-else-if="state === 'learner'" class="strong">non-voting</tspan>
       <tspan v-else-if="state === 'paused'" class="strong warn">not responding</tspan>
       <tspan v-else-if="state === 'crashed'" class="strong bad">SIGKILL</tspan>
       <!-- There is room for one of them; the inspector has both. -->

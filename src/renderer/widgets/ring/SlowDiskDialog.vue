@@ -38,15 +38,15 @@ function apply(own: Distribution | null): void {
   <OwnConditionsDialog
     :open="node !== null"
     :title="`Disk of ${letter}`"
-    :about="`Before ${letter} stands for election, votes or confirms an entry, it must have written that down (§5.1). Each write takes at least so long, through restarts too.`"
+    :about="`${letter} must persist its state before it starts an election, votes or acknowledges an entry (§5.1). Each write takes at least this long, even after a restart.`"
     @close="emit('close')"
     @own="apply(delay)"
     @usual="apply(null)"
   >
     <DistributionField
       v-model="delay"
-      label="A durable write takes"
-      tip="At least; 0: as long as the disk itself needs."
+      label="Write latency"
+      tip="Minimum time per durable write. 0 adds no delay to the real disk."
     />
   </OwnConditionsDialog>
 </template>

@@ -23,11 +23,11 @@ function wipe(): void {
   <UiDialog
     :open="node !== null"
     :title="`Wipe the disk of ${letter}?`"
-    :about="`${letter} is killed and starts with an empty disk. It forgets its term, its vote and its log, which breaks Raft’s promise (§5.1): it may vote twice in a term, and what was committed may be lost. This cannot be undone. Its log comes back with the next commands, or the next leader.`"
+    :about="`${letter} is killed and restarted with an empty disk. It loses its term, vote and log, which breaks Raft’s durability assumption (§5.1): it may vote twice in a term, and committed entries may be lost. This cannot be undone. Its log is replicated again with the next commands, or by the next leader.`"
     @update:open="(open) => !open && emit('close')"
   >
     <form @submit.prevent="wipe()">
-      <button type="button" class="button" @click="emit('close')">Keep it</button>
+      <button type="button" class="button" @click="emit('close')">Cancel</button>
       <button type="submit" class="button wipe">Wipe disk</button>
     </form>
   </UiDialog>

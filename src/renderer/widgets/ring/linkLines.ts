@@ -71,7 +71,7 @@ export function cutSummary(
 ): string | null {
   if (groups.length > 1) {
     const parts = groups.map((group) => group.map(nodeLetter).join(' ')).join('  |  ');
-    return `${groups.length} parts:  ${parts}`;
+    return `${groups.length} partitions:  ${parts}`;
   }
   const both = links.filter((link) => link.state === 'cut').length;
   const oneWay = links.filter((link) => link.state === 'cutAtoB' || link.state === 'cutBtoA').length;

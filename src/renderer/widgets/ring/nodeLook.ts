@@ -38,7 +38,7 @@ const WORDS: Readonly<Record<NodeState, string>> = {
   oldLeader: 'old leader',
   candidate: 'candidate',
   preCandidate: 'pre-vote',
-  lostElection: 'lost, waits',
+  lostElection: 'waiting',
   follower: 'follower',
 };
 
@@ -79,10 +79,10 @@ export function describeNode(node: NodeSnapshot, cluster: ClusterSnapshot, isola
   const parts = [
     `Node ${nodeLetter(node.id)}`,
     places ? `in ${siteOf(places, node.id)}` : null,
-    (state === 'lostElection' ? 'refused by a majority, waits for its next timeout' : stateWord(state)) +
+    (state === 'lostElection' ? 'rejected by a majority, waiting for its next timeout' : stateWord(state)) +
       (isolated ? ', isolated' : ''),
-    state === 'learner' ? `has ${percent(learnt(node, cluster.nodes))} of the log, no vote yet` : null,
-    node.ownPersist === null ? null : `slow disk, ${delayInWords(node.ownPersist)} a write`,
+    state === 'learner' ? `has ${percent(learnt(node, cluster.nodes))} of the log, non-voting` : null,
+    node.ownPersist === null ? null : `slow disk, ${delayInWords(node.ownPersist)} per write`,
     `term ${node.currentTerm}`,
     votes === null ? null : `${votes.granted.length} of ${votes.needed} votes needed`,
     `commit index ${count(node.commitIndex)}`,

@@ -70,11 +70,11 @@ export function nodeMenu(
   const { process } = snapshot;
   const letter = nodeLetter(node);
   const asleep = process === 'running' ? null : `${letter} is ${process}.`;
-  const voteless = snapshot.isLearner === true ? `${letter} has no vote yet.` : null;
+  const voteless = snapshot.isLearner === true ? `${letter} is not a voter yet.` : null;
   const isolated = isolatedNodes(cluster.nodes, cluster.links).has(node);
   const items = [
     process === 'crashed'
-      ? item('Restart', RotateCcw, act({ type: 'restart', node }), { hint: 'from its disk' })
+      ? item('Restart', RotateCcw, act({ type: 'restart', node }), { hint: 'from disk' })
       : item('Crash', Skull, act({ type: 'crash', node }), { hint: 'SIGKILL', danger: true }),
     process === 'paused'
       ? item('Resume', Play, act({ type: 'resume', node }), { hint: 'where it stopped' })
@@ -85,7 +85,7 @@ export function nodeMenu(
             (process === 'running' ? null : `${letter} is ${process}.`),
         }),
     isolated
-      ? item('Rejoin', Link2, act({ type: 'rejoin', node }), { hint: 'mend its links' })
+      ? item('Rejoin', Link2, act({ type: 'rejoin', node }), { hint: 'restore its links' })
       : item('Isolate', Unplug, act({ type: 'isolate', node }), {
           hint: 'cut all its links',
           blocked: cluster.nodes.length < 2 ? 'There is no other node.' : null,
@@ -93,20 +93,20 @@ export function nodeMenu(
     item('Campaign now', Megaphone, act({ type: 'campaign', node }), {
       hint: 'as if timed out',
       apart: true,
-      blocked: asleep ?? voteless ?? (snapshot.role === 'leader' ? `${letter} leads already.` : null),
+      blocked: asleep ?? voteless ?? (snapshot.role === 'leader' ? `${letter} is already the leader.` : null),
     }),
     item('Transfer leadership here', Crown, act({ type: 'transfer', to: node }), {
       blocked:
         asleep ??
         voteless ??
         (cluster.leader === null
-          ? 'There is no leader to ask.'
+          ? 'This requires a leader.'
           : cluster.leader === node
-            ? `${letter} leads already.`
+            ? `${letter} is already the leader.`
             : null),
     }),
     item(
-      'Own timeout range…',
+      'Timeout range…',
       Timer,
       { kind: 'nodeTimeout', node },
       {
@@ -124,7 +124,7 @@ export function nodeMenu(
       Eraser,
       { kind: 'wipeDisk', node },
       {
-        hint: 'forget all',
+        hint: 'erase all state',
         danger: true,
         blocked:
           cluster.settings.durability === 'memory'
@@ -142,9 +142,9 @@ export function nodeMenu(
         danger: true,
         blocked:
           snapshot.isLearner !== true && votersOf(cluster).length === 1
-            ? `${letter} is the only node that votes.`
+            ? `${letter} is the only voter.`
             : cluster.leader === null
-              ? 'There is no leader to ask.'
+              ? 'This requires a leader.'
               : null,
       },
     ),
@@ -152,7 +152,7 @@ export function nodeMenu(
   return items.map((item) => ({
     ...item,
     blocked:
-      whyNotDone(actionOf(item.choice), cluster.system) === null ? item.blocked : 'Only the lab’s own nodes.',
+      whyNotDone(actionOf(item.choice), cluster.system) === null ? item.blocked : 'Built-in nodes only.',
   }));
 }
 
@@ -180,7 +180,7 @@ export function nodeLinksMenu(cluster: ClusterSnapshot, node: NodeId): readonly 
       const isCut = cut.has(linkKey(node, id)) || cut.has(linkKey(id, node));
       return item(
         isCut
-          ? `Mend ${nodeLetter(node)} – ${nodeLetter(id)}`
+          ? `Restore ${nodeLetter(node)} – ${nodeLetter(id)}`
           : `Cut ${nodeLetter(node)} – ${nodeLetter(id)}`,
         isCut ? Link2 : Link2Off,
         act({ type: isCut ? 'mend' : 'cut', from: node, to: id, both: true }),
@@ -194,7 +194,7 @@ export function linkMenu(cluster: ClusterSnapshot, a: NodeId, b: NodeId): readon
   const oneWay = (from: NodeId, to: NodeId, apart: boolean): MenuItem => {
     const isCut = cut.has(linkKey(from, to));
     return item(
-      `${isCut ? 'Mend' : 'Cut'} ${nodeLetter(from)} → ${nodeLetter(to)} only`,
+      `${isCut ? 'Restore' : 'Cut'} ${nodeLetter(from)} → ${nodeLetter(to)} only`,
       ArrowRight,
       act({ type: isCut ? 'mend' : 'cut', from, to, both: false }),
       { apart },
@@ -203,7 +203,7 @@ export function linkMenu(cluster: ClusterSnapshot, a: NodeId, b: NodeId): readon
   const whole = !cut.has(linkKey(a, b)) && !cut.has(linkKey(b, a));
   return [
     item(
-      whole ? 'Cut both ways' : 'Mend both ways',
+      whole ? 'Cut both ways' : 'Restore both ways',
       whole ? Link2Off : ArrowRightLeft,
       act({ type: whole ? 'cut' : 'mend', from: a, to: b, both: true }),
       { hint: 'or drag node to node' },

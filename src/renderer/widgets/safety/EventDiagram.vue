@@ -183,7 +183,7 @@ function key(event: KeyboardEvent): void {
     <figcaption class="selectable">
       <span>{{ words }}</span>
       <span v-if="lanes.hidden > 0" class="faint"
-        >{{ plural(lanes.hidden, 'command') }} not drawn: too many at once</span
+        >{{ plural(lanes.hidden, 'command') }} not shown: too many at once</span
       >
     </figcaption>
   </figure>

@@ -22,14 +22,14 @@ const share = (columns: number): string => `${(100 * columns) / layout.value.col
         <tr class="faint">
           <th scope="col">Client</th>
           <th scope="col">Operation</th>
-          <th scope="col" class="bars">From call to answer, in order of events</th>
+          <th scope="col" class="bars">From call to response, in event order</th>
           <th v-if="hasOrigins" scope="col">Source</th>
         </tr>
       </thead>
       <tbody>
         <tr v-if="layout.omitted > 0">
           <td class="faint" :colspan="hasOrigins ? 4 : 3">
-            {{ plural(layout.omitted, 'earlier operation') }} not shown; Save has all
+            {{ plural(layout.omitted, 'earlier operation') }} not shown; Save includes all
           </td>
         </tr>
         <tr v-for="row in layout.rows" :key="row.from" :class="{ offending: row.isOffending }">
@@ -47,10 +47,10 @@ const share = (columns: number): string => `${(100 * columns) / layout.value.col
             >
               {{ row.isOffending ? '✕' : '' }}
             </div>
-            <span v-if="row.isOffending" class="unseen">No order explains this answer.</span>
+            <span v-if="row.isOffending" class="unseen">No valid ordering explains this response.</span>
           </td>
           <td v-if="hasOrigins" class="soft">
-            <div class="origin">{{ row.origin === '' ? 'the history before' : row.origin }}</div>
+            <div class="origin">{{ row.origin === '' ? 'earlier history' : row.origin }}</div>
           </td>
         </tr>
       </tbody>

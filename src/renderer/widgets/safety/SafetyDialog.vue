@@ -50,9 +50,9 @@ onBeforeUnmount(stopRenewing);
 const about = computed(() => {
   const { trace } = safety;
   if (safety.problem !== null) return 'The trace could not be checked.';
-  if (trace === null) return 'The running cluster is checked from what its nodes and clients report.';
+  if (trace === null) return 'The running cluster is checked using events reported by its nodes and clients.';
   const drawn =
-    trace.drawn.length < trace.events ? `, of which the first ${count(trace.drawn.length)} are drawn` : '';
+    trace.drawn.length < trace.events ? `, of which the first ${count(trace.drawn.length)} are shown` : '';
   const files =
     trace.files.length > MAX_NAMED_FILES ? plural(trace.files.length, 'file') : inSeries(trace.files);
   return `${files}: ${plural(trace.events, 'event')}${drawn}.`;
@@ -135,7 +135,7 @@ function dropped(event: DragEvent): void {
             hidden
             multiple
             accept=".jsonl,.ndjson,.json,.edn,.log,.txt"
-            aria-label="A trace"
+            aria-label="Trace"
             @change="picked"
           />
           <DialogClose class="button quiet icon-only" aria-label="Close">
@@ -162,7 +162,7 @@ function dropped(event: DragEvent): void {
               :is-live="safety.trace === null"
             />
             <section v-if="safety.trace !== null && safety.trace.drawn.length > 0" class="whole">
-              <h3>The whole trace</h3>
+              <h3>Full trace</h3>
               <EventDiagram
                 v-model:chosen="chosen"
                 :events="safety.trace.drawn"

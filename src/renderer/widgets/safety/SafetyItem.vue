@@ -15,9 +15,9 @@ const violations = computed(() => safety.counts?.violations ?? 0);
 const told = computed(() => {
   const checked = safety.counts?.checked;
   if (checked === undefined)
-    return 'No cluster is running. Here you can check traces of other Raft implementations.';
+    return 'No cluster is running. Click to check traces from other Raft implementations.';
   const parts = SHOWN.map((property) => plural(checked[property], ...PROPERTIES[property].checked));
-  return `${violations.value === 0 ? 'Nothing that Raft promises was violated' : 'What Raft promises was violated'} in ${parts.join(', ')}.`;
+  return `${violations.value === 0 ? 'No safety violations' : 'Safety violations found'} in ${parts.join(', ')}.`;
 });
 const short = computed(() => {
   const checked = safety.counts?.checked;

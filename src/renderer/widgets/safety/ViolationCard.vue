@@ -26,12 +26,12 @@ const chosen = ref(props.violation.events.length - 1);
     <header>
       <h3>{{ PROPERTIES[violation.property].name }}</h3>
       <p class="selectable">{{ violation.text }}.</p>
-      <UiTip v-if="isLive && safety.momentOf(violation) !== null" text="Shows the cluster as it was then.">
+      <UiTip v-if="isLive && safety.momentOf(violation) !== null" text="Shows the cluster at that moment.">
         <button type="button" class="button small-button" @click="safety.showMoment(violation)">
           <Crosshair :size="13" aria-hidden="true" />Show
         </button>
       </UiTip>
-      <UiTip text="Saves these events as a trace, which shows the violation again when it is checked.">
+      <UiTip text="Saves these events as a trace that reproduces the violation when checked.">
         <button type="button" class="button small-button" @click="safety.save(violation)">
           <Download :size="13" aria-hidden="true" />Save
         </button>

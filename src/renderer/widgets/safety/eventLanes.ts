@@ -153,7 +153,7 @@ function clientSpans(
       to,
       look,
       label,
-      words: ending === null ? `${label}, without an answer` : label,
+      words: ending === null ? `${label}, no response` : label,
     });
   };
   for (const { event, at } of placed) {

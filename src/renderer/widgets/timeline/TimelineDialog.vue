@@ -87,7 +87,7 @@ function key(press: KeyboardEvent): void {
             <DialogDescription class="soft">{{ story }}</DialogDescription>
           </div>
           <span class="faint">{{ order }}, {{ count(position + 1) }} of {{ count(total) }}</span>
-          <UiTip :text="`The ${of} before.`" keys="PageUp">
+          <UiTip :text="`The previous ${of}.`" keys="PageUp">
             <button
               type="button"
               class="button icon-only"

@@ -7,7 +7,7 @@ defineProps<{
 </script>
 
 <template>
-  <ul class="legend" aria-label="What is drawn">
+  <ul class="legend" aria-label="Legend">
     <li>
       <svg viewBox="0 0 22 12"><rect class="bar" x="1" y="2" width="20" height="8" rx="2" /></svg>leader
     </li>
@@ -22,17 +22,17 @@ defineProps<{
       <svg viewBox="0 0 22 12"><line class="dead" x1="1" x2="21" y1="6" y2="6" /></svg>down
     </li>
     <li>
-      <svg viewBox="0 0 22 12"><line class="timeout" x1="11" x2="11" y1="0" y2="12" /></svg>timeout ends
+      <svg viewBox="0 0 22 12"><line class="timeout" x1="11" x2="11" y1="0" y2="12" /></svg>timeout
     </li>
     <li v-if="of === 'election'">
       <svg viewBox="0 0 22 12"><path class="cross fault" d="M7.5 2.5l7 7m0-7l-7 7" /></svg>logged event
     </li>
     <template v-else>
       <li>
-        <svg viewBox="0 0 22 12"><path class="solid" d="M11 1l5 5l-5 5l-5-5z" /></svg>vote asked
+        <svg viewBox="0 0 22 12"><path class="solid" d="M11 1l5 5l-5 5l-5-5z" /></svg>vote request
       </li>
       <li>
-        <svg viewBox="0 0 22 12"><path class="hollow" d="M11 1l5 5l-5 5l-5-5z" /></svg>given
+        <svg viewBox="0 0 22 12"><path class="hollow" d="M11 1l5 5l-5 5l-5-5z" /></svg>granted
       </li>
       <li>
         <svg viewBox="0 0 22 12"><path class="cross" d="M7.5 2.5l7 7m0-7l-7 7" /></svg>refused or lost

@@ -81,7 +81,7 @@ const sampled = computed(() =>
   props.trace.traceEvery > 1
     ? `every ${ordinal(props.trace.traceEvery)} message was recorded`
     : shown.value.every > 1
-      ? `every ${ordinal(shown.value.every)} heartbeat and reply drawn: zoom in for all`
+      ? `every ${ordinal(shown.value.every)} heartbeat and reply shown: zoom in to see all`
       : '',
 );
 const arrows = computed(() =>

@@ -21,7 +21,7 @@ const story = computed(() => {
   const terms = failed.filter(([n]) => n > 0).map(([n, word]) => `${plural(n, 'term')} ${word}`);
   const end =
     record.newLeader === null
-      ? 'no new leader by the time cap'
+      ? 'no new leader within the time cap'
       : `${nodeLetter(record.newLeader)} leads term ${record.newTerm ?? '?'} after ${duration(record.downtimeMs)}`;
   return [...terms, end].join(', ');
 });

@@ -35,7 +35,7 @@ export function lookOf(kind: MessageKind): ArrowLook {
 export function messageWords(message: TracedMessage, facts: readonly StampedFact[]): string {
   const { sentMs, arrivedMs } = message;
   const words = messageInWords(message, facts);
-  return arrivedMs === null ? words : `${words} (${(arrivedMs - sentMs).toFixed(2)} ms on its way)`;
+  return arrivedMs === null ? words : `${words} (${(arrivedMs - sentMs).toFixed(2)} ms in flight)`;
 }
 
 export interface ShownMessages {

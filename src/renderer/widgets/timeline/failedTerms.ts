@@ -75,7 +75,7 @@ function whyFailed(trace: TrialTrace, stood: readonly Candidacy[]): string {
   const votes = best.voters.length;
   return stood.length === 1
     ? `${whoStood(stood)} and got ${votes} of the ${needed} votes it needed: ${why}.`
-    : `${whoStood(stood)}; nobody got ${needed} votes. ${nodeLetter(best.node)} had ${votes}: ${why}.`;
+    : `${whoStood(stood)}; no candidate got ${needed} votes. ${nodeLetter(best.node)} had ${votes}: ${why}.`;
 }
 
 /** A fault's text begins with the action's name. */
@@ -90,7 +90,7 @@ function wasRemoved({ disturbances }: TrialTrace, id: NodeId, byMs: number): boo
 function whoStood(stood: readonly Candidacy[]): string {
   const [first, last] = [stood[0], stood.at(-1)];
   if (first === undefined || last === undefined) return '';
-  const did = stood.every(({ reason }) => reason === 'electionTimeout') ? 'timed out' : 'stood for election';
+  const did = stood.every(({ reason }) => reason === 'electionTimeout') ? 'timed out' : 'started an election';
   if (stood.length === 1) return `Only ${nodeLetter(first.node)} ${did}`;
   const withinMs = Math.max(1, Math.ceil(last.atMs - first.atMs));
   return `${inSeries(stood.map(({ node }) => nodeLetter(node)))} ${did} within ${withinMs} ms`;

@@ -148,7 +148,7 @@ export function marksOf(trace: Timeline, letter: (node: NodeId) => string): read
   const marks = trace.facts.flatMap(({ node, atMs, fact }): Mark[] => {
     if (fact.type === 'timerFired' && fact.timer === 'election') {
       const late = fact.lateMs >= 0.005 ? `, ${fact.lateMs.toFixed(2)} ms late` : '';
-      return [{ node, atMs, kind: 'timeout', words: `${letter(node)}’s election timeout ends${late}` }];
+      return [{ node, atMs, kind: 'timeout', words: `${letter(node)}’s election timeout expires${late}` }];
     }
     return [];
   });

@@ -41,9 +41,9 @@ function reasonOf(trace: TrialTrace, { node: candidate, term, atMs }: Candidacy,
   );
   if (answer?.fact.type === 'voteAnswered' && !answer.fact.granted) {
     const { reason } = answer.fact;
-    if (reason === 'logBehind') return `refused, as ${nodeLetter(candidate)}’s log is behind`;
-    if (reason === 'leaderAlive') return 'still heard a leader';
-    if (reason === 'staleTerm') return 'had gone on to a later term';
+    if (reason === 'logBehind') return `refused because ${nodeLetter(candidate)}’s log was behind`;
+    if (reason === 'leaderAlive') return 'still had a leader';
+    if (reason === 'staleTerm') return 'had moved on to a later term';
   }
   const isLost = facts.some(
     ({ fact }) =>
@@ -52,13 +52,13 @@ function reasonOf(trace: TrialTrace, { node: candidate, term, atMs }: Candidacy,
   const preferred = votedFor(voter, term, answer?.atMs ?? Infinity, facts);
   if (preferred !== null && preferred !== candidate)
     return `voted for ${preferred === voter ? 'itself' : nodeLetter(preferred)}`;
-  if (isLost) return 'could not be heard, as a message was lost';
+  if (isLost) return 'did not get through because a message was lost';
   if (answer !== undefined) return 'answered too late';
   const last = disturbances.findLast(
     (done) => done.node === voter && done.atMs <= atMs && done.effect !== 'other',
   );
   if (last?.effect === 'down') return 'had crashed';
-  if (last?.effect === 'paused') return 'stood still';
+  if (last?.effect === 'paused') return 'had stalled';
   if (last?.effect === 'cutOff') return 'had no connection';
   return 'did not answer';
 }

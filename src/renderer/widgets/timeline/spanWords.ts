@@ -5,7 +5,7 @@ export const STATE_NAMES: Readonly<Record<Span['state'], string>> = {
   follower: 'follower',
   preCandidate: 'pre-candidate',
   candidate: 'candidate',
-  refused: 'refused by a majority',
+  refused: 'rejected by a majority',
   leader: 'leader',
   down: 'down',
   paused: 'paused',

@@ -23,12 +23,9 @@ const details = computed(() => {
 
 <template>
   <PopoverButton
-    label="Details of the load"
+    label="Load options"
     :icon="SlidersHorizontal"
-    :tip="
-      details ??
-      'More about the load: clients that wait for each answer, the size of values, the share of reads.'
-    "
+    :tip="details ?? 'Load options: closed-loop clients, value size and percentage of reads.'"
     side="left"
     :disabled="disabled"
     :marked="details !== null"

@@ -29,7 +29,7 @@ defineProps<{ disabled: boolean }>();
 
 const GROUPS = [
   { name: 'Conditions', presets: PRESETS },
-  { name: 'Systems as installed', presets: SYSTEM_PRESETS },
+  { name: 'System defaults', presets: SYSTEM_PRESETS },
 ];
 const tuning = useTuningStore();
 const toasts = useToastStore();
@@ -59,7 +59,7 @@ function leftBy({ change }: Preset): readonly string[] {
 async function apply(preset: Preset): Promise<void> {
   const left = leftBy(preset);
   const done = await tuning.change(preset.change);
-  if (done && left.length > 0) toasts.done(`${preset.name} is set. Left as it was: ${left.join(', ')}.`);
+  if (done && left.length > 0) toasts.done(`${preset.name} applied. Unchanged: ${left.join(', ')}.`);
 }
 </script>
 

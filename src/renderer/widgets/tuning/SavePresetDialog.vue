@@ -15,7 +15,7 @@ const toasts = useToastStore();
 const text = ref('');
 const name = computed(() => text.value.trim());
 const problem = computed(() =>
-  name.value.length > MAX_PRESET_NAME ? `A name has at most ${MAX_PRESET_NAME} characters.` : null,
+  name.value.length > MAX_PRESET_NAME ? `A name can have at most ${MAX_PRESET_NAME} characters.` : null,
 );
 
 async function save(): Promise<void> {

@@ -24,7 +24,7 @@ const wanted = computed(() => {
 
 <template>
   <div v-if="tuning.needsRestart" class="foot restart">
-    <span>{{ wanted }}: takes a new cluster.</span>
+    <span>{{ wanted }}: requires a new cluster.</span>
     <button
       type="button"
       class="button small-button primary"

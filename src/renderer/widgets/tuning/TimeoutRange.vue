@@ -106,7 +106,7 @@ const max = computed({
         :disabled="props.disabled || fixedMin !== null"
         :tip="
           fixedMin ??
-          'The shortest election timeout. A shorter one detects crashes sooner, but causes more elections against a leader that is only late.'
+          'The minimum election timeout. A lower value detects crashes sooner, but causes more spurious elections when the leader is merely slow.'
         "
       />
       <NumberField
@@ -117,7 +117,7 @@ const max = computed({
         :disabled="props.disabled || fixedMax !== null"
         :tip="
           fixedMax ??
-          'The longest election timeout. A wider range has fewer split votes, but a later first timeout.'
+          'The maximum election timeout. A wider range causes fewer split votes, but delays the first timeout.'
         "
       />
     </div>

@@ -32,7 +32,7 @@ export function spuriousRow(spurious: ExpectedSpurious | null): SpuriousRow {
   return {
     name: 'spurious elections',
     about:
-      'Elections against a leader that is alive and connected. Short timeouts cause them, and each leaves the cluster without a leader for a moment.',
+      'Elections started while the leader is alive and connected. Short timeouts cause them, and each briefly leaves the cluster without a leader.',
     predicted: expected === null ? UNKNOWN : predictedPerDay(expected.perDay),
     source: often ? `More than ${thresholdWords('perDay', DEFAULT_THRESHOLDS.perDay)}. ${basis}` : basis,
     often,
@@ -57,14 +57,14 @@ export function predictionRows(predicted: Predicted, measured: RunSummary | null
     },
     {
       name: 'downtime p50',
-      about: 'Half of the trials leave the cluster without a leader for no longer than this.',
+      about: 'The median time without a leader.',
       predicted: duration(predicted.p50Ms),
       measured: duration(measured?.downtimeMs.p50 ?? null),
     },
     {
       name: 'downtime p99',
       about:
-        'One trial in a hundred leaves the cluster without a leader for longer. It needs at least 100 trials.',
+        '1% of trials leave the cluster without a leader for longer than this. Requires at least 100 trials.',
       predicted: duration(predicted.p99Ms),
       measured: duration(measured?.downtimeMs.p99 ?? null),
     },

@@ -14,7 +14,7 @@ async function copy(): Promise<void> {
     await navigator.clipboard.writeText(text);
     copied.value = text;
   } catch {
-    toasts.problem('This window may not write to the clipboard: select the text and copy it by hand.');
+    toasts.problem('Clipboard access is blocked. Select the text and copy it manually.');
   }
 }
 </script>

@@ -53,7 +53,7 @@ const read = computed<Distribution | string>(() => {
     return messageOf(error);
   }
 });
-const wholeTip = computed(() => readAs.value || `${props.tip} Written as ${FORMS}.`);
+const wholeTip = computed(() => readAs.value || `${props.tip} Examples: ${FORMS}.`);
 const problem = computed(() => (typeof read.value === 'string' ? read.value : fileProblem.value));
 
 function take(): void {
@@ -95,7 +95,7 @@ async function takeFile(): Promise<void> {
   >
     <label
       class="from-file"
-      title="Delays of your own: a CSV file, the output of ping, or a histogram of Prometheus"
+      title="Load measured delays from a CSV file, ping output or a Prometheus histogram"
     >
       <FileUp :size="13" aria-hidden="true" />
       <span class="unseen">{{ label }}: from a file</span>

@@ -19,22 +19,22 @@ const halfWidthMs = defineModel<number>('halfWidthMs', { required: true });
   <NumberField
     v-if="of === 'split'"
     :model-value="halfWidth * 100"
-    label="Known to ±"
+    label="Precision ±"
     unit="%"
     :min="0.01"
     :max="50"
     :step="0.5"
-    :tip="`${ends} ends when half the width of the rate’s 95% Wilson interval is at most this: ± 2% of a rate near 5% takes some 460 trials.`"
+    :tip="`${ends} stops when the half-width of the rate’s 95% CI (Wilson) is at most this. ±2% on a rate near 5% takes about 460 trials.`"
     @update:model-value="halfWidth = $event / 100"
   />
   <NumberField
     v-else
     v-model="halfWidthMs"
-    label="Known to ±"
+    label="Precision ±"
     unit="ms"
     :min="0.01"
     :max="MAX_TIMEOUT_MS"
     :step="1"
-    :tip="`${ends} ends when half the width of the downtime quantile’s 95% interval, between order statistics, is at most this.`"
+    :tip="`${ends} stops when the half-width of the downtime quantile’s 95% CI (from order statistics) is at most this.`"
   />
 </template>

@@ -36,7 +36,7 @@ const problem = computed(() => {
   const isNumber = !props.whole || Number.isInteger(typed.value);
   if (isNumber && typed.value >= props.min && typed.value <= props.max) return '';
   const unit = props.unit === '' ? '' : ` ${props.unit}`;
-  return `A ${props.whole ? 'whole number' : 'number'} from ${props.min} to ${props.max}${unit}, please.`;
+  return `Enter a ${props.whole ? 'whole number' : 'number'} from ${props.min} to ${props.max}${unit}.`;
 });
 
 function take(): void {

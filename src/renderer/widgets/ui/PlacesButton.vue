@@ -16,15 +16,15 @@ const open = ref(false);
   <UiTip
     :text="
       model === null
-        ? 'Places: put the nodes into several sites, with a round trip between every two.'
-        : `Places: ${placesInWords(model)}.`
+        ? 'Sites: spread the nodes over several sites, with a round-trip time for each pair.'
+        : `Sites: ${placesInWords(model)}.`
     "
   >
     <button
       type="button"
       class="button quiet icon-only"
       :class="{ placed: model !== null }"
-      aria-label="Places"
+      aria-label="Sites"
       :disabled="disabled"
       @click="open = true"
     >

@@ -85,8 +85,8 @@ function leaveOut(): void {
 <template>
   <UiDialog
     v-model:open="open"
-    title="Places"
-    about="The site of each node. A message between two sites takes half of their round trip."
+    title="Sites"
+    about="Assign each node to a site. A message between two sites takes half their round-trip time."
   >
     <form @submit.prevent="apply">
       <div class="examples" role="group" aria-label="Examples">
@@ -124,7 +124,7 @@ function leaveOut(): void {
           :key="`${a} ${b}`"
           :model-value="roundTrip(a, b)"
           :label="`${a} – ${b}`"
-          tip="The round trip between these sites."
+          tip="The round-trip time between these sites."
           @update:model-value="setRoundTrip(a, b, $event)"
         />
       </div>

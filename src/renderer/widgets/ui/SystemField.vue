@@ -8,7 +8,7 @@ defineProps<{ tip: string; disabled?: boolean }>();
 const model = defineModel<MeasuredSystem | undefined>({ required: true });
 
 const CHOICES = [
-  { value: 'own', name: 'Lab' },
+  { value: 'own', name: 'Built-in' },
   ...measuredSystemSchema.options.map((value) => ({ value, name: SYSTEMS[value].name })),
 ] as const;
 </script>
