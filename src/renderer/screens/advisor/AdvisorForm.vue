@@ -43,7 +43,7 @@ const advisor = useAdvisorStore();
 
   display: flex;
   flex-direction: column;
-  gap: clamp(7px, 1.1vh, 12px);
+  gap: clamp(6px, 2.2vh - 10px, 12px);
   padding: 11px 14px 13px;
   overflow-y: auto;
 }

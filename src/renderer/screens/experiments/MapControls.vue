@@ -99,8 +99,8 @@ function hold(value: string): void {
       @update:model-value="hold"
     />
     <UiTip v-if="axes.length === 2" text="Swaps the two axes.">
-      <button type="button" class="button small-button" @click="swap">
-        <ArrowLeftRight :size="13" aria-hidden="true" />Swap axes
+      <button type="button" class="button small-button" aria-label="Swap axes" @click="swap">
+        <ArrowLeftRight :size="13" aria-hidden="true" />Swap
       </button>
     </UiTip>
     <SelectField
