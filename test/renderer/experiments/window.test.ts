@@ -79,6 +79,17 @@ describe('experiments', () => {
     expect(cells()).toHaveLength(72);
   });
 
+  it('says which election timeouts the width of a cell stands for', async () => {
+    const { button, pass } = await experiments();
+    await click(button('How wide must the range be?'));
+    await pass(4000);
+    labelled(/ 600 ms, Latency 15 ms/).focus();
+    await settle();
+    expect(document.querySelector('[aria-label="Cell details"] h2')?.textContent).toContain(
+      'Election timeout 150–750 ms',
+    );
+  });
+
   it('says which cell failed: on the map and in its legend, beside it on Enter, and in the list', async () => {
     const { button, pass, text, lab } = await experiments();
     lab.sweeps.untriable.add(3);

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { skippedFaultsInWords } from '../../../shared/experiment/skippedFaults';
+import { cellOf } from '../../../shared/sweep/grid';
 import type { SweepCell } from '../../../shared/sweep/sweepData';
 import { count, plural } from '../../basics/format';
 import ApplyCell from './ApplyCell.vue';
@@ -24,7 +25,9 @@ const props = defineProps<{
 }>();
 
 const sweeps = useSweepStore();
-const settings = computed(() => (props.cell === null ? [] : settingsOf(props.axes, props.cell)));
+const settings = computed(() =>
+  props.cell === null ? [] : [...settingsOf(props.axes, props.cell), ...rangeOf(props.cell)],
+);
 const summary = computed(() => {
   const known = props.cell === null ? null : (props.cells[props.cell] ?? null);
   return known === null || known.summary.trials === 0 ? null : known.summary;
@@ -40,6 +43,16 @@ const rows = computed(() => {
         words: summaryWords(metric, of),
       }));
 });
+
+/** A width alone does not say which timeouts to configure. */
+function rangeOf(cell: number): readonly (readonly [string, string])[] {
+  const { sweep } = props.view;
+  if (!sweep.axes.some(({ parameter }) => parameter === 'timeoutWidth')) return [];
+  const resolved = cellOf(sweep, cell);
+  if (!('experiment' in resolved)) return [];
+  const { electionTimeoutMinMs, electionTimeoutMaxMs } = resolved.experiment.cluster;
+  return [['Election timeout', `${electionTimeoutMinMs}–${electionTimeoutMaxMs} ms`]];
+}
 </script>
 
 <template>

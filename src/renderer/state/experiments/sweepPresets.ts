@@ -27,13 +27,13 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
     id: 'width',
     question: 'How wide must the range be?',
     about:
-      'Timeout ranges of 10 to 300 ms against one-way latencies of 1 to 30 ms. At about 10× the latency, splits are rare.',
+      'Split votes for range widths of 10 to 1000 ms at one-way latencies of 1 to 30 ms. Outlined: the narrowest within 1%.',
     metric: 'split',
     sweep: {
       name: 'How wide must the range be?',
       base: simulated({}),
       axes: [
-        { parameter: 'timeoutWidth', values: '10,20,40,60,80,120,160,200,300' },
+        { parameter: 'timeoutWidth', values: '10,20,40,80,150,200,300,600,1000' },
         { parameter: 'latency', values: '1,2,5,10,15,20,25,30' },
       ],
       stop: { trials: 1000 },
