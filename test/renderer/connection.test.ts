@@ -87,7 +87,7 @@ describe('the line to the lab', () => {
     lines[0]!.channel.post = () => undefined;
     const asked = api.hello();
     lines[0]!.channel.close();
-    await expect(asked).rejects.toThrow('The lab disconnected before it responded.');
+    await expect(asked).rejects.toThrow('The connection to the lab was lost before it responded.');
     expect(states.at(-1)).toEqual({ kind: 'lost', attempt: 1 });
     while (tries < lines.length) {
       waiting.at(-1)!.run();

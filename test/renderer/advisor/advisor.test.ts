@@ -53,7 +53,7 @@ describe('the advisor screen', () => {
     expect(open.text()).toMatch(/Recommended ?200–400 ms election timeout ?50 ms heartbeat/);
     expect(open.text()).toMatch(/p99 downtime ≤ 500 ms ?all inputs assumed ?340 ms ?met/);
     expect(open.text()).toMatch(/split votes ≤ 1.0% ?all inputs assumed ?0.18% ?met ?0.20% \(.*\) passes/);
-    expect(open.text()).toMatch(/spurious elections ≤ 1 a day.*calculated/);
+    expect(open.text()).toMatch(/spurious elections ≤ 1 per day.*calculated/);
   });
 
   it('waits for the end of a measurement, whose processors it would take, unless it is asked', async () => {

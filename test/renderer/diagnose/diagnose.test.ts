@@ -193,7 +193,7 @@ describe('the elections', () => {
     ]);
     await click(button('Open timeline'));
     await click(button('Next event'));
-    expect(text()).toContain('0 ms: m2 wins a majority of the votes and becomes leader of term 3.');
+    expect(text()).toContain('0 ms: m2 gets a majority and becomes leader in term 3.');
     await click(button('Previous election'));
     expect(text()).toContain('Term 2, won by m2');
   });

@@ -34,7 +34,7 @@ describe('experiments', () => {
     input.dispatchEvent(new Event('change'));
     await vi.waitFor(
       () => {
-        expect(text()).toContain('2 clusters side by side, each with 200 commands a second');
+        expect(text()).toContain('2 clusters side by side, each with 200 commands per second');
       },
       { timeout: 30_000 },
     );

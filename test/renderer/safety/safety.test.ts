@@ -63,7 +63,7 @@ it('checks a trace and shows the event that violates a property first', async ()
   const colours = named.filter((name) => name.textContent.trim() === 'n3').map((name) => name.style.fill);
   expect(colours, 'in the trace, and in the violation').toEqual(['var(--node-3)', 'var(--node-3)']);
   const events = document.querySelector('.whole [role="slider"][aria-label="Events"]')!;
-  expect(events.getAttribute('aria-valuetext')).toBe('trace.jsonl, line 12 · n3 becomes leader of term 2');
+  expect(events.getAttribute('aria-valuetext')).toBe('trace.jsonl, line 12 · n3 becomes leader in term 2');
   events.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowLeft', bubbles: true }));
   await settle();
   expect(events.getAttribute('aria-valuetext')).toBe('trace.jsonl, line 11 · n2 votes for n3 in term 2');

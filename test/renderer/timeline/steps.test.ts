@@ -23,7 +23,7 @@ describe('a message in words', () => {
 
   it.each([
     [[answered('logBehind')], 'its own log is more up to date than B’s'],
-    [[answered('leaderAlive')], 'it is still hearing from its leader'],
+    [[answered('leaderAlive')], 'it still hears from its leader'],
     [[answered('staleTerm')], 'it is already past term 4'],
     [[stands(C, 90), answered('alreadyVoted')], 'it voted for itself in this term'],
     [[answered('alreadyVoted')], 'it has already voted in this term'],
@@ -53,7 +53,7 @@ describe('a message in words', () => {
 
   it('says when it is lost', () => {
     expect(messageInWords(message({ arrivedMs: null }), [])).toBe(
-      'B asks C for its vote in term 4; it never arrives',
+      'B asks C for its vote in term 4; the message is lost',
     );
   });
 
@@ -65,7 +65,7 @@ describe('a message in words', () => {
     };
     const told = message({ kind: 'appendRefused', from: C, to: B, sentMs: 110 });
     expect(messageInWords(told, [refused])).toBe('C rejects entries from B: their logs differ at entry 17');
-    expect(messageInWords(told, [])).toBe('C rejects a message from B: C is in a later term');
+    expect(messageInWords(told, [])).toBe('C rejects B’s message: it is in a later term');
   });
 });
 
@@ -74,8 +74,8 @@ it('steps are messages, each halfway, and new roles, in order of time', () => {
   const steps = stepsOf([message({}), message({ kind: 'heartbeat', sentMs: 60, arrivedMs: null })], facts);
   expect(steps.map(({ atMs }) => atMs)).toEqual([65, 99, 105]);
   expect(steps.map((step) => stepInWords(step, facts))).toEqual([
-    'B sends C a heartbeat in term 4; it never arrives',
-    'B times out waiting for a leader and starts an election in term 4',
+    'B sends C a heartbeat in term 4; the message is lost',
+    'B times out and starts an election in term 4',
     'B asks C for its vote in term 4; C grants it',
   ]);
 });

@@ -106,7 +106,7 @@ describe('messages', () => {
     expect(messageWords(asked!, facts)).toBe(
       'B asks C for its vote in term 2; C grants it (5.00 ms in flight)',
     );
-    expect(messageWords(lost!, facts)).toBe('B asks A for its vote in term 2; it never arrives');
+    expect(messageWords(lost!, facts)).toBe('B asks A for its vote in term 2; the message is lost');
   });
 
   it('are those that touch what is shown', () => {

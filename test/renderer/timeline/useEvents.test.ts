@@ -50,7 +50,7 @@ describe('a timeline', () => {
       expect(event.value?.atMs).toBeLessThanOrEqual(view.value.toMs);
     }
     expect(told[0]).toMatch(/^\d+(\.\d+)? ms: .*starts an election in term 2\.$/);
-    expect(told).toContainEqual(expect.stringMatching(/becomes leader of term \d+\.$/));
+    expect(told).toContainEqual(expect.stringMatching(/becomes leader in term \d+\.$/));
     move(-1);
     expect(words.value).toBe(told.at(-3));
   });

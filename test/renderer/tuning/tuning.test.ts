@@ -159,11 +159,11 @@ describe('prediction beside measurement', () => {
     const cost = (electionTimeoutMinMs: number) =>
       spuriousRow(ask(0, { ...base, electionTimeoutMinMs, heartbeatMs: electionTimeoutMinMs / 2 }).spurious);
     expect(cost(150)).toMatchObject({
-      predicted: expect.stringMatching(/ a day$/) as string,
+      predicted: expect.stringMatching(/ per day$/) as string,
       often: false,
     });
     expect(cost(40)).toMatchObject({
-      predicted: expect.stringMatching(/ a day$/) as string,
+      predicted: expect.stringMatching(/ per day$/) as string,
       often: true,
     });
     expect(cost(40).source).toMatch(

@@ -78,7 +78,7 @@ export function connectOver(
         timeout: 120_000,
       });
       channel.onClose(() => {
-        rpc.$close(new Error('The lab disconnected before it responded.'));
+        rpc.$close(new Error('The connection to the lab was lost before it responded.'));
         lost();
       });
       lab = rpc;

@@ -47,7 +47,7 @@ export function stepInWords(step: Step, facts: readonly StampedFact[], nameOf = 
 
 /** @param facts as for `stepInWords` */
 export function messageInWords(message: TracedMessage, facts: readonly StampedFact[]): string {
-  if (message.arrivedMs === null) return `${said(message, facts)}; it never arrives`;
+  if (message.arrivedMs === null) return `${said(message, facts)}; the message is lost`;
   const { kind } = message;
   return said(message, facts) + (kind === 'preVote' || kind === 'requestVote' ? reply(message, facts) : '');
 }
@@ -57,7 +57,7 @@ function said(message: TracedMessage, facts: readonly StampedFact[]): string {
   const [a, b] = [nodeLetter(from), nodeLetter(to)];
   switch (kind) {
     case 'preVote':
-      return `${a} asks ${b} whether it would vote for it in term ${term}`;
+      return `${a} asks ${b} for a pre-vote for term ${term}`;
     case 'requestVote':
       return `${a} asks ${b} for its vote in term ${term}`;
     case 'voteGranted':
@@ -77,7 +77,7 @@ function said(message: TracedMessage, facts: readonly StampedFact[]): string {
       return `${a} tells ${b} that its log matches`;
     case 'appendRefused': {
       const refused = causeOf(message, 'appendRefused', facts);
-      if (refused === null) return `${a} rejects a message from ${b}: ${a} is in a later term`;
+      if (refused === null) return `${a} rejects ${b}’s message: it is in a later term`;
       return `${a} rejects entries from ${b}: their logs differ at entry ${refused.fact.prevLogIndex}`;
     }
     case 'snapshot':
@@ -85,9 +85,9 @@ function said(message: TracedMessage, facts: readonly StampedFact[]): string {
     case 'snapshotOk':
       return `${a} acknowledges the snapshot chunk from ${b}`;
     case 'timeoutNow':
-      return `${a} asks ${b} to start an election immediately`;
+      return `${a} asks ${b} to start an election now`;
     case 'transferRequest':
-      return `${a} asks ${b} to transfer leadership to it`;
+      return `${a} asks ${b} to transfer leadership`;
   }
 }
 
@@ -122,32 +122,32 @@ function reply({ kind, from, to, term, sentMs }: TracedMessage, facts: readonly 
   const why = refusalInWords(answer, facts);
   const voter = nodeLetter(to);
   if (why !== null) return `; ${voter} refuses: ${why}`;
-  return kind === 'preVote' ? `; ${voter} would` : `; ${voter} grants it`;
+  return `; ${voter} grants it`;
 }
 
 const WHY_STAND: Readonly<Partial<Record<RoleReason, string>>> = {
-  electionTimeout: 'times out waiting for a leader and ',
+  electionTimeout: 'times out and ',
   campaignRequested: 'is asked to campaign and ',
-  leadershipTransfer: 'is asked by the leader to take over and ',
+  leadershipTransfer: 'is asked to take over and ',
   preVoteWon: 'wins the pre-vote and ',
 };
 
 function changeInWords(who: string, change: NodeChange): string {
   if (change.type === 'snapshotInstalled')
-    return `${who} installs the leader’s snapshot, which replaces its log up to entry ${change.index}`;
+    return `${who} installs the leader’s snapshot up to entry ${change.index}`;
   const { role, term, reason } = change;
   const why = WHY_STAND[reason] ?? '';
   switch (role) {
     case 'preCandidate':
-      return `${who} ${why}asks who would vote for it in term ${term + 1}`;
+      return `${who} ${why}starts a pre-vote for term ${term + 1}`;
     case 'candidate':
       return `${who} ${why}starts an election in term ${term}`;
     case 'leader':
-      return `${who} wins a majority of the votes and becomes leader of term ${term}`;
+      return `${who} gets a majority and becomes leader in term ${term}`;
     case 'follower':
       if (reason === 'higherTerm') return `${who} sees term ${term} and becomes a follower`;
       if (reason === 'quorumLost') return `${who} loses contact with a majority and steps down`;
-      if (reason === 'electionLost') return `${who} is rejected by a majority and waits for its next timeout`;
+      if (reason === 'electionLost') return `${who} is refused by a majority and waits for its next timeout`;
       return `${who} is a follower in term ${term}`;
   }
 }

@@ -17,7 +17,7 @@ export function refusalInWords(refused: StampedFact, facts: readonly StampedFact
     case 'logBehind':
       return `its own log is more up to date than ${nodeLetter(fact.candidate)}’s`;
     case 'leaderAlive':
-      return 'it is still hearing from its leader';
+      return 'it still hears from its leader';
     case 'alreadyVoted': {
       const voted = votedFor(refused.node, fact.term, refused.atMs, facts);
       if (voted === null) return 'it has already voted in this term';
