@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { spuriousWhileChanging, type SystemAdvice } from '../../../shared/predict/systemAdvice';
+import { spuriousWhileChanging, stepHeading, type SystemAdvice } from '../../../shared/predict/systemAdvice';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import CopyableText from '../../widgets/ui/CopyableText.vue';
 
@@ -19,7 +19,7 @@ const advisor = useAdvisorStore();
       :text="text"
       :disabled="advisor.stale"
     >
-      <span v-if="advice.change.length > 1" class="faint">Step {{ i + 1 }}, on all servers</span>
+      <span v-if="advice.change.length > 1" class="faint">{{ stepHeading(i, advice.change.length) }}</span>
     </CopyableText>
     <p>
       {{ advice.description.rollout }} Spurious elections during the rollout:

@@ -4,6 +4,7 @@ import { computed } from 'vue';
 import { plainLine } from '../../../shared/basics/plainLine';
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import { actionTitle, ratingInWords, SOURCE_LABELS } from '../../../shared/diagnosis/words';
+import { stepHeading } from '../../../shared/predict/systemAdvice';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import CopyableText from '../../widgets/ui/CopyableText.vue';
 import UiTip from '../../widgets/ui/UiTip.vue';
@@ -48,7 +49,9 @@ const settings = computed(() => {
         </template>
       </dl>
       <CopyableText v-for="(text, i) in remedy.change.steps" :key="text" :text="text">
-        <span v-if="remedy.change.steps.length > 1" class="faint">Step {{ i + 1 }}, on all servers</span>
+        <span v-if="remedy.change.steps.length > 1" class="faint">{{
+          stepHeading(i, remedy.change.steps.length)
+        }}</span>
       </CopyableText>
     </template>
     <ul v-if="remedy.actions.length > 0" class="bullets">
