@@ -44,7 +44,8 @@ export function pressOf(event: KeyboardEvent): KeyPress {
     key: event.key,
     mod: event.metaKey || event.ctrlKey,
     alt: event.altKey,
-    focus: isText ? 'text' : isButton ? 'button' : 'elsewhere',
+    // Whatever has used the key counts as a button: a heatmap's cell, or an item whose menu has just closed.
+    focus: isText ? 'text' : isButton || event.defaultPrevented ? 'button' : 'elsewhere',
     covered: isCovered(),
   };
 }

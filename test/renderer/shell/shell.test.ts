@@ -149,6 +149,21 @@ describe('keys', () => {
     document.body.innerHTML = '';
   });
 
+  it.each(['Enter', ' '])('leave "%s" to what has used it, such as the item of a closed menu', (key) => {
+    const item = document.body.appendChild(document.createElement('div'));
+    item.addEventListener('keydown', (event) => {
+      event.preventDefault();
+      item.remove();
+    });
+    const meanings: unknown[] = [];
+    const actions = Object.values(useActions());
+    document.body.addEventListener('keydown', (event) => meanings.push(meaningOf(pressOf(event), actions)), {
+      once: true,
+    });
+    item.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+    expect(meanings).toEqual([null]);
+  });
+
   it('are told apart: none means two actions', () => {
     const keys = Object.values(useActions()).flatMap((one) => one.keys);
     expect(new Set(keys).size).toBe(keys.length);
