@@ -113,7 +113,7 @@ describe('disturb it', () => {
         await page.keyboard.press('<');
         return told.innerText();
       })
-      .toMatch(/^[A-E] asks [A-E] for its vote in term \d+; [A-E] gives it$/);
+      .toMatch(/^[A-E] asks [A-E] for its vote in term \d+; [A-E] grants it$/);
     // Nobody leads this term yet.
     const term = termIn(await told.innerText());
     await page.keyboard.press('Space');

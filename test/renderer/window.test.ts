@@ -139,7 +139,7 @@ describe('tuning', () => {
     lab.cluster!.knowsHeartbeats = true;
     await pass(300);
     await vi.waitFor(() => {
-      expect(text()).toMatch(/spurious elections ?0\.\d+ a day ?stalls ?assumed, not measured/);
+      expect(text()).toMatch(/spurious elections ?0\.\d+ per day ?stalls ?assumed, not measured/);
     });
   });
 
@@ -508,7 +508,9 @@ describe('measuring', () => {
     const { pass, press, text, lab } = await start({ settings: { loss: 1 } });
     await pass(1500);
     await press('m');
-    expect(text()).toContain('At 100% loss no message arrives and nobody can lead: set a lower loss.');
+    expect(text()).toContain(
+      'At 100% loss no message arrives, so no leader can be elected: set a lower loss.',
+    );
     expect(lab.calls.some(({ name }) => name === 'measure')).toBe(false);
   });
 

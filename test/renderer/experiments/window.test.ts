@@ -34,12 +34,12 @@ describe('experiments', () => {
     input.dispatchEvent(new Event('change'));
     await vi.waitFor(
       () => {
-        expect(text()).toContain('2 clusters side by side, each with 200 commands per second');
+        expect(text()).toContain('2 parallel clusters, each with 200 commands per second');
       },
       { timeout: 30_000 },
     );
     await click(button('Use auto'));
-    expect(text()).not.toContain('clusters side by side');
+    expect(text()).not.toContain('parallel clusters');
   });
 
   it('fills in a map two clicks from launch, cell by cell, and frames the knee', async () => {
@@ -47,7 +47,7 @@ describe('experiments', () => {
     await click(button('How wide must the range be?'));
     await pass(99);
     expect(cells()).toHaveLength(72);
-    expect(text()).toMatch(/\d+ of 72\s000 trials · .* a second · .* left/);
+    expect(text()).toMatch(/\d+ of 72\s000 trials · .* per second · .* left/);
     expect(labelled(/no trials yet/)).toBeDefined();
     const tried = () =>
       document.querySelector('[aria-label$="cells have trials."]')?.getAttribute('aria-label');
@@ -57,7 +57,7 @@ describe('experiments', () => {
     expect(tried()).toMatch(/: 72 of 72 cells/);
     expect(document.querySelectorAll('.knee').length).toBeGreaterThan(3);
     expect(
-      labelled(/^Width of the timeout range 10 ms, Latency 1 ms: split-vote rate .+ 1000 trials$/),
+      labelled(/^Timeout range width 10 ms, Latency 1 ms: split-vote rate .+ 1000 trials$/),
     ).toBeDefined();
   });
 

@@ -155,7 +155,7 @@ describe('the runs on disk', () => {
     };
     const tagsOnDisk = () => opened().lab.runs.find(({ name }) => name === 'Wide')?.tags;
     await write(`wan, ${'x'.repeat(25)}`);
-    expect(opened().text()).toContain(`A tag has at most 24 characters: “${'x'.repeat(25)}” has 25.`);
+    expect(opened().text()).toContain(`A tag must have at most 24 characters: “${'x'.repeat(25)}” has 25.`);
     expect([tags.getAttribute('aria-invalid'), tagsOnDisk()]).toEqual(['true', ['wan']]);
     await write('wan, quiet');
     expect([tags.getAttribute('aria-invalid'), tagsOnDisk()]).toEqual(['false', ['wan', 'quiet']]);

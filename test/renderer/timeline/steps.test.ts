@@ -47,7 +47,7 @@ describe('a message in words', () => {
     expect(messageInWords(given, [answered('granted')])).toBe('C votes for B in term 4');
     expect(messageInWords(given, [answered('granted', true)])).toBe('C would vote for B in term 4');
     expect(messageInWords(message({ kind: 'preVote' }), [answered('granted', true)])).toBe(
-      'B asks C whether it would vote for it in term 4; C would',
+      'B asks C for a pre-vote for term 4; C grants it',
     );
   });
 

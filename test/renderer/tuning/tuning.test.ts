@@ -167,7 +167,7 @@ describe('prediction beside measurement', () => {
       often: true,
     });
     expect(cost(40).source).toMatch(
-      /^More than one a day\. Late or lost heartbeats.*: none predicted\. Stalls .*24 a day/,
+      /^More than one per day\. Late or lost heartbeats.*: none predicted\. Stalls .*24 per day/,
     );
   });
 

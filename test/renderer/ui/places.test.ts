@@ -12,7 +12,7 @@ it('nodes are put into several sites, and the ring says where each is', async ()
   expect(field('us-east – london').value).toBe('80');
   await type(field('Site of C'), 'mars:1');
   expect(document.querySelector('[role="alert"]')?.textContent).toBe(
-    'The name of a site has 1 to 40 letters, digits and hyphens.',
+    'A site name must have 1 to 40 letters, digits and hyphens.',
   );
   await type(field('Site of C'), 'mars');
   await type(field('us-east – mars'), '90');

@@ -16,7 +16,7 @@ const words = computed(() => {
   const left = timeLeft(remainingMs);
   return [
     `${count(trialsDone)} of ${trialsTotal === null ? '…' : count(trialsTotal)} trials`,
-    ...(trialsPerSecond === null ? [] : [`${count(trialsPerSecond)} a second`]),
+    ...(trialsPerSecond === null ? [] : [`${count(trialsPerSecond)} per second`]),
     ...(left === '' ? [] : [`${left} left`]),
   ].join(' · ');
 });
