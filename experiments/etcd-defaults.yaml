@@ -1,4 +1,4 @@
-# etcd 3.4 as installed. How its members elect is predicted, too: docs/real-systems.md has the result.
+# etcd 3.4 with its defaults. Its elections are also predicted: see docs/real-systems.md.
 system: etcd
 name: etcd-defaults
 trials: 1000

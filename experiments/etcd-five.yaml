@@ -1,4 +1,4 @@
-# Five members of etcd, 5 ms apart, with a fifth of its usual timeouts.
+# Five etcd members, 5 ms apart, with a fifth of the default timeouts.
 system: etcd
 name: etcd-five
 trials: 1000

@@ -1,4 +1,4 @@
-# etcd's defaults while one member after another is stopped for 0.8 to 2.2 s, whichever of them leads.
+# etcd's defaults while the members are paused in turn for 0.8 to 2.2 s, whether or not they are the leader.
 system: etcd
 name: etcd-pauses
 kind: steady

@@ -1,4 +1,4 @@
-# PreVote, which etcd has on by itself since 3.5, between sites 20 ms apart.
+# PreVote, which etcd enables by default since 3.5, between sites 20 ms apart.
 system: etcd
 name: etcd-pre-vote
 trials: 1000

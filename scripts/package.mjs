@@ -43,7 +43,7 @@ function readArguments() {
     });
     return parseArgs({ options }).values;
   } catch {
-    throw new SetupError(`npm run package takes --check, after \`--\`.\n${USAGE}`, 2);
+    throw new SetupError(`npm run package accepts only --check, after \`--\`.\n${USAGE}`, 2);
   }
 }
 
@@ -53,7 +53,7 @@ async function electronHere() {
   const fetched = found === null ? await fetchElectron(ROOT) : { path: found };
   if (fetched.path === null) {
     throw new SetupError(
-      `Electron's binary ${fetched.why}: without it there is no installer. \`npm run package -- --check\` does all but that.`,
+      `Electron's binary ${fetched.why}, so no installer can be built. \`npm run package -- --check\` does everything else.`,
     );
   }
   const dist = join(ROOT, 'node_modules/electron/dist');

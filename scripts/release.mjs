@@ -25,12 +25,14 @@ await main(async () => {
   const notes = notesOf(await readFile(join(ROOT, 'CHANGELOG.md'), 'utf8'), version);
   if (notes === null) {
     throw new SetupError(
-      `CHANGELOG.md says nothing of ${version}: \`npm version patch\` writes its heading.`,
+      `CHANGELOG.md has no entry for ${version}: \`npm version patch\` writes its heading.`,
     );
   }
   const changes = git('status', '--porcelain');
   if (changes !== null && changes !== '') {
-    throw new SetupError(`A release is made of what is committed, and this is not:\n${changes}`);
+    throw new SetupError(
+      `A release is built from committed files, but these changes are uncommitted:\n${changes}`,
+    );
   }
   // The build says which commit it was made from.
   await rm(join(ROOT, 'out'), { recursive: true, force: true });

@@ -11,7 +11,7 @@ const OPEN = '## Unreleased';
 export function closeChangelog(text, version, day) {
   const notes = notesOf(text, 'Unreleased');
   if (notes === null || notes === '') {
-    throw new Error(`CHANGELOG.md has nothing under "${OPEN}": say there what is new in ${version}.`);
+    throw new Error(`CHANGELOG.md has nothing under "${OPEN}": describe there what is new in ${version}.`);
   }
   return text.replace(OPEN, `${OPEN}\n\n## ${version} (${day})`);
 }

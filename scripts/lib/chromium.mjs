@@ -56,15 +56,15 @@ export async function ensureChromium() {
   const given = process.env['CHROMIUM_PATH'];
   const found = await findChromium();
   if (found !== null && (await starts(found))) return found;
-  if (given) throw new SetupError(`CHROMIUM_PATH names ${given}, which cannot be run.`);
-  say('No Chromium or Chrome here: installing one for the browser tests…');
+  if (given) throw new SetupError(`CHROMIUM_PATH points to ${given}, which cannot be run.`);
+  say('Chromium or Chrome not found: installing one for the browser tests…');
   for (const { command, args, limitMs } of installers()) {
     const code = await run(command, args, { stdio: [...TO_STDERR], timeoutMs: limitMs }).catch(() => 1);
     const installed = code === 0 ? await findChromium() : null;
     if (installed !== null && (await starts(installed))) return installed;
   }
   throw new SetupError(
-    'No Chromium could be found or installed. Install Chromium or Chrome, or name one in CHROMIUM_PATH.',
+    'No Chromium could be found or installed. Install Chromium or Chrome, or set CHROMIUM_PATH.',
   );
 }
 

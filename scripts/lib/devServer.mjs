@@ -29,7 +29,7 @@ export async function serveWithHotReload({ port, open }) {
       throw new SetupError(`${error.message}: choose another with --port.`, 2);
     });
     const url = `http://127.0.0.1:${vite.config.server.port}/${labUrl.search}`;
-    process.stdout.write(`Raft Lab, with hot reload: ${url}\nCtrl+C ends it.\n`);
+    process.stdout.write(`Raft Lab, with hot reload: ${url}\nPress Ctrl+C to stop.\n`);
     if (open) (await openInBrowser(url).catch(() => null))?.on('error', () => undefined);
     return await lab.ended;
   } finally {

@@ -37,7 +37,7 @@ export async function fetchElectron(root, limitMs = FETCH_LIMIT_MS) {
   if (Date.now() - failedAt < REMEMBER_MS) {
     return {
       path: null,
-      why: 'could not be fetched when last tried (`npx install-electron` tries again)',
+      why: 'could not be fetched on the last attempt (retry with `npx install-electron`)',
     };
   }
   say('Fetching Electron (about 110 MB, once)…');

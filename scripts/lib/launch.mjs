@@ -32,7 +32,7 @@ export async function launch(command, hosts) {
 
 /** @param {string} command */
 function usage(command) {
-  return `${command.padEnd(36)} Raft Lab in its own window, or in your browser where that cannot be
+  return `${command.padEnd(36)} Raft Lab in its own window, or in your browser if that is not possible
 ${command} -- --browser [--port N] [--no-open]
 ${''.padEnd(36)} in your browser; --no-open only prints the address
 `;
@@ -63,7 +63,7 @@ function readArguments(command) {
  * @returns {Promise<string | undefined>}
  */
 async function tryElectron(start) {
-  if (!hasDesktop()) return 'There is no display here for a window';
+  if (!hasDesktop()) return 'No display is available';
   const found = await findElectron(ROOT);
   const fetched = found === null ? await fetchElectron(ROOT) : { path: found };
   if (fetched.path === null) return `Electron's binary ${fetched.why}`;
@@ -75,7 +75,7 @@ async function tryElectron(start) {
     for (const signal of STOP_SIGNALS) process.off(signal, stop);
   });
   if (code !== 0 && !stopped.signal.aborted && Date.now() - startedAt < FAILED_START_MS)
-    return `Electron ended at once (exit code ${code})`;
+    return `Electron exited immediately (exit code ${code})`;
   process.exitCode = code;
   return undefined;
 }

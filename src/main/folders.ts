@@ -25,7 +25,7 @@ export async function writableFolder(folder: string): Promise<string> {
   } catch (error) {
     throw new LabError(
       'bad-argument',
-      `Results cannot be written to ${path} (${messageOf(error)}): name a folder that you may write to.`,
+      `Results cannot be written to ${path} (${messageOf(error)}): choose a writable folder.`,
       { cause: error },
     );
   }
@@ -65,7 +65,7 @@ export async function makeDataFolder(chosen?: string): Promise<string> {
   } catch (cause) {
     throw new LabError(
       'bad-argument',
-      `The nodes' logs cannot be written to ${parent} (${messageOf(cause)}): set TMPDIR to a folder that you may write to.`,
+      `The nodes' logs cannot be written to ${parent} (${messageOf(cause)}): set TMPDIR to a writable folder.`,
       { cause },
     );
   }

@@ -21,7 +21,7 @@ const control = openControl(receive, () => {
 });
 if (control === null) {
   process.stderr.write(
-    'This program is one node of a cluster, and the lab starts it. Try: npm run lab -- up\n',
+    'This program is one node of a cluster, and is started by the lab. Try: npm run lab -- up\n',
   );
   process.exit(2);
 }
@@ -67,7 +67,7 @@ function receive(data: unknown): void {
 
 function handle(message: ToNode): void {
   if (message.type === 'start') {
-    if (node !== null) throw new LabError('bad-argument', 'The node was started already.');
+    if (node !== null) throw new LabError('bad-argument', 'The node has already been started.');
     node = new RaftNode(message.config, { send, exit }, clock);
     node.listen().catch(fail);
     return;

@@ -304,7 +304,7 @@ describe('a measurement', () => {
       lab.api.measure(REQUEST),
     ];
     for (const call of refused)
-      await expect(call).rejects.toThrow('A measurement is running and would be spoiled');
+      await expect(call).rejects.toThrow('A measurement is running and would be disturbed');
     expect(backend.clusters[0]!.acts).toEqual([]);
     await lab.api.stopMeasure();
     await lab.act({ type: 'crashLeader' });
@@ -322,7 +322,7 @@ describe('a measurement', () => {
       expect(backend.task).toBeNull();
       await expect(lab.act({ type: 'crashLeader' })).rejects.toThrow('A measurement is running');
       expect(frames.flatMap(({ events }) => events)).toMatchObject([
-        { kind: 'measure', text: 'The measurement begins when the cluster has finished its last change' },
+        { kind: 'measure', text: 'The measurement will start when the cluster has finished its last change' },
       ]);
       if (how === 'failed') restart.fail(new Error('B does not start'));
       else restart.end();

@@ -108,7 +108,7 @@ describe('a cluster of real processes', () => {
     const wipes = await Promise.allSettled([1, 2].map(() => perform(c, { type: 'wipe', node: wiped })));
     expect(wipes.filter(({ status }) => status === 'fulfilled')).toHaveLength(1);
     expect(wipes.find(({ status }) => status === 'rejected')).toMatchObject({
-      reason: { message: expect.stringContaining('was started again meanwhile') as string },
+      reason: { message: expect.stringContaining('was restarted by another request') as string },
     });
     await until('it follows', () => nodeOf(c, wiped).leader !== null);
     await perform(c, { type: 'crash', node: wiped });
@@ -241,7 +241,7 @@ describe('a cluster of real processes', () => {
       const { term } = c.members;
       await perform(c, { type: 'alignTimers' });
       await until('the term that nobody won is told', () =>
-        events.find(({ text }) => text.startsWith(`Term ${term + 1} got no leader: the votes were split`)),
+        events.find(({ text }) => text.startsWith(`Term ${term + 1} elected no leader: split vote`)),
       );
       await agreement(c);
     },

@@ -214,7 +214,7 @@ describe('on real processes', () => {
     );
     expect(summary.trials).toBe(2);
     expect(summary.clients?.commandsPerSecond).toBeGreaterThan(500);
-    expect(events.filter((text) => !text.startsWith('Clients are held back'))).toEqual([]);
+    expect(events.filter((text) => !text.startsWith('Clients are throttled'))).toEqual([]);
     expect(events.length).toBeLessThanOrEqual(1);
   });
 

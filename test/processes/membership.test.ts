@@ -41,8 +41,8 @@ describe('servers come and go while clients write', () => {
     expect(c.snapshot().settings.nodes).toBe(4);
     expect(events.map(({ text }) => text)).toEqual(
       expect.arrayContaining([
-        'D joins: it gets the log first, and has no vote yet',
-        'D has caught up and votes from now on: 4 nodes vote, 3 are a majority',
+        'D joins as a learner: it receives the log first and cannot vote yet',
+        'D has caught up and is now a voter: 4 voters, majority 3',
       ]),
     );
     for (const node of [1, 2]) await perform(c, { type: 'remove', node });
@@ -50,7 +50,7 @@ describe('servers come and go while clients write', () => {
     await perform(c, { type: 'remove', node: 3 });
     await until('D leads', () => c.members.leader === 4);
     expect(await read(c, 'x')).toBe('1');
-    await expect(perform(c, { type: 'remove', node: 4 })).rejects.toThrow('D is the only node that votes');
+    await expect(perform(c, { type: 'remove', node: 4 })).rejects.toThrow('D is the only voter');
     expectSafe(c);
   });
 
@@ -68,7 +68,7 @@ describe('servers come and go while clients write', () => {
     // One election, at the old leader's word: nobody had to wait for a timeout.
     expect(
       events.some(({ text }) =>
-        text.includes(`stands for election in term ${term + 1}, at its leader's word`),
+        text.includes(`starts an election in term ${term + 1}, at the leader's request`),
       ),
     ).toBe(true);
     expectSafe(c);
@@ -95,7 +95,7 @@ describe('servers come and go while clients write', () => {
 
 it('says why a node cannot be added or removed', async () => {
   const c = await start({ clientLoadPerSecond: 0 });
-  await expect(perform(c, { type: 'add', node: 2 })).rejects.toThrow('B is in the cluster already.');
+  await expect(perform(c, { type: 'add', node: 2 })).rejects.toThrow('B is already in the cluster.');
   await expect(perform(c, { type: 'add', node: 9 })).rejects.toThrow('The next node is D');
   await expect(perform(c, { type: 'remove', node: 9 })).rejects.toThrow('no node I');
   await perform(c, { type: 'remove', node: 2 });

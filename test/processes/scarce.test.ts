@@ -33,7 +33,7 @@ describe.skipIf(process.platform === 'win32')('where the system gives little', (
     ['an imported run', 'import', 40],
   ])('of %s that cannot be written down, nothing is left', async (_, what, largestFile) => {
     const { said, left } = await under(`-f ${largestFile}`, what);
-    expect(said).toMatch(/^Cannot write to .*EFBIG.* with room on its disk\.$/);
+    expect(said).toMatch(/^Cannot write to .*EFBIG.* with free disk space\.$/);
     expect(left).toEqual([]);
     expect(await under('-f 10000', what)).toMatchObject({ said: 'kept', left: [expect.any(String)] });
   });

@@ -144,7 +144,7 @@ for (const { system, adapter, keys, leastMs } of MEASURED) {
 
 it('a program that is not there, or is another, is refused in a sentence that says how to get the right one', async () => {
   await expect(findProgram({ ...etcd, program: 'no-such-etcd' })).rejects.toThrow(
-    /^no-such-etcd was not found on the PATH: install it .* or give its path with --binary\.$/,
+    /^no-such-etcd was not found on the PATH: install it .* or specify its path with --binary\.$/,
   );
   await expect(findProgram(etcd, join(folder.path, 'etcd'))).rejects.toThrow('There is no program');
   await expect(findProgram(etcd, process.execPath)).rejects.toThrow('is not etcd');

@@ -39,7 +39,7 @@ describe('a wrong argument', () => {
     await writeFile(join(folder.path, 'a-file'), '');
     const { code, out, err } = await finish('measure', '--trials', '1', '--out', 'a-file/results');
     expect([code, out]).toEqual([2, '']);
-    expect(err).toMatch(/^Results cannot be written to \S+a-file[\\/]results .*name a folder/);
+    expect(err).toMatch(/^Results cannot be written to \S+a-file[\\/]results .*choose a writable folder/);
   });
 
   it('names the line of an experiment file', async () => {
@@ -146,7 +146,7 @@ describe('clusters side by side whose clients keep each other waiting', () => {
     expect(code).toBe(0);
     expect(JSON.parse(out)).toBeTypeOf('object');
     expect(err).toMatch(sideBySide);
-    expect((await finish(...words, '1')).err).not.toMatch(/side by side/);
+    expect((await finish(...words, '1')).err).not.toMatch(/parallel clusters/);
   });
 });
 
@@ -222,7 +222,7 @@ describe('serve', () => {
     const { port } = new URL(/http:\/\/\S+/.exec(first.out())![0]);
     const second = await finish('serve', '--port', port);
     expect(second).toMatchObject({ code: 2, out: '' });
-    expect(second.err).toMatch(/^Port \d+ is taken: .*\n$/);
+    expect(second.err).toMatch(/^Port \d+ is in use: .*\n$/);
     first.child.kill('SIGTERM');
     expect((await first.ended).code).toBe(0);
   });

@@ -37,7 +37,7 @@ describe('predictions in a thread', () => {
     const prediction = thread
       .ask((calls) => calls.predict({ ...request, elections: 1_000_000 }, null, UNHURRIED_MS))
       .finally(() => (answered = true));
-    const ended = expect(prediction).rejects.toThrow(/the thread was ended/);
+    const ended = expect(prediction).rejects.toThrow(/the thread was terminated/);
     // Of a loop that is not free, the first turn comes after the answer.
     for (let turn = 0; turn < 100; turn++) await nextTurn();
     expect(answered).toBe(false);
@@ -50,7 +50,7 @@ describe('predictions in a thread', () => {
     const interrupted = thread.ask((calls) =>
       calls.predict({ ...request, elections: 1_000_000 }, null, UNHURRIED_MS),
     );
-    const failed = expect(interrupted).rejects.toThrow(/the thread was ended/);
+    const failed = expect(interrupted).rejects.toThrow(/the thread was terminated/);
     await thread.close();
     await failed;
     expect(
@@ -123,7 +123,7 @@ describe('simulation on several threads', () => {
     await expect(simulator.simulate(simulation({ heartbeatMs: 5000 }), 0, 1)).rejects.toMatchObject({
       name: 'LabError',
       code: 'bad-argument',
-      message: expect.stringMatching(/^No leader lasts until its crash/) as string,
+      message: expect.stringMatching(/^No leader lasts until the scheduled crash/) as string,
     });
     await simulator.close();
   });

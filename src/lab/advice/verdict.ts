@@ -25,7 +25,7 @@ const CAUSES = {
     verdict: 'fix-disk',
     headline: 'Fix the disk first',
     remedy:
-      'The main cause is slow disk syncs. Writes wait for them at any timeout: give the log a faster disk, or one of its own.',
+      'The main cause is slow disk syncs. Writes wait for them at any timeout: put the log on a faster or dedicated disk.',
   },
   network: {
     verdict: 'fix-network',
@@ -37,7 +37,7 @@ const CAUSES = {
     verdict: 'fix-stalls',
     headline: 'Fix the stalls first',
     remedy:
-      'The main cause is stalls of the servers. Look for CPU throttling, swapping, garbage collection and blocked I/O.',
+      'The main cause is server stalls. Look for CPU throttling, swapping, garbage collection and blocked I/O.',
   },
   unexplained: {
     verdict: 'find-cause',
@@ -76,7 +76,7 @@ function kept(finding: Finding): Explained {
     why: [
       'With these inputs, they meet the goals.',
       ...(judge.goal.p99DowntimeMs === Infinity
-        ? ['You stated no downtime goal, so there is no reason to risk a shorter timeout.']
+        ? ['You set no downtime goal, so there is no reason to risk a shorter timeout.']
         : []),
     ],
   };
@@ -117,7 +117,7 @@ function infeasible(finding: Finding): Explained {
   const { system, present, judge } = finding;
   const why = [
     ...problemsOf(finding),
-    system.needs === null ? `${system.name} has no settings for its timeouts.` : limitOf(finding),
+    system.needs === null ? `${system.name} has no timeout settings.` : limitOf(finding),
   ];
   if (judge.isStable(present.setting)) {
     return {
@@ -135,7 +135,7 @@ function limitOf({ system, present, judge }: Finding): string {
   const candidates = candidatesFor(system, present.setting, DEFAULT_SHAPE);
   const stable = candidates.slice(candidates.findLastIndex((setting) => !judge.isStable(setting)) + 1);
   const shortest = stable.find((setting) => judge.screen(setting).outlook.p99DowntimeMs !== null);
-  if (shortest === undefined) return 'Even the longest timeouts would not keep a leader.';
+  if (shortest === undefined) return 'Even the longest timeouts would not keep a leader stable.';
   const { p99DowntimeMs, splitVotes } = judge.judge(shortest).point.outlook;
   const splits = splitVotes > judge.goal.splitVotes ? ` and ${percent(splitVotes)} split votes` : '';
   return `The shortest timeout that is stable with these inputs gives a p99 downtime of ${duration(p99DowntimeMs)}${splits}.`;
@@ -157,7 +157,7 @@ function problemsOf(finding: Finding): readonly string[] {
   const rate =
     observed?.perDay === spurious.perDay
       ? `${perDay(spurious.perDay)} observed${periodOf(observed)}`
-      : `${predictedPerDay(spurious.perDay)} by the model`;
+      : `${predictedPerDay(spurious.perDay)} according to the model`;
   const missed = GOAL_NAMES.filter((name) => !meets(goal, name, outlook));
   const others = missed.filter((name) => name !== 'spuriousPerDay' && goal[name] !== Infinity);
   return [
@@ -166,7 +166,7 @@ function problemsOf(finding: Finding): readonly string[] {
       : [`With ${subject}, a stall of ${duration(judge.pauseMs)} can cause an election.`]),
     ...(missed.includes('spuriousPerDay')
       ? [
-          `Spurious elections with ${subject}: ${rate}. The limit is ${threeDigits(goal.spuriousPerDay)} a day.`,
+          `Spurious elections with ${subject}: ${rate}. The limit is ${threeDigits(goal.spuriousPerDay)} per day.`,
           mainCause(finding).remedy,
         ]
       : []),

@@ -43,7 +43,7 @@ export function warningsOf(found: Finding): readonly string[] {
 
 function assumedTimeouts({ isAssumed, present, advised }: Finding): string | null {
   if (!isAssumed || advised.setting.text === present.setting.text) return null;
-  return 'You gave no timeouts, so the defaults are assumed. If your servers use others, give those before you apply this: they may be longer than the recommended ones.';
+  return 'No timeouts were given, so the defaults are assumed. If your servers use other values, enter them before applying this: they may be longer than the recommended ones.';
 }
 
 function slowSyncsPerDay({ judge, present, advised }: Finding): number {
@@ -70,7 +70,7 @@ function unmodeledDisk(finding: Finding): string | null {
 function bursts({ judge, advised: { setting, point } }: Finding): string | null {
   if (!judge.isStable(setting) || judge.initialPerDay(setting.elections) <= judge.goal.spuriousPerDay)
     return null;
-  return `Some stalls outlast the ${duration(point.outlook.survivesPauseMs)} that the leader always survives. Followers keep their random timeouts for a whole term, so such stalls can cause an election after a restart, and none once the followers have drawn longer timeouts.`;
+  return `Some stalls outlast the ${duration(point.outlook.survivesPauseMs)} that the leader always survives. Followers keep their random timeouts for a whole term, so such stalls can cause an election after a restart, and none once the followers have picked longer timeouts.`;
 }
 
 /** Elections were counted for long enough to show that the advised setting meets the goal. */
@@ -101,7 +101,7 @@ function observation({ judge, present }: Finding): string | null {
     return `The model predicts more elections (${perDay(modeled)}) than were observed (${perDay(given.perDay)}). The observation overrides it: check the write rate and the stalls.`;
   }
   if (least > limit || most <= limit) return null;
-  return `An observation${periodOf(given)} is too short to confirm the goal: it does not rule out ${count(Math.ceil(most))} elections a day (95% confidence).`;
+  return `An observation${periodOf(given)} is too short to confirm the goal: it does not rule out ${count(Math.ceil(most))} elections per day (95% confidence).`;
 }
 
 function extrapolation({ judge, advised, present }: Finding): string | null {

@@ -25,22 +25,22 @@ export function goalInWords(name: GoalName, goal: AdviceGoal): string {
     case 'p99DowntimeMs':
       return `p99 downtime up to ${threeDigits(goal.p99DowntimeMs)} ms`;
     case 'spuriousPerDay':
-      return `up to ${threeDigits(goal.spuriousPerDay)} spurious elections a day`;
+      return `up to ${threeDigits(goal.spuriousPerDay)} spurious elections per day`;
     case 'splitVotes':
       return `up to ${threeDigits(100 * goal.splitVotes)}% split votes`;
     case 'heartbeatsPerSecond':
-      return `up to ${threeDigits(goal.heartbeatsPerSecond ?? Infinity)} heartbeats a second`;
+      return `up to ${threeDigits(goal.heartbeatsPerSecond ?? Infinity)} heartbeats per second`;
   }
 }
 
 const BINDS: Readonly<Record<GoalName, string>> = {
   p99DowntimeMs:
-    'Downtime is the limit. The timeouts are as long as the p99 allows, with a fifth in reserve: each further millisecond makes spurious elections rarer.',
+    'Downtime is the constraint. The timeouts are as long as the p99 goal allows, with a 20% margin: longer timeouts make spurious elections rarer.',
   spuriousPerDay:
-    'Spurious elections are the limit: shorter timeouts, or fewer heartbeats, would depose a healthy leader too often.',
+    'Spurious elections are the constraint: shorter timeouts, or fewer heartbeats, would depose a healthy leader too often.',
   splitVotes:
-    'Split votes are the limit: with a narrower range, too many candidates would compete for votes.',
-  heartbeatsPerSecond: 'Heartbeats are the limit: more of them would allow shorter timeouts.',
+    'Split votes are the constraint: with a narrower range, too many candidates would compete for votes.',
+  heartbeatsPerSecond: 'Heartbeats are the constraint: a higher rate would allow shorter timeouts.',
 };
 
 /** Why this point: the first sentence is the gist. */
@@ -48,8 +48,8 @@ export function whyFeasible(point: AdvicePoint, binds: GoalName, splitWindowMs: 
   const { minMs, maxMs, heartbeatMs } = point;
   return [
     BINDS[binds],
-    `The minimum holds ${threeDigits(Math.floor(minMs / heartbeatMs))} heartbeats, so that ${Math.floor(minMs / heartbeatMs) - 1} in a row may be lost or late.`,
-    `Two candidates within ${threeDigits(splitWindowMs)} ms of each other can split the votes (slow messages and writes included); the range is ${threeDigits((maxMs - minMs) / splitWindowMs)} times as wide.`,
+    `The minimum timeout spans ${threeDigits(Math.floor(minMs / heartbeatMs))} heartbeats, so ${Math.floor(minMs / heartbeatMs) - 1} in a row may be lost or late.`,
+    `Two candidates within ${threeDigits(splitWindowMs)} ms of each other can split the vote (slow messages and writes included); the range is ${threeDigits((maxMs - minMs) / splitWindowMs)} times as wide.`,
   ];
 }
 
@@ -66,10 +66,10 @@ export function whyInfeasible(
   );
   const helpful = alternatives.filter((alternative) => alternative.point !== null);
   return [
-    `No setting meets all goals here. The nearest misses ${missed.length === 0 ? 'none of them by calculation, but leaves no time to win a vote' : inSeries(missed.map((name) => goalInWords(name, goal)))}.`,
+    `No setting meets all goals here. The nearest misses ${missed.length === 0 ? 'none of them in theory, but leaves no time to win a vote' : inSeries(missed.map((name) => goalInWords(name, goal)))}.`,
     ...(goal.p99DowntimeMs < shortestMinMs
       ? [
-          `A vote’s slow round trip, writes included, alone needs timeouts of ${threeDigits(shortestMinMs)} ms or more.`,
+          `A slow vote round trip alone, including disk writes, needs timeouts of at least ${threeDigits(shortestMinMs)} ms.`,
         ]
       : []),
     helpful.length > 0
@@ -86,12 +86,12 @@ function inputsOf({ environment, evidence }: AdviceRequest): readonly string[] {
   const { nodes, latency, places, persist, loss, stalls } = environment;
   const source = (input: InputName): string => `(${sourceOf(evidence, input)})`;
   return [
-    `One-way latency between ${nodes} nodes: ${places ? 'between sites half of their round trip, within a site ' : ''}${delayInWords(latency)} ${source('latency')}.`,
+    `One-way latency between ${nodes} nodes: ${places ? 'half the round trip between sites; within a site, ' : ''}${delayInWords(latency)} ${source('latency')}.`,
     `Loss: ${threeDigits(100 * loss)}% ${source('loss')}.`,
     `Durable write: ${delayInWords(persist)} ${source('persist')}.`,
     stalls.perDay === 0
       ? `Nodes never stall ${source('stallRate')}. Real ones do: garbage collection and slow disks depose most leaders.`
-      : `Stalls: ${threeDigits(stalls.perDay)} a day per node ${source('stallRate')}; length: ${delayInWords(stalls.duration)} ${source('stalls')}.`,
+      : `Stalls: ${threeDigits(stalls.perDay)} per day per node ${source('stallRate')}; length: ${delayInWords(stalls.duration)} ${source('stalls')}.`,
   ];
 }
 
@@ -110,7 +110,7 @@ export function systemAssumptions(
     `Write rate: ${threeDigits(writesPerSecond)} syncs per second (${sourceOf(request.evidence, 'writeRate')}). ${system.slowDisk}`,
     ...(keepsTimeout
       ? [
-          `Followers draw their timeouts once per term. Restarts and transfers are assumed to start ${plural(NEW_TERMS_PER_DAY, 'new term')} a day.`,
+          `Followers pick their timeouts once per term. Restarts and transfers are assumed to start ${plural(NEW_TERMS_PER_DAY, 'new term')} per day.`,
         ]
       : []),
     `${INDEPENDENT}${retransmits ? ' TCP retransmits a lost message after 200 ms, and later ones wait for it; real TCP often recovers sooner.' : ''}`,
@@ -126,9 +126,9 @@ export function assumptionsOf(request: AdviceRequest): readonly string[] {
     INDEPENDENT,
     'Heartbeats do not wait for the disk. If they do in your implementation, enter slow syncs as stalls.',
     preVote && checkQuorum
-      ? 'PreVote and CheckQuorum guard the leader: a single follower that hears nothing cannot depose it.'
-      : 'Nothing guards the leader: one follower that hears nothing for its timeout deposes it. PreVote together with CheckQuorum would change that.',
+      ? 'PreVote and CheckQuorum protect the leader: a single follower that stops hearing from it cannot depose it.'
+      : 'The leader is unprotected: a single follower that misses heartbeats for one timeout deposes it. Enabling both PreVote and CheckQuorum would prevent that.',
     CRASHES,
-    'Downtime and split votes come from simulated crashes of the lab’s own Raft core; spurious elections are calculated.',
+    'Downtime and split votes come from simulated crashes of the built-in Raft core; spurious elections are calculated.',
   ];
 }

@@ -14,7 +14,7 @@ export function readCaFile(path: string): string[] {
   if (blocks.length === 0) {
     throw new LabError(
       'bad-file',
-      `${path} has no PEM certificate: a CA file contains -----BEGIN CERTIFICATE-----.`,
+      `${path} has no PEM certificate: a CA file must contain -----BEGIN CERTIFICATE-----.`,
     );
   }
   return blocks.map(([, , base64 = ''], index) => {

@@ -73,8 +73,8 @@ export async function* readPieces(path: string): AsyncGenerator<Uint8Array> {
 /** By the system's error code. */
 const REASONS: Readonly<Record<string, (path: string) => string>> = {
   ENOENT: (path) => `There is no file ${path}.`,
-  EISDIR: (path) => `${path} is a folder: name a file.`,
-  EACCES: (path) => `${path} cannot be read: its permissions do not allow it.`,
+  EISDIR: (path) => `${path} is a folder: specify a file.`,
+  EACCES: (path) => `${path} cannot be read: permission denied.`,
 };
 
 /** The error for a file that the system refuses to read. */

@@ -161,8 +161,8 @@ export class Cluster {
           this.events.report({
             kind: 'warning',
             node: null,
-            text: `Clients are held back: the cluster does fewer than their ${perSecond} commands a second`,
-            marker: 'clients held back',
+            text: `Clients are throttled: the cluster handles fewer than the offered ${perSecond} commands per second`,
+            marker: 'clients throttled',
           });
         },
       },
@@ -204,7 +204,7 @@ export class Cluster {
 
   /** @throws LabError `not-running` once it has been stopped */
   requireOpen(): void {
-    if (this.#stopped) throw new LabError('not-running', 'The cluster has been stopped: start another one.');
+    if (this.#stopped) throw new LabError('not-running', 'The cluster has been stopped: start a new one.');
   }
 
   /** The present state, for a window. */

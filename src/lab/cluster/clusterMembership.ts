@@ -83,7 +83,7 @@ export class ClusterMembership {
     this.#voters = voters.toSorted((a, b) => a - b);
     this.#learners = learners;
     if (voters.length !== hadVote.size || voters.some((node) => !hadVote.has(node))) this.#revision += 1;
-    const size = `${voters.length} ${voters.length === 1 ? 'node votes' : 'nodes vote'}, ${majorityOf(voters.length)} are a majority`;
+    const size = `${voters.length} ${voters.length === 1 ? 'voter' : 'voters'}, majority ${majorityOf(voters.length)}`;
     const event = (node: NodeId, what: string): MembershipEvent => ({
       node,
       text: `${nodeLetter(node)} ${what}`,
@@ -92,10 +92,10 @@ export class ClusterMembership {
       // A node may have caught up before its leader reports that it joined.
       ...[...learners, ...voters]
         .filter((node) => !had.has(node))
-        .map((node) => event(node, 'joins: it gets the log first, and has no vote yet')),
+        .map((node) => event(node, 'joins as a learner: it receives the log first and cannot vote yet')),
       ...voters
         .filter((node) => !hadVote.has(node))
-        .map((node) => event(node, `has caught up and votes from now on: ${size}`)),
+        .map((node) => event(node, `has caught up and is now a voter: ${size}`)),
       ...before
         .filter((node) => !this.has(node))
         .map((node) => event(node, `is removed from the cluster: ${size}`)),

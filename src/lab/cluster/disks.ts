@@ -38,7 +38,7 @@ export class Disks {
 
   setDelay(delay: Distribution): Change {
     this.#delay = delay;
-    if (isNone(delay)) return { text: 'Writes take as long as the disk needs', marker: 'no slow disk' };
+    if (isNone(delay)) return { text: 'Writes run at the disk’s own speed', marker: 'no slow disk' };
     const words = delayInWords(delay);
     return { text: `A durable write takes ${words} on every node`, marker: `writes ${words}` };
   }
@@ -48,11 +48,10 @@ export class Disks {
     const who = nodeLetter(id);
     if (delay === null) {
       this.#own.delete(id);
-      return { text: `${who}'s disk is like the others' again`, marker: `disk ${who}` };
+      return { text: `${who}'s disk matches the other nodes' again`, marker: `disk ${who}` };
     }
     this.#own.set(id, delay);
-    if (isNone(delay))
-      return { text: `${who}'s writes take as long as its disk needs`, marker: `disk ${who}` };
+    if (isNone(delay)) return { text: `${who}'s writes run at its disk's own speed`, marker: `disk ${who}` };
     const words = delayInWords(delay);
     return { text: `${who}'s disk is slow: a durable write takes ${words}`, marker: `slow disk ${who}` };
   }

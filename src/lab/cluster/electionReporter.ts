@@ -89,11 +89,11 @@ export class ElectionReporter {
           election(
             atMs,
             node,
-            `${nodeLetter(node)} hands leadership to ${nodeLetter(fact.target)} in term ${fact.term}`,
+            `${nodeLetter(node)} transfers leadership to ${nodeLetter(fact.target)} in term ${fact.term}`,
           ),
         ];
       case 'snapshotInstalled': {
-        const text = `${nodeLetter(node)} got a snapshot of the leader's state, up to entry ${fact.index}`;
+        const text = `${nodeLetter(node)} received a snapshot of the leader's state, up to entry ${fact.index}`;
         return [{ kind: 'info', node, text, marker: null, atMs }];
       }
       case 'termAdvanced':
@@ -129,9 +129,7 @@ export class ElectionReporter {
         if (this.#elections.get(fact.term)?.votes.get(node)?.has(node)) this.#elections.delete(fact.term);
         this.#voteGiven(fact.term, node, node);
         this.#supersede(fact.term, atMs);
-        return [
-          election(atMs, node, `${who} stands for election in term ${fact.term}${reasonToStand(fact)}`),
-        ];
+        return [election(atMs, node, `${who} starts an election in term ${fact.term}${reasonToStand(fact)}`)];
       case 'leader':
         return [this.#won(atMs, node, fact.term)];
       case 'follower':
@@ -203,8 +201,8 @@ export class ElectionReporter {
 }
 
 function reasonToStand({ reason }: FactOf<'roleChanged'>): string {
-  if (reason === 'campaignRequested') return ', as asked';
-  return reason === 'leadershipTransfer' ? ", at its leader's word" : '';
+  if (reason === 'campaignRequested') return ', on request';
+  return reason === 'leadershipTransfer' ? ", at the leader's request" : '';
 }
 
 /** "Term 43 got no leader: the votes were split, B 2 and C 2 of 5". */
@@ -212,17 +210,17 @@ function failureInWords(term: Term, election: Election, servers: number): string
   const shares = [...election.votes]
     .toSorted(([a], [b]) => a - b)
     .map(([candidate, given]) => `${nodeLetter(candidate)} ${given.size}`);
-  return `Term ${term} got no leader: ${whyNobodyWon(election, servers)}, ${inSeries(shares)} of ${servers}`;
+  return `Term ${term} elected no leader: ${whyNobodyWon(election, servers)}, ${inSeries(shares)} of ${servers}`;
 }
 
 /** The votes alone give only a rough idea of the class of docs/measuring.md. */
 function whyNobodyWon({ votes, behind }: Election, servers: number): string {
   const given = [...votes.values()].map(({ size }) => size);
   const majority = majorityOf(servers);
-  if (Math.max(...given) >= majority) return 'a later term came first';
-  if (behind.size > 0) return 'there are longer logs';
+  if (Math.max(...given) >= majority) return 'a later term started first';
+  if (behind.size > 0) return 'other logs are more up to date';
   const all = given.reduce((sum, size) => sum + size, 0);
-  return all >= majority ? 'the votes were split' : 'too few votes';
+  return all >= majority ? 'split vote' : 'too few votes';
 }
 
 function election(atMs: number, node: NodeId | null, text: string): NewEvent {

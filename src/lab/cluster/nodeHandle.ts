@@ -133,7 +133,7 @@ export class NodeHandle {
     await this.#current?.exited;
     // The node was crashed meanwhile, and perhaps started again: two processes must not share one port and one log.
     if (this.#crashedMeanwhile() || start !== this.#starts) {
-      throw new LabError('node-failed', `Node ${nodeLetter(this.id)} was crashed before it had started.`);
+      throw new LabError('node-failed', `Node ${nodeLetter(this.id)} was killed before it had started.`);
     }
     const life = this.#prepared === null || this.#prepared.hasExited ? this.#fork() : this.#prepared;
     this.#prepared = null;

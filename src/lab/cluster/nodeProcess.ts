@@ -129,13 +129,13 @@ export class NodeProcess {
   }
 
   #misunderstood(where: string): void {
-    this.#exitReason = `it sent a message that this lab does not understand${where}`;
+    this.#exitReason = `it sent an unrecognised message${where}`;
     this.#process.kill('SIGKILL');
   }
 
   #exit(code: number | null, signal: string | null): void {
     this.#hasExited = true;
-    this.#exitReason ??= signal === null ? exitInWords(code) : `it was ended by ${signal}`;
+    this.#exitReason ??= signal === null ? exitInWords(code) : `it was terminated by ${signal}`;
     this.#listener?.exited(this.#killed ? null : this.#exitReason);
     for (const listener of this.#onExit.splice(0)) listener();
   }
@@ -162,7 +162,7 @@ export class NodeProcess {
 }
 
 function exitInWords(code: number | null): string {
-  return code === null ? 'its process could not be started' : `its process ended with exit code ${code}`;
+  return code === null ? 'its process could not be started' : `its process exited with code ${code}`;
 }
 
 function nothing(): void {

@@ -46,7 +46,7 @@ export async function sendCommand(
   };
 }
 
-export const NOBODY_LEADS = 'Nobody leads at the moment: wait for an election, or ask a node to campaign.';
+export const NOBODY_LEADS = 'There is no leader right now: wait for an election, or ask a node to campaign.';
 
 function contentOf(operation: Operation): Exclude<Job['content'], { type: 'noop' }> {
   return operation.type === 'set' ? { ...operation, type: 'put' } : operation;
@@ -58,23 +58,24 @@ function whyNotThrough(cluster: Cluster, through: NodeId): string | null {
   const who = nodeLetter(through);
   switch (process) {
     case 'crashed':
-      return `${who} has crashed: nobody answers there.`;
+      return `${who} has crashed and cannot respond.`;
     case 'paused':
-      return `${who} is paused: it answers nobody until it resumes.`;
+      return `${who} is paused and cannot respond until it resumes.`;
     case 'starting':
       return `${who} is still starting.`;
     case 'running':
-      return status.leader === null ? `${who} knows of no leader at the moment.` : null;
+      return status.leader === null ? `${who} does not know of a leader right now.` : null;
   }
 }
 
 function whyNot({ type, because }: Exclude<JobEnd, Applied>, detours: readonly Detour[]): string {
-  if (because === 'tooLarge') return 'The command is too large: key and value together may have 7,900 bytes.';
+  if (because === 'tooLarge')
+    return 'The command is too large: key and value together must not exceed 7,900 bytes.';
   const when = because === 'timeout' ? 'within 10 s' : 'before the cluster was stopped';
-  if (type === 'refused') return `No leader took the command ${when}.`;
+  if (type === 'refused') return `No leader accepted the command ${when}.`;
   const gone = detours.filter(({ why }) => why === 'gone').map(({ node }) => nodeLetter(node));
   const lost = gone.length === 0 ? '' : ` It was sent to ${inSeries([...new Set(gone)])}.`;
-  return `Nobody confirmed the command ${when}.${lost} It may or may not be in the log: look there.`;
+  return `The command was not confirmed ${when}.${lost} It may or may not have been appended: check the log.`;
 }
 
 /** Who has the entry on disk: the leader knows best (Figure 2, `matchIndex`). If it is gone, what the lab has heard. */

@@ -101,7 +101,7 @@ export class Tuning {
     const before = this.#slowMotion;
     if (times === before) return null;
     this.#slowMotion = times;
-    if (times === null) return { text: 'Full speed again, with the same settings', marker: 'full speed' };
+    if (times === null) return { text: 'Back to full speed, with the same settings', marker: 'full speed' };
     const { slowdown } = this;
     if (slowdown === 1) {
       this.#slowMotion = before;
@@ -122,9 +122,9 @@ export class Tuning {
   setCandidateRange(range: TimeoutRange | null): Change {
     this.#candidateRange = range;
     if (range === null)
-      return { text: 'Candidates draw from the same range as followers', marker: 'one range' };
+      return { text: 'Candidates use the same timeout range as followers', marker: 'one range' };
     const words = rangeInWords(range);
-    return { text: `Candidates draw from a range of their own, ${words}`, marker: `candidates ${words}` };
+    return { text: `Candidates use their own timeout range, ${words}`, marker: `candidates ${words}` };
   }
 
   /**
@@ -137,7 +137,7 @@ export class Tuning {
     if (!parsed.success) {
       throw new LabError(
         'bad-argument',
-        `Not possible: ${parsed.error.issues[0]?.message ?? 'wrong settings'}.`,
+        `Cannot apply: ${parsed.error.issues[0]?.message ?? 'invalid settings'}.`,
       );
     }
     const settings = this.#system === undefined ? parsed.data : requireSystemHas(this.#system, parsed.data);
@@ -156,13 +156,10 @@ export class Tuning {
     const who = nodeLetter(id);
     if (range === null) {
       this.#ownRanges.delete(id);
-      return { text: `${who} has the cluster's election timeout again`, marker: `${who} as others` };
+      return { text: `${who} uses the cluster's election timeout again`, marker: `${who} default timeout` };
     }
     if (range.minMs > range.maxMs) {
-      throw new LabError(
-        'bad-argument',
-        'A timeout range runs from the smaller to the larger, e.g. 150-300.',
-      );
+      throw new LabError('bad-argument', 'The minimum timeout must not exceed the maximum, e.g. 150-300.');
     }
     this.#ownRanges.set(id, range);
     const words = rangeInWords(range);
@@ -184,7 +181,7 @@ function changesInWords(before: ClusterSettings, after: ClusterSettings): Change
   const [first, ...more] = changes;
   if (first === undefined) return null;
   return {
-    text: `Retuned: ${changes.map(({ what, from, to }) => `${what} ${from} → ${to}`).join(', ')}`,
+    text: `Settings changed: ${changes.map(({ what, from, to }) => `${what} ${from} → ${to}`).join(', ')}`,
     marker: `${first.what} ${first.to}${more.length > 0 ? ' …' : ''}`,
   };
 }

@@ -10,7 +10,7 @@ export function differenceInWords(
   base: ComparedRun,
 ): string[] {
   const n = run.trials === base.trials ? count(run.trials) : `${count(run.trials)} and ${count(base.trials)}`;
-  const alike = (what: string) => `${what} cannot be told apart at n = ${n}`;
+  const alike = (what: string) => `${what} cannot be distinguished at n = ${n}`;
   const downtime = whyDowntimeIsNotCompared(run, base);
   return [
     downtime ?? inWords('The median', alike('The medians'), medianMs, 'longer', 'shorter', duration),
@@ -24,11 +24,11 @@ export function differenceInWords(
 
 /** @param capped capped trials of both runs, whose exact downtimes are unknown */
 function distributionsInWords(ks: RunDifference['ks'], capped: number, n: string): string {
-  if (ks === null) return 'Without trials there is nothing to compare.';
+  if (ks === null) return 'There are no trials to compare.';
   const { distance, limit } = ks;
-  if (distance === 0 && capped === 0) return `The distributions of downtime are the same at n = ${n}.`;
-  const verdict = distance > limit ? 'differ' : `cannot be told apart at n = ${n}`;
-  return `The distributions of downtime ${verdict} (KS ${distance.toFixed(3)}, 5% limit ${limit.toFixed(3)}).`;
+  if (distance === 0 && capped === 0) return `The downtime distributions are identical at n = ${n}.`;
+  const verdict = distance > limit ? 'differ' : `cannot be distinguished at n = ${n}`;
+  return `The downtime distributions ${verdict} (KS ${distance.toFixed(3)}, 5% limit ${limit.toFixed(3)}).`;
 }
 
 /** Do both have downtimes of the same meaning: of an outage that every trial has, or of one that none need have? */
@@ -43,7 +43,7 @@ function whyDowntimeIsNotCompared(run: ComparedRun, base: ComparedRun): string |
     const [outage, calm] = KIND_TRAITS[run.kind].elects ? [run, base] : [base, run];
     return `Downtime is not compared: ${many(outage)} always cause one, ${many(calm)} may have none.`;
   }
-  return neverWithoutLeader(run) && neverWithoutLeader(base) ? 'Both had a leader all the time.' : null;
+  return neverWithoutLeader(run) && neverWithoutLeader(base) ? 'Both runs had a leader throughout.' : null;
 }
 
 function neverWithoutLeader({ trials, capped, steps }: ComparedRun): boolean {
@@ -58,14 +58,14 @@ function inWords(
   less: string,
   unit: (size: number) => string,
 ): string {
-  if (value === null) return `${subject} cannot be compared: it is not known in both runs.`;
+  if (value === null) return `${subject} cannot be compared: it is unknown in at least one run.`;
   if (low === null || high === null || (low <= 0 && high >= 0)) {
     const interval =
-      low === null || high === null ? '' : ` (95% ${between(signed(low, unit), signed(high, unit))})`;
+      low === null || high === null ? '' : ` (95% CI ${between(signed(low, unit), signed(high, unit))})`;
     return `${alike}${interval}.`;
   }
   const [from, to] = value < 0 ? [-high, -low] : [low, high];
-  return `${subject} is ${unit(Math.abs(value))} ${value < 0 ? less : more} (95% ${between(unit(from), unit(to))}).`;
+  return `${subject} is ${unit(Math.abs(value))} ${value < 0 ? less : more} (95% CI ${between(unit(from), unit(to))}).`;
 }
 
 /** `9.9 to 17.4 percentage points`: a shared unit is written once. */
@@ -91,12 +91,12 @@ function spuriousInWords(
 ): string[] {
   if (a === null || b === null) return [];
   if (a.observedMs === 0 || b.observedMs === 0)
-    return ['Spurious elections cannot be compared: nothing was watched.'];
-  const counted = `${countedElections(a)} against ${countedElections(b)}`;
+    return ['Spurious elections cannot be compared: nothing was observed.'];
+  const counted = `${countedElections(a)} vs ${countedElections(b)}`;
   if (a.elections + b.elections === 0) return [`Neither had a spurious election: ${counted}.`];
-  const range = `95% ${ratioRange(low, high)}`;
+  const range = `95% CI ${ratioRange(low, high)}`;
   const differ = (low ?? 0) > 1 || (high ?? Infinity) < 1;
-  if (!differ) return [`The rates of spurious elections cannot be told apart: ${counted} (ratio ${range}).`];
+  if (!differ) return [`The spurious-election rates cannot be distinguished: ${counted} (ratio ${range}).`];
   const often = value === null ? 'more frequent' : `${times(value)} times as frequent`;
   return [`Spurious elections are ${often}: ${counted} (ratio ${range}).`];
 }

@@ -14,8 +14,8 @@ const ANY_CAUSE: readonly Cause[] = [...ANY_FAULT, 'transfer', 'startup'];
 /** Each rule needs lines that rule out the other causes. Where none applies, the cause is `unknown`. */
 export function verdictOn(episode: Episode): Verdict {
   if (timeOf(episode.won.first.event) === null) {
-    const explanation = 'These lines have no timestamps, so their causes cannot be told.';
-    return unknown(ANY_CAUSE, explanation, 'The logs with timestamps would decide.', []);
+    const explanation = 'These lines have no timestamps, so the causes cannot be determined.';
+    return unknown(ANY_CAUSE, explanation, 'Logs with timestamps would settle this.', []);
   }
   const exit = exitOf(episode);
   const verdict =
@@ -32,12 +32,12 @@ function widened(verdict: Verdict, episode: Episode, exit: Exit | null): Verdict
     return {
       ...verdict,
       candidates: ANY_CAUSE,
-      wouldDecide: `The unfiltered log of ${partial.name} would say more.`,
+      wouldDecide: `The unfiltered log of ${partial.name} would show more.`,
     };
   const lossMs = (firstTimeout?.atMs ?? atMs) - (waits?.longestMs ?? SLACK_MS);
   if (exit === null || (exit.leader.log?.span?.fromMs ?? 0) < lossMs) return verdict;
   const candidates = [...new Set<Cause>([...(verdict.candidates ?? []), 'crash', 'shutdown'])];
-  return { ...verdict, candidates, wouldDecide: `${logOf(exit.leader)} would say more.` };
+  return { ...verdict, candidates, wouldDecide: `${logOf(exit.leader)} would show more.` };
 }
 
 function byOldLeader(episode: Episode, exit: Exit): Verdict {
@@ -61,7 +61,7 @@ function byOldLeader(episode: Episode, exit: Exit): Verdict {
     `The leader ${leader.name} was replaced without a restart, and logged no stall and no loss of its majority.`,
     hasWinnersLog
       ? hostMetricsOf(leader)
-      : `The whole logs of the other members would show whether they timed out. ${hostMetricsOf(leader)}`,
+      : `The complete logs of the other members would show whether they timed out. ${hostMetricsOf(leader)}`,
     [episode.firstTimeout, event],
   );
 }
@@ -78,14 +78,14 @@ function byFollowers(episode: Episode): Verdict {
   const hasTimedOut = episode.timeouts(won.leader).length > 0;
   const candidates: Cause[] = [...ANY_FAULT, ...(hasTimedOut ? [] : ['transfer' as const])];
   if (oldLeader === null) {
-    const explanation = 'The logs do not show who led before, or what happened to that leader.';
-    return unknown([...candidates, 'startup'], explanation, `${wanted} would decide.`, [firstTimeout]);
+    const explanation = 'The logs do not show the previous leader, or what happened to it.';
+    return unknown([...candidates, 'startup'], explanation, `${wanted} would settle this.`, [firstTimeout]);
   }
   const state = oldLeader.log === null ? 'is missing' : 'does not cover that time';
   return unknown(
     candidates,
-    `${firstTimeout === undefined ? `The leader ${oldLeader.name} was replaced` : `${firstTimeout.member.name} stopped hearing the leader ${oldLeader.name}`}. The log of ${oldLeader.name} ${state}.`,
-    `${wanted} would decide.`,
+    `${firstTimeout === undefined ? `The leader ${oldLeader.name} was replaced` : `${firstTimeout.member.name} stopped hearing from the leader ${oldLeader.name}`}. The log of ${oldLeader.name} ${state}.`,
+    `${wanted} would settle this.`,
     [firstTimeout, episode.reportsOf(oldLeader)[0]],
   );
 }

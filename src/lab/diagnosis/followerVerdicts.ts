@@ -21,7 +21,7 @@ export function quorumVerdict(episode: Episode, { leader, event, before, after }
   const voters = episode.voters ?? episode.cluster.members.length;
   if (latest !== undefined && voters - faults.length < episode.majority) {
     const names = inSeries(faults.map(({ member }) => member?.name ?? ''));
-    const explanation = `The leader ${leader.name} lost its majority, because ${names} did not answer. ${latest.explanation}`;
+    const explanation = `The leader ${leader.name} lost its majority, because ${names} did not respond. ${latest.explanation}`;
     return {
       ...latest,
       explanation,
@@ -36,11 +36,11 @@ export function quorumVerdict(episode: Episode, { leader, event, before, after }
   const wasCutOff = stood.length > 0 || lost.some(({ atMs }) => atMs <= event.atMs + SLACK_MS);
   if (wasCutOff && running.length >= episode.majority - 1) {
     const again =
-      stood.length === 0 ? '' : ` It stood for election ${plural(stood.length, 'time')} without success.`;
+      stood.length === 0 ? '' : ` It started an election ${plural(stood.length, 'time')} without success.`;
     const explanation = `The leader ${leader.name} kept running, but could not reach a majority and stepped down.${again}`;
     return { cause: 'partition', member: leader, explanation, evidence };
   }
-  const explanation = `The leader ${leader.name} stepped down because no majority answered it.`;
+  const explanation = `The leader ${leader.name} stepped down because no majority responded.`;
   const missing = episode.followers.filter((member) => !episode.hasLogOf(member));
   return wasCutOff
     ? unknown(
@@ -48,7 +48,7 @@ export function quorumVerdict(episode: Episode, { leader, event, before, after }
         explanation,
         missing.length > 0 || episode.followers.length === 0
           ? 'The logs of the other members would show whether they were running.'
-          : 'Packet loss between the members, and CPU and disk latency of the followers, would decide.',
+          : 'Packet loss between the members, and the followers’ CPU and disk latency, would settle this.',
         evidence,
       )
     : unknown(['partition', 'leader-stall', 'follower-stall'], explanation, hostMetricsOf(leader), evidence);
@@ -82,7 +82,7 @@ function faultOf(episode: Episode, member: Member, atMs: number): Verdict | null
   }
   if (start !== undefined && !isBack && log?.isPartial === false && episode.cluster.system !== 'k3s') {
     const hasEarlierLife = (log.span?.fromMs ?? Infinity) < start.atMs - NEARBY_MS / 5;
-    const explanation = `The follower ${name} started again without having logged a signal.`;
+    const explanation = `The follower ${name} restarted without logging a signal.`;
     if (hasEarlierLife) return { cause: 'crash', member, explanation, evidence: [start], lostAtMs: atMs };
   }
   const stall = stallAt(episode, member, atMs);
@@ -126,7 +126,7 @@ function disruptorVerdict(
   const campaign = episode.campaign(member);
   const start = campaign.findLast(is('started'));
   if (start !== undefined && campaign.some(is('bootstrapping')) && episode.hasLogOf(member)) {
-    const explanation = `${name} started for the first time, and stood for election before it heard the leader.`;
+    const explanation = `${name} started for the first time, and started an election before it heard from the leader.`;
     return { cause: 'startup', member: null, explanation, evidence: [start, first] };
   }
   const fault = timeouts.length > 2 ? null : faultOf(episode, member, first?.atMs ?? event.atMs);
@@ -140,12 +140,14 @@ function disruptorVerdict(
     (missed !== undefined && missed.atMs < event.atMs - 500) ||
     stayedWithLeader(episode, member) !== undefined;
   if (stood > 1 && leaderRan) {
-    const explanation = `${name} kept running, but could not reach the leader, and stood for election ${plural(stood, 'time')}.`;
+    const explanation = `${name} kept running, but could not reach the leader, and started an election ${plural(stood, 'time')}.`;
     return { cause: 'partition', member, explanation, evidence: [missed, first, timeouts.at(-1)] };
   }
   if (terms > 1 && event.atMs - (previous?.first.event.atMs ?? -Infinity) < NEARBY_MS) {
     const explanation = `The term of ${name} had risen while it had no leader, before and after the previous election.`;
-    return unknown(ANY_FAULT, explanation, 'The cause is probably that of the previous election.', [first]);
+    return unknown(ANY_FAULT, explanation, 'The cause is probably the same as for the previous election.', [
+      first,
+    ]);
   }
   const missedMs = missed === undefined ? 0 : event.atMs - missed.atMs + (missed.sign.forMs ?? 0);
   const isComplete = member.log?.isPartial === false && episode.hasLogOf(member);
@@ -155,7 +157,7 @@ function disruptorVerdict(
     missedMs - (event.atMs - first.atMs) > waits.longestMs + SLACK_MS;
   const hasWholeTime = (member.log?.span?.fromMs ?? Infinity) < event.atMs - missedMs;
   if (isComplete && hasWholeTime && isLate && start === undefined) {
-    const explanation = `The leader missed ${name} for ${duration(missedMs)}. ${name} timed out only at the end of that time, so it was not running.`;
+    const explanation = `The leader could not reach ${name} for ${duration(missedMs)}. ${name} timed out only at the end of that time, so it was not running.`;
     const stall = {
       member: name,
       atMs: first.atMs,
@@ -172,7 +174,7 @@ function disruptorVerdict(
       'partition',
       ...(isComplete && start === undefined ? [] : (['crash', 'shutdown'] as const)),
     ],
-    `${name} stopped hearing the leader and stood for election.`,
+    `${name} stopped hearing from the leader and started an election.`,
     isComplete ? hostMetricsOf(member) : `${logOf(member)} would show whether it was running.`,
     [missed, first],
   );
@@ -215,7 +217,7 @@ export function isolationVerdict(episode: Episode): Verdict | null {
     // With PreVote, its return deposes nobody.
     if (episode.cluster.timing.at(episode.atMs).preVote === true || episode.won.leader !== oldLeader)
       continue;
-    const explanation = `${member.name} kept running, but could not reach the leader, and stood for election ${plural(timeouts.length, 'time')}, while the others stayed with the leader. Its higher term then forced an election.`;
+    const explanation = `${member.name} kept running, but could not reach the leader, and started an election ${plural(timeouts.length, 'time')}, while the others stayed with the leader. Its higher term then forced an election.`;
     return { cause: 'partition', member, explanation, evidence: [first, report, timeouts.at(-1)] };
   }
   return null;

@@ -36,20 +36,20 @@ export function notesOn(reading: Reading): string[] {
     ],
     [
       mixed !== '',
-      `The lines of ${mixed} are mixed without a host or pod before each, so those that name no member were left out. Give one file per member.`,
+      `The lines of ${mixed} are interleaved without a host or pod prefix, so those that name no member were skipped. Provide one file per member.`,
     ],
     [
       filtered !== '' && hasRaft,
-      `The lines of ${filtered} look like the output of grep, so a missing message is not taken as evidence.`,
+      `The lines of ${filtered} look like grep output, so a missing message is not treated as evidence.`,
     ],
     [untimed !== '', `The log of ${untimed} has no timestamps.`],
     [
       streams.some(({ firstTime }) => firstTime?.hasYear === false),
-      'Some timestamps have no year or time zone. They were taken for UTC in the latest possible year.',
+      'Some timestamps have no year or time zone. They were read as UTC in the latest possible year.',
     ],
     [
       isCoarse && elections.length > 0,
-      'Some lines have whole seconds, so times can be off by up to a second.',
+      'Some timestamps have only whole seconds, so times can be off by up to one second.',
     ],
     [
       system === 'nats',
@@ -61,7 +61,7 @@ export function notesOn(reading: Reading): string[] {
     ],
     [
       elections.some(({ failedTermCount }) => failedTermCount >= 2 * KEPT_OF_CAMPAIGNS),
-      `Of a long series of failed terms, only a member's first and last ${KEPT_OF_CAMPAIGNS} are counted.`,
+      `In a long series of failed terms, only a member's first and last ${KEPT_OF_CAMPAIGNS} are counted.`,
     ],
   ];
   return [
@@ -98,9 +98,9 @@ function missingLogs({ system, members, clusterSize }: Reading): string[] {
   const consequence =
     system === 'vault' || system === 'nomad' || system === 'hashicorp-raft'
       ? 'Only the winner logs an election, so some may be missing.'
-      : 'Some causes and elections show only there.';
+      : 'Some causes and elections appear only in the missing logs.';
   if (all.length > 0) return [`There is no log of ${inSeries(all)}. ${consequence}`];
-  return clusterSize === null && logged === 1 ? [`This is the log of one member. ${consequence}`] : [];
+  return clusterSize === null && logged === 1 ? [`This is the log of only one member. ${consequence}`] : [];
 }
 
 function offsetNote({ member, reference, aheadMs }: ClockOffset): string {
@@ -135,6 +135,6 @@ export function refuseSeveralClusters(
   const names = (members: Set<Member>): string => plainLine(inSeries([...members].map(({ name }) => name)));
   throw new LabError(
     'bad-file',
-    `These logs are from different clusters: one of ${names(a.members)}, another of ${names(b.members)}. Give those of one cluster at a time.`,
+    `These logs are from different clusters: one with ${names(a.members)}, another with ${names(b.members)}. Diagnose one cluster at a time.`,
   );
 }

@@ -60,9 +60,9 @@ export async function readFindings(
       files: logs.map((file) => ({ name: file.name, lines: file.lines, understood: understoodIn(file) })),
       notes: [
         ...files.flatMap(({ name, damage }) =>
-          damage === null ? [] : [`${name} was not read to its end: ${damage}.`],
+          damage === null ? [] : [`${name} was only partly read: ${damage}.`],
         ),
-        ...(ignored === '' ? [] : [`The lines of ${ignored} were left out. Diagnose one system at a time.`]),
+        ...(ignored === '' ? [] : [`The lines of ${ignored} were skipped. Diagnose one system at a time.`]),
         ...findings.notes,
       ],
     },
@@ -98,18 +98,18 @@ function unknownFormat(files: readonly LogFile[]): LabError {
     lines === 0 && damage === undefined ? `${subject} is empty.` : `${subject} has no log in a known format.`,
     ...(damage === undefined
       ? []
-      : [`${plainLine(damage.name)} was not read to its end: ${damage.damage ?? ''}.`]),
+      : [`${plainLine(damage.name)} was only partly read: ${damage.damage ?? ''}.`]),
     ...(lookalike === undefined
       ? []
       : [
-          `Some lines look like those of ${lookalike.name}, but other programs write the same: include more of the log, with its lines about Raft.`,
+          `Some lines look like those of ${lookalike.name}, but other programs write similar lines: include more of the log, with its Raft lines.`,
         ]),
     ...(isLease
       ? [
-          "Lines of leaderelection.go are about a Kubernetes lease, not a Raft election: give etcd's logs of that time.",
+          "Lines from leaderelection.go are about a Kubernetes lease, not a Raft election: provide etcd's logs for that time.",
         ]
       : []),
-    `Known are the logs of ${DIALECTS.map(({ name }) => name).join('; ')}.`,
+    `Supported logs: ${DIALECTS.map(({ name }) => name).join('; ')}.`,
   ];
   return new LabError('bad-file', sentences.join(' '));
 }

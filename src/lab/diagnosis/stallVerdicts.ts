@@ -39,7 +39,7 @@ export function reportedStallVerdict(episode: Episode, { leader, event, before }
     member: leader,
     explanation:
       stall.kind === 'disk'
-        ? `An fsync of ${length} on the leader ${leader.name} held up its heartbeats.`
+        ? `An fsync of ${length} on the leader ${leader.name} delayed its heartbeats.`
         : `The leader ${leader.name} logged a ${stall.what} of ${length}. It does not say whether the disk, the CPU or memory caused it.`,
     evidence: [stall.event, episode.firstTimeout, event],
     stall: asLogged(stall, true),
@@ -58,7 +58,7 @@ function lateLeaseCheck(episode: Episode, exit: LogEvent, before: readonly LogEv
   return {
     cause: 'leader-stall',
     member,
-    explanation: `The leader ${member.name} noticed only after ${duration(ms)} that it had not heard its followers, so it was not running.`,
+    explanation: `The leader ${member.name} noticed only after ${duration(ms)} that it had not heard from its followers, so it was not running.`,
     evidence: [reports.at(-1), exit, episode.firstTimeout],
     stall: { member: member.name, atMs: exit.atMs, ms, kind: 'process', wasLeader: true },
     lostAtMs: exit.atMs - ms,
@@ -92,7 +92,7 @@ export function silentStallVerdict(episode: Episode, { leader, event, before, af
   return {
     cause: 'leader-stall',
     member: leader,
-    explanation: `The leader ${leader.name} logged nothing ${when}, then went on without a restart. A leader that runs would have stepped down sooner. The logs do not say what stopped it.`,
+    explanation: `The leader ${leader.name} logged nothing ${when}, then continued without a restart. A running leader would have stepped down sooner. The logs do not say what stopped it.`,
     evidence: [firstTimeout, event, missed],
     ...(ms !== null && {
       stall: { member: leader.name, atMs: event.atMs, ms, kind: 'inferred', wasLeader: true },

@@ -24,7 +24,7 @@ export function startupVerdict(episode: Episode): Verdict | null {
   const isNew = starts.some(({ member }) => episode.before(member).some(is('bootstrapping')));
   if (oldLeader !== null) {
     if (isNew && startOf(episode, won.leader) !== undefined && isMajority)
-      return startup('The cluster was created anew, and elected its first leader.');
+      return startup('The cluster was newly created and elected its first leader.');
     if (isInitializingVault(episode))
       return startup('Vault starts Raft a second time when it is initialized.');
     const wereStopped = [oldLeader, ...starts.map(({ member }) => member)].every((member) =>
@@ -39,8 +39,8 @@ export function startupVerdict(episode: Episode): Verdict | null {
   if (starts.length < logged.length) return null;
   return unknown(
     ['startup', 'crash', 'shutdown'],
-    'The logs begin with a restart, and do not show whether the other members were running or who led before.',
-    'The logs of the other members, and the log from before the restart, would decide.',
+    'The logs begin with a restart, and do not show whether the other members were running or which one was the leader.',
+    'The logs of the other members, and the log from before the restart, would settle this.',
     starts,
   );
 }

@@ -28,8 +28,8 @@ function shutdown(episode: Episode, signal: LogEvent, handover: LogEvent | undef
   if (handover === undefined && signal.atMs > (episode.firstTimeout?.atMs ?? episode.atMs) + SLACK_MS) {
     return unknown(
       ['leader-stall', 'shutdown'],
-      `The leader ${name} logged a signal to stop, but only after the others had missed it.`,
-      `Either it hung before it was stopped, or its clock is ahead. Its service manager's log and the clocks would decide.`,
+      `The leader ${name} logged a stop signal, but only after the others had lost contact with it.`,
+      `Either it hung before it was stopped, or its clock is ahead. Its service manager's log and the clocks would settle this.`,
       [signal, episode.firstTimeout],
     );
   }
@@ -37,7 +37,7 @@ function shutdown(episode: Episode, signal: LogEvent, handover: LogEvent | undef
   return {
     cause: 'shutdown',
     member,
-    explanation: `The leader ${name} was ${signal.line.text.includes('removed') ? 'removed from the cluster' : 'told to stop'}${handover === undefined ? '' : ', and handed over first'}.`,
+    explanation: `The leader ${name} was ${signal.line.text.includes('removed') ? 'removed from the cluster' : 'told to stop'}${handover === undefined ? '' : ', and transferred leadership first'}.`,
     evidence: [signal, handover, takeover ?? episode.firstTimeout],
     lostAtMs: takeover?.atMs ?? signal.atMs,
   };
@@ -59,7 +59,7 @@ function transfer(
   return {
     cause: 'transfer',
     member: leader,
-    explanation: `The leader ${leader.name} handed over to ${episode.won.leader.name}${reason}, and logged no signal to stop.`,
+    explanation: `The leader ${leader.name} transferred leadership to ${episode.won.leader.name}${reason}, and logged no stop signal.`,
     evidence,
     lostAtMs: handover?.atMs ?? startMs,
   };
@@ -77,9 +77,8 @@ export function handedOverUnseen(
     leader === null ? [] : episode.reportsOf(leader).filter(({ sign }) => sign.how !== 'silent');
   const gone = reports.find(({ atMs }) => Math.abs(atMs - episode.atMs) < STOPPING_MS);
   const name = leader === null ? 'The leader' : `The leader ${leader.name}`;
-  const rest =
-    gone === undefined ? '' : ', and closed its connections within seconds, as one that stops does';
-  const explanation = `${name} handed over to ${episode.won.leader.name}${rest}.`;
+  const rest = gone === undefined ? '' : ', and closed its connections within seconds, as in a shutdown';
+  const explanation = `${name} transferred leadership to ${episode.won.leader.name}${rest}.`;
   return { ...unknown(['shutdown', 'transfer'], explanation, wouldDecide, [...evidence, gone]), lostAtMs };
 }
 
@@ -94,7 +93,7 @@ function died(episode: Episode, event: LogEvent): Verdict {
     return unknown(['crash', 'shutdown'], explanation, wholeLogOf(member), evidence);
   }
   if (sign.type === 'died' && event.atMs > (episode.firstTimeout?.atMs ?? episode.atMs) + SLACK_MS) {
-    const explanation = `The leader ${member.name} was killed, but only after the others had missed it.`;
+    const explanation = `The leader ${member.name} was killed, but only after the others had lost contact with it.`;
     const wouldDecide = 'The kernel log of its host would show whether it ran out of memory first.';
     return unknown(['leader-stall', 'crash'], explanation, wouldDecide, evidence);
   }
@@ -107,7 +106,7 @@ function died(episode: Episode, event: LogEvent): Verdict {
     explanation:
       sign.type === 'died'
         ? `The process of the leader ${member.name} died.`
-        : `The log of the leader ${member.name} stops without a signal, and goes on with a new start.`,
+        : `The log of the leader ${member.name} stops without a signal, and resumes with a restart.`,
     evidence,
     ...lossAt(episode, sign.type === 'died' ? event : closed),
   };
@@ -163,7 +162,7 @@ export function goneVerdict(episode: Episode, leader: Member): Verdict | null {
   const { log } = episode.won.leader;
   const hasTimedOut = episode.timeouts(episode.won.leader).length > 0 && log?.isPartial === false;
   if (episode.cluster.system === 'etcd' && closed !== undefined && hasTimedOut) {
-    const explanation = `The leader ${leader.name} closed its connections and refused new ones. It did not hand over, as etcd does when it is told to stop.`;
+    const explanation = `The leader ${leader.name} closed its connections and refused new ones. It did not transfer leadership, as etcd does when it is told to stop.`;
     return { cause: 'crash', member: leader, explanation, evidence, ...lossAt(episode, closed) };
   }
   return unknown(

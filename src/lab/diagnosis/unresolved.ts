@@ -10,7 +10,7 @@ const EXITS: Partial<Record<Sign['type'], string>> = {
   died: 'died',
   started: 'was restarted',
   quorumLost: 'lost its majority',
-  handingOver: 'began to hand over',
+  handingOver: 'began a leadership transfer',
 };
 
 /** What a member logged after it last knew a leader. */

@@ -121,6 +121,6 @@ function twoLeaders(a: Sighting, b: Sighting): LabError {
     plainLine(`${leader.name} (${line.file}:${line.line})`);
   return new LabError(
     'bad-file',
-    `Term ${a.term ?? ''} has two leaders: ${where(a)} and ${where(b)}. These logs seem to be from different clusters. Give those of one cluster at a time.`,
+    `Term ${a.term ?? ''} has two leaders: ${where(a)} and ${where(b)}. These logs seem to be from different clusters. Diagnose one cluster at a time.`,
   );
 }

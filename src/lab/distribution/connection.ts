@@ -53,11 +53,11 @@ export async function connectQueue(address: QueueAddress, caFile?: string): Prom
 export function sayWhenAway(redis: Redis, signal: AbortSignal, say: (text: string) => void): () => boolean {
   let isAway = false;
   redis.on('close', () => {
-    if (!isAway && !signal.aborted) say('The queue cannot be reached: trying again.');
+    if (!isAway && !signal.aborted) say('The queue cannot be reached: retrying.');
     isAway = true;
   });
   redis.on('ready', () => {
-    if (isAway) say('The queue is there again.');
+    if (isAway) say('The queue is reachable again.');
     isAway = false;
   });
   return () => isAway;
@@ -111,19 +111,19 @@ function noQueue(address: QueueAddress, reason: string): LabError {
   if (/certificate/i.test(reason)) {
     return new LabError(
       'io',
-      `The certificate of ${queue} is not trusted here (${reason}): give the CA file that signed it (--cacert on the command line).`,
+      `The certificate of ${queue} is not trusted here (${reason}): provide the CA file that signed it (--cacert on the command line).`,
     );
   }
   if (/^(NOAUTH|WRONGPASS)\b/.test(reason)) {
-    const problem = address.password === null ? 'wants a password' : 'does not take this password';
+    const problem = address.password === null ? 'requires a password' : 'rejected the password';
     return new LabError(
       'io',
-      `The queue at ${queue} ${problem}: it is ${queue.replace('//', '//:PASSWORD@')}, or put it into RAFT_LAB_QUEUE_PASSWORD.`,
+      `The queue at ${queue} ${problem}: use ${queue.replace('//', '//:PASSWORD@')}, or set RAFT_LAB_QUEUE_PASSWORD.`,
     );
   }
   return new LabError(
     'io',
-    `There is no queue at ${queue} (${reason}): start redis-server there, or name another address.`,
+    `There is no queue at ${queue} (${reason}): start redis-server there, or use another address.`,
   );
 }
 

@@ -48,10 +48,10 @@ export function editionId({ version, fingerprint }: Edition): string {
 /** Why two editions do not work together, or null. @param who the other one, such as `the worker on rack-3` */
 export function mismatch(own: Edition, other: Edition, who: string): string | null {
   if (own.version !== other.version) {
-    return `${who} has Raft Lab ${other.version}, and this is ${own.version}: install the same version on both.`;
+    return `${who} has Raft Lab ${other.version}, but this machine has ${own.version}: install the same version on both.`;
   }
   if (own.fingerprint !== other.fingerprint) {
-    return `${who} has another build of Raft Lab ${own.version}, or another Node: it would simulate other trials. Install the same on both.`;
+    return `${who} has a different build of Raft Lab ${own.version}, or a different Node version, so it would simulate different trials. Install the same on both.`;
   }
   return null;
 }

@@ -121,7 +121,7 @@ function framed(head: object, numbers: readonly Float64Array[]): Buffer {
 export function readAnswer(bytes: Buffer): Answer {
   if (bytes.length > MOST_BYTES) throw notOne('it is too long');
   const headEnd = bytes.length < LENGTH_BYTES ? Infinity : LENGTH_BYTES + bytes.readUInt32LE();
-  if (headEnd > bytes.length) throw notOne('it is cut off');
+  if (headEnd > bytes.length) throw notOne('it is truncated');
   const parsed = headSchema.safeParse(jsonIn(bytes.toString('utf8', LENGTH_BYTES, headEnd)));
   if (!parsed.success) throw notOne(issuesInWords(parsed.error));
   const head = parsed.data;
@@ -136,16 +136,16 @@ function jsonIn(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw notOne('it is no JSON');
+    throw notOne('it is not JSON');
   }
 }
 
 function numbersIn(bytes: Buffer): Float64Array {
-  if (bytes.length % NUMBER_BYTES !== 0) throw notOne('it is cut off');
+  if (bytes.length % NUMBER_BYTES !== 0) throw notOne('it is truncated');
   // A copy: numbers must begin at a multiple of their size.
   return new Float64Array(Uint8Array.from(bytes).buffer);
 }
 
 function notOne(reason: string): LabError {
-  return new LabError('bad-file', `Something in the queue is no answer of a worker: ${reason}.`);
+  return new LabError('bad-file', `The queue contains an invalid worker response: ${reason}.`);
 }

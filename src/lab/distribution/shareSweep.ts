@@ -227,7 +227,7 @@ class SharedOutSweep {
     // What the queue does not take is missing there, and handed out again.
     await this.#queue.addBulk(entries).catch((error: unknown) => {
       if (this.#options.signal.aborted || isOutOfMemory(error)) return;
-      this.#sayOnce(`The queue takes no work: ${messageOf(error)}`);
+      this.#sayOnce(`The queue is not accepting work: ${messageOf(error)}`);
     });
   }
 
@@ -252,7 +252,7 @@ class SharedOutSweep {
     for (const problem of problems) if (problem !== null) this.#sayOnce(problem);
     if (able.length === 0) {
       const command = `raft-lab worker ${queueInWords(this.#options.queue.address)}`;
-      this.#sayOnce(`No machine works on this sweep yet. Start some: ${command}`);
+      this.#sayOnce(`No worker is running this sweep yet. Start one with: ${command}`);
     }
     this.#log.machines = machinesOf(this.#run, workers, problems, this.#done);
   }
@@ -279,7 +279,7 @@ class SharedOutSweep {
       await this.#giveUp(id, reason);
       return;
     }
-    this.#sayOnce(`Trials failed on ${machine}, and are tried again: ${plainLine(reason)}`);
+    this.#sayOnce(`Trials failed on ${machine} and will be retried: ${plainLine(reason)}`);
     await job.retry();
   }
 
@@ -291,7 +291,7 @@ class SharedOutSweep {
     const [part, ...others] = parts;
     if (part === undefined) return;
     if (others.length > 0) await this.#add(parts.map((each) => [each]));
-    else this.#log.fail(part.cell, `Its trials failed again and again: ${reasonInWords(reason)}`);
+    else this.#log.fail(part.cell, `Its trials failed repeatedly: ${reasonInWords(reason)}`);
   }
 
   #sayOnce(text: string): void {
@@ -307,7 +307,7 @@ function isLost(reason: string): boolean {
 }
 
 function reasonInWords(reason: string): string {
-  return isLost(reason) ? 'every machine that began them was lost' : plainLine(reason);
+  return isLost(reason) ? 'every machine that started them was lost' : plainLine(reason);
 }
 
 /** Simulated trials are the same on every machine, and do not say where they were made. */
@@ -323,10 +323,7 @@ function isSome(parts: readonly Part[]): boolean {
 function requireOfSweep(log: SweepLog, answer: Answer): void {
   const { cell } = answer;
   if (cell < log.size && (answer.kind === 'problem' || isOfCell(log, answer))) return;
-  throw new LabError(
-    'bad-file',
-    `Something in the queue is of another sweep: it came from ${answer.machine}.`,
-  );
+  throw new LabError('bad-file', `The queue contains a result for another sweep, from ${answer.machine}.`);
 }
 
 function isOfCell(log: SweepLog, { cell, from, finished }: TrialsAnswer): boolean {

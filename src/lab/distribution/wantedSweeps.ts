@@ -60,7 +60,7 @@ export class WantedSweeps {
     const first = this.#known.get(run);
     if (first !== undefined) return first;
     this.#known.set(run, found);
-    this.#say(`Working on “${plainLine(sweep.name)}”, a sweep of ${host}.`);
+    this.#say(`Working on “${plainLine(sweep.name)}”, a sweep from ${host}.`);
     return found;
   }
 
@@ -74,7 +74,7 @@ export class WantedSweeps {
       if (await this.#board.has(run)) continue;
       stop.abort();
       this.#known.delete(run);
-      this.#say(`“${plainLine(sweep.name)}” is over, or was stopped.`);
+      this.#say(`“${plainLine(sweep.name)}” has finished or was stopped.`);
     }
   }
 }

@@ -255,7 +255,7 @@ class SweepWorker {
   #sayWhy(failure: string): void {
     if (failure === this.#failure) return;
     this.#failure = failure;
-    this.#options.say(`Trials failed here, and are tried again: ${plainLine(failure)}`);
+    this.#options.say(`Trials failed here and will be retried: ${plainLine(failure)}`);
   }
 
   #rest(): void {
@@ -274,7 +274,7 @@ class SweepWorker {
   async #compare(): Promise<void> {
     const sweeps = await new NoticeBoard(this.#redis, 'sweeps', SWEEP_KEPT_S).all(sharedSweepHeadSchema);
     for (const [run, { host, ...edition }] of sweeps) {
-      const problem = mismatch(this.#edition, edition, `The sweep of ${host}`);
+      const problem = mismatch(this.#edition, edition, `The sweep from ${host}`);
       if (problem === null || this.#foreign.has(run)) continue;
       this.#foreign.add(run);
       this.#options.say(problem);

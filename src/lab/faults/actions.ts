@@ -81,7 +81,7 @@ export async function perform(cluster: Cluster, action: Action): Promise<void> {
       cluster.events.report({
         kind: 'info',
         node: action.node,
-        text: `${nodeLetter(action.node)} is asked to stand for election`,
+        text: `${nodeLetter(action.node)} is asked to start an election`,
         marker: null,
       });
       expectElection(cluster, 'the election request');

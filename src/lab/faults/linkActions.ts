@@ -41,7 +41,7 @@ export async function heal(cluster: Cluster): Promise<void> {
 export async function putBackLinks(cluster: Cluster, faults: LinkFaults): Promise<void> {
   await changeLinks(cluster, faults, {
     node: null,
-    text: 'The links are as before',
+    text: 'The links are restored',
     marker: 'heal',
     cause: null,
   });
@@ -65,7 +65,7 @@ export async function partitionInto(cluster: Cluster, groups: NodeId[][]): Promi
   const text = sides.map((side) => side.map(nodeLetter).join(' ')).join(' | ');
   await changeLinks(cluster, after(cluster, { type: 'partition', groups }), {
     node: null,
-    text: sides.length > 1 ? `Partition: ${text}` : 'The partition is gone: all servers are in one group',
+    text: sides.length > 1 ? `Partition: ${text}` : 'The partition is healed: all servers are in one group',
     marker: sides.length > 1 ? `partition ${text}` : 'no partition',
     cause: sides.length > 1 ? 'the partition' : null,
   });
@@ -83,7 +83,7 @@ export async function cutOrMend(
     ? cutting
       ? `${a} is cut off from ${b}`
       : `${a} and ${b} are connected again`
-    : `The link ${a} → ${b} is ${cutting ? 'cut' : 'mended'}`;
+    : `The link ${a} → ${b} is ${cutting ? 'cut' : 'restored'}`;
   await changeLinks(cluster, after(cluster, action), {
     node: from,
     text,
@@ -104,7 +104,7 @@ export async function condition(
     node: from,
     text: own
       ? `The link ${link} has ${conditionsInWords(own)}`
-      : `The link ${link} is like the others again`,
+      : `The link ${link} matches the other links again`,
     marker: `${own ? 'slow' : 'reset'} ${link.replaceAll(' ', '')}`,
     cause: null,
   });

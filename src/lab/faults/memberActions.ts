@@ -27,7 +27,7 @@ export async function addNode(cluster: Cluster, id: NodeId): Promise<void> {
       await node.remove();
       throw error;
     }
-    report(cluster, id, `${nodeLetter(id)} starts, to join the cluster`, 'add');
+    report(cluster, id, `${nodeLetter(id)} starts in order to join the cluster`, 'add');
     await untilCommitted(cluster, id, 'add');
   });
 }
@@ -35,7 +35,7 @@ export async function addNode(cluster: Cluster, id: NodeId): Promise<void> {
 /** Has the leader remove a node, also one that has crashed, and ends its process. A leader hands over first. */
 export async function removeNode(cluster: Cluster, id: NodeId): Promise<void> {
   const node = cluster.members.require(id);
-  report(cluster, id, `${titleOf(cluster, id)} is to leave the cluster`, 'remove');
+  report(cluster, id, `${titleOf(cluster, id)} is being removed from the cluster`, 'remove');
   if (cluster.members.leader === id) cluster.elections.leaderLost(monotonicMs(), 'the removal', id);
   await whilePending(cluster, id, 'remove', async () => {
     await untilCommitted(cluster, id, 'remove');

@@ -36,7 +36,7 @@ export async function restart(cluster: Cluster, id: NodeId): Promise<void> {
   const who = nodeLetter(id);
   const { currentTerm, lastLogIndex, tornBytes } = await cluster.startNode(id);
   const entries = lastLogIndex === 1 ? '1 entry' : `${lastLogIndex} entries`;
-  const torn = tornBytes > 0 ? `; a torn write of ${tornBytes} bytes was cut off` : '';
+  const torn = tornBytes > 0 ? `; a torn write of ${tornBytes} bytes was truncated` : '';
   // Members of other systems do not tell of their entries.
   const found = cluster.system === undefined ? `, ${entries}${torn}` : '';
   cluster.events.report({
@@ -61,7 +61,7 @@ export async function wipe(cluster: Cluster, id: NodeId): Promise<void> {
   }
   if (!hasCrashed(cluster, id)) await crash(cluster, id);
   if (!hasCrashed(cluster, id)) {
-    throw new LabError('bad-argument', `${who} was started again meanwhile, by another request.`);
+    throw new LabError('bad-argument', `${who} was restarted by another request in the meantime.`);
   }
   const { currentTerm } = node.status;
   cluster.wipeDisk(id);

@@ -40,8 +40,8 @@ export async function setLossBursts(cluster: Cluster, bursts: LossBursts | null)
   const applyAtMs = cluster.network.setLossBursts(bursts);
   const change =
     bursts === null
-      ? { text: 'No more bursts of loss', marker: 'no bursts' }
-      : { text: `Every link has bursts of loss, ${burstsInWords(bursts)}`, marker: 'bursts of loss' };
+      ? { text: 'Loss bursts are off', marker: 'no bursts' }
+      : { text: `Every link has loss bursts, ${burstsInWords(bursts)}`, marker: 'loss bursts' };
   cluster.events.report({ kind: 'retune', node: null, ...change, atMs: applyAtMs });
   await sleepUntil(applyAtMs);
 }

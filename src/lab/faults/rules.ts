@@ -56,7 +56,7 @@ export function whyImpossible(action: RuledAction, cluster: RuledCluster): Verdi
       return unless(
         processOf(action.node) !== 'crashed',
         'notRunning',
-        `${who} has crashed already: restart it first.`,
+        `${who} has already crashed: restart it first.`,
       );
     case 'restart':
       return unless(
@@ -68,7 +68,7 @@ export function whyImpossible(action: RuledAction, cluster: RuledCluster): Verdi
       return unless(
         servers.some((node) => processOf(node) === 'crashed'),
         'notCrashed',
-        'No node has crashed: there is none to restart.',
+        'No node has crashed: there is nothing to restart.',
       );
     case 'pause':
     case 'heartbeat':
@@ -81,7 +81,7 @@ export function whyImpossible(action: RuledAction, cluster: RuledCluster): Verdi
       return (
         whyCannotLead(action.to, cluster) ??
         whyNoLeader(cluster) ??
-        unless(leader !== action.to, 'noChange', `${nodeLetter(action.to)} is the leader already.`)
+        unless(leader !== action.to, 'noChange', `${nodeLetter(action.to)} is already the leader.`)
       );
     case 'crashLeader':
     case 'partitionLeader':
@@ -93,7 +93,7 @@ export function whyImpossible(action: RuledAction, cluster: RuledCluster): Verdi
     case 'removeLeader':
       return leader === null ? noLeader() : whyNotRemoved(leader, cluster);
     case 'isolate':
-      return unless(!links.isolated.has(action.node), 'noChange', `${who} is isolated already.`);
+      return unless(!links.isolated.has(action.node), 'noChange', `${who} is already isolated.`);
     case 'rejoin':
       return unless(
         isSeparated(links, action.node, servers),
@@ -104,7 +104,7 @@ export function whyImpossible(action: RuledAction, cluster: RuledCluster): Verdi
       const twice = action.groups.flat().find((node, at, all) => all.indexOf(node) < at);
       return twice === undefined
         ? null
-        : new ImpossibleFault('invalid', `${nodeLetter(twice)} can be in one group of a partition only.`);
+        : new ImpossibleFault('invalid', `${nodeLetter(twice)} can be in only one group of a partition.`);
     }
     case 'cut':
     case 'mend':
@@ -174,13 +174,13 @@ function whyCannotLead(node: NodeId, cluster: RuledCluster): Verdict {
     unless(
       cluster.membership.voters.includes(node),
       'learner',
-      `${nodeLetter(node)} has no vote yet: it is still getting the log.`,
+      `${nodeLetter(node)} is not a voter yet: it is still catching up.`,
     )
   );
 }
 
 function whyNoLink({ from, to }: { readonly from: NodeId; readonly to: NodeId }): Verdict {
-  return unless(from !== to, 'invalid', 'A link has two different ends.');
+  return unless(from !== to, 'invalid', 'A link must connect two different nodes.');
 }
 
 function whyLinkUnchanged(action: Extract<Action, { type: 'cut' | 'mend' }>, links: LinkFaults): Verdict {
@@ -189,7 +189,7 @@ function whyLinkUnchanged(action: Extract<Action, { type: 'cut' | 'mend' }>, lin
   return unless(
     linksOf(action).some(([from, to]) => (cuts ? !hasOwnCut(links, from, to) : isCut(links, from, to))),
     'noChange',
-    `${action.both ? `${a} and ${b} are` : `The link ${a} → ${b} is`} ${cuts ? 'cut off already' : 'not cut'}.`,
+    `${action.both ? `${a} and ${b} are` : `The link ${a} → ${b} is`} ${cuts ? 'already cut off' : 'not cut'}.`,
   );
 }
 
@@ -200,15 +200,15 @@ function whyNotAdded(node: NodeId, cluster: RuledCluster): Verdict {
     unless(
       node <= MAX_NODES,
       'invalid',
-      `A cluster has at most ${MAX_NODES} nodes, and this one has them all.`,
+      `A cluster can have at most ${MAX_NODES} nodes, and this one is full.`,
     ) ??
     unless(
       node <= lastId + 1,
       'invalid',
-      `The next node is ${nodeLetter(lastId + 1)}: there are no gaps before it.`,
+      `The next node is ${nodeLetter(lastId + 1)}: nodes are added in order.`,
     ) ??
     whyStillChanging(node, cluster) ??
-    unless(!servers.includes(node), 'present', `${who} is in the cluster already.`) ??
+    unless(!servers.includes(node), 'present', `${who} is already in the cluster.`) ??
     whyNoMajority(`${who} cannot be added`, membership.voters, cluster)
   );
 }
@@ -220,7 +220,7 @@ function whyNotRemoved(node: NodeId, cluster: RuledCluster): Verdict {
   const who = nodeLetter(node);
   return (
     whyStillChanging(node, cluster) ??
-    unless(remaining.length > 0, 'lastVoter', `${who} is the only node that votes: add another one first.`) ??
+    unless(remaining.length > 0, 'lastVoter', `${who} is the only voter: add another one first.`) ??
     whyNoMajority(`${who} cannot be removed`, remaining, cluster)
   );
 }
@@ -230,7 +230,7 @@ function whyStillChanging(node: NodeId, { membership }: RuledCluster): Verdict {
   return unless(
     change === undefined,
     'changing',
-    `${nodeLetter(node)} is still being ${change === 'add' ? 'added' : 'removed'}: wait until a majority has confirmed that.`,
+    `${nodeLetter(node)} is still being ${change === 'add' ? 'added' : 'removed'}: wait until a majority has confirmed the change.`,
   );
 }
 

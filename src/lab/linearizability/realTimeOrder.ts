@@ -40,7 +40,7 @@ export class RealTimeOrder {
     const times = this.#files.get(file);
     if (times === undefined || (type !== 'called' && type !== 'answered')) return null;
     const isUnplaced = atMs === undefined ? times.runsBackwards : times.hasUntimed && atMs < times.lastMs;
-    return isUnplaced ? 'client events are not in order of time, so each of them needs "atMs"' : null;
+    return isUnplaced ? 'client events are not in time order, so each of them needs "atMs"' : null;
   }
 
   /** Call for each call and answer. */

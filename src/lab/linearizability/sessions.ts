@@ -19,9 +19,9 @@ export class Sessions<Call> {
     const { type, client, atMs } = event;
     const session = type === 'called' ? this.#own(event) : this.waiting(event);
     if (type !== 'called' && session === undefined)
-      return `client ${client} has an answer, but nothing that it waits for`;
+      return `client ${client} has a response but no pending call`;
     if (type === 'answered' && session?.waitsFor?.operation.type === 'get' && event.value === undefined)
-      return `the answer to the get of client ${client} has no "value": write null for a key without one`;
+      return `the response to a get by client ${client} has no "value": write null for a missing key`;
     if (atMs !== undefined && session !== undefined && atMs < session.lastMs)
       return `the time of client ${client} runs backwards, from ${session.lastMs} to ${atMs} ms: use a monotonic clock`;
     return null;

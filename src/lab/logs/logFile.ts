@@ -113,7 +113,7 @@ class Streams {
   checkLimit(): void {
     if (this.#events <= this.#allowance.events) return;
     throw new LimitError(
-      `The logs have more than ${MAX_LOG_EVENTS.toLocaleString('en-US')} lines about elections and stalls, which is the limit. Give a shorter period.`,
+      `The logs have more than ${MAX_LOG_EVENTS.toLocaleString('en-US')} lines about elections and stalls, which is the limit. Use a shorter period.`,
     );
   }
 
@@ -140,7 +140,7 @@ class Streams {
       if (this.#allowance.streams < 0) {
         throw new LabError(
           'bad-file',
-          `The logs come from more than ${MAX_LOG_STREAMS} sources, which is the limit. The last is "${plainLine(source).slice(0, 60)}" in ${plainLine(this.#file)}. Remove what differs before each line, or give fewer files.`,
+          `The logs come from more than ${MAX_LOG_STREAMS} sources, which is the limit. The last is "${plainLine(source).slice(0, 60)}" in ${plainLine(this.#file)}. Remove the varying prefix from each line, or use fewer files.`,
         );
       }
       stream = new LogStream(this.#file, source, dialect);

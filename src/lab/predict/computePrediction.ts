@@ -57,9 +57,7 @@ export function computePrediction(
   });
   const assumptions = [
     ...(absent === 0 ? [] : [`${Math.max(0, model.alive)} of ${settings.nodes} servers left to vote`]),
-    ...(leftOut.length === 0
-      ? []
-      : [`servers and links that are all alike, although ${leftOut.join(' and ')}`]),
+    ...(leftOut.length === 0 ? [] : [`identical servers and links, although ${leftOut.join(' and ')}`]),
     ...theoryAssumptions(settings),
     ...machineAssumptions(settings, running),
   ];

@@ -13,7 +13,7 @@ import { survivesPauseMs } from './stallModel';
 import { plainLoad } from '../../shared/cluster/load';
 import { heartbeatDelay, type RunningCluster } from './machineModel';
 
-const STALLS = `${ASSUMED_STALLS.perDay} a day per node, ${ASSUMED_STALLS.duration.meanMs} ms on average`;
+const STALLS = `${ASSUMED_STALLS.perDay} per day per node, ${ASSUMED_STALLS.duration.meanMs} ms on average`;
 
 /**
  * The spurious elections to expect of these settings.
@@ -30,27 +30,30 @@ export function expectedSpurious(
   if (leftOut.length > 0) return unknownWith(leftOut);
   const own = running === null ? NO_DELAY : heartbeatDelay(running);
   if (own === null) {
-    return { rate: null, basis: ['Too few heartbeats were answered yet to know their delays here.'] };
+    return { rate: null, basis: ['Too few heartbeats have been answered to estimate their delays yet.'] };
   }
   const rate = spuriousRate(settings, elections, [...distinctLinkDelays(settings), own]);
-  if (rate === null) return { rate, basis: ['No leader lasts where every message is lost.'] };
+  if (rate === null) return { rate, basis: ['No leader can last when every message is lost.'] };
   const machine = running === null ? '' : ' and this cluster’s round trips';
   return {
     rate,
     basis: [
-      `Late or lost heartbeats, by the links’ delay and loss${machine}: ${predictedPerDay(rate.network)}.`,
+      `Late or lost heartbeats, from the links’ delay and loss${machine}: ${predictedPerDay(rate.network)}.`,
       ...(elections.retransmits && settings.loss > 0
         ? ['This is an upper estimate: it assumes that TCP takes at least 200 ms to retransmit.']
         : []),
       `Stalls (assumed: ${STALLS}): ${predictedPerDay(rate.stalls)}.`,
       `The leader survives a pause of up to ${duration(survivesPauseMs(elections))}. Stalls${elections.diskStallsLeader ? ' and slow disk syncs' : ''} were not measured: a longer one can depose it.`,
-      ...(absent > 0 ? ['This assumes that all servers run.'] : []),
+      ...(absent > 0 ? ['This assumes that all servers are running.'] : []),
     ],
   };
 }
 
 function unknownWith(leftOut: readonly string[]): ExpectedSpurious {
-  return { rate: null, basis: [`Only known if nodes and links are alike. Here: ${leftOut.join(', ')}.`] };
+  return {
+    rate: null,
+    basis: [`Known only when all nodes and links are identical. Here: ${leftOut.join(', ')}.`],
+  };
 }
 
 /** The same for members of another system, by its own rules. They do not tell how long their heartbeats take. */

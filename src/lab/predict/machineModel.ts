@@ -96,11 +96,10 @@ function messageBasis(measured: MachineDelays): readonly string[] {
 }
 
 function writeBasis({ samples, persistMs }: MachineDelays): readonly string[] {
-  if (persistMs === null)
-    return ['also in simulation no time for durable writes, of which none was seen yet'];
+  if (persistMs === null) return ['instant durable writes in simulation too, as none has been seen yet'];
   if (samples === undefined) return [];
   const source = samples.writes === 0 ? 'during start-up only' : `on ${plural(samples.writes, 'write')}`;
-  return [`in simulation this machine’s disk as measured ${source} (median ${persistMs.toFixed(2)} ms)`];
+  return [`in simulation, this machine’s disk as measured ${source} (median ${persistMs.toFixed(2)} ms)`];
 }
 
 /**

@@ -56,7 +56,7 @@ export function predictSystem(
     reaction: delayOf(votesMs.flatMap((ms) => OVERSLEPT_MS.map((lateMs) => lateMs + ms / 4))),
   };
   const assumptions = [
-    `${setting.inShort}, as ${SYSTEMS[system].name} elects with them`,
+    `${setting.inShort}, with ${SYSTEMS[system].name}’s election behaviour`,
     ...systemAssumptions(running),
   ];
   if (elections === 0) return { theory, assumptions, spurious, simulated: null };

@@ -13,5 +13,5 @@ export function isOutOfTime(startedMs: number, budgetMs: number, elections: numb
 export function whyTooFew(elections: number, wanted: number): string | null {
   return elections >= Math.min(wanted, FEWEST_ELECTIONS)
     ? null
-    : `no simulation (there was time for too few elections: ${elections})`;
+    : `no simulation (too few elections finished in time: ${elections})`;
 }

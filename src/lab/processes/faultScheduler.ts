@@ -113,7 +113,7 @@ export class FaultScheduler {
     this.#cluster.events.report({
       kind: 'measure',
       node: null,
-      text: `The fault schedule's ${action.type} at ${atMs} ms is left out: ${asClause(messageOf(error))}`,
+      text: `The fault schedule's ${action.type} at ${atMs} ms was skipped: ${asClause(messageOf(error))}`,
       marker: null,
     });
   }

@@ -101,7 +101,7 @@ export async function onParallelClusters(
       cluster.events.report({
         kind: 'measure',
         node: null,
-        text: `Too many timers were late: one cluster fewer from now on (${governor.clusters})`,
+        text: `Too many timers were late: reducing the number of parallel clusters to ${governor.clusters}`,
         marker: null,
       });
     },

@@ -46,7 +46,7 @@ export class Stabiliser {
     if (leadership !== null) return leadership;
     throw new LabError(
       'node-failed',
-      'The cluster does not become stable, even after all its nodes were restarted: heal its links, lower the loss or the load, or choose a longer election timeout.',
+      'The cluster did not stabilise, even after all its nodes were restarted: heal its links, lower the loss or the load, or choose a longer election timeout.',
     );
   }
 
@@ -150,7 +150,7 @@ export class Stabiliser {
     this.#cluster.events.report({
       kind: 'warning',
       node: null,
-      text: `The cluster did not become stable: ${this.#nodes.map(nodeLetter).join(', ')} are restarted`,
+      text: `The cluster did not stabilise: restarting ${this.#nodes.map(nodeLetter).join(', ')}`,
       marker: 'restart all',
     });
     await Promise.all(

@@ -96,7 +96,7 @@ export class TrialRunner {
         cluster.events.report({
           kind: 'measure',
           node: null,
-          text: `Trial ${trial} starts over: ${reason}`,
+          text: `Retrying trial ${trial}: ${reason}`,
           marker: null,
           ...(error instanceof SuspendedTrial && { alert: true }),
         });
@@ -104,7 +104,7 @@ export class TrialRunner {
     }
     throw new LabError(
       'not-leader',
-      `Trial ${trial} started over ${MAX_SPOILED} times, the last time because ${reason}: choose a longer election timeout or a shorter heartbeat.`,
+      `Trial ${trial} was retried ${MAX_SPOILED} times, the last time because ${reason}: choose a longer election timeout or a shorter heartbeat.`,
     );
   }
 

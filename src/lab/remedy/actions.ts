@@ -52,21 +52,18 @@ function sentencesFor(
       ];
     case 'transfer':
       return [
-        'Leadership was handed over on request, which is harmless. If you did not ask for it, look for an operator or a maintenance script that does.',
+        'Leadership was transferred on request, which is harmless. If you did not ask for it, look for an operator or a maintenance script that does.',
       ];
     case 'partition':
       return [
         `Check the network between ${members ?? 'the member that was cut off'} and the other members: packet loss, firewall changes, and restarts of a proxy or an overlay network.`,
-        'A longer timeout outlasts only brief interruptions, and prolongs the others.',
+        'A longer timeout rides out only brief interruptions, and prolongs longer outages.',
         preVote,
       ];
     case 'unknown': {
       const [first, ...others] = new Set(group.flatMap(({ wouldDecide }) => wouldDecide ?? []));
-      const listed = 'Each of these elections lists the log or metric that would decide.';
-      return [
-        'Find the cause before you change anything for it.',
-        others.length > 0 ? listed : (first ?? null),
-      ];
+      const listed = 'Each of these elections lists the log or metric that would identify its cause.';
+      return ['Find the cause before you change anything.', others.length > 0 ? listed : (first ?? null)];
     }
     default:
       return unreachable(cause);
@@ -76,7 +73,7 @@ function sentencesFor(
 function stallRemedy(group: readonly Election[], members: string): string {
   const syncsMs = group.flatMap(({ stall }) => (stall?.kind === 'disk' ? stall.ms : []));
   return syncsMs.length > 0
-    ? `Fix the disk of ${members}: writes wait for an fsync of ${rangeInWords(syncsMs)} at any timeout. Give the Raft log a faster disk or one of its own, and look for backups and other heavy I/O.`
+    ? `Fix the disk of ${members}: writes wait for an fsync of ${rangeInWords(syncsMs)} at any timeout. Put the Raft log on a faster or dedicated disk, and look for backups and other heavy I/O.`
     : `Find out why ${members} stalled: look for CPU throttling, swapping, a paused or migrated VM, and blocked I/O. A longer timeout keeps the leader, but requests still wait for a stalled one.`;
 }
 

@@ -45,7 +45,7 @@ export function currentConfiguration(
   const { logged, hasTimeout, notes } = fromLogs(findings);
   const agrees = ({ setting }: Read): boolean => agreesWithLogs(setting, logged.setting, findings);
   const conflict = (name: string, { setting }: Read): string =>
-    `${name} gives ${setting.inShort}, but the logs show ${logged.setting.inShort}.`;
+    `${name} sets ${setting.inShort}, but the logs show ${logged.setting.inShort}.`;
   const candidates = files.map(({ name, text }) => ({ name, read: readFile(findings, text) }));
   const usable = candidates.flatMap(({ name, read }) => ('problem' in read ? [] : [{ name, read }]));
   const uses = (chosen: Read | null): OtherFileUse[] =>
@@ -55,7 +55,7 @@ export function currentConfiguration(
       return {
         name,
         usedAs: null,
-        detail: `It gives ${read.setting.inShort}. Another source takes precedence.`,
+        detail: `It sets ${read.setting.inShort}. Another source takes precedence.`,
       };
     });
 

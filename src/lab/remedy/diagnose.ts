@@ -23,7 +23,7 @@ export async function diagnose(sources: LogSources, options: DiagnoseOptions = {
   }
   const { findings, otherFiles } = await readFindings(withoutExports(), options);
   const remedy = remedyFor(findings, otherFiles, options);
-  const skipped = exports.map((name) => ({ name, usedAs: null, detail: 'Raft Lab wrote it.' }));
+  const skipped = exports.map((name) => ({ name, usedAs: null, detail: 'It was written by Raft Lab.' }));
   return { ...findings, remedy: { ...remedy, otherFiles: [...remedy.otherFiles, ...skipped] } };
 }
 

@@ -68,7 +68,7 @@ export function measuredFiles(system: LoggedSystem, files: readonly OtherFile[])
 function measurementIn(system: LoggedSystem, { name, text }: TextFile): Measurement | null {
   if (isMetricsPage(text)) {
     if ((system !== 'etcd' && system !== 'k3s') || !text.includes(WAL_FSYNC))
-      throw new LabError('bad-file', `Metrics are read only with logs of etcd, and need ${WAL_FSYNC}.`);
+      throw new LabError('bad-file', `Metrics are read only with etcd logs, and need ${WAL_FSYNC}.`);
     return { name, of: 'disk', isMetrics: true, ...readDelayFile(text, 'write', WAL_FSYNC) };
   }
   if (fioJobsIn(text) !== null)

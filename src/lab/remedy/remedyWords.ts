@@ -39,8 +39,7 @@ export function headlineWithoutChange({ findings, stalls, configuration }: Situa
   const incidents = incidentsOf(findings);
   const { name, needs } = SYSTEMS[findings.system];
   const has = (kind: StallElection['kind']): boolean => ofKind(stalls, kind).length > 0;
-  if (stalls.all.length > 0 && needs === null)
-    return `Fix the stalls: ${name} has no settings for its timeouts.`;
+  if (stalls.all.length > 0 && needs === null) return `Fix the stalls: ${name} has no timeout settings.`;
   if (has('too-long') || has('timeout'))
     return 'Fix the stalls: no reasonable timeout would have outlasted them.';
   const disruptions = incidents.filter(isDisruption).length;
@@ -52,13 +51,13 @@ export function headlineWithoutChange({ findings, stalls, configuration }: Situa
     return `Keep the current settings: with them, ${shareOf(stalls.all.length, incidents.length)} would not have happened.`;
   const { unresolved } = findings;
   if (unresolved?.isCutOff === true)
-    return 'Check the connections of the member that keeps standing for election: DNS, TLS and firewalls.';
+    return 'Check the connections of the member that keeps starting elections: DNS, TLS and firewalls.';
   if (unresolved !== null) {
     return unresolved.isPartial === true
-      ? 'Give the whole logs of all members: they show whether one of them took over, and why.'
+      ? 'Provide the complete logs of all members: they show whether one of them took over, and why.'
       : 'If the cluster still has no leader, check that a majority of its members are running and can reach each other.';
   }
-  if (findings.lacksRaftLines === true) return 'Give the unfiltered logs, written at the level info.';
+  if (findings.lacksRaftLines === true) return 'Provide the unfiltered logs, at log level info.';
   if (incidents.length > 0 && incidents.every(({ cause }) => UNAVOIDABLE.includes(cause)))
     return `No timeout would have prevented ${shareOf(incidents.length, incidents.length, 'any')}.`;
   return incidents.some(({ cause }) => cause === 'unknown')
@@ -132,7 +131,7 @@ export function stallNotes(
     ...(changedAtMs === undefined
       ? []
       : [
-          `The settings changed at ${timeInWords(changedAtMs)}. Earlier elections happened under other ones.`,
+          `The settings changed at ${timeInWords(changedAtMs)}. Earlier elections happened under different settings.`,
         ]),
     ...(others === null
       ? []
@@ -148,7 +147,7 @@ export function adviceNotes({ advice, hasMeasurements, overruled }: Answer, isCh
   const notes: string[] = [];
   if (overruled !== null) {
     notes.push(
-      `No reasonable timeout keeps elections under one a day with the measured delays and rates. The advisor says: ${asClause(overruled.headline)}.`,
+      `No reasonable timeout keeps elections under one per day with the measured delays and rates. The advisor says: ${asClause(overruled.headline)}.`,
     );
   }
   if (!isChanged)
@@ -159,7 +158,7 @@ export function adviceNotes({ advice, hasMeasurements, overruled }: Answer, isCh
     const now =
       observed?.forMs !== undefined && observed.perDay === from
         ? `${perDay(observed.perDay)} now, ${observed.forMs < MS_PER_DAY ? 'extrapolated from' : 'over'} ${periodInWords(observed.forMs)}`
-        : `${predictedPerDay(from ?? 0)} now, by the advisor’s model`;
+        : `${predictedPerDay(from ?? 0)} now, according to the advisor’s model`;
     // Where the model predicts none, it is the stalls in the logs that call for the change.
     if ((from ?? 0) > advice.request.goal.spuriousPerDay)
       notes.push(`Elections against a live leader: ${now}. After the change: ${predictedPerDay(to ?? 0)}.`);

@@ -24,7 +24,7 @@ export function replayTrial(simulation: Simulation, trial: number): TrialTrace {
   if (trial >= experiment.trials) {
     throw new LabError(
       'bad-argument',
-      `There is no trial ${trial}: the run's are 0 to ${experiment.trials - 1}.`,
+      `There is no trial ${trial}: this run has trials 0 to ${experiment.trials - 1}.`,
     );
   }
   const collector = new Collector();

@@ -35,7 +35,7 @@ export async function traceTrial(folders: TraceFolders, request: TraceRequest): 
   const trace = replayTrial({ experiment, runId }, trial);
   const written = await findTrial(folder, trial);
   if (written === null) {
-    throw new LabError('bad-argument', `There is no trial ${trial} in this run: it ended before.`);
+    throw new LabError('bad-argument', `There is no trial ${trial} in this run: the run ended earlier.`);
   }
   if (!isAsWritten(trace.record, written)) throw await anotherTrial(trial, folder, file);
   return trace;

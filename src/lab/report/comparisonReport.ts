@@ -56,7 +56,7 @@ export function comparisonReportPage(report: ComparisonReport): string {
     html`${head(report)} ${inWords(comparison)} ${downtimeSection(comparison)}
       ${splitVotesSection(comparison)} ${spuriousSection(comparison)} ${settingsSection(comparison)}
       ${repeat(report)} ${glossary()}
-      <footer>Made by Raft Lab ${version}. Each run has its trials in its trials.csv.</footer>`,
+      <footer>Made by Raft Lab ${version}. Each run’s trials are in its trials.csv.</footer>`,
   );
 }
 
@@ -73,8 +73,8 @@ function head({ comparison, trials, madeAt }: ComparisonReport): Markup {
     <h1>${titleOf(comparison)}</h1>
     <p class="about">
       ${plural(runs.length, 'run')} with
-      ${plural(total, 'trial')}${trials === 'clean' ? ', without those with a late timer' : ''}, compared with
-      ${baselineName(comparison)}.
+      ${plural(total, 'trial')}${trials === 'clean' ? ', excluding those with a late timer' : ''}, compared
+      with ${baselineName(comparison)}.
     </p>
     ${damageInWords(runs).map((sentence) => html`<p class="about">${sentence}</p>`)}
   </header>`;
@@ -103,12 +103,12 @@ function downtimeSection({ runs, differences }: Comparison): Markup {
     <h2>Downtime</h2>
     ${figure(
       comparedFigure(runs),
-      'The share of trials that were back at or before each time. The band contains the whole true curve with 95% confidence.',
+      'The fraction of trials that had recovered by each time. The band contains the whole true curve with 95% confidence.',
     )}
     ${table({
       kind: 'numbers',
       named: true,
-      caption: 'Quantiles of downtime, ms, with their 95% intervals',
+      caption: 'Downtime quantiles, ms, with 95% CIs',
       head: ['', 'trials', ...QUANTILES],
       rows: runs.map((run) => [
         run.name,
@@ -119,7 +119,7 @@ function downtimeSection({ runs, differences }: Comparison): Markup {
     ${table({
       kind: 'numbers',
       named: true,
-      caption: 'Against the baseline: each run’s value less the baseline’s, with its 95% interval',
+      caption: 'Difference from the baseline (run minus baseline), with 95% CI',
       head: ['', 'median, ms', 'split votes, points', 'KS distance', '5% limit'],
       rows: differences.map(({ runId, medianMs, splitVoteRate, ks }) => [
         runs.find((run) => run.runId === runId)?.name ?? runId,
@@ -145,12 +145,12 @@ function difference({ value, low, high }: Estimate, times: number, decimals: num
 function splitVotesSection({ runs }: Comparison): Markup {
   return html`<section>
     <h2>Split votes</h2>
-    ${figure(splitRatesFigure(runs), 'The split-vote rate of each run with its 95% interval (Wilson).')}
+    ${figure(splitRatesFigure(runs), 'The split-vote rate of each run with its 95% CI (Wilson).')}
     ${table({
       kind: 'numbers',
       named: true,
-      caption: 'Split votes, with 95% intervals',
-      head: ['', 'split', 'of', 'rate', '95%', 'first term'],
+      caption: 'Split votes, with 95% CIs',
+      head: ['', 'split', 'of', 'rate', '95% CI', 'first term'],
       rows: runs.map(({ name, splitVoteRate: rate, firstTermSplitRate: first }) => [
         name,
         count(rate.successes),
@@ -174,8 +174,8 @@ function spuriousSection({ runs }: Comparison): Markup | null {
     ${table({
       kind: 'numbers',
       named: true,
-      caption: 'Elections against a healthy leader, with 95% intervals (Poisson)',
-      head: ['', 'elections', 'watched for', 'rate'],
+      caption: 'Elections against a healthy leader, with 95% CIs (Poisson)',
+      head: ['', 'elections', 'observed for', 'rate'],
       rows: runs.map(({ name, spurious }) => [
         name,
         spurious === null ? UNKNOWN : count(spurious.elections),
@@ -188,10 +188,10 @@ function spuriousSection({ runs }: Comparison): Markup | null {
 
 function settingsSection({ runs, settings }: Comparison): Markup {
   return html`<section>
-    <h2>What differs in the settings</h2>
+    <h2>Differences in settings</h2>
     ${
       settings.length === 0
-        ? html`<p>Nothing: all runs have the same settings, as far as they are known.</p>`
+        ? html`<p>None: all runs have the same settings, as far as they are known.</p>`
         : table({
             kind: 'plain',
             head: ['Setting', ...runs.map(({ name }) => name)],
@@ -204,8 +204,8 @@ function settingsSection({ runs, settings }: Comparison): Markup {
 function repeat({ comparison: { runs, baseline }, trials }: ComparisonReport): Markup {
   const words = ['raft-lab', 'compare', ...runs.map(({ runId }) => runId), '--baseline', baseline];
   return html`<section>
-    <h2>How to repeat it</h2>
-    <p>Where these runs are kept:</p>
+    <h2>How to reproduce</h2>
+    <p>On the machine that stores these runs:</p>
     <pre class="command">${shellLine([...words, ...(trials === 'clean' ? ['--clean'] : [])])}</pre>
   </section>`;
 }

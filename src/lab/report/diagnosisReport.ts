@@ -135,7 +135,7 @@ function remedyParts({ current, change, actions }: Remedy): Content {
       change && [
         table({
           kind: 'plain',
-          head: ['Settings', 'Values', 'Stall always survived', 'Crash costs, median', 'p99'],
+          head: ['Settings', 'Values', 'Stall always tolerated', 'Crash downtime, median', 'p99'],
           rows: [row('Current', current, ` (${SOURCE_LABELS[current.source]})`), row('Advised', change)],
         }),
         paragraph(

@@ -53,7 +53,7 @@ function figureOf(metric: Metric, report: RunReport): Figure {
     name: capitalised(metric.name),
     value: number,
     unit,
-    interval: `95% interval ${interval ?? 'n/a'}`,
+    interval: `95% CI ${interval ?? 'n/a'}`,
     beside: predictedInWords(metric.id, report) ?? detail?.join(' ') ?? null,
   };
 }
@@ -75,30 +75,30 @@ function inASentence(report: RunReport): Content {
   const { splitVoteRate: rate } = summary;
   const { elects } = KIND_TRAITS[file.experiment.kind];
   const many = trialsInWords(file.experiment.kind, summary.trials);
-  if (summary.trials === 0) return 'No trial of this run was finished.';
+  if (summary.trials === 0) return 'This run has no completed trials.';
   const contaminated = summary.trials - summary.clean;
   return [
     !elects
       ? `The run has ${many}. `
       : rate.successes === 0
-        ? `In ${many} no vote was split: the rate is at most ${percent(rate.high)}, with 95% confidence. `
-        : `Votes were split in ${count(rate.successes)} of ${many}. `,
+        ? `In ${many} there was no split vote: the rate is at most ${percent(rate.high)}, with 95% confidence. `
+        : `A split vote occurred in ${count(rate.successes)} of ${many}. `,
     agreement === null
       ? [whyNotCompared(file.experiment), ' ']
-      : `Against ${count(agreement.predicted.elections)} simulated elections of ${modelInWords(file)}, downtime ${agreement.all.downtimeInWords}; split votes ${agreement.all.splitVotesInWords}. `,
+      : `Compared with ${count(agreement.predicted.elections)} simulated elections of ${modelInWords(file)}, downtime ${agreement.all.downtimeInWords}; split votes ${agreement.all.splitVotesInWords}. `,
     contaminated === 0
       ? allCleanInWords(file)
-      : `${count(contaminated)} of the trials had a timer too late to be called clean; the clean ones alone are reported beside all of them below.`,
+      : `${count(contaminated)} of the trials were contaminated by a late timer; results for clean trials only are shown separately below.`,
   ];
 }
 
 function modelInWords({ experiment: { system }, unknownSettings }: RunReport['file']): string {
   if (system !== undefined) return `a model of ${SYSTEMS[system].name}`;
-  return unknownSettings?.includes('system') ? 'Raft Lab’s own nodes' : 'the same core';
+  return unknownSettings?.includes('system') ? 'the built-in nodes' : 'the same core';
 }
 
 function allCleanInWords({ experiment: { system } }: RunReport['file']): string {
   return system === undefined
-    ? 'No timer that mattered was late: every trial is clean.'
+    ? 'No relevant timer was late: every trial is clean.'
     : `${SYSTEMS[system].name} does not report how late its timers are, so every trial counts as clean.`;
 }

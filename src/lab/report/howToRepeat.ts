@@ -17,16 +17,16 @@ export function repeatSection(report: RunReport): Markup {
   const command = [`raft-lab run ${fileName}`];
   if (words !== null) command.push('', '# or, without the file:', shellLine(words));
   return html`<section>
-    <h2>How to repeat it</h2>
+    <h2>How to reproduce</h2>
     <p>Save the experiment below as <code>${fileName}</code>, and run it${whatComes(report)}.</p>
     <pre class="command">${command.join('\n')}</pre>
     <details open>
-      <summary>The experiment, with every default written out</summary>
+      <summary>The experiment, including all defaults</summary>
       <pre>${withShortLines(formatJson(experiment))}</pre>
     </details>
     ${table({
       kind: 'words',
-      caption: imported === null ? 'What it ran on' : 'Where it is from',
+      caption: imported === null ? 'Environment' : 'Origin',
       head: ['', ''],
       rows:
         imported === null
@@ -44,10 +44,10 @@ export function repeatSection(report: RunReport): Markup {
 function whatComes(report: RunReport): string {
   const { experiment, versions } = report.file;
   if (hasUnknownSettings(report.file)) {
-    return '. Its trials CSV does not have all settings. The others have their defaults here, so results may differ';
+    return '. Its trials CSV does not have all settings. The missing ones have their defaults here, so results may differ';
   }
   if (experiment.engine !== 'simulation')
-    return '. Crashes come at the same times, but real processes never behave exactly alike';
+    return '. Crashes occur at the same times, but real processes never behave exactly alike';
   const isVersionKnown = report.imported === null && report.damage?.settings !== 'rebuilt';
   return isVersionKnown
     ? sameToTheByte(versions)
@@ -56,7 +56,7 @@ function whatComes(report: RunReport): string {
 
 /** Of simulations. Another version may simulate something better, and then differently. */
 export function sameToTheByte({ raftLab }: ExperimentFile['versions']): string {
-  return `: with Raft Lab ${raftLab}, the trials will be the same to the byte`;
+  return `: with Raft Lab ${raftLab}, the trials will be byte-for-byte identical`;
 }
 
 function ranOn({ file, summary, damage }: RunReport): (readonly [what: string, value: Content])[] {
@@ -69,7 +69,7 @@ function ranOn({ file, summary, damage }: RunReport): (readonly [what: string, v
     ['Raft Lab, Node.js', `${versions.raftLab}, ${versions.node}`],
     ...(versions.system === undefined ? [] : [['Measured system', versions.system] as const]),
     ['Operating system', `${host.platform} ${host.release}, ${host.arch}`],
-    ['Processor', `${host.cpu}, ${host.cores} logical ${host.cores === 1 ? 'core' : 'cores'}`],
+    ['CPU', `${host.cpu}, ${host.cores} logical ${host.cores === 1 ? 'core' : 'cores'}`],
     ['Memory', megabytes(host.memoryBytes)],
     ...machineFacts(machine).map(([what, ms]): [string, string] => [`Machine: ${what}`, measured(ms)]),
     ['Seed', file.seed],

@@ -36,7 +36,7 @@ export function downtimeSection(report: RunReport): Markup {
   return html`<section>
     <h2>Downtime</h2>
     ${figure(svg, [
-      `Downtime of ${trialsInWords(file.experiment.kind, summary.trials)}. Bars: trials; line: the share of trials that were back at or before this time, in a band that holds the whole true curve with 95% confidence.`,
+      `Downtime of ${trialsInWords(file.experiment.kind, summary.trials)}. Bars: trials; line: the fraction of trials that had recovered by this time, in a band that contains the whole true curve with 95% confidence.`,
       predicted === undefined || agreement === null
         ? null
         : ` Dashed: ${count(agreement.predicted.elections)} simulated elections.`,
@@ -46,11 +46,11 @@ export function downtimeSection(report: RunReport): Markup {
     ])}
     ${table({
       kind: 'numbers',
-      caption: 'Quantiles of downtime, ms',
+      caption: 'Downtime quantiles, ms',
       head: [
         '',
         `all ${count(summary.trials)}`,
-        '95% interval',
+        '95% CI',
         ...(allClean ? [] : [`clean ${count(summary.clean)}`]),
         ...(predicted === undefined ? [] : ['predicted']),
       ],
@@ -71,18 +71,18 @@ export function splitVotesSection({ summary, rates, theory, agreement }: RunRepo
   return html`<section>
     <h2>Split votes</h2>
     ${figure(svg, [
-      'The split-vote rate as it stood after each trial, in the 95% interval that narrows around it.',
+      'The split-vote rate after each trial, with its 95% CI.',
       theory?.splitProbability == null
         ? null
-        : ` Dashed: the probability of theory that one term splits its votes, ${percent(theory.splitProbability)}.`,
+        : ` Dashed: the theoretical probability of a split vote per term, ${percent(theory.splitProbability)}.`,
     ])}
     <p>
-      Split-vote rate ${rateInFull(summary.splitVoteRate)}. Of the first term alone, which is what theory
-      speaks of:
+      Split-vote rate ${rateInFull(summary.splitVoteRate)}. In the first term only, which is what theory
+      describes of:
       ${rateInFull(summary.firstTermSplitRate)}.${
         agreement?.predicted.splitVoteRate == null
           ? null
-          : ` Predicted for a trial: ${percent(agreement.predicted.splitVoteRate)}.`
+          : ` Predicted per trial: ${percent(agreement.predicted.splitVoteRate)}.`
       }
     </p>
     ${theory === null ? null : html`<p class="note">Theory (Ongaro’s thesis, chapter 9) assumes ${inARow(theory.assumptions)}.</p>`}
@@ -101,13 +101,13 @@ export function termsSection({ summary, termsUsed, moreTerms }: RunReport): Mark
       termsUsed.length === 0
         ? null
         : figure(termsUsedFigure({ shares: termsUsed }), [
-            `Terms that a trial used until there was a leader again: ${mean === null ? UNKNOWN : mean.toFixed(2)} on average, ${max ?? UNKNOWN} at most. Whiskers: 95% intervals.`,
-            moreTerms === 0 ? null : ` ${plural(moreTerms, 'trial')} used more terms than are drawn.`,
+            `Terms per trial until a new leader was elected: ${mean === null ? UNKNOWN : mean.toFixed(2)} on average, ${max ?? UNKNOWN} at most. Whiskers: 95% CIs.`,
+            moreTerms === 0 ? null : ` ${plural(moreTerms, 'trial')} used more terms than are shown.`,
           ])
     }
     ${table({
       kind: 'words',
-      caption: 'Failed terms: those that had a candidate and got no leader',
+      caption: 'Failed terms: those that had a candidate but elected no leader',
       head: ['Class', 'Terms', 'Why it failed'],
       rows: failed.map(([key, { name, meaning }]) => [name, count(summary.failedTerms[key]), meaning]),
     })}
@@ -119,7 +119,7 @@ export function cleanTrialsSection({ file, summary, shownTrials }: RunReport): M
   const { experiment } = file;
   const thinned = shownTrials.length < summary.trials;
   return html`<section>
-    <h2>Can the timers be trusted?</h2>
+    <h2>Timer accuracy</h2>
     <p>
       ${contaminationInWords(experiment)} ${count(summary.clean)} of ${plural(summary.trials, 'trial')}
       ${summary.clean === 1 ? 'is' : 'are'} clean. Nothing was dropped. ${startedOverInWords(summary)}
@@ -129,9 +129,9 @@ export function cleanTrialsSection({ file, summary, shownTrials }: RunReport): M
         ? null
         : figure(trialsFigure({ trials: shownTrials }), [
             thinned
-              ? `${count(shownTrials.length)} of ${count(summary.trials)} trials, evenly chosen, in their order.`
-              : 'Every trial, in their order.',
-            ' A machine that drifts, or is disturbed for a while, shows here.',
+              ? `${count(shownTrials.length)} of ${count(summary.trials)} trials, evenly sampled, in order.`
+              : 'Every trial, in order.',
+            ' Drift or temporary interference on the machine shows up here.',
           ])
     }
     ${summary.clean === summary.trials ? null : allAndClean(summary, KIND_TRAITS[experiment.kind].elects)}
@@ -143,10 +143,10 @@ function contaminationInWords(experiment: RunReport['file']['experiment']): Mark
   if (engine === 'simulation')
     return 'In virtual time a timer is late only by the timer noise in the settings.';
   if (system !== undefined) return `${SYSTEMS[system].name} does not report how late its timers are.`;
-  return html`Timers that fire late look like simultaneous timeouts, and those split votes. A trial is
-    <em>contaminated</em> when a timer that mattered, or the crash itself, was late by more than
+  return html`Timers that fire late look like simultaneous timeouts, which cause split votes. A trial is
+    <em>contaminated</em> when a relevant timer, or the crash itself, was late by more than
     ${threeDigits(experimentSetup(experiment).contaminationThresholdMs)} ms: the smaller of the one-way
-    latency and a twentieth of the range’s width, but at least 0.25 ms.`;
+    latency and a twentieth of the range width, but at least 0.25 ms.`;
 }
 
 /** What only some kinds of experiment measure; null where this one measured none of it. */
@@ -160,7 +160,7 @@ export function furtherMetricsSection({ summary, file: { experiment } }: RunRepo
   return rows.length === 0
     ? null
     : html`<section>
-        <h2>Also measured</h2>
+        <h2>Other metrics</h2>
         ${table({ kind: 'numbers', head: ['', 'all trials'], rows })}
       </section>`;
 }
@@ -178,7 +178,7 @@ function allAndClean(summary: RunSummary, elects: boolean): Markup {
     html`${of.value === null ? UNKNOWN : percent(of.value)} <span class="soft">${interval(of)}</span>`;
   return table({
     kind: 'numbers',
-    caption: 'All trials, and the clean ones on their own',
+    caption: 'All trials and clean trials only',
     head: ['', ...columns.map(([name]) => name)],
     rows: [
       ...(elects

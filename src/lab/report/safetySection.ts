@@ -9,11 +9,11 @@ import { table } from './table';
 export function safetySection({ summary: { safety } }: Pick<RunReport, 'summary'>): Markup | null {
   if (safety === undefined) return null;
   return html`<section>
-    <h2>Was it safe?</h2>
+    <h2>Safety</h2>
     <p>Checked from what nodes and clients reported: ${runSafetyInWords(safety)}.</p>
     ${table({
       kind: 'words',
-      caption: 'What Raft promises, and what was checked',
+      caption: 'Raft’s guarantees and what was checked',
       head: ['Property', 'Verdict', 'Checked'],
       rows: resultsOf(safety).map(({ property, verdict, checked }) => [
         PROPERTIES[property].name,

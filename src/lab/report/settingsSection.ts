@@ -19,7 +19,7 @@ export function settingsSection(report: RunReport): Markup {
     </p>
     ${table({
       kind: 'words',
-      head: ['Setting', 'Value', 'In plain words'],
+      head: ['Setting', 'Value', 'Description'],
       rows: [
         ...describeSettings(experiment, 'full', unknownSettings).map(({ label, value, about }) => [
           label,
@@ -38,22 +38,22 @@ function serversInWords({
   unknownSettings,
 }: RunReport['file']): string {
   if (engine === 'simulation') {
-    return 'The cluster was simulated: the same Raft core in virtual time, on a machine as ideal as the settings below.';
+    return 'The cluster was simulated: the same Raft core in virtual time, on an ideal machine apart from the settings below.';
   }
   if (system !== undefined) {
-    return `The servers were processes of ${versions.system ?? SYSTEMS[system].name} on one machine, talking TCP on loopback through relays that add the link delays.`;
+    return `The servers were processes of ${versions.system ?? SYSTEMS[system].name} on one machine, communicating over TCP on loopback through relays that add the link delays.`;
   }
   return unknownSettings?.includes('system')
-    ? 'The servers were real processes of one machine.'
-    : 'The servers were real processes of one machine, talking UDP on loopback; link delays are made in their own transport.';
+    ? 'The servers were real processes on one machine.'
+    : 'The servers were real processes on one machine, communicating over UDP on loopback; their transport adds the link delays.';
 }
 
 function trialsRow({ trials, precision }: Experiment, done: number): string[] {
   if (precision !== null) {
-    const about = `Until ${precisionInWords(precision)} is known; ${count(trials)} at most, ${count(precision.minTrials)} at least.`;
+    const about = `Until ${precisionInWords(precision)} is reached; at most ${count(trials)}, at least ${count(precision.minTrials)}.`;
     return ['Trials', count(done), about];
   }
   return done === trials
-    ? ['Trials', count(trials), 'All that were planned.']
+    ? ['Trials', count(trials), 'All planned trials were run.']
     : ['Trials', `${count(done)} of ${count(trials)}`, 'The run was stopped early.'];
 }

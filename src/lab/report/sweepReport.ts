@@ -85,7 +85,7 @@ function head({ name, tags, note, damage, file: { startedAt }, data }: SweepRepo
     <h1>${name}</h1>
     <p class="about">
       ${capitalised(axes.join(' × '))}: ${plural(cells.length, 'combination')} of
-      settings${complete ? '' : ` (${count(cellsDone)} of them done)`}, ${plural(trialsDone, 'trial')}.
+      settings${complete ? '' : ` (${count(cellsDone)} completed)`}, ${plural(trialsDone, 'trial')}.
     </p>
     ${damage === null ? null : html`<p class="about">${damage}</p>`} ${labelsOf({ tags, note })}
   </header>`;
@@ -100,7 +100,7 @@ function rangeInWords(data: SweepData, metric: Metric, { sentence }: KneeLook): 
   const sorted = known.toSorted((a, b) => a.value - b.value);
   const inWords = (at: (typeof known)[number] | undefined): string =>
     at === undefined ? '' : `${summaryWords(metric, at.cell.summary)} at ${placeInWords(data, at.cell.cell)}`;
-  const range = `The ${metric.name} goes from ${inWords(sorted[0])} to ${inWords(sorted.at(-1))}.`;
+  const range = `The ${metric.name} ranges from ${inWords(sorted[0])} to ${inWords(sorted.at(-1))}.`;
   return `${range} ${sentence}`.trimEnd();
 }
 
@@ -114,18 +114,18 @@ function settingsSection({ host, versions }: SweepFile, { sweep }: SweepData): M
   return html`<section>
     <h2>Settings</h2>
     <p>
-      ${KIND_WORDS[sweep.base.kind].about} Every combination of the settings that vary had trials of its own,
-      cell after cell in turns, so that a drifting machine affects all alike.
+      ${KIND_WORDS[sweep.base.kind].about} Each combination of the varied settings had its own trials. The
+      cells ran in rotation, so that drift on the machine affects all of them equally.
     </p>
     ${table({
       kind: 'words',
-      caption: 'What varies',
+      caption: 'Varied settings',
       head: ['Setting', 'Values'],
       rows: sweep.axes.map(axisLook).map((axis) => [axisTitle(axis), axis.values.join(' · ')]),
     })}
     ${table({
       kind: 'words',
-      caption: 'What all cells share',
+      caption: 'Fixed settings',
       head: ['Setting', 'Value'],
       rows: [
         ...baseFacts(sweep).map(([name, value]) => [capitalised(name), value]),
@@ -145,7 +145,7 @@ function cellsSection({ sweep, cells }: SweepData, metrics: readonly Metric[]): 
   const allClean = cells.every(({ summary }) => summary.clean === summary.trials);
   const rows = table({
     kind: 'numbers',
-    caption: 'Every cell, with 95% intervals where they are known',
+    caption: 'All cells, with 95% CIs where known',
     head: [
       ...axes.map(axisTitle),
       'trials',
@@ -167,7 +167,7 @@ function cellsSection({ sweep, cells }: SweepData, metrics: readonly Metric[]): 
       cells.length <= FEW_CELLS
         ? rows
         : html`<details>
-            <summary>${plural(cells.length, 'cell')}, one a row</summary>
+            <summary>${plural(cells.length, 'cell')}, one per row</summary>
             ${rows}
           </details>`
     }
@@ -184,14 +184,14 @@ function estimate({ value, interval }: ReadingWords): Content {
 function repeat({ sweepId, sweep, versions }: SweepFile): Markup {
   const fileName = `${sweepId}.json`;
   return html`<section>
-    <h2>How to repeat it</h2>
+    <h2>How to reproduce</h2>
     <p>
       Save the sweep below as <code>${fileName}</code>, and run
       it${sweep.base.engine === 'simulation' ? sameToTheByte(versions) : ''}.
     </p>
     <pre class="command">${`raft-lab sweep ${fileName}`}</pre>
     <details open>
-      <summary>The sweep, with every default written out</summary>
+      <summary>The sweep, including all defaults</summary>
       <pre>${withShortLines(formatJson(sweep))}</pre>
     </details>
   </section>`;

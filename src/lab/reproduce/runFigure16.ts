@@ -80,7 +80,7 @@ export async function reproduceFigure16(options: ReproduceFigure16Options): Prom
       await run(experiment, options, onProgress);
     } catch (error) {
       if (!isCausedBySettings(error)) throw error;
-      options.onProblem?.(`${line.minMs}–${line.maxMs} ms was given up. ${error.message}`);
+      options.onProblem?.(`${line.minMs}–${line.maxMs} ms was abandoned. ${error.message}`);
     }
     if (signal.aborted && engine === 'simulation') break;
     if (samples.downtimes.all.size > 1) {

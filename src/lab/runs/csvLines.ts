@@ -67,7 +67,7 @@ export function quotedRows(text: string): string[][] {
     );
     return rows.map((row) => (row.length === 1 && row[0] === '' ? [] : row));
   } catch (error) {
-    throw new LabError('bad-file', 'This is not a CSV file of a run: its quotes do not match.', {
+    throw new LabError('bad-file', 'This is not a run’s CSV file: its quotes are unbalanced.', {
       cause: error,
     });
   }

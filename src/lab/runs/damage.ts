@@ -30,7 +30,7 @@ export async function stateOfRun(run: OpenRun): Promise<RunState> {
   const left = summary?.trials ?? 0;
   // Without summary.json the run still goes on, or its lab was killed: the number of trials is unknown.
   const were = known?.summary.trials ?? (stored === 'damaged' && precision === null ? requested : left);
-  const lost = left < were ? `${problem ?? 'trials.csv is cut off'}: ${leftOf(left, were)}` : problem;
+  const lost = left < were ? `${problem ?? 'trials.csv is truncated'}: ${leftOf(left, were)}` : problem;
   const surplus =
     known !== null && left > were
       ? `trials.csv has ${plural(left, 'trial')}, but ${count(were)} were recorded`
@@ -49,7 +49,7 @@ function leftOf(left: number, were: number): string {
 const SETTINGS_IN_WORDS = {
   whole: null,
   rebuilt: 'experiment.json is lost: only the settings in trials.csv are known',
-  lost: 'experiment.json is lost, and there is no trial with the settings',
+  lost: 'experiment.json is lost, and no trial records the settings',
 } as const satisfies Record<OpenRun['settings'], string | null>;
 
 function damageOf(settings: OpenRun['settings'], trialsLeft: number, trials: string | null): Damage | null {

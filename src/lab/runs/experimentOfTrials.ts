@@ -47,14 +47,14 @@ export function experimentOfTrials(file: TrialsFile): RecoveredExperiment {
   const refuse = (why: string): LabError =>
     new LabError(
       'bad-file',
-      `Line ${json.line}, column experiment: ${why}. Empty this field to import the settings of the other columns alone.`,
+      `Line ${json.line}, column experiment: ${why}. Clear this field to import the settings from the other columns only.`,
     );
   let written: unknown;
   try {
     written = parseLimitedJson(json.text, `Line ${json.line}, column experiment`);
   } catch (error) {
     if (error instanceof LimitError) throw error;
-    throw refuse('this is not valid JSON; a spreadsheet may have cut it off');
+    throw refuse('this is not valid JSON; a spreadsheet may have truncated it');
   }
   const parsed = experimentSchema.safeParse(written);
   if (!parsed.success) throw refuse(issuesInWords(parsed.error));
@@ -155,7 +155,7 @@ function latencyOf(text: string): Pick<ClusterSettings, 'latency' | 'places'> {
   if (text.includes('empirical(')) {
     throw new LabError(
       'bad-file',
-      `Line 2, column latency: ${text} stands for measured values that are not in this file. Export the run again and keep its first row, or copy the run's folder.`,
+      `Line 2, column latency: ${text} refers to measured values that are not in this file. Export the run again and keep its first row, or copy the run's folder.`,
     );
   }
   try {

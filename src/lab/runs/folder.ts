@@ -124,7 +124,7 @@ export function isThere(path: string): Promise<boolean> {
 export function cannotWrite(path: string, cause: unknown): LabError {
   return new LabError(
     'io',
-    `Cannot write to ${path} (${messageOf(cause)}). Choose a folder that can be written to, with room on its disk.`,
+    `Cannot write to ${path} (${messageOf(cause)}). Choose a writable folder with free disk space.`,
     { cause },
   );
 }

@@ -89,7 +89,7 @@ async function importFrom(
       await writeTo(folder, 'trials', writer.encode(trials.map((trial) => ({ ...trial, runId }))));
     }
     if (run.first === null || unfinished === null)
-      throw new LabError('bad-file', 'The file has a header and no trials.');
+      throw new LabError('bad-file', 'The file has a header but no trials.');
     const { runId, folder } = unfinished;
     const digest = builder.digest(join(runsFolder, runId));
     const { summary } = digest;
@@ -150,11 +150,14 @@ class OneRun {
     if (other !== undefined) {
       throw new LabError(
         'bad-file',
-        `Line ${line}, column ${columnOf(other)}: ${JSON.stringify(trial[other])}, and ${JSON.stringify(first[other])} above. One file is one run.`,
+        `Line ${line}, column ${columnOf(other)}: ${JSON.stringify(trial[other])} differs from ${JSON.stringify(first[other])} above. A file must contain a single run.`,
       );
     }
     if (this.#seen.has(trial.trial)) {
-      throw new LabError('bad-file', `Line ${line}, column trial: there is a trial ${trial.trial} above.`);
+      throw new LabError(
+        'bad-file',
+        `Line ${line}, column trial: trial ${trial.trial} already appears above.`,
+      );
     }
     this.#seen.add(trial.trial);
     this.#requestedTrials = Math.max(this.#requestedTrials, trial.trial + 1);
@@ -192,7 +195,7 @@ function requireColumns(lines: string): void {
   const more = missing.length > 3 ? ` and ${missing.length - 3} more` : '';
   throw new LabError(
     'bad-file',
-    `Line 1: there is no column ${missing.slice(0, 3).join(', ')}${more}. Only a trials CSV of Raft Lab can be imported.`,
+    `Line 1: there is no column ${missing.slice(0, 3).join(', ')}${more}. Only a Raft Lab trials CSV can be imported.`,
   );
 }
 

@@ -122,5 +122,5 @@ async function infoOf({ runId, folder, file }: OpenRun, { summary, damage }: Run
 }
 
 function cannotRead(path: string, cause: unknown): LabError {
-  return new LabError('io', `Cannot read ${path}. Choose a folder that can be read.`, { cause });
+  return new LabError('io', `Cannot read ${path}. Choose a readable folder.`, { cause });
 }

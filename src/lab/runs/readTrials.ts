@@ -60,7 +60,7 @@ export async function* readLines(
     }
   } catch (error) {
     if (!isSystemError(error, 'EACCES')) throw error;
-    throw new LabError('bad-file', `${basename(path)} cannot be read: its permissions do not allow it.`, {
+    throw new LabError('bad-file', `${basename(path)} cannot be read: permission denied.`, {
       cause: error,
     });
   }

@@ -157,7 +157,7 @@ export async function loadTrace(runsFolder: string, runId: string, trial: number
   }
   throw new LabError(
     'no-such-run',
-    `Of trial ${trial} no timeline was kept. The window keeps them of what it measures itself, up to 64 MB a run and 256 MB a sweep: measure it again there to see one.`,
+    `No timeline was saved for trial ${trial}. The window saves timelines for its own measurements, up to 64 MB per run and 256 MB per sweep: measure again there to see one.`,
   );
 }
 
@@ -165,6 +165,8 @@ function parseTrace(line: string, path: string): TrialTrace {
   try {
     return traceSchema.parse(parseLimitedJson(line, path, Infinity));
   } catch (error) {
-    throw new LabError('bad-file', `${path} is damaged or of another version of Raft Lab.`, { cause: error });
+    throw new LabError('bad-file', `${path} is damaged or from another version of Raft Lab.`, {
+      cause: error,
+    });
   }
 }

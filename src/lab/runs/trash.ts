@@ -61,7 +61,7 @@ export async function moveToTrash(
   lastMove = move.catch(() => undefined);
   const undoToken = await move.catch((error: unknown) => {
     if (!isSystemError(error, 'ENOENT')) throw cannotWrite(folder, error);
-    throw new LabError('no-such-run', `That ${what} is not there any more: it was deleted meanwhile.`);
+    throw new LabError('no-such-run', `That ${what} no longer exists: it has been deleted.`);
   });
   // What cannot be removed for good now is tried again with the next deletion.
   await emptyTrash(parent, nowMs).catch(() => undefined);
@@ -89,7 +89,10 @@ async function renamedInto(trash: string, folder: string, name: string, nowMs: n
  */
 export async function takeFromTrash(parent: string, undoToken: string, what: Kept): Promise<void> {
   const name = TOKEN.exec(undoToken)?.groups?.['name'];
-  const gone = new LabError('no-such-run', `That ${what} is not in the trash: it is emptied after a week.`);
+  const gone = new LabError(
+    'no-such-run',
+    `That ${what} is not in the trash, which is emptied after a week.`,
+  );
   if (name === undefined) throw gone;
   try {
     await renameFile(join(parent, TRASH, undoToken), join(parent, name));

@@ -166,7 +166,7 @@ export class TrialReader {
     else if (plainValue(above.text) !== plainValue(text)) {
       this.#conflict ??= new LabError(
         'bad-file',
-        `Line ${this.#line}, column ${name}: it differs from line ${above.line}. One file is one run.`,
+        `Line ${this.#line}, column ${name}: it differs from line ${above.line}. A file must contain a single run.`,
       );
     }
   }
@@ -186,7 +186,7 @@ export class TrialReader {
   #notAsManyAs(places: readonly unknown[], fields: number): LabError {
     return new LabError(
       'bad-file',
-      `Line ${this.#line} has ${fields} fields, and the header has ${places.length}.`,
+      `Line ${this.#line} has ${fields} fields, but the header has ${places.length}.`,
     );
   }
 }

@@ -104,7 +104,7 @@ export class CommittedLog {
     const { index, term } = entry;
     const [first, second] = [other.commit.event.node, commit.event.node];
     this.#violations.add('stateMachineSafety', second, () => {
-      const which = term === other.entry.term ? 'another command' : `the one of term ${term}`;
+      const which = term === other.entry.term ? 'a different command' : `the one of term ${term}`;
       return {
         text: `${first} applied the entry of term ${other.entry.term} at index ${index}, and ${second} ${which}`,
         nodes: [...new Set([first, second])],

@@ -63,7 +63,7 @@ export class LogMatching {
       const both = `${nodes.join(' and ')} both have an entry of term ${term} at index ${index}`;
       if (a.digest !== b.digest || a.previous === null || b.previous === null) {
         const events = evidence([writeOf(a), writeOf(b)], index);
-        return { text: `${both}, with another command`, nodes, term, index, events };
+        return { text: `${both}, with different commands`, nodes, term, index, events };
       }
       const events = evidence([...writesOf(a.previous, a), ...writesOf(b.previous, b)], index - 1);
       return { text: `${both}, but differ before it, at index ${index - 1}`, nodes, term, index, events };

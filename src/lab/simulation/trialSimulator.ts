@@ -192,7 +192,7 @@ export class TrialSimulator {
     const remedy = `Set a heartbeat shorter than ${heartbeatMs} ms, ${loss > 0 ? 'a lower loss, ' : ''}or longer election timeouts.`;
     return new LabError(
       'bad-argument',
-      `No leader lasts until its crash: followers time out before its next heartbeat reaches them. ${remedy}`,
+      `No leader lasts until the scheduled crash: followers time out before its next heartbeat reaches them. ${remedy}`,
     );
   }
 }

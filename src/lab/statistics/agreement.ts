@@ -100,7 +100,7 @@ function downtimeInWords(
   ks: Agreement['ks'],
   quantiles: Readonly<Record<'p50' | 'p99', QuantileComparison>>,
 ): string {
-  if (ks === null) return trials === 0 ? 'no trials to compare' : 'nothing predicted to compare with';
+  if (ks === null) return trials === 0 ? 'no trials to compare' : 'no prediction to compare with';
   const numbers = `KS ${ks.distance.toFixed(2)}, limit ${ks.limit.toFixed(2)} at n = ${trials}`;
   switch (verdict) {
     case 'agrees':
@@ -128,16 +128,16 @@ function largestDifference(quantiles: Readonly<Record<'p50' | 'p99', QuantileCom
       ? ''
       : most === null
         ? ` (at least ${inMs(least)})`
-        : ` (95% ${Number(least.toPrecision(3))} to ${inMs(most)})`;
+        : ` (95% CI ${Number(least.toPrecision(3))} to ${inMs(most)})`;
   return `the cluster is ${slower ? 'slower' : 'faster'} than the model by ${by} at ${name}${range}`;
 }
 
 function whereItIsGreatest({ atMs, measuredShare, predictedShare }: NonNullable<Agreement['ks']>): string {
-  return `${percentTick(measuredShare)} take at most ${inMs(atMs)}, of the model ${percentTick(predictedShare)}`;
+  return `${percentTick(measuredShare)} take at most ${inMs(atMs)}, vs ${percentTick(predictedShare)} in the model`;
 }
 
 function splitVotesInWords({ verdict, measured, predicted }: Agreement['splitVoteRate']): string {
-  if (predicted === null) return 'nothing predicted to compare with';
+  if (predicted === null) return 'no prediction to compare with';
   if (measured.n === 0) return 'no trials to compare';
   const range = `${interval(measured)}, n = ${measured.n}`;
   switch (verdict) {

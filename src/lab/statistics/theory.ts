@@ -134,11 +134,11 @@ export function theoryAssumptions(settings: ClusterSettings): readonly string[] 
         : `the same latency for every message, the median of ${rounded(medianOf(latency))} ms`,
     loss > 0 ? `no loss, although ${rounded(loss * 100)}% is set` : 'no loss',
     ...(hasClients(settings)
-      ? ['no client load, which makes downtime longer as each command resets the followers’ timers']
+      ? ['no client load, which lengthens downtime because each command resets the followers’ timers']
       : []),
-    'a disk that takes no time',
+    'instant disk writes',
     'a crash at a random moment between two heartbeats that reach all followers at once',
-    'a heartbeat shorter than the minimum timeout, without which it gives no downtime',
+    'a heartbeat shorter than the minimum timeout, without which it gives no downtime estimate',
     'at most 30% split terms, beyond which it gives no mean downtime',
   ];
 }

@@ -96,7 +96,7 @@ export class CellFolder {
     if (trials.every(({ trial }, i) => trial > (trials[i - 1]?.trial ?? -1))) {
       throw new LabError(
         'bad-file',
-        `${this.#of('trials')} has a gap: its trials count from 0, one a line. Move its folder out of the sweep to run this cell again.`,
+        `${this.#of('trials')} has a gap: trials must be numbered from 0, one per line. Move its folder out of the sweep to run this cell again.`,
       );
     }
     const inOrder = trials.findIndex(({ trial }, i) => trial !== i);
@@ -109,7 +109,7 @@ export class CellFolder {
     });
     await removePath(this.#of('summary'));
     await this.#cut('trials', `${text.split('\n', kept + 1).join('\n')}\n`, TRIALS_HEADER);
-    return `${runId} had duplicated trials, and is run again from trial ${kept}. Its previous files are in ${backup}.`;
+    return `${runId} had duplicate trials and is being rerun from trial ${kept}. Its previous files are in ${backup}.`;
   }
 
   #of(file: keyof typeof RUN_FILES): string {

@@ -60,7 +60,7 @@ export async function sweepWithoutFile(sweepsFolder: string, sweepId: string): P
     cellsDone: 0,
     cellsFailed: 0,
     trialsDone,
-    damage: `sweep.json is lost, and with it which settings varied: ${left}.`,
+    damage: `sweep.json is lost, so the varied settings are unknown: ${left}.`,
   };
 }
 

@@ -47,7 +47,7 @@ const CSV = 'text/csv;charset=utf-8';
 export async function listSweeps(sweepsFolder: string): Promise<SweepInfo[]> {
   const names = await readdir(sweepsFolder).catch((error: unknown) => {
     if (isSystemError(error, 'ENOENT')) return [];
-    throw new LabError('io', `Cannot read ${sweepsFolder}. Choose a folder that can be read.`, {
+    throw new LabError('io', `Cannot read ${sweepsFolder}. Choose a readable folder.`, {
       cause: error,
     });
   });

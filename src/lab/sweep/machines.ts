@@ -14,7 +14,7 @@ import { cellRunId, CELLS_FOLDER, SWEEP_FILES } from './sweepFiles';
 /** Machines that are alike are told apart in one sweep of a hundred. */
 const ERROR_RATE = 0.01;
 /** Trials without a host were measured by the sweep's own machine. */
-const OWN_MACHINE = 'the sweep’s own machine';
+const OWN_MACHINE = 'the machine that started the sweep';
 
 /** The machines that have shared a sweep, as they were compared last; null where it was not shared. */
 export async function readMachines(folder: string): Promise<readonly SweepMachine[] | null> {

@@ -30,7 +30,7 @@ export function planCells(sweep: Sweep): PlannedCell[] {
     } catch (error) {
       if (!(error instanceof LabError)) throw error;
       const where = cellInWords(sweep.axes, cell);
-      throw new LabError(error.code, `The cell with ${where} cannot be: ${error.message}`, { cause: error });
+      throw new LabError(error.code, `The cell with ${where} is invalid: ${error.message}`, { cause: error });
     }
     return { cell, values: valuesOf(sweep.axes, cell), experiment };
   });

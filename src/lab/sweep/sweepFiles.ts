@@ -69,7 +69,7 @@ export async function readSweepFile(sweepsFolder: string, sweepId: string): Prom
   const file = await readJson(path, sweepFileSchema);
   if (file === 'missing') throw noSuchSweep(sweepsFolder, sweepId);
   if (file !== 'damaged') return file;
-  throw new LabError('bad-file', `${path} is damaged or of another version of Raft Lab.`);
+  throw new LabError('bad-file', `${path} is damaged or from another version of Raft Lab.`);
 }
 
 /** Null where none was written yet, or not whole. */

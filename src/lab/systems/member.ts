@@ -245,7 +245,7 @@ export class Member implements ForkedProcess, RelayedMember {
   async #outcomeOf(bytes: Uint8Array): Promise<Outcome> {
     try {
       const command = decodeCommand(bytes);
-      if (command === null || this.#process === null) throw new Error('it does not run');
+      if (command === null || this.#process === null) throw new Error('it is not running');
       const result = await this.#host.adapter.request(this.#process.setup, command, this.#leadership.signal);
       return { ok: true, index: 0, term: this.#reports?.currentTerm ?? 0, result: encodeResult(result) };
     } catch {
@@ -259,7 +259,7 @@ export class Member implements ForkedProcess, RelayedMember {
   };
 
   #tellWhy(words: string): void {
-    const message = `${this.#host.adapter.name} says: ${plainLine(words).slice(0, 500)}`;
+    const message = `${this.#host.adapter.name} reported: ${plainLine(words).slice(0, 500)}`;
     this.#tell({ type: 'failed', code: 'node-failed', message });
   }
 

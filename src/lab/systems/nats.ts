@@ -20,7 +20,7 @@ export const nats: SystemAdapter = {
     return ['-D', '-c', path];
   },
   logReader: ({ servers }) => natsLogReader(new Map(servers.map((id) => [peerName(id), id]))),
-  request: () => Promise.reject(new Error('streams have leaders of their own')),
+  request: () => Promise.reject(new Error('streams have their own leaders')),
   callerOf(sent, { servers }) {
     const [, caller] = /"user":"caller-(\w+)"/.exec(sent) ?? [];
     return servers.find((id) => nodeLetter(id) === caller) ?? null;

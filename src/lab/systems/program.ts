@@ -29,7 +29,7 @@ const MAC_FOLDERS = ['/opt/homebrew/bin', '/opt/homebrew/sbin', '/usr/local/bin'
 export async function findProgram(
   adapter: SystemAdapter,
   given?: string,
-  howToGivePath = 'give its path with --binary',
+  howToGivePath = 'specify its path with --binary',
 ): Promise<Program> {
   const { program, howToGet } = adapter;
   const wanted = given === undefined ? undefined : resolve(given);
@@ -69,7 +69,7 @@ async function versionOf({ name, versionFlag, versionIn }: SystemAdapter, path: 
   } catch (error) {
     reason = ` (${plainLine(messageOf(error).trim().split('\n').at(-1) ?? '').slice(0, 200)})`;
   }
-  throw new LabError('unsupported', `${path} is not ${name}: it does not tell its version${reason}.`);
+  throw new LabError('unsupported', `${path} is not ${name}: it does not report its version${reason}.`);
 }
 
 async function isExecutableFile(path: string): Promise<boolean> {

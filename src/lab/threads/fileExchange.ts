@@ -66,7 +66,7 @@ export class FileExchange<Result> {
 
   /** An open call fails. */
   close(): void {
-    this.#end({ error: new LabError('busy', 'The reading was cancelled.') });
+    this.#end({ error: new LabError('busy', 'Reading was cancelled.') });
     this.#stop.abort();
   }
 

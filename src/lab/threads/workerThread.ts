@@ -59,7 +59,7 @@ export class WorkerThread<Calls extends object> {
     });
     worker.once('exit', () => {
       this.#running = null;
-      calls.$close(cause ?? new Error('the thread was ended'));
+      calls.$close(cause ?? new Error('the thread was terminated'));
     });
     return { worker, calls };
   }

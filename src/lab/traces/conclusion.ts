@@ -29,7 +29,7 @@ export function conclude(reading: Reading): CheckedTrace {
   const isHistory = readers.length > 0 && readers.every((reader) => reader.isHistory);
   const isEmpty = resultsOf(reading.report).every(({ verdict }) => verdict === 'unchecked');
   if (isEmpty && (!isHistory || (events === 0 && cuts.length > 0))) {
-    const nothing = `Nothing here can be checked: ${plural(events, 'event')}, and no vote, leader, entry in two logs or client's answer among them.`;
+    const nothing = `Nothing here can be checked: ${plural(events, 'event')}, but no vote, leader, entry in two logs or client response among them.`;
     throw new LabError('bad-file', [nothing, ...cuts].join('\n'));
   }
 
@@ -39,7 +39,7 @@ export function conclude(reading: Reading): CheckedTrace {
     return isUnfounded ? { ...result, verdict: 'unchecked', checked: 0 } : result;
   });
   const warnings = [
-    ...(error === null ? [] : ['The trace has an error. Only what the events before it prove is reported.']),
+    ...(error === null ? [] : ['The trace has an error. The results cover only the events before it.']),
     ...cuts,
     ...readers.flatMap((reader) => reader.warnings),
     ...gaps,

@@ -19,7 +19,7 @@ export function parseJsonRecord(text: string, line: number, isUnterminated = fal
     if (error instanceof LimitError) throw new BadLine(line, asClause(error.message));
     throw isUnterminated
       ? new CutLine(line, text)
-      : new BadLine(line, `this is no JSON: ${messageOf(error)}`);
+      : new BadLine(line, `this is not valid JSON: ${messageOf(error)}`);
   }
 }
 

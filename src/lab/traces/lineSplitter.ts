@@ -33,7 +33,7 @@ export class LineSplitter implements TraceParser {
     if (this.#rest.length + text.length <= MAX_TRACE_LINE) return this.#rest + text;
     throw new BadLine(
       this.#line,
-      `it is longer than ${sizeInWords(MAX_TRACE_LINE)}. A trace has one event on each line`,
+      `it is longer than ${sizeInWords(MAX_TRACE_LINE)}. A trace has one event per line`,
     );
   }
 }

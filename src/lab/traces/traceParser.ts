@@ -30,7 +30,7 @@ export class CutLine extends BadLine {
   constructor(
     line: number,
     readonly fragment = '',
-    reason = 'the last line is cut off and was ignored',
+    reason = 'the last line is truncated and was ignored',
   ) {
     super(line, reason);
   }

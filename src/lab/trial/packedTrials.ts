@@ -133,19 +133,19 @@ export function unpackForeignTrials(packed: PackedTrials): FinishedTrial[] {
     Number.isInteger(trials) &&
     packed.texts.length === TEXTS.length &&
     packed.texts.every(({ length }) => length === 0 || length === trials);
-  if (!isWhole) throw new LabError('bad-file', 'These trials are not whole.');
+  if (!isWhole) throw new LabError('bad-file', 'These trials are incomplete.');
   for (const [nth, column] of NUMBERS.entries()) {
     if (takes(column, columns.subarray(nth * trials, (nth + 1) * trials))) continue;
-    throw new LabError('bad-file', `These trials have a ${column.name} that there cannot be.`);
+    throw new LabError('bad-file', `These trials have an invalid ${column.name}.`);
   }
   let finished: FinishedTrial[];
   try {
     finished = unpackTrials(packed);
   } catch (error) {
-    throw new LabError('bad-file', 'These trials have terms that there cannot be.', { cause: error });
+    throw new LabError('bad-file', 'These trials have invalid terms.', { cause: error });
   }
   if (finished.every(({ terms }) => terms.every(isTerm))) return finished;
-  throw new LabError('bad-file', 'These trials have terms that there cannot be.');
+  throw new LabError('bad-file', 'These trials have invalid terms.');
 }
 
 /** Whether a column may have all of these: what is between two numbers that it takes, it takes, too. */

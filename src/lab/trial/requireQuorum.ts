@@ -10,8 +10,8 @@ const TAKEN: Readonly<Record<ExperimentKind, { readonly what: string; readonly w
   'leader-crash': { what: 'Crashing the leader', why: 'to elect a new one' },
   'leader-pause': { what: 'Pausing the leader', why: 'to elect a new one' },
   'leader-removal': { what: 'Removing the leader', why: 'to elect a new one' },
-  'leader-partition': { what: 'Cutting off the leader', why: 'to elect a new one' },
-  'rejoin-after-partition': { what: 'Cutting off a follower', why: 'to keep their leader' },
+  'leader-partition': { what: 'Isolating the leader', why: 'to elect a new one' },
+  'rejoin-after-partition': { what: 'Isolating a follower', why: 'to keep their leader' },
   'cold-start': null,
   steady: null,
   workload: null,
@@ -29,10 +29,10 @@ export function requireEnoughNodes(kind: ExperimentKind, servers: number, runnin
   if (taken === null) {
     throw new LabError(
       'bad-argument',
-      `This needs ${needed} running nodes of ${servers}: without a majority nobody can lead.`,
+      `This needs ${needed} running nodes of ${servers}: without a majority, no leader can be elected.`,
     );
   }
-  const nodes = servers < 3 ? '3 nodes at least' : `${needed} running nodes of ${servers}`;
+  const nodes = servers < 3 ? 'at least 3 nodes' : `${needed} running nodes of ${servers}`;
   throw new LabError(
     'bad-argument',
     `${taken.what} needs ${nodes}: the others must have a majority ${taken.why}.`,

@@ -53,7 +53,7 @@ export function environmentIn(members: readonly MemberScrapes[], voters: number 
   const merged = mergeMetrics(latest.map(({ metrics }) => metrics));
   const notes: string[] = [];
   const read = (name: string): DurationHistogram | null =>
-    histogramIn(merged, name, () => notes.push(`The histogram ${name} is malformed and was left out.`));
+    histogramIn(merged, name, () => notes.push(`The histogram ${name} is malformed and was skipped.`));
   const [fsync, roundTrip] = [read(WAL_FSYNC), read(PEER_ROUND_TRIP)];
   if (fsync !== null) notes.push(...overflowNotes(fsync).map((note) => `WAL syncs: ${note}.`));
   return {

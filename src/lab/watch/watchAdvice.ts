@@ -57,7 +57,7 @@ function nodes({ environment: { members } }: Watched): Part {
   const given = Math.min(MAX_NODES, Math.max(MIN_NODES, members));
   return {
     flags: [`--nodes ${given}`],
-    notes: given === members ? [] : [`--nodes ${given} is the nearest that the advisor takes to ${members}.`],
+    notes: given === members ? [] : [`--nodes ${given} is the supported size closest to ${members}.`],
   };
 }
 
@@ -69,7 +69,7 @@ function roundTrip({ environment: { roundTripMs, leaderChanges } }: Watched): Pa
   return {
     flags: [`--round-trip ${roundTripMs}`],
     notes: [
-      `etcd's round trip is a smoothed average that ${flaws}. Prefer --latency empirical:FILE with the output of ping.`,
+      `etcd's round trip is a smoothed average that ${flaws}. Prefer --latency empirical:FILE with ping output.`,
     ],
   };
 }
@@ -87,7 +87,7 @@ function stalls(watched: Watched): Part {
   const { pauses, watchedMs } = watched;
   const notes = Object.entries(EXCLUSIONS).flatMap(([reason, why]) => {
     const { length } = pauses.filter(({ excluded }) => excluded === reason);
-    return length === 0 ? [] : `${plural(length, 'pause')} left out: ${why}.`;
+    return length === 0 ? [] : `${plural(length, 'pause')} excluded: ${why}.`;
   });
   const lengthsMs = pauses.filter(({ excluded }) => excluded === null).map(({ ms }) => ms);
   if (lengthsMs.length === 0) return { flags: [], notes };

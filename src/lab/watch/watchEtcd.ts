@@ -56,7 +56,7 @@ export async function watchEtcd({ endpoints, voters }: EtcdCluster, options: Wat
   setMaxListeners(0, probing.signal, options.signal);
   const suspension = new SuspensionWatch((forMs) => {
     onNote(
-      `${capitalised(suspensionInWords(forMs))}. Leader changes in that time are missing, or too short.`,
+      `${capitalised(suspensionInWords(forMs))}. Leader changes in that time are missing, or their gaps are understated.`,
     );
   });
   const leadership = await followLeader(endpoints, suspension, options).finally(() => {

@@ -7,7 +7,7 @@ import { electionsSeen, respondingMembers } from './watchAdvice';
 import type { TimedEvent, Watched, WatchedEndpoint } from './watchEtcd';
 
 export const UNWATCHED_MEMBERS =
-  'Give --endpoints of all members, or --cluster: the loss of a leader that is not watched is seen an election timeout late.';
+  'List all members in --endpoints, or use --cluster: the loss of an unwatched leader is seen one election timeout late.';
 
 export function entryOfEvent(event: TimedEvent): WatchEntry {
   const member = event.leader === UNKNOWN_LEADER ? 'an unidentified member' : event.leader;
@@ -50,7 +50,7 @@ export function sourceInWords(
     case 'metrics':
       return `${endpoint}: no status (${problem ?? UNKNOWN}). Reading /metrics every ${metricsEveryMs} ms instead.`;
     case null:
-      return `${endpoint}: cannot be read (${problem ?? UNKNOWN}). It is watched as soon as it responds.`;
+      return `${endpoint}: cannot be read (${problem ?? UNKNOWN}). It will be watched as soon as it responds.`;
   }
 }
 
@@ -58,7 +58,7 @@ export function watchedRows(watched: Watched): WatchSummary['rows'] {
   const { members, roundTripMs, fsyncMs, fsyncP99Ms, syncsPerSecond, leaderChanges } = watched.environment;
   const responding = respondingMembers(watched);
   const share = responding < members ? `${responding} of ${members} members` : plural(responding, 'member');
-  const syncRate = syncsPerSecond === null ? '' : ` · ${syncsPerSecond} a second per member`;
+  const syncRate = syncsPerSecond === null ? '' : ` · ${syncsPerSecond} per second per member`;
   return [
     ['Watched', `${share} for ${seconds(watched.watchedMs)}`],
     ...sourcesInWords(watched).map((source, i) => [i === 0 ? 'Source' : '', source] as const),

@@ -44,7 +44,7 @@ function offerAt(path: string, offers: FileOffers): Response {
 }
 
 function notFound(): Response {
-  return new Response('There is nothing here.', { status: 404 });
+  return new Response('Not found.', { status: 404 });
 }
 
 /** The file's bytes, read on demand. */

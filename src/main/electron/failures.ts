@@ -9,7 +9,7 @@ export function onUnhandledFailure(listener: (error: unknown) => void): void {
   process.on('unhandledRejection', listener);
   app.on('render-process-gone', (_event, _contents, { reason, exitCode }) => {
     if (reason === 'clean-exit') return;
-    listener(new Error(`The window's process ended (${reason}, exit code ${exitCode}).`));
+    listener(new Error(`The window's process exited (${reason}, exit code ${exitCode}).`));
   });
   app.on('web-contents-created', (_event, contents) => {
     contents.on('preload-error', (_failure, path, cause) => {

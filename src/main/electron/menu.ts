@@ -35,8 +35,8 @@ export function setupMenu(): void {
     {
       label: 'View',
       submenu: [
-        action('Pause the view', 'pauseView', 'Space'),
-        action('All actions by name', 'commandPalette', 'CmdOrCtrl+K'),
+        action('Pause view', 'pauseView', 'Space'),
+        action('Find an action', 'commandPalette', 'CmdOrCtrl+K'),
         { type: 'separator' },
         {
           label: 'Back',
@@ -56,7 +56,7 @@ export function setupMenu(): void {
       ],
     },
     { role: 'windowMenu' },
-    { role: 'help', submenu: [action('All keys', 'showKeys', '?')] },
+    { role: 'help', submenu: [action('Keyboard shortcuts', 'showKeys', '?')] },
   ];
   Menu.setApplicationMenu(Menu.buildFromTemplate(template));
 }

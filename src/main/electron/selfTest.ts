@@ -130,5 +130,8 @@ function limitInSeconds(given: string | boolean | undefined): number {
   if (given === undefined) return DEFAULT_LIMIT_S;
   const seconds = typeof given === 'string' ? Number(given) : NaN;
   if (seconds >= 1 && seconds <= MAX_LIMIT_S) return seconds;
-  throw new LabError('bad-argument', `--self-test-limit takes a number of seconds from 1 to ${MAX_LIMIT_S}.`);
+  throw new LabError(
+    'bad-argument',
+    `--self-test-limit must be a number of seconds from 1 to ${MAX_LIMIT_S}.`,
+  );
 }

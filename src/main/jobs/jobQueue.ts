@@ -170,6 +170,6 @@ export class JobQueue {
 function busy(kind: JobKind, wish: string): LabError {
   return new LabError(
     'busy',
-    `${KINDS[kind].busy} and would be spoiled: stop it, or wait for its end, to ${wish}.`,
+    `${KINDS[kind].busy} and would be disturbed: to ${wish}, stop it or wait for it to finish.`,
   );
 }

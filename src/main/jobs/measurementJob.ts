@@ -94,7 +94,10 @@ export class MeasurementJob<C extends LiveCluster> {
     signal: AbortSignal,
   ): Promise<Pick<MeasureTask<C>, 'cluster' | 'experiment'> & { readonly run: OpenedRun<C> }> {
     if (this.live.changing) {
-      this.windows.note('The measurement begins when the cluster has finished its last change', 'measure');
+      this.windows.note(
+        'The measurement will start when the cluster has finished its last change',
+        'measure',
+      );
       await Promise.race([this.live.changed(), once(signal, 'abort')]);
       requireNotStopped(signal);
     }
@@ -108,7 +111,7 @@ export class MeasurementJob<C extends LiveCluster> {
   }
 
   private async untilLearnersVote(cluster: C, signal: AbortSignal): Promise<void> {
-    this.windows.note('The measurement begins when the new node has caught up', 'measure');
+    this.windows.note('The measurement will start when the new node has caught up', 'measure');
     const untilMs = monotonicMs() + CATCH_UP_MS;
     while (isCatchingUp(cluster.snapshot()) && monotonicMs() < untilMs) {
       await sleep(POLL_MS);
@@ -151,7 +154,7 @@ function membershipNotes(cluster: ClusterSnapshot): string[] {
       .filter(({ isLearner }) => isLearner)
       .map(
         ({ id }) =>
-          `${nodeLetter(id)} has no vote: it is left out of the measurement, and isolated until that ends`,
+          `${nodeLetter(id)} is not a voter: it is excluded from the measurement and isolated until it ends`,
       ),
     ...(renumbering === null ? [] : [`In this run ${renumbering}`]),
   ];

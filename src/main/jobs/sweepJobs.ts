@@ -130,7 +130,7 @@ export class SweepJobs {
       open: () => this.open(id),
       onProblem: (error) => {
         void this.starting?.close();
-        this.listener.onProblem(`A sweep that had waited did not begin: ${messageOf(error)}`);
+        this.listener.onProblem(`A queued sweep failed to start: ${messageOf(error)}`);
       },
     });
   }

@@ -15,7 +15,10 @@ export class StoredPreferences {
     savePreset: (preset) =>
       this.changePresets((presets) => {
         if (presets.some(({ name }) => name === preset.name)) {
-          throw new LabError('bad-argument', `A preset named “${preset.name}” exists: choose another name.`);
+          throw new LabError(
+            'bad-argument',
+            `A preset named “${preset.name}” already exists: choose another name.`,
+          );
         }
         return [...presets, preset];
       }),

@@ -11,5 +11,8 @@ import { LabError } from '../../shared/basics/errors';
 export function absolutePathOf(typed: string): string {
   const path = typed.replace(/^(["'])(.*)\1$/, '$2').replace(/^~(?=[\\/])/, () => homedir());
   if (isAbsolute(path)) return normalize(path);
-  throw new LabError('bad-argument', `“${typed}” is not a full path: include all folders, from the root.`);
+  throw new LabError(
+    'bad-argument',
+    `“${typed}” is not an absolute path: include all folders from the root.`,
+  );
 }

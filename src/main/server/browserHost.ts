@@ -78,9 +78,9 @@ async function answer(
   const url = urlOf(request);
   const verdict = gate.admits(request);
   if (url === null || verdict === 'refuse') {
-    refuse(response, 403, 'Open the address that the terminal printed: it carries the key to this lab.');
+    refuse(response, 403, 'Open the address printed in the terminal: it includes the access token.');
   } else if (request.method !== 'GET' && request.method !== 'HEAD') {
-    refuse(response, 405, 'Only GET and HEAD are answered here.');
+    refuse(response, 405, 'Only GET and HEAD are supported.');
   } else if (verdict === 'exchange') {
     response.writeHead(303, { ...SECURITY_HEADERS, Location: '/', 'Set-Cookie': gate.setCookie });
     response.end();
@@ -93,7 +93,7 @@ async function answer(
 
 async function sendOffer(response: ServerResponse, file: OutgoingFile | undefined): Promise<void> {
   if (file === undefined) {
-    refuse(response, 404, 'This file was already fetched, or its offer has expired: export it again.');
+    refuse(response, 404, 'This file was already downloaded, or its link has expired: export it again.');
     return;
   }
   response.writeHead(200, { ...SECURITY_HEADERS, ...headersOf(file) });
@@ -106,7 +106,7 @@ async function sendFile(
   headOnly: boolean,
 ): Promise<void> {
   if (file === undefined) {
-    refuse(response, 404, 'There is nothing here.');
+    refuse(response, 404, 'Not found.');
     return;
   }
   const body = await readFile(file.path);
@@ -132,15 +132,11 @@ function portProblem(port: number, error: unknown): LabError {
   const code = error instanceof Error && 'code' in error ? error.code : undefined;
   const why =
     code === 'EADDRINUSE'
-      ? `Port ${port} is taken`
+      ? `Port ${port} is in use`
       : code === 'EACCES'
-        ? `Port ${port} needs an administrator's rights`
+        ? `Port ${port} needs administrator rights`
         : `Port ${port} cannot be used (${messageOf(error)})`;
-  return new LabError(
-    'bad-argument',
-    `${why}: choose another from 1024 to 65535, or 0 for any that is free.`,
-    {
-      cause: error,
-    },
-  );
+  return new LabError('bad-argument', `${why}: choose another from 1024 to 65535, or 0 for any free port.`, {
+    cause: error,
+  });
 }

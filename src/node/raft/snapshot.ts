@@ -12,7 +12,7 @@ const MAX_PART_BYTES = 8192;
 /** Leader: the follower needs entries that are gone. One that is down gets the newest snapshot when it answers again. */
 export function beginSnapshot(state: RaftState, follower: Progress): void {
   if (!isResponsive(follower, state.nowMs)) return;
-  if (state.snapshot === null) throw new Error('entries are gone, and there is no snapshot of what they did');
+  if (state.snapshot === null) throw new Error('entries were compacted, but no snapshot covers them');
   const { round } = state;
   const configuration = state.log.configurations.at(state.snapshot.index);
   const snapshot = { ...state.snapshot, configuration };

@@ -62,7 +62,8 @@ export function recover(fd: number, path: string): Recovery {
     const tornBytes = file.left;
     const content = readRecord(file, path, soundBytes, records + 1);
     if (content === 'torn') return { state: log.state(), soundBytes, tornBytes, records };
-    if (!log.apply(content)) throw corrupt(path, soundBytes, 'a record does not follow on the one before');
+    if (!log.apply(content))
+      throw corrupt(path, soundBytes, 'a record does not follow from the previous one');
     records += 1;
     soundBytes += tornBytes - file.left;
   }
@@ -83,7 +84,7 @@ function readRecord(
     throw corrupt(path, offset, "a record's header does not match its checksum");
   }
   if (header.sequence !== sequence) {
-    throw corrupt(path, offset, `record ${header.sequence} stands where record ${sequence} belongs`);
+    throw corrupt(path, offset, `found record ${header.sequence} where record ${sequence} was expected`);
   }
   if (header.length > file.left) return 'torn';
   const payload = file.read(header.length);
@@ -104,7 +105,7 @@ function corrupt(path: string, offset: number, what: string): LabError {
   return new LabError(
     'log-corrupt',
     `${path}: ${what} (at byte ${offset}). A node must not start on a log that may have lost a vote or an entry it ` +
-      'promised: put back an intact copy of the file, or wipe the disks of the whole cluster and start it afresh.',
+      'promised: restore an intact copy of the file, or wipe the disks of the whole cluster and start over.',
   );
 }
 

@@ -48,8 +48,8 @@ export class SnapshotFile {
     if (snapshot === null) {
       throw new LabError(
         'log-corrupt',
-        `${this.#path}: this snapshot does not match its checksums. Put back an intact copy of the file, or wipe the ` +
-          'disks of the whole cluster and start it afresh.',
+        `${this.#path}: this snapshot does not match its checksums. Restore an intact copy of the file, or wipe the ` +
+          'disks of the whole cluster and start over.',
       );
     }
     this.#savedIndex = snapshot.index;

@@ -287,8 +287,8 @@ function syncDirectory(path: string, io: WalIo): void {
 function lacksSnapshot(path: string): LabError {
   return new LabError(
     'log-corrupt',
-    `${path}: the log was compacted, and ${snapshotPath(path)}, which has the rest, is missing or older. Put back an intact ` +
-      'copy of it, or wipe the disks of the whole cluster and start it afresh.',
+    `${path}: the log was compacted, and ${snapshotPath(path)}, which has the rest, is missing or older. Restore an intact ` +
+      'copy of it, or wipe the disks of the whole cluster and start over.',
   );
 }
 

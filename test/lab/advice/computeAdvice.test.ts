@@ -120,6 +120,6 @@ describe('goals that no setting meets', () => {
     expect(advice({}, lossy).recommended.feasible).toBe(true);
     const { recommended, alternatives } = advice({ heartbeatsPerSecond: 8 }, lossy);
     expect(recommended.feasible).toBe(false);
-    expect(alternatives.map(({ instead }) => instead)).toContain('up to 16 heartbeats a second');
+    expect(alternatives.map(({ instead }) => instead)).toContain('up to 16 heartbeats per second');
   });
 });

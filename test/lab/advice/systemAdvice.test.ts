@@ -177,7 +177,7 @@ describe('observed elections', () => {
   it('prove nothing in ten quiet minutes', () => {
     const observed = { perDay: 0, forMs: TEN_MINUTES_MS };
     expect(adviceFor('etcd', { observed }).warnings.join()).toContain(
-      'does not rule out 532 elections a day',
+      'does not rule out 532 elections per day',
     );
     expect(adviceFor('etcd', { ...SLOW_DISK, observed }).verdict).toBe('raise');
   });
@@ -206,7 +206,7 @@ it('a change says so if the present timeouts are only assumed', () => {
   const warns = (present?: string): boolean =>
     adviceFor('etcd', { ...SLOW_DISK, ...(present !== undefined && { present }) })
       .warnings.join()
-      .includes('You gave no timeouts');
+      .includes('No timeouts were given');
   expect([warns(), warns('etcd:3.5.30'), warns('election-timeout=1000')]).toEqual([true, true, false]);
 });
 

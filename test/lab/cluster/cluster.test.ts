@@ -67,7 +67,7 @@ describe('starting', () => {
   it('tells of the first election', async () => {
     await start();
     await vi.advanceTimersByTimeAsync(300);
-    expect(texts()).toEqual(['A stands for election in term 1', 'A elected in term 1 with 5 of 5 votes']);
+    expect(texts()).toEqual(['A starts an election in term 1', 'A elected in term 1 with 5 of 5 votes']);
     expect(cluster.snapshot()).toMatchObject({ leader: 1, term: 1 });
   });
 
@@ -92,7 +92,7 @@ describe('processes', () => {
     expect(cluster.members.leader).toBe(2);
     expect(texts()).toEqual([
       'A, the leader of term 1, is killed (SIGKILL)',
-      'B stands for election in term 2',
+      'B starts an election in term 2',
       'B elected in term 2 with 4 of 5 votes, 160 ms after the crash',
     ]);
     expect(events[0]).toMatchObject({ kind: 'fault', node: 1, marker: 'crash A' });
@@ -136,7 +136,7 @@ describe('processes', () => {
     await startWithLeader();
     void perform(cluster, { type: 'crash', node: 2 });
     const first = expect(perform(cluster, { type: 'restart', node: 2 })).rejects.toThrow(
-      /B was crashed before/,
+      /B was killed before/,
     );
     void perform(cluster, { type: 'crash', node: 2 });
     await act({ type: 'restart', node: 2 });
@@ -161,11 +161,11 @@ describe('processes', () => {
     await act({ type: 'restart', node: 2 });
     expect(nodes.node(2).config!.persist).toEqual(delay);
     await act({ type: 'slowDisk', node: 2, delay: NO_DELAY });
-    expect(texts().at(-1)).toBe("B's writes take as long as its disk needs");
+    expect(texts().at(-1)).toBe("B's writes run at its disk's own speed");
     await act({ type: 'slowDisk', node: 2, delay: null });
     expect(nodes.sent.at(-1)).toMatchObject({ to: 2, message: { type: 'persist', delay: NO_DELAY } });
     expect(texts()).toContain("B's disk is slow: a durable write takes 20 ms");
-    expect(texts().at(-1)).toBe("B's disk is like the others' again");
+    expect(texts().at(-1)).toBe("B's disk matches the other nodes' again");
   });
 
   it('what keeps nothing on disk cannot be wiped', async () => {
@@ -231,7 +231,7 @@ describe('processes', () => {
     await vi.advanceTimersByTimeAsync(5);
     expect(stateOf(4)).toBe('crashed');
     expect(texts()).toEqual([
-      'D died: it sent a message that this lab does not understand (atMs: Invalid input: expected number, received string)',
+      'D died: it sent an unrecognised message (atMs: Invalid input: expected number, received string)',
     ]);
   });
 
@@ -240,10 +240,10 @@ describe('processes', () => {
     [{ type: 'restartAll' }, 'bad-argument', 'No node has crashed'],
     [{ type: 'resume', node: 1 }, 'bad-argument', 'A is not paused'],
     [{ type: 'crash', node: 6 }, 'bad-argument', 'This cluster has no node F: its nodes are A to E'],
-    [{ type: 'transfer', to: 1 }, 'bad-argument', 'A is the leader already'],
+    [{ type: 'transfer', to: 1 }, 'bad-argument', 'A is already the leader'],
     [{ type: 'rejoin', node: 2 }, 'bad-argument', 'B is not isolated'],
     [{ type: 'mend', from: 1, to: 2, both: true }, 'bad-argument', 'A and B are not cut'],
-    [{ type: 'cut', from: 2, to: 2, both: true }, 'bad-argument', 'A link has two different ends'],
+    [{ type: 'cut', from: 2, to: 2, both: true }, 'bad-argument', 'A link must connect two different nodes'],
   ])('%j is refused in words', async (action, code, words) => {
     await startWithLeader();
     await expect(act(action)).rejects.toMatchObject({
@@ -256,7 +256,7 @@ describe('processes', () => {
   it('a crashed node can neither crash again nor campaign', async () => {
     await startWithLeader();
     await act({ type: 'crash', node: 2 });
-    await expect(act({ type: 'crash', node: 2 })).rejects.toThrow('B has crashed already');
+    await expect(act({ type: 'crash', node: 2 })).rejects.toThrow('B has already crashed');
     await expect(act({ type: 'campaign', node: 2 })).rejects.toThrow('B is crashed');
     await expect(act({ type: 'transfer', to: 2 })).rejects.toThrow('B is crashed');
   });
@@ -356,7 +356,7 @@ describe('retuning', () => {
     expect(events).toMatchObject([
       {
         kind: 'retune',
-        text: 'Retuned: election timeout 150–300 ms → 200–400 ms, PreVote off → on',
+        text: 'Settings changed: election timeout 150–300 ms → 200–400 ms, PreVote off → on',
         marker: 'election timeout 200–400 ms …',
       },
     ]);
@@ -409,7 +409,7 @@ describe('retuning', () => {
     expect(timingsOf(2)).toEqual([600, 600, 320]);
     expect(timingsOf(3)).toEqual([320]);
     await expect(act({ type: 'nodeTimeout', node: 2, range: { minMs: 9, maxMs: 8 } })).rejects.toThrow(
-      'from the smaller to the larger',
+      'must not exceed the maximum',
     );
   });
 });

@@ -5,8 +5,8 @@ it('a node that caught up before its leader reported anything joins first, and v
   const membership = new ClusterMembership([1, 2, 3]);
   const told = membership.take({ voters: [1, 2, 3, 4], learners: [], committed: true }, 1);
   expect(told.map(({ text }) => text)).toEqual([
-    'D joins: it gets the log first, and has no vote yet',
-    'D has caught up and votes from now on: 4 nodes vote, 3 are a majority',
+    'D joins as a learner: it receives the log first and cannot vote yet',
+    'D has caught up and is now a voter: 4 voters, majority 3',
   ]);
   expect(membership.voters).toEqual([1, 2, 3, 4]);
 });

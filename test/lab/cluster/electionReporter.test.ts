@@ -41,7 +41,7 @@ describe('the story of a cluster', () => {
   it('tells who was elected, with how many votes, and how long after the crash', () => {
     const { story, becomes, counts } = teller();
     story.leaderLost(1000, 'the crash', A);
-    expect(becomes(1170, B, 'candidate', 42)).toEqual(['B stands for election in term 42']);
+    expect(becomes(1170, B, 'candidate', 42)).toEqual(['B starts an election in term 42']);
     counts(1170, B, B, 42);
     counts(1170.5, B, C, 42);
     counts(1171, B, D, 42);
@@ -69,7 +69,7 @@ describe('the story of a cluster', () => {
     expect(verdicts(5000)).toEqual([]);
     becomes(300, D, 'candidate', 8);
     expect(verdicts(310)).toEqual([]);
-    expect(verdicts(500)).toEqual(['Term 7 got no leader: the votes were split, B 2 and C 2 of 5']);
+    expect(verdicts(500)).toEqual(['Term 7 elected no leader: split vote, B 2 and C 2 of 5']);
     expect(verdicts(900)).toEqual([]);
   });
 
@@ -82,7 +82,7 @@ describe('the story of a cluster', () => {
       becomes(atMs, B, 'candidate', term);
       becomes(atMs + 9, C, 'candidate', term);
     }
-    expect(verdicts(800)).toEqual(['Term 7 got no leader: too few votes, B 1 and C 1 of 5']);
+    expect(verdicts(800)).toEqual(['Term 7 elected no leader: too few votes, B 1 and C 1 of 5']);
   });
 
   it('tells of an election after a pause only if it was because of it', () => {
@@ -124,7 +124,7 @@ describe('the story of a cluster', () => {
       reason: 'logBehind',
     });
     becomes(300, C, 'candidate', 8);
-    expect(verdicts(500)).toEqual(['Term 7 got no leader: there are longer logs, B 1 of 3']);
+    expect(verdicts(500)).toEqual(['Term 7 elected no leader: other logs are more up to date, B 1 of 3']);
   });
 
   it('waits for the fact that a leader was there after all', () => {
@@ -150,16 +150,16 @@ describe('the story of a cluster', () => {
     counts(3, A, B, 2);
     counts(3, A, A, 2);
     becomes(90, C, 'candidate', 3);
-    expect(verdicts(1000)).toEqual(['Term 2 got no leader: a later term came first, A 2 of 3']);
+    expect(verdicts(1000)).toEqual(['Term 2 elected no leader: a later term started first, A 2 of 3']);
   });
 
   it('tells why somebody stands who was asked to, and why a leader steps down', () => {
     const { hear } = teller();
     expect(
       hear(1, C, { type: 'roleChanged', role: 'candidate', term: 3, reason: 'leadershipTransfer' }),
-    ).toEqual(["C stands for election in term 3, at its leader's word"]);
+    ).toEqual(["C starts an election in term 3, at the leader's request"]);
     expect(hear(2, A, { type: 'transferStarted', target: C, term: 2 })).toEqual([
-      'A hands leadership to C in term 2',
+      'A transfers leadership to C in term 2',
     ]);
     expect(hear(3, A, { type: 'roleChanged', role: 'follower', term: 3, reason: 'quorumLost' })).toEqual([
       'A steps down: it has not heard from a majority',

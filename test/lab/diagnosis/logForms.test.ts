@@ -142,7 +142,7 @@ it('lines of several members without a source give the elections, and no guess',
   const findings = await findingsOf({ paste: merged(incident('etcd-17'), (line) => line).join('\n') });
   expect(findings.elections.map(({ term }) => term)).toEqual([2, 3]);
   expect(findings.elections[1]?.cause).toBe('unknown');
-  expect(findings.notes.join()).toMatch(/mixed/);
+  expect(findings.notes.join()).toMatch(/interleaved/);
 });
 
 it('JSON with sorted keys, and zap’s console format, are read', async () => {
@@ -225,7 +225,7 @@ it('a cut .gz file gives what it has, and says so', async () => {
     'm1.log': gzipSync(logs['m1']! + noise.repeat(50_000)).subarray(0, -100),
   });
   expect(inShort(findings)).toEqual(['2:m1 startup', '3:m3 leader-stall']);
-  expect(findings.notes[0]).toMatch(/m1.log was not read to its end/);
+  expect(findings.notes[0]).toMatch(/m1.log was only partly read/);
 });
 
 describe('is refused', () => {
@@ -279,7 +279,7 @@ it('of two systems, one is diagnosed and the other named', async () => {
     vault: incident('vault-01').logs['m3']!,
   });
   expect(inShort(findings)).toEqual(['2:m1 startup', '4:m3 crash']);
-  expect(findings.notes).toContainEqual(expect.stringMatching(/lines of Vault were left out/));
+  expect(findings.notes).toContainEqual(expect.stringMatching(/lines of Vault were skipped/));
 });
 
 it('members in containers of the same name stay apart', async () => {

@@ -139,7 +139,7 @@ describe('a sweep that machines share', () => {
     await share(resumed);
     expect(await bytesOf(log.folder)).toEqual(expected);
     expect(worker.said[0]).toBe(`Waiting for sweeps at ${redis.address}, as only.`);
-    expect(worker.said[1]).toMatch(/^Working on “sweep”, a sweep of \S+\.$/);
+    expect(worker.said[1]).toMatch(/^Working on “sweep”, a sweep from \S+\.$/);
   });
 
   it('is refused by a full queue', async () => {
@@ -199,7 +199,7 @@ describe('a sweep that machines share', () => {
       if (lose.mock.calls.length === 0 && log.progress.trialsDone >= 100) void lose();
     });
     expect(await share(log)).toEqual(
-      expect.arrayContaining(['The queue cannot be reached: trying again.', 'The queue is there again.']),
+      expect.arrayContaining(['The queue cannot be reached: retrying.', 'The queue is reachable again.']),
     );
     expect(lose).toHaveBeenCalledOnce();
     expect(await bytesOf(log.folder)).toEqual(expected);
@@ -213,10 +213,14 @@ describe('a sweep that machines share', () => {
     await expect
       .poll(() => log.machines?.find(({ name }) => name === 'new'))
       .toMatchObject({ problem: null, trials: expect.any(Number) as number });
-    await expect.poll(() => other.said.join(' ')).toMatch(/^.* has Raft Lab 1\.2\.3, and this is 1\.2\.2:/);
+    await expect
+      .poll(() => other.said.join(' '))
+      .toMatch(/^.* has Raft Lab 1\.2\.3, but this machine has 1\.2\.2:/);
     expect(log.machines?.find(({ name }) => name === 'old')).toMatchObject({ trials: 0 });
     stop.abort();
-    expect((await sharing).join(' ')).toContain('The worker on old has Raft Lab 1.2.2, and this is 1.2.3');
+    expect((await sharing).join(' ')).toContain(
+      'The worker on old has Raft Lab 1.2.2, but this machine has 1.2.3',
+    );
   });
 
   it('takes no notice of what no worker would say', async () => {
@@ -237,8 +241,8 @@ describe('a sweep that machines share', () => {
     await other.sadd('raft-lab:workers', 'junk');
     const said = (await sharing).join(' ');
     other.disconnect();
-    expect(said).toContain('Something in the queue is no answer of a worker: it is cut off.');
-    expect(said).toContain('Something in the queue is of another sweep: it came from x.');
+    expect(said).toContain('The queue contains an invalid worker response: it is truncated.');
+    expect(said).toContain('The queue contains a result for another sweep, from x.');
     expect(await bytesOf(log.folder)).toEqual(expected);
   });
 

@@ -71,7 +71,7 @@ describe.runIf(hasRedis())('a queue with TLS and its own certificate', () => {
   it('is chosen in the window with a pasted path', async () => {
     const machines = new SweepMachines();
     await expect(machines.choose({ address, caFile: key })).rejects.toThrow('has no PEM certificate');
-    await expect(machines.choose({ address, caFile: 'queue.crt' })).rejects.toThrow('not a full path');
+    await expect(machines.choose({ address, caFile: 'queue.crt' })).rejects.toThrow('not an absolute path');
     expect(machines.queue).toBeNull();
     expect(await machines.choose({ address, caFile: `"${certificate}"` })).toBe(address);
   });

@@ -75,7 +75,7 @@ it('a new node has the first free letter, leaves no gap, and is the 25th at most
   expect([[1, 2, 3], [1, 3, 5], [2]].map((servers) => firstFreeId({ servers }))).toEqual([4, 2, 1]);
   const gaps = cluster({ servers: [1, 3, 5] });
   expect(whyImpossible({ type: 'add', node: 4 }, gaps)).toBeNull();
-  expect(whyImpossible({ type: 'add', node: 3 }, gaps)?.message).toBe('C is in the cluster already.');
+  expect(whyImpossible({ type: 'add', node: 3 }, gaps)?.message).toBe('C is already in the cluster.');
   expect(whyImpossible({ type: 'add', node: 9 }, gaps)?.message).toContain('The next node is F');
   expect(whyImpossible({ type: 'add', node: null }, cluster({ servers: serverIds(24) }))).toBeNull();
   expect(whyImpossible({ type: 'add', node: null }, cluster({ servers: serverIds(25) }))?.message).toContain(

@@ -70,7 +70,7 @@ describe('what to expect of leader crashes', () => {
   it('tells nothing of a handful of elections: all of them may be split', () => {
     const { simulated, assumptions, theory } = computePrediction(requestFor({}, 100_000), null, -1);
     expect(simulated).toBeNull();
-    expect(assumptions.at(-1)).toBe('no simulation (there was time for too few elections: 1)');
+    expect(assumptions.at(-1)).toBe('no simulation (too few elections finished in time: 1)');
     expect(theory.splitProbability).not.toBeNull();
   });
 
@@ -81,7 +81,7 @@ describe('what to expect of leader crashes', () => {
   it('says why nothing is simulated where no leader lasts', () => {
     const { simulated, assumptions } = computePrediction(requestFor({ heartbeatMs: 5000 }), null);
     expect(simulated).toBeNull();
-    expect(assumptions.at(-1)).toMatch(/No leader lasts until its crash/);
+    expect(assumptions.at(-1)).toMatch(/No leader lasts until the scheduled crash/);
   });
 
   it('gives up elections that nobody can win, and counts them as capped', () => {
@@ -196,7 +196,7 @@ describe('the running cluster tells what its machine adds', () => {
   it('says so while it has not seen a durable write', () => {
     const assumed = (durability: ClusterSettings['durability'], running: RunningCluster | null): string =>
       computePrediction(requestFor({ durability }, 0), running).assumptions.join();
-    expect(assumed('fsync', runningWith(0, {}))).toContain('no time for durable writes');
+    expect(assumed('fsync', runningWith(0, {}))).toContain('instant durable writes');
     expect(assumed('fsync', runningWith(0, { persistMs: 3 }))).not.toContain('durable writes');
     expect(assumed('memory', runningWith(0, {}))).not.toContain('durable writes');
     expect(assumed('fsync', null)).not.toContain('durable writes');
@@ -235,7 +235,7 @@ describe('a cluster of which not all take part', () => {
     const running = { ...runningWith(15, {}), absent: 1, leftOut: ['C 50–60 ms'] };
     const assumed = (nodes: number) =>
       computePrediction(requestFor({ nodes }, 0), running).assumptions.join();
-    expect(assumed(5)).toContain('all alike, although C 50–60 ms');
+    expect(assumed(5)).toContain('identical servers and links, although C 50–60 ms');
     expect(assumed(7)).toBe(
       computePrediction(requestFor({ nodes: 7 }, 0), runningWith(15, {})).assumptions.join(),
     );

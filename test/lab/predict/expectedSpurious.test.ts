@@ -53,7 +53,7 @@ describe('the elections for nothing that settings let one expect', () => {
   it('are not known, and it says why, until the running cluster has shown how late a heartbeat may be', () => {
     expect(expectedSpurious(DEFAULT_SETTINGS, running(null))).toMatchObject({
       rate: null,
-      basis: [expect.stringContaining('Too few heartbeats were answered')],
+      basis: [expect.stringContaining('Too few heartbeats have been answered')],
     });
     expect(expectedSpurious(settingsWith({ loss: 1 }), null)).toMatchObject({
       rate: null,
@@ -65,14 +65,14 @@ describe('the elections for nothing that settings let one expect', () => {
     const basisOf = (more: Partial<RunningCluster>) =>
       expectedSpurious(DEFAULT_SETTINGS, { ...running(2), ...more }).basis.join(' ');
     expect(basisOf({})).not.toContain('As if');
-    expect(basisOf({ absent: 1 })).toContain('This assumes that all servers run.');
+    expect(basisOf({ absent: 1 })).toContain('This assumes that all servers are running.');
   });
 
   it('are not known where links differ: a slow one, whose delay is constant, would look like late heartbeats', () => {
     const leftOut = ['A→B delay 40 ms'];
     expect(expectedSpurious(DEFAULT_SETTINGS, { ...running(2), leftOut })).toEqual({
       rate: null,
-      basis: ['Only known if nodes and links are alike. Here: A→B delay 40 ms.'],
+      basis: ['Known only when all nodes and links are identical. Here: A→B delay 40 ms.'],
     });
   });
 

@@ -151,8 +151,8 @@ describe('cold-start', () => {
       live.nodes.node(3).die(1, null);
     });
     await passing(live.run({ kind: 'cold-start', trials: 1 }));
-    expect(live.texts).toContain('C died: its process ended with exit code 1');
-    expect(live.texts).toContain('Trial 0 starts over: C died');
+    expect(live.texts).toContain('C died: its process exited with code 1');
+    expect(live.texts).toContain('Retrying trial 0: C died');
     expect(live.trials).toMatchObject([{ trial: 0, alive: 5 }]);
   });
 });
@@ -283,7 +283,7 @@ describe('conditions', () => {
     const told = live.nodes.sent.flatMap(({ message }) => (message.type === 'links' ? [message.links] : []));
     expect(told[0]).toMatchObject([{ lossBursts }, { lossBursts }, { lossBursts }, { lossBursts }]);
     expect(told.at(-1)).toMatchObject([1, 2, 3, 4].map(() => ({ lossBursts: null })));
-    expect(live.texts).toContain('Every link has bursts of loss, 20 ms long, 1000 ms apart, 50% lost');
+    expect(live.texts).toContain('Every link has loss bursts, 20 ms long, 1000 ms apart, 50% lost');
   });
 
   it('disks, links and servers that are to be slow, cut or down are so in each trial, and as before after the run', async () => {
@@ -336,7 +336,7 @@ describe('conditions', () => {
     await on();
     const timeline = [{ atMs: 20, action: { type: 'resume', node: 3 } }];
     await passing(live.run({ trials: 1, conditions: { timeline } }));
-    expect(live.texts).toContain("The fault schedule's resume at 20 ms is left out: C is not paused");
+    expect(live.texts).toContain("The fault schedule's resume at 20 ms was skipped: C is not paused");
     expect(live.trials).toHaveLength(1);
   });
 });
@@ -378,11 +378,11 @@ describe('whatever the kind', () => {
   it('too small a cluster is refused in words that fit the kind', async () => {
     await on({ nodes: 2 });
     await expect(passing(live.run({ kind: 'leader-partition' }))).rejects.toThrow(
-      'Cutting off the leader needs 3 nodes at least: the others must have a majority to elect a new one.',
+      'Isolating the leader needs at least 3 nodes: the others must have a majority to elect a new one.',
     );
     await passing(perform(live.cluster, { type: 'crash', node: 2 }));
     await expect(passing(live.run({ kind: 'steady' }))).rejects.toThrow(
-      'This needs 2 running nodes of 2: without a majority nobody can lead.',
+      'This needs 2 running nodes of 2: without a majority, no leader can be elected.',
     );
   });
 });

@@ -159,7 +159,7 @@ describe('measuring on a live cluster', () => {
       return push(...sent);
     };
     await passing(live.run({ trials: 2 }));
-    expect(texts).toContain('Trial 0 starts over: an election began before the crash');
+    expect(texts).toContain('Retrying trial 0: an election began before the crash');
     expect(live.trials.map(({ trial, oldLeader, startedOver }) => [trial, oldLeader, startedOver])).toEqual([
       [0, 3, 1],
       [1, 1, 0],
@@ -178,9 +178,9 @@ describe('measuring on a live cluster', () => {
       return push(...sent);
     };
     await expect(passing(live.run())).rejects.toThrow(
-      'Trial 0 started over 25 times, the last time because an election began before the crash',
+      'Trial 0 was retried 25 times, the last time because an election began before the crash',
     );
-    expect(texts.filter((text) => text.startsWith('Trial 0 starts over'))).toHaveLength(25);
+    expect(texts.filter((text) => text.startsWith('Retrying trial 0:'))).toHaveLength(25);
     expect(progress.at(-1)).toMatchObject({ state: 'failed', done: 0 });
     expect([live.discarded, live.finished]).toEqual([true, []]);
   });
@@ -190,7 +190,7 @@ describe('measuring on a live cluster', () => {
       nodes.node(5).die(1, null);
     });
     await passing(live.run({ trials: 2 }));
-    expect(texts).toContain('Trial 0 starts over: E died');
+    expect(texts).toContain('Retrying trial 0: E died');
     expect(live.trials.map(({ trial, alive }) => [trial, alive])).toEqual([
       [0, 4],
       [1, 4],

@@ -40,7 +40,7 @@ describe('a lab that was suspended', () => {
     expect(Math.max(...live.trials.map(({ downtimeMs }) => downtimeMs!))).toBeLessThan(200);
     expect(summary.startedOver).toBe(1);
     expect(live.texts).toContainEqual(
-      expect.stringMatching(/^Trial 1 starts over: the lab was suspended for 65/),
+      expect.stringMatching(/^Retrying trial 1: the lab was suspended for 65/),
     );
   });
 

@@ -102,7 +102,7 @@ describe('a longer timeout', () => {
 });
 
 describe('no change is advised', () => {
-  const unknown = election('unknown', { wouldDecide: 'The log of m1 would decide.' });
+  const unknown = election('unknown', { wouldDecide: 'The log of m1 would settle this.' });
   it.each([
     ['without elections', findingsOf([]), /^These logs give no reason/, /^$/],
     [
@@ -139,7 +139,7 @@ describe('no change is advised', () => {
     [
       'for NATS',
       findingsOf([election('follower-stall'), stalled(6000)], { system: 'nats', ...NO_SETTINGS }),
-      /has no settings/,
+      /has no timeout settings/,
       /NATS has no PreVote/,
     ],
   ])('%s', (_, findings, headline, action) => {
@@ -221,7 +221,7 @@ describe('the current settings', () => {
     const remedy = remedyFor(findingsOf([stalled(3000)]), [file('ETCD_ELECTION_TIMEOUT=5000')]);
     expect(remedy.current).toMatchObject({ source: 'logs', survivesPauseMs: 800 });
     expect(remedy.notes[0]).toMatch(
-      /^etcd.env gives election-timeout 5000 ms.* the logs show election-timeout 1000 ms/,
+      /^etcd.env sets election-timeout 5000 ms.* the logs show election-timeout 1000 ms/,
     );
     expect(remedy.otherFiles).toMatchObject([{ usedAs: null }]);
   });

@@ -106,5 +106,5 @@ it('there is no timeline of a trial that a run was stopped before', async () => 
   const runId = await run(simulated({ trials: 5 }));
   const some = (await loadTrials(runsFolder, runId)).slice(0, 2);
   await writeFile(join(runsFolder, runId, 'trials.csv'), RECORDS_HEADER + formatTrials(some));
-  await expect(traced(runId, 3)).rejects.toThrow('There is no trial 3 in this run: it ended before.');
+  await expect(traced(runId, 3)).rejects.toThrow('There is no trial 3 in this run: the run ended earlier.');
 });

@@ -60,9 +60,7 @@ describe('the report of several runs', () => {
     const request = { runIds, baseline: runIds[0]!, trials: 'all' as const };
     const page = comparisonReportPage(await readComparisonReport(folder, request, BY));
     requireWellFormed(page);
-    expect(page).toContain(
-      'Spurious elections are 3 times as frequent: 150 in 1800.0 s against 50 in 1800.0 s',
-    );
+    expect(page).toContain('Spurious elections are 3 times as frequent: 150 in 1800.0 s vs 50 in 1800.0 s');
     expect(page).toContain('300 per hour (254–352)');
   });
 
@@ -70,7 +68,7 @@ describe('the report of several runs', () => {
     const runIds = [await recorded('a', 150), await recorded('b', 150)];
     const request = { runIds, baseline: runIds[1]!, trials: 'clean' as const };
     const page = comparisonReportPage(await readComparisonReport(folder, request, BY));
-    expect(page).toMatch(/2 runs with\s+90 trials,\s+without those with a late timer/);
+    expect(page).toMatch(/2 runs with\s+90 trials,\s+excluding those with a late timer/);
     expect(page).toContain(`--baseline ${runIds[1]!} --clean`);
   });
 

@@ -89,15 +89,15 @@ describe('the report of a run', () => {
 
   it('says how many attempts at trials started over', async () => {
     const trials = TRIALS.map((trial) => ({ ...trial, startedOver: trial.trial === 3 ? 2 : 0 }));
-    expect(wordsOf(await pageOf({}, trials))).toContain('2 attempts at a trial were spoiled');
-    expect(wordsOf(await pageOf())).not.toContain('spoiled');
+    expect(wordsOf(await pageOf({}, trials))).toContain('2 trial attempts were invalidated');
+    expect(wordsOf(await pageOf())).not.toContain('invalidated');
   });
 
   it('gives the answer first: the rate with its n and interval, and downtime, beside what was predicted', async () => {
     const words = wordsOf(await pageOf());
-    expect(words).toMatch(/Split-vote rate 5\.0 % 95% interval 2\.7–9\.0% predicted \d/);
-    expect(words).toMatch(/Median downtime 250 ms 95% interval 235–265 ms predicted \d/);
-    expect(words).toContain('Votes were split in 10 of 200 leader crashes.');
+    expect(words).toMatch(/Split-vote rate 5\.0 % 95% CI 2\.7–9\.0% predicted \d/);
+    expect(words).toMatch(/Median downtime 250 ms 95% CI 235–265 ms predicted \d/);
+    expect(words).toContain('A split vote occurred in 10 of 200 leader crashes.');
     expect(words.indexOf('Split-vote rate')).toBeLessThan(words.indexOf('Settings'));
   });
 
@@ -147,7 +147,7 @@ describe('the report of a run', () => {
     const words = wordsOf(await pageOf());
     expect(words).toContain('late by more than 7.5 ms');
     expect(words).toContain('195 of 200 trials are clean. Nothing was dropped.');
-    expect(words).toContain('All trials, and the clean ones on their own all 200 clean 195');
+    expect(words).toContain('All trials and clean trials only all 200 clean 195');
   });
 
   it('says that a trial was capped, and gives no mean then', async () => {
@@ -168,7 +168,7 @@ describe('the report of a run', () => {
 
   it('says of a simulation with which version its trials are the same again', async () => {
     const words = wordsOf(await pageOf({ engine: 'simulation' }));
-    expect(words).toContain('and run it: with Raft Lab 0.1.0, the trials will be the same to the byte.');
+    expect(words).toContain('and run it: with Raft Lab 0.1.0, the trials will be byte-for-byte identical.');
   });
 
   it('of an imported run tells no setting, machine or repetition that its CSV does not', async () => {
@@ -180,8 +180,8 @@ describe('the report of a run', () => {
       expect(words).toContain('· imported 21 November 2026');
       expect(words).toMatch(/Client load n\/a .* Outage n\/a .* Time cap n\/a/);
       expect(words).toContain('does not have all settings');
-      expect(words).toContain('Where it is from Run 2026-01-02T03-04-05Z-there File wide area');
-      expect(words).not.toMatch(/to the byte|same schedule|Processor/);
+      expect(words).toContain('Origin Run 2026-01-02T03-04-05Z-there File wide area');
+      expect(words).not.toMatch(/byte-for-byte identical|same schedule|CPU/);
     }
   });
 
@@ -208,13 +208,13 @@ describe('the report of a run', () => {
   it('of a run without a trial says that there is nothing to say', async () => {
     const page = await pageOf({}, []);
     requireWellFormed(page);
-    expect(wordsOf(page)).toContain('No trial of this run was finished');
+    expect(wordsOf(page)).toContain('This run has no completed trials');
     expect(page).not.toMatch(/NaN|Infinity|undefined/);
   });
 
   it('of nothing seen gives the upper bound, never 0% alone', async () => {
     const trials = TRIALS.map((trial) => ({ ...trial, splitTerms: 0, firstTermSplit: false }));
-    expect(wordsOf(await pageOf({}, trials))).toContain('no vote was split: the rate is at most 1.9%');
+    expect(wordsOf(await pageOf({}, trials))).toContain('there was no split vote: the rate is at most 1.9%');
   });
 
   it('of a steady run speaks of spurious elections, and not of downtime', async () => {
@@ -239,7 +239,7 @@ describe('the report of a run', () => {
   it('of many trials draws some hundred of them, and says so', async () => {
     const many = Array.from({ length: 5000 }, (_, trial) => ({ ...TRIALS[trial % 99]!, trial }));
     const page = await pageOf({ engine: 'simulation', trials: 5000 }, many);
-    expect(wordsOf(page)).toContain('1500 of 5000 trials, evenly chosen');
+    expect(wordsOf(page)).toContain('1500 of 5000 trials, evenly sampled');
     expect(page.length).toBeLessThan(400_000);
   });
 });
@@ -256,7 +256,7 @@ it.each(['etcd', 'nats', 'ovsdb'] as const)(
     const page = await pageOf({ system, cluster: usualSettings(system) }, clean);
     expect(page).toContain(`processes of ${SYSTEMS[system].name}`);
     expect(
-      /.{20}(\bUDP\b|same (Raft )?core|datagram|No timer that|Infinity).{20}/s.exec(page)?.[0],
+      /.{20}(\bUDP\b|same (Raft )?core|datagram|No relevant timer|Infinity).{20}/s.exec(page)?.[0],
     ).toBeUndefined();
   },
 );

@@ -81,7 +81,7 @@ describe('a run whose trials.csv is', () => {
     const { summary, damage } = await listed();
     expect(summary).toMatchObject({ trials: 22, downtimeMs: { max: 121 } });
     expect(damage).toMatchObject({ trialsLeft: 22, settings: 'whole' });
-    expect(damage?.words).toBe('trials.csv is cut off: 22 of 30 trials are left.');
+    expect(damage?.words).toBe('trials.csv is truncated: 22 of 30 trials are left.');
   });
 
   it('cut off is told also of runs from before its length was written down', async () => {

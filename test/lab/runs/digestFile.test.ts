@@ -79,6 +79,6 @@ describe('the digest of a run', () => {
   it('names the line of the CSV that cannot be read', async () => {
     const rows = formatTrials(trials(30)).replace(/^(?:.*\r\n){12}/, (lines) => `${lines}x,y\r\n`);
     await writeFile(join(folder, 'trials.csv'), RECORDS_HEADER + rows);
-    await expect(digestOfRun(folder)).rejects.toThrow(/Line 14 has 2 fields, and the header has \d+\./);
+    await expect(digestOfRun(folder)).rejects.toThrow(/Line 14 has 2 fields, but the header has \d+\./);
   });
 });

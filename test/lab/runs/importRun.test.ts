@@ -187,9 +187,9 @@ describe('nothing is left of an import', () => {
     ['an empty file', '', /is empty/],
     ['a file without trials', RECORDS_HEADER, /no trials/],
     [
-      'a trial that appears twice',
+      'a trial that is there twice',
       RECORDS_HEADER + good + good,
-      /Line 3, column trial: there is a trial 0 above/,
+      /Line 3, column trial: trial 0 already appears above/,
     ],
     ['two runs in one file', csvOf([trialWith(), trialWith({ trial: 1, seed: 2 })]), /Line 3, column seed/],
     [

@@ -154,7 +154,7 @@ describe('a trials CSV from elsewhere', () => {
     ['no trials', RECORDS_HEADER, /no trials/],
     ['a torn last row', csvOf(rows(3)).slice(0, -60), /Line 4 has \d+ fields/],
     ['a word for a number', csvOf(rows(3)).replace(',201,', ',soon,'), /Line 3, column downtime_ms/],
-    ['a trial twice', csvOf([...rows(2), ...rows(1)]), /Line 4, column trial: there is a trial 0 above/],
+    ['a trial twice', csvOf([...rows(2), ...rows(1)]), /Line 4, column trial: trial 0 already appears above/],
     [
       'a delay of which it has only the median',
       csvOf(rows(2, { latency: 'empirical(n=500 median=0.4)+1%:200' })),
@@ -168,7 +168,7 @@ describe('a trials CSV from elsewhere', () => {
     [
       'two runs in one file',
       csvOf([...rows(2), trialWith({ trial: 2, nodes: 7 })]),
-      /Line 4, column nodes: 7, and 5 above/,
+      /Line 4, column nodes: 7 differs from 5 above/,
     ],
   ])('with %s is refused with its place, and nothing is written', async (_, text, words) => {
     await expect(bring(text)).rejects.toMatchObject({ code: 'bad-file' });
@@ -205,19 +205,21 @@ describe('runs beside each other', () => {
     expect(compared.settings).toEqual([{ name: 'election timeout', values: ['150–200 ms', '150–300 ms'] }]);
     const [difference] = compared.differences;
     expect(difference?.medianMs.value).toBe(300);
-    expect(difference?.words[0]).toMatch(/^The median is 300 ms longer \(95% 2\d\d to 3\d\d ms\)\.$/);
-    expect(difference?.words[1]).toMatch(/^The split-vote rates cannot be told apart at n = 200 \(95% −/);
+    expect(difference?.words[0]).toMatch(/^The median is 300 ms longer \(95% CI 2\d\d to 3\d\d ms\)\.$/);
+    expect(difference?.words[1]).toMatch(
+      /^The split-vote rates cannot be distinguished at n = 200 \(95% CI −/,
+    );
     expect(difference?.words[2]).toMatch(
-      /^The distributions of downtime differ \(KS 1\.000, 5% limit 0\.136\)\.$/,
+      /^The downtime distributions differ \(KS 1\.000, 5% limit 0\.136\)\.$/,
     );
   });
 
   it.each([
-    ['that they are the same where they are', {}, 'The distributions of downtime are the same at n = 50.'],
+    ['that they are the same where they are', {}, 'The downtime distributions are identical at n = 50.'],
     [
       'no such thing of trials that were capped, whose downtimes nobody knows',
       { outcome: 'capped', downtimeMs: null },
-      'The distributions of downtime cannot be told apart at n = 50 (KS 0.000, 5% limit 0.272).',
+      'The downtime distributions cannot be distinguished at n = 50 (KS 0.000, 5% limit 0.272).',
     ],
   ] as const)('say of downtimes %s', async (_, last, words) => {
     const trials = rows(50).map((trial, i) => (i === 49 ? { ...trial, ...last } : trial));
@@ -261,34 +263,34 @@ describe('runs beside each other', () => {
     expect(first?.words).toHaveLength(2);
     const [back, calmBoth] = await against(one);
     expect(back?.words[0]).toBe(first?.words[0]);
-    expect(calmBoth?.words[0]).toBe('Both had a leader all the time.');
+    expect(calmBoth?.words[0]).toBe('Both runs had a leader throughout.');
   });
 
   it.each([
-    [0, 0, null, 'Neither had a spurious election: 0 in 50.0 s against 0 in 100.0 s.'],
+    [0, 0, null, 'Neither had a spurious election: 0 in 50.0 s vs 0 in 100.0 s.'],
     [
       1,
       2,
       1,
-      'The rates of spurious elections cannot be told apart: 1 in 50.0 s against 2 in 100.0 s (ratio 95% 0.017 to 19).',
+      'The spurious-election rates cannot be distinguished: 1 in 50.0 s vs 2 in 100.0 s (ratio 95% CI 0.017 to 19).',
     ],
     [
       8,
       2,
       8,
-      'Spurious elections are 8 times as frequent: 8 in 50.0 s against 2 in 100.0 s (ratio 95% 1.6 to 77).',
+      'Spurious elections are 8 times as frequent: 8 in 50.0 s vs 2 in 100.0 s (ratio 95% CI 1.6 to 77).',
     ],
     [
       0,
       10,
       0,
-      'Spurious elections are 0 times as frequent: 0 in 50.0 s against 10 in 100.0 s (ratio 95% 0 to 0.89).',
+      'Spurious elections are 0 times as frequent: 0 in 50.0 s vs 10 in 100.0 s (ratio 95% CI 0 to 0.89).',
     ],
     [
       8,
       0,
       null,
-      'Spurious elections are more frequent: 8 in 50.0 s against 0 in 100.0 s (ratio 95% at least 3.4).',
+      'Spurious elections are more frequent: 8 in 50.0 s vs 0 in 100.0 s (ratio 95% CI at least 3.4).',
     ],
   ] as const)(
     'of calm clusters compare their rates of spurious elections: %i against %i',

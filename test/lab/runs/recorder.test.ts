@@ -193,7 +193,7 @@ describe('errors for people', () => {
     await writeFile(join(runsFolder, 'file'), '');
     const attempt = RunRecorder.create(join(runsFolder, 'file', 'runs'), experiment, BY);
     await expect(attempt).rejects.toBeInstanceOf(LabError);
-    await expect(attempt).rejects.toThrow(/Cannot write to .* Choose a folder/);
+    await expect(attempt).rejects.toThrow(/Cannot write to .* Choose a writable folder/);
   });
 });
 

@@ -52,7 +52,7 @@ describe('the traces of a run', () => {
     expect(second.hasRoom).toBe(false);
     await second.append(trace(1));
     expect(await loadTrace(runs, 'run-2', 0)).toEqual(trace(0));
-    await expect(loadTrace(runs, 'run-2', 1)).rejects.toThrow('no timeline was kept');
+    await expect(loadTrace(runs, 'run-2', 1)).rejects.toThrow('No timeline was saved');
   });
 
   it('are cut where a run goes on: what is of later trials, or half a line', async () => {
@@ -66,11 +66,11 @@ describe('the traces of a run', () => {
     await after.append({ ...trace(3), nodes: 7 });
     for (const trial of [1, 2]) expect(await loadTrace(runs, 'run-1', trial)).toEqual(trace(trial));
     expect(await loadTrace(runs, 'run-1', 3)).toMatchObject({ nodes: 7 });
-    for (const trial of [0, 13]) await expect(loadTrace(runs, 'run-1', trial)).rejects.toThrow('no timeline');
+    for (const trial of [0, 13]) await expect(loadTrace(runs, 'run-1', trial)).rejects.toThrow('No timeline');
   });
 
   it('say so where a trial’s was not kept', async () => {
-    const notKept = 'Of trial 2 no timeline was kept';
+    const notKept = 'No timeline was saved for trial 2';
     await expect(loadTrace(runs, 'run-1', 2)).rejects.toThrow(notKept);
     await (await TraceRecorder.open(join(runs, 'run-1'))).close();
     await expect(loadTrace(runs, 'run-1', 2)).rejects.toThrow(notKept);

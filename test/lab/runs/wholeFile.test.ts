@@ -31,6 +31,6 @@ it('lets two write at once: one of both stands, whole', async () => {
 it('leaves what was there, and nothing half written, when it fails', async () => {
   const path = join(folder, 'taken');
   await mkdir(join(path, 'by-a-folder'), { recursive: true });
-  await expect(writeWhole(path, 'text')).rejects.toThrow(/^Cannot write to .* with room on its disk\.$/);
+  await expect(writeWhole(path, 'text')).rejects.toThrow(/^Cannot write to .* with free disk space\.$/);
   expect(await readdir(folder)).toEqual(['taken']);
 });

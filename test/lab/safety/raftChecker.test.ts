@@ -29,7 +29,7 @@ describe('from hand-written events', () => {
   it('finds two logs that have another command at the same index and term', () => {
     const checker = check([wrote('A', 1, 5), wrote('B', 1, 3), wrote('B', 4, 5, 7)]);
     const { text, events } = violationOf(checker, 'logMatching');
-    expect(text).toBe('A and B both have an entry of term 1 at index 4, with another command');
+    expect(text).toBe('A and B both have an entry of term 1 at index 4, with different commands');
     // What both have alike is taken for granted.
     expect(events).toHaveLength(4);
   });

@@ -64,7 +64,7 @@ describe('trials split into parts', () => {
 
   it('whatever cannot be simulated ends it with its reason', async () => {
     await expect(simulate(simulationOf(50, { heartbeatMs: 5000 }), { threads: 2 })).rejects.toThrow(
-      /^No leader lasts until its crash/,
+      /^No leader lasts until the scheduled crash/,
     );
   });
 

@@ -143,7 +143,7 @@ describe('a simulated run', () => {
 
   it('needs a majority without its leader, as a real one', async () => {
     const experiment = experimentOf({ cluster: { ...DEFAULT_SETTINGS, nodes: 2 } });
-    await expect(run(experiment)).rejects.toThrow(/needs 3 nodes at least/);
+    await expect(run(experiment)).rejects.toThrow(/needs at least 3 nodes/);
   });
 
   it('that loses too many heartbeats is told to lose fewer', async () => {

@@ -55,7 +55,7 @@ describe('measured downtimes beside predicted ones', () => {
 
   it('a cluster that is faster is said to be', () => {
     expect(agreementOf(measured(400, 3, -20), PREDICTED).downtimeInWords).toMatch(
-      /the cluster is faster than the model by [12]\d(\.\d)? ms at p(50|99) \(95% [\d.]+ to [\d.]+ ms\)$/,
+      /the cluster is faster than the model by [12]\d(\.\d)? ms at p(50|99) \(95% CI [\d.]+ to [\d.]+ ms\)$/,
     );
   });
 
@@ -63,7 +63,7 @@ describe('measured downtimes beside predicted ones', () => {
     // As the prediction, but that nothing lies between 225 and 250 ms.
     const downtimesMs = uniform(2000, 4).map((ms) => (ms > 225 && ms < 248 ? 225 : ms));
     const { downtimeInWords } = agreementOf({ ...measured(2000, 4), downtimesMs }, PREDICTED);
-    expect(downtimeInWords).toMatch(/: 4[789](\.\d)?% take at most 225 ms, of the model 2[456](\.\d)?%$/);
+    expect(downtimeInWords).toMatch(/: 4[789](\.\d)?% take at most 225 ms, vs 2[456](\.\d)?% in the model$/);
   });
 
   it('are too few to tell below twenty, unless the difference shows all the same', () => {
@@ -119,7 +119,7 @@ describe('measured split votes beside the predicted rate', () => {
     [0, 100, 0, 'agree (0% predicted, within 0–3.7%, n = 100)'],
     [20, 20, 1, 'agree (100% predicted, within 83.9–100%, n = 20)'],
     [19, 19, 1, 'too few trials to tell (100% predicted; 83.2–100%, n = 19)'],
-    [1, 100, null, 'nothing predicted to compare with'],
+    [1, 100, null, 'no prediction to compare with'],
   ])('%i of %i, predicted %s: %s', (successes, n, predicted, expected) => {
     expect(words(successes, n, predicted)).toBe(expected);
   });

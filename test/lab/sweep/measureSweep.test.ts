@@ -91,7 +91,7 @@ describe('a sweep of real processes', () => {
     }
     const without = await run(sweepOf());
     await expect(traceTrial(folders, { sweepId: without.sweepId, cell: 0, trial: 0 })).rejects.toThrow(
-      /no timeline was kept/,
+      /No timeline was saved/,
     );
   });
 

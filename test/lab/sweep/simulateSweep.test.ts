@@ -196,7 +196,7 @@ describe('a simulated sweep', () => {
     const page = await exported('report');
     requireWellFormed(page);
     expect(page.match(/<figure>/g)).toHaveLength(4);
-    expect(page).toMatch(/The split-vote rate goes from .* at .* to/);
+    expect(page).toMatch(/The split-vote rate ranges from .* at .* to/);
     expect(page).not.toMatch(/<script|(?:src|href)=|NaN|undefined/);
     await expect(loadSweep(folder, '../elsewhere')).rejects.toThrow(/There is no sweep/);
   });

@@ -98,7 +98,7 @@ describe('a cell with trials out of order', () => {
     const [duplicated] = await read();
     const resumed = await resume();
     expect(resumed.repairs).toEqual([
-      expect.stringMatching(/^cell-0001 had duplicated trials.* from trial 7\./),
+      expect.stringMatching(/^cell-0001 had duplicate trials.* from trial 7\./),
     ]);
     await runSweep(resumed, HERE);
     expect(await read()).toEqual(whole);

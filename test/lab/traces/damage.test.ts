@@ -19,7 +19,7 @@ describe('one file', () => {
       isCut: true,
       error: null,
       truncatedNodes: ['n1', 'n2'],
-      warnings: ['a, line 3: the last line is cut off and was ignored.'],
+      warnings: ['a, line 3: the last line is truncated and was ignored.'],
       report: { violations: [{ property: 'electionSafety' }] },
     });
   });

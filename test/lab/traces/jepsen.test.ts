@@ -76,7 +76,7 @@ describe('a history in EDN', () => {
     ['{:process 1, :type :invoke, :f :write, :value 1, :value 2}\n', ':value twice'],
     [edn('1 invoke write [1)'), 'do not match'],
     [edn('1 invoke write "\\q"'), 'not valid EDN'],
-    [edn('1 invoke cas 3'), ':cas takes [from to], not 3'],
+    [edn('1 invoke cas 3'), ':cas expects [from to], not 3'],
     [edn('1 invoke append 3'), 'values are strings'],
     [edn('1 ok read 1'), 'has not invoked'],
     [edn(`1 invoke write ${'['.repeat(100)}`), '100 levels of nesting'],
@@ -93,7 +93,7 @@ describe('a history in EDN', () => {
   });
 
   it.each([
-    [['0 invoke write 1', '0 invoke write 2'], 'before that of line 1 completes'],
+    [['0 invoke write 1', '0 invoke write 2'], 'before the one on line 1 completes'],
     [['0 invoke write 1', '0 ok read 1'], 'does not match'],
     [['0 invoke write 1', '0 ok write 2'], 'does not match'],
     [['0 invoke read [1 nil]', '0 ok read [2 5]'], 'does not match'],
@@ -158,7 +158,7 @@ describe('values', () => {
       '3: 0 calls get k',
       '4: 0 reads no value',
       '5: 0 calls delete k',
-      '6: 0 is answered',
+      '6: 0 gets a response',
       '7: 0 calls append "a" to k',
     ]);
   });

@@ -82,7 +82,7 @@ describe('a trace', () => {
   });
 
   it.each([
-    ['{"type":"voted"', /^trace.jsonl, line 2: this is no JSON: /],
+    ['{"type":"voted"', /^trace.jsonl, line 2: this is not valid JSON: /],
     ['[1]', 'trace.jsonl, line 2: expected fields.'],
     ['{"type":"vote","node":"a"}', /^trace.jsonl, line 2: type: expected started, crashed, .* or gaveUp\.$/],
     ['{"type":"voted","node":"a","term":1}', 'trace.jsonl, line 2: candidate: missing, expected text.'],
@@ -99,14 +99,8 @@ describe('a trace', () => {
       '{"type":"applied","node":"b","index":2}',
       'trace.jsonl, line 2: b applies entry 2, but its log ends at 0.',
     ],
-    [
-      '{"type":"answered","client":"c"}',
-      'trace.jsonl, line 2: client c has an answer, but nothing that it waits for.',
-    ],
-    [
-      'x'.repeat(4_000_001),
-      'trace.jsonl, line 2: it is longer than 4 MB. A trace has one event on each line.',
-    ],
+    ['{"type":"answered","client":"c"}', 'trace.jsonl, line 2: client c has a response but no pending call.'],
+    ['x'.repeat(4_000_001), 'trace.jsonl, line 2: it is longer than 4 MB. A trace has one event per line.'],
   ])('is refused with the line that is wrong (%#)', async (line, message) => {
     await expect(
       checkTrace([{ name: 'trace.jsonl', bytes: [Buffer.from(`${WROTE}\n${line}\n`)] }]),

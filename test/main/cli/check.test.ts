@@ -72,7 +72,7 @@ describe('raft-lab check', () => {
   it('warns of a cut last line, and ends with 3 only with --strict', async () => {
     const path = saved('cut.jsonl', `${example.split('\n').slice(0, 9).join('\n')}\n{"type":"vo`);
     const said = await raftLab('check', path);
-    expect(said.out).toContain('Warning: cut.jsonl, line 10: the last line is cut off');
+    expect(said.out).toContain('Warning: cut.jsonl, line 10: the last line is truncated');
     expect([said.code, (await raftLab('check --strict', path)).code]).toEqual([0, 3]);
   });
 
@@ -108,7 +108,7 @@ describe('raft-lab check', () => {
     expect(wrong.err).toMatch(/^wrong\.jsonl, line 12: type: expected started, /);
     const none = join(folder, 'none.jsonl');
     expect((await raftLab('check', none)).err).toBe(`There is no file ${none}.\n`);
-    expect((await raftLab('check', folder)).err).toBe(`${folder} is a folder: name a file.\n`);
+    expect((await raftLab('check', folder)).err).toBe(`${folder} is a folder: specify a file.\n`);
     expect(await raftLab('check')).toMatchObject({ code: 2 });
   });
 });

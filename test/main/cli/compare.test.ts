@@ -23,7 +23,7 @@ it('says which run each sentence is about, even of runs that have the same name'
     const { out } = await raftLab('compare', ...names, '--runs', folder, '--baseline', runIds[1]!);
     expect(out).toMatch(/ {2}A vs B\n {4}The median is 100 ms shorter .*\n/);
     expect(out).toMatch(
-      /split-vote rates cannot be told apart .*\(95% −[\d.]+ to \+[\d.]+ percentage points\)/,
+      /split-vote rates cannot be distinguished .*\(95% CI −[\d.]+ to \+[\d.]+ percentage points\)/,
     );
     expect(out).toMatch(/ {2}C vs B\n {4}The median is 100 ms longer .*\n/);
   } finally {
@@ -34,7 +34,7 @@ it('says which run each sentence is about, even of runs that have the same name'
 it.each([
   {
     change: (rows: string[]) => rows.slice(0, 11),
-    words: 'trials.csv is cut off: 10 of 40 trials are left.',
+    words: 'trials.csv is truncated: 10 of 40 trials are left.',
   },
   {
     change: (rows: string[]) => [...rows, ...rows.slice(-2)],

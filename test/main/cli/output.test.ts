@@ -88,7 +88,7 @@ describe('the summary', () => {
     );
     expect(text).toMatch(/Term inflation +3\.00\n +at most +3\n +with a higher term +100% \(/);
     expect(text).toMatch(/Leaders deposed +100% +95% CI 20\.7–100% · 1 of 1/);
-    expect(text).not.toContain('commands a second');
+    expect(text).not.toContain('commands per second');
   });
 
   it('tells how many attempts at trials started over, where any did', () => {
@@ -99,7 +99,7 @@ describe('the summary', () => {
     );
     expect(summaryAsJson(of(3))).toMatchObject({ startedOver: 3 });
     for (const none of [of(0), of(null)]) {
-      expect(summaryAsText(none, EXPERIMENT)).not.toContain('started over');
+      expect(summaryAsText(none, EXPERIMENT)).not.toContain('retried');
       expect(summaryAsJson(none)).not.toHaveProperty('startedOver');
     }
   });

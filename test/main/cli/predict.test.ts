@@ -44,7 +44,7 @@ describe('predict', () => {
     const out = await asText('--election-timeout 50-100 --trials 0');
     expect(out).toMatch(/Without a crash\n +Spurious elections +8\.\d per day \(stalls assumed\)\n/);
     expect(out).toMatch(
-      / Late or lost heartbeats, by the links’ delay and loss: none predicted\.\n +Stalls .*: 8\.\d per day\.\n/,
+      / Late or lost heartbeats, from the links’ delay and loss: none predicted\.\n +Stalls .*: 8\.\d per day\.\n/,
     );
     const { spurious } = await asJson('--election-timeout 50-100 --trials 0');
     expect(spurious.perDay).toBe(spurious.network + spurious.stalls);
@@ -57,7 +57,7 @@ describe('predict', () => {
 
   it('predicts nothing where nobody could win, and says why, as measuring does', async () => {
     for (const nodes of ['1', '2']) {
-      expect((await raftLab(`predict --nodes ${nodes} --trials 20`)).err).toMatch(/needs 3 nodes at least/);
+      expect((await raftLab(`predict --nodes ${nodes} --trials 20`)).err).toMatch(/needs at least 3 nodes/);
     }
   });
 
@@ -86,7 +86,7 @@ describe('predict', () => {
 
   it('says why nothing is simulated where no leader lasts', async () => {
     const out = await asText('--heartbeat 5000 --trials 20');
-    expect(out).toContain('No leader lasts until its crash');
+    expect(out).toContain('No leader lasts until the scheduled crash');
     expect(out).not.toContain('Simulated');
   });
 });

@@ -29,7 +29,7 @@ it('ends between two polls, and says what it misses of members that are not watc
     stillWaitingMs: null,
     environment: { members: 3, fsyncMs: 2, fsyncP99Ms: 3.96, roundTripMs: 0.1, roundTripP99Ms: 0.198 },
   });
-  expect(err).toContain('Give --endpoints of all members');
+  expect(err).toContain('List all members in --endpoints');
 });
 
 it('sends nothing but reads', async () => {

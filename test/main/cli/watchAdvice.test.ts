@@ -86,7 +86,7 @@ it('passes pauses as a rate per node, without those that are counted elsewhere',
   ] as const;
   const { command, notes } = adviseCommandOf(watched({ pauses }));
   expect(command).toContain('--stall empirical:400/1500 --stalls-per-day 96 ');
-  expect(notes).toContainEqual(expect.stringMatching(/^1 pause left out: .* WAL sync/));
+  expect(notes).toContainEqual(expect.stringMatching(/^1 pause excluded: .* WAL sync/));
 });
 
 it('warns of the round trip of members that have just started', () => {

@@ -138,7 +138,7 @@ describe('a watch', () => {
     const { api } = connect();
     await expect(api.startWatch(requestFor(address))).rejects.toThrow(/No etcd member could be read[^]*404/);
     await expect(api.startWatch({ ...requestFor(address), cacert: 'ca.crt' })).rejects.toThrow(
-      'not a full path',
+      'not an absolute path',
     );
     await expect(api.watchProgress(0)).rejects.toThrow('No cluster');
   });

@@ -70,8 +70,8 @@ describe('measuring Figure 16', () => {
 
   it('says why a line was given up, and goes on', async () => {
     await figure16.calls.measureFigure16(REQUEST);
-    hooks.onProblem('12–24 ms was given up.');
-    expect(await seen()).toMatchObject({ state: 'running', problem: '12–24 ms was given up.' });
+    hooks.onProblem('12–24 ms was abandoned.');
+    expect(await seen()).toMatchObject({ state: 'running', problem: '12–24 ms was abandoned.' });
     end.resolve();
     await expect.poll(() => giveBack.mock.calls.length).toBe(1);
     expect(await seen()).toMatchObject({ state: 'done' });

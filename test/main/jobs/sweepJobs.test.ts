@@ -73,7 +73,7 @@ describe('a sweep', () => {
     await start('simulation');
     expect(() => {
       jobs.requireIdle('measure');
-    }).toThrow('A sweep is running and would be spoiled: stop it, or wait for its end, to measure.');
+    }).toThrow('A sweep is running and would be disturbed: to measure, stop it or wait for it to finish.');
   });
 
   it('keeps clusters away from real processes only', async () => {
@@ -169,7 +169,7 @@ describe('what is started while a sweep runs', () => {
     storage.sweeps.delete('s2');
     storage.end();
     await begun('s1', 's3');
-    expect(told).toContain('A sweep that had waited did not begin: There is no sweep s2.');
+    expect(told).toContain('A queued sweep failed to start: There is no sweep s2.');
   });
 
   it('shares the room of the one before where both need it, and leaves it where only that did', async () => {

@@ -11,7 +11,7 @@ import { usualSettings } from '../../../src/shared/systems/measured';
 
 it('a typed path may start with ~, and must not be relative', () => {
   expect(absolutePathOf('~/bin/etcd')).toBe(join(homedir(), 'bin', 'etcd'));
-  expect(() => absolutePathOf('bin/etcd')).toThrow('“bin/etcd” is not a full path');
+  expect(() => absolutePathOf('bin/etcd')).toThrow('“bin/etcd” is not an absolute path');
 });
 
 it.each([

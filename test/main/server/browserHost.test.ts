@@ -270,7 +270,7 @@ it('says in one sentence that a port is taken', async () => {
   await once(other, 'listening');
   const { port } = other.address() as AddressInfo;
   await expect(startBrowserHost({ lab, rendererFolder: join(folder, 'renderer'), port })).rejects.toThrow(
-    `Port ${port} is taken: choose another from 1024 to 65535, or 0 for any that is free.`,
+    `Port ${port} is in use: choose another from 1024 to 65535, or 0 for any free port.`,
   );
   other.close();
 });

@@ -177,7 +177,7 @@ describe('a damaged log', () => {
       expect(message).toContain(path);
       const offset = Number(/at byte (\d+)/.exec(message)?.[1]);
       expect(offset).toBeLessThanOrEqual(bit >> 3);
-      expect(message).toMatch(/put back an intact copy/);
+      expect(message).toMatch(/restore an intact copy/);
     }
   });
 
@@ -204,7 +204,9 @@ describe('a damaged log', () => {
       [a, c, b, d],
       [b, c, d],
     ]) {
-      expect(refusalOf(Buffer.concat([header, ...order])).message).toMatch(/stands where record/);
+      expect(refusalOf(Buffer.concat([header, ...order])).message).toMatch(
+        /found record \d+ where record \d+ was expected/,
+      );
     }
   });
 

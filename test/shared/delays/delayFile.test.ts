@@ -13,7 +13,7 @@ describe('delays in a table', () => {
   it.each<[string, string, readonly number[]]>([
     ['one column', '3\n\n1\n', [1, 3]],
     [
-      'the same column with a header, and a column of notes',
+      'one column with a header, and a column of notes',
       'one_way_ms,note\r\n1.5,\r\n0.2,cold\r\n0.7,"a, b"\r\n',
       [0.2, 0.7, 1.5],
     ],

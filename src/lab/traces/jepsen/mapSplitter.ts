@@ -66,7 +66,7 @@ export class MapSplitter implements TraceParser {
     if (this.#word !== '') throw new CutLine(this.#line);
     if (this.#listCloser === null) return;
     const lastLine = this.#line - (this.#endsWithLineBreak ? 1 : 0);
-    throw new CutLine(lastLine, '', `the history is cut off before its closing ${this.#listCloser}`);
+    throw new CutLine(lastLine, '', `the history is truncated before its closing ${this.#listCloser}`);
   }
 
   #between(character: string): void {
@@ -100,7 +100,7 @@ export class MapSplitter implements TraceParser {
   #open(opener: string, closer: string): void {
     if (this.#discards === 0) {
       if (this.#progress === 'closed')
-        throw new BadLine(this.#line, 'more follows after the end of the history');
+        throw new BadLine(this.#line, 'there is content after the end of the history');
       if (opener !== '{' && this.#progress !== 'start') throw this.#unexpected(opener);
       this.#progress = 'begun';
       if (opener !== '{') {

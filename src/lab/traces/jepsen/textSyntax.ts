@@ -27,7 +27,7 @@ export function textSyntax(onRecord: OnRecord): TraceParser {
   let firstLine: number | null = null;
 
   const unrecognized = (): BadLine =>
-    new BadLine(firstLine ?? 1, 'this is no JSON or EDN, and no line with a Jepsen operation follows');
+    new BadLine(firstLine ?? 1, 'this is not JSON or EDN, and no line with a Jepsen operation follows');
 
   function take(text: string, line: number, isUnterminated: boolean): void {
     const found = OPERATION.exec(text);

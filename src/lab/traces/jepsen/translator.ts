@@ -44,7 +44,7 @@ export class Translator {
     if (earlier !== undefined)
       throw new BadLine(
         line,
-        `process ${client} invokes an operation before that of line ${earlier} completes`,
+        `process ${client} invokes an operation before the one on line ${earlier} completes`,
       );
     if (isKeyValueFunction(call) && !this.#dialect.emptyIsMissing)
       throw new WrongModel(line, `:${call.f} cannot be used in a history that begins with :read and :write`);
@@ -108,7 +108,7 @@ export class Translator {
       }
       case 'cas': {
         const value = this.#argumentOf(record);
-        if (!isPair(value)) throw new BadLine(line, `:cas takes [from to], not ${quoted(value, line)}`);
+        if (!isPair(value)) throw new BadLine(line, `:cas expects [from to], not ${quoted(value, line)}`);
         return { type: 'cas', key, from: this.#textOf(value[0], line), to: this.#textOf(value[1], line) };
       }
     }
