@@ -83,7 +83,7 @@ describe('the advice', () => {
   });
 
   it('says why, and what other goals would lead to', () => {
-    expect(given.why[0]).toMatch(/(is|are) the limit/);
+    expect(given.why[0]).toMatch(/(is|are) the constraint/);
     const twice = given.alternatives.find(({ instead }) => instead === 'p99 downtime up to 1000 ms');
     expect(twice!.point!.minMs).toBeGreaterThan(given.recommended.minMs);
   });

@@ -132,7 +132,7 @@ describe('a sweep of real processes', () => {
     expect(log.progress).toMatchObject({ state: 'done', cellsDone: 2, trialsDone: 1 });
     expect(log.cell(0)).toMatchObject({
       state: 'failed',
-      problem: expect.stringContaining('stable') as string,
+      problem: expect.stringContaining('did not stabilise') as string,
     });
     expect(log.cell(1)).toMatchObject({ state: 'done', problem: null });
   });

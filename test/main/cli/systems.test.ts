@@ -11,7 +11,9 @@ it('the steps of a change to OVSDB are for a shell on the leader, not for every 
 
 it('predicts by a system’s own key and rules: etcd loses terms without any delay', async () => {
   const { out } = await raftLab('predict --system etcd --election-timeout 500 --heartbeat 50 --trials 5000');
-  expect(out).toContain('election-timeout 500 ms, heartbeat-interval 50 ms, no pre-vote, as etcd elects');
+  expect(out).toContain(
+    'election-timeout 500 ms, heartbeat-interval 50 ms, no pre-vote, with etcd’s election behaviour',
+  );
   expect(Number(/Split-vote rate +([\d.]+)%/.exec(out)?.[1]) / 100).toBeCloseTo(0.1, 1);
 });
 

@@ -91,7 +91,7 @@ describe('measuring Figure 16', () => {
     );
     expect(() => {
       jobs.requireCluster('start a cluster');
-    }).toThrow('to start a cluster.');
+    }).toThrow('to start a cluster, stop it');
     end.resolve();
     await expect.poll(() => giveBack.mock.calls.length).toBe(1);
     await figure16.calls.measureFigure16(REQUEST);

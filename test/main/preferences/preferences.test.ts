@@ -31,7 +31,7 @@ it('keeps simultaneous changes, those of another lab, and sections that it does 
 
 it('does not overwrite a preset', async () => {
   await open().calls.savePreset(preset('a'));
-  await expect(open().calls.savePreset(preset('a'))).rejects.toThrow('A preset named “a” exists');
+  await expect(open().calls.savePreset(preset('a'))).rejects.toThrow('A preset named “a” already exists');
 });
 
 it.each(['', '{"format":1,"theme":"da', '[]', '{"format":2}'])(
