@@ -99,7 +99,7 @@ export default defineConfig({
       host: '127.0.0.1',
       cors: false,
       // The default is the whole project, which includes stored runs.
-      fs: { allow: ['src', 'node_modules'].map((folder) => realpathSync(folder)) },
+      fs: { allow: ['src', 'docs', 'README.md', 'node_modules'].map((folder) => realpathSync(folder)) },
     },
     build: {
       target: 'es2022',

@@ -94,10 +94,12 @@ const folders = {
       'logs',
       'timeline',
       'safety',
-      'scenario',
+      'manual',
       'tuning',
     ].map((name) => `widgets/${name}`),
-    ...['live', 'runs', 'experiments', 'advisor', 'diagnose', 'reference'].map((name) => `screens/${name}`),
+    ...['live', 'learn', 'runs', 'experiments', 'advisor', 'diagnose', 'reference'].map(
+      (name) => `screens/${name}`,
+    ),
     'shell',
   ],
 };

@@ -1,12 +1,17 @@
-name: A returning server, with PreVote
-about: A server that cannot win does not start a term, so it disturbs nobody when it comes back (thesis §9.6).
+name: A rejoining node, with PreVote
+about: >-
+  With PreVote, a node that cannot win does not start a new term, so it does not disrupt the leader when it
+  rejoins (thesis §9.6).
+slowMotion: 30
 cluster: { preVote: on }
 steps:
-  - say: A leads term 1.
+  - say: A is elected in term 1.
     do: { type: campaign, node: A }
     expect: { leader: A, term: 1 }
 
-  - say: E is cut off and times out, but first asks whether it could win; nobody answers, so it stays in term 1.
+  - say: >-
+      E is isolated and times out. It first asks whether it could win. No node replies, so it stays in term
+      1.
     do:
       - { type: isolate, node: E }
       - { type: campaign, node: E }
@@ -14,6 +19,6 @@ steps:
       - { type: campaign, node: E }
     expect: { leader: A, term: 1 }
 
-  - say: E returns, hears A, and follows it; no election was needed.
+  - say: E rejoins, hears from A and follows it. No election is needed.
     do: { type: rejoin, node: E }
     expect: { leader: A, role: { E: follower }, term: 1 }

@@ -1,5 +1,6 @@
-name: The new leader has fewer entries, committed ones
-about: This cannot happen, because a server that lacks committed entries is not elected (§5.4.1).
+name: A candidate lacks committed entries
+about: A node that lacks committed entries cannot be elected (§5.4.1).
+slowMotion: 30
 steps:
   - say: D and E are down while A, B and C commit x←5.
     do:
@@ -10,7 +11,7 @@ steps:
       - { type: set, key: x, value: 5, through: A }
     expect: { client: committed, log: { A: [1, 1], B: [1, 1], C: [1, 1], D: [1], E: [1] } }
 
-  - say: The leader restarts, D is the first to stand, and all who have the entry refuse it their votes.
+  - say: The leader restarts, and D times out first. Every node that has the entry refuses to vote for D.
     do:
       - { type: crash, node: A }
       - { type: restart, node: A }
@@ -19,6 +20,8 @@ steps:
       - { type: campaign, node: D }
     expect: { loses: D, leader: nobody, votedFor: { A: nobody, B: nobody, C: nobody, E: D } }
 
-  - say: Any majority has a server with the entry, so only A, B or C can win; it is B, and D and E get x←5.
+  - say: >-
+      Every majority includes a node with the entry, so only A, B or C can win. B wins and sends x←5 to D
+      and E.
     do: { type: campaign, node: B }
     expect: { leader: B, log: [1, 1, 3], value: { x: 5 } }

@@ -1,7 +1,10 @@
-name: The new leader has fewer entries, uncommitted ones
-about: A leader never takes entries from its followers; those that it lacks are removed from their logs (§5.3).
+name: The new leader lacks uncommitted entries
+about: >-
+  A leader never takes entries from its followers. It overwrites the entries that conflict with its own
+  (§5.3).
+slowMotion: 30
 steps:
-  - say: A leads, and x←5 is only in its own log when it crashes.
+  - say: A is the leader. It crashes while x←5 is only in its own log.
     do:
       - { type: campaign, node: A }
       - { type: await, log: [1] }
@@ -11,11 +14,11 @@ steps:
       - { type: crash, node: A }
     expect: { client: unknown, log: { B: [1], C: [1], D: [1], E: [1] } }
 
-  - say: B wins term 2 without that entry, as a majority does not have it either.
+  - say: B wins term 2 without that entry, because the voters do not have it either.
     do: { type: campaign, node: B }
     expect: { leader: B, log: { B: [1, 2] } }
 
-  - say: A returns with an entry that B lacks; it conflicts with B's and is replaced.
+  - say: A restarts with an entry that conflicts with B's log, and B overwrites it.
     do:
       - { type: heal }
       - { type: restart, node: A }

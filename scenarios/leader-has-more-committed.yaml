@@ -1,5 +1,6 @@
-name: The new leader has more entries, committed ones
-about: A follower that missed committed entries gets them from the new leader (§5.3).
+name: A follower lacks committed entries
+about: A follower that missed committed entries receives them from the new leader (§5.3).
+slowMotion: 30
 cluster: { nodes: 3 }
 steps:
   - say: C is down while A and B, a majority, commit x←5.
@@ -10,12 +11,12 @@ steps:
       - { type: set, key: x, value: 5 }
     expect: { client: committed, log: { A: [1, 1], B: [1, 1], C: [1] } }
 
-  - say: A crashes and C returns; C votes for B, whose log is more up to date than its own (§5.4.1).
+  - say: A crashes and C restarts. C votes for B, whose log is more up to date than its own (§5.4.1).
     do:
       - { type: crash, node: A }
       - { type: restart, node: C }
       - { type: campaign, node: B }
     expect: { leader: B, votedFor: { C: B } }
 
-  - say: B finds out where C's log ends, and sends all that follows.
+  - say: B finds where C's log ends and sends the entries that follow.
     expect: { log: [1, 1, 2], value: { x: 5 } }

@@ -1,20 +1,25 @@
-name: A link that works one way
-about: A server that is heard but does not hear the leader takes over, and then leads without one follower's answers.
+name: A one-way link
+about: >-
+  A node that can send to the leader but not receive from it takes over, then leads without that node's
+  replies.
+slowMotion: 30
 steps:
-  - say: A leads term 1.
+  - say: A is elected in term 1.
     do: { type: campaign, node: A }
     expect: { leader: A, term: 1 }
 
-  - say: Nothing from A reaches E any more, so E times out; its request reaches all, and it wins term 2.
+  - say: A's messages no longer reach E, so E times out. Its requests reach every node, and it wins term 2.
     do:
       - { type: cut, from: A, to: E, both: false }
       - { type: campaign, node: E }
     expect: { leader: E, role: { A: follower }, term: 2 }
 
-  - say: A's answers are lost, so E does not know what A has, and commits x←5 by the answers of the others.
+  - say: >-
+      A's replies are lost, so E does not know what A has stored. It commits x←5 with the other nodes'
+      replies.
     do: { type: set, key: x, value: 5, through: E }
     expect: { client: committed, matchIndex: { E: { A: 0, B: 3, C: 3, D: 3 } } }
 
-  - say: Once the link works again, E hears what A lacks and sends it.
+  - say: When the link is restored, E learns which entries A lacks and sends them.
     do: { type: mend, from: A, to: E, both: false }
     expect: { matchIndex: { E: { A: 3 } }, log: [1, 2, 2], value: { x: 5 } }

@@ -6,7 +6,16 @@ import { makeCodeCache } from './codeCache.mjs';
 import { SetupError, say } from './project.mjs';
 import { run } from './run.mjs';
 
-const SOURCES = ['src', 'electron.vite.config.ts', 'tsconfig.json', 'package.json', 'package-lock.json'];
+/** The window bundles the manual. */
+const SOURCES = [
+  'src',
+  'docs',
+  'README.md',
+  'electron.vite.config.ts',
+  'tsconfig.json',
+  'package.json',
+  'package-lock.json',
+];
 const ENTRIES = [
   'main/index.js',
   'main/node.cjs',

@@ -100,7 +100,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   private readonly figure16: Figure16Job;
   private readonly preferences: StoredPreferences;
   private readonly elections = new ManualElections(() =>
-    this.jobs.isMeasuring || this.scenario.progress !== null ? null : (this.live.cluster?.snapshot() ?? null),
+    this.jobs.isMeasuring || this.scenario.state !== null ? null : (this.live.cluster?.snapshot() ?? null),
   );
   private firstStart: Promise<void> | null = null;
   private started = false;
@@ -151,10 +151,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     });
     const programs = new ChosenPrograms(backend.programs, () => {
       if (this.jobs.queue.length === 0) return;
-      throw new LabError(
-        'busy',
-        'Sweeps are waiting to run with the current programs: let them finish first.',
-      );
+      throw new LabError('busy', 'Queued sweeps use the current programs: wait for them to finish first.');
     });
     this.api = {
       ...backend.features,
@@ -242,7 +239,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   }
 
   private rememberCluster(): void {
-    if (this.live.cluster === null || this.scenario.progress !== null) return;
+    if (this.live.cluster === null || this.scenario.state !== null) return;
     const { settings, system, nodes } = this.live.cluster.snapshot();
     // A node that was just added has no vote yet.
     const learners = nodes.filter(({ isLearner }) => isLearner).length;
@@ -263,6 +260,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
 
   async act(action: Action): Promise<void> {
     this.jobs.requireCluster('disturb the cluster');
+    if (this.scenario.state !== null) await this.scenario.beforeAction(action);
     const nodes = this.live.cluster?.snapshot().nodes.length;
     await this.live.change((cluster) => this.backend.act(cluster, action));
     if (this.live.cluster?.snapshot().nodes.length !== nodes) this.rememberCluster();
@@ -282,6 +280,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
 
   async command(command: ClientCommand): Promise<CommandOutcome> {
     this.jobs.requireCluster('send a command');
+    if (this.scenario.state !== null) await this.scenario.beforeAction(null);
     return this.live.change((cluster) => this.backend.command(cluster, command));
   }
 
@@ -321,7 +320,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
       safety: cluster?.safety.counts ?? null,
       logReader: cluster?.logs ?? null,
       traceEvery: cluster?.traceEvery ?? 1,
-      scenario: this.scenario.progress,
+      scenario: this.scenario.state,
       measure: this.measurement.latest?.progress ?? null,
       sweep: this.sweeps.sweep,
       sweepQueue: this.jobs.queue,

@@ -164,7 +164,7 @@ export class RaftNode {
         return;
       }
       case 'setElectionDeadline':
-        this.running?.driver.step({ type: 'setElectionDeadline', deadlineMs: message.deadlineMs });
+        this.running?.driver.step(message);
         return;
       case 'trace':
         this.traceEvery = message.every;

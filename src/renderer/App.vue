@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { TooltipProvider } from 'reka-ui';
-import { onBeforeUnmount, onMounted } from 'vue';
+import { defineAsyncComponent, onBeforeUnmount, onMounted } from 'vue';
 import { perform } from './actions/action';
 import { useActions } from './actions/useActions';
 import { useSaving } from './state/export/saving';
@@ -22,6 +22,8 @@ import { useHistory } from './shell/useHistory';
 import { useViewStore } from './state/view/viewStore';
 import TrialDialog from './widgets/timeline/TrialDialog.vue';
 import { meaningOf, pressOf } from './actions/shortcuts';
+
+const ManualDialog = defineAsyncComponent(() => import('./widgets/manual/ManualDialog.vue'));
 
 const lab = useLabStore();
 const view = useViewStore();
@@ -80,6 +82,7 @@ onBeforeUnmount(() => {
     </div>
     <EventsDrawer />
     <KeysDialog />
+    <ManualDialog v-if="view.manualPage !== null" :start="view.manualPage" @close="view.manualPage = null" />
     <CommandPalette />
     <TrialDialog />
     <SafetyDialog />

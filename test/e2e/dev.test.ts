@@ -17,6 +17,8 @@ const COPIED = [
   'scripts',
   'out',
   'scenarios',
+  'docs',
+  'README.md',
   'electron.vite.config.ts',
   'tsconfig.json',
   'package.json',

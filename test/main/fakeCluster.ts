@@ -3,6 +3,7 @@ import { TraceRequests } from '../../src/lab/cluster/traceRequests';
 import { FileOffers } from '../../src/main/windows/fileOffers';
 import type { LiveCluster, StartedCluster } from '../../src/main/cluster/liveCluster';
 import type { ScenarioBackend } from '../../src/main/cluster/openScenario';
+import { stepsAhead } from '../../src/lab/scenario/scenarioRun';
 import { settingsOf } from '../../src/shared/scenario/scenario';
 import { parseScenario } from '../../src/shared/scenario/scenarioFile';
 import type { SweepStorage } from '../../src/main/jobs/sweepJobs';
@@ -194,23 +195,37 @@ export class FakeBackend implements LabBackend<FakeCluster> {
 
   /** The steps of scenarios that were begun. */
   steps = 0;
+  /** What was done to scenarios' clusters, in order. */
+  readonly controls: string[] = [];
+  scenarioText = 'name: n\nabout: a\nsteps: [{ say: s }]';
   scenarios: ScenarioBackend<FakeCluster> = {
     list: () => Promise.resolve({ ownFolder: '/scenarios', scenarios: [] }),
     read: (choice) =>
-      Promise.resolve(
-        parseScenario('text' in choice ? choice.text : 'name: n\nabout: a\nsteps: [{ say: s }]', 'a.yaml'),
-      ),
+      Promise.resolve(parseScenario('text' in choice ? choice.text : this.scenarioText, 'a.yaml')),
     start: async (scenario, onProgress) => {
       const started = await this.startCluster(settingsOf(scenario));
-      const progress = { name: scenario.name, about: scenario.about, steps: [], verdict: null };
+      const steps = stepsAhead(scenario);
+      let done = 0;
+      const control = (what: string): Promise<void> => {
+        this.controls.push(what);
+        return Promise.resolve();
+      };
       return {
         ...started,
+        setTimersHeld: (held) => control(held ? 'timers off' : 'timers on'),
+        setSlowMotion: (times) => control(`speed ${times ?? 1}`),
         run: {
-          progress,
-          next: () => {
+          interrupt: () => void control('interrupt'),
+          next: async () => {
             this.steps += 1;
-            onProgress({ ...progress, verdict: 'held' });
-            return Promise.resolve(null);
+            await control(`step ${(done += 1)}`);
+            onProgress({
+              name: scenario.name,
+              about: scenario.about,
+              steps: steps.map((step, i) => (i < done ? { ...step, state: 'held' } : step)),
+              verdict: done === steps.length ? 'held' : null,
+            });
+            return null;
           },
         },
       };

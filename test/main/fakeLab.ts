@@ -89,7 +89,10 @@ export class FakeLab implements HostedLab, LabApi {
     return Promise.reject(new Error('not here'));
   }
 
-  async repeatScenario(): Promise<never> {
+  readonly takeOverScenario = () => this.replayScenario();
+  readonly handBackScenario = () => this.replayScenario();
+
+  async replayScenario(): Promise<never> {
     return Promise.reject(new Error('not here'));
   }
 

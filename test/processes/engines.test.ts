@@ -53,7 +53,7 @@ async function bothEngines(nodes: number, durability: string) {
     'x',
   );
   const virtual = new VirtualNodes(scenario);
-  const real = new RealNodes((await startCluster(settingsOf(scenario))).cluster);
+  const real = new RealNodes((await startCluster(settingsOf(scenario), { timersHeld: true })).cluster);
   onTestFinished(() => {
     real.end();
   });

@@ -1,51 +1,69 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { Cluster } from '../../src/lab/cluster/cluster';
-import { RealNodes } from '../../src/lab/scenario/realNodes';
-import { ScenarioRun } from '../../src/lab/scenario/scenarioRun';
-import { writeStartingLogs } from '../../src/lab/scenario/startingLogs';
+import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { Spawner } from '../../src/lab/spawn/spawner';
-import { settingsOf } from '../../src/shared/scenario/scenario';
+import { startScenarioCluster } from '../../src/main/cluster/scenarioCluster';
 import { parseScenario } from '../../src/shared/scenario/scenarioFile';
-import { nodeSpawner, scratchFolder } from './support';
+import { nodeSpawner } from './support';
 
 const FOLDER = join(import.meta.dirname, '../../scenarios');
 
 let spawner: Spawner;
-let folder: { path: string; remove: () => Promise<void> };
+let started: Awaited<ReturnType<typeof startScenarioCluster>>;
 
 beforeAll(async () => {
   spawner = await nodeSpawner();
 });
 
-beforeEach(async () => {
-  folder = await scratchFolder();
+afterEach(async () => {
+  await started.end();
 });
 
-afterEach(async () => {
-  await folder.remove();
-});
+const shipped = (file: string): string => readFileSync(join(FOLDER, file), 'utf8');
+
+async function start(text: string): Promise<typeof started> {
+  started = await startScenarioCluster(spawner, parseScenario(text, 'a.yaml'), () => undefined);
+  return started;
+}
+
+async function expectToHold(): Promise<void> {
+  const { run } = started;
+  while ((await run.next()) !== null);
+  expect(run.progress.steps.find(({ state }) => state === 'failed')).toBeUndefined();
+  expect(run.progress.verdict).toBe('held');
+}
 
 describe('each shipped scenario holds on real nodes', () => {
   it.each(readdirSync(FOLDER))('%s', async (file) => {
-    const scenario = parseScenario(readFileSync(join(FOLDER, file), 'utf8'), file);
-    await writeStartingLogs(scenario, folder.path);
-    const cluster = await Cluster.start({
-      settings: settingsOf(scenario),
-      spawner,
-      dataFolder: folder.path,
-      seed: 1,
-    });
-    const nodes = new RealNodes(cluster);
-    try {
-      const run = new ScenarioRun(scenario, nodes);
-      while ((await run.next()) !== null);
-      expect(run.progress.steps.find(({ state }) => state === 'failed')).toBeUndefined();
-      expect(run.progress.verdict).toBe('held');
-    } finally {
-      nodes.end();
-      await cluster.stop();
-    }
+    await start(shipped(file));
+    await expectToHold();
+  });
+});
+
+describe('in slow motion', () => {
+  it.each(['figure-8.yaml', 'random-timeouts.yaml'])('%s holds', async (file) => {
+    const { cluster, setSlowMotion } = await start(shipped(file));
+    await setSlowMotion(10);
+    expect(cluster.snapshot()).toMatchObject({ slowdown: 10, timersHeld: true });
+    await expectToHold();
+  });
+});
+
+describe('a cluster that the user takes over', () => {
+  const WAITS_FOR_A_LEADER =
+    '{ name: x, about: x, cluster: { nodes: 3 }, steps: [{ say: x, do: [{ type: await, leader: anybody }, { type: crash, node: A }] }] }';
+
+  it('abandons its step, elects a leader by itself, and can run the step again', async () => {
+    const { cluster, run, setTimersHeld } = await start(WAITS_FOR_A_LEADER);
+    const step = run.next();
+    await expect.poll(() => run.progress.steps[0]?.checks).toHaveLength(1);
+    run.interrupt();
+    expect(run.progress.steps[0]?.state).toBe('ahead');
+    await setTimersHeld(false);
+    expect(await step).toBeNull();
+    await expect.poll(() => cluster.snapshot().leader).not.toBeNull();
+    expect(cluster.members.runs(1), 'the abandoned step did nothing more').toBe(true);
+    await expectToHold();
+    expect(cluster.members.runs(1)).toBe(false);
   });
 });

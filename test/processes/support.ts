@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { expect, onTestFinished } from 'vitest';
 import { findSystems } from '../../scripts/lib/systems.mjs';
-import { Cluster } from '../../src/lab/cluster/cluster';
+import { Cluster, type ClusterOptions } from '../../src/lab/cluster/cluster';
 import { childSpawner } from '../../src/lab/spawn/childSpawner';
 import type { Spawner } from '../../src/lab/spawn/spawner';
 import type { SystemAdapter } from '../../src/lab/systems/adapter';
@@ -92,7 +92,10 @@ export interface TestCluster {
 }
 
 /** Starts a cluster of real nodes, `CALM` but for what is given. It ends with the test that started it. */
-export async function startCluster(settings: Partial<ClusterSettings> = {}): Promise<TestCluster> {
+export async function startCluster(
+  settings: Partial<ClusterSettings> = {},
+  options: Pick<ClusterOptions, 'timersHeld'> = {},
+): Promise<TestCluster> {
   const folder = await scratchFolder();
   onTestFinished(folder.remove);
   const cluster = await Cluster.start({
@@ -100,6 +103,7 @@ export async function startCluster(settings: Partial<ClusterSettings> = {}): Pro
     spawner: await nodeSpawner(),
     dataFolder: folder.path,
     seed: 7,
+    ...options,
   });
   onTestFinished(() => cluster.stop());
   const events: LabEvent[] = [];

@@ -232,8 +232,21 @@ export class FakeLab implements LabApi {
     this.scenarios.open(choice);
   }
 
-  repeatScenario(): Promise<void> {
-    return this.openScenario({ id: 'figure-8' });
+  replayScenario(completed: number): Promise<void> {
+    this.calls.push({ name: 'replayScenario', argument: completed });
+    this.scenarios.replay(completed);
+    return Promise.resolve();
+  }
+
+  takeOverScenario(timersRun: boolean): Promise<void> {
+    this.calls.push({ name: 'takeOverScenario', argument: timersRun });
+    this.scenarios.change({ takenOver: true, modified: true });
+    return Promise.resolve();
+  }
+
+  handBackScenario(): Promise<void> {
+    this.scenarios.change({ takenOver: false });
+    return Promise.resolve();
   }
 
   nextStep(): Promise<void> {

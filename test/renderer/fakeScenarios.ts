@@ -1,4 +1,4 @@
-import type { ScenarioProgress, StepProgress } from '../../src/shared/scenario/progress';
+import type { OpenScenarioState, StepProgress } from '../../src/shared/scenario/progress';
 import type { ScenarioChoice, ScenarioList } from '../../src/shared/scenario/scenarioInfo';
 
 const STEPS = [
@@ -7,9 +7,12 @@ const STEPS = [
   ['E wins term 3 with the votes of C and D.', 'E leads', 'E stands for election'],
 ] as const;
 
+/** Asked before the second step. */
+const QUESTION = { question: 'Is x←5 committed?', choices: ['Yes, at once', 'No, never'], answer: 2 };
+
 /** Scenarios whose steps go as expected, or not, as the test says. */
 export class FakeScenarios {
-  progress: ScenarioProgress | null = null;
+  progress: OpenScenarioState | null = null;
   /** The step that fails, counted from 0. */
   failing = -1;
   /** Steps do not end by themselves. */
@@ -22,6 +25,7 @@ export class FakeScenarios {
         name: 'Figure 8: why an old entry waits',
         about: 'An entry of an earlier term can stand on a majority of the servers and still be replaced.',
         steps: STEPS.length,
+        lesson: 1,
         own: false,
         problem: null,
       },
@@ -29,7 +33,8 @@ export class FakeScenarios {
         id: 'split-vote',
         name: 'A split vote',
         about: 'Two candidates share the votes of a term, so that nobody wins it.',
-        steps: 4,
+        steps: STEPS.length,
+        lesson: 2,
         own: false,
         problem: null,
       },
@@ -38,6 +43,7 @@ export class FakeScenarios {
         name: 'mine.yaml',
         about: '',
         steps: 0,
+        lesson: null,
         own: true,
         problem: 'mine.yaml:4:9: steps.0.say: missing',
       },
@@ -47,19 +53,38 @@ export class FakeScenarios {
   open(choice: ScenarioChoice): void {
     const chosen = 'id' in choice ? this.list.scenarios.find(({ id }) => id === choice.id) : undefined;
     if (chosen?.problem != null) throw new Error(chosen.problem);
-    const steps = STEPS.map(([say, , done]): StepProgress => ({
+    this.progress = {
+      id: chosen?.id ?? null,
+      name: chosen?.name ?? 'A file of one’s own',
+      about: chosen?.about ?? 'Shows something.',
+      steps: [],
+      verdict: null,
+      replaying: null,
+      takenOver: false,
+      modified: false,
+    };
+    this.replay('id' in choice ? (choice.completed ?? 0) : 0);
+  }
+
+  replay(completed: number): void {
+    const steps = STEPS.map(([say, , done], i): StepProgress => ({
       say,
+      ...(i === 1 && { predict: QUESTION }),
       done: [done],
-      state: 'ahead',
+      state: i < completed ? 'held' : 'ahead',
       checks: [],
       problem: null,
     }));
-    this.progress = {
-      name: chosen?.name ?? 'A file of one’s own',
-      about: chosen?.about ?? 'Shows something.',
+    this.change({
       steps,
-      verdict: null,
-    };
+      verdict: completed === steps.length ? 'held' : null,
+      takenOver: false,
+      modified: false,
+    });
+  }
+
+  change(change: Partial<OpenScenarioState>): void {
+    this.progress &&= { ...this.progress, ...change };
   }
 
   next(): void {

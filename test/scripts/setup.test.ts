@@ -68,7 +68,14 @@ describe('packages are installed when node_modules is as the lock file says', ()
 
 describe('the build is fresh when it was made from these very sources', () => {
   beforeEach(async () => {
-    for (const name of ['electron.vite.config.ts', 'tsconfig.json', 'package.json', 'package-lock.json'])
+    for (const name of [
+      'electron.vite.config.ts',
+      'tsconfig.json',
+      'package.json',
+      'package-lock.json',
+      'README.md',
+      'docs/live.md',
+    ])
       await put(name, '{}');
     await put('src/main/cli.ts', 'export {};');
     for (const name of [
@@ -93,6 +100,7 @@ describe('the build is fresh when it was made from these very sources', () => {
     ['a source was added', () => put('src/main/new.ts', '')],
     ['a source has another name', () => put('src/main/cli2.ts', 'export {};')],
     ['the configuration has changed', () => put('electron.vite.config.ts', '{ }')],
+    ['the manual has changed', () => put('docs/live.md', '# Live')],
     ['dependencies have changed', () => put('package-lock.json', '{ }')],
   ])('not when %s', async (_what, change) => {
     await change();

@@ -55,6 +55,8 @@ export interface ClusterOptions {
   readonly seed: number;
   /** How often nodes report; absent: as often as a window draws. */
   readonly reporting?: Reporting;
+  /** See `Tuning.timersHeld`. */
+  readonly timersHeld?: boolean;
 }
 
 /** A cluster of real node processes. lab/faults has what can be done to it. */
@@ -96,7 +98,7 @@ export class Cluster {
     this.#nodeConfigs = new NodeConfigs(this, { seed: options.seed, reporting: this.#reporting });
     this.system = options.spawner.system;
     this.whyNoSlowDisk = options.spawner.whyNoSlowDisk;
-    this.tuning = new Tuning(options.settings, this.system);
+    this.tuning = new Tuning(options.settings, this.system, options.timersHeld);
     this.disks = new Disks(options.dataFolder, this.tuning, options.persist);
     this.membership = new ClusterMembership(serverIds(options.settings.nodes));
     this.elections = new ElectionReporter(() => this.membership.voters.length);
@@ -214,6 +216,7 @@ export class Cluster {
       ...(this.tuning.placesById !== this.settings.places && { placesById: this.tuning.placesById }),
       system: this.system,
       slowdown: this.tuning.slowdown,
+      ...(this.tuning.timersHeld && { timersHeld: true }),
       nodes: this.members.present.map((node) =>
         node.snapshot({
           ownRange: this.tuning.ownRange(node.id),
@@ -253,6 +256,11 @@ export class Cluster {
     this.#slowTrace.change(this.tuning.slowdown > 1 ? 1 : 0);
     for (const id of this.servers) this.sendDiskDelay(id);
     await done;
+  }
+
+  async setTimersHeld(held: boolean): Promise<void> {
+    this.requireOpen();
+    await this.#retuned(() => this.tuning.setTimersHeld(held));
   }
 
   async #retuned(change: () => Change | null): Promise<void> {

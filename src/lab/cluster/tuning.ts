@@ -12,6 +12,7 @@ import {
   type Retune,
   type TimeoutRange,
   type Timing,
+  withTimersHeld,
 } from '../../shared/cluster/settings';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { requireSystemHas } from '../../shared/systems/measured';
@@ -33,11 +34,13 @@ export class Tuning {
   readonly #ownRanges = new Map<NodeId, TimeoutRange>();
   #candidateRange: TimeoutRange | null = null;
   #slowMotion: SlowMotion | null = null;
+  #timersHeld: boolean;
 
   readonly #system: MeasuredSystem | undefined;
 
   /** @param system whose members follow the settings; absent: the lab's own nodes */
-  constructor(settings: ClusterSettings, system?: MeasuredSystem) {
+  constructor(settings: ClusterSettings, system?: MeasuredSystem, timersHeld = false) {
+    this.#timersHeld = timersHeld;
     this.#settings = settings;
     this.#voters = serverIds(settings.nodes);
     this.#placesById = settings.places;
@@ -89,7 +92,22 @@ export class Tuning {
   timing(id: NodeId): Timing {
     const { slowdown } = this;
     const slowed = (range: TimeoutRange | null): TimeoutRange | null => range && slowedRange(range, slowdown);
-    return nodeTiming(this.slowed, slowed(this.#candidateRange), slowed(this.ownRange(id)));
+    const timing = nodeTiming(this.slowed, slowed(this.#candidateRange), slowed(this.ownRange(id)));
+    return this.#timersHeld ? withTimersHeld(timing) : timing;
+  }
+
+  /** Nodes have the longest election timeout instead of that in the settings. */
+  get timersHeld(): boolean {
+    return this.#timersHeld;
+  }
+
+  /** @returns null when nothing changes */
+  setTimersHeld(held: boolean): Change | null {
+    if (held === this.#timersHeld) return null;
+    this.#timersHeld = held;
+    return held
+      ? { text: 'Election timers are off', marker: 'timers off' }
+      : { text: `Election timers are on, ${timeoutOf(this.#settings)}`, marker: 'timers on' };
   }
 
   /**

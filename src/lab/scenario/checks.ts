@@ -38,7 +38,7 @@ export function checksOf(expectation: Expectation, { nodes, commands }: Findings
     ...(value ?? []).flatMap(({ key, on: expected }) =>
       on(expected, {
         of: (node) => node.log.values.find((each) => each.key === key)?.value ?? null,
-        words: (who, is) => (is === null ? `${who} has no value of ${key}` : `${who} has ${key} = ${is}`),
+        words: (who, is) => (is === null ? `${who} has no value for ${key}` : `${who} has ${key} = ${is}`),
       }),
     ),
     ...(loses ?? []).map((node) => checkLoser(nodes, node)),
@@ -69,8 +69,8 @@ function checkNodes<T>(
   const others = meant.filter((each) => !agree(value, of(each)));
   const found = others.map((each) => words(nodeLetter(each.id), of(each))).join(', ');
   return {
-    expected: words(node === null ? 'each node' : nodeLetter(node), value),
-    found: meant.length === 0 ? 'no node runs' : found === '' ? null : found,
+    expected: words(node === null ? 'every node' : nodeLetter(node), value),
+    found: meant.length === 0 ? 'no node is running' : found === '' ? null : found,
   };
 }
 
@@ -83,15 +83,18 @@ export function leaderAmong(nodes: readonly NodeView[]): NodeView | null {
   );
 }
 
-function checkLeader(nodes: readonly NodeView[], expected: NodeId | null): Check {
+function checkLeader(nodes: readonly NodeView[], expected: NodeId | 'anybody' | null): Check {
   const leader = leaderAmong(nodes);
-  const words = (id: NodeId | null): string => (id === null ? 'nobody leads' : `${nodeLetter(id)} leads`);
+  const words = (id: NodeId | null): string =>
+    id === null ? 'there is no leader' : `${nodeLetter(id)} is the leader`;
+  if (expected === 'anybody')
+    return { expected: 'there is a leader', found: leader === null ? words(null) : null };
   return {
     expected: words(expected),
     found:
       (leader?.id ?? null) === expected
         ? null
-        : words(leader?.id ?? null) + (leader === null ? '' : ` term ${leader.status.currentTerm}`),
+        : words(leader?.id ?? null) + (leader === null ? '' : ` in term ${leader.status.currentTerm}`),
   };
 }
 
@@ -105,7 +108,7 @@ function checkProgress(
   const words = (upTo: number): string => `${who} knows that ${whose} has its entries up to ${upTo}`;
   return {
     expected: words(index),
-    found: known === index ? null : known === null ? `${who} does not lead` : words(known),
+    found: known === index ? null : known === null ? `${who} is not a leader` : words(known),
   };
 }
 
@@ -117,19 +120,19 @@ function checkLoser(nodes: readonly NodeView[], id: NodeId): Check {
     status === undefined || status.lostElection
       ? null
       : status.role === 'leader'
-        ? `${who} leads term ${status.currentTerm}`
+        ? `${who} is the leader in term ${status.currentTerm}`
         : status.role === 'follower'
-          ? `${who} has lost no election of term ${status.currentTerm}`
-          : `${who} still waits for votes`;
-  return { expected: `a majority refuses ${who} its votes`, found };
+          ? `${who} has not lost an election in term ${status.currentTerm}`
+          : `${who} is still waiting for votes`;
+  return { expected: `a majority refuses to vote for ${who}`, found };
 }
 
 function checkClient(commands: readonly SentCommand[], name: string | null, expected: string): Check {
   const command = name === null ? commands.at(-1) : commands.find((each) => each.name === name);
   const what = name === null ? 'the latest command' : `the command ${name}`;
   const words = (status: string): string =>
-    status === 'waiting' ? `${what} has no answer` : `${what} is ${status}`;
-  const found = command === undefined ? 'there is none' : words(command.status);
+    status === 'waiting' ? `${what} has no response` : `${what} is ${status}`;
+  const found = command === undefined ? 'no such command was sent' : words(command.status);
   return { expected: words(expected), found: command?.status === expected ? null : found };
 }
 

@@ -14,18 +14,27 @@ export interface ScenarioFolders {
   readonly own: string;
 }
 
+/** The lessons of the Learn screen. */
+const COURSE = [
+  'roles-and-timeouts',
+  'election',
+  'random-timeouts',
+  'write-to-commit',
+  'minority',
+  'figure-7',
+  'figure-8',
+];
+
 /** From the simple to the intricate. Those that are not here come after them, by name. */
 const ORDER = [
+  ...COURSE,
   'split-vote',
   'stale-leader',
   'uncommitted-entries',
-  'minority',
   'leader-has-more-committed',
   'leader-has-more-uncommitted',
   'leader-has-fewer-committed',
   'leader-has-fewer-uncommitted',
-  'figure-7',
-  'figure-8',
   'disruptive-server',
   'disruptive-server-pre-vote',
   'one-way-link',
@@ -44,11 +53,12 @@ export async function listScenarios(folders: ScenarioFolders): Promise<ScenarioL
   const files = await scenarioFiles(folders);
   const scenarios = await fewAtOnce(files, async ({ path, own }): Promise<ScenarioInfo> => {
     const id = idOf(path);
+    const lesson = COURSE.includes(id) ? COURSE.indexOf(id) + 1 : null;
     try {
       const { name, about, steps } = await readScenario(path);
-      return { id, name, about, steps: steps.length, own, problem: null };
+      return { id, name, about, steps: steps.length, lesson, own, problem: null };
     } catch (error) {
-      return { id, name: basename(path), about: '', steps: 0, own, problem: messageOf(error) };
+      return { id, name: basename(path), about: '', steps: 0, lesson, own, problem: messageOf(error) };
     }
   });
   return { ownFolder: folders.own, scenarios };
@@ -63,7 +73,7 @@ export async function findScenario(folders: ScenarioFolders, id: string): Promis
 /** @throws LabError `bad-file`: one line for each thing wrong, with its line and column */
 async function readScenario(path: string): Promise<Scenario> {
   const text = await readStoredText(path, 'scenario');
-  if (text === null) throw new LabError('bad-file', `There is no file ${path}.`);
+  if (text === null) throw new LabError('bad-file', `File not found: ${path}.`);
   return parseScenario(text, basename(path));
 }
 

@@ -2,18 +2,14 @@ import type { NodeId } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
 import { packRequests } from '../../node/clientMessages';
 import type { Outcome } from '../../shared/cluster/control/toLab';
-import { electsWhenAsked } from '../../shared/scenario/scenario';
 import type { Cluster } from '../cluster/cluster';
 import { perform, ruledCluster } from '../faults/actions';
 import { requirePossible } from '../faults/rules';
+import { ScenarioTimers } from './scenarioTimers';
 import type { NodeView, StepAction, SteppedCluster } from './steppedCluster';
 
 /** More than a scenario can have. */
 const MAX_ENTRIES = 200;
-/** Nobody reads a step for so long, ms. */
-const NEVER_MS = 24 * 3_600_000;
-/** Well before the longest timeout ends, ms. */
-const POSTPONE_INTERVAL_MS = 15_000;
 
 interface WaitingClient {
   readonly node: NodeId;
@@ -25,16 +21,20 @@ interface WaitingClient {
 /** A scenario's cluster of real nodes. */
 export class RealNodes implements SteppedCluster {
   readonly #cluster: Cluster;
-  readonly #postponing: NodeJS.Timeout | null;
+  readonly timers: ScenarioTimers;
   readonly #waiting = new Map<number, WaitingClient>();
   /** Who waits for a change. */
   readonly #sleepers = new Set<() => void>();
   readonly #subscriptions: readonly (() => void)[];
   /** Negative, unlike those of the cluster's own clients. */
   #lastRequestId = 0;
+  /** Both clocks when the speed last changed. */
+  #pace: { readonly awakeMs: number; readonly ownMs: number; readonly slowdown: number };
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
+    this.timers = new ScenarioTimers(cluster);
+    this.#pace = { awakeMs: cluster.suspension.awakeMs, ownMs: 0, slowdown: cluster.tuning.slowdown };
     const { events } = cluster;
     this.#subscriptions = [
       cluster.idleness.prevent(),
@@ -44,17 +44,12 @@ export class RealNodes implements SteppedCluster {
       // A crash that the lab asks for is an event, one by itself a change.
       events.onEvent(() => {
         this.#giveUpLost();
+        this.#followSpeed();
       }),
       events.onChange(() => {
         this.#giveUpLost();
       }),
     ];
-    this.#postponing = electsWhenAsked(cluster.settings)
-      ? setInterval(() => {
-          this.#postponeElections();
-        }, POSTPONE_INTERVAL_MS)
-      : null;
-    this.#postponing?.unref();
   }
 
   get servers(): readonly NodeId[] {
@@ -63,11 +58,29 @@ export class RealNodes implements SteppedCluster {
 
   /** A suspension does not use up a step's time. */
   get nowMs(): number {
-    return this.#cluster.suspension.awakeMs;
+    const { awakeMs, ownMs, slowdown } = this.#pace;
+    return ownMs + (this.#cluster.suspension.awakeMs - awakeMs) / slowdown;
+  }
+
+  get slowdown(): number {
+    return this.#pace.slowdown;
+  }
+
+  #followSpeed(): void {
+    const { slowdown } = this.#cluster.tuning;
+    if (slowdown === this.slowdown) return;
+    this.#pace = { awakeMs: this.#cluster.suspension.awakeMs, ownMs: this.nowMs, slowdown };
+    this.#wakeAll();
+  }
+
+  #wakeAll(): void {
+    for (const wake of [...this.#sleepers]) wake();
   }
 
   async perform(action: StepAction): Promise<void> {
     if (action.type === 'heartbeat') await this.#heartbeat(action.node);
+    else if (action.type === 'timeout') await this.timers.expire(action.nodes, action.afterMs);
+    else if (action.type === 'startTimers') await this.timers.setHeld(false);
     else await perform(this.#cluster, action);
   }
 
@@ -101,15 +114,15 @@ export class RealNodes implements SteppedCluster {
       };
       this.#sleepers.add(end);
       const unsubscribe = this.#cluster.events.onChange(end);
-      const timeout = setTimeout(end, Math.max(0, untilMs - this.nowMs));
+      const timeout = setTimeout(end, Math.max(0, untilMs - this.nowMs) * this.slowdown);
     });
   }
 
   end(): void {
-    if (this.#postponing !== null) clearInterval(this.#postponing);
+    this.timers.end();
     for (const unsubscribe of this.#subscriptions) unsubscribe();
     for (const requestId of [...this.#waiting.keys()]) this.#answer(requestId, null);
-    for (const wake of [...this.#sleepers]) wake();
+    this.#wakeAll();
   }
 
   #answer(requestId: number, outcome: Outcome | null): void {
@@ -138,14 +151,5 @@ export class RealNodes implements SteppedCluster {
       });
       members.send(node, { type: 'heartbeat', atMs });
     });
-  }
-
-  /** The longest timeout is a minute, and a person may read a step for longer. */
-  #postponeElections(): void {
-    const { members } = this.#cluster;
-    const deadlineMs = monotonicMs() + NEVER_MS;
-    for (const { id, process, leads } of members.all) {
-      if (process === 'running' && !leads) members.send(id, { type: 'setElectionDeadline', deadlineMs });
-    }
   }
 }

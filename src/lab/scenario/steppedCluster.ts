@@ -4,8 +4,13 @@ import type { NodeStatus, Outcome } from '../../shared/cluster/control/toLab';
 import type { NodeLog } from '../../shared/cluster/logView';
 import type { ResolvedFault } from '../faults/resolveTargets';
 
-/** A fault for a node that is known by its id, or a heartbeat out of turn. */
-export type StepAction = ResolvedFault | { readonly type: 'heartbeat'; readonly node: NodeId };
+/** A fault for a node that is known by its id, a heartbeat out of turn, or something done to election timers. */
+export type StepAction =
+  | ResolvedFault
+  | { readonly type: 'heartbeat'; readonly node: NodeId }
+  /** The timers expire after `afterMs`, unless a message resets them. */
+  | { readonly type: 'timeout'; readonly nodes: readonly NodeId[]; readonly afterMs: number }
+  | { readonly type: 'startTimers' };
 
 /** What a node is and has. One that has crashed is as it was, and has what is on its disk. */
 export interface NodeView {
@@ -19,8 +24,9 @@ export interface NodeView {
 /** A cluster that is driven step by step: of real nodes, or in virtual time. */
 export interface SteppedCluster {
   readonly servers: readonly NodeId[];
-  /** Its own time, ms. */
+  /** Its own time, ms. It passes more slowly in slow motion. */
   readonly nowMs: number;
+  readonly slowdown: number;
   /** Resolves once it has taken effect. @throws LabError for what is impossible now */
   perform(action: StepAction): Promise<void>;
   /** Hands a client's command to a node. Resolves to its answer; null when the node is gone before it gives one. */

@@ -3,9 +3,11 @@ import { serverIds, type NodeId } from '../../shared/basics/ids';
 import { hasClients, NO_LOAD, usesKeys } from '../../shared/cluster/load';
 import type { NodeStatus, Outcome } from '../../shared/cluster/control/toLab';
 import type { NodeLog } from '../../shared/cluster/logView';
-import { nodeTiming, type ClusterSettings } from '../../shared/cluster/settings';
+import { nodeTiming, withTimersHeld, type ClusterSettings, type Timing } from '../../shared/cluster/settings';
+import { p99Of } from '../../shared/delays/delayTail';
+import { linkDelays } from '../../shared/delays/places';
 import { experimentSchema } from '../../shared/experiment/experiment';
-import { settingsOf, type Scenario } from '../../shared/scenario/scenario';
+import { settingsOf, timersHeldAfter, type Scenario } from '../../shared/scenario/scenario';
 import { Applier } from '../../node/applier';
 import { decodeCommand, encodeCommand } from '../../node/kv/command';
 import { KeyValueStore } from '../../node/kv/store';
@@ -43,7 +45,9 @@ interface WaitingClient {
 
 /** A scenario's cluster in virtual time: the same steps always lead to the same end, and no second passes. */
 export class VirtualNodes implements SteppedCluster {
+  readonly slowdown = 1;
   readonly #settings: ClusterSettings;
+  #timersHeld: boolean;
   readonly #random = seededRandom(1);
   readonly #delays: SimulatedDelays;
   readonly #cluster: VirtualCluster;
@@ -58,10 +62,11 @@ export class VirtualNodes implements SteppedCluster {
   /** @throws LabError `bad-argument` for a load that virtual time does not have */
   constructor(scenario: Scenario) {
     const settings = (this.#settings = settingsOf(scenario));
+    this.#timersHeld = timersHeldAfter(scenario, 0);
     if (hasClients(settings) && (settings.clients || usesKeys(settings))) {
       throw new LabError(
         'bad-argument',
-        'A simulation has no closed-loop clients, values, reads or key skew in its load: use --engine processes.',
+        'The simulation does not support closed-loop clients, values, reads or key skew: use --engine processes.',
       );
     }
     const experiment = experimentSchema.parse({ engine: 'simulation', cluster: { ...settings, ...NO_LOAD } });
@@ -127,9 +132,38 @@ export class VirtualNodes implements SteppedCluster {
     if (action.type === 'heartbeat') {
       requirePossible(action, this.#faults);
       this.#cluster.step(action.node, { type: 'heartbeat' });
-    } else this.#faults.perform(action);
-    if (changesLinks(action)) this.#wait(LEAD_MS);
+    } else if (action.type === 'timeout') {
+      for (const node of action.nodes) requirePossible({ type: 'campaign', node }, this.#faults);
+      // As on real nodes, messages in flight arrive first.
+      this.#wait(Math.max(...linkDelays(this.#settings).map(p99Of)) + LEAD_MS);
+      const deadlineMs = this.nowMs + action.afterMs;
+      for (const node of action.nodes) this.#cluster.step(node, { type: 'setElectionDeadline', deadlineMs });
+      this.#wait(action.afterMs);
+      // All of them expire before any request arrives, also on links without delay.
+      for (const node of action.nodes) this.#cluster.step(node, { type: 'tick' });
+    } else if (action.type === 'startTimers') {
+      this.#timersHeld = false;
+      this.#retune(this.servers);
+    } else {
+      this.#faults.perform(action);
+      if (action.type === 'resume') this.#retune([action.node]);
+      if (changesLinks(action)) this.#wait(LEAD_MS);
+    }
     return Promise.resolve();
+  }
+
+  get #timing(): Timing {
+    const timing = nodeTiming(this.#settings, null, null);
+    return this.#timersHeld ? withTimersHeld(timing) : timing;
+  }
+
+  /** A paused node takes no input, so it gets its timing when it resumes. */
+  #retune(nodes: readonly NodeId[]): void {
+    const timing = this.#timing;
+    for (const node of nodes) {
+      const minMs = this.#processes.get(node)?.core.timing.electionTimeoutMinMs;
+      if (minMs !== timing.electionTimeoutMinMs) this.#cluster.step(node, { type: 'retune', timing });
+    }
   }
 
   request(node: NodeId, command: Uint8Array<ArrayBuffer>): Promise<Outcome | null> {
@@ -195,7 +229,7 @@ export class VirtualNodes implements SteppedCluster {
     const config = {
       id,
       servers,
-      timing: nodeTiming(this.#settings, null, null),
+      timing: this.#timing,
       random: this.#random,
       maxAppendBytes: MAX_APPEND_BYTES,
     };

@@ -155,7 +155,7 @@ export class ClusterHost<C extends LiveCluster> {
     const { usual } = this;
     const faults = this.before === null ? actionsFor(ownConditionsOf(this.cluster.snapshot())) : [];
     this.windows.note(
-      `The cluster ends, as ${processes} need the whole machine; one like it starts afterwards`,
+      `The live cluster stops because ${processes} need the whole machine; it restarts afterwards`,
     );
     await this.end();
     if (usual === null) return nothingToGiveBack;

@@ -6,7 +6,7 @@ import { writeStartingLogs } from '../../lab/scenario/startingLogs';
 import type { Spawner } from '../../lab/spawn/spawner';
 import { LabError } from '../../shared/basics/errors';
 import type { ScenarioProgress } from '../../shared/scenario/progress';
-import { settingsOf, type Scenario } from '../../shared/scenario/scenario';
+import { settingsOf, timersHeldAfter, type Scenario } from '../../shared/scenario/scenario';
 import { parseScenario } from '../../shared/scenario/scenarioFile';
 import type { ScenarioBackend, ScenarioCluster } from './openScenario';
 import { startScratchCluster } from './scratchCluster';
@@ -21,12 +21,16 @@ export async function startScenarioCluster(
   onProgress: (progress: ScenarioProgress) => void,
 ): Promise<ScenarioCluster<Cluster> & { readonly run: ScenarioRun }> {
   const { cluster, end } = await startScratchCluster(spawner, settingsOf(scenario), {
+    timersHeld: timersHeldAfter(scenario, 0),
     prepare: (folder) => writeStartingLogs(scenario, folder),
   });
-  const run = new ScenarioRun(scenario, new RealNodes(cluster), onProgress);
+  const nodes = new RealNodes(cluster);
+  const run = new ScenarioRun(scenario, nodes, onProgress);
   return {
     cluster,
     run,
+    setTimersHeld: (held) => nodes.timers.setHeld(held),
+    setSlowMotion: (times) => cluster.setSlowMotion(times),
     async end() {
       run.end();
       await end();
@@ -42,7 +46,7 @@ export function scenarioBackend(spawner: Spawner, folders: ScenarioFolders): Sce
       if ('text' in choice) return parseScenario(choice.text, choice.fileName);
       const found = await findScenario(folders, choice.id);
       if (found !== null) return found;
-      throw new LabError('bad-argument', `The file of the scenario "${choice.id}" is gone.`);
+      throw new LabError('bad-argument', `The file of scenario "${choice.id}" no longer exists.`);
     },
     start: (scenario, onProgress) => startScenarioCluster(spawner, scenario, onProgress),
   };

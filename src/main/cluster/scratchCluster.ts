@@ -10,6 +10,7 @@ import type { StartedCluster } from './liveCluster';
 interface ScratchOptions {
   readonly seed?: number | undefined;
   readonly persist?: Distribution | undefined;
+  readonly timersHeld?: boolean;
   /** Writes what the nodes are to find in the folder of their logs. */
   readonly prepare?: (dataFolder: string) => Promise<void>;
 }
@@ -21,13 +22,13 @@ interface ScratchOptions {
 export async function startScratchCluster(
   spawner: Spawner,
   settings: ClusterSettings,
-  { seed = randomInt(2 ** 32), persist = NO_DELAY, prepare }: ScratchOptions = {},
+  { seed = randomInt(2 ** 32), persist = NO_DELAY, timersHeld = false, prepare }: ScratchOptions = {},
 ): Promise<StartedCluster<Cluster>> {
   const dataFolder = await makeDataFolder();
   try {
     await prepare?.(dataFolder);
     const warning = await memoryFolderWarning(dataFolder, settings.durability);
-    const cluster = await Cluster.start({ settings, spawner, dataFolder, seed, persist });
+    const cluster = await Cluster.start({ settings, spawner, dataFolder, seed, persist, timersHeld });
     return {
       cluster,
       ...(warning !== null && { warning }),

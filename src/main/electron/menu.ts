@@ -56,7 +56,10 @@ export function setupMenu(): void {
       ],
     },
     { role: 'windowMenu' },
-    { role: 'help', submenu: [action('Keyboard shortcuts', 'showKeys', '?')] },
+    {
+      role: 'help',
+      submenu: [action('Manual', 'showManual', 'F1'), action('Keyboard shortcuts', 'showKeys', '?')],
+    },
   ];
   Menu.setApplicationMenu(Menu.buildFromTemplate(template));
 }

@@ -8,7 +8,7 @@ import type { StampedFact } from '../../shared/cluster/facts';
 import type { MessageTrace } from '../../shared/cluster/control/toLab';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import type { SafetyCounts } from '../../shared/safety/safetyReport';
-import type { ScenarioProgress } from '../../shared/scenario/progress';
+import type { OpenScenarioState } from '../../shared/scenario/progress';
 import type { SweepCell, SweepProgress } from '../../shared/sweep/sweepData';
 import { WatchedLogs } from './watchedLogs';
 
@@ -32,7 +32,7 @@ export interface FrameSource {
   readonly logReader: Pick<LogReader, 'watch'> | null;
   readonly traceEvery: number;
   /** Another object whenever something has changed. */
-  readonly scenario: ScenarioProgress | null;
+  readonly scenario: OpenScenarioState | null;
   readonly measure: Omit<MeasurementProgress, 'newTrials'> | null;
   readonly sweep: {
     readonly progress: Omit<SweepProgress, 'changed'>;
@@ -57,7 +57,7 @@ export class FrameFeed {
   private readonly cells: Set<number>;
   private readonly logs = new WatchedLogs();
   /** As the window knows it; undefined before its first frame. */
-  private scenario: ScenarioProgress | null | undefined;
+  private scenario: OpenScenarioState | null | undefined;
 
   /** `events`, `trials` and `cells` (of a sweep) are what happened before the window came. */
   constructor(

@@ -221,7 +221,9 @@ export class RaftCore {
         this.#retune(input.timing);
         return;
       case 'setElectionDeadline':
-        if (state.role !== 'leader') state.electionDeadlineMs = input.deadlineMs;
+        if (state.role === 'leader') return;
+        state.electionDeadlineMs = input.deadlineMs;
+        if (input.restart === true) state.electionFromMs = state.nowMs;
         return;
       default:
         unreachable(input);

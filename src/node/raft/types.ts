@@ -199,7 +199,11 @@ export type Input =
   /** New timing. The current election deadline is redrawn. */
   | { readonly type: 'retune'; readonly timing: Timing }
   /** Moves the current election deadline. The next reset draws as usual. */
-  | { readonly type: 'setElectionDeadline'; readonly deadlineMs: number };
+  | {
+      readonly type: 'setElectionDeadline';
+      readonly deadlineMs: number;
+      readonly restart?: boolean | undefined;
+    };
 
 /** A change to make durable. Parts that are null have not changed. */
 export interface Persist {

@@ -1,5 +1,6 @@
 import { ArrowRightToLine, ListOrdered, ScanSearch, SendHorizontal } from '@lucide/vue';
 import { useLogsStore } from '../state/logs/logsStore';
+import { useScenarioStore } from '../state/scenario/scenarioStore';
 import { useViewStore } from '../state/view/viewStore';
 import type { LabAction } from './action';
 
@@ -7,8 +8,13 @@ import type { LabAction } from './action';
 export function logActions() {
   const view = useViewStore();
   const logs = useLogsStore();
+  const scenarios = useScenarioStore();
+
+  /** An open scenario always shows its logs. */
+  const inScenario = (): boolean => view.screen === 'learn' && scenarios.progress !== null;
 
   function show(): void {
+    if (inScenario()) return;
     view.screen = 'live';
     view.lowerRow = 'logs';
   }
@@ -17,7 +23,7 @@ export function logActions() {
     toggleLogs: {
       id: 'toggleLogs',
       title: 'Logs or charts',
-      about: 'Shows the nodes’ logs below the cluster, or its charts again.',
+      about: 'Switches the lower panel between the nodes’ logs and the charts.',
       group: 'View',
       keys: ['l'],
       icon: ListOrdered,
@@ -37,13 +43,14 @@ export function logActions() {
       blocked: () => null,
       run: () => {
         show();
+        if (inScenario() && scenarios.stage !== 'takenOver') void scenarios.takeOver();
         logs.focused = 'client';
       },
     },
     goToEntry: {
       id: 'goToEntry',
       title: 'Go to entry…',
-      about: 'Shows the entry with a number of your choice in all logs.',
+      about: 'Scrolls the logs to an index.',
       group: 'View',
       keys: [],
       icon: ScanSearch,

@@ -1,53 +1,83 @@
-import { Clapperboard, Play, StepForward } from '@lucide/vue';
-import { useLabStore } from '../state/cluster/labStore';
+import { Hand, Play, StepBack, StepForward } from '@lucide/vue';
+import { useCourseStore } from '../state/scenario/courseStore';
 import { useScenarioStore } from '../state/scenario/scenarioStore';
 import { useViewStore } from '../state/view/viewStore';
 import type { LabAction } from './action';
 
-/** Scenarios: faults step by step, with what is expected of the cluster. */
+/** The steps of the open lesson or scenario. */
 export function scenarioActions() {
-  const lab = useLabStore();
   const view = useViewStore();
   const scenarios = useScenarioStore();
+  const course = useCourseStore();
+
+  const onLearn = (run: () => unknown) => () => {
+    view.screen = 'learn';
+    void run();
+  };
+
+  function nextTitle(): string {
+    const { stage, latest } = scenarios;
+    if (stage === 'takenOver') return 'Return to the steps';
+    if (stage === 'failed') return 'Reset this step';
+    if (stage === 'finished') return course.following === null ? 'All lessons' : 'Next lesson';
+    return stage === 'ready' && latest < 0 ? 'Start' : 'Next step';
+  }
 
   return {
-    showScenarios: {
-      id: 'showScenarios',
-      title: 'Scenarios…',
-      about: 'A split vote, a stale leader, the paper’s Figure 8 …, step by step, on a cluster of their own.',
-      group: 'Faults',
-      keys: ['o'],
-      icon: Clapperboard,
-      blocked: () => (lab.connection.kind === 'connected' ? null : 'The lab is not connected.'),
-      run: () => {
-        view.screen = 'live';
-        void scenarios.choose();
-      },
-    },
     nextStep: {
       id: 'nextStep',
-      title: 'Next step',
-      about: 'Does the next step of the scenario, and waits for what is expected then.',
+      get title() {
+        return nextTitle();
+      },
+      get about() {
+        if (scenarios.stage === 'takenOver' || scenarios.stage === 'failed')
+          return 'Repeats the completed steps on a new cluster.';
+        return scenarios.stage === 'finished'
+          ? 'Goes on with the course.'
+          : 'Runs the next step of the lesson or scenario.';
+      },
       group: 'View',
       keys: ['enter'],
       icon: StepForward,
       blocked: () => scenarios.blocked,
-      run: () => {
-        view.screen = 'live';
-        void scenarios.next();
-      },
+      run: onLearn(scenarios.proceed),
+    },
+    previousStep: {
+      id: 'previousStep',
+      title: 'Previous step',
+      about: 'Goes back one step, by repeating the earlier steps on a new cluster.',
+      group: 'View',
+      keys: ['b'],
+      icon: StepBack,
+      blocked: () =>
+        scenarios.notReady ??
+        (scenarios.latest < 0 && scenarios.stage !== 'asking' ? 'There is no earlier step.' : null),
+      run: onLearn(scenarios.previous),
+    },
+    takeOver: {
+      id: 'takeOver',
+      title: 'Take over',
+      about: 'Stops the steps and starts the election timers, so that you can experiment with the cluster.',
+      group: 'View',
+      keys: ['x'],
+      icon: Hand,
+      blocked: () =>
+        scenarios.notReady ?? (scenarios.stage === 'takenOver' ? 'You already control the cluster.' : null),
+      run: onLearn(() => scenarios.takeOver()),
     },
     playScenario: {
       id: 'playScenario',
-      title: 'Play scenario',
-      about: 'Plays the steps one after another, with time to read. Press again to stop.',
+      title: 'Autoplay',
+      about: 'Runs the remaining steps with time to read, and skips the questions. Press again to stop.',
       group: 'View',
       keys: [],
       icon: Play,
-      blocked: () => (scenarios.playing ? null : scenarios.blocked),
-      run: () => {
-        scenarios.play();
-      },
+      blocked: () =>
+        scenarios.notReady ??
+        (scenarios.stage === 'ready' || scenarios.stage === 'running' || scenarios.stage === 'asking'
+          ? null
+          : 'There is no step to run.'),
+      run: onLearn(scenarios.play),
     },
   } satisfies Record<string, LabAction>;
 }

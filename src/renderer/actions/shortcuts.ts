@@ -20,7 +20,7 @@ export interface KeyPress {
 export function meaningOf(press: KeyPress, actions: readonly LabAction[]): KeyMeaning | null {
   if (press.covered || press.alt) return null;
   const key = press.key === ' ' ? 'space' : press.key.toLowerCase();
-  if (press.focus === 'text' && (!press.mod || key === 'z')) return null;
+  if (press.focus === 'text' && key !== 'f1' && (!press.mod || key === 'z')) return null;
   if (press.focus === 'button' && (key === 'space' || key === 'enter')) return null;
   const wanted = press.mod ? `mod+${key}` : key;
   const action = actions.find((candidate) => candidate.keys.includes(wanted));

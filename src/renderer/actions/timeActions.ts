@@ -13,9 +13,9 @@ export function timeActions() {
   const measurement = useMeasurementStore();
 
   const nothingBefore = (): string | null =>
-    noCluster() ?? (lab.viewPaused && moment.isFirst ? 'Nothing earlier is known.' : null);
+    noCluster() ?? (lab.viewPaused && moment.isFirst ? 'There is no earlier history.' : null);
   const nothingAfter = (): string | null =>
-    lab.viewPaused && !moment.isLast ? null : 'This is the newest moment.';
+    lab.viewPaused && !moment.isLast ? null : 'This is the latest moment.';
   const noCluster = (): string | null => (lab.running === null ? 'No cluster is running.' : null);
   const notSlower = (): string | null =>
     noCluster() ??
@@ -27,8 +27,7 @@ export function timeActions() {
     pauseView: {
       id: 'pauseView',
       title: 'Pause view',
-      about:
-        'Pauses the window, so that you can go through it message by message. The cluster keeps running.',
+      about: 'Pauses the window, so that you can step through recent messages. The cluster keeps running.',
       group: 'View',
       keys: ['space'],
       icon: Pause,
@@ -67,7 +66,7 @@ export function timeActions() {
     skipBack: {
       id: 'skipBack',
       title: 'Previous event',
-      about: 'Goes back to the last vote or new role.',
+      about: 'Goes back to the previous vote or role change.',
       group: 'View',
       keys: ['<'],
       repeats: true,
@@ -80,7 +79,7 @@ export function timeActions() {
     skipForward: {
       id: 'skipForward',
       title: 'Next event',
-      about: 'Goes on to the next vote or new role.',
+      about: 'Goes to the next vote or role change.',
       group: 'View',
       keys: ['>'],
       repeats: true,
@@ -93,11 +92,12 @@ export function timeActions() {
     replayElection: {
       id: 'replayElection',
       title: 'Replay the last election',
-      about: 'Plays it slowly, from the first timeout to the new leader’s first heartbeat.',
+      about: 'Replays it slowly, from the first timeout to the new leader’s first heartbeat.',
       group: 'View',
       keys: ['v'],
       icon: History,
-      blocked: () => noCluster() ?? (moment.hasElection() ? null : 'Nobody was elected in the last minute.'),
+      blocked: () =>
+        noCluster() ?? (moment.hasElection() ? null : 'No leader was elected in the last minute.'),
       run: () => {
         moment.replay();
       },

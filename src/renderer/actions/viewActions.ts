@@ -1,16 +1,18 @@
 import {
   BookOpenCheck,
+  CircleHelp,
   Command,
   Compass,
   FileCog,
   FileSearch,
+  GraduationCap,
   Grid3x3,
   History,
   Keyboard,
   Radio,
 } from '@lucide/vue';
 import type { Component } from 'vue';
-import { useViewStore, type Screen } from '../state/view/viewStore';
+import { MANUAL_PAGES, useViewStore, type Screen } from '../state/view/viewStore';
 import type { LabAction } from './action';
 
 /** What is looked at. None of it touches the cluster. */
@@ -32,11 +34,15 @@ export function viewActions() {
 
   return {
     showLive: goTo('live', 'Live', 'The running cluster.', Radio),
-    showExperiments: goTo('experiments', 'Experiments', 'Sweeps over any settings, as maps.', Grid3x3),
+    showLearn: {
+      ...goTo('learn', 'Learn', 'Lessons and scenarios on real nodes, step by step.', GraduationCap),
+      keys: ['o'],
+    },
+    showExperiments: goTo('experiments', 'Experiments', 'Sweeps over any settings, as heatmaps.', Grid3x3),
     showAdvisor: goTo(
       'advisor',
       'Advisor',
-      'A range and a heartbeat for your goals, in your system’s own keys.',
+      'A timeout range and heartbeat interval for your goals, as configuration for your system.',
       Compass,
     ),
     showDiagnose: {
@@ -48,8 +54,13 @@ export function viewActions() {
       ),
       keys: ['d'],
     },
-    showReference: goTo('reference', 'Reference', 'Published experiments beside ours.', BookOpenCheck),
-    showRuns: goTo('runs', 'Runs', 'Every measurement kept on disk.', History),
+    showReference: goTo(
+      'reference',
+      'Reference',
+      'Published experiments, compared with ours.',
+      BookOpenCheck,
+    ),
+    showRuns: goTo('runs', 'Runs', 'All saved measurements.', History),
     showPrograms: {
       id: 'showPrograms',
       title: 'Choose programs',
@@ -62,10 +73,22 @@ export function viewActions() {
         view.programsOpen = true;
       },
     },
+    showManual: {
+      id: 'showManual',
+      title: 'Manual',
+      about: 'Opens the manual at the page for this screen. It works offline.',
+      group: 'View',
+      keys: ['f1'],
+      icon: CircleHelp,
+      blocked: () => null,
+      run: () => {
+        view.manualPage = MANUAL_PAGES[view.screen];
+      },
+    },
     showKeys: {
       id: 'showKeys',
-      title: 'All keys',
-      about: 'Every key of this window.',
+      title: 'Keyboard shortcuts',
+      about: 'Lists all keyboard shortcuts.',
       group: 'View',
       keys: ['?'],
       icon: Keyboard,
@@ -77,7 +100,7 @@ export function viewActions() {
     commandPalette: {
       id: 'commandPalette',
       title: 'Find an action',
-      about: 'Every action by its name.',
+      about: 'Searches all actions by name.',
       group: 'View',
       keys: ['mod+k'],
       icon: Command,

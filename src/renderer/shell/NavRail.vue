@@ -1,12 +1,14 @@
 <script setup lang="ts">
-import { Keyboard, Monitor, Moon, Sun } from '@lucide/vue';
+import { CircleHelp, Keyboard, Monitor, Moon, Sun } from '@lucide/vue';
 import { computed } from 'vue';
+import { useActions } from '../actions/useActions';
 import UiTip from '../widgets/ui/UiTip.vue';
 import { SCREENS } from './screens';
 import { useViewStore, type Theme } from '../state/view/viewStore';
 
 /** The screens there are, and the window's own settings. */
 const view = useViewStore();
+const { showManual, showKeys } = useActions();
 
 const NEXT: Readonly<Record<Theme, Theme>> = { system: 'light', light: 'dark', dark: 'system' };
 const THEMES = {
@@ -36,6 +38,11 @@ const theme = computed(() => THEMES[view.theme]);
       <component :is="one.icon" :size="18" :stroke-width="1.8" aria-hidden="true" />{{ one.name }}
     </button>
     <span class="space"></span>
+    <UiTip :text="`The manual’s page on ${SCREENS[view.screen].name}.`" keys="F1" side="right">
+      <button type="button" class="item" @click="showManual.run()">
+        <CircleHelp :size="17" :stroke-width="1.8" aria-hidden="true" />Manual
+      </button>
+    </UiTip>
     <UiTip :text="theme.tip" side="right">
       <button
         type="button"
@@ -46,7 +53,7 @@ const theme = computed(() => THEMES[view.theme]);
         <component :is="theme.icon" :size="17" :stroke-width="1.8" aria-hidden="true" />{{ theme.name }}
       </button>
     </UiTip>
-    <UiTip text="Every key of this window." keys="?" side="right">
+    <UiTip :text="showKeys.about" keys="?" side="right">
       <button type="button" class="item" @click="view.keysOpen = true">
         <Keyboard :size="17" :stroke-width="1.8" aria-hidden="true" />Keys
       </button>

@@ -11,7 +11,7 @@ const lab = useLabStore();
 const slowdown = computed(() => lab.running?.slowdown ?? 1);
 const about = computed(() => {
   const least = lab.running === null ? 0 : leastSlowLinkMs(lab.running.settings) * slowdown.value;
-  return `Timeouts, heartbeats, links, disks and clients take ${slowdown.value} times as long as the settings say, and a message ${duration(least)} at least, so that it can be seen. Charts show the time on the clock; predictions are for full speed.`;
+  return `Timeouts, heartbeats, links, disks and clients take ${slowdown.value} times as long as configured. Each message takes at least ${duration(least)}, so that you can see it. Charts show real time; predictions are for full speed.`;
 });
 </script>
 

@@ -4,37 +4,41 @@ export const PLACE_KEYS: readonly {
   readonly keys: readonly { readonly caps: readonly string[]; readonly does: string }[];
 }[] = [
   {
-    place: 'In the logs (Tab leads there)',
+    place: 'In a lesson’s question',
+    keys: [{ caps: ['1', '2', '3', '4'], does: 'Choose an answer' }],
+  },
+  {
+    place: 'In the logs (reach them with Tab)',
     keys: [
       { caps: ['←', '→'], does: 'Previous entry, next entry' },
-      { caps: ['↑', '↓'], does: 'The same entry in the log above, or below' },
-      { caps: ['PgUp', 'PgDn'], does: 'A page of entries back, a page on' },
-      { caps: ['Home', 'End'], does: 'The first entry, the newest ones' },
-      { caps: ['Enter'], does: 'Who has the entry on disk, and since when' },
+      { caps: ['↑', '↓'], does: 'Same index in the log above or below' },
+      { caps: ['PgUp', 'PgDn'], does: 'Previous page, next page' },
+      { caps: ['Home', 'End'], does: 'First entry, newest entries' },
+      { caps: ['Enter'], does: 'Show which nodes have stored the entry' },
     ],
   },
   {
-    place: 'In a client’s command',
+    place: 'In the client command',
     keys: [
       { caps: ['Enter'], does: 'Send it' },
-      { caps: ['↑', '↓'], does: 'Earlier commands, later ones' },
+      { caps: ['↑', '↓'], does: 'Command history' },
     ],
   },
   {
     place: 'In a timeline',
     keys: [
       { caps: [',', '.'], does: 'Previous event, next event' },
-      { caps: ['F'], does: 'The next failed term' },
-      { caps: ['PgUp', 'PgDn'], does: 'Previous trial or election, next one' },
+      { caps: ['F'], does: 'Next failed term' },
+      { caps: ['PgUp', 'PgDn'], does: 'Previous or next trial or election' },
       { caps: ['←', '→'], does: 'Earlier, later' },
-      { caps: ['+', '−', '0'], does: 'Zoom in, zoom out, show all of it' },
+      { caps: ['+', '−', '0'], does: 'Zoom in, zoom out, show all' },
     ],
   },
   {
-    place: 'In maps, lines and events of a trace',
+    place: 'In heatmaps, line charts and trace events',
     keys: [
-      { caps: ['←', '→', '↑', '↓'], does: 'The value or event beside it' },
-      { caps: ['Enter'], does: 'The trials of a value' },
+      { caps: ['←', '→', '↑', '↓'], does: 'Adjacent value or event' },
+      { caps: ['Enter'], does: 'Open the trials of a value' },
     ],
   },
 ];

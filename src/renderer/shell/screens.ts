@@ -1,8 +1,9 @@
-import { BookOpenCheck, Compass, FileSearch, Grid3x3, History, Radio } from '@lucide/vue';
+import { BookOpenCheck, Compass, FileSearch, GraduationCap, Grid3x3, History, Radio } from '@lucide/vue';
 import { type Component } from 'vue';
 import AdvisorView from '../screens/advisor/AdvisorView.vue';
 import DiagnoseView from '../screens/diagnose/DiagnoseView.vue';
 import ExperimentsView from '../screens/experiments/ExperimentsView.vue';
+import LearnView from '../screens/learn/LearnView.vue';
 import LiveView from '../screens/live/LiveView.vue';
 import ReferenceView from '../screens/reference/ReferenceView.vue';
 import RunsView from '../screens/runs/RunsView.vue';
@@ -18,6 +19,7 @@ export interface ScreenEntry {
 /** Every screen of the window, in the rail's order. */
 export const SCREENS: Readonly<Record<Screen, ScreenEntry>> = {
   live: { name: 'Live', icon: Radio, view: LiveView },
+  learn: { name: 'Learn', icon: GraduationCap, view: LearnView },
   experiments: { name: 'Experiments', icon: Grid3x3, view: ExperimentsView },
   advisor: { name: 'Advisor', icon: Compass, view: AdvisorView },
   diagnose: { name: 'Diagnose', icon: FileSearch, view: DiagnoseView },

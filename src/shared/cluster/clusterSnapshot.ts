@@ -40,6 +40,8 @@ export interface ClusterSnapshot {
   readonly system?: MeasuredSystem | undefined;
   /** Everything runs this many times slower than the settings say; 1: as they say. */
   readonly slowdown: number;
+  /** No election timer expires by itself: a scenario starts the elections. */
+  readonly timersHeld?: true;
   readonly nodes: readonly NodeSnapshot[];
   readonly links: readonly LinkSnapshot[];
   readonly leader: NodeId | null;

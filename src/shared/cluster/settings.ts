@@ -113,6 +113,11 @@ export function timingOf(s: Timing): Timing {
   return { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, preVote, checkQuorum };
 }
 
+/** The same with the longest election timeout that is allowed. */
+export function withTimersHeld<T extends Timing>(timing: T): T {
+  return { ...timing, electionTimeoutMinMs: MAX_TIMEOUT_MS, electionTimeoutMaxMs: MAX_TIMEOUT_MS };
+}
+
 /**
  * One node's timing.
  *

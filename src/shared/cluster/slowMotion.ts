@@ -5,7 +5,7 @@ export const SLOW_MOTIONS = [10, 30] as const;
 export type SlowMotion = (typeof SLOW_MOTIONS)[number];
 
 /** Why nothing is measured meanwhile. */
-export const NOT_IN_SLOW_MOTION = 'In slow motion nothing can be measured: return to full speed first.';
+export const NOT_IN_SLOW_MOTION = 'Measuring is not possible in slow motion: return to full speed first.';
 
 /** A message on its way for less than this share of an election timeout, and than so many ms, is too quick to see. */
 const SEEN_SHARE = 1 / 15;

@@ -43,6 +43,7 @@ export const menuActions = [
   'measure',
   'export',
   'showPrograms',
+  'showManual',
   'showKeys',
   'commandPalette',
 ] as const;

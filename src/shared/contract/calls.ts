@@ -24,7 +24,7 @@ import type { SafetyReport } from '../safety/safetyReport';
 import { traceFilesSchema, type TraceView } from '../safety/traceView';
 import { importSchema, relabelSchema, runIdSchema, type RunData, type RunInfo } from '../results/runs/run';
 import type { TrialTrace } from '../results/trace';
-import { scenarioChoiceSchema, type ScenarioList } from '../scenario/scenarioInfo';
+import { scenarioChoiceSchema, stepCountSchema, type ScenarioList } from '../scenario/scenarioInfo';
 import {
   relabelSweepSchema,
   sweepCellRequestSchema,
@@ -145,12 +145,16 @@ export const CALLS = {
 
   listScenarios: call().answers<ScenarioList>(),
   /**
-   * Starts a cluster for a scenario in the place of the live one. Its steps come in frames, and none is done yet. An own
-   * file with a mistake fails with a line for each.
+   * Starts a cluster for a scenario in the place of the live one. Its steps come in frames, and none is done yet
+   * unless the choice says so. A file with errors fails with a line for each.
    */
   openScenario: call(scenarioChoiceSchema),
-  /** The one that is open, from the beginning; its file is read again. */
-  repeatScenario: call(),
+  /** Starts the open scenario on a new cluster and repeats this many steps at full speed. Its file is read again. */
+  replayScenario: call(stepCountSchema),
+  /** Gives the scenario's cluster to the user, as any fault or command does. Takes whether election timers run. */
+  takeOverScenario: call(z.boolean()),
+  /** Lets the steps go on with the cluster as the user has left it. */
+  handBackScenario: call(),
   /** Begins the next step, unless one is under way. */
   nextStep: call(),
   /** Ends it, and starts a cluster like the one before. */

@@ -4,7 +4,7 @@ import type { MessageTrace } from '../cluster/control/toLab';
 import type { LabEvent } from '../cluster/labEvent';
 import type { SafetyCounts } from '../safety/safetyReport';
 import type { LogsView } from '../cluster/logView';
-import type { ScenarioProgress } from '../scenario/progress';
+import type { OpenScenarioState } from '../scenario/progress';
 import type { SweepProgress } from '../sweep/sweepData';
 import type { MeasurementProgress } from './measurement';
 
@@ -31,7 +31,7 @@ export interface LabFrame {
   /** One in this many messages is in `messages`. */
   readonly traceEvery: number;
   /** The scenario that is open, or null; absent when nothing has changed since the last frame. */
-  readonly scenario?: ScenarioProgress | null;
+  readonly scenario?: OpenScenarioState | null;
   readonly measure: MeasurementProgress | null;
   readonly sweep: SweepProgress | null;
   /** Ids of the sweeps that wait for their turn, the next one first. */

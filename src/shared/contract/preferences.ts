@@ -12,6 +12,7 @@ import {
   FAILOVER_GOALS,
 } from '../predict/advice';
 import { INPUT_NAMES } from '../predict/evidence';
+import { scenarioIdSchema, stepCountSchema } from '../scenario/scenarioInfo';
 import { systemIdSchema } from '../systems';
 import { SETTING_IDS } from '../settings/settings';
 
@@ -98,6 +99,8 @@ export const windowPreferencesSchema = z
     selectedRun: z.string().nullable(),
     advisor: advisorSchema,
     sweepForm: sweepFormSchema,
+    /** By scenario id: the steps completed when it was last open, and whether it was ever finished. */
+    lessons: z.record(scenarioIdSchema, z.object({ completed: stepCountSchema, finished: z.boolean() })),
   })
   .partial();
 export type WindowPreferences = z.infer<typeof windowPreferencesSchema>;

@@ -28,7 +28,7 @@ export const writtenLogSchema = z.array(writtenEntrySchema).max(100);
 
 const nobody = z.union([z.null(), z.literal('nobody').transform(() => null)]);
 const nodeOrNobody = z.union([namedNodeSchema, nobody], {
-  error: 'a node is a letter from A, or its number; nobody for none',
+  error: 'expected a node (a letter from A, or its number) or nobody',
 });
 
 /** `waiting`: the client has no answer yet. The others are those of `CommandOutcome`. */
@@ -37,7 +37,11 @@ export type ClientStatus = z.infer<typeof clientStatusSchema>;
 
 const expectationShape = {
   /** Who leads the highest term; null: nobody leads. */
-  leader: nodeOrNobody.optional(),
+  leader: z
+    .union([nodeOrNobody, z.literal('anybody')], {
+      error: 'expected a node (a letter from A, or its number), nobody or anybody',
+    })
+    .optional(),
   role: onNodes(roleSchema, roleSchema.options.join(', '), 'follower').optional(),
   term: onNodes(termSchema, 'a term', '2').optional(),
   votedFor: onNodes<NodeId | null>(nodeOrNobody, 'a node', 'B').optional(),
@@ -45,7 +49,7 @@ const expectationShape = {
   /** Up to where a leader knows each follower's log to be like its own: `{ A: { B: 2 } }`. */
   matchIndex: z
     .record(nodeKeySchema, z.record(nodeKeySchema, indexSchema), {
-      error: 'takes what a leader knows of its followers, as in { A: { B: 2 } }',
+      error: 'expected the match index of each follower by leader, such as { A: { B: 2 } }',
     })
     .transform((known) =>
       Object.entries(known).flatMap(([leader, of]) =>
@@ -72,7 +76,7 @@ const expectationShape = {
           .transform((own) => Object.entries(own).map(([name, status]) => ({ name, status }))),
       ],
       {
-        error: `takes ${clientStatusSchema.options.join(', ')}; or { NAME: committed } for a command by its name`,
+        error: `expected one of ${clientStatusSchema.options.join(', ')}, or { NAME: committed } for a named command`,
       },
     )
     .optional(),
@@ -90,7 +94,7 @@ export function nodesExpected(expectation: Expectation): NodeId[] {
   const on = (all: OnNodes<unknown> | undefined): (NodeId | null)[] => (all ?? []).map(({ node }) => node);
   const voted = (votedFor ?? []).map((each) => each.value);
   return [
-    leader ?? null,
+    typeof leader === 'number' ? leader : null,
     ...[role, term, votedFor, commitIndex, log].flatMap(on),
     ...(value ?? []).flatMap((each) => on(each.on)),
     ...voted,

@@ -45,6 +45,6 @@ export function onNodes<T>(value: z.ZodType<T>, takes: string, example: string):
       Object.entries(own).map(([id, one]) => ({ node: Number(id), value: one })),
     );
   return z.union([forAll, forEach], {
-    error: `takes ${takes}, or what single nodes have, as in { A: ${example} }`,
+    error: `expected ${takes}, or a value per node, such as { A: ${example} }`,
   });
 }

@@ -1,3 +1,5 @@
+import type { Question } from './scenario';
+
 /** How far a scenario is, for people to read. */
 
 export interface Check {
@@ -9,6 +11,7 @@ export interface Check {
 
 export interface StepProgress {
   readonly say: string;
+  readonly predict?: Question;
   /** What is done, in words, in order. */
   readonly done: readonly string[];
   /** `ahead` · `running`: it acts, or waits for what is expected · `held`: all was as expected · `failed`. */
@@ -24,4 +27,20 @@ export interface ScenarioProgress {
   readonly steps: readonly StepProgress[];
   /** Null while there are steps ahead. */
   readonly verdict: 'held' | 'failed' | null;
+}
+
+/** The scenario that is open in the windows. */
+export interface OpenScenarioState extends ScenarioProgress {
+  /** Its id in the list; null for a file from elsewhere. */
+  readonly id: string | null;
+  /** While a new cluster starts and repeats earlier steps: how many. Else null. */
+  readonly replaying: number | null;
+  /** The user controls the cluster, and no step runs. */
+  readonly takenOver: boolean;
+  /** The user has controlled this cluster, so later steps may fail. */
+  readonly modified: boolean;
+}
+
+export function completedSteps({ steps }: ScenarioProgress): number {
+  return steps.filter(({ state }) => state === 'held').length;
 }

@@ -1,13 +1,17 @@
 import { z } from 'zod';
 import { safeExtend } from 'zod/mini';
-import { nodeLetter, type NodeId } from '../basics/ids';
+import { MAX_NODES, nodeLetter, type NodeId } from '../basics/ids';
 import {
   clusterSettingsSchema,
   DEFAULT_SETTINGS,
   MAX_TIMEOUT_MS,
   type ClusterSettings,
+  withTimersHeld,
 } from '../cluster/settings';
+import { SLOW_MOTIONS } from '../cluster/slowMotion';
 import { operationSchema } from '../cluster/clientCommand';
+import { medianOf } from '../delays/delayTail';
+import { linkDelays } from '../delays/places';
 import { faultActionSchemaOf, nodesNamed } from '../experiment/faultSchedule';
 import {
   awaitSchema,
@@ -34,6 +38,10 @@ const actionSchema = z.discriminatedUnion('type', [
   ...faultSchema.options,
   /** The leader sends a heartbeat at once. */
   z.strictObject({ type: z.literal('heartbeat'), node: namedTargetSchema }),
+  /** The nodes' election timers run down and expire at the same moment. */
+  z.strictObject({ type: z.literal('timeout'), nodes: z.array(namedNodeSchema).min(1).max(MAX_NODES) }),
+  /** From now on election timers expire by themselves. */
+  z.strictObject({ type: z.literal('startTimers') }),
   z.strictObject({ ...setSchema.shape, ...commandFields }),
   z.strictObject({ ...getSchema.shape, ...commandFields }),
   z.strictObject({ ...deleteSchema.shape, ...commandFields }),
@@ -41,24 +49,34 @@ const actionSchema = z.discriminatedUnion('type', [
 ]);
 export type ScenarioAction = Readonly<z.infer<typeof actionSchema>>;
 
+const questionSchema = z
+  .strictObject({
+    question: z.string().min(1).max(300),
+    choices: z.array(z.string().min(1).max(200)).min(2).max(4),
+    /** The number of the correct choice, from 1. */
+    answer: z.int().min(1),
+  })
+  .refine(({ choices, answer }) => answer <= choices.length, {
+    path: ['answer'],
+    error: 'must be the number of one of the choices, counted from 1',
+  });
+export type Question = Readonly<z.infer<typeof questionSchema>>;
+
 const stepSchema = z.strictObject({
+  /** The window asks this before it runs the step. */
+  predict: z.optional(questionSchema),
   do: z.array(actionSchema).max(50).default([]),
-  /** One sentence: why. */
-  say: z.string().min(1).max(300),
+  /** What happens, and why. */
+  say: z.string().min(1).max(400),
   expect: expectationSchema.default({}),
 });
 export type Step = Readonly<z.infer<typeof stepSchema>>;
 
 /** Elections come only when a step says so. */
-export const SCENARIO_SETTINGS: ClusterSettings = {
-  ...DEFAULT_SETTINGS,
-  electionTimeoutMinMs: MAX_TIMEOUT_MS,
-  electionTimeoutMaxMs: MAX_TIMEOUT_MS,
-  heartbeatMs: 50,
-};
+export const SCENARIO_SETTINGS: ClusterSettings = withTimersHeld({ ...DEFAULT_SETTINGS, heartbeatMs: 50 });
 
 /** Does nobody stand for election unless a step says so? */
-export function electsWhenAsked({ electionTimeoutMinMs }: ClusterSettings): boolean {
+function electsWhenAsked({ electionTimeoutMinMs }: ClusterSettings): boolean {
   return electionTimeoutMinMs === MAX_TIMEOUT_MS;
 }
 
@@ -74,6 +92,8 @@ export const scenarioSchema = z
     name: z.string().min(1).max(100),
     /** What it shows, in a line or two. */
     about: z.string().min(1).max(500),
+    /** The window starts it this many times slower; absent: at full speed. */
+    slowMotion: z.optional(z.literal(SLOW_MOTIONS)),
     cluster: clusterSchema,
     steps: z.array(stepSchema).min(1).max(100),
   })
@@ -87,7 +107,7 @@ export const scenarioSchema = z
       const last = nodeLetter(cluster.nodes);
       refuse(
         path,
-        `there is no ${nodeLetter(missing)}: this cluster has ${cluster.nodes} nodes, A to ${last}`,
+        `there is no node ${nodeLetter(missing)}: this cluster has ${cluster.nodes} nodes, A to ${last}`,
       );
     };
     requireNodes(
@@ -97,7 +117,7 @@ export const scenarioSchema = z
     if (cluster.leaseReads && electsWhenAsked(cluster)) {
       refuse(
         ['cluster', 'leaseReads'],
-        'a lease lasts as long as the shortest election timeout, and blocks elections meanwhile: set electionTimeout, such as 150-300',
+        'a lease blocks elections for the minimum election timeout: set electionTimeout, such as 150-300',
       );
     }
     const mistake = mistakeInLogs(cluster);
@@ -112,10 +132,24 @@ export const scenarioSchema = z
 export type Scenario = Readonly<z.infer<typeof scenarioSchema>>;
 type ScenarioCluster = Scenario['cluster'];
 
-/** The settings with which its cluster starts. */
+/** Its cluster's settings. Without an election timeout in the file, the range is the one for timers that are started later. */
 export function settingsOf({ cluster }: Scenario): ClusterSettings {
   // Unlike the strict schema, this one drops `term` and `logs`.
-  return z.object(clusterSettingsSchema.shape).parse(cluster);
+  const settings = z.object(clusterSettingsSchema.shape).parse(cluster);
+  if (!electsWhenAsked(settings)) return settings;
+  const neededMs = Math.max(
+    DEFAULT_SETTINGS.electionTimeoutMinMs,
+    2 * settings.heartbeatMs,
+    ...linkDelays(settings).map((delay) => Math.ceil(10 * medianOf(delay))),
+  );
+  const minMs = Math.min(neededMs, MAX_TIMEOUT_MS / 2);
+  return { ...settings, electionTimeoutMinMs: minMs, electionTimeoutMaxMs: 2 * minMs };
+}
+
+/** Are election timers held after this many steps? */
+export function timersHeldAfter({ cluster, steps }: Scenario, completed: number): boolean {
+  const actions = steps.slice(0, completed).flatMap((step) => step.do);
+  return electsWhenAsked(cluster) && !actions.some(({ type }) => type === 'startTimers');
 }
 
 /** What is on a node's disk at the beginning. */
@@ -133,6 +167,8 @@ function logOf(logs: OnNodes<readonly WrittenEntry[]>, node: NodeId): readonly W
 
 function nodesOf(action: ScenarioAction): NodeId[] {
   if (action.type === 'await') return nodesExpected(action);
+  if (action.type === 'timeout') return action.nodes;
+  if (action.type === 'startTimers') return [];
   if ('through' in action) return action.through === 'leader' ? [] : [action.through];
   if (action.type === 'heartbeat') return action.node === 'leader' ? [] : [action.node];
   return nodesNamed(action);
@@ -144,10 +180,10 @@ function mistakeInLogs(
 ): { field: 'logs' | 'term' | 'durability'; words: string } | null {
   const { logs, term, durability } = cluster;
   if (logs.length > 0 && durability === 'memory')
-    return { field: 'durability', words: 'memory keeps no log: leave out logs, or take fsync or os' };
+    return { field: 'durability', words: 'memory does not store a log: omit logs, or use fsync or os' };
   const highest = Math.max(0, ...logs.flatMap(({ value }) => value.map((entry) => entry.term)));
   if (term !== undefined && term < highest)
-    return { field: 'term', words: `at least ${highest}, the highest term in logs` };
+    return { field: 'term', words: `must be at least ${highest}, the highest term in logs` };
   const named = logs.map(({ node, value }) => ({
     whose: node === null ? 'the log' : nodeLetter(node),
     value,
@@ -157,7 +193,7 @@ function mistakeInLogs(
     if (falls >= 0)
       return {
         field: 'logs',
-        words: `terms never fall in a log, but those of ${whose} do at entry ${falls + 1}`,
+        words: `terms in a log never decrease, but those of ${whose} do at entry ${falls + 1}`,
       };
   }
   for (const [i, a] of named.entries()) {

@@ -1,4 +1,4 @@
-import { isMap, isScalar, visit, YAMLSeq, type Pair, type Scalar } from 'yaml';
+import { isCollection, isMap, isScalar, visit, YAMLSeq, type Pair, type Scalar } from 'yaml';
 import { isRecord } from '../basics/isRecord';
 import { keepAsTyped } from '../files/yamlText';
 import { wholeCluster } from '../files/clusterFields';
@@ -7,7 +7,7 @@ import { parseFile, type FileForm } from '../files/parseFile';
 import { SCENARIO_SETTINGS, scenarioSchema, type Scenario } from './scenario';
 
 /** Fields of text: 1.10 and `true` are values like any other. */
-const TEXTS = ['name', 'about', 'say', 'key', 'value'];
+const TEXTS = ['name', 'about', 'say', 'question', 'choices', 'key', 'value'];
 
 const SCENARIO: FileForm<Scenario> = {
   schema: scenarioSchema,
@@ -43,7 +43,7 @@ function completeCluster(given: unknown): unknown {
 function keepTexts({ key, value }: Pair): void {
   if (!isScalar(key) || !TEXTS.includes(String(key.value))) return;
   if (isScalar(value)) keepText(value);
-  else if (isMap(value))
+  else if (isCollection(value))
     visit(value, {
       Scalar: (place, scalar) => {
         if (place !== 'key') keepText(scalar);

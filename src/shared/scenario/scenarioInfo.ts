@@ -8,6 +8,8 @@ export interface ScenarioInfo {
   readonly name: string;
   readonly about: string;
   readonly steps: number;
+  /** Its place in the course, from 1; null for other scenarios. */
+  readonly lesson: number | null;
   /** Is it in the folder for people's own files? */
   readonly own: boolean;
   /** A line for each thing wrong in the file, with its line and column; null for one that can run. */
@@ -20,9 +22,12 @@ export interface ScenarioList {
   readonly scenarios: readonly ScenarioInfo[];
 }
 
-/** One of the list, or the text of any file. */
+export const scenarioIdSchema = z.string().min(1).max(200);
+export const stepCountSchema = z.int().min(0);
+
+/** One of the list, perhaps with its first steps completed, or the text of any file. */
 export const scenarioChoiceSchema = z.union([
-  z.strictObject({ id: z.string().min(1).max(200) }),
+  z.strictObject({ id: scenarioIdSchema, completed: z.optional(stepCountSchema) }),
   z.strictObject({ fileName: z.string().min(1).max(200), text: z.string().max(FILE_LIMITS.scenario.bytes) }),
 ]);
 export type ScenarioChoice = Readonly<z.infer<typeof scenarioChoiceSchema>>;

@@ -1,3 +1,4 @@
+import { inSeries } from '../basics/format';
 import { nodeLetter } from '../basics/ids';
 import type { FaultTarget } from '../experiment/faultSchedule';
 import type { WrittenEntry } from './expectation';
@@ -14,16 +15,20 @@ export function actionInWords(action: ScenarioAction): string | null {
       return `partition ${action.groups.map((group) => group.map(nodeLetter).join(' ')).join(' | ')}`;
     case 'cut':
     case 'mend':
-      return `${action.type} ${who(action.from)} ${action.both ? '–' : '→'} ${who(action.to)}`;
+      return `${action.type === 'cut' ? 'cut' : 'restore'} ${who(action.from)} ${action.both ? '–' : '→'} ${who(action.to)}`;
     case 'transfer':
       return `transfer leadership to ${who(action.to)}`;
     case 'set':
-      return `set ${action.key} to ${action.value} through ${who(action.through)}`;
+      return `set ${action.key} to ${action.value} via ${who(action.through)}`;
     case 'get':
     case 'delete':
-      return `${action.type} ${action.key} through ${who(action.through)}`;
+      return `${action.type} ${action.key} via ${who(action.through)}`;
     case 'campaign':
-      return `${who(action.node)} stands for election`;
+      return `${who(action.node)} starts an election`;
+    case 'timeout':
+      return `${inSeries(action.nodes.map(nodeLetter))} ${action.nodes.length === 1 ? 'times' : 'time'} out`;
+    case 'startTimers':
+      return 'start the election timers';
     case 'heartbeat':
       return `${who(action.node)} sends a heartbeat`;
     case 'crash':

@@ -23,8 +23,17 @@ it('the example in docs/scenarios.md holds', async () => {
 it('docs/scenarios.md names every shipped scenario, in the order of the list', async () => {
   const folder = join(ROOT, 'scenarios');
   const { scenarios } = await listScenarios({ shipped: folder, own: folder });
-  const named = [...PAGE.matchAll(/^\| `([a-z0-9-]+)` +\|.*\|$/gm)].map(([, id]) => id);
+  const named = [...PAGE.matchAll(/`([a-z0-9-]+)`/g)].map(([, id]) => id);
   expect(named.filter((id) => scenarios.some((each) => each.id === id))).toEqual(
     scenarios.map(({ id }) => id),
   );
+});
+
+it('docs/learn.md lists the lessons of the course', async () => {
+  const folder = join(ROOT, 'scenarios');
+  const { scenarios } = await listScenarios({ shipped: folder, own: folder });
+  const lessons = scenarios
+    .filter(({ lesson }) => lesson !== null)
+    .map(({ lesson, name }) => `${lesson ?? 0}. ${name}`);
+  expect(readFileSync(join(ROOT, 'docs/learn.md'), 'utf8').match(/^\d\. .*$/gm)).toEqual(lessons);
 });

@@ -22,9 +22,20 @@ async function play(...parts: Parameters<typeof scenarioOf>) {
 const SET = '{ type: set, key: x, value: 5 }';
 
 it('a scenario starts its cluster with all settings but the contents of the disks', () => {
-  const scenario = scenarioOf("places: 'a+b+c@80', term: 2, logs: [1]");
+  const scenario = scenarioOf("places: 'a+b+c@80', electionTimeout: 500-700, term: 2, logs: [1]");
   expect({ ...settingsOf(scenario), term: 2, logs: scenario.cluster.logs }).toEqual(scenario.cluster);
   expect(Object.keys(settingsOf(scenario))).not.toContain('logs');
+});
+
+it('timers that start later get a range that suits the heartbeat and the links', () => {
+  const rangeOf = (cluster: string) => {
+    const { electionTimeoutMinMs, electionTimeoutMaxMs } = settingsOf(scenarioOf(cluster));
+    return [electionTimeoutMinMs, electionTimeoutMaxMs];
+  };
+  expect(rangeOf('latency: 15')).toEqual([150, 300]);
+  expect(rangeOf('heartbeatMs: 500')).toEqual([1000, 2000]);
+  expect(rangeOf("places: 'a+b+c@80'")).toEqual([400, 800]);
+  expect(rangeOf('heartbeatMs: 60000')).toEqual([30_000, 60_000]);
 });
 
 it('an election and a write between sites take a round trip each', async () => {

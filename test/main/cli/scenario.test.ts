@@ -26,16 +26,20 @@ describe('raft-lab scenario', () => {
   it('without a name lists what is shipped', async () => {
     const { code, out } = await raftLab('scenario');
     expect(code).toBe(0);
-    expect(out).toMatch(/^figure-8 +7 steps {3}Figure 8: why an old entry waits$/m);
+    expect(out).toMatch(/^figure-8 +7 steps {3}When a majority is not enough \(Figure 8\)$/m);
     const list = JSON.parse((await raftLab('scenario --json')).out) as ScenarioInfo[];
-    expect(list.find(({ id }) => id === 'split-vote')).toMatchObject({ name: 'A split vote', steps: 4 });
+    expect(list.find(({ id }) => id === 'split-vote')).toMatchObject({
+      name: 'A split vote between two candidates',
+      steps: 4,
+      lesson: null,
+    });
   });
 
   it('says step by step what went as expected', async () => {
     const { code, out } = await raftLab('scenario stale-leader --engine simulation');
     expect(code).toBe(0);
-    expect(out).toMatch(/^A stale leader is heard from again\n/);
-    expect(out).toContain(' 1 ✓ A leads term 1.\n');
+    expect(out).toMatch(/^A stale leader rejoins\n/);
+    expect(out).toContain(' 1 ✓ A is elected in term 1.\n');
     expect(out).toMatch(/\n3 of 3 steps went as expected\.\n$/);
   });
 
@@ -46,7 +50,7 @@ describe('raft-lab scenario', () => {
     const { code, out } = await raftLab('scenario', path, '--engine', 'simulation');
     expect(code).toBe(1);
     expect(out).toContain(
-      ' 1 ✕ A leads.\n     expected: B leads\n     found:    A leads term 1\n\n0 of 2 steps went as expected.',
+      ' 1 ✕ A leads.\n     expected: B is the leader\n     found:    A is the leader in term 1\n\n0 of 2 steps went as expected.',
     );
     expect(out).not.toContain('Never played');
 
@@ -72,6 +76,6 @@ describe('raft-lab scenario', () => {
   it('ends with 2 for a name that nothing has, and proposes one', async () => {
     const { code, err } = await raftLab('scenario figure8');
     expect(code).toBe(2);
-    expect(err).toContain('There is no file and no scenario "figure8". Did you mean figure-8?');
+    expect(err).toContain('No file or scenario named "figure8". Did you mean figure-8?');
   });
 });

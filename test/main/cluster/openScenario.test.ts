@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { LabService } from '../../../src/main/labService';
 import type { Connection } from '../../../src/main/windows/rpc';
-import { MAX_TIMEOUT_MS } from '../../../src/shared/cluster/settings';
+import { SCENARIO_SETTINGS } from '../../../src/shared/scenario/scenario';
 import type { LabFrame } from '../../../src/shared/contract/contract';
 import { FakeBackend, type FakeCluster } from '../fakeCluster';
 
@@ -30,9 +30,11 @@ afterEach(async () => {
   vi.useRealTimers();
 });
 
-const timeouts = () => backend.clusters.map(({ settings }) => settings.electionTimeoutMaxMs);
+const heartbeats = () => backend.clusters.map(({ settings }) => settings.heartbeatMs);
 const running = () => backend.clusters.filter(({ stopped }) => !stopped);
-const { electionTimeoutMaxMs: USUAL_MS } = FIRST_SETTINGS;
+const { heartbeatMs: USUAL_MS } = FIRST_SETTINGS;
+const { heartbeatMs: SCENARIO_MS } = SCENARIO_SETTINGS;
+const state = () => frames.findLast((frame) => 'scenario' in frame)?.scenario;
 
 describe('a scenario that is open', () => {
   beforeEach(async () => {
@@ -40,17 +42,17 @@ describe('a scenario that is open', () => {
   });
 
   it('has a cluster of its own in the place of the live one, which comes back when it is left', async () => {
-    expect(timeouts()).toEqual([USUAL_MS, MAX_TIMEOUT_MS]);
+    expect(heartbeats()).toEqual([USUAL_MS, SCENARIO_MS]);
     expect(running()).toHaveLength(1);
     await api.leaveScenario();
-    expect(timeouts()).toEqual([USUAL_MS, MAX_TIMEOUT_MS, USUAL_MS]);
+    expect(heartbeats()).toEqual([USUAL_MS, SCENARIO_MS, USUAL_MS]);
     expect(running()).toHaveLength(1);
   });
 
   it('brings back the live cluster after it was repeated, too', async () => {
-    await api.repeatScenario();
+    await api.replayScenario(0);
     await api.leaveScenario();
-    expect(timeouts()).toEqual([USUAL_MS, MAX_TIMEOUT_MS, MAX_TIMEOUT_MS, USUAL_MS]);
+    expect(heartbeats()).toEqual([USUAL_MS, SCENARIO_MS, SCENARIO_MS, USUAL_MS]);
   });
 
   it('is told to windows when it changes, and only then', async () => {
@@ -76,6 +78,83 @@ describe('a scenario that is open', () => {
   });
 });
 
+describe('a lesson in slow motion', () => {
+  beforeEach(async () => {
+    backend.scenarioText =
+      'name: n\nabout: a\nslowMotion: 30\nsteps: [{ say: a }, { say: b, do: { type: startTimers } }, { say: c }]';
+    await api.openScenario({ id: 'lesson', completed: 1 });
+  });
+  const controls = () => backend.controls.splice(0);
+
+  it('repeats the completed steps at full speed, and slows down after them', async () => {
+    expect(controls()).toEqual(['step 1', 'speed 30']);
+    await vi.advanceTimersByTimeAsync(100);
+    expect(state()).toMatchObject({ id: 'lesson', replaying: null, takenOver: false, modified: false });
+  });
+
+  it('keeps the speed that the user chose when it is replayed, and stops at its last step', async () => {
+    await api.act({ type: 'slowMotion', times: null });
+    controls();
+    await api.replayScenario(99);
+    expect(controls()).toEqual(['step 1', 'step 2', 'step 3', 'speed 1']);
+  });
+
+  it('stays open for windows while its cluster is replaced', async () => {
+    await vi.advanceTimersByTimeAsync(100);
+    frames.length = 0;
+    const start = backend.scenarios.start.bind(backend.scenarios);
+    vi.spyOn(backend.scenarios, 'start').mockImplementation(async (...given) => {
+      await new Promise((resolve) => setTimeout(resolve, 500));
+      return start(...given);
+    });
+    const replayed = api.replayScenario(2);
+    await vi.advanceTimersByTimeAsync(200);
+    expect(state()).toMatchObject({ replaying: 2 });
+    await expect(api.nextStep()).rejects.toThrow('still starting');
+    await expect(api.act({ type: 'heal' })).rejects.toThrow('still starting');
+    expect(frames.map(({ scenario }) => scenario)).not.toContain(null);
+
+    const left = api.leaveScenario();
+    await vi.advanceTimersByTimeAsync(600);
+    await Promise.all([replayed, left]);
+    expect(state()).toBeNull();
+    expect(running().map(({ settings }) => settings.heartbeatMs)).toEqual([USUAL_MS]);
+  });
+
+  it.each([
+    ['a fault', () => api.act({ type: 'crashLeader' })],
+    ['a command', () => api.command({ operation: { type: 'get', key: 'x' }, through: null })],
+    ['a request', () => api.takeOverScenario(true)],
+  ])('is taken over by %s, which starts the timers', async (_, act) => {
+    controls();
+    await act();
+    expect(controls()).toEqual(['interrupt', 'timers on']);
+    await expect(api.nextStep()).rejects.toThrow('taken over');
+  });
+
+  it('is not taken over by a change of speed, and keeps timers off that the user turned off', async () => {
+    controls();
+    await api.act({ type: 'slowMotion', times: 10 });
+    expect(controls()).toEqual([]);
+    await api.takeOverScenario(false);
+    await api.act({ type: 'crashLeader' });
+    expect(controls()).toEqual(['interrupt', 'timers off']);
+  });
+
+  it('gets its timers back as its completed steps left them', async () => {
+    await api.takeOverScenario(true);
+    controls();
+    await api.handBackScenario();
+    await api.nextStep();
+    await vi.advanceTimersByTimeAsync(100);
+    await api.takeOverScenario(false);
+    await api.handBackScenario();
+    expect(controls()).toEqual(['timers off', 'step 2', 'interrupt', 'timers off', 'timers on']);
+    await vi.advanceTimersByTimeAsync(100);
+    expect(state()).toMatchObject({ takenOver: false, modified: true });
+  });
+});
+
 describe('a scenario that cannot be opened', () => {
   it('leaves the live cluster alone when its file has a mistake', async () => {
     await expect(api.openScenario({ fileName: 'a.yaml', text: 'name: 1' })).rejects.toThrow('a.yaml:1:1');
@@ -87,7 +166,7 @@ describe('a scenario that cannot be opened', () => {
     const start = vi.spyOn(backend.scenarios, 'start').mockRejectedValue(new Error('no port'));
     await expect(api.openScenario({ id: 'any' })).rejects.toThrow('no port');
     start.mockRestore();
-    expect(timeouts()).toEqual([USUAL_MS, USUAL_MS]);
+    expect(heartbeats()).toEqual([USUAL_MS, USUAL_MS]);
     expect(running()).toHaveLength(1);
   });
 });

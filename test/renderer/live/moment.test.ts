@@ -52,8 +52,8 @@ describe('a paused view', () => {
       told.push(moment.words ?? '');
     }
     expect(lab.cluster?.leader).toBe(crashed);
-    expect(told).toContainEqual(expect.stringMatching(/has a majority of the votes, and leads term \d+$/));
-    expect(told).toContainEqual(expect.stringMatching(/for its vote in term \d+; . gives it$/));
+    expect(told).toContainEqual(expect.stringMatching(/gets a majority and becomes leader in term \d+$/));
+    expect(told).toContainEqual(expect.stringMatching(/for its vote in term \d+; . grants it$/));
 
     for (let i = 1; i < told.length; i += 1) moment.move(1);
     expect(moment.isLast).toBe(true);
@@ -81,7 +81,7 @@ describe('a paused view', () => {
       told.add(moment.words);
     }
     expect(nowMs - began).toBeGreaterThan(4000);
-    expect([...told]).toContainEqual(expect.stringMatching(/stands for election/));
+    expect([...told]).toContainEqual(expect.stringMatching(/starts an election/));
     expect(moment.playing).toBe(false);
     expect(moment.position).toBeNull();
     expect(lab.cluster?.leader).toBe(next);

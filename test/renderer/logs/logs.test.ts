@@ -4,6 +4,8 @@ import type { EntryView, LogsView, NodeLog } from '../../../src/shared/cluster/l
 import { isOperation, shortCommand } from '../../../src/shared/cluster/commandWords';
 import { holdersOf } from '../../../src/renderer/widgets/logs/entryHolders';
 import { cellAt, firstInView, rangeFor } from '../../../src/renderer/state/logs/logWindow';
+import { covers } from '../../../src/renderer/state/logs/pastLogs';
+import { layoutOf } from '../../../src/renderer/widgets/logs/logsLayout';
 import { outcomeInWords } from '../../../src/shared/cluster/outcomeWords';
 import { TermColours } from '../../../src/renderer/widgets/logs/termColours';
 
@@ -128,28 +130,24 @@ describe('an entry', () => {
 });
 
 describe('the entries in view', () => {
-  const long: LogsView = { ...logsOf(log(1, [])), lastIndex: 100_000 };
-
   it('are the newest, until others are wanted', () => {
-    expect(firstInView(null, long, 20, false)).toBe(99_981);
-    expect(firstInView(50, long, 20, false)).toBe(50);
-    expect(firstInView(200_000, long, 20, false)).toBe(99_981);
-    expect(firstInView(null, { ...long, lastIndex: 3 }, 20, false)).toBe(1);
+    expect(firstInView(null, 100_000, 20)).toBe(99_981);
+    expect(firstInView(50, 100_000, 20)).toBe(50);
+    expect(firstInView(200_000, 100_000, 20)).toBe(99_981);
+    expect(firstInView(null, 3, 20)).toBe(1);
   });
 
-  it('of a held view are among those that it has', () => {
-    const held = {
-      ...logsOf(
-        log(
-          1,
-          Array.from({ length: 40 }, () => set('x', '1')),
-        ),
-      ),
-      fromIndex: 61,
-      lastIndex: 100,
-    };
-    expect(firstInView(null, held, 20, true)).toBe(81);
-    expect(firstInView(1, held, 20, true)).toBe(61);
+  it('are covered by recorded logs only if all of them were sent', () => {
+    const entries = Array.from({ length: 40 }, () => set('x', '1'));
+    const recorded: LogsView = { ...logsOf(log(1, entries)), fromIndex: 61, lastIndex: 100 };
+    expect([60, 61, 81, 95].map((first) => covers(recorded, first, 20))).toEqual([false, true, true, true]);
+    expect(covers({ ...recorded, lastIndex: 101 }, 82, 20)).toBe(false);
+  });
+
+  it('are whole logs in a scenario: Figure 7 in a small window, Figure 8 in large entries in a large one', () => {
+    expect(layoutOf(366, 224, 7, 12)).toMatchObject({ columns: 12, rowPx: 32, scale: 1 });
+    expect(layoutOf(640, 430, 5, 3)).toMatchObject({ columns: 5, rowPx: 86, scale: 2.5 });
+    expect(layoutOf(366, 224, 7, 100).columnPx).toBeGreaterThanOrEqual(42);
   });
 
   it('are asked for with some beside them, never more than the lab gives', () => {

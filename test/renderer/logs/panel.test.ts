@@ -1,5 +1,8 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { nodeLetter } from '../../../src/shared/basics/ids';
+import { useLabStore } from '../../../src/renderer/state/cluster/labStore';
+import { useMomentStore } from '../../../src/renderer/state/cluster/momentStore';
+import { cellAt } from '../../../src/renderer/state/logs/logWindow';
 import { useClientStore } from '../../../src/renderer/state/logs/clientStore';
 import { useLogsStore } from '../../../src/renderer/state/logs/logsStore';
 import { click, oneWindow, settle, type OpenWindow } from '../support';
@@ -158,7 +161,7 @@ describe('the entries', () => {
     expect(open.text()).toContain('Entry 2 on A: set x to 5, term 1, committed');
     await pressThere('ArrowDown');
     await pressThere('ArrowLeft');
-    expect(open.text()).toContain('Entry 1 on B: the no-op with which a new leader begins (§8), term 1');
+    expect(open.text()).toContain('Entry 1 on B: the no-op that a new leader appends first (§8), term 1');
     await pressThere('Enter');
     await vi.waitFor(() => {
       const card = document.querySelector('[role="dialog"][aria-label="Entry 1"]')!.textContent;
@@ -190,7 +193,7 @@ describe('the entries', () => {
     const field = open.field('Go to entry');
     await fill(field, '30');
     field.form!.dispatchEvent(new Event('submit', { cancelable: true }));
-    await settle();
+    await open.pass(66);
     expect(open.text()).toMatch(/Entry 30 on [A-E]: get x/);
     expect(open.button('Follow newest').getAttribute('aria-pressed')).toBe('false');
     await click(open.button('Follow newest'));
@@ -203,6 +206,76 @@ describe('without entries', () => {
     const { lab, pass, text } = await openLogs();
     await lab.stopCluster();
     await pass(66);
-    expect(text()).toContain('Logs are shown as soon as a cluster runs.');
+    expect(text()).toContain('Logs appear when a cluster is running.');
+  });
+});
+
+describe('a past moment under load', () => {
+  /** Shows the moment so long before the pause, and answers where the logs end then. */
+  async function stepBack({ pass }: OpenWindow, ms: number): Promise<number> {
+    const moment = useMomentStore();
+    moment.goTo(moment.walk!.toMs - ms);
+    await pass(200);
+    return Math.max(...useLabStore().view.latest!.nodes.map(({ lastLogIndex }) => lastLogIndex));
+  }
+
+  function expectNewestAt(lastIndex: number): void {
+    const store = useLogsStore();
+    const logs = store.logs!;
+    expect(logs.lastIndex).toBe(lastIndex);
+    expect(store.first()).toBe(lastIndex - store.columns + 1);
+    expect(cellAt(logs, logs.nodes[0]!, store.first())).toMatchObject({ state: 'committed' });
+  }
+
+  it('has the logs that were recorded then', async () => {
+    const open = await openLogs(50);
+    await open.pass(4000);
+    await open.press(' ');
+    expectNewestAt(await stepBack(open, 2000));
+    expect(useLogsStore().logs?.reconstructed).toBeUndefined();
+  });
+
+  it('has its own logs although they were closed then, not the last ones seen', async () => {
+    const open = await openLogs(50);
+    await open.press('l');
+    await open.pass(5000);
+    await open.press(' ');
+    await open.press('l');
+    const later = await stepBack(open, 1000);
+    expectNewestAt(later);
+    const earlier = await stepBack(open, 3000);
+    expect(earlier).toBeLessThan(later - 50);
+    expectNewestAt(earlier);
+    expect(useLogsStore().logs?.reconstructed).toBe(true);
+  });
+
+  it('follows the newest entries on request, although others were in view then', async () => {
+    const open = await openLogs(50);
+    await click(open.button('Follow newest'));
+    expect(open.button('Follow newest').getAttribute('aria-pressed')).toBe('false');
+    const pinned = useLogsStore().first();
+    await open.pass(5000);
+    await open.press(' ');
+    const lastIndex = await stepBack(open, 1000);
+    expect(useLogsStore().first()).toBe(pinned);
+    await click(open.button('Follow newest'));
+    await open.pass(200);
+    expectNewestAt(lastIndex);
+  });
+
+  it('takes no entries from a cluster that has replaced it', async () => {
+    const open = await start({ settings: { clientLoadPerSecond: 50 } });
+    await open.pass(3000);
+    await open.press(' ');
+    const { settings } = useLabStore().running!;
+    await open.lab.stopCluster();
+    await open.pass(66);
+    await open.lab.startCluster(settings);
+    await open.pass(6000);
+    await open.press('l');
+    await open.pass(200);
+    const { logs } = useLogsStore();
+    expect(logs?.lastIndex).toBeGreaterThan(50);
+    expect(logs?.nodes.flatMap((log) => log.entries)).toEqual([]);
   });
 });

@@ -1,12 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { oneWindow, type OpenWindow } from '../support';
 
-const { start } = oneWindow();
+const { start, lastCall } = oneWindow();
 let open: OpenWindow;
 
 beforeEach(async () => {
   open = await start();
   await open.pass(1000);
+  await press('o');
 });
 
 afterEach(() => {
@@ -18,66 +19,170 @@ async function click(name: string | RegExp): Promise<void> {
   await open.pass(100);
 }
 
-async function choose(name: string | RegExp): Promise<void> {
-  await open.press('o');
+async function press(key: string): Promise<void> {
+  await open.press(key);
   await open.pass(100);
-  await click(name);
 }
 
-describe('the scenarios', () => {
-  it('are listed in the place of the settings, one’s own with their mistakes', async () => {
-    expect(open.text()).toContain('Election timeout');
-    await open.press('o');
-    await open.pass(100);
-    expect(open.text()).not.toContain('Election timeout');
-    expect(open.text()).toContain('A split vote');
+const currentStep = () => document.querySelector('[aria-current="step"]')?.textContent.trim();
+
+/** To the question before the second step. */
+async function toQuestion(): Promise<void> {
+  await click(/^Figure 8/);
+  await press('Enter');
+  await press('Enter');
+}
+
+describe('the Learn screen', () => {
+  it('lists the lessons in order, and the user’s files with their errors', () => {
+    expect(location.hash).toBe('#/learn');
+    const lessons = [...document.querySelectorAll('[aria-label="Lessons"] .name')];
+    expect(lessons.map(({ textContent }) => textContent)).toEqual([
+      'Figure 8: why an old entry waits',
+      'A split vote',
+    ]);
     expect(open.text()).toContain('mine.yaml:4:9: steps.0.say: missing');
-    await click('Back to the settings');
-    expect(open.text()).toContain('Election timeout');
   });
 
-  it('go on step by step with Enter, and each says what was expected', async () => {
-    await choose(/^Figure 8/);
-    expect(open.text()).toContain('0 of 3');
+  it('says what is wrong with a file that cannot be played', async () => {
+    await click(/^mine/);
+    expect(document.querySelector('[role="alert"]')?.textContent).toBe('mine.yaml:4:9: steps.0.say: missing');
+  });
+});
+
+describe('a lesson', () => {
+  it('shows one step at a time with its checks, and leads to the next lesson', async () => {
+    await click(/^Figure 8/);
+    expect(open.text()).toContain('Lesson 1 of 2');
     expect(open.button('Measure').getAttribute('aria-disabled'), 'a scenario has the cluster').toBe('true');
-    await open.press('Enter');
-    await open.pass(100);
-    expect(open.text()).toContain('1 of 3');
+    await press('Enter');
     expect(open.text()).toContain('✓ A leads');
-    await open.press('Enter');
-    await open.press('Enter');
-    await open.pass(100);
-    expect(open.text()).toContain('All 3 steps went as expected.');
-    await click('Leave');
-    expect(open.text()).toContain('Election timeout');
+    expect(open.text()).not.toContain('only B gets a copy');
+    await press('Enter');
+    await click('Skip question');
+    await press('Enter');
+    expect(currentStep()).toBe('3');
+    await click('Next lesson');
+    expect(open.text()).toContain('Lesson 2 of 2');
   });
 
-  it('end at the first step that goes another way, with what was found, and can be played again', async () => {
+  it('goes back a step, or to any step', async () => {
+    await click(/^Figure 8/);
+    await click('Step 3 of 3');
+    expect(currentStep()).toBe('3');
+    await press('b');
+    expect(lastCall('replayScenario')).toBe(2);
+    expect(currentStep()).toBe('2');
+  });
+
+  it('ends at a step that goes another way, says what was found, and can be reset', async () => {
     open.lab.scenarios.failing = 0;
-    await choose(/^Figure 8/);
-    await open.press('Enter');
-    await open.pass(100);
-    expect(open.text()).toContain('This did not go as expected.');
-    expect(open.text()).toContain('found: nobody leads');
-    await click('Again');
-    expect(open.text()).toContain('0 of 3');
+    await click(/^Figure 8/);
+    await press('Enter');
+    expect(open.text()).toContain('This step did not go as described.');
+    expect(open.text()).toContain('Expected: A leads. Found: nobody leads.');
+    await click('Reset this step');
+    expect(lastCall('replayScenario')).toBe(0);
   });
 
-  it('can be played without a hand, with time to read', async () => {
-    await choose(/^Figure 8/);
+  it('plays by itself past its questions', async () => {
+    await click(/^Figure 8/);
     vi.useFakeTimers();
-    open.button('Play').click();
+    open.button('Autoplay').click();
     for (let i = 0; i < 10; i += 1) {
       await vi.advanceTimersByTimeAsync(2000);
       await open.lab.tell();
     }
     vi.useRealTimers();
     await open.pass(100);
-    expect(open.text()).toContain('All 3 steps went as expected.');
+    expect(open.lab.scenarios.progress?.verdict).toBe('held');
   });
 
-  it('say what is wrong with a file that cannot be played', async () => {
-    await choose(/^mine/);
-    expect(document.querySelector('[role="alert"]')?.textContent).toBe('mine.yaml:4:9: steps.0.say: missing');
+  it('can be taken over, and returns to the step where that happened', async () => {
+    await click(/^Figure 8/);
+    await press('Enter');
+    expect(document.querySelector('form[aria-label="Client"]')).toBeNull();
+    await press('x');
+    expect(lastCall('takeOverScenario')).toBe(true);
+    expect(document.querySelector('form[aria-label="Client"]')).not.toBeNull();
+    await click('Return to the steps');
+    expect(lastCall('replayScenario')).toBe(1);
+    expect(open.text()).not.toContain('You control the cluster');
+  });
+
+  it('resumes a paused view before its next step', async () => {
+    await click(/^Figure 8/);
+    await press(' ');
+    expect(open.text()).toContain('view paused');
+    await press('Enter');
+    expect(open.text()).not.toContain('view paused');
+  });
+
+  it('can be left from the Live screen, which then has its settings again', async () => {
+    await click(/^Figure 8/);
+    await click('Live');
+    expect(open.text()).not.toContain('Election timeout');
+    await click('Leave scenario');
+    expect(open.text()).toContain('Election timeout');
+  });
+});
+
+describe('a question', () => {
+  it('holds back its step and the explanation until it is answered', async () => {
+    await toQuestion();
+    await press('Enter');
+    expect(open.text()).toContain('Is x←5 committed?');
+    expect(open.text()).not.toContain('only B gets a copy');
+    expect(open.lab.scenarios.progress?.steps[1]?.state).toBe('ahead');
+    await press('b');
+    expect(currentStep()).toBe('1');
+    expect(lastCall('replayScenario')).toBeUndefined();
+  });
+
+  it.each([
+    [/Yes, at once/, 'Not quite. The answer: No, never'],
+    [/No, never/, 'Correct: No, never'],
+  ])('is judged only after the cluster has shown the outcome: %s', async (choice, verdict) => {
+    await toQuestion();
+    open.lab.scenarios.slow = true;
+    await click(choice);
+    expect(open.text()).toContain('You predicted:');
+    expect(open.text()).not.toContain(verdict);
+    open.lab.scenarios.finish();
+    await open.pass(100);
+    expect(open.text()).toContain(verdict);
+  });
+
+  it('is not judged when its step fails', async () => {
+    open.lab.scenarios.failing = 1;
+    await toQuestion();
+    await click(/No, never/);
+    expect(open.text()).toContain('You predicted: No, never');
+    expect(open.text()).not.toContain('Correct');
+  });
+});
+
+describe('progress', () => {
+  it('is stored, and a lesson resumes where it was left', async () => {
+    await click(/^Figure 8/);
+    await press('Enter');
+    await click('Leave');
+    expect((await open.lab.preferences()).lessons).toEqual({ 'figure-8': { completed: 1, finished: false } });
+    await click(/Resume at step 1 of 3/);
+    expect(lastCall('openScenario')).toEqual({ id: 'figure-8', completed: 1 });
+  });
+
+  it('keeps a lesson finished that is started again, until it is reset', async () => {
+    await click(/^Figure 8/);
+    await click('Step 3 of 3');
+    await click('Leave');
+    await click(/^Figure 8.*Finished/);
+    expect(lastCall('openScenario')).toEqual({ id: 'figure-8', completed: 0 });
+    await click('Leave');
+    expect(open.text()).toContain('1 of 2 finished');
+    await click('Reset progress');
+    expect((await open.lab.preferences()).lessons).toEqual({});
+    await click('Undo');
+    expect(open.text()).toContain('1 of 2 finished');
   });
 });

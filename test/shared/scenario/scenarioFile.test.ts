@@ -54,11 +54,14 @@ describe('a scenario file', () => {
   it.each<[string, string]>([
     [
       '  - { say: s, do: { type: crash, node: Q } }',
-      'a.yaml:5:19: steps.0.do.0: there is no Q: this cluster has 5 nodes, A to E',
+      'a.yaml:5:19: steps.0.do.0: there is no node Q: this cluster has 5 nodes, A to E',
     ],
     ['  - { say: s, do: { type: crash, node: AB } }', 'a.yaml:5:40: steps.0.do.0.node: a node is a letter'],
     ['  - { say: s, do: { type: explode } }', 'a.yaml:5:27: steps.0.do.0.type: expected crash, restart,'],
-    ['  - { say: s, expect: { term: two } }', 'a.yaml:5:31: steps.0.expect.term: takes a term, or what'],
+    [
+      '  - { say: s, expect: { term: two } }',
+      'a.yaml:5:31: steps.0.expect.term: expected a term, or a value',
+    ],
     ['  - { say: s, expect: { leeder: A } }', 'a.yaml:5:25: steps.0.expect: unknown field "leeder"'],
     ['  - { do: { type: heal } }', 'a.yaml:5:5: steps.0.say: missing'],
   ])('names the line and column of what is wrong: %j', (step, start) => {
@@ -67,10 +70,10 @@ describe('a scenario file', () => {
   });
 
   it.each<[string, string]>([
-    ['{ logs: { A: [2, 1] } }', 'terms never fall in a log'],
+    ['{ logs: { A: [2, 1] } }', 'terms in a log never decrease'],
     ['{ logs: { A: [1, 2], B: [2, 2] } }', 'A and B have an entry of the same term at index 2'],
     ['{ logs: { A: [3] }, term: 2 }', 'at least 3, the highest term in logs'],
-    ['{ logs: { A: [3] }, durability: memory }', 'memory keeps no log'],
+    ['{ logs: { A: [3] }, durability: memory }', 'memory does not store a log'],
   ])('refuses logs that no cluster could have: %j', (cluster, words) => {
     expect(() => withSteps('  - say: s', cluster)).toThrow(words);
   });

@@ -12,7 +12,7 @@ import { ScenarioRun } from '../../../lab/scenario/scenarioRun';
 import { VirtualNodes } from '../../../lab/scenario/virtualNodes';
 import { childSpawner } from '../../../lab/spawn/childSpawner';
 import { LabError } from '../../../shared/basics/errors';
-import type { ScenarioProgress } from '../../../shared/scenario/progress';
+import { completedSteps, type ScenarioProgress } from '../../../shared/scenario/progress';
 import type { Scenario } from '../../../shared/scenario/scenario';
 import { defaultRunsFolder } from '../../folders';
 import { startScenarioCluster } from '../../cluster/scenarioCluster';
@@ -65,7 +65,7 @@ async function chosenScenario(folders: ScenarioFolders, name: string): Promise<S
   const ids = (await listScenarios(folders)).scenarios.map(({ id }) => id);
   throw new LabError(
     'bad-argument',
-    `There is no file and no scenario "${name}".${didYouMean(name, ids)} raft-lab scenario lists them.`,
+    `No file or scenario named "${name}".${didYouMean(name, ids)} Run raft-lab scenario to list them.`,
   );
 }
 
@@ -86,7 +86,7 @@ async function play(run: ScenarioRun, display: ProgressDisplay, asJson: boolean)
     const { progress } = run;
     if (asJson) print(JSON.stringify(progress, null, 2));
     if (stop.signal.aborted) {
-      const held = progress.steps.filter(({ state }) => state === 'held').length;
+      const held = completedSteps(progress);
       note(`Stopped after ${held} of ${progress.steps.length} steps.`);
       return EXIT_INTERRUPTED;
     }
@@ -104,6 +104,6 @@ function showStep(display: ProgressDisplay, { steps }: ScenarioProgress): void {
   const step = steps[done];
   if (step === undefined) return;
   const missing = step.checks.find(({ found }) => found !== null);
-  const words = missing === undefined ? step.say : `waits: ${missing.expected}`;
+  const words = missing === undefined ? step.say : `waiting until ${missing.expected}`;
   display.showShare({ done, total: steps.length }, () => words);
 }

@@ -1,6 +1,6 @@
 import colors from 'picocolors';
 import { plainLine } from '../../../shared/basics/plainLine';
-import type { ScenarioProgress, StepProgress } from '../../../shared/scenario/progress';
+import { completedSteps, type ScenarioProgress, type StepProgress } from '../../../shared/scenario/progress';
 import type { Scenario } from '../../../shared/scenario/scenario';
 import type { ScenarioInfo, ScenarioList } from '../../../shared/scenario/scenarioInfo';
 
@@ -11,7 +11,7 @@ export function listedScenarios({ scenarios, ownFolder }: ScenarioList): string 
   return [
     ...scenarios.filter((each) => !each.own).map(listed),
     ...(own.length === 0 ? [] : [`\n${colors.dim(`In ${plainLine(ownFolder)}:`)}`, ...own.map(listed)]),
-    `\n${colors.dim('raft-lab scenario NAME plays one; docs/scenarios.md says how to write your own.')}`,
+    `\n${colors.dim('Run one with raft-lab scenario NAME. To write your own, see docs/scenarios.md.')}`,
   ].join('\n');
 }
 
@@ -19,7 +19,7 @@ function listed({ id, name, steps, problem }: ScenarioInfo): string {
   const title = colors.bold(plainLine(id).padEnd(30));
   if (problem === null) return `${title} ${colors.dim(`${steps} steps`.padEnd(9))} ${plainLine(name)}`;
   const lines = problem.split('\n').map((line) => `  ${colors.yellow(plainLine(line))}`);
-  return [`${title} ${colors.yellow('has a mistake')}`, ...lines].join('\n');
+  return [`${title} ${colors.yellow('has errors')}`, ...lines].join('\n');
 }
 
 export function headOfScenario({ name, about }: Scenario): string {
@@ -40,8 +40,8 @@ export function stepLines({ say, state, checks, problem }: StepProgress, number:
   ].join('\n');
 }
 
-export function verdictLine({ verdict, steps }: ScenarioProgress): string {
-  const held = steps.filter(({ state }) => state === 'held').length;
-  const words = `${held} of ${steps.length} steps went as expected.`;
+export function verdictLine(progress: ScenarioProgress): string {
+  const { verdict, steps } = progress;
+  const words = `${completedSteps(progress)} of ${steps.length} steps went as expected.`;
   return `\n${verdict === 'held' ? colors.green(words) : colors.red(words)}`;
 }

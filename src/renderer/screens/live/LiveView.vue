@@ -2,8 +2,6 @@
 import { computed, useTemplateRef } from 'vue';
 import LogsCard from '../../widgets/logs/LogsCard.vue';
 import ClusterRing from '../../widgets/ring/ClusterRing.vue';
-import ScenarioPanel from '../../widgets/scenario/ScenarioPanel.vue';
-import { useScenarioStore } from '../../state/scenario/scenarioStore';
 import TuningCurve from '../../widgets/curve/TuningCurve.vue';
 import ControlPanel from '../../widgets/tuning/ControlPanel.vue';
 import { useSize } from '../../widgets/ui/useSize';
@@ -13,11 +11,11 @@ import LiveCharts from './LiveCharts.vue';
 import LowerRowSwitch from './LowerRowSwitch.vue';
 import NoCluster from './NoCluster.vue';
 import PanelResizer from './PanelResizer.vue';
+import ScenarioNotice from './ScenarioNotice.vue';
 import SubjectLine from './SubjectLine.vue';
 
 /** The running cluster on one screen: ring, tuning curve, settings, and charts or logs. */
 const lab = useLabStore();
-const scenarios = useScenarioStore();
 const view = useViewStore();
 
 const MIN_LOWER_PX = 176;
@@ -25,9 +23,10 @@ const MIN_UPPER_PX = 280;
 const size = useSize(useTemplateRef<HTMLElement>('root'));
 const lowerSize = useSize(useTemplateRef<HTMLElement>('lower'));
 const maxLowerPx = computed(() => Math.max(MIN_LOWER_PX, size.value.height - MIN_UPPER_PX));
+const nodes = computed(() => lab.cluster?.nodes.length ?? 0);
 const style = computed(() =>
   view.lowerPanelPx === null
-    ? {}
+    ? { '--nodes': nodes.value }
     : { '--lower': `clamp(${MIN_LOWER_PX}px, ${view.lowerPanelPx}px, 100% - ${MIN_UPPER_PX}px)` },
 );
 </script>
@@ -42,7 +41,7 @@ const style = computed(() =>
     <ClusterRing v-if="lab.cluster !== null" :cluster="lab.cluster" />
     <NoCluster v-else />
     <TuningCurve v-if="lab.scenario === null" class="curve" />
-    <ScenarioPanel v-if="scenarios.isOpen" class="side" />
+    <ScenarioNotice v-if="lab.scenario !== null" class="side" :name="lab.scenario.name" />
     <ControlPanel v-else class="side" />
     <PanelResizer
       class="edge"
@@ -64,7 +63,8 @@ const style = computed(() =>
 
 <style scoped>
 .live {
-  --lower: clamp(190px, 27.5vh, 340px);
+  --usual: clamp(190px, 27.5vh, 340px);
+  --lower: var(--usual);
   --side: clamp(296px, 24.5vw, 372px);
 
   container: live / size;
@@ -74,6 +74,11 @@ const style = computed(() =>
   gap: 0 var(--gap);
   min-height: 0;
   padding: var(--gap);
+}
+
+/* A legible row for every log, as far as the cluster above can spare the height. */
+.with-logs {
+  --lower: max(var(--usual), min(var(--nodes, 0) * 25px + 106px, 46%));
 }
 
 .side {
@@ -127,7 +132,7 @@ const style = computed(() =>
 /* In a low window the settings need the height more. */
 @media (max-height: 760px) {
   .live {
-    --lower: 190px;
+    --usual: 190px;
   }
 }
 </style>

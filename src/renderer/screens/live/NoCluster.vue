@@ -23,14 +23,17 @@ const view = useViewStore();
 onMounted(() => measured.follow());
 
 const waiting = computed(
-  () => lab.restarting || lab.connection.kind !== 'connected' || lab.view.frames === 0,
+  () =>
+    lab.restarting || lab.scenario !== null || lab.connection.kind !== 'connected' || lab.view.frames === 0,
 );
 const words = computed(() =>
   lab.connection.kind === 'connecting'
-    ? 'Reaching the lab…'
+    ? 'Connecting to the lab…'
     : lab.connection.kind === 'lost'
-      ? 'No cluster to show until the lab is back.'
-      : `Starting ${plural(tuning.settings.nodes, 'node process', 'node processes')}…`,
+      ? 'Waiting for the lab to reconnect.'
+      : lab.scenario !== null
+        ? 'Starting the nodes…'
+        : `Starting ${plural(tuning.settings.nodes, 'node process', 'node processes')}…`,
 );
 /** What real nodes are measured for meanwhile, and how to see it; null when it is nothing. */
 const instead = computed(() => {
@@ -65,7 +68,7 @@ const instead = computed(() => {
     </template>
     <template v-else-if="instead">
       <h2>{{ instead.what }}</h2>
-      <p class="soft">It has the machine for itself. A cluster like the last one starts when it is over.</p>
+      <p class="soft">It needs the whole machine. The live cluster restarts when it finishes.</p>
       <button type="button" class="button" @click="instead.open()">Open {{ instead.where }}</button>
     </template>
     <template v-else>
@@ -98,12 +101,5 @@ h2 {
 
 .turning {
   color: var(--text-faint);
-  animation: turn 1.1s linear infinite;
-}
-
-@keyframes turn {
-  to {
-    transform: rotate(1turn);
-  }
 }
 </style>

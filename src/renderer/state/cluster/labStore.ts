@@ -5,7 +5,7 @@ import { programOf } from '../../../shared/contract/bridge';
 import type { Hello, LabApi, LabFrame } from '../../../shared/contract/contract';
 import { messageOf } from '../../../shared/basics/errors';
 import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
-import type { ScenarioProgress } from '../../../shared/scenario/progress';
+import type { OpenScenarioState } from '../../../shared/scenario/progress';
 import type { Connect, ConnectionState } from './connection';
 import { useToastStore } from '../view/toastStore';
 import { useViewStore } from '../view/viewStore';
@@ -33,11 +33,15 @@ export const useLabStore = defineStore('lab', () => {
   /** What a paused view showed first. */
   let paused: Shown | null = null;
   /** The scenario that the running cluster belongs to, or null. */
-  const scenario = shallowRef<ScenarioProgress | null>(null);
+  const scenario = shallowRef<OpenScenarioState | null>(null);
   const restarting = ref(false);
   const newestBuffers = markRaw(new LiveBuffers());
   const history = markRaw(new History());
   const frameListeners: ((frame: LabFrame) => void)[] = [];
+  /** Logs that are not watched would go out of date, and be taken for those of later moments. */
+  let keepsLogs = false;
+  /** The cluster that a paused view shows has ended. */
+  const pausedClusterEnded = ref(false);
   let api: LabApi | null = null;
 
   /** What is shown: the newest view, or the one held while the view is paused. */
@@ -47,6 +51,8 @@ export const useLabStore = defineStore('lab', () => {
   const events = computed(() => view.value.events);
   /** What runs now, whether the view is paused or not. */
   const running = computed(() => newest.value.cluster);
+  /** The newest logs of the cluster that is shown. */
+  const presentLogs = computed(() => (pausedClusterEnded.value ? null : newest.value.logs));
   const viewPaused = computed(() => held.value !== null);
 
   function connect(open: Connect): void {
@@ -78,13 +84,19 @@ export const useLabStore = defineStore('lab', () => {
 
   function receive(frame: LabFrame, localMs: number): void {
     newestBuffers.take(frame, localMs);
-    newest.value = reduceFrame(newest.value, frame);
+    const next = reduceFrame(newest.value, frame);
+    newest.value = keepsLogs || next.logs === null ? next : { ...next, logs: null };
+    if (frame.cluster === null) pausedClusterEnded.value = viewPaused.value;
     history.add(frame, newest.value);
     if (frame.scenario !== undefined) scenario.value = frame.scenario;
     for (const { alert, atMs, text } of frame.events) {
       if (alert && frame.nowMs - atMs < ALERT_AGE_MS) toasts.problem(text);
     }
     for (const listener of frameListeners) listener(frame);
+  }
+
+  function keepLogs(keep: boolean): void {
+    keepsLogs = keep;
   }
 
   function onFrame(listener: (frame: LabFrame) => void): void {
@@ -126,6 +138,7 @@ export const useLabStore = defineStore('lab', () => {
   function pauseView(): void {
     paused = held.value === null ? { view: newest.value, buffers: markRaw(newestBuffers.copy()) } : null;
     held.value = paused;
+    pausedClusterEnded.value = false;
     keepTime();
   }
 
@@ -156,6 +169,8 @@ export const useLabStore = defineStore('lab', () => {
     cluster,
     events,
     viewPaused,
+    presentLogs,
+    keepLogs,
     restarting,
     buffers,
     connect,

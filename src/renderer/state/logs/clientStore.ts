@@ -68,7 +68,7 @@ export const useClientStore = defineStore('client', () => {
     if (lab.running === null) return 'No cluster is running.';
     if (draft.key === '') return 'A command needs a key.';
     if (clientCommandSchema.safeParse(command.value).success) return null;
-    return 'A key has at most 200 characters, a value at most 2,000.';
+    return 'Keys are limited to 200 characters, and values to 2,000.';
   });
 
   async function send(): Promise<void> {

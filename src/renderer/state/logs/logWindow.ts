@@ -6,25 +6,9 @@ const MOST_ENTRIES = 200;
 /** From this many nodes on, only what is in view is asked for, and little beside it. */
 const CROWD = 10;
 
-/**
- * The first entry in view: the one that is wanted, as near as the log allows; null follows the newest. A held view has
- * no other entries than those of its frame.
- */
-export function firstInView(
-  wanted: LogIndex | null,
-  logs: LogsView,
-  columns: number,
-  held: boolean,
-): LogIndex {
-  const newest = Math.max(1, logs.lastIndex - columns + 1);
-  const first = wanted === null ? newest : between(1, wanted, newest);
-  if (!held) return first;
-  const sent = Math.max(0, ...logs.nodes.map(({ entries }) => entries.length));
-  return between(logs.fromIndex, first, logs.fromIndex + sent - columns);
-}
-
-function between(low: number, value: number, high: number): number {
-  return Math.max(low, Math.min(value, high));
+/** The first entry in view: the one that is wanted, as near as the logs' end allows; null follows the newest. */
+export function firstInView(wanted: LogIndex | null, lastIndex: LogIndex, columns: number): LogIndex {
+  return Math.max(1, Math.min(wanted ?? Infinity, lastIndex - columns + 1));
 }
 
 /** What to ask the lab for: the entries in view, and some on both sides, so that scrolling finds them there. */

@@ -1,9 +1,9 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
 import type { LogIndex } from '../../../shared/basics/ids';
-import type { LogsView } from '../../../shared/cluster/logView';
 import { useLabStore } from '../cluster/labStore';
 import { firstInView, type EntryPlace } from './logWindow';
+import { covers, lastIndexOf, reconstructLogs, type ShownLogs } from './pastLogs';
 
 /** Fields that an action can go to. */
 export type FocusedField = 'client' | 'goTo';
@@ -29,12 +29,29 @@ export const useLogsStore = defineStore('logs', () => {
     opened.value = resumes = false;
   });
 
-  const logs = computed((): LogsView | null => lab.view.logs);
+  /** The cluster of a paused view, where the entries in view were not watched at that moment; else null. */
+  const unrecorded = computed(() => {
+    if (!lab.viewPaused) return null;
+    const { logs: recorded, latest } = lab.view;
+    if (recorded === null) return latest;
+    return covers(recorded, firstInView(wanted.value, recorded.lastIndex, columns.value), columns.value)
+      ? null
+      : latest;
+  });
+  const logs = computed((): ShownLogs | null =>
+    unrecorded.value === null ? lab.view.logs : reconstructLogs(unrecorded.value, lab.presentLogs),
+  );
+  /** The first entry that the lab is asked for; null: the newest. */
+  const watchedFrom = computed(() =>
+    unrecorded.value === null
+      ? wanted.value
+      : firstInView(wanted.value, lastIndexOf(unrecorded.value), columns.value),
+  );
   const following = computed(() => wanted.value === null);
 
   /** Not reactive to each frame unless its reader is. */
   function first(): LogIndex {
-    return logs.value === null ? 1 : firstInView(wanted.value, logs.value, columns.value, lab.viewPaused);
+    return logs.value === null ? 1 : firstInView(wanted.value, logs.value.lastIndex, columns.value);
   }
 
   /** Moves so many entries on, or back; at the end of the log it follows the newest again. */
@@ -49,6 +66,11 @@ export const useLogsStore = defineStore('logs', () => {
 
   function follow(): void {
     wanted.value = null;
+  }
+
+  /** Keeps the entries that are in view now, whatever comes after them. */
+  function stay(): void {
+    wanted.value = first();
   }
 
   /**
@@ -93,7 +115,7 @@ export const useLogsStore = defineStore('logs', () => {
       return;
     }
     if (!opened.value) resumes = following.value;
-    if (!lab.viewPaused) wanted.value = first();
+    if (!lab.viewPaused) stay();
     selected.value = place;
     opened.value = true;
   }
@@ -111,11 +133,13 @@ export const useLogsStore = defineStore('logs', () => {
     opened,
     focused,
     logs,
+    watchedFrom,
     following,
     first,
     scrollBy,
     scrollTo,
     follow,
+    stay,
     goTo,
     inView,
     move,

@@ -1,105 +1,163 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
-import type { ScenarioChoice, ScenarioList } from '../../../shared/scenario/scenarioInfo';
+import type { LabApi } from '../../../shared/contract/contract';
+import { completedSteps } from '../../../shared/scenario/progress';
+import type { ScenarioChoice, ScenarioInfo } from '../../../shared/scenario/scenarioInfo';
 import { useLabStore } from '../cluster/labStore';
 import { useReplacementStore } from '../cluster/replacementStore';
+import { useToastStore } from '../view/toastStore';
+import { useCourseStore } from './courseStore';
 
-/** Before the next step of a scenario that is played, ms: to read what has happened, and what comes. */
+/** Before the next step of a scenario that is played, ms: to read what has happened. */
 const PAUSE_MS = 1500;
 const PAUSE_PER_LETTER_MS = 35;
 
-/** The scenarios that can be chosen, and the one that is open. */
+/** What the open scenario waits for or does. */
+export type Stage = 'starting' | 'takenOver' | 'running' | 'asking' | 'ready' | 'finished' | 'failed';
+
+const BLOCKED: Readonly<Partial<Record<Stage, string>>> = {
+  starting: 'The scenario is still starting.',
+  running: 'This step is still running.',
+  asking: 'Choose an answer first, or skip the question.',
+};
+
+/** The scenario that is open: its steps, its questions, and who controls its cluster. */
 export const useScenarioStore = defineStore('scenario', () => {
   const lab = useLabStore();
   const replacement = useReplacementStore();
+  const toasts = useToastStore();
+  const course = useCourseStore();
   const progress = computed(() => lab.scenario);
-  const list = shallowRef<ScenarioList | null>(null);
-  /** The list has the place of the settings. */
-  const choosing = ref(false);
-  /** A cluster for one is being started. */
+  /** A cluster for one is being started at this window's request. */
   const opening = ref(false);
-  /** What is wrong with the file that was to be opened, a line for each mistake; or why there is no list. */
+  /** Why the last one did not open; a line per error in its file. */
   const problem = ref<string | null>(null);
   const playing = ref(false);
+  /** The step whose question is shown. */
+  const asked = ref<number | null>(null);
+  /** The number of the chosen answer, by step. */
+  const guesses = shallowRef<ReadonlyMap<number, number>>(new Map());
 
-  const isOpen = computed(() => choosing.value || opening.value || progress.value !== null);
+  const completed = computed(() => (progress.value === null ? 0 : completedSteps(progress.value)));
   /** The step under way, else the last one that is over; -1 before the first. */
   const latest = computed(() => progress.value?.steps.findLastIndex(({ state }) => state !== 'ahead') ?? -1);
-  const acting = computed(() => progress.value?.steps[latest.value]?.state === 'running');
-  /** Why there is no next step now, or null. */
-  const blocked = computed(() => {
-    if (progress.value === null) return 'No scenario is open.';
-    if (acting.value) return 'A step is under way.';
-    return progress.value.verdict === null ? null : 'The scenario is over: play it again, or leave it.';
+  const stage = computed((): Stage | null => {
+    const open = progress.value;
+    if (open === null) return null;
+    if (opening.value || open.replaying !== null) return 'starting';
+    if (open.takenOver) return 'takenOver';
+    if (open.verdict !== null) return open.verdict === 'held' ? 'finished' : 'failed';
+    if (open.steps[latest.value]?.state === 'running') return 'running';
+    return asked.value === completed.value ? 'asking' : 'ready';
   });
+  const notReady = computed(() => {
+    if (stage.value === null) return 'No scenario is open.';
+    return stage.value === 'starting' ? (BLOCKED.starting ?? null) : null;
+  });
+  /** Why `proceed` does nothing now, or null. */
+  const blocked = computed(() => notReady.value ?? (stage.value && BLOCKED[stage.value]) ?? null);
 
-  async function choose(): Promise<void> {
-    choosing.value = true;
-    problem.value = null;
-    try {
-      list.value = await lab.lab().listScenarios();
-    } catch (error) {
-      problem.value = messageOf(error);
-    }
-  }
+  watch(
+    () => [progress.value?.id, progress.value?.name, progress.value?.replaying !== null].join(),
+    () => {
+      asked.value = null;
+      guesses.value = new Map();
+    },
+  );
 
   async function open(choice: ScenarioChoice): Promise<void> {
     const reason =
       'A scenario runs on its own cluster. A new one with the current settings starts when you leave it.';
     if (progress.value === null && replacement.atStake !== null && !(await replacement.allow(reason))) return;
-    await start(() => lab.lab().openScenario(choice));
+    problem.value = null;
+    await start(async () => {
+      try {
+        await lab.lab().openScenario(choice);
+      } catch (error) {
+        // The list shows it; an open scenario hides the list.
+        if (progress.value !== null) toasts.problem(messageOf(error));
+        problem.value = messageOf(error);
+      }
+    });
   }
 
-  /** From the beginning. */
-  const repeat = (): Promise<void> => start(() => lab.lab().repeatScenario());
+  /** Where the user left it. */
+  const resume = (info: ScenarioInfo): Promise<void> =>
+    open({ id: info.id, completed: course.resumeAt(info) });
 
-  async function start(ask: () => Promise<void>): Promise<void> {
+  /** To the state after this many steps, on a new cluster. */
+  const replay = (steps: number): Promise<void> =>
+    start(() => lab.attempt((api) => api.replayScenario(steps)));
+
+  async function start(ask: () => Promise<unknown>): Promise<void> {
     if (opening.value) return;
     playing.value = false;
-    problem.value = null;
     opening.value = true;
-    try {
-      await ask();
-      choosing.value = false;
-    } catch (error) {
-      problem.value = messageOf(error);
-      choosing.value = true;
-    }
+    showPresent();
+    await ask();
     opening.value = false;
   }
 
-  async function next(): Promise<void> {
-    if (blocked.value === null) await lab.attempt((api) => api.nextStep());
+  /** In a paused view the user would not see what comes next. */
+  function showPresent(): void {
+    if (lab.viewPaused) lab.pauseView();
   }
 
-  /** Does step after step, or no longer. */
+  async function call(ask: (api: LabApi) => Promise<void>): Promise<void> {
+    showPresent();
+    await lab.attempt(ask);
+  }
+
+  /** Runs the next step. @param guess the number of the chosen answer to its question */
+  async function runStep(guess: number | null = null): Promise<void> {
+    if (guess !== null) guesses.value = new Map(guesses.value).set(completed.value, guess);
+    await call((api) => api.nextStep());
+  }
+
+  /** Does what the stage leads to. */
+  async function proceed(): Promise<void> {
+    if (stage.value === 'takenOver' || stage.value === 'failed') await replay(completed.value);
+    else if (stage.value === 'finished')
+      await (course.following === null ? leave() : resume(course.following));
+    else if (stage.value !== 'ready') return;
+    else if (progress.value?.steps[completed.value]?.predict === undefined) await runStep();
+    else asked.value = completed.value;
+  }
+
+  /** Back from a question, or to the state before the step that is shown. */
+  async function previous(): Promise<void> {
+    if (stage.value === 'asking') asked.value = null;
+    else await replay(Math.max(0, latest.value));
+  }
+
+  /** Runs step after step without questions, or no longer. */
   function play(): void {
     playing.value = !playing.value;
-    if (playing.value) void next();
+    if (!playing.value) return;
+    asked.value = null;
+    if (stage.value === 'ready') void runStep();
   }
 
-  /** Back to the settings, and to a cluster like the one before. */
+  const takeOver = (timersRun = true): Promise<void> => call((api) => api.takeOverScenario(timersRun));
+  const handBack = (): Promise<void> => call((api) => api.handBackScenario());
+
+  /** Back to the list, and to a cluster like the one before. */
   async function leave(): Promise<void> {
     playing.value = false;
-    choosing.value = false;
-    problem.value = null;
-    if (progress.value !== null) await lab.attempt((api) => api.leaveScenario());
+    await call((api) => api.leaveScenario());
   }
 
-  watch(
-    () => progress.value?.verdict,
-    (verdict) => {
-      if (verdict !== null) playing.value = false;
-    },
-  );
+  watch(stage, (now) => {
+    if (now !== 'ready' && now !== 'running') playing.value = false;
+  });
 
-  /** The step that a scenario which is played comes to next; null while it must wait. */
-  const due = computed(() => (playing.value && blocked.value === null ? latest.value + 1 : null));
-  watch(due, (step, _, onCleanup) => {
+  /** The step that has just been shown while the scenario is played; null while it must wait. */
+  const shown = computed(() => (playing.value && stage.value === 'ready' ? latest.value : null));
+  watch(shown, (step, _, onCleanup) => {
     const say = step === null ? undefined : progress.value?.steps[step]?.say;
     if (say === undefined) return;
-    const timer = setTimeout(() => void next(), PAUSE_MS + PAUSE_PER_LETTER_MS * say.length);
+    const timer = setTimeout(() => void runStep(), PAUSE_MS + PAUSE_PER_LETTER_MS * say.length);
     onCleanup(() => {
       clearTimeout(timer);
     });
@@ -107,20 +165,24 @@ export const useScenarioStore = defineStore('scenario', () => {
 
   return {
     progress,
-    list,
-    choosing,
     opening,
     problem,
     playing,
-    isOpen,
+    guesses,
+    completed,
     latest,
-    acting,
+    stage,
+    notReady,
     blocked,
-    choose,
     open,
-    repeat,
-    next,
+    resume,
+    replay,
+    runStep,
+    proceed,
+    previous,
     play,
+    takeOver,
+    handBack,
     leave,
   };
 });

@@ -170,6 +170,7 @@ export const useSubjectStore = defineStore('subject', () => {
         return onExperiments();
       case 'diagnose':
         return onDiagnose();
+      case 'learn':
       case 'advisor':
       case 'reference':
         return none('There is no run on this screen. Use a chart’s menu to save its data.');

@@ -2,8 +2,28 @@ import { defineStore } from 'pinia';
 import { ref, watchEffect } from 'vue';
 import type { NodeId } from '../../../shared/basics/ids';
 
-export const SCREEN_NAMES = ['live', 'experiments', 'advisor', 'diagnose', 'reference', 'runs'] as const;
+export const SCREEN_NAMES = [
+  'live',
+  'learn',
+  'experiments',
+  'advisor',
+  'diagnose',
+  'reference',
+  'runs',
+] as const;
 export type Screen = (typeof SCREEN_NAMES)[number];
+
+/** Each screen's page in docs/. */
+export const MANUAL_PAGES: Readonly<Record<Screen, string>> = {
+  live: 'live',
+  learn: 'learn',
+  experiments: 'experiments',
+  advisor: 'advisor',
+  diagnose: 'diagnose',
+  reference: 'references',
+  runs: 'runs',
+};
+
 export type Theme = 'system' | 'light' | 'dark';
 
 /** What stands below the cluster on the Live screen. */
@@ -17,6 +37,8 @@ export const useViewStore = defineStore('view', () => {
   const screen = ref<Screen>('live');
   const selectedNode = ref<NodeId | null>(null);
   const keysOpen = ref(false);
+  /** The open page of the manual, such as `live` or `files#exit-codes`; null while it is closed. */
+  const manualPage = ref<string | null>(null);
   const paletteOpen = ref(false);
   const eventsOpen = ref(false);
   const partitionOpen = ref(false);
@@ -46,6 +68,7 @@ export const useViewStore = defineStore('view', () => {
     screen,
     selectedNode,
     keysOpen,
+    manualPage,
     paletteOpen,
     eventsOpen,
     partitionOpen,

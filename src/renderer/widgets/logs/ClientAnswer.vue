@@ -34,7 +34,7 @@ const index = computed(() => {
   <p class="answer" :title="words?.rest">
     <template v-if="words === null">
       <LoaderCircle class="turning" :size="13" aria-hidden="true" />
-      <span class="rest">sent to {{ asked }}, no answer yet</span>
+      <span class="rest">sent to {{ asked }}, no response yet</span>
     </template>
     <template v-else>
       <component
@@ -105,12 +105,5 @@ svg {
 
 .turning {
   color: var(--text-faint);
-  animation: turn 1.1s linear infinite;
-}
-
-@keyframes turn {
-  to {
-    transform: rotate(1turn);
-  }
 }
 </style>

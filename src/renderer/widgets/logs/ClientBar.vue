@@ -76,8 +76,8 @@ function recall(event: KeyboardEvent, direction: 1 | -1): void {
           />
         </span>
       </template>
-      <SelectField v-model="through" class="through" label="through" :options="ways" />
-      <UiTip :text="client.problem ?? 'Enter sends; the arrow up brings back what was sent before.'">
+      <SelectField v-model="through" class="through" label="via" :options="ways" />
+      <UiTip :text="client.problem ?? 'Enter sends. The Up arrow recalls earlier commands.'">
         <button type="submit" class="button primary small-button" :aria-disabled="client.problem !== null">
           Send<CornerDownLeft :size="12" aria-hidden="true" />
         </button>
@@ -89,7 +89,7 @@ function recall(event: KeyboardEvent, direction: 1 | -1): void {
     <PopoverButton
       label="Earlier commands"
       :icon="History"
-      tip="What was sent before"
+      tip="Command history"
       side="top"
       :disabled="!last"
     >
@@ -148,6 +148,20 @@ form .field input {
 .answer {
   flex: 1;
   min-width: 0;
+}
+
+@container logs (width < 720px) {
+  .client {
+    flex-wrap: wrap;
+    justify-content: space-between;
+    row-gap: 2px;
+  }
+
+  .answer {
+    flex-basis: 100%;
+    order: 1;
+    min-height: 22px;
+  }
 }
 
 .history {

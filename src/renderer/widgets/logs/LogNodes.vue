@@ -89,6 +89,17 @@ tbody th {
   font-size: 8.5px;
 }
 
+.high .letter {
+  width: 28px;
+  height: 28px;
+  margin-right: 8px;
+  font-size: 14px;
+}
+
+.high :is(.word, .values) {
+  font-size: 14px;
+}
+
 .letter.leader {
   background: var(--node);
   color: var(--surface);

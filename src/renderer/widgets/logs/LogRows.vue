@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, onBeforeUnmount, onMounted, shallowRef, useTemplateRef, watch } from 'vue';
+import { hasClients } from '../../../shared/cluster/load';
 import { colourOf, useColours } from '../ui/colours';
 import { drawLoop } from '../../basics/drawLoop';
 import { useLabStore } from '../../state/cluster/labStore';
@@ -18,6 +19,7 @@ import { TermColours } from './termColours';
 import { useEntriesHands } from './useEntriesHands';
 
 /** All logs below each other: who it is in words, the entries drawn, the applied values in words. */
+const props = defineProps<{ whole: boolean }>();
 const lab = useLabStore();
 const store = useLogsStore();
 const client = useClientStore();
@@ -35,7 +37,11 @@ const room = useSize(scroller);
 const terms = new TermColours();
 const rows = shallowRef<readonly LogRow[]>([]);
 
-const layout = computed(() => layoutOf(head.value.width, room.value.height, lab.cluster?.nodes.length ?? 1));
+const nodes = computed(() => lab.cluster?.nodes.length ?? 1);
+const fittedEntries = computed(() => (props.whole ? (store.logs?.lastIndex ?? 0) : null));
+const layout = computed(() =>
+  layoutOf(head.value.width, room.value.height, nodes.value, fittedEntries.value),
+);
 const { grasp, drag, release, letGo, turn, press } = useEntriesHands(entries, scroller, layout);
 watch(
   () => (head.value.width === 0 ? 0 : layout.value.columns),
@@ -80,6 +86,7 @@ function draw(): void {
     leaderColour: colourOf(colours.value, cluster.leader ?? 1),
     isMine: client.isMine,
     selected,
+    namesLoad: lab.scenario === null || hasClients(cluster.settings),
   };
   drawLogs(pen, layout.value, picture, terms, colours.value);
 }
@@ -118,9 +125,13 @@ function boxOf({ node, index }: EntryPlace): DOMRect {
 </script>
 
 <template>
-  <div class="rows" :style="{ '--row': `${layout.rowPx}px` }" :class="{ low: layout.rowPx < 20 }">
+  <div
+    class="rows"
+    :style="{ '--row': `${layout.rowPx}px` }"
+    :class="{ low: layout.rowPx < 20, high: layout.rowPx >= 48, whole }"
+  >
     <canvas ref="numbers" class="numbers" aria-hidden="true"></canvas>
-    <span class="applied" aria-hidden="true">applied values</span>
+    <span class="applied" aria-hidden="true">{{ whole ? 'applied' : 'applied values' }}</span>
     <div ref="scroller" class="scroller">
       <div class="all">
         <LogNodes :rows="rows" />
@@ -131,7 +142,7 @@ function boxOf({ node, index }: EntryPlace): DOMRect {
           role="application"
           aria-roledescription="entries"
           aria-label="Entries of all logs"
-          aria-description="Arrow keys go from entry to entry and from log to log, Page Up and Page Down further, Home and End to the ends. Enter opens an entry."
+          aria-description="Arrow keys move between entries and logs. Page Up and Page Down move by a page, Home and End to either end. Enter opens an entry."
           :style="{ height: `${heightPx}px` }"
           @pointerdown="grasp"
           @pointermove="drag"
@@ -211,5 +222,13 @@ function boxOf({ node, index }: EntryPlace): DOMRect {
   .rows {
     --values: 110px;
   }
+}
+
+.rows.high {
+  --head: 122px;
+}
+
+.rows.whole {
+  --values: clamp(48px, 8vw - 32px, 130px);
 }
 </style>

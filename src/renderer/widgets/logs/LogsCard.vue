@@ -7,25 +7,31 @@ import LogsFoot from './LogsFoot.vue';
 import { useLogWatch } from './useLogWatch';
 
 /** The nodes' logs side by side, and a client that adds to them. */
+defineProps<{
+  /** Sizes the entries so that whole logs are in view, as far as possible. */
+  whole?: boolean;
+  hideClient?: boolean;
+}>();
 const lab = useLabStore();
 useLogWatch();
 </script>
 
 <template>
   <section class="card logs" aria-label="Logs">
-    <ClientBar />
+    <ClientBar v-if="!hideClient" />
     <p v-if="lab.cluster?.system" class="none soft">
-      {{ SYSTEMS[lab.cluster.system].name }} keeps its log to itself. Those of the lab’s own nodes are shown
-      here.
+      {{ SYSTEMS[lab.cluster.system].name }} does not expose its log. Only the logs of built-in nodes are
+      shown here.
     </p>
-    <LogRows v-else-if="lab.cluster !== null" />
-    <p v-else class="none soft">Logs are shown as soon as a cluster runs.</p>
-    <LogsFoot />
+    <LogRows v-else-if="lab.cluster !== null" :whole="whole" />
+    <p v-else class="none soft">Logs appear when a cluster is running.</p>
+    <LogsFoot :whole="whole" />
   </section>
 </template>
 
 <style scoped>
 .logs {
+  container: logs / inline-size;
   display: flex;
   flex-direction: column;
   padding: 5px 10px 3px 12px;

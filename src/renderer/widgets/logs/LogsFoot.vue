@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { onBeforeUnmount, onMounted, ref, useId, useTemplateRef } from 'vue';
+import { computed, onBeforeUnmount, onMounted, ref, useId, useTemplateRef } from 'vue';
 import { drawLoop } from '../../basics/drawLoop';
 import { count } from '../../basics/format';
 import { useLabStore } from '../../state/cluster/labStore';
@@ -8,6 +8,7 @@ import { useLogsStore } from '../../state/logs/logsStore';
 import { useFocus } from './useFocus';
 
 /** What the signs in the logs mean, which entries are in view, and the way to others. */
+const props = defineProps<{ whole: boolean }>();
 const lab = useLabStore();
 const store = useLogsStore();
 const id = useId();
@@ -19,12 +20,19 @@ const MANY_PER_SECOND = 1;
 
 const SIGNS = [
   { sign: 'committed', name: 'committed', about: 'as far as this node knows' },
-  { sign: 'open', name: 'not yet', about: 'in the log, not known to be committed' },
+  { sign: 'open', name: 'uncommitted', about: 'in the log, not known to be committed' },
   { sign: 'doomed', name: 'will be replaced', about: 'another entry is committed in its place' },
   { sign: 'commit', name: 'commit index', about: 'of this node' },
-  { sign: 'match', name: 'leader knows', about: 'matchIndex; the dot is nextIndex, which it sends next' },
+  {
+    sign: 'match',
+    name: 'matchIndex',
+    about: 'entries that the leader knows this node has; the dot is nextIndex',
+  },
   { sign: 'mine', name: 'yours', about: 'sent from this window' },
 ] as const;
+
+/** Where whole logs are in view, there is nowhere to go. */
+const scrolls = computed(() => !props.whole || (store.logs?.lastIndex ?? 0) > store.columns);
 
 const where = ref('');
 function tell(): void {
@@ -38,7 +46,11 @@ function tell(): void {
   const perSecond = lab.view.cluster?.commitsPerSecond ?? 0;
   const parts = [
     `entries ${count(first)}–${count(last)}${last < logs.lastIndex ? ` of ${count(logs.lastIndex)}` : ''}`,
-    ...(perSecond >= MANY_PER_SECOND ? [`${count(perSecond)} new a second`] : []),
+    ...(logs.reconstructed
+      ? ['only committed entries known']
+      : perSecond >= MANY_PER_SECOND
+        ? [`${count(perSecond)} new per second`]
+        : []),
   ];
   where.value = parts.join(' · ');
 }
@@ -61,36 +73,38 @@ function goTo(): void {
 
 <template>
   <div class="foot">
-    <ul aria-label="Signs">
+    <ul aria-label="Legend">
       <li v-for="{ sign, name, about } in SIGNS" :key="sign" :title="about">
         <i :class="sign" aria-hidden="true"></i>{{ name }}
       </li>
       <li class="colour">colour: term</li>
     </ul>
-    <span class="where">{{ where }}</span>
-    <form @submit.prevent="goTo">
-      <label class="unseen" :for="id">Go to entry</label>
-      <span class="field">
-        <input
-          :id="id"
-          ref="field"
-          v-model="wanted"
-          inputmode="numeric"
-          autocomplete="off"
-          placeholder="go to entry"
-        />
-      </span>
-    </form>
-    <UiTip text="Keeps the newest entries in view (End).">
-      <button
-        type="button"
-        class="button small-button"
-        :aria-pressed="store.following"
-        @click="store.following ? store.scrollTo(store.first()) : store.follow()"
-      >
-        Follow newest
-      </button>
-    </UiTip>
+    <template v-if="scrolls">
+      <span class="where">{{ where }}</span>
+      <form @submit.prevent="goTo">
+        <label class="unseen" :for="id">Go to entry</label>
+        <span class="field">
+          <input
+            :id="id"
+            ref="field"
+            v-model="wanted"
+            inputmode="numeric"
+            autocomplete="off"
+            placeholder="go to entry"
+          />
+        </span>
+      </form>
+      <UiTip text="Keeps the newest entries in view (End).">
+        <button
+          type="button"
+          class="button small-button"
+          :aria-pressed="store.following"
+          @click="store.following ? store.stay() : store.follow()"
+        >
+          Follow newest
+        </button>
+      </UiTip>
+    </template>
   </div>
 </template>
 
@@ -197,7 +211,7 @@ i {
   }
 }
 
-@media (max-width: 1150px) {
+@container logs (width < 600px) {
   .colour {
     display: none;
   }

@@ -19,18 +19,20 @@ export interface LogsPicture {
   /** Whether it came from this window's client. */
   readonly isMine: (index: LogIndex, entry: EntryView) => boolean;
   readonly selected: EntryPlace | null;
+  /** Entries that change nothing are labelled as the client load's. */
+  readonly namesLoad: boolean;
 }
 
 /** The entries' numbers, as many as have room. */
 export function drawNumbers(
   context: CanvasRenderingContext2D,
-  { columns, columnPx }: LogsLayout,
+  { columns, columnPx, scale }: LogsLayout,
   heightPx: number,
   { logs, first }: Pick<LogsPicture, 'logs' | 'first'>,
   colours: Colours,
 ): void {
   clear(context, columns * columnPx, heightPx);
-  context.font = `${NUMBER_PX}px ${colours.font}`;
+  context.font = `${NUMBER_PX * Math.min(scale, 1.3)}px ${colours.font}`;
   context.fillStyle = colours.faint;
   context.textAlign = 'center';
   context.textBaseline = 'middle';
@@ -52,7 +54,7 @@ export function drawLogs(
   const { logs, progress, still } = picture;
   const { columns, columnPx, rowPx } = layout;
   clear(context, columns * columnPx, rowPx * logs.nodes.length);
-  const pen = new EntryPen(context, layout, terms, colours);
+  const pen = new EntryPen(context, layout, terms, colours, picture.namesLoad);
   for (const [row, log] of logs.nodes.entries()) {
     const top = row * rowPx;
     context.globalAlpha = still.has(log.id) ? 0.6 : 1;

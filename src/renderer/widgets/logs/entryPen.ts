@@ -16,6 +16,8 @@ const CORNER_PX = 3;
 const HATCH_PX = 6;
 const COMMAND_PX = 10;
 const TERM_PX = 8.5;
+/** Of an entry that shows only its term. */
+const LONE_TERM_PX = 12;
 export const NUMBER_PX = 10;
 
 const tiles = new Tiles();
@@ -33,10 +35,12 @@ export class EntryPen {
     readonly layout: LogsLayout,
     private readonly terms: TermColours,
     private readonly colours: Colours,
+    /** Without a client load, entries without a command are those that a scenario begins with. */
+    private readonly namesLoad: boolean,
   ) {
     this.#hatch = hatching(context, colours);
-    this.#termFont = `${TERM_PX}px ${colours.mono}`;
-    this.#commandFont = `560 ${COMMAND_PX}px ${colours.mono}`;
+    this.#termFont = `${TERM_PX * layout.scale}px ${colours.mono}`;
+    this.#commandFont = `560 ${COMMAND_PX * layout.scale}px ${colours.mono}`;
     context.font = this.#termFont;
     this.#termCharacterPx = context.measureText('0').width;
     context.font = this.#commandFont;
@@ -53,10 +57,10 @@ export class EntryPen {
     const { term, command } = cell.entry;
     const [x, width, height] = this.#box(column);
     // A character's width changes when the font has loaded.
-    const style = [colours.terms[terms.of(term)], colours.text, this.#characterPx];
+    const style = [colours.terms[terms.of(term)], colours.text, this.#characterPx, this.namesLoad];
     const look = [...style, cell.state, term, command.type, shortCommand(command)].join();
     tiles.copy(context, [x, top, width, height], look, (tile) => {
-      new EntryPen(tile, layout, terms, colours).#paint(cell, 0, 0);
+      new EntryPen(tile, layout, terms, colours, this.namesLoad).#paint(cell, 0, 0);
     });
   }
 
@@ -161,7 +165,8 @@ export class EntryPen {
     const quiet = !('key' in cell.entry.command) || isOfLoad(cell.entry.command);
     const room = (width - 2 * PAD_PX - aside) / this.#characterPx;
     const whole = shortCommand(cell.entry.command);
-    const command = quiet && whole.length > room ? '' : inRoom(whole, room);
+    const isEmpty = cell.entry.command.type === 'load' && !this.namesLoad;
+    const command = isEmpty || (quiet && whole.length > room) ? '' : inRoom(whole, room);
     const doomed = cell.state === 'doomed';
     const middle = top + height / 2 + 0.5;
     const commandY = twoLines ? top + height * 0.33 : middle;
@@ -169,6 +174,12 @@ export class EntryPen {
 
     context.textBaseline = 'middle';
     context.textAlign = 'center';
+    if (twoLines && (command === '' || cell.entry.command.type === 'leader')) {
+      context.font = `600 ${LONE_TERM_PX * this.layout.scale}px ${colours.mono}`;
+      context.fillStyle = doomed ? colours.bad : colours.text;
+      context.fillText(term, centre, middle, width - PAD_PX);
+      return;
+    }
     context.font = this.#commandFont;
     context.fillStyle = doomed ? colours.bad : quiet ? colours.soft : colours.text;
     context.fillText(command, centre, commandY);

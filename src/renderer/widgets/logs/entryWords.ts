@@ -15,8 +15,8 @@ export function entryInWords(logs: LogsView, { node, index }: EntryPlace): strin
   const where = `Entry ${count(index)} on ${nodeLetter(node)}`;
   const log = logs.nodes.find(({ id }) => id === node);
   const cell = log === undefined ? null : cellAt(logs, log, index);
-  if (cell === null) return `${where}: the log ends before`;
-  if (cell === 'unknown') return `${where}: not in view yet`;
+  if (cell === null) return `${where}: past the end of the log`;
+  if (cell === 'unknown') return `${where}: not available`;
   const { command, term } = cell.entry;
   if (command.type === 'snapshot') return `${where}: ${commandInWords(command)}`;
   return `${where}: ${commandInWords(command)}, term ${term}, ${STATES[cell.state]}`;

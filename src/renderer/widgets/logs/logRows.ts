@@ -4,6 +4,7 @@ import type { ClusterSnapshot, NodeSnapshot } from '../../../shared/cluster/clus
 import { isLoadKey } from '../../../shared/cluster/loadKeys';
 import type { FollowerProgress, LogsView, NodeLog } from '../../../shared/cluster/logView';
 import { count, UNKNOWN } from '../../basics/format';
+import type { ShownLogs } from '../../state/logs/pastLogs';
 import { nodeState, stateWord, type NodeState } from '../ring/nodeLook';
 import { plainLine } from '../../../shared/basics/plainLine';
 
@@ -16,8 +17,8 @@ export interface LogRow {
   readonly state: NodeState;
   readonly word: string;
   /**
-   * "x=5", those that changed last, by key, then how many more there are; null: its process has ended, and what it had
-   * applied with it.
+   * "x=5", those that changed last, by key, then how many more there are; null: unknown, such as after its
+   * process has ended.
    */
   readonly values: readonly string[] | null;
   /** For a screen reader, and where a pointer rests. */
@@ -34,7 +35,7 @@ export function isStill({ process }: NodeSnapshot): boolean {
   return process !== 'running';
 }
 
-export function rowsOf(logs: LogsView, cluster: ClusterSnapshot): readonly LogRow[] {
+export function rowsOf(logs: ShownLogs, cluster: ClusterSnapshot): readonly LogRow[] {
   const progress = leadersView(logs, cluster);
   return logs.nodes.flatMap((log) => {
     const node = cluster.nodes.find(({ id }) => id === log.id);
@@ -45,7 +46,7 @@ export function rowsOf(logs: LogsView, cluster: ClusterSnapshot): readonly LogRo
       id: log.id,
       state,
       word: stateWord(state),
-      values: gone ? null : valuesOf(log),
+      values: gone || logs.reconstructed ? null : valuesOf(log),
       about: aboutLog(
         log,
         isStill(node),
@@ -76,12 +77,12 @@ function aboutLog(log: NodeLog, still: boolean, known: FollowerProgress | undefi
     `commit index ${still && log.commitIndex === 0 ? UNKNOWN : count(log.commitIndex)}`,
     ...(log.compactedIndex === 0
       ? []
-      : [`entries up to ${count(log.compactedIndex)} are gone: a snapshot has what they did`]),
-    ...(log.replacedFrom === null ? [] : [`from entry ${count(log.replacedFrom)} on it will be replaced`]),
+      : [`entries up to ${count(log.compactedIndex)} were compacted into a snapshot`]),
+    ...(log.replacedFrom === null ? [] : [`entries from ${count(log.replacedFrom)} will be replaced`]),
     ...(known === undefined
       ? []
       : [
-          `the leader knows of ${count(known.matchIndex)} (matchIndex) and sends ${count(known.nextIndex)} next (nextIndex)`,
+          `the leader has matchIndex ${count(known.matchIndex)} and nextIndex ${count(known.nextIndex)} for it`,
         ]),
   ];
   return `The log ${parts.join('; ')}.`;

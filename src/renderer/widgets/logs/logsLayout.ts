@@ -7,22 +7,37 @@ export interface LogsLayout {
   readonly columns: number;
   readonly columnPx: number;
   readonly rowPx: number;
+  /** Of the text in entries; 1 in entries of the usual size. */
+  readonly scale: number;
 }
 
-/** The least width of a column, and heights between which rows are. */
-const COLUMN_PX = 42;
-const ROW_PX = { least: 15, most: 34 };
+/** The usual width of a column, and the limits where whole logs are fitted. */
+const COLUMN_PX = { usual: 42, least: 26, most: 140 };
+/** The height from which text grows, and the limits. */
+const ROW_PX = { usual: 28, least: 15, most: 48, mostFitted: 90 };
+const MOST_SCALE = 2.5;
+/** A fitted log has at least this many columns, so that its first entries do not change size. */
+const LEAST_COLUMNS = 5;
 /** Between two entries, and between two rows. */
 export const GAP_PX = { x: 3, y: 4 };
 
-export function layoutOf(width: number, height: number, nodes: number): LogsLayout {
-  const columns = Math.max(1, Math.floor(width / COLUMN_PX));
-  const rowPx = Math.floor(height / Math.max(1, nodes));
-  return {
-    columns,
-    columnPx: width / columns,
-    rowPx: Math.min(ROW_PX.most, Math.max(ROW_PX.least, rowPx)),
-  };
+/** @param entries the length of the longest log, to fit it whole if possible; null: columns follow the rows' height */
+export function layoutOf(
+  width: number,
+  height: number,
+  nodes: number,
+  entries: number | null = null,
+): LogsLayout {
+  const mostPx = entries === null ? ROW_PX.most : ROW_PX.mostFitted;
+  const rowPx = Math.min(mostPx, Math.max(ROW_PX.least, Math.floor(height / Math.max(1, nodes))));
+  const fitting = (columnPx: number): number => Math.max(1, Math.floor(width / columnPx));
+  const usual = fitting(COLUMN_PX.usual * Math.min(MOST_SCALE, Math.max(1, rowPx / (1.25 * ROW_PX.usual))));
+  const widest = fitting(Math.min(COLUMN_PX.most, Math.max(COLUMN_PX.usual, 2 * rowPx)));
+  const fitted = Math.max(entries ?? Infinity, LEAST_COLUMNS, widest);
+  const columns = fitted <= fitting(COLUMN_PX.least) ? fitted : usual;
+  const columnPx = width / columns;
+  const scale = Math.min(MOST_SCALE, Math.max(1, Math.min(columnPx / COLUMN_PX.usual, rowPx / ROW_PX.usual)));
+  return { columns, columnPx, rowPx, scale };
 }
 
 /** The entry at a point of the canvas, whether a log reaches there or not. */

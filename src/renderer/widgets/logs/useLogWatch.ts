@@ -27,12 +27,13 @@ export function useLogWatch(): void {
   watch(
     () =>
       lab.connection.kind === 'connected' && logs.columns > 0
-        ? rangeFor(logs.wanted, logs.columns, lab.running?.nodes.length ?? 0)
+        ? rangeFor(logs.watchedFrom, logs.columns, lab.running?.nodes.length ?? 0)
         : null,
     (range) => {
       // A lab that was gone has forgotten what it was asked for.
       if (range === null) asked = null;
       wanted = range;
+      lab.keepLogs(range !== null);
       if (range !== null) void ask();
     },
     { immediate: true },
@@ -40,6 +41,7 @@ export function useLogWatch(): void {
 
   onBeforeUnmount(() => {
     wanted = null;
+    lab.keepLogs(false);
     if (lab.connection.kind === 'connected') void ask();
   });
 }

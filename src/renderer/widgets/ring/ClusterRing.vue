@@ -171,7 +171,7 @@ function click(node: NodeId, event: MouseEvent): void {
         />
       </svg>
       <p v-if="view.selectedNode === null && cluster.nodes.length > 1" class="corner arcs">
-        arc: election timeout left
+        {{ cluster.timersHeld ? 'election timers are off' : 'arc: time to election timeout' }}
       </p>
       <p v-if="drawnEvery > 1" class="corner sampled">every {{ ordinal(drawnEvery) }} message drawn</p>
       <LeaderlessTime
@@ -272,7 +272,7 @@ svg.above {
 .corner {
   position: absolute;
   bottom: 9px;
-  max-width: 150px;
+  max-width: 170px;
   color: var(--text-faint);
   font-size: var(--size-small);
   line-height: 1.35;

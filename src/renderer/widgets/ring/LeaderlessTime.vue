@@ -26,9 +26,13 @@ onBeforeUnmount(() => {
 
 <template>
   <div class="leaderless" :class="{ clear: slowdown > 1 || lab.viewPaused }">
-    <span class="small">no leader for</span>
-    <strong ref="time"></strong>
-    <span v-if="slowdown > 1" class="small">at full speed</span>
+    <!-- In a scenario the time would include that spent reading. -->
+    <span v-if="lab.scenario !== null">no leader</span>
+    <template v-else>
+      <span class="small">no leader for</span>
+      <strong ref="time"></strong>
+      <span v-if="slowdown > 1" class="small">at full speed</span>
+    </template>
   </div>
 </template>
 

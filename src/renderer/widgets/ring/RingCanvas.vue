@@ -37,7 +37,7 @@ function draw(localMs: number): void {
   // In a paused view they stand still.
   const still = lab.viewPaused && !moment.playing;
   const messages = prefersReducedMotion() && !still ? [] : lab.buffers.messages.at(nowMs);
-  drawRing(context, props.layout, cluster.nodes, cluster.leader, messages, nowMs, colours.value);
+  drawRing(context, props.layout, cluster, messages, nowMs, colours.value);
 }
 
 let stop: (() => void) | null = null;

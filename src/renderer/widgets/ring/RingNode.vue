@@ -3,7 +3,6 @@ import { Crown, HardDrive, LoaderCircle, Pause, Unplug, X } from '@lucide/vue';
 import { computed } from 'vue';
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import { colourToken } from '../ui/colours';
-import { count } from '../../basics/format';
 import { ARC_GAP_PX, isLarge } from './layout';
 import { stateWord, type NodeState } from './nodeLook';
 import RingBadge from './RingBadge.vue';
@@ -36,7 +35,7 @@ const props = defineProps<{
   description: string;
 }>();
 
-/** Without room beside it, a node large enough has term and commit index inside. */
+/** Without room beside it, a node large enough has its term inside. */
 const inside = computed(() => !props.words && props.radius >= 34 && props.state !== 'starting');
 const large = computed(() => isLarge(props.radius));
 const roleSize = computed(() => Math.min(12.5, Math.max(10.5, props.radius * 0.23)));
@@ -104,7 +103,7 @@ const icon = computed(() =>
         stateWord(state)
       }}</text>
     </template>
-    <text v-if="inside" class="role numbers" :y="radius * 0.52">{{ term }} · {{ count(commitIndex) }}</text>
+    <text v-if="inside" class="role numbers" :y="radius * 0.52">term {{ term }}</text>
     <text v-else-if="!large && radius >= 17" class="role tiny" :y="radius * 0.6">
       {{ votes !== null ? `${voters.length}/${votesNeeded}` : term }}
     </text>

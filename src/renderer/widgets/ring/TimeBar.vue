@@ -40,7 +40,7 @@ const speed = computed({
 const agoMs = computed(() => (moment.walk === null ? 0 : moment.walk.toMs - moment.atMs));
 const ago = computed(() => (agoMs.value < 1 ? 'now' : `−${(agoMs.value / 1000).toFixed(3)} s`));
 const missing = computed(() =>
-  lab.view.traceEvery > 1 ? `Only every ${ordinal(lab.view.traceEvery)} message is known here.` : null,
+  lab.view.traceEvery > 1 ? `Only every ${ordinal(lab.view.traceEvery)} message was recorded.` : null,
 );
 
 function slide(event: Event): void {
@@ -62,7 +62,7 @@ function step(event: KeyboardEvent): void {
   <footer class="time" role="group" aria-label="Time">
     <p v-if="lab.viewPaused" class="told">
       <span :aria-live="moment.playing ? 'off' : 'polite'">{{
-        moment.words ?? 'Paused. Go back through what happened, message by message.'
+        moment.words ?? 'Paused. Step back through recent messages.'
       }}</span>
       <span v-if="missing !== null" class="faint">{{ missing }}</span>
     </p>
@@ -91,7 +91,7 @@ function step(event: KeyboardEvent): void {
       </template>
       <span v-else class="space"></span>
       <ActionButton :action="actions.replayElection" label="Replay election" small />
-      <SegmentedField v-if="!lab.viewPaused" v-model="speed" label="Speed of the cluster" :options="speeds" />
+      <SegmentedField v-if="!lab.viewPaused" v-model="speed" label="Cluster speed" :options="speeds" />
     </div>
   </footer>
 </template>
@@ -103,6 +103,7 @@ function step(event: KeyboardEvent): void {
 
 .row {
   display: flex;
+  flex-wrap: wrap;
   align-items: center;
   gap: 6px;
 }

@@ -1,6 +1,7 @@
-import type { NodeSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import type { ClusterSnapshot, NodeSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import type { MessageKind } from '../../../shared/cluster/control/toLab';
 import type { NodeId } from '../../../shared/basics/ids';
+import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
 import { colourOf, faded, type Colours } from '../ui/colours';
 import type { DrawnMessage } from '../../state/cluster/messagesInFlight';
 import { learnt, nodeState } from './nodeLook';
@@ -35,11 +36,15 @@ export function shapeOf(kind: MessageKind): MessageShape {
   }
 }
 
-/** How much of a node's election timeout is left, 0 to 1; null when no timeout runs (leaders, dead processes). */
-export function timeoutLeft(node: NodeSnapshot, nowMs: number): number | null {
+/**
+ * How much of a node's election timeout is left, 0 to 1; null when no timeout runs (leaders, dead processes).
+ * @param timersHeld only a timer that a scenario's step lets expire runs
+ */
+export function timeoutLeft(node: NodeSnapshot, nowMs: number, timersHeld = false): number | null {
   const { electionFromMs: from, electionDeadlineMs: deadline } = node;
   if (node.process === 'crashed' || node.process === 'starting' || from === null || deadline === null)
     return null;
+  if (timersHeld && deadline - from > MAX_TIMEOUT_MS / 2) return null;
   if (deadline <= from) return 0;
   return Math.min(1, Math.max(0, (deadline - nowMs) / (deadline - from)));
 }
@@ -48,8 +53,7 @@ export function timeoutLeft(node: NodeSnapshot, nowMs: number): number | null {
 export function drawRing(
   context: CanvasRenderingContext2D,
   layout: RingLayout,
-  nodes: readonly NodeSnapshot[],
-  leader: NodeId | null,
+  { nodes, leader, timersHeld }: Pick<ClusterSnapshot, 'nodes' | 'leader' | 'timersHeld'>,
   messages: readonly DrawnMessage[],
   nowMs: number,
   colours: Colours,
@@ -75,12 +79,12 @@ export function drawRing(
         context,
         place,
         layout.radius,
-        timeoutLeft(node, nowMs) ?? 0,
+        timeoutLeft(node, nowMs, timersHeld) ?? 0,
         look === 'paused' ? colours.faint : colour,
       );
     }
   }
-  const size = layout.radius > 28 ? 4.6 : 3.4;
+  const size = layout.radius > 28 ? Math.max(4.6, layout.radius / 9) : 3.4;
   for (const message of messages) drawMessage(context, places, layout.radius, message, size, colours);
 }
 

@@ -41,6 +41,9 @@ const SMALLEST_RADIUS_WITH_WORDS = 32;
 const SMALLEST_RADIUS = 13;
 /** The ring may be this much wider than high. */
 const WIDEST = 2.1;
+/** A ring of up to so many nodes may be this much higher than wide. */
+const ROUND_UP_TO = 9;
+const TALLEST = 1.35;
 const MARGIN_PX = 12;
 
 /** Whether a disc has room for its role beneath its letter. */
@@ -116,8 +119,10 @@ function placed(
 ): Place[] {
   const n = ids.length;
   const reach = reachOf(radius);
-  const ry = n === 1 ? 0 : Math.max(0, height / 2 - MARGIN_PX - reach);
-  const rx = Math.min(Math.max(0, width / 2 - MARGIN_PX - reach - besidePx), ry * wideness(n));
+  const roomY = n === 1 ? 0 : Math.max(0, height / 2 - MARGIN_PX - reach);
+  const rx = Math.min(Math.max(0, width / 2 - MARGIN_PX - reach - besidePx), roomY * wideness(n));
+  // Two nodes stand one above the other, and many need all the room there is.
+  const ry = n > 2 && n <= ROUND_UP_TO ? Math.min(roomY, rx * TALLEST) : roomY;
   return evenlyOnEllipse(n, rx, ry).map(([dx, dy], i) => ({
     id: ids[i] ?? i + 1,
     x: width / 2 + dx,

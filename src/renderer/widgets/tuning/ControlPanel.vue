@@ -1,12 +1,11 @@
 <script setup lang="ts">
-import { Clapperboard, Undo2 } from '@lucide/vue';
+import { Undo2 } from '@lucide/vue';
 import { computed } from 'vue';
 import { openLoad } from '../../../shared/cluster/load';
 import type { ClusterSettings, Durability } from '../../../shared/cluster/settings';
 import { NUMBER_FIELDS } from '../../../shared/settings/numberFields';
 import { SETTINGS } from '../../../shared/settings/settings';
 import { whyNotSet } from '../../../shared/systems/support';
-import { perform } from '../../actions/action';
 import { useActions } from '../../actions/useActions';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
@@ -111,16 +110,6 @@ const durability = computed({
               @click="actions.undoRetune.blocked() === null && tuning.undo()"
             >
               <Undo2 :size="14" aria-hidden="true" />
-            </button>
-          </UiTip>
-          <UiTip :text="actions.showScenarios.about" side="bottom">
-            <button
-              type="button"
-              class="button quiet small-button"
-              aria-label="Scenarios"
-              @click="perform(actions.showScenarios)"
-            >
-              <Clapperboard :size="14" aria-hidden="true" /><span class="wide-only">Scenarios</span>
             </button>
           </UiTip>
           <PresetsMenu :disabled="measurement.running || lab.connection.kind !== 'connected'" />
@@ -266,19 +255,6 @@ header :deep(.button:not(:disabled)) {
   display: grid;
   grid-template-columns: minmax(0, 0.85fr) minmax(0, 1fr);
   gap: 18px;
-}
-
-@container settings (width < 310px) {
-  .wide-only {
-    display: none;
-  }
-}
-
-/* The way back takes the room of a word. */
-@container settings (width < 350px) {
-  header:has([aria-label='Undo retune']) .wide-only {
-    display: none;
-  }
 }
 
 /* In a low window, or above several remarks, all of it is in view, closer together. */

@@ -101,7 +101,12 @@ export const toNodeSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('transfer'), target: nodeIdSchema }),
   /** Only a leader does, and only when it can: the lab asks until it is done. */
   z.object({ type: z.literal('changeServers'), change: z.enum(['add', 'remove']), server: nodeIdSchema }),
-  z.object({ type: z.literal('setElectionDeadline'), deadlineMs: z.number() }),
+  z.object({
+    type: z.literal('setElectionDeadline'),
+    deadlineMs: z.number(),
+    /** The countdown starts now, not at the timer's last reset. */
+    restart: z.optional(z.boolean()),
+  }),
   z.object({ type: z.literal('trace'), every: z.int().check(z.minimum(0)) }),
   /** Many `ClientRequest`s, packed (node/clientMessages.ts). Each is answered once, unless the node ends before. */
   z.object({ type: z.literal('requests'), requests: z.instanceof(Uint8Array) }),

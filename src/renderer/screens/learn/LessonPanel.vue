@@ -1,0 +1,149 @@
+<script setup lang="ts">
+import { ArrowLeft } from '@lucide/vue';
+import { computed, nextTick, useTemplateRef, watch } from 'vue';
+import type { OpenScenarioState } from '../../../shared/scenario/progress';
+import { useActions } from '../../actions/useActions';
+import { useCourseStore } from '../../state/scenario/courseStore';
+import { useScenarioStore } from '../../state/scenario/scenarioStore';
+import ActionButton from '../../widgets/ui/ActionButton.vue';
+import UiTip from '../../widgets/ui/UiTip.vue';
+import StepQuestion from './StepQuestion.vue';
+import StepText from './StepText.vue';
+import StepTrack from './StepTrack.vue';
+import TakenOver from './TakenOver.vue';
+
+/** What the open scenario says at its current step, and the way to other steps. */
+const props = defineProps<{ scenario: OpenScenarioState }>();
+const scenarios = useScenarioStore();
+const course = useCourseStore();
+const actions = useActions();
+const body = useTemplateRef<HTMLElement>('body');
+const heading = useTemplateRef<HTMLElement>('heading');
+
+/** During a replay, the step that it leads to. */
+const at = computed(() =>
+  props.scenario.replaying === null ? scenarios.latest : props.scenario.replaying - 1,
+);
+const step = computed(() => props.scenario.steps[at.value]);
+const question = computed(() =>
+  scenarios.stage === 'asking' ? props.scenario.steps[scenarios.completed]?.predict : undefined,
+);
+
+watch(
+  [() => scenarios.stage, at],
+  async ([stage, now], [, before]) => {
+    await nextTick();
+    if (now !== before || stage === 'asking') body.value?.scrollTo({ top: 0 });
+    // The button that had the focus may be gone, such as an answer. From the heading, Enter goes on.
+    if (document.activeElement === document.body) heading.value?.focus();
+  },
+  { immediate: true },
+);
+</script>
+
+<template>
+  <section class="card panel" aria-label="Lesson">
+    <header>
+      <div class="title">
+        <p class="faint small">
+          {{
+            course.current === null
+              ? 'Scenario'
+              : `Lesson ${course.current.lesson} of ${course.lessons.length}`
+          }}
+        </p>
+        <h2 ref="heading" tabindex="-1" :title="scenario.name">{{ scenario.name }}</h2>
+      </div>
+      <UiTip text="Ends this cluster and restores the one on the Live screen. Your progress is saved.">
+        <button type="button" class="button quiet small-button" @click="scenarios.leave()">
+          <ArrowLeft :size="13" aria-hidden="true" />Leave
+        </button>
+      </UiTip>
+    </header>
+    <StepTrack :steps="scenario.steps" :current="question ? scenarios.completed : at" />
+    <div ref="body" class="body" tabindex="0" role="group" aria-label="Current step">
+      <TakenOver v-if="scenarios.stage === 'takenOver'" />
+      <StepQuestion v-else-if="question" :question="question" @answer="scenarios.runStep($event)" />
+      <div v-else aria-live="polite">
+        <StepText
+          v-if="step"
+          :key="at"
+          :step="step"
+          :guess="scenarios.guesses.get(at) ?? null"
+          :modified="scenario.modified"
+        />
+        <p v-else class="about selectable">{{ scenario.about }}</p>
+      </div>
+    </div>
+    <footer>
+      <ActionButton :action="actions.previousStep" label="Previous" bare />
+      <ActionButton :action="actions.nextStep" look="primary" bare />
+      <span class="space"></span>
+      <template v-if="scenarios.stage !== 'takenOver'">
+        <ActionButton :action="actions.playScenario" :pressed="scenarios.playing" look="quiet" />
+        <ActionButton :action="actions.takeOver" />
+      </template>
+      <UiTip
+        v-else
+        text="Runs the remaining steps on the cluster as you left it. They may not go as described."
+      >
+        <button type="button" class="button" @click="scenarios.handBack()">Keep my changes</button>
+      </UiTip>
+    </footer>
+  </section>
+</template>
+
+<style scoped>
+.panel {
+  display: flex;
+  flex-direction: column;
+}
+
+header {
+  display: flex;
+  align-items: start;
+  gap: 8px;
+  padding: 9px 10px 5px 16px;
+}
+
+.title {
+  flex: 1;
+  min-width: 0;
+}
+
+h2 {
+  outline: 0;
+  overflow: hidden;
+  font-size: clamp(15px, 2vh, 22px);
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+
+.body {
+  flex: 1;
+  min-height: 0;
+  padding: 0.7em 16px 4px;
+  overflow-y: auto;
+  outline-offset: -2px;
+  font-size: clamp(14px, 2.1vh - 1px, 21px);
+  line-height: 1.45;
+  overflow-wrap: anywhere;
+}
+
+footer {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 6px;
+  padding: 6px 10px 10px 16px;
+}
+
+footer :deep([aria-pressed='true']) {
+  background: var(--accent-soft);
+  color: var(--accent);
+}
+
+.space {
+  flex: 1;
+}
+</style>

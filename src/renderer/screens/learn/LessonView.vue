@@ -1,0 +1,94 @@
+<script setup lang="ts">
+import { LoaderCircle } from '@lucide/vue';
+import { ref, watch } from 'vue';
+import type { OpenScenarioState } from '../../../shared/scenario/progress';
+import { useLabStore } from '../../state/cluster/labStore';
+import LogsCard from '../../widgets/logs/LogsCard.vue';
+import ClusterRing from '../../widgets/ring/ClusterRing.vue';
+import LessonPanel from './LessonPanel.vue';
+
+/** The open scenario: its cluster, its steps, and a row of full height for every log. */
+defineProps<{ scenario: OpenScenarioState }>();
+const lab = useLabStore();
+
+/** Kept while the cluster is replaced, so that the layout does not jump. */
+const nodes = ref(5);
+watch(
+  () => lab.cluster?.nodes.length,
+  (count) => (nodes.value = count ?? nodes.value),
+  { immediate: true },
+);
+</script>
+
+<template>
+  <div class="lesson" :class="{ client: scenario.takenOver }" :style="{ '--nodes': nodes }">
+    <LessonPanel class="steps" :scenario="scenario" />
+    <ClusterRing
+      v-if="lab.cluster !== null && scenario.replaying === null"
+      class="ring"
+      :cluster="lab.cluster"
+    />
+    <section v-else class="card ring starting" aria-label="The cluster">
+      <LoaderCircle class="turning" :size="26" :stroke-width="1.6" aria-hidden="true" />
+      <p class="soft" role="status">
+        {{
+          scenario.replaying
+            ? `Replaying up to step ${scenario.replaying} on new nodes…`
+            : 'Starting the nodes…'
+        }}
+      </p>
+    </section>
+    <LogsCard class="logs" whole :hide-client="!scenario.takenOver" />
+  </div>
+</template>
+
+<style scoped>
+.lesson {
+  --log-row: clamp(32px, 15vh - 76px, 90px);
+  /* The entry numbers, the legend and the card's padding. */
+  --log-frame: 56px;
+
+  display: grid;
+  flex: 1;
+  grid-template:
+    'ring steps' minmax(0, 1fr)
+    'ring logs' min(52%, var(--nodes) * var(--log-row) + var(--log-frame))
+    / minmax(0, 43fr) minmax(0, 57fr);
+  gap: var(--gap);
+  min-height: 0;
+  padding: var(--gap);
+}
+
+.client {
+  --log-frame: 110px;
+}
+
+@media (width >= 1240px) {
+  .lesson {
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+  }
+}
+
+.steps {
+  grid-area: steps;
+}
+
+.ring {
+  grid-area: ring;
+}
+
+.logs {
+  grid-area: logs;
+}
+
+.starting {
+  display: grid;
+  place-content: center;
+  justify-items: center;
+  gap: 8px;
+}
+
+.starting svg {
+  color: var(--text-faint);
+}
+</style>

@@ -1,0 +1,87 @@
+<script setup lang="ts">
+import { onMounted, useId, useTemplateRef } from 'vue';
+import type { Question } from '../../../shared/scenario/scenario';
+
+/** Asks for a prediction before a step runs. */
+const props = defineProps<{ question: Question }>();
+/** The number of the choice; null for a skipped question. */
+const emit = defineEmits<{ answer: [choice: number | null] }>();
+const id = useId();
+const root = useTemplateRef<HTMLElement>('root');
+
+// Not the first choice: one Enter too many would answer.
+onMounted(() => root.value?.focus());
+
+function press(event: KeyboardEvent): void {
+  const number = Number(event.key);
+  if (event.ctrlKey || event.metaKey || event.altKey || props.question.choices[number - 1] === undefined)
+    return;
+  event.stopPropagation();
+  emit('answer', number);
+}
+</script>
+
+<template>
+  <div ref="root" class="question" role="group" tabindex="-1" :aria-labelledby="id" @keydown="press">
+    <p :id="id" class="selectable"><strong>Predict:</strong> {{ question.question }}</p>
+    <button
+      v-for="(choice, i) in question.choices"
+      :key="i"
+      type="button"
+      class="choice"
+      @click="emit('answer', i + 1)"
+    >
+      <kbd aria-hidden="true">{{ i + 1 }}</kbd>{{ choice }}
+    </button>
+    <button type="button" class="button quiet small-button skip" @click="emit('answer', null)">
+      Skip question
+    </button>
+  </div>
+</template>
+
+<style scoped>
+.question {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 0.3em;
+  max-width: 46em;
+  outline: 0;
+}
+
+p {
+  margin-bottom: 0.2em;
+}
+
+strong {
+  color: var(--accent);
+  font-weight: 620;
+}
+
+.choice {
+  display: flex;
+  align-items: baseline;
+  gap: 0.7em;
+  padding: 0.25em 0.7em;
+  border: 1px solid var(--line-strong);
+  border-radius: var(--radius);
+  background: var(--surface);
+  font-size: 0.92em;
+  text-align: left;
+  cursor: pointer;
+}
+
+.choice:hover {
+  border-color: var(--accent);
+  background: var(--accent-soft);
+}
+
+kbd {
+  color: var(--text-soft);
+  font-size: 0.85em;
+}
+
+.skip {
+  justify-self: start;
+  color: var(--text-soft);
+}
+</style>

@@ -1,0 +1,106 @@
+<script setup lang="ts">
+import { Check, LoaderCircle, X } from '@lucide/vue';
+import { computed } from 'vue';
+import type { StepProgress } from '../../../shared/scenario/progress';
+
+/** One step: the verdict on the user's prediction, the explanation, and what was checked on the nodes. */
+const props = defineProps<{
+  step: StepProgress;
+  /** The number of the chosen answer. */
+  guess: number | null;
+  /** The user has changed this cluster. */
+  modified: boolean;
+}>();
+
+const choice = (number: number): string => props.step.predict?.choices[number - 1] ?? '';
+/** The file's answer counts only once the cluster has behaved as the file says. */
+const answer = computed(() => (props.step.state === 'held' ? (props.step.predict?.answer ?? null) : null));
+const missed = computed(() => props.step.checks.filter(({ found }) => found !== null));
+</script>
+
+<template>
+  <div class="step selectable">
+    <template v-if="guess !== null">
+      <p v-if="answer === null" class="guess">You predicted: {{ choice(guess) }}</p>
+      <p v-else-if="guess === answer" class="guess right">
+        <Check :size="15" aria-hidden="true" />Correct: {{ choice(answer) }}
+      </p>
+      <p v-else class="guess missed">
+        <X :size="15" aria-hidden="true" />Not quite. The answer: {{ choice(answer) }}
+      </p>
+    </template>
+
+    <div v-if="step.state === 'failed'" class="failure" role="alert">
+      <strong>This step did not go as described.</strong>
+      <template v-if="modified"> You changed the cluster earlier.</template>
+      <p v-if="step.problem !== null">{{ step.problem }}</p>
+      <p v-for="{ expected, found } in missed" :key="expected">
+        Expected: {{ expected }}. Found: {{ found }}.
+      </p>
+    </div>
+
+    <p v-if="step.state !== 'running' || guess === null" :class="{ soft: step.state === 'failed' }">
+      {{ step.say }}
+    </p>
+
+    <p v-if="step.state === 'running'" class="details" aria-hidden="true">
+      <LoaderCircle class="turning" :size="13" />Watch the cluster<template v-if="step.done.length > 0"
+        >: {{ step.done.join(' · ') }}</template
+      >
+    </p>
+    <details v-else-if="step.state !== 'ahead' && step.done.length + step.checks.length > 0" class="details">
+      <summary>Actions and checks</summary>
+      <p v-if="step.done.length > 0">{{ step.done.join(' · ') }}</p>
+      <p v-for="{ expected, found } in step.checks" :key="expected">
+        {{ found === null ? '✓' : '✕' }} {{ expected }}
+      </p>
+    </details>
+  </div>
+</template>
+
+<style scoped>
+.step {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 0.55em;
+  max-width: 46em;
+}
+
+.guess,
+.failure {
+  padding: 0.3em 0.7em;
+  border-radius: var(--radius);
+  background: var(--inset);
+  font-size: 0.92em;
+}
+
+svg {
+  margin-right: 5px;
+  vertical-align: -0.15em;
+}
+
+.right {
+  background: var(--good-soft);
+  color: var(--good);
+}
+
+.missed {
+  background: var(--warn-soft);
+  color: var(--warn);
+}
+
+.failure {
+  background: var(--bad-soft);
+  color: var(--bad);
+}
+
+.details {
+  color: var(--text-soft);
+  font-size: var(--size-body);
+}
+
+summary {
+  width: fit-content;
+  cursor: pointer;
+}
+</style>

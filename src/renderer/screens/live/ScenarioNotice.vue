@@ -1,0 +1,38 @@
+<script setup lang="ts">
+import { useScenarioStore } from '../../state/scenario/scenarioStore';
+import { useViewStore } from '../../state/view/viewStore';
+
+/** Stands in the place of the settings while a scenario has the cluster. */
+defineProps<{ name: string }>();
+const scenarios = useScenarioStore();
+const view = useViewStore();
+</script>
+
+<template>
+  <section class="card notice" aria-label="Scenario">
+    <h2>“{{ name }}” is using the cluster</h2>
+    <p class="soft">Leave it to change the settings or to measure. Your progress is saved.</p>
+    <div class="buttons">
+      <button type="button" class="button primary" @click="scenarios.leave()">Leave scenario</button>
+      <button type="button" class="button" @click="view.screen = 'learn'">Back to Learn</button>
+    </div>
+  </section>
+</template>
+
+<style scoped>
+.notice {
+  display: grid;
+  place-content: center;
+  gap: 8px;
+  padding: 20px;
+  text-align: center;
+  overflow-wrap: anywhere;
+}
+
+.buttons {
+  display: flex;
+  justify-content: center;
+  gap: 8px;
+  margin-top: 6px;
+}
+</style>

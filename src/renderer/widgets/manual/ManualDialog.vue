@@ -1,0 +1,222 @@
+<script setup lang="ts">
+import { ArrowLeft, X } from '@lucide/vue';
+import { DialogClose, DialogContent, DialogOverlay, DialogPortal, DialogRoot, DialogTitle } from 'reka-ui';
+import { computed, nextTick, ref, shallowRef, useTemplateRef } from 'vue';
+import { plural } from '../../basics/format';
+import ManualPage from './ManualPage.vue';
+import { GROUPS, PAGES } from './pages';
+import { search } from './search';
+
+/** The manual over the current screen, which stays as it is. */
+const props = defineProps<{ start: string }>();
+const emit = defineEmits<{ close: [] }>();
+const reader = useTemplateRef<HTMLElement>('reader');
+
+interface Visit {
+  readonly place: string;
+  readonly query: string;
+  readonly scrollTop: number;
+}
+
+const place = ref(props.start);
+const query = ref('');
+const earlier = shallowRef<readonly Visit[]>([]);
+const name = computed(() => place.value.split('#')[0] ?? '');
+const page = computed(() => PAGES.get(name.value));
+const hits = computed(() => (query.value.trim() === '' ? null : search(query.value)));
+
+function go(to: string): void {
+  const scrollTop = reader.value?.scrollTop ?? 0;
+  earlier.value = [...earlier.value, { place: place.value, query: query.value, scrollTop }];
+  void show({ place: to, query: '', scrollTop: null });
+}
+
+function back(): void {
+  const visit = earlier.value.at(-1);
+  earlier.value = earlier.value.slice(0, -1);
+  if (visit !== undefined) void show(visit);
+}
+
+/** @param to without a scroll position, its anchor decides */
+async function show(to: Omit<Visit, 'scrollTop'> & { readonly scrollTop: number | null }): Promise<void> {
+  place.value = to.place;
+  query.value = to.query;
+  await nextTick();
+  const element = reader.value;
+  if (element === null) return;
+  const anchor = to.place.split('#')[1];
+  const section = [...element.querySelectorAll('section')]
+    .slice(1)
+    .find(({ dataset }) => dataset['anchor'] === anchor);
+  element.scrollTop = to.scrollTop ?? section?.offsetTop ?? 0;
+  element.focus({ preventScroll: true });
+}
+
+function begin(event: Event): void {
+  event.preventDefault();
+  void show({ place: props.start, query: '', scrollTop: null });
+}
+
+function openFirstHit(): void {
+  const first = hits.value?.[0];
+  if (first !== undefined) go(first.place);
+}
+</script>
+
+<template>
+  <DialogRoot open @update:open="emit('close')">
+    <DialogPortal>
+      <DialogOverlay class="veil" />
+      <DialogContent class="floating manual" :aria-describedby="undefined" @open-auto-focus="begin">
+        <header>
+          <DialogTitle as="h2">Manual</DialogTitle>
+          <button
+            type="button"
+            class="button quiet small-button"
+            :aria-disabled="earlier.length === 0"
+            @click="back"
+          >
+            <ArrowLeft :size="13" aria-hidden="true" />Back
+          </button>
+          <form class="field" role="search" @submit.prevent="openFirstHit">
+            <input
+              v-model="query"
+              aria-label="Search the manual"
+              placeholder="Search"
+              maxlength="200"
+              autocomplete="off"
+              @input="reader?.scrollTo({ top: 0 })"
+            />
+          </form>
+          <DialogClose class="button quiet icon-only" aria-label="Close">
+            <X :size="16" aria-hidden="true" />
+          </DialogClose>
+        </header>
+        <div
+          ref="reader"
+          class="reader"
+          tabindex="0"
+          role="region"
+          :aria-label="hits ? 'Search results' : page?.title"
+        >
+          <template v-if="hits !== null">
+            <p class="soft" role="status">{{ plural(hits.length, 'section') }} found</p>
+            <button v-for="hit in hits" :key="hit.place" type="button" class="hit" @click="go(hit.place)">
+              <strong>{{ hit.title }}</strong><span class="soft">{{ hit.excerpt }}</span>
+            </button>
+          </template>
+          <ManualPage v-else-if="page" :key="page.name" :page="page" @go="go" />
+          <p v-else class="soft">The manual has no page “{{ name }}”.</p>
+        </div>
+        <nav aria-label="Pages">
+          <template v-for="{ group, pages } in GROUPS" :key="group">
+            <h3 class="faint small">{{ group }}</h3>
+            <button
+              v-for="one in pages"
+              :key="one.name"
+              type="button"
+              :aria-current="hits === null && one.name === name ? 'page' : undefined"
+              @click="go(one.name)"
+            >
+              {{ one.title }}
+            </button>
+          </template>
+        </nav>
+      </DialogContent>
+    </DialogPortal>
+  </DialogRoot>
+</template>
+
+<style scoped>
+.manual {
+  position: fixed;
+  inset: 22px;
+  display: grid;
+  grid-template: 'top top' auto 'pages reader' minmax(0, 1fr) / 220px minmax(0, 1fr);
+  max-width: 1160px;
+  margin: auto;
+  overflow: hidden;
+}
+
+header {
+  display: flex;
+  grid-area: top;
+  align-items: center;
+  gap: 10px;
+  padding: 9px 12px 9px 18px;
+  border-bottom: 1px solid var(--line);
+}
+
+h2 {
+  width: 206px;
+  font-size: 15px;
+}
+
+.field {
+  width: 260px;
+  margin-left: auto;
+}
+
+.field input {
+  text-align: left;
+}
+
+.field input::placeholder {
+  color: var(--text-soft);
+}
+
+nav {
+  grid-area: pages;
+  padding: 0 8px 12px;
+  overflow-y: auto;
+  border-right: 1px solid var(--line);
+}
+
+nav h3 {
+  padding: 12px 10px 3px;
+  font-size: var(--size-small);
+}
+
+nav button,
+.hit {
+  display: grid;
+  width: 100%;
+  padding: 4px 10px;
+  border: 0;
+  border-radius: 6px;
+  background: none;
+  outline-offset: -2px;
+  text-align: left;
+  cursor: pointer;
+}
+
+nav button:hover,
+.hit:hover {
+  background: var(--inset-strong);
+}
+
+nav button[aria-current] {
+  background: var(--accent-soft);
+  color: var(--accent);
+  font-weight: 560;
+}
+
+.reader {
+  position: relative;
+  grid-area: reader;
+  padding: 18px 28px 40px;
+  overflow-y: auto;
+  outline-offset: -2px;
+}
+
+.hit {
+  margin: 4px -10px 0;
+  padding: 7px 10px;
+  overflow-wrap: anywhere;
+}
+
+.hit strong {
+  color: var(--accent);
+  font-weight: 600;
+}
+</style>

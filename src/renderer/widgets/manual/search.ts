@@ -1,0 +1,34 @@
+import { GROUPS, plainText } from './pages';
+
+export interface Hit {
+  /** `page#anchor`. */
+  readonly place: string;
+  readonly title: string;
+  readonly excerpt: string;
+}
+
+const BEFORE = 50;
+const AFTER = 130;
+
+const SECTIONS = GROUPS.flatMap(({ pages }) => pages).flatMap((page) =>
+  page.sections.map(({ anchor, title, tokens }, i) => ({
+    place: `${page.name}#${anchor}`,
+    title: i === 0 ? page.title : `${page.title} › ${title}`,
+    text: plainText(tokens.slice(1)).replace(/\s+/g, ' ').trim(),
+  })),
+);
+
+/** The sections that contain every word. Matches in the title come first, then those of the whole phrase. */
+export function search(query: string): readonly Hit[] {
+  const words = query.toLowerCase().split(/\s+/).filter(Boolean);
+  const phrase = words.join(' ');
+  return SECTIONS.flatMap(({ place, title, text }) => {
+    const [head, body] = [title.toLowerCase(), text.toLowerCase()];
+    if (!words.every((word) => head.includes(word) || body.includes(word))) return [];
+    const rank = words.every((word) => head.includes(word)) ? 0 : body.includes(phrase) ? 1 : 2;
+    const from = Math.max(0, body.indexOf(body.includes(phrase) ? phrase : (words[0] ?? '')) - BEFORE);
+    const to = from + BEFORE + AFTER;
+    const excerpt = `${from > 0 ? '…' : ''}${text.slice(from, to)}${to < text.length ? '…' : ''}`;
+    return { place, title, excerpt, rank };
+  }).sort((a, b) => a.rank - b.rank);
+}
