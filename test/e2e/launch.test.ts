@@ -149,7 +149,7 @@ describe('--self-test', () => {
 
   it('refuses a time limit that is no number, in its default file', async () => {
     expect(await start({ args: ['--self-test', '--self-test-limit=soon'] }).exitCode).toBe(1);
-    expect(await readFile(join(userData, 'self-test.json'), 'utf8')).toContain('takes a number of seconds');
+    expect(await readFile(join(userData, 'self-test.json'), 'utf8')).toContain('must be a number of seconds');
   });
 
   it('works with a development server, which gets no request for an export', async () => {

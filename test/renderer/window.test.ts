@@ -192,7 +192,7 @@ describe('tuning', () => {
     await click(button('Presets'));
     await click(button(/^etcd/));
     expect(lastCall('retune')).toMatchObject({ preVote: true, checkQuorum: true });
-    expect(text()).toContain('etcd applied. Unchanged: link delay 15 ms, places, load 20/s.');
+    expect(text()).toContain('etcd applied. Unchanged: link delay 15 ms, sites, load 20/s.');
     await pass(100);
     await click(button('Presets'));
     await click(button('Narrow range'));

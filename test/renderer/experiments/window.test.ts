@@ -112,7 +112,7 @@ describe('experiments', () => {
     const { button, pass, press } = await experiments();
     await click(button('How wide must the range be?'));
     await pass(4000);
-    await click(labelled(/range 40 ms, Latency 15 ms/));
+    await click(labelled(/width 40 ms, Latency 15 ms/));
     await click(button('Apply to the live cluster'));
     expect(lastCall('retune')).toMatchObject({
       electionTimeoutMaxMs: 190,

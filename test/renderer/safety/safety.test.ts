@@ -63,7 +63,7 @@ it('checks a trace and shows the event that violates a property first', async ()
   const colours = named.filter((name) => name.textContent.trim() === 'n3').map((name) => name.style.fill);
   expect(colours, 'in the trace, and in the violation').toEqual(['var(--node-3)', 'var(--node-3)']);
   const events = document.querySelector('.whole [role="slider"][aria-label="Events"]')!;
-  expect(events.getAttribute('aria-valuetext')).toBe('trace.jsonl, line 12 · n3 becomes leader in term 2');
+  expect(events.getAttribute('aria-valuetext')).toBe('trace.jsonl, line 12 · n3 becomes leader of term 2');
   events.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowLeft', bubbles: true }));
   await settle();
   expect(events.getAttribute('aria-valuetext')).toBe('trace.jsonl, line 11 · n2 votes for n3 in term 2');
@@ -77,7 +77,7 @@ it('draws the operations of a violation in a Jepsen history, and warns of its cu
   await choose('0 :invoke :read nil\n0 :ok :read 7\n1 :inv', 'history.txt');
   expect(text()).toContain('violatedLinearizability');
   expect(text()).not.toContain('Election Safety');
-  expect(text()).toContain('history.txt, line 3: the last line is cut off');
+  expect(text()).toContain('history.txt, line 3: the last line is truncated');
   expect(document.querySelector('tr.offending')!.textContent).toMatch(
     /get register → "7".*history.txt, lines 1–2/s,
   );
@@ -99,7 +99,7 @@ it('says what is wrong with a trace', async () => {
   await click(button(/^checked/));
   await choose('hello', 'notes.txt');
   expect(document.querySelector('[role="alert"]')!.textContent).toMatch(
-    /^notes.txt, line 1: this is no JSON/,
+    /^notes.txt, line 1: this is not JSON/,
   );
 });
 

@@ -21,7 +21,7 @@ it('members of etcd take the place of the lab’s own nodes, and what they canno
   expect(field('to').disabled).toBe(true);
   expect(button('index').hasAttribute('disabled')).toBe(true);
   expect(button('rate').getAttribute('aria-pressed')).toBe('true');
-  expect(field('to').getAttribute('aria-description')).toContain('etcd derives the longest timeout');
+  expect(field('to').getAttribute('aria-description')).toContain('etcd derives the maximum timeout');
 });
 
 it('what is given to the live cluster reaches it while members of another system are planned', async () => {

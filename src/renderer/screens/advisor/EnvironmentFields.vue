@@ -194,7 +194,7 @@ function takeCluster(): void {
       :min="0"
       :max="1000000"
       :step="1"
-      tip="How often a node stalls: garbage collection, a full disk queue, a busy CPU. Stalls cause most leader changes."
+      tip="How often a node stalls: garbage collection, a full disk queue, a busy CPU. Stalls are the usual reason a leader is deposed."
     />
     <NumberField
       v-if="!files.stall"

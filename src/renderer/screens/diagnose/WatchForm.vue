@@ -83,7 +83,9 @@ function submit(): void {
   <ul v-if="store.state === 'watching'" class="small selectable" aria-label="Members">
     <li v-for="{ url, isResponding } in store.progress?.endpoints ?? []" :key="url">
       {{ url }}
-      <span :class="isResponding ? 'faint' : 'problem'">{{ isResponding ? 'responds' : 'no response' }}</span>
+      <span :class="isResponding ? 'faint' : 'problem'">{{
+        isResponding ? 'responding' : 'no response'
+      }}</span>
     </li>
   </ul>
 </template>

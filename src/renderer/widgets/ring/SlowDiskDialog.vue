@@ -38,7 +38,7 @@ function apply(own: Distribution | null): void {
   <OwnConditionsDialog
     :open="node !== null"
     :title="`Disk of ${letter}`"
-    :about="`${letter} must persist its state before it starts an election, votes or acknowledges an entry (§5.1). Each write takes at least this long, even after a restart.`"
+    :about="`Node ${letter} must persist its state before it starts an election, votes or acknowledges an entry (§5.1). Each write takes at least this long, even after a restart.`"
     @close="emit('close')"
     @own="apply(delay)"
     @usual="apply(null)"

@@ -50,7 +50,7 @@ function leftBy({ change }: Preset): readonly string[] {
   const { latency, places, loss } = tuning.settings;
   return [
     ...(change.latency === undefined && medianOf(latency) > 0 ? [`link delay ${delayInWords(latency)}`] : []),
-    ...(places ? ['places'] : []),
+    ...(places ? ['sites'] : []),
     ...(change.loss === undefined && loss > 0 ? [`loss ${percent(loss)}`] : []),
     ...(hasClients(tuning.settings) ? [`load ${loadInWords(tuning.settings)}`] : []),
   ];
