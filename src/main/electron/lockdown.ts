@@ -4,6 +4,7 @@ import { app, session, shell, type WebContents } from 'electron';
 const EXTERNAL_HOSTS: ReadonlySet<string> = new Set([
   'raft.github.io',
   'github.com',
+  'learn.microsoft.com',
   'web.stanford.edu',
   'www.usenix.org',
 ]);

@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { EventEmitter, once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -192,6 +193,15 @@ describe('lockdown', () => {
     'not an address',
   ])('%s is not to be opened', (url) => {
     expect(isAllowedOutside(url)).toBe(false);
+  });
+
+  it('may open every link of the manual', () => {
+    const pages = ['README.md', ...readdirSync('docs').map((name) => `docs/${name}`)].filter((path) =>
+      path.endsWith('.md'),
+    );
+    const links = pages.flatMap((path) => readFileSync(path, 'utf8').match(/(?<=\]\()https?:[^)]+/g) ?? []);
+    expect(links.length).toBeGreaterThan(0);
+    expect(links.filter((link) => !isAllowedOutside(link))).toEqual([]);
   });
 
   it('stays on our page', () => {

@@ -76,8 +76,8 @@ export const useScenarioStore = defineStore('scenario', () => {
         await lab.lab().openScenario(choice);
       } catch (error) {
         // The list shows it; an open scenario hides the list.
-        if (progress.value !== null) toasts.problem(messageOf(error));
-        problem.value = messageOf(error);
+        if (progress.value === null) problem.value = messageOf(error);
+        else toasts.problem(messageOf(error));
       }
     });
   }

@@ -1,0 +1,137 @@
+import type { Browser, Locator, Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { findings, loadAxe } from './axe';
+import { LabWindow } from './labWindow';
+import { ENDED_WELL, launchChromium, serveLab, type ServedLab } from './support';
+
+/** The course on real nodes, and the manual, in a real browser. */
+let lab: ServedLab;
+let browser: Browser;
+let window: LabWindow;
+let page: Page;
+
+beforeAll(async () => {
+  lab = await serveLab();
+  browser = await launchChromium();
+  window = await LabWindow.open(browser, lab.url);
+  ({ page } = window);
+  await loadAxe(page);
+  await page.keyboard.press('o');
+});
+
+afterEach(async () => {
+  const leave = window.button('Leave');
+  if (await leave.isVisible()) await leave.click();
+  await page.getByRole('heading', { name: 'Learn Raft' }).waitFor();
+  expect(window.errors).toEqual([]);
+});
+
+afterAll(async () => {
+  await browser.close();
+  expect(await lab.end()).toBe(ENDED_WELL);
+});
+
+const node = (letter: string): Locator => page.getByRole('button', { name: new RegExp(`^Node ${letter},`) });
+
+/** Waits until the lesson rests after this step. */
+async function restsAfter(step: number): Promise<void> {
+  if (step > 0) await page.locator('[aria-current="step"].held', { hasText: String(step) }).waitFor();
+  await page.locator('[aria-label="Lesson"] .primary[aria-disabled="false"]').waitFor();
+}
+
+async function open(lesson: RegExp, step = 0): Promise<void> {
+  await window.button(lesson).click();
+  await restsAfter(0);
+  if (step === 0) return;
+  await window.button(new RegExp(`^Step ${step} of`)).click();
+  await restsAfter(step);
+}
+
+async function expectAccessible(): Promise<void> {
+  for (const colorScheme of ['light', 'dark'] as const) {
+    await page.emulateMedia({ colorScheme });
+    expect(await findings(page)).toEqual([]);
+  }
+}
+
+it('shows a split vote in slow motion with the keyboard alone, goes back, and can be taken over', async () => {
+  const lesson = window.button(/^A split vote, and why/);
+  await expect.poll(() => window.button(/^Roles and/).evaluate((one) => one.matches(':focus'))).toBe(true);
+  await expectAccessible();
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await restsAfter(0);
+  await page.getByRole('banner').getByText('30 ×').waitFor();
+  await page.keyboard.press('Enter');
+  await restsAfter(1);
+  await page.keyboard.press('Enter');
+  await page.getByText('Who becomes the leader?').waitFor();
+  await expectAccessible();
+  await page.keyboard.press('3');
+  await page.getByText('Correct: None of them').waitFor();
+  await page.getByText('no leader · term 2').waitFor();
+  await expectAccessible();
+
+  await page.keyboard.press('b');
+  await restsAfter(1);
+  await expect.poll(() => node('E').getAttribute('aria-label')).toContain('leader, term 1');
+
+  await page.keyboard.press('k');
+  await page.getByText('You control the cluster.').waitFor();
+  await expectAccessible();
+  await page.getByText(/^\s*[A-D]\s+leads term/).waitFor();
+  await page.keyboard.press('Enter');
+  await restsAfter(1);
+  await expect.poll(() => node('E').getAttribute('aria-label')).toContain('leader, term 1');
+
+  await window.button('Leave').click();
+  await lesson.getByText('Resume at step 1 of 5').waitFor();
+});
+
+it('remembers the progress in another browser', async () => {
+  const other = await LabWindow.open(browser, lab.url);
+  await other.page.keyboard.press('o');
+  await other.button(/Resume at step 1 of 5/).waitFor();
+  await other.page.close();
+});
+
+it.each([
+  [/^Diverging logs/, 1, { width: 1024, height: 720 }, 7, 30],
+  [/^When a majority/, 5, { width: 1920, height: 1080 }, 5, 80],
+])('%s has whole, legible logs', async (lesson, step, size, rows, leastRowPx) => {
+  await page.setViewportSize(size);
+  await open(lesson, step);
+  const logs = page.getByRole('region', { name: 'Logs' });
+  await expect
+    .poll(async () => (await logs.getByRole('application').boundingBox())!.height)
+    .toBeGreaterThanOrEqual(rows * leastRowPx);
+  expect(await logs.locator('.scroller').evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
+  expect(await logs.getByRole('button', { name: 'Follow newest' }).count(), 'no entry is out of view').toBe(
+    0,
+  );
+});
+
+it('opens the manual at the screen’s page, searches it and shows its pictures, all from the lab itself', async () => {
+  const origins = new Set<string>();
+  page.on('request', (request) => origins.add(new URL(request.url()).origin));
+  await page.keyboard.press('F1');
+  const manual = page.getByRole('dialog', { name: 'Manual' });
+  await manual.getByRole('heading', { name: 'Learn Raft' }).waitFor();
+  await expectAccessible();
+
+  await manual.getByLabel('Search the manual').fill('make it repeatable');
+  await page.keyboard.press('Enter');
+  const heading = manual.getByRole('heading', { name: 'Make it repeatable' });
+  await expect
+    .poll(async () => (await heading.boundingBox())!.y)
+    .toBeLessThan(page.viewportSize()!.height - 40);
+
+  await manual.getByRole('button', { name: 'Overview' }).click();
+  await expect
+    .poll(() => manual.getByRole('img').evaluate((one: HTMLImageElement) => one.naturalWidth))
+    .toBeGreaterThan(0);
+  await expectAccessible();
+  await page.keyboard.press('Escape');
+  expect([...origins]).toEqual([new URL(lab.url).origin]);
+});
