@@ -43,7 +43,7 @@ describe.skipIf(process.platform === 'win32')('a machine that sleeps during a me
     for (const pid of pids) process.kill(pid, 'SIGCONT');
 
     expect((await lab.ended).code, lab.err()).toBe(0);
-    expect(lab.err()).toMatch(/Trial \d: the lab was suspended for \d/);
+    expect(lab.err()).toMatch(/Retrying trial \d: the lab was suspended for \d/);
     const [run] = readdirSync(join(cwd, 'runs'));
     const trials = parse<Record<string, string>>(readFileSync(join(cwd, 'runs', run!, 'trials.csv')), {
       columns: true,

@@ -78,7 +78,7 @@ export function splitVotesSection({ summary, rates, theory, agreement }: RunRepo
     ])}
     <p>
       Split-vote rate ${rateInFull(summary.splitVoteRate)}. In the first term only, which is what theory
-      describes of:
+      describes:
       ${rateInFull(summary.firstTermSplitRate)}.${
         agreement?.predicted.splitVoteRate == null
           ? null
