@@ -66,13 +66,17 @@ const PANELS: Readonly<
   'a scenario': {
     async open() {
       await press('o', 'Open file');
-      await page.getByRole('button', { name: /^A split vote/ }).click();
-      await page.getByText('0 of 4').waitFor();
-      await page.keyboard.press('Enter');
-      await page.getByText('1 of 4').waitFor();
+      await page.getByRole('button', { name: /^A split vote between/ }).click();
+      // The second time, it resumes at its first step.
+      const ready = page.locator('[aria-label="Lesson"] .primary[aria-disabled="false"]');
+      await ready.waitFor();
+      await page.getByRole('button', { name: /^Step 1 of 4/ }).click();
+      await page.locator('[aria-current="step"].held').waitFor();
+      await ready.waitFor();
     },
     async leave() {
       await page.getByRole('button', { name: 'Leave' }).click();
+      await page.getByRole('button', { name: 'Live', exact: true }).click();
       await page
         .getByText(/leads term \d+/)
         .first()

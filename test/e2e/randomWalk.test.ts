@@ -58,11 +58,15 @@ class Walk {
       this.setup = { ...this.setup, nodes: this.setup.nodes === 5 ? 6 : 5 };
     },
     scenario: async () => {
-      await this.window.button('Scenarios').click();
-      await this.window.button(/^A split vote/).click();
+      await this.window.button('Learn').click();
+      await this.window.button(/^A split vote between/).click();
+      await this.window.button('Leave').waitFor();
+      await this.window.button('Live').click();
       await this.window.subject.waitFor({ state: 'detached' });
       expect(await this.window.button('Export CSV').isDisabled()).toBe(true);
+      await this.window.button('Learn').click();
       await this.window.button('Leave').click();
+      await this.window.button('Live').click();
       this.setup = { ...this.setup, fault: null };
     },
     openRun: async () => {
