@@ -3,6 +3,7 @@ import { computed } from 'vue';
 import { SYSTEMS } from '../../shared/systems';
 import { useActions } from '../actions/useActions';
 import { useLabStore } from '../state/cluster/labStore';
+import { useViewStore } from '../state/view/viewStore';
 import ExportControl from '../widgets/measurement/ExportControl.vue';
 import MeasurementControl from '../widgets/measurement/MeasurementControl.vue';
 import ActionButton from '../widgets/ui/ActionButton.vue';
@@ -12,6 +13,7 @@ import LeaderChip from './LeaderChip.vue';
 
 /** What runs, who leads, and the four things people do most. */
 const lab = useLabStore();
+const view = useViewStore();
 const actions = useActions();
 
 const NUMBERS = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine', 'Ten'];
@@ -42,8 +44,10 @@ const about = computed(() => {
     <span class="space"></span>
     <FaultsMenu />
     <ActionButton :action="actions.crashLeader" bare />
-    <ExportControl />
-    <MeasurementControl />
+    <template v-if="view.screen !== 'learn' || lab.scenario === null">
+      <ExportControl />
+      <MeasurementControl />
+    </template>
   </header>
 </template>
 

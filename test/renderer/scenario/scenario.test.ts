@@ -54,7 +54,6 @@ describe('a lesson', () => {
   it('shows one step at a time with its checks, and leads to the next lesson', async () => {
     await click(/^Figure 8/);
     expect(open.text()).toContain('Lesson 1 of 2');
-    expect(open.button('Measure').getAttribute('aria-disabled'), 'a scenario has the cluster').toBe('true');
     await press('Enter');
     expect(open.text()).toContain('✓ A leads');
     expect(open.text()).not.toContain('only B gets a copy');
@@ -122,6 +121,7 @@ describe('a lesson', () => {
     await click(/^Figure 8/);
     await click('Live');
     expect(open.text()).not.toContain('Election timeout');
+    expect(open.button('Measure').getAttribute('aria-disabled'), 'a scenario has the cluster').toBe('true');
     await click('Leave scenario');
     expect(open.text()).toContain('Election timeout');
   });

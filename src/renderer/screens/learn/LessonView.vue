@@ -44,15 +44,20 @@ watch(
 
 <style scoped>
 .lesson {
-  --log-row: clamp(32px, 15vh - 76px, 90px);
+  --log-row: clamp(38px, 15vh - 76px, 90px);
   /* The entry numbers, the legend and the card's padding. */
   --log-frame: 56px;
+  /* The rest is for the longest question. */
+  --log-most: 47%;
 
   display: grid;
   flex: 1;
   grid-template:
     'ring steps' minmax(0, 1fr)
-    'ring logs' min(52%, var(--nodes) * var(--log-row) + var(--log-frame))
+    'ring logs' min(
+      max(var(--log-most), 100% - 440px),
+      max(4, var(--nodes)) * var(--log-row) + var(--log-frame)
+    )
     / minmax(0, 43fr) minmax(0, 57fr);
   gap: var(--gap);
   min-height: 0;
@@ -61,6 +66,7 @@ watch(
 
 .client {
   --log-frame: 110px;
+  --log-most: 60%;
 }
 
 @media (width >= 1240px) {
