@@ -91,22 +91,22 @@ describe('tuning', () => {
     await type(field('Heartbeat'), 'soon');
     expect(field('Heartbeat').getAttribute('aria-invalid')).toBe('true');
     expect(field('Heartbeat').getAttribute('aria-description')).toBe('Enter a number from 0.5 to 60000 ms.');
-    await type(field('Link delay, one way'), 'uniform:40:30');
-    expect(field('Link delay, one way').getAttribute('aria-description')).toContain('is not a delay');
+    await type(field('Latency, one way'), 'uniform:40:30');
+    expect(field('Latency, one way').getAttribute('aria-description')).toContain('is not a delay');
     expect(lab.calls.some((call) => call.name === 'retune')).toBe(false);
   });
 
   it('reads a delay in the terminal’s short form', async () => {
     const { pass, field } = await start();
     await pass(1500);
-    await type(field('Link delay, one way'), 'uniform:30:40');
+    await type(field('Latency, one way'), 'uniform:30:40');
     expect(lastCall('retune')).toEqual({ latency: { kind: 'uniform', minMs: 30, maxMs: 40 } });
   });
 
   it('warns of what is legal but unwise', async () => {
     const { pass, field, text } = await start({ settings: { latency: { kind: 'fixed', ms: 15 } } });
     await pass(1500);
-    expect(text()).toContain('The range is 10 × the link delay');
+    expect(text()).toContain('The range is 10 × the latency');
     await type(field('Heartbeat'), '200');
     expect(text()).toContain('followers depose a live leader');
   });
@@ -192,7 +192,7 @@ describe('tuning', () => {
     await click(button('Presets'));
     await click(button(/^etcd/));
     expect(lastCall('retune')).toMatchObject({ preVote: true, checkQuorum: true });
-    expect(text()).toContain('etcd applied. Unchanged: link delay 15 ms, sites, load 20/s.');
+    expect(text()).toContain('etcd applied. Unchanged: latency 15 ms, sites, load 20/s.');
     await pass(100);
     await click(button('Presets'));
     await click(button('Narrow range'));

@@ -124,7 +124,7 @@ function thinEvidence(finding: Finding): string | null {
     return `The ${count(evidence.syncs)} measured syncs cover about ${timeLeft(days * MS_PER_DAY)} at this write rate. They say nothing about rarer, longer ones.`;
   }
   if (evidence?.observed !== undefined || sourceOf(evidence, 'stalls') === 'measured') return null;
-  return `${usesDisk ? 'Stalls and slow disk syncs' : 'Stalls'} depose most leaders, and none were measured, so this does not show that the cluster is stable. If it changes leaders, enter the elections that you see per day.`;
+  return `${usesDisk ? 'Stalls and slow disk syncs' : 'Stalls'} are a common cause of elections, and none were measured, so this does not show that the cluster is stable. If it changes leaders, enter the elections that you see per day.`;
 }
 
 function lostTerms({ advised: { setting, point }, judge }: Finding): string | null {

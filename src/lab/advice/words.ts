@@ -90,7 +90,7 @@ function inputsOf({ environment, evidence }: AdviceRequest): readonly string[] {
     `Loss: ${threeDigits(100 * loss)}% ${source('loss')}.`,
     `Durable write: ${delayInWords(persist)} ${source('persist')}.`,
     stalls.perDay === 0
-      ? `Nodes never stall ${source('stallRate')}. Real ones do: garbage collection and slow disks depose most leaders.`
+      ? `Nodes never stall ${source('stallRate')}. Real ones do: garbage collection and slow disks are a common cause of elections.`
       : `Stalls: ${threeDigits(stalls.perDay)} per day per node ${source('stallRate')}; length: ${delayInWords(stalls.duration)} ${source('stalls')}.`,
   ];
 }

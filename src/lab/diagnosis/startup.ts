@@ -26,7 +26,7 @@ export function startupVerdict(episode: Episode): Verdict | null {
     if (isNew && startOf(episode, won.leader) !== undefined && isMajority)
       return startup('The cluster was newly created and elected its first leader.');
     if (isInitializingVault(episode))
-      return startup('Vault starts Raft a second time when it is initialized.');
+      return startup('Vault starts Raft a second time when it is initialised.');
     const wereStopped = [oldLeader, ...starts.map(({ member }) => member)].every((member) =>
       episode.before(member).some(is('stopping')),
     );

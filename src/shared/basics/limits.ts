@@ -11,7 +11,7 @@ export const FILE_LIMITS = {
   pem: { bytes: 4_000_000, of: 'a certificate or key file' },
   delays: { bytes: 200_000_000, of: 'a delay file' },
   /** Removing the codes takes a second copy of the text. */
-  colouredDelays: { bytes: 100_000_000, of: 'a delay file with color codes or no-break spaces' },
+  colouredDelays: { bytes: 100_000_000, of: 'a delay file with colour codes or no-break spaces' },
   stored: { bytes: 32_000_000, of: 'a stored JSON file' },
   besideLogs: { bytes: 32_000_000, of: 'the files that accompany logs' },
   windowTrace: { bytes: 16 << 20, of: 'a trace in the window: use raft-lab check FILE' },

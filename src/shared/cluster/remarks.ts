@@ -46,14 +46,14 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
       );
     if (width === 0) warn('All timeouts are equal: elections end in split votes repeatedly.');
     else if (widthInDelays <= 1)
-      warn(`The range is no wider than the link delay: nearly every election has a split vote.`);
+      warn(`The range is no wider than the latency: nearly every election has a split vote.`);
     if (s.loss >= 0.3 && s.loss < 1)
       warn(`At ${Number((s.loss * 100).toPrecision(3))}% loss, elections are won and lost by luck.`);
     if (s.loss > 0 && 2 * s.heartbeatMs > s.electionTimeoutMinMs && s.heartbeatMs < s.electionTimeoutMinMs)
       warn('One lost heartbeat starts an election: fit at least two into the minimum timeout.');
     if (width > 0 && widthInDelays > 1 && widthInDelays < RANGE_TOO_NARROW_IN_DELAYS && s.nodes > 2)
       warn(
-        `The range is ${Number(widthInDelays.toPrecision(2))} × the link delay: expect split votes; the thesis advises about 10 ×.`,
+        `The range is ${Number(widthInDelays.toPrecision(2))} × the latency: expect split votes. The thesis advises 10–20 ×.`,
       );
     if (s.nodes % 2 === 0)
       remarks.push({
@@ -65,13 +65,13 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
         level: 'note',
         text:
           addedMs === 0
-            ? `Loopback takes about ${ms(oneWayMs)}: the network alone causes almost no split votes. Add link delay or narrow the range.`
-            : 'The range is over 200 × the link delay: split votes will be too rare to see.',
+            ? `Loopback takes about ${ms(oneWayMs)}: the network alone causes almost no split votes. Add latency or narrow the range.`
+            : 'The range is over 200 × the latency: split votes will be too rare to see.',
       });
     else if (remarks.length === 0 && widthInDelays <= 2 * ADVISED_RANGE_IN_DELAYS)
       remarks.push({
         level: 'good',
-        text: `The range is ${Number(widthInDelays.toPrecision(2))} × the link delay (${delayInWords(slowestLink(s))}): the thesis advises about 10 ×.`,
+        text: `The range is ${Number(widthInDelays.toPrecision(2))} × the latency (${delayInWords(slowestLink(s))}). The thesis advises 10–20 ×; wider ranges split fewer votes.`,
       });
   } else
     remarks.push({

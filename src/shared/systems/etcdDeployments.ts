@@ -88,7 +88,7 @@ const PD = {
   defaults: { heartbeatIntervalMs: 500, electionTimeoutMs: 3000 },
   optionNames: PD_NAMES,
   rollout: 'Restart one PD server at a time, the leader last (tiup cluster reload NAME -R pd).',
-  note: 'The figures are for the etcd embedded in PD. The PD leader also holds a lease (the lease setting), which is not modeled.',
+  note: 'The figures are for the etcd embedded in PD. The PD leader also holds a lease (the lease setting), which is not modelled.',
 };
 
 const KUBEADM = {

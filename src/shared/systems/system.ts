@@ -170,7 +170,7 @@ function configurationOf<Keys>(base: SystemDefinition<Keys>, given: KeysInText):
   });
   const isAssumed = [...requested].every((key) => defaulted.has(key));
   const origin = [
-    ...(name === base.name ? [] : [`Recognized as ${name}.`]),
+    ...(name === base.name ? [] : [`Recognised as ${name}.`]),
     ...originOf(given, name),
     ...variant.origin,
   ];

@@ -9,7 +9,7 @@ const texts = (s: Partial<ClusterSettings>, roundTripMs: number | null = null) =
 describe('advice on legal settings', () => {
   it('says of a range ten delays wide that it is what the thesis advises', () => {
     expect(texts({})).toEqual([
-      'good: The range is 10 × the link delay (15 ms): the thesis advises about 10 ×.',
+      'good: The range is 10 × the latency (15 ms). The thesis advises 10–20 ×; wider ranges split fewer votes.',
     ]);
   });
 
@@ -22,9 +22,7 @@ describe('advice on legal settings', () => {
 
   it('warns that a range no wider than the delay splits nearly every election', () => {
     expect(texts({ electionTimeoutMaxMs: 165 })[0]).toContain('nearly every election has a split vote');
-    expect(texts({ electionTimeoutMaxMs: 180 })[0]).toContain(
-      'The range is 2 × the link delay: expect split',
-    );
+    expect(texts({ electionTimeoutMaxMs: 180 })[0]).toContain('The range is 2 × the latency: expect split');
   });
 
   it('warns that equal timeouts leave ties to timer noise', () => {
@@ -53,7 +51,7 @@ describe('advice on legal settings', () => {
   it('explains why localhost shows no split votes, from the measured round trip where there is one', () => {
     const local = { latency: { kind: 'fixed', ms: 0 } } as const;
     expect(texts(local)).toEqual([
-      'note: Loopback takes about 0.05 ms: the network alone causes almost no split votes. Add link delay or narrow the range.',
+      'note: Loopback takes about 0.05 ms: the network alone causes almost no split votes. Add latency or narrow the range.',
     ]);
     expect(texts(local, 0.24)[0]).toContain('Loopback takes about 0.12 ms');
   });

@@ -239,7 +239,7 @@ it.each([
 describe('the origin', () => {
   it('separates what was read, defaulted and assumed', () => {
     expect(read('etcd', sampleInput('k3s-heartbeat-only.yaml')).origin).toEqual([
-      'Recognized as k3s.',
+      'Recognised as k3s.',
       'Read from the configuration: heartbeat-interval.',
       'Not set, so the defaults of k3s are assumed: election-timeout.',
       'PreVote is assumed to be on, as in etcd 3.5 and later. For an older version, add a line such as "# etcd 3.4".',

@@ -16,7 +16,7 @@ const size = computed(() => (props.small ? 13 : 15));
   <UiTip
     :text="
       advisor.blocked ??
-      'Applies this timing and the environment’s link delay and loss to the live cluster. It still uses this machine’s disk and CPU. A different node count requires a new cluster.'
+      'Applies this timing and the environment’s latency and loss to the live cluster. It still uses this machine’s disk and CPU. A different node count requires a new cluster.'
     "
   >
     <button

@@ -23,7 +23,7 @@ const goals = computed(() => (run.value === null ? [] : checkedGoals(props, run.
 <template>
   <div v-if="run !== null" class="check selectable">
     <UiTip
-      text="Measured with the environment’s link delay, loss and minimum durable write time, but with this machine’s CPU and stalls. Brackets show 95% CIs. A result is unclear if the goal lies within its CI."
+      text="Measured with the environment’s latency, loss and minimum durable write time, but with this machine’s CPU and stalls. Brackets show 95% CIs. A result is unclear if the goal lies within its CI."
       side="top"
     >
       <button type="button" class="source" @click="view.screen = 'live'">

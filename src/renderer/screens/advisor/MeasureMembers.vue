@@ -18,7 +18,7 @@ const { name } = SYSTEMS[props.system];
     v-if="members !== null"
     :text="
       advisor.blocked ??
-      `Replaces the live cluster with real ${name} on this machine, using these settings and the environment’s link delay and loss, and crashes its leader ${CHECK_TRIALS} times.`
+      `Replaces the live cluster with real ${name} on this machine, using these settings and the environment’s latency and loss, and crashes its leader ${CHECK_TRIALS} times.`
     "
   >
     <button

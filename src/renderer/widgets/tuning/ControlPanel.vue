@@ -134,7 +134,7 @@ const durability = computed({
         <div class="grid wide links">
           <DistributionField
             v-model="latency"
-            :label="places === null ? 'Link delay, one way' : 'Delay within a site'"
+            :label="places === null ? 'Latency, one way' : 'Delay within a site'"
             one-way
             :disabled="locked"
             :tip="SETTINGS.latency.about"

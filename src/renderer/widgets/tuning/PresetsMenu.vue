@@ -49,7 +49,7 @@ const holds = (preset: Preset): boolean =>
 function leftBy({ change }: Preset): readonly string[] {
   const { latency, places, loss } = tuning.settings;
   return [
-    ...(change.latency === undefined && medianOf(latency) > 0 ? [`link delay ${delayInWords(latency)}`] : []),
+    ...(change.latency === undefined && medianOf(latency) > 0 ? [`latency ${delayInWords(latency)}`] : []),
     ...(places ? ['sites'] : []),
     ...(change.loss === undefined && loss > 0 ? [`loss ${percent(loss)}`] : []),
     ...(hasClients(tuning.settings) ? [`load ${loadInWords(tuning.settings)}`] : []),
