@@ -76,6 +76,7 @@ const SIMULATED =
 
 it('in virtual time, killed in the middle and resumed, has the bytes of one that never stopped', async () => {
   const uninterrupted = await finishIn(scratch.path, 'sweep', ...SIMULATED.split(' '), '--out', 'whole');
+  expect(uninterrupted.err, 'piped output does not name the folder').toMatch(/^Saved to .*whole/m);
   expect(uninterrupted.code).toBe(0);
   const { sweep, left } = await killedAfter(1000, 'torn', SIMULATED.split(' '));
   expect(trialsIn(left)).toBeLessThan(9000);

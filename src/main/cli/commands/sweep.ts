@@ -124,6 +124,8 @@ async function runAndPrint(log: SweepLog, asJson: boolean, run: RunSweep): Promi
     });
     display.end();
     print(report(log, asJson));
+    // Piped output is one line per cell and nothing else.
+    if (!asJson && !process.stdout.isTTY) note(`Saved to ${log.folder}`);
     for (const sentence of skippedInSweep(log.data.cells)) note(sentence);
     if (log.isComplete) return exitCodeOf(log);
     const { trialsDone, trialsTotal } = log.progress;
