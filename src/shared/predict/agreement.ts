@@ -80,3 +80,13 @@ export interface RunAgreement {
     readonly assumptions: readonly string[];
   };
 }
+
+/** Why clean trials that beat the model may say nothing about it; null where they do not, or all are clean. */
+export function cleanTrialsCaveat({ all, clean }: Pick<RunAgreement, 'all' | 'clean'>): string | null {
+  const { ks, splitVoteRate: splits } = clean;
+  const isFaster = clean.verdict === 'differs' && ks !== null && ks.measuredShare > ks.predictedShare;
+  const splitsLess = splits.verdict === 'differs' && splits.measured.high < (splits.predicted ?? 0);
+  return (isFaster || splitsLess) && clean.trials < all.trials
+    ? 'Clean trials can look better than the model, because trials with more terms are contaminated more often.'
+    : null;
+}

@@ -156,6 +156,15 @@ describe('the summary beside the prediction', () => {
     expect(text.indexOf('Saved to')).toBeGreaterThan(text.indexOf('Split votes, all'));
   });
 
+  it('warns that clean trials are a biased sample only where they beat the model', async () => {
+    const slower = (await agreementOfRun(run, withoutHurry))!;
+    const ks = { ...slower.clean.ks!, measuredShare: 0.9, predictedShare: 0.2 };
+    const faster = { ...slower, clean: { ...slower.clean, ks } };
+    const warns = (agreement: typeof slower) =>
+      comparedWith(agreement).inWords.join().includes('contaminated more often');
+    expect([slower, faster, { ...faster, all: faster.clean }].map(warns)).toEqual([false, true, false]);
+  });
+
   it('for machines has verdicts, distances and differences', async () => {
     const json = agreementAsJson((await agreementOfRun(run, withoutHurry))!);
     expect(json).toMatchObject({

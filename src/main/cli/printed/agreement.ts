@@ -1,5 +1,10 @@
 import colors from 'picocolors';
-import type { Agreement, QuantileComparison, RunAgreement } from '../../../shared/predict/agreement';
+import {
+  cleanTrialsCaveat,
+  type Agreement,
+  type QuantileComparison,
+  type RunAgreement,
+} from '../../../shared/predict/agreement';
 import { machineFacts } from '../../../shared/delays/machineDelays';
 import { type ComparedWith } from './measure';
 import { decimal, row } from './rows';
@@ -9,6 +14,7 @@ export function comparedWith(agreement: RunAgreement): ComparedWith {
   const { all, clean, machine, predicted } = agreement;
   const measured = machineFacts(machine).map(([what, ms]) => `${what} ${decimal(ms, 2)} ms`);
   const how = [`${predicted.elections} simulated elections`, ...measured].join(' · ');
+  const caveat = cleanTrialsCaveat(agreement);
   return {
     predicted,
     inWords: [
@@ -16,6 +22,7 @@ export function comparedWith(agreement: RunAgreement): ComparedWith {
       '',
       ...verdicts(clean.trials === all.trials ? '' : `, clean ${clean.trials}`, clean),
       ...(clean.trials === all.trials ? [] : verdicts(`, all ${all.trials}`, all)),
+      ...(caveat === null ? [] : ['', `  ${colors.dim(caveat)}`]),
     ],
   };
 }

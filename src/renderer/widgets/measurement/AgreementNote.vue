@@ -1,7 +1,12 @@
 <script setup lang="ts">
 import { CircleCheck, CircleHelp, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
-import type { Agreement, RunAgreement, Verdict } from '../../../shared/predict/agreement';
+import {
+  cleanTrialsCaveat,
+  type Agreement,
+  type RunAgreement,
+  type Verdict,
+} from '../../../shared/predict/agreement';
 import { machineFacts } from '../../../shared/delays/machineDelays';
 import { count, duration } from '../../basics/format';
 import UiTip from '../ui/UiTip.vue';
@@ -35,10 +40,11 @@ const tip = computed(() => {
   const inFull = (agreement: Agreement) => rowsOf(agreement).map(({ what, words }) => `${what} ${words}`);
   const rest = inFull(all);
   const clipped = props.brief ? ` ${inFull(shown.value).join('; ')}.` : '';
+  const caveat = cleanTrialsCaveat(props.agreement);
   const trials =
     clean.trials === all.trials
       ? 'All trials are clean.'
-      : `These are the ${count(shown.value.trials)} clean trials; all ${count(all.trials)}: ${rest.join('; ')}.`;
+      : `These are the ${count(shown.value.trials)} clean trials; all ${count(all.trials)}: ${rest.join('; ')}.${caveat === null ? '' : ` ${caveat}`}`;
   const measured = machineFacts(machine).map(([what, ms]) => `${what} ${duration(ms)}`);
   const machineTold = measured.length === 0 ? '' : ` on a machine like this one (${measured.join(', ')})`;
   return `${trials}${clipped} Compared with ${count(predicted.elections)} simulated elections${machineTold}. KS is the largest distance between the two distributions; it exceeds its limit by chance 5% of the time.`;
