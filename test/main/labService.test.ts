@@ -417,7 +417,7 @@ describe('a sweep of real processes', () => {
     await pass(50);
     await lab.api.measure(REQUEST);
     await lab.api.startSweep(sweepOf('processes'));
-    await expect(lab.api.chooseProgram({ system: 'etcd', path: null })).rejects.toThrow('Sweeps are waiting');
+    await expect(lab.api.chooseProgram({ system: 'etcd', path: null })).rejects.toThrow('Queued sweeps');
   });
 
   it('begins also where the measurement that it waits for does not come about', async () => {

@@ -669,7 +669,7 @@ describe('finding one’s way', () => {
     await press('?');
     expect(document.querySelector('[role="dialog"]')?.textContent).toContain('Keyboard shortcuts');
     expect(text()).toContain('Select a node');
-    expect(text()).toContain('The next failed term');
+    expect(text()).toContain('Next failed term');
   });
 
   it('⌘/Ctrl+K finds an action by name and does it', async () => {

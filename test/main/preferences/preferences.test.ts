@@ -20,12 +20,12 @@ const put = (text: string) => writeFile(join(folder, 'settings.json'), text);
 const preset = (name: string) => ({ name, cluster: FIRST_SETTINGS });
 
 it('keeps simultaneous changes, those of another lab, and sections that it does not know', async () => {
-  await put('\uFEFF{ "format": 1, "lessons": [1] }');
+  await put('\uFEFF{ "format": 1, "bookmarks": [1] }');
   const [one, other] = [open(), open()];
   await Promise.all([one.remember({ theme: 'dark' }), one.calls.savePreset(preset('a'))]);
   await other.calls.savePreset(preset('b'));
   await one.calls.deletePreset('a');
-  expect(await open().read()).toMatchObject({ theme: 'dark', presets: [preset('b')], lessons: [1] });
+  expect(await open().read()).toMatchObject({ theme: 'dark', presets: [preset('b')], bookmarks: [1] });
   expect([alerts, await listRuns(folder)]).toEqual([[], []]);
 });
 
