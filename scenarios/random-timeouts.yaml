@@ -1,5 +1,5 @@
 name: A split vote, and why timeouts are random
-about: When several nodes time out together, no candidate may get a majority. Random timeouts make that rare (§5.2).
+about: When several nodes time out together, the votes can split so that no candidate gets a majority. Random timeouts make that rare (§5.2).
 slowMotion: 30
 cluster: { nodes: 5, latency: 15 }
 steps:
@@ -17,9 +17,8 @@ steps:
         - None of them
       answer: 3
     say: >-
-      Each candidate votes for itself before it hears from the others, so it refuses their requests (the crosses). D
-      votes for the first request that arrives. The best result is two votes, and three are needed. This is a split
-      vote: term 2 has no leader.
+      Each candidate has voted for itself, so it refuses the others (the crosses). D
+      votes for the first request that arrives. The best result is two votes, and three are needed. This is a split vote: term 2 has no leader. A candidate that a majority has refused gives up and becomes a follower, shown as "lost vote". Press V to replay the election.
     do:
       - { type: crash, node: E }
       - { type: timeout, nodes: [A, B, C] }
@@ -61,4 +60,4 @@ steps:
       answer: 2
     say: >-
       A wider range spreads the timeouts further apart relative to the network latency. The cost is a longer average
-      wait for the first timeout. On the Live screen you can measure the split-vote rate for any range and latency.
+      wait for the first timeout. The Experiments screen finds how wide the range must be for your latency.

@@ -41,6 +41,6 @@ steps:
     expect: { leader: anybody }
 
   - say: >-
-      This is the trade-off in choosing an election timeout. A short timeout replaces a crashed leader quickly, but may
+      Choosing an election timeout is a trade-off. A short timeout replaces a crashed leader quickly, but may
       also replace a leader that is only slow. Try it: take over, crash the new leader, and see how many nodes the
       cluster can lose.

@@ -10,7 +10,7 @@ steps:
     expect: { leader: A, log: [1], commitIndex: 1 }
 
   - say: >-
-      A client sends "set x to 5", shown as x←5. A appends it as entry 2, hatched while uncommitted,, and sends it (the squares). When
+      A client sends "set x to 5", shown as x←5. A appends it as entry 2, which is hatched until it is committed, and sends it to the followers (the squares). When
       a majority has stored it, A commits it, applies x=5 and replies to the client. The followers learn of the commit
       from A's next message.
     do: { type: set, key: x, value: 5 }

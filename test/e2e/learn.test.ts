@@ -71,6 +71,8 @@ it('shows a split vote in slow motion with the keyboard alone, goes back, and ca
   await page.keyboard.press('3');
   await page.getByText('Correct: None of them').waitFor();
   await page.getByText('no leader · term 2').waitFor();
+  const tally = await page.getByText(/^votes: /).innerText();
+  expect(tally.match(/\d/g)?.sort()).toEqual(['1', '1', '2']);
   await expectAccessible();
 
   await page.keyboard.press('b');
@@ -81,6 +83,7 @@ it('shows a split vote in slow motion with the keyboard alone, goes back, and ca
   await page.getByText('You control the cluster.').waitFor();
   await expectAccessible();
   await page.getByText(/^\s*[A-D]\s+leads term/).waitFor();
+  await page.getByText('after the crash (in slow motion)').first().waitFor();
   await page.keyboard.press('Enter');
   await restsAfter(1);
   await expect.poll(() => node('E').getAttribute('aria-label')).toContain('leader, term 1');

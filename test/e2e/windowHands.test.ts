@@ -88,7 +88,7 @@ describe('the slider', () => {
     await expect.poll(async () => Number(await to.inputValue())).toBeLessThan(260);
     const tuned = await to.inputValue();
     await page.getByText(`→ 150–${tuned} ms`).first().waitFor();
-    await page.getByRole('button', { name: 'Undo retune' }).click();
+    await page.getByRole('button', { name: 'Undo settings change' }).click();
     await expect.poll(() => to.inputValue()).toBe('300');
   });
 

@@ -197,6 +197,7 @@ export class FakeBackend implements LabBackend<FakeCluster> {
   steps = 0;
   /** What was done to scenarios' clusters, in order. */
   readonly controls: string[] = [];
+  stepsHang = false;
   scenarioText = 'name: n\nabout: a\nsteps: [{ say: s }]';
   scenarios: ScenarioBackend<FakeCluster> = {
     list: () => Promise.resolve({ ownFolder: '/scenarios', scenarios: [] }),
@@ -218,13 +219,19 @@ export class FakeBackend implements LabBackend<FakeCluster> {
           interrupt: () => void control('interrupt'),
           next: async () => {
             this.steps += 1;
+            const at = done;
+            const tell = (state: 'running' | 'held'): void => {
+              onProgress({
+                name: scenario.name,
+                about: scenario.about,
+                steps: steps.map((step, i) => (i <= at ? { ...step, state: i < at ? 'held' : state } : step)),
+                commands: [],
+                verdict: state === 'held' && done === steps.length ? 'held' : null,
+              });
+            };
+            tell('running');
             await control(`step ${(done += 1)}`);
-            onProgress({
-              name: scenario.name,
-              about: scenario.about,
-              steps: steps.map((step, i) => (i < done ? { ...step, state: 'held' } : step)),
-              verdict: done === steps.length ? 'held' : null,
-            });
+            if (!this.stepsHang) tell('held');
             return null;
           },
         },

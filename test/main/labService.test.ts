@@ -303,8 +303,7 @@ describe('a measurement', () => {
       lab.stopCluster(),
       lab.api.measure(REQUEST),
     ];
-    for (const call of refused)
-      await expect(call).rejects.toThrow('A measurement is running and would be disturbed');
+    for (const call of refused) await expect(call).rejects.toThrow('A measurement is running. To ');
     expect(backend.clusters[0]!.acts).toEqual([]);
     await lab.api.stopMeasure();
     await lab.act({ type: 'crashLeader' });
@@ -469,7 +468,7 @@ describe('Figure 16 on real nodes', () => {
   it('has the machine for itself, and gives it back to a cluster like the one that ended', async () => {
     await begin();
     expect(backend.clusters.map(({ stopped }) => stopped)).toEqual([true]);
-    await expect(lab.startCluster(DEFAULT_SETTINGS)).rejects.toThrow(/Figure 16 .* to start a cluster/);
+    await expect(lab.startCluster(DEFAULT_SETTINGS)).rejects.toThrow(/Figure 16 .* To start a cluster/);
     await expect(lab.api.measure(REQUEST)).rejects.toThrow(/Figure 16 .* to measure/);
     await lab.api.stopMeasuringFigure16();
     expect(backend.clusters.map(({ stopped }) => stopped)).toEqual([true, false]);

@@ -58,6 +58,8 @@ export class FakeScenarios {
       name: chosen?.name ?? 'A file of one’s own',
       about: chosen?.about ?? 'Shows something.',
       steps: [],
+      commands: [],
+      interrupted: false,
       verdict: null,
       replaying: null,
       takenOver: false,

@@ -101,7 +101,10 @@ export class Cluster {
     this.tuning = new Tuning(options.settings, this.system, options.timersHeld);
     this.disks = new Disks(options.dataFolder, this.tuning, options.persist);
     this.membership = new ClusterMembership(serverIds(options.settings.nodes));
-    this.elections = new ElectionReporter(() => this.membership.voters.length);
+    this.elections = new ElectionReporter(
+      () => this.membership.voters.length,
+      () => this.tuning.slowdown > 1,
+    );
     this.members = new Members(
       options.settings.nodes,
       (id) =>

@@ -43,13 +43,15 @@ const TERMS_KEPT = 50;
  * which fault, and which terms got no leader and why. Window and terminal show the same events.
  */
 export class ElectionReporter {
+  readonly #isSlowed: () => boolean;
   readonly #voters: () => number;
   readonly #elections = new Map<Term, Election>();
   #leaderLoss: LeaderLoss | null = null;
 
   /** @param voters how many servers have a vote now */
-  constructor(voters: () => number) {
+  constructor(voters: () => number, isSlowed: () => boolean = () => false) {
     this.#voters = voters;
+    this.#isSlowed = isSlowed;
   }
 
   /** Call when a fault costs the cluster its leader. @param what the fault in words: "the crash", "the pause" */
@@ -156,8 +158,9 @@ export class ElectionReporter {
     this.#leaderLoss = null;
     const text = `${nodeLetter(node)} elected in term ${term} with ${votes} of ${this.#voters()} votes`;
     if (lost === null || (!lost.deposed && atMs >= lost.untilMs)) return election(atMs, node, text);
+    const pace = this.#isSlowed() ? ' (in slow motion)' : '';
     return {
-      ...election(atMs, node, `${text}, ${duration(atMs - lost.atMs)} after ${lost.what}`),
+      ...election(atMs, node, `${text}, ${duration(atMs - lost.atMs)} after ${lost.what}${pace}`),
       failover: { cause: lost.what.replace(/^the /, ''), faultMs: lost.atMs, leader: node, term },
     };
   }

@@ -127,7 +127,7 @@ export class Tuning {
     }
     const linkMs = duration(leastSlowLinkMs(this.#settings) * slowdown);
     return {
-      text: `Slow motion: everything takes ${slowdown} times as long, and a message ${linkMs} at least`,
+      text: `Slow motion: ${slowdown} times slower; each message takes at least ${linkMs}`,
       marker: `${slowdown} × slower`,
     };
   }

@@ -1,5 +1,6 @@
 import { LabError, messageOf } from '../../shared/basics/errors';
 import type { NodeId } from '../../shared/basics/ids';
+import { commandInWords } from '../../shared/cluster/commandWords';
 import type { Expectation } from '../../shared/scenario/expectation';
 import type { Check, ScenarioProgress, StepProgress } from '../../shared/scenario/progress';
 import {
@@ -48,7 +49,9 @@ export class ScenarioRun {
   ) {
     this.#scenario = scenario;
     this.#cluster = cluster;
-    this.#clients = new StepClients(cluster);
+    this.#clients = new StepClients(cluster, () => {
+      if (!this.#ended) onProgress(this.progress);
+    });
     this.#onProgress = onProgress;
     this.#steps = stepsAhead(scenario);
     this.#fullPatienceMs = timersHeldAfter(scenario, scenario.steps.length)
@@ -58,7 +61,11 @@ export class ScenarioRun {
 
   get progress(): ScenarioProgress {
     const { name, about } = this.#scenario;
-    return { name, about, steps: [...this.#steps], verdict: verdictOf(this.#steps) };
+    const commands = this.#clients.sent.map(({ operation, status }) => ({
+      text: commandInWords(operation),
+      status,
+    }));
+    return { name, about, steps: [...this.#steps], commands, verdict: verdictOf(this.#steps) };
   }
 
   /** The step under way is not finished, and no other begins. Call it in any case, before the cluster ends. */

@@ -20,9 +20,11 @@ export interface SentCommand {
 export class StepClients {
   readonly sent: SentCommand[] = [];
   readonly #cluster: SteppedCluster;
+  readonly #onChange: () => void;
 
-  constructor(cluster: SteppedCluster) {
+  constructor(cluster: SteppedCluster, onChange: () => void) {
     this.#cluster = cluster;
+    this.#onChange = onChange;
   }
 
   /** The answer may take as long as the scenario. */
@@ -35,7 +37,9 @@ export class StepClients {
     );
     void this.#ask(node, bytes).then((status) => {
       command.status = status;
+      this.#onChange();
     });
+    this.#onChange();
   }
 
   async #ask(node: NodeId, command: Uint8Array<ArrayBuffer>): Promise<ClientStatus> {

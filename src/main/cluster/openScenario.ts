@@ -125,10 +125,12 @@ export class OpenScenario<C> {
         name,
         about,
         steps: stepsAhead(scenario),
+        commands: [],
         verdict: null,
         replaying,
         takenOver: false,
         modified: false,
+        interrupted: false,
       },
     };
     this.playback = playback;
@@ -185,14 +187,21 @@ export class OpenScenario<C> {
 
   private async takeOver(timersRun: boolean): Promise<void> {
     const { playback, player } = this.requireReady();
+    const { steps, interrupted } = playback.state;
     player.run.interrupt();
-    change(playback, { takenOver: true, modified: true });
+    change(playback, {
+      takenOver: true,
+      modified: true,
+      interrupted: interrupted || steps.some(({ state }) => state === 'running'),
+    });
     await player.setTimersHeld(!timersRun);
   }
 
   private async handBack(): Promise<void> {
     const { playback, player } = this.requireReady();
     if (!playback.state.takenOver) return;
+    if (playback.state.interrupted)
+      throw new LabError('busy', 'A step was interrupted on this cluster: replay the steps instead.');
     change(playback, { takenOver: false });
     await player.setTimersHeld(timersHeldAfter(playback.scenario, completedSteps(playback.state)));
   }

@@ -168,8 +168,5 @@ export class JobQueue {
 }
 
 function busy(kind: JobKind, wish: string): LabError {
-  return new LabError(
-    'busy',
-    `${KINDS[kind].busy} and would be disturbed: to ${wish}, stop it or wait for it to finish.`,
-  );
+  return new LabError('busy', `${KINDS[kind].busy}. To ${wish}, stop it or wait for it to finish.`);
 }

@@ -159,7 +159,7 @@ export function measurementActions() {
     },
     undoRetune: {
       id: 'undoRetune',
-      title: 'Undo retune',
+      title: 'Undo settings change',
       about: 'Reverts the last change to the cluster settings.',
       group: 'Measure',
       keys: ['mod+z'],
@@ -169,7 +169,7 @@ export function measurementActions() {
           ? 'A measurement is running.'
           : tuning.canUndo
             ? null
-            : 'There is no retune to undo.',
+            : 'There is no settings change to undo.',
       run: () => void tuning.undo(),
     },
   } satisfies Record<string, LabAction>;

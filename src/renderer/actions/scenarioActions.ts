@@ -50,8 +50,8 @@ export function scenarioActions() {
       keys: ['b'],
       icon: StepBack,
       blocked: () =>
-        scenarios.notReady ??
-        (scenarios.latest < 0 && scenarios.stage !== 'asking' ? 'There is no earlier step.' : null),
+        scenarios.cannotJump ??
+        (scenarios.before < 0 && scenarios.stage !== 'asking' ? 'There is no earlier step.' : null),
       run: onLearn(scenarios.previous),
     },
     takeOver: {

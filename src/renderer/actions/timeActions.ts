@@ -92,12 +92,12 @@ export function timeActions() {
     replayElection: {
       id: 'replayElection',
       title: 'Replay the last election',
-      about: 'Replays it slowly, from the first timeout to the new leader’s first heartbeat.',
+      about: 'Replays it slowly, from the first timeout until it is won or the last vote arrives.',
       group: 'View',
       keys: ['v'],
       icon: History,
       blocked: () =>
-        noCluster() ?? (moment.hasElection() ? null : 'No leader was elected in the last minute.'),
+        noCluster() ?? (moment.hasElection() ? null : 'There was no election in the last minute.'),
       run: () => {
         moment.replay();
       },

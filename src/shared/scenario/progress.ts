@@ -1,3 +1,4 @@
+import type { ClientStatus } from './expectation';
 import type { Question } from './scenario';
 
 /** How far a scenario is, for people to read. */
@@ -25,6 +26,8 @@ export interface ScenarioProgress {
   readonly name: string;
   readonly about: string;
   readonly steps: readonly StepProgress[];
+  /** What the steps' clients have sent, oldest first, and heard so far. */
+  readonly commands: readonly { readonly text: string; readonly status: ClientStatus }[];
   /** Null while there are steps ahead. */
   readonly verdict: 'held' | 'failed' | null;
 }
@@ -39,6 +42,8 @@ export interface OpenScenarioState extends ScenarioProgress {
   readonly takenOver: boolean;
   /** The user has controlled this cluster, so later steps may fail. */
   readonly modified: boolean;
+  /** The user took over in the middle of a step, so the steps cannot go on with this cluster. */
+  readonly interrupted: boolean;
 }
 
 export function completedSteps({ steps }: ScenarioProgress): number {

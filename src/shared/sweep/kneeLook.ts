@@ -56,8 +56,8 @@ export function kneeLook(
     : '; dashed where more trials could change the result';
   const sentence =
     criterion.kind === 'least'
-      ? `${each}: the value of ${label} with the lowest ${metric.name}${costly ? ` where ${price}` : ''}.`
-      : `${each}: the smallest value of ${label} from which the ${metric.name} stays at or below ${thresholdWords(unit ?? 'share', criterion.threshold)}${chance}.`;
+      ? `${each}: the ${label} with the lowest ${metric.name}${costly ? ` where ${price}` : ''}.`
+      : `${each}: the smallest ${label} from which the ${metric.name} stays at or below ${thresholdWords(unit ?? 'share', criterion.threshold)}${chance}.`;
   return { cells: new Map(knees), sentence };
 }
 

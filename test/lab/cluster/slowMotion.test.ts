@@ -104,7 +104,7 @@ describe('slow motion', () => {
     cluster.events.onEvent(({ text }) => texts.push(text));
     await act({ type: 'slowMotion', times: 10 });
     expect(told(1, 'links')).toMatchObject({ links: [{ delay: { kind: 'fixed', ms: 100 } }, {}, {}, {}] });
-    expect(texts).toEqual(['Slow motion: everything takes 10 times as long, and a message 100 ms at least']);
+    expect(texts).toEqual(['Slow motion: 10 times slower; each message takes at least 100 ms']);
   });
 
   it('holds for a node that starts meanwhile, and for settings that change', async () => {

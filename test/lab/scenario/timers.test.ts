@@ -85,6 +85,16 @@ describe('a question', () => {
   });
 });
 
+it('progress tells of a client that waits, and of its response in a later step', async () => {
+  const scenario = parseScenario(readFileSync('scenarios/write-to-commit.yaml', 'utf8'), 'x.yaml');
+  const heard: (string | undefined)[] = [];
+  const run = new ScenarioRun(scenario, new VirtualNodes(scenario), ({ commands }) => {
+    heard.push(commands.find(({ text }) => text === 'set x to 7')?.status);
+  });
+  while ((await run.next()) !== null);
+  expect([...new Set(heard)]).toEqual([undefined, 'waiting', 'committed']);
+});
+
 it('the lesson on split votes says that D votes for one candidate, and so it does', async () => {
   const scenario = parseScenario(readFileSync('scenarios/random-timeouts.yaml', 'utf8'), 'x.yaml');
   const nodes = new VirtualNodes(scenario);

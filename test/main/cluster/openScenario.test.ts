@@ -141,6 +141,16 @@ describe('a lesson in slow motion', () => {
     expect(controls()).toEqual(['interrupt', 'timers off']);
   });
 
+  it('cannot go on with a cluster that was taken over in the middle of a step', async () => {
+    backend.stepsHang = true;
+    await api.nextStep();
+    await api.takeOverScenario(true);
+    await expect(api.handBackScenario()).rejects.toThrow('interrupted');
+    await api.replayScenario(0);
+    await vi.advanceTimersByTimeAsync(100);
+    expect(state()).toMatchObject({ interrupted: false, takenOver: false });
+  });
+
   it('gets its timers back as its completed steps left them', async () => {
     await api.takeOverScenario(true);
     controls();

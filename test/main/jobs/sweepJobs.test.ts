@@ -73,7 +73,7 @@ describe('a sweep', () => {
     await start('simulation');
     expect(() => {
       jobs.requireIdle('measure');
-    }).toThrow('A sweep is running and would be disturbed: to measure, stop it or wait for it to finish.');
+    }).toThrow('A sweep is running. To measure, stop it or wait for it to finish.');
   });
 
   it('keeps clusters away from real processes only', async () => {
@@ -84,7 +84,7 @@ describe('a sweep', () => {
     expect(startCluster).not.toThrow();
     await sweeps.calls.stopSweep();
     const started = sweeps.calls.startSweep(sweepOf('processes'));
-    expect(startCluster).toThrow('to start a cluster');
+    expect(startCluster).toThrow('To start a cluster');
     await started;
     expect(startCluster).toThrow('to start a cluster');
   });

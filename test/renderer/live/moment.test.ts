@@ -2,6 +2,8 @@ import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { useLabStore } from '../../../src/renderer/state/cluster/labStore';
 import { useMomentStore } from '../../../src/renderer/state/cluster/momentStore';
+import { lastElection } from '../../../src/renderer/state/cluster/lastElection';
+import type { Role, StampedFact } from '../../../src/shared/cluster/facts';
 import { drawLoop, type Drawing } from '../../../src/renderer/basics/drawLoop';
 import { FakeLab } from '../fakeLab';
 
@@ -140,5 +142,34 @@ describe('a paused view', () => {
     expect(lab.cluster?.leader).toBe(fake.cluster!.leader!.id);
     moment.move(-1);
     expect(moment.words).not.toBe('Another.');
+  });
+});
+
+describe('the election to replay', () => {
+  const becomes = (atMs: number, node: number, role: Role, term: number): StampedFact => ({
+    atMs,
+    node,
+    fact: { type: 'roleChanged', role, term, reason: role === 'leader' ? 'electionWon' : 'electionTimeout' },
+  });
+  const won = [becomes(100, 5, 'candidate', 1), becomes(130, 5, 'leader', 1)];
+  const split = [
+    becomes(900, 1, 'candidate', 2),
+    becomes(2000, 1, 'candidate', 3),
+    becomes(2001, 2, 'candidate', 3),
+  ];
+  const refusal = { kind: 'voteRefused', from: 2, to: 1, term: 3, sentMs: 2015, arrivedMs: 2030 } as const;
+  const spanOf = (facts: readonly StampedFact[], hasLeader: boolean) => {
+    const clip = lastElection(facts, [refusal], hasLeader);
+    return clip && [Math.round(clip.fromMs), Math.round(clip.toMs)];
+  };
+
+  it('is the latest split vote while there is no leader, not the win before it', () => {
+    expect(spanOf([...won, ...split], false)).toEqual([1998, 2032]);
+  });
+
+  it('is the win while its leader lasts, or while no other election has started', () => {
+    expect(spanOf([...won, ...split], true)).toEqual([98, 132]);
+    expect(spanOf(won, false)).toEqual([98, 132]);
+    expect(spanOf([], false)).toBeNull();
   });
 });

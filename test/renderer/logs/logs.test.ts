@@ -4,7 +4,8 @@ import type { EntryView, LogsView, NodeLog } from '../../../src/shared/cluster/l
 import { isOperation, shortCommand } from '../../../src/shared/cluster/commandWords';
 import { holdersOf } from '../../../src/renderer/widgets/logs/entryHolders';
 import { cellAt, firstInView, rangeFor } from '../../../src/renderer/state/logs/logWindow';
-import { covers } from '../../../src/renderer/state/logs/pastLogs';
+import { covers, reconstructLogs } from '../../../src/renderer/state/logs/pastLogs';
+import type { ClusterSnapshot } from '../../../src/shared/cluster/clusterSnapshot';
 import { layoutOf } from '../../../src/renderer/widgets/logs/logsLayout';
 import { outcomeInWords } from '../../../src/shared/cluster/outcomeWords';
 import { TermColours } from '../../../src/renderer/widgets/logs/termColours';
@@ -194,5 +195,42 @@ describe('what became of a command', () => {
       5,
     );
     expect(words).toEqual({ word: 'unknown', rest: 'Look in the log. · B did not confirm it' });
+  });
+});
+
+describe('logs that are reconstructed for a past moment', () => {
+  type Node = [role: string, term: number, commitIndex: number, lastLogIndex: number];
+  const snapshotOf = (...nodes: Node[]) =>
+    ({
+      term: 2,
+      nodes: nodes.map(([role, currentTerm, commitIndex, lastLogIndex], i) => ({
+        id: i + 1,
+        role,
+        currentTerm,
+        commitIndex,
+        lastLogIndex,
+      })),
+    }) as unknown as ClusterSnapshot;
+  const elected = snapshotOf(['leader', 2, 1, 2]);
+  const then = snapshotOf(
+    ['leader', 2, 3, 6],
+    ['follower', 2, 2, 5],
+    ['follower', 2, 1, 4],
+    ['leader', 1, 1, 6],
+  );
+
+  /** How many entries of each node are known, if the committed log now has these terms. */
+  function known(terms: number[]): number[] {
+    const entries = terms.map((term) => ({ ...set('x', '1'), term }));
+    const present = logsOf({ ...log(1, entries), commitIndex: terms.length });
+    return reconstructLogs(then, present, [null, elected, then]).nodes.map((node) => node.entries.length);
+  }
+
+  it('have the uncommitted entries that must have been the leader’s, but not those of a stale log', () => {
+    expect(known([1, 2, 2, 2, 2, 2, 2])).toEqual([6, 5, 1, 1]);
+  });
+
+  it('do not have the entries that a later leader put in their place', () => {
+    expect(known([1, 2, 2, 2, 3, 3, 3])).toEqual([4, 4, 1, 1]);
   });
 });

@@ -74,6 +74,36 @@ describe('a lesson', () => {
     expect(currentStep()).toBe('2');
   });
 
+  it('goes back twice when Previous is pressed again during the replay', async () => {
+    await click(/^Figure 8/);
+    await click('Step 3 of 3');
+    const replay = open.lab.replayScenario.bind(open.lab);
+    let finish = (): void => undefined;
+    vi.spyOn(open.lab, 'replayScenario').mockImplementationOnce(async (steps) => {
+      await new Promise<void>((resolve) => (finish = resolve));
+      await replay(steps);
+    });
+    await press('b');
+    await press('b');
+    finish();
+    await open.pass(100);
+    expect(currentStep()).toBe('1');
+  });
+
+  it('leaves Enter to the next step after a step number was pressed', async () => {
+    await click(/^Figure 8/);
+    open.button('Step 2 of 3').focus();
+    await click('Step 2 of 3');
+    expect(document.activeElement?.tagName).toBe('H2');
+  });
+
+  it('shows what its clients have heard', async () => {
+    await click(/^Figure 8/);
+    open.lab.scenarios.change({ commands: [{ text: 'set x to 7', status: 'waiting' }] });
+    await open.pass(100);
+    expect(open.text()).toContain('set x to 7: waiting');
+  });
+
   it('ends at a step that goes another way, says what was found, and can be reset', async () => {
     open.lab.scenarios.failing = 0;
     await click(/^Figure 8/);
@@ -122,7 +152,7 @@ describe('a lesson', () => {
     await click('Live');
     expect(open.text()).not.toContain('Election timeout');
     expect(open.button('Measure').getAttribute('aria-disabled'), 'a scenario has the cluster').toBe('true');
-    await click('Leave scenario');
+    await click('Leave it');
     expect(open.text()).toContain('Election timeout');
   });
 });
@@ -151,6 +181,18 @@ describe('a question', () => {
     open.lab.scenarios.finish();
     await open.pass(100);
     expect(open.text()).toContain(verdict);
+  });
+
+  it('is not judged on a cluster that the user has changed', async () => {
+    await click(/^Figure 8/);
+    await press('Enter');
+    await press('x');
+    await click('Keep my changes');
+    await press('Enter');
+    await click(/No, never/);
+    expect(currentStep()).toBe('2');
+    expect(open.text()).toContain('this text may not match what you see');
+    expect(open.text()).not.toContain('Correct');
   });
 
   it('is not judged when its step fails', async () => {

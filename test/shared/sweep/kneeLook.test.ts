@@ -28,7 +28,7 @@ describe('the knee', () => {
       [2, true],
       [5, false],
     ]);
-    expect(look.sentence).toMatch(/^Outlined for each latency: the smallest value of timeout range width/);
+    expect(look.sentence).toMatch(/^Outlined for each latency: the smallest timeout range width/);
   });
 
   it('of a time is where it is least', () => {

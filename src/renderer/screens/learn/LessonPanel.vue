@@ -7,6 +7,7 @@ import { useCourseStore } from '../../state/scenario/courseStore';
 import { useScenarioStore } from '../../state/scenario/scenarioStore';
 import ActionButton from '../../widgets/ui/ActionButton.vue';
 import UiTip from '../../widgets/ui/UiTip.vue';
+import ClientCommands from './ClientCommands.vue';
 import StepQuestion from './StepQuestion.vue';
 import StepText from './StepText.vue';
 import StepTrack from './StepTrack.vue';
@@ -39,10 +40,17 @@ watch(
   },
   { immediate: true },
 );
+
+/** Enter would press a clicked button or step number again, although the panel offers it for the next step. */
+function releaseButton({ target, detail }: MouseEvent): void {
+  const pressed = target instanceof Element ? target.closest(detail > 0 ? 'button' : 'nav button') : null;
+  if (pressed !== null && pressed === document.activeElement && scenarios.stage !== 'asking')
+    heading.value?.focus();
+}
 </script>
 
 <template>
-  <section class="card panel" aria-label="Lesson">
+  <section class="card panel" aria-label="Lesson" @click="releaseButton">
     <header>
       <div class="title">
         <p class="faint small">
@@ -75,6 +83,7 @@ watch(
         <p v-else class="about selectable">{{ scenario.about }}</p>
       </div>
     </div>
+    <ClientCommands v-if="scenario.commands.length > 0 && !question" :commands="scenario.commands" />
     <footer>
       <ActionButton :action="actions.previousStep" label="Previous" bare />
       <ActionButton :action="actions.nextStep" look="primary" bare />
@@ -84,7 +93,7 @@ watch(
         <ActionButton :action="actions.takeOver" />
       </template>
       <UiTip
-        v-else
+        v-else-if="!scenario.interrupted"
         text="Runs the remaining steps on the cluster as you left it. They may not go as described."
       >
         <button type="button" class="button" @click="scenarios.handBack()">Keep my changes</button>

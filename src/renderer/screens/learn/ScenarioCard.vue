@@ -28,7 +28,7 @@ const resumeAt = computed(() => course.resumeAt(props.info));
       <TriangleAlert :size="13" aria-hidden="true" />Has errors
     </span>
     <span v-else-if="resumeAt > 0" class="state begun"
-      >Resume at step {{ resumeAt }} of {{ info.steps }}</span
+      >{{ finished ? 'Finished · resume' : 'Resume' }} at step {{ resumeAt }} of {{ info.steps }}</span
     >
     <span v-else-if="finished" class="state done"><Check :size="14" aria-hidden="true" />Finished</span>
     <span v-else class="state faint">{{ plural(info.steps, 'step') }}</span>
@@ -118,5 +118,6 @@ const resumeAt = computed(() => course.resumeAt(props.info));
 
 .about {
   grid-area: 2 / 2 / auto / -1;
+  white-space: pre-line;
 }
 </style>

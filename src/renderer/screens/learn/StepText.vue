@@ -13,13 +13,18 @@ const props = defineProps<{
 }>();
 
 const choice = (number: number): string => props.step.predict?.choices[number - 1] ?? '';
-/** The file's answer counts only once the cluster has behaved as the file says. */
-const answer = computed(() => (props.step.state === 'held' ? (props.step.predict?.answer ?? null) : null));
+/** The file's answer counts only once the cluster that the file describes has behaved as it says. */
+const answer = computed(() =>
+  props.step.state === 'held' && !props.modified ? (props.step.predict?.answer ?? null) : null,
+);
 const missed = computed(() => props.step.checks.filter(({ found }) => found !== null));
 </script>
 
 <template>
   <div class="step selectable">
+    <p v-if="modified" class="guess missed">
+      You changed the cluster, so this text may not match what you see.
+    </p>
     <template v-if="guess !== null">
       <p v-if="answer === null" class="guess">You predicted: {{ choice(guess) }}</p>
       <p v-else-if="guess === answer" class="guess right">
@@ -32,14 +37,13 @@ const missed = computed(() => props.step.checks.filter(({ found }) => found !== 
 
     <div v-if="step.state === 'failed'" class="failure" role="alert">
       <strong>This step did not go as described.</strong>
-      <template v-if="modified"> You changed the cluster earlier.</template>
       <p v-if="step.problem !== null">{{ step.problem }}</p>
       <p v-for="{ expected, found } in missed" :key="expected">
         Expected: {{ expected }}. Found: {{ found }}.
       </p>
     </div>
 
-    <p v-if="step.state !== 'running' || guess === null" :class="{ soft: step.state === 'failed' }">
+    <p :class="{ soft: step.state === 'failed' }">
       {{ step.say }}
     </p>
 

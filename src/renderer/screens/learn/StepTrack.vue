@@ -8,7 +8,7 @@ defineProps<{ steps: readonly StepProgress[]; current: number }>();
 const scenarios = useScenarioStore();
 
 function goTo(completed: number): void {
-  if (scenarios.notReady === null) void scenarios.replay(completed);
+  if (scenarios.cannotJump === null) void scenarios.replay(completed);
 }
 </script>
 
@@ -18,7 +18,7 @@ function goTo(completed: number): void {
       type="button"
       title="Restart"
       aria-label="Restart"
-      :aria-disabled="scenarios.notReady !== null"
+      :aria-disabled="scenarios.cannotJump !== null"
       @click="goTo(0)"
     >
       <RotateCcw :size="12" aria-hidden="true" />
@@ -31,7 +31,7 @@ function goTo(completed: number): void {
       :title="`Go to step ${i + 1}`"
       :aria-label="`Step ${i + 1} of ${steps.length}`"
       :aria-current="i === current ? 'step' : undefined"
-      :aria-disabled="scenarios.notReady !== null"
+      :aria-disabled="scenarios.cannotJump !== null"
       @click="goTo(i + 1)"
     >
       {{ i + 1 }}

@@ -13,7 +13,7 @@ const view = useViewStore();
     <h2>“{{ name }}” is using the cluster</h2>
     <p class="soft">Leave it to change the settings or to measure. Your progress is saved.</p>
     <div class="buttons">
-      <button type="button" class="button primary" @click="scenarios.leave()">Leave scenario</button>
+      <button type="button" class="button primary" @click="scenarios.leave()">Leave it</button>
       <button type="button" class="button" @click="view.screen = 'learn'">Back to Learn</button>
     </div>
   </section>

@@ -3,7 +3,7 @@ import type { StampedFact } from '../../../shared/cluster/facts';
 import type { LabFrame } from '../../../shared/contract/contract';
 import type { TracedMessage } from '../../../shared/results/trace';
 import type { LabView } from './frame';
-import { isWon } from './lastElection';
+import { isCandidacy } from './lastElection';
 
 /** How far back one can go, ms. */
 export const KEPT_MS = 60_000;
@@ -30,7 +30,7 @@ export interface Past {
 export class History {
   #frames: KeptFrame[] = [];
   #messages: TracedMessage[] = [];
-  #electedMs = -Infinity;
+  #candidacyMs = -Infinity;
   /** Of earlier times some messages are forgotten. */
   #knownFromMs = -Infinity;
 
@@ -39,7 +39,7 @@ export class History {
     if (frame.cluster === null) {
       this.#frames = [];
       this.#messages = [];
-      this.#electedMs = -Infinity;
+      this.#candidacyMs = -Infinity;
       return;
     }
     this.#frames.push({ atMs: frame.nowMs, view, facts: frame.facts });
@@ -47,7 +47,7 @@ export class History {
       const arrivedMs = delayMs === null ? null : atMs + delayMs;
       this.#messages.push({ kind, from, to, term, sentMs: atMs, arrivedMs });
     }
-    if (frame.facts.some(isWon)) this.#electedMs = frame.nowMs;
+    if (frame.facts.some(isCandidacy)) this.#candidacyMs = frame.nowMs;
     const fromMs = frame.nowMs - KEPT_MS;
     drop(
       this.#frames,
@@ -59,9 +59,9 @@ export class History {
       this.#knownFromMs = this.#messages[0]?.sentMs ?? frame.nowMs;
   }
 
-  /** Has a leader been elected in this time? */
-  get elected(): boolean {
-    return this.#electedMs >= this.#fromMs;
+  /** Has an election started in this time? */
+  get hasElection(): boolean {
+    return this.#candidacyMs >= this.#fromMs;
   }
 
   /** As it is now, whatever comes later; null while nothing is known of a cluster. */

@@ -24,7 +24,7 @@ export function viewAt({ frames }: Past, atMs: number): LabView | null {
   const latest = exact(view.latest);
   return {
     ...view,
-    cluster: exact(view.cluster),
+    cluster: latest,
     latest,
     leaderlessSinceMs: latest?.leader == null ? (view.leaderlessSinceMs ?? atMs) : null,
   };

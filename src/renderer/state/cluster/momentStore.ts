@@ -5,7 +5,7 @@ import { isNotable, stepInWords, stepsOf, type Step } from './steps';
 import { drawLoop } from '../../basics/drawLoop';
 import type { Past } from './history';
 import { useLabStore } from './labStore';
-import { isWon, lastElection } from './lastElection';
+import { isCandidacy, lastElection } from './lastElection';
 import { viewAt } from './moment';
 import { PastMessages } from './pastMessages';
 
@@ -109,7 +109,7 @@ export const useMomentStore = defineStore('moment', () => {
 
   /** Is there an election to be played? Not reactive: to be asked when it matters. */
   function hasElection(): boolean {
-    return lab.history.elected || (walk.value?.facts.some(isWon) ?? false);
+    return lab.history.hasElection || (walk.value?.facts.some(isCandidacy) ?? false);
   }
 
   /** Plays the last election; then the window shows again what it showed before. */
@@ -119,7 +119,8 @@ export const useMomentStore = defineStore('moment', () => {
     const before = position.value;
     if (wasLive) lab.pauseView();
     const through = walk.value;
-    const clip = through && lastElection(through.facts, through.messages);
+    const hasLeader = (through?.frames.at(-1)?.view.latest?.leader ?? null) !== null;
+    const clip = through && lastElection(through.facts, through.messages, hasLeader);
     if (through === null || clip === null) {
       if (wasLive) lab.pauseView();
       return;

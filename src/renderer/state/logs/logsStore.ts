@@ -2,6 +2,7 @@ import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
 import type { LogIndex } from '../../../shared/basics/ids';
 import { useLabStore } from '../cluster/labStore';
+import { useMomentStore } from '../cluster/momentStore';
 import { firstInView, type EntryPlace } from './logWindow';
 import { covers, lastIndexOf, reconstructLogs, type ShownLogs } from './pastLogs';
 
@@ -11,6 +12,7 @@ export type FocusedField = 'client' | 'goTo';
 /** Which entries of the logs are in view, and which of them is selected. */
 export const useLogsStore = defineStore('logs', () => {
   const lab = useLabStore();
+  const moment = useMomentStore();
   /** The first entry in view; null follows the newest. */
   const wanted = ref<LogIndex | null>(null);
   const columns = ref(0);
@@ -38,8 +40,11 @@ export const useLogsStore = defineStore('logs', () => {
       ? null
       : latest;
   });
+  const history = computed(() => moment.walk?.frames.map(({ view }) => view.latest) ?? []);
   const logs = computed((): ShownLogs | null =>
-    unrecorded.value === null ? lab.view.logs : reconstructLogs(unrecorded.value, lab.presentLogs),
+    unrecorded.value === null
+      ? lab.view.logs
+      : reconstructLogs(unrecorded.value, lab.presentLogs, history.value),
   );
   /** The first entry that the lab is asked for; null: the newest. */
   const watchedFrom = computed(() =>

@@ -1,10 +1,10 @@
 import type { LogIndex } from '../../../shared/basics/ids';
-import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
+import type { ClusterSnapshot, NodeSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import type { EntryView, LogsView, NodeLog } from '../../../shared/cluster/logView';
 
 /** Logs as the window shows them. */
 export interface ShownLogs extends LogsView {
-  /** Of a past moment at which these entries were not watched. Uncommitted entries and applied values are unknown. */
+  /** Of a past moment at which these entries were not watched. Applied values and some entries are unknown. */
   readonly reconstructed?: true;
 }
 
@@ -19,22 +19,34 @@ export function lastIndexOf({ nodes }: ClusterSnapshot): LogIndex {
 }
 
 /**
- * The logs at a past moment. The snapshot has their lengths and commit indexes. Committed entries never change (§5.4),
- * so those come from the present.
+ * The logs at a past moment. The snapshot has their lengths and commit indexes, and the entries come from the present.
+ * An entry that a node had committed has not changed since (§5.4). Nor has a later one that is known to have been of the
+ * leader's term, if the entry now committed at its index is of that term too (Log Matching, §5.3).
  *
  * @param present of the same cluster; null: unknown
+ * @param history snapshots of that cluster, oldest first
  */
-export function reconstructLogs(then: ClusterSnapshot, present: LogsView | null): ShownLogs {
+export function reconstructLogs(
+  then: ClusterSnapshot,
+  present: LogsView | null,
+  history: readonly (ClusterSnapshot | null)[],
+): ShownLogs {
   const fromIndex = present?.fromIndex ?? 1;
   const committed = committedEntries(present);
-  return {
-    reconstructed: true,
-    fromIndex,
-    lastIndex: lastIndexOf(then),
-    nodes: then.nodes.map(({ id, commitIndex, lastLogIndex }): NodeLog => ({
+  const leadersLog = (snapshot: ClusterSnapshot | null) =>
+    snapshot?.nodes.find(({ role, currentTerm }) => role === 'leader' && currentTerm === then.term);
+  // From this index on, every entry that is committed in this term, or follows one that is, is of this term.
+  const termFrom = leadersLog(history.find(leadersLog) ?? null)?.lastLogIndex ?? Infinity;
+  const lastOfTerm = fromIndex + committed.findLastIndex(({ term }) => term === then.term);
+  const hasTerm = lastOfTerm >= fromIndex;
+
+  function logOf({ id, role, currentTerm, commitIndex, lastLogIndex }: NodeSnapshot): NodeLog {
+    const endsInTerm = currentTerm === then.term && (role === 'leader' || commitIndex >= termFrom);
+    const known = Math.max(commitIndex, endsInTerm && hasTerm ? Math.min(lastLogIndex, lastOfTerm) : 0);
+    return {
       id,
       atMs: 0,
-      entries: committed.slice(0, Math.max(0, commitIndex - fromIndex + 1)),
+      entries: committed.slice(0, Math.max(0, known - fromIndex + 1)),
       lastIndex: lastLogIndex,
       durableIndex: commitIndex,
       commitIndex,
@@ -44,8 +56,10 @@ export function reconstructLogs(then: ClusterSnapshot, present: LogsView | null)
       followers: null,
       values: [],
       keys: 0,
-    })),
-  };
+    };
+  }
+
+  return { reconstructed: true, fromIndex, lastIndex: lastIndexOf(then), nodes: then.nodes.map(logOf) };
 }
 
 /** From `fromIndex` on, out of the log that has the most of them. */

@@ -86,9 +86,27 @@ export const useScenarioStore = defineStore('scenario', () => {
   const resume = (info: ScenarioInfo): Promise<void> =>
     open({ id: info.id, completed: course.resumeAt(info) });
 
+  /** The steps that this window's replay leads to; null without one. It can change until the replay is over. */
+  const target = ref<number | null>(null);
+
   /** To the state after this many steps, on a new cluster. */
-  const replay = (steps: number): Promise<void> =>
-    start(() => lab.attempt((api) => api.replayScenario(steps)));
+  async function replay(steps: number): Promise<void> {
+    const isUnderWay = target.value !== null;
+    target.value = steps;
+    if (isUnderWay) return;
+    await start(async () => {
+      for (let reached = -1; target.value !== null && target.value !== reached;) {
+        reached = target.value;
+        if (!(await lab.attempt((api) => api.replayScenario(reached)))) return;
+      }
+    });
+    target.value = null;
+  }
+
+  /** Why no other step can be chosen now, or null. */
+  const cannotJump = computed(() => (target.value === null ? notReady.value : null));
+  /** Where `previous` leads, in completed steps; below 0 there is none. */
+  const before = computed(() => (target.value === null ? latest.value : target.value - 1));
 
   async function start(ask: () => Promise<unknown>): Promise<void> {
     if (opening.value) return;
@@ -128,7 +146,7 @@ export const useScenarioStore = defineStore('scenario', () => {
   /** Back from a question, or to the state before the step that is shown. */
   async function previous(): Promise<void> {
     if (stage.value === 'asking') asked.value = null;
-    else await replay(Math.max(0, latest.value));
+    else await replay(Math.max(0, before.value));
   }
 
   /** Runs step after step without questions, or no longer. */
@@ -173,6 +191,8 @@ export const useScenarioStore = defineStore('scenario', () => {
     latest,
     stage,
     notReady,
+    cannotJump,
+    before,
     blocked,
     open,
     resume,

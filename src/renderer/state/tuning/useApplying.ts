@@ -49,7 +49,7 @@ export function useApplying() {
       if (tuning.needsRestart) tuning.keep();
       return tuning.commit(settings);
     }
-    if (!(await replacement.allow('These settings require replacing it with a new cluster.'))) return false;
+    if (!(await replacement.allow('Applying these settings starts a new cluster.'))) return false;
     if (!(await tuning.replaceCluster(wanted))) return false;
     for (const fault of actionsFor(faults ?? NO_FAULTS)) if (!(await lab.act(fault))) return false;
     return true;

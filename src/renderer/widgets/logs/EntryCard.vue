@@ -57,7 +57,7 @@ function holds({ has, instead, sinceMs }: Holder): string {
     case 'onDisk':
       return wallMs === null ? 'on disk' : `on disk since ${timeOfDay(wallMs)}`;
     case 'inMemory':
-      return 'not on disk yet';
+      return store.logs?.reconstructed ? 'in its log' : 'not on disk yet';
     case 'snapshot':
       return 'in its snapshot';
     case 'other':

@@ -47,7 +47,7 @@ function tell(): void {
   const parts = [
     `entries ${count(first)}–${count(last)}${last < logs.lastIndex ? ` of ${count(logs.lastIndex)}` : ''}`,
     ...(logs.reconstructed
-      ? ['only committed entries known']
+      ? ['reconstructed; grey: unknown']
       : perSecond >= MANY_PER_SECOND
         ? [`${count(perSecond)} new per second`]
         : []),

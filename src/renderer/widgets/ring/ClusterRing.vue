@@ -108,8 +108,8 @@ function click(node: NodeId, event: MouseEvent): void {
       <ActionButton :action="actions.alignTimers" label="Align" small />
       <span class="space"></span>
       <div class="caption">
-        <p v-if="cuts !== null" class="cuts">{{ cuts }}</p>
-        <div class="shapes"><RingLegend /></div>
+        <p v-if="cuts !== null && lab.scenario === null" class="cuts">{{ cuts }}</p>
+        <div class="shapes"><RingLegend :cross="lab.scenario !== null" /></div>
       </div>
     </header>
 
@@ -173,7 +173,9 @@ function click(node: NodeId, event: MouseEvent): void {
       <p v-if="view.selectedNode === null && cluster.nodes.length > 1" class="corner arcs">
         {{ cluster.timersHeld ? 'election timers are off' : 'arc: time to election timeout' }}
       </p>
-      <p v-if="drawnEvery > 1" class="corner sampled">every {{ ordinal(drawnEvery) }} message drawn</p>
+      <!-- A lesson refers to the legend, so the cuts do not take its place. -->
+      <p v-if="cuts !== null && lab.scenario !== null" class="corner sampled cuts">{{ cuts }}</p>
+      <p v-else-if="drawnEvery > 1" class="corner sampled">every {{ ordinal(drawnEvery) }} message drawn</p>
       <LeaderlessTime
         v-if="cluster.leader === null && cluster.nodes.length > 1 && !inspectorInMiddle"
         :style="{ left: `${layout.middleX}px` }"
@@ -281,6 +283,11 @@ svg.above {
 
 .arcs {
   left: 12px;
+}
+
+.corner.cuts {
+  max-width: 50%;
+  color: var(--warn);
 }
 
 .sampled {

@@ -2,11 +2,13 @@
 import { computed, onBeforeUnmount, onMounted, useTemplateRef } from 'vue';
 import { drawLoop } from '../../basics/drawLoop';
 import { useLabStore } from '../../state/cluster/labStore';
+import { tallyOf } from './nodeLook';
 
 /** How long there has been no leader, counting up in the middle of the ring. */
 const lab = useLabStore();
 const time = useTemplateRef<HTMLElement>('time');
 const slowdown = computed(() => lab.cluster?.slowdown ?? 1);
+const tally = computed(() => lab.cluster && tallyOf(lab.cluster));
 
 function draw(localMs: number): void {
   const nowMs = lab.buffers.clock.at(localMs);
@@ -27,7 +29,10 @@ onBeforeUnmount(() => {
 <template>
   <div class="leaderless" :class="{ clear: slowdown > 1 || lab.viewPaused }">
     <!-- In a scenario the time would include that spent reading. -->
-    <span v-if="lab.scenario !== null">no leader</span>
+    <template v-if="lab.scenario !== null">
+      <span>no leader</span>
+      <span v-if="tally" class="tally">votes: {{ tally }}</span>
+    </template>
     <template v-else>
       <span class="small">no leader for</span>
       <strong ref="time"></strong>
@@ -54,6 +59,12 @@ onBeforeUnmount(() => {
 /* Where single messages are followed, those behind it are to be seen, too. */
 .clear {
   background: color-mix(in srgb, var(--warn-soft) 45%, transparent);
+}
+
+.tally {
+  max-width: 150px;
+  font-weight: 600;
+  text-align: center;
 }
 
 strong {

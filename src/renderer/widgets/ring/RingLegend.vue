@@ -3,6 +3,10 @@ import { prefersReducedMotion } from '../../basics/motion';
 import UiTip from '../ui/UiTip.vue';
 
 /** What the small shapes mean. */
+defineProps<{
+  /** Also names the cross, which takes more room. */
+  cross?: boolean;
+}>();
 const still = prefersReducedMotion();
 </script>
 
@@ -35,6 +39,10 @@ const still = prefersReducedMotion();
       <li>
         <svg viewBox="-6 -6 12 12" aria-hidden="true"><path class="line" d="M0-4.5 4.5 0 0 4.5-4.5 0Z" /></svg
         >granted
+      </li>
+      <li v-if="cross">
+        <svg viewBox="-6 -6 12 12" aria-hidden="true"><path class="line" d="M-4-4 4 4M4-4-4 4" /></svg
+        >refused, or lost (red)
       </li>
       <li v-if="still">not animated</li>
     </ul>

@@ -7,7 +7,7 @@ import {
 import { siteOf } from '../../../shared/delays/places';
 import { delayInWords } from '../../../shared/delays/delayWords';
 import { majorityOf, nodeLetter, type NodeId } from '../../../shared/basics/ids';
-import { count } from '../../basics/format';
+import { count, plural } from '../../basics/format';
 
 export type NodeState =
   | 'starting'
@@ -38,7 +38,7 @@ const WORDS: Readonly<Record<NodeState, string>> = {
   oldLeader: 'old leader',
   candidate: 'candidate',
   preCandidate: 'pre-vote',
-  lostElection: 'waiting',
+  lostElection: 'lost vote',
   follower: 'follower',
 };
 
@@ -84,9 +84,23 @@ export function describeNode(node: NodeSnapshot, cluster: ClusterSnapshot, isola
     state === 'learner' ? `has ${percent(learnt(node, cluster.nodes))} of the log, non-voting` : null,
     node.ownPersist === null ? null : `slow disk, ${delayInWords(node.ownPersist)} per write`,
     `term ${node.currentTerm}`,
-    votes === null ? null : `${votes.granted.length} of ${votes.needed} votes needed`,
+    votes === null ? null : `has ${plural(votes.granted.length, 'vote')}, needs ${votes.needed}`,
     `commit index ${count(node.commitIndex)}`,
     node.pid === null ? 'no process' : `process ${node.pid}`,
   ];
   return parts.filter((part) => part !== null).join(', ');
+}
+
+/** The votes cast in the highest term, "A 1 · B 1 · C 2", while its election is undecided; else null. */
+export function tallyOf({ nodes, term }: Pick<ClusterSnapshot, 'nodes' | 'term'>): string | null {
+  const inTerm = nodes.filter(({ currentTerm }) => currentTerm === term);
+  const isUndecided = inTerm.some(
+    ({ process, role, lostElection }) => process === 'running' && (role === 'candidate' || lostElection),
+  );
+  if (!isUndecided) return null;
+  const votesFor = (id: NodeId): number => inTerm.filter(({ votedFor }) => votedFor === id).length;
+  return nodes
+    .filter(({ id }) => votesFor(id) > 0)
+    .map(({ id }) => `${nodeLetter(id)}\u00a0${votesFor(id)}`)
+    .join(' · ');
 }

@@ -105,7 +105,7 @@ const durability = computed({
             <button
               type="button"
               class="button quiet icon-only"
-              aria-label="Undo retune"
+              aria-label="Undo settings change"
               :aria-disabled="actions.undoRetune.blocked() !== null"
               @click="actions.undoRetune.blocked() === null && tuning.undo()"
             >
