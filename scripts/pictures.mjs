@@ -29,7 +29,7 @@ const PICTURES = {
     }
     // The predicted curve is simulated only between measurements.
     await page.waitForTimeout(15_000);
-    await page.getByLabel('Measured against predicted').waitFor();
+    await page.getByRole('list', { name: 'Measured against predicted' }).waitFor();
     await page.getByText('5 processes on loopback UDP').waitFor();
   },
   map: async (page) => {

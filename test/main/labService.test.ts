@@ -469,7 +469,7 @@ describe('Figure 16 on real nodes', () => {
     await begin();
     expect(backend.clusters.map(({ stopped }) => stopped)).toEqual([true]);
     await expect(lab.startCluster(DEFAULT_SETTINGS)).rejects.toThrow(/Figure 16 .* To start a cluster/);
-    await expect(lab.api.measure(REQUEST)).rejects.toThrow(/Figure 16 .* to measure/);
+    await expect(lab.api.measure(REQUEST)).rejects.toThrow(/Figure 16 .* To measure/);
     await lab.api.stopMeasuringFigure16();
     expect(backend.clusters.map(({ stopped }) => stopped)).toEqual([true, false]);
     expect(backend.clusters[1]!.settings).toEqual(FIRST_SETTINGS);

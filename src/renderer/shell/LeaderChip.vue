@@ -35,7 +35,7 @@ const status = computed(() => leaderStatus(props.cluster));
         No majority: {{ status.reachable }} reachable, {{ status.needed }} needed
       </template>
       <template v-else-if="status.cutOff === null">no leader · term {{ status.term }}</template>
-      <template v-else>leader {{ nodeLetter(status.cutOff) }} has no majority</template>
+      <template v-else>leader {{ nodeLetter(status.cutOff) }} is cut off</template>
     </span>
   </UiTip>
 </template>

@@ -71,7 +71,7 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
     else if (remarks.length === 0 && widthInDelays <= 2 * ADVISED_RANGE_IN_DELAYS)
       remarks.push({
         level: 'good',
-        text: `The range is ${Number(widthInDelays.toPrecision(2))} × the latency (${delayInWords(slowestLink(s))}). The thesis advises 10–20 ×; wider ranges split fewer votes.`,
+        text: `The range is ${Number(widthInDelays.toPrecision(2))} × the latency (${delayInWords(slowestLink(s))}). For short downtime the thesis advises 10–20 ×.`,
       });
   } else
     remarks.push({

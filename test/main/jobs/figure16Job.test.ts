@@ -87,11 +87,11 @@ describe('measuring Figure 16', () => {
   it('takes place once at a time, and nothing that needs the machine beside it', async () => {
     await figure16.calls.measureFigure16(REQUEST);
     await expect(figure16.calls.measureFigure16(REQUEST)).rejects.toThrow(
-      /is being measured.*to measure Figure 16/,
+      /is being measured.*To measure Figure 16/,
     );
     expect(() => {
       jobs.requireCluster('start a cluster');
-    }).toThrow('to start a cluster, stop it');
+    }).toThrow('To start a cluster, stop it');
     end.resolve();
     await expect.poll(() => giveBack.mock.calls.length).toBe(1);
     await figure16.calls.measureFigure16(REQUEST);

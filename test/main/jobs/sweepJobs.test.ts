@@ -86,7 +86,7 @@ describe('a sweep', () => {
     const started = sweeps.calls.startSweep(sweepOf('processes'));
     expect(startCluster).toThrow('To start a cluster');
     await started;
-    expect(startCluster).toThrow('to start a cluster');
+    expect(startCluster).toThrow('To start a cluster');
   });
 
   it('deletes none that runs', async () => {

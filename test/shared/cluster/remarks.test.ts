@@ -9,7 +9,7 @@ const texts = (s: Partial<ClusterSettings>, roundTripMs: number | null = null) =
 describe('advice on legal settings', () => {
   it('says of a range ten delays wide that it is what the thesis advises', () => {
     expect(texts({})).toEqual([
-      'good: The range is 10 × the latency (15 ms). The thesis advises 10–20 ×; wider ranges split fewer votes.',
+      'good: The range is 10 × the latency (15 ms). For short downtime the thesis advises 10–20 ×.',
     ]);
   });
 
