@@ -105,7 +105,7 @@ it('a partition is a manual election; widths measured with it have their own cur
   await window.field('Widths').fill('150, 250');
   await window.set('Trials per point', 2);
   await expect.poll(() => window.points.count()).toBe(2);
-  await window.page.getByText(/2 parts/).waitFor();
+  await window.page.getByText(/2 partitions/).waitFor();
   await window.points.last().click();
   await expect.poll(() => window.subject.innerText()).toMatch(/^Sweep cell\s.*150–400 ms, [A-E] isolated/);
   expect(await window.export('Export CSV')).toMatchObject(

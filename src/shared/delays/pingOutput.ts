@@ -43,7 +43,7 @@ export function readPingOutput(text: string, role: DelayRole): Measured | null {
     delay,
     facts: { ...facts, ...(loss !== null && role === 'latency' && { loss: oneWayLoss(loss) }) },
     isRoundTrip: true,
-    what: `${plural(valuesMs.length, 'ping response')}`,
+    what: plural(valuesMs.length, 'ping response'),
     notes: [
       ...notes,
       ...(loss !== null && loss.lost > 0 ? [lossInWords(loss)] : []),
@@ -113,5 +113,5 @@ export function readIopingOutput(text: string): Measured | null {
     .split(/\r\n|\n|\r/)
     .flatMap((line) => durationMs(DISK_REQUEST.exec(line)?.[1] ?? '') ?? []);
   if (valuesMs.length === 0) return null;
-  return { ...listed(valuesMs), isRoundTrip: false, what: `${plural(valuesMs.length, 'ioping request')}` };
+  return { ...listed(valuesMs), isRoundTrip: false, what: plural(valuesMs.length, 'ioping request') };
 }
