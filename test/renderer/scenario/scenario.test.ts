@@ -44,6 +44,13 @@ describe('the Learn screen', () => {
     expect(open.text()).toContain('mine.yaml:4:9: steps.0.say: missing');
   });
 
+  it('does not keep a refusal on the list that is not about a file', async () => {
+    vi.spyOn(open.lab, 'openScenario').mockRejectedValue(new Error('A measurement is running.'));
+    await click(/^Figure 8/);
+    expect(open.text()).toContain('A measurement is running.');
+    expect(document.querySelector('main')?.textContent).not.toContain('A measurement is running.');
+  });
+
   it('says what is wrong with a file that cannot be played', async () => {
     await click(/^mine/);
     expect(document.querySelector('[role="alert"]')?.textContent).toBe('mine.yaml:4:9: steps.0.say: missing');

@@ -75,8 +75,10 @@ export const useScenarioStore = defineStore('scenario', () => {
       try {
         await lab.lab().openScenario(choice);
       } catch (error) {
-        // The list shows it; an open scenario hides the list.
-        if (progress.value === null) problem.value = messageOf(error);
+        // A file's errors stay on the list. Other reasons, such as a running measurement, soon cease to be true.
+        const isOfFile =
+          'text' in choice || course.scenarios.some((one) => one.id === choice.id && one.problem !== null);
+        if (isOfFile && progress.value === null) problem.value = messageOf(error);
         else toasts.problem(messageOf(error));
       }
     });
