@@ -22,6 +22,15 @@ export interface Clock {
   runAbout(dueMs: number, action: () => void): void;
 }
 
+/** A clock that a paused node can stop. */
+export interface HoldableClock extends Clock {
+  /** No action runs until `release`. */
+  hold(): void;
+  release(): void;
+  /** In a shared process: how far `nowMs` is behind real time during the running action, ms. */
+  readonly absorbedMs?: number;
+}
+
 /** How the runtime waits. Tests give another. */
 export interface TimeSource {
   readonly nowMs: () => number;
@@ -37,7 +46,7 @@ export interface TimeSource {
   readonly rest: (ms: number, wake: () => void) => void;
 }
 
-const SYSTEM_TIME: TimeSource = {
+export const SYSTEM_TIME: TimeSource = {
   nowMs: monotonicMs,
   tickMs: () => timerResolution().tickMs,
   sleep: (ms, wake) => {
@@ -78,6 +87,29 @@ const SHORTEST_SLEEP_MS = 1;
 /** Node's timers overflow after 2^31 − 1 ms, so longer waits are made of several. */
 const LONGEST_SLEEP_MS = 60_000;
 
+/** How a clock spends the time just before a deadline, ms. */
+export interface Approach {
+  /** Polling starts this long before. */
+  readonly pollMs: number;
+  /** The longest rest between two polls. */
+  readonly napMs: number;
+  /** For this last part, the clock does not rest. */
+  readonly watchMs: number;
+  /** The clock aims this long after the first deadline, and runs everything that is due by then. */
+  readonly slackMs: number;
+}
+
+const EXACT: Approach = { pollMs: POLL_WINDOW_MS, napMs: NAP_MS, watchMs: WATCH_MS, slackMs: 0 };
+
+/**
+ * For a process with thousands of deadlines per second, where waking costs more than the work. The clock never spins, and
+ * with slack no datagram wakes it shortly before a deadline.
+ */
+export function thrifty(slackMs: number): Approach {
+  const pollMs = RELAXED_WINDOW_MS + slackMs;
+  return { pollMs, napMs: slackMs === 0 ? 3 * NAP_MS : pollMs + SHORTEST_SLEEP_MS, watchMs: 0, slackMs };
+}
+
 /**
  * Meets deadlines to a few microseconds. It sleeps until 2 ms and a tick before, then polls with short rests, and without rests for
  * the last millisecond. An election timer that each heartbeat resets costs neither polls nor timeouts.
@@ -85,7 +117,7 @@ const LONGEST_SLEEP_MS = 60_000;
  * Datagrams that came before a deadline are handled before its action runs. So a process that was stopped first reads the
  * heartbeats in its socket, and only then decides whether its leader is silent.
  */
-export class PreciseClock implements Clock {
+export class PreciseClock implements HoldableClock {
   private readonly heap = new TimerHeap<ClockTimer>();
   private polling = false;
   private isHeld = false;
@@ -96,7 +128,10 @@ export class PreciseClock implements Clock {
   private wakeAtMs = Infinity;
   private cancelSleep: (() => void) | null = null;
 
-  constructor(private readonly time: TimeSource = SYSTEM_TIME) {}
+  constructor(
+    private readonly time: TimeSource = SYSTEM_TIME,
+    private readonly approach = EXACT,
+  ) {}
 
   nowMs(): number {
     return this.time.nowMs();
@@ -115,7 +150,6 @@ export class PreciseClock implements Clock {
     new ClockTimer(action, this.heap, this.attend, isRelaxed).set(dueMs);
   }
 
-  /** No action runs until `release`. */
   hold(): void {
     this.isHeld = true;
   }
@@ -129,7 +163,7 @@ export class PreciseClock implements Clock {
   private readonly attend = (): void => {
     const first = this.heap.first;
     if (first === undefined || this.polling || this.isHeld) return;
-    const pollFromMs = first.dueMs - this.pollWindowMs(first);
+    const pollFromMs = first.dueMs + this.approach.slackMs - this.pollWindowMs(first);
     if (pollFromMs >= this.wakeAtMs) return;
     const sleepMs = Math.floor(pollFromMs - this.time.nowMs());
     if (sleepMs >= SHORTEST_SLEEP_MS) this.sleep(pollFromMs, Math.min(sleepMs, LONGEST_SLEEP_MS));
@@ -139,7 +173,7 @@ export class PreciseClock implements Clock {
   private pollWindowMs({ isRelaxed, mayBeLate }: ClockTimer): number {
     // Sleeps are rounded down, and may end 1 ms early.
     if (mayBeLate) return -SHORTEST_SLEEP_MS;
-    return (isRelaxed ? RELAXED_WINDOW_MS : POLL_WINDOW_MS) + this.time.tickMs();
+    return (isRelaxed ? RELAXED_WINDOW_MS : this.approach.pollMs) + this.time.tickMs();
   }
 
   private sleep(wakeAtMs: number, ms: number): void {
@@ -164,12 +198,14 @@ export class PreciseClock implements Clock {
       return;
     }
     const { dueMs = Infinity, isRelaxed = false } = this.heap.first ?? {};
-    const watchMs = isRelaxed ? 0 : WATCH_MS;
+    const { pollMs, napMs, slackMs } = this.approach;
+    const watchMs = isRelaxed ? 0 : this.approach.watchMs;
     const fromMs = this.time.nowMs();
-    const leftMs = dueMs - fromMs;
-    if (leftMs > watchMs && leftMs < POLL_WINDOW_MS + this.time.tickMs() + SHORTEST_SLEEP_MS) {
-      this.askedMs = fromMs;
-      this.time.rest(Math.min(NAP_MS, leftMs - watchMs), this.turn);
+    const leftMs = dueMs + slackMs - fromMs;
+    if (leftMs > watchMs && leftMs < pollMs + this.time.tickMs() + SHORTEST_SLEEP_MS) {
+      const restMs = Math.min(napMs, leftMs - watchMs);
+      this.askedMs = fromMs + (slackMs === 0 ? 0 : restMs);
+      this.time.rest(restMs, this.turn);
       return;
     }
     const nowMs = leftMs <= watchMs ? this.time.watch(Math.min(dueMs, fromMs + LOOK_MS)) : fromMs;

@@ -27,6 +27,7 @@ export class Compaction {
   private bytes = 0;
   private entries = 0;
   private isSaving = false;
+  private snapshotBytes = 0;
 
   constructor(private readonly parts: CompactionParts) {}
 
@@ -35,6 +36,11 @@ export class Compaction {
     this.entries += count;
     this.bytes += bytes + count * ENTRY_OBJECT_BYTES;
     if (this.bytes >= (this.parts.logBytes ?? LOG_BYTES) && !this.isSaving) this.save(index);
+  }
+
+  /** Compacts now, unless the last snapshot is larger than the entries that were applied since. */
+  shorten(appliedIndex: LogIndex): void {
+    if (this.bytes > this.snapshotBytes && !this.isSaving) this.save(appliedIndex);
   }
 
   private save(index: LogIndex): void {
@@ -47,6 +53,7 @@ export class Compaction {
       data: store.encode(),
     };
     this.isSaving = true;
+    this.snapshotBytes = snapshot.data.length;
     this.entries = 0;
     this.bytes = 0;
     storage.saveSnapshot(snapshot).then(() => {

@@ -1,8 +1,12 @@
+import type * as z from 'zod/mini';
+import { LabError, messageOf } from '../shared/basics/errors';
+import type { FromHost } from '../shared/cluster/control/hosted';
 import type { ToLab } from '../shared/cluster/control/toLab';
+import { toNodeSchema, type ToNode } from '../shared/cluster/control/toNode';
 
 /** The node's end of the channel to its lab. */
 export interface ControlChannel {
-  readonly send: (message: ToLab) => void;
+  readonly send: (message: ToLab | readonly FromHost[]) => void;
   /** Sends the last message, and calls `then` when it has left or cannot leave. */
   readonly sendLast: (message: ToLab, then: () => void) => void;
 }
@@ -74,6 +78,26 @@ function overIpc(
       self.send?.(message, undefined, undefined, then);
     },
   };
+}
+
+/** @throws LabError `bad-argument` when the lab's message does not match the schema */
+export function understood<T>(schema: z.ZodMiniType<T>, data: unknown): T {
+  const parsed = schema.safeParse(data);
+  if (parsed.success) return parsed.data;
+  throw new LabError(
+    'bad-argument',
+    `The node was sent a message that it does not understand: ${parsed.error.message}`,
+  );
+}
+
+export function understoodByNode(data: unknown): ToNode {
+  return understood(toNodeSchema, data);
+}
+
+/** The last message of a node that cannot continue. */
+export function failureOf(error: unknown): ToLab {
+  const code = error instanceof LabError ? error.code : 'node-failed';
+  return { type: 'failed', code, message: messageOf(error) };
 }
 
 function isParentPort(value: unknown): value is ParentPort {

@@ -1,4 +1,4 @@
-import type { Answer, Outcome } from '../shared/cluster/control/toLab';
+import type { Answer, Outcome, Wait } from '../shared/cluster/control/toLab';
 import type { ClientRequest } from '../shared/cluster/control/toNode';
 import type { Fact } from '../shared/cluster/facts';
 import type { LogIndex } from '../shared/basics/ids';
@@ -22,6 +22,7 @@ export interface Observer {
   persisted(ms: number): void;
   /** A write is durable. */
   wrote(persist: Persist, atMs: number): void;
+  waited(wait: Wait): void;
   /** Called after each step of the core. */
   stepped(): void;
 }
@@ -31,6 +32,7 @@ export type DrivenCore = Pick<
   RaftCore,
   | 'step'
   | 'deadlineMs'
+  | 'electionDeadlineMs'
   | 'currentTerm'
   | 'role'
   | 'leader'
@@ -118,10 +120,14 @@ export class Driver {
 
   receive(arrival: Arrival): void {
     const { message } = arrival;
-    const nowMs = this.parts.clock.nowMs();
+    const { core, clock, observer } = this.parts;
+    const nowMs = clock.nowMs();
+    const dueMs = core.electionDeadlineMs ?? Infinity;
     this.incoming = arrival;
     this.step({ type: 'message', message });
     this.incoming = null;
+    if (dueMs < nowMs && core.electionDeadlineMs !== dueMs)
+      observer.waited({ kind: 'cancelledTimer', fromMs: dueMs, forMs: nowMs - dueMs });
     this.tellDelay(arrival, nowMs);
   }
 
@@ -200,14 +206,18 @@ export class Driver {
   }
 
   private release(sequence: number): void {
-    const nowMs = this.parts.clock.nowMs();
+    const { clock, observer } = this.parts;
+    const nowMs = clock.nowMs();
     for (
       let write = this.unsynced[0];
       write !== undefined && write.persist.sequence <= sequence;
       write = this.unsynced[0]
     ) {
-      this.parts.observer.persisted(nowMs - write.sinceMs);
-      this.parts.observer.wrote(write.persist, nowMs);
+      const { persist, sinceMs } = write;
+      const forMs = nowMs - sinceMs;
+      observer.persisted(forMs);
+      observer.wrote(persist, nowMs);
+      if (persist.hardState !== null) observer.waited({ kind: 'write', fromMs: sinceMs, forMs });
       this.unsynced.shift();
     }
     const left = this.held.findIndex((next) => next.sequence > sequence);

@@ -1,17 +1,20 @@
-import type { ToLab } from '../shared/cluster/control/toLab';
-import { toNodeSchema, type ToNode } from '../shared/cluster/control/toNode';
-import { LabError, messageOf } from '../shared/basics/errors';
-import { PreciseClock } from './clock';
-import { openControl } from './controlChannel';
+import { hostingIn } from '../shared/cluster/control/hosted';
+import type { ToNode } from '../shared/cluster/control/toNode';
+import { LabError } from '../shared/basics/errors';
+import { PreciseClock, SYSTEM_TIME, thrifty } from './clock';
+import { failureOf, openControl, understoodByNode } from './controlChannel';
+import { Instances } from './hosting/instances';
 import { RaftNode } from './node';
 import { measureTimerResolution, setTimerResolution } from './timerResolution';
 import { collectGarbage, quietenV8 } from './v8Housekeeping';
 import { warmUpElection, warmUpClock } from './warmUp';
 
-/** The forked process of one node. It lives as long as its lab. */
+/** The forked process of one node, or the host of that node in many clusters. It lives as long as its lab. */
 
 /** How often it checks that its parent lives, in case the channel's end goes unnoticed. */
 const PARENT_CHECK_MS = 500;
+
+const hosting = hostingIn(process.argv);
 
 let node: RaftNode | null = null;
 let failing = false;
@@ -31,7 +34,7 @@ const { send, sendLast } = control;
 for (const signal of ['SIGINT', 'SIGQUIT'] as const) process.on(signal, () => undefined);
 process.on('uncaughtException', fail);
 
-quietenV8();
+if (hosting === null) quietenV8();
 
 const parent = process.ppid;
 setInterval(() => {
@@ -39,7 +42,8 @@ setInterval(() => {
 }, PARENT_CHECK_MS).unref();
 
 // Before it says that it is ready: a process that is forked ahead has then compiled all that an election runs.
-const clock = new PreciseClock();
+const clock = hosting === null ? new PreciseClock() : new PreciseClock(SYSTEM_TIME, thrifty(hosting.slackMs));
+const instances = hosting && new Instances(clock, hosting.absorbedMs, send);
 warmUpElection();
 getReady().catch(fail);
 
@@ -52,17 +56,12 @@ async function getReady(): Promise<void> {
 }
 
 function receive(data: unknown): void {
-  const parsed = toNodeSchema.safeParse(data);
-  if (!parsed.success) {
-    fail(
-      new LabError(
-        'bad-argument',
-        `The node was sent a message that it does not understand: ${parsed.error.message}`,
-      ),
-    );
-    return;
+  try {
+    if (instances === null) handle(understoodByNode(data));
+    else instances.receive(data);
+  } catch (error) {
+    fail(error);
   }
-  handle(parsed.data);
 }
 
 function handle(message: ToNode): void {
@@ -86,9 +85,7 @@ function exit(reason: LabError | null): void {
 function fail(error: unknown): void {
   if (failing) return;
   failing = true;
-  const code = error instanceof LabError ? error.code : 'node-failed';
-  const failed: ToLab = { type: 'failed', code, message: messageOf(error) };
-  sendLast(failed, () => {
+  sendLast(failureOf(error), () => {
     process.exit(1);
   });
 }

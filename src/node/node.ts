@@ -3,7 +3,7 @@ import type { ClientRequest, NodeConfig, ToNode } from '../shared/cluster/contro
 import { LabError, messageOf, unreachable } from '../shared/basics/errors';
 import type { NodeId } from '../shared/basics/ids';
 import { packAnswers, unpackRequests } from './clientMessages';
-import type { PreciseClock } from './clock';
+import type { HoldableClock } from './clock';
 import { Compaction } from './compaction';
 import { Driver } from './driver';
 import { KeyValueStore } from './kv/store';
@@ -15,7 +15,7 @@ import { readLog } from './readLog';
 import { seededRandom } from './random';
 import { SlowDisk } from './storage/slowDisk';
 import { openMemory, type CompactingStorage } from './storage/storage';
-import { openWal } from './storage/wal';
+import { BLOCKING_IO, openWal } from './storage/wal';
 import { statusOf, TelemetryBatcher } from './telemetry';
 import { WireCodec } from './transport/codec';
 import { LinkConditioner } from './transport/conditioner';
@@ -32,6 +32,8 @@ const DISK_STREAM = 2;
 
 /** What the node needs of its process. */
 export interface NodeHost {
+  /** Whether other nodes run in the same process. */
+  readonly isShared?: boolean;
   readonly send: (message: ToLab) => void;
   /** The node was stopped (null), or cannot go on. */
   readonly exit: (reason: LabError | null) => void;
@@ -44,7 +46,9 @@ interface Running {
   readonly store: KeyValueStore;
   readonly outbound: Outbound;
   readonly telemetry: TelemetryBatcher;
-  readonly housekeeping: V8Housekeeping;
+  readonly compaction: Compaction;
+  /** Null in a shared process, which has no moment without a deadline. */
+  readonly housekeeping: V8Housekeeping | null;
 }
 
 /**
@@ -72,7 +76,7 @@ export class RaftNode {
   constructor(
     private readonly config: NodeConfig,
     private readonly host: NodeHost,
-    private readonly clock: PreciseClock,
+    private readonly clock: HoldableClock,
   ) {
     this.traceEvery = config.traceEvery;
     this.gate = new PauseGate(clock);
@@ -87,6 +91,7 @@ export class RaftNode {
         this.receive(arrival);
       },
       () => this.running?.telemetry.touch(),
+      host.isShared,
     );
     this.disk = new SlowDisk(
       config.persist,
@@ -178,6 +183,9 @@ export class RaftNode {
       case 'requests':
         this.request(unpackRequests(message.requests) ?? notUnderstood());
         return;
+      case 'compact':
+        this.running?.compaction.shorten(this.running.driver.appliedIndex);
+        return;
       case 'readLog':
         if (this.running !== null) {
           const { core, store, driver, telemetry } = this.running;
@@ -195,7 +203,7 @@ export class RaftNode {
   private receive(arrival: Arrival): void {
     if (this.running === null) return;
     this.running.driver.receive(arrival);
-    if (!this.isIdle) this.running.housekeeping.handled(arrival.message);
+    if (!this.isIdle) this.running.housekeeping?.handled(arrival.message);
   }
 
   /** @param atMs a timer like any other, whose lateness is reported; absent: now */
@@ -227,6 +235,7 @@ export class RaftNode {
       path: walPath,
       durability,
       onDurable: disk.written,
+      ...(this.host.isShared === true && { io: BLOCKING_IO }),
       onError: (error) => {
         this.host.exit(error);
       },
@@ -239,6 +248,7 @@ export class RaftNode {
     const { config, clock, codec, conditioner, ports, socket, storage } = this;
     if (this.running !== null || socket === null) return;
     const { id, servers, timing, seed } = config;
+    const { isShared = false } = this.host;
     const core = new RaftCore(
       {
         id,
@@ -270,10 +280,11 @@ export class RaftNode {
     outbound.traceEvery = this.traceEvery;
     const telemetry: TelemetryBatcher = new TelemetryBatcher({
       ...config.reporting,
+      ...(isShared && { hosted: clock }),
       nowMs: () => clock.nowMs(),
       status: () => statusOf(core),
       counters: () => this.counters(outbound),
-      rssBytes: () => process.memoryUsage.rss(),
+      rssBytes: () => (isShared ? 0 : process.memoryUsage.rss()),
       logWrites: new LogWrites({
         appliedIndex: snapshot?.index ?? 0,
         compactedIndex: core.compactedIndex,
@@ -312,17 +323,19 @@ export class RaftNode {
       observer: telemetry,
       answer: this.answer,
     });
-    const housekeeping = new V8Housekeeping(
-      () => clock.nowMs(),
-      () => core.deadlineMs,
-    );
-    this.running = { core, driver, store, outbound, telemetry, housekeeping };
+    const housekeeping = isShared
+      ? null
+      : new V8Housekeeping(
+          () => clock.nowMs(),
+          () => core.deadlineMs,
+        );
+    this.running = { core, driver, store, outbound, telemetry, compaction, housekeeping };
     telemetry.touch();
   }
 
   private request(requests: readonly ClientRequest[]): void {
     if (this.running !== null) {
-      this.running.housekeeping.commandsCame(requests.length);
+      this.running.housekeeping?.commandsCame(requests.length);
       this.running.driver.request(requests);
       return;
     }
@@ -339,12 +352,18 @@ export class RaftNode {
     return { sent, received, conditioned, dropped: { ...dropped } };
   }
 
+  /** The node takes no further step, even if it is paused. Resolves when its port and log are free. */
+  async close(): Promise<void> {
+    this.running?.telemetry.flush();
+    this.running?.telemetry.cancel();
+    this.running = null;
+    await Promise.all([this.storage.close(), this.socket?.close()]);
+  }
+
   private async stop(): Promise<void> {
     if (this.stopped) return;
     this.stopped = true;
-    this.running?.telemetry.flush();
-    this.running = null;
-    await Promise.all([this.storage.close(), this.socket?.close()]);
+    await this.close();
     this.host.exit(null);
   }
 }

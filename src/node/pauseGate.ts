@@ -1,4 +1,4 @@
-import type { PreciseClock } from './clock';
+import type { HoldableClock } from './clock';
 
 /** What a socket's receive buffer would hold. Later datagrams are lost. */
 const MAX_DATAGRAM_BYTES = 4 << 20;
@@ -14,7 +14,7 @@ export class PauseGate {
   #waiting: (() => void)[] | null = null;
   #datagramBytes = 0;
 
-  constructor(private readonly clock: Pick<PreciseClock, 'hold' | 'release'>) {}
+  constructor(private readonly clock: Pick<HoldableClock, 'hold' | 'release'>) {}
 
   pause(): void {
     this.#waiting ??= [];

@@ -1,7 +1,8 @@
-import type { MessageTrace, NodeStatus, Telemetry } from '../shared/cluster/control/toLab';
+import type { MessageTrace, NodeStatus, Telemetry, Wait } from '../shared/cluster/control/toLab';
 import type { Reporting } from '../shared/cluster/control/toNode';
 import type { Fact } from '../shared/cluster/facts';
 import type { LogIndex } from '../shared/basics/ids';
+import type { HoldableClock } from './clock';
 import type { Observer } from './driver';
 import { setFineTimeout } from './fineTimeout';
 import type { LogWrites } from './logWrites';
@@ -14,6 +15,7 @@ const PROMPT: ReadonlySet<Fact['type']> = new Set(['roleChanged', 'leaderRecogni
 const PROMPT_MS = 2;
 /** A timer later than this may spoil a trial, ms. */
 const LATE_MS = 0.1;
+const AWAITED_COMMITS = 2;
 /** Samples of one kind in a batch. Enough for quantiles, whatever the load. */
 const MAX_SAMPLES = 200;
 /** How long a report of an idle node may wait, ms. */
@@ -22,6 +24,8 @@ const IDLE_INTERVAL_MS = 1_000;
 const RSS_INTERVAL_MS = 1_000;
 
 export interface TelemetryParts extends Reporting {
+  /** Of a node that shares its process with others: see `HoldableClock`. */
+  readonly hosted?: Pick<HoldableClock, 'absorbedMs'>;
   readonly nowMs: () => number;
   readonly status: () => NodeStatus;
   readonly counters: () => Omit<Telemetry['counters'], 'rssBytes'>;
@@ -41,7 +45,9 @@ export class TelemetryBatcher implements Observer {
   private persistMs: number[] = [];
   private requestMs: number[] = [];
   private votes: Telemetry['samples']['votes'] = [];
+  private waits: Wait[] = [];
   private lastStatus = '';
+  private awaitedCommits = 0;
   private lastDrops = 0;
   private rss = 0;
   private isIdle = false;
@@ -60,13 +66,29 @@ export class TelemetryBatcher implements Observer {
 
   fact(fact: Fact, atMs: number): void {
     if (this.isIdle && fact.type === 'timerFired' && fact.timer !== 'election') return;
-    this.facts.push({ atMs, fact });
-    if (isLateHeartbeat(fact)) {
-      this.flush();
-      return;
-    }
-    if (cannotWait(fact)) this.reportSoon();
+    const { hosted } = this.parts;
+    // A report has a timer's real lateness, including the part that the node's clock has absorbed.
+    const isAbsorbed = hosted !== undefined && fact.type === 'timerFired';
+    this.facts.push({
+      atMs,
+      fact: isAbsorbed ? { ...fact, lateMs: fact.lateMs + (hosted.absorbedMs ?? 0) } : fact,
+    });
     this.touch();
+    if (hosted !== undefined) {
+      if (this.isAwaited(fact)) queueMicrotask(this.flush);
+    } else if (isLateHeartbeat(fact)) this.flush();
+    else if (cannotWait(fact)) this.reportSoon();
+  }
+
+  /**
+   * Whether a trial waits for this fact of a hosted node: a change of leader, or the first commits after one. The rest can
+   * wait, because a hosted node still reports when it crashes.
+   */
+  private isAwaited({ type }: Fact): boolean {
+    if (type === 'commitAdvanced') return this.awaitedCommits-- > 0;
+    if (type !== 'roleChanged' && type !== 'leaderRecognised') return false;
+    this.awaitedCommits = AWAITED_COMMITS;
+    return true;
   }
 
   trace(trace: MessageTrace): void {
@@ -98,6 +120,12 @@ export class TelemetryBatcher implements Observer {
     this.touch();
   }
 
+  waited(wait: Wait): void {
+    const absorbedMs = wait.kind === 'cancelledTimer' ? (this.parts.hosted?.absorbedMs ?? 0) : 0;
+    if (this.waits.length < MAX_SAMPLES) this.waits.push({ ...wait, forMs: wait.forMs + absorbedMs });
+    this.touch();
+  }
+
   stepped(): void {
     if (this.pending === null && this.statusText() !== this.lastStatus) this.touch();
   }
@@ -119,8 +147,8 @@ export class TelemetryBatcher implements Observer {
     const counters = this.parts.counters();
     const statusChanged = statusText !== this.lastStatus;
     const drops = Object.values(counters.dropped).reduce((sum, count) => sum + count, 0);
-    const { facts, traces, roundTripMs, persistMs, requestMs, votes } = this;
-    const gathered = [facts, traces, roundTripMs, persistMs, requestMs, votes].some(
+    const { facts, traces, roundTripMs, persistMs, requestMs, votes, waits } = this;
+    const gathered = [facts, traces, roundTripMs, persistMs, requestMs, votes, waits].some(
       ({ length }) => length > 0,
     );
     const appliedIndex = this.parts.appliedOnDisk();
@@ -137,6 +165,7 @@ export class TelemetryBatcher implements Observer {
       facts,
       traces,
       ...(log === undefined ? {} : { log }),
+      ...(waits.length === 0 ? {} : { waits }),
       samples: { roundTripMs, persistMs, requestMs, votes },
       counters: { ...counters, rssBytes: this.rssBytes(atMs) },
     });
@@ -148,6 +177,7 @@ export class TelemetryBatcher implements Observer {
     this.persistMs = [];
     this.requestMs = [];
     this.votes = [];
+    this.waits = [];
   };
 
   /** Drops the reports that are planned. */

@@ -27,6 +27,7 @@ const SILENT: Observer = {
   vote: nothing,
   persisted: nothing,
   wrote: nothing,
+  waited: nothing,
   stepped: nothing,
 };
 

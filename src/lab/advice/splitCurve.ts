@@ -1,4 +1,4 @@
-import { splitProbability } from '../statistics/theory';
+import { splitProbability } from '../../shared/cluster/splitProbability';
 
 /** Crashes of one width of the range, and how many of them split votes. */
 export interface SplitCount {

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { MachineDelays } from '../../shared/delays/machineDelays';
 import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
 import { packRequests } from '../../node/clientMessages';
+import type { Hosting } from '../../shared/cluster/control/hosted';
 import type { NodeStatus, Telemetry } from '../../shared/cluster/control/toLab';
 import type { Reporting } from '../../shared/cluster/control/toNode';
 import { longestDelayMs } from '../../shared/delays/delayTail';
@@ -64,6 +65,8 @@ export class Cluster {
   /** Whose members it has; absent: the lab's own nodes. */
   readonly system: MeasuredSystem | undefined;
   readonly whyNoSlowDisk: string | undefined;
+  /** Present where its nodes share processes with those of other clusters. */
+  readonly hosting: Hosting | undefined;
   readonly events = new ClusterEvents();
   readonly safety = new ClusterSafety(this.events);
   readonly membership: ClusterMembership;
@@ -98,6 +101,7 @@ export class Cluster {
     this.#nodeConfigs = new NodeConfigs(this, { seed: options.seed, reporting: this.#reporting });
     this.system = options.spawner.system;
     this.whyNoSlowDisk = options.spawner.whyNoSlowDisk;
+    this.hosting = options.spawner.hosting;
     this.tuning = new Tuning(options.settings, this.system, options.timersHeld);
     this.disks = new Disks(options.dataFolder, this.tuning, options.persist);
     this.membership = new ClusterMembership(serverIds(options.settings.nodes));
@@ -350,7 +354,12 @@ export class Cluster {
     this.requireOpen();
     const node = this.members.require(id);
     const oldPort = node.port;
-    const recovered = await node.listen(() => this.#nodeConfigs.config(node));
+    const listen = (): Promise<Recovered> => node.listen(() => this.#nodeConfigs.config(node));
+    const recovered = await listen().catch((error: unknown) => {
+      // When a host dies, some of its many nodes are always starting. The second attempt gets a new host.
+      if (this.hosting === undefined || this.#stopped) throw error;
+      return listen();
+    });
     if (oldPort !== null && node.port !== oldPort) {
       // A node that is still starting learns all ports when it joins.
       const joined = this.members.present.filter(({ process }) => process !== 'starting');
@@ -400,6 +409,11 @@ export class Cluster {
       const samples = delaySamplesOf(message, resumedMs);
       if (this.tuning.slowdown === 1) this.#monitor.samples(samples);
       this.events.samples(samples);
+    }
+    for (const { kind, fromMs, forMs } of message.waits ?? []) {
+      if (fromMs < resumedMs) continue;
+      const intendedMs = kind === 'write' ? longestDelayMs(this.disks.delayOf(node.id)) : 0;
+      this.events.wait({ node: node.id, kind, fromMs, forMs: Math.max(0, forMs - intendedMs) });
     }
     for (const { atMs, fact } of message.facts) {
       const stamped = { atMs, node: node.id, fact };

@@ -1,5 +1,5 @@
 import type { LabEvent } from '../../shared/cluster/labEvent';
-import type { Answer, MessageTrace } from '../../shared/cluster/control/toLab';
+import type { Answer, MessageTrace, Wait } from '../../shared/cluster/control/toLab';
 import type { LogReport } from '../../shared/cluster/logReport';
 import type { StampedFact } from '../../shared/cluster/facts';
 import type { NodeId } from '../../shared/basics/ids';
@@ -14,6 +14,10 @@ export interface Acknowledgement {
   readonly latencyMs: number;
   /** A read that the load has only for the checks. Reads may be served while nobody can write. */
   readonly forChecks?: boolean;
+}
+
+export interface NodeWait extends Wait {
+  readonly node: NodeId;
 }
 
 /** The subscribers to one kind of event. */
@@ -39,6 +43,7 @@ export class ClusterEvents {
   readonly #facts = new Listeners<StampedFact>();
   readonly #traces = new Listeners<MessageTrace>();
   readonly #samples = new Listeners<DelaySamples>();
+  readonly #waits = new Listeners<NodeWait>();
   readonly #logs = new Listeners<LogReport>();
   readonly #answers = new Listeners<Answer>();
   readonly #changes = new Listeners<NodeId>();
@@ -62,6 +67,11 @@ export class ClusterEvents {
 
   onSamples(listener: (samples: DelaySamples) => void): () => void {
     return this.#samples.add(listener);
+  }
+
+  /** Waits that the machine alone caused: without pauses, and without the delay of a disk that was made slow. */
+  onWait(listener: (wait: NodeWait) => void): () => void {
+    return this.#waits.add(listener);
   }
 
   /** What nodes have written to their logs, and applied. */
@@ -110,6 +120,10 @@ export class ClusterEvents {
 
   samples(samples: DelaySamples): void {
     this.#samples.notify(samples);
+  }
+
+  wait(wait: NodeWait): void {
+    this.#waits.notify(wait);
   }
 
   log(report: LogReport): void {

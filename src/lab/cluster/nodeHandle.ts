@@ -180,6 +180,14 @@ export class NodeHandle {
     await this.#current?.kill();
   }
 
+  /** As `NodeProcess.dropAt`. The node counts as crashed once this resolves. */
+  async dropAt(atMs: number): Promise<number | null> {
+    const life = this.#current;
+    const droppedMs = (await life?.dropAt(atMs)) ?? null;
+    if (life === this.#current && this.#process !== 'starting') this.#crashed();
+    return droppedMs;
+  }
+
   pause(): void {
     this.send({ type: 'pause' });
     this.#process = 'paused';
@@ -204,7 +212,7 @@ export class NodeHandle {
 
   #fork(): NodeProcess {
     return new NodeProcess(
-      this.#spawner.fork(`raft-lab node ${nodeLetter(this.id)}`),
+      this.#spawner.fork(`raft-lab node ${nodeLetter(this.id)}`, this.id),
       `Node ${nodeLetter(this.id)}`,
     );
   }

@@ -93,6 +93,17 @@ export class NodeProcess {
     await this.exited;
   }
 
+  /**
+   * Has the host crash this node at a time (monotonic ms). Resolves when the node has ended: to the time of the crash, or
+   * to null if it ended for another reason.
+   * @throws Error for a node with a process of its own
+   */
+  async dropAt(atMs: number): Promise<number | null> {
+    if (this.#process.dropAt === undefined) throw new Error('only a hosted node can be dropped');
+    this.#killed = true;
+    return await this.#process.dropAt(atMs);
+  }
+
   #receive(raw: unknown): void {
     const parsed = toLabSchema.safeParse(raw);
     if (!parsed.success) {
@@ -143,7 +154,9 @@ export class NodeProcess {
   /** Waits for a value from `subscribe`. @throws LabError `node-failed` when the process ends before */
   #unlessExited<T = void>(subscribe: (resolve: (value: T) => void) => void): Promise<T> {
     return new Promise<T>((resolve, reject) => {
+      let isSettled = false;
       const fail = (): void => {
+        if (isSettled) return;
         reject(
           new LabError(
             'node-failed',
@@ -156,7 +169,10 @@ export class NodeProcess {
         return;
       }
       this.#onExit.push(fail);
-      subscribe(resolve);
+      subscribe((value) => {
+        isSettled = true;
+        resolve(value);
+      });
     });
   }
 }

@@ -85,7 +85,6 @@ export async function measureJob(work: SharedWork, options: MeasureJobOptions): 
         signal,
         dataFolder,
         experiments: [...visits.keys()].map(({ experiment }) => experiment),
-        concurrency: base.concurrency,
         maxClusters: waiting.length,
         onEvent: options.onEvent,
         ...(options.setAlarm && { setAlarm: options.setAlarm }),

@@ -12,23 +12,42 @@ import { asClause, inSeries } from '../../shared/basics/format';
  * over. rules.ts says when they are possible.
  */
 
-/** SIGKILL. Resolves when the process has ended. */
+/** SIGKILL, or the drop of a hosted node's instance. Resolves when the node has ended. */
 export async function crash(cluster: Cluster, id: NodeId): Promise<void> {
   const node = cluster.members.require(id);
   const title = titleOf(cluster, id);
   const wasLeader = cluster.members.leader === id;
   const atMs = monotonicMs();
   const gone = node.kill();
+  reportCrash(cluster, id, { title, wasLeader, atMs });
+  await gone;
+}
+
+/**
+ * Crashes the hosted leader at a time (monotonic ms). Its host keeps the time, so a busy lab does not delay the crash.
+ * @returns the time of the crash; null when the node ended for another reason
+ */
+export async function dropLeaderAt(cluster: Cluster, id: NodeId, dueMs: number): Promise<number | null> {
+  const title = titleOf(cluster, id);
+  const atMs = await cluster.members.require(id).dropAt(dueMs);
+  reportCrash(cluster, id, { title, wasLeader: true, atMs: atMs ?? monotonicMs() });
+  return atMs;
+}
+
+function reportCrash(
+  cluster: Cluster,
+  id: NodeId,
+  { title, wasLeader, atMs }: { title: string; wasLeader: boolean; atMs: number },
+): void {
   cluster.workload.nodeGone(id);
   if (wasLeader) cluster.elections.leaderLost(atMs, 'the crash', id);
   cluster.events.report({
     kind: 'fault',
     node: id,
-    text: `${title} is killed (SIGKILL)`,
+    text: `${title} ${cluster.hosting ? 'crashes (its instance is dropped)' : 'is killed (SIGKILL)'}`,
     marker: `crash ${nodeLetter(id)}`,
     atMs,
   });
-  await gone;
 }
 
 /** Starts a new process with the node's log and port. Resolves when the node takes part. */

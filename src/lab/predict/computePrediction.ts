@@ -12,13 +12,8 @@ import { predictSystem } from './predictSystem';
 import { isOutOfTime, whyTooFew } from './timeBudget';
 import { loadedLeaderCrashes, loadOnlyResetsTimers } from '../simulation/loadedLeaderCrash';
 import { simulateTrials } from '../simulation/simulateTrials';
-import {
-  electionModel,
-  floorDowntimeMs,
-  meanDowntimeMs,
-  splitProbability,
-  theoryAssumptions,
-} from '../statistics/theory';
+import { electionModel, floorDowntimeMs, meanDowntimeMs, theoryAssumptions } from '../statistics/theory';
+import { splitProbability } from '../../shared/cluster/splitProbability';
 import { SummaryBuilder } from '../trial/summary';
 import { plainLoad } from '../../shared/cluster/load';
 

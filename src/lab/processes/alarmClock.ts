@@ -12,6 +12,19 @@ interface Alarm {
 /** The clock is watched without a pause for this long, ms: Node's timers have whole ms and are up to two late. */
 const WATCH_MS = 2.5;
 
+/** Alarms that are about 1 ms late and cost no processor time, for a lab that runs many clusters. */
+export const setPlainAlarm: SetAlarm = (atMs, action) => {
+  const ring = (): void => {
+    const leftMs = atMs - monotonicMs();
+    if (leftMs <= 0) action();
+    else cancel = setFineTimeout(ring, Math.ceil(leftMs));
+  };
+  let cancel = setFineTimeout(ring, Math.ceil(atMs - monotonicMs()));
+  return () => {
+    cancel();
+  };
+};
+
 /**
  * Alarms that are accurate to a few microseconds. The process does nothing else for the last 2.5 ms before an alarm, so
  * they are for rare events. All clusters share one clock, so that no alarm makes another one late.

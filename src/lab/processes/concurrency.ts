@@ -1,5 +1,7 @@
 import { LIGHT_LOAD_PER_SECOND } from '../../shared/experiment/concurrency';
 import type { ClusterSettings } from '../../shared/cluster/settings';
+import type { Experiment } from '../../shared/experiment/experiment';
+import type { TrialRecord } from '../../shared/results/trialRecord';
 
 /** How many clusters of five nodes run on one processor without disturbing each other. */
 const CLUSTERS_PER_CORE = 1;
@@ -16,12 +18,19 @@ export function startingClusters(
   return Math.max(1, Math.min(MOST_CLUSTERS, Math.floor(cores * CLUSTERS_PER_CORE * share)));
 }
 
+/** Decides how many clusters run side by side. */
+export interface Governor {
+  readonly clusters: number;
+  /** Call after each trial. @returns what the user should be told, or null */
+  observe(trial: TrialRecord, experiment: Experiment): string | null;
+}
+
 /** Too many trials are contaminated when 4 of the last 40 are (10%). */
 const WINDOW = 40;
 const TOO_MANY = 4;
 
 /** Lowers the number of clusters by one each time that too many recent trials are contaminated. */
-export class ConcurrencyGovernor {
+export class ConcurrencyGovernor implements Governor {
   #clusters: number;
   readonly #recent: boolean[] = [];
 
@@ -33,14 +42,13 @@ export class ConcurrencyGovernor {
     return this.#clusters;
   }
 
-  /** Call after each trial. True when a cluster must end now. */
-  observe(clean: boolean): boolean {
+  observe({ clean }: Pick<TrialRecord, 'clean'>): string | null {
     this.#recent.push(clean);
     if (this.#recent.length > WINDOW) this.#recent.shift();
     const contaminated = this.#recent.filter((was) => !was).length;
-    if (this.#clusters === 1 || contaminated < TOO_MANY) return false;
+    if (this.#clusters === 1 || contaminated < TOO_MANY) return null;
     this.#clusters -= 1;
     this.#recent.length = 0;
-    return true;
+    return `Too many trials were contaminated: reducing the number of parallel clusters to ${this.#clusters}`;
   }
 }

@@ -61,7 +61,8 @@ export class FaultScheduler {
 
   /** Cancels the faults that are still to come. */
   stop(): void {
-    this.#stop.abort();
+    // Without a reason, each trial would pay for an exception's stack.
+    this.#stop.abort('stopped');
     for (const cancel of this.#cancels) cancel();
   }
 

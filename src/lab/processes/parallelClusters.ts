@@ -1,34 +1,16 @@
-import { availableParallelism } from 'node:os';
+import { setMaxListeners } from 'node:events';
 import { join } from 'node:path';
-import type { LabEvent } from '../../shared/cluster/labEvent';
-import type { Reporting } from '../../shared/cluster/control/toNode';
-import type { Experiment } from '../../shared/experiment/experiment';
+import { removePath } from '../../node/storage/busyFiles';
 import type { ClusterSettings } from '../../shared/cluster/settings';
-import { Cluster } from '../cluster/cluster';
-import { memoryFolderWarning } from '../cluster/dataFolder';
-import type { Spawner } from '../spawn/spawner';
-import { allEnded } from '../basics/wait';
-import { AlarmClock, type SetAlarm } from './alarmClock';
-import { ConcurrencyGovernor, startingClusters } from './concurrency';
+import type { Experiment } from '../../shared/experiment/experiment';
+import type { TrialRecord } from '../../shared/results/trialRecord';
+import type { Cluster } from '../cluster/cluster';
+import type { SetAlarm } from './alarmClock';
+import { placementOf, type PlacementOptions } from './placement';
 
-/** Nodes report quickly, as a trial ends with a report. No window shows their timers. */
-const TRIAL_REPORTING: Reporting = { intervalMs: 4, deadlines: false };
-
-export interface ParallelClustersOptions {
-  readonly spawner: Spawner;
-  /** Has a folder for each cluster's logs. */
-  readonly dataFolder: string;
-  /** How many clusters run side by side; `auto`: as many as the machine can run without late timers. */
-  readonly concurrency: Experiment['concurrency'];
-  readonly nodes: number;
-  /** The greatest load of a cluster; Infinity for a closed one. */
-  readonly clientLoadPerSecond: number;
-  /** There is no work for more clusters than this. */
-  readonly maxClusters: number;
+export interface ParallelClustersOptions extends PlacementOptions {
   /** Its abort ends the work. */
   readonly signal: AbortSignal;
-  /** Reports what went wrong: trials that start over, nodes that died, a cluster that was given up. */
-  readonly onEvent?: (event: LabEvent) => void;
   /** Decides when disturbances happen; absent: one alarm clock for all clusters. */
   readonly setAlarm?: SetAlarm;
 }
@@ -41,9 +23,9 @@ export interface ClusterWorker {
   readonly setAlarm: SetAlarm;
   /** Starts a cluster. @param generation counts a worker's clusters, for the names of their folders */
   start(settings: ClusterSettings, seed: number, generation?: number): Promise<Cluster>;
-  /** Call after each trial. Too many trials that are not clean mean that there are too many clusters. */
-  observe(cluster: Cluster, clean: boolean): void;
-  /** Must this worker end now, because there are too many clusters? */
+  /** Call after each trial, whose delays decide how many clusters run. */
+  observe(trial: TrialRecord, experiment: Experiment): void;
+  /** Must this worker end now? There are too many clusters then, or another worker takes over. */
   shouldEnd(): boolean;
 }
 
@@ -51,85 +33,67 @@ export interface ClusterWorker {
  * Runs several clusters side by side. Resolves when all workers are done, or were stopped. When one fails, the others
  * stop.
  *
- * @param work does one worker's share, and stops the clusters that it has started
+ * @param work does one worker's share, and stops the clusters that it has started. It is also called when no work is left.
  * @throws whatever `work` throws, unless it was stopped
  */
 export async function onParallelClusters(
   options: ParallelClustersOptions,
   work: (worker: ClusterWorker) => Promise<void>,
 ): Promise<void> {
-  const { concurrency, maxClusters, signal } = options;
-  const auto = concurrency === 'auto';
-  const wanted = auto ? startingClusters(availableParallelism(), options) : concurrency;
-  const governor = new ConcurrencyGovernor(Math.min(wanted, maxClusters));
-  const setAlarm = options.setAlarm ?? new AlarmClock().set;
+  const placement = placementOf(options);
+  const { governor } = placement;
   const stop = new AbortController();
-  const stopped = (): boolean => stop.signal.aborted;
-  let tooMany = 0;
-  let hasWarned = false;
-  const warnOfMemory = async ({ events, settings }: Cluster): Promise<void> => {
-    const text = await memoryFolderWarning(options.dataFolder, settings.durability);
-    if (text === null || hasWarned) return;
-    hasWarned = true;
-    events.report({ kind: 'warning', node: null, text, marker: null });
-  };
+  const signal = AbortSignal.any([options.signal, stop.signal]);
+  setMaxListeners(0, signal);
+  const running = new Set<Promise<void>>();
+  /** The workers that have not been told to end. */
+  const staying = new Set<number>();
+  const failures: unknown[] = [];
+  let started = 0;
 
-  const workerOf = (number: number): ClusterWorker => ({
-    number,
-    signal: stop.signal,
-    setAlarm,
-    start: async (settings, seed, generation) => {
-      const name = ['cluster', number + 1, ...(generation === undefined ? [] : [generation])].join('-');
-      const cluster = await Cluster.start({
-        settings,
-        spawner: options.spawner,
-        dataFolder: join(options.dataFolder, name),
-        seed,
-        reporting: TRIAL_REPORTING,
-      });
-      cluster.events.onEvent((event) => {
-        // Each trial that a suspension interrupts reports it.
-        if (event.suspendedMs !== undefined) return;
-        if (event.kind === 'measure' || event.kind === 'warning') options.onEvent?.(event);
-      });
-      await warnOfMemory(cluster);
-      return cluster;
-    },
-    observe: (cluster, clean) => {
-      if (!auto || !governor.observe(clean)) return;
-      tooMany += 1;
-      cluster.events.report({
-        kind: 'measure',
-        node: null,
-        text: `Too many timers were late: reducing the number of parallel clusters to ${governor.clusters}`,
-        marker: null,
-      });
-    },
-    shouldEnd: () => {
-      if (tooMany === 0) return false;
-      tooMany -= 1;
-      return true;
-    },
-  });
+  const wanted = (): number => Math.min(governor.clusters, options.maxClusters);
+  const workerOf = (number: number): ClusterWorker => {
+    let trials = 0;
+    return {
+      number,
+      signal,
+      setAlarm: options.setAlarm ?? placement.setAlarm,
+      start: (settings, seed, generation = 1) =>
+        placement.start(settings, seed, join(folderOf(number), String(generation))),
+      observe: (trial, experiment) => {
+        trials += 1;
+        const text = governor.observe(trial, experiment);
+        if (text !== null) options.onEvent?.({ kind: 'measure', text });
+        // One at a time: clusters that start together would delay the others' timers.
+        if (placement.grows && staying.size < wanted()) addWorker();
+      },
+      shouldEnd: () => {
+        if (staying.size <= wanted() && trials < placement.trialsPerWorker) return false;
+        staying.delete(number);
+        if (staying.size < wanted()) addWorker();
+        return true;
+      },
+    };
+  };
+  const folderOf = (number: number): string => join(options.dataFolder, `cluster-${number + 1}`);
   const run = async (number: number): Promise<void> => {
     try {
-      if (!stopped()) await work(workerOf(number));
+      if (!signal.aborted) await work(workerOf(number));
     } catch (error) {
-      if (stopped()) return;
+      if (!signal.aborted) failures.push(error);
       stop.abort();
-      throw error;
     }
+    staying.delete(number);
+    await removePath(folderOf(number)).catch(() => undefined);
+  };
+  const addWorker = (): void => {
+    staying.add(started);
+    const ended: Promise<void> = run(started++).finally(() => running.delete(ended));
+    running.add(ended);
   };
 
-  const onAbort = (): void => {
-    stop.abort();
-  };
-  signal.addEventListener('abort', onAbort);
-  if (signal.aborted) onAbort();
-  try {
-    const workers = Array.from({ length: governor.clusters }, (_, number) => run(number));
-    await allEnded(workers);
-  } finally {
-    signal.removeEventListener('abort', onAbort);
-  }
+  for (let left = wanted(); left > 0; left -= 1) addWorker();
+  while (running.size > 0) await Promise.all(running);
+  await placement.close();
+  if (failures.length > 0) throw failures[0];
 }

@@ -1,4 +1,3 @@
-import type { LabEvent } from '../../shared/cluster/labEvent';
 import type { MeasurementProgress } from '../../shared/contract/measurement';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { RunSummary } from '../../shared/results/runStatistics';
@@ -13,7 +12,8 @@ import { RunDelays } from './runDelays';
 import { clusterSeed } from './crashSchedule';
 import { SafetyOfRun } from './runSafety';
 import { TrialRunner } from './trialRunner';
-import { mostPerSecond } from '../../shared/cluster/load';
+import type { RunEvent } from './placement';
+import { TrialNumbers } from './trialNumbers';
 
 export interface RunOnNewClustersOptions {
   readonly experiment: Experiment;
@@ -27,7 +27,7 @@ export interface RunOnNewClustersOptions {
   readonly signal: AbortSignal;
   readonly onProgress: (progress: MeasurementProgress) => void;
   /** Reports what went wrong: trials that start over, nodes that died, a cluster that was given up. */
-  readonly onEvent?: (event: LabEvent) => void;
+  readonly onEvent?: (event: RunEvent) => void;
 }
 
 /**
@@ -46,35 +46,33 @@ export async function runOnNewClusters(options: RunOnNewClustersOptions): Promis
   const log = new RunLog(experiment, recorder, onProgress);
   const delays = new RunDelays();
   const safety = new SafetyOfRun();
-  let next = 0;
+  const numbers = new TrialNumbers(experiment.trials, () => log.isEnough);
   const runTrials = async (worker: ClusterWorker): Promise<void> => {
+    if (!numbers.areWanted) return;
     const cluster = await worker.start(experiment.cluster, clusterSeed(experiment.seed, worker.number));
     const clusterDelays = delays.of(cluster);
-    safety.add(cluster);
+    const endChecks = safety.add(cluster);
     try {
       const { runId, originMs } = log;
       const { setAlarm } = worker;
       const runner = new TrialRunner({ cluster, experiment, runId, originMs, setAlarm });
-      while (next < experiment.trials && !log.isEnough && !worker.shouldEnd()) {
-        const trial = next;
-        next += 1;
+      const runTrial = async (trial: number): Promise<void> => {
         const finished = await runner.run(trial, worker.signal);
         clusterDelays.trialEnded(finished.trial.clean);
-        worker.observe(cluster, finished.trial.clean);
+        worker.observe(finished.trial, experiment);
         await log.add([finished]);
-      }
+      };
+      while (!worker.shouldEnd() && (await numbers.withNext(runTrial)));
     } finally {
       clusterDelays.close();
       await cluster.stop();
+      endChecks();
     }
   };
   try {
     log.begin();
-    const { concurrency, cluster, trials } = experiment;
-    const { nodes } = cluster;
-    const clientLoadPerSecond = mostPerSecond(cluster);
     await onParallelClusters(
-      { ...options, dataFolder, concurrency, nodes, clientLoadPerSecond, maxClusters: trials },
+      { ...options, dataFolder, experiments: [experiment], maxClusters: experiment.trials },
       runTrials,
     );
     return await log.end(signal.aborted ? 'stopped' : 'done', null, {

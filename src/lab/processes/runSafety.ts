@@ -14,26 +14,44 @@ interface Checked {
 
 /** What is checked of the clusters of a run while they take part in it. */
 export class SafetyOfRun {
-  readonly #clusters: { readonly safety: Checked; readonly before: SafetyReport }[] = [];
+  readonly #running = new Set<() => RunSafety>();
+  #ended: RunSafety = sumOf([]);
 
-  /** Counts from now on. */
-  add({ safety }: { readonly safety: Checked }): void {
-    this.#clusters.push({ safety, before: safety.report });
+  /** Counts from now on. @returns a function to call when the cluster has stopped, which frees its checker */
+  add({ safety }: { readonly safety: Checked }): () => void {
+    const before = safety.report;
+    const sinceThen = (): RunSafety => between(before, safety.report);
+    this.#running.add(sinceThen);
+    return () => {
+      if (this.#running.delete(sinceThen)) this.#ended = sumOf([this.#ended, sinceThen()]);
+    };
   }
 
   get result(): RunSafety {
-    const parts = this.#clusters.map(({ safety, before }) => ({ before, now: safety.report }));
-    const sum = (of: (report: SafetyReport) => number): number =>
-      parts.reduce((total, { before, now }) => total + of(now) - of(before), 0);
-    const checked = Object.fromEntries(
-      SAFETY_PROPERTIES.map((property) => [property, sum((report) => report.checked[property])]),
-    ) as Record<StandardProperty, number>;
-    return {
-      checked,
-      undecided: sum(({ undecided }) => undecided),
-      violations: parts.flatMap(({ before, now }) => violationsBetween(before, now)),
-    };
+    return sumOf([this.#ended, ...[...this.#running].map((sinceThen) => sinceThen())]);
   }
+}
+
+function between(before: SafetyReport, now: SafetyReport): RunSafety {
+  return {
+    checked: perProperty((property) => now.checked[property] - before.checked[property]),
+    undecided: now.undecided - before.undecided,
+    violations: violationsBetween(before, now),
+  };
+}
+
+function sumOf(parts: readonly RunSafety[]): RunSafety {
+  const sum = (of: (part: RunSafety) => number): number => parts.reduce((total, part) => total + of(part), 0);
+  return {
+    checked: perProperty((property) => sum(({ checked }) => checked[property])),
+    undecided: sum(({ undecided }) => undecided),
+    violations: parts.flatMap(({ violations }) => violations),
+  };
+}
+
+function perProperty(count: (property: StandardProperty) => number): Record<StandardProperty, number> {
+  const counts = SAFETY_PROPERTIES.map((property) => [property, count(property)]);
+  return Object.fromEntries(counts) as Record<StandardProperty, number>;
 }
 
 /** A property whose new violations are all repetitions, or beyond the list's cap, is shown by its last listed one. */

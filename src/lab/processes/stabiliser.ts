@@ -50,11 +50,18 @@ export class Stabiliser {
     );
   }
 
+  /** As `revive`, and a leader tells the nodes at once that it leads. */
+  async restore(signal = new AbortController().signal): Promise<void> {
+    await this.revive(signal);
+    const { leader } = this.#cluster.members;
+    if (leader !== null) this.#cluster.members.send(leader, { type: 'heartbeat' });
+  }
+
   /**
-   * Restarts, resumes and adds again the nodes that take part. A leader tells them at once that it leads.
+   * Restarts, resumes and adds again the nodes that take part.
    * @throws LabError `not-leader` when no leader can complete the membership changes
    */
-  async restore(signal = new AbortController().signal): Promise<void> {
+  async revive(signal: AbortSignal): Promise<void> {
     const { servers } = this.#cluster;
     const isPresent = (id: NodeId): boolean => servers.includes(id);
     await allEnded(
@@ -65,8 +72,6 @@ export class Stabiliser {
       }),
     );
     await this.#addRemoved(signal);
-    const { leader } = this.#cluster.members;
-    if (leader !== null) this.#cluster.members.send(leader, { type: 'heartbeat' });
   }
 
   /** A removal that is still pending may yet take a node away, so it is waited for. */
@@ -111,14 +116,18 @@ export class Stabiliser {
   async #wait(signal: AbortSignal): Promise<Leadership | null> {
     const check = new StabilityCheck(this.#cluster, this.#nodes);
     for (let round = 0; round < ROUNDS; round += 1) {
-      const leadership = await untilFound(
+      const found = await untilFound(
         this.#cluster,
-        () => this.#unlessHandedOver(check.leadership(monotonicMs())),
+        () =>
+          this.#nodes.some((id) => this.#cluster.members.hasDied(id))
+            ? 'died'
+            : this.#unlessHandedOver(check.leadership(monotonicMs())),
         monotonicMs() + this.#patienceMs,
         signal,
       );
-      if (leadership !== null) return leadership;
-      this.#help();
+      if (found === 'died') await this.restore(signal);
+      else if (found === null) this.#help();
+      else return found;
     }
     return null;
   }

@@ -89,6 +89,9 @@ export class TrialAttempt {
         this.facts.push(stamped);
         this.observer.observe(stamped);
       }),
+      cluster.events.onWait((wait) => {
+        this.observer.waited(wait);
+      }),
       cluster.events.onChange(() => {
         if (cluster.membership.revision !== this.#revision) this.faultsChanged();
       }),

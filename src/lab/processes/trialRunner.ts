@@ -34,6 +34,9 @@ const KINDS: Readonly<Record<ExperimentKind, (attempt: TrialAttempt) => Promise<
 /** A run is given up when one trial has started over this often, suspensions apart. */
 const MAX_SPOILED = 25;
 
+/** A node compacts its log between two trials once it has applied this many entries, so restarts do not get slower. */
+const LONG_LOG_ENTRIES = 200;
+
 /** Its times include a time in which the lab did not run. */
 class SuspendedTrial extends SpoiledTrial {}
 
@@ -70,7 +73,7 @@ export class TrialRunner {
     }
     requireEnoughNodes(experiment.kind, cluster.membership.voters.length, participants.length);
     requireBearableLoad(experiment);
-    this.#setup = experimentSetup(experiment);
+    this.#setup = experimentSetup(experiment, cluster.hosting?.absorbedMs);
     this.#stabiliser = new Stabiliser(cluster, participants, experiment.conditions.leader);
     this.#replacements = new ReplacementProcesses(cluster);
   }
@@ -128,6 +131,14 @@ export class TrialRunner {
     await new Stabiliser(cluster, this.#conditions.voters).stabilise(signal);
   }
 
+  #shortenLogs(): void {
+    const { servers, diskLogs, members } = this.#options.cluster;
+    for (const id of servers) {
+      const { appliedIndex, compactedIndex } = diskLogs.of(id);
+      if (appliedIndex - compactedIndex >= LONG_LOG_ENTRIES) members.send(id, { type: 'compact' });
+    }
+  }
+
   /** @throws SuspendedTrial in place of any result or error of work during which the lab was suspended */
   async #whileAwake<T>(signal: AbortSignal, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
     const { events, suspension } = this.#options.cluster;
@@ -155,7 +166,8 @@ export class TrialRunner {
     await this.#conditions.resetDisks();
     await this.#undoRemovals(signal);
     await this.#conditions.resetLinks();
-    await this.#stabiliser.restore(signal);
+    this.#shortenLogs();
+    await this.#stabiliser.revive(signal);
     await this.#conditions.takeDown();
     const attempt = new TrialAttempt({
       cluster,

@@ -81,6 +81,20 @@ export function runAt<T>(setAlarm: SetAlarm, atMs: number, action: () => T, sign
   });
 }
 
+/** @throws the signal's reason when it aborts first; the work goes on then */
+export function unlessAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const aborted = (): void => {
+      reject(toError(signal.reason));
+    };
+    signal.addEventListener('abort', aborted);
+    if (signal.aborted) aborted();
+    void work.then(resolve, reject).finally(() => {
+      signal.removeEventListener('abort', aborted);
+    });
+  });
+}
+
 function toError(reason: unknown): Error {
   return reason instanceof Error ? reason : new Error(String(reason));
 }

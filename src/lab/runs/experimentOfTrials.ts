@@ -6,7 +6,7 @@ import { DEFAULT_SETTINGS, type ClusterSettings } from '../../shared/cluster/set
 import { MAX_CLIENT_LOAD } from '../../shared/cluster/load';
 import { parseDistribution } from '../../shared/delays/distribution';
 import { parsePlaces } from '../../shared/delays/placesText';
-import { experimentSchema, type Experiment, MAX_TRIALS } from '../../shared/experiment/experiment';
+import { crashOf, experimentSchema, type Experiment, MAX_TRIALS } from '../../shared/experiment/experiment';
 import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
@@ -66,9 +66,10 @@ export function experimentOfTrials(file: TrialsFile): RecoveredExperiment {
 
 /** The first column that has another value than the experiment, in words; null where all agree. */
 function contradictionOf(experiment: Experiment, { first, fields }: TrialsFile): string | null {
-  const { cluster, seed, crash, engine, kind } = experiment;
+  const { cluster, seed, engine, kind } = experiment;
+  const crashMode = crashOf(experiment);
   const { latencyLabel: latency } = experimentSetup(experiment);
-  const expected = asWritten({ ...first, ...cluster, latency, seed, crashMode: crash, engine, kind });
+  const expected = asWritten({ ...first, ...cluster, latency, seed, crashMode, engine, kind });
   const differing = [
     ...SAME_IN_A_RUN.map((field) => ({
       name: columnOf(field),
@@ -106,13 +107,13 @@ function fromColumns({ first, fields, name, trials, summary }: TrialsFile): Reco
   if (!fields.has('client_load_per_second') && !valueIn(fields, 'clients')) {
     cluster['clientLoadPerSecond'] = clientLoadOf(first, summary);
   }
-  const { kind, engine, crashMode: crash, seed } = first;
+  const { kind, engine, crashMode, seed } = first;
   const given: Record<string, unknown> = {
     kind,
     name,
     engine,
     cluster,
-    crash,
+    ...(crashMode === 'drop' ? { fast: true } : { crash: crashMode }),
     observeMs: observeMsOf(first),
     seed,
     trials,

@@ -11,7 +11,7 @@ import { formatJson } from './jsonFile';
 import { experimentFileOf, type ExperimentFile } from './runFiles';
 import { writeSummary } from './summaryFile';
 import { writeWhole } from './wholeFile';
-import { rowEndings } from './settingColumns';
+import { rowSettings } from './settingColumns';
 import { TrialWriter } from './trialWriter';
 
 /** What the run's record says of the program that made it. */
@@ -41,7 +41,7 @@ export class RunRecorder {
 
   private constructor(file: ExperimentFile, folder: string, trials: FileHandle, terms: FileHandle) {
     this.runId = file.runId;
-    this.#writer = new TrialWriter(rowEndings(file));
+    this.#writer = new TrialWriter(rowSettings(file));
     this.folder = folder;
     this.#trials = trials;
     this.#terms = terms;

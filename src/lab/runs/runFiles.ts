@@ -143,6 +143,7 @@ export const runSummarySchema = z.object({
     .array(z.object({ type: z.string(), atMs: z.number(), reason: z.string(), trials: z.int() }))
     .readonly()
     .optional(),
+  addedDelayMs: z.number().optional(),
   downtimeIntervals: z.object({ p50: quantileIntervalSchema, p99: quantileIntervalSchema }).optional(),
   runFolder: z.string().nullable(),
   machine: z

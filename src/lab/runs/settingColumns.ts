@@ -3,7 +3,7 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import { nonDefaults } from '../../shared/settings/describe';
 import type { ExperimentFile } from './runFiles';
 
-/** The columns at the end of trials.csv: the run's settings that are no part of a trial's record. */
+/** The columns of trials.csv that hold the run's settings and are no part of a trial's record. */
 
 /** In the column `system`: the lab's own nodes. */
 const OWN_SYSTEM = 'raft-lab';
@@ -64,26 +64,27 @@ function conditionsLabel(experiment: Experiment): string {
   return label.length > MAX_LABEL_LENGTH ? `${label.slice(0, MAX_LABEL_LENGTH - 1)}…` : label;
 }
 
-/** What follows a trial's own fields, from the comma to the line break. */
-export interface RowEndings {
+/** The setting columns of a row, each after a comma. */
+export interface RowSettings {
   /** Of the first row, which alone has the whole experiment: with measured delays that is tens of kilobytes. */
   readonly first: string;
   readonly later: string;
 }
 
-export const WITHOUT_SETTINGS: RowEndings = { first: '\r\n', later: '\r\n' };
+export const WITHOUT_SETTINGS: RowSettings = { first: '', later: '' };
 
 export type RunSettings = Pick<ExperimentFile, 'experiment' | 'versions' | 'unknownSettings'>;
 
 /** Unknown settings are empty fields. */
-export function rowEndings({ experiment, versions, unknownSettings = [] }: RunSettings): RowEndings {
+export function rowSettings({ experiment, versions, unknownSettings = [] }: RunSettings): RowSettings {
   const values = REPEATED_COLUMNS.map(({ path, of }) =>
     unknownSettings.includes(path) ? null : of(experiment),
   );
-  const ending = (json: string | null): string => `,${csvRows([[...values, versions.system ?? null, json]])}`;
+  const fields = (json: string | null): string =>
+    `,${csvRows([[...values, versions.system ?? null, json]]).trimEnd()}`;
   return {
-    first: ending(unknownSettings.length === 0 ? asAsciiJson(experiment) : null),
-    later: ending(null),
+    first: fields(unknownSettings.length === 0 ? asAsciiJson(experiment) : null),
+    later: fields(null),
   };
 }
 

@@ -1,7 +1,7 @@
 import { csvText } from '../../shared/basics/csv';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { CsvBuffer } from './csvBuffer';
-import type { RowEndings } from './settingColumns';
+import type { RowSettings } from './settingColumns';
 
 const TYPICAL_ROW_BYTES = 320;
 
@@ -13,17 +13,17 @@ interface SharedFields {
 }
 
 /**
- * Encodes the rows of one run's trials.csv, in the order of `TRIAL_COLUMNS`. Fields are read by name, which is several
- * times faster than a loop over that table; a test compares the two.
+ * Encodes the rows of one run's trials.csv, in the order of `TRIALS_HEADER`. Fields are read by name, which is several
+ * times faster than a loop over `TRIAL_COLUMNS`; a test compares the two.
  */
 export class TrialWriter {
-  readonly #laterEnding: Buffer;
-  #ending: Buffer;
+  readonly #laterSettings: Buffer;
+  #settings: Buffer;
   #shared: SharedFields | null = null;
 
-  constructor({ first, later }: RowEndings) {
-    this.#ending = Buffer.from(first);
-    this.#laterEnding = Buffer.from(later);
+  constructor({ first, later }: RowSettings) {
+    this.#settings = Buffer.from(first);
+    this.#laterSettings = Buffer.from(later);
   }
 
   /** The next rows of the file. */
@@ -40,8 +40,10 @@ export class TrialWriter {
       writeElection(csv, trial);
       csv.raw(shared.engineAndKind);
       writeOptionalFields(csv, trial);
-      csv.raw(this.#ending);
-      this.#ending = this.#laterEnding;
+      csv.raw(this.#settings);
+      csv.timeField(trial.addedDelayMs);
+      csv.ascii('\r\n');
+      this.#settings = this.#laterSettings;
     }
     return csv.content;
   }

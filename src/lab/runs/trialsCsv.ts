@@ -48,8 +48,16 @@ export function asWritten(trial: TrialRecord): TrialRecord {
 
 const RECORD_COLUMN_NAMES = TRIAL_COLUMNS.map(({ name }) => name);
 
-export const TRIALS_HEADER = csvRows([[...RECORD_COLUMN_NAMES, ...SETTING_COLUMN_NAMES]]);
-/** The header of rows that end `WITHOUT_SETTINGS`. */
+/** Columns that were added after the settings had been released follow them, so that no column changes its place. */
+export const SETTINGS_FROM_COLUMN = RECORD_COLUMN_NAMES.indexOf(columnOf('addedDelayMs'));
+export const TRIALS_COLUMN_NAMES = RECORD_COLUMN_NAMES.toSpliced(
+  SETTINGS_FROM_COLUMN,
+  0,
+  ...SETTING_COLUMN_NAMES,
+);
+
+export const TRIALS_HEADER = csvRows([TRIALS_COLUMN_NAMES]);
+/** The header of rows that are written `WITHOUT_SETTINGS`. */
 export const RECORDS_HEADER = csvRows([RECORD_COLUMN_NAMES]);
 
 /** The fields of the setting columns that are not empty, by column, each with the first line that has it. */

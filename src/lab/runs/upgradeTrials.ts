@@ -1,8 +1,8 @@
 import { TRIAL_COLUMNS } from '../../shared/results/trialColumns';
 import { endOfLineAt } from './csvLines';
 import { readLines } from './readTrials';
-import { rowEndings, type RowEndings, type RunSettings } from './settingColumns';
-import { TrialReader, TRIALS_HEADER } from './trialsCsv';
+import { rowSettings, SETTING_COLUMN_NAMES, type RowSettings, type RunSettings } from './settingColumns';
+import { SETTINGS_FROM_COLUMN, TrialReader, TRIALS_COLUMN_NAMES, TRIALS_HEADER } from './trialsCsv';
 import { TrialWriter } from './trialWriter';
 import { writeWhole } from './wholeFile';
 
@@ -18,7 +18,7 @@ export async function* upgradedRows(path: string, run: RunSettings): AsyncGenera
   let upgrade: Upgrade | null = null;
   for await (const lines of readLines(path)) {
     const start: number = upgrade === null ? endOfLineAt(lines, 0) : 0;
-    upgrade ??= upgradeFrom(lines.slice(0, start), rowEndings(run));
+    upgrade ??= upgradeFrom(lines.slice(0, start), rowSettings(run));
     yield upgrade(lines.slice(start));
   }
 }
@@ -39,28 +39,34 @@ export async function upgradeTrialsFile(path: string, run: RunSettings): Promise
   await writeWhole(path, upgradedTrials(path, run));
 }
 
-function upgradeFrom(header: string, endings: RowEndings): Upgrade {
+function upgradeFrom(header: string, settings: RowSettings): Upgrade {
   if (header === TRIALS_HEADER) return (rows) => rows;
   const names = header.trimEnd().split(',');
-  const missing = TRIAL_COLUMNS.slice(names.length);
-  const isPrefix = names.every((name, at) => name === TRIAL_COLUMNS[at]?.name);
-  if (isPrefix && missing.every(({ mayBeEmpty }) => mayBeEmpty)) return appending(missing.length, endings);
+  if (names.every((name, at) => name === TRIALS_COLUMN_NAMES[at])) {
+    const afterSettings = ','.repeat(TRIAL_COLUMNS.length - SETTINGS_FROM_COLUMN);
+    if (names.length === SETTINGS_FROM_COLUMN + SETTING_COLUMN_NAMES.length)
+      return appending(afterSettings, afterSettings);
+    const missing = TRIAL_COLUMNS.slice(names.length, SETTINGS_FROM_COLUMN);
+    if (names.length <= SETTINGS_FROM_COLUMN && missing.every(({ mayBeEmpty }) => mayBeEmpty)) {
+      const padding = ','.repeat(missing.length);
+      return appending(padding + settings.first + afterSettings, padding + settings.later + afterSettings);
+    }
+  }
   const reader = new TrialReader();
-  const writer = new TrialWriter(endings);
+  const writer = new TrialWriter(settings);
   reader.read(header);
   return (rows) => writer.encode(reader.read(rows));
 }
 
-/** Leaves the existing fields as they are, byte for byte. */
-function appending(emptyFields: number, { first, later }: RowEndings): Upgrade {
-  const padding = ','.repeat(emptyFields);
-  let ending = first;
+/** Appends fields to the first row and to later rows, and leaves the existing fields as they are, byte for byte. */
+function appending(toFirst: string, toLater: string): Upgrade {
+  let fields = toFirst;
   return (rows) => {
     let text = '';
     for (const row of rows.split(/\r?\n/)) {
       if (row === '') continue;
-      text += row + padding + ending;
-      ending = later;
+      text += `${row}${fields}\r\n`;
+      fields = toLater;
     }
     return text;
   };

@@ -1,5 +1,6 @@
 import { fork } from 'node:child_process';
-import type { Spawner } from './spawner';
+import { hostArguments } from '../../shared/cluster/control/hosted';
+import type { ForkedProcess, Spawner } from './spawner';
 
 /**
  * Forks nodes with Node's child_process, from the built node entry (`out/main/node.cjs`).
@@ -9,33 +10,36 @@ import type { Spawner } from './spawner';
  */
 export function childSpawner(nodeEntry: string): Spawner {
   return {
-    fork(name) {
-      const child = fork(nodeEntry, [], {
-        serialization: 'advanced',
-        detached: process.platform !== 'win32',
-        stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
-        execArgv: [`--title=${name}`],
-        env: nodeEnvironment(process.env),
-      });
-      // Writing to a closing channel causes an 'error'. The exit follows, and is handled.
-      child.on('error', ignore);
-      return {
-        pid: child.pid ?? 0,
-        send(message) {
-          if (child.connected) child.send(message, ignore);
-        },
-        onMessage(listener) {
-          child.on('message', listener);
-        },
-        onExit(listener) {
-          child.once('exit', listener);
-          // A process that could not be forked has no 'exit' event.
-          if (child.pid === undefined) setImmediate(listener, null, null);
-        },
-        kill(signal) {
-          child.kill(signal);
-        },
-      };
+    fork: (name) => forkChild(nodeEntry, name, []),
+    forkHost: (name, hosting) => forkChild(nodeEntry, name, hostArguments(hosting)),
+  };
+}
+
+function forkChild(nodeEntry: string, name: string, args: readonly string[]): ForkedProcess<object> {
+  const child = fork(nodeEntry, args, {
+    serialization: 'advanced',
+    detached: process.platform !== 'win32',
+    stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+    execArgv: [`--title=${name}`],
+    env: nodeEnvironment(process.env),
+  });
+  // Writing to a closing channel causes an 'error'. The exit follows, and is handled.
+  child.on('error', ignore);
+  return {
+    pid: child.pid ?? 0,
+    send(message) {
+      if (child.connected) child.send(message, ignore);
+    },
+    onMessage(listener) {
+      child.on('message', listener);
+    },
+    onExit(listener) {
+      child.once('exit', listener);
+      // A process that could not be forked has no 'exit' event.
+      if (child.pid === undefined) setImmediate(listener, null, null);
+    },
+    kill(signal) {
+      child.kill(signal);
     },
   };
 }

@@ -1,18 +1,25 @@
+import type { NodeId } from '../../shared/basics/ids';
+import type { Hosting, ToHost } from '../../shared/cluster/control/hosted';
 import type { ToNode } from '../../shared/cluster/control/toNode';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 
 /** A forked node process: Electron's utilityProcess or Node's child_process. */
-export interface ForkedProcess {
+export interface ForkedProcess<Message = ToNode> {
   /** 0 until the process runs, in Electron. */
   readonly pid: number;
   /** Never throws. Messages to an ended process are lost; its exit is reported. */
-  send(message: ToNode): void;
+  send(message: Message): void;
   /** Messages are unchecked: parse them with `toLabSchema`. */
   onMessage(listener: (message: unknown) => void): void;
   /** Called once, when the process has ended. */
   onExit(listener: (code: number | null, signal: string | null) => void): void;
   /** Sends a signal. Does nothing when the process has ended. */
   kill(signal: NodeJS.Signals): void;
+  /**
+   * Of a hosted node: crashes it at a time (monotonic ms), by its host's clock. Resolves to the time of the crash; to
+   * null when the node ended for another reason.
+   */
+  dropAt?(atMs: number): Promise<number | null>;
 }
 
 /** Forks nodes. A node ends itself when its channel to the lab closes, so no node outlives its lab. */
@@ -21,6 +28,10 @@ export interface Spawner {
   readonly system?: MeasuredSystem;
   /** Absent: the disks of its members can be slowed. */
   readonly whyNoSlowDisk?: string;
+  /** Present where its nodes are instances in shared processes. */
+  readonly hosting?: Hosting;
   /** @param name shown in process lists: "raft-lab node A" */
-  fork(name: string): ForkedProcess;
+  fork(name: string, node: NodeId): ForkedProcess;
+  /** Forks a process that runs many nodes (`NodeHosts`). Absent for other systems. */
+  forkHost?(name: string, hosting: Hosting): ForkedProcess<readonly ToHost[]>;
 }

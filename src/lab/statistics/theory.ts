@@ -2,6 +2,7 @@ import { medianOf } from '../../shared/delays/delayTail';
 import { majorityOf } from '../../shared/basics/ids';
 import { hasEqualLinks, linkDelays, slowestLink, typicalLink } from '../../shared/delays/places';
 import type { ClusterSettings } from '../../shared/cluster/settings';
+import { splitProbability } from '../../shared/cluster/splitProbability';
 import { hasClients } from '../../shared/cluster/load';
 
 /**
@@ -29,28 +30,6 @@ export interface ElectionModel extends TimeoutRange {
 
 /** Above this split probability the formula for the mean is no good any more. */
 const MOST_SPLIT_FOR_MEAN = 0.3;
-
-/**
- * The probability that one term splits its votes: that `c = alive − ⌊n/2⌋ + 1` or more servers time out within one
- * latency of the first, so that too few votes are left for it.
- *
- * @returns null when the live servers are no majority
- */
-export function splitProbability(
-  model: Pick<ElectionModel, 'servers' | 'alive' | 'latencyMs' | 'widthMs'>,
-): number | null {
-  const { servers, alive, latencyMs, widthMs } = model;
-  if (alive < majorityOf(servers)) return null;
-  const tooMany = alive - Math.floor(servers / 2) + 1;
-  if (tooMany > alive) return 0;
-  if (latencyMs >= widthMs) return 1;
-  const share = latencyMs / widthMs;
-  let probability = 0;
-  for (let k = tooMany - 1; k <= alive; k++) {
-    probability += choose(alive, k) * share ** k * (1 - share) ** (alive - k);
-  }
-  return probability;
-}
 
 /** The mean time from the last heartbeat to the first timeout, ms. */
 export function firstTimeoutMeanMs({ alive, minMs, widthMs }: TimeoutRange): number {
@@ -141,10 +120,4 @@ export function theoryAssumptions(settings: ClusterSettings): readonly string[] 
     'a heartbeat shorter than the minimum timeout, without which it gives no downtime estimate',
     'at most 30% split terms, beyond which it gives no mean downtime',
   ];
-}
-
-function choose(n: number, k: number): number {
-  let ways = 1;
-  for (let i = 1; i <= k; i++) ways = (ways * (n - k + i)) / i;
-  return ways;
 }

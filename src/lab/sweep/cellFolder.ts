@@ -14,7 +14,7 @@ import { cutTraces } from '../runs/traces';
 import { writeSummary } from '../runs/summaryFile';
 import { writeWhole } from '../runs/wholeFile';
 import type { FinishedTrial } from '../trial/finishedTrial';
-import { rowEndings } from '../runs/settingColumns';
+import { rowSettings } from '../runs/settingColumns';
 import { TrialWriter } from '../runs/trialWriter';
 import { upgradeTrialsFile } from '../runs/upgradeTrials';
 import { BACKUP_FOLDER } from './sweepFiles';
@@ -47,7 +47,7 @@ export class CellFolder {
       const terms = finished.flatMap((each) => each.terms);
       // Terms first: where a trial's row stands, its terms stand too.
       if (terms.length > 0) await appendFile(this.#of('terms'), encodeTerms(terms));
-      this.#writer ??= new TrialWriter(rowEndings(this.#file));
+      this.#writer ??= new TrialWriter(rowSettings(this.#file));
       await appendFile(this.#of('trials'), this.#writer.encode(finished.map(({ trial }) => trial)));
     });
   }
@@ -79,7 +79,7 @@ export class CellFolder {
     await this.#cut('trials', text.slice(0, text.lastIndexOf('\n') + 1), TRIALS_HEADER);
     if (!text.startsWith(TRIALS_HEADER)) await upgradeTrialsFile(this.#of('trials'), this.#file);
     if (trials.length > 0) {
-      const { later } = rowEndings(this.#file);
+      const { later } = rowSettings(this.#file);
       this.#writer = new TrialWriter({ first: later, later });
     }
     const terms = (await this.#text('terms')) ?? '';

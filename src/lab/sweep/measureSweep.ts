@@ -1,6 +1,6 @@
-import type { LabEvent } from '../../shared/cluster/labEvent';
 import { removeDataFolder } from '../cluster/dataFolder';
 import type { SetAlarm } from '../processes/alarmClock';
+import type { RunEvent } from '../processes/placement';
 import { makeNodeData } from '../runs/nodeData';
 import type { Spawner } from '../spawn/spawner';
 import { CellTraces } from './cellTraces';
@@ -13,7 +13,7 @@ export interface MeasureSweepOptions {
   /** Its abort ends the sweep; what is done is kept. */
   readonly signal: AbortSignal;
   /** Called with problems. */
-  readonly onEvent?: (event: LabEvent) => void;
+  readonly onEvent?: (event: RunEvent) => void;
   /** Whether each trial can be opened as a timeline afterwards, as far as there is room; absent: no. */
   readonly keepTraces?: boolean;
   /** When leaders crash; absent: an alarm clock. */
@@ -52,7 +52,6 @@ export async function measureSweep(log: SweepLog, options: MeasureSweepOptions):
       ...options,
       dataFolder,
       experiments: log.experiments,
-      concurrency: base.concurrency,
       maxClusters: Math.ceil(log.progress.trialsTotal / VISIT_TRIALS),
     });
   } finally {

@@ -8,7 +8,7 @@ import type { ParallelClustersOptions } from '../processes/parallelClusters';
 import { isCausedBySettings, TrialRunner } from '../processes/trialRunner';
 import type { TrialTracing } from '../processes/trialTracing';
 import type { FinishedTrial } from '../trial/finishedTrial';
-import { loadOf, mostPerSecond } from '../../shared/cluster/load';
+import { loadOf } from '../../shared/cluster/load';
 
 /**
  * Trials of a cell's turn: a retune and the rest after it are worth a few, and no cell gets far ahead of the others.
@@ -44,11 +44,6 @@ export interface VisitPlan {
   readonly trace?: (cluster: Cluster, cell: number) => Promise<TrialTracing | null>;
 }
 
-type MeasureVisitsOptions = Omit<ParallelClustersOptions, 'nodes' | 'clientLoadPerSecond'> & {
-  /** All whose trials there may be. */
-  readonly experiments: readonly Experiment[];
-};
-
 /**
  * Measures visit after visit on clusters of real processes made for it. From one to the next a cluster is retuned;
  * another one is started only where the number of nodes or their durability differs. A cell in which no trial can be
@@ -56,16 +51,8 @@ type MeasureVisitsOptions = Omit<ParallelClustersOptions, 'nodes' | 'clientLoadP
  *
  * @throws LabError when clusters cannot be started, and whatever `record` throws
  */
-export async function measureVisits(plan: VisitPlan, options: MeasureVisitsOptions): Promise<void> {
-  const { experiments, ...others } = options;
-  await onParallelClusters(
-    {
-      ...others,
-      nodes: Math.max(...experiments.map(({ cluster }) => cluster.nodes)),
-      clientLoadPerSecond: Math.max(...experiments.map(({ cluster }) => mostPerSecond(cluster))),
-    },
-    (member) => new Share(plan, member).work(),
-  );
+export async function measureVisits(plan: VisitPlan, options: ParallelClustersOptions): Promise<void> {
+  await onParallelClusters(options, (member) => new Share(plan, member).work());
 }
 
 /** Experiments for which this is the same can be done on one cluster. */
@@ -108,7 +95,7 @@ class Share {
       for (let trial = from; trial < to && !plan.isOver(cell); trial += 1) {
         const finished = await runner.run(trial, signal);
         tracing?.add(finished.trial);
-        this.#member.observe(cluster, finished.trial.clean);
+        this.#member.observe(finished.trial, experiment);
         await plan.record(cell, finished);
       }
       await runner.restore();

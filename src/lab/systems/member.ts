@@ -125,6 +125,7 @@ export class Member implements ForkedProcess, RelayedMember {
         return;
       case 'campaign':
       case 'changeServers':
+      case 'compact':
       case 'heartbeat':
       case 'idle':
       case 'readLog':

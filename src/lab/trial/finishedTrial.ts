@@ -1,3 +1,4 @@
+import { crashOf } from '../../shared/experiment/experiment';
 import { NOT_MEASURED } from '../../shared/results/trialColumns';
 import type { TermRecord, TrialRecord } from '../../shared/results/trialRecord';
 import type { NodeId } from '../../shared/basics/ids';
@@ -117,6 +118,7 @@ function recordsOf(
   const terms = termRecords(context, observer, disturbance, untilMs);
   const outcomes = countOutcomes(terms);
   const maxTimerLateMs = observer.maxTimerLateMs(untilMs);
+  const hasSlowWrite = setup.measuresDelay && observer.maxWriteMs(untilMs) > setup.slowWriteMs;
 
   return {
     terms,
@@ -133,7 +135,7 @@ function recordsOf(
       loss: settings.loss,
       preVote: settings.preVote,
       checkQuorum: settings.checkQuorum,
-      crashMode: experiment.crash,
+      crashMode: crashOf(experiment),
       scheduledCrashMs: disturbance.scheduledMs - originMs,
       crashMs: disturbance.happenedMs - originMs,
       detectedMs: onRunAxis(observer.detectedMs(untilMs)),
@@ -151,7 +153,7 @@ function recordsOf(
       noQuorumTerms: outcomes.noQuorum,
       lostTerms: outcomes.lost,
       maxTimerLateMs,
-      clean: maxTimerLateMs <= setup.contaminationThresholdMs,
+      clean: maxTimerLateMs <= setup.contaminationThresholdMs && !hasSlowWrite,
       outcome: ending.outcome,
       firstTermSplit: terms[0]?.outcome === 'split',
       engine: experiment.engine,
@@ -174,6 +176,7 @@ function recordsOf(
       startedOver: context.startedOver ?? 0,
       host: null,
       skippedFaults: context.skipped?.length ? context.skipped.join(' ') : null,
+      addedDelayMs: setup.measuresDelay ? observer.addedDelayMs(untilMs) : null,
     },
   };
 }

@@ -117,12 +117,17 @@ export class SummaryBuilder {
   readonly #sample = new TrialSample();
   /** Undefined while no trial has this column, as in old runs. */
   #startedOver: number | undefined;
+  readonly #addedDelay = { sumMs: 0, trials: 0 };
   readonly #skipped = new SkippedFaultTally();
 
   add(trial: TrialRecord): void {
     this.#all.add(trial);
     if (trial.startedOver !== null) this.#startedOver = (this.#startedOver ?? 0) + trial.startedOver;
     if (trial.skippedFaults !== null) this.#skipped.add(trial.skippedFaults);
+    if (trial.addedDelayMs !== null) {
+      this.#addedDelay.sumMs += trial.addedDelayMs;
+      this.#addedDelay.trials += 1;
+    }
     this.#sample.add(trial);
     if (KIND_TRAITS[trial.kind].elects) this.#rates.add(trial.splitTerms > 0);
     if (trial.clean) this.#clean.add(trial);
@@ -137,12 +142,14 @@ export class SummaryBuilder {
   summary(runFolder: string | null): RunSummary {
     const cleanOnly = this.#clean.statistics();
     const { skipped } = this.#skipped;
+    const added = this.#addedDelay;
     return {
       ...this.#all.statistics(),
       clean: cleanOnly.trials,
       cleanOnly,
       startedOver: this.#startedOver,
       ...(skipped.length > 0 && { skippedFaults: skipped }),
+      ...(added.trials > 0 && { addedDelayMs: added.sumMs / added.trials }),
       downtimeIntervals: this.#all.intervals(),
       runFolder,
     };

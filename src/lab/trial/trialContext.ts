@@ -1,4 +1,4 @@
-import { contaminationThresholdMs } from '../../shared/cluster/contamination';
+import { contaminationThresholdMs, slowWriteMs } from '../../shared/cluster/contamination';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import { distributionLabel } from '../../shared/delays/distribution';
 import { formatPlaces } from '../../shared/delays/placesText';
@@ -26,6 +26,9 @@ export interface ExperimentSetup {
   readonly experiment: Experiment;
   readonly latencyLabel: string;
   readonly contaminationThresholdMs: number;
+  readonly slowWriteMs: number;
+  /** Whether the nodes report the delays that the machine adds. */
+  readonly measuresDelay: boolean;
 }
 
 /** `15`; with places `0.2 a+a+b@a:b=70`. */
@@ -33,13 +36,17 @@ function latencyLabel({ latency, places }: ClusterSettings): string {
   return [distributionLabel(latency), ...(places ? [formatPlaces(places)] : [])].join(' ');
 }
 
-export function experimentSetup(experiment: Experiment): ExperimentSetup {
-  const { cluster, system } = experiment;
+/** @param absorbedMs of hosted nodes: see `Hosting` */
+export function experimentSetup(experiment: Experiment, absorbedMs = 0): ExperimentSetup {
+  const { cluster, engine, system } = experiment;
   return {
     experiment,
     latencyLabel: latencyLabel(cluster),
     // Members of other systems do not tell how late their timers are. The lab's own are no measure: a second election
     // gives them more chances to be late, and the trials left would have too few.
-    contaminationThresholdMs: system === undefined ? contaminationThresholdMs(cluster) : Infinity,
+    contaminationThresholdMs:
+      system === undefined ? Math.max(absorbedMs, contaminationThresholdMs(cluster)) : Infinity,
+    slowWriteMs: slowWriteMs(cluster),
+    measuresDelay: engine === 'processes' && system === undefined,
   };
 }

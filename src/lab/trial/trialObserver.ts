@@ -1,5 +1,6 @@
 import type { StampedFact } from '../../shared/cluster/facts';
 import type { NodeId } from '../../shared/basics/ids';
+import type { NodeWait } from '../cluster/clusterEvents';
 import { TermLedger } from './termLedger';
 import { LeadershipTracker, type Leadership, type Stability } from './leadershipTracker';
 
@@ -27,6 +28,7 @@ export interface Recovery extends Omit<Stability, 'electedMs'> {
 interface FiredTimer {
   readonly node: NodeId;
   readonly atMs: number;
+  readonly deadlineMs: number;
   readonly lateMs: number;
 }
 
@@ -40,6 +42,8 @@ export class TrialObserver {
   readonly #timeouts: FiredTimer[] = [];
   /** Heartbeats before the disturbance. The followers' election timers run from the last of them. */
   readonly #heartbeats: FiredTimer[] = [];
+  /** Null until a real node reports one. */
+  #waits: NodeWait[] | null = null;
   #disturbance: Disturbance | null = null;
   /** The servers for which recovery waits. */
   #live: readonly NodeId[] = [];
@@ -51,7 +55,7 @@ export class TrialObserver {
     this.ledger.observe(stamped);
     const { type } = fact;
     if (type === 'timerFired') {
-      const fired = { node, atMs, lateMs: fact.lateMs };
+      const fired = { node, atMs, deadlineMs: fact.deadlineMs, lateMs: fact.lateMs };
       if (fact.timer === 'election') this.#timeouts.push(fired);
       else if (fact.timer === 'heartbeat' && atMs <= (this.#disturbance?.happenedMs ?? Infinity)) {
         this.#heartbeats.push(fired);
@@ -59,6 +63,10 @@ export class TrialObserver {
     } else if (type === 'leaderRecognised' || (type === 'roleChanged' && fact.role !== 'candidate')) {
       this.#checkRecovery();
     }
+  }
+
+  waited(wait: NodeWait): void {
+    (this.#waits ??= []).push(wait);
   }
 
   disturbed(disturbance: Disturbance): void {
@@ -112,8 +120,8 @@ export class TrialObserver {
   }
 
   /**
-   * The greatest lateness of a timer on which the trial depends, ms: the election timers of live nodes, the old
-   * leader's last heartbeat, and the disturbance itself as far as its lateness matters.
+   * The greatest lateness of a timer on which the trial depends, ms: the election timers of live nodes, whether
+   * they fired or were cancelled when overdue, the old leader's last heartbeat, and the disturbance itself as far as its lateness matters.
    */
   maxTimerLateMs(untilMs: number): number {
     if (this.#disturbance === null) return 0;
@@ -121,7 +129,39 @@ export class TrialObserver {
     let most = Math.max(0, harmfulLateMs, this.#lastHeartbeat()?.lateMs ?? 0);
     for (const timeout of this.#timeouts)
       if (this.#isOfTrial(timeout, untilMs)) most = Math.max(most, timeout.lateMs);
-    return most;
+    if (this.#waits === null) return most;
+    return Math.max(most, ...this.#waitsOfTrial('cancelledTimer', untilMs).map(({ forMs }) => forMs));
+  }
+
+  /** The slowest write of term and vote in the trial, together with the lateness of the timer that caused it, ms. */
+  maxWriteMs(untilMs: number): number {
+    const delays = this.#waitsOfTrial('write', untilMs).map(({ node, fromMs, forMs }) => {
+      const cause = this.#timeouts.find((timeout) => timeout.node === node && timeout.atMs === fromMs);
+      return forMs + (cause === undefined ? 0 : cause.atMs - cause.deadlineMs);
+    });
+    return Math.max(0, ...delays);
+  }
+
+  /**
+   * The lateness of the trial's first election timeout plus that node's next write, ms; null without a timeout. Only the
+   * first counts, so that the figure does not depend on whether the vote was split. Lateness that a hosted node's clock
+   * absorbs delays nothing, and is left out.
+   */
+  addedDelayMs(untilMs: number): number | null {
+    const [first] = this.#timeouts
+      .filter((timeout) => this.#isOfTrial(timeout, untilMs))
+      .sort((a, b) => a.deadlineMs - b.deadlineMs);
+    if (first === undefined) return null;
+    const write = this.#waitsOfTrial('write', untilMs).find(
+      ({ node, fromMs }) => node === first.node && fromMs >= first.atMs,
+    );
+    return first.atMs - first.deadlineMs + (write?.forMs ?? 0);
+  }
+
+  #waitsOfTrial(kind: NodeWait['kind'], untilMs: number): NodeWait[] {
+    return (this.#waits ?? []).filter(
+      (wait) => wait.kind === kind && this.#isOfTrial({ node: wait.node, atMs: wait.fromMs }, untilMs),
+    );
   }
 
   #lastHeartbeat(): FiredTimer | undefined {
@@ -129,7 +169,7 @@ export class TrialObserver {
     return this.#heartbeats.findLast(({ node, atMs }) => node === oldLeader && atMs <= happenedMs);
   }
 
-  #isOfTrial({ node, atMs }: FiredTimer, untilMs: number): boolean {
+  #isOfTrial({ node, atMs }: Pick<FiredTimer, 'node' | 'atMs'>, untilMs: number): boolean {
     const disturbance = this.#disturbance;
     if (disturbance === null || atMs < disturbance.happenedMs || atMs > untilMs) return false;
     return disturbance.live.includes(node) || this.#live.includes(node);

@@ -1,5 +1,6 @@
 import { utilityProcess, type UtilityProcess } from 'electron';
 import type { ForkedProcess, Spawner } from '../../lab/spawn/spawner';
+import { hostArguments } from '../../shared/cluster/control/hosted';
 import type { AppLog } from './appLog';
 
 /**
@@ -7,59 +8,58 @@ import type { AppLog } from './appLog';
  * to run as plain Node.
  */
 export function utilitySpawner(nodeEntry: string, log: Pick<AppLog, 'write'>): Spawner {
-  return {
-    fork(name): ForkedProcess {
-      const child = utilityProcess.fork(nodeEntry, [], {
-        serviceName: name,
-        // A Windows app has no console: 'inherit' would pass a null handle, which aborts the main process.
-        stdio: ['ignore', 'ignore', 'pipe'],
-      });
-      reportErrors(child, (text) => {
-        log.write(`${name}: ${text}`);
-      });
-      // Electron forgets the pid when the process ends.
-      let lastPid = 0;
-      const pidOf = (): number => (lastPid = child.pid ?? lastPid);
-      let gone = false;
-      let doomed = false;
-      child.once('exit', () => {
-        gone = true;
-      });
-      const signal = (name: NodeJS.Signals): void => {
-        if (gone || pidOf() === 0) return;
-        try {
-          process.kill(pidOf(), name);
-        } catch {
-          // It went before we knew; its exit is on its way.
-        }
-      };
-      child.once('spawn', () => {
-        pidOf();
-        if (doomed) signal('SIGKILL');
-      });
-      return {
-        get pid() {
-          return pidOf();
-        },
-        send(message) {
-          if (!gone) child.postMessage(message);
-        },
-        onMessage(listener) {
-          child.on('message', listener);
-        },
-        onExit(listener) {
-          child.once('exit', (code) => {
-            listener(code, null);
-          });
-        },
-        kill(name) {
-          // One that has no pid yet can only be killed once it has.
-          if (name === 'SIGKILL') doomed = true;
-          signal(name);
-        },
-      };
-    },
+  const fork = (name: string, args: string[]): ForkedProcess<object> => {
+    const child = utilityProcess.fork(nodeEntry, args, {
+      serviceName: name,
+      // A Windows app has no console: 'inherit' would pass a null handle, which aborts the main process.
+      stdio: ['ignore', 'ignore', 'pipe'],
+    });
+    reportErrors(child, (text) => {
+      log.write(`${name}: ${text}`);
+    });
+    // Electron forgets the pid when the process ends.
+    let lastPid = 0;
+    const pidOf = (): number => (lastPid = child.pid ?? lastPid);
+    let gone = false;
+    let doomed = false;
+    child.once('exit', () => {
+      gone = true;
+    });
+    const signal = (name: NodeJS.Signals): void => {
+      if (gone || pidOf() === 0) return;
+      try {
+        process.kill(pidOf(), name);
+      } catch {
+        // It went before we knew; its exit is on its way.
+      }
+    };
+    child.once('spawn', () => {
+      pidOf();
+      if (doomed) signal('SIGKILL');
+    });
+    return {
+      get pid() {
+        return pidOf();
+      },
+      send(message) {
+        if (!gone) child.postMessage(message);
+      },
+      onMessage(listener) {
+        child.on('message', listener);
+      },
+      onExit(listener) {
+        child.once('exit', (code) => {
+          listener(code, null);
+        });
+      },
+      kill(name) {
+        // One that has no pid yet can only be killed once it has.
+        if (name === 'SIGKILL') doomed = true;
+        signal(name);
+      },
+    };
   };
+  return { fork: (name) => fork(name, []), forkHost: (name, hosting) => fork(name, hostArguments(hosting)) };
 }
 
 function reportErrors(child: UtilityProcess, report: (text: string) => void): void {

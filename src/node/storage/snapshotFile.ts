@@ -66,6 +66,11 @@ export class SnapshotFile {
     });
     return this.#last;
   }
+
+  /** Resolves when no snapshot is being written, also after a failure. */
+  async idle(): Promise<void> {
+    await this.#last.catch(() => undefined);
+  }
 }
 
 function encodeSnapshot({ index, term, configuration, data }: Snapshot): Buffer[] {

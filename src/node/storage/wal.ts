@@ -3,6 +3,7 @@ import {
   closeSync,
   constants,
   fdatasync,
+  fdatasyncSync,
   fsyncSync,
   ftruncateSync,
   openSync,
@@ -45,6 +46,34 @@ const SYSTEM_IO: WalIo = {
   // Windows lacks it, and on macOS it leaves data in the drive's cache.
   hasDsync: process.platform === 'linux',
 };
+
+/**
+ * Writes on the calling thread. In a process with many nodes, a write that goes to another thread would wait twice more
+ * for a processor.
+ */
+export const BLOCKING_IO: WalIo = {
+  ...SYSTEM_IO,
+  write: (fd, bytes, position, done) => {
+    blocking(() => writeSync(fd, bytes, 0, bytes.length, position), done);
+  },
+  sync: (fd, done) => {
+    blocking(() => {
+      fdatasyncSync(fd);
+      return 0;
+    }, done);
+  },
+};
+
+function blocking(call: () => number, done: (error: Error | null, result: number) => void): void {
+  let result: number;
+  try {
+    result = call();
+  } catch (error) {
+    done(error instanceof Error ? error : new Error(messageOf(error)), 0);
+    return;
+  }
+  done(null, result);
+}
 
 export interface WalOptions {
   readonly path: string;
@@ -167,6 +196,7 @@ class WriteAheadLog implements CompactingStorage {
     if (this.writing) await new Promise<void>((resolve) => (this.whenIdle = resolve));
     this.closed = true;
     if (this.isOpen) closeSync(this.fd);
+    await this.snapshots.idle();
   }
 
   private writeWaiting(): void {

@@ -1,7 +1,8 @@
-import { createHmac, createSecretKey, timingSafeEqual, type KeyObject } from 'node:crypto';
+import { timingSafeEqual } from 'node:crypto';
 import type { DropReason } from '../../shared/cluster/control/toLab';
 import type { NodeId } from '../../shared/basics/ids';
 import { ByteReader, ByteWriter } from '../bytes';
+import { HmacSha256 } from './hmac';
 import {
   bodyBytes,
   HEADER_BYTES,
@@ -28,7 +29,7 @@ export interface ClusterIdentity {
  * (RFC 2104 §5), that only this cluster can make. The header names the recipient, so no other server accepts a copy.
  */
 export class WireCodec {
-  private readonly key: KeyObject;
+  private readonly hmac: HmacSha256;
   private readonly clusterId: number;
 
   constructor(
@@ -36,7 +37,7 @@ export class WireCodec {
     private readonly self: NodeId,
   ) {
     this.clusterId = identity.clusterId;
-    this.key = createSecretKey(identity.key, 'hex');
+    this.hmac = new HmacSha256(Buffer.from(identity.key, 'hex'));
   }
 
   /**
@@ -88,9 +89,6 @@ export class WireCodec {
   }
 
   private tagOf(datagram: Buffer): Buffer {
-    return createHmac('sha256', this.key)
-      .update(datagram.subarray(0, -TAG_BYTES))
-      .digest()
-      .subarray(0, TAG_BYTES);
+    return this.hmac.of(datagram.subarray(0, -TAG_BYTES)).subarray(0, TAG_BYTES);
   }
 }

@@ -21,6 +21,7 @@ export class Inbound {
   /**
    * @param deliver called for each sound message when it is due
    * @param onDrop called for each datagram that is dropped
+   * @param keepsOrder a message that is already due waits for timers and messages that were due before it
    */
   constructor(
     private readonly codec: WireCodec,
@@ -28,6 +29,7 @@ export class Inbound {
     private readonly clock: Clock,
     private readonly deliver: (arrival: Arrival) => void,
     private readonly onDrop: () => void,
+    private readonly keepsOrder = false,
   ) {}
 
   /** Datagrams that arrived, dropped ones included. */
@@ -50,7 +52,7 @@ export class Inbound {
       return;
     }
     const dueMs = result.dueUs / 1000;
-    if (dueMs <= this.clock.nowMs()) this.deliver(result);
+    if (!this.keepsOrder && dueMs <= this.clock.nowMs()) this.deliver(result);
     else
       this.clock.runAbout(dueMs, () => {
         this.deliver(result);

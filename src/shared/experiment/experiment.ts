@@ -25,6 +25,14 @@ export const seedSchema = z.int().min(0).max(MAX_SEED);
 export const crashModeSchema = z.enum(['kill', 'pause']);
 export type CrashMode = z.infer<typeof crashModeSchema>;
 
+/** How a trial's leader crashed: `drop` in a fast experiment, else the experiment's `crash`. */
+export const recordedCrashSchema = z.enum([...crashModeSchema.options, 'drop']);
+export type RecordedCrash = z.infer<typeof recordedCrashSchema>;
+
+export function crashOf({ crash, fast }: Pick<Experiment, 'crash' | 'fast'>): RecordedCrash {
+  return fast === true ? 'drop' : crash;
+}
+
 const concurrencySchema = z.union([z.literal('auto'), z.int().min(1).max(16)]);
 
 export const engineSchema = z.enum(['processes', 'simulation']);
@@ -48,6 +56,8 @@ const experimentFields = z.strictObject({
   conditions: conditionsSchema.default(DEFAULT_CONDITIONS),
   /** How `leader-crash` silences the leader. */
   crash: crashModeSchema.default('kill'),
+  /** Many clusters share one process per node, and a crash drops the node's instance. Absent: false. */
+  fast: z.boolean().optional(),
   /** How long a cut, a pause or an isolation lasts, ms; null for kinds without one. */
   outageMs: z.number().min(1).max(MAX_TRIAL_MS).nullable().default(null),
   /** How long a trial observes the cluster, ms; null for kinds that end with recovery. */
@@ -103,6 +113,8 @@ function* contradictionsIn(fields: Fields): Generator<Contradiction> {
         'base latency, processing delay, timer noise and coarse or drifting clocks need engine: simulation; real nodes support only durable write time, loss bursts and unequal logs',
     };
   }
+  const notFast = fields.fast === true ? whyNotFast(fields) : null;
+  if (notFast !== null) yield { path: ['fast'], message: notFast };
   yield* realLoadIn(fields);
   yield* impossibleLeaderIn(fields);
   yield* unsuitedToSystemIn(fields);
@@ -110,6 +122,21 @@ function* contradictionsIn(fields: Fields): Generator<Contradiction> {
   yield* unequalLogsIn(fields);
   yield* foreignFieldsIn(fields);
   yield* unknownNodesIn(fields);
+}
+
+/** Why an experiment cannot run with `fast`, as part of a sentence; null when it can. */
+export function whyNotFast(
+  experiment: Pick<Fields, 'engine' | 'system' | 'kind' | 'crash' | 'concurrency'>,
+): string | null {
+  const { engine, system, kind, crash, concurrency } = experiment;
+  if (engine === 'simulation') return 'applies to real nodes only; a simulation is faster without it';
+  if (system !== undefined)
+    return `${SYSTEMS[system].name} cannot share a process between clusters, as the built-in nodes can`;
+  if (kind !== 'leader-crash') return `supports only leader-crash; ${kind} needs a process per node`;
+  if (crash === 'pause') return 'crashes a leader by dropping its instance, so the crash cannot be a pause';
+  if (concurrency !== 'auto')
+    return 'chooses the number of clusters by the delay that the machine adds, so concurrency must be auto';
+  return null;
 }
 
 /** What shows how fast a machine is: virtual time knows of none. */

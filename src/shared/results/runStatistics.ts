@@ -78,6 +78,8 @@ export interface RunSummary extends TrialStatistics {
   readonly startedOver?: number | undefined;
   /** Absent where every scheduled fault was possible, or where that was not recorded. */
   readonly skippedFaults?: readonly SkippedFault[] | undefined;
+  /** The mean of the trials' `addedDelayMs`; absent where none has one. */
+  readonly addedDelayMs?: number | undefined;
   /** Absent in what was written down before it was there. */
   readonly downtimeIntervals?: DowntimeIntervals | undefined;
   /** Null until the run has a folder. */

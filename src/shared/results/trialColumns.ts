@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { columnOf } from '../basics/csv';
 import { nodeIdSchema } from '../basics/ids';
-import { crashModeSchema, engineSchema } from '../experiment/experiment';
+import { engineSchema, recordedCrashSchema } from '../experiment/experiment';
 import { experimentKindSchema } from '../experiment/experimentKinds';
 import { SKIPPED_FAULTS_COLUMN } from '../experiment/skippedFaults';
 
 /**
- * The columns of trials.csv that a trial's record has; `lab/runs/settingColumns.ts` has those that follow them. A new one
+ * The columns of trials.csv that a trial's record has; `lab/runs/settingColumns.ts` has the others. A new one
  * needs a default for runs that do not have it, its value in `lab/trial/finishedTrial.ts` and its place in
  * `lab/runs/trialWriter.ts`. docs/files.md describes each column.
  */
@@ -70,7 +70,7 @@ export const trialRecordSchema = z.object({
   loss: z.number(),
   preVote: z.boolean(),
   checkQuorum: z.boolean(),
-  crashMode: crashModeSchema,
+  crashMode: recordedCrashSchema,
   scheduledCrashMs: ms,
   crashMs: ms,
   detectedMs: ms.nullable(),
@@ -108,6 +108,11 @@ export const trialRecordSchema = z.object({
     .regex(SKIPPED_FAULTS_COLUMN, 'faults with their times and reasons, such as remove@350:noLeader')
     .nullable()
     .default(null),
+  /**
+   * Of the built-in nodes: what the machine added between the trial's first election timeout and its vote request, which
+   * is the timer's lateness plus the write of term and vote. In the file, this column follows the settings.
+   */
+  addedDelayMs: msIfMeasured,
 });
 type Row = z.infer<typeof trialRecordSchema>;
 export type TrialField = keyof Row;

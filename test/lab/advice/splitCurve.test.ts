@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SplitCurve } from '../../../src/lab/advice/splitCurve';
-import { splitProbability } from '../../../src/lab/statistics/theory';
+import { splitProbability } from '../../../src/shared/cluster/splitProbability';
 
 const WIDTHS_MS = [5, 10, 20, 50, 70, 100, 150, 200, 300];
 const theory = (widthMs: number, latencyMs: number): number =>

@@ -2,12 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { simulateTrial, simulateTrials, type Simulation } from '../../../src/lab/simulation/simulateTrials';
 import { bootstrapMean } from '../../../src/lab/statistics/bootstrap';
-import {
-  electionModel,
-  floorDowntimeMs,
-  meanDowntimeMs,
-  splitProbability,
-} from '../../../src/lab/statistics/theory';
+import { electionModel, floorDowntimeMs, meanDowntimeMs } from '../../../src/lab/statistics/theory';
+import { splitProbability } from '../../../src/shared/cluster/splitProbability';
 import { SummaryBuilder } from '../../../src/lab/trial/summary';
 import { LabError } from '../../../src/shared/basics/errors';
 import { IDEAL, type Environment } from '../../../src/shared/experiment/environment';

@@ -4,10 +4,10 @@ import {
   firstTimeoutMeanMs,
   floorDowntimeMs,
   meanDowntimeMs,
-  splitProbability,
   theoryAssumptions,
   type ElectionModel,
 } from '../../../src/lab/statistics/theory';
+import { splitProbability } from '../../../src/shared/cluster/splitProbability';
 import { seededRandom } from '../../../src/node/random';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 

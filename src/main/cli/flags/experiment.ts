@@ -22,6 +22,7 @@ import {
   grouped,
   integer,
   text,
+  onOff,
   describeDefault,
   type Flag,
   type Flags,
@@ -107,6 +108,9 @@ export const CELL_FLAGS = {
     trialCap: settingFlag('trialCap', '<ms>'),
   }),
   ...grouped('Run', {
+    fast: onOff(
+      'Run many clusters in one process per node: a crash drops the node’s instance instead of killing its process',
+    ),
     concurrency,
     seed,
     name: text('<text>', 'Name of the result'),
@@ -136,6 +140,7 @@ export function experimentOf(flags: Partial<Values<typeof EXPERIMENT_FLAGS>>): E
     name,
     trials,
     precision: wanted && within(trials ?? DEFAULT_MAX_TRIALS, wanted),
+    ...(flags.fast === true && { fast: true }),
     concurrency: flags.concurrency,
     seed: flags.seed,
   });

@@ -78,6 +78,15 @@ export const messageTraceSchema = z.object({
 });
 export type MessageTrace = z.infer<typeof messageTraceSchema>;
 
+/** A wait that the machine imposed on an election, and that no fact shows. */
+const waitSchema = z.object({
+  /** `write`: of term and vote. `cancelledTimer`: an election timer was due, and a message reset it before it fired. */
+  kind: z.enum(['write', 'cancelledTimer']),
+  fromMs: z.number(),
+  forMs: z.number(),
+});
+export type Wait = z.infer<typeof waitSchema>;
+
 export const telemetrySchema = z.object({
   type: z.literal('telemetry'),
   atMs: z.number(),
@@ -87,6 +96,8 @@ export const telemetrySchema = z.object({
   traces: z.array(messageTraceSchema),
   /** Absent when the log is as it was. */
   log: logNewsSchema.optional(),
+  /** Absent when there were none. */
+  waits: z.array(waitSchema).optional(),
   /** Since the last batch. */
   samples: z.object({
     /** AppendEntries to reply as the leader sees them. */

@@ -1,0 +1,27 @@
+import type { Hosting } from '../../shared/cluster/control/hosted';
+import { delayQuantile } from '../../shared/delays/delayTail';
+import { linkDelays } from '../../shared/delays/places';
+import type { Experiment } from '../../shared/experiment/experiment';
+
+/** A link counts as no faster than this quantile of its delay. */
+const FASTEST_SHARE = 0.01;
+/** Clients and fault schedules keep real time, so a node's clock stays this close to it, ms. */
+const MOST_ABSORBED_MS = 20;
+/** More slack saves little, ms. */
+const MOST_SLACK_MS = 5;
+/** Less slack saves nothing, ms. */
+const LEAST_SLACK_MS = 0.2;
+/** The share of the absorbed lateness that slack may use. The rest is for a busy processor. */
+const SLACK_SHARE = 0.25;
+
+/** What the most demanding of these experiments allows the hosts that they share. */
+export function hostingFor(experiments: readonly Experiment[]): Hosting {
+  const absorbedMs = Math.min(MOST_ABSORBED_MS, ...experiments.map(fastestLinkMs));
+  const slackMs = Math.min(MOST_SLACK_MS, SLACK_SHARE * absorbedMs);
+  return { absorbedMs, slackMs: slackMs < LEAST_SLACK_MS ? 0 : slackMs };
+}
+
+function fastestLinkMs({ cluster, conditions }: Experiment): number {
+  const delays = [...linkDelays(cluster), ...conditions.links.flatMap(({ delay }) => delay ?? [])];
+  return Math.min(...delays.map((delay) => delayQuantile(FASTEST_SHARE, delay)));
+}

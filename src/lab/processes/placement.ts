@@ -1,0 +1,121 @@
+import { availableParallelism } from 'node:os';
+import { nodeLetter } from '../../shared/basics/ids';
+import type { Reporting } from '../../shared/cluster/control/toNode';
+import type { LabEvent } from '../../shared/cluster/labEvent';
+import { mostPerSecond } from '../../shared/cluster/load';
+import type { ClusterSettings } from '../../shared/cluster/settings';
+import type { Experiment } from '../../shared/experiment/experiment';
+import { Cluster } from '../cluster/cluster';
+import { memoryFolderWarning } from '../cluster/dataFolder';
+import { NodeHosts } from '../spawn/nodeHosts';
+import type { Spawner } from '../spawn/spawner';
+import { AlarmClock, setPlainAlarm, type SetAlarm } from './alarmClock';
+import { ConcurrencyGovernor, startingClusters, type Governor } from './concurrency';
+import { DelayGovernor } from './delayGovernor';
+import { hostingFor } from './hosting';
+
+/** Nodes report quickly, as a trial ends with a report. No window shows their timers. */
+const TRIAL_REPORTING: Reporting = { intervalMs: 4, deadlines: false };
+/** Hosted nodes report less often: more clusters make up for a longer trial, and reports are much of its cost. */
+const HOSTED_REPORTING: Reporting = { intervalMs: 100, deadlines: false };
+/** A hosted cluster is replaced after this many trials, so that the lab's memory of it does not grow. */
+const HOSTED_TRIALS = 100;
+
+/** Something that the user should know while trials run. */
+export type RunEvent = Pick<LabEvent, 'kind' | 'text'>;
+
+export interface PlacementOptions {
+  readonly spawner: Spawner;
+  /** Has a folder for each cluster's logs. */
+  readonly dataFolder: string;
+  /** All whose trials there may be. They agree in `fast` and `concurrency`. */
+  readonly experiments: readonly Experiment[];
+  /** There is no work for more clusters than this. */
+  readonly maxClusters: number;
+  /** Reports what went wrong: trials that start over, nodes that died, a cluster that was given up. */
+  readonly onEvent?: (event: RunEvent) => void;
+}
+
+/** Where the nodes of a run's clusters live, and how many clusters there are. */
+export interface Placement {
+  readonly governor: Governor;
+  /** Whether clusters are added while the run goes on. */
+  readonly grows: boolean;
+  readonly trialsPerWorker: number;
+  readonly setAlarm: SetAlarm;
+  start(settings: ClusterSettings, seed: number, dataFolder: string): Promise<Cluster>;
+  /** Call when all clusters have stopped. */
+  close(): Promise<void>;
+}
+
+export function placementOf(options: PlacementOptions): Placement {
+  return options.experiments.some(({ fast }) => fast === true) ? inHosts(options) : inOwnProcesses(options);
+}
+
+function inOwnProcesses(options: PlacementOptions): Placement {
+  const { spawner, experiments, maxClusters, onEvent } = options;
+  const concurrency = experiments[0]?.concurrency ?? 'auto';
+  const heaviest = {
+    nodes: Math.max(...experiments.map(({ cluster }) => cluster.nodes)),
+    clientLoadPerSecond: Math.max(...experiments.map(({ cluster }) => mostPerSecond(cluster))),
+  };
+  return {
+    governor:
+      concurrency === 'auto'
+        ? new ConcurrencyGovernor(Math.min(maxClusters, startingClusters(availableParallelism(), heaviest)))
+        : { clusters: concurrency, observe: () => null },
+    grows: false,
+    trialsPerWorker: Infinity,
+    setAlarm: new AlarmClock().set,
+    start: starter(options, { spawner, reporting: TRIAL_REPORTING }, (event) => {
+      // Each trial that a suspension interrupts reports it.
+      if (event.suspendedMs === undefined) onEvent?.(event);
+    }),
+    close: () => Promise.resolve(),
+  };
+}
+
+function inHosts(options: PlacementOptions): Placement {
+  const warn = onceEach(options);
+  const hosts = new NodeHosts(options.spawner, hostingFor(options.experiments), (node) => {
+    const text = `The process that hosts node ${nodeLetter(node)} died: it is restarted, and unfinished trials are retried.`;
+    options.onEvent?.({ kind: 'warning', text });
+  });
+  return {
+    governor: new DelayGovernor(hosts.hosting.absorbedMs),
+    grows: true,
+    trialsPerWorker: HOSTED_TRIALS,
+    setAlarm: setPlainAlarm,
+    // Retries and skipped faults would flood the terminal. The summary counts them.
+    start: starter(options, { spawner: hosts, reporting: HOSTED_REPORTING }, ({ kind, text }) => {
+      if (kind === 'warning') warn(text);
+    }),
+    close: () => hosts.close(),
+  };
+}
+
+function starter(
+  options: PlacementOptions,
+  nodes: { readonly spawner: Spawner; readonly reporting: Reporting },
+  onProblem: (event: LabEvent) => void,
+): Placement['start'] {
+  const warn = onceEach(options);
+  return async (settings, seed, dataFolder) => {
+    const cluster = await Cluster.start({ ...nodes, settings, seed, dataFolder });
+    cluster.events.onEvent((event) => {
+      if (event.kind === 'measure' || event.kind === 'warning') onProblem(event);
+    });
+    const inMemory = await memoryFolderWarning(options.dataFolder, settings.durability);
+    if (inMemory !== null) warn(inMemory);
+    return cluster;
+  };
+}
+
+/** Many clusters give the same warning. */
+function onceEach({ onEvent }: PlacementOptions): (warning: string) => void {
+  const told = new Set<string>();
+  return (text) => {
+    if (!told.has(text)) onEvent?.({ kind: 'warning', text });
+    told.add(text);
+  };
+}

@@ -1,0 +1,123 @@
+import { toHostSchema, type FromHost } from '../../shared/cluster/control/hosted';
+import type { ToLab } from '../../shared/cluster/control/toLab';
+import type { NodeConfig, ToNode } from '../../shared/cluster/control/toNode';
+import type { Clock } from '../clock';
+import { failureOf, understood, understoodByNode } from '../controlChannel';
+import { RaftNode } from '../node';
+import { InstanceClock } from './instanceClock';
+
+/** A report waits this long for others to share its send, ms. */
+const BATCH_MS = 12;
+
+interface Instance {
+  readonly node: RaftNode;
+  readonly clock: InstanceClock;
+  /** Settles when the node has its socket, or has failed to get one. */
+  readonly listening: Promise<void>;
+}
+
+/** The nodes that one host process runs, each of a different cluster. */
+export class Instances {
+  readonly #running = new Map<number, Instance>();
+  #outbox: FromHost[] = [];
+  #later: NodeJS.Timeout | null = null;
+  #soon: NodeJS.Immediate | null = null;
+
+  constructor(
+    private readonly clock: Clock,
+    private readonly absorbedMs: number,
+    private readonly send: (batch: readonly FromHost[]) => void,
+  ) {}
+
+  /** @throws LabError `bad-argument` for anything but a batch of the lab's messages */
+  receive(batch: unknown): void {
+    const nowMs = this.clock.nowMs();
+    for (const order of understood(toHostSchema, batch)) {
+      const { instance } = order;
+      const message = order.type === 'node' ? understoodByNode(order.message) : null;
+      const dueMs = order.type === 'node' ? nowMs : Math.max(nowMs, order.atMs);
+      const obey = (): void => {
+        if (message === null) this.#end(instance);
+        else this.#handle(instance, message);
+      };
+      // Through the clock, so that nothing overtakes a crash that is already due.
+      this.clock.runAt(dueMs, () => {
+        const own = this.#running.get(instance)?.clock;
+        if (own === undefined) obey();
+        else own.act(dueMs, obey);
+      });
+    }
+  }
+
+  #handle(id: number, message: ToNode): void {
+    try {
+      if (message.type === 'start') this.#start(id, message.config);
+      else this.#running.get(id)?.node.handle(message);
+    } catch (error) {
+      this.#fail(id, error);
+    }
+  }
+
+  #start(id: number, config: NodeConfig): void {
+    const clock = new InstanceClock(this.clock, this.absorbedMs);
+    const node = new RaftNode(
+      config,
+      {
+        isShared: true,
+        send: (message) => {
+          if (this.#running.has(id)) this.#post({ type: 'node', instance: id, message }, isUrgent(message));
+        },
+        exit: (reason) => {
+          if (reason === null) this.#end(id);
+          else this.#fail(id, reason);
+        },
+      },
+      clock,
+    );
+    const listening = node.listen().catch((error: unknown) => {
+      this.#fail(id, error);
+    });
+    this.#running.set(id, { node, clock, listening });
+  }
+
+  #fail(id: number, error: unknown): void {
+    this.#post({ type: 'node', instance: id, message: failureOf(error) }, true);
+    this.#end(id);
+  }
+
+  /** Always answers, also for an instance that never started: the lab waits for the end of each. */
+  #end(id: number): void {
+    const instance = this.#running.get(id);
+    const ended: FromHost = { type: 'ended', instance: id, atMs: (instance?.clock ?? this.clock).nowMs() };
+    instance?.clock.close();
+    const closed = instance?.node.close();
+    this.#running.delete(id);
+    // A node that was still binding gets its socket after the first `close`.
+    const released = Promise.all([closed, instance?.listening]).then(() => instance?.node.close());
+    const report = (): void => {
+      this.#post(ended, false);
+    };
+    released.then(report, report);
+  }
+
+  #post(message: FromHost, isUrgent: boolean): void {
+    this.#outbox.push(message);
+    if (isUrgent) this.#soon ??= setImmediate(this.#flush);
+    else this.#later ??= setTimeout(this.#flush, BATCH_MS);
+  }
+
+  readonly #flush = (): void => {
+    if (this.#soon !== null) clearImmediate(this.#soon);
+    if (this.#later !== null) clearTimeout(this.#later);
+    this.#soon = this.#later = null;
+    const batch = this.#outbox;
+    this.#outbox = [];
+    this.send(batch);
+  };
+}
+
+/** Delaying a report changes no result, unless a client waits for it: an answer, or the news of a leader. */
+function isUrgent(message: ToLab): boolean {
+  if (message.type !== 'telemetry') return message.type === 'answers';
+  return message.facts.some(({ fact }) => fact.type === 'roleChanged' && fact.role === 'leader');
+}

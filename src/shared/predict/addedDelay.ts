@@ -1,0 +1,83 @@
+import { duration } from '../basics/format';
+import { HARMLESS_LATENESS_MS, slowWriteMs } from '../cluster/contamination';
+import { splitProbability } from '../cluster/splitProbability';
+import { medianOf } from '../delays/delayTail';
+import { typicalLink } from '../delays/places';
+import type { Experiment } from '../experiment/experiment';
+import { KIND_TRAITS } from '../experiment/experimentKinds';
+import { participants } from '../experiment/participants';
+import type { RunSummary } from '../results/runStatistics';
+import { unpredicted } from './unpredicted';
+
+/** What a machine adds between an election timeout and its vote request acts as latency, and splits more votes. */
+
+/** A delay distorts a rate when it adds at least one point, and at least a quarter of the rate. */
+const DISTORTING = { absolute: 0.01, relative: 0.25 };
+
+/** The formula's split-vote rate, 0 to 1, where the machine adds so many ms. It takes all links and nodes for alike. */
+export function rateWithDelay(
+  { kind, cluster, conditions, environment }: Experiment,
+  addedMs: number,
+): number {
+  const takingPart = participants(cluster.nodes, conditions).length;
+  const rate = splitProbability({
+    servers: cluster.nodes,
+    alive: kind === 'cold-start' ? takingPart : takingPart - 1,
+    latencyMs: medianOf(typicalLink(cluster)) + medianOf(environment.persist) + addedMs,
+    widthMs: cluster.electionTimeoutMaxMs - cluster.electionTimeoutMinMs,
+  });
+  return rate ?? 0;
+}
+
+export interface AddedDelay {
+  readonly meanMs: number;
+  /** The part of the split-vote rate that the delay causes, 0 to 1; null under conditions that the formula lacks. */
+  readonly splitVoteRate: number | null;
+  /** Whether the result describes the machine more than the range. */
+  readonly tooNarrow: boolean;
+}
+
+/** Null where no delay was recorded, or no split-vote rate is measured. */
+export function addedDelayOf(
+  experiment: Experiment,
+  { addedDelayMs: meanMs }: Pick<RunSummary, 'addedDelayMs'>,
+): AddedDelay | null {
+  const { kind, cluster, conditions } = experiment;
+  if (meanMs === undefined || !KIND_TRAITS[kind].elects) return null;
+  const idealRate = rateWithDelay(experiment, 0);
+  // Sending and waking take time too, which no trial records.
+  const leastMs = Math.max(meanMs, HARMLESS_LATENESS_MS);
+  const distorts =
+    rateWithDelay(experiment, leastMs) - idealRate >=
+    Math.max(DISTORTING.absolute, DISTORTING.relative * idealRate);
+  const isCovered = unpredicted(conditions, cluster.nodes).length === 0;
+  return {
+    meanMs,
+    splitVoteRate: isCovered ? rateWithDelay(experiment, meanMs) - idealRate : null,
+    tooNarrow: distorts || leastMs >= slowWriteMs(cluster),
+  };
+}
+
+/** "0.42 ms per vote request, about 0.3 points of the rate" */
+export function addedDelayInWords({ meanMs, splitVoteRate }: AddedDelay): string {
+  const delay = `${meanMs.toFixed(2)} ms per vote request`;
+  if (splitVoteRate === null) return delay;
+  const points = 100 * splitVoteRate;
+  return `${delay}, ${points < 0.05 ? 'under 0.1' : `about ${points.toFixed(1)}`} points of the rate`;
+}
+
+/** A warning for a range that the machine's own delay distorts; null for any other. */
+export function narrowRangeWarning(
+  experiment: Experiment,
+  measured: Pick<RunSummary, 'addedDelayMs'>,
+): string | null {
+  const added = addedDelayOf(experiment, measured);
+  if (added?.tooNarrow !== true) return null;
+  const { electionTimeoutMinMs, electionTimeoutMaxMs, durability } = experiment.cluster;
+  const isDisk = durability === 'fsync' && added.meanMs > 2 * HARMLESS_LATENESS_MS;
+  return (
+    `${electionTimeoutMinMs}–${electionTimeoutMaxMs} ms is too narrow for this machine to measure: its timers and disk ` +
+    `delay a vote request by about ${duration(Math.max(added.meanMs, HARMLESS_LATENESS_MS))}, so the split-vote rate ` +
+    `describes the machine as well as the range. For the range alone, simulate it${isDisk ? ', or set durability to memory' : ''}.`
+  );
+}
