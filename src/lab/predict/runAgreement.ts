@@ -25,8 +25,8 @@ export type Predict = (
   budgetMs: number,
 ) => Prediction | Promise<Prediction>;
 
-/** Simulated elections to compare with. Chance changes no share of them by more than 0.014. */
-const ELECTIONS = 10_000;
+/** A run is compared with as many simulated elections as it has trials, within these bounds. */
+const ELECTIONS = { least: 10_000, most: 100_000 };
 /** The simulation stops after this time, ms. Big clusters get fewer elections. */
 const BUDGET_MS = 4000;
 const SEED = 1;
@@ -50,8 +50,9 @@ export async function agreementOfRun(run: ComparableRun, predict: Predict): Prom
   const { cluster, system, environment, conditions } = experiment;
   const { leader } = conditions;
   const down = nonParticipants(cluster.nodes, conditions);
+  const elections = Math.min(ELECTIONS.most, Math.max(ELECTIONS.least, trials.length));
   const prediction = await predict(
-    { settings: cluster, system, elections: ELECTIONS, seed: SEED },
+    { settings: cluster, system, elections, seed: SEED },
     {
       settings: cluster,
       measured: machine,
@@ -68,9 +69,11 @@ export async function agreementOfRun(run: ComparableRun, predict: Predict): Prom
   const splitVoteRate = predictedSplitShare(prediction) ?? summary.splitVoteRate.value;
   const against = (measured: readonly TrialRecord[]) =>
     agreementOf(measuredTrials(measured), { downtimesMs, capped, splitVoteRate });
+  const all = against(trials);
+  const cleanTrials = trials.filter(({ clean }) => clean);
   return {
-    all: against(trials),
-    clean: against(trials.filter(({ clean }) => clean)),
+    all,
+    clean: cleanTrials.length === trials.length ? all : against(cleanTrials),
     machine,
     predicted: {
       elections: summary.trials,

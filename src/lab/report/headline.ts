@@ -2,6 +2,7 @@ import { KIND_TRAITS, trialsInWords } from '../../shared/experiment/experimentKi
 import { capitalised, count, duration, percent } from '../../shared/basics/format';
 import { headlinesOfKind, metricsOfRun, type Metric, type MetricId } from '../../shared/results/metrics';
 import { readingParts } from '../../shared/results/metricWords';
+import { adviceOnDifference } from '../../shared/predict/agreement';
 import { whyNotCompared } from '../../shared/predict/unpredicted';
 import { html, type Content, type Markup } from './markup';
 import type { RunReport } from './runReport';
@@ -76,6 +77,7 @@ function inASentence(report: RunReport): Content {
   const { elects } = KIND_TRAITS[file.experiment.kind];
   const many = trialsInWords(file.experiment.kind, summary.trials);
   if (summary.trials === 0) return 'This run has no completed trials.';
+  const advice = agreement && adviceOnDifference(agreement);
   const contaminated = summary.trials - summary.clean;
   return [
     !elects
@@ -86,6 +88,7 @@ function inASentence(report: RunReport): Content {
     agreement === null
       ? [whyNotCompared(file.experiment), ' ']
       : `Compared with ${count(agreement.predicted.elections)} simulated elections of ${modelInWords(file)}, downtime ${agreement.all.downtimeInWords}; split votes ${agreement.all.splitVotesInWords}. `,
+    advice === null ? '' : `${advice} `,
     contaminated === 0
       ? allCleanInWords(file)
       : `${count(contaminated)} of the trials were contaminated by a late timer; results for clean trials only are shown separately below.`,

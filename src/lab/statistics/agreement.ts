@@ -1,34 +1,26 @@
-import type { Agreement, QuantileComparison, Verdict } from '../../shared/predict/agreement';
+import { TOLERANCE, type Agreement, type RateComparison, type Verdict } from '../../shared/predict/agreement';
 import type { Proportion } from '../../shared/basics/estimates';
-import { interval, percent, percentTick } from '../../shared/basics/format';
+import { wilson } from '../../shared/basics/proportion';
+import { downtimeInWords, splitVotesInWords } from './agreementWords';
+import { proportionDifference } from './difference';
+import { compareQuantile, countOf, downtimeExcess, toleranceAt, type Downtimes } from './downtimeExcess';
 import { kolmogorovSmirnov } from './kolmogorovSmirnov';
-import { ascending, quantile, quantileInterval } from '../../shared/basics/quantile';
-
-/** Downtimes of trials. */
-export interface Downtimes {
-  /** Ascending, ms. */
-  readonly downtimesMs: ArrayLike<number>;
-  /** Trials beyond these that hit their time cap: longer than all. */
-  readonly capped: number;
-}
 
 export interface MeasuredTrials extends Downtimes {
   readonly splitVoteRate: Proportion;
 }
 
 export interface PredictedTrials extends Downtimes {
-  /** Between 0 and 1; null when it is not known. */
+  /** Between 0 and 1, with the sampling error of as many elections as there are downtimes; null when not known. */
   readonly splitVoteRate: number | null;
 }
 
-/** With fewer trials than this, only a huge difference would show (the limit is 0.3): no word of agreement then. */
+/** Fewer trials would show only a huge difference, so they are never said to agree. */
 const ENOUGH_TRIALS = 20;
-/** Two intervals of this confidence give their difference at least 95% (Bonferroni). */
-const EACH_INTERVAL = 0.975;
 
-/** Holds measured trials against predicted ones. */
+/** Compares measured trials with simulated ones, allowing for `TOLERANCE` and for the sampling error of both. */
 export function agreementOf(measured: MeasuredTrials, predicted: PredictedTrials): Agreement {
-  const trials = measured.downtimesMs.length + measured.capped;
+  const trials = countOf(measured);
   const compared = kolmogorovSmirnov(measured.downtimesMs, predicted.downtimesMs, {
     a: measured.capped,
     b: predicted.capped,
@@ -40,116 +32,59 @@ export function agreementOf(measured: MeasuredTrials, predicted: PredictedTrials
     measuredShare: compared.at.a,
     predictedShare: compared.at.b,
   };
-  const verdict = verdictOf(ks === null || ks.distance <= ks.limit, ks === null ? 0 : trials);
+  // Each split vote lengthens a downtime, so a tolerated difference in their rate must be tolerated here too.
+  const shareTolerance = rateTolerance(predicted.splitVoteRate ?? 0);
+  const excess = ks && downtimeExcess(measured, predicted, shareTolerance);
   const p50 = compareQuantile(measured, predicted, 0.5);
-  const p99 = compareQuantile(measured, predicted, 0.99);
-  const rate = measured.splitVoteRate;
-  const split = {
-    verdict: verdictOf(
-      contains(rate, predicted.splitVoteRate),
-      predicted.splitVoteRate === null ? 0 : rate.n,
-    ),
-    measured: rate,
-    predicted: predicted.splitVoteRate,
-  };
-  return {
-    verdict,
+  const downtime = {
+    verdict: verdictOf(excess !== null, ks === null ? 0 : trials),
+    direction: excess?.direction ?? null,
+    toleranceMs: p50.predictedMs === null ? null : toleranceAt(p50.predictedMs),
     trials,
     ks,
     p50,
-    p99,
-    splitVoteRate: split,
-    downtimeInWords: downtimeInWords(verdict, trials, ks, { p50, p99 }),
-    splitVotesInWords: splitVotesInWords(split),
+    p99: compareQuantile(measured, predicted, 0.99),
+  };
+  const splitVoteRate = compareRates(measured.splitVoteRate, predicted);
+  return {
+    ...downtime,
+    splitVoteRate,
+    downtimeInWords: downtimeInWords(downtime, excess),
+    splitVotesInWords: splitVotesInWords(splitVoteRate),
   };
 }
 
-/** A difference that shows is one, however few the trials; that none shows means something only with enough of them. */
-function verdictOf(noneShows: boolean, trials: number): Verdict {
-  if (!noneShows) return 'differs';
+function verdictOf(differs: boolean, trials: number): Verdict {
+  if (differs) return 'differs';
   return trials < ENOUGH_TRIALS ? 'too-few' : 'agrees';
 }
 
-function contains({ low, high }: Proportion, predicted: number | null): boolean {
-  return predicted === null || (low <= predicted && predicted <= high);
+function rateTolerance(predictedRate: number): number {
+  const { share, least } = TOLERANCE.splitVotes;
+  return Math.max(least, share * Math.min(predictedRate, 1 - predictedRate));
 }
 
-function compareQuantile(measured: Downtimes, predicted: Downtimes, p: number): QuantileComparison {
-  const ours = ascending(measured.downtimesMs);
-  const theirs = ascending(predicted.downtimesMs);
-  const measuredMs = quantile(ours, p, measured.capped);
-  const predictedMs = quantile(theirs, p, predicted.capped);
-  const ourInterval = quantileInterval(ours, p, measured.capped, EACH_INTERVAL);
-  const theirInterval = quantileInterval(theirs, p, predicted.capped, EACH_INTERVAL);
+function compareRates(measured: Proportion, prediction: PredictedTrials): RateComparison {
+  const predicted = prediction.splitVoteRate;
+  const unknown = { verdict: 'too-few', measured, predicted, difference: null } as const;
+  if (predicted === null) return unknown;
+  const elections = countOf(prediction);
+  const { value, low, high } = proportionDifference(
+    withContinuityCorrection(measured),
+    wilson(predicted * elections, elections),
+  );
+  if (value === null || low === null || high === null) return unknown;
+  const tolerance = rateTolerance(predicted);
+  const verdict = verdictOf(low > tolerance || high < -tolerance, measured.n);
+  return { verdict, measured, predicted, difference: { value, low, high, tolerance } };
+}
+
+/** Wilson's plain interval is too narrow for a handful of split votes, and would raise false alarms in short runs. */
+function withContinuityCorrection(rate: Proportion): Proportion {
+  const { successes, n } = rate;
   return {
-    measuredMs,
-    predictedMs,
-    differenceMs: difference(measuredMs, predictedMs),
-    lowMs: difference(ourInterval.low, theirInterval.high),
-    highMs: difference(ourInterval.high, theirInterval.low),
+    ...rate,
+    low: wilson(Math.max(0, successes - 0.5), n).low,
+    high: wilson(Math.min(n, successes + 0.5), n).high,
   };
-}
-
-function difference(a: number | null, b: number | null): number | null {
-  return a === null || b === null ? null : a - b;
-}
-
-function downtimeInWords(
-  verdict: Verdict,
-  trials: number,
-  ks: Agreement['ks'],
-  quantiles: Readonly<Record<'p50' | 'p99', QuantileComparison>>,
-): string {
-  if (ks === null) return trials === 0 ? 'no trials to compare' : 'no prediction to compare with';
-  const numbers = `KS ${ks.distance.toFixed(2)}, limit ${ks.limit.toFixed(2)} at n = ${trials}`;
-  switch (verdict) {
-    case 'agrees':
-      return `agrees (${numbers})`;
-    case 'too-few':
-      return `too few trials to tell (${numbers})`;
-    case 'differs':
-      return `differs (${numbers}): ${largestDifference(quantiles) ?? whereItIsGreatest(ks)}`;
-  }
-}
-
-/** The greater of the differences that chance does not explain; null when there is none at these quantiles. */
-function largestDifference(quantiles: Readonly<Record<'p50' | 'p99', QuantileComparison>>): string | null {
-  const [greatest] = (['p50', 'p99'] as const)
-    .map((name) => ({ name, ...quantiles[name] }))
-    .filter(({ lowMs, highMs }) => (lowMs !== null && lowMs > 0) || (highMs !== null && highMs < 0))
-    .sort((a, b) => Math.abs(b.differenceMs ?? Infinity) - Math.abs(a.differenceMs ?? Infinity));
-  if (greatest === undefined) return null;
-  const { name, differenceMs, lowMs, highMs } = greatest;
-  const slower = lowMs !== null && lowMs > 0;
-  const [least, most] = slower ? [lowMs, highMs] : [difference(0, highMs), difference(0, lowMs)];
-  const by = differenceMs === null ? `at least ${inMs(least)}` : inMs(Math.abs(differenceMs));
-  const range =
-    least === null || differenceMs === null
-      ? ''
-      : most === null
-        ? ` (at least ${inMs(least)})`
-        : ` (95% CI ${Number(least.toPrecision(3))} to ${inMs(most)})`;
-  return `the cluster is ${slower ? 'slower' : 'faster'} than the model by ${by} at ${name}${range}`;
-}
-
-function whereItIsGreatest({ atMs, measuredShare, predictedShare }: NonNullable<Agreement['ks']>): string {
-  return `${percentTick(measuredShare)} take at most ${inMs(atMs)}, vs ${percentTick(predictedShare)} in the model`;
-}
-
-function splitVotesInWords({ verdict, measured, predicted }: Agreement['splitVoteRate']): string {
-  if (predicted === null) return 'no prediction to compare with';
-  if (measured.n === 0) return 'no trials to compare';
-  const range = `${interval(measured)}, n = ${measured.n}`;
-  switch (verdict) {
-    case 'agrees':
-      return `agree (${percent(predicted)} predicted, within ${range})`;
-    case 'too-few':
-      return `too few trials to tell (${percent(predicted)} predicted; ${range})`;
-    case 'differs':
-      return `differ: ${percent(predicted)} predicted, ${range} measured`;
-  }
-}
-
-function inMs(ms: number | null): string {
-  return ms === null ? 'n/a' : `${Number(ms.toPrecision(3))} ms`;
 }

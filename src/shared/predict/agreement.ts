@@ -21,6 +21,17 @@ export function likelySplitShare(simulated: Proportion | undefined, theory: numb
   return simulated !== undefined && simulated.successes > 0 ? simulated.value : theory;
 }
 
+/**
+ * Differences up to these sizes count as agreement. The model is known to be off by about 2 ms of downtime and a few
+ * tenths of a point of split votes, which any run of some thousand trials would otherwise report.
+ */
+export const TOLERANCE = {
+  /** A share of the predicted downtime, and the least tolerance in ms. */
+  downtime: { share: 0.05, leastMs: 2 },
+  /** A share of the predicted rate or of its complement, whichever is smaller, and the least tolerance. */
+  splitVotes: { share: 0.1, least: 0.01 },
+} as const;
+
 /** One quantile of downtime, measured and predicted. Null where it is not known, as in a censored tail. */
 export interface QuantileComparison {
   readonly measuredMs: number | null;
@@ -32,15 +43,23 @@ export interface QuantileComparison {
   readonly highMs: number | null;
 }
 
-/** `agrees`: the distance stays below its limit · `too-few`: no difference short of a huge one would show. */
+/**
+ * `differs`: a difference exceeds the tolerance by more than the sampling error of measurement and prediction.
+ * `agrees`: none does. `too-few`: none does, but so few trials would show only a huge one.
+ */
 export type Verdict = 'agrees' | 'differs' | 'too-few';
 
 /** Downtimes and split votes of one set of trials against a prediction. */
 export interface Agreement {
+  /** The verdict on downtimes. */
   readonly verdict: Verdict;
+  /** Whether the cluster is slower or faster than the model; null unless downtimes differ. */
+  readonly direction: 'slower' | 'faster' | null;
+  /** The tolerance at the predicted median, ms; null where that median is unknown. */
+  readonly toleranceMs: number | null;
   /** Capped ones included: they count as longer than everything. */
   readonly trials: number;
-  /** Two-sample Kolmogorov–Smirnov; null without trials. */
+  /** Two-sample Kolmogorov–Smirnov, which has no tolerance and does not decide the verdict; null without trials. */
   readonly ks: {
     readonly distance: number;
     /** Exceeded by chance one time in twenty. */
@@ -52,16 +71,25 @@ export interface Agreement {
   } | null;
   readonly p50: QuantileComparison;
   readonly p99: QuantileComparison;
-  /** `agrees`: the measured 95% interval contains the prediction. */
-  readonly splitVoteRate: {
-    readonly verdict: Verdict;
-    readonly measured: Proportion;
-    readonly predicted: number | null;
-  };
-  /** The verdict on downtimes in words: "agrees (KS 0.05, limit 0.14 at n = 100)". */
+  readonly splitVoteRate: RateComparison;
+  /** The verdict on downtimes in words: "agrees: p50 −2.1 ms (95% CI −4.6 to +0.4, tolerance ±11 ms)". */
   readonly downtimeInWords: string;
   /** The verdict on split votes in words. */
   readonly splitVotesInWords: string;
+}
+
+/** The split-vote rate, measured and predicted. All numbers are shares, not percentage points. */
+export interface RateComparison {
+  readonly verdict: Verdict;
+  readonly measured: Proportion;
+  readonly predicted: number | null;
+  /** Measured − predicted, with its 95% interval; null without trials or without a prediction. */
+  readonly difference: {
+    readonly value: number;
+    readonly low: number;
+    readonly high: number;
+    readonly tolerance: number;
+  } | null;
 }
 
 /** A run beside what is predicted for it. */
@@ -81,12 +109,18 @@ export interface RunAgreement {
   };
 }
 
-/** Why clean trials that beat the model may say nothing about it; null where they do not, or all are clean. */
-export function cleanTrialsCaveat({ all, clean }: Pick<RunAgreement, 'all' | 'clean'>): string | null {
-  const { ks, splitVoteRate: splits } = clean;
-  const isFaster = clean.verdict === 'differs' && ks !== null && ks.measuredShare > ks.predictedShare;
-  const splitsLess = splits.verdict === 'differs' && splits.measured.high < (splits.predicted ?? 0);
-  return (isFaster || splitsLess) && clean.trials < all.trials
-    ? 'Clean trials can look better than the model, because trials with more terms are contaminated more often.'
-    : null;
+/** What to do about a difference, in sentences; null where nothing differs. */
+export function adviceOnDifference({ all, clean }: Pick<RunAgreement, 'all' | 'clean'>): string | null {
+  if (!differs(all) && !differs(clean)) return null;
+  if (clean.verdict === 'agrees' && !differs(clean))
+    return 'The clean trials agree with the model, so the contaminated ones cause the difference. Measure again on a less busy machine.';
+  const splitsLess =
+    clean.splitVoteRate.verdict === 'differs' && (clean.splitVoteRate.difference?.value ?? 0) < 0;
+  if ((clean.direction === 'faster' || splitsLess) && clean.trials < all.trials)
+    return 'Clean trials can look better than the model, because trials with more terms are contaminated more often. Use the figures for all trials, or measure again on a less busy machine.';
+  return 'For this machine, use the measured figures. If the difference remains with other programs closed, the model does not fit these settings.';
+}
+
+function differs({ verdict, splitVoteRate }: Agreement): boolean {
+  return verdict === 'differs' || splitVoteRate.verdict === 'differs';
 }

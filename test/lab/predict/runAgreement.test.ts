@@ -4,6 +4,7 @@ import { agreementOfRun, type ComparableRun } from '../../../src/lab/predict/run
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { experimentSchema, type Experiment } from '../../../src/shared/experiment/experiment';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
+import { adviceOnDifference } from '../../../src/shared/predict/agreement';
 import { CAPPED, trialWith } from '../trial/trials';
 
 const settings = { ...DEFAULT_SETTINGS, latency: { kind: 'fixed', ms: 15 } } as const;
@@ -38,10 +39,12 @@ const agreement = (run: ComparableRun) =>
 describe('a run beside its prediction', () => {
   it('agrees with the same core on the same machine, in downtimes and in split votes', async () => {
     const compared = await agreement(runOf(1000));
-    expect(compared!.all.downtimeInWords).toMatch(/^agrees \(KS 0\.0\d, limit 0\.05 at n = 1000\)$/);
+    expect(compared!.all.downtimeInWords).toMatch(/^agrees: p50 /);
+    expect(compared!.all.ks!.distance).toBeLessThan(compared!.all.ks!.limit);
     // Both rates are of samples: three standard deviations of their difference.
     const { measured, predicted } = compared!.all.splitVoteRate;
     expect(Math.abs(measured.value! - predicted!)).toBeLessThan(0.035);
+    expect(adviceOnDifference(compared!)).toBeNull();
     expect(compared!.machine).toEqual(MACHINE);
     expect(compared!.predicted.elections).toBe(2000);
     expect(compared!.predicted.downtimesMs).toHaveLength(1000);
@@ -52,7 +55,8 @@ describe('a run beside its prediction', () => {
 
   it('differs when the disk was slower than it was measured to be', async () => {
     const compared = await agreement(runOf(1000, { persist: { kind: 'fixed', ms: 12 } }));
-    expect(compared!.all.downtimeInWords).toMatch(/the cluster is slower than the model by/);
+    expect(compared!.all.downtimeInWords).toMatch(/^differs, slower than the model: p50 /);
+    expect(adviceOnDifference(compared!)).toMatch(/^For this machine, use the measured figures/);
   });
 
   it('is compared for clean trials apart', async () => {
@@ -63,6 +67,19 @@ describe('a run beside its prediction', () => {
     const compared = await agreement({ ...run, trials });
     expect([compared!.all.verdict, compared!.all.trials]).toEqual(['differs', 200]);
     expect([compared!.clean.verdict, compared!.clean.trials]).toEqual(['agrees', 150]);
+    expect(adviceOnDifference(compared!)).toMatch(/^The clean trials agree with the model/);
+  });
+
+  it('asks for as many simulated elections as the run has trials, and at least 10,000', async () => {
+    const run = runOf(1);
+    const asked: number[] = [];
+    for (const length of [100, 30_000]) {
+      await agreementOfRun({ ...run, trials: Array.from({ length }, () => run.trials[0]!) }, (request) => {
+        asked.push(request.elections);
+        return computePrediction({ ...request, elections: 0 }, null);
+      });
+    }
+    expect(asked).toEqual([10_000, 30_000]);
   });
 
   it('counts capped trials as longer than everything', async () => {

@@ -20,55 +20,80 @@ function measured(n: number, seed: number, laterMs = 0, capped = 0): MeasuredTri
 }
 
 describe('measured downtimes beside predicted ones', () => {
-  it('agree when chance explains their distance, said with it, its limit and n', () => {
-    const { verdict, downtimeInWords } = agreementOf(measured(100, 2), PREDICTED);
+  it('agree within the tolerance, although the Kolmogorov–Smirnov test tells them apart', () => {
+    const { verdict, ks, downtimeInWords } = agreementOf(measured(10_000, 2, 5), PREDICTED);
+    expect(ks!.distance).toBeGreaterThan(ks!.limit);
     expect(verdict).toBe('agrees');
-    expect(downtimeInWords).toMatch(/^agrees \(KS 0\.\d\d, limit 0\.14 at n = 100\)$/);
-  });
-
-  it('differ by so many ms at the quantile where it is most, with its interval', () => {
-    const { verdict, p50, downtimeInWords } = agreementOf(measured(400, 3, 12), PREDICTED);
-    expect(verdict).toBe('differs');
-    expect(p50.differenceMs).toBeGreaterThan(4);
-    expect(p50.lowMs).toBeLessThan(12);
-    expect(p50.highMs).toBeGreaterThan(12);
     expect(downtimeInWords).toMatch(
-      /^differs \(KS 0\.\d\d, limit 0\.07 at n = 400\): the cluster is slower than the model by [\d.]+ ms at p(50|99) \(/,
+      /^agrees: p50 \+[45]\.\d ms \(95% CI \+\d\.\d to \+\d\.\d, tolerance ±12\.\d ms\)$/,
     );
   });
 
-  it('and at the quantile where they differ more', () => {
-    const stretched = uniform(400, 3).map((ms) => 1.5 * ms);
-    const { p50, p99, downtimeInWords } = agreementOf(
-      { ...measured(400, 3), downtimesMs: stretched },
-      PREDICTED,
-    );
-    expect(p99.differenceMs!).toBeGreaterThan(p50.differenceMs!);
-    expect(downtimeInWords).toMatch(/slower than the model by 1[45]\d ms at p99/);
-  });
-
-  it('by at least so many, where a quantile is only known to lie beyond what was seen', () => {
-    expect(agreementOf(measured(394, 3, 12, 6), PREDICTED).downtimeInWords).toMatch(
-      /slower than the model by at least [\d.]+ ms at p99$/,
+  it('agree only within sampling error while the interval reaches beyond the tolerance', () => {
+    expect(agreementOf(measured(100, 2), PREDICTED).downtimeInWords).toMatch(
+      /^agrees within sampling error: p50 /,
     );
   });
 
-  it('a cluster that is faster is said to be', () => {
-    expect(agreementOf(measured(400, 3, -20), PREDICTED).downtimeInWords).toMatch(
-      /the cluster is faster than the model by [12]\d(\.\d)? ms at p(50|99) \(95% CI [\d.]+ to [\d.]+ ms\)$/,
+  it('have a tolerance of 2 ms where 5% would be less', () => {
+    const short = (sample: Float64Array, laterMs: number) => sample.map((ms) => ms / 20 + laterMs);
+    const predicted = { ...PREDICTED, downtimesMs: short(PREDICTED.downtimesMs, 0) };
+    const verdictAt = (laterMs: number) =>
+      agreementOf({ ...measured(2000, 2), downtimesMs: short(uniform(2000, 2), laterMs) }, predicted).verdict;
+    expect([1.5, 2.5].map(verdictAt)).toEqual(['agrees', 'differs']);
+  });
+
+  it.each([
+    [
+      30,
+      'slower',
+      /^differs, slower than the model: p50 \+[23]\d\.\d ms \(95% CI \+[12]\d\.\d to \+3\d\.\d, tolerance/,
+    ],
+    [
+      -30,
+      'faster',
+      /^differs, faster than the model: p50 −[23]\d\.\d ms \(95% CI −[34]\d\.\d to −2\d\.\d, tolerance/,
+    ],
+  ])(
+    'differ when they are shifted by %i ms, and the interval holds that shift',
+    (shiftMs, direction, words) => {
+      const compared = agreementOf(measured(400, 3, shiftMs), PREDICTED);
+      expect(compared).toMatchObject({ verdict: 'differs', direction });
+      expect(compared.p50.lowMs).toBeLessThan(shiftMs);
+      expect(compared.p50.highMs).toBeGreaterThan(shiftMs);
+      expect(compared.downtimeInWords).toMatch(words);
+    },
+  );
+
+  it('differ at p99 when only the slowest 2% are much longer', () => {
+    const downtimesMs = uniform(2000, 3).map((ms) => (ms > 298 ? ms + 500 : ms));
+    expect(agreementOf({ ...measured(2000, 3), downtimesMs }, PREDICTED).downtimeInWords).toMatch(
+      /^differs, slower than the model: p99 \+500 ms/,
     );
   });
 
-  it('where median and p99 are alike, the greatest gap is told', () => {
-    // As the prediction, but that nothing lies between 225 and 250 ms.
+  it('differ at p99 when 2% reach the time cap', () => {
+    expect(agreementOf(measured(1960, 3, 0, 40), PREDICTED).downtimeInWords).toMatch(
+      /^differs, slower than the model: p99 beyond the time cap/,
+    );
+  });
+
+  it('differ when every trial reaches the time cap', () => {
+    expect(agreementOf(measured(0, 3, 0, 30), PREDICTED).direction).toBe('slower');
+  });
+
+  it('differ elsewhere in the distribution when median and p99 are alike', () => {
+    // As the prediction, except that nothing lies between 225 and 248 ms.
     const downtimesMs = uniform(2000, 4).map((ms) => (ms > 225 && ms < 248 ? 225 : ms));
     const { downtimeInWords } = agreementOf({ ...measured(2000, 4), downtimesMs }, PREDICTED);
-    expect(downtimeInWords).toMatch(/: 4[789](\.\d)?% take at most 225 ms, vs 2[456](\.\d)?% in the model$/);
+    expect(downtimeInWords).toMatch(
+      /faster than the model: 4[789]\.\d% of trials take at most 225 ms, against 2[456]\.\d% predicted/,
+    );
   });
 
   it('are too few to tell below twenty, unless the difference shows all the same', () => {
     expect(agreementOf(measured(8, 5), PREDICTED).downtimeInWords).toMatch(
-      /^too few trials to tell \(.*n = 8\)$/,
+      /^too few trials to tell \(n = 8\)$/,
     );
     expect(agreementOf(measured(8, 5, 500), PREDICTED).verdict).toBe('differs');
   });
@@ -90,17 +115,12 @@ describe('measured downtimes beside predicted ones', () => {
     });
   });
 
-  it('of one distribution differ one time in twenty, and their interval of the median holds the difference', () => {
-    const runs = 300;
-    let differ = 0;
-    let held = 0;
-    for (let run = 0; run < runs; run++) {
-      const { verdict, p50 } = agreementOf(measured(100, 100 + run, 0), PREDICTED);
-      if (verdict === 'differs') differ += 1;
-      if (p50.lowMs! <= 0 && 0 <= p50.highMs!) held += 1;
-    }
-    expect(differ / runs).toBeLessThan(0.09);
-    expect(held / runs).toBeGreaterThan(0.94);
+  it('have an interval of the medians’ difference that holds the true one in 95% of runs', () => {
+    const held = Array.from(
+      { length: 300 },
+      (_, run) => agreementOf(measured(100, 100 + run), PREDICTED).p50,
+    ).filter(({ lowMs, highMs }) => lowMs! <= 0 && 0 <= highMs!);
+    expect(held.length / 300).toBeGreaterThan(0.94);
   });
 });
 
@@ -112,15 +132,29 @@ describe('measured split votes beside the predicted rate', () => {
     ).splitVotesInWords;
 
   it.each([
-    [13, 150, 0.052, 'agree (5.2% predicted, within 5.1–14.3%, n = 150)'],
-    [40, 150, 0.052, 'differ: 5.2% predicted, 20.2–34.3%, n = 150 measured'],
-    [0, 8, 0.052, 'too few trials to tell (5.2% predicted; 0–32.4%, n = 8)'],
-    [1, 100, 0, 'differ: 0% predicted, 0.18–5.4%, n = 100 measured'],
-    [0, 100, 0, 'agree (0% predicted, within 0–3.7%, n = 100)'],
-    [20, 20, 1, 'agree (100% predicted, within 83.9–100%, n = 20)'],
-    [19, 19, 1, 'too few trials to tell (100% predicted; 83.2–100%, n = 19)'],
+    [
+      13,
+      150,
+      0.052,
+      'agree within sampling error: +3.5 points from 5.2% (95% CI −0.3 to +9.5, tolerance ±1.0)',
+    ],
+    [40, 150, 0.052, 'differ: +21.5 points from 5.2% (95% CI +14.7 to +29.4, tolerance ±1.0)'],
+    [5600, 100_000, 0.052, 'agree: +0.4 points from 5.2% (95% CI −0.1 to +0.8, tolerance ±1.0)'],
+    [3200, 100_000, 0.052, 'differ: −2.0 points from 5.2% (95% CI −2.5 to −1.6, tolerance ±1.0)'],
+    [32_000, 100_000, 0.3, 'agree: +2.0 points from 30.0% (95% CI +1.0 to +2.9, tolerance ±3.0)'],
+    [0, 8, 0.052, 'too few trials to tell (n = 8)'],
+    [1, 100, 0, 'agree within sampling error: +1.0 points from 0% (95% CI +0.1 to +6.2, tolerance ±1.0)'],
+    [20, 20, 1, 'agree within sampling error: 0.0 points from 100% (95% CI −20.0 to 0.0, tolerance ±1.0)'],
+    [19, 19, 1, 'too few trials to tell (n = 19)'],
     [1, 100, null, 'no prediction to compare with'],
   ])('%i of %i, predicted %s: %s', (successes, n, predicted, expected) => {
     expect(words(successes, n, predicted)).toBe(expected);
+  });
+
+  it('allows for the sampling error of a prediction from few elections', () => {
+    const run = { ...measured(100, 2), splitVoteRate: wilson(800, 10_000) };
+    const verdictWith = (elections: number) =>
+      agreementOf(run, { ...PREDICTED, downtimesMs: uniform(elections, 1) }).splitVoteRate.verdict;
+    expect([200, 10_000].map(verdictWith)).toEqual(['agrees', 'differs']);
   });
 });

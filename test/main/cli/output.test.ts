@@ -149,17 +149,15 @@ describe('the summary beside the prediction', () => {
     expect(text).toMatch(/Split-vote rate +10\.0% +95% .* · 1 of 10 · predicted (0|<?0\.0+\d*)%\n/);
     expect(text).toMatch(/ {2}predicted +1\d\d\.\d( +[12]\d\d\.\d){3} +1\d\d\.\d\n/);
     expect(text).toContain('Compared with the model  2000 simulated elections\n');
-    expect(text).toMatch(
-      /Downtime, clean 9 +differs \(KS 0\.\d\d, limit 0\.45 at n = 9\): the cluster is slower/,
-    );
-    expect(text).toMatch(/Split votes, all 10 +differ: .* predicted, 1\.8–40\.4%, n = 10 measured/);
+    expect(text).toMatch(/Downtime, clean 9 +differs, slower than the model: /);
+    expect(text).toMatch(/Split votes, all 10 +too few trials to tell \(n = 10\)/);
+    expect(text).toContain('For this machine, use the measured figures.');
     expect(text.indexOf('Saved to')).toBeGreaterThan(text.indexOf('Split votes, all'));
   });
 
   it('warns that clean trials are a biased sample only where they beat the model', async () => {
     const slower = (await agreementOfRun(run, withoutHurry))!;
-    const ks = { ...slower.clean.ks!, measuredShare: 0.9, predictedShare: 0.2 };
-    const faster = { ...slower, clean: { ...slower.clean, ks } };
+    const faster = { ...slower, clean: { ...slower.clean, direction: 'faster' as const } };
     const warns = (agreement: typeof slower) =>
       comparedWith(agreement).inWords.join().includes('contaminated more often');
     expect([slower, faster, { ...faster, all: faster.clean }].map(warns)).toEqual([false, true, false]);
@@ -171,7 +169,8 @@ describe('the summary beside the prediction', () => {
       machine: { roundTripMs: null, persistMs: null },
       predicted: { elections: 2000, downtimeMs: { p50: expect.any(Number) as number } },
       clean: { trials: 9, downtime: { verdict: 'differs', ks: { limit: expect.any(Number) as number } } },
-      all: { trials: 10, splitVotes: { verdict: 'differs' } },
+      all: { trials: 10, splitVotes: { verdict: 'too-few', difference: { tolerance: 0.01 } } },
+      advice: expect.stringContaining('use the measured figures') as string,
     });
   });
 });

@@ -1,6 +1,6 @@
 import colors from 'picocolors';
 import {
-  cleanTrialsCaveat,
+  adviceOnDifference,
   type Agreement,
   type QuantileComparison,
   type RunAgreement,
@@ -9,12 +9,12 @@ import { machineFacts } from '../../../shared/delays/machineDelays';
 import { type ComparedWith } from './measure';
 import { decimal, row } from './rows';
 
-/** Measured against predicted, for people: goes into the summary. */
+/** The comparison with the prediction, as lines of the printed summary. */
 export function comparedWith(agreement: RunAgreement): ComparedWith {
   const { all, clean, machine, predicted } = agreement;
   const measured = machineFacts(machine).map(([what, ms]) => `${what} ${decimal(ms, 2)} ms`);
   const how = [`${predicted.elections} simulated elections`, ...measured].join(' · ');
-  const caveat = cleanTrialsCaveat(agreement);
+  const advice = adviceOnDifference(agreement);
   return {
     predicted,
     inWords: [
@@ -22,7 +22,7 @@ export function comparedWith(agreement: RunAgreement): ComparedWith {
       '',
       ...verdicts(clean.trials === all.trials ? '' : `, clean ${clean.trials}`, clean),
       ...(clean.trials === all.trials ? [] : verdicts(`, all ${all.trials}`, all)),
-      ...(caveat === null ? [] : ['', `  ${colors.dim(caveat)}`]),
+      ...(advice === null ? [] : ['', `  ${advice}`]),
     ],
   };
 }
@@ -31,8 +31,9 @@ function verdicts(which: string, { downtimeInWords, splitVotesInWords }: Agreeme
   return [row(`Downtime${which}`, downtimeInWords), row(`Split votes${which}`, splitVotesInWords)];
 }
 
-/** The same for machines: the summary's `agreement`. */
-export function agreementAsJson({ all, clean, machine, predicted }: RunAgreement): object {
+/** The `agreement` key of the summary's JSON. */
+export function agreementAsJson(agreement: RunAgreement): object {
+  const { all, clean, machine, predicted } = agreement;
   const { elections, splitVoteRate, downtimeMs } = predicted;
   const { p50, p90, p95, p99, mean } = downtimeMs;
   return {
@@ -40,10 +41,12 @@ export function agreementAsJson({ all, clean, machine, predicted }: RunAgreement
     predicted: { elections, splitVoteRate, downtimeMs: { p50, p90, p95, p99, mean } },
     all: verdictAsJson(all),
     clean: verdictAsJson(clean),
+    advice: adviceOnDifference(agreement),
   };
 }
 
-function verdictAsJson({ verdict, trials, ks, p50, p99, splitVoteRate, ...words }: Agreement): object {
+function verdictAsJson(agreement: Agreement): object {
+  const { verdict, trials, toleranceMs, ks, p50, p99, splitVoteRate } = agreement;
   const difference = ({ differenceMs, lowMs, highMs }: QuantileComparison) => ({
     differenceMs,
     lowMs,
@@ -51,7 +54,18 @@ function verdictAsJson({ verdict, trials, ks, p50, p99, splitVoteRate, ...words 
   });
   return {
     trials,
-    downtime: { verdict, inWords: words.downtimeInWords, ks, p50: difference(p50), p99: difference(p99) },
-    splitVotes: { verdict: splitVoteRate.verdict, inWords: words.splitVotesInWords },
+    downtime: {
+      verdict,
+      inWords: agreement.downtimeInWords,
+      ks,
+      p50: difference(p50),
+      p99: difference(p99),
+      toleranceMs,
+    },
+    splitVotes: {
+      verdict: splitVoteRate.verdict,
+      inWords: agreement.splitVotesInWords,
+      difference: splitVoteRate.difference,
+    },
   };
 }

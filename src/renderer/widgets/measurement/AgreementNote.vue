@@ -2,7 +2,7 @@
 import { CircleCheck, CircleHelp, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import {
-  cleanTrialsCaveat,
+  adviceOnDifference,
   type Agreement,
   type RunAgreement,
   type Verdict,
@@ -35,19 +35,22 @@ const rows = computed(() => {
   const which = shown.value.trials < props.agreement.all.trials ? 'clean trials' : 'trials';
   return [{ what: `Too few ${which}`, verdict: 'too-few', words: 'to compare' } as const];
 });
+const advice = computed(() => adviceOnDifference(props.agreement));
+/** Advice stands under a visible warning. Otherwise it is in the tooltip. */
+const showsAdvice = computed(() => !props.brief && rows.value.some(({ verdict }) => verdict === 'differs'));
 const tip = computed(() => {
   const { all, clean, machine, predicted } = props.agreement;
   const inFull = (agreement: Agreement) => rowsOf(agreement).map(({ what, words }) => `${what} ${words}`);
   const rest = inFull(all);
   const clipped = props.brief ? ` ${inFull(shown.value).join('; ')}.` : '';
-  const caveat = cleanTrialsCaveat(props.agreement);
+  const todo = advice.value === null || showsAdvice.value ? '' : ` ${advice.value}`;
   const trials =
     clean.trials === all.trials
       ? 'All trials are clean.'
-      : `These are the ${count(shown.value.trials)} clean trials; all ${count(all.trials)}: ${rest.join('; ')}.${caveat === null ? '' : ` ${caveat}`}`;
+      : `These are the ${count(shown.value.trials)} clean trials; all ${count(all.trials)}: ${rest.join('; ')}.`;
   const measured = machineFacts(machine).map(([what, ms]) => `${what} ${duration(ms)}`);
   const machineTold = measured.length === 0 ? '' : ` on a machine like this one (${measured.join(', ')})`;
-  return `${trials}${clipped} Compared with ${count(predicted.elections)} simulated elections${machineTold}. KS is the largest distance between the two distributions; it exceeds its limit by chance 5% of the time.`;
+  return `${trials}${clipped}${todo} Compared with ${count(predicted.elections)} simulated elections${machineTold}. Differences are measured minus predicted. One counts only if its whole confidence interval is beyond the tolerance.`;
 });
 
 function rowsOf({ verdict, downtimeInWords, splitVoteRate, splitVotesInWords }: Agreement) {
@@ -77,6 +80,7 @@ function rowsOf({ verdict, downtimeInWords, splitVoteRate, splitVotesInWords }: 
           ><strong>{{ row.what }}</strong> {{ row.words }}</span
         >
       </li>
+      <li v-if="showsAdvice">{{ advice }}</li>
     </ul>
   </UiTip>
 </template>
