@@ -78,9 +78,12 @@ describe.each([15, 6])('verdicts on simulated runs at 150–300 ms with %i ms la
   const alarms = population(latencyMs);
 
   describe.each([100, 2000, 10_000] as const)('of %i trials', (n) => {
-    it.each(Object.entries(KNOWN_BIASES))('raise at most 2%% false alarms with %s', (_, bias) => {
-      expect(alarms(n, bias).either).toBeLessThanOrEqual(0.02);
-    });
+    it.each(Object.entries(KNOWN_BIASES))(
+      'raise a false alarm in at most 1 of 50 runs with a bias of %s',
+      (_, bias) => {
+        expect(alarms(n, bias).either).toBeLessThanOrEqual(0.02);
+      },
+    );
   });
 
   it.each([0.9, 1.1])('find downtimes that are %s times the predicted ones in 2,000 trials', (factor) => {
