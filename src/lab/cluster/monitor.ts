@@ -5,6 +5,7 @@ import type { NodeId, Term } from '../../shared/basics/ids';
 import { MachineDelayLog, type DelaySamples } from './machineDelayLog';
 import type { NodeHandle } from './nodeHandle';
 import { SlidingHistogram } from './slidingHistogram';
+import { StallLog, type HeartbeatTiming } from './stallLog';
 
 const MINUTE_MS = 60_000;
 /** Commit latency covers the last 5 s. */
@@ -18,14 +19,17 @@ const ELECTIONS_SPAN_MS = 60 * MINUTE_MS;
 const STARTING_MS = 3_000;
 /** Commits per second cover the last 2 s. */
 const COMMITS_SPAN_MS = 2_000;
+/** See `MeasuredDelays.stallsObservedMs`. */
+const STALLS_STEP_MS = 5_000;
 
 export type Measurements = Pick<
   ClusterSnapshot,
   'commitsPerSecond' | 'commitLatencyMs' | 'timerLateP99Ms' | 'measured'
 >;
 
-/** Measures a running cluster: commits, latency, late timers and the machine's delays. */
+/** Measures a running cluster: commits, latency, late timers, stalls and the machine's delays. */
 export class Monitor {
+  readonly stalls = new StallLog();
   readonly #timerLateMs = new SlidingHistogram(MINUTE_MS, 30);
   readonly #machine = new MachineDelayLog(MINUTE_MS, ELECTIONS_SPAN_MS);
   readonly #commitLatencyMs = new SlidingHistogram(LATENCY_SPAN_MS, 10);
@@ -46,8 +50,16 @@ export class Monitor {
   }
 
   /** Takes a node's report. Timers that were due while the node was paused do not count. */
-  observe(telemetry: Telemetry, { id, resumedMs }: Pick<NodeHandle, 'id' | 'resumedMs'>): void {
+  observe(
+    telemetry: Telemetry,
+    {
+      id,
+      resumedMs,
+      heartbeatMs,
+    }: Pick<NodeHandle, 'id' | 'resumedMs'> & Pick<HeartbeatTiming, 'heartbeatMs'>,
+  ): void {
     const timersFromMs = Math.max(resumedMs, this.#settledMs);
+    this.stalls.observe(telemetry.facts, { id, fromMs: timersFromMs, heartbeatMs });
     for (const { atMs, fact } of telemetry.facts) {
       if (fact.type === 'timerFired') {
         if (fact.deadlineMs >= timersFromMs) this.#timerLateMs.add(atMs, fact.lateMs);
@@ -112,16 +124,18 @@ export class Monitor {
       measured: {
         ...this.#withStarting(this.#machine.medians(nowMs), nowMs),
         ...this.#machine.tails(nowMs),
+        stallsObservedMs: STALLS_STEP_MS * Math.floor(this.stalls.observedMs / STALLS_STEP_MS),
       },
     };
   }
 
-  /** The machine's own delays, for a prediction: those of the last minute, and of the last hour's elections. */
+  /** The machine's own delays, for a prediction: those of the last minute and of the last hour's elections, and recent stalls. */
   machine(nowMs: number): MachineDelays {
     const machine = this.#machine;
     return {
       ...this.#withStarting(machine.delays(nowMs), nowMs),
       ...machine.tails(nowMs),
+      stalls: this.stalls.recent(nowMs),
       samples: machine.sampleCounts(nowMs),
     };
   }

@@ -2,14 +2,15 @@ import { ASSUMED_STALLS, syncsPerDay, type SpuriousRate } from '../../shared/pre
 import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import { distinctLinkDelays } from '../../shared/delays/places';
 import type { Experiment } from '../../shared/experiment/experiment';
-import { duration, predictedPerDay } from '../../shared/basics/format';
+import { STALL_FROM_MS, type MeasuredStalls } from '../../shared/delays/measuredStalls';
+import { duration, plural, predictedPerDay, timeLeft } from '../../shared/basics/format';
 import type { ExpectedSpurious } from '../../shared/predict/prediction';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import { labElections, type ElectionRules } from '../../shared/systems/elections';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { systemSetting } from '../../shared/systems/measured';
 import { SpuriousRates, type SpuriousEnvironment } from './spuriousModel';
-import { survivesPauseMs } from './stallModel';
+import { measuredElectionsPerDay, survivesPauseMs } from './stallModel';
 import { plainLoad } from '../../shared/cluster/load';
 import { heartbeatDelay, type RunningCluster } from './machineModel';
 
@@ -18,7 +19,7 @@ const STALLS = `${ASSUMED_STALLS.perDay} per day per node, ${ASSUMED_STALLS.dura
 /**
  * The spurious elections to expect of these settings.
  *
- * @param running the live cluster, whose machine delays heartbeats, too; null: an ideal machine
+ * @param running the live cluster, whose round trips and measured stalls count too; null: an ideal machine
  * @param elections by which rules servers elect; absent: those of the lab's own nodes
  */
 export function expectedSpurious(
@@ -35,18 +36,44 @@ export function expectedSpurious(
   const rate = spuriousRate(settings, elections, [...distinctLinkDelays(settings), own]);
   if (rate === null) return { rate, basis: ['No leader can last when every message is lost.'] };
   const machine = running === null ? '' : ' and this cluster’s round trips';
+  const stalls = running?.measured.stalls;
+  const measuredPerDay = stalls === undefined ? 0 : measuredStallsPerDay(settings, stalls);
+  const survives = `The leader survives a pause of up to ${duration(survivesPauseMs(elections))}.`;
   return {
-    rate,
+    rate: { ...rate, perDay: rate.perDay + measuredPerDay, stalls: rate.stalls + measuredPerDay },
     basis: [
       `Late or lost heartbeats, from the links’ delay and loss${machine}: ${predictedPerDay(rate.network)}.`,
       ...(elections.retransmits && settings.loss > 0
         ? ['This is an upper estimate: it assumes that TCP takes at least 200 ms to retransmit.']
         : []),
-      `Stalls (assumed: ${STALLS}): ${predictedPerDay(rate.stalls)}.`,
-      `The leader survives a pause of up to ${duration(survivesPauseMs(elections))}. Stalls${elections.diskStallsLeader ? ' and slow disk syncs' : ''} were not measured: a longer one can depose it.`,
+      ...(stalls === undefined
+        ? [
+            `Stalls (assumed: ${STALLS}): ${predictedPerDay(rate.stalls)}.`,
+            `${survives} Stalls${elections.diskStallsLeader ? ' and slow disk syncs' : ''} were not measured: a longer one can depose it.`,
+          ]
+        : [
+            `Stalls (${stallsInWords(stalls)}): ${predictedPerDay(measuredPerDay)}.`,
+            `Stalls too rare to be seen in that time (assumed: ${STALLS}): ${predictedPerDay(rate.stalls)}.`,
+            survives,
+          ]),
       ...(absent > 0 ? ['This assumes that all servers are running.'] : []),
     ],
+    ...(stalls !== undefined && { stallsObservedMs: stalls.observedMs }),
   };
+}
+
+/** The spurious elections a day that measured stalls add for built-in nodes with these settings. */
+export function measuredStallsPerDay(settings: ClusterSettings, stalls: MeasuredStalls): number {
+  const followers = settings.nodes - 1;
+  return followers === 0 ? 0 : measuredElectionsPerDay(labElections(settings), followers, stalls);
+}
+
+function stallsInWords({ observedMs, lateHeartbeats }: MeasuredStalls): string {
+  const measured = `measured for ${timeLeft(observedMs)}`;
+  if (lateHeartbeats.length === 0) return `${measured}: no heartbeat was ${STALL_FROM_MS} ms late`;
+  const late = lateHeartbeats.reduce((sum, { count }) => sum + count, 0);
+  const longestMs = Math.max(...lateHeartbeats.map(({ lateMs }) => lateMs));
+  return `${measured}: ${plural(late, 'heartbeat')} late by up to ${duration(longestMs)}`;
 }
 
 function unknownWith(leftOut: readonly string[]): ExpectedSpurious {

@@ -1,6 +1,8 @@
 import { sumSimple as sum } from 'simple-statistics';
 import { longerThan } from '../../shared/delays/delayTail';
 import type { Distribution } from '../../shared/delays/distribution';
+import type { MeasuredStalls } from '../../shared/delays/measuredStalls';
+import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
 
 /**
@@ -58,10 +60,7 @@ export function electionsPerDay(
 ): number[] {
   const disturbs = !isGuarded(rules) && rules.follower.kind !== 'ticks';
   const draws = (rules.keepsTimeout ? KEPT_TIMEOUTS : TIMEOUTS).map(({ at, weight }) => {
-    const firstMs = Math.min(
-      ownLimitMs(rules),
-      waitQuantile(rules.follower, 1 - (1 - at) ** (1 / followers)),
-    );
+    const firstMs = firstTimeoutMs(rules, followers, at);
     const rates = sources.map((stalls) => {
       if (stalls === undefined || stalls.perDay === 0) return 0;
       const ofFollower = disturbs ? outlasts(rules, stalls.duration, waitQuantile(rules.follower, at)) : 0;
@@ -71,6 +70,39 @@ export function electionsPerDay(
   });
   const total = sum(draws.map(({ time }) => time));
   return sources.map((_, i) => sum(draws.map(({ rates, time }) => time * (rates[i] ?? 0))) / total);
+}
+
+/**
+ * The elections per day that measured stalls cause among the built-in nodes. Only the leader's stalls count: after a
+ * stall, a follower reads the heartbeats in its socket before it looks at its timer.
+ *
+ * The stalls may have been measured at another heartbeat interval. A heartbeat that was L late at interval I shows that
+ * the leader was stalled at moments with L, L − I, L − 2I, … still to go, each of which stands for a time I. With
+ * interval H and timeout T, a stall causes an election if a heartbeat falls due while between T − H and T are to go.
+ */
+export function measuredElectionsPerDay(
+  rules: ElectionRules,
+  followers: number,
+  { observedMs, lateHeartbeats }: MeasuredStalls,
+): number {
+  const { heartbeatMs } = rules;
+  const stalledMsBeyond = (toGoMs: number): number =>
+    sum(
+      lateHeartbeats.map(
+        ({ lateMs, intervalMs, count }) =>
+          count * intervalMs * Math.ceil(Math.max(0, lateMs - toGoMs) / intervalMs),
+      ),
+    );
+  const elections = TIMEOUTS.map(({ at, weight }) => {
+    const timeoutMs = firstTimeoutMs(rules, followers, at);
+    return (weight * (stalledMsBeyond(timeoutMs - heartbeatMs) - stalledMsBeyond(timeoutMs))) / heartbeatMs;
+  });
+  return (sum(elections) * MS_PER_DAY) / observedMs;
+}
+
+/** The `p`-quantile of the silence that ends a leader's term, ms. */
+function firstTimeoutMs(rules: ElectionRules, followers: number, p: number): number {
+  return Math.min(ownLimitMs(rules), waitQuantile(rules.follower, 1 - (1 - p) ** (1 / followers)));
 }
 
 /** The silence after which a stalled leader steps down by itself. */

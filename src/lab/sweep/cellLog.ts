@@ -1,9 +1,10 @@
+import type { MeasuredStalls } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { SweepCellState } from '../../shared/sweep/sweepData';
 import type { SweepStop } from '../../shared/sweep/sweep';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
-import { expectedSpuriousPerDay } from '../predict/expectedSpurious';
+import { expectedSpuriousPerDay, measuredStallsPerDay } from '../predict/expectedSpurious';
 import { asWritten } from '../runs/trialsCsv';
 import type { FinishedTrial } from '../trial/finishedTrial';
 import { SummaryBuilder } from '../trial/summary';
@@ -130,14 +131,27 @@ export function cellState(stop: SweepStop, counted: TrialCounts, problem: string
   return counted.trials === 0 ? 'waiting' : 'running';
 }
 
-/** Cached: it takes up to some milliseconds, and windows get a cell again and again. */
+/** Rates without measured stalls. Each takes up to some milliseconds, and windows get a cell again and again. */
 const known = new WeakMap<Experiment, number | null>();
 
-/** What a cell's trials have shown, and beside it what no trial shows; without trials just that there are none. */
-export function withCalculated(summary: RunSummary, experiment: Experiment): RunSummary {
+/**
+ * Adds the calculated rate of spurious elections to the summary of a cell that has trials.
+ *
+ * @param stalls measured during the whole sweep; undefined: none were
+ */
+export function withCalculated(
+  summary: RunSummary,
+  experiment: Experiment,
+  stalls: MeasuredStalls | undefined,
+): RunSummary {
   if (summary.trials === 0) return summary;
   const before = known.get(experiment);
-  const calculatedSpuriousPerDay = before === undefined ? expectedSpuriousPerDay(experiment) : before;
-  known.set(experiment, calculatedSpuriousPerDay);
-  return { ...summary, calculatedSpuriousPerDay };
+  const assumed = before === undefined ? expectedSpuriousPerDay(experiment) : before;
+  known.set(experiment, assumed);
+  if (assumed === null || stalls === undefined) return { ...summary, calculatedSpuriousPerDay: assumed };
+  return {
+    ...summary,
+    calculatedSpuriousPerDay: assumed + measuredStallsPerDay(experiment.cluster, stalls),
+    stallsObservedMs: stalls.observedMs,
+  };
 }

@@ -37,6 +37,7 @@ import {
   readSweepFile,
   sweepFolderOf,
   type SweepFile,
+  type SweepStand,
 } from './sweepFiles';
 import { lockSweep } from './sweepLock';
 import { upgradedRows } from '../runs/upgradeTrials';
@@ -129,9 +130,8 @@ export async function loadSweep(sweepsFolder: string, sweepId: string): Promise<
   const file = await readSweepFile(sweepsFolder, sweepId);
   const folder = sweepFolderOf(sweepsFolder, sweepId);
   const stand = await readStand(folder);
-  const problems = new Map(stand?.problems.map(({ cell, problem }) => [cell, problem]));
   const numbers = Array.from({ length: gridSize(file.sweep.axes) }, (_, cell) => cell);
-  const cells = await fewAtOnce(numbers, (cell) => loadCell(file, folder, cell, problems.get(cell) ?? null));
+  const cells = await fewAtOnce(numbers, (cell) => loadCell(file, folder, cell, stand));
   const machines = await readMachines(folder);
   return {
     sweepId,
@@ -150,12 +150,14 @@ async function loadCell(
   { sweep }: SweepFile,
   folder: string,
   cell: number,
-  problem: string | null,
+  stand: SweepStand | null,
 ): Promise<SweepCell> {
+  const problem = stand?.problems.find((failed) => failed.cell === cell)?.problem ?? null;
   const counted = await summaryOf(join(folder, CELLS_FOLDER), cellRunId(cell));
   const state = cellState(sweep.stop, countsOf(counted), problem);
   const resolved = cellOf(sweep, cell);
-  const summary = 'illegal' in resolved ? counted : withCalculated(counted, resolved.experiment);
+  const summary =
+    'illegal' in resolved ? counted : withCalculated(counted, resolved.experiment, stand?.stalls);
   return { cell, values: valuesOf(sweep.axes, cell), state, problem, summary };
 }
 

@@ -2,6 +2,7 @@ import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
 import { LabError } from '../../shared/basics/errors';
 import { plainLine } from '../../shared/basics/plainLine';
+import { measuredStallsSchema } from '../../shared/delays/measuredStalls';
 import { sweepSchema } from '../../shared/sweep/sweep';
 import { readJson } from '../runs/jsonFile';
 import { recordedOnShape } from '../runs/runFiles';
@@ -50,6 +51,8 @@ const sweepStandSchema = z.object({
   problems: z.array(z.object({ cell: z.int(), problem: z.string() })),
   /** Of all cells' trials.csv when the sweep was complete; absent in sweeps from before it was written down. */
   trialsBytes: z.int().optional(),
+  /** Of all cells together; absent unless built-in nodes were measured on this machine. */
+  stalls: measuredStallsSchema.optional(),
 });
 export type SweepStand = z.infer<typeof sweepStandSchema>;
 

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { messageOf } from '../../shared/basics/errors';
+import { StallTally, type MeasuredStalls } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { SweepCell, SweepData, SweepProgress } from '../../shared/sweep/sweepData';
 import type { SweepMachine } from '../../shared/sweep/machines';
@@ -20,6 +21,7 @@ import { planCells, planNewSweep, type PlannedCell } from './plan';
 import {
   cellRunId,
   CELLS_FOLDER,
+  readStand,
   readSweepFile,
   SWEEP_FILES,
   sweepFolderOf,
@@ -48,6 +50,9 @@ export class SweepLog {
   machines: readonly SweepMachine[] | null = null;
   /** What was repaired when it was resumed, in sentences. */
   readonly repairs: string[] = [];
+  /** Stalls belong to the machine, so all cells share them. They count from the next checkpoint on. */
+  readonly stalls = new StallTally();
+  #savedStalls: MeasuredStalls | undefined;
   readonly #lock: string;
   readonly #startedAt: string;
   readonly #cells: readonly LoggedCell[];
@@ -127,6 +132,8 @@ export class SweepLog {
     const path = sweepFolderOf(sweepsFolder, sweepId);
     const log = new SweepLog(path, file, planCells(file.sweep), await lockSweep(path));
     try {
+      log.#savedStalls = (await readStand(path))?.stalls;
+      if (log.#savedStalls !== undefined) log.stalls.add(log.#savedStalls);
       for (const { log: cell, folder } of log.#cells) {
         cell.recover(await folder.recover((repair) => log.repairs.push(repair)));
       }
@@ -224,6 +231,7 @@ export class SweepLog {
   /** Writes down how far it got: what a list of sweeps shows, and the table of cells. */
   async checkpoint(): Promise<void> {
     this.#checkpointMs = monotonicMs();
+    this.#applyStalls();
     const stand: SweepStand = {
       format: 1,
       complete: this.isComplete,
@@ -234,6 +242,7 @@ export class SweepLog {
         problem === null ? [] : [{ cell, problem }],
       ),
       ...(this.isComplete && { trialsBytes: await bytesOfTrials(this.folder) }),
+      stalls: this.#savedStalls,
     };
     const rows = this.#cells.map((cell) => ({ ...cell, ...this.cell(cell.cell) }));
     await writeWhole(join(this.folder, SWEEP_FILES.cells), formatCells(this.sweep.axes, rows));
@@ -271,7 +280,11 @@ export class SweepLog {
   cell(cell: number): SweepCell {
     const { values, log, folder, experiment } = this.#require(cell);
     const { state, problem } = log;
-    const summary = withCalculated(log.summary(log.trials === 0 ? null : folder.path), experiment);
+    const summary = withCalculated(
+      log.summary(log.trials === 0 ? null : folder.path),
+      experiment,
+      this.#savedStalls,
+    );
     return { cell, values, state, problem, summary };
   }
 
@@ -315,6 +328,13 @@ export class SweepLog {
     const found = this.#cells[cell];
     if (found === undefined) throw new Error(`this sweep has no cell ${cell}`);
     return found;
+  }
+
+  #applyStalls(): void {
+    const { total } = this.stalls;
+    if (total?.observedMs === this.#savedStalls?.observedMs) return;
+    this.#savedStalls = total;
+    for (const { cell, log } of this.#cells) if (log.trials > 0) this.#changed(cell);
   }
 
   #recount(): void {

@@ -110,9 +110,15 @@ export function predictedPerDay(value: number): string {
   return value * DAYS_OF_A_YEAR < 1 ? 'none predicted' : perDay(value);
 }
 
-/** The same where stalls cannot be entered: in predictions, sweeps and Live. */
-export function assumedPerDay(value: number): string {
-  return `${predictedPerDay(value)} (stalls assumed)`;
+/**
+ * A calculated rate of spurious elections with the source of its stalls.
+ *
+ * @param stallsObservedMs how long stalls were measured; absent: they are only assumed
+ */
+export function calculatedPerDay(value: number, stallsObservedMs?: number): string {
+  const source =
+    stallsObservedMs === undefined ? 'assumed' : `assumed + ${timeLeft(stallsObservedMs)} measured`;
+  return `${predictedPerDay(value)} (stalls ${source})`;
 }
 
 /** The same in short, under a heading that says "a day": "12", "0.43", "<0.01". */

@@ -59,6 +59,8 @@ export interface MeasuredDelays extends Pick<MachineDelays, 'roundTripMs' | 'per
   /** Null also with too few values. */
   readonly roundTripP99Ms: number | null;
   readonly persistP99Ms: number | null;
+  /** How long stalls have been measured, in steps of 5 s. With each step, spurious elections are calculated again. */
+  readonly stallsObservedMs?: number;
 }
 
 /** The nodes that have a vote, ascending. A run numbers them from 1 in this order. */

@@ -1,3 +1,5 @@
+import type { MeasuredStalls } from './measuredStalls';
+
 /** The delays that a machine added during a run: medians in ms, null where unknown, and distributions. */
 export interface MachineDelays {
   /** AppendEntries to reply as the leader sees it, the latency in the settings included. */
@@ -15,6 +17,8 @@ export interface MachineDelays {
    * absent in old runs.
    */
   readonly voteDelaySpreadMs?: readonly number[] | undefined;
+  /** Of the live cluster's built-in nodes only; absent until a heartbeat has been timed. */
+  readonly stalls?: MeasuredStalls | undefined;
   /** How many values were measured, those during start-up not counted. Of the live cluster only. */
   readonly samples?: { readonly roundTrips: number; readonly writes: number; readonly votes: number };
 }

@@ -22,6 +22,8 @@ export interface ExpectedSpurious {
   readonly rate: SpuriousRate | null;
   /** What the rate rests on, part by part; where there is none, why. Sentences. */
   readonly basis: readonly string[];
+  /** How long the stalls that the rate includes were measured, ms; absent where stalls are only assumed. */
+  readonly stallsObservedMs?: number;
 }
 
 export interface Prediction {

@@ -2,7 +2,7 @@ import {
   capitalised,
   count,
   duration,
-  assumedPerDay,
+  calculatedPerDay,
   perDayShort,
   percent,
   percentTick,
@@ -66,7 +66,7 @@ export function shortWords({ unit }: Unit, value: number | null): string {
   }
 }
 
-function numberWords(metric: Unit, value: number | null): string {
+function numberWords(metric: Unit, value: number | null, stallsObservedMs?: number): string {
   if (value === null) return UNKNOWN;
   switch (metric.unit) {
     case 'ms':
@@ -74,7 +74,7 @@ function numberWords(metric: Unit, value: number | null): string {
     case 'perHour':
       return `${shortWords(metric, value)} per hour`;
     case 'perDay':
-      return assumedPerDay(value);
+      return calculatedPerDay(value, stallsObservedMs);
     case 'perSecond':
       return `${shortWords(metric, value)} per second`;
     case 'share':
@@ -92,7 +92,7 @@ export interface ReadingWords {
 export function readingParts(metric: Unit, reading: Reading | null): ReadingWords {
   if (reading === null) return { value: UNKNOWN, interval: null };
   const { low, high } = reading;
-  const value = numberWords(metric, reading.value);
+  const value = numberWords(metric, reading.value, reading.stallsObservedMs);
   if (low === null && high === null) return { value, interval: null };
   const [from, to] = [boundWords(metric, low), boundWords(metric, high)];
   return { value, interval: reading.value === 0 && high !== null ? `at most ${to}` : between(from, to) };

@@ -19,6 +19,8 @@ export interface Reading {
   readonly high: number | null;
   /** Of a share: the same with its counts. */
   readonly proportion?: Proportion;
+  /** Of calculated spurious elections: how long stalls were measured, ms; absent where they are only assumed. */
+  readonly stallsObservedMs?: number;
 }
 
 /** What the trials are of. */
@@ -167,15 +169,18 @@ const TABLE = [
   },
   {
     id: 'calculatedSpurious',
-    short: 'Spurious, assumed',
-    name: 'spurious elections with assumed stalls',
+    short: 'Spurious, calc.',
+    name: 'calculated spurious elections',
     about:
-      'Expected elections against a leader that is alive and connected to a majority: the cost of short timeouts. Calculated from the settings and the stalls that the Advisor assumes, not counted in trials.',
+      'Expected elections against a leader that is alive and connected to a majority: the cost of short timeouts. Not counted in trials, but calculated from the settings, the stalls that the Advisor assumes and any that real nodes measured during the sweep.',
     unit: 'perDay',
     columns: ['calculated_spurious_per_day'],
     better: 'less',
     isOf: elects,
-    read: ({ calculatedSpuriousPerDay }) => alone(calculatedSpuriousPerDay),
+    read: ({ calculatedSpuriousPerDay, stallsObservedMs }) => {
+      const reading = alone(calculatedSpuriousPerDay);
+      return reading !== null && stallsObservedMs !== undefined ? { ...reading, stallsObservedMs } : reading;
+    },
   },
   {
     id: 'clientP50',

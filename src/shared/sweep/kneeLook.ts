@@ -41,7 +41,7 @@ export function kneeLook(
     cells.some(
       (cell) => cell !== null && isCostly(cell.summary, thresholds) && metric.read(cell.summary) !== null,
     );
-  const price = `spurious elections, with assumed stalls, are at most ${thresholdWords('perDay', thresholds.perDay)}`;
+  const price = `calculated spurious elections are at most ${thresholdWords('perDay', thresholds.perDay)}`;
   if (knees.length === 0) {
     return costly
       ? { ...NOTHING, sentence: `Nothing is outlined: there is no cell where ${price}.` }

@@ -87,7 +87,7 @@ function watched(startedMs = 0) {
         samples: { roundTripMs: [], persistMs: [], requestMs: [], votes: [] },
         counters: { sent: 0, received: 0, conditioned: 0, dropped: {} as never, rssBytes: 0 },
       },
-      { id, resumedMs: -Infinity },
+      { id, resumedMs: -Infinity, heartbeatMs: 75 },
     );
   };
   return { monitor, hear };

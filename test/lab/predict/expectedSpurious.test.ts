@@ -76,6 +76,20 @@ describe('the elections for nothing that settings let one expect', () => {
     });
   });
 
+  it('include the stalls that the running cluster measured, and say so', () => {
+    const settings = settingsWith({ electionTimeoutMinMs: 40, electionTimeoutMaxMs: 80, heartbeatMs: 20 });
+    const stalls = { observedMs: 60_000, lateHeartbeats: [{ lateMs: 100, intervalMs: 20, count: 3 }] };
+    const calm = running(2);
+    const assumed = expectedSpurious(settings, calm);
+    const measured = expectedSpurious(settings, { ...calm, measured: { ...calm.measured, stalls } });
+    // Each of three stalls a minute outlasts every timeout.
+    expect(measured.rate!.perDay - assumed.rate!.perDay).toBeCloseTo(3 * 24 * 60);
+    expect(measured.basis).toContain(
+      'Stalls (measured for 60 s: 3 heartbeats late by up to 100 ms): > 1 per minute.',
+    );
+    expect([measured.stallsObservedMs, assumed.stallsObservedMs]).toEqual([60_000, undefined]);
+  });
+
   it('are none of a single node', () => {
     expect(rateOf({ nodes: 1 }).perDay).toBe(0);
   });

@@ -4,11 +4,13 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { SetAlarm } from '../../../src/lab/processes/alarmClock';
 import { loadRun, loadTrials } from '../../../src/lab/runs/library';
+import { loadSweep } from '../../../src/lab/sweep/library';
 import { runSweep } from '../../../src/lab/sweep/runSweep';
 import { SweepLog } from '../../../src/lab/sweep/sweepLog';
 import { traceTrial } from '../../../src/lab/replay/trialTrace';
 import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 import { sweepSchema, type Sweep } from '../../../src/shared/sweep/sweep';
+import type { SweepData } from '../../../src/shared/sweep/sweepData';
 import { monotonicMs } from '../../../src/shared/basics/time';
 import { FakeNodes } from '../fakeNodes';
 
@@ -93,6 +95,26 @@ describe('a sweep of real processes', () => {
     await expect(traceTrial(folders, { sweepId: without.sweepId, cell: 0, trial: 0 })).rejects.toThrow(
       /No timeline was saved/,
     );
+  });
+
+  it('calculates spurious elections with the stalls that its leaders measured, also after loading or resuming', async () => {
+    const sweep = sweepOf({ stop: { trials: 40 } });
+    const calm = await run(sweep);
+    const stalling = setInterval(() => {
+      nodes.leader?.report({}, [
+        { type: 'timerFired', timer: 'heartbeat', deadlineMs: monotonicMs() - 400, lateMs: 400 },
+      ]);
+    }, 500);
+    const stalled = await run(sweep);
+    clearInterval(stalling);
+    const resumed = await SweepLog.resume(folder, stalled.sweepId);
+    await resumed.close();
+    const ratesOf = ({ cells }: SweepData) => cells.map(({ summary }) => summary.calculatedSpuriousPerDay!);
+    expect(Math.max(...ratesOf(calm.data))).toBeLessThan(1);
+    expect(Math.min(...ratesOf(stalled.data))).toBeGreaterThan(10_000);
+    expect(stalled.cell(0).summary.stallsObservedMs).toBeGreaterThan(0);
+    expect(ratesOf(await loadSweep(folder, stalled.sweepId))).toEqual(ratesOf(stalled.data));
+    expect(ratesOf(resumed.data)).toEqual(ratesOf(stalled.data));
   });
 
   it('starts another cluster where the number of nodes differs', async () => {

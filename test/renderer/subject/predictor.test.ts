@@ -79,6 +79,26 @@ it('gives up on settings that cannot be simulated', async () => {
   expect(lab.asked).toHaveLength(3);
 });
 
+it('calculates spurious elections again when more stalls are measured, and keeps what it has simulated', async () => {
+  const { lab, predictor, want, at } = setUp(2500);
+  want(250);
+  await idle();
+  want(300);
+  await idle();
+  const before = at(300)!;
+  lab.asked.length = 0;
+  predictor.stallsChanged();
+  await idle();
+  expect(at(300)!.spurious).not.toBe(before.spurious);
+  expect(at(300)!.splitVotes).toEqual(before.splitVotes);
+  want(250);
+  await idle();
+  expect(lab.asked.map(({ settings, elections }) => [settings.electionTimeoutMaxMs, elections])).toEqual([
+    [300, 0],
+    [250, 0],
+  ]);
+});
+
 it('reports a failure once, and works again on the next request', async () => {
   const { lab, want, at } = setUp(2500);
   lab.failing = true;

@@ -50,7 +50,7 @@ describe('the knee', () => {
       const look = lookAt([12, 0.5, 0.1]);
       expect([...look.cells]).toEqual([[2, true]]);
       expect(look.sentence).toMatch(
-        /lowest p99 downtime where spurious elections, with assumed stalls, are at most one per day\.$/,
+        /lowest p99 downtime where calculated spurious elections are at most one per day\.$/,
       );
       expect([...lookAt([12, 0.5, 0.1], p99, { ...DEFAULT_THRESHOLDS, perDay: 24 }).cells]).toEqual([
         [0, true],
@@ -61,7 +61,7 @@ describe('the knee', () => {
       expect(lookAt([12, 5, 2])).toEqual({
         cells: new Map(),
         sentence:
-          'Nothing is outlined: there is no cell where spurious elections, with assumed stalls, are at most one per day.',
+          'Nothing is outlined: there is no cell where calculated spurious elections are at most one per day.',
       });
       expect(lookAt([0, 0, 0]).sentence).toMatch(/lowest p99 downtime\.$/);
     });

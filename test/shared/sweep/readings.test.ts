@@ -135,6 +135,9 @@ describe('what a cell shows', () => {
     });
     expect(summaryWords(calculated, of(12))).toBe('12 per day (stalls assumed)');
     expect(summaryWords(calculated, of(0.01))).toBe('3.7 per year (stalls assumed)');
+    expect(summaryWords(calculated, { ...of(12), stallsObservedMs: 40_000 })).toBe(
+      '12 per day (stalls assumed + 40 s measured)',
+    );
     expect(summaryWords(calculated, of(null))).toBe('n/a');
     expect(readingsOf(axes, [cell(0, of(0.001))], calculated)[0]?.short).toBe('<0.01');
     expect(tickWords(calculated, 0.1)).toBe('0.1/day');

@@ -84,6 +84,12 @@ export const usePredictionStore = defineStore('prediction', () => {
     },
     { immediate: true },
   );
+  watch(
+    () => lab.running?.measured.stallsObservedMs,
+    () => {
+      predictor.stallsChanged();
+    },
+  );
 
   const exact = computed(() => estimates.value.get(setupKey(tuning.setup)) ?? null);
   /** While the slider moves, it may be that of a moment ago. */

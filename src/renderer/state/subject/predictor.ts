@@ -37,6 +37,8 @@ const KEPT = 40;
 export class Predictor {
   #wanted: Wanted | null = null;
   #estimates = new Map<string, Estimate>();
+  /** The keys of estimates whose spurious elections were calculated with older stalls. */
+  #outdated = new Set<string>();
   #working = false;
 
   constructor(private readonly options: PredictorOptions) {}
@@ -50,16 +52,35 @@ export class Predictor {
   /** Discards all batches, including the one in flight. Call `want` afterwards. */
   forget(): void {
     this.#estimates = new Map();
+    this.#outdated.clear();
+  }
+
+  /** Call when more stalls have been measured. The headline's spurious elections are calculated again, without simulation. */
+  stallsChanged(): void {
+    this.#outdated = new Set(this.#estimates.keys());
+    this.want(this.#wanted);
   }
 
   async #work(): Promise<void> {
     this.#working = true;
     try {
-      for (let setup = this.#next(); setup !== null; setup = this.#next()) await this.#refine(setup);
+      for (let setup = this.#next(); setup !== null; setup = this.#next()) {
+        if (this.#outdated.delete(setupKey(setup))) await this.#recalculate(setup);
+        else await this.#refine(setup);
+      }
     } catch (error) {
       this.options.onError(error);
     }
     this.#working = false;
+  }
+
+  async #recalculate(setup: Setup): Promise<void> {
+    const { settings, system } = setup;
+    const { spurious } = await this.options.ask({ settings, system, elections: 0, seed: 1 });
+    const known = this.#estimates.get(setupKey(setup));
+    if (known === undefined) return;
+    this.#estimates.set(setupKey(setup), { ...known, spurious });
+    this.options.onEstimates(new Map(this.#estimates));
   }
 
   async #refine(setup: Setup): Promise<void> {
@@ -78,7 +99,10 @@ export class Predictor {
     estimates.set(key, pooled(known, batch));
     const needed = this.#wanted === null ? [] : [this.#wanted.headline, ...this.#wanted.curve].map(setupKey);
     const others = [...estimates.keys()].filter((other) => !needed.includes(other));
-    for (const old of others.slice(0, -KEPT)) estimates.delete(old);
+    for (const old of others.slice(0, -KEPT)) {
+      estimates.delete(old);
+      this.#outdated.delete(old);
+    }
     this.options.onEstimates(new Map(estimates));
   }
 
@@ -87,7 +111,7 @@ export class Predictor {
     const { headline, curve, simulate } = this.#wanted;
     const known = (setup: Setup) => this.#estimates.get(setupKey(setup));
     const first = known(headline);
-    if (first === undefined) return headline;
+    if (first === undefined || this.#outdated.has(setupKey(headline))) return headline;
     if (!simulate) return null;
     const missing = curve.findLast((setup) => known(setup) === undefined);
     const isSlow = curve

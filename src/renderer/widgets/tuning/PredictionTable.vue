@@ -67,7 +67,7 @@ const spurious = computed(() => spuriousRow(prediction.spurious));
         </tr>
         <tr v-if="spurious.predicted !== 'n/a'" class="minor">
           <th scope="row">stalls</th>
-          <td colspan="2">assumed, not measured</td>
+          <td colspan="2">{{ spurious.stalls }}</td>
         </tr>
       </tbody>
     </table>

@@ -3,7 +3,7 @@ import type { ExpectedSpurious } from '../../../shared/predict/prediction';
 import type { RunSummary } from '../../../shared/results/runStatistics';
 import { thresholdWords, DEFAULT_THRESHOLDS } from '../../../shared/sweep/thresholds';
 import { participants } from '../../../shared/experiment/participants';
-import { duration, interval, percent, predictedPerDay, UNKNOWN } from '../../basics/format';
+import { duration, interval, percent, predictedPerDay, timeLeft, UNKNOWN } from '../../basics/format';
 import { predictedRate, type Predicted } from '../../state/subject/predicted';
 
 /** One line of the table that holds prediction against measurement. */
@@ -20,6 +20,8 @@ export interface PredictionRow {
 export interface SpuriousRow extends Pick<PredictionRow, 'name' | 'about' | 'predicted'> {
   /** What it rests on, for its tooltip. */
   readonly source: string;
+  /** Whether stalls were measured, in a few words. */
+  readonly stalls: string;
   /** More than the usual limit. */
   readonly often: boolean;
 }
@@ -29,12 +31,14 @@ export function spuriousRow(spurious: ExpectedSpurious | null): SpuriousRow {
   const expected = spurious?.rate ?? null;
   const often = expected !== null && expected.perDay > DEFAULT_THRESHOLDS.perDay;
   const basis = spurious?.basis.join(' ') ?? '';
+  const observedMs = spurious?.stallsObservedMs;
   return {
     name: 'spurious elections',
     about:
       'Elections started while the leader is alive and connected. Short timeouts cause them, and each briefly leaves the cluster without a leader.',
     predicted: expected === null ? UNKNOWN : predictedPerDay(expected.perDay),
     source: often ? `More than ${thresholdWords('perDay', DEFAULT_THRESHOLDS.perDay)}. ${basis}` : basis,
+    stalls: observedMs === undefined ? 'assumed, not measured' : `assumed + ${timeLeft(observedMs)} measured`,
     often,
   };
 }
