@@ -243,6 +243,11 @@ export class Cluster {
     return this.#monitor.machine(monotonicMs());
   }
 
+  /** The stalls that were measured since the last call. */
+  takeStalls(): MachineDelays['stalls'] {
+    return this.#monitor.stalls.take();
+  }
+
   /**
    * Changes settings of the running cluster, on all nodes at the same moment. Resolves once it has taken effect.
    * @throws LabError `bad-argument` when the settings contradict each other
@@ -403,7 +408,9 @@ export class Cluster {
   #telemetry(node: NodeHandle, message: Telemetry): void {
     if (this.#stopped) return;
     const resumedMs = Math.max(node.resumedMs, this.suspension.resumedMs);
-    this.#monitor.observe(message, { id: node.id, resumedMs });
+    const isTimed = !this.idleness.isIdle && this.tuning.slowdown === 1 && !this.tuning.timersHeld;
+    const heartbeatMs = isTimed ? this.settings.heartbeatMs : null;
+    this.#monitor.observe(message, { id: node.id, resumedMs, heartbeatMs });
     if (node.id === this.members.leader) this.#membershipTold(node.status);
     if (message.atMs >= this.#delaysFromMs) {
       const samples = delaySamplesOf(message, resumedMs);

@@ -32,6 +32,7 @@ export async function measureSweep(log: SweepLog, options: MeasureSweepOptions):
   const plan: VisitPlan = {
     seed: base.seed,
     originMs: log.originMs,
+    stalls: log.stalls,
     next: () => {
       const turn = turns.next(log.wants);
       if (turn === null) return null;

@@ -1,4 +1,5 @@
 import type { Retune } from '../../shared/cluster/settings';
+import type { StallTally } from '../../shared/delays/measuredStalls';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { derivedSeed } from '../basics/seeds';
 import type { Cluster } from '../cluster/cluster';
@@ -38,6 +39,8 @@ export interface VisitPlan {
   record(cell: number, finished: FinishedTrial): Promise<void>;
   /** Its settings allow no trial. */
   fail(cell: number, problem: string): Promise<void> | void;
+  /** Collects the stalls that the nodes measure. */
+  readonly stalls?: StallTally;
   /** Called when a visit is over, whether or not there were trials. */
   readonly onEnd?: (visit: Visit) => Promise<void>;
   /** Listens to the cluster for timelines of the trials; null: there is no room for more. */
@@ -96,6 +99,9 @@ class Share {
         const finished = await runner.run(trial, signal);
         tracing?.add(finished.trial);
         this.#member.observe(finished.trial, experiment);
+        const stalls = cluster.takeStalls();
+        // A host is late because of its other nodes, which says nothing about a node with a process of its own.
+        if (stalls !== undefined && cluster.hosting === undefined) plan.stalls?.add(stalls);
         await plan.record(cell, finished);
       }
       await runner.restore();

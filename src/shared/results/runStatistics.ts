@@ -93,6 +93,8 @@ export interface RunSummary extends TrialStatistics {
    * settings. Null where they cannot be; absent without trials.
    */
   readonly calculatedSpuriousPerDay?: number | null;
+  /** How long the stalls in `calculatedSpuriousPerDay` were measured, ms; absent where they are only assumed. */
+  readonly stallsObservedMs?: number;
 }
 
 /** How many attempts at trials did not count; null for none. */

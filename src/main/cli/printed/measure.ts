@@ -48,6 +48,7 @@ export function summaryAsJson(summary: RunSummary): object {
     ...(summary.calculatedSpuriousPerDay !== undefined && {
       calculatedSpuriousPerDay: summary.calculatedSpuriousPerDay,
     }),
+    ...(summary.stallsObservedMs !== undefined && { stallsObservedMs: summary.stallsObservedMs }),
     ...(startedOver > 0 && { startedOver }),
     ...(summary.skippedFaults && { skippedFaults: summary.skippedFaults }),
     ...(summary.safety && { safety: summary.safety }),

@@ -1,6 +1,6 @@
 import colors from 'picocolors';
 import { isNone } from '../../../shared/delays/distribution';
-import { assumedPerDay, percent, UNKNOWN } from '../../../shared/basics/format';
+import { calculatedPerDay, percent, UNKNOWN } from '../../../shared/basics/format';
 import type { Prediction, PredictRequest } from '../../../shared/predict/prediction';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { LOOPBACK_ONE_WAY_MS } from '../../../shared/cluster/remarks';
@@ -43,7 +43,7 @@ export function predictionAsText(
   lines.push(
     '',
     colors.bold('Without a crash'),
-    row('Spurious elections', spurious.rate === null ? UNKNOWN : assumedPerDay(spurious.rate.perDay)),
+    row('Spurious elections', spurious.rate === null ? UNKNOWN : calculatedPerDay(spurious.rate.perDay)),
     ...spurious.basis.map((part) => row('', colors.dim(part))),
   );
   return `${lines.join('\n')}\n`;

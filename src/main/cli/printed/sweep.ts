@@ -44,7 +44,7 @@ const WISHES: readonly {
   {
     id: 'calculatedSpurious',
     criterion: FEW_CALCULATED_SPURIOUS,
-    words: 'Spurious elections, with assumed stalls, stay at one per day or fewer',
+    words: 'Calculated spurious elections stay at one per day or fewer',
   },
 ];
 
