@@ -1,9 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { placesAmong, placesAssignedTo } from '../../shared/delays/places';
-import { delayInWords } from '../../shared/delays/delayWords';
-import { placesInWords } from '../../shared/delays/placesText';
 import { LabError } from '../../shared/basics/errors';
-import { duration, percentTick } from '../../shared/basics/format';
+import { duration } from '../../shared/basics/format';
 import { nodeLetter, serverIds, type NodeId } from '../../shared/basics/ids';
 import {
   clusterSettingsSchema,
@@ -17,8 +15,8 @@ import {
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { requireSystemHas } from '../../shared/systems/measured';
 import { leastSlowLinkMs, type SlowMotion } from '../../shared/cluster/slowMotion';
+import { changeBetween, rangeInWords, timeoutInWords } from './settingsChange';
 import { possibleSlowdown, slowedRange, slowedSettings } from './slowMotion';
-import { loadInFull } from '../../shared/cluster/load';
 
 /** A change in words, for the list of events and as a marker on charts. */
 export interface Change {
@@ -107,7 +105,7 @@ export class Tuning {
     this.#timersHeld = held;
     return held
       ? { text: 'Election timers are off', marker: 'timers off' }
-      : { text: `Election timers are on, ${timeoutOf(this.#settings)}`, marker: 'timers on' };
+      : { text: `Election timers are on, ${timeoutInWords(this.#settings)}`, marker: 'timers on' };
   }
 
   /**
@@ -163,7 +161,7 @@ export class Tuning {
       this.#placesById = settings.places && placesAssignedTo(settings.places, this.#voters);
     }
     this.#settings = this.#forVoters(settings);
-    return changesInWords(before, this.#settings);
+    return changeBetween(before, this.#settings);
   }
 
   /**
@@ -183,44 +181,4 @@ export class Tuning {
     const words = rangeInWords(range);
     return { text: `${who} has its own election timeout, ${words}`, marker: `${who} ${words}` };
   }
-}
-
-function changesInWords(before: ClusterSettings, after: ClusterSettings): Change | null {
-  const changes = [
-    change('election timeout', timeoutOf(before), timeoutOf(after)),
-    change('heartbeat', `${before.heartbeatMs} ms`, `${after.heartbeatMs} ms`),
-    change('latency', delayInWords(before.latency), delayInWords(after.latency)),
-    change('places', placesOf(before), placesOf(after)),
-    change('loss', percentTick(before.loss), percentTick(after.loss)),
-    change('PreVote', onOff(before.preVote), onOff(after.preVote)),
-    change('CheckQuorum', onOff(before.checkQuorum), onOff(after.checkQuorum)),
-    change('client load', loadInFull(before), loadInFull(after)),
-  ].filter((one) => one !== null);
-  const [first, ...more] = changes;
-  if (first === undefined) return null;
-  return {
-    text: `Settings changed: ${changes.map(({ what, from, to }) => `${what} ${from} → ${to}`).join(', ')}`,
-    marker: `${first.what} ${first.to}${more.length > 0 ? ' …' : ''}`,
-  };
-}
-
-function change(what: string, from: string, to: string): { what: string; from: string; to: string } | null {
-  return from === to ? null : { what, from, to };
-}
-
-/** "150–300 ms". */
-function rangeInWords({ minMs, maxMs }: TimeoutRange): string {
-  return `${minMs}–${maxMs} ms`;
-}
-
-function timeoutOf(s: ClusterSettings): string {
-  return rangeInWords({ minMs: s.electionTimeoutMinMs, maxMs: s.electionTimeoutMaxMs });
-}
-
-function placesOf({ places }: ClusterSettings): string {
-  return places ? placesInWords(places) : 'one site';
-}
-
-function onOff(on: boolean): string {
-  return on ? 'on' : 'off';
 }

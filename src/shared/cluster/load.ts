@@ -80,7 +80,17 @@ export function loadOf(settings: Load): Load {
   };
 }
 
-/** The same as far as followers notice it: an open load of commands that change nothing. */
+/** Compares values. An absent part equals its default: null, 0, false or even arrivals. */
+export function isSameLoad(a: Load, b: Load): boolean {
+  const others = partsOf(b);
+  return partsOf(a).every((part, i) => part === others[i]);
+}
+
+function partsOf(load: Load): unknown[] {
+  return Object.values(loadOf(load)).map((part) => (part && part !== 'even' ? part : null));
+}
+
+/** A load that followers cannot tell from this one: an open load of commands that change nothing. */
 export function plainLoad(load: Load): Load {
   return loadOf({ clientLoadPerSecond: Math.min(MAX_CLIENT_LOAD, mostPerSecond(load)) });
 }

@@ -83,6 +83,19 @@ describe('a sweep of real processes', () => {
     expect(await readdir(log.folder)).not.toContain('nodes');
   });
 
+  it('gives the nodes each cell’s latency, even if the descriptions are the same', async () => {
+    await run(
+      sweepOf({
+        axes: [{ parameter: 'latency', values: ['empirical:1/2/3', 'empirical:1/2/9'] }],
+        stop: { trials: 1 },
+      }),
+    );
+    const delays = nodes.sent.flatMap(({ message }) =>
+      message.type === 'links' ? message.links.map(({ delay }) => delay) : [],
+    );
+    expect(delays).toContainEqual({ kind: 'empirical', samplesMs: [1, 2, 9] });
+  });
+
   it('keeps the timeline of every trial where it is asked to, and else none', async () => {
     const log = await run(sweepOf(), undefined, true);
     const folders = { runs: folder, sweeps: folder };

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { SlidersHorizontal } from '@lucide/vue';
 import { computed } from 'vue';
-import { loadInFull, loadInWords } from '../../../shared/cluster/load';
+import { isSameLoad, loadInFull } from '../../../shared/cluster/load';
 import LoadFields from '../ui/LoadFields.vue';
 import PopoverButton from '../ui/PopoverButton.vue';
 import { useTuningStore } from '../../state/tuning/tuningStore';
@@ -15,9 +15,8 @@ const notTaken = computed(() => new Set(tuning.system === undefined ? [] : ['lea
 /** The load in words; null when its rate says all. */
 const details = computed(() => {
   const { settings } = tuning;
-  const inFull = loadInFull(settings);
-  const rate = loadInWords({ clientLoadPerSecond: settings.clientLoadPerSecond });
-  return inFull === rate ? null : `Load: ${inFull}.`;
+  const { clientLoadPerSecond } = settings;
+  return isSameLoad(settings, { clientLoadPerSecond }) ? null : `Load: ${loadInFull(settings)}.`;
 });
 </script>
 

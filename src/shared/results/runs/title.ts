@@ -7,7 +7,7 @@ import { SYSTEMS } from '../../systems';
 import { usualSettings } from '../../systems/measured';
 import { nonDefaults } from '../../settings/describe';
 import { isNone } from '../../delays/distribution';
-import { loadInFull } from '../../cluster/load';
+import { isSameLoad, loadInFull } from '../../cluster/load';
 import { usualHeartbeatMs } from '../../cluster/settings';
 
 const DEFAULTS = experimentSchema.parse({});
@@ -43,7 +43,7 @@ function clusterDetails({ system, cluster }: Experiment): string[] {
     ...(loss > 0 ? [`loss ${percentTick(loss)}`] : []),
     ...(preVote ? ['PreVote'] : []),
     ...(checkQuorum ? ['CheckQuorum'] : []),
-    ...(loadInFull(cluster) === loadInFull(usual) ? [] : [`load ${loadInFull(cluster)}`]),
+    ...(isSameLoad(cluster, usual) ? [] : [`load ${loadInFull(cluster)}`]),
     ...(durability === usual.durability ? [] : [`durability ${durability}`]),
   ];
 }
