@@ -25,6 +25,7 @@ const OTHERS: readonly Description[] = [
     path: 'system',
     speaksForItself: true,
     isDefault: ({ system }) => system === undefined,
+    read: ({ system }) => system ?? '',
     valueInWords: ({ system }) => (system === undefined ? 'Raft Lab' : SYSTEMS[system].name),
   },
   {
@@ -34,6 +35,7 @@ const OTHERS: readonly Description[] = [
     path: 'conditions.slowDisks',
     speaksForItself: true,
     isDefault: ({ conditions }) => conditions.slowDisks.length === 0,
+    read: ({ conditions }) => inAnyOrder(conditions.slowDisks),
     valueInWords: ({ conditions }) =>
       conditions.slowDisks
         .map(({ node, delay }) => `${nodeLetter(node)} writes in ${delayInWords(delay)}`)
@@ -46,6 +48,7 @@ const OTHERS: readonly Description[] = [
     path: 'conditions.links',
     speaksForItself: true,
     isDefault: ({ conditions }) => conditions.links.length === 0,
+    read: ({ conditions }) => inAnyOrder(conditions.links),
     valueInWords: ({ conditions, cluster }) => linksInWords(conditions.links, cluster.nodes).join(', '),
   },
   {
@@ -55,6 +58,7 @@ const OTHERS: readonly Description[] = [
     path: 'conditions.down',
     speaksForItself: true,
     isDefault: ({ conditions }) => conditions.down.length === 0,
+    read: ({ conditions }) => inAnyOrder(conditions.down),
     valueInWords: ({ conditions }) => `${conditions.down.map(nodeLetter).join(', ')} down`,
   },
   {
@@ -64,6 +68,7 @@ const OTHERS: readonly Description[] = [
     path: 'conditions.timeline',
     speaksForItself: true,
     isDefault: ({ conditions }) => conditions.timeline.length === 0,
+    read: ({ conditions }) => JSON.stringify(conditions.timeline),
     valueInWords: ({ conditions }) => `${plural(conditions.timeline.length, 'fault')} at fixed times`,
   },
   {
@@ -72,6 +77,7 @@ const OTHERS: readonly Description[] = [
     about: 'Real processes on one machine, or a simulation in virtual time.',
     path: 'engine',
     isDefault: ({ engine }) => engine === DEFAULTS.engine,
+    read: ({ engine }) => engine,
     valueInWords: ({ engine }) => (engine === 'simulation' ? 'virtual time' : 'real processes'),
   },
   {
@@ -80,13 +86,22 @@ const OTHERS: readonly Description[] = [
     about: 'Determines all random values.',
     path: 'seed',
     isDefault: ({ seed }) => seed === DEFAULTS.seed,
+    read: ({ seed }) => String(seed),
     valueInWords: ({ seed }) => String(seed),
   },
 ];
 
+/** The schema has put the keys of each item in one order. */
+function inAnyOrder(list: readonly unknown[]): string {
+  return list
+    .map((item) => JSON.stringify(item))
+    .sort()
+    .join();
+}
+
 const ALL: readonly Description[] = [...SETTING_IDS.map((id) => SETTINGS[id]), ...OTHERS];
 
-export interface DescribedSetting extends Pick<Description, 'label' | 'about' | 'decides'> {
+export interface DescribedSetting extends Pick<Description, 'label' | 'about' | 'decides' | 'read'> {
   /** With its unit; null where it is not known. */
   readonly value: string | null;
 }
@@ -108,10 +123,11 @@ export function describeSettings(
     if (listed === 'never' || !belongsTo(experiment)) return false;
     if (which === 'all' || listed === 'always' || (which === 'full' && listed === 'inFull')) return true;
     return isKnown(path) ? !isDefault(experiment) : path === 'system';
-  }).map(({ label, about, decides, path, valueInWords }) => ({
+  }).map(({ label, about, decides, path, read, valueInWords }) => ({
     label,
     about,
     decides,
+    read,
     value: isKnown(path) ? valueInWords(experiment) : null,
   }));
 }

@@ -75,7 +75,9 @@ export interface Description {
   /** Can such experiments be given it? */
   readonly belongsTo: (frame: ExperimentFrame) => boolean;
   readonly isDefault: (experiment: Experiment) => boolean;
-  /** The value that an experiment has, with its unit: "150–300 ms". */
+  /** The value that an experiment has, in canonical form: equal texts mean equal values. */
+  readonly read: (experiment: Experiment) => string;
+  /** The value for people, with its unit: "150–300 ms". Different values can read alike. */
   readonly valueInWords: (experiment: Experiment) => string;
 }
 
@@ -103,8 +105,6 @@ export interface Setting extends Description {
   readonly order: (text: string) => number;
   /** A value as a chart's axis has it, its unit apart: `150–300`. */
   readonly shown: (text: string) => string;
-  /** The value that an experiment has, in canonical form. */
-  readonly read: (experiment: Experiment) => string;
   /** Its columns in every cells.csv, by field; a setting without has one where an axis varies it. */
   readonly columns: (experiment: Experiment) => Readonly<Record<string, CsvValue>>;
   /** The experiment with this value, not yet checked as a whole. */

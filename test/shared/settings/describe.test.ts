@@ -78,3 +78,37 @@ describe('what is not the default in an experiment', () => {
     expect(valueOf('per-node timeouts')).toEqual(['none', 'B 100–120 ms']);
   });
 });
+
+describe('the settings in which runs differ', () => {
+  const between = (...given: readonly object[]) =>
+    differingSettings(given.map((one) => ({ experiment: experimentSchema.parse(one) })));
+  const samples = (longestMs: number) => ({ kind: 'empirical', samplesMs: [1, 2, longestMs] });
+  const withLatency = (longestMs: number) => ({ cluster: { ...USUAL.cluster, latency: samples(longestMs) } });
+
+  it('include values that read alike, numbered so that equal ones can be recognised', () => {
+    expect(between(withLatency(3), withLatency(900), withLatency(3), {})).toEqual([
+      {
+        name: 'latency',
+        values: [
+          '3 samples with median 2 ms (variant 1)',
+          '3 samples with median 2 ms (variant 2)',
+          '3 samples with median 2 ms (variant 1)',
+          '0 ms',
+        ],
+      },
+    ]);
+  });
+
+  it.each<[string, (n: number) => object]>([
+    ['durable write', (n) => ({ environment: { persist: samples(n) } })],
+    ['per-node disks', (n) => ({ conditions: { slowDisks: [{ node: 1, delay: samples(n) }] } })],
+    ['per-link conditions', (n) => ({ conditions: { links: [{ from: 1, to: 2, delay: samples(n) }] } })],
+    ['fault schedule', (n) => ({ conditions: { timeline: [{ atMs: n, action: { type: 'heal' } }] } })],
+  ])('include the %s where only details differ', (name, experiment) => {
+    expect(between(experiment(3), experiment(900)).map((setting) => setting.name)).toEqual([name]);
+  });
+
+  it('leave out lists that differ only in their order', () => {
+    expect(between({ conditions: { down: [4, 5] } }, { conditions: { down: [5, 4] } })).toEqual([]);
+  });
+});
