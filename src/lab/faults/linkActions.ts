@@ -22,6 +22,7 @@ export async function isolate(cluster: Cluster, node: NodeId, atMs?: number): Pr
     node,
     text: `${who} is isolated from all others`,
     marker: `isolate ${who}`,
+    action: 'isolate',
     cause: 'the isolation',
     atMs,
   });
@@ -53,6 +54,7 @@ export async function rejoin(cluster: Cluster, node: NodeId, atMs?: number): Pro
     node,
     text: `${who} rejoins the others`,
     marker: `rejoin ${who}`,
+    action: 'rejoin',
     cause: null,
     atMs,
   });
@@ -114,6 +116,7 @@ interface LinkChange {
   readonly node: NodeId | null;
   readonly text: string;
   readonly marker: string;
+  readonly action?: 'isolate' | 'rejoin';
   /** What costs a leader its majority, in words: "the partition"; null when nothing does. */
   readonly cause: string | null;
   readonly atMs?: number | undefined;
@@ -125,8 +128,8 @@ async function changeLinks(cluster: Cluster, faults: LinkFaults, change: LinkCha
   if (leader !== null && change.cause !== null && !cluster.reachesMajority(leader)) {
     cluster.elections.leaderLost(applyAtMs, change.cause, leader);
   } else if (leader !== null) cluster.leaderBack(leader, applyAtMs);
-  const { node, text, marker } = change;
-  cluster.events.report({ kind: 'fault', node, text, marker, atMs: applyAtMs });
+  const { node, text, marker, action } = change;
+  cluster.events.report({ kind: 'fault', node, text, marker, ...(action && { action }), atMs: applyAtMs });
   await sleepUntil(applyAtMs);
 }
 

@@ -46,7 +46,13 @@ export async function removeNode(cluster: Cluster, id: NodeId): Promise<void> {
 }
 
 function report(cluster: Cluster, node: NodeId, text: string, change: MembershipChange): void {
-  cluster.events.report({ kind: 'fault', node, text, marker: `${change} ${nodeLetter(node)}` });
+  cluster.events.report({
+    kind: 'fault',
+    node,
+    text,
+    marker: `${change} ${nodeLetter(node)}`,
+    action: change,
+  });
 }
 
 async function whilePending(

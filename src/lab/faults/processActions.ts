@@ -46,6 +46,7 @@ function reportCrash(
     node: id,
     text: `${title} ${cluster.hosting ? 'crashes (its instance is dropped)' : 'is killed (SIGKILL)'}`,
     marker: `crash ${nodeLetter(id)}`,
+    action: 'crash',
     atMs,
   });
 }
@@ -63,6 +64,7 @@ export async function restart(cluster: Cluster, id: NodeId): Promise<void> {
     node: id,
     text: `${who} restarts from its log: term ${currentTerm}${found}`,
     marker: `restart ${who}`,
+    action: 'restart',
   });
 }
 
@@ -103,6 +105,7 @@ export async function crashTogether(cluster: Cluster, ids: readonly NodeId[]): P
     node: null,
     text: `${inSeries(ids.map(nodeLetter))} are killed at once (SIGKILL)`,
     marker: 'crash all',
+    action: 'crash',
     atMs,
   });
   await Promise.all(gone);
@@ -179,6 +182,7 @@ export function pause(cluster: Cluster, id: NodeId): void {
     node: id,
     text: `${title} is paused`,
     marker: `pause ${nodeLetter(id)}`,
+    action: 'pause',
     atMs,
   });
 }
@@ -193,6 +197,7 @@ export function resume(cluster: Cluster, id: NodeId): void {
     node: id,
     text: `${who} resumes`,
     marker: `resume ${who}`,
+    action: 'resume',
   });
 }
 

@@ -97,8 +97,7 @@ export class TraceCollector {
         atMs: event.atMs - originMs,
         node: event.node,
         text: event.marker ?? event.text,
-        // A fault's marker begins with the action's name.
-        effect: effectOf(event.marker?.split(' ')[0] ?? ''),
+        effect: event.action === undefined ? 'other' : effectOf(event.action),
       })),
     };
     this.#forgetBefore(toMs + originMs);

@@ -1,4 +1,5 @@
 import type { NodeId } from '../basics/ids';
+import type { Action } from './action';
 
 export type LabEventKind = 'fault' | 'election' | 'retune' | 'measure' | 'warning' | 'info';
 
@@ -12,6 +13,8 @@ export interface LabEvent {
   readonly text: string;
   /** Short label for a marker on the charts ("crash B"); null for none. */
   readonly marker: string | null;
+  /** On a fault that stops, starts, isolates or reconnects nodes: what was done. Timelines are drawn from it. */
+  readonly action?: Action['type'];
   /** The user must see it: a window also shows it as a message. */
   readonly alert?: true;
   /** On the end of a suspension of the lab itself: how long it lasted, ms. */

@@ -98,6 +98,13 @@ describe('processes', () => {
     expect(events[0]).toMatchObject({ kind: 'fault', node: 1, marker: 'crash A' });
   });
 
+  it('the event of a fault names its action, from which timelines are drawn', async () => {
+    await startWithLeader();
+    const types = ['crash', 'restart', 'pause', 'resume', 'isolate', 'rejoin'] as const;
+    for (const type of types) await act({ type, node: 3 });
+    expect(events.filter(({ kind }) => kind === 'fault').map(({ action }) => action)).toEqual(types);
+  });
+
   it('a restart is a new process with the old port, a new seed, and all that has changed meanwhile', async () => {
     await startWithLeader();
     await act({ type: 'crash', node: 3 });

@@ -30,6 +30,7 @@ describe('the trace of a trial on real nodes', () => {
       node: 1,
       text: 'A is killed (SIGKILL)',
       marker: 'crash A',
+      action: 'crash',
     });
     expect(collector.next(trialRecord(0), ORIGIN_MS)).toBeNull();
     cluster.events.trace(message(ORIGIN_MS + 1160, null));
@@ -47,6 +48,16 @@ describe('the trace of a trial on real nodes', () => {
       [1160, null],
       [1165, 1180],
     ]);
+  });
+
+  it('takes the effect of a fault from its action, whatever the marker says', () => {
+    const cluster = tracedCluster();
+    const collector = new TraceCollector(cluster);
+    const fault = { atMs: ORIGIN_MS + 1001, kind: 'fault', node: 1, text: '' } as const;
+    cluster.events.report({ ...fault, marker: 'A stops', action: 'pause' });
+    cluster.events.report({ ...fault, marker: 'add delay' });
+    collector.next(trialRecord(0), ORIGIN_MS);
+    expect(collector.end()!.disturbances.map(({ effect }) => effect)).toEqual(['paused', 'other']);
   });
 
   it('leaves out what belongs to other trials', () => {
