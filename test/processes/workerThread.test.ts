@@ -120,8 +120,8 @@ describe('simulation on several threads', () => {
 
   it('says in the same words as without threads why it cannot be done', async () => {
     const simulator = simulatorThread(await bundle('src/lab/worker.ts'));
-    await expect(simulator.simulate(simulation({ heartbeatMs: 5000 }), 0, 1)).rejects.toMatchObject({
-      name: 'LabError',
+    const { refused } = await simulator.simulatePacked(simulation({ heartbeatMs: 5000 }), 0, 1);
+    expect(refused).toEqual({
       code: 'bad-argument',
       message: expect.stringMatching(/^No leader lasts until the scheduled crash/) as string,
     });

@@ -1,4 +1,6 @@
+import { LabError } from '../../shared/basics/errors';
 import type { FinishedTrial } from '../trial/finishedTrial';
+import { unpackTrials } from '../trial/packedTrials';
 import type { Simulation } from './simulateTrials';
 import { SIMULATOR_POOL, type Simulator, type SimulatorPool } from './simulatorPool';
 
@@ -35,9 +37,15 @@ export async function simulateInParallel(simulation: Simulation, options: InPara
   let taken: Promise<void> = Promise.resolve();
 
   const part = async (simulator: Simulator, from: number, before: Promise<void>): Promise<void> => {
-    const finished = await simulator.simulate(simulation, from, Math.min(from + atOnce, trials));
+    const { packed, refused } = await simulator.simulatePacked(
+      simulation,
+      from,
+      Math.min(from + atOnce, trials),
+    );
+    if (refused !== null) throw new LabError(refused.code, refused.message);
+    // A part waits packed: the garbage collector would copy every record that waits.
     await before;
-    if (!signal.aborted) await take(finished);
+    if (!signal.aborted) await take(unpackTrials(packed));
   };
   await onThreads({ ...options, threads }, async (simulator) => {
     if (next >= trials) return false;

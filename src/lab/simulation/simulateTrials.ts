@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { ExperimentKind } from '../../shared/experiment/experimentKinds';
 import type { FinishedTrial } from '../trial/finishedTrial';
 import {
@@ -36,7 +37,28 @@ export function simulateTrials(
   from = 0,
   to = simulation.experiment.trials,
 ): Generator<FinishedTrial, void> {
-  return trialsOf(new TrialSimulator(simulation, leadersOf(simulation.experiment)), from, to);
+  return trialsOf(simulatorOf(simulation), from, to);
+}
+
+/**
+ * Simulates a long simulation part by part, on one `TrialSimulator`. With a new one for each part, the leaders would be
+ * drawn again, and V8 would discard the code that it has optimised for the previous one's closures and objects.
+ */
+export class PartSimulator {
+  #last: { readonly simulation: Simulation; readonly simulator: TrialSimulator } | null = null;
+
+  /** As `simulateTrials`. @param simulation must not be changed afterwards */
+  trials(simulation: Simulation, from: number, to: number): Generator<FinishedTrial, void> {
+    // Between threads each part comes with its own copy of the simulation.
+    if (this.#last === null || !isDeepStrictEqual(simulation, this.#last.simulation)) {
+      this.#last = { simulation, simulator: simulatorOf(simulation) };
+    }
+    return trialsOf(this.#last.simulator, from, to);
+  }
+}
+
+function simulatorOf(simulation: Simulation, tracer?: Tracer): TrialSimulator {
+  return new TrialSimulator(simulation, leadersOf(simulation.experiment), tracer);
 }
 
 function* trialsOf(simulator: TrialSimulator, from: number, to: number): Generator<FinishedTrial, void> {
@@ -49,7 +71,7 @@ function* trialsOf(simulator: TrialSimulator, from: number, to: number): Generat
  * @param tracer sees everything as it happens, attempts that were given up included
  */
 export function simulateTrial(simulation: Simulation, trial: number, tracer?: Tracer): FinishedTrial {
-  return simulate(new TrialSimulator(simulation, leadersOf(simulation.experiment), tracer), trial);
+  return simulate(simulatorOf(simulation, tracer), trial);
 }
 
 function simulate(simulator: TrialSimulator, trial: number): FinishedTrial {

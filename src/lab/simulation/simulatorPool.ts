@@ -1,21 +1,18 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { LabError, type LabErrorCode } from '../../shared/basics/errors';
 import { builtWorkerEntry, WorkerThread } from '../threads/workerThread';
-import { TrialPacker, unpackTrials, type PackedTrials } from '../trial/packedTrials';
-import type { FinishedTrial } from '../trial/finishedTrial';
-import { simulateTrials, type Simulation } from './simulateTrials';
+import { TrialPacker, type PackedTrials } from '../trial/packedTrials';
+import { PartSimulator, type Simulation } from './simulateTrials';
 
 /** Simulates trials, in a thread or in this one. */
 export interface Simulator {
-  /** See `simulateTrials`. @throws LabError as there */
-  simulate(simulation: Simulation, from: number, to: number): Promise<readonly FinishedTrial[]>;
-  /** The same as far as it goes, packed for a further way. */
+  /** See the function `simulatePacked`. */
   simulatePacked(simulation: Simulation, from: number, to: number): Promise<SomeTrials>;
   /** Ends the thread. Its open calls fail. */
   close(): Promise<void>;
 }
 
-/** Those before the first that there cannot be, and why there cannot; null: all. */
+/** The trials up to the first that cannot be simulated. `refused` says why, and is null when all were simulated. */
 export interface SomeTrials {
   readonly packed: PackedTrials;
   /** A LabError loses its type on the way between threads, so it travels as data. */
@@ -27,11 +24,14 @@ export interface SimulateCalls {
   simulate: typeof simulatePacked;
 }
 
+/** Each thread has its own. */
+const PARTS = new PartSimulator();
+
 /** As `simulateTrials`, with the trials packed for the way between threads. */
 export function simulatePacked(simulation: Simulation, from: number, to: number): SomeTrials {
   const packer = new TrialPacker(to - from);
   try {
-    for (const trial of simulateTrials(simulation, from, to)) packer.add(trial);
+    for (const trial of PARTS.trials(simulation, from, to)) packer.add(trial);
     return { packed: packer.finish(), refused: null };
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
@@ -42,15 +42,8 @@ export function simulatePacked(simulation: Simulation, from: number, to: number)
 /** @param entry the built worker.ts */
 export function simulatorThread(entry: string): Simulator {
   const thread = new WorkerThread<SimulateCalls>(entry);
-  const some: Simulator['simulatePacked'] = (simulation, from, to) =>
-    thread.ask((calls) => calls.simulate(simulation, from, to));
   return {
-    simulate: async (simulation, from, to) => {
-      const { packed, refused } = await some(simulation, from, to);
-      if (refused !== null) throw new LabError(refused.code, refused.message);
-      return unpackTrials(packed);
-    },
-    simulatePacked: some,
+    simulatePacked: (simulation, from, to) => thread.ask((calls) => calls.simulate(simulation, from, to)),
     close: () => thread.close(),
   };
 }
@@ -97,10 +90,6 @@ export class SimulatorPool {
 
 /** Simulates in this thread, with pauses for other work. */
 const THIS_THREAD: Simulator = {
-  async simulate(simulation, from, to) {
-    await nextTurn();
-    return [...simulateTrials(simulation, from, to)];
-  },
   simulatePacked: async (simulation, from, to) => {
     await nextTurn();
     return simulatePacked(simulation, from, to);

@@ -48,6 +48,16 @@ describe('trials split into parts', () => {
     expect(all).toEqual([...simulateTrials(simulation)]);
   });
 
+  it('each simulation has its own trials, whatever was simulated before on the same thread', async () => {
+    const withSamples = (longestMs: number) =>
+      simulationOf(20, { latency: { kind: 'empirical', samplesMs: [1, 2, longestMs] } });
+    for (const simulation of [withSamples(3), withSamples(30), { ...withSamples(30), runId: 'other' }]) {
+      const all: FinishedTrial[] = [];
+      await simulate(simulation, { take: (finished) => void all.push(...finished) });
+      expect(all).toEqual([...simulateTrials(simulation)]);
+    }
+  });
+
   it('an abort ends it, without an error and with nothing taken after it', async () => {
     const stop = new AbortController();
     const taken: number[] = [];
