@@ -1,26 +1,31 @@
 import { parentPort } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import type { Diagnosis } from '../shared/diagnosis/diagnosis';
-import { advise } from './advice/advise';
 import type { AdviseCalls } from './advice/advisor';
 import type { PredictCalls } from './predict/predict';
-import { computePrediction } from './predict/computePrediction';
-import { diagnose } from './remedy/diagnose';
 import { simulatePacked, type SimulateCalls } from './simulation/simulatorPool';
 import { FileExchange, type ExchangeCalls } from './threads/fileExchange';
-import { viewOrRefusal, type TraceCalls } from './traces/viewTraceInThread';
+import type { TraceCalls } from './traces/viewTraceInThread';
 
-/** Runs in a thread of its own and answers the calls of a `WorkerThread`, one after another. */
+/** Runs in a thread of its own and answers the calls of a `WorkerThread`. */
 const port = parentPort;
 if (port === null) throw new Error('worker.js is started by the lab, as a worker thread.');
 
-createBirpc<object, AdviseCalls & PredictCalls & SimulateCalls & TraceCalls & ExchangeCalls<Diagnosis>>(
+type Calls = AdviseCalls & PredictCalls & SimulateCalls & TraceCalls & ExchangeCalls<Diagnosis>;
+type Answers = {
+  [Name in keyof Calls]: (
+    ...args: Parameters<Calls[Name]>
+  ) => Promise<Awaited<ReturnType<Calls[Name]>>> | ReturnType<Calls[Name]>;
+};
+
+// A simulation starts a thread on each processor, so the code of the other calls is loaded on demand.
+createBirpc<object, Answers>(
   {
-    advise,
-    predict: computePrediction,
+    advise: async (...args) => (await import('./advice/advise')).advise(...args),
+    predict: async (...args) => (await import('./predict/computePrediction')).computePrediction(...args),
     simulate: simulatePacked,
-    viewTrace: viewOrRefusal,
-    ...new FileExchange(diagnose).calls,
+    viewTrace: async (files) => (await import('./traces/viewTraceInThread')).viewOrRefusal(files),
+    ...new FileExchange(async (...args) => (await import('./remedy/diagnose')).diagnose(...args)).calls,
   },
   {
     post: (data) => {
