@@ -7,6 +7,7 @@ import {
 } from '../../shared/results/trialColumns';
 import { failedTermClassSchema, type TermRecord, type TrialRecord } from '../../shared/results/trialRecord';
 import type { FinishedTrial } from './finishedTrial';
+import { RowReader, RowWriter } from './numberRow';
 
 /**
  * Trials in a compact form, for passing them between threads. Copying them as objects takes half as long as simulating
@@ -38,14 +39,16 @@ export function packTrials(finished: readonly FinishedTrial[]): PackedTrials {
   return packer.finish();
 }
 
+/** The fields of the trial packed last, in its own order, each with its index in `NUMBERS`, or -1. */
+const layout: { readonly field: string; readonly index: number }[] = [];
+
 /** Packs trials as they finish, so that their records never outlive a garbage collection. */
 export class TrialPacker {
   readonly #capacity: number;
   readonly #columns: Float64Array;
+  /** Each stays empty until a trial has text in its column. */
   readonly #texts = TEXTS.map(({ field }) => ({ field, values: new Array<TrialValue>() }));
-  readonly #terms: number[] = [];
-  /** The last trial's fields in their own order, each with its index in `NUMBERS`, or -1. */
-  readonly #layout: { readonly field: string; readonly index: number }[] = [];
+  readonly #terms = new RowWriter();
   #first: TrialRecord | null = null;
   #size = 0;
 
@@ -58,8 +61,11 @@ export class TrialPacker {
   add({ trial, terms }: FinishedTrial): void {
     this.#first ??= trial;
     this.#addNumbers(trial);
-    for (const { field, values } of this.#texts) values.push(trial[field]);
-    this.#terms.push(terms.length);
+    for (const { field, values } of this.#texts) {
+      const text = trial[field];
+      if (text !== null) values[this.#size] = text;
+    }
+    this.#terms.add(terms.length);
     for (const term of terms) packTerm(this.#terms, term);
     this.#size += 1;
   }
@@ -69,8 +75,10 @@ export class TrialPacker {
     return {
       first: this.#first,
       columns: isFull ? this.#columns : this.#columns.filter((_, at) => at % this.#capacity < this.#size),
-      texts: this.#texts.map(({ values }) => (values.some((value) => value !== null) ? values : [])),
-      terms: new Float64Array(this.#terms),
+      texts: this.#texts.map(({ values }) =>
+        values.length === 0 ? [] : Array.from({ length: this.#size }, (_, at) => values[at] ?? null),
+      ),
+      terms: this.#terms.numbers(),
     };
   }
 
@@ -78,8 +86,8 @@ export class TrialPacker {
   #addNumbers(trial: Readonly<Record<string, TrialValue>>): void {
     let nth = 0;
     for (const field in trial) {
-      let slot = this.#layout[nth];
-      if (slot?.field !== field) slot = this.#layout[nth] = { field, index: NUMBER_FIELDS.indexOf(field) };
+      let slot = layout[nth];
+      if (slot?.field !== field) slot = layout[nth] = { field, index: NUMBER_FIELDS.indexOf(field) };
       nth += 1;
       const column = slot.index < 0 ? undefined : NUMBERS[slot.index];
       if (column === undefined) continue;
@@ -102,7 +110,7 @@ export function unpackTrials({ first, columns, texts, terms }: PackedTrials): Fi
       fields[field] = texts[column]?.[i] ?? null;
     }
   }
-  const row = new Row(terms);
+  const row = new RowReader(terms);
   return trials.map((trial) => ({ terms: row.times(row.next(), () => unpackTerm(row, trial)), trial }));
 }
 
@@ -200,15 +208,23 @@ function wordAt<T>(words: readonly T[], at: number): T {
   return word;
 }
 
-function packTerm(numbers: number[], term: TermRecord): void {
+function packTerm(row: RowWriter, term: TermRecord): void {
   const { candidates, votes } = term;
-  numbers.push(term.term, term.leader ?? NaN, TERM_OUTCOMES.indexOf(term.outcome));
-  numbers.push(term.startedMs, term.endedMs ?? NaN, candidates.length, votes.length);
-  for (const candidate of candidates) numbers.push(candidate);
-  for (const { voter, candidate } of votes) numbers.push(voter, candidate);
+  row.add(term.term);
+  row.add(term.leader ?? NaN);
+  row.add(TERM_OUTCOMES.indexOf(term.outcome));
+  row.add(term.startedMs);
+  row.add(term.endedMs ?? NaN);
+  row.add(candidates.length);
+  row.add(votes.length);
+  for (const candidate of candidates) row.add(candidate);
+  for (const { voter, candidate } of votes) {
+    row.add(voter);
+    row.add(candidate);
+  }
 }
 
-function unpackTerm(row: Row, { runId, trial }: TrialRecord): TermRecord {
+function unpackTerm(row: RowReader, { runId, trial }: TrialRecord): TermRecord {
   const term = row.next();
   const leader = numberOrNull(row.next());
   const outcome = wordAt(TERM_OUTCOMES, row.next());
@@ -219,29 +235,6 @@ function unpackTerm(row: Row, { runId, trial }: TrialRecord): TermRecord {
   const candidates = row.times(candidateCount, () => row.next());
   const votes = row.times(voteCount, () => ({ voter: row.next(), candidate: row.next() }));
   return { runId, trial, term, candidates, votes, leader, outcome, startedMs, endedMs };
-}
-
-/** Reads numbers one by one. */
-class Row {
-  readonly #numbers: Float64Array;
-  #at = 0;
-
-  constructor(numbers: Float64Array) {
-    this.#numbers = numbers;
-  }
-
-  /** @throws Error when there is none left */
-  next(): number {
-    const number = this.#numbers[this.#at++];
-    if (number === undefined) throw new Error('packed trials end in the middle of one');
-    return number;
-  }
-
-  times<T>(count: number, read: () => T): T[] {
-    const values: T[] = [];
-    for (let i = 0; i < count; i++) values.push(read());
-    return values;
-  }
 }
 
 function numberOrNull(number: number): number | null {
