@@ -1,27 +1,37 @@
 import type { NodeId } from '../../shared/basics/ids';
 import { isMember } from './configuration';
-import { freshProgress } from './progress';
+import { freshProgress, type Progress } from './progress';
 import type { RaftState } from './state';
 
 /** Leader: a `Progress` for each server that gets entries. One that is removed gets them until that is committed. */
 export function followServers(state: RaftState): void {
-  const { log, id, nowMs, configuration } = state;
-  const servers: NodeId[] = [];
-  for (const { configuration: open } of log.configurations.open(state.commitIndex))
-    for (const server of [...open.voters, ...open.learners])
-      if (server !== id && !servers.includes(server)) servers.push(server);
-  state.progress = servers.map((server) => {
-    const known = state.progress.find((follower) => follower.id === server);
-    const follower = known ?? freshProgress(server, log.lastIndex, nowMs);
-    follower.isVoter = configuration.voters.includes(server);
-    if (configuration.learners.includes(server))
-      follower.catchUp ??= { endIndex: log.lastIndex, sinceMs: nowMs };
-    else follower.catchUp = null;
-    return follower;
-  });
+  const { log, id, nowMs } = state;
+  const progress: Progress[] = [];
+  const add = (server: NodeId): void => {
+    if (server !== id && progressOf(server, progress) === undefined) progress.push(follow(state, server));
+  };
+  for (const { configuration } of log.configurations.open(state.commitIndex)) {
+    configuration.voters.forEach(add);
+    configuration.learners.forEach(add);
+  }
+  state.progress = progress;
   if (state.progress.length === 0) state.heartbeatDeadlineMs = Infinity;
   else if (state.heartbeatDeadlineMs === Infinity)
     state.heartbeatDeadlineMs = nowMs + state.timing.heartbeatMs;
+}
+
+/** The server's `Progress` so far, or a fresh one, with its role in the latest configuration. */
+function follow({ log, nowMs, configuration, progress }: RaftState, server: NodeId): Progress {
+  const follower = progressOf(server, progress) ?? freshProgress(server, log.lastIndex, nowMs);
+  follower.isVoter = configuration.voters.includes(server);
+  if (configuration.learners.includes(server))
+    follower.catchUp ??= { endIndex: log.lastIndex, sinceMs: nowMs };
+  else follower.catchUp = null;
+  return follower;
+}
+
+function progressOf(server: NodeId, progress: readonly Progress[]): Progress | undefined {
+  return progress.find(({ id }) => id === server);
 }
 
 /** Is this server's own removal committed? */

@@ -9,8 +9,18 @@ import type { RaftState } from './state';
 
 /** The highest value that a majority has reached. There is one value for each voter. */
 export function majorityReached(values: readonly number[]): number {
-  const ascending = values.toSorted((a, b) => a - b);
-  return ascending[Math.ceil(ascending.length / 2) - 1] ?? 0;
+  if (values.length === 0) return 0;
+  let highest = -Infinity;
+  for (const value of values) {
+    if (value > highest && countAtLeast(values, value) > values.length / 2) highest = value;
+  }
+  return highest;
+}
+
+function countAtLeast(values: readonly number[], least: number): number {
+  let count = 0;
+  for (const value of values) if (value >= least) count += 1;
+  return count;
 }
 
 /**

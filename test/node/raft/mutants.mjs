@@ -120,8 +120,8 @@ export const MUTANTS = [
   {
     name: 'commits what half of the servers have',
     file: 'quorum.ts',
-    from: 'Math.ceil(ascending.length / 2) - 1',
-    to: 'Math.floor(ascending.length / 2)',
+    from: 'countAtLeast(values, value) > values.length / 2',
+    to: 'countAtLeast(values, value) >= values.length / 2',
   },
   {
     name: 'counts its own entries before they are on disk',
