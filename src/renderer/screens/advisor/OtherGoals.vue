@@ -4,12 +4,14 @@ import type { Advice } from '../../../shared/predict/advice';
 import { threeDigits } from '../../basics/format';
 import { rangeInWords } from '../../state/advisor/outcome';
 
-/** What another goal would lead to, where it leads elsewhere. */
+/** The settings that other goals would lead to, where they differ from the recommended one. */
 const props = defineProps<{ advice: Advice }>();
+
+const SETTING = ['minMs', 'maxMs', 'heartbeatMs'] as const;
 const rows = computed(() => {
   const { recommended, alternatives } = props.advice;
   return alternatives
-    .filter(({ point }) => point === null || rangeInWords(point) !== rangeInWords(recommended))
+    .filter(({ point }) => point === null || SETTING.some((part) => point[part] !== recommended[part]))
     .map(({ instead, point }) => ({
       instead,
       range: point === null ? null : rangeInWords(point),
