@@ -3,6 +3,8 @@ import type { Cluster } from '../lab/cluster/cluster';
 import { sendCommand } from '../lab/cluster/sendCommand';
 import { pauseUnavailable } from '../lab/cluster/pauseGuard';
 import { runOnLiveCluster } from '../lab/processes/runOnLiveCluster';
+import { fillRun } from '../lab/processes/runOnNewClusters';
+import type { RunEvent } from '../lab/processes/placement';
 import { compareRuns } from '../lab/compare/compareRuns';
 import { perform } from '../lab/faults/actions';
 import { predict } from '../lab/predict/predict';
@@ -140,11 +142,17 @@ export function labBackend({
       const traces = await tracesBeside(recorder);
       return {
         runId: recorder.runId,
-        measure: async ({ cluster, signal, onProgress }) => {
+        measure: async ({ cluster, signal, onProgress, timeLimitMs }) => {
           underWay.add(recorder.runId);
           try {
             await predicting;
-            return await runOnLiveCluster(cluster, experiment, { recorder, signal, onProgress, traces });
+            const run = { signal, onProgress, traces };
+            if (experiment.fast !== true)
+              return await runOnLiveCluster(cluster, experiment, { ...run, recorder });
+            const onEvent = (event: RunEvent): void => {
+              cluster.events.report({ ...event, node: null, marker: null, alert: true });
+            };
+            return await fillRun(recorder, { ...run, experiment, spawner, timeLimitMs, onEvent });
           } finally {
             underWay.delete(recorder.runId);
           }

@@ -1,4 +1,4 @@
-import type { Answer } from '../../src/shared/cluster/control/toLab';
+import type { Answer, Wait } from '../../src/shared/cluster/control/toLab';
 import type { Fact } from '../../src/shared/cluster/facts';
 import type { Clock, Timer } from '../../src/node/clock';
 import type { DrivenCore, Observer } from '../../src/node/driver';
@@ -54,10 +54,12 @@ export class Recorder implements Observer {
   readonly persistMs: number[] = [];
   readonly voteDelayMs: number[] = [];
   readonly answers: Answer[] = [];
+  readonly waits: Wait[] = [];
   fact = (fact: Fact) => void this.facts.push(fact);
   roundTrip = (ms: number) => void this.roundTripMs.push(ms);
   persisted = (ms: number) => void this.persistMs.push(ms);
   wrote = () => undefined;
+  waited = (wait: Wait) => void this.waits.push(wait);
   vote = (dueMs: number, handledMs: number) => void this.voteDelayMs.push(handledMs - dueMs);
   stepped = () => undefined;
   answer = (answers: readonly Answer[]) => void this.answers.push(...answers);
@@ -77,6 +79,7 @@ export const NOTHING: Output = {
 export const INERT_CORE: DrivenCore = {
   step: () => NOTHING,
   deadlineMs: Infinity,
+  electionDeadlineMs: null,
   currentTerm: 1,
   role: 'follower',
   leader: null,

@@ -100,6 +100,7 @@ export class VirtualServer {
         },
         roundTrip: () => undefined,
         vote: () => undefined,
+        waited: () => undefined,
         persisted: () => undefined,
       },
     });

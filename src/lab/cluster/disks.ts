@@ -22,6 +22,10 @@ export class Disks {
     this.#delay = delay;
   }
 
+  get folder(): string {
+    return this.#folder;
+  }
+
   get delay(): Distribution {
     return this.#delay;
   }

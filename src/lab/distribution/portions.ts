@@ -77,6 +77,8 @@ class SimulatedPortions implements Portions {
 
 /** Fewer visits than this would leave clusters of a machine without work. */
 const FEWEST_VISITS = 8;
+/** A fast job starts its hosts and needs some seconds to find its number of clusters, so it must be much longer. */
+const FEWEST_FAST_VISITS = 400;
 
 /**
  * A job has some trials of every cell: whichever machine takes it works on all of them. So a slow machine is slow for
@@ -97,7 +99,7 @@ class MeasuredPortions implements Portions {
 
   next({ machines }: Capacity): Part[] {
     const log = this.#log;
-    const rounds = Math.ceil(FEWEST_VISITS / log.size);
+    const rounds = Math.ceil((log.sweep.base.fast === true ? FEWEST_FAST_VISITS : FEWEST_VISITS) / log.size);
     const most = mostTrials(log.sweep.stop);
     // There is a job for every machine.
     const ofACell = Math.max(1, Math.min(rounds * VISIT_TRIALS, Math.floor(most / Math.max(1, machines))));

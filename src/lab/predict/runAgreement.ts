@@ -1,6 +1,7 @@
 import { predictedSplitShare, type RunAgreement } from '../../shared/predict/agreement';
 import type { MachineDelays } from '../../shared/delays/machineDelays';
 import type { PredictRequest, Prediction } from '../../shared/predict/prediction';
+import { wilson } from '../../shared/basics/proportion';
 import { spacedRanks } from '../../shared/basics/spacedRanks';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { nonParticipants } from '../../shared/experiment/participants';
@@ -10,12 +11,18 @@ import { whyNotCompared } from '../../shared/predict/unpredicted';
 import type { RunningCluster } from './machineModel';
 import { loadWholeRun, runInfo } from '../runs/library';
 import { agreementOf } from '../statistics/agreement';
-import { summarise } from '../trial/summary';
+
+export type ComparedTrial = Pick<TrialRecord, 'nodes' | 'alive' | 'downtimeMs' | 'splitTerms' | 'clean'>;
+
+/** The few fields of a trial that a comparison needs: a long run keeps only these in memory. */
+export function comparedPart({ nodes, alive, downtimeMs, splitTerms, clean }: ComparedTrial): ComparedTrial {
+  return { nodes, alive, downtimeMs, splitTerms, clean };
+}
 
 /** The part of a run that a comparison needs. */
 export interface ComparableRun {
   readonly experiment: Experiment;
-  readonly trials: readonly TrialRecord[];
+  readonly trials: readonly ComparedTrial[];
   readonly summary: Pick<RunSummary, 'machine'> | null;
 }
 
@@ -67,7 +74,7 @@ export async function agreementOfRun(run: ComparableRun, predict: Predict): Prom
   const { summary, downtimesMs } = prediction.simulated;
   const { capped, downtimeMs } = summary;
   const splitVoteRate = predictedSplitShare(prediction) ?? summary.splitVoteRate.value;
-  const against = (measured: readonly TrialRecord[]) =>
+  const against = (measured: readonly ComparedTrial[]) =>
     agreementOf(measuredTrials(measured), { downtimesMs, capped, splitVoteRate });
   const all = against(trials);
   const cleanTrials = trials.filter(({ clean }) => clean);
@@ -105,13 +112,13 @@ function isComparable(experiment: Experiment): boolean {
 }
 
 /** How many servers took no part, not counting the leader: the same number in all trials of a run. */
-export function absentFrom(trials: readonly TrialRecord[]): number {
+export function absentFrom(trials: readonly ComparedTrial[]): number {
   const [first] = trials;
   return first === undefined ? 0 : first.nodes - 1 - first.alive;
 }
 
-function measuredTrials(trials: readonly TrialRecord[]) {
-  const { splitVoteRate, capped } = summarise(trials, null);
+function measuredTrials(trials: readonly ComparedTrial[]) {
+  const splitVoteRate = wilson(trials.filter(({ splitTerms }) => splitTerms > 0).length, trials.length);
   const downtimesMs = Float64Array.from(trials.flatMap(({ downtimeMs }) => downtimeMs ?? [])).sort();
-  return { downtimesMs, capped, splitVoteRate };
+  return { downtimesMs, capped: trials.length - downtimesMs.length, splitVoteRate };
 }

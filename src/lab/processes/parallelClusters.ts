@@ -1,4 +1,5 @@
 import { setMaxListeners } from 'node:events';
+import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { removePath } from '../../node/storage/busyFiles';
 import type { ClusterSettings } from '../../shared/cluster/settings';
@@ -6,6 +7,7 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import type { Cluster } from '../cluster/cluster';
 import type { SetAlarm } from './alarmClock';
+import { warningBeforeTrials } from './narrowRanges';
 import { placementOf, type PlacementOptions } from './placement';
 
 export interface ParallelClustersOptions extends PlacementOptions {
@@ -40,6 +42,9 @@ export async function onParallelClusters(
   options: ParallelClustersOptions,
   work: (worker: ClusterWorker) => Promise<void>,
 ): Promise<void> {
+  await mkdir(options.dataFolder, { recursive: true });
+  const narrow = await warningBeforeTrials(options.experiments, options.dataFolder);
+  if (narrow !== null) options.onEvent?.({ kind: 'warning', text: narrow });
   const placement = placementOf(options);
   const { governor } = placement;
   const stop = new AbortController();

@@ -5,6 +5,7 @@ import type { Cluster } from '../cluster/cluster';
 import { AlarmClock, type SetAlarm } from './alarmClock';
 import type { TraceRecorder } from '../runs/traces';
 import { RunLog, type Recorder } from '../runs/runLog';
+import { warningBeforeTrials } from './narrowRanges';
 import { RunDelays } from './runDelays';
 import { SafetyOfRun } from './runSafety';
 import { TrialTracing } from './trialTracing';
@@ -51,6 +52,9 @@ export async function runOnLiveCluster(
       originMs: log.originMs,
       setAlarm,
     });
+    const narrow = await warningBeforeTrials([experiment], cluster.disks.folder);
+    if (narrow !== null)
+      cluster.events.report({ kind: 'warning', node: null, text: narrow, marker: null, alert: true });
     log.begin();
     for (let trial = 0; trial < experiment.trials && !log.isEnough; trial += 1) {
       const finished = await runner.run(trial, signal);

@@ -4,6 +4,7 @@ import type { RunSummary } from '../../shared/results/runStatistics';
 import { removeDataFolder } from '../cluster/dataFolder';
 import { makeNodeData } from '../runs/nodeData';
 import { RunRecorder } from '../runs/recorder';
+import type { TraceRecorder } from '../runs/traces';
 import type { Spawner } from '../spawn/spawner';
 import { onParallelClusters, type ClusterWorker } from './parallelClusters';
 import { requireLeader } from '../trial/requireQuorum';
@@ -13,21 +14,29 @@ import { clusterSeed } from './crashSchedule';
 import { SafetyOfRun } from './runSafety';
 import { TrialRunner } from './trialRunner';
 import type { RunEvent } from './placement';
+import { TrialTracing } from './trialTracing';
 import { TrialNumbers } from './trialNumbers';
 
-export interface RunOnNewClustersOptions {
+export interface FillRunOptions {
   readonly experiment: Experiment;
   readonly spawner: Spawner;
-  readonly runsFolder: string;
-  /** Raft Lab's version, for the record. */
-  readonly version: string;
-  /** Of the system whose members the spawner starts: "etcd 3.4.23"; absent: the lab's own nodes. */
-  readonly systemVersion?: string;
   /** Its abort ends the run. Finished trials are kept. */
   readonly signal: AbortSignal;
   readonly onProgress: (progress: MeasurementProgress) => void;
   /** Reports what went wrong: trials that start over, nodes that died, a cluster that was given up. */
   readonly onEvent?: (event: RunEvent) => void;
+  /** Records each trial's trace; absent: no traces. */
+  readonly traces?: TraceRecorder;
+  /** No trial begins after this time, ms; absent: no limit. */
+  readonly timeLimitMs?: number | undefined;
+}
+
+export interface RunOnNewClustersOptions extends FillRunOptions {
+  readonly runsFolder: string;
+  /** Raft Lab's version, for the record. */
+  readonly version: string;
+  /** Of the system whose members the spawner starts: "etcd 3.4.23"; absent: the lab's own nodes. */
+  readonly systemVersion?: string;
 }
 
 /**
@@ -36,14 +45,19 @@ export interface RunOnNewClustersOptions {
  * @throws LabError when the experiment cannot be run, or not to its end; finished trials are kept
  */
 export async function runOnNewClusters(options: RunOnNewClustersOptions): Promise<RunSummary> {
-  const { experiment, runsFolder, version, systemVersion: system, onProgress, signal } = options;
+  const { experiment, runsFolder, version, systemVersion: system } = options;
   requireLeader(experiment);
-  const recorder = await RunRecorder.create(runsFolder, experiment, { version, system });
+  return await fillRun(await RunRecorder.create(runsFolder, experiment, { version, system }), options);
+}
+
+/** As `runOnNewClusters`, for a run that has its folder. */
+export async function fillRun(recorder: RunRecorder, options: FillRunOptions): Promise<RunSummary> {
+  const { experiment, onProgress, signal, traces, timeLimitMs } = options;
   const dataFolder = await makeNodeData(recorder.folder).catch(async (error: unknown) => {
     await recorder.discard();
     throw error;
   });
-  const log = new RunLog(experiment, recorder, onProgress);
+  const log = new RunLog(experiment, recorder, onProgress, timeLimitMs);
   const delays = new RunDelays();
   const safety = new SafetyOfRun();
   const numbers = new TrialNumbers(experiment.trials, () => log.isEnough);
@@ -52,6 +66,7 @@ export async function runOnNewClusters(options: RunOnNewClustersOptions): Promis
     const cluster = await worker.start(experiment.cluster, clusterSeed(experiment.seed, worker.number));
     const clusterDelays = delays.of(cluster);
     const endChecks = safety.add(cluster);
+    const tracing = traces?.hasRoom === true ? new TrialTracing(cluster, traces, log.originMs) : null;
     try {
       const { runId, originMs } = log;
       const { setAlarm } = worker;
@@ -59,6 +74,7 @@ export async function runOnNewClusters(options: RunOnNewClustersOptions): Promis
       const runTrial = async (trial: number): Promise<void> => {
         const finished = await runner.run(trial, worker.signal);
         clusterDelays.trialEnded(finished.trial.clean);
+        tracing?.add(finished.trial);
         worker.observe(finished.trial, experiment);
         await log.add([finished]);
       };
@@ -67,6 +83,7 @@ export async function runOnNewClusters(options: RunOnNewClustersOptions): Promis
       clusterDelays.close();
       await cluster.stop();
       endChecks();
+      await tracing?.end();
     }
   };
   try {

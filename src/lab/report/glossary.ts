@@ -22,7 +22,7 @@ const GLOSSARY: readonly (readonly [word: string, meaning: string])[] = [
   ],
   [
     'contaminated',
-    'a relevant timer, or the crash itself, was too late; such trials are reported separately, never dropped',
+    'a relevant timer, or the crash itself, was too late, or a vote was written too slowly; such trials are reported separately, never dropped',
   ],
   ['capped', 'not stable again by the time cap: its downtime is longer than that'],
   [

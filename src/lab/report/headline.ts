@@ -91,7 +91,7 @@ function inASentence(report: RunReport): Content {
     advice === null ? '' : `${advice} `,
     contaminated === 0
       ? allCleanInWords(file)
-      : `${count(contaminated)} of the trials were contaminated by a late timer; results for clean trials only are shown separately below.`,
+      : `${count(contaminated)} of the trials were contaminated by a late timer or a slow write; results for clean trials only are shown separately below.`,
   ];
 }
 

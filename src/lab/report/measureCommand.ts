@@ -42,6 +42,7 @@ export function measureWords(experiment: Experiment): readonly string[] | null {
     ...when(engine !== DEFAULTS.engine, '--engine', engine),
     ...(system === undefined ? [] : ['--system', system]),
     ...FLAGGED.flatMap((id) => flagWords(id, experiment)),
+    ...when(experiment.fast === true, '--fast'),
     ...['--trials', String(trials)],
     ...(precision === null ? [] : ['--precision', precisionWord(precision)]),
     ...['--seed', String(seed)],

@@ -1,3 +1,5 @@
+import { addedDelayInWords, addedDelayOf } from '../../shared/predict/addedDelay';
+import { hostingFor } from '../processes/hosting';
 import { experimentSetup } from '../trial/trialContext';
 import {
   DOWNTIME_QUANTILES,
@@ -117,12 +119,14 @@ export function termsSection({ summary, termsUsed, moreTerms }: RunReport): Mark
 /** What clean means here, how many trials are, and both tables. */
 export function cleanTrialsSection({ file, summary, shownTrials }: RunReport): Markup {
   const { experiment } = file;
+  const added = addedDelayOf(experiment, summary);
   const thinned = shownTrials.length < summary.trials;
   return html`<section>
     <h2>Timer accuracy</h2>
     <p>
       ${contaminationInWords(experiment)} ${count(summary.clean)} of ${plural(summary.trials, 'trial')}
       ${summary.clean === 1 ? 'is' : 'are'} clean. Nothing was dropped. ${startedOverInWords(summary)}
+      ${added === null ? null : `On average, the machine added ${addedDelayInWords(added)}.`}
     </p>
     ${
       KIND_TRAITS[experiment.kind].observes
@@ -143,10 +147,16 @@ function contaminationInWords(experiment: RunReport['file']['experiment']): Mark
   if (engine === 'simulation')
     return 'In virtual time a timer is late only by the timer noise in the settings.';
   if (system !== undefined) return `${SYSTEMS[system].name} does not report how late its timers are.`;
+  const absorbedMs = experiment.fast === true ? hostingFor([experiment]).absorbedMs : 0;
+  const setup = experimentSetup(experiment, absorbedMs);
+  const rule =
+    setup.contaminationThresholdMs === absorbedMs
+      ? 'the lateness that the links’ latency absorbs in fast mode'
+      : 'the smaller of the one-way latency and a twentieth of the range width, but at least 0.25 ms';
   return html`Timers that fire late look like simultaneous timeouts, which cause split votes. A trial is
     <em>contaminated</em> when a relevant timer, or the crash itself, was late by more than
-    ${threeDigits(experimentSetup(experiment).contaminationThresholdMs)} ms: the smaller of the one-way
-    latency and a twentieth of the range width, but at least 0.25 ms.`;
+    ${threeDigits(setup.contaminationThresholdMs)} ms: ${rule}. It is also contaminated when writing a term
+    and vote took more than ${threeDigits(setup.slowWriteMs)} ms.`;
 }
 
 /** What only some kinds of experiment measure; null where this one measured none of it. */

@@ -1,4 +1,5 @@
 import { KIND_TRAITS, trialsInWords } from '../../shared/experiment/experimentKinds';
+import { remarksOnRun } from '../../shared/predict/machineRemarks';
 import { skippedFaultsInWords } from '../../shared/experiment/skippedFaults';
 import { headline } from './headline';
 import { settingsSection } from './settingsSection';
@@ -50,7 +51,7 @@ function head({ name, tags, note, damage, file, imported, summary }: RunReport):
       nodes, election timeout ${`${c.electionTimeoutMinMs}–${c.electionTimeoutMaxMs}\u00a0ms`}.
     </p>
     ${damage === null ? null : html`<p class="about">${damage.words}</p>`}
-    ${skippedFaultsInWords(summary).map((sentence) => html`<p class="about">${sentence}</p>`)}
+    ${[...skippedFaultsInWords(summary), ...remarksOnRun(file.experiment, summary)].map((sentence) => html`<p class="about">${sentence}</p>`)}
     ${labelsOf({ tags, note })}
   </header>`;
 }

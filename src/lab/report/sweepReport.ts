@@ -7,6 +7,7 @@ import { kneeLook, type KneeLook } from '../../shared/sweep/kneeLook';
 import type { Metric } from '../../shared/results/metrics';
 import { readingParts, summaryWords, type ReadingWords } from '../../shared/results/metricWords';
 import { valuesOf } from '../../shared/sweep/grid';
+import { remarksOnSweep } from '../../shared/predict/machineRemarks';
 import { skippedInSweep } from '../../shared/experiment/skippedFaults';
 import { axisLook, axisTitle, headlinesOf, settingsOf } from '../../shared/sweep/readings';
 import { DEFAULT_THRESHOLDS } from '../../shared/sweep/thresholds';
@@ -53,7 +54,7 @@ export function sweepReportPage(report: SweepReport): string {
     html`${head(report)}
       <section class="answer">
         ${found.slice(0, 1).map(({ metric, knee }) => html`<p class="lead">${rangeInWords(data, metric, knee)}</p>`)}
-        ${[...skippedInSweep(data.cells), ...machinesInWords(data.machines ?? [])].map((sentence) => html`<p>${sentence}</p>`)}
+        ${[...skippedInSweep(data.cells), ...remarksOnSweep(data), ...machinesInWords(data.machines ?? [])].map((sentence) => html`<p>${sentence}</p>`)}
       </section>
       ${found.map(
         ({ metric, knee }) =>

@@ -1,5 +1,4 @@
 import { availableParallelism } from 'node:os';
-import type { LabEvent } from '../../shared/cluster/labEvent';
 import type { MeasurementProgress } from '../../shared/contract/measurement';
 import type { Figure16Line } from '../../shared/reference/figure16';
 import { ecdf } from '../../shared/basics/histogram';
@@ -7,6 +6,7 @@ import type { Engine, Experiment } from '../../shared/experiment/experiment';
 import type { Figure16Comparison, Figure16Progress, ReproducedLine } from '../../shared/reference/reference';
 import { monotonicMs } from '../../shared/basics/time';
 import { isCausedBySettings } from '../processes/trialRunner';
+import type { RunEvent } from '../processes/placement';
 import { runOnNewClusters } from '../processes/runOnNewClusters';
 import { simulateInParallel } from '../simulation/parallelThreads';
 import { runSimulation, threadsFor } from '../simulation/runSimulation';
@@ -42,7 +42,7 @@ export interface ReproduceFigure16Options extends ReproduceOptions {
   /** Called with a sentence when a line cannot be finished; the others are still measured. */
   readonly onProblem?: (problem: string) => void;
   /** Called with the problems of real nodes. */
-  readonly onEvent?: (event: LabEvent) => void;
+  readonly onEvent?: (event: RunEvent) => void;
 }
 
 /**

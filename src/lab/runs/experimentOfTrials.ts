@@ -153,7 +153,7 @@ function clientLoadOf({ kind }: TrialRecord, { clients }: RunSummary): number {
 
 /** For a list of measured delays a row only has their number (`distributionLabel`). */
 function latencyOf(text: string): Pick<ClusterSettings, 'latency' | 'places'> {
-  if (text.includes('empirical(')) {
+  if (/(empirical|histogram)\(/.test(text)) {
     throw new LabError(
       'bad-file',
       `Line 2, column latency: ${text} refers to measured values that are not in this file. Export the run again and keep its first row, or copy the run's folder.`,

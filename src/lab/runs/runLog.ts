@@ -24,13 +24,17 @@ export class RunLog {
   readonly #onProgress: (progress: MeasurementProgress) => void;
   readonly #builder = new SummaryBuilder();
   readonly #recentAdditions: { readonly atMs: number; readonly done: number }[] = [];
+  readonly #timeLimitMs: number;
   #done = 0;
 
+  /** @param timeLimitMs the run has enough trials after this time, however few they are */
   constructor(
     experiment: Experiment,
     recorder: Recorder,
     onProgress: (progress: MeasurementProgress) => void,
+    timeLimitMs = Infinity,
   ) {
+    this.#timeLimitMs = timeLimitMs;
     this.#experiment = experiment;
     this.#recorder = recorder;
     this.#onProgress = onProgress;
@@ -50,7 +54,12 @@ export class RunLog {
 
   /** Are there enough trials? */
   get isEnough(): boolean {
-    return isEnough(stopRuleOf(this.#experiment), this.#builder.counted);
+    const isTimeUp = this.#timeLimitMs < Infinity && this.#timeLeftMs === 0;
+    return isTimeUp || isEnough(stopRuleOf(this.#experiment), this.#builder.counted);
+  }
+
+  get #timeLeftMs(): number {
+    return Math.max(0, this.originMs + this.#timeLimitMs - monotonicMs());
   }
 
   /**
@@ -134,14 +143,23 @@ export class RunLog {
 
   /** Of a run that ends by precision, this is an estimate. */
   get #total(): number {
-    return this.isEnough ? this.#done : expectedTrials(stopRuleOf(this.#experiment), this.#builder.counted);
+    if (this.isEnough) return this.#done;
+    const expected = expectedTrials(stopRuleOf(this.#experiment), this.#builder.counted);
+    const perTrialMs = this.#perTrialMs();
+    return perTrialMs === null
+      ? expected
+      : Math.min(expected, this.#done + Math.ceil(this.#timeLeftMs / perTrialMs));
   }
 
   #remainingMs(): number | null {
+    const perTrialMs = this.#perTrialMs();
+    return perTrialMs === null ? null : perTrialMs * (this.#total - this.#done);
+  }
+
+  #perTrialMs(): number | null {
     const first = this.#recentAdditions[0];
     const last = this.#recentAdditions.at(-1);
     if (first === undefined || last === undefined || this.#recentAdditions.length < 2) return null;
-    const perTrialMs = (last.atMs - first.atMs) / (last.done - first.done);
-    return perTrialMs * (this.#total - this.#done);
+    return (last.atMs - first.atMs) / (last.done - first.done);
   }
 }

@@ -1,5 +1,5 @@
 import { columnOf, csvRows, type CsvValue } from '../../shared/basics/csv';
-import type { Experiment } from '../../shared/experiment/experiment';
+import { crashOf, type Experiment } from '../../shared/experiment/experiment';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import { SETTING_IDS, SETTINGS, type SettingId } from '../../shared/settings/settings';
 import type { SweepCell } from '../../shared/sweep/sweepData';
@@ -31,15 +31,15 @@ function rowOf(axes: readonly SweepAxis[], cell: CellRow): ReadonlyMap<string, C
   const row = new Map([...cellColumns(axes, cell), ...resultColumns(cell.summary)]);
   for (const [column, value] of remainingSettings(cell.experiment))
     if (!row.has(column)) row.set(column, value);
-  return row;
+  return row.set('added_delay_ms', cell.summary.addedDelayMs ?? null);
 }
 
 function remainingSettings(experiment: Experiment): Columns {
-  const { cluster, crash } = experiment;
+  const { cluster } = experiment;
   return [
     ...REPEATED_COLUMNS.map(({ name, of }) => [name, of(experiment)] as const),
     ['places', cluster.places ? formatPlaces(cluster.places) : null],
-    ['crash_mode', crash],
+    ['crash_mode', crashOf(experiment)],
   ];
 }
 

@@ -1,3 +1,4 @@
+import { derivedSeed } from '../basics/seeds';
 import { removeDataFolder } from '../cluster/dataFolder';
 import type { SetAlarm } from '../processes/alarmClock';
 import type { RunEvent } from '../processes/placement';
@@ -27,10 +28,12 @@ export interface MeasureSweepOptions {
  */
 export async function measureSweep(log: SweepLog, options: MeasureSweepOptions): Promise<void> {
   const { base } = log.sweep;
+  const { trialsDone } = log.progress;
   const traces = options.keepTraces === true ? new CellTraces(log) : null;
   const turns = turnsOfClusters(log);
   const plan: VisitPlan = {
-    seed: base.seed,
+    // A resumed sweep must not draw the timeouts of its first trials again.
+    seed: trialsDone === 0 ? base.seed : derivedSeed(base.seed, trialsDone),
     originMs: log.originMs,
     stalls: log.stalls,
     next: () => {

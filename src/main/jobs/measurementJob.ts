@@ -9,6 +9,7 @@ import { NOT_IN_SLOW_MOTION } from '../../shared/cluster/slowMotion';
 import type { LabApi } from '../../shared/contract/contract';
 import type { MeasurementProgress, MeasurementRequest } from '../../shared/contract/measurement';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
+import { defaultSeed } from '../../shared/experiment/seed';
 import { ownConditionsOf, renumberingInWords } from '../../shared/experiment/ownConditions';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { ClusterHost } from '../cluster/clusterHost';
@@ -29,6 +30,8 @@ const POLL_MS = 20;
 export interface MeasureTask<C> {
   readonly cluster: C;
   readonly experiment: Experiment;
+  /** Of a fast run: see `MeasurementRequest`. */
+  readonly timeLimitMs?: number | undefined;
   readonly signal: AbortSignal;
   readonly onProgress: (progress: MeasurementProgress) => void;
 }
@@ -39,7 +42,7 @@ export interface OpenedRun<C> {
   readonly measure: (task: MeasureTask<C>) => Promise<RunSummary>;
 }
 
-/** Measures on the live cluster. Windows see the measurement that runs, or ran last. */
+/** Measures the live cluster, or in fast mode many copies of it. Windows see the measurement that runs, or ran last. */
 export class MeasurementJob<C extends LiveCluster> {
   /** Null before the first one. */
   latest: Measurement | null = null;
@@ -61,7 +64,10 @@ export class MeasurementJob<C extends LiveCluster> {
     private readonly requireNoScenario: (wish: string) => void,
   ) {}
 
-  private async measure(request: MeasurementRequest): Promise<{ readonly runId: string }> {
+  private async measure({
+    timeLimitMs,
+    ...request
+  }: MeasurementRequest): Promise<{ readonly runId: string }> {
     this.jobs.requireIdle('measure');
     this.requireNoScenario('measure');
     const { runId } = await this.jobs.start('measurement', async (opening) => {
@@ -72,7 +78,7 @@ export class MeasurementJob<C extends LiveCluster> {
         run: (signal) => {
           const measurement = this.show(run.runId, experiment);
           return measurement.run(signal, (onProgress) =>
-            run.measure({ cluster, experiment, signal, onProgress }),
+            run.measure({ cluster, experiment, timeLimitMs, signal, onProgress }),
           );
         },
       } as const;
@@ -106,7 +112,7 @@ export class MeasurementJob<C extends LiveCluster> {
     const snapshot = cluster.snapshot();
     if (snapshot.slowdown > 1) throw new LabError('busy', NOT_IN_SLOW_MOTION);
     const experiment = experimentOn(snapshot, request);
-    for (const note of membershipNotes(snapshot)) this.windows.note(note, 'measure');
+    for (const note of membershipNotes(snapshot, experiment)) this.windows.note(note, 'measure');
     return { cluster, experiment, run: await this.open(experiment) };
   }
 
@@ -147,14 +153,14 @@ function isCatchingUp(cluster: ClusterSnapshot): boolean {
 }
 
 /** How the nodes of a run differ from those of the live cluster. */
-function membershipNotes(cluster: ClusterSnapshot): string[] {
+function membershipNotes(cluster: ClusterSnapshot, { fast }: Experiment): string[] {
   const renumbering = renumberingInWords(votersOf(cluster));
   return [
     ...cluster.nodes
       .filter(({ isLearner }) => isLearner)
       .map(
         ({ id }) =>
-          `${nodeLetter(id)} is not a voter: it is excluded from the measurement and isolated until it ends`,
+          `${nodeLetter(id)} is not a voter: it is excluded from the measurement${fast === true ? '' : ' and isolated until it ends'}`,
       ),
     ...(renumbering === null ? [] : [`In this run ${renumbering}`]),
   ];
@@ -171,7 +177,8 @@ function experimentOn(cluster: ClusterSnapshot, request: MeasurementRequest): Ex
     system: cluster.system,
     cluster: cluster.settings,
     conditions: ownConditionsOf(cluster),
-    concurrency: 1,
+    concurrency: request.fast === true ? 'auto' : 1,
+    seed: request.seed ?? defaultSeed('processes'),
   });
   if (parsed.success) {
     requireLeader(parsed.data);

@@ -8,6 +8,8 @@ import {
   StepForward,
   Undo2,
 } from '@lucide/vue';
+import { defaultSeed } from '../../shared/experiment/seed';
+import { drawsSeed } from '../state/experiments/draft';
 import { useDraftStore } from '../state/experiments/draftStore';
 import { useSweepStore } from '../state/experiments/sweepStore';
 import { useExportStore } from '../state/subject/exportStore';
@@ -96,7 +98,9 @@ export function measurementActions() {
       run: () => {
         const { sweep } = form.reading;
         view.screen = 'experiments';
-        if (sweep !== null) void sweeps.start(sweep);
+        if (sweep === null) return;
+        const seed = drawsSeed(form.draft) ? defaultSeed('processes') : sweep.base.seed;
+        void sweeps.start({ ...sweep, base: { ...sweep.base, seed } });
       },
     },
     resumeSweep: {

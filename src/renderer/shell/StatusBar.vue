@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { ChevronUp, Info, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
+import { addedDelayInWords, addedDelayOf } from '../../shared/predict/addedDelay';
+import { remarksOnRun } from '../../shared/predict/machineRemarks';
 import { contaminationThresholdMs } from '../../shared/cluster/contamination';
 import { count, duration } from '../basics/format';
 import { useLabStore } from '../state/cluster/labStore';
@@ -39,6 +41,13 @@ const contaminated = computed(() => {
     ? null
     : `${count(run.done - run.summary.clean)} of ${count(run.done)}`;
 });
+const added = computed(() => {
+  const run = subject.onScreen.type === 'run' ? subject.onScreen.run : null;
+  const delay = run && addedDelayOf(run.experiment, run.summary);
+  if (run === null || delay === null) return null;
+  const about = `Timer lateness and disk writes added ${addedDelayInWords(delay)}.`;
+  return { ...delay, tip: [about, ...remarksOnRun(run.experiment, run.summary)].join(' ') };
+});
 </script>
 
 <template>
@@ -68,9 +77,19 @@ const contaminated = computed(() => {
           </dd>
         </div>
       </UiTip>
+      <UiTip v-if="added" :text="added.tip" side="top">
+        <div>
+          <dt>added delay</dt>
+          <dd :class="{ late: added.tooNarrow }">
+            <TriangleAlert v-if="added.tooNarrow" :size="12" aria-label="too long for this range:" />{{
+              duration(added.meanMs)
+            }}
+          </dd>
+        </div>
+      </UiTip>
       <UiTip
         v-if="contaminated"
-        text="Trials in which a late timer may have changed the result. They are flagged, not dropped."
+        text="Trials in which a late timer or a slow write may have changed the result. They are flagged, not dropped."
         side="top"
       >
         <div>

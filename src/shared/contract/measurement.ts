@@ -6,22 +6,32 @@ import { precisionSchema } from '../experiment/precision';
 import type { RunSummary } from '../results/runStatistics';
 import type { TrialRecord } from '../results/trialRecord';
 
-export const measurementRequestSchema = z.strictObject({
-  /** Absent: leader-crash. */
-  kind: experimentKindSchema.optional(),
-  /** At most so many, with `precision`. */
-  trials: z.int().min(1).max(MAX_TRIALS),
-  /** Absent: all requested trials run, however precise the result is. */
-  precision: precisionSchema.optional(),
-  crash: crashModeSchema,
-  /** Absent: the kind's default, as in an experiment. */
-  outageMs: z.number().optional(),
-  observeMs: z.number().optional(),
-  seed: seedSchema,
-  /** Absent: durable writes take as long as the disk needs. */
-  environment: environmentSchema.pick({ persist: true }).optional(),
-  name: z.string().trim().min(1).max(80).optional(),
-});
+export const measurementRequestSchema = z
+  .strictObject({
+    /** Absent: leader-crash. */
+    kind: experimentKindSchema.optional(),
+    /** At most so many, with `precision`. */
+    trials: z.int().min(1).max(MAX_TRIALS),
+    /** Absent: all requested trials run, however precise the result is. */
+    precision: precisionSchema.optional(),
+    /** With `fast`: no trial begins after this time. Absent: no limit. */
+    timeLimitMs: z.number().min(1000).optional(),
+    crash: crashModeSchema,
+    /** On many new clusters with the live cluster's settings, while the live cluster keeps running. Absent: false. */
+    fast: z.boolean().optional(),
+    /** Absent: the kind's default, as in an experiment. */
+    outageMs: z.number().optional(),
+    observeMs: z.number().optional(),
+    /** Absent: random. */
+    seed: seedSchema.optional(),
+    /** Absent: durable writes take as long as the disk needs. */
+    environment: environmentSchema.pick({ persist: true }).optional(),
+    name: z.string().trim().min(1).max(80).optional(),
+  })
+  .refine(({ fast, timeLimitMs }) => fast === true || timeLimitMs === undefined, {
+    path: ['timeLimitMs'],
+    error: 'applies only to a fast measurement',
+  });
 /** An experiment on the live cluster with its present settings. */
 export type MeasurementRequest = z.infer<typeof measurementRequestSchema>;
 

@@ -41,6 +41,7 @@ const sweepFormSchema = z.object({
     maxTrials: trials,
   }),
   heartbeat: z.enum(['proportional', 'fixed']),
+  hasOwnSeed: z.boolean().optional(),
 });
 
 const delayFileSchema = z.object({
@@ -77,15 +78,18 @@ const advisorSchema = z.object({
 
 const measurementSchema = z.object({
   kind: experimentKindSchema,
-  until: z.enum(['trials', ...PRECISIONS]),
+  until: z.enum(['quick', 'trials', ...PRECISIONS]),
   trials,
   mostTrials: trials,
   halfWidth: amount,
   halfWidthMs: amount,
   crash: crashModeSchema,
+  /** Absent in what version 0.1.0 stored. */
+  fast: z.boolean().optional(),
   outageMs: amount,
   observeMs: amount,
-  seed: seedSchema,
+  /** Null: random. */
+  seed: seedSchema.nullable(),
 });
 
 /** The sections that a window writes. Each replaces the stored one as a whole. */

@@ -13,6 +13,7 @@ import { SYSTEMS } from '../systems';
 import { asSystemHasThem, systemSetting } from '../systems/measured';
 import { whyNotDone, whyNotKind, whyNotSetAt } from '../systems/support';
 import { MAX_TRIAL_MS, nodesNamed } from './faultSchedule';
+import { SIMULATION_SEED } from './seed';
 import { hasClients } from '../cluster/load';
 
 /** An experiment: what is done to which cluster, and how often (docs/measuring.md). */
@@ -71,7 +72,8 @@ const experimentFields = z.strictObject({
    * how many threads, which does not change the trials.
    */
   concurrency: concurrencySchema.default('auto'),
-  seed: seedSchema.default(1),
+  /** Flags, files and the window fill in `defaultSeed`. */
+  seed: seedSchema.default(SIMULATION_SEED),
   /** A trial ends after this time even if the cluster has not recovered. */
   trialCapMs: z.number().min(100).max(MAX_TRIAL_MS).default(DEFAULT_TRIAL_CAP_MS),
 });

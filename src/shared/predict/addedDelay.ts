@@ -1,4 +1,4 @@
-import { duration } from '../basics/format';
+import { duration, inSeries } from '../basics/format';
 import { HARMLESS_LATENESS_MS, slowWriteMs } from '../cluster/contamination';
 import { splitProbability } from '../cluster/splitProbability';
 import { medianOf } from '../delays/delayTail';
@@ -66,18 +66,30 @@ export function addedDelayInWords({ meanMs, splitVoteRate }: AddedDelay): string
   return `${delay}, ${points < 0.05 ? 'under 0.1' : `about ${points.toFixed(1)}`} points of the rate`;
 }
 
-/** A warning for a range that the machine's own delay distorts; null for any other. */
-export function narrowRangeWarning(
-  experiment: Experiment,
-  measured: Pick<RunSummary, 'addedDelayMs'>,
-): string | null {
-  const added = addedDelayOf(experiment, measured);
-  if (added?.tooNarrow !== true) return null;
-  const { electionTimeoutMinMs, electionTimeoutMaxMs, durability } = experiment.cluster;
-  const isDisk = durability === 'fsync' && added.meanMs > 2 * HARMLESS_LATENESS_MS;
+export interface DelayedExperiment {
+  readonly experiment: Experiment;
+  readonly summary: Pick<RunSummary, 'addedDelayMs'>;
+}
+
+/** A warning that names the ranges which the machine's own delay distorts; null when there are none. */
+export function narrowRangesWarning(all: readonly DelayedExperiment[]): string | null {
+  const narrow = all.filter(
+    ({ experiment, summary }) => addedDelayOf(experiment, summary)?.tooNarrow === true,
+  );
+  if (narrow.length === 0) return null;
+  const ranges = new Set(
+    narrow.map(
+      ({ experiment: { cluster } }) => `${cluster.electionTimeoutMinMs}–${cluster.electionTimeoutMaxMs} ms`,
+    ),
+  );
+  const delayMs = Math.max(HARMLESS_LATENESS_MS, ...narrow.map(({ summary }) => summary.addedDelayMs ?? 0));
+  const isDisk =
+    delayMs > 2 * HARMLESS_LATENESS_MS &&
+    narrow.some(({ experiment }) => experiment.cluster.durability === 'fsync');
+  const where = all.length > 1 ? ` (${narrow.length} of ${all.length} cells)` : '';
   return (
-    `${electionTimeoutMinMs}–${electionTimeoutMaxMs} ms is too narrow for this machine to measure: its timers and disk ` +
-    `delay a vote request by about ${duration(Math.max(added.meanMs, HARMLESS_LATENESS_MS))}, so the split-vote rate ` +
-    `describes the machine as well as the range. For the range alone, simulate it${isDisk ? ', or set durability to memory' : ''}.`
+    `${inSeries([...ranges])} ${ranges.size === 1 ? 'is' : 'are'} too narrow for this machine to measure${where}. ` +
+    `Its timers and disk delay a vote request by about ${duration(delayMs)}, so the split-vote rate describes the machine ` +
+    `as well as the range. For the range alone, ${isDisk ? 'set durability to memory, or ' : ''}use a simulation.`
   );
 }

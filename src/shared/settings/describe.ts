@@ -81,6 +81,18 @@ const OTHERS: readonly Description[] = [
     valueInWords: ({ engine }) => (engine === 'simulation' ? 'virtual time' : 'real processes'),
   },
   {
+    ...inFile,
+    label: 'Fast',
+    about:
+      'Many clusters share one process per node. A crash drops the node’s instance, and a new one recovers from the log.',
+    path: 'fast',
+    speaksForItself: false,
+    belongsTo: ({ engine, kind }) => engine === 'processes' && kind === 'leader-crash',
+    isDefault: ({ fast }) => fast !== true,
+    read: ({ fast }) => String(fast === true),
+    valueInWords: ({ fast }) => (fast === true ? 'on' : 'off'),
+  },
+  {
     ...always,
     label: 'Seed',
     about: 'Determines all random values.',

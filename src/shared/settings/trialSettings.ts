@@ -2,6 +2,7 @@ import { MAX_NODES, nodeLetter, type NodeId } from '../basics/ids';
 import type { Conditions } from '../experiment/conditions';
 import {
   crashModeSchema,
+  crashOf,
   DEFAULT_OBSERVE_MS,
   DEFAULT_OUTAGE_MS,
   type Experiment,
@@ -109,19 +110,22 @@ export const TRIAL_SETTINGS = {
     of: ({ conditions: { leader = null } }) => ({ is: leader }),
     apply: ({ is }, experiment) => inConditions(experiment, { leader: is ?? undefined }),
   }),
-  crash: setting('crash', {
-    label: 'Crash',
-    about:
-      'kill: SIGKILL, and a new process recovers from the log. pause: the process stalls until the trial is over.',
-    path: 'crash',
-    listed: 'always',
-    given: true,
-    example: crashModeSchema.options.join(','),
-    ...choices(crashModeSchema.options),
-    belongsTo: ({ kind }) => kind === 'leader-crash',
-    of: ({ crash }) => crash,
-    apply: (crash, experiment) => ({ ...experiment, crash }),
-  }),
+  crash: {
+    ...setting('crash', {
+      label: 'Crash',
+      about:
+        'kill: SIGKILL, and a new process recovers from the log. pause: the process stalls until the trial is over.',
+      path: 'crash',
+      listed: 'always',
+      given: true,
+      example: crashModeSchema.options.join(','),
+      ...choices(crashModeSchema.options),
+      belongsTo: ({ kind }) => kind === 'leader-crash',
+      of: ({ crash }) => crash,
+      apply: (crash, experiment) => ({ ...experiment, crash }),
+    }),
+    valueInWords: crashOf,
+  },
   outage: setting('outage', {
     label: 'Outage',
     about: 'Duration of the partition or pause.',

@@ -2,6 +2,7 @@ import type { Document } from 'yaml';
 import { isRecord } from '../basics/isRecord';
 import { keepAsTyped, readYaml } from '../files/yamlText';
 import { experimentSchema, type Experiment } from '../experiment/experiment';
+import { defaultSeed } from '../experiment/seed';
 import { clusterSettingsSchema } from '../cluster/settings';
 import { durationMs } from '../basics/quantity';
 import { overruledSettings } from '../settings/overruled';
@@ -72,11 +73,12 @@ export function parseEither(text: string, name: string, warn?: Warn): Described 
     : { type: 'experiment', experiment: parseExperiment(text, name, warn) };
 }
 
-/** Fields that are left out of `cluster` have their defaults. */
+/** The seed, and fields that are left out of `cluster`, have their defaults. */
 function withDefaults(given: unknown): unknown {
-  if (given === null || given === undefined) return {};
-  const read = withFieldsRead(given);
-  if (!isRecord(read)) return read;
+  const fields = withFieldsRead(given ?? {});
+  if (!isRecord(fields)) return fields;
+  const seed = defaultSeed(fields['engine'] === 'simulation' ? 'simulation' : 'processes');
+  const read: Record<string, unknown> = { seed, ...fields };
   const system = measuredSystemSchema.safeParse(read['system']);
   if (system.success) {
     const { cluster = {} } = read;

@@ -20,24 +20,25 @@ describe('clusters side by side', () => {
 
   it('goes on as long as few trials are contaminated', () => {
     const governor = new ConcurrencyGovernor(2);
-    for (let trial = 0; trial < 1000; trial += 1) expect(governor.observe(trial % 14 !== 0)).toBe(false);
+    for (let trial = 0; trial < 1000; trial += 1)
+      expect(governor.observe({ clean: trial % 14 !== 0 })).toBeNull();
     expect(governor.clusters).toBe(2);
   });
 
   it('takes one away as soon as a tenth of the last forty are contaminated, and looks afresh then', () => {
     const governor = new ConcurrencyGovernor(3);
-    const verdicts = [false, false, false, false, false, false, false].map((clean) =>
-      governor.observe(clean),
+    const verdicts = [false, false, false, false, false, false, false].map(
+      (clean) => governor.observe({ clean }) !== null,
     );
     expect(verdicts).toEqual([false, false, false, true, false, false, false]);
     expect(governor.clusters).toBe(2);
-    expect(governor.observe(false)).toBe(true);
+    expect(governor.observe({ clean: false })).toMatch(/parallel clusters to 1$/);
     expect(governor.clusters).toBe(1);
   });
 
   it('never takes the last', () => {
     const governor = new ConcurrencyGovernor(1);
-    for (let trial = 0; trial < 100; trial += 1) expect(governor.observe(false)).toBe(false);
+    for (let trial = 0; trial < 100; trial += 1) expect(governor.observe({ clean: false })).toBeNull();
     expect(governor.clusters).toBe(1);
   });
 });

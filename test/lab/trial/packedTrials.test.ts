@@ -78,6 +78,7 @@ const ofATrial: Arbitraries<Omit<TrialRecord, keyof typeof ofTheRun>> = {
   commitP99Ms: orNull(number),
   startedOver: orNull(number),
   host: orNull(fc.string()),
+  addedDelayMs: fc.option(fc.double({ noNaN: true, noDefaultInfinity: true })),
   skippedFaults: orNull(fc.constantFrom('remove@350:noLeader', 'crash@0:notRunning heal@0.5:failed')),
 };
 

@@ -43,6 +43,7 @@ export function trialWith(given: Partial<TrialRecord> = {}): TrialRecord {
     startedOver: 0,
     host: null,
     skippedFaults: null,
+    addedDelayMs: null,
     ...given,
   };
 }

@@ -320,7 +320,7 @@ describe('the end', () => {
 
 describe('nodes as utility processes', () => {
   function fork() {
-    const node = utilitySpawner('/out/main/node.cjs', log).fork('raft-lab node A');
+    const node = utilitySpawner('/out/main/node.cjs', log).fork('raft-lab node A', 1);
     const child = electron.utilityProcess.fork.mock.results.at(-1)!.value as StandInProcess;
     return { node, child };
   }

@@ -2,12 +2,11 @@ import { childSpawner } from '../../../lab/spawn/childSpawner';
 import { runOnNewClusters } from '../../../lab/processes/runOnNewClusters';
 import { membersFor } from '../../../lab/systems/systemSpawner';
 import { computePrediction } from '../../../lab/predict/computePrediction';
-import { agreementOfRun } from '../../../lab/predict/runAgreement';
+import { agreementOfRun, comparedPart, type ComparedTrial } from '../../../lab/predict/runAgreement';
 import { runSimulation } from '../../../lab/simulation/runSimulation';
 import { crowdedRemark } from '../../../shared/experiment/concurrency';
 import type { MeasurementProgress } from '../../../shared/contract/measurement';
 import type { Experiment } from '../../../shared/experiment/experiment';
-import type { TrialRecord } from '../../../shared/results/trialRecord';
 import { requireLeader } from '../../../lab/trial/requireQuorum';
 import { remarksOn } from '../../../shared/cluster/remarks';
 import { defaultRunsFolder, writableFolder } from '../../folders';
@@ -32,6 +31,7 @@ export const measure = command({
   takes: nothing,
   flags: { ...EXPERIMENT_FLAGS, ...grouped('Output', RESULT_FLAGS), ...grouped('Cluster', { binary }) },
   examples: [
+    'measure --fast --latency 15 --precision 1%',
     'measure --nodes 5 --election-timeout 150-300 --latency 15 --trials 200',
     'measure --engine simulation --latency 15 --trials 100000',
     'measure --engine simulation --kind steady --loss 5% --observe 60000',
@@ -63,7 +63,7 @@ export async function measureAndPrint(
   const takeOff = onInterrupt(() => {
     stop.abort();
   });
-  const trials: TrialRecord[] = [];
+  const trials: ComparedTrial[] = [];
   const display = new ProgressDisplay(process.stderr);
   try {
     const run = {
@@ -73,8 +73,8 @@ export async function measureAndPrint(
       signal: stop.signal,
       onProgress: (progress: MeasurementProgress) => {
         display.show(progress);
-        // Those of real nodes are few; a million simulated ones are on disk.
-        if (experiment.engine === 'processes') trials.push(...progress.newTrials);
+        // Only real trials are compared with a prediction.
+        if (experiment.engine === 'processes') trials.push(...progress.newTrials.map(comparedPart));
       },
     };
     const summary =
@@ -93,7 +93,13 @@ export async function measureAndPrint(
     if (asJson) {
       const compared = agreement === null ? {} : { agreement: agreementAsJson(agreement) };
       const checked = checks.length === 0 ? {} : { checks };
-      print(JSON.stringify({ ...summaryAsJson(summary), ...compared, ...checked }, null, 2));
+      print(
+        JSON.stringify(
+          { ...summaryAsJson(summary, experiment), seed: experiment.seed, ...compared, ...checked },
+          null,
+          2,
+        ),
+      );
     } else {
       print(summaryAsText(summary, experiment, agreement && comparedWith(agreement)));
     }

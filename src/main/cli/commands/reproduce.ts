@@ -19,6 +19,7 @@ import {
   type Engine,
   type Experiment,
 } from '../../../shared/experiment/experiment';
+import { defaultSeed } from '../../../shared/experiment/seed';
 import { oneOf } from '../../../shared/basics/issues';
 import { defaultRunsFolder, writableFolder } from '../../folders';
 import { VERSION } from '../../version';
@@ -47,7 +48,7 @@ const FLAGS = {
     '1000 per fig16 line, 10000 per thesis-wan setting',
     integer({ min: 2, max: MAX_TRIALS }, 'Number of trials or elections'),
   ),
-  seed: withDefault(seed, 1),
+  seed,
   engine: withDefault(
     choice(engineSchema.options, 'simulation, or processes for fig16 on real nodes'),
     'simulation',
@@ -77,7 +78,7 @@ async function reproduceAndPrint(
   if (!EXPERIMENTS.includes(what)) {
     throw new LabError('bad-argument', `reproduce expects ${oneOf(EXPERIMENTS)}; got "${what}".`);
   }
-  const { engine, concurrency, trials, seed, json: asJson } = flags;
+  const { engine, concurrency, trials, seed = defaultSeed(engine), json: asJson } = flags;
   if (what === 'thesis-wan') requireNoneOf(flags);
   // Without randomness, real nodes take an hour for a line.
   const lines = flags.lines ?? (engine === 'processes' ? FIGURE_16_RANDOMISED : FIGURE_16_LINES);

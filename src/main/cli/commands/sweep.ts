@@ -18,8 +18,9 @@ import { atMostOne, command } from '../commandLine/command';
 import { grouped, type Values } from '../commandLine/flag';
 import { binary, json, out } from '../flags/output';
 import { cacert, on } from '../flags/queue';
-import { SWEEP_FLAGS, sweepOf } from '../flags/sweep';
+import { SWEEP_FLAGS, sweepOf, withFast } from '../flags/sweep';
 import { skippedInSweep } from '../../../shared/experiment/skippedFaults';
+import { remarksOnSweep } from '../../../shared/predict/machineRemarks';
 import { progressInWords, sweepAsJson, sweepAsLines, sweepAsMap } from '../printed/sweep';
 import { EXIT_INTERRUPTED, onInterrupt } from '../terminal/interrupt';
 import { EXIT_FAILED, note, print } from '../terminal/output';
@@ -38,6 +39,7 @@ export const sweep = command({
   takes: atMostOne('file'),
   flags: FLAGS,
   examples: [
+    'sweep --fast --latency 15 --vary election-timeout=150-300,150-450,150-600 --precision 1%',
     'sweep --engine simulation --vary election-timeout=150-155,150-200,150-300 --vary latency=1..21/5',
     'sweep --engine simulation --kind steady --vary loss=0%..20%/5 --vary heartbeat=20%..80%/20',
   ],
@@ -126,7 +128,7 @@ async function runAndPrint(log: SweepLog, asJson: boolean, run: RunSweep): Promi
     print(report(log, asJson));
     // Piped output is one line per cell and nothing else.
     if (!asJson && !process.stdout.isTTY) note(`Saved to ${log.folder}`);
-    for (const sentence of skippedInSweep(log.data.cells)) note(sentence);
+    for (const sentence of [...skippedInSweep(log.data.cells), ...remarksOnSweep(log.data)]) note(sentence);
     if (log.isComplete) return exitCodeOf(log);
     const { trialsDone, trialsTotal } = log.progress;
     note(
@@ -164,10 +166,20 @@ async function openSweep(
   if (resume !== undefined) {
     const folder = resolve(resume);
     const log = await SweepLog.resume(dirname(folder), basename(folder));
+    if (flags.fast && log.sweep.base.fast !== true) {
+      await log.close();
+      throw new LabError(
+        'bad-argument',
+        '--fast: this sweep began without it, and its trials must all be of one kind. Resume it without --fast, or start a new sweep.',
+      );
+    }
     await cleanUpAfterKilledLabs(dirname(folder));
     return log;
   }
-  const wanted = file === null ? sweepOf(flags) : parseSweep(readTextFile(file, 'experiment'), file, note);
+  const wanted =
+    file === null
+      ? sweepOf(flags)
+      : withFast(parseSweep(readTextFile(file, 'experiment'), file, note), flags);
   const folder = flags.out ?? sweepsFolderFor(defaultRunsFolder());
   const { systemVersion } = await membersOf(wanted);
   return SweepLog.create(await writableFolder(folder), wanted, VERSION, systemVersion);

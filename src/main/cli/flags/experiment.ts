@@ -12,6 +12,7 @@ import { issueInWords } from '../../../shared/basics/issues';
 import { clusterSettingsSchema, type ClusterSettings } from '../../../shared/cluster/settings';
 import { measuredSystemSchema } from '../../../shared/cluster/wantedCluster';
 import { DEFAULT_MAX_TRIALS } from '../../../shared/experiment/precision';
+import { defaultSeed } from '../../../shared/experiment/seed';
 import type { ExperimentFrame } from '../../../shared/settings/setting';
 import { SETTING_IDS, SETTINGS } from '../../../shared/settings/settings';
 import { overruledSettings } from '../../../shared/settings/overruled';
@@ -37,7 +38,7 @@ import { settingDelay, settingFlag, withSettings, type SettingFlag, type Setting
 const MOST_CLUSTERS = 16;
 
 export const seed: Flag<number | undefined> = describeDefault(
-  '1',
+  'random on real nodes, 1 in a simulation',
   integer({ min: 0, max: MAX_SEED }, 'Random seed; the same seed gives the same random values'),
 );
 
@@ -109,7 +110,7 @@ export const CELL_FLAGS = {
   }),
   ...grouped('Run', {
     fast: onOff(
-      'Run many clusters in one process per node: a crash drops the node’s instance instead of killing its process',
+      'Run many clusters at once, in one process per node. A crash drops the node’s instance instead of killing its process',
     ),
     concurrency,
     seed,
@@ -142,7 +143,7 @@ export function experimentOf(flags: Partial<Values<typeof EXPERIMENT_FLAGS>>): E
     precision: wanted && within(trials ?? DEFAULT_MAX_TRIALS, wanted),
     ...(flags.fast === true && { fast: true }),
     concurrency: flags.concurrency,
-    seed: flags.seed,
+    seed: flags.seed ?? defaultSeed(engine),
   });
   if (!parsed.success) throw refusal(parsed.error.issues, given);
   requireTaken(settings, given, parsed.data);

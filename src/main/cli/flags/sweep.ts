@@ -1,5 +1,5 @@
 import { LabError } from '../../../shared/basics/errors';
-import { MAX_TRIALS, type Experiment } from '../../../shared/experiment/experiment';
+import { MAX_TRIALS, whyNotFast, type Experiment } from '../../../shared/experiment/experiment';
 import { DEFAULT_MAX_TRIALS } from '../../../shared/experiment/precision';
 import { flagOf, SETTING_IDS, type SettingId } from '../../../shared/settings/settings';
 import { systemParameter } from '../../../shared/files/clusterFields';
@@ -48,6 +48,18 @@ export function sweepOf(flags: SweepValues): Sweep {
     stop: stopOf(flags, base.engine),
     heartbeat: heartbeat === undefined ? 'proportional' : 'fixed',
   };
+  return checked(given);
+}
+
+/** The sweep of a file, in fast mode if the flag asks for it. @throws LabError `bad-argument` */
+export function withFast(sweep: Sweep, { fast }: Pick<SweepValues, 'fast'>): Sweep {
+  if (!fast) return sweep;
+  const why = whyNotFast(sweep.base);
+  if (why !== null) throw new LabError('bad-argument', `--fast: ${why}.`);
+  return checked({ ...sweep, base: { ...sweep.base, fast } });
+}
+
+function checked(given: SweepInput): Sweep {
   const parsed = sweepSchema.safeParse(given);
   if (parsed.success) return parsed.data;
   // The place in the sweep's data says nothing to who wrote flags.

@@ -3,7 +3,7 @@ import type { Proportion } from '../../../shared/basics/estimates';
 import type { RunAgreement } from '../../../shared/predict/agreement';
 import { delayInWords } from '../../../shared/delays/delayWords';
 import { placesInWords } from '../../../shared/delays/placesText';
-import type { Experiment } from '../../../shared/experiment/experiment';
+import { crashOf, type Experiment } from '../../../shared/experiment/experiment';
 import {
   DOWNTIME_QUANTILES,
   startedOverInWords,
@@ -18,6 +18,8 @@ import { capitalised, interval, percent, plural, UNKNOWN } from '../../../shared
 import { plainLine } from '../../../shared/basics/plainLine';
 import { runSafetyInWords } from '../../../shared/safety/safetyReport';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
+import { addedDelayInWords, addedDelayOf } from '../../../shared/predict/addedDelay';
+import { remarksOnRun } from '../../../shared/predict/machineRemarks';
 import { whyNotCompared } from '../../../shared/predict/unpredicted';
 import { nonDefaults } from '../../../shared/settings/describe';
 import { SYSTEMS } from '../../../shared/systems';
@@ -27,9 +29,11 @@ import { hasClients, loadInWords } from '../../../shared/cluster/load';
 
 /**
  * The summary of trials for machines: just these keys, in this order; those of `spurious`, `rejoin`, `clients`
- * if measured, `startedOver` and `skippedFaults` if there are any, and `safety` of real nodes.
+ * if measured, `startedOver` and `skippedFaults` if there are any, and `safety` of real nodes. With the
+ * experiment also `addedDelay` if measured, and `fast` and `crash` in fast mode.
  */
-export function summaryAsJson(summary: RunSummary): object {
+export function summaryAsJson(summary: RunSummary, experiment: Experiment | null = null): object {
+  const addedDelay = experiment && addedDelayOf(experiment, summary);
   const bounded = ({ value, low, high }: Proportion) => ({ value, low, high });
   const { min, p50, p90, p95, p99, max, mean } = summary.downtimeMs;
   const { split, preempted, refused, noQuorum, lost } = summary.failedTerms;
@@ -49,6 +53,8 @@ export function summaryAsJson(summary: RunSummary): object {
       calculatedSpuriousPerDay: summary.calculatedSpuriousPerDay,
     }),
     ...(summary.stallsObservedMs !== undefined && { stallsObservedMs: summary.stallsObservedMs }),
+    ...(experiment?.fast === true && { fast: true, crash: crashOf(experiment) }),
+    ...(addedDelay && { addedDelay }),
     ...(startedOver > 0 && { startedOver }),
     ...(summary.skippedFaults && { skippedFaults: summary.skippedFaults }),
     ...(summary.safety && { safety: summary.safety }),
@@ -71,6 +77,7 @@ export function summaryAsText(
   const predictedRate = compared?.predicted.splitVoteRate ?? null;
   const whyNot = whyNoSplitRate(experiment.kind);
   const contaminated = summary.trials - summary.clean;
+  const added = addedDelayOf(experiment, summary);
   const lines = [
     '',
     `${colors.bold(trialsInWords(experiment.kind, summary.trials))}  ${colors.dim(settingsLine(experiment))}`,
@@ -85,6 +92,7 @@ export function summaryAsText(
           row('First-term split rate', proportion(summary.firstTermSplitRate)),
         ]
       : [row('Split-vote rate', `${UNKNOWN}  ${colors.dim(whyNot)}`)]),
+    ...(added === null ? [] : [row('Added by this machine', addedDelayInWords(added))]),
     row('Failed terms', failedTerms(summary)),
     row(
       'Terms used',
@@ -102,8 +110,12 @@ export function summaryAsText(
   ];
   const whyNotPredicted = compared === null ? whyNotCompared(experiment) : null;
   if (whyNotPredicted !== null) lines.push('', whyNotPredicted);
+  for (const remark of remarksOnRun(experiment, summary)) lines.push('', remark);
   if (contaminated > 0)
-    lines.push('', `${contaminated} of ${summary.trials} trials were contaminated by a late timer.`);
+    lines.push(
+      '',
+      `${contaminated} of ${summary.trials} trials were contaminated by a late timer or a slow write.`,
+    );
   const startedOver = startedOverInWords(summary);
   if (startedOver !== null) lines.push('', startedOver);
   if (summary.skippedFaults) lines.push('', ...skippedFaultsInWords(summary));
@@ -151,13 +163,15 @@ export function rateInShort(summary: TrialStatistics): string {
 
 /** The settings in a line: `simulated · 5 nodes · 150–300 ms · …`. */
 export function settingsLine(experiment: Experiment): string {
-  const { engine, system, cluster, kind, crash, outageMs, observeMs, seed } = experiment;
+  const { engine, system, cluster, kind, outageMs, observeMs, seed } = experiment;
   return [
     ...(system === undefined ? [] : [SYSTEMS[system].name]),
     ...(engine === 'simulation' ? ['simulated'] : []),
     ...clusterInWords(cluster),
     ...nonDefaults(experiment),
-    ...(kind === 'leader-crash' ? [crash] : []),
+    ...(kind === 'leader-crash'
+      ? [experiment.fast === true ? `fast (${crashOf(experiment)})` : experiment.crash]
+      : []),
     ...(outageMs === null ? [] : [`for ${outageMs} ms`]),
     ...(observeMs === null ? [] : [`${observeMs} ms each`]),
     `seed ${seed}`,

@@ -18,10 +18,13 @@ import { supports } from '../../state/experiments/systemSupport';
 const props = defineProps<{
   base: Experiment;
   varied: ReadonlySet<string>;
+  drawsSeed?: boolean;
 }>();
 const emit = defineEmits<{
   cluster: [part: Partial<ClusterSettings>];
   base: [part: Partial<Experiment>];
+  /** Null: the field was cleared. */
+  seed: [seed: number | null];
 }>();
 
 const cluster = computed(() => props.base.cluster);
@@ -120,8 +123,10 @@ const environment = (part: Partial<Environment>) => {
       :min="0"
       :max="MAX_SEED"
       :step="1"
-      tip="Each cell’s seed is derived from this. The same seed reproduces the sweep."
-      @update:model-value="emit('base', { seed: $event })"
+      tip="Each cell’s seed is derived from this. The same seed reproduces a simulation. On real nodes, an empty field gives each sweep a random seed."
+      :optional="simulated ? undefined : 'random'"
+      :empty="drawsSeed === true"
+      @enter="emit('seed', $event)"
     />
     <div v-if="!hidden.has('preVote')" class="row">
       <SwitchRow

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { skippedFaultsInWords } from '../../../shared/experiment/skippedFaults';
+import { remarksOnRun } from '../../../shared/predict/machineRemarks';
 import { cellOf } from '../../../shared/sweep/grid';
 import type { SweepCell } from '../../../shared/sweep/sweepData';
 import { count, plural } from '../../basics/format';
@@ -31,6 +32,12 @@ const settings = computed(() =>
 const summary = computed(() => {
   const known = props.cell === null ? null : (props.cells[props.cell] ?? null);
   return known === null || known.summary.trials === 0 ? null : known.summary;
+});
+const remarks = computed(() => {
+  if (props.cell === null || summary.value === null) return [];
+  const resolved = cellOf(props.view.sweep, props.cell);
+  const ofMachine = 'experiment' in resolved ? remarksOnRun(resolved.experiment, summary.value) : [];
+  return [...skippedFaultsInWords(summary.value), ...ofMachine];
 });
 const problem = computed(() => (props.cell === null ? null : (props.cells[props.cell]?.problem ?? null)));
 const rows = computed(() => {
@@ -74,7 +81,7 @@ function rangeOf(cell: number): readonly (readonly [string, string])[] {
           {{ plural(summary.trials, 'trial') }}, {{ count(summary.clean) }} clean,
           {{ count(summary.capped) }} capped. Brackets show 95% CIs.
         </p>
-        <p v-for="sentence in skippedFaultsInWords(summary)" :key="sentence" class="soft small">
+        <p v-for="sentence in remarks" :key="sentence" class="soft small">
           {{ sentence }}
         </p>
         <p v-if="problem !== null" class="problem">{{ problem }}</p>

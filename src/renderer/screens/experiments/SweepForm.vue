@@ -2,6 +2,7 @@
 import { Plus, Radio } from '@lucide/vue';
 import { computed, useId } from 'vue';
 import { mostPerSecond } from '../../../shared/cluster/load';
+import { whyNotFast } from '../../../shared/experiment/experiment';
 import { crowdedRemark } from '../../../shared/experiment/concurrency';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { mostClientLoad } from '../../../shared/sweep/grid';
@@ -12,13 +13,14 @@ import ResetButton from '../../widgets/ui/ResetButton.vue';
 import UiTip from '../../widgets/ui/UiTip.vue';
 import AxisFields from './AxisFields.vue';
 import BaseFields from './BaseFields.vue';
-import { freeParameters, kindsIn, variedBy, withSystem } from '../../state/experiments/draft';
+import { drawsSeed, freeParameters, kindsIn, variedBy, withSystem } from '../../state/experiments/draft';
 import { useDraftStore } from '../../state/experiments/draftStore';
 import ParameterFields from './ParameterFields.vue';
 import StopFields from './StopFields.vue';
 import SweepFormFooter from './SweepFormFooter.vue';
 import TrialFields from './TrialFields.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
+import SwitchRow from '../../widgets/ui/SwitchRow.vue';
 import WhereFields from './WhereFields.vue';
 import SystemField from '../../widgets/ui/SystemField.vue';
 
@@ -158,8 +160,18 @@ function rename(event: Event): void {
           :options="engines"
           @update:model-value="form.setEngine($event)"
         />
+        <SwitchRow
+          v-if="whyNotFast(form.draft.base) === null"
+          :model-value="form.draft.base.fast === true"
+          label="Fast"
+          tip="Many clusters share one process per node. A crash drops the leader’s instance instead of killing its process."
+          @update:model-value="form.editBase({ fast: $event || undefined })"
+        />
         <p v-if="form.draft.base.engine === 'processes'" class="note">
-          Real nodes take about a second per trial, more with long timeouts, outages or observation periods.
+          <template v-if="form.draft.base.fast !== true"
+            >Real nodes take about a second per trial, more with long timeouts, outages or observation
+            periods.</template
+          >
           The live cluster is stopped first, and a new one with the same settings starts afterwards.
         </p>
         <p v-if="crowded" class="note warning">
@@ -176,7 +188,9 @@ function rename(event: Event): void {
           :base="form.draft.base"
           :varied="varied"
           @cluster="form.editCluster($event)"
+          :draws-seed="drawsSeed(form.draft)"
           @base="form.editBase($event)"
+          @seed="form.setSeed($event)"
         />
         <details v-if="MACHINE.some((id) => free.has(id))">
           <summary>{{ form.draft.base.engine === 'simulation' ? 'Clocks and network' : 'Network' }}</summary>

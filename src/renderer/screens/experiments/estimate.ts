@@ -4,22 +4,25 @@ import type { Sweep } from '../../../shared/sweep/sweep';
 import { timeLeft } from '../../basics/format';
 import type { SweepView } from '../../state/experiments/sweepView';
 
-/** An election with its recovery, ms, where nothing better is known: of real nodes, and of five simulated ones. */
-const TYPICAL_TRIAL_MS = { processes: 900, simulation: 0.06 } as const;
+/** An election with its recovery, ms, where nothing better is known: of real nodes, in fast mode, and of five simulated ones. */
+const TYPICAL_TRIAL_MS = { processes: 900, fast: 20, simulation: 0.06 } as const;
 
 /**
  * An estimate of how long the trials take, ms: at the pace of this window's last sweep with that engine, else at a
  * typical one. An election among n servers sends n² messages. Null when it is not known.
  */
 export function estimateMs(sweep: Sweep, trials: number, last: SweepView | null): number | null {
-  const { engine, outageMs, observeMs, cluster } = sweep.base;
+  const { engine, fast = false, outageMs, observeMs, cluster } = sweep.base;
   const lastingMs = (outageMs ?? 0) + (observeMs ?? 0);
   const perTrial =
-    last?.trialsPerSecond != null && last.trialsPerSecond > 0 && last.sweep.base.engine === engine
+    last?.trialsPerSecond != null &&
+    last.trialsPerSecond > 0 &&
+    last.sweep.base.engine === engine &&
+    (last.sweep.base.fast ?? false) === fast
       ? (1000 / last.trialsPerSecond) * (workOf(sweep) / workOf(last.sweep))
       : engine === 'simulation'
         ? (TYPICAL_TRIAL_MS.simulation * (1 + lastingMs / cluster.heartbeatMs / 3) * workOf(sweep)) / 25
-        : TYPICAL_TRIAL_MS.processes + lastingMs;
+        : TYPICAL_TRIAL_MS[fast ? 'fast' : 'processes'] + lastingMs;
   const ms = trials * perTrial;
   return Number.isFinite(ms) ? ms : null;
 }

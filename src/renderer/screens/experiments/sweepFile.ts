@@ -13,7 +13,7 @@ export async function sweepFile(sweep: SweepInput): Promise<string> {
   // Only this dialog needs it.
   const { stringify } = await import('yaml');
   const base = experimentSchema.parse(sweep.base);
-  return stringify({ ...sweep, base: readable(base) }, { lineWidth: 0 });
+  return stringify({ ...sweep, base: { ...readable(base), seed: sweep.base.seed } }, { lineWidth: 0 });
 }
 
 /** `How wide must the range be?` → `how-wide-must-the-range-be.yaml`. */
@@ -27,7 +27,7 @@ function readable(base: Experiment): object {
     kind: base.kind,
     engine: base.engine,
   });
-  const { cluster, environment, engine, seed } = base;
+  const { cluster, environment, engine } = base;
   const others = Object.entries(base).filter(
     ([key, value]) => !NOT_OF_CELLS.has(key) && !same(value, usual[key]),
   );
@@ -41,12 +41,11 @@ function readable(base: Experiment): object {
       ...(cluster.places && { places: formatPlaces(cluster.places) }),
     },
     ...(same(environment, IDEAL) ? {} : { environment: withShortDelays(environment) }),
-    seed,
   };
 }
 
-/** Each cell has its own name and trials, and the sweep says when it ends. */
-const NOT_OF_CELLS: ReadonlySet<string> = new Set(['name', 'trials', 'precision']);
+/** Each cell has its own name and trials, and the sweep says when it ends. The seed is written last. */
+const NOT_OF_CELLS: ReadonlySet<string> = new Set(['name', 'trials', 'precision', 'seed']);
 
 function withShortDelays(environment: Environment): object {
   const usual: Readonly<Partial<Record<string, unknown>>> = IDEAL;

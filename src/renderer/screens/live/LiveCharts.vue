@@ -4,7 +4,7 @@ import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { useLabStore } from '../../state/cluster/labStore';
 import { sameSetup, setupOf } from '../../state/cluster/setup';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
-import { taskInWords } from '../../state/measurement/options';
+import { asMeasured, taskInWords } from '../../state/measurement/options';
 import { usePinStore } from '../../state/runs/pinStore';
 import { usePredictionStore } from '../../state/subject/predictionStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
@@ -34,7 +34,10 @@ const invitation = computed(() => {
   if (current?.problem && current.done === 0 && sameSetup(setupOf(current.experiment), tuning.setup)) {
     return current.problem;
   }
-  return (lab.running && tuning.unmeasurable) ?? `Press M to measure ${taskInWords(options)}.`;
+  return (
+    (lab.running && tuning.unmeasurable) ??
+    `Press M to measure ${taskInWords(asMeasured(options, tuning.system))}.`
+  );
 });
 </script>
 

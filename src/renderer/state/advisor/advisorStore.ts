@@ -228,7 +228,10 @@ export const useAdvisorStore = defineStore('advisor', () => {
   async function measureMembers(wanted: WantedCluster): Promise<void> {
     if (blocked.value !== null || !(await applying.apply(wanted, NO_FAULTS))) return;
     view.screen = 'live';
-    await measure.start({ ...DEFAULT_OPTIONS, kind: 'leader-crash', until: 'trials', trials: CHECK_TRIALS });
+    await measure.start(
+      { ...DEFAULT_OPTIONS, kind: 'leader-crash', until: 'trials', trials: CHECK_TRIALS },
+      wanted.system,
+    );
   }
 
   /**
@@ -254,7 +257,10 @@ export const useAdvisorStore = defineStore('advisor', () => {
     if (shown === null || uncheckable.value !== null) return;
     if (!(await tryLive(timing, NO_LOAD))) return;
     const { persist } = shown.request.environment;
-    await measure.start({ ...measure.options, kind: 'leader-crash', until: 'trials', trials, persist });
+    await measure.start(
+      { ...measure.options, kind: 'leader-crash', until: 'trials', trials, persist },
+      undefined,
+    );
   }
 
   return {

@@ -1,6 +1,7 @@
 import { LabError } from '../../../shared/basics/errors';
 import { asSentence } from '../../../shared/basics/format';
-import { experimentSchema, type Experiment } from '../../../shared/experiment/experiment';
+import { experimentSchema, whyNotFast, type Experiment } from '../../../shared/experiment/experiment';
+import { SIMULATION_SEED } from '../../../shared/experiment/seed';
 import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
 import type { ExperimentFrame } from '../../../shared/settings/setting';
 import type { PrecisionOf } from '../../../shared/experiment/precision';
@@ -46,6 +47,13 @@ export interface SweepDraft {
   readonly axes: readonly AxisDraft[];
   readonly stop: StopDraft;
   readonly heartbeat: Sweep['heartbeat'];
+  /** Whether the user or a file chose the base's seed. Absent: only a seed other than the default counts as chosen. */
+  readonly hasOwnSeed?: boolean | undefined;
+}
+
+/** Whether each start of this sweep draws a new seed. */
+export function drawsSeed({ base, hasOwnSeed = base.seed !== SIMULATION_SEED }: SweepDraft): boolean {
+  return base.engine === 'processes' && !hasOwnSeed;
 }
 
 /** Commands a second, where there must be some. */
@@ -63,10 +71,11 @@ const DEFAULT_STOP: StopDraft = {
 
 /** The form for a sweep that exists, or for a part of one. */
 export function draftOf(input: SweepInput): SweepDraft {
+  const base = experimentSchema.parse(input.base);
   const stop = input.stop ?? { trials: DEFAULT_STOP.trials };
   return {
     name: input.name ?? 'sweep',
-    base: experimentSchema.parse(input.base),
+    base,
     axes: input.axes.map(({ parameter, values }, key) => ({
       key,
       parameter,
@@ -74,6 +83,7 @@ export function draftOf(input: SweepInput): SweepDraft {
     })),
     stop: stopDraftOf(stop),
     heartbeat: input.heartbeat ?? 'proportional',
+    ...(base.engine === 'processes' && { hasOwnSeed: true }),
   };
 }
 
@@ -133,10 +143,11 @@ export function readDraft(draft: SweepDraft): DraftReading {
 }
 
 /** The sweep as people would write it in a file. */
-export function inputOf({ name, base, axes, stop, heartbeat }: SweepDraft): SweepInput {
+export function inputOf(draft: SweepDraft): SweepInput {
+  const { name, base, axes, stop, heartbeat } = draft;
   return {
     name,
-    base,
+    base: drawsSeed(draft) ? { ...base, seed: undefined } : base,
     axes: axes.map(({ parameter, text }) => ({ parameter, values: text })),
     stop: stopOf(stop),
     heartbeat,
@@ -202,6 +213,7 @@ export function withFrame(draft: SweepDraft, frame: Partial<ExperimentFrame>): S
     if (id === 'outage' || id === 'observe' || belongsTo({ kind, engine })) continue;
     base = apply(read(DEFAULTS), base);
   }
+  if (base.fast === true && whyNotFast(base) !== null) base = { ...base, fast: undefined };
   if (kind === 'workload' && !hasClients(base.cluster)) {
     base = { ...base, cluster: { ...base.cluster, clientLoadPerSecond: DEFAULT_LOAD } };
   }

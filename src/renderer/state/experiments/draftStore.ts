@@ -2,6 +2,7 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
 import type { Engine, Experiment } from '../../../shared/experiment/experiment';
 import type { ExperimentKind } from '../../../shared/experiment/experimentKinds';
+import { SIMULATION_SEED } from '../../../shared/experiment/seed';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { SettingId } from '../../../shared/settings/settings';
 import type { SweepInput } from '../../../shared/sweep/sweep';
@@ -45,6 +46,11 @@ export const useDraftStore = defineStore('sweepDraft', () => {
 
   function editBase(change: Partial<Experiment>): void {
     edit({ base: { ...draft.value.base, ...change } });
+  }
+
+  /** @param seed null: the engine's default */
+  function setSeed(seed: number | null): void {
+    edit({ base: { ...draft.value.base, seed: seed ?? SIMULATION_SEED }, hasOwnSeed: seed !== null });
   }
 
   function editCluster(change: Partial<ClusterSettings>): void {
@@ -122,6 +128,7 @@ export const useDraftStore = defineStore('sweepDraft', () => {
     write,
     editBase,
     editCluster,
+    setSeed,
     setEngine,
     setKind,
     load,

@@ -1,14 +1,24 @@
 import { defineStore } from 'pinia';
 import { computed, reactive, ref, shallowRef } from 'vue';
 import type { RunAgreement } from '../../../shared/predict/agreement';
+import type { WindowPreferences } from '../../../shared/contract/preferences';
 import { NOT_IN_SLOW_MOTION } from '../../../shared/cluster/slowMotion';
+import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import { ownAmong, ownConditionsOf, type OwnConditions } from '../../../shared/experiment/ownConditions';
 import { useLabStore } from '../cluster/labStore';
 import { share } from '../../basics/share';
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import { useScenarioStore } from '../scenario/scenarioStore';
 import { useToastStore } from '../view/toastStore';
-import { requestOf, taskOf, unfit, DEFAULT_OPTIONS, type MeasurementOptions } from './options';
+import {
+  asMeasured,
+  requestOf,
+  restoredOptions,
+  taskOf,
+  unfit,
+  DEFAULT_OPTIONS,
+  type MeasurementOptions,
+} from './options';
 import { isRunning, NO_MEASUREMENTS, reduceMeasurements, type Measurements } from './measurement';
 
 /** The measurement on the live cluster: its options, its progress, and the one before it. */
@@ -21,7 +31,10 @@ export const useMeasurementStore = defineStore('measurement', () => {
   const starting = ref(false);
   usePreferencesStore().bind(
     'measurement',
-    computed({ get: () => ({ ...options }), set: (saved) => Object.assign(options, saved) }),
+    computed<NonNullable<WindowPreferences['measurement']>>({
+      get: () => ({ ...options }),
+      set: (saved) => Object.assign(options, restoredOptions(saved)),
+    }),
   );
 
   lab.onFrame((frame) => {
@@ -77,10 +90,10 @@ export const useMeasurementStore = defineStore('measurement', () => {
   }
 
   /** Does not check `blocked`: the cluster may have just started, and no frame has shown it yet. */
-  async function start(wanted: MeasurementOptions): Promise<void> {
+  async function start(wanted: MeasurementOptions, system: MeasuredSystem | undefined): Promise<void> {
     if (running.value || starting.value) return;
     starting.value = true;
-    await lab.attempt((api) => api.measure(requestOf(wanted)));
+    await lab.attempt((api) => api.measure(requestOf(asMeasured(wanted, system))));
     starting.value = false;
   }
 

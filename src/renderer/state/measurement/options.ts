@@ -3,6 +3,7 @@ import type { MeasurementRequest } from '../../../shared/contract/measurement';
 import {
   DEFAULT_OBSERVE_MS,
   DEFAULT_OUTAGE_MS,
+  whyNotFast,
   type CrashMode,
   type Experiment,
 } from '../../../shared/experiment/experiment';
@@ -11,16 +12,23 @@ import { plural } from '../../../shared/basics/format';
 import { whyNoLeader } from '../../../shared/experiment/participants';
 import {
   halfWidthInWords,
+  DEFAULT_MAX_TRIALS,
   DEFAULT_MIN_TRIALS,
   type Precision,
   type PrecisionOf,
 } from '../../../shared/experiment/precision';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
+import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
+import type { WindowPreferences } from '../../../shared/contract/preferences';
 import { hasClients } from '../../../shared/cluster/load';
 import { same } from '../../basics/same';
 
-/** When a measurement ends: after a number of trials, or once a result is precise enough. */
-export type Until = 'trials' | PrecisionOf;
+/** When a measurement ends: after a number of trials, once a result is precise enough, or as `QUICK` says. */
+export type Until = 'quick' | 'trials' | PrecisionOf;
+
+/** A fast measurement ends by default at this precision of the split-vote rate, or after this time. */
+const QUICK = { halfWidth: 0.01, timeLimitMs: 30_000 };
+export const QUICK_IN_WORDS = '± 1 point or 30 s';
 
 /** What to measure. The numbers of the other kinds are kept for changing back. */
 export interface MeasurementOptions {
@@ -34,36 +42,64 @@ export interface MeasurementOptions {
   /** Of a quantile's interval. */
   halfWidthMs: number;
   crash: CrashMode;
+  /** Fast mode, wherever it is possible: see `asMeasured`. */
+  fast: boolean;
   outageMs: number;
   observeMs: number;
-  seed: number;
+  /** Null: random. */
+  seed: number | null;
   /** What a durable write takes at least; absent: as long as the disk needs. */
   persist?: Distribution;
 }
 
 export const DEFAULT_OPTIONS: Readonly<MeasurementOptions> = {
   kind: 'leader-crash',
-  until: 'trials',
+  until: 'quick',
   trials: 100,
   mostTrials: 5000,
   halfWidth: 0.02,
   halfWidthMs: 5,
   crash: 'kill',
+  fast: true,
   outageMs: DEFAULT_OUTAGE_MS,
   observeMs: DEFAULT_OBSERVE_MS,
-  seed: 1,
+  seed: null,
 };
 
-/** What one asks the lab for: only what the kind has. */
+/** Version 0.1.0 had no fast mode, and stored its default seed of 1 as if the user had chosen it. */
+export function restoredOptions({
+  fast,
+  ...stored
+}: NonNullable<WindowPreferences['measurement']>): MeasurementOptions {
+  if (fast !== undefined) return { ...stored, fast };
+  return { ...stored, fast: true, seed: stored.seed === 1 ? null : stored.seed };
+}
+
+/**
+ * The options that apply to a cluster of this system. Where fast mode is impossible, `quick` becomes the number of trials.
+ * @param system undefined: the built-in nodes
+ */
+export function asMeasured(
+  options: MeasurementOptions,
+  system: MeasuredSystem | undefined,
+): MeasurementOptions {
+  const fast =
+    options.fast && whyNotFast({ ...options, system, engine: 'processes', concurrency: 'auto' }) === null;
+  return { ...options, fast, until: options.until === 'quick' && !fast ? 'trials' : options.until };
+}
+
+/** What one asks the lab for: only what the kind has. @param options from `asMeasured` */
 export function requestOf(options: MeasurementOptions): MeasurementRequest {
-  const { kind, trials, mostTrials, crash, outageMs, observeMs, seed, persist } = options;
+  const { kind, until, trials, mostTrials, crash, fast, outageMs, observeMs, seed, persist } = options;
   const { outage, observes } = KIND_TRAITS[kind];
   const precision = precisionOf(options);
   return {
     kind,
     ...(precision === null ? { trials } : { trials: mostTrials, precision }),
     crash: kind === 'leader-crash' ? crash : 'kill',
-    seed,
+    ...(fast && { fast }),
+    ...(until === 'quick' && { trials: DEFAULT_MAX_TRIALS, timeLimitMs: QUICK.timeLimitMs }),
+    ...(seed !== null && { seed }),
     ...(persist === undefined ? {} : { environment: { persist } }),
     ...(outage ? { outageMs } : {}),
     ...(observes ? { observeMs } : {}),
@@ -89,6 +125,7 @@ export function isTask(experiment: Experiment, options: MeasurementOptions): boo
 export function precisionOf({ kind, until, halfWidth, halfWidthMs }: MeasurementOptions): Precision | null {
   if (until === 'trials' || !KIND_TRAITS[kind].elects) return null;
   const minTrials = DEFAULT_MIN_TRIALS;
+  if (until === 'quick') return { halfWidth: QUICK.halfWidth, minTrials };
   return until === 'split' ? { halfWidth, minTrials } : { downtime: until, halfWidthMs, minTrials };
 }
 
@@ -96,6 +133,7 @@ export function precisionOf({ kind, until, halfWidth, halfWidthMs }: Measurement
 export function taskInWords(options: MeasurementOptions): string {
   const { trial } = KIND_WORDS[options.kind];
   const precision = precisionOf(options);
+  if (options.until === 'quick') return `${trial[1]} until ${QUICK_IN_WORDS}`;
   return precision === null
     ? plural(options.trials, ...trial)
     : `${trial[1]} to ${halfWidthInWords(precision)}`;

@@ -1,5 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
+import { defaultSeed, SIMULATION_SEED } from '../../../shared/experiment/seed';
 import type { LabApi } from '../../../shared/contract/contract';
 import type { Engine } from '../../../shared/experiment/experiment';
 import { FIGURE_16_LINES } from '../../../shared/reference/figure16';
@@ -23,7 +24,6 @@ const NO_LINES: Lines<never> = FIGURE_16_LINES.map(() => null);
 /** Without randomness an election takes hundreds of terms: that line comes last. */
 const QUICKEST_FIRST = [...FIGURE_16_LINES.keys()].sort((a, b) => Number(isStill(a)) - Number(isStill(b)));
 const NO_SETTINGS: Lines<never> = THESIS_WAN_SETTINGS.map(() => null);
-const SEED = 1;
 /** Real nodes take minutes a line; this many crashes show the shape. */
 const DEFAULT_MEASURED_TRIALS = 100;
 /** As many as were published. */
@@ -89,7 +89,7 @@ export const useReferenceStore = defineStore('reference', () => {
     if (real.value) {
       const reason =
         'Figure 16 on real nodes needs the whole machine. A new cluster with your settings starts afterwards.';
-      if (await replacement.allow(reason)) await measured.start(count, SEED);
+      if (await replacement.allow(reason)) await measured.start(count, defaultSeed('processes'));
       return;
     }
     simulating.value = name;
@@ -98,13 +98,13 @@ export const useReferenceStore = defineStore('reference', () => {
     if (name === 'figure-16') {
       simulatedFigure16.value = NO_LINES;
       await eachLine(QUICKEST_FIRST, async (api, line) => {
-        const reproduced = await api.reproduceFigure16({ line, trials: count, seed: SEED });
+        const reproduced = await api.reproduceFigure16({ line, trials: count, seed: SIMULATION_SEED });
         simulatedFigure16.value = simulatedFigure16.value.with(line, reproduced);
       });
     } else {
       thesisWan.value = NO_SETTINGS;
       await eachLine(NO_SETTINGS.keys(), async (api, setting) => {
-        const comparison = await api.reproduceThesisWan({ setting, trials: count, seed: SEED });
+        const comparison = await api.reproduceThesisWan({ setting, trials: count, seed: SIMULATION_SEED });
         thesisWan.value = thesisWan.value.with(setting, comparison);
       });
     }

@@ -1,5 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
+import { defaultSeed } from '../../../shared/experiment/seed';
 import { sweepSchema, type Sweep } from '../../../shared/sweep/sweep';
 import { asSentence } from '../../basics/format';
 import { useLabStore } from '../cluster/labStore';
@@ -70,7 +71,7 @@ export const useCurveStore = defineStore('curve', () => {
     const parsed = sweepSchema.safeParse({
       name: `Tuning curve: ${axis.value?.plural ?? ''} ${values} ms`.slice(0, 80),
       // One cluster at a time, as on Live: several would slow each other down.
-      base: { ...experimentOf(tuning.setup), crash, seed, concurrency: 1 },
+      base: { ...experimentOf(tuning.setup), crash, seed: seed ?? defaultSeed('processes'), concurrency: 1 },
       axes: [{ parameter: axis.value?.parameter, values }],
       stop: { trials },
       heartbeat: 'fixed',

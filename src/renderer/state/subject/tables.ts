@@ -5,6 +5,7 @@ import type { ManualElection } from '../../../shared/cluster/manualElection';
 import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { formatDistribution } from '../../../shared/delays/distribution';
 import { formatPlaces } from '../../../shared/delays/placesText';
+import { crashOf } from '../../../shared/experiment/experiment';
 import { nonDefaults } from '../../../shared/settings/describe';
 import type { ChartPoints } from '../export/chartFile';
 import type { Result } from './result';
@@ -31,7 +32,7 @@ export function pointsTable(points: readonly Result[]): ChartPoints {
         downtime_p99_low_95_ms: rounded(downtimeIntervals?.p99.low ?? null),
         downtime_p99_high_95_ms: rounded(downtimeIntervals?.p99.high ?? null),
         ...settingsRow({ ...cluster, system }),
-        crash_mode: experiment.crash,
+        crash_mode: crashOf(experiment),
         faults: nonDefaults(experiment).join(', '),
         run_id: 'runId' in of ? of.runId : null,
         sweep_id: 'runId' in of ? null : of.sweepId,

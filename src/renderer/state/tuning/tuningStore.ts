@@ -211,7 +211,7 @@ export const useTuningStore = defineStore('tuning', () => {
   /** Measures the settings in the panel, on a new cluster if they need one. */
   async function measure(): Promise<void> {
     if (unmeasurable.value !== null || (needsRestart.value && !(await restart()))) return;
-    await measurement.start(measurement.options);
+    await measurement.start(measurement.options, system.value);
   }
 
   return {

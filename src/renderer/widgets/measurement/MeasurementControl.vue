@@ -21,7 +21,13 @@ import SelectField from '../ui/SelectField.vue';
 import SegmentedField from '../ui/SegmentedField.vue';
 import UiTip from '../ui/UiTip.vue';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
-import { precisionOf, taskInWords, type Until } from '../../state/measurement/options';
+import {
+  asMeasured,
+  precisionOf,
+  QUICK_IN_WORDS,
+  taskInWords,
+  type Until,
+} from '../../state/measurement/options';
 import { participationOf } from './participation';
 
 /** Measure: the button, its options, and its progress while it runs. */
@@ -33,6 +39,7 @@ const open = ref(false);
 /** What lasts must be over before a trial is capped. */
 const MAX_OUTAGE_MS = DEFAULT_TRIAL_CAP_MS - 1;
 const UNTIL = [
+  { value: 'quick', name: QUICK_IN_WORDS },
   { value: 'trials', name: 'number of trials' },
   { value: 'split', name: 'precise split rate' },
   { value: 'p50', name: 'precise median' },
@@ -52,10 +59,26 @@ const words = computed(() => {
   const left = timeLeft(run.remainingMs);
   return `${count(run.done)} of ${count(run.total)}${left === '' ? '' : ` · ${left} left`}`;
 });
-const precision = computed(() => precisionOf(measurement.options));
+const applied = computed(() => asMeasured(measurement.options, tuning.system));
+const precision = computed(() => precisionOf(applied.value));
+const ends = computed(() => UNTIL.filter(({ value }) => value !== 'quick' || applied.value.fast));
+const mode = computed({
+  get: () => (applied.value.fast ? 'fast' : applied.value.crash),
+  set: (chosen) => {
+    Object.assign(measurement.options, {
+      fast: chosen === 'fast',
+      crash: chosen === 'fast' ? 'kill' : chosen,
+    });
+  },
+});
 const HOW =
-  'Kill: SIGKILL, then a new process recovers from the log. Pause: the process is suspended until the trial ends, which is faster.';
+  'Fast: many copies of this cluster share one process per node, and a crash drops the leader’s instance. Kill: SIGKILL on the cluster on screen. Pause: its leader is suspended until the trial ends.';
 const modes = computed(() => [
+  {
+    value: 'fast' as const,
+    name: 'fast',
+    blocked: tuning.system === undefined ? null : 'Only the built-in nodes can share processes.',
+  },
   { value: 'kill' as const, name: 'kill' },
   {
     value: 'pause' as const,
@@ -110,9 +133,10 @@ function start(): void {
             <div class="grid">
               <SelectField
                 v-if="traits.elects"
-                v-model="measurement.options.until"
+                :model-value="applied.until"
                 label="Until"
-                :options="UNTIL"
+                :options="ends"
+                @update:model-value="measurement.options.until = $event"
               />
               <NumberField
                 v-if="precision === null"
@@ -125,7 +149,7 @@ function start(): void {
                 :step="50"
                 tip="Number of trials. Each starts from a stable cluster. More trials narrow the confidence interval."
               />
-              <template v-else>
+              <template v-else-if="applied.until !== 'quick'">
                 <HalfWidthField
                   v-model:half-width="measurement.options.halfWidth"
                   v-model:half-width-ms="measurement.options.halfWidthMs"
@@ -145,7 +169,7 @@ function start(): void {
               </template>
               <template v-if="measurement.options.kind === 'leader-crash'">
                 <UiTip :text="HOW" side="left"><span>Crash mode</span></UiTip>
-                <SegmentedField v-model="measurement.options.crash" label="Crash mode" :options="modes" />
+                <SegmentedField v-model="mode" label="Crash mode" :options="modes" />
               </template>
               <NumberField
                 v-if="traits.outage"
@@ -168,14 +192,17 @@ function start(): void {
                 tip="How long each trial observes the cluster. For rare events, the total time across all trials is what matters."
               />
               <NumberField
-                v-model="measurement.options.seed"
+                :model-value="measurement.options.seed ?? 0"
+                optional="random"
+                :empty="measurement.options.seed === null"
                 label="Seed"
                 unit=""
                 whole
                 :min="0"
                 :max="MAX_SEED"
                 :step="1"
-                tip="Random seed for the crash times. The same seed gives the same schedule."
+                tip="The same seed gives the same crash times. Without one, each run gets a random seed, which is recorded."
+                @enter="measurement.options.seed = $event"
               />
             </div>
             <p v-if="inForce.length > 0" class="soft in-force">
@@ -184,7 +211,7 @@ function start(): void {
             <p v-if="tuning.unmeasurable" class="why">{{ tuning.unmeasurable }}</p>
             <button type="submit" class="button primary" :disabled="tuning.unmeasurable !== null">
               {{ tuning.needsRestart ? 'Restart and measure' : 'Measure' }}
-              {{ taskInWords(measurement.options) }}
+              {{ taskInWords(applied) }}
             </button>
           </form>
         </PopoverContent>
@@ -227,7 +254,7 @@ function start(): void {
 
 .grid {
   display: grid;
-  grid-template-columns: 1fr 140px;
+  grid-template-columns: 1fr 160px;
   align-items: center;
   gap: 8px;
   margin: 12px 0;

@@ -17,6 +17,8 @@ import { skippedFaultsInWords } from '../../../shared/experiment/skippedFaults';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { furtherMetricsOf } from '../../../shared/results/metrics';
 import { summaryWords } from '../../../shared/results/metricWords';
+import { addedDelayInWords, addedDelayOf } from '../../../shared/predict/addedDelay';
+import { remarksOnRun } from '../../../shared/predict/machineRemarks';
 import { whyNotCompared } from '../../../shared/predict/unpredicted';
 import { describeSettings, inSentence } from '../../../shared/settings/describe';
 import LabelFields from '../labels/LabelFields.vue';
@@ -57,6 +59,7 @@ const facts = computed<readonly (readonly [string, string])[]>(() => {
   const { experiment, unknownSettings } = props.info;
   const { kind } = experiment;
   const s = props.run.summary;
+  const added = addedDelayOf(experiment, s);
   return [
     ...describeSettings(experiment, hasUnknownSettings(props.info) ? 'full' : 'short', unknownSettings).map(
       ({ label, value }) => [inSentence(label), value ?? UNKNOWN] as const,
@@ -74,6 +77,7 @@ const facts = computed<readonly (readonly [string, string])[]>(() => {
           ['in the first term only', rate(s.firstTermSplitRate)],
         ] as const)
       : []),
+    ...(added === null ? [] : ([['added by the machine', addedDelayInWords(added)]] as const)),
     ['failed terms', failedTermsInWords(s.failedTerms)],
     [
       'terms used',
@@ -105,7 +109,14 @@ const facts = computed<readonly (readonly [string, string])[]>(() => {
         }}<template v-if="info.imported"> · imported from {{ info.imported.fileName }}</template>
       </LabelFields>
       <p v-if="info.damage" class="soft small">{{ info.damage.words }}</p>
-      <p v-for="sentence in skippedFaultsInWords(run.summary)" :key="sentence" class="soft small">
+      <p
+        v-for="sentence in [
+          ...skippedFaultsInWords(run.summary),
+          ...remarksOnRun(info.experiment, run.summary),
+        ]"
+        :key="sentence"
+        class="soft small"
+      >
         {{ sentence }}
       </p>
       <dl>

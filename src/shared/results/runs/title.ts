@@ -27,6 +27,7 @@ export function titleOfRun(
     ...nonDefaults(experiment),
     ...clusterDetails(experiment),
     ...(crash === 'pause' ? ['leader paused'] : []),
+    ...(experiment.fast === true ? ['fast'] : []),
     ...(outageMs === null || outageMs === DEFAULT_OUTAGE_MS ? [] : [`outage ${outageMs} ms`]),
   ].join(', ');
 }
