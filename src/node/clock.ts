@@ -27,7 +27,7 @@ export interface HoldableClock extends Clock {
   /** No action runs until `release`. */
   hold(): void;
   release(): void;
-  /** In a shared process: how far `nowMs` is behind real time during the running action, ms. */
+  /** In a shared process: how much of the running action's lateness `nowMs` does not show, ms. */
   readonly absorbedMs?: number;
 }
 

@@ -6,7 +6,7 @@ import { failureOf, openControl, understoodByNode } from './controlChannel';
 import { Instances } from './hosting/instances';
 import { RaftNode } from './node';
 import { measureTimerResolution, setTimerResolution } from './timerResolution';
-import { collectGarbage, quietenV8 } from './v8Housekeeping';
+import { collectGarbage, quietenV8, shortenCollections } from './v8Housekeeping';
 import { warmUpElection, warmUpClock } from './warmUp';
 
 /** The forked process of one node, or the host of that node in many clusters. It lives as long as its lab. */
@@ -35,6 +35,7 @@ for (const signal of ['SIGINT', 'SIGQUIT'] as const) process.on(signal, () => un
 process.on('uncaughtException', fail);
 
 if (hosting === null) quietenV8();
+else shortenCollections();
 
 const parent = process.ppid;
 setInterval(() => {

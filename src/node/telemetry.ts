@@ -84,9 +84,10 @@ export class TelemetryBatcher implements Observer {
    * Whether a trial waits for this fact of a hosted node: a change of leader, or the first commits after one. The rest can
    * wait, because a hosted node still reports when it crashes.
    */
-  private isAwaited({ type }: Fact): boolean {
-    if (type === 'commitAdvanced') return this.awaitedCommits-- > 0;
-    if (type !== 'roleChanged' && type !== 'leaderRecognised') return false;
+  private isAwaited(fact: Fact): boolean {
+    if (fact.type === 'commitAdvanced') return this.awaitedCommits-- > 0;
+    if (fact.type !== 'leaderRecognised' && (fact.type !== 'roleChanged' || fact.role !== 'leader'))
+      return false;
     this.awaitedCommits = AWAITED_COMMITS;
     return true;
   }
@@ -127,7 +128,9 @@ export class TelemetryBatcher implements Observer {
   }
 
   stepped(): void {
-    if (this.pending === null && this.statusText() !== this.lastStatus) this.touch();
+    if (this.pending !== null) return;
+    // For a hosted node, a report that finds nothing new costs less than a comparison after every step.
+    if (this.parts.hosted !== undefined || this.statusText() !== this.lastStatus) this.touch();
   }
 
   /** Something may have changed. If it has, it is reported within the interval. */

@@ -21,6 +21,13 @@ export function quietenV8(): void {
   setFlagsFromString('--no-flush-bytecode');
 }
 
+/** Call at the start of a host, which needs optimised code and has no moment without a deadline. */
+export function shortenCollections(): void {
+  setFlagsFromString('--semi-space-growth-factor=1');
+  // On a busy machine, a collection would wait for helper threads that have no processor.
+  setFlagsFromString('--no-parallel-scavenge');
+}
+
 /** From now on V8 optimises what runs often, and collects garbage less often: clients get more commands a second. */
 function allowCompiling(): void {
   setFlagsFromString('--semi-space-growth-factor=2');

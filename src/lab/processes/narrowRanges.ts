@@ -2,8 +2,10 @@ import { open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { monotonicMs } from '../../shared/basics/time';
+import { COUNTED_ACTION_MS } from '../../shared/cluster/control/hosted';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { narrowRangesWarning } from '../../shared/predict/addedDelay';
+import { hostingFor } from './hosting';
 
 const PROBES = 5;
 /** A candidate writes after a silence, when a disk is slower than in a row of writes, ms. */
@@ -24,8 +26,17 @@ export async function warningBeforeTrials(
   // A disk that cannot be written to fails the run with a better message.
   const writeMs = own.some(syncs) ? await durableWriteMs(folder).catch(() => 0) : 0;
   return narrowRangesWarning(
-    own.map((experiment) => ({ experiment, summary: { addedDelayMs: syncs(experiment) ? writeMs : 0 } })),
+    own.map((experiment) => ({
+      experiment,
+      summary: { addedDelayMs: syncs(experiment) ? countedMs(experiment, writeMs) : 0 },
+    })),
   );
+}
+
+/** The part of a write that delays a vote request. */
+function countedMs(experiment: Experiment, writeMs: number): number {
+  if (experiment.fast !== true) return writeMs;
+  return Math.max(Math.min(writeMs, COUNTED_ACTION_MS), writeMs - hostingFor([experiment]).absorbedMs);
 }
 
 /** The median of a few. */

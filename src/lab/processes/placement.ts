@@ -17,7 +17,7 @@ import { hostingFor } from './hosting';
 /** Nodes report quickly, as a trial ends with a report. No window shows their timers. */
 const TRIAL_REPORTING: Reporting = { intervalMs: 4, deadlines: false };
 /** Hosted nodes report less often: more clusters make up for a longer trial, and reports are much of its cost. */
-const HOSTED_REPORTING: Reporting = { intervalMs: 100, deadlines: false };
+const HOSTED_REPORTING: Reporting = { intervalMs: 150, deadlines: false };
 /** A hosted cluster is replaced after this many trials, so that the lab's memory of it does not grow. */
 const HOSTED_TRIALS = 100;
 

@@ -149,14 +149,13 @@ function contaminationInWords(experiment: RunReport['file']['experiment']): Mark
   if (system !== undefined) return `${SYSTEMS[system].name} does not report how late its timers are.`;
   const absorbedMs = experiment.fast === true ? hostingFor([experiment]).absorbedMs : 0;
   const setup = experimentSetup(experiment, absorbedMs);
-  const rule =
-    setup.contaminationThresholdMs === absorbedMs
-      ? 'the lateness that the links’ latency absorbs in fast mode'
-      : 'the smaller of the one-way latency and a twentieth of the range width, but at least 0.25 ms';
+  const absorbed =
+    absorbedMs === 0 ? '' : `, plus ${threeDigits(absorbedMs)} ms that the latency absorbs in fast mode`;
   return html`Timers that fire late look like simultaneous timeouts, which cause split votes. A trial is
     <em>contaminated</em> when a relevant timer, or the crash itself, was late by more than
-    ${threeDigits(setup.contaminationThresholdMs)} ms: ${rule}. It is also contaminated when writing a term
-    and vote took more than ${threeDigits(setup.slowWriteMs)} ms.`;
+    ${threeDigits(setup.contaminationThresholdMs)} ms: the smaller of the one-way latency and a twentieth of
+    the range width, but at least 0.25 ms${absorbed}. It is also contaminated when writing a term and vote
+    took more than ${threeDigits(setup.slowWriteMs)} ms.`;
 }
 
 /** What only some kinds of experiment measure; null where this one measured none of it. */

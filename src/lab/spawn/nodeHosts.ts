@@ -4,8 +4,6 @@ import { fromHostSchema, type Hosting, type ToHost } from '../../shared/cluster/
 import { toLabSchema, type ToLab } from '../../shared/cluster/control/toLab';
 import type { ForkedProcess, Spawner } from './spawner';
 
-const ROUNDING_MS = 0.001;
-
 type HostProcess = ForkedProcess<readonly ToHost[]>;
 
 /**
@@ -107,7 +105,7 @@ class Host {
         this.#post({ type: 'drop', instance: id, atMs });
         return new Promise((resolve) => {
           instance.onDropped = (endedMs) => {
-            resolve(endedMs !== null && endedMs > atMs - ROUNDING_MS ? endedMs : null);
+            resolve(endedMs !== null && endedMs >= atMs ? endedMs : null);
           };
         });
       },

@@ -45,7 +45,7 @@ export function experimentSetup(experiment: Experiment, absorbedMs = 0): Experim
     // Members of other systems do not tell how late their timers are. The lab's own are no measure: a second election
     // gives them more chances to be late, and the trials left would have too few.
     contaminationThresholdMs:
-      system === undefined ? Math.max(absorbedMs, contaminationThresholdMs(cluster)) : Infinity,
+      system === undefined ? absorbedMs + contaminationThresholdMs(cluster) : Infinity,
     slowWriteMs: slowWriteMs(cluster),
     measuresDelay: engine === 'processes' && system === undefined,
   };

@@ -1,19 +1,21 @@
+import { COUNTED_ACTION_MS } from '../../shared/cluster/control/hosted';
 import type { Clock, HoldableClock, Timer } from '../clock';
 
 /**
  * One hosted node's share of its process's clock. Holding or closing it affects no other node.
  *
- * A node often waits for other nodes to leave the processor, which a node with a machine of its own would not. During an
- * action the clock therefore counts from the action's deadline, and the wait becomes part of the link's simulated delay.
- * Everything within the action, above all a write, takes its real time.
+ * A hosted node waits for others to leave the processor and the disk, which a node with a machine of its own would not.
+ * During an action the clock therefore runs from the action's deadline, for at most `COUNTED_ACTION_MS`. The rest of the
+ * wait becomes part of the link's simulated delay. A wait that is too long for that shows on the clock.
  */
 export class InstanceClock implements HoldableClock {
-  absorbedMs = 0;
+  /** When the running action began, in real time and on this clock; null between actions. */
+  #action: { readonly realMs: number; readonly ownMs: number } | null = null;
+  /** When the last action ended. The next one never begins earlier. */
+  #idleFromMs = -Infinity;
   /** Actions that became due while the clock was held; null while it runs. */
   #held: (() => void)[] | null = null;
   #isClosed = false;
-  /** When the last action ended. The clock never goes back. */
-  #idleFromMs = -Infinity;
 
   /** @param mostAbsorbedMs see `Hosting` */
   constructor(
@@ -22,7 +24,11 @@ export class InstanceClock implements HoldableClock {
   ) {}
 
   nowMs(): number {
-    return this.shared.nowMs() - this.absorbedMs;
+    return this.#at(this.shared.nowMs());
+  }
+
+  get absorbedMs(): number {
+    return this.#action === null ? 0 : this.#action.realMs - this.#action.ownMs;
   }
 
   timer(action: () => void): Timer {
@@ -69,13 +75,13 @@ export class InstanceClock implements HoldableClock {
 
   /** Runs an action that was due at that time, even while the clock is held. */
   act(dueMs: number, action: () => void): void {
-    const lateMs = this.shared.nowMs() - Math.max(dueMs, this.#idleFromMs);
-    this.absorbedMs = Math.min(this.mostAbsorbedMs, lateMs);
+    const realMs = this.shared.nowMs();
+    this.#action = { realMs, ownMs: Math.max(dueMs, this.#idleFromMs, realMs - this.mostAbsorbedMs) };
     try {
       action();
     } finally {
       this.#idleFromMs = this.nowMs();
-      this.absorbedMs = 0;
+      this.#action = null;
     }
   }
 
@@ -83,5 +89,11 @@ export class InstanceClock implements HoldableClock {
     if (this.#isClosed) return;
     if (this.#held === null) this.act(dueMs, action);
     else this.#held.push(action);
+  }
+
+  #at(realMs: number): number {
+    if (this.#action === null) return realMs;
+    const countedMs = Math.min(COUNTED_ACTION_MS, realMs - this.#action.realMs);
+    return Math.max(this.#action.ownMs + countedMs, realMs - this.mostAbsorbedMs);
   }
 }

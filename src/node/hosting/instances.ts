@@ -1,13 +1,13 @@
 import { toHostSchema, type FromHost } from '../../shared/cluster/control/hosted';
 import type { ToLab } from '../../shared/cluster/control/toLab';
 import type { NodeConfig, ToNode } from '../../shared/cluster/control/toNode';
-import type { Clock } from '../clock';
+import type { Clock, Timer } from '../clock';
 import { failureOf, understood, understoodByNode } from '../controlChannel';
 import { RaftNode } from '../node';
 import { InstanceClock } from './instanceClock';
 
 /** A report waits this long for others to share its send, ms. */
-const BATCH_MS = 12;
+const BATCH_MS = 25;
 
 interface Instance {
   readonly node: RaftNode;
@@ -19,15 +19,18 @@ interface Instance {
 /** The nodes that one host process runs, each of a different cluster. */
 export class Instances {
   readonly #running = new Map<number, Instance>();
+  readonly #later: Timer;
   #outbox: FromHost[] = [];
-  #later: NodeJS.Timeout | null = null;
-  #soon: NodeJS.Immediate | null = null;
+  #hasClients = false;
+  #isFlushDue = false;
 
   constructor(
     private readonly clock: Clock,
     private readonly absorbedMs: number,
     private readonly send: (batch: readonly FromHost[]) => void,
-  ) {}
+  ) {
+    this.#later = clock.timer(this.#flush);
+  }
 
   /** @throws LabError `bad-argument` for anything but a batch of the lab's messages */
   receive(batch: unknown): void {
@@ -50,6 +53,7 @@ export class Instances {
   }
 
   #handle(id: number, message: ToNode): void {
+    this.#hasClients ||= message.type === 'requests';
     try {
       if (message.type === 'start') this.#start(id, message.config);
       else this.#running.get(id)?.node.handle(message);
@@ -65,7 +69,11 @@ export class Instances {
       {
         isShared: true,
         send: (message) => {
-          if (this.#running.has(id)) this.#post({ type: 'node', instance: id, message }, isUrgent(message));
+          if (this.#running.has(id))
+            this.#post(
+              { type: 'node', instance: id, message },
+              this.#hasClients && isAwaitedByClients(message),
+            );
         },
         exit: (reason) => {
           if (reason === null) this.#end(id);
@@ -101,23 +109,23 @@ export class Instances {
   }
 
   #post(message: FromHost, isUrgent: boolean): void {
-    this.#outbox.push(message);
-    if (isUrgent) this.#soon ??= setImmediate(this.#flush);
-    else this.#later ??= setTimeout(this.#flush, BATCH_MS);
+    if (this.#outbox.push(message) === 1) this.#later.set(this.clock.nowMs() + BATCH_MS);
+    if (!isUrgent || this.#isFlushDue) return;
+    this.#isFlushDue = true;
+    queueMicrotask(this.#flush);
   }
 
   readonly #flush = (): void => {
-    if (this.#soon !== null) clearImmediate(this.#soon);
-    if (this.#later !== null) clearTimeout(this.#later);
-    this.#soon = this.#later = null;
+    this.#later.clear();
+    this.#isFlushDue = false;
     const batch = this.#outbox;
     this.#outbox = [];
-    this.send(batch);
+    if (batch.length > 0) this.send(batch);
   };
 }
 
 /** Delaying a report changes no result, unless a client waits for it: an answer, or the news of a leader. */
-function isUrgent(message: ToLab): boolean {
+function isAwaitedByClients(message: ToLab): boolean {
   if (message.type !== 'telemetry') return message.type === 'answers';
   return message.facts.some(({ fact }) => fact.type === 'roleChanged' && fact.role === 'leader');
 }

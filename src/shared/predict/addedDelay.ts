@@ -11,8 +11,8 @@ import { unpredicted } from './unpredicted';
 
 /** What a machine adds between an election timeout and its vote request acts as latency, and splits more votes. */
 
-/** A delay distorts a rate when it adds at least one point, and at least a quarter of the rate. */
-const DISTORTING = { absolute: 0.01, relative: 0.25 };
+/** A delay distorts a rate when it adds at least one point, and at least half of the rate. */
+const DISTORTING = { absolute: 0.01, relative: 0.5 };
 
 /** The formula's split-vote rate, 0 to 1, where the machine adds so many ms. It takes all links and nodes for alike. */
 export function rateWithDelay(

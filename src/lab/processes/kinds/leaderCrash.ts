@@ -6,7 +6,7 @@ import { unlessAborted } from '../waiting';
 import { makeLogsUnequal } from '../unequalLogs';
 
 /** A host learns this much earlier than a single node when to send the last heartbeat, as the lab is busier, ms. */
-const HOST_NOTICE_MS = 10;
+const HOST_NOTICE_MS = 15;
 
 /** The leader is killed, paused or dropped. The trial ends when all others follow another leader. */
 export async function leaderCrash(attempt: TrialAttempt): Promise<FinishedTrial> {

@@ -8,13 +8,19 @@ import * as z from 'zod/mini';
 /** How punctual a host must be. */
 export interface Hosting {
   /**
-   * A node may wait this long for a processor without effect, ms: its clock counts from the deadline, and what it sends
-   * still arrives on time, because no link is faster than this.
+   * A node may wait this long for the processor and the disk without effect, ms: its clock counts from the deadline,
+   * and what it sends still arrives on time, because no link is faster than this.
    */
   readonly absorbedMs: number;
   /** A host may let a deadline wait this long, to handle several in one turn, ms. */
   readonly slackMs: number;
 }
+
+/**
+ * About the longest that a node with a process of its own takes for one step and its write on a fast disk, ms. A hosted
+ * node that takes longer is taken to be waiting for other nodes.
+ */
+export const COUNTED_ACTION_MS = 1;
 
 const HOST_ARGUMENT = '--host';
 
