@@ -152,8 +152,10 @@ export function labBackend({
             const onEvent = (event: RunEvent): void => {
               cluster.events.report({ ...event, node: null, marker: null, alert: true });
             };
+            cluster.yieldMachine(true);
             return await fillRun(recorder, { ...run, experiment, spawner, timeLimitMs, onEvent });
           } finally {
+            if (experiment.fast === true) cluster.yieldMachine(false);
             underWay.delete(recorder.runId);
           }
         },

@@ -99,7 +99,7 @@ export interface Approach {
   readonly slackMs: number;
 }
 
-const EXACT: Approach = { pollMs: POLL_WINDOW_MS, napMs: NAP_MS, watchMs: WATCH_MS, slackMs: 0 };
+export const EXACT: Approach = { pollMs: POLL_WINDOW_MS, napMs: NAP_MS, watchMs: WATCH_MS, slackMs: 0 };
 
 /**
  * For a process with thousands of deadlines per second, where waking costs more than the work. The clock never spins, and
@@ -130,7 +130,7 @@ export class PreciseClock implements HoldableClock {
 
   constructor(
     private readonly time: TimeSource = SYSTEM_TIME,
-    private readonly approach = EXACT,
+    public approach = EXACT,
   ) {}
 
   nowMs(): number {

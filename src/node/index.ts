@@ -1,7 +1,7 @@
 import { hostingIn } from '../shared/cluster/control/hosted';
 import type { ToNode } from '../shared/cluster/control/toNode';
 import { LabError } from '../shared/basics/errors';
-import { PreciseClock, SYSTEM_TIME, thrifty } from './clock';
+import { EXACT, PreciseClock, SYSTEM_TIME, thrifty } from './clock';
 import { failureOf, openControl, understoodByNode } from './controlChannel';
 import { Instances } from './hosting/instances';
 import { RaftNode } from './node';
@@ -13,6 +13,8 @@ import { warmUpElection, warmUpClock } from './warmUp';
 
 /** How often it checks that its parent lives, in case the channel's end goes unnoticed. */
 const PARENT_CHECK_MS = 500;
+
+const THRIFT_SLACK_MS = 2;
 
 const hosting = hostingIn(process.argv);
 
@@ -72,7 +74,8 @@ function handle(message: ToNode): void {
     node.listen().catch(fail);
     return;
   }
-  if (node !== null) node.handle(message);
+  if (message.type === 'thrift') clock.approach = message.isThrifty ? thrifty(THRIFT_SLACK_MS) : EXACT;
+  else if (node !== null) node.handle(message);
   else if (message.type === 'stop') exit(null);
   else throw new LabError('bad-argument', `The node was sent "${message.type}" before it was started.`);
 }

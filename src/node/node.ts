@@ -125,7 +125,7 @@ export class RaftNode {
     return openUdp({ port: this.config.port, onDatagram }).catch(() => openUdp({ port: 0, onDatagram }));
   }
 
-  handle(message: Exclude<ToNode, { type: 'start' }>): void {
+  handle(message: Exclude<ToNode, { type: 'start' | 'thrift' }>): void {
     if (message.type === 'pause') this.gate.pause();
     else if (message.type === 'resume') this.gate.resume();
     else
@@ -134,7 +134,7 @@ export class RaftNode {
       });
   }
 
-  private perform(message: Exclude<ToNode, { type: 'start' | 'pause' | 'resume' }>): void {
+  private perform(message: Exclude<ToNode, { type: 'start' | 'thrift' | 'pause' | 'resume' }>): void {
     switch (message.type) {
       case 'peers':
         for (const [server, port] of message.ports) this.ports.set(server, port);

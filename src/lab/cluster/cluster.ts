@@ -94,6 +94,7 @@ export class Cluster {
   /** Delays that are reported before then may include a suspension. */
   #delaysFromMs = -Infinity;
   #isLoadPaused = false;
+  #isYielding = false;
   #stopped = false;
 
   private constructor(options: ClusterOptions) {
@@ -270,6 +271,16 @@ export class Cluster {
     await done;
   }
 
+  /**
+   * Call while other clusters are measured on this machine. The nodes stop polling where their timeouts allow it, and the
+   * delays of that time do not count as the machine's.
+   */
+  yieldMachine(isYielding: boolean): void {
+    this.#isYielding = isYielding;
+    const isThrifty = isYielding && this.#nodeConfigs.toleratesLateTimers;
+    for (const id of this.servers) this.members.send(id, { type: 'thrift', isThrifty });
+  }
+
   async setTimersHeld(held: boolean): Promise<void> {
     this.requireOpen();
     await this.#retuned(() => this.tuning.setTimersHeld(held));
@@ -408,13 +419,16 @@ export class Cluster {
   #telemetry(node: NodeHandle, message: Telemetry): void {
     if (this.#stopped) return;
     const resumedMs = Math.max(node.resumedMs, this.suspension.resumedMs);
-    const isTimed = !this.idleness.isIdle && this.tuning.slowdown === 1 && !this.tuning.timersHeld;
+    const isTimed =
+      !this.idleness.isIdle && !this.#isYielding && this.tuning.slowdown === 1 && !this.tuning.timersHeld;
     const heartbeatMs = isTimed ? this.settings.heartbeatMs : null;
-    this.#monitor.observe(message, { id: node.id, resumedMs, heartbeatMs });
+    // While the cluster yields, no timer counts, as during a pause.
+    const timedFromMs = this.#isYielding ? Infinity : resumedMs;
+    this.#monitor.observe(message, { id: node.id, resumedMs: timedFromMs, heartbeatMs });
     if (node.id === this.members.leader) this.#membershipTold(node.status);
     if (message.atMs >= this.#delaysFromMs) {
       const samples = delaySamplesOf(message, resumedMs);
-      if (this.tuning.slowdown === 1) this.#monitor.samples(samples);
+      if (this.tuning.slowdown === 1 && !this.#isYielding) this.#monitor.samples(samples);
       this.events.samples(samples);
     }
     for (const { kind, fromMs, forMs } of message.waits ?? []) {

@@ -92,14 +92,14 @@ export class NodeConfigs {
   }
 
   idleMessage(): ToNode {
-    const { servers, tuning, network, idleness } = this.#cluster;
-    const { isIdle } = idleness;
+    const { isIdle } = this.#cluster.idleness;
+    return { type: 'idle', isIdle, mayDelayHeartbeats: isIdle && this.toleratesLateTimers };
+  }
+
+  get toleratesLateTimers(): boolean {
+    const { servers, tuning, network } = this.#cluster;
     const timings = servers.map((id) => tuning.timing(id));
     const links = servers.flatMap((id) => network.rules(id));
-    return {
-      type: 'idle',
-      isIdle,
-      mayDelayHeartbeats: isIdle && mayDelayHeartbeats(timings, links, timerResolution().tickMs),
-    };
+    return mayDelayHeartbeats(timings, links, timerResolution().tickMs);
   }
 }

@@ -11,7 +11,7 @@ const FEWEST_CLUSTERS = 2;
 const MOST_CLUSTERS = 256;
 /** A decision rests on a round of this many trials per cluster, and on at least `FEWEST_TRIALS`. */
 const ROUND_SHARE = 1;
-const FEWEST_TRIALS = 12;
+const FEWEST_TRIALS = 10;
 /** One stall counts as this many allowances at most: it spoils one trial, not the mean of all. */
 const MOST_EXCESS = 6;
 /** Nine trials in ten may use this share of the lateness that clocks absorb, so that nearly all stay within it. */

@@ -70,7 +70,7 @@ export async function onParallelClusters(
         const text = governor.observe(trial, experiment);
         if (text !== null) options.onEvent?.({ kind: 'measure', text });
         // One at a time: clusters that start together would delay the others' timers.
-        if (placement.grows && staying.size < wanted()) addWorker();
+        if (staying.size < wanted()) addWorker();
       },
       shouldEnd: () => {
         if (staying.size <= wanted() && trials < placement.trialsPerWorker) return false;
@@ -97,7 +97,7 @@ export async function onParallelClusters(
     running.add(ended);
   };
 
-  for (let left = wanted(); left > 0; left -= 1) addWorker();
+  for (let left = Math.min(placement.firstWorkers, wanted()); left > 0; left -= 1) addWorker();
   while (running.size > 0) await Promise.all(running);
   await placement.close();
   if (failures.length > 0) throw failures[0];

@@ -21,6 +21,9 @@ const HOSTED_REPORTING: Reporting = { intervalMs: 150, deadlines: false };
 /** A hosted cluster is replaced after this many trials, so that the lab's memory of it does not grow. */
 const HOSTED_TRIALS = 100;
 
+/** Hosts that have just started are slow, because their code is not optimised yet. */
+const FIRST_HOSTED = 5;
+
 /** Something that the user should know while trials run. */
 export type RunEvent = Pick<LabEvent, 'kind' | 'text'>;
 
@@ -39,8 +42,8 @@ export interface PlacementOptions {
 /** Where the nodes of a run's clusters live, and how many clusters there are. */
 export interface Placement {
   readonly governor: Governor;
-  /** Whether clusters are added while the run goes on. */
-  readonly grows: boolean;
+  /** At most this many start together. Each finished trial adds another, as far as the governor allows. */
+  readonly firstWorkers: number;
   readonly trialsPerWorker: number;
   readonly setAlarm: SetAlarm;
   start(settings: ClusterSettings, seed: number, dataFolder: string): Promise<Cluster>;
@@ -64,7 +67,7 @@ function inOwnProcesses(options: PlacementOptions): Placement {
       concurrency === 'auto'
         ? new ConcurrencyGovernor(Math.min(maxClusters, startingClusters(availableParallelism(), heaviest)))
         : { clusters: concurrency, observe: () => null },
-    grows: false,
+    firstWorkers: Infinity,
     trialsPerWorker: Infinity,
     setAlarm: new AlarmClock().set,
     start: starter(options, { spawner, reporting: TRIAL_REPORTING }, (event) => {
@@ -83,7 +86,7 @@ function inHosts(options: PlacementOptions): Placement {
   });
   return {
     governor: new DelayGovernor(hosts.hosting.absorbedMs),
-    grows: true,
+    firstWorkers: FIRST_HOSTED,
     trialsPerWorker: HOSTED_TRIALS,
     setAlarm: setPlainAlarm,
     // Retries and skipped faults would flood the terminal. The summary counts them.

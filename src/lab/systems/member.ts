@@ -130,6 +130,7 @@ export class Member implements ForkedProcess, RelayedMember {
       case 'idle':
       case 'readLog':
       case 'setElectionDeadline':
+      case 'thrift':
       case 'trace':
       case 'transfer':
         return;

@@ -7,7 +7,11 @@ import { votersOf, type ClusterSnapshot } from '../../shared/cluster/clusterSnap
 import { connectivityOf } from '../../shared/cluster/reachability';
 import { NOT_IN_SLOW_MOTION } from '../../shared/cluster/slowMotion';
 import type { LabApi } from '../../shared/contract/contract';
-import type { MeasurementProgress, MeasurementRequest } from '../../shared/contract/measurement';
+import {
+  FAST_FRAME_MS,
+  type MeasurementProgress,
+  type MeasurementRequest,
+} from '../../shared/contract/measurement';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { defaultSeed } from '../../shared/experiment/seed';
 import { ownConditionsOf, renumberingInWords } from '../../shared/experiment/ownConditions';
@@ -75,11 +79,13 @@ export class MeasurementJob<C extends LiveCluster> {
       return {
         runId: run.runId,
         needs: 'cluster',
-        run: (signal) => {
+        run: async (signal) => {
           const measurement = this.show(run.runId, experiment);
-          return measurement.run(signal, (onProgress) =>
+          if (experiment.fast === true) this.windows.setFrameInterval(FAST_FRAME_MS);
+          await measurement.run(signal, (onProgress) =>
             run.measure({ cluster, experiment, timeLimitMs, signal, onProgress }),
           );
+          this.windows.setFrameInterval(null);
         },
       } as const;
     });

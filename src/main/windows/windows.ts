@@ -33,6 +33,7 @@ export class Windows {
   private timer: NodeJS.Timeout | null = null;
   /** Null without a timer. */
   private intervalMs: number | null = null;
+  private visibleIntervalMs = FRAME_INTERVAL_MS;
   private isStopped = false;
 
   /** @param source what all frames of one moment have in common */
@@ -64,9 +65,19 @@ export class Windows {
     };
   }
 
+  /** @param intervalMs between the frames of visible windows; null: the default */
+  setFrameInterval(intervalMs: number | null): void {
+    this.visibleIntervalMs = intervalMs ?? FRAME_INTERVAL_MS;
+    this.schedule();
+  }
+
   private schedule(): void {
     const hasFrames = this.feeds.size > 0 && !this.isStopped;
-    const intervalMs = !hasFrames ? null : this.anyVisible ? FRAME_INTERVAL_MS : HIDDEN_FRAME_INTERVAL_MS;
+    const intervalMs = !hasFrames
+      ? null
+      : this.anyVisible
+        ? this.visibleIntervalMs
+        : HIDDEN_FRAME_INTERVAL_MS;
     if (intervalMs === this.intervalMs) return;
     this.intervalMs = intervalMs;
     if (this.timer !== null) clearInterval(this.timer);

@@ -1,5 +1,4 @@
 import { toHostSchema, type FromHost } from '../../shared/cluster/control/hosted';
-import type { ToLab } from '../../shared/cluster/control/toLab';
 import type { NodeConfig, ToNode } from '../../shared/cluster/control/toNode';
 import type { Clock, Timer } from '../clock';
 import { failureOf, understood, understoodByNode } from '../controlChannel';
@@ -21,6 +20,7 @@ export class Instances {
   readonly #running = new Map<number, Instance>();
   readonly #later: Timer;
   #outbox: FromHost[] = [];
+  /** Clients wait for answers and for news of a leader, so nothing waits for a batch once there are any. */
   #hasClients = false;
   #isFlushDue = false;
 
@@ -56,7 +56,7 @@ export class Instances {
     this.#hasClients ||= message.type === 'requests';
     try {
       if (message.type === 'start') this.#start(id, message.config);
-      else this.#running.get(id)?.node.handle(message);
+      else if (message.type !== 'thrift') this.#running.get(id)?.node.handle(message);
     } catch (error) {
       this.#fail(id, error);
     }
@@ -69,11 +69,7 @@ export class Instances {
       {
         isShared: true,
         send: (message) => {
-          if (this.#running.has(id))
-            this.#post(
-              { type: 'node', instance: id, message },
-              this.#hasClients && isAwaitedByClients(message),
-            );
+          if (this.#running.has(id)) this.#post({ type: 'node', instance: id, message });
         },
         exit: (reason) => {
           if (reason === null) this.#end(id);
@@ -89,7 +85,7 @@ export class Instances {
   }
 
   #fail(id: number, error: unknown): void {
-    this.#post({ type: 'node', instance: id, message: failureOf(error) }, true);
+    this.#post({ type: 'node', instance: id, message: failureOf(error) });
     this.#end(id);
   }
 
@@ -103,14 +99,14 @@ export class Instances {
     // A node that was still binding gets its socket after the first `close`.
     const released = Promise.all([closed, instance?.listening]).then(() => instance?.node.close());
     const report = (): void => {
-      this.#post(ended, false);
+      this.#post(ended);
     };
     released.then(report, report);
   }
 
-  #post(message: FromHost, isUrgent: boolean): void {
+  #post(message: FromHost): void {
     if (this.#outbox.push(message) === 1) this.#later.set(this.clock.nowMs() + BATCH_MS);
-    if (!isUrgent || this.#isFlushDue) return;
+    if (!this.#hasClients || this.#isFlushDue) return;
     this.#isFlushDue = true;
     queueMicrotask(this.#flush);
   }
@@ -122,10 +118,4 @@ export class Instances {
     this.#outbox = [];
     if (batch.length > 0) this.send(batch);
   };
-}
-
-/** Delaying a report changes no result, unless a client waits for it: an answer, or the news of a leader. */
-function isAwaitedByClients(message: ToLab): boolean {
-  if (message.type !== 'telemetry') return message.type === 'answers';
-  return message.facts.some(({ fact }) => fact.type === 'roleChanged' && fact.role === 'leader');
 }

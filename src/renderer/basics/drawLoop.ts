@@ -23,6 +23,8 @@ const MOST_FPS = 1000;
  * until the frame's budget is spent, at least one.
  */
 export class DrawLoop {
+  /** The least time between two frames that draw, ms. Above 0 while a measurement needs the processors. */
+  restMs = 0;
   /** When each was drawn last. */
   readonly #drawings = new Map<Drawing, number>();
   readonly #frameTimes: number[] = [];
@@ -61,7 +63,11 @@ export class DrawLoop {
       this.#running = false;
       return;
     }
-    this.request(this.#frame);
+    if (this.restMs === 0) this.request(this.#frame);
+    else
+      setTimeout(() => {
+        this.request(this.#frame);
+      }, this.restMs);
     const begun = this.nowMs();
     const due = [...this.#drawings].filter(([drawing, last]) => localMs - last >= drawing.intervalMs);
     const slow = due.filter(([{ intervalMs }]) => intervalMs > 0).sort((a, b) => a[1] - b[1]);

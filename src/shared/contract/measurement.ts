@@ -35,6 +35,9 @@ export const measurementRequestSchema = z
 /** An experiment on the live cluster with its present settings. */
 export type MeasurementRequest = z.infer<typeof measurementRequestSchema>;
 
+/** During a fast measurement, windows are updated and drawn only this often: drawing takes processors from trials, ms. */
+export const FAST_FRAME_MS = 200;
+
 export interface MeasurementProgress {
   readonly runId: string;
   readonly state: 'running' | 'done' | 'stopped' | 'failed';

@@ -107,7 +107,13 @@ function start(): void {
 
 <template>
   <div v-if="measurement.running" class="running">
-    <ProgressLine class="progress" label="Measuring" :share="share" :words="words" />
+    <ProgressLine
+      class="progress"
+      :class="{ fast: measurement.current?.experiment.fast }"
+      label="Measuring"
+      :share="share"
+      :words="words"
+    />
     <UiTip :text="actions.stopMeasure.about">
       <button type="button" class="button" @click="measurement.stop()">
         <Square :size="12" fill="currentColor" aria-hidden="true" />Stop
@@ -230,6 +236,11 @@ function start(): void {
 .progress {
   width: 158px;
   text-align: right;
+}
+
+/* A bar that is always in transition would keep the compositor busy. */
+.progress.fast {
+  --calm: 0s;
 }
 
 .participation {

@@ -115,6 +115,8 @@ export const toNodeSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('compact') }),
   /** An idle node saves power: it reports rarely and, if allowed, sends heartbeats late. Election timers stay exact. */
   z.object({ type: z.literal('idle'), isIdle: z.boolean(), mayDelayHeartbeats: z.boolean() }),
+  /** Whether the node leaves the processor to a measurement, and lets its timers be a few ms late. */
+  z.object({ type: z.literal('thrift'), isThrifty: z.boolean() }),
   /** The node does nothing until `resume`. Datagrams and other messages wait meanwhile. */
   z.object({ type: z.literal('pause') }),
   z.object({ type: z.literal('resume') }),
