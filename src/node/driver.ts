@@ -234,7 +234,8 @@ export class Driver {
     const output = core.step(input, nowMs);
     for (const message of output.sendNow) this.parts.send(this.envelopeOf(message, nowMs), nowMs);
     if (output.persist !== null) this.persist(output.persist, nowMs);
-    this.sendOncePersisted(output.sendOncePersisted, nowMs);
+    // A storage that blocks has finished the write by now, and a link's delay begins after it.
+    this.sendOncePersisted(output.sendOncePersisted, output.persist === null ? nowMs : clock.nowMs());
     // After sending: observers can wait, a vote cannot.
     for (const fact of output.facts) observer.fact(fact, nowMs);
     // Before applying: a new leader may have put its own entry where a client's stood, and committed it.

@@ -1,16 +1,17 @@
 import { slowWriteMs } from '../../shared/cluster/contamination';
 import { COUNTED_ACTION_MS } from '../../shared/cluster/control/hosted';
+import { hasClients } from '../../shared/cluster/load';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { rateWithDelay } from '../../shared/predict/addedDelay';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import type { Governor } from './concurrency';
 
-const FIRST_CLUSTERS = 12;
+/** Hosts that have just started are slow, because their code is not optimised yet. Clients triple a trial's cost. */
+const FIRST_CLUSTERS = { withoutClients: 12, withClients: 5 };
 const FEWEST_CLUSTERS = 2;
 /** Each cluster takes a socket and a file in every host. */
 const MOST_CLUSTERS = 256;
-/** A decision rests on a round of this many trials per cluster, and on at least `FEWEST_TRIALS`. */
-const ROUND_SHARE = 1;
+/** A decision rests on a round of one trial per cluster, and on at least this many. */
 const FEWEST_TRIALS = 10;
 /** One stall counts as this many allowances at most: it spoils one trial, not the mean of all. */
 const MOST_EXCESS = 6;
@@ -18,7 +19,7 @@ const MOST_EXCESS = 6;
 const LATENESS_SHARE = 0.85;
 const LATENESS_QUANTILE = 0.9;
 /** The user is told once that the run is slow when so many decisions in a row have allowed fewer than so many clusters. */
-const SLOW_CLUSTERS = 6;
+const SLOW_CLUSTERS = 4;
 const SLOW_AFTER = 3;
 
 /** What sharing the machine may add to the split-vote rate: 8% of the rate, within these bounds. */
@@ -40,7 +41,7 @@ export function allowanceMs(experiment: Experiment): number {
 
 /** Runs as many hosted clusters as keep the mean added delay within its allowance, and timers within what clocks absorb. */
 export class DelayGovernor implements Governor {
-  #clusters = FIRST_CLUSTERS;
+  #clusters: number;
   /** For each trial of this round, the shares of the allowed delay and of the allowed lateness that it used. */
   #round: { readonly delay: number; readonly lateness: number }[] = [];
   readonly #allowancesMs = new WeakMap<Experiment, number>();
@@ -48,7 +49,13 @@ export class DelayGovernor implements Governor {
   #hasToldSlow = false;
 
   /** @param absorbedMs see `Hosting` */
-  constructor(private readonly absorbedMs: number) {}
+  constructor(
+    experiments: readonly Experiment[],
+    private readonly absorbedMs: number,
+  ) {
+    const isLoaded = experiments.some(({ cluster }) => hasClients(cluster));
+    this.#clusters = isLoaded ? FIRST_CLUSTERS.withClients : FIRST_CLUSTERS.withoutClients;
+  }
 
   get clusters(): number {
     return Math.round(this.#clusters);
@@ -66,7 +73,7 @@ export class DelayGovernor implements Governor {
       delay: Math.min(MOST_EXCESS, ((trial.addedDelayMs ?? 0) - ownMs) / allowedMs),
       lateness: trial.maxTimerLateMs / Math.max(LATENESS_SHARE * this.absorbedMs, slowWriteMs(cluster)),
     });
-    return this.#round.length < Math.max(FEWEST_TRIALS, ROUND_SHARE * this.#clusters) ? null : this.#decide();
+    return this.#round.length < Math.max(FEWEST_TRIALS, this.#clusters) ? null : this.#decide();
   }
 
   #decide(): string | null {
@@ -87,5 +94,5 @@ export class DelayGovernor implements Governor {
 
 /** The factor for the number of clusters. Near the allowance the steps are small, because a round's mean is noisy. */
 function growth(usedAllowance: number): number {
-  return Math.min(1.5, Math.max(0.8, Math.max(0.01, usedAllowance) ** -0.2));
+  return Math.min(1.5, Math.max(0.7, Math.max(0.01, usedAllowance) ** -0.2));
 }

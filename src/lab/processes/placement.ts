@@ -21,7 +21,7 @@ const HOSTED_REPORTING: Reporting = { intervalMs: 150, deadlines: false };
 /** A hosted cluster is replaced after this many trials, so that the lab's memory of it does not grow. */
 const HOSTED_TRIALS = 100;
 
-/** Hosts that have just started are slow, because their code is not optimised yet. */
+/** Each start of a cluster blocks every host for several writes. */
 const FIRST_HOSTED = 5;
 
 /** Something that the user should know while trials run. */
@@ -85,7 +85,7 @@ function inHosts(options: PlacementOptions): Placement {
     options.onEvent?.({ kind: 'warning', text });
   });
   return {
-    governor: new DelayGovernor(hosts.hosting.absorbedMs),
+    governor: new DelayGovernor(options.experiments, hosts.hosting.absorbedMs),
     firstWorkers: FIRST_HOSTED,
     trialsPerWorker: HOSTED_TRIALS,
     setAlarm: setPlainAlarm,
