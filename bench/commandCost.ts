@@ -27,18 +27,18 @@ interface Usage {
   readonly peakKb: number;
 }
 
-export function hasBaseline(): Promise<boolean> {
-  return run('git', ['cat-file', '-e', `${BASELINE}^{commit}`], { cwd: ROOT }).then(
+export function hasBaseline(commit = BASELINE): Promise<boolean> {
+  return run('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: ROOT }).then(
     () => true,
     () => false,
   );
 }
 
 /** Builds with this checkout's packages. @returns the baseline's project folder */
-export async function buildBaseline(folder: string): Promise<string> {
+export async function buildBaseline(folder: string, commit = BASELINE): Promise<string> {
   const cwd = join(folder, 'baseline');
   await mkdir(cwd);
-  await run('git', ['archive', '--output', join(cwd, 'source.tar'), BASELINE], { cwd: ROOT });
+  await run('git', ['archive', '--output', join(cwd, 'source.tar'), commit], { cwd: ROOT });
   await run('tar', ['-xf', 'source.tar'], { cwd });
   await symlink(join(ROOT, 'node_modules'), join(cwd, 'node_modules'), 'junction');
   await run(process.execPath, ['node_modules/electron-vite/bin/electron-vite.js', 'build'], { cwd });

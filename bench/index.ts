@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { checker } from './checker';
 import { diagnosis } from './diagnosis';
 import { coarseTimers } from './coarseTimers';
+import { fast } from './fast';
+import { fastAgainstKill } from './fastAgainstKill';
 import { table, type Figure } from './figure';
 import { hiddenWindow } from './hiddenWindow';
 import { idle } from './idle';
@@ -30,6 +32,8 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   startup,
   machine,
   trials,
+  fast,
+  'fast-against-kill': fastAgainstKill,
   replication,
   load: sustainedLoad,
   idle,
@@ -39,7 +43,7 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   stability,
 };
 /** These take half an hour, and run only when they are named. */
-const ON_REQUEST = ['stability'];
+const ON_REQUEST = ['stability', 'fast-against-kill'];
 
 const wanted = process.argv.slice(2);
 const unknown = wanted.filter((name) => !Object.hasOwn(BENCHES, name));

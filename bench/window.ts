@@ -82,6 +82,7 @@ async function measure(browser: Browser, url: string): Promise<Figure[]> {
   await page.goto(url);
   await page.getByText(/leads term \d+/).waitFor();
   const charts = await framesOf(browser, page);
+  const measured = await measuredHalfWidth(page);
   const halfWidths = await predictionHalfWidths(page);
   const advice = await adviceFigures(page);
   await page.keyboard.press('l');
@@ -91,6 +92,7 @@ async function measure(browser: Browser, url: string): Promise<Figure[]> {
   const busy = `window, logs at ${BUSY_PER_SECOND} commands a second`;
   return [
     ...advice,
+    atMost('window: half-width of the split-vote rate after Measure, at most 30 s', measured, 1.5, 'points'),
     atMost('window: main thread per frame, p95', quantile(charts, 0.95), 8, 'ms'),
     told('window: main thread per frame, p50', `${quantile(charts, 0.5).toFixed(2)} ms`),
     told('window: frames drawn', `${(charts.length / (TRACE_MS / 1000)).toFixed(1)} /s`),
@@ -103,6 +105,19 @@ async function measure(browser: Browser, url: string): Promise<Figure[]> {
     atMost(`${busy}: main thread per frame, p95`, quantile(logs, 0.95), 16.7, 'ms'),
     told(`${busy}: frames drawn`, `${(logs.length / (TRACE_MS / 1000)).toFixed(1)} /s`),
   ];
+}
+
+/** Half the width of the measured rate's interval after one press of Measure, in percentage points. */
+async function measuredHalfWidth(page: Page): Promise<number> {
+  await page.keyboard.press('m');
+  await page.getByLabel('Measuring').waitFor();
+  await page.getByLabel('Measuring').waitFor({ state: 'detached', timeout: 120_000 });
+  const interval = page
+    .getByRole('row', { name: /^95% CI/ })
+    .getByRole('cell')
+    .last();
+  const [low = NaN, high = NaN] = (await interval.innerText()).split('–').map(parseFloat);
+  return (high - low) / 2;
 }
 
 /** Half the width of the interval on screen, in percentage points. Each step is to a range that is not cached. */

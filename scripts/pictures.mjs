@@ -9,7 +9,7 @@ import { setUp } from './lib/setup.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
-/** A hundred leader crashes take a minute, ms. */
+/** Much longer than a measurement takes, ms. */
 const PATIENCE_MS = 240_000;
 
 /**

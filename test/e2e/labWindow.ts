@@ -55,6 +55,7 @@ export class LabWindow {
 
   async measure(trials: number): Promise<void> {
     await this.button('Measurement options').click();
+    await this.page.getByRole('group', { name: 'Crash mode' }).getByText('kill').click();
     const begun = this.field('Measuring').waitFor();
     await this.set('Trials', trials);
     await begun;

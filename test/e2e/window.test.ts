@@ -140,6 +140,7 @@ describe('tune the election timeout, see the split-vote rate', () => {
 
   it('measures ten leader crashes, with the rate and its interval', async () => {
     await page.getByLabel('Measurement options').click();
+    await page.getByLabel('Until').selectOption('trials');
     await page.getByLabel('Trials').fill('10');
     await page.getByLabel('Trials').press('Tab');
     const measuring = page.getByLabel('Measuring').waitFor();

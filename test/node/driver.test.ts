@@ -472,3 +472,40 @@ it('many committed entries are applied in slices, so that heartbeats are answere
   expect(applied).toBe(backlog);
   expect(slices).toBeGreaterThan(10);
 });
+
+describe('what the machine adds to an election', () => {
+  it('an overdue election timer that a message resets is reported, and one that is not due is not', () => {
+    const core = coreOf([1, 2, 3]);
+    const driver = drive(core);
+    driver.receive(append(1, []));
+    const dueMs = core.electionDeadlineMs!;
+    expect(observer.waits).toEqual([]);
+    clock.now = dueMs + 4;
+    driver.receive(append(1, []));
+    expect(observer.waits).toEqual([
+      { kind: 'cancelledTimer', fromMs: dueMs, forMs: expect.closeTo(4) as number },
+    ]);
+  });
+
+  it('a blocking write is reported, and the link’s delay of a vote request begins after it', () => {
+    const sentMs: number[] = [];
+    const driver: Driver = new Driver({
+      core: coreOf([1, 2, 3]),
+      storage: {
+        append: ({ sequence }) => {
+          clock.now += 3;
+          driver.durable(sequence);
+        },
+        close: () => Promise.resolve(),
+      },
+      send: (_, atMs) => sentMs.push(atMs),
+      clock,
+      store: new KeyValueStore(),
+      observer,
+      answer: observer.answer,
+    });
+    driver.step({ type: 'campaign' });
+    expect(sentMs).toEqual([1003, 1003]);
+    expect(observer.waits).toEqual([{ kind: 'write', fromMs: 1000, forMs: 3 }]);
+  });
+});

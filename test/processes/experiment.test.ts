@@ -12,7 +12,7 @@ import { experimentSchema } from '../../src/shared/experiment/experiment';
 import { trialRecordSchema } from '../../src/shared/results/trialColumns';
 import type { TrialRecord } from '../../src/shared/results/trialRecord';
 import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
-import { nodeSpawner, scratchFolder } from './support';
+import { nodeSpawner, scratchFolder, startCluster } from './support';
 
 let spawner: Spawner;
 let folder: { path: string; remove: () => Promise<void> };
@@ -49,6 +49,25 @@ function expectSound(trial: TrialRecord): void {
 }
 
 describe('measuring with real processes', () => {
+  it('a restart replays a short log, however many entries the run has committed', async () => {
+    const cluster = { nodes: 3, clientLoadPerSecond: 500, durability: 'os' } as const;
+    const live = await startCluster({ ...DEFAULT_SETTINGS, ...cluster });
+    const experiment = experimentSchema.parse({ trials: 12, cluster: live.cluster.settings });
+    const replayed: number[] = [];
+    live.cluster.events.onLog(
+      ({ started, writes }) => started && replayed.push(writes[0]?.terms.length ?? 0),
+    );
+    const recorder = await RunRecorder.create(folder.path, experiment, { version: '0.0.0' });
+    await runOnLiveCluster(live.cluster, experiment, {
+      recorder,
+      signal: never(),
+      onProgress: () => undefined,
+    });
+    const committed = live.cluster.diskLogs.of(1).lastIndex;
+    expect(committed).toBeGreaterThan(1000);
+    expect(Math.min(...replayed.slice(-4))).toBeLessThan(committed / 3);
+  });
+
   it('ten trials on one cluster give ten sound records, on disk as well', async () => {
     const experiment = experimentSchema.parse({ trials: 10, concurrency: 1 });
     const told: TrialRecord[] = [];

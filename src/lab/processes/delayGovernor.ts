@@ -16,7 +16,7 @@ const FEWEST_TRIALS = 10;
 /** One stall counts as this many allowances at most: it spoils one trial, not the mean of all. */
 const MOST_EXCESS = 6;
 /** Nine trials in ten may use this share of the lateness that clocks absorb, so that nearly all stay within it. */
-const LATENESS_SHARE = 0.85;
+const LATENESS_SHARE = 0.7;
 const LATENESS_QUANTILE = 0.9;
 /** The user is told once that the run is slow when so many decisions in a row have allowed fewer than so many clusters. */
 const SLOW_CLUSTERS = 4;

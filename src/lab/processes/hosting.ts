@@ -12,7 +12,7 @@ const MOST_SLACK_MS = 5;
 /** Less slack saves nothing, ms. */
 const LEAST_SLACK_MS = 0.2;
 /** The share of the absorbed lateness that slack may use. The rest is for a busy processor. */
-const SLACK_SHARE = 1 / 3;
+const SLACK_SHARE = 0.3;
 
 /** What the most demanding of these experiments allows the hosts that they share. */
 export function hostingFor(experiments: readonly Experiment[]): Hosting {

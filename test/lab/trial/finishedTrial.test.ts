@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { NodeWait } from '../../../src/lab/cluster/clusterEvents';
 import { experimentSetup } from '../../../src/lab/trial/trialContext';
 import { contaminationThresholdMs } from '../../../src/shared/cluster/contamination';
 import { finishObservation, finishTrial, type FinishedTrial } from '../../../src/lab/trial/finishedTrial';
@@ -288,5 +289,35 @@ describe('terms of a trial', () => {
       9000,
     );
     expect(terms.map(({ outcome }) => outcome)).toEqual(['noQuorum', 'won']);
+  });
+});
+
+describe('waits that no fact shows', () => {
+  const trialWith = (...waits: NodeWait[]) => {
+    const observer = new TrialObserver();
+    observer.disturbed(CRASH);
+    for (const fact of SIMPLE) observer.observe(fact);
+    for (const wait of waits) observer.waited(wait);
+    return finishTrial(PLAN, observer, 20_000).trial;
+  };
+
+  it('a timer that was due but cancelled contaminates the trial', () => {
+    const cancelled = { node: 3, kind: 'cancelledTimer', fromMs: 5100.5, forMs: 0.5 } as const;
+    expect(trialWith(cancelled)).toMatchObject({ clean: false, maxTimerLateMs: 0.5 });
+    expect(trialWith({ ...cancelled, fromMs: 4000 }).clean).toBe(true);
+  });
+
+  it('a write contaminates the trial when it takes more than a twentieth of the range', () => {
+    const write = { node: 3, kind: 'write', fromMs: 5101 } as const;
+    expect(trialWith({ ...write, forMs: 7 }).clean).toBe(true);
+    expect(trialWith({ ...write, forMs: 8 }).clean).toBe(false);
+  });
+
+  it('the added delay is the first candidate’s lateness plus its write', () => {
+    const { addedDelayMs } = trialWith(
+      { node: 3, kind: 'write', fromMs: 5101, forMs: 5 },
+      { node: 2, kind: 'write', fromMs: 5100, forMs: 0.7 },
+    );
+    expect(addedDelayMs).toBeCloseTo(0.71, 6);
   });
 });

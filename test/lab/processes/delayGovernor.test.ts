@@ -1,0 +1,78 @@
+import { describe, expect, it } from 'vitest';
+import { allowanceMs, DelayGovernor } from '../../../src/lab/processes/delayGovernor';
+import { hostingFor } from '../../../src/lab/processes/hosting';
+import { TrialNumbers } from '../../../src/lab/processes/trialNumbers';
+import { parseExperiment } from '../../../src/shared/sweep/experimentFile';
+import { rateWithDelay } from '../../../src/shared/predict/addedDelay';
+
+const fast = (cluster: string, more = '') =>
+  parseExperiment(`fast: true\ncluster: { ${cluster} }\n${more}`, 'test');
+const EXPERIMENT = fast('latency: 15');
+
+/** Runs trials on a machine whose added delay is 1 ms, plus 0.1 ms for each cluster beyond its capacity. */
+function run(governor: DelayGovernor, capacity: number, trials = 3000) {
+  return Array.from({ length: trials }, () => {
+    const addedDelayMs = 1 + Math.max(0, governor.clusters - capacity) / 10;
+    return governor.observe({ addedDelayMs, maxTimerLateMs: 0 }, EXPERIMENT) ?? [];
+  }).flat();
+}
+
+describe('the number of hosted clusters', () => {
+  it('follows the capacity of the machine up and down', () => {
+    const governor = new DelayGovernor([EXPERIMENT], 15);
+    for (const capacity of [60, 10, 100]) {
+      expect(run(governor, capacity)).toEqual([]);
+      expect(governor.clusters).toBeGreaterThan(0.7 * capacity);
+      expect(governor.clusters).toBeLessThan(1.6 * capacity + 5);
+    }
+  });
+
+  it('falls to two on a machine that is always late, and the user is told once', () => {
+    const governor = new DelayGovernor([EXPERIMENT], 15);
+    expect(run(governor, -50)).toEqual([expect.stringMatching(/trials are slow/)]);
+    expect(governor.clusters).toBe(2);
+  });
+
+  it('falls when timers approach what the links absorb, before any delay is added', () => {
+    const governor = new DelayGovernor([EXPERIMENT], 15);
+    for (let trial = 0; trial < 100; trial += 1)
+      governor.observe({ addedDelayMs: 1, maxTimerLateMs: 14 }, EXPERIMENT);
+    expect(governor.clusters).toBeLessThan(8);
+  });
+});
+
+it.each(['latency: 15', 'latency: 15, nodes: 3', 'latency: 15, electionTimeout: 150-600', 'latency: 0'])(
+  'the allowed delay adds at most half a point, and 8%% of a rate that is not tiny: %s',
+  (cluster) => {
+    const experiment = fast(cluster);
+    const idealRate = rateWithDelay(experiment, 0);
+    const added = rateWithDelay(experiment, allowanceMs(experiment)) - idealRate;
+    expect(added).toBeGreaterThan(0);
+    expect(added).toBeLessThanOrEqual(Math.min(0.005, Math.max(0.0002, 0.08 * idealRate)));
+  },
+);
+
+it('hosts absorb no more lateness than the fastest link of any experiment allows', () => {
+  expect(hostingFor([EXPERIMENT]).absorbedMs).toBe(15);
+  expect(hostingFor([EXPERIMENT, fast('latency: 4')]).absorbedMs).toBe(4);
+  expect(hostingFor([fast('latency: "uniform:2:30"')]).absorbedMs).toBeCloseTo(2.28);
+  expect(
+    hostingFor([fast('latency: 15', 'conditions: { links: [{ from: 1, to: 2, delay: 3 }] }')]).absorbedMs,
+  ).toBe(3);
+  expect(hostingFor([fast('latency: 0')])).toEqual({ absorbedMs: 0, slackMs: 0 });
+});
+
+it('a cluster waits for the trials under way before it decides that a run is precise enough', async () => {
+  let isEnough = false;
+  const numbers = new TrialNumbers(10, () => isEnough);
+  let finish = () => undefined as unknown;
+  const slow = numbers.withNext(() => new Promise((resolve) => (finish = resolve as () => void)));
+  isEnough = true;
+  const ran: number[] = [];
+  const waiting = numbers.withNext((trial) => Promise.resolve(void ran.push(trial)));
+  isEnough = false;
+  finish();
+  expect([await slow, await waiting, ran]).toEqual([true, true, [1]]);
+  isEnough = true;
+  expect(await numbers.withNext(() => Promise.reject(new Error('not wanted')))).toBe(false);
+});

@@ -1,0 +1,168 @@
+import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { runOnNewClusters } from '../../src/lab/processes/runOnNewClusters';
+import { loadTrials } from '../../src/lab/runs/library';
+import type { Spawner } from '../../src/lab/spawn/spawner';
+import { parseExperiment } from '../../src/shared/sweep/experimentFile';
+import type { TrialRecord } from '../../src/shared/results/trialRecord';
+import { CAN_SIGNAL, isAlive, nodeSpawner, scratchFolder, until } from './support';
+import { finishIn, startIn } from './terminal';
+
+type Row = Record<string, string>;
+
+let folder: Awaited<ReturnType<typeof scratchFolder>>;
+
+beforeEach(async () => {
+  folder = await scratchFolder();
+});
+afterEach(async () => {
+  await folder.remove();
+});
+
+const rowsOf = async (...path: string[]) =>
+  parse<Row>(await readFile(join(...path), 'utf8'), { columns: true });
+
+/** Runs an experiment file in fast mode. @param onTrials called with the trials so far and the hosts' pids */
+async function runFast(
+  text: string,
+  onTrials: (trials: TrialRecord[], pids: number[]) => void = () => undefined,
+) {
+  const real = await nodeSpawner();
+  const pids: number[] = [];
+  const spawner: Spawner = {
+    fork: () => {
+      throw new Error('a fast run forks no process for a single node');
+    },
+    forkHost: (name, hosting) => {
+      const host = real.forkHost!(name, hosting);
+      pids.push(host.pid);
+      return host;
+    },
+  };
+  const trials: TrialRecord[] = [];
+  const events: string[] = [];
+  const summary = await runOnNewClusters({
+    experiment: parseExperiment(`fast: true\n${text}`, 'test.yaml'),
+    spawner,
+    runsFolder: folder.path,
+    version: '0.0.0',
+    signal: new AbortController().signal,
+    onEvent: (event) => events.push(event.text),
+    onProgress: ({ newTrials }) => {
+      trials.push(...newTrials);
+      onTrials(trials, pids);
+    },
+  });
+  expect(summary.safety?.violations).toEqual([]);
+  expect(pids.filter(isAlive)).toEqual([]);
+  return { summary, trials, events, pids };
+}
+
+it('measure --fast stops at its precision, says how it crashed, and its CSV has the same count', async () => {
+  const words = ['measure', '--fast', '--latency', '15', '--precision', '5%', '--json', '--out', 'runs'];
+  const { code, out, err } = await finishIn(folder.path, ...words);
+  expect(code, err).toBe(0);
+  const result = JSON.parse(out) as {
+    trials: number;
+    seed: number;
+    runFolder: string;
+    splitVoteRate: { value: number; low: number; high: number };
+    addedDelay: { meanMs: number };
+  };
+  const rows = await rowsOf(result.runFolder, 'trials.csv');
+  expect(result).toMatchObject({ fast: true, crash: 'drop', trials: rows.length });
+  expect(result.splitVoteRate.value).toBeCloseTo(
+    rows.filter((row) => row['split_terms'] !== '0').length / rows.length,
+    9,
+  );
+  expect(result.splitVoteRate.high - result.splitVoteRate.low).toBeLessThanOrEqual(0.1);
+  expect(new Set(rows.map((row) => `${row['crash_mode']} ${row['seed']}`))).toEqual(
+    new Set([`drop ${result.seed}`]),
+  );
+  const addedMs = rows.map((row) => Number(row['added_delay_ms']));
+  expect(Math.min(...addedMs)).toBeGreaterThan(0);
+  expect(result.addedDelay.meanMs).toBeCloseTo(addedMs.reduce((a, b) => a + b) / rows.length, 2);
+  // A request and a vote take 15 ms each, after the write that the added delay reports.
+  for (const row of rows.filter((each) => each['terms_used'] === '1' && each['clean'] === 'true'))
+    expect(Number(row['elected_ms']) - Number(row['detected_ms'])).toBeGreaterThan(30);
+  expect(await readdir(result.runFolder)).not.toContain('nodes');
+});
+
+it('runs under a partition with clients, in one process per node', async () => {
+  const cuts = [1, 2, 3, 4].flatMap((id) => [
+    `{ from: 5, to: ${id}, cut: true }`,
+    `{ from: ${id}, to: 5, cut: true }`,
+  ]);
+  const { trials, pids } = await runFast(
+    `trials: 20\ncluster: { latency: 10, clientLoadPerSecond: 20 }\nconditions: { links: [${cuts.join()}] }`,
+  );
+  expect(pids).toHaveLength(5);
+  expect(trials).toHaveLength(20);
+  for (const trial of trials) {
+    expect(trial).toMatchObject({ alive: 3, outcome: 'recovered' });
+    expect(trial.newLeader).not.toBe(5);
+    expect(trial.clientDowntimeMs).toBeGreaterThan(100);
+  }
+});
+
+it('follows a fault schedule: a paused majority elects nobody until it resumes', async () => {
+  const { trials } = await runFast(`trials: 8
+cluster: { nodes: 3, latency: 10 }
+conditions:
+  leader: 1
+  timeline:
+    - { atMs: 0, action: { type: pause, node: 2 } }
+    - { atMs: 700, action: { type: resume, node: 2 } }`);
+  expect(trials).toHaveLength(8);
+  for (const trial of trials) expect(trial.downtimeMs).toBeGreaterThan(650);
+});
+
+it('the death of a host loses no trial', async () => {
+  let isKilled = false;
+  const { summary, events, pids } = await runFast('trials: 80\ncluster: { latency: 15 }', (trials, [pid]) => {
+    if (isKilled || trials.length < 20) return;
+    isKilled = true;
+    process.kill(pid!, 'SIGKILL');
+  });
+  expect(events).toContainEqual(expect.stringMatching(/process that hosts node A died/));
+  expect(pids).toHaveLength(6);
+  expect(summary.startedOver).toBeGreaterThan(0);
+  const [runId = ''] = await readdir(folder.path);
+  const numbers = (await loadTrials(folder.path, runId)).map(({ trial }) => trial);
+  expect(numbers.sort((a, b) => a - b)).toEqual([...Array(80).keys()]);
+});
+
+it('a range that is too narrow is named before the first trial', async () => {
+  const { events } = await runFast('trials: 3\ncluster: { electionTimeout: 150-155, latency: 0.5 }');
+  expect(events[0]).toMatch(/^150–155 ms is too narrow for this machine/);
+});
+
+it.runIf(CAN_SIGNAL && process.platform === 'linux')(
+  'a fast sweep whose lab is killed leaves no process, and resumes as a fast sweep',
+  async () => {
+    await writeFile(
+      join(folder.path, 'sweep.yaml'),
+      'axes: [{ parameter: latency, values: "10,15" }]\nstop: { trials: 60 }\nbase: {}',
+    );
+    const { child, err, ended } = startIn(folder.path, 'sweep', 'sweep.yaml', '--fast', '--out', 'sweeps');
+    await until('some trials are done', () => /\d+\/120/.test(err()));
+    const children = await readFile(`/proc/${child.pid}/task/${child.pid}/children`, 'utf8');
+    const pids = children.trim().split(' ').map(Number);
+    expect(pids.length).toBeGreaterThanOrEqual(5);
+    child.kill('SIGKILL');
+    await ended;
+    await until('all hosts are gone', () => !pids.some(isAlive));
+
+    const [sweepId = ''] = await readdir(join(folder.path, 'sweeps'));
+    const resumed = await finishIn(folder.path, 'sweep', '--resume', join('sweeps', sweepId));
+    expect(resumed.code, resumed.err).toBe(0);
+    expect(resumed.err).toMatch(/Fast mode: .*dropped/);
+    const cells = await rowsOf(folder.path, 'sweeps', sweepId, 'cells.csv');
+    expect(cells).toMatchObject(
+      [10, 15].map((ms) => ({ latency: `${ms}`, trials: '60', crash_mode: 'drop' })),
+    );
+    for (const cell of cells) expect(Number(cell['added_delay_ms'])).toBeGreaterThan(0);
+  },
+);
