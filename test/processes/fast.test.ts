@@ -28,6 +28,7 @@ const rowsOf = async (...path: string[]) =>
 async function runFast(
   text: string,
   onTrials: (trials: TrialRecord[], pids: number[]) => void = () => undefined,
+  timeLimitMs?: number,
 ) {
   const real = await nodeSpawner();
   const pids: number[] = [];
@@ -48,6 +49,7 @@ async function runFast(
     spawner,
     runsFolder: folder.path,
     version: '0.0.0',
+    timeLimitMs,
     signal: new AbortController().signal,
     onEvent: (event) => events.push(event.text),
     onProgress: ({ newTrials }) => {
@@ -132,6 +134,16 @@ it('the death of a host loses no trial', async () => {
   const [runId = ''] = await readdir(folder.path);
   const numbers = (await loadTrials(folder.path, runId)).map(({ trial }) => trial);
   expect(numbers.sort((a, b) => a - b)).toEqual([...Array(80).keys()]);
+});
+
+it('a time limit ends a run that has not reached its precision', async () => {
+  const { summary } = await runFast(
+    'precision: { halfWidth: 0.001 }\ncluster: { latency: 15 }',
+    undefined,
+    2000,
+  );
+  expect(summary.trials).toBeGreaterThan(0);
+  expect(summary.trials).toBeLessThan(20_000);
 });
 
 it('a range that is too narrow is named before the first trial', async () => {

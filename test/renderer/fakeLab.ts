@@ -343,8 +343,9 @@ export class FakeLab implements LabApi {
     });
   }
 
-  measure(request: MeasurementRequest): Promise<{ readonly runId: string }> {
-    this.calls.push({ name: 'measure', argument: request });
+  measure(argument: MeasurementRequest): Promise<{ readonly runId: string }> {
+    this.calls.push({ name: 'measure', argument });
+    const { timeLimitMs, ...request } = argument;
     if (this.cluster === null) return Promise.reject(new Error('No cluster is running.'));
     const runId = `2026-11-21T08-00-0${this.runs.length}Z-leader-crash`;
     this.cluster.tell('measure', null, `measuring: ${request.trials} leader crashes`, 'measure');
@@ -355,7 +356,9 @@ export class FakeLab implements LabApi {
         system: this.cluster.snapshot().system,
         cluster: this.cluster.settings,
         conditions: ownConditionsOf(this.cluster.snapshot()),
-        concurrency: 1,
+        // A trial takes about 300 ms here.
+        ...(timeLimitMs !== undefined && { trials: timeLimitMs / 300 }),
+        concurrency: request.fast === true ? 'auto' : 1,
       }),
       startedMs: this.nowMs,
       trials: [],

@@ -3,7 +3,7 @@ import type { Action } from '../../src/shared/cluster/action';
 import { PRESETS } from '../../src/shared/systems/presets';
 import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
 import { parsePlaces } from '../../src/shared/delays/placesText';
-import { click, oneWindow, settle, type, type OpenWindow } from './support';
+import { choose, click, oneWindow, settle, type, type OpenWindow } from './support';
 
 const { start, opened, lastCall } = oneWindow();
 
@@ -466,6 +466,7 @@ describe('measuring', () => {
     const open = await start({ settings: { latency: { kind: 'fixed', ms: 15 } } });
     await open.pass(1500);
     await click(open.button('Measurement options'));
+    await choose('Until', 'number of trials');
     await type(open.field('Trials'), String(trials));
     await click(open.button(/^Measure \d+ leader crash/));
     return open;
@@ -528,13 +529,13 @@ describe('measuring', () => {
   it('says what to do while nothing is measured', async () => {
     const { pass, text, button } = await start();
     await pass(1500);
-    expect(text()).toContain('Press M to measure 100 leader crashes.');
+    expect(text()).toContain('Press M to measure leader crashes until ± 1 point or 30 s.');
     expect(button('Export CSV').getAttribute('aria-disabled')).toBe('true');
   });
 
   it('runs with its options, shows progress and the rate with its interval, and ends', async () => {
     const { pass, text } = await measured(6);
-    expect(lastCall('measure')).toEqual({ kind: 'leader-crash', trials: 6, crash: 'kill', seed: 1 });
+    expect(lastCall('measure')).toEqual({ kind: 'leader-crash', trials: 6, crash: 'kill', fast: true });
     await pass(1200);
     expect(text()).toMatch(/[1-5] of 6/);
     expect(text()).toContain('Settings are locked while a measurement runs.');

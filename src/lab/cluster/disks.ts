@@ -6,7 +6,8 @@ import { LabError, messageOf } from '../../shared/basics/errors';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { scaledDelay } from '../../shared/delays/scaledDelay';
 import { allPaths } from '../../node/storage/paths';
-import type { Change, Tuning } from './tuning';
+import type { Change } from './settingsChange';
+import type { Tuning } from './tuning';
 
 /** The nodes' disks: the paths of their logs, and how slow they are made. */
 export class Disks {

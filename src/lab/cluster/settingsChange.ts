@@ -4,7 +4,12 @@ import { isSameLoad, loadInFull } from '../../shared/cluster/load';
 import type { ClusterSettings, TimeoutRange } from '../../shared/cluster/settings';
 import { delayInWords } from '../../shared/delays/delayWords';
 import { placesInWords } from '../../shared/delays/placesText';
-import type { Change } from './tuning';
+
+/** A change in words, for the list of events and as a marker on charts. */
+export interface Change {
+  readonly text: string;
+  readonly marker: string;
+}
 
 /** A setting that a retune can change. */
 interface Tunable {

@@ -15,14 +15,8 @@ import {
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { requireSystemHas } from '../../shared/systems/measured';
 import { leastSlowLinkMs, type SlowMotion } from '../../shared/cluster/slowMotion';
-import { changeBetween, rangeInWords, timeoutInWords } from './settingsChange';
+import { changeBetween, rangeInWords, timeoutInWords, type Change } from './settingsChange';
 import { possibleSlowdown, slowedRange, slowedSettings } from './slowMotion';
-
-/** A change in words, for the list of events and as a marker on charts. */
-export interface Change {
-  readonly text: string;
-  readonly marker: string;
-}
 
 /** The settings of a running cluster, and the timeout ranges of single nodes. */
 export class Tuning {

@@ -8,7 +8,7 @@ import { burstsInWords } from '../../shared/settings/environmentSettings';
 import { sleepUntil } from '../basics/wait';
 import type { Cluster } from '../cluster/cluster';
 import { LEAD_MS } from '../cluster/network';
-import type { Change } from '../cluster/tuning';
+import type { Change } from '../cluster/settingsChange';
 
 /** Changes of a running cluster that its settings do not cover. */
 

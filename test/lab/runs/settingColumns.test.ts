@@ -180,7 +180,7 @@ describe('export and import', () => {
     [/,etcd,/g, ',nats,', 'it has "etcd" where column system has "nats"'],
     [/,1900,100,/g, ',1900,50,', 'it has 100 where column heartbeat_ms has 50'],
     [/,etcd,/, ',nats,', 'Line 3, column system: it differs from line 2'],
-    [/""cluster.*/, '"', 'Line 2, column experiment: this is not valid JSON'],
+    [/""cluster.*/, '",', 'Line 2, column experiment: this is not valid JSON'],
   ])('refuse a file with %s changed to %s', async (pattern, replacement, message) => {
     await expect(imported((await csvOf(ETCD)).replace(pattern, replacement))).rejects.toThrow(message);
   });
@@ -198,7 +198,7 @@ it('an import of an earlier version has an unknown system', async () => {
   expect((await runInfo(folder, runId)).unknownSettings).toContain('system');
 });
 
-describe.each([50, 51])('a stored trials.csv of an earlier version, with %i columns,', (columns) => {
+describe.each([50, 51, 66])('a stored trials.csv of an earlier version, with %i columns,', (columns) => {
   it('is exported with its settings, and stays as it is', async () => {
     const runId = await record(ETCD);
     const path = join(folder, runId, 'trials.csv');

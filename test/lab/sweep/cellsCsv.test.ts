@@ -58,5 +58,5 @@ it('ends with the system and the other settings; an axis keeps its value as it w
     [{ parameter: 'reads', values: ['50%'] }],
     [{ ...cell('leader-crash'), values: ['50%'], experiment }],
   );
-  expect(csv).toMatch(/,50%,.*,etcd,fsync,even,0,0,false,0,30000,default,,kill\r\n$/);
+  expect(csv).toMatch(/,50%,.*,etcd,fsync,even,0,0,false,0,30000,default,,kill,\r\n$/);
 });

@@ -20,9 +20,19 @@ describe('flags describe a cluster and an experiment', () => {
       trials: 100,
       precision: null,
       concurrency: 'auto',
-      seed: 1,
+      seed: expect.any(Number) as number,
       trialCapMs: 30_000,
     });
+  });
+
+  it('with a random seed on real nodes, and seed 1 in a simulation', () => {
+    expect(new Set([1, 2, 3].map(() => experimentIn('').seed)).size).toBeGreaterThan(1);
+    expect(experimentIn('--engine simulation').seed).toBe(1);
+  });
+
+  it('in fast mode, or refuse it with the reason', () => {
+    expect(experimentIn('--fast').fast).toBe(true);
+    expect(() => experimentIn('--fast --kind steady')).toThrow(/^--fast: supports only leader-crash/);
   });
 
   it('of another kind, with what belongs to it', () => {
@@ -108,7 +118,7 @@ describe('flags describe a cluster and an experiment', () => {
   });
 
   it('with names as they were typed', () => {
-    for (const name of ['1.10', '007', '1e3', '--fast']) {
+    for (const name of ['1.10', '007', '1e3', '--quick']) {
       expect(experimentIn('', '--name', name).name).toBe(name);
     }
   });

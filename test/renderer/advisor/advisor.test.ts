@@ -16,7 +16,7 @@ import type { Measurement } from '../../../src/renderer/state/measurement/measur
 import type { Environment } from '../../../src/shared/experiment/environment';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { fakeAdvice } from '../fakeAdvice';
-import { click, openWindow, settle, stubBrowser, type, type OpenWindow } from '../support';
+import { choose, click, openWindow, settle, stubBrowser, type, type OpenWindow } from '../support';
 
 let open: OpenWindow;
 beforeEach(async () => {
@@ -211,6 +211,7 @@ describe('the advisor screen', () => {
 
   it('leaves the options of Measure as they are', async () => {
     await click(open.button('Measurement options'));
+    await choose('Until', 'number of trials');
     await type(open.field('Trials'), '7');
     await open.press('Escape');
     await openAdvisor();

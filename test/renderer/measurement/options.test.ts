@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import {
+  asMeasured,
+  restoredOptions,
   requestOf,
   taskInWords,
   unfit,
@@ -14,13 +16,35 @@ const LOADED = { ...DEFAULT_SETTINGS, clientLoadPerSecond: 100 };
 
 describe('what is measured', () => {
   it.each(EXPERIMENT_KINDS)('of %s is asked for with what that kind has, and nothing else', (kind) => {
-    const request = measurementRequestSchema.parse(requestOf({ ...DEFAULT_OPTIONS, kind, crash: 'pause' }));
+    const request = measurementRequestSchema.parse(
+      requestOf(asMeasured({ ...DEFAULT_OPTIONS, kind, crash: 'pause' }, undefined)),
+    );
     expect(experimentSchema.safeParse({ ...request, cluster: LOADED }).success).toBe(true);
     expect(request.crash).toBe(kind === 'leader-crash' ? 'pause' : 'kill');
   });
 
-  it('is a leader crash unless said otherwise', () => {
-    expect(requestOf(DEFAULT_OPTIONS)).toEqual({ kind: 'leader-crash', trials: 100, crash: 'kill', seed: 1 });
+  it('is 100 kills on the live cluster where fast mode is off or impossible', () => {
+    const kills = { kind: 'leader-crash', trials: 100, crash: 'kill' };
+    expect(requestOf(asMeasured(DEFAULT_OPTIONS, 'etcd'))).toEqual(kills);
+    expect(requestOf(asMeasured({ ...DEFAULT_OPTIONS, fast: false }, undefined))).toEqual(kills);
+  });
+
+  it('keeps stored options, except the default seed of a version without fast mode', () => {
+    const stored = { ...DEFAULT_OPTIONS, until: 'trials', trials: 250, fast: undefined } as const;
+    expect(restoredOptions({ ...stored, seed: 1 })).toEqual({ ...stored, fast: true, seed: null });
+    expect(restoredOptions({ ...stored, seed: 7 }).seed).toBe(7);
+    expect(restoredOptions({ ...stored, fast: false, seed: 1 })).toMatchObject({ fast: false, seed: 1 });
+  });
+
+  it('is fast leader crashes with a random seed, until ± 1 point or for 30 s, unless said otherwise', () => {
+    expect(requestOf(asMeasured(DEFAULT_OPTIONS, undefined))).toEqual({
+      kind: 'leader-crash',
+      crash: 'kill',
+      fast: true,
+      trials: 20_000,
+      precision: { halfWidth: 0.01, minTrials: 100 },
+      timeLimitMs: 30_000,
+    });
     const persist = { kind: 'fixed', ms: 8 } as const;
     expect(measurementRequestSchema.parse(requestOf({ ...DEFAULT_OPTIONS, persist })).environment).toEqual({
       persist,
@@ -43,8 +67,10 @@ describe('what is measured', () => {
   });
 
   it('is told in words', () => {
-    expect(taskInWords({ ...DEFAULT_OPTIONS, trials: 1 })).toBe('1 leader crash');
-    expect(taskInWords({ ...DEFAULT_OPTIONS, kind: 'cold-start' })).toBe('100 cold starts');
+    expect(taskInWords({ ...DEFAULT_OPTIONS, until: 'trials', trials: 1 })).toBe('1 leader crash');
+    expect(taskInWords(asMeasured({ ...DEFAULT_OPTIONS, kind: 'cold-start' }, undefined))).toBe(
+      '100 cold starts',
+    );
     expect(taskInWords({ ...DEFAULT_OPTIONS, until: 'split' })).toBe('leader crashes to ± 2.0%');
     expect(taskInWords({ ...DEFAULT_OPTIONS, until: 'p99' })).toBe('leader crashes to ± 5 ms');
   });

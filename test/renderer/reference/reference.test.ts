@@ -76,7 +76,7 @@ describe('the Reference screen', () => {
     await click(button('Real nodes'));
     await click(button('Reproduce'));
     expect(askedFor('measureFigure16')).toEqual([
-      { lines: [1, 2, 3, 4, 5, 6, 7, 8, 9], trials: 100, seed: 1 },
+      { lines: [1, 2, 3, 4, 5, 6, 7, 8, 9], trials: 100, seed: expect.any(Number) as number },
     ]);
     await expect.poll(text, { timeout: 20_000 }).toContain('7 of 100; 2 contaminated; 61 s left');
     await expect.poll(text, { timeout: 20_000 }).toMatch(/Reproduced: every judged|Not reproduced: \d/);

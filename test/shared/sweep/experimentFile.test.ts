@@ -7,8 +7,12 @@ import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
 
 describe('an experiment file', () => {
   it('may leave out what is as usual', () => {
-    expect(parseExperiment('{}', 'a.yaml')).toEqual(experimentSchema.parse({}));
-    expect(parseExperiment('name: usual', 'a.yaml')).toEqual(experimentSchema.parse({ name: 'usual' }));
+    const seed = expect.any(Number) as number;
+    expect(parseExperiment('{}', 'a.yaml')).toEqual({ ...experimentSchema.parse({}), seed });
+    expect(parseExperiment('name: usual', 'a.yaml')).toEqual({
+      ...experimentSchema.parse({ name: 'usual' }),
+      seed,
+    });
     expect(parseExperiment('trials: 20', 'a.yaml').trials).toBe(20);
   });
 
