@@ -168,7 +168,7 @@ describe('export', () => {
       expect(row).toMatchObject({
         nodes: '5',
         alive: '4',
-        crash_mode: 'kill',
+        crash_mode: 'drop',
         election_timeout_max_ms: '190',
       });
       expect(Number(row['downtime_ms'])).toBeGreaterThan(0);

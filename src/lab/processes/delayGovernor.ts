@@ -1,14 +1,16 @@
+import { plural } from '../../shared/basics/format';
 import { slowWriteMs } from '../../shared/cluster/contamination';
 import { COUNTED_ACTION_MS } from '../../shared/cluster/control/hosted';
-import { hasClients } from '../../shared/cluster/load';
+import { mostPerSecond } from '../../shared/cluster/load';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { rateWithDelay } from '../../shared/predict/addedDelay';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import type { Governor } from './concurrency';
 
-/** Hosts that have just started are slow, because their code is not optimised yet. Clients triple a trial's cost. */
-const FIRST_CLUSTERS = { withoutClients: 12, withClients: 5 };
-const FEWEST_CLUSTERS = 2;
+/** Hosts that have just started are slow, because their code is not optimised yet. */
+const FIRST_CLUSTERS = 12;
+/** The first clusters together get at most this many commands per second. */
+const FIRST_LOAD_PER_SECOND = 100;
 /** Each cluster takes a socket and a file in every host. */
 const MOST_CLUSTERS = 256;
 /** A decision rests on a round of one trial per cluster, and on at least this many. */
@@ -41,6 +43,7 @@ export function allowanceMs(experiment: Experiment): number {
 
 /** Runs as many hosted clusters as keep the mean added delay within its allowance, and timers within what clocks absorb. */
 export class DelayGovernor implements Governor {
+  readonly #mostClusters: number;
   #clusters: number;
   /** For each trial of this round, the shares of the allowed delay and of the allowed lateness that it used. */
   #round: { readonly delay: number; readonly lateness: number }[] = [];
@@ -53,8 +56,10 @@ export class DelayGovernor implements Governor {
     experiments: readonly Experiment[],
     private readonly absorbedMs: number,
   ) {
-    const isLoaded = experiments.some(({ cluster }) => hasClients(cluster));
-    this.#clusters = isLoaded ? FIRST_CLUSTERS.withClients : FIRST_CLUSTERS.withoutClients;
+    const perSecond = Math.max(...experiments.map(({ cluster }) => mostPerSecond(cluster)));
+    // Closed-loop clients use all the processor time that they can get.
+    this.#mostClusters = perSecond === Infinity ? 1 : MOST_CLUSTERS;
+    this.#clusters = Math.max(1, Math.min(FIRST_CLUSTERS, FIRST_LOAD_PER_SECOND / perSecond));
   }
 
   get clusters(): number {
@@ -84,11 +89,11 @@ export class DelayGovernor implements Governor {
     this.#round = [];
     // Lateness has a floor, the hosts' slack. Its square is closer to proportional to the number of clusters.
     const factor = growth(Math.max(delay, lateness ** 2));
-    this.#clusters = Math.min(MOST_CLUSTERS, Math.max(FEWEST_CLUSTERS, this.#clusters * factor));
+    this.#clusters = Math.min(this.#mostClusters, Math.max(1, this.#clusters * factor));
     this.#slowRounds = this.#clusters < SLOW_CLUSTERS ? this.#slowRounds + 1 : 0;
     if (this.#slowRounds < SLOW_AFTER || this.#hasToldSlow) return null;
     this.#hasToldSlow = true;
-    return `Only ${this.clusters} clusters can run at once without delaying their elections, so trials are slow. The cause is a busy machine, a slow disk, a heavy load, a low latency or a narrow range.`;
+    return `Only ${plural(this.clusters, 'cluster')} can run at once without delaying elections, so trials are slow. The cause is a busy machine, a slow disk, a heavy load, a low latency or a narrow range.`;
   }
 }
 

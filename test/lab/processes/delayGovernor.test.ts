@@ -27,10 +27,17 @@ describe('the number of hosted clusters', () => {
     }
   });
 
-  it('falls to two on a machine that is always late, and the user is told once', () => {
+  it('falls to one on a machine that is always late, and the user is told once', () => {
     const governor = new DelayGovernor([EXPERIMENT], 15);
     expect(run(governor, -50)).toEqual([expect.stringMatching(/trials are slow/)]);
-    expect(governor.clusters).toBe(2);
+    expect(governor.clusters).toBe(1);
+  });
+
+  it('stays at one with closed-loop clients, and starts at one with a heavy load', () => {
+    const closed = new DelayGovernor([fast('latency: 15, clients: 5')], 15);
+    expect(run(closed, 100)).toEqual([expect.stringMatching(/^Only 1 cluster can/)]);
+    expect(closed.clusters).toBe(1);
+    expect(new DelayGovernor([fast('clientLoadPerSecond: 500')], 15).clusters).toBe(1);
   });
 
   it('falls when timers approach what the links absorb, before any delay is added', () => {
