@@ -15,6 +15,7 @@ const PROMPT: ReadonlySet<Fact['type']> = new Set(['roleChanged', 'leaderRecogni
 const PROMPT_MS = 2;
 /** A timer later than this may spoil a trial, ms. */
 const LATE_MS = 0.1;
+/** After a change of leader, a cluster is usually stable within this many commits. */
 const AWAITED_COMMITS = 3;
 /** Samples of one kind in a batch. Enough for quantiles, whatever the load. */
 const MAX_SAMPLES = 200;

@@ -83,11 +83,14 @@ describe('the Electron app', () => {
       .waitFor();
   });
 
-  it('blocks sleep only while it measures', async () => {
+  it('measures in utility processes that host many nodes, and blocks sleep only meanwhile', async () => {
     const blockers = async () => (await standInState())['blockers'];
     expect(await blockers()).toEqual([]);
     app.process.send({ click: 'measure' });
     await expect.poll(blockers).toEqual(['prevent-app-suspension']);
+    await expect
+      .poll(() => page.getByRole('group', { name: 'Shown run' }).innerText())
+      .toMatch(/fast\s+[1-9]\d* trials/);
     await page.getByRole('button', { name: /^Stop/ }).first().click();
     await expect.poll(blockers).toEqual([]);
   });

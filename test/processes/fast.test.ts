@@ -121,6 +121,12 @@ conditions:
   for (const trial of trials) expect(trial.downtimeMs).toBeGreaterThan(650);
 });
 
+it('a crash at the very moment of the synchronised heartbeat follows the heartbeat', async () => {
+  const { trials } = await runFast('trials: 30\ncluster: { latency: 15 }\nconditions: { crashOffset: 0 }');
+  // The heartbeat, the shortest timeout, a request, a vote and the new leader's heartbeat.
+  for (const { downtimeMs } of trials) expect(downtimeMs).toBeGreaterThan(150 + 4 * 15);
+});
+
 it('the death of a host loses no trial', async () => {
   let isKilled = false;
   const { summary, events, pids } = await runFast('trials: 80\ncluster: { latency: 15 }', (trials, [pid]) => {

@@ -68,8 +68,10 @@ describe('measure', () => {
       'downtimeMs',
       'termsUsed',
       'failedTerms',
+      'addedDelay',
       'safety',
       'runFolder',
+      'seed',
       'agreement',
     ]);
     expect(summary['trials']).toBe(4);

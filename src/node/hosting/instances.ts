@@ -37,19 +37,29 @@ export class Instances {
     const nowMs = this.clock.nowMs();
     for (const order of understood(toHostSchema, batch)) {
       const { instance } = order;
-      const message = order.type === 'node' ? understoodByNode(order.message) : null;
-      const dueMs = order.type === 'node' ? nowMs : Math.max(nowMs, order.atMs);
-      const obey = (): void => {
-        if (message === null) this.#end(instance);
-        else this.#handle(instance, message);
-      };
       // Through the clock, so that nothing overtakes a crash that is already due.
-      this.clock.runAt(dueMs, () => {
-        const own = this.#running.get(instance)?.clock;
-        if (own === undefined) obey();
-        else own.act(dueMs, obey);
+      if (order.type === 'node') {
+        const message = understoodByNode(order.message);
+        this.#actAt(nowMs, instance, () => {
+          this.#handle(instance, message);
+        });
+        continue;
+      }
+      // A crash takes its place in the clock only after earlier orders have, so a heartbeat for the same moment is sent.
+      this.clock.runAt(nowMs, () => {
+        this.#actAt(Math.max(nowMs, order.atMs), instance, () => {
+          this.#end(instance);
+        });
       });
     }
+  }
+
+  #actAt(dueMs: number, id: number, action: () => void): void {
+    this.clock.runAt(dueMs, () => {
+      const own = this.#running.get(id)?.clock;
+      if (own === undefined) action();
+      else own.act(dueMs, action);
+    });
   }
 
   #handle(id: number, message: ToNode): void {

@@ -14,6 +14,9 @@ import { unpredicted } from './unpredicted';
 /** A delay distorts a rate when it adds at least one point, and at least half of the rate. */
 const DISTORTING = { absolute: 0.01, relative: 0.5 };
 
+/** An idle machine with a fast disk adds less, ms. */
+const BUSY_FROM_MS = 2;
+
 /** The formula's split-vote rate, 0 to 1, where the machine adds so many ms. It takes all links and nodes for alike. */
 export function rateWithDelay(
   { kind, cluster, conditions, environment }: Experiment,
@@ -86,10 +89,11 @@ export function narrowRangesWarning(all: readonly DelayedExperiment[]): string |
   const isDisk =
     delayMs > 2 * HARMLESS_LATENESS_MS &&
     narrow.some(({ experiment }) => experiment.cluster.durability === 'fsync');
+  const ifBusy = delayMs > BUSY_FROM_MS ? 'If the machine was busy, measure again. ' : '';
   const where = all.length > 1 ? ` (${narrow.length} of ${all.length} cells)` : '';
   return (
     `${inSeries([...ranges])} ${ranges.size === 1 ? 'is' : 'are'} too narrow for this machine to measure${where}. ` +
     `Its timers and disk delay a vote request by about ${duration(delayMs)}, so the split-vote rate describes the machine ` +
-    `as well as the range. For the range alone, ${isDisk ? 'set durability to memory, or ' : ''}use a simulation.`
+    `as well as the range. ${ifBusy}For the range alone, ${isDisk ? 'set durability to memory, or ' : ''}use a simulation.`
   );
 }

@@ -1,6 +1,6 @@
 import type { Experiment } from '../experiment/experiment';
 import type { RunSummary } from '../results/runStatistics';
-import { cellOf } from '../sweep/grid';
+import { experimentOfCell } from '../sweep/grid';
 import type { SweepData } from '../sweep/sweepData';
 import { addedDelayInWords, addedDelayOf, narrowRangesWarning, type DelayedExperiment } from './addedDelay';
 
@@ -16,10 +16,8 @@ export function remarksOnRun(experiment: Experiment, summary: Pick<RunSummary, '
 
 export function remarksOnSweep({ sweep, cells }: Pick<SweepData, 'sweep' | 'cells'>): string[] {
   const measured = cells.flatMap(({ cell, summary }): DelayedExperiment[] => {
-    const resolved = summary.addedDelayMs === undefined ? null : cellOf(sweep, cell);
-    return resolved !== null && 'experiment' in resolved
-      ? [{ experiment: resolved.experiment, summary }]
-      : [];
+    const experiment = summary.addedDelayMs === undefined ? null : experimentOfCell(sweep, cell);
+    return experiment === null ? [] : [{ experiment, summary }];
   });
   const narrow = narrowRangesWarning(measured);
   const [most] = measured

@@ -120,3 +120,9 @@ function withProportionalHeartbeat(experiment: Experiment, { cluster }: Experime
     cluster: { ...experiment.cluster, heartbeatMs: Number(heartbeatMs.toPrecision(12)) },
   };
 }
+
+/** As `cellOf`; null for a cell that cannot have an experiment. */
+export function experimentOfCell(...where: Parameters<typeof cellOf>): Experiment | null {
+  const resolved = cellOf(...where);
+  return 'experiment' in resolved ? resolved.experiment : null;
+}

@@ -73,7 +73,7 @@ it('a cluster waits for the trials under way before it decides that a run is pre
   let isEnough = false;
   const numbers = new TrialNumbers(10, () => isEnough);
   let finish = () => undefined as unknown;
-  const slow = numbers.withNext(() => new Promise((resolve) => (finish = resolve as () => void)));
+  const slow = numbers.withNext(() => new Promise((resolve) => (finish = resolve)));
   isEnough = true;
   const ran: number[] = [];
   const waiting = numbers.withNext((trial) => Promise.resolve(void ran.push(trial)));

@@ -19,7 +19,7 @@ import { experimentSetup } from '../../../src/lab/trial/trialContext';
 import { runLine } from '../../../src/main/cli/printed/library';
 import { csvRows } from '../../../src/shared/basics/csv';
 import { DEFAULT_SETTINGS, timingOf } from '../../../src/shared/cluster/settings';
-import { experimentSchema, type Experiment } from '../../../src/shared/experiment/experiment';
+import { crashOf, experimentSchema, type Experiment } from '../../../src/shared/experiment/experiment';
 import type { RunInfo } from '../../../src/shared/results/runs/run';
 import { SETTINGS } from '../../../src/shared/settings/settings';
 import { expandValues } from '../../../src/shared/sweep/values';
@@ -55,7 +55,8 @@ const LARGE = experimentWith({
 });
 
 async function record(experiment: Experiment): Promise<string> {
-  const { cluster, system, seed, engine, kind, crash: crashMode } = experiment;
+  const { cluster, system, seed, engine, kind } = experiment;
+  const crashMode = crashOf(experiment);
   const recorder = await RunRecorder.create(folder, experiment, {
     version: '1',
     system: system && `${system} 3.4`,
@@ -190,6 +191,14 @@ it('a run that lost experiment.json has its settings from trials.csv', async () 
   const runId = await record(FAULTY);
   await rm(join(folder, runId, 'experiment.json'));
   expect((await runInfo(folder, runId)).experiment).toEqual(FAULTY);
+});
+
+it.each([67, 65])('a fast run is imported as one from its first %i columns', async (columns) => {
+  const csv = await csvOf(experimentWith({ fast: true }));
+  expect((await imported(firstColumns(csv, columns))).experiment).toMatchObject({
+    fast: true,
+    crash: 'kill',
+  });
 });
 
 it('an import of an earlier version has an unknown system', async () => {

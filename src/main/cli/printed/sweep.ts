@@ -4,7 +4,7 @@ import { cellWords, metricTitle, shortWords, summaryWords } from '../../../share
 import { capitalised, count, plural, timeLeft, UNKNOWN } from '../../../shared/basics/format';
 import type { SweepCell, SweepData, SweepProgress } from '../../../shared/sweep/sweepData';
 import { machinesInWords, type SweepMachine } from '../../../shared/sweep/machines';
-import { cellAt, gridSize, placesOf } from '../../../shared/sweep/grid';
+import { experimentOfCell, cellAt, gridSize, placesOf } from '../../../shared/sweep/grid';
 import {
   kneesOf,
   FEW_CALCULATED_SPURIOUS,
@@ -82,9 +82,9 @@ export function sweepAsJson(
     values: Object.fromEntries(sweep.axes.map(({ parameter }, axis) => [parameter, values[axis]])),
     state,
     problem,
-    ...summaryAsJson(summary),
+    ...summaryAsJson(summary, experimentOfCell(sweep, cell)),
   }));
-  const whole = { sweepId, complete, folder, axes: sweep.axes, cells: cellsAsJson };
+  const whole = { sweepId, complete, folder, seed: sweep.base.seed, axes: sweep.axes, cells: cellsAsJson };
   return JSON.stringify(machines === undefined ? whole : { ...whole, machines }, null, 2);
 }
 

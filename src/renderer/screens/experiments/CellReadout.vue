@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { skippedFaultsInWords } from '../../../shared/experiment/skippedFaults';
 import { remarksOnRun } from '../../../shared/predict/machineRemarks';
-import { cellOf } from '../../../shared/sweep/grid';
+import { experimentOfCell } from '../../../shared/sweep/grid';
 import type { SweepCell } from '../../../shared/sweep/sweepData';
 import { count, plural } from '../../basics/format';
 import ApplyCell from './ApplyCell.vue';
@@ -35,8 +35,8 @@ const summary = computed(() => {
 });
 const remarks = computed(() => {
   if (props.cell === null || summary.value === null) return [];
-  const resolved = cellOf(props.view.sweep, props.cell);
-  const ofMachine = 'experiment' in resolved ? remarksOnRun(resolved.experiment, summary.value) : [];
+  const experiment = experimentOfCell(props.view.sweep, props.cell);
+  const ofMachine = experiment === null ? [] : remarksOnRun(experiment, summary.value);
   return [...skippedFaultsInWords(summary.value), ...ofMachine];
 });
 const problem = computed(() => (props.cell === null ? null : (props.cells[props.cell]?.problem ?? null)));
@@ -55,9 +55,9 @@ const rows = computed(() => {
 function rangeOf(cell: number): readonly (readonly [string, string])[] {
   const { sweep } = props.view;
   if (!sweep.axes.some(({ parameter }) => parameter === 'timeoutWidth')) return [];
-  const resolved = cellOf(sweep, cell);
-  if (!('experiment' in resolved)) return [];
-  const { electionTimeoutMinMs, electionTimeoutMaxMs } = resolved.experiment.cluster;
+  const experiment = experimentOfCell(sweep, cell);
+  if (experiment === null) return [];
+  const { electionTimeoutMinMs, electionTimeoutMaxMs } = experiment.cluster;
   return [['Election timeout', `${electionTimeoutMinMs}–${electionTimeoutMaxMs} ms`]];
 }
 </script>

@@ -187,8 +187,8 @@ function rename(event: Event): void {
         <BaseFields
           :base="form.draft.base"
           :varied="varied"
-          @cluster="form.editCluster($event)"
           :draws-seed="drawsSeed(form.draft)"
+          @cluster="form.editCluster($event)"
           @base="form.editBase($event)"
           @seed="form.setSeed($event)"
         />
