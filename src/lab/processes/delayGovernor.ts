@@ -15,8 +15,8 @@ const FIRST_LOAD_PER_SECOND = 100;
 const MOST_CLUSTERS = 256;
 /** A decision rests on a round of one trial per cluster, and on at least this many. */
 const FEWEST_TRIALS = 10;
-/** One stall counts as this many allowances at most: it spoils one trial, not the mean of all. */
-const MOST_EXCESS = 6;
+/** The most that one trial's delay counts for. A longer stall spoils one trial, not the mean of all. */
+const MOST_EXCESS_MS = 4;
 /** Nine trials in ten may use this share of the lateness that clocks absorb, so that nearly all stay within it. */
 const LATENESS_SHARE = 0.7;
 const LATENESS_QUANTILE = 0.9;
@@ -74,8 +74,10 @@ export class DelayGovernor implements Governor {
     const allowedMs = this.#allowancesMs.get(experiment) ?? allowanceMs(experiment);
     this.#allowancesMs.set(experiment, allowedMs);
     const ownMs = cluster.durability === 'fsync' ? COUNTED_ACTION_MS : 0;
+    // A quick write in one trial does not make up for a wait in another.
+    const excessMs = Math.max(0, (trial.addedDelayMs ?? 0) - ownMs);
     this.#round.push({
-      delay: Math.min(MOST_EXCESS, ((trial.addedDelayMs ?? 0) - ownMs) / allowedMs),
+      delay: Math.min(MOST_EXCESS_MS, excessMs) / allowedMs,
       lateness: trial.maxTimerLateMs / Math.max(LATENESS_SHARE * this.absorbedMs, slowWriteMs(cluster)),
     });
     return this.#round.length < Math.max(FEWEST_TRIALS, this.#clusters) ? null : this.#decide();

@@ -40,6 +40,14 @@ describe('the number of hosted clusters', () => {
     expect(new DelayGovernor([fast('clientLoadPerSecond: 500')], 15).clusters).toBe(1);
   });
 
+  it('falls when one trial in five waits, however quick the writes of the others are', () => {
+    const experiment = fast('nodes: 3, electionTimeout: 50-250, latency: 5');
+    const governor = new DelayGovernor([experiment], 5);
+    for (let trial = 0; trial < 100; trial += 1)
+      governor.observe({ addedDelayMs: trial % 5 === 0 ? 7 : 0.5, maxTimerLateMs: 0 }, experiment);
+    expect(governor.clusters).toBeLessThan(8);
+  });
+
   it('falls when timers approach what the links absorb, before any delay is added', () => {
     const governor = new DelayGovernor([EXPERIMENT], 15);
     for (let trial = 0; trial < 100; trial += 1)
