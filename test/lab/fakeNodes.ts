@@ -365,6 +365,8 @@ export class FakeNode implements ForkedProcess {
       case 'setElectionDeadline':
       case 'trace':
       case 'idle':
+      case 'thrift':
+      case 'compact':
       case 'pause':
       case 'resume':
       case 'stop':
