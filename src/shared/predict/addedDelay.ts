@@ -40,10 +40,16 @@ export interface AddedDelay {
   readonly tooNarrow: boolean;
 }
 
+/** Without `trials`, the delay comes from a probe of the machine. */
+type MeanDelay = Pick<RunSummary, 'addedDelayMs'> & { readonly trials?: number };
+
+/** In a shorter run, one stall decides the mean, which then says nothing about the range. */
+const FEWEST_TRIALS = 20;
+
 /** Null where no delay was recorded, or no split-vote rate is measured. */
 export function addedDelayOf(
   experiment: Experiment,
-  { addedDelayMs: meanMs }: Pick<RunSummary, 'addedDelayMs'>,
+  { addedDelayMs: meanMs, trials = Infinity }: MeanDelay,
 ): AddedDelay | null {
   const { kind, cluster, conditions } = experiment;
   if (meanMs === undefined || !KIND_TRAITS[kind].elects) return null;
@@ -57,7 +63,7 @@ export function addedDelayOf(
   return {
     meanMs,
     splitVoteRate: isCovered ? rateWithDelay(experiment, meanMs) - idealRate : null,
-    tooNarrow: distorts || leastMs >= slowWriteMs(cluster),
+    tooNarrow: trials >= FEWEST_TRIALS && (distorts || leastMs >= slowWriteMs(cluster)),
   };
 }
 
@@ -71,7 +77,7 @@ export function addedDelayInWords({ meanMs, splitVoteRate }: AddedDelay): string
 
 export interface DelayedExperiment {
   readonly experiment: Experiment;
-  readonly summary: Pick<RunSummary, 'addedDelayMs'>;
+  readonly summary: MeanDelay;
 }
 
 /** A warning that names the ranges which the machine's own delay distorts; null when there are none. */

@@ -27,6 +27,12 @@ it.each([
   expect(remarks).toEqual(isNarrow ? [expect.stringContaining('too narrow for this machine')] : []);
 });
 
+it('one stall in a few trials does not make a range too narrow', () => {
+  const experiment = withCluster('latency: 15');
+  expect(addedDelayOf(experiment, { addedDelayMs: 8, trials: 3 })?.tooNarrow).toBe(false);
+  expect(addedDelayOf(experiment, { addedDelayMs: 8, trials: 20 })?.tooNarrow).toBe(true);
+});
+
 describe('experiment files', () => {
   it.each([
     ['engine: simulation', /real nodes only/],
