@@ -10,6 +10,8 @@ import { launchChromium, serveLab } from './support';
 const SEEDS = (process.env['RAFT_LAB_WALKS'] ?? '1').split(',').map(Number);
 const ROUNDS = 3;
 const RAW_ERROR = /undefined|NaN|\[object |Error:|Invalid input|Unrecognized key|\b(cluster|conditions)\.\w+/;
+/** A correct warning whenever the test machine's disk is slow. */
+const SLOW_MACHINE = /^\d+–\d+ ms is too narrow for this machine to measure\./;
 
 /** What the user has set up, tracked without the window's help. */
 interface Setup {
@@ -126,9 +128,8 @@ class Walk {
     }
 
     expect(await window.page.locator('body').innerText()).not.toMatch(RAW_ERROR);
-    expect([...window.errors, ...(await window.page.locator('.toasts .problem').allInnerTexts())]).toEqual(
-      [],
-    );
+    const problems = await window.page.locator('.toasts .problem').allInnerTexts();
+    expect([...window.errors, ...problems.filter((text) => !SLOW_MACHINE.test(text))]).toEqual([]);
     await window.button('Dismiss').evaluateAll((buttons: HTMLElement[]) => {
       for (const button of buttons) button.click();
     });
