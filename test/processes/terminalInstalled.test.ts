@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { readdir, readFile } from 'node:fs/promises';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -29,6 +29,8 @@ describe('a packed raft-lab', () => {
     const packed = npm(ROOT, 'pack', '--pack-destination', folder.path);
     expect(packed.status, packed.stderr).toBe(0);
     const [file = ''] = await readdir(folder.path);
+    // Without a manifest here, npm would install into any project above the temporary folder.
+    await writeFile(join(folder.path, 'package.json'), '{}');
     const installed = npm(folder.path, 'install', '--offline', `./${file}`);
     // Some versions of npm also warn about the machine's own .npmrc.
     expect(installed.stderr.replace(/^npm warn Unknown (env|user|global) config .*\n/gm, '')).toBe('');
