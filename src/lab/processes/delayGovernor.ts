@@ -95,7 +95,7 @@ export class DelayGovernor implements Governor {
     this.#slowRounds = this.#clusters < SLOW_CLUSTERS ? this.#slowRounds + 1 : 0;
     if (this.#slowRounds < SLOW_AFTER || this.#hasToldSlow) return null;
     this.#hasToldSlow = true;
-    return `Only ${plural(this.clusters, 'cluster')} can run at once without delaying elections, so trials are slow. The cause is a busy machine, a slow disk, a heavy load, a low latency or a narrow range.`;
+    return `Only ${plural(this.clusters, 'cluster')} can run at once without delaying elections, so trials are slow. Possible causes are a busy machine, a slow disk, a heavy load, a low latency and a narrow range.`;
   }
 }
 
