@@ -75,7 +75,7 @@ export default defineConfig({
       {
         test: {
           name: 'processes',
-          include: ['test/processes/**/*.test.ts'],
+          include: ['test/{processes,realtime}/**/*.test.ts'],
           sequence: { groupOrder: 1 },
           fileParallelism: false,
           ...UNHURRIED,

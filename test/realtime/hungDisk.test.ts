@@ -4,7 +4,7 @@ import type { Spawner } from '../../src/lab/spawn/spawner';
 import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
 import { experimentSchema } from '../../src/shared/experiment/experiment';
 import type { TrialRecord } from '../../src/shared/results/trialRecord';
-import { CALM, nodeSpawner, scratchFolder } from './support';
+import { CALM, nodeSpawner, scratchFolder } from '../processes/support';
 
 let spawner: Spawner;
 let folder: { path: string; remove: () => Promise<void> };

@@ -9,8 +9,8 @@ import { experimentSchema } from '../../src/shared/experiment/experiment';
 import type { FaultAction, FaultSchedule } from '../../src/shared/experiment/faultSchedule';
 import type { TrialRecord } from '../../src/shared/results/trialRecord';
 import { trialsOf } from '../lab/simulation/experiments';
-import { drawFault, seeds } from './randomFaults';
-import { nodeSpawner, scratchFolder } from './support';
+import { drawFault, seeds } from '../processes/randomFaults';
+import { nodeSpawner, scratchFolder } from '../processes/support';
 
 /** Runs one fault schedule as trials on both engines, and compares outcomes, not times. */
 

@@ -8,8 +8,8 @@ import { isInMemory } from '../../src/lab/cluster/dataFolder';
 import { perform } from '../../src/lab/faults/actions';
 import { temporaryFolderOnDisk } from '../../src/main/folders';
 import type { StampedFact } from '../../src/shared/cluster/facts';
-import { scratchFolder, startCluster, until } from './support';
-import { finishIn, startIn } from './terminal';
+import { scratchFolder, startCluster, until } from '../processes/support';
+import { finishIn, startIn } from '../processes/terminal';
 
 async function folder(): Promise<string> {
   const { path, remove } = await scratchFolder();

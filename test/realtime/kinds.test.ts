@@ -8,7 +8,7 @@ import type { RunSummary } from '../../src/shared/results/runStatistics';
 import { trialRecordSchema } from '../../src/shared/results/trialColumns';
 import type { TrialRecord } from '../../src/shared/results/trialRecord';
 import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
-import { CALM, nodeSpawner, scratchFolder } from './support';
+import { CALM, nodeSpawner, scratchFolder } from '../processes/support';
 
 let spawner: Spawner;
 let folder: { path: string; remove: () => Promise<void> };
