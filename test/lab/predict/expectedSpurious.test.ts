@@ -64,7 +64,7 @@ describe('the elections for nothing that settings let one expect', () => {
   it('are told as if all servers were there, and it says so where they are not', () => {
     const basisOf = (more: Partial<RunningCluster>) =>
       expectedSpurious(DEFAULT_SETTINGS, { ...running(2), ...more }).basis.join(' ');
-    expect(basisOf({})).not.toContain('As if');
+    expect(basisOf({})).not.toContain('all servers are running');
     expect(basisOf({ absent: 1 })).toContain('This assumes that all servers are running.');
   });
 

@@ -181,7 +181,7 @@ describe('the report of a run', () => {
       expect(words).toMatch(/Client load n\/a .* Outage n\/a .* Time cap n\/a/);
       expect(words).toContain('does not have all settings');
       expect(words).toContain('Origin Run 2026-01-02T03-04-05Z-there File wide area');
-      expect(words).not.toMatch(/byte-for-byte identical|same schedule|CPU/);
+      expect(words).not.toMatch(/byte-for-byte identical|Crashes occur at the same times|CPU/);
     }
   });
 
@@ -194,7 +194,7 @@ describe('the report of a run', () => {
     const page = await pageOf({ name });
     requireWellFormed(page);
     expect(page).not.toContain(name);
-    expect(page).not.toMatch(/<script|<img|<b>$/);
+    expect(page).not.toMatch(/<script|<img|<b>\s*<\/h1>/);
     const heading = /<h1>([^]*?)<\/h1>/.exec(page)![1]!;
     const read = heading
       .replaceAll('&lt;', '<')

@@ -6,7 +6,7 @@ it('the steps of a change to OVSDB are for a shell on the leader, not for every 
   const { out } = await raftLab('advise --for ovsdb --stall 3000 --stalls-per-day 20');
   expect(out).toMatch(/for a shell on the leader\n {2}Step 1 of \d:\n/);
   expect(out).toMatch(/Step 2 of \d, once step 1 is in effect on every server:\n/);
-  expect(out).not.toContain('on all servers');
+  expect(out).toContain('One command on the leader updates all servers.');
 });
 
 it('predicts by a system’s own key and rules: etcd loses terms without any delay', async () => {

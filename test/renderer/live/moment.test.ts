@@ -100,7 +100,7 @@ describe('a paused view', () => {
     }
     expect(lab.viewPaused).toBe(true);
     expect(told[0]).toMatch(/majority|its vote/);
-    expect(told.filter((words) => / heartbeat | entries | log agrees/.test(words ?? ''))).toEqual([]);
+    expect(told.filter((words) => / heartbeat | entries | log matches/.test(words ?? ''))).toEqual([]);
   });
 
   it('knows that what is sent to a crashed node arrives nowhere', async () => {
