@@ -27,7 +27,7 @@ it('an election is found among repeated errors', { timeout: 120_000 }, async () 
     journal: journalOf({ elections: 2, linesBetween: 30_000 }),
   });
   expect(elections.slice(1).map(({ cause }) => cause)).toEqual(['leader-stall', 'leader-stall']);
-  expect(files[0]?.understood).toBe(files[0]?.lines);
+  expect(files[0]?.understood).toBe(files[0]!.lines);
 });
 
 it('logs past the limit are refused', { timeout: 120_000 }, async () => {

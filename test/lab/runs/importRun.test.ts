@@ -218,7 +218,7 @@ describe('nothing is left of an import', () => {
     setImmediate(() => {
       stop.abort();
     });
-    await expect(importing).rejects.toThrow();
+    await expect(importing).rejects.toThrow('aborted');
     expect(await readdir(runsFolder)).toEqual(['long.csv']);
   });
 });

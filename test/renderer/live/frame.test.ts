@@ -61,9 +61,9 @@ describe('what a window knows of its lab', () => {
     lab.advance(2000);
     const one = reduceFrame(NOTHING_YET, lab.frame());
     const two = reduceFrame(one, lab.frame());
-    expect(two.cluster?.links).toBe(one.cluster?.links);
-    expect(two.cluster?.settings).toBe(one.cluster?.settings);
-    expect(two.cluster?.nodes[0]).toBe(one.cluster?.nodes[0]);
+    expect(two.cluster?.links).toBe(one.cluster!.links);
+    expect(two.cluster?.settings).toBe(one.cluster!.settings);
+    expect(two.cluster?.nodes[0]).toBe(one.cluster!.nodes[0]);
   });
 });
 
@@ -105,6 +105,6 @@ describe('sharing what is equal', () => {
     expect(crashed.cluster?.nodes.filter((node) => node.process === 'crashed')).toHaveLength(1);
     lab.advance(150);
     const later = reduceFrame(crashed, lab.frame());
-    expect(later.cluster?.nodes).toEqual(later.latest?.nodes);
+    expect(later.cluster?.nodes).toEqual(later.latest!.nodes);
   });
 });
