@@ -174,11 +174,11 @@ describe('errors for people', () => {
     'there is no run %j',
     async (runId) => {
       await writeFile(join(runsFolder, 'experiment.json'), '{}');
-      for (const ask of [
-        loadRun(join(runsFolder, 'inner'), runId),
-        loadTrials(join(runsFolder, 'inner'), runId),
-      ]) {
-        await expect(ask).rejects.toMatchObject({ name: 'LabError', code: 'no-such-run' });
+      for (const load of [loadRun, loadTrials]) {
+        await expect(load(join(runsFolder, 'inner'), runId)).rejects.toMatchObject({
+          name: 'LabError',
+          code: 'no-such-run',
+        });
       }
     },
   );
