@@ -809,11 +809,12 @@ export function fakePrediction(request: PredictRequest, simulate: boolean): Pred
   if (l >= 1) split = 1;
   const random = seededRandom(seed, 7);
   const draw = (): number => {
-    const first = Math.min(...Array.from({ length: alive }, random));
+    let first = 1;
+    for (let node = 0; node < alive; node++) first = Math.min(first, random());
     const again = random() < split ? s.electionTimeoutMinMs + width * 0.4 : 0;
     return s.electionTimeoutMinMs + first * width + 3 * delay - random() * s.heartbeatMs + again;
   };
-  const downtimesMs = Array.from({ length: elections }, draw).sort((a, b) => a - b);
+  const downtimesMs = [...new Float64Array(elections).map(draw).sort()];
   return {
     theory: {
       splitProbability: split,

@@ -1,17 +1,18 @@
-import { mount, type VueWrapper } from '@vue/test-utils';
-import { createPinia } from 'pinia';
-import { nextTick } from 'vue';
+import { createPinia, type Pinia } from 'pinia';
+import { createApp, nextTick } from 'vue';
 import { afterEach, beforeEach, vi } from 'vitest';
 import App from '../../src/renderer/App.vue';
 import { useLabStore } from '../../src/renderer/state/cluster/labStore';
+import type { Screen } from '../../src/renderer/state/view/viewStore';
 import { FakeLab, type FakeOptions } from './fakeLab';
 
 /**
- * What happy-dom has no answer for, a size for every element and a canvas to draw on; and the address of a new window,
- * which the test before may have changed.
+ * Supplies what happy-dom lacks: a size for every element and a canvas to draw on. Also resets the address and the
+ * storage, which an earlier test may have changed.
  */
 export function stubBrowser(): void {
   history.replaceState(null, '', '/');
+  localStorage.clear();
   vi.stubGlobal(
     'ResizeObserver',
     class {
@@ -28,6 +29,8 @@ export function stubBrowser(): void {
       }
     },
   );
+  // No style sheet is loaded here, but happy-dom searches the document for one at every call.
+  vi.stubGlobal('getComputedStyle', (element: HTMLElement) => element.style);
   vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockImplementation(function (this: HTMLCanvasElement) {
     return context(this) as never;
   });
@@ -46,9 +49,14 @@ function context(canvas: HTMLCanvasElement): object {
   });
 }
 
+interface WindowOptions extends FakeOptions {
+  /** The first screen. The default, Live, takes the longest to mount. */
+  readonly screen?: Screen;
+}
+
 export interface OpenWindow {
   readonly lab: FakeLab;
-  readonly window: VueWrapper;
+  readonly window: { readonly unmount: () => void };
   /** Lets the lab's time pass and tells the window of it, frame by frame. */
   readonly pass: (ms: number) => Promise<void>;
   readonly press: (key: string, more?: KeyboardEventInit) => Promise<void>;
@@ -60,21 +68,38 @@ export interface OpenWindow {
 }
 
 const FRAME_MS = 33;
-/** Over a longer time the window is told less often: what happens in between is the same. */
+/** Over a longer time the window gets fewer frames, each with all the events since the last. */
 const LONG_MS = 1000;
 const SELDOM_MS = 99;
+const MOST_FRAMES = 4;
+
+/** Test Utils' `mount` would inspect every virtual node for stubs, which costs a tenth of these tests' time. */
+function mountApp(pinia: Pinia): OpenWindow['window'] {
+  const root = document.body.appendChild(document.createElement('div'));
+  const app = createApp(App).use(pinia);
+  app.mount(root);
+  return {
+    unmount() {
+      if (root.isConnected) app.unmount();
+      root.remove();
+    },
+  };
+}
 
 /** The whole window on a fake lab. */
-export async function openWindow(options: FakeOptions = {}): Promise<OpenWindow> {
+export async function openWindow({ screen, ...options }: WindowOptions = {}): Promise<OpenWindow> {
+  if (screen !== undefined) history.replaceState(null, '', `#/${screen}`);
   const lab = new FakeLab(options);
   const pinia = createPinia();
   useLabStore(pinia).connect(lab.connect);
-  const window = mount(App, { global: { plugins: [pinia] }, attachTo: document.body });
+  const window = mountApp(pinia);
   const pass = async (ms: number) => {
     const stepMs = ms >= LONG_MS ? SELDOM_MS : FRAME_MS;
-    for (let t = 0; t < ms; t += stepMs) {
+    const steps = Math.ceil(ms / stepMs);
+    const stepsPerFrame = Math.ceil(steps / MOST_FRAMES);
+    for (let left = steps - 1; left >= 0; left -= 1) {
       lab.advance(stepMs);
-      await lab.tell();
+      if (left % stepsPerFrame === 0) await lab.tell();
     }
     await settle();
   };
@@ -112,7 +137,7 @@ export async function openWindow(options: FakeOptions = {}): Promise<OpenWindow>
 
 /** One window a test, taken away after it. */
 export function oneWindow(): {
-  readonly start: (options?: FakeOptions) => Promise<OpenWindow>;
+  readonly start: (options?: WindowOptions) => Promise<OpenWindow>;
   /** The one that is open. */
   readonly opened: () => OpenWindow;
   /** What the lab was last asked under this name. */

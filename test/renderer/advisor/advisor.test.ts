@@ -22,7 +22,7 @@ let open: OpenWindow;
 beforeEach(async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   stubBrowser();
-  open = await openWindow({ settings: { latency: { kind: 'fixed', ms: 15 } } });
+  open = await openWindow({ screen: 'runs', settings: { latency: { kind: 'fixed', ms: 15 } } });
   await open.pass(500);
   useAdvisorStore().system = 'own';
 });

@@ -10,9 +10,8 @@ let open: OpenWindow;
 beforeEach(async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   stubBrowser();
-  open = await openWindow();
+  open = await openWindow({ screen: 'advisor' });
   await open.pass(500);
-  await click(open.button('Advisor'));
 });
 afterEach(() => {
   open.window.unmount();

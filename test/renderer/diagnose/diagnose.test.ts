@@ -32,7 +32,7 @@ function drop(files: Readonly<Record<string, string>>): void {
 }
 
 async function diagnosed(diagnosis: Diagnosis): Promise<OpenWindow> {
-  const open = await start();
+  const open = await start({ screen: 'diagnose' });
   open.lab.diagnosis.answer = () => diagnosis;
   drop({ 'all.log': 'text' });
   await shows('What to do');

@@ -4,9 +4,8 @@ import { click, oneWindow, settle, type, type OpenWindow } from '../support';
 
 const { start, lastCall } = oneWindow();
 const experiments = async (): Promise<OpenWindow> => {
-  const open = await start();
+  const open = await start({ screen: 'experiments' });
   await open.pass(1500);
-  await click(open.button('Experiments'));
   return open;
 };
 const cells = (): HTMLElement[] => [...document.querySelectorAll<HTMLElement>('[data-cell]')];

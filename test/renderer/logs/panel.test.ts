@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { nodeLetter } from '../../../src/shared/basics/ids';
 import { useLabStore } from '../../../src/renderer/state/cluster/labStore';
 import { useMomentStore } from '../../../src/renderer/state/cluster/momentStore';
@@ -8,11 +8,6 @@ import { useLogsStore } from '../../../src/renderer/state/logs/logsStore';
 import { click, oneWindow, settle, type OpenWindow } from '../support';
 
 const { start, lastCall } = oneWindow();
-
-/** It remembers whether logs were shown. */
-afterEach(() => {
-  localStorage.clear();
-});
 
 /** A cluster that has a leader, with its logs open. */
 async function openLogs(clientLoadPerSecond = 0): Promise<OpenWindow> {

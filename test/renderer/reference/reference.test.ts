@@ -7,11 +7,7 @@ import { click, oneWindow, settle, type OpenWindow } from '../support';
 
 const { start, opened } = oneWindow();
 
-async function openReference(): Promise<OpenWindow> {
-  const open = await start();
-  await click(open.button('Reference'));
-  return open;
-}
+const openReference = (): Promise<OpenWindow> => start({ screen: 'reference' });
 
 const askedFor = (name: string) =>
   opened()

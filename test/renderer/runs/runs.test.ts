@@ -5,9 +5,9 @@ import { click, oneWindow, settle, type OpenWindow } from '../support';
 
 const { start, opened, lastCall } = oneWindow();
 
-/** The Runs screen with two measured runs. */
+/** The Runs screen, entered from another screen after two runs were measured. */
 async function twoRuns(): Promise<OpenWindow> {
-  const open = await start({ settings: { latency: { kind: 'fixed', ms: 15 } } });
+  const open = await start({ screen: 'diagnose', settings: { latency: { kind: 'fixed', ms: 15 } } });
   open.lab.advance(1500);
   for (const seed of [1, 2]) {
     await open.lab.measure({ trials: 3, crash: 'kill', seed });

@@ -5,9 +5,8 @@ const { start, lastCall } = oneWindow();
 let open: OpenWindow;
 
 beforeEach(async () => {
-  open = await start();
+  open = await start({ screen: 'learn' });
   await open.pass(1000);
-  await press('o');
 });
 
 afterEach(() => {

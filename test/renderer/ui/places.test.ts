@@ -5,7 +5,7 @@ import { click, oneWindow, type } from '../support';
 const { start } = oneWindow();
 
 it('nodes are put into several sites, and the ring says where each is', async () => {
-  const { window, pass, button, field, lab } = await start();
+  const { pass, button, field, lab } = await start();
   await pass(1000);
   await click(button('Sites'));
   await click(button('Two regions'));
@@ -22,12 +22,12 @@ it('nodes are put into several sites, and the ring says where each is', async ()
     sites: ['us-east', 'us-east', 'mars', 'us-east', 'us-east'],
     roundTrips: { 'us-east': { mars: { kind: 'fixed', ms: 90 } } },
   });
-  expect(window.get('[data-node="3"]').text()).toContain('mars');
+  expect(document.querySelector('[data-node="3"]')!.textContent).toContain('mars');
   await click(button('Sites'));
   await click(button('One site'));
   await pass(500);
   expect(lab.cluster!.settings.places).toBeNull();
-  expect(window.get('[data-node="3"]').text()).not.toContain('mars');
+  expect(document.querySelector('[data-node="3"]')!.textContent).not.toContain('mars');
 });
 
 it('round trips that have no field are as they were when the places are applied', async () => {
