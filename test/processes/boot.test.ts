@@ -56,6 +56,7 @@ describe("a node's program is loaded", () => {
       const { port } = await node.start(configOf({ durability: 'memory' }));
       node.send({ type: 'peers', ports: [[1, port]] });
       await node.until(() => node.status?.role === 'leader');
+      expect(node.status).toMatchObject({ votedFor: 1, leader: 1 });
     } finally {
       await node.kill();
     }

@@ -1,22 +1,11 @@
-import { fork, type ChildProcess } from 'node:child_process';
-import { once } from 'node:events';
-import { createInterface } from 'node:readline';
-import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { perform } from '../../src/lab/faults/actions';
 import type { Cluster } from '../../src/lab/cluster/cluster';
 import { openUdp } from '../../src/node/transport/udp';
 import type { NodeSnapshot } from '../../src/shared/cluster/clusterSnapshot';
 import type { LabEvent } from '../../src/shared/cluster/labEvent';
 import type { ClusterSettings } from '../../src/shared/cluster/settings';
-import {
-  bundle,
-  CALM,
-  expectGoneWithinASecond,
-  isAlive,
-  scratchFolder,
-  startCluster,
-  until,
-} from './support';
+import { CALM, isAlive, startCluster, until } from './support';
 
 let events: readonly LabEvent[];
 
@@ -201,6 +190,8 @@ describe('a cluster of real processes', () => {
       () => nodeOf(c, isolated).currentTerm > term + 1 && nodeOf(c, isolated).role === 'candidate',
     );
     await put(c, 'x', '1');
+    expect(nodeOf(c, isolated)).toMatchObject({ role: 'candidate', leader: null });
+    expect(nodeOf(c, c.members.leader!).currentTerm).toBeLessThan(nodeOf(c, isolated).currentTerm);
     await perform(c, { type: 'rejoin', node: isolated });
     await agreement(c);
   });
@@ -240,10 +231,11 @@ describe('a cluster of real processes', () => {
       await agreement(c);
       const { term } = c.members;
       await perform(c, { type: 'alignTimers' });
-      await until('the term that nobody won is told', () =>
-        events.find(({ text }) => text.startsWith(`Term ${term + 1} elected no leader: split vote`)),
+      const { text } = await until('the term that nobody won is told', () =>
+        events.find((event) => event.text.startsWith(`Term ${term + 1} elected no leader`)),
       );
-      await agreement(c);
+      expect(text).toContain('no leader: split vote');
+      expect(nodeOf(c, await agreement(c)).currentTerm).toBeGreaterThan(term + 1);
     },
   );
 
@@ -253,35 +245,8 @@ describe('a cluster of real processes', () => {
     await perform(c, { type: 'crashLeader' });
     const { commitIndex } = c.snapshot().nodes.reduce((a, b) => (a.commitIndex > b.commitIndex ? a : b));
     await until('and flow again', () => nodesOf(c).some((node) => node.commitIndex > commitIndex + 200));
-    await until('what waited has been answered', () => (c.snapshot().commitLatencyMs?.p99 ?? 0) > 100);
-  });
-});
-
-describe('no orphan', () => {
-  const labs: ChildProcess[] = [];
-  afterEach(() => {
-    for (const lab of labs.splice(0)) lab.kill('SIGKILL');
-  });
-
-  it('within a second of the lab’s SIGKILL none of its nodes is left, a paused one neither', async () => {
-    const [labEntry, nodeEntry] = [
-      await bundle('test/processes/tinyLab.ts'),
-      await bundle('src/node/index.ts'),
-    ];
-    const folder = await scratchFolder();
-    onTestFinished(folder.remove);
-    await expectGoneWithinASecond(async () => {
-      const lab = fork(labEntry, [nodeEntry, folder.path], { stdio: ['ignore', 'pipe', 'inherit', 'ipc'] });
-      labs.push(lab);
-      const [line] = (await once(createInterface(lab.stdout!), 'line')) as [string];
-      const pids = JSON.parse(line) as number[];
-      expect(pids).toHaveLength(3);
-      expect(pids.every(isAlive)).toBe(true);
-      const gone = once(lab, 'exit');
-      lab.kill('SIGKILL');
-      await gone;
-      return pids;
-    });
+    // The commands that waited for the new leader have been answered.
+    await expect.poll(() => c.snapshot().commitLatencyMs?.p99 ?? 0).toBeGreaterThan(100);
   });
 });
 

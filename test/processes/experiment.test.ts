@@ -1,25 +1,20 @@
 import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
-import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Cluster } from '../../src/lab/cluster/cluster';
 import { runOnNewClusters } from '../../src/lab/processes/runOnNewClusters';
 import { runOnLiveCluster } from '../../src/lab/processes/runOnLiveCluster';
 import { loadTrials } from '../../src/lab/runs/library';
 import { RunRecorder } from '../../src/lab/runs/recorder';
-import type { Spawner } from '../../src/lab/spawn/spawner';
 import { experimentSchema } from '../../src/shared/experiment/experiment';
 import { trialRecordSchema } from '../../src/shared/results/trialColumns';
 import type { TrialRecord } from '../../src/shared/results/trialRecord';
 import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
-import { nodeSpawner, scratchFolder, startCluster } from './support';
+import { spawner, scratchFolder, startCluster } from './support';
 
-let spawner: Spawner;
 let folder: { path: string; remove: () => Promise<void> };
 
-beforeAll(async () => {
-  spawner = await nodeSpawner();
-});
 beforeEach(async () => {
   folder = await scratchFolder();
 });
@@ -139,6 +134,7 @@ describe('measuring with real processes', () => {
     });
     // One latency is 0.6 of the range: by theory 82% of first terms are split, and none of eight once in a million runs.
     expect(summary.failedTerms.split).toBeGreaterThan(0);
+    expect(told).toHaveLength(8);
     told.forEach(expectSound);
     const terms: Record<string, string>[] = parse(
       await readFile(join(summary.runFolder!, 'terms.csv'), 'utf8'),

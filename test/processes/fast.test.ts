@@ -7,7 +7,7 @@ import { loadTrials } from '../../src/lab/runs/library';
 import type { Spawner } from '../../src/lab/spawn/spawner';
 import { parseExperiment } from '../../src/shared/sweep/experimentFile';
 import type { TrialRecord } from '../../src/shared/results/trialRecord';
-import { CAN_SIGNAL, isAlive, nodeSpawner, scratchFolder, until } from './support';
+import { CAN_SIGNAL, isAlive, spawner, scratchFolder, until } from './support';
 import { finishIn, startIn } from './terminal';
 
 type Row = Record<string, string>;
@@ -30,14 +30,13 @@ async function runFast(
   onTrials: (trials: TrialRecord[], pids: number[]) => void = () => undefined,
   timeLimitMs?: number,
 ) {
-  const real = await nodeSpawner();
   const pids: number[] = [];
-  const spawner: Spawner = {
+  const hostsOnly: Spawner = {
     fork: () => {
       throw new Error('a fast run forks no process for a single node');
     },
     forkHost: (name, hosting) => {
-      const host = real.forkHost!(name, hosting);
+      const host = spawner.forkHost!(name, hosting);
       pids.push(host.pid);
       return host;
     },
@@ -46,7 +45,7 @@ async function runFast(
   const events: string[] = [];
   const summary = await runOnNewClusters({
     experiment: parseExperiment(`fast: true\n${text}`, 'test.yaml'),
-    spawner,
+    spawner: hostsOnly,
     runsFolder: folder.path,
     version: '0.0.0',
     timeLimitMs,
@@ -87,7 +86,9 @@ it('measure --fast stops at its precision, says how it crashed, and its CSV has 
   expect(Math.min(...addedMs)).toBeGreaterThan(0);
   expect(result.addedDelay.meanMs).toBeCloseTo(addedMs.reduce((a, b) => a + b) / rows.length, 2);
   // A request and a vote take 15 ms each, after the write that the added delay reports.
-  for (const row of rows.filter((each) => each['terms_used'] === '1' && each['clean'] === 'true'))
+  const direct = rows.filter((row) => row['terms_used'] === '1' && row['clean'] === 'true');
+  expect(direct).not.toEqual([]);
+  for (const row of direct)
     expect(Number(row['elected_ms']) - Number(row['detected_ms'])).toBeGreaterThan(30);
   expect(await readdir(result.runFolder)).not.toContain('nodes');
 });
@@ -123,6 +124,7 @@ conditions:
 
 it('a crash at the very moment of the synchronised heartbeat follows the heartbeat', async () => {
   const { trials } = await runFast('trials: 30\ncluster: { latency: 15 }\nconditions: { crashOffset: 0 }');
+  expect(trials).toHaveLength(30);
   // The heartbeat, the shortest timeout, a request, a vote and the new leader's heartbeat.
   for (const { downtimeMs } of trials) expect(downtimeMs).toBeGreaterThan(150 + 4 * 15);
 });

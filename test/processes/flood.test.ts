@@ -9,7 +9,7 @@ import { openUdp, type UdpSocket } from '../../src/node/transport/udp';
 import { HEADER_BYTES, MAX_DATAGRAM_BYTES, TAG_BYTES } from '../../src/node/transport/wireFormat';
 import { dropReasonSchema } from '../../src/shared/cluster/control/toLab';
 import { CLUSTER_ID, configOf, KEY, NodeProcess } from './nodeProcess';
-import { bundle, scratchFolder } from './support';
+import { NODE_ENTRY, scratchFolder } from './support';
 
 const DATAGRAMS = 1_000_000;
 /** Few enough to fit in the smallest receive buffer that a system gives. */
@@ -46,10 +46,19 @@ const sound: readonly [Message, ...Message[]] = [
 const random = seededRandom(20_26);
 const upTo = (limit: number): number => Math.floor(random() * limit);
 const anyOf = <T>(choices: readonly [T, ...T[]]): T => choices[upTo(choices.length)] ?? choices[0];
-const soundDatagram = (): Buffer => leader.encode({ message: anyOf(sound), stampUs: 0 });
+
+/** Draws one of the sound messages. Each is encoded and signed once, and every draw is a copy. */
+function drawing(encode: (message: Message) => Buffer): () => Buffer {
+  const datagrams = sound.map(encode) as [Buffer, ...Buffer[]];
+  return () => Buffer.from(anyOf(datagrams));
+}
+
+const soundDatagram = drawing((message) => leader.encode({ message, stampUs: 0 }));
 
 function noise(length: number): Buffer {
-  return Buffer.from(Array.from({ length }, () => upTo(256)));
+  const bytes = Buffer.allocUnsafe(length);
+  for (let i = 0; i < length; i += 1) bytes[i] = upTo(256);
+  return bytes;
 }
 
 function signed(body: Buffer): Buffer {
@@ -71,9 +80,10 @@ const hostile: readonly [() => Buffer, ...(() => Buffer)[]] = [
     return datagram.subarray(0, upTo(datagram.length));
   },
   () => Buffer.concat([soundDatagram(), noise(1 + upTo(20))]),
-  () =>
-    new WireCodec({ clusterId: CLUSTER_ID + 1, key: KEY }, 2).encode({ message: anyOf(sound), stampUs: 0 }),
-  () => leader.encode({ message: { ...anyOf(sound), to: 3 }, stampUs: 0 }),
+  drawing((message) =>
+    new WireCodec({ clusterId: CLUSTER_ID + 1, key: KEY }, 2).encode({ message, stampUs: 0 }),
+  ),
+  drawing((message) => leader.encode({ message: { ...message, to: 3 }, stampUs: 0 })),
   () => signed(Buffer.concat([soundDatagram().subarray(0, -TAG_BYTES), noise(1 + upTo(20))])),
   () => {
     const withEntries = leader
@@ -89,7 +99,7 @@ it(
   async () => {
     const folder = await scratchFolder();
     const walPath = join(folder.path, 'node.wal');
-    const node = new NodeProcess(await bundle('src/node/index.ts'));
+    const node = new NodeProcess(NODE_ENTRY);
     const sockets: UdpSocket[] = [];
     try {
       const slow = { ...configOf({}).timing, electionTimeoutMinMs: 60_000, electionTimeoutMaxMs: 60_000 };

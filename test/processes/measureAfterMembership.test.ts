@@ -17,7 +17,7 @@ import type { Experiment } from '../../src/shared/experiment/experiment';
 import { EXPERIMENT_KINDS, KIND_TRAITS } from '../../src/shared/experiment/experimentKinds';
 import { ownAmong, ownConditionsOf } from '../../src/shared/experiment/ownConditions';
 import { participants } from '../../src/shared/experiment/participants';
-import { nodeSpawner, scratchFolder, until } from './support';
+import { spawner, scratchFolder, until } from './support';
 import { ManualElections } from '../../src/main/cluster/manualElections';
 
 const stateOf = (cluster: Cluster) => [cluster.snapshot().settings, ownConditionsOf(cluster.snapshot())];
@@ -28,7 +28,7 @@ async function startLab(settings: Partial<ClusterSettings> = {}) {
   onTestFinished(remove);
   const backend = labBackend({
     host: 'browser',
-    spawner: await nodeSpawner(),
+    spawner,
     runsFolder,
     scenariosFolder: runsFolder,
   });

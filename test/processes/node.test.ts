@@ -1,21 +1,17 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { decodeResult } from '../../src/node/kv/result';
 import { encodeCommand } from '../../src/node/kv/command';
 import type { NodeConfig } from '../../src/shared/cluster/control/toNode';
 import { monotonicMs } from '../../src/shared/basics/time';
 import { configOf, NodeProcess } from './nodeProcess';
-import { CAN_SIGNAL, bundle, scratchFolder } from './support';
+import { CAN_SIGNAL, NODE_ENTRY, scratchFolder } from './support';
 
-let program: string;
 let folder: { path: string; remove: () => Promise<void> };
 let walPath: string;
 const nodes: NodeProcess[] = [];
 
-beforeAll(async () => {
-  program = await bundle('src/node/index.ts');
-});
 beforeEach(async () => {
   folder = await scratchFolder();
   walPath = join(folder.path, 'node.wal');
@@ -26,7 +22,7 @@ afterEach(async () => {
 });
 
 function forkNode(): NodeProcess {
-  const node = new NodeProcess(program);
+  const node = new NodeProcess(NODE_ENTRY);
   nodes.push(node);
   return node;
 }
@@ -51,6 +47,7 @@ async function read(node: NodeProcess, sequence = 1): Promise<unknown> {
 
 describe('one real node', () => {
   it('carries the small form of zod alone, as it is started for every crash', async () => {
+    const program = join(NODE_ENTRY, '../raftNode.cjs');
     const modules = (await readFile(program, 'utf8')).match(/node_modules\/zod\/v4\/\w+/g);
     expect(modules).toContain('node_modules/zod/v4/mini');
     expect(modules).not.toContain('node_modules/zod/v4/classic');
@@ -116,11 +113,14 @@ describe('one real node', () => {
   it('takes new timing while it runs, at the time given', async () => {
     const node = forkNode();
     const slow = { ...configOf({}).timing, electionTimeoutMinMs: 50_000, electionTimeoutMaxMs: 60_000 };
+    const startMs = performance.now();
     const { port } = await node.start(configOf({ walPath, timing: slow }));
     node.send({ type: 'peers', ports: [[1, port]] });
     await node.until(() => node.status !== null);
     node.send({ type: 'retune', applyAtMs: 0, timing: configOf({}).timing });
     await node.until(() => node.status?.role === 'leader');
+    // The first timing would have taken at least 50 s.
+    expect(performance.now() - startMs).toBeLessThan(slow.electionTimeoutMinMs);
   });
 });
 

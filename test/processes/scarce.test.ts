@@ -3,14 +3,15 @@ import { mkdtemp, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bundle, scratchFolder } from './support';
+import { bundle } from './bundle';
+import { scratchFolder } from './support';
 
 let folder: Awaited<ReturnType<typeof scratchFolder>>;
 let program: string;
 
 beforeAll(async () => {
   folder = await scratchFolder();
-  program = await bundle('test/processes/scarceLab.ts');
+  program = await bundle('test/processes/scarceLab.ts', folder.path);
 });
 
 afterAll(async () => {

@@ -1,19 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeAll, describe, expect, it } from 'vitest';
-import type { Spawner } from '../../src/lab/spawn/spawner';
+import { afterEach, describe, expect, it } from 'vitest';
 import { startScenarioCluster } from '../../src/main/cluster/scenarioCluster';
 import { parseScenario } from '../../src/shared/scenario/scenarioFile';
-import { nodeSpawner } from './support';
+import { spawner } from './support';
 
 const FOLDER = join(import.meta.dirname, '../../scenarios');
 
-let spawner: Spawner;
 let started: Awaited<ReturnType<typeof startScenarioCluster>>;
-
-beforeAll(async () => {
-  spawner = await nodeSpawner();
-});
 
 afterEach(async () => {
   await started.end();

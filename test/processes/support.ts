@@ -3,46 +3,20 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build } from 'vite';
-import { expect, onTestFinished } from 'vitest';
+import { onTestFinished } from 'vitest';
 import { findSystems } from '../../scripts/lib/systems.mjs';
 import { Cluster, type ClusterOptions } from '../../src/lab/cluster/cluster';
 import { childSpawner } from '../../src/lab/spawn/childSpawner';
-import type { Spawner } from '../../src/lab/spawn/spawner';
 import type { SystemAdapter } from '../../src/lab/systems/adapter';
 import type { LabEvent } from '../../src/shared/cluster/labEvent';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
 
-const ROOT = fileURLToPath(new URL('../../', import.meta.url));
+/** A node's program and the simulation thread's, from the build that `npm test` makes first. */
+export const NODE_ENTRY = fileURLToPath(new URL('../../out/main/node.cjs', import.meta.url));
+export const WORKER_ENTRY = fileURLToPath(new URL('../../out/main/worker.js', import.meta.url));
 
-/**
- * Bundles a program for Node as electron-vite does, from the sources as they are now.
- * @param entry its source, from the project's root
- * @returns the program's path
- */
-export async function bundle(entry: string): Promise<string> {
-  const outDir = join(ROOT, 'out/test', entry.replaceAll('/', '-').replace(/\.ts$/, ''));
-  await build({
-    root: ROOT,
-    configFile: false,
-    logLevel: 'error',
-    ssr: { noExternal: true },
-    build: {
-      ssr: entry,
-      outDir,
-      target: 'node20',
-      rolldownOptions: { output: { entryFileNames: 'main.js' } },
-    },
-  });
-  return join(outDir, 'main.js');
-}
-
-let spawner: Promise<Spawner> | null = null;
-
-/** Forks real nodes. Their program is bundled once for all tests of a file. */
-export function nodeSpawner(): Promise<Spawner> {
-  return (spawner ??= bundle('src/node/index.ts').then((program) => childSpawner(program)));
-}
+/** Forks real nodes. */
+export const spawner = childSpawner(NODE_ENTRY);
 
 /**
  * Is this system's program here? npm test names those that are not.
@@ -100,7 +74,7 @@ export async function startCluster(
   onTestFinished(folder.remove);
   const cluster = await Cluster.start({
     settings: { ...DEFAULT_SETTINGS, ...CALM, ...settings },
-    spawner: await nodeSpawner(),
+    spawner,
     dataFolder: folder.path,
     seed: 7,
     ...options,
@@ -109,25 +83,6 @@ export async function startCluster(
   const events: LabEvent[] = [];
   cluster.events.onEvent((event) => events.push(event));
   return { cluster, events, dataFolder: folder.path };
-}
-
-/** How often what must be over within a second may take longer, because the machine was not there. */
-const ATTEMPTS = 5;
-
-/**
- * Holds that processes end within a second of what `orphan` does. A machine that stands still delays everything, so the
- * quickest of a few attempts counts; in each of them all have to end.
- * @param orphan returns, as soon as it has happened, who is to end
- */
-export async function expectGoneWithinASecond(orphan: () => Promise<readonly number[]>): Promise<void> {
-  const tookMs: number[] = [];
-  while (tookMs.length < ATTEMPTS && !tookMs.some((ms) => ms <= 1000)) {
-    const pids = await orphan();
-    const fromMs = performance.now();
-    await until('all nodes are gone', () => !pids.some(isAlive));
-    tookMs.push(performance.now() - fromMs);
-  }
-  expect(Math.min(...tookMs)).toBeLessThanOrEqual(1000);
 }
 
 /** Is there a process with this id that runs? One that has ended but that nobody has reaped does not. */

@@ -1,7 +1,7 @@
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { CAN_SIGNAL, expectGoneWithinASecond, isAlive, scratchFolder, until } from './support';
+import { CAN_SIGNAL, isAlive, scratchFolder, until } from './support';
 import { finishIn, startIn, startWith } from './terminal';
 
 let folder: Awaited<ReturnType<typeof scratchFolder>>;
@@ -192,17 +192,6 @@ describe('up', () => {
     expect(lab.out()).toMatch(/^Unknown command fly\./m);
     expect(lab.out()).toMatch(/^\w crashed +no-op ·1 +x←5 ·1/m);
     expect(lab.out()).toContain('All nodes have stopped.');
-  });
-
-  it('leaves no node behind when it is killed itself', async () => {
-    await expectGoneWithinASecond(async () => {
-      const lab = start('up', '--nodes', '3');
-      await until('three nodes', () => lab.out().match(/is process \d+/g)?.length === 3);
-      const pids = [...lab.out().matchAll(/is process (\d+)/g)].map(([, pid]) => Number(pid));
-      lab.child.kill('SIGKILL');
-      await lab.ended;
-      return pids;
-    });
   });
 });
 

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { realOrdeal } from '../torture/realOrdeal';
-import { nodeSpawner, scratchFolder } from './support';
+import { spawner, scratchFolder } from './support';
 
 it('real nodes lose nothing that they acknowledged, whatever happens to processes and links', async () => {
   const folder = await scratchFolder();
   try {
     const { problems, report } = await realOrdeal({
-      spawner: await nodeSpawner(),
+      spawner,
       dataFolder: folder.path,
       seed: 1,
       faults: 12,

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { perform } from '../../src/lab/faults/actions';
 import { setTimerResolution, timerResolution } from '../../src/node/timerResolution';
 import { toLabSchema } from '../../src/shared/cluster/control/toLab';
-import { scratchFolder, startCluster, until } from './support';
+import { NODE_ENTRY, scratchFolder, startCluster, until } from './support';
 import { finishIn } from './terminal';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -30,7 +30,7 @@ afterEach(async () => {
 describe('with the behavior of Windows', () => {
   it('a node finds out that its timers are coarse, whatever the platform is called', async () => {
     vi.stubEnv('IMITATE', 'timeouts,naps');
-    const node = fork(join(ROOT, 'out/main/node.cjs'), { execArgv: [], serialization: 'advanced' });
+    const node = fork(NODE_ENTRY, { execArgv: [], serialization: 'advanced' });
     const message = toLabSchema.parse((await once(node, 'message'))[0]);
     node.kill();
     expect(message).toMatchObject({ type: 'ready', timers: { canNap: false } });

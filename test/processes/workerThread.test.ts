@@ -9,7 +9,7 @@ import type { FinishedTrial } from '../../src/lab/trial/finishedTrial';
 import { WorkerThread } from '../../src/lab/threads/workerThread';
 import { experimentSchema } from '../../src/shared/experiment/experiment';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
-import { bundle } from './support';
+import { WORKER_ENTRY } from './support';
 
 /** A budget that no simulation here uses up. */
 const UNHURRIED_MS = 60_000;
@@ -21,7 +21,7 @@ afterEach(async () => {
 
 describe('predictions in a thread', () => {
   it('are the same as without', async () => {
-    thread = new WorkerThread<PredictCalls>(await bundle('src/lab/worker.ts'));
+    thread = new WorkerThread<PredictCalls>(WORKER_ENTRY);
     const there = await thread.ask((calls) => calls.predict(request, null, UNHURRIED_MS));
     const here = computePrediction(request, null, UNHURRIED_MS);
     expect(there.simulated?.downtimesMs).toHaveLength(200);
@@ -30,7 +30,7 @@ describe('predictions in a thread', () => {
   });
 
   it('leave the event loop free', async () => {
-    thread = new WorkerThread<PredictCalls>(await bundle('src/lab/worker.ts'));
+    thread = new WorkerThread<PredictCalls>(WORKER_ENTRY);
     // The first question also starts the thread.
     await thread.ask((calls) => calls.predict(request, null));
     let answered = false;
@@ -46,7 +46,7 @@ describe('predictions in a thread', () => {
   });
 
   it('fail when the thread ends, and go on in another', async () => {
-    thread = new WorkerThread<PredictCalls>(await bundle('src/lab/worker.ts'));
+    thread = new WorkerThread<PredictCalls>(WORKER_ENTRY);
     const interrupted = thread.ask((calls) =>
       calls.predict({ ...request, elections: 1_000_000 }, null, UNHURRIED_MS),
     );
@@ -87,21 +87,21 @@ describe('simulation on several threads', () => {
   }
 
   it('gives the same trials in the same order on any number of them, byte for byte', async () => {
-    simulators = new SimulatorPool(await bundle('src/lab/worker.ts'));
+    simulators = new SimulatorPool(WORKER_ENTRY);
     const expected = alone(simulation());
     expect(await onThreads(1, simulation())).toBe(expected);
     expect(await onThreads(3, simulation())).toBe(expected);
   });
 
   it('does not mix two simulations at a time', async () => {
-    simulators = new SimulatorPool(await bundle('src/lab/worker.ts'));
+    simulators = new SimulatorPool(WORKER_ENTRY);
     const both = [simulation(), simulation({ loss: 0.05 }, 6)];
     const results = await Promise.all(both.map((one) => onThreads(2, one)));
     expect(results).toEqual(both.map(alone));
   });
 
   it('goes on with new threads after an abort has ended those at work', async () => {
-    simulators = new SimulatorPool(await bundle('src/lab/worker.ts'));
+    simulators = new SimulatorPool(WORKER_ENTRY);
     const stop = new AbortController();
     const { experiment } = simulation();
     // Of these trials, no part would be done before the test is given up.
@@ -119,7 +119,7 @@ describe('simulation on several threads', () => {
   });
 
   it('says in the same words as without threads why it cannot be done', async () => {
-    const simulator = simulatorThread(await bundle('src/lab/worker.ts'));
+    const simulator = simulatorThread(WORKER_ENTRY);
     const { refused } = await simulator.simulatePacked(simulation({ heartbeatMs: 5000 }), 0, 1);
     expect(refused).toEqual({
       code: 'bad-argument',

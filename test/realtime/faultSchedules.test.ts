@@ -10,7 +10,7 @@ import type { FaultAction, FaultSchedule } from '../../src/shared/experiment/fau
 import type { TrialRecord } from '../../src/shared/results/trialRecord';
 import { trialsOf } from '../lab/simulation/experiments';
 import { drawFault, seeds } from '../processes/randomFaults';
-import { nodeSpawner, scratchFolder } from '../processes/support';
+import { spawner, scratchFolder } from '../processes/support';
 
 /** Runs one fault schedule as trials on both engines, and compares outcomes, not times. */
 
@@ -19,6 +19,7 @@ const CHANGE_MS = 1000;
 /** After the last fault, ms: longer than all outages before it together. */
 const TAIL_MS = 4000;
 const SLOW_DISK_MS = 500;
+const NEVER = { minMs: MAX_TIMEOUT_MS, maxMs: MAX_TIMEOUT_MS };
 
 interface Given {
   readonly nodes: number;
@@ -27,7 +28,7 @@ interface Given {
   readonly trials?: number;
 }
 
-/** What a trial came to. Only A times out, so nothing here depends on who is quicker. */
+/** The outcome of a trial, without anything that depends on which node is quicker. */
 function outcomeOf(trial: TrialRecord) {
   const { skippedFaults, clientDowntimeMs, downtimeMs, newLeader, alive, commitP50Ms } = trial;
   return {
@@ -41,7 +42,6 @@ function outcomeOf(trial: TrialRecord) {
 }
 
 async function onBothEngines({ nodes, timeline, conditions, trials = 1 }: Given) {
-  const never = { minMs: MAX_TIMEOUT_MS, maxMs: MAX_TIMEOUT_MS };
   const given = {
     kind: 'workload',
     observeMs: Math.max(...timeline.map(({ atMs }) => atMs)) + TAIL_MS,
@@ -52,7 +52,7 @@ async function onBothEngines({ nodes, timeline, conditions, trials = 1 }: Given)
       leader: 1,
       nodeTimeouts: serverIds(nodes)
         .slice(1)
-        .map((node) => ({ node, range: never })),
+        .map((node) => ({ node, range: NEVER })),
       timeline,
       ...conditions,
     },
@@ -61,7 +61,7 @@ async function onBothEngines({ nodes, timeline, conditions, trials = 1 }: Given)
   try {
     const { runFolder } = await runOnNewClusters({
       experiment: experimentSchema.parse(given),
-      spawner: await nodeSpawner(),
+      spawner,
       runsFolder: folder.path,
       version: '0.0.0',
       signal: new AbortController().signal,
@@ -97,6 +97,15 @@ describe('on both engines', () => {
       'a removal without a leader is skipped, and stays so',
       {
         nodes: 3,
+        // A leader sends entries while it writes them, so A can restart with the shortest log and never be elected.
+        // Its slow disk makes that the usual case, and C then has to time out.
+        conditions: {
+          slowDisks: [{ node: 1, delay: { kind: 'fixed', ms: 60 } }],
+          nodeTimeouts: [
+            { node: 2, range: NEVER },
+            { node: 3, range: { minMs: 1000, maxMs: 1200 } },
+          ],
+        },
         timeline: [
           at(300, { type: 'crash', node: 1 }),
           at(350, { type: 'remove', node: 3 }),
@@ -190,5 +199,6 @@ it.each(seeds(3))('the random schedule of seed %i has the same outcome on both e
     endsServing,
     endsLed,
   });
+  expect(real).toHaveLength(1);
   expect(real.map(lasting), JSON.stringify(timeline)).toEqual(simulated.map(lasting));
 });

@@ -1,15 +1,12 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { runOnNewClusters } from '../../src/lab/processes/runOnNewClusters';
-import type { Spawner } from '../../src/lab/spawn/spawner';
 import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
 import { experimentSchema } from '../../src/shared/experiment/experiment';
 import type { TrialRecord } from '../../src/shared/results/trialRecord';
-import { CALM, nodeSpawner, scratchFolder } from '../processes/support';
+import { CALM, spawner, scratchFolder } from '../processes/support';
 
-let spawner: Spawner;
 let folder: { path: string; remove: () => Promise<void> };
 beforeAll(async () => {
-  spawner = await nodeSpawner();
   folder = await scratchFolder();
 });
 afterAll(() => folder.remove());

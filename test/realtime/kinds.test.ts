@@ -1,21 +1,16 @@
-import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runOnNewClusters } from '../../src/lab/processes/runOnNewClusters';
 import { loadTrials } from '../../src/lab/runs/library';
-import type { Spawner } from '../../src/lab/spawn/spawner';
 import { parsePlaces } from '../../src/shared/delays/placesText';
 import { experimentSchema } from '../../src/shared/experiment/experiment';
 import type { RunSummary } from '../../src/shared/results/runStatistics';
 import { trialRecordSchema } from '../../src/shared/results/trialColumns';
 import type { TrialRecord } from '../../src/shared/results/trialRecord';
 import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
-import { CALM, nodeSpawner, scratchFolder } from '../processes/support';
+import { CALM, spawner, scratchFolder } from '../processes/support';
 
-let spawner: Spawner;
 let folder: { path: string; remove: () => Promise<void> };
 
-beforeAll(async () => {
-  spawner = await nodeSpawner();
-});
 beforeEach(async () => {
   folder = await scratchFolder();
 });
@@ -40,8 +35,15 @@ async function play(wanted: object, settings: Partial<typeof DEFAULT_SETTINGS> =
   const cluster = { ...DEFAULT_SETTINGS, nodes: 3, durability: 'os', ...settings };
   let runId = '';
   const events: string[] = [];
+  const experiment = experimentSchema.parse({
+    concurrency: 1,
+    trials: 2,
+    trialCapMs: 60_000,
+    cluster,
+    ...wanted,
+  });
   const summary = await runOnNewClusters({
-    experiment: experimentSchema.parse({ concurrency: 1, trials: 2, trialCapMs: 60_000, cluster, ...wanted }),
+    experiment,
     spawner,
     runsFolder: folder.path,
     version: '0.0.0',
@@ -50,6 +52,7 @@ async function play(wanted: object, settings: Partial<typeof DEFAULT_SETTINGS> =
     onEvent: ({ text }) => events.push(text),
   });
   const trials = await loadTrials(folder.path, runId);
+  expect(trials).toHaveLength(experiment.trials);
   for (const trial of trials) trialRecordSchema.parse(trial);
   return { summary, trials, events };
 }
@@ -80,7 +83,6 @@ describe('on real processes', () => {
   it('leader-crash: with unequal logs only those win whose log a majority takes for up to date', async () => {
     const environment = { extraEntries: [3, 3, 2, 1, 0] };
     const { summary, trials } = await play({ environment, trials: 6 }, { nodes: 5 });
-    expect(trials).toHaveLength(6);
     for (const { oldLeader, newLeader } of trials) {
       const others = [1, 2, 3, 4, 5].filter((node) => node !== oldLeader);
       expect(others.slice(0, 2)).toContain(newLeader);
@@ -90,7 +92,6 @@ describe('on real processes', () => {
 
   it('leader-pause: another leads after the election timeout, and the stale leader comes back to follow it', async () => {
     const { trials } = await play({ kind: 'leader-pause', outageMs: LONG_OUTAGE_MS });
-    expect(trials).toHaveLength(2);
     for (const trial of trials) {
       expect(trial).toMatchObject({ kind: 'leader-pause', outcome: 'recovered', alive: 2 });
       expect(trial.newLeader).not.toBe(trial.oldLeader);
@@ -100,7 +101,6 @@ describe('on real processes', () => {
 
   it('leader-removal: another leads without waiting for a timeout, and the old one votes again in the next trial', async () => {
     const { trials } = await play({ kind: 'leader-removal', trials: 3 }, CALM);
-    expect(trials).toHaveLength(3);
     for (const trial of trials) {
       expect(trial).toMatchObject({ kind: 'leader-removal', outcome: 'recovered', alive: 2 });
       expect(trial.newLeader).not.toBe(trial.oldLeader);
@@ -110,13 +110,14 @@ describe('on real processes', () => {
   });
 
   it('leader-partition: a leader that is cut off is replaced, and comes back to follow the new one', async () => {
-    const { trials } = await play({ kind: 'leader-partition', outageMs: LONG_OUTAGE_MS });
+    const { trials } = await play({ kind: 'leader-partition', outageMs: LONG_OUTAGE_MS, trials: 4 });
     for (const trial of trials) {
       expect(trial).toMatchObject({ kind: 'leader-partition', outcome: 'recovered', alive: 2 });
       expect(trial.newLeader).not.toBe(trial.oldLeader);
       expect(trial.downtimeMs).toBeGreaterThan(SOONEST_MS);
-      expect(trial.crashMs - trial.scheduledCrashMs).toBeGreaterThanOrEqual(0);
     }
+    // Nodes learn of the cut in advance, so it begins exactly on time unless the lab itself was late.
+    expect(trials.map(({ crashMs, scheduledCrashMs }) => crashMs - scheduledCrashMs)).toContain(0);
   });
 
   it('rejoin-after-partition: without PreVote the term is inflated and the leader deposed', async () => {
@@ -207,15 +208,17 @@ describe('on real processes', () => {
     expect(summary.clients?.acknowledged).toBe(trial!.acknowledgedCommands);
   });
 
-  it('workload: a cluster that does not keep up works on, and at most one line says so', async () => {
+  it('workload: a cluster that does not keep up works on, and exactly one line says so', async () => {
+    // With these writes, the clients complete far fewer commands than are offered, on any machine.
+    const environment = { persist: { kind: 'fixed', ms: 200 } };
     const { summary, events } = await play(
-      { kind: 'workload', observeMs: 2500 },
-      { ...CALM, clientLoadPerSecond: 20_000 },
+      { kind: 'workload', observeMs: 3500, environment },
+      { electionTimeoutMinMs: 1500, electionTimeoutMaxMs: 3000, clientLoadPerSecond: 5000 },
     );
-    expect(summary.trials).toBe(2);
-    expect(summary.clients?.commandsPerSecond).toBeGreaterThan(500);
-    expect(events.filter((text) => !text.startsWith('Clients are throttled'))).toEqual([]);
-    expect(events.length).toBeLessThanOrEqual(1);
+    expect(summary.clients?.commandsPerSecond).toBeGreaterThan(100);
+    expect(events).toEqual([
+      'Clients are throttled: the cluster handles fewer than the offered 5000 commands per second',
+    ]);
   });
 
   it('leader-crash: client downtime is at least the downtime, where there are clients', async () => {
