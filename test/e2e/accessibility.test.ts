@@ -1,6 +1,6 @@
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findings, loadAxe } from './axe';
+import { afterAll, beforeAll, it } from 'vitest';
+import { expectAccessible, loadAxe } from './axe';
 import { launchChromium, newPage, serveLab, type ServedLab } from './support';
 
 /** What axe-core finds on each screen and panel, in both themes: nothing that keeps somebody from using it. */
@@ -67,7 +67,6 @@ const PANELS: Readonly<
     async open() {
       await press('o', 'Open file');
       await page.getByRole('button', { name: /^A split vote between/ }).click();
-      // The second time, it resumes at its first step.
       const ready = page.locator('[aria-label="Lesson"] .primary[aria-disabled="false"]');
       await ready.waitFor();
       await page.getByRole('button', { name: /^Step 1 of 4/ }).click();
@@ -97,39 +96,30 @@ async function closeDialog(): Promise<void> {
   await page.getByRole('dialog').waitFor({ state: 'detached' });
 }
 
-describe.each(['light', 'dark'] as const)('in the %s', (colorScheme) => {
-  it.each([
-    ['Live', 'Election timeout'],
-    ['Experiments', 'Saved sweeps'],
-    ['Advisor', 'Which system'],
-    ['Diagnose', 'Why did my cluster'],
-    ['Reference', 'More randomness'],
-    ['Runs', 'No runs yet'],
-  ])('%s can be used by everybody', async (screen, shows) => {
-    await page.emulateMedia({ colorScheme });
-    await page.getByRole('button', { name: screen, exact: true }).click();
-    await page.getByText(shows).first().waitFor();
-    expect(await findings(page)).toEqual([]);
-  });
+it.each([
+  ['Live', 'Election timeout'],
+  ['Experiments', 'Saved sweeps'],
+  ['Advisor', 'Which system'],
+  ['Diagnose', 'Why did my cluster'],
+  ['Reference', 'More randomness'],
+  ['Runs', 'No runs yet'],
+])('%s can be used by everybody', async (screen, shows) => {
+  await page.getByRole('button', { name: screen, exact: true }).click();
+  await page.getByText(shows).first().waitFor();
+  await expectAccessible(page);
+});
 
-  it('a verdict with its rollout can be used by everybody', async () => {
-    await page.emulateMedia({ colorScheme });
-    await page.getByRole('button', { name: 'Advisor', exact: true }).click();
-    await page.getByRole('button', { name: 'etcd', exact: true }).click();
-    await page.getByLabel('Elections observed').fill('12');
-    await page.keyboard.press('Enter');
-    await page.getByText('Raise the timeouts').waitFor();
-    const found = await findings(page);
-    await page.getByRole('button', { name: 'Reset' }).click();
-    expect(found).toEqual([]);
-  });
+it('a verdict with its rollout can be used by everybody', async () => {
+  await page.getByRole('button', { name: 'Advisor', exact: true }).click();
+  await page.getByRole('button', { name: 'etcd', exact: true }).click();
+  await page.getByLabel('Elections observed').fill('12');
+  await page.keyboard.press('Enter');
+  await page.getByText('Raise the timeouts').waitFor();
+  await expectAccessible(page);
+});
 
-  it.each(Object.entries(PANELS))('%s can be used by everybody', async (_, { open, leave }) => {
-    await page.emulateMedia({ colorScheme });
-    await page.getByRole('button', { name: 'Live', exact: true }).click();
-    await open();
-    const found = await findings(page);
-    await leave();
-    expect(found).toEqual([]);
-  });
+it.each(Object.entries(PANELS))('%s can be used by everybody', async (_, { open, leave }) => {
+  await page.getByRole('button', { name: 'Live', exact: true }).click();
+  await open();
+  await expectAccessible(page).finally(leave);
 });

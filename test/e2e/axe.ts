@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
+import { expect } from 'vitest';
 
 export async function loadAxe(page: Page): Promise<void> {
   await page.evaluate(await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8'));
@@ -12,12 +13,21 @@ interface Violation {
   readonly nodes: readonly { readonly html: string }[];
 }
 
+/** Checks the page as it is now in both themes, and leaves it in the light one. */
+export async function expectAccessible(page: Page): Promise<void> {
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme });
+    expect(await findings(page), `in the ${colorScheme} theme`).toEqual([]);
+  }
+}
+
 /** Serious and critical findings, each with its first element. */
-export async function findings(page: Page): Promise<readonly string[]> {
-  // A colour on its way to another may have too little contrast.
-  await page.evaluate(async () => {
-    const transitions = document.getAnimations().filter((animation) => animation instanceof CSSTransition);
-    await Promise.allSettled(transitions.map(({ finished }) => finished));
+async function findings(page: Page): Promise<readonly string[]> {
+  // A colour in transition may have too little contrast. Waiting is no option: hidden content does not advance.
+  // The end of one transition can start those of the elements that inherit its colour.
+  await page.evaluate(() => {
+    const running = () => document.getAnimations().filter((one) => one instanceof CSSTransition);
+    for (let all = running(); all.length > 0; all = running()) for (const one of all) one.finish();
   });
   // A node's name tells in words what its disc shows in figures: it has all of them, in another order.
   const violations = await page.evaluate<readonly Violation[]>(

@@ -7,9 +7,9 @@ import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { CHUNK_BYTES } from '../../src/shared/contract/diagnosing';
 import { fakeEtcd, metricsPage, STATUS, status } from '../lab/watch/fakeEtcd';
-import { findings, loadAxe } from './axe';
+import { expectAccessible, loadAxe } from './axe';
 import { LabWindow } from './labWindow';
-import { ARTIFACTS, ENDED_WELL, launchChromium, serveLab, type ServedLab } from './support';
+import { ARTIFACTS, ENDED_WELL, launchChromium, QUIET, serveLab, type ServedLab } from './support';
 
 /** The Diagnose screen on the built lab, whose thread reads the logs. The tests follow each other. */
 const SLOW_DISK = fileURLToPath(new URL('../fixtures/incidents/etcd-17', import.meta.url));
@@ -22,7 +22,7 @@ let scratch: string;
 
 beforeAll(async () => {
   scratch = await mkdtemp(join(tmpdir(), 'raft-lab-diagnose-'));
-  lab = await serveLab();
+  lab = await serveLab({ cluster: QUIET });
   browser = await launchChromium();
   window = await LabWindow.open(browser, lab.url);
   page = window.page;
@@ -54,13 +54,6 @@ async function saved(button: string): Promise<string> {
   return readFile(await (await download).path(), 'utf8');
 }
 
-async function expectAccessible(): Promise<void> {
-  for (const colorScheme of ['dark', 'light'] as const) {
-    await page.emulateMedia({ colorScheme });
-    expect(await findings(page)).toEqual([]);
-  }
-}
-
 it('diagnoses a folder that is dropped on Live', async () => {
   await drop(SLOW_DISK);
   await region('What happened')
@@ -70,7 +63,7 @@ it('diagnoses a folder that is dropped on Live', async () => {
   expect(await region('Elections').getByRole('list', { name: 'Log lines' }).innerText()).toMatch(
     /etcd-17\/m1\.log:\d+/,
   );
-  await expectAccessible();
+  await expectAccessible(page);
   await page.screenshot({ path: join(ARTIFACTS, 'diagnose.png') });
 });
 
@@ -97,7 +90,7 @@ it('replays the stall: elections with the current settings, and none with the ad
 it('steps through timelines by keyboard, and returns to the election that was shown last', async () => {
   await window.button('Open timeline').press('Enter');
   await page.getByRole('dialog', { name: 'Term 3, won by m3' }).waitFor();
-  await expectAccessible();
+  await expectAccessible(page);
   await page.keyboard.press('PageUp');
   await page.getByRole('dialog', { name: 'Term 2, won by m1' }).waitFor();
   await page.keyboard.press('Escape');
@@ -114,7 +107,7 @@ it('lists the known formats for a file that is no log, and shows no result', asy
     .getByText(/etcd[^]*Consul/)
     .waitFor();
   expect(await region('What happened').count()).toBe(0);
-  await expectAccessible();
+  await expectAccessible(page);
 });
 
 it('reads every line of a log of several chunks, and of a compressed one', async () => {
@@ -150,7 +143,7 @@ it('watches a cluster, at an address that a reload comes back to', async () => {
   await region('Summary')
     .getByText(/^raft-lab advise --for etcd/)
     .waitFor();
-  await expectAccessible();
+  await expectAccessible(page);
   await page.reload();
   await page.getByText('Watch a running etcd cluster').waitFor();
   expect(await window.field('Endpoints').inputValue()).toBe('');

@@ -40,6 +40,8 @@ async function standInState(): Promise<Record<string, unknown>> {
   return (await told)[0];
 }
 
+const shown = (text: string | RegExp) => () => page.getByText(text).first().isVisible();
+
 describe('the Electron app', () => {
   it('shows a live cluster of five with a leader', async () => {
     await page.getByText(/leads term \d+/).waitFor();
@@ -65,22 +67,13 @@ describe('the Electron app', () => {
     const heartbeat = page.getByLabel('Heartbeat');
     await heartbeat.fill('60');
     await heartbeat.press('Enter');
-    await page
-      .getByText(/heartbeat 75 ms → 60 ms/)
-      .first()
-      .waitFor();
+    await expect.poll(shown(/heartbeat 75 ms → 60 ms/)).toBe(true);
   });
 
   it('does what its menu asks: the leader crashes and another follows', async () => {
     app.process.send({ click: 'crashLeader' });
-    await page
-      .getByText(/is killed \(SIGKILL\)/)
-      .first()
-      .waitFor();
-    await page
-      .getByText(/elected in term \d+.* after the crash/)
-      .first()
-      .waitFor();
+    await expect.poll(shown(/is killed \(SIGKILL\)/)).toBe(true);
+    await expect.poll(shown(/elected in term \d+.* after the crash/)).toBe(true);
   });
 
   it('measures in utility processes that host many nodes, and blocks sleep only meanwhile', async () => {
@@ -99,7 +92,7 @@ describe('the Electron app', () => {
     await page.getByRole('button', { name: 'Experiments', exact: true }).click();
     await page.getByRole('button', { name: 'File', exact: true }).click();
     await page.getByRole('button', { name: 'Copy', exact: true }).click();
-    await page.getByText('Copied to the clipboard').waitFor();
+    await expect.poll(shown('Copied to the clipboard')).toBe(true);
   });
 
   it('broke no rule of its own policy', () => {

@@ -1,8 +1,8 @@
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { findings, loadAxe } from './axe';
+import { expectAccessible, loadAxe } from './axe';
 import { LabWindow } from './labWindow';
-import { ENDED_WELL, launchChromium, serveLab, type ServedLab } from './support';
+import { ENDED_WELL, launchChromium, QUIET, serveLab, type ServedLab } from './support';
 
 /** The course on real nodes, and the manual, in a real browser. */
 let lab: ServedLab;
@@ -11,7 +11,7 @@ let window: LabWindow;
 let page: Page;
 
 beforeAll(async () => {
-  lab = await serveLab();
+  lab = await serveLab({ cluster: QUIET });
   browser = await launchChromium();
   window = await LabWindow.open(browser, lab.url);
   ({ page } = window);
@@ -47,17 +47,10 @@ async function open(lesson: RegExp, step = 0): Promise<void> {
   await restsAfter(step);
 }
 
-async function expectAccessible(): Promise<void> {
-  for (const colorScheme of ['light', 'dark'] as const) {
-    await page.emulateMedia({ colorScheme });
-    expect(await findings(page)).toEqual([]);
-  }
-}
-
 it('shows a split vote in slow motion with the keyboard alone, goes back, and can be taken over', async () => {
   const lesson = window.button(/^A split vote, and why/);
   await expect.poll(() => window.button(/^Roles and/).evaluate((one) => one.matches(':focus'))).toBe(true);
-  await expectAccessible();
+  await expectAccessible(page);
   await page.keyboard.press('Tab');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
@@ -67,13 +60,13 @@ it('shows a split vote in slow motion with the keyboard alone, goes back, and ca
   await restsAfter(1);
   await page.keyboard.press('Enter');
   await page.getByText('Who becomes the leader?').waitFor();
-  await expectAccessible();
+  await expectAccessible(page);
   await page.keyboard.press('3');
   await page.getByText('Correct: None of them').waitFor();
   await page.getByText('no leader · term 2').waitFor();
   const tally = await page.getByText(/^votes: /).innerText();
   expect(tally.match(/\d/g)?.sort()).toEqual(['1', '1', '2']);
-  await expectAccessible();
+  await expectAccessible(page);
 
   await page.keyboard.press('b');
   await restsAfter(1);
@@ -81,7 +74,7 @@ it('shows a split vote in slow motion with the keyboard alone, goes back, and ca
 
   await page.keyboard.press('k');
   await page.getByText('You control the cluster.').waitFor();
-  await expectAccessible();
+  await expectAccessible(page);
   await page.getByText(/^\s*[A-D]\s+leads term/).waitFor();
   await page.getByText('after the crash (in slow motion)').first().waitFor();
   await page.keyboard.press('Enter');
@@ -95,7 +88,7 @@ it('shows a split vote in slow motion with the keyboard alone, goes back, and ca
 it('remembers the progress in another browser', async () => {
   const other = await LabWindow.open(browser, lab.url);
   await other.page.keyboard.press('o');
-  await other.button(/Resume at step 1 of 5/).waitFor();
+  expect(await other.button(/Resume at step/).innerText()).toMatch(/A split vote[^]*Resume at step 1 of 5/);
   await other.page.close();
 });
 
@@ -121,7 +114,7 @@ it('opens the manual at the screen’s page, searches it and shows its pictures,
   await page.keyboard.press('F1');
   const manual = page.getByRole('dialog', { name: 'Manual' });
   await manual.getByRole('heading', { name: 'Learn Raft' }).waitFor();
-  await expectAccessible();
+  await expectAccessible(page);
 
   await manual.getByLabel('Search the manual').fill('make it repeatable');
   await page.keyboard.press('Enter');
@@ -134,7 +127,7 @@ it('opens the manual at the screen’s page, searches it and shows its pictures,
   await expect
     .poll(() => manual.getByRole('img').evaluate((one: HTMLImageElement) => one.naturalWidth))
     .toBeGreaterThan(0);
-  await expectAccessible();
+  await expectAccessible(page);
   await page.keyboard.press('Escape');
   expect([...origins]).toEqual([new URL(lab.url).origin]);
 });

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { ARTIFACTS, ENDED_WELL, launchChromium, newPage, serveLab, type ServedLab } from './support';
+import { ARTIFACTS, ENDED_WELL, launchChromium, newPage, QUIET, serveLab, type ServedLab } from './support';
 
 /** Focus and layout of the live screen, which only a real browser can show. */
 let lab: ServedLab;
@@ -9,7 +9,7 @@ let browser: Browser;
 let page: Page;
 
 beforeAll(async () => {
-  lab = await serveLab();
+  lab = await serveLab({ cluster: QUIET });
   browser = await launchChromium();
   page = await newPage(browser, { viewport: { width: 1024, height: 800 } });
   await page.goto(lab.url);
@@ -44,11 +44,14 @@ it('after Enter in a field, Tab goes to the next one and other keys are shortcut
 });
 
 it('the middle label of the timeout slider is in its middle', async () => {
-  const [scale, label] = [
-    await boxOf(page.locator('.range .scale')),
-    await boxOf(page.locator('.range .scale span').nth(1)),
-  ];
-  expect(label.x + label.width / 2).toBeCloseTo(scale.x + scale.width / 2, 0);
+  // One evaluation, because the labels are replaced when the scale follows a retune.
+  const [scale, label] = await page.locator('.range .scale').evaluate((root) =>
+    [root, root.querySelectorAll('span')[1]!].map((one) => {
+      const { x, width } = one.getBoundingClientRect();
+      return x + width / 2;
+    }),
+  );
+  expect(label).toBeCloseTo(scale!, 0);
 });
 
 it('a partition is named outside the ring, and the header says when no majority is left', async () => {

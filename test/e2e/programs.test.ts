@@ -6,7 +6,7 @@ import { etcd } from '../../src/lab/systems/etcd';
 import { findProgram } from '../../src/lab/systems/program';
 import { isInstalled } from '../processes/support';
 import { LabWindow } from './labWindow';
-import { ARTIFACTS, launchChromium, serveLab } from './support';
+import { ARTIFACTS, launchChromium, QUIET, serveLab } from './support';
 
 it.runIf(isInstalled(etcd) && process.platform !== 'win32')(
   'a missing program leads to the dialog, and the one chosen there is run and recorded',
@@ -25,7 +25,7 @@ exec '${(await findProgram(etcd)).path}' "$@"
     const settings = { format: 1, programs: { etcd: join(folder, 'gone') } };
     await mkdir(join(folder, '.config/raft-lab'), { recursive: true });
     await writeFile(join(folder, '.config/raft-lab/programs.json'), JSON.stringify(settings));
-    const lab = await serveLab(folder);
+    const lab = await serveLab({ keptFolder: folder, cluster: QUIET });
     onTestFinished(async () => {
       await lab.end();
     });

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { seededRandom } from '../../src/node/random';
 import { percent } from '../../src/shared/basics/format';
 import { LabWindow, type Row } from './labWindow';
-import { launchChromium, serveLab } from './support';
+import { launchChromium, QUIET, serveLab } from './support';
 
 /** `RAFT_LAB_WALKS=3,4,5` takes other seeds. A seed decides the actions; real nodes decide who leads. */
 const SEEDS = (process.env['RAFT_LAB_WALKS'] ?? '1').split(',').map(Number);
@@ -177,7 +177,7 @@ it.each(SEEDS)(
   'after each step of walk %i, the figures agree with each other and with the export',
   { timeout: 900_000 },
   async (seed) => {
-    const lab = await serveLab();
+    const lab = await serveLab({ cluster: { ...QUIET, latency: { kind: 'fixed', ms: 15 } } });
     const window = await LabWindow.open(browser, lab.url);
     onTestFinished(async () => {
       await window.page.context().close();

@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -13,6 +13,7 @@ import {
 } from 'playwright-core';
 import { vi } from 'vitest';
 import { findChromium } from '../../scripts/lib/chromium.mjs';
+import { DEFAULT_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
 
 /** The build under test. */
 export const OUT = fileURLToPath(new URL('../../out', import.meta.url));
@@ -40,10 +41,28 @@ export async function launchChromium(): Promise<Browser> {
   });
 }
 
-/** A page that waits long for what is to be seen. */
+/** Without a GPU, animating the ring and the charts at the display's rate takes a third of a processor. */
+const TEN_FRAMES_PER_SECOND = `{
+  const request = requestAnimationFrame;
+  const cancelled = new Set();
+  let last = 0;
+  window.requestAnimationFrame = (draw) => {
+    const id = ++last;
+    setTimeout(() => request((nowMs) => cancelled.delete(id) || draw(nowMs)), 100 - (performance.now() % 100));
+    return id;
+  };
+  window.cancelAnimationFrame = (id) => void cancelled.add(id);
+}`;
+
+async function prepare(context: BrowserContext): Promise<void> {
+  context.setDefaultTimeout(PATIENCE_MS);
+  await context.addInitScript(TEN_FRAMES_PER_SECOND);
+}
+
+/** A page in a new profile. */
 export async function newPage(browser: Browser, options: BrowserContextOptions): Promise<Page> {
   const context = await browser.newContext(options);
-  context.setDefaultTimeout(PATIENCE_MS);
+  await prepare(context);
   return context.newPage();
 }
 
@@ -62,7 +81,7 @@ export async function launchSharedChromium(): Promise<SharedChromium> {
     args: [...ROOT_ARGS, '--remote-debugging-port=0'],
     timeout: PATIENCE_MS,
   });
-  context.setDefaultTimeout(PATIENCE_MS);
+  await prepare(context);
   const port = await vi.waitFor(() => portToldIn(profile), { timeout: PATIENCE_MS });
   return {
     context,
@@ -92,9 +111,21 @@ export interface ServedLab {
 /** What `end` resolves to. On Windows a signal terminates the process, which then has no exit code. */
 export const ENDED_WELL = process.platform === 'win32' ? null : 0;
 
-/** `raft-lab serve`, as a person starts it. @param keptFolder for its runs; absent: a temporary one */
-export async function serveLab(keptFolder?: string): Promise<ServedLab> {
+interface ServeOptions {
+  /** The folder for runs and settings, which is kept. Absent: a temporary one. */
+  readonly keptFolder?: string;
+  /** The stored cluster settings. Absent: those of a first launch, or those in `keptFolder`. */
+  readonly cluster?: ClusterSettings;
+}
+
+/** No latency and no client load. With those of a first launch, the nodes and the prediction keep a processor busy. */
+export const QUIET = DEFAULT_SETTINGS;
+
+/** `raft-lab serve`, as a person starts it. */
+export async function serveLab({ keptFolder, cluster }: ServeOptions = {}): Promise<ServedLab> {
   const runsFolder = keptFolder ?? (await mkdtemp(join(tmpdir(), 'raft-lab-runs-')));
+  if (cluster !== undefined)
+    await writeFile(join(runsFolder, 'settings.json'), JSON.stringify({ format: 1, cluster }));
   const child = spawn(process.execPath, [join(OUT, 'main/cli.js'), 'serve'], {
     env: { ...process.env, RAFT_LAB_RUNS: runsFolder, XDG_CONFIG_HOME: join(runsFolder, '.config') },
     stdio: ['ignore', 'pipe', 'inherit'],

@@ -1,14 +1,14 @@
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { ARTIFACTS, ENDED_WELL, launchChromium, newPage, serveLab, type ServedLab } from './support';
+import { ARTIFACTS, ENDED_WELL, launchChromium, newPage, QUIET, serveLab, type ServedLab } from './support';
 
 let lab: ServedLab;
 let browser: Browser;
 let page: Page;
 
 beforeAll(async () => {
-  lab = await serveLab();
+  lab = await serveLab({ cluster: QUIET });
   browser = await launchChromium();
   page = await newPage(browser, { viewport: { width: 1280, height: 800 } });
   await page.goto(lab.url);

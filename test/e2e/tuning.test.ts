@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { LabWindow } from './labWindow';
-import { ARTIFACTS, ENDED_WELL, launchChromium, serveLab, type ServedLab } from './support';
+import { ARTIFACTS, ENDED_WELL, launchChromium, QUIET, serveLab, type ServedLab } from './support';
 
 /** Tune, measure, export and restart, on real nodes. Each test continues from the one before. */
 let folder: string;
@@ -12,8 +12,8 @@ let lab: ServedLab;
 let browser: Browser;
 let window: LabWindow;
 
-async function start(): Promise<void> {
-  lab = await serveLab(folder);
+async function start(cluster?: typeof QUIET): Promise<void> {
+  lab = await serveLab({ keptFolder: folder, cluster });
   window = await LabWindow.open(browser, lab.url);
 }
 
@@ -25,7 +25,7 @@ async function stop(): Promise<void> {
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'raft-lab-runs-'));
   browser = await launchChromium();
-  await start();
+  await start(QUIET);
 });
 afterEach(() => {
   expect(window.errors).toEqual([]);
@@ -122,5 +122,8 @@ it('a damaged settings file is set aside with a message, and the runs are still 
     .getByText(/settings file is damaged and was moved to/)
     .waitFor();
   expect(await window.field('to').inputValue()).toBe('300');
+  // The runs were measured without the latency and the load of a first launch.
+  await window.set('Latency, one way', 0);
+  await window.set('Load', 0);
   await expect.poll(() => window.points.count()).toBe(3);
 });

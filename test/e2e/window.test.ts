@@ -80,6 +80,7 @@ describe('launch, and see a live cluster', () => {
     await other.goto(`http://localhost:${port}`);
     await other.getByRole('link').click();
     await other.getByText(/leads term \d+/).waitFor();
+    expect(new URL(other.url())).toMatchObject({ origin: new URL(lab.url).origin, search: '' });
     await other.context().close();
     terminal.close();
   });
@@ -150,7 +151,14 @@ describe('tune the election timeout, see the split-vote rate', () => {
       .click();
     await measuring;
     await page.getByLabel('Measuring').waitFor({ state: 'detached' });
-    await happened(/\d+\.\d.*%, n 10$/);
+    await expect
+      .poll(() =>
+        page
+          .getByText(/\d+\.\d.*%, n 10$/)
+          .first()
+          .isVisible(),
+      )
+      .toBe(true);
     await page.screenshot({ path: join(ARTIFACTS, 'measured-light-1280x800.png') });
   });
 });

@@ -56,18 +56,20 @@ describe('the ring', () => {
     await page.keyboard.down('Shift');
     await drag(await centre(disc(2)), await centre(disc(5)));
     await page.keyboard.up('Shift');
-    await page.getByText('B → E cut', { exact: true }).waitFor();
+    const cut = page.getByText('B → E cut', { exact: true });
+    await expect.poll(() => cut.isVisible()).toBe(true);
     await page.keyboard.press('h');
-    await page.getByText('B → E cut', { exact: true }).waitFor({ state: 'detached' });
+    await expect.poll(() => cut.count()).toBe(0);
   });
 
   it('opens the menu of a node with the right button and pauses it: the process stops, and goes on', async () => {
     await disc(4).click({ button: 'right' });
     await page.getByRole('menuitem', { name: 'Pause' }).click();
-    await page.getByRole('button', { name: /^Node D, paused/ }).waitFor();
+    const label = () => page.locator('[data-node="4"]').getAttribute('aria-label');
+    await expect.poll(label).toMatch(/^Node D, paused/);
     await disc(4).click();
     await page.getByRole('menuitem', { name: 'Resume' }).click();
-    await page.getByRole('button', { name: /^Node D, (follower|leader|candidate)/ }).waitFor();
+    await expect.poll(label).toMatch(/^Node D, (follower|leader|candidate)/);
     await closeMenu();
   });
 
@@ -75,7 +77,7 @@ describe('the ring', () => {
     const [ax, ay] = await centre(disc(1));
     const [bx, by] = await centre(disc(2));
     await page.mouse.click((ax + bx) / 2, (ay + by) / 2);
-    await page.getByRole('menuitem', { name: 'Cut A → B only' }).waitFor();
+    await expect.poll(() => page.getByRole('menuitem', { name: 'Cut A → B only' }).isVisible()).toBe(true);
     await closeMenu();
   });
 });
