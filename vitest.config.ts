@@ -3,6 +3,7 @@ import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'vitest/config';
 import { hasDesktop } from './scripts/lib/desktop.mjs';
 import { findElectron } from './scripts/lib/electron.mjs';
+import { fastExports } from './scripts/lib/fastExports.mjs';
 import { mutate } from './scripts/lib/mutate.mjs';
 import { hasPackaging } from './scripts/lib/packaging.mjs';
 import { ROOT } from './scripts/lib/project.mjs';
@@ -19,13 +20,18 @@ const packagingOnly = hasPackaging() ? [] : ['test/e2e/packaged.test.ts'];
 const redisOnly = hasRedis() ? [] : ['test/lab/distribution/sharedSweep.test.ts'];
 
 /**
- * None of these tests is about wall time: a busy machine may take long over them. A limit only ends what hangs: first a
- * wait within a test, which can say what it waited for, then the test.
+ * Time limits only end what hangs, because a busy machine may take long over any test. The limit of a wait is shorter
+ * than that of its test, so that the failure says what was awaited.
  */
-const UNHURRIED = { testTimeout: 240_000, hookTimeout: 240_000, expect: { poll: { timeout: 60_000 } } };
+const EVERY_PROJECT = {
+  testTimeout: 240_000,
+  hookTimeout: 240_000,
+  expect: { poll: { timeout: 60_000 }, requireAssertions: true },
+  // Reading extra certificates takes two thirds of Node's start, and no test needs them.
+  env: { NODE_EXTRA_CA_CERTS: '' },
+};
 
-/** Not for `processes` and `e2e`, where a wait that can time out is an assertion too. */
-const MUST_ASSERT = { ...UNHURRIED, expect: { ...UNHURRIED.expect, requireAssertions: true } };
+const CORES = availableParallelism();
 
 /** Set by `npm run mutants`. */
 const mutant = process.env['RAFT_MUTANT'];
@@ -34,51 +40,51 @@ const mutant = process.env['RAFT_MUTANT'];
 const WITH_MOCKS = 'test/**/*.mocks.test.ts';
 
 /**
- * `unit` needs nothing but Node, and its files share what is loaded, to be quick; `mocks` has those
- * that replace modules, each with modules of its own; `window` mounts components under happy-dom; `processes` forks real
- * nodes; `e2e` drives the built window in a real Chromium. The last two measure real time, so they wait for the others,
- * and their files run one after another.
+ * CONTRIBUTING.md describes the projects. One Vitest runs them in their `groupOrder`; scripts/test.mjs starts several,
+ * so that the groups overlap.
  */
 export default defineConfig({
   test: {
     // Vitest would leave one processor to itself: half of a small machine.
-    maxWorkers: availableParallelism(),
+    maxWorkers: CORES,
     tags: [{ name: 'slow', description: 'Left out of `npm run test:quick`.' }],
     projects: [
       {
-        plugins: mutant === undefined ? [] : [mutate(mutant)],
+        plugins: [fastExports(), mutant !== undefined && mutate(mutant)],
         test: {
           name: 'unit',
           include: ['test/{shared,node,lab,main,conformance,scripts}/**/*.test.ts'],
           exclude: [...redisOnly, WITH_MOCKS],
           isolate: false,
           setupFiles: ['test/fineTimers.ts'],
-          ...MUST_ASSERT,
+          ...EVERY_PROJECT,
         },
       },
       {
         test: {
           name: 'mocks',
           include: [WITH_MOCKS],
-          ...MUST_ASSERT,
+          ...EVERY_PROJECT,
         },
       },
       {
-        plugins: [vue()],
+        plugins: [vue(), fastExports()],
         test: {
           name: 'window',
           include: ['test/renderer/**/*.test.ts'],
           environment: 'happy-dom',
-          ...MUST_ASSERT,
+          isolate: false,
+          ...EVERY_PROJECT,
         },
       },
       {
         test: {
           name: 'processes',
-          include: ['test/{processes,realtime}/**/*.test.ts'],
+          include: ['test/processes/**/*.test.ts'],
           sequence: { groupOrder: 1 },
-          fileParallelism: false,
-          ...UNHURRIED,
+          maxWorkers: CORES + 1,
+          isolate: false,
+          ...EVERY_PROJECT,
         },
       },
       {
@@ -87,8 +93,19 @@ export default defineConfig({
           include: ['test/e2e/**/*.test.ts'],
           exclude: [...electronOnly, ...packagingOnly],
           sequence: { groupOrder: 2 },
-          fileParallelism: false,
-          ...UNHURRIED,
+          // A browser and its lab keep more than one processor busy.
+          maxWorkers: Math.ceil(CORES / 4),
+          ...EVERY_PROJECT,
+        },
+      },
+      {
+        test: {
+          name: 'realtime',
+          include: ['test/realtime/**/*.test.ts'],
+          sequence: { groupOrder: 3 },
+          // These tests wait nearly all the time.
+          maxWorkers: 2 * CORES,
+          ...EVERY_PROJECT,
         },
       },
     ],

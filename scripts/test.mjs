@@ -1,80 +1,116 @@
+import { availableParallelism } from 'node:os';
 import { ensureChromium } from './lib/chromium.mjs';
 import { hasDesktop } from './lib/desktop.mjs';
 import { findElectron } from './lib/electron.mjs';
 import { hasPackaging } from './lib/packaging.mjs';
-import { main, ROOT, say } from './lib/project.mjs';
+import { main, ROOT } from './lib/project.mjs';
 import { hasRedis } from './lib/redis.mjs';
-import { run } from './lib/run.mjs';
 import { setUp } from './lib/setup.mjs';
+import { runStep, stepResult } from './lib/steps.mjs';
 import { findSystems } from './lib/systems.mjs';
 import { runVitest, sum, tallyLines } from './lib/tally.mjs';
+import { timingLines } from './lib/timing.mjs';
 
-/** @typedef {import('./lib/tally.mjs').Tally} Tally */
+/** @typedef {import('./lib/timing.mjs').Timed} Timed */
+/** @typedef {import('./lib/tally.mjs').Tally & { files?: readonly Timed[] }} Result */
 
-/** All at the same time, the build beside them: each keeps no more than one processor busy. */
-const CHECKS = /** @type {const} */ ([
-  ['types', 'node_modules/vue-tsc/bin/vue-tsc.js', '--noEmit'],
-  ['lint', 'scripts/lint.mjs'],
-  ['format', 'node_modules/prettier/bin/prettier.cjs', '--check', '--log-level=warn', '.'],
-]);
-
-/** `--also="SCRIPT ARG…"` adds a Node script that runs after the build and counts as one test. */
+/** `--also="SCRIPT ARG…"` adds a Node script, or an npm command, that runs after the build and counts as one test. */
 const ALSO = '--also=';
+
+/** @type {(Timed & Result)[]} */
+const stages = [];
+
+/** A signal ends the programs that are running, and no further stage starts. */
+let isStopped = false;
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => (isStopped = true));
 
 await main(async () => {
   const words = process.argv.slice(2);
-  const scripts = words.filter((word) => word.startsWith(ALSO)).map((word) => word.slice(ALSO.length));
+  const commands = words.filter((word) => word.startsWith(ALSO)).map((word) => word.slice(ALSO.length));
   const only = words.filter((word) => !word.startsWith(ALSO));
-  await setUp({ build: false });
-  const [checks, build] = await Promise.all([only.length === 0 ? runChecks() : [], buildStep()]);
-  const isBuilt = build.failures.length === 0;
-  const extra = isBuilt ? await runScripts(scripts) : [];
-  const tests = isBuilt ? await runTests(only) : sum([]);
-  const total = sum([...checks, build, ...extra, tests]);
+  await stage('install', () => setUp({ build: false }).then(() => sum([])));
+  await (only.length === 0 ? runAll(commands) : runOnly(only, commands));
+  const total = sum(stages);
+  const files = stages.flatMap((result) => result.files ?? []);
   await sayWhatWasNotRun();
+  process.stdout.write(timingLines([...stages, { name: 'total', ms: performance.now() }], files));
   process.stdout.write(tallyLines(total));
   if (total.failures.length > 0) process.exitCode = 1;
 });
 
-function runChecks() {
-  return Promise.all(CHECKS.map(([name, ...command]) => check(name, command)));
+/**
+ * Tests of real nodes mostly wait, but need a processor when their timers fire. Everything that only computes runs
+ * beside them at a lower priority. `e2e` and `processes` take turns: an open window uses processor time for as long as
+ * its test lasts, so slowing such a test down adds work. The tests that assert on real time run last, alone.
+ *
+ * @param {readonly string[]} commands
+ */
+async function runAll(commands) {
+  const computing = runProjects(['unit', 'mocks', 'window'], { yields: true });
+  const isBuilt = await build();
+  await Promise.all([computing, isBuilt && runCommands(commands), isBuilt && runWaitingTests()]);
+  if (isBuilt) await runProjects(['realtime']);
 }
 
-/** All at the same time, and before the tests that measure time. @param {readonly string[]} scripts */
-function runScripts(scripts) {
-  return Promise.all(scripts.map((script) => check(script, script.split(' '))));
+async function runWaitingTests() {
+  await runInChromium('e2e', ['--project=e2e']);
+  await runProjects(['processes']);
 }
 
-/** Counts as one; what it has to say is shown when it fails. @param {string} name @param {readonly string[]} command */
-async function check(name, command) {
-  let log = '';
-  const code = await run(process.execPath, command, { onOutput: (text) => (log += text) });
-  say(code === 0 ? `${name}: passed` : `${log}\n${name}: failed`);
-  return count(name, code === 0);
+/** @param {readonly string[]} only Vitest's arguments @param {readonly string[]} commands */
+async function runOnly(only, commands) {
+  if (!(await build())) return;
+  await runCommands(commands);
+  await runInChromium('tests', only);
 }
 
-async function buildStep() {
-  try {
-    await setUp();
-    say('build: passed');
-    return count('build', true);
-  } catch (error) {
-    say(`${error instanceof Error ? error.message : String(error)}\nbuild: failed`);
-    return count('build', false);
-  }
+/** @param {string} name @param {() => Promise<Result>} work */
+async function stage(name, work) {
+  const startMs = performance.now();
+  const result = isStopped ? { passed: 0, failures: [`${name} was not run`] } : await work();
+  stages.push({ ...result, name, ms: performance.now() - startMs });
+  return result;
 }
 
-/** All of vitest, or the files named on the command line. @param {readonly string[]} only */
-async function runTests(only) {
-  try {
-    const chromium = await ensureChromium();
-    return await runVitest(only, { env: { ...process.env, CHROMIUM_PATH: chromium } });
-  } catch (error) {
-    return { passed: 0, failures: [error instanceof Error ? error.message : String(error)] };
-  }
+/** Resolves to whether the build succeeded. */
+async function build() {
+  const { failures } = await stage('build', async () =>
+    stepResult('build', await setUp().then(() => null, messageOf)),
+  );
+  return failures.length === 0;
 }
 
-/** What needs more than every machine has. vitest.config.ts leaves its tests out by the same rules. */
+/** One command per processor at a time. @param {readonly string[]} commands */
+async function runCommands(commands) {
+  const queue = commands.values();
+  const work = async () => {
+    for (const line of queue) await stage(line, () => runStep(line, line.split(' '), { yields: true }));
+  };
+  await Promise.all(Array.from({ length: availableParallelism() }, work));
+}
+
+/** @param {readonly string[]} names @param {{ yields?: boolean }} [options] */
+function runProjects(names, options) {
+  const args = names.map((name) => `--project=${name}`);
+  return stage(names.join(', '), () => runVitest(args, options));
+}
+
+/** @param {string} name @param {readonly string[]} args Vitest's arguments */
+function runInChromium(name, args) {
+  return stage(name, () =>
+    ensureChromium().then(
+      (chromium) => runVitest(args, { env: { CHROMIUM_PATH: chromium } }),
+      (error) => ({ passed: 0, failures: [messageOf(error)] }),
+    ),
+  );
+}
+
+/** @param {unknown} error */
+function messageOf(error) {
+  return error instanceof Error ? error.message : String(error);
+}
+
+/** Names the tests whose requirements this machine lacks. vitest.config.ts excludes them by the same rules. */
 async function sayWhatWasNotRun() {
   if (!hasRedis())
     process.stdout.write('not run: sweeps on several machines, as there is no redis-server here\n');
@@ -89,9 +125,4 @@ async function sayWhatWasNotRun() {
     if (path === null)
       process.stdout.write(`not run: tests with real ${system}, which is not installed here\n`);
   }
-}
-
-/** @param {string} name @param {boolean} passed @returns {Tally} */
-function count(name, passed) {
-  return passed ? { passed: 1, failures: [] } : { passed: 0, failures: [`${name} (its output is above)`] };
 }

@@ -1,4 +1,4 @@
-# `npm test` on each system. A test that needs what a runner lacks is listed as "not run".
+# `npm run check` once, and `npm test` on each system. A test that needs what a runner lacks is listed as "not run".
 name: test
 on:
   push:
@@ -8,6 +8,14 @@ on:
 permissions:
   contents: read
 jobs:
+  check:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with: { node-version: 20 }
+      - run: npm run check
   test:
     name: ${{ matrix.os }}, Node ${{ matrix.node }}
     strategy:

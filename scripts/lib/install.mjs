@@ -37,13 +37,13 @@ export async function ensureInstalled(root) {
  * Runs the npm that started this program, or else the one on the PATH; gives its exit code.
  *
  * @param {readonly string[]} words
- * @param {{ cwd?: string }} [options]
+ * @param {{ cwd?: string, yields?: boolean, onOutput?: (text: string) => void }} [options] as for `run`
  */
 export function npm(words, options = {}) {
   const started = process.env['npm_execpath'] ?? '';
   const more = {
     ...options,
-    stdio: [...TO_STDERR],
+    ...(options.onOutput === undefined && { stdio: [...TO_STDERR] }),
     env: { ...process.env, npm_config_loglevel: 'error' },
   };
   return started.endsWith('npm-cli.js')

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { constants, getPriority, setPriority } from 'node:os';
 import { ROOT } from './project.mjs';
 
 /**
@@ -8,8 +9,8 @@ import { ROOT } from './project.mjs';
  * @param {string} command
  * @param {readonly string[]} args
  * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, stdio?: import('node:child_process').StdioOptions, timeoutMs?: number,
- *   onOutput?: (text: string) => void, stop?: AbortSignal }} [options] `onOutput` receives the piped streams, by
- *   default both; `stop` sends SIGTERM
+ *   onOutput?: (text: string) => void, stop?: AbortSignal, yields?: boolean }} [options] `onOutput` receives the
+ *   piped streams, by default both; `stop` sends SIGTERM; `yields` lowers the priority of the program and its children
  * @returns {Promise<number>}
  */
 export function run(command, args, options = {}) {
@@ -25,6 +26,9 @@ export function run(command, args, options = {}) {
       killSignal: 'SIGKILL',
       shell,
     });
+    // Raising a priority needs privileges, so a child never gets a higher one than this process.
+    if (options.yields && child.pid !== undefined)
+      setPriority(child.pid, Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
     options.stop?.addEventListener('abort', () => child.kill('SIGTERM'));
     // Windows reports a closed console as SIGHUP, but cannot send that signal.
     const passOn = (/** @type {NodeJS.Signals} */ signal) =>

@@ -21,6 +21,8 @@ import { run } from './run.mjs';
 /** A file that takes longer than this belongs out of the quick run. */
 const SLOW_FILE_MS = 10_000;
 
+const PROGRESS_REPORTER = './scripts/lib/progressReporter.mjs';
+
 /** @param {readonly Tally[]} tallies @returns {Tally} */
 export function sum(tallies) {
   return {
@@ -78,6 +80,14 @@ export function quickRunLines(report) {
     .join('');
 }
 
+/** @param {string} report vitest's JSON text */
+export function fileTimes(report) {
+  return filesIn(report).map(({ name, startTime, endTime }) => ({
+    name: shortName(name),
+    ms: endTime - startTime,
+  }));
+}
+
 /** @param {string} report @returns {readonly FileResult[]} */
 function filesIn(report) {
   return JSON.parse(report).testResults;
@@ -114,12 +124,13 @@ function firstLine(text) {
 }
 
 /**
- * Runs vitest with its own output shown, and counts.
+ * Runs Vitest with its output shown. Resolves to the tally and the duration of each file.
  *
  * @param {readonly string[]} args
- * @param {{ env?: NodeJS.ProcessEnv, quick?: boolean }} [options] `quick` leaves out the files tagged `slow`
+ * @param {{ env?: NodeJS.ProcessEnv, quick?: boolean, yields?: boolean }} [options] `env` adds variables; `quick`
+ *   leaves out the files tagged `slow`; `yields` is as for `run`
  */
-export async function runVitest(args, { env = process.env, quick = false } = {}) {
+export async function runVitest(args, { env = {}, quick = false, yields = false } = {}) {
   const folder = await mkdtemp(join(tmpdir(), 'raft-lab-tests-'));
   const reportPath = join(folder, 'report.json');
   try {
@@ -129,15 +140,15 @@ export async function runVitest(args, { env = process.env, quick = false } = {})
         'node_modules/vitest/vitest.mjs',
         'run',
         ...args,
-        ...(quick ? ['--tagsFilter=!slow', '--reporter=dot'] : ['--reporter=default']),
+        ...(quick ? ['--tagsFilter=!slow', '--reporter=dot'] : [`--reporter=${PROGRESS_REPORTER}`]),
         '--reporter=json',
         `--outputFile.json=${reportPath}`,
       ],
-      { env },
+      { env: { ...process.env, ...env }, yields },
     );
     const report = await readFile(reportPath, 'utf8').catch(() => null);
     if (report !== null) process.stdout.write(quick ? quickRunLines(report) : skippedLines(report));
-    return countReport(report, code);
+    return { ...countReport(report, code), files: report === null ? [] : fileTimes(report) };
   } finally {
     await rm(folder, { recursive: true, force: true });
   }

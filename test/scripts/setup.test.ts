@@ -10,7 +10,15 @@ import { fetchElectron, findElectron } from '../../scripts/lib/electron.mjs';
 import { isInstalled } from '../../scripts/lib/install.mjs';
 import { exclusively, lockPath } from '../../scripts/lib/lock.mjs';
 import { ROOT } from '../../scripts/lib/project.mjs';
-import { countReport, quickRunLines, skippedLines, sum, tallyLines } from '../../scripts/lib/tally.mjs';
+import {
+  countReport,
+  fileTimes,
+  quickRunLines,
+  skippedLines,
+  sum,
+  tallyLines,
+} from '../../scripts/lib/tally.mjs';
+import { timingLines } from '../../scripts/lib/timing.mjs';
 
 let root: string;
 
@@ -305,6 +313,22 @@ describe("the tally of vitest's report", () => {
     const lasting = (ms: number) => report(1, { ...file('passed', '', [passed]), startTime: 0, endTime: ms });
     expect(quickRunLines(lasting(9000))).toBe('');
     expect(quickRunLines(lasting(12_000))).toMatch(/^test\/lab\/x\.test\.ts took 12 s: /);
+  });
+
+  it('ends with the time of each stage, and of the ten slowest files', () => {
+    const results = [3, 11, 1, 7, 5, 9, 2, 12, 4, 10, 6, 8].map((seconds) => ({
+      name: join(ROOT, `test/${seconds}.test.ts`),
+      startTime: 500,
+      endTime: 500 + 1000 * seconds,
+    }));
+    const lines = timingLines([{ name: 'build', ms: 14_600 }], fileTimes(report(0, ...results)));
+    expect(lines.split('\n').map((line) => line.trim())).toEqual([
+      'Stages (some run in parallel):',
+      '15 s  build',
+      'Slowest files:',
+      ...[12, 11, 10, 9, 8, 7, 6, 5, 4, 3].map((seconds) => `${seconds} s  test/${seconds}.test.ts`),
+      '',
+    ]);
   });
 
   it('adds up', () => {

@@ -1,0 +1,18 @@
+import { main } from './lib/project.mjs';
+import { setUp } from './lib/setup.mjs';
+import { runStep } from './lib/steps.mjs';
+import { sum, tallyLines } from './lib/tally.mjs';
+
+/** Each check uses one processor, so they run in parallel. */
+const CHECKS = {
+  lint: ['scripts/lint.mjs'],
+  types: ['node_modules/vue-tsc/bin/vue-tsc.js', '--project', 'tsconfig.source.json'],
+  format: ['node_modules/prettier/bin/prettier.cjs', '--check', '--log-level=warn', '.'],
+};
+
+await main(async () => {
+  await setUp({ build: false });
+  const total = sum(await Promise.all(Object.entries(CHECKS).map(([name, words]) => runStep(name, words))));
+  process.stdout.write(tallyLines(total));
+  if (total.failures.length > 0) process.exitCode = 1;
+});

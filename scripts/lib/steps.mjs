@@ -1,0 +1,34 @@
+import { npm } from './install.mjs';
+import { say } from './project.mjs';
+import { run } from './run.mjs';
+
+/** @typedef {import('./tally.mjs').Tally} Tally */
+
+/**
+ * Runs a command that counts as one test, and shows its output only if it fails.
+ *
+ * @param {string} name
+ * @param {readonly string[]} words a Node script or `npm`, and its arguments
+ * @param {{ yields?: boolean }} [options] as for `run`
+ * @returns {Promise<Tally>}
+ */
+export async function runStep(name, words, options = {}) {
+  let log = '';
+  const piped = { ...options, onOutput: (/** @type {string} */ text) => (log += text) };
+  const code = await (words[0] === 'npm' ? npm(words.slice(1), piped) : run(process.execPath, words, piped));
+  return stepResult(name, code === 0 ? null : log);
+}
+
+/**
+ * Reports the end of a step that counts as one test.
+ *
+ * @param {string} name
+ * @param {string | null} failure the output of a failed step; null if the step passed
+ * @returns {Tally}
+ */
+export function stepResult(name, failure) {
+  say(failure === null ? `${name}: passed` : `${failure}\n${name}: failed`);
+  return failure === null
+    ? { passed: 1, failures: [] }
+    : { passed: 0, failures: [`${name} (its output is above)`] };
+}
