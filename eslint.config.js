@@ -140,6 +140,18 @@ const arrows = Object.entries(parts).flatMap(([part, allowed]) => {
   ];
 });
 
+/** Tests need no type annotations, so the rules about untyped values apply only to the source. */
+const annotationRules = [
+  'no-non-null-assertion',
+  'no-unsafe-argument',
+  'no-unsafe-assignment',
+  'no-unsafe-call',
+  'no-unsafe-class-instance-assignment',
+  'no-unsafe-enum-assignment',
+  'no-unsafe-member-access',
+  'no-unsafe-return',
+].map((name) => `@typescript-eslint/${name}`);
+
 export default tseslint.config(
   { ignores: ['out/', 'dist/', 'runs/', 'test-artifacts/', 'node_modules/'] },
   ...tseslint.configs.strictTypeChecked,
@@ -164,7 +176,7 @@ export default tseslint.config(
     files: ['**/*.{js,mjs}', 'src/main/cli/**', 'src/main/cli.ts', 'test/torture/**', 'bench/**'],
     rules: { 'no-console': 'off' },
   },
-  { files: ['test/**/*.ts'], rules: { '@typescript-eslint/no-non-null-assertion': 'off' } },
+  { files: ['test/**/*.ts'], rules: Object.fromEntries(annotationRules.map((name) => [name, 'off'])) },
   ...arrows,
   prettier,
 );
