@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { LabError } from '../../../src/shared/basics/errors';
 import {

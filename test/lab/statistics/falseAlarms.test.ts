@@ -1,3 +1,4 @@
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
 import { agreementOf, type MeasuredTrials } from '../../../src/lab/statistics/agreement';
