@@ -3,7 +3,7 @@ import { setUp } from './lib/setup.mjs';
 import { runStep } from './lib/steps.mjs';
 import { sum, tallyLines } from './lib/tally.mjs';
 
-/** Each check uses one processor, so they run in parallel. */
+/** Each check uses one processor, so they run in parallel. They yield to tests that run at the same time. */
 const CHECKS = {
   lint: ['scripts/lint.mjs'],
   types: ['node_modules/vue-tsc/bin/vue-tsc.js', '--project', 'tsconfig.source.json'],
@@ -12,7 +12,8 @@ const CHECKS = {
 
 await main(async () => {
   await setUp({ build: false });
-  const total = sum(await Promise.all(Object.entries(CHECKS).map(([name, words]) => runStep(name, words))));
+  const steps = Object.entries(CHECKS).map(([name, words]) => runStep(name, words, { yields: true }));
+  const total = sum(await Promise.all(steps));
   process.stdout.write(tallyLines(total));
   if (total.failures.length > 0) process.exitCode = 1;
 });

@@ -80,11 +80,15 @@ async function build() {
   return failures.length === 0;
 }
 
-/** One command per processor at a time. @param {readonly string[]} commands */
+/**
+ * Runs one command per processor at a time. The commands keep their priority, because they may have time limits.
+ *
+ * @param {readonly string[]} commands
+ */
 async function runCommands(commands) {
   const queue = commands.values();
   const work = async () => {
-    for (const line of queue) await stage(line, () => runStep(line, line.split(' '), { yields: true }));
+    for (const line of queue) await stage(line, () => runStep(line, line.split(' ')));
   };
   await Promise.all(Array.from({ length: availableParallelism() }, work));
 }
