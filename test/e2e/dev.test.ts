@@ -9,7 +9,7 @@ import { WebSocket } from 'ws';
 import { ROOT } from '../../scripts/lib/project.mjs';
 import { SOCKET_PATH } from '../../src/shared/contract/bridge';
 import { OFFER_PATH } from '../../src/shared/results/export';
-import { firstMatch, launchChromium, newPage } from './support';
+import { firstMatch, launchChromium, newPage, QUIET, storeCluster } from './support';
 
 const IS_WINDOWS = process.platform === 'win32';
 const COPIED = [
@@ -32,6 +32,8 @@ beforeAll(async () => {
   project = await realpath(await mkdtemp(join(tmpdir(), 'raft-lab-dev-')));
   for (const name of COPIED) await cp(join(ROOT, name), join(project, name), { recursive: true });
   await symlink(join(ROOT, 'node_modules'), join(project, 'node_modules'), 'junction');
+  await mkdir(join(project, 'runs'));
+  await storeCluster(join(project, 'runs'), QUIET);
 });
 
 afterAll(() => rm(project, { recursive: true, force: true, maxRetries: 5 }));
@@ -146,7 +148,6 @@ describe('npm run dev in the browser', () => {
 
   it('does not serve stored runs', async () => {
     const file = join(project, 'runs/note.txt');
-    await mkdir(join(project, 'runs'), { recursive: true });
     await writeFile(file, 'private');
     expect((await fetch(`${url.origin}/@fs/${file}`)).status).toBe(403);
   });

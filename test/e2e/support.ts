@@ -121,11 +121,15 @@ interface ServeOptions {
 /** No latency and no client load. With those of a first launch, the nodes and the prediction keep a processor busy. */
 export const QUIET = DEFAULT_SETTINGS;
 
+/** A lab that uses this folder then starts with these settings. */
+export function storeCluster(runsFolder: string, cluster: ClusterSettings): Promise<void> {
+  return writeFile(join(runsFolder, 'settings.json'), JSON.stringify({ format: 1, cluster }));
+}
+
 /** `raft-lab serve`, as a person starts it. */
 export async function serveLab({ keptFolder, cluster }: ServeOptions = {}): Promise<ServedLab> {
   const runsFolder = keptFolder ?? (await mkdtemp(join(tmpdir(), 'raft-lab-runs-')));
-  if (cluster !== undefined)
-    await writeFile(join(runsFolder, 'settings.json'), JSON.stringify({ format: 1, cluster }));
+  if (cluster !== undefined) await storeCluster(runsFolder, cluster);
   const child = spawn(process.execPath, [join(OUT, 'main/cli.js'), 'serve'], {
     env: { ...process.env, RAFT_LAB_RUNS: runsFolder, XDG_CONFIG_HOME: join(runsFolder, '.config') },
     stdio: ['ignore', 'pipe', 'inherit'],

@@ -1,61 +1,10 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { runOnNewClusters } from '../../src/lab/processes/runOnNewClusters';
-import { loadTrials } from '../../src/lab/runs/library';
+import { describe, expect, it } from 'vitest';
 import { parsePlaces } from '../../src/shared/delays/placesText';
-import { experimentSchema } from '../../src/shared/experiment/experiment';
-import type { RunSummary } from '../../src/shared/results/runStatistics';
-import { trialRecordSchema } from '../../src/shared/results/trialColumns';
-import type { TrialRecord } from '../../src/shared/results/trialRecord';
-import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
-import { CALM, spawner, scratchFolder } from '../processes/support';
+import { CALM } from '../processes/support';
+import { LONG_OUTAGE_MS, play } from './play';
 
-let folder: { path: string; remove: () => Promise<void> };
-
-beforeEach(async () => {
-  folder = await scratchFolder();
-});
-afterEach(async () => {
-  await folder.remove();
-});
-
-/** Time for an election, and for several more where votes are split or the machine stands still. */
-const LONG_OUTAGE_MS = 2000;
 /** The shortest timeout, less the longest time since the last heartbeat; half of it, as that one may have been late. */
 const SOONEST_MS = (150 - 75) / 2;
-
-interface Played {
-  readonly summary: RunSummary;
-  readonly trials: readonly TrialRecord[];
-  /** What the run told besides. */
-  readonly events: readonly string[];
-}
-
-/** Runs an experiment of three real nodes; its trials are as they were read back from disk. */
-async function play(wanted: object, settings: Partial<typeof DEFAULT_SETTINGS> = {}): Promise<Played> {
-  const cluster = { ...DEFAULT_SETTINGS, nodes: 3, durability: 'os', ...settings };
-  let runId = '';
-  const events: string[] = [];
-  const experiment = experimentSchema.parse({
-    concurrency: 1,
-    trials: 2,
-    trialCapMs: 60_000,
-    cluster,
-    ...wanted,
-  });
-  const summary = await runOnNewClusters({
-    experiment,
-    spawner,
-    runsFolder: folder.path,
-    version: '0.0.0',
-    signal: new AbortController().signal,
-    onProgress: (progress) => (runId = progress.runId),
-    onEvent: ({ text }) => events.push(text),
-  });
-  const trials = await loadTrials(folder.path, runId);
-  expect(trials).toHaveLength(experiment.trials);
-  for (const trial of trials) trialRecordSchema.parse(trial);
-  return { summary, trials, events };
-}
 
 describe('on real processes', () => {
   it('leader-crash: who stands and who votes wait for disks that were made slow', async () => {
@@ -118,107 +67,6 @@ describe('on real processes', () => {
     }
     // Nodes learn of the cut in advance, so it begins exactly on time unless the lab itself was late.
     expect(trials.map(({ crashMs, scheduledCrashMs }) => crashMs - scheduledCrashMs)).toContain(0);
-  });
-
-  it('rejoin-after-partition: without PreVote the term is inflated and the leader deposed', async () => {
-    const { summary, trials } = await play({ kind: 'rejoin-after-partition', outageMs: LONG_OUTAGE_MS });
-    for (const trial of trials) {
-      expect(trial.termInflation).toBeGreaterThan(0);
-      expect(trial).toMatchObject({ leaderDeposed: true, outcome: 'recovered', alive: 3 });
-      expect(trial.newTerm).toBeGreaterThan(trial.oldTerm + trial.termInflation!);
-      expect(trial.downtimeMs).toBeGreaterThan(0);
-    }
-    expect(summary.rejoin?.inflated.successes).toBe(2);
-  });
-
-  it('rejoin-after-partition: with PreVote there is no inflation, and the leader stays', async () => {
-    const { summary, trials } = await play(
-      { kind: 'rejoin-after-partition', outageMs: LONG_OUTAGE_MS },
-      { ...CALM, preVote: true, checkQuorum: true },
-    );
-    for (const trial of trials) {
-      expect(trial).toMatchObject({ termInflation: 0, leaderDeposed: false, termsUsed: 0 });
-      expect(trial.newLeader).toBe(trial.oldLeader);
-      // No longer than the links were late.
-      expect(trial.downtimeMs).toBeCloseTo(trial.crashMs - trial.scheduledCrashMs, 2);
-    }
-    expect(summary.rejoin?.leaderDeposed.successes).toBe(0);
-  });
-
-  it('cold-start: all start from disk in the terms they had, and elect a leader', async () => {
-    const { trials } = await play({ kind: 'cold-start' });
-    for (const trial of trials) {
-      expect(trial).toMatchObject({ kind: 'cold-start', oldLeader: null, alive: 3, outcome: 'recovered' });
-      expect(trial.oldTerm).toBeGreaterThan(0);
-      expect(trial.newTerm).toBeGreaterThan(trial.oldTerm);
-      expect(trial.downtimeMs).toBeGreaterThan(150);
-    }
-  });
-
-  it('steady: a link cut one way makes spurious elections, of which the cause is known', async () => {
-    const timeline = [
-      { atMs: 50, action: { type: 'transfer', to: 1 } },
-      { atMs: 1000, action: { type: 'cut', from: 1, to: 2, both: false } },
-    ];
-    const { summary, trials } = await play(
-      { kind: 'steady', observeMs: 4000, trials: 1, conditions: { timeline } },
-      CALM,
-    );
-    expect(trials[0]).toMatchObject({ kind: 'steady', outcome: 'observed' });
-    expect(trials[0]!.observedMs).toBeCloseTo(4000, 2);
-    expect(trials[0]!.spuriousElections).toBeGreaterThan(0);
-    expect(summary.spurious!.causes.asymmetricLink).toBe(trials[0]!.spuriousElections);
-  });
-
-  it('steady: after a leader with CheckQuorum gave up, because nobody answered, it is known why', async () => {
-    const timeline = [
-      { atMs: 50, action: { type: 'transfer', to: 1 } },
-      { atMs: 1000, action: { type: 'pause', node: 2 } },
-      { atMs: 1000, action: { type: 'pause', node: 3 } },
-      { atMs: 1000 + LONG_OUTAGE_MS, action: { type: 'resume', node: 2 } },
-      { atMs: 1000 + LONG_OUTAGE_MS, action: { type: 'resume', node: 3 } },
-    ];
-    const { summary, trials } = await play(
-      { kind: 'steady', observeMs: 4000, trials: 1, conditions: { timeline } },
-      { ...CALM, preVote: true, checkQuorum: true },
-    );
-    expect(summary.spurious!.causes).toMatchObject({ unknown: 0 });
-    expect(trials[0]!.spuriousPaused).toBeGreaterThan(0);
-  });
-
-  it('steady: undisturbed, a cluster on loopback keeps its leader', async () => {
-    const { trials } = await play(
-      { kind: 'steady', observeMs: 800, trials: 1 },
-      { electionTimeoutMinMs: 1000, electionTimeoutMaxMs: 2000, heartbeatMs: 50 },
-    );
-    expect(trials[0]).toMatchObject({ spuriousElections: 0, downtimeMs: 0, termsUsed: 0 });
-  });
-
-  it('workload: commands are acknowledged, and a leader crash shows as the longest gap between them', async () => {
-    const timeline = [{ atMs: 400, action: { type: 'crash', node: 'leader' } }];
-    const { summary, trials } = await play(
-      { kind: 'workload', observeMs: 4000, trials: 1, conditions: { timeline } },
-      { ...CALM, clientLoadPerSecond: 100 },
-    );
-    const [trial] = trials;
-    expect(trial!.acknowledgedCommands).toBeGreaterThan(100);
-    expect(trial!.clientDowntimeMs).toBeGreaterThan(100);
-    expect(trial!.downtimeMs).toBeGreaterThan(100);
-    expect(trial!.commitP50Ms).toBeLessThan(trial!.commitP99Ms!);
-    expect(summary.clients?.acknowledged).toBe(trial!.acknowledgedCommands);
-  });
-
-  it('workload: a cluster that does not keep up works on, and exactly one line says so', async () => {
-    // With these writes, the clients complete far fewer commands than are offered, on any machine.
-    const environment = { persist: { kind: 'fixed', ms: 200 } };
-    const { summary, events } = await play(
-      { kind: 'workload', observeMs: 3500, environment },
-      { electionTimeoutMinMs: 1500, electionTimeoutMaxMs: 3000, clientLoadPerSecond: 5000 },
-    );
-    expect(summary.clients?.commandsPerSecond).toBeGreaterThan(100);
-    expect(events).toEqual([
-      'Clients are throttled: the cluster handles fewer than the offered 5000 commands per second',
-    ]);
   });
 
   it('leader-crash: client downtime is at least the downtime, where there are clients', async () => {
