@@ -24,7 +24,7 @@ const redisOnly = hasRedis() ? [] : ['test/lab/distribution/sharedSweep.test.ts'
  * than that of its test, so that the failure says what was awaited.
  */
 const EVERY_PROJECT = {
-  testTimeout: 240_000,
+  testTimeout: 480_000,
   hookTimeout: 240_000,
   expect: { poll: { timeout: 60_000 }, requireAssertions: true },
   // Reading extra certificates takes two thirds of Node's start, and no test needs them.

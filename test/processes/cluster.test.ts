@@ -1,4 +1,4 @@
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { perform } from '../../src/lab/faults/actions';
 import type { Cluster } from '../../src/lab/cluster/cluster';
 import { openUdp } from '../../src/node/transport/udp';
@@ -6,6 +6,7 @@ import type { NodeSnapshot } from '../../src/shared/cluster/clusterSnapshot';
 import type { LabEvent } from '../../src/shared/cluster/labEvent';
 import type { ClusterSettings } from '../../src/shared/cluster/settings';
 import { CALM, isAlive, startCluster, until } from './support';
+import { eventually } from '../eventually';
 
 let events: readonly LabEvent[];
 
@@ -256,7 +257,7 @@ it('a node whose port was taken while it was down restarts on another, and the l
   const node = cluster.members.require(leader === 3 ? 2 : 3);
   const port = node.port!;
   await perform(cluster, { type: 'crash', node: node.id });
-  const squatter = await vi.waitFor(() => openUdp({ port, onDatagram: () => undefined }), 60_000);
+  const squatter = await eventually(() => openUdp({ port, onDatagram: () => undefined }));
   onTestFinished(() => squatter.close());
   await perform(cluster, { type: 'propose', key: 'while', value: 'down' });
   const { commitIndex } = cluster.members.require(leader).status;

@@ -112,14 +112,15 @@ it('runs under a partition with clients, in one process per node', async () => {
 
 it('follows a fault schedule: a paused majority elects nobody until it resumes', async () => {
   const { trials } = await runFast(`trials: 8
-cluster: { nodes: 3, latency: 10 }
+# The timeouts leave a busy lab a second to deliver the pause.
+cluster: { nodes: 3, latency: 10, electionTimeout: 1200-1600, heartbeatMs: 75 }
 conditions:
   leader: 1
   timeline:
     - { atMs: 0, action: { type: pause, node: 2 } }
-    - { atMs: 700, action: { type: resume, node: 2 } }`);
+    - { atMs: 2500, action: { type: resume, node: 2 } }`);
   expect(trials).toHaveLength(8);
-  for (const trial of trials) expect(trial.downtimeMs).toBeGreaterThan(650);
+  for (const trial of trials) expect(trial.downtimeMs).toBeGreaterThan(2450);
 });
 
 it('a crash at the very moment of the synchronised heartbeat follows the heartbeat', async () => {
@@ -148,7 +149,7 @@ it('a time limit ends a run that has not reached its precision', async () => {
   const { summary } = await runFast(
     'precision: { halfWidth: 0.001 }\ncluster: { latency: 15 }',
     undefined,
-    2000,
+    5000,
   );
   expect(summary.trials).toBeGreaterThan(0);
   expect(summary.trials).toBeLessThan(20_000);

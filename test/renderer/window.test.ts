@@ -4,6 +4,7 @@ import { PRESETS } from '../../src/shared/systems/presets';
 import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
 import { parsePlaces } from '../../src/shared/delays/placesText';
 import { choose, click, oneWindow, settle, type, type OpenWindow } from './support';
+import { eventually } from '../eventually';
 
 const { start, opened, lastCall } = oneWindow();
 
@@ -133,12 +134,12 @@ describe('tuning', () => {
     lab.cluster!.knowsHeartbeats = false;
     await pass(1500);
     await type(field('to'), '250');
-    await vi.waitFor(() => {
+    await eventually(() => {
       expect(text()).toMatch(/spurious elections ?n\/a/);
     });
     lab.cluster!.knowsHeartbeats = true;
     await pass(300);
-    await vi.waitFor(() => {
+    await eventually(() => {
       expect(text()).toMatch(/spurious elections ?0\.\d+ per day ?stalls ?assumed, not measured/);
     });
   });
@@ -151,7 +152,7 @@ describe('tuning', () => {
     await pass(1500);
     await type(field('to'), '250');
     // The lab has no time, however often it is asked.
-    await vi.waitFor(() => {
+    await eventually(() => {
       expect(asked()).toBeGreaterThan(5);
     }, soon);
     await press('m');
@@ -161,7 +162,7 @@ describe('tuning', () => {
     await lab.stopMeasure();
     await pass(100);
     await click(button('Live'));
-    await vi.waitFor(() => {
+    await eventually(() => {
       expect(text()).toMatch(/downtime p50 ?\d+ ms/);
     }, soon);
   });
@@ -490,7 +491,7 @@ describe('measuring', () => {
     await pass(1500);
     expect(text()).toContain('4 of 5 take part');
     expect(text()).toContain('3 of 5 left to vote');
-    await vi.waitFor(() => {
+    await eventually(() => {
       expect(asked()).toBeGreaterThan(before);
     });
     await lab.measure({ trials: 3, crash: 'kill', seed: 1 });

@@ -1,9 +1,10 @@
 import { appendFile, mkdir, mkdtemp, readdir, readlink, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { cutTraces, loadTrace, TraceRecorder } from '../../../src/lab/runs/traces';
 import { threeServers } from '../../renderer/timeline/trace';
+import { eventually } from '../../eventually';
 
 let runs: string;
 beforeEach(async () => {
@@ -38,7 +39,7 @@ describe('the traces of a run', () => {
     const recorder = await TraceRecorder.open(join(runs, 'run-1'));
     for (const trial of [1, 2]) await recorder.append(trace(trial));
     await loadTrace(runs, 'run-1', 1);
-    await vi.waitFor(async () => {
+    await eventually(async () => {
       expect(await openFilesIn(runs)).toEqual([]);
     });
   });

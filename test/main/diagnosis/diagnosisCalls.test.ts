@@ -9,6 +9,7 @@ import type { LabApi } from '../../../src/shared/contract/calls';
 import { CHUNK_BYTES } from '../../../src/shared/contract/diagnosing';
 import { fakeEtcd, LOGIN, metricsPage, STATUS, status, type Reply } from '../../lab/watch/fakeEtcd';
 import { FakeBackend, type FakeCluster } from '../fakeCluster';
+import { eventually } from '../../eventually';
 
 let lab: LabService<FakeCluster>;
 beforeEach(() => {
@@ -26,7 +27,7 @@ function connect(): Connection {
   return connection;
 }
 
-const until = (check: () => unknown) => vi.waitFor(check, { timeout: 20_000 });
+const until = (check: () => unknown) => eventually(check);
 
 describe('a diagnosis', () => {
   const INCIDENT = new URL('../../fixtures/incidents/etcd-01/', import.meta.url);

@@ -7,6 +7,7 @@ import {
   type Figure16Progress,
   type ReproducedLine,
 } from '../../../src/shared/reference/reference';
+import { eventually } from '../../eventually';
 
 const REQUEST = { lines: [2, 6], trials: 10, seed: 1 };
 const PROGRESS: Figure16Progress = {
@@ -105,7 +106,7 @@ describe('measuring Figure 16', () => {
 
 it('tells the windows when a trial starts over', async () => {
   await figure16.calls.measureFigure16(REQUEST);
-  await vi.waitFor(() => {
+  await eventually(() => {
     expect(jobs.running).toBe('figure16');
   });
   hooks.onEvent({ text: 'Trial 3 starts over' });

@@ -5,6 +5,7 @@ import { windowPreferencesSchema } from '../../../src/shared/contract/preference
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
 import { click, openWindow, settle, stubBrowser, type, type OpenWindow } from '../support';
+import { eventually } from '../../eventually';
 
 let open: OpenWindow;
 beforeEach(async () => {
@@ -46,7 +47,7 @@ async function load(label: string, text: string): Promise<void> {
   const input = document.querySelector(`input[aria-label="${label} measurements"]`)!;
   Object.defineProperty(input, 'files', { value: [new File([text], 'measured.txt')], configurable: true });
   input.dispatchEvent(new Event('change'));
-  await vi.waitFor(() => {
+  await eventually(() => {
     expect(open.text()).toContain('measured.txt');
   });
   await answered();

@@ -6,6 +6,7 @@ import type { Diagnosis } from '../../../src/shared/diagnosis/diagnosis';
 import { diagnosisOf, election, findingsOf, stalled } from '../../lab/remedy/findings';
 import { WATCH_START_MS } from '../fakeDiagnosis';
 import { choose, click, oneWindow, settle, type OpenWindow } from '../support';
+import { eventually } from '../../eventually';
 
 const { start, opened } = oneWindow();
 
@@ -13,12 +14,9 @@ const CRASH = diagnosisOf(findingsOf([election('crash')]));
 const STALLS = diagnosisOf(findingsOf([stalled(1200), stalled(3400)]));
 
 const shows = (words: string) =>
-  vi.waitFor(
-    () => {
-      expect(opened().text()).toContain(words);
-    },
-    { timeout: 20_000 },
-  );
+  eventually(() => {
+    expect(opened().text()).toContain(words);
+  });
 
 function drop(files: Readonly<Record<string, string>>): void {
   const items = Object.entries(files).map(([name, text]) => ({
@@ -58,7 +56,7 @@ describe('the files', () => {
     const answer = vi.fn(() => CRASH);
     lab.diagnosis.answer = answer;
     const got = (files: object) =>
-      vi.waitFor(() => {
+      eventually(() => {
         expect(answer).toHaveBeenLastCalledWith(files);
       });
     drop({ 'etcd.log': 'one', empty: '' });
@@ -101,7 +99,7 @@ describe('the files', () => {
     const { lab, button, text } = await start();
     const waiting: ((diagnosis: Diagnosis) => void)[] = [];
     lab.diagnosis.answer = () => new Promise((resolve) => waiting.push(resolve));
-    const reached = (n: number) => vi.waitUntil(() => waiting.length === n);
+    const reached = (n: number) => expect.poll(() => waiting).toHaveLength(n);
     drop({ 'm1.log': 'text' });
     await reached(1);
     await click(button('Cancel'));

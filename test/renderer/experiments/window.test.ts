@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { nextTick } from 'vue';
 import { click, oneWindow, settle, type, type OpenWindow } from '../support';
+import { eventually } from '../../eventually';
 
 const { start, lastCall } = oneWindow();
 const experiments = async (): Promise<OpenWindow> => {
@@ -31,12 +32,9 @@ describe('experiments', () => {
     )!;
     Object.defineProperty(input, 'files', { value: [file], configurable: true });
     input.dispatchEvent(new Event('change'));
-    await vi.waitFor(
-      () => {
-        expect(text()).toContain('2 parallel clusters, each with 200 commands per second');
-      },
-      { timeout: 30_000 },
-    );
+    await eventually(() => {
+      expect(text()).toContain('2 parallel clusters, each with 200 commands per second');
+    });
     await click(button('Use auto'));
     expect(text()).not.toContain('parallel clusters');
   });
@@ -286,7 +284,7 @@ describe('one’s own sweep', () => {
     await click(button('Do not vary Latency'));
     expect(text()).not.toContain('8 values');
     await click(button('File'));
-    await vi.waitFor(() => {
+    await eventually(() => {
       expect(document.querySelector('pre')?.textContent).toContain('parameter: nodes');
     });
     expect(text()).toContain('raft-lab sweep my-sweep.yaml');

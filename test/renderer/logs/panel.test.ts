@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { nodeLetter } from '../../../src/shared/basics/ids';
 import { useLabStore } from '../../../src/renderer/state/cluster/labStore';
 import { useMomentStore } from '../../../src/renderer/state/cluster/momentStore';
@@ -6,6 +6,7 @@ import { cellAt } from '../../../src/renderer/state/logs/logWindow';
 import { useClientStore } from '../../../src/renderer/state/logs/clientStore';
 import { useLogsStore } from '../../../src/renderer/state/logs/logsStore';
 import { click, oneWindow, settle, type OpenWindow } from '../support';
+import { eventually } from '../../eventually';
 
 const { start, lastCall } = oneWindow();
 
@@ -69,7 +70,7 @@ describe('a row', () => {
   it('says in words what the entries say in colours', async () => {
     const open = await openLogs();
     await set(open, 'x', '5');
-    await vi.waitFor(() => {
+    await eventually(() => {
       const rows = [...document.querySelectorAll('.logs tbody tr')].map((row) => row.textContent);
       expect(rows).toHaveLength(5);
       for (const row of rows) expect(row).toMatch(/ends with entry 2; commit index 2.*x=5/);
@@ -81,7 +82,7 @@ describe('a row', () => {
     const open = await openLogs();
     await set(open, 'x', '5');
     await set(open, 'load a', '45');
-    await vi.waitFor(() => {
+    await eventually(() => {
       const values = [...document.querySelectorAll('.logs .values')].map((cell) => cell.textContent.trim());
       expect(values).toEqual(Array.from({ length: 5 }, () => 'x=5 load a=45'));
     });
@@ -158,7 +159,7 @@ describe('the entries', () => {
     await pressThere('ArrowLeft');
     expect(open.text()).toContain('Entry 1 on B: the no-op that a new leader appends first (§8), term 1');
     await pressThere('Enter');
-    await vi.waitFor(() => {
+    await eventually(() => {
       const card = document.querySelector('[role="dialog"][aria-label="Entry 1"]')!.textContent;
       expect(card.match(/on disk since \d\d:\d\d:\d\d/g)).toHaveLength(5);
     });

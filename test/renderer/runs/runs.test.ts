@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import type { RunInfo } from '../../../src/shared/results/runs/run';
 import { sortedRuns } from '../../../src/renderer/state/runs/sorting';
 import { click, oneWindow, settle, type OpenWindow } from '../support';
+import { eventually } from '../../eventually';
 
 const { start, opened, lastCall } = oneWindow();
 
@@ -62,11 +63,11 @@ describe('the runs on disk', () => {
       on.dispatchEvent(
         Object.assign(event, { dataTransfer: { types, files, items: [], dropEffect: 'copy' } }),
       );
-      await vi.waitFor(() => settle());
+      await eventually(() => settle());
       return event.defaultPrevented;
     };
     expect(await drop(document.querySelector('.runs header')!, ['Files'])).toBe(true);
-    await vi.waitFor(() => {
+    await eventually(() => {
       expect(lastCall('importRun')).toMatchObject({ fileName: 'trials.csv' });
     });
     const asked = opened().lab.calls.length;
