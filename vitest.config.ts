@@ -17,7 +17,7 @@ const electronOnly =
 const packagingOnly = hasPackaging() ? [] : ['test/e2e/packaged.test.ts'];
 
 /** What shares sweeps by a real Redis. */
-const redisOnly = hasRedis() ? [] : ['test/lab/distribution/sharedSweep.test.ts'];
+const redisOnly = hasRedis() ? [] : ['test/processes/sharedSweep.test.ts'];
 
 /**
  * Time limits only end what hangs, because a busy machine may take long over any test. The limit of a wait is shorter
@@ -54,7 +54,7 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['test/{shared,node,lab,main,conformance,scripts}/**/*.test.ts'],
-          exclude: [...redisOnly, WITH_MOCKS],
+          exclude: [WITH_MOCKS],
           isolate: false,
           setupFiles: ['test/fineTimers.ts'],
           ...EVERY_PROJECT,
@@ -81,6 +81,7 @@ export default defineConfig({
         test: {
           name: 'processes',
           include: ['test/processes/**/*.test.ts'],
+          exclude: redisOnly,
           sequence: { groupOrder: 1 },
           maxWorkers: CORES + 1,
           isolate: false,

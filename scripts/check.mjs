@@ -3,7 +3,7 @@ import { setUp } from './lib/setup.mjs';
 import { runStep } from './lib/steps.mjs';
 import { sum, tallyLines } from './lib/tally.mjs';
 
-/** Each check uses one processor, so they run in parallel. They yield to tests that run at the same time. */
+/** Each check uses one processor, so they run in parallel. They yield to other work, which may have time limits. */
 const CHECKS = {
   lint: ['scripts/lint.mjs'],
   types: ['node_modules/vue-tsc/bin/vue-tsc.js', '--project', 'tsconfig.source.json'],

@@ -46,9 +46,12 @@ await main(async () => {
  * @param {readonly string[]} commands
  */
 async function runAll(commands) {
+  const building = build();
+  // The commands fill the processors, and would starve the tests that yield.
+  if (commands.length > 0 && (await building)) await runCommands(commands);
   const computing = runProjects(['unit', 'mocks', 'window'], { yields: true });
-  const isBuilt = await build();
-  await Promise.all([computing, isBuilt && runCommands(commands), isBuilt && runWaitingTests()]);
+  const isBuilt = await building;
+  await Promise.all([computing, isBuilt && runWaitingTests()]);
   if (isBuilt) await runProjects(['realtime']);
 }
 

@@ -1,20 +1,19 @@
-// @module-tag slow
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { connectQueue } from '../../../src/lab/distribution/connection';
-import { writeProblem } from '../../../src/lab/distribution/messages';
-import { answersKey } from '../../../src/lab/distribution/queueKeys';
-import { runSharedSweep } from '../../../src/lab/distribution/shareSweep';
-import { runWorker } from '../../../src/lab/distribution/worker';
-import type { Spawner } from '../../../src/lab/spawn/spawner';
-import { runSweep } from '../../../src/lab/sweep/runSweep';
-import { SweepLog } from '../../../src/lab/sweep/sweepLog';
-import { DEFAULT_SETTINGS } from '../../../src/shared/cluster/settings';
-import { parseQueueAddress } from '../../../src/shared/sweep/queueAddress';
-import { sweepSchema, type Sweep } from '../../../src/shared/sweep/sweep';
-import { startRedis, type RedisServer } from '../../redisServer';
+import { connectQueue } from '../../src/lab/distribution/connection';
+import { writeProblem } from '../../src/lab/distribution/messages';
+import { answersKey } from '../../src/lab/distribution/queueKeys';
+import { runSharedSweep } from '../../src/lab/distribution/shareSweep';
+import { runWorker } from '../../src/lab/distribution/worker';
+import type { Spawner } from '../../src/lab/spawn/spawner';
+import { runSweep } from '../../src/lab/sweep/runSweep';
+import { SweepLog } from '../../src/lab/sweep/sweepLog';
+import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
+import { parseQueueAddress } from '../../src/shared/sweep/queueAddress';
+import { sweepSchema, type Sweep } from '../../src/shared/sweep/sweep';
+import { startRedis, type RedisServer } from '../redisServer';
 
 let redis: RedisServer;
 let folder: string;
@@ -229,9 +228,10 @@ describe('a sweep that machines share', () => {
     const log = await SweepLog.create(folder, sweepOf(), '1.2.3');
     const { redis: other } = await connectQueue(parseQueueAddress(redis.address));
     const sharing = share(log);
-    const [run] = await vi.waitUntil(async () => {
+    const [run] = await eventually(async () => {
       const runs = await other.smembers('raft-lab:sweeps');
-      return runs.length > 0 && runs;
+      expect(runs).not.toEqual([]);
+      return runs;
     });
     const key = answersKey(run ?? '');
     const foreign = { job: 'x', machine: 'x', cell: 77, problem: 'There is no such cell.' };
