@@ -13,6 +13,7 @@ import { SweepLog } from '../../src/lab/sweep/sweepLog';
 import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
 import { parseQueueAddress } from '../../src/shared/sweep/queueAddress';
 import { sweepSchema, type Sweep } from '../../src/shared/sweep/sweep';
+import { eventually } from '../eventually';
 import { startRedis, type RedisServer } from '../redisServer';
 
 let redis: RedisServer;
