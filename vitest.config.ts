@@ -3,7 +3,6 @@ import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'vitest/config';
 import { hasDesktop } from './scripts/lib/desktop.mjs';
 import { findElectron } from './scripts/lib/electron.mjs';
-import { fastExports } from './scripts/lib/fastExports.mjs';
 import { mutate } from './scripts/lib/mutate.mjs';
 import { hasPackaging } from './scripts/lib/packaging.mjs';
 import { ROOT } from './scripts/lib/project.mjs';
@@ -50,7 +49,7 @@ export default defineConfig({
     tags: [{ name: 'slow', description: 'Left out of `npm run test:quick`.' }],
     projects: [
       {
-        plugins: [fastExports(), mutant !== undefined && mutate(mutant)],
+        plugins: mutant === undefined ? [] : [mutate(mutant)],
         test: {
           name: 'unit',
           include: ['test/{shared,node,lab,main,conformance,scripts}/**/*.test.ts'],
@@ -68,7 +67,7 @@ export default defineConfig({
         },
       },
       {
-        plugins: [vue(), fastExports()],
+        plugins: [vue()],
         test: {
           name: 'window',
           include: ['test/renderer/**/*.test.ts'],
