@@ -3,7 +3,7 @@ import { setUp } from './lib/setup.mjs';
 import { runStep } from './lib/steps.mjs';
 import { sum, tallyLines } from './lib/tally.mjs';
 
-/** Each check uses one processor, so they run in parallel. They yield to other work, which may have time limits. */
+/** Each check uses one processor, so they run in parallel. Their priority is low, because other work may have time limits. */
 const CHECKS = {
   lint: ['scripts/lint.mjs'],
   types: ['node_modules/vue-tsc/bin/vue-tsc.js', '--project', 'tsconfig.source.json'],
@@ -12,7 +12,7 @@ const CHECKS = {
 
 await main(async () => {
   await setUp({ build: false });
-  const steps = Object.entries(CHECKS).map(([name, words]) => runStep(name, words, { yields: true }));
+  const steps = Object.entries(CHECKS).map(([name, words]) => runStep(name, words, { lowPriority: true }));
   const total = sum(await Promise.all(steps));
   process.stdout.write(tallyLines(total));
   if (total.failures.length > 0) process.exitCode = 1;

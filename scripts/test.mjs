@@ -3,7 +3,7 @@ import { ensureChromium } from './lib/chromium.mjs';
 import { hasDesktop } from './lib/desktop.mjs';
 import { findElectron } from './lib/electron.mjs';
 import { hasPackaging } from './lib/packaging.mjs';
-import { main, ROOT } from './lib/project.mjs';
+import { main, messageOf, ROOT } from './lib/project.mjs';
 import { hasRedis } from './lib/redis.mjs';
 import { setUp } from './lib/setup.mjs';
 import { runStep, stepResult } from './lib/steps.mjs';
@@ -14,7 +14,7 @@ import { timingLines } from './lib/timing.mjs';
 /** @typedef {import('./lib/timing.mjs').Timed} Timed */
 /** @typedef {import('./lib/tally.mjs').Tally & { files?: readonly Timed[] }} Result */
 
-/** `--also="SCRIPT ARG…"` adds a Node script, or an npm command, that runs after the build and counts as one test. */
+/** `--also="SCRIPT ARG…"` adds a Node script, or an npm command, that runs before the tests and counts as one test. */
 const ALSO = '--also=';
 
 /** @type {(Timed & Result)[]} */
@@ -47,9 +47,9 @@ await main(async () => {
  */
 async function runAll(commands) {
   const building = build();
-  // The commands fill the processors, and would starve the tests that yield.
+  // The commands fill the processors, and would starve the tests that have a low priority.
   if (commands.length > 0 && (await building)) await runCommands(commands);
-  const computing = runProjects(['unit', 'mocks', 'window'], { yields: true });
+  const computing = runProjects(['unit', 'mocks', 'window'], { lowPriority: true });
   const isBuilt = await building;
   await Promise.all([computing, isBuilt && runWaitingTests()]);
   if (isBuilt) await runProjects(['realtime']);
@@ -96,7 +96,7 @@ async function runCommands(commands) {
   await Promise.all(Array.from({ length: availableParallelism() }, work));
 }
 
-/** @param {readonly string[]} names @param {{ yields?: boolean }} [options] */
+/** @param {readonly string[]} names @param {{ lowPriority?: boolean }} [options] */
 function runProjects(names, options) {
   const args = names.map((name) => `--project=${name}`);
   return stage(names.join(', '), () => runVitest(args, options));
@@ -110,11 +110,6 @@ function runInChromium(name, args) {
       (error) => ({ passed: 0, failures: [messageOf(error)] }),
     ),
   );
-}
-
-/** @param {unknown} error */
-function messageOf(error) {
-  return error instanceof Error ? error.message : String(error);
 }
 
 /** Names the tests whose requirements this machine lacks. vitest.config.ts excludes them by the same rules. */

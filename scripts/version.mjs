@@ -2,7 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { closeChangelog } from './lib/changelog.mjs';
 import { git } from './lib/commit.mjs';
-import { main, ROOT, SetupError } from './lib/project.mjs';
+import { main, messageOf, ROOT, SetupError } from './lib/project.mjs';
 
 /** `npm version` runs this between its new number and its commit: the changelog's open part becomes that release's. */
 await main(async () => {
@@ -12,7 +12,7 @@ await main(async () => {
     const day = new Date().toISOString().slice(0, 10);
     await writeFile(path, closeChangelog(await readFile(path, 'utf8'), version, day));
   } catch (error) {
-    throw new SetupError(error instanceof Error ? error.message : String(error));
+    throw new SetupError(messageOf(error));
   }
   git('add', 'CHANGELOG.md');
 });

@@ -37,7 +37,7 @@ export async function ensureInstalled(root) {
  * Runs the npm that started this program, or else the one on the PATH; gives its exit code.
  *
  * @param {readonly string[]} words
- * @param {{ cwd?: string, yields?: boolean, onOutput?: (text: string) => void }} [options] as for `run`
+ * @param {{ cwd?: string, lowPriority?: boolean, onOutput?: (text: string) => void }} [options] as for `run`
  */
 export function npm(words, options = {}) {
   const started = process.env['npm_execpath'] ?? '';

@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util';
 import { hasDesktop } from './desktop.mjs';
 import { fetchElectron, findElectron } from './electron.mjs';
-import { ROOT, say, SetupError } from './project.mjs';
+import { messageOf, ROOT, say, SetupError } from './project.mjs';
 import { setUp } from './setup.mjs';
 
 /**
@@ -51,7 +51,7 @@ function readArguments(command) {
     });
     return { ...values, browser: values.browser || values.port !== undefined || values['no-open'] };
   } catch (error) {
-    const [sentence] = (error instanceof Error ? error.message : String(error)).split('. ');
+    const [sentence] = messageOf(error).split('. ');
     throw new SetupError(`${sentence}: ${command} takes --browser, --port N and --no-open, after \`--\`.`, 2);
   }
 }

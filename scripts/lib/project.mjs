@@ -8,6 +8,11 @@ export function say(/** @type {string} */ line) {
   process.stderr.write(`${line}\n`);
 }
 
+/** @param {unknown} error */
+export function messageOf(error) {
+  return error instanceof Error ? error.message : String(error);
+}
+
 /** What makes a command stop with one sentence instead of a stack trace. */
 export class SetupError extends Error {
   /** @param {string} message @param {number} [exitCode] 2 for wrong arguments */

@@ -9,8 +9,8 @@ import { ROOT } from './project.mjs';
  * @param {string} command
  * @param {readonly string[]} args
  * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, stdio?: import('node:child_process').StdioOptions, timeoutMs?: number,
- *   onOutput?: (text: string) => void, stop?: AbortSignal, yields?: boolean }} [options] `onOutput` receives the
- *   piped streams, by default both; `stop` sends SIGTERM; `yields` lowers the priority of the program and its children
+ *   onOutput?: (text: string) => void, stop?: AbortSignal, lowPriority?: boolean }} [options] `onOutput` receives the
+ *   piped streams, by default both; `stop` sends SIGTERM; `lowPriority` applies to the program and its children
  * @returns {Promise<number>}
  */
 export function run(command, args, options = {}) {
@@ -27,7 +27,7 @@ export function run(command, args, options = {}) {
       shell,
     });
     // Raising a priority needs privileges, so a child never gets a higher one than this process.
-    if (options.yields && child.pid !== undefined)
+    if (options.lowPriority && child.pid !== undefined)
       setPriority(child.pid, Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
     options.stop?.addEventListener('abort', () => child.kill('SIGTERM'));
     // Windows reports a closed console as SIGHUP, but cannot send that signal.

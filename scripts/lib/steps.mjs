@@ -9,7 +9,7 @@ import { run } from './run.mjs';
  *
  * @param {string} name
  * @param {readonly string[]} words a Node script or `npm`, and its arguments
- * @param {{ yields?: boolean }} [options] as for `run`
+ * @param {{ lowPriority?: boolean }} [options] as for `run`
  * @returns {Promise<Tally>}
  */
 export async function runStep(name, words, options = {}) {

@@ -127,10 +127,10 @@ function firstLine(text) {
  * Runs Vitest with its output shown. Resolves to the tally and the duration of each file.
  *
  * @param {readonly string[]} args
- * @param {{ env?: NodeJS.ProcessEnv, quick?: boolean, yields?: boolean }} [options] `env` adds variables; `quick`
- *   leaves out the files tagged `slow`; `yields` is as for `run`
+ * @param {{ env?: NodeJS.ProcessEnv, quick?: boolean, lowPriority?: boolean }} [options] `env` adds variables; `quick`
+ *   leaves out the files tagged `slow`; `lowPriority` is as for `run`
  */
-export async function runVitest(args, { env = {}, quick = false, yields = false } = {}) {
+export async function runVitest(args, { env = {}, quick = false, lowPriority = false } = {}) {
   const folder = await mkdtemp(join(tmpdir(), 'raft-lab-tests-'));
   const reportPath = join(folder, 'report.json');
   try {
@@ -144,7 +144,7 @@ export async function runVitest(args, { env = {}, quick = false, yields = false 
         '--reporter=json',
         `--outputFile.json=${reportPath}`,
       ],
-      { env: { ...process.env, ...env }, yields },
+      { env: { ...process.env, ...env }, lowPriority },
     );
     const report = await readFile(reportPath, 'utf8').catch(() => null);
     if (report !== null) process.stdout.write(quick ? quickRunLines(report) : skippedLines(report));

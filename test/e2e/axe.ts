@@ -23,7 +23,7 @@ export async function expectAccessible(page: Page): Promise<void> {
 
 /** Serious and critical findings, each with its first element. */
 async function findings(page: Page): Promise<readonly string[]> {
-  // A colour in transition may have too little contrast. Waiting is no option: hidden content does not advance.
+  // A colour in transition may have too little contrast. Transitions in hidden content never end by themselves.
   // The end of one transition can start those of the elements that inherit its colour.
   await page.evaluate(() => {
     const running = () => document.getAnimations().filter((one) => one instanceof CSSTransition);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { CALM } from '../processes/support';
 import { LONG_OUTAGE_MS, play } from './play';
 
-describe('kinds that do not disturb the leader, on real processes', () => {
+describe('rejoin, cold start, steady and workload on real processes', () => {
   it('rejoin-after-partition: without PreVote the term is inflated and the leader deposed', async () => {
     const { summary, trials } = await play({ kind: 'rejoin-after-partition', outageMs: LONG_OUTAGE_MS });
     for (const trial of trials) {

@@ -73,7 +73,7 @@ const LONG_MS = 1000;
 const SELDOM_MS = 99;
 const MOST_FRAMES = 4;
 
-/** Test Utils' `mount` would inspect every virtual node for stubs, which costs a tenth of these tests' time. */
+/** Test Utils' `mount` would inspect every virtual node for stubs, and these tests use none. */
 function mountApp(pinia: Pinia): OpenWindow['window'] {
   const root = document.body.appendChild(document.createElement('div'));
   const app = createApp(App).use(pinia);
