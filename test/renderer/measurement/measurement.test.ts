@@ -10,6 +10,7 @@ import {
   reduceMeasurements,
   type Measurements,
 } from '../../../src/renderer/state/measurement/measurement';
+import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { FakeLab } from '../fakeLab';
 
 /** Progress as a lab tells it, a frame every 100 ms, until the run is over. */
@@ -65,6 +66,8 @@ describe('a measurement as it comes in', () => {
     expect(measurementOf(run)?.rates.map((r) => r.n)).toEqual([1, 2, 3, 4]);
     expect(measurementOf({ ...run, summary: { ...run.summary, trials: 3 } })?.state).toBe('stopped');
     expect(measurementOf({ ...run, summary: { ...run.summary, trials: 0 } })).toBeNull();
+    const precise = experimentSchema.parse({ trials: 20_000, precision: { halfWidth: 0.01 } });
+    expect(measurementOf({ ...run, experiment: precise })?.total).toBe(4);
   });
 
   it('sorts downtimes and leaves out the capped', () => {

@@ -118,6 +118,11 @@ describe('prediction beside measurement', () => {
     expect(shown(10_000)).toEqual(['5.2%', '4.8–5.7%']);
   });
 
+  it('writes a rate below the smallest figure as a bound alone', () => {
+    const [rate] = predictionRows({ ...by(ask(101)), splitShare: 1e-9 }, null);
+    expect(rate?.predicted).toBe('<0.0001%');
+  });
+
   it('prefers the simulation where it saw split votes, else the formula', () => {
     expect(predictedSplitShare(ask(1000))).toBeCloseTo(0.052, 2);
     const local = ask(1000, base);

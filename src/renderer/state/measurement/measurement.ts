@@ -73,7 +73,8 @@ export function measurementOf({
     state: done < experiment.trials ? 'stopped' : 'done',
     experiment,
     done,
-    total: experiment.trials,
+    // With a precision, `trials` is only an upper limit.
+    total: experiment.precision === undefined ? experiment.trials : done,
     elapsedMs: 0,
     remainingMs: null,
     summary,

@@ -59,7 +59,7 @@ export function predictedForRun(predicted: RunAgreement['predicted']): Predicted
 export function predictedRate({ splitShare, splitVotes }: Predicted): string {
   if (splitShare === null) return splitVotes.n === 0 ? percent(null) : `≤${percent(splitVotes.high)}`;
   if (isNarrow(splitVotes)) return percent(splitShare);
-  return splitShare < 0.01
-    ? `≈${percent(Number(splitShare.toPrecision(1)))}`
-    : `≈${Math.round(100 * splitShare)}%`;
+  if (splitShare >= 0.01) return `≈${Math.round(100 * splitShare)}%`;
+  const rounded = percent(Number(splitShare.toPrecision(1)));
+  return rounded.startsWith('<') ? rounded : `≈${rounded}`;
 }

@@ -132,6 +132,7 @@ textarea {
   color: var(--text);
   font: inherit;
   field-sizing: content;
+  overflow-wrap: anywhere;
   resize: none;
 }
 
