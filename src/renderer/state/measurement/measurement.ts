@@ -74,7 +74,7 @@ export function measurementOf({
     experiment,
     done,
     // With a precision, `trials` is only an upper limit.
-    total: experiment.precision === undefined ? experiment.trials : done,
+    total: experiment.precision === null ? experiment.trials : done,
     elapsedMs: 0,
     remainingMs: null,
     summary,
