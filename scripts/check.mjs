@@ -7,7 +7,7 @@ import { sum, tallyLines } from './lib/tally.mjs';
 const CHECKS = {
   lint: ['scripts/lint.mjs'],
   types: ['node_modules/vue-tsc/bin/vue-tsc.js', '--project', 'tsconfig.source.json'],
-  format: ['node_modules/prettier/bin/prettier.cjs', '--check', '--log-level=warn', '.'],
+  format: ['node_modules/oxfmt/bin/oxfmt', '--check'],
 };
 
 await main(async () => {

@@ -1,8 +1,20 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { ESLint } from 'eslint';
+import rules from '../eslint.config.js';
+import { oxlintConfig } from './lib/oxlintConfig.mjs';
+import { ROOT } from './lib/project.mjs';
+import { run } from './lib/run.mjs';
+
+// eslint.config.js defines all rules. Oxlint applies them in a tenth of the time, but has no types for Vue components.
+await writeFile(join(ROOT, '.oxlintrc.json'), JSON.stringify(oxlintConfig(rules)));
+const oxlintCode = await run(process.execPath, ['node_modules/oxlint/bin/oxlint']);
 
 // Each .vue script that the parser sees for the first time changes the TypeScript program, which discards every type
 // computed so far. Parsing them all first, with no rules, lets the real pass share one type checker.
-await new ESLint({ ruleFilter: () => false }).lintFiles('src/**/*.vue');
+await new ESLint({ cwd: ROOT, ruleFilter: () => false }).lintFiles('**/*.vue');
+const eslint = new ESLint({ cwd: ROOT });
+const results = await eslint.lintFiles('**/*.vue');
+process.stdout.write(await (await eslint.loadFormatter()).format(results));
 
-process.argv.push('.');
-await import(new URL('../node_modules/eslint/bin/eslint.js', import.meta.url).href);
+if (oxlintCode !== 0 || results.some(({ errorCount }) => errorCount > 0)) process.exitCode = 1;
