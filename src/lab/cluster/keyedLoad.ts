@@ -67,7 +67,8 @@ export function changesNothing(): Job['content'] {
 }
 
 type Heard =
-  { readonly type: 'answered'; readonly value?: string | null } | { readonly type: 'refused' | 'gaveUp' };
+  | { readonly type: 'answered'; readonly value?: string | null }
+  | { readonly type: 'refused' | 'gaveUp' };
 
 /** What a client knows when its command has ended. */
 export function heardOf(end: JobEnd, { type }: KeyedOperation): Heard {

@@ -41,7 +41,14 @@ export interface ServerChange {
  * `noMajority`: no majority of the remaining voters has answered the leader recently.
  */
 export type ChangeRefusal =
-  'notLeader' | 'transferring' | 'changing' | 'newLeader' | 'known' | 'unknown' | 'lastVoter' | 'noMajority';
+  | 'notLeader'
+  | 'transferring'
+  | 'changing'
+  | 'newLeader'
+  | 'known'
+  | 'unknown'
+  | 'lastVoter'
+  | 'noMajority';
 
 /** RequestVote RPC (Figure 2). With `preVote`, `term` is the term that the sender would start (thesis §9.6). */
 export interface RequestVote {

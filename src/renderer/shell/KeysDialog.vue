@@ -26,9 +26,7 @@ const GROUPS = ['Faults', 'Measure', 'View'] as const satisfies readonly LabActi
             <dt>
               <kbd v-for="key in action.keys" :key="key">{{ keyCap(key) }}</kbd>
             </dt>
-            <dd>
-              {{ action.title }}<span class="about">{{ action.about }}</span>
-            </dd>
+            <dd>{{ action.title }}<span class="about">{{ action.about }}</span></dd>
           </template>
           <template v-if="group === 'View'">
             <dt><kbd>1</kbd>–<kbd>9</kbd></dt>

@@ -62,9 +62,8 @@ const VERDICTS = {
         <tr v-for="row in rows" :key="row.name">
           <UiTip :text="row.about" side="left">
             <th scope="row">
-              {{ row.label }} <span class="limit">{{ row.limit }}</span><span class="what">{{
-                row.basis
-              }}</span>
+              {{ row.label }} <span class="limit">{{ row.limit }}</span
+              ><span class="what">{{ row.basis }}</span>
             </th>
           </UiTip>
           <td :class="row.met ? 'met' : 'missed'">

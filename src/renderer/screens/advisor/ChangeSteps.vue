@@ -10,9 +10,7 @@ const advisor = useAdvisorStore();
 
 <template>
   <section class="card" aria-label="Rollout">
-    <h3>
-      Rollout <span class="faint">for {{ advice.description.place }}</span>
-    </h3>
+    <h3>Rollout <span class="faint">for {{ advice.description.place }}</span></h3>
     <CopyableText
       v-for="({ setting: { text } }, i) in advice.change"
       :key="text"

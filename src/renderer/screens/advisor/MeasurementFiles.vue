@@ -50,9 +50,7 @@ async function load(role: DelayRole, { target }: Event): Promise<void> {
   <p v-if="problem" class="problem" role="alert">{{ problem }}</p>
   <template v-for="{ role, name } in ROLES" :key="role">
     <p v-if="form.files?.[role]" class="loaded">
-      <span
-        ><strong>{{ name }}</strong> {{ form.files[role].readAs }}</span
-      >
+      <span><strong>{{ name }}</strong> {{ form.files[role].readAs }}</span>
       <button
         type="button"
         class="button quiet small-button"

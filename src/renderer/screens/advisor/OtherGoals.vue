@@ -28,9 +28,7 @@ const rows = computed(() => {
     <tbody>
       <tr v-for="row in rows" :key="row.instead">
         <th scope="row">{{ row.instead }}</th>
-        <td v-if="row.range">
-          <strong>{{ row.range }}</strong> <span>{{ row.heartbeat }}</span>
-        </td>
+        <td v-if="row.range"><strong>{{ row.range }}</strong> <span>{{ row.heartbeat }}</span></td>
         <td v-else class="faint">no setting meets all goals</td>
       </tr>
     </tbody>

@@ -21,9 +21,7 @@ const figures = computed(() => systemFigures(props.advice, props.of));
     <table>
       <tbody>
         <tr v-for="{ name, label, value, goal, basis } in figures" :key="name">
-          <th scope="row">
-            {{ label }} <small>{{ basis }}</small>
-          </th>
+          <th scope="row">{{ label }} <small>{{ basis }}</small></th>
           <td :class="goal && (goal.met ? 'met' : 'missed')">
             <strong>{{ value }}</strong>
             <small v-if="goal">

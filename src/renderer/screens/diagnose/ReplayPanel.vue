@@ -75,9 +75,7 @@ const caption = computed(() => {
         </thead>
         <tbody>
           <tr v-for="{ name, settings, stalls, elections } in rows" :key="settings">
-            <th scope="row">
-              {{ name }} <span class="soft">· {{ settings }}</span>
-            </th>
+            <th scope="row">{{ name }} <span class="soft">· {{ settings }}</span></th>
             <td>{{ stalls }}</td>
             <td>{{ elections }}</td>
           </tr>

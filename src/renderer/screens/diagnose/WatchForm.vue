@@ -46,9 +46,7 @@ function submit(): void {
         <summary>TLS and authentication</summary>
         <div class="more">
           <div v-for="{ flag, name } in FILES" :key="flag">
-            <span class="name" aria-hidden="true"
-              >{{ name }} <code>--{{ flag }}</code></span
-            >
+            <span class="name" aria-hidden="true">{{ name }} <code>--{{ flag }}</code></span>
             <PathField v-model="form[flag]" :label="name" placeholder="Full path of a PEM file" />
           </div>
           <SwitchRow

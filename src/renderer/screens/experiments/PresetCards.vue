@@ -43,8 +43,7 @@ const presets = SWEEP_PRESETS.map((preset) => {
           <span class="about">{{ preset.about }}</span>
           <span class="size"
             ><Play :size="12" fill="currentColor" aria-hidden="true" /><span
-              ><span class="grid">{{ preset.grid }}</span
-              >{{ preset.size }}</span
+              ><span class="grid">{{ preset.grid }}</span>{{ preset.size }}</span
             ></span
           >
         </button>

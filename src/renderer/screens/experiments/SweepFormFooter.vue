@@ -34,9 +34,7 @@ const time = computed(() => {
 
 <template>
   <footer>
-    <p class="size">
-      <strong>{{ size }}</strong> <span class="faint">{{ time }}</span>
-    </p>
+    <p class="size"><strong>{{ size }}</strong> <span class="faint">{{ time }}</span></p>
     <LoadFile />
     <UiTip text="Shows this sweep as a file that you can save or run in a terminal.">
       <button

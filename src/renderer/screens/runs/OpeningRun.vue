@@ -12,9 +12,7 @@ defineProps<{
 
 <template>
   <section class="card opening" role="status">
-    <p>
-      Reading {{ plural(info.experiment.trials, 'trial') }} of <strong>{{ info.name }}</strong>
-    </p>
+    <p>Reading {{ plural(info.experiment.trials, 'trial') }} of <strong>{{ info.name }}</strong></p>
     <progress :value="share" max="1" :aria-label="`Reading ${info.name}`"></progress>
     <p class="faint small">The result is cached, so the run will open immediately next time.</p>
   </section>

@@ -73,9 +73,7 @@ const enlarged = ref(false);
         </UiTip>
       </li>
     </ul>
-    <p class="faint axis" aria-hidden="true">
-      <span>0%</span><span>{{ percentTick(top) }}</span>
-    </p>
+    <p class="faint axis" aria-hidden="true"><span>0%</span><span>{{ percentTick(top) }}</span></p>
   </section>
 </template>
 

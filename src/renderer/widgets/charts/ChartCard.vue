@@ -64,9 +64,7 @@ onBeforeUnmount(() => {
     <div v-if="asTable" class="table selectable" tabindex="0">
       <table>
         <caption class="unseen">
-          {{
-            about
-          }}
+          {{ about }}
         </caption>
         <thead>
           <tr>

@@ -134,12 +134,8 @@ const drawnNow = computed<DrawnDowntime>(() => ({
     <template #reading>
       <span v-if="reading" class="hovered">{{ reading }}</span>
       <template v-else-if="hasTrials">
-        <span
-          >p50 <strong>{{ duration(quantiles?.p50 ?? null) }}</strong></span
-        >
-        <span class="more"
-          >p99 <strong>{{ duration(quantiles?.p99 ?? null) }}</strong></span
-        >
+        <span>p50 <strong>{{ duration(quantiles?.p50 ?? null) }}</strong></span>
+        <span class="more">p99 <strong>{{ duration(quantiles?.p99 ?? null) }}</strong></span>
         <UiTip v-if="verdict" :text="verdict.text">
           <span class="verdict" :class="verdict.look" role="img" tabindex="0" :aria-label="verdict.text">
             <component :is="verdict.icon" :size="13" aria-hidden="true" />

@@ -76,9 +76,7 @@ function figure(): string {
         >≤ {{ lengthInWords(hoverMs) }}: {{ history.lowerBounds > 0 ? 'at most' : '' }}
         {{ percent(shareAt(view.measured, hoverMs)) }}</span
       >
-      <span v-else-if="longest !== null"
-        >longest <strong>{{ longest }}</strong></span
-      >
+      <span v-else-if="longest !== null">longest <strong>{{ longest }}</strong></span>
     </template>
     <template #key>
       <ul v-if="longest !== null">

@@ -44,9 +44,7 @@ const index = computed(() => {
         :stroke-width="2.3"
         aria-hidden="true"
       />
-      <span class="rest">
-        <strong :class="words.word">{{ words.word }}</strong> {{ words.rest }}
-      </span>
+      <span class="rest"> <strong :class="words.word">{{ words.word }}</strong> {{ words.rest }} </span>
       <button
         v-if="index !== null"
         type="button"

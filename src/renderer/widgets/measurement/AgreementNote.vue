@@ -76,9 +76,7 @@ function rowsOf({ verdict, downtimeInWords, splitVoteRate, splitVotesInWords }: 
     <ul class="agreement selectable" :class="{ brief }" tabindex="0" aria-label="Measured against predicted">
       <li v-for="row in rows" :key="row.what" :class="row.verdict">
         <component :is="ICONS[row.verdict]" :size="13" aria-hidden="true" />
-        <span
-          ><strong>{{ row.what }}</strong> {{ row.words }}</span
-        >
+        <span><strong>{{ row.what }}</strong> {{ row.words }}</span>
       </li>
       <li v-if="showsAdvice">{{ advice }}</li>
     </ul>

@@ -39,13 +39,9 @@ const gone = computed(() => props.state === 'crashed' || props.state === 'starti
       <!-- There is room for one of them; the inspector has both. -->
       <tspan v-else>{{ inRoom(site, MOST_SITE_CHARACTERS) }}</tspan>
     </text>
-    <text y="3"
-      >term <tspan class="strong">{{ term }}</tspan></text
-    >
+    <text y="3">term <tspan class="strong">{{ term }}</tspan></text>
     <!-- Members of other systems do not tell it. -->
-    <text v-if="commitIndex > 0" y="18"
-      >commit <tspan class="strong">{{ count(commitIndex) }}</tspan></text
-    >
+    <text v-if="commitIndex > 0" y="18">commit <tspan class="strong">{{ count(commitIndex) }}</tspan></text>
   </g>
 </template>
 

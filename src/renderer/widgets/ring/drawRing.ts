@@ -9,7 +9,14 @@ import { ARC_GAP_PX, type Place, type RingLayout } from './layout';
 
 /** Each type of message has a shape; the colour is the sender's. */
 export type MessageShape =
-  'dot' | 'square' | 'box' | 'ring' | 'cross' | 'diamond' | 'hollowDiamond' | 'triangle';
+  | 'dot'
+  | 'square'
+  | 'box'
+  | 'ring'
+  | 'cross'
+  | 'diamond'
+  | 'hollowDiamond'
+  | 'triangle';
 
 export function shapeOf(kind: MessageKind): MessageShape {
   switch (kind) {

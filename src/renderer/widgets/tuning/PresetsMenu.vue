@@ -83,9 +83,7 @@ async function apply(preset: Preset): Promise<void> {
               <span class="grow">
                 <strong>{{ preset.name }}</strong>
                 <span class="range faint"
-                  >{{ preset.cluster.electionTimeoutMinMs }}–{{
-                    preset.cluster.electionTimeoutMaxMs
-                  }}
+                  >{{ preset.cluster.electionTimeoutMinMs }}–{{ preset.cluster.electionTimeoutMaxMs }}
                   ms</span
                 >
               </span>

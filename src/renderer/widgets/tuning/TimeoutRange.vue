@@ -94,8 +94,7 @@ const max = computed({
       />
     </SliderRoot>
     <div class="scale faint" aria-hidden="true">
-      <span>0</span><span>{{ end / 2 }}</span
-      ><span>{{ end }} ms</span>
+      <span>0</span><span>{{ end / 2 }}</span><span>{{ end }} ms</span>
     </div>
     <div class="fields">
       <NumberField
