@@ -7,6 +7,7 @@ import { mutate } from './scripts/lib/mutate.mjs';
 import { hasPackaging } from './scripts/lib/packaging.mjs';
 import { ROOT } from './scripts/lib/project.mjs';
 import { hasRedis } from './scripts/lib/redis.mjs';
+import { FAST_NODE_START } from './scripts/lib/steps.mjs';
 
 /** What needs Electron's binary and a display; where they are not, npm test says that it was not run. */
 const electronOnly =
@@ -26,8 +27,7 @@ const EVERY_PROJECT = {
   testTimeout: 480_000,
   hookTimeout: 240_000,
   expect: { poll: { timeout: 60_000 }, requireAssertions: true },
-  // Reading extra certificates takes two thirds of Node's start, and no test needs them.
-  env: { NODE_EXTRA_CA_CERTS: '' },
+  env: FAST_NODE_START,
 };
 
 const CORES = availableParallelism();

@@ -4,6 +4,9 @@ import { run } from './run.mjs';
 
 /** @typedef {import('./tally.mjs').Tally} Tally */
 
+/** Reading extra certificates takes two thirds of Node's start, and no test needs them. */
+export const FAST_NODE_START = { NODE_EXTRA_CA_CERTS: '' };
+
 /**
  * Runs a command that counts as one test, and shows its output only if it fails.
  *
@@ -15,7 +18,10 @@ import { run } from './run.mjs';
 export async function runStep(name, words, options = {}) {
   let log = '';
   const piped = { ...options, onOutput: (/** @type {string} */ text) => (log += text) };
-  const code = await (words[0] === 'npm' ? npm(words.slice(1), piped) : run(process.execPath, words, piped));
+  const env = { ...process.env, ...FAST_NODE_START };
+  const code = await (words[0] === 'npm'
+    ? npm(words.slice(1), piped)
+    : run(process.execPath, words, { ...piped, env }));
   return stepResult(name, code === 0 ? null : log);
 }
 
