@@ -1,4 +1,4 @@
-import { createPinia, type Pinia } from 'pinia';
+import { createPinia, disposePinia, type Pinia } from 'pinia';
 import { createApp, nextTick } from 'vue';
 import { afterEach, beforeEach, vi } from 'vitest';
 import App from '../../src/renderer/App.vue';
@@ -11,6 +11,8 @@ import { FakeLab, type FakeOptions } from './fakeLab';
  * storage, which an earlier test may have changed.
  */
 export function stubBrowser(): void {
+  // A spy records the elements that called it, and each element keeps its whole window in memory.
+  vi.clearAllMocks();
   history.replaceState(null, '', '/');
   localStorage.clear();
   vi.stubGlobal(
@@ -82,6 +84,7 @@ function mountApp(pinia: Pinia): OpenWindow['window'] {
     unmount() {
       if (root.isConnected) app.unmount();
       root.remove();
+      disposePinia(pinia);
     },
   };
 }
