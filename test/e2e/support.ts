@@ -14,6 +14,7 @@ import {
 import { vi } from 'vitest';
 import { findChromium } from '../../scripts/lib/chromium.mjs';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
+import { frugalPage } from './frugalPage.mjs';
 
 /** The build under test. */
 export const OUT = fileURLToPath(new URL('../../out', import.meta.url));
@@ -41,22 +42,9 @@ export async function launchChromium(): Promise<Browser> {
   });
 }
 
-/** Without a GPU, animating the ring and the charts at the display's rate takes a third of a processor. */
-const TEN_FRAMES_PER_SECOND = `{
-  const request = requestAnimationFrame;
-  const cancelled = new Set();
-  let last = 0;
-  window.requestAnimationFrame = (draw) => {
-    const id = ++last;
-    setTimeout(() => request((nowMs) => cancelled.delete(id) || draw(nowMs)), 100 - (performance.now() % 100));
-    return id;
-  };
-  window.cancelAnimationFrame = (id) => void cancelled.add(id);
-}`;
-
 async function prepare(context: BrowserContext): Promise<void> {
   context.setDefaultTimeout(PATIENCE_MS);
-  await context.addInitScript(TEN_FRAMES_PER_SECOND);
+  await context.addInitScript(frugalPage);
 }
 
 /** A page in a new profile. */
