@@ -106,7 +106,7 @@ interface ServeOptions {
   readonly cluster?: ClusterSettings;
 }
 
-/** No latency and no client load. With those of a first launch, the nodes and the prediction keep a processor busy. */
+/** No latency and no client load. With those of a first launch, the nodes use half a processor. */
 export const QUIET = DEFAULT_SETTINGS;
 
 /** A lab that uses this folder then starts with these settings. */

@@ -72,7 +72,7 @@ it('of real processes, killed in the middle and resumed, has each trial once and
 });
 
 const SIMULATED =
-  '--engine simulation --concurrency 1 --vary election-timeout=150-160,150-300 --vary latency=1,5,9 --trials 1500';
+  '--engine simulation --concurrency 1 --vary election-timeout=150-180,150-300 --vary latency=1,5,9 --trials 1500';
 
 it('in virtual time, killed in the middle and resumed, has the bytes of one that never stopped', async () => {
   const uninterrupted = await finishIn(scratch.path, 'sweep', ...SIMULATED.split(' '), '--out', 'whole');
