@@ -4,8 +4,9 @@ import vue from 'eslint-plugin-vue';
 import tseslint from 'typescript-eslint';
 
 /**
- * The house's arrows (see docs/architecture.md): each part of src may import only itself and the parts named here, and
- * within src/shared, src/lab and src/renderer each folder only the folders before it.
+ * The parts of src, each with the other parts that it may import (see docs/architecture.md).
+ *
+ * @type {Record<string, string[]>}
  */
 const parts = {
   shared: [],
@@ -15,6 +16,11 @@ const parts = {
   preload: ['shared'],
   renderer: ['shared'],
 };
+/**
+ * The folders of a part. Each may import only the folders before it.
+ *
+ * @type {Record<string, string[]>}
+ */
 const folders = {
   shared: [
     'basics',
@@ -119,6 +125,7 @@ const arrows = Object.entries(parts).flatMap(([part, allowed]) => {
     Object.keys(parts).filter((other) => other !== part && !allowed.includes(other)),
     `may import only from: ${['itself', ...allowed].join(', ')}.`,
   );
+  /** @param {string[]} files @param {object[]} patterns */
   const rule = (files, patterns) => ({
     files,
     rules: { 'no-restricted-imports': ['error', { patterns }] },
@@ -128,7 +135,7 @@ const arrows = Object.entries(parts).flatMap(([part, allowed]) => {
     ...(folders[part] ?? []).flatMap((folder, place, all) => {
       const later = all.slice(place + 1).map((other) => posix.relative(folder, other).replaceAll('.', '\\.'));
       const from = `src/${part}/${folder}`;
-      const patterns = (up) => [
+      const patterns = (/** @type {string} */ up) => [
         ...outside,
         ...refused(from, later, 'may import only folders before it.', up),
       ];
