@@ -125,7 +125,7 @@ const arrows = Object.entries(parts).flatMap(([part, allowed]) => {
     Object.keys(parts).filter((other) => other !== part && !allowed.includes(other)),
     `may import only from: ${['itself', ...allowed].join(', ')}.`,
   );
-  /** @param {string[]} files @param {object[]} patterns */
+  /** @type {(files: string[], patterns: object[]) => import('eslint').Linter.Config} */
   const rule = (files, patterns) => ({
     files,
     rules: { 'no-restricted-imports': ['error', { patterns }] },
