@@ -82,7 +82,7 @@ export default defineConfig({
         input: {
           index: 'src/main/index.ts',
           cli: 'src/main/cli.ts',
-          worker: 'src/lab/worker.ts',
+          worker: 'src/main/worker.ts',
         },
       },
     },

@@ -52,7 +52,7 @@ export default defineConfig({
         plugins: mutant === undefined ? [] : [mutate(mutant)],
         test: {
           name: 'unit',
-          include: ['test/{shared,node,lab,main,conformance,scripts}/**/*.test.ts'],
+          include: ['test/{shared,node,lab,service,tools,main,conformance,scripts}/**/*.test.ts'],
           exclude: [WITH_MOCKS],
           isolate: false,
           setupFiles: ['test/fineTimers.ts'],

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { readPieces } from '../src/lab/basics/inputFile';
-import { checkTrace } from '../src/lab/traces/checkTrace';
+import { checkTrace } from '../src/tools/check/checkTrace';
 import type { ClientEvent } from '../src/shared/safety/clientEvent';
 import { asTrace } from '../src/shared/safety/traceFormat';
 import { simulatedClients, type Workload } from '../test/lab/linearizability/simulatedClients';

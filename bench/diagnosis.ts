@@ -3,7 +3,7 @@ import { mkdtemp, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { busyLog, type BusyLog } from '../test/lab/diagnosis/busyLog';
+import { busyLog, type BusyLog } from '../test/tools/diagnose/busyLog';
 import { medianRatios, usageOf, usageOfScript } from './commandCost';
 import { atMost, type Figure } from './figure';
 import { ROOT } from './lab';

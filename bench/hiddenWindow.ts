@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { labBackend } from '../src/main/backend';
-import { LabService } from '../src/main/labService';
+import { LabService } from '../src/service/labService';
 import { encodeMessage } from '../src/shared/contract/bridge';
 import { atMost, told, type Figure } from './figure';
 import { delay, SPAWNER } from './lab';

@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { childSpawner } from '../src/lab/spawn/childSpawner';
 import type { Cluster } from '../src/lab/cluster/cluster';
-import { startScratchCluster } from '../src/main/cluster/scratchCluster';
+import { startScratchCluster } from '../src/service/cluster/scratchCluster';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../src/shared/cluster/settings';
 
 /** The project's folder: the bench runs from out/bench. */

@@ -1,8 +1,8 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { systemAdvice, type SystemRequest } from '../src/lab/advice/systemAdvice';
-import { SystemJudge } from '../src/lab/advice/systemJudge';
+import { systemAdvice, type SystemRequest } from '../src/tools/advisor/systemAdvice';
+import { SystemJudge } from '../src/tools/advisor/systemJudge';
 import { runOnNewClusters } from '../src/lab/processes/runOnNewClusters';
 import { poissonInterval } from '../src/lab/statistics/poisson';
 import { membersFor } from '../src/lab/systems/systemSpawner';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { chromium, type Browser, type Page } from 'playwright-core';
 import { childSpawner } from '../src/lab/spawn/childSpawner';
 import { labBackend } from '../src/main/backend';
-import { LabService } from '../src/main/labService';
+import { LabService } from '../src/service/labService';
 import { startBrowserHost } from '../src/main/server/browserHost';
 import { atMost, quantile, told, type Figure } from './figure';
 import { delay, ROOT } from './lab';

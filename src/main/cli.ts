@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { setupStreams } from './cli/terminal/streams';
-import { BUILT_FROM_COMMIT, VERSION } from './version';
+import { setupStreams } from '../terminal/io/streams';
+import { BUILT_FROM_COMMIT, VERSION } from '../service/version';
 
 const OUT = join(import.meta.dirname, '..');
 const words = process.argv.slice(2);

@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { CHUNK_BYTES } from '../../src/shared/contract/diagnosing';
-import { fakeEtcd, metricsPage, STATUS, status } from '../lab/watch/fakeEtcd';
+import { fakeEtcd, metricsPage, STATUS, status } from '../tools/watch/fakeEtcd';
 import { expectAccessible, loadAxe } from './axe';
 import { LabWindow } from './labWindow';
 import { ARTIFACTS, ENDED_WELL, launchChromium, QUIET, serveLab, type ServedLab } from './support';

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { SelfTestResult } from '../../src/main/electron/selfTest';
-import { listStaticFiles } from '../../src/main/windows/staticFiles';
+import { listStaticFiles } from '../../src/service/windows/staticFiles';
 import { startStandInApp, type StandInApp, type StandInOptions } from './standInApp';
 import { launchSharedChromium, OUT, type SharedChromium } from './support';
 

@@ -6,8 +6,8 @@ import type { Cluster } from '../../src/lab/cluster/cluster';
 import { etcd } from '../../src/lab/systems/etcd';
 import { findProgram } from '../../src/lab/systems/program';
 import { systemSpawner } from '../../src/lab/systems/systemSpawner';
-import { startScratchCluster } from '../../src/main/cluster/scratchCluster';
-import type { StartedCluster } from '../../src/main/cluster/liveCluster';
+import { startScratchCluster } from '../../src/service/cluster/scratchCluster';
+import type { StartedCluster } from '../../src/service/cluster/liveCluster';
 import { usualSettings } from '../../src/shared/systems/measured';
 import { isInstalled, scratchFolder, until } from './support';
 

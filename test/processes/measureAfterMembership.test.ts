@@ -4,10 +4,10 @@ import { loadTrials, runInfo } from '../../src/lab/runs/library';
 import { loadTrace } from '../../src/lab/runs/traces';
 import { simulateTrials } from '../../src/lab/simulation/simulateTrials';
 import { labBackend } from '../../src/main/backend';
-import { ClusterHost } from '../../src/main/cluster/clusterHost';
-import { JobQueue } from '../../src/main/jobs/jobQueue';
-import { MeasurementJob } from '../../src/main/jobs/measurementJob';
-import { Windows } from '../../src/main/windows/windows';
+import { ClusterHost } from '../../src/service/cluster/clusterHost';
+import { JobQueue } from '../../src/service/jobs/jobQueue';
+import { MeasurementJob } from '../../src/service/jobs/measurementJob';
+import { Windows } from '../../src/service/windows/windows';
 import { nodeLetter } from '../../src/shared/basics/ids';
 import type { Action } from '../../src/shared/cluster/action';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
@@ -18,7 +18,7 @@ import { EXPERIMENT_KINDS, KIND_TRAITS } from '../../src/shared/experiment/exper
 import { ownAmong, ownConditionsOf } from '../../src/shared/experiment/ownConditions';
 import { participants } from '../../src/shared/experiment/participants';
 import { spawner, scratchFolder, until } from './support';
-import { ManualElections } from '../../src/main/cluster/manualElections';
+import { ManualElections } from '../../src/service/cluster/manualElections';
 
 const stateOf = (cluster: Cluster) => [cluster.snapshot().settings, ownConditionsOf(cluster.snapshot())];
 const stateIn = ({ cluster, conditions }: Experiment) => [cluster, ownAmong(conditions)];

@@ -3,7 +3,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { sendCommand } from '../../src/lab/cluster/sendCommand';
 import { perform } from '../../src/lab/faults/actions';
 import { ADAPTERS, systemSpawner } from '../../src/lab/systems/systemSpawner';
-import { startScratchCluster } from '../../src/main/cluster/scratchCluster';
+import { startScratchCluster } from '../../src/service/cluster/scratchCluster';
 import type { ClusterSettings } from '../../src/shared/cluster/settings';
 import type { MeasuredSystem } from '../../src/shared/cluster/wantedCluster';
 import { usualSettings } from '../../src/shared/systems/measured';

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import { startScenarioCluster } from '../../src/main/cluster/scenarioCluster';
-import { parseScenario } from '../../src/shared/scenario/scenarioFile';
+import { startScenarioCluster } from '../../src/tools/scenarios/scenarioCluster';
+import { parseScenario } from '../../src/tools/scenarios/scenarioFile';
 import { spawner } from './support';
 
 const FOLDER = join(import.meta.dirname, '../../scenarios');

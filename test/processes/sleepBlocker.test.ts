@@ -4,8 +4,8 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { JobQueue, type Job } from '../../src/main/jobs/jobQueue';
-import { holderCommands, systemSleepBlocker } from '../../src/main/jobs/sleepBlocker';
+import { JobQueue, type Job } from '../../src/service/jobs/jobQueue';
+import { holderCommands, systemSleepBlocker } from '../../src/service/jobs/sleepBlocker';
 
 describe('the job queue', () => {
   let told: string[];

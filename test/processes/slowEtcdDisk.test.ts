@@ -7,7 +7,7 @@ import { etcd } from '../../src/lab/systems/etcd';
 import { findProgram } from '../../src/lab/systems/program';
 import { findSyncGate } from '../../src/lab/systems/syncGate';
 import { membersFor, systemSpawner } from '../../src/lab/systems/systemSpawner';
-import { startScratchCluster } from '../../src/main/cluster/scratchCluster';
+import { startScratchCluster } from '../../src/service/cluster/scratchCluster';
 import { parseExperiment } from '../../src/shared/sweep/experimentFile';
 import { usualSettings } from '../../src/shared/systems/measured';
 import { isInstalled, scratchFolder, until } from './support';

@@ -6,7 +6,7 @@ import { parse } from 'csv-parse/sync';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { isInMemory } from '../../src/lab/cluster/dataFolder';
 import { perform } from '../../src/lab/faults/actions';
-import { temporaryFolderOnDisk } from '../../src/main/folders';
+import { temporaryFolderOnDisk } from '../../src/service/folders';
 import type { StampedFact } from '../../src/shared/cluster/facts';
 import { scratchFolder, startCluster, until } from '../processes/support';
 import { finishIn, startIn } from '../processes/terminal';

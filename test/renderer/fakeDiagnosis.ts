@@ -1,5 +1,5 @@
 import { buffer } from 'node:stream/consumers';
-import { FileExchange } from '../../src/lab/threads/fileExchange';
+import { FileExchange } from '../../src/tools/diagnose/fileExchange';
 import type { LabApi } from '../../src/shared/contract/calls';
 import type { WatchEntry, WatchRequest, WatchSummary } from '../../src/shared/contract/watching';
 import type { Diagnosis } from '../../src/shared/diagnosis/diagnosis';

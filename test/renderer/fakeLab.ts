@@ -36,7 +36,7 @@ import type {
   ThesisWanRequest,
 } from '../../src/shared/reference/reference';
 import { expectedSpurious } from '../../src/lab/predict/expectedSpurious';
-import { REFERENCES } from '../../src/lab/reproduce/referenceCalls';
+import { REFERENCES } from '../../src/tools/reproduce/referenceCalls';
 import { agreementOfRun } from '../../src/lab/predict/runAgreement';
 import type { Connect, ConnectionListener } from '../../src/renderer/state/cluster/connection';
 import type { ScenarioChoice, ScenarioList } from '../../src/shared/scenario/scenarioInfo';
@@ -44,10 +44,10 @@ import type { TrialTrace } from '../../src/shared/results/trace';
 import type { TraceRequest } from '../../src/shared/contract/calls';
 import { trialWith } from '../lab/trial/trials';
 import type { ManualElection } from '../../src/shared/cluster/manualElection';
-import type { PreferenceStorage } from '../../src/main/preferences/settingsFile';
-import { StoredPreferences } from '../../src/main/preferences/storedPreferences';
-import { memoryStorage } from '../main/memoryStorage';
-import { systemAdvice } from '../../src/lab/advice/systemAdvice';
+import type { PreferenceStorage } from '../../src/service/preferences/settingsFile';
+import { StoredPreferences } from '../../src/service/preferences/storedPreferences';
+import { memoryStorage } from '../service/memoryStorage';
+import { systemAdvice } from '../../src/tools/advisor/systemAdvice';
 import type { SystemAdvice } from '../../src/shared/predict/systemAdvice';
 import { fakeAdvice } from './fakeAdvice';
 import { FakeCluster } from './fakeCluster';
@@ -478,7 +478,7 @@ export class FakeLab implements LabApi {
   }
 
   async checkTrace(files: readonly TraceFile[]): Promise<TraceView> {
-    const { viewTrace } = await import('../../src/lab/traces/viewTrace');
+    const { viewTrace } = await import('../../src/tools/check/viewTrace');
     return viewTrace(files);
   }
 

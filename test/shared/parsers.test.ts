@@ -10,11 +10,11 @@ import { readDelayFile } from '../../src/shared/delays/delayFile';
 import { distributionSchema, parseDistribution } from '../../src/shared/delays/distribution';
 import { readPlacesMatrix } from '../../src/shared/delays/placesMatrix';
 import { parsePlaces } from '../../src/shared/delays/placesText';
-import { parseScenario } from '../../src/shared/scenario/scenarioFile';
+import { parseScenario } from '../../src/tools/scenarios/scenarioFile';
 import { parseEither } from '../../src/shared/sweep/experimentFile';
 import { expandValues } from '../../src/shared/sweep/values';
 import { systemIdSchema } from '../../src/shared/systems';
-import { readConfiguration } from '../../src/shared/systems/readKeys';
+import { readConfiguration } from '../../src/tools/advisor/configuration/readKeys';
 
 const SEED = 26;
 const INPUTS = 'test/fixtures/inputs';

@@ -1,4 +1,4 @@
-import type { Command } from './commandLine/command';
+import type { Command } from '../../terminal/commandLine/command';
 
 interface Listed {
   /** In the list of all commands, and on top of the command's own help. */
@@ -29,7 +29,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   worker: {
     about: 'Run as a worker for sweeps distributed with sweep --on',
     blocksSleep: true,
-    load: async () => (await import('./commands/worker')).worker,
+    load: async () => (await import('../../tools/workers/cli/command')).worker,
   },
   run: {
     about: 'Run the experiment in a YAML or JSON file',
@@ -38,18 +38,18 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   },
   diagnose: {
     about: 'Explain the leader elections in logs, and suggest settings that would have prevented them',
-    load: async () => (await import('./commands/diagnose')).diagnose,
+    load: async () => (await import('../../tools/diagnose/cli/command')).diagnose,
   },
   watch: {
     about: 'Watch a running etcd, read-only: elections, pauses, disk and network delays',
     blocksSleep: true,
-    load: async () => (await import('./commands/watch')).watch,
+    load: async () => (await import('../../tools/watch/cli/command')).watch,
   },
   scenario: {
     about:
       'Play a scenario step by step on real nodes and check the outcome; without a name, list the scenarios',
     blocksSleep: true,
-    load: async () => (await import('./commands/scenario')).scenario,
+    load: async () => (await import('../../tools/scenarios/cli/command')).scenario,
   },
   schema: {
     about: 'Print the JSON Schema of experiment files, for editors',
@@ -62,12 +62,12 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   advise: {
     about:
       'Find an election timeout and heartbeat interval that meet your goals, as configuration for your system',
-    load: async () => (await import('./commands/advise')).advise,
+    load: async () => (await import('../../tools/advisor/cli/command')).advise,
   },
   reproduce: {
     about: 'Reproduce a published experiment: fig16 (the Raft paper) or thesis-wan (Ongaro’s thesis)',
     blocksSleep: true,
-    load: async () => (await import('./commands/reproduce')).reproduce,
+    load: async () => (await import('../../tools/reproduce/cli/command')).reproduce,
   },
   runs: {
     about: 'List runs, optionally only those that match all the given words',
@@ -95,7 +95,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   },
   check: {
     about: 'Check a Raft trace or a Jepsen history for safety and linearizability',
-    load: async () => (await import('./commands/check')).check,
+    load: async () => (await import('../../tools/check/cli/command')).check,
   },
   serve: {
     about: 'Serve the window to a browser on this machine',

@@ -2,9 +2,9 @@ import { systemCodeOf } from '../../lab/basics/inputFile';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { plainLine } from '../../shared/basics/plainLine';
 import { COMMANDS } from './commands';
-import { helpOf, helpOfAll } from './commandLine/help';
-import { didYouMean } from './commandLine/nearest';
-import { EXIT_FAILED, note, print, type CliContext } from './terminal/output';
+import { helpOf, helpOfAll } from '../../terminal/commandLine/help';
+import { didYouMean } from '../../terminal/commandLine/nearest';
+import { EXIT_FAILED, note, print, type CliContext } from '../../terminal/io/output';
 
 const EXIT_WRONG_ARGUMENT = 2;
 const WRONG: ReadonlySet<LabError['code']> = new Set(['bad-argument', 'bad-file', 'no-such-run']);
@@ -28,12 +28,14 @@ export async function runCli(words: readonly string[], context: CliContext): Pro
 async function start(words: readonly string[], context: CliContext): Promise<number> {
   const [first = '', ...rest] = words;
   if (first === 'help' || isHelp(first)) return help(rest);
-  if (first === 'complete') return (await import('./commandLine/completion')).complete(rest);
-  if (first === 'completion') return (await import('./commandLine/completion')).printScript(rest);
-  if (first === 'manual') return (await import('./commandLine/manual')).printManual();
+  if (first === 'complete') return (await import('./completion')).complete(rest);
+  if (first === 'completion') return (await import('./completion')).printScript(rest);
+  if (first === 'manual') return (await import('./manual')).printManual();
   const { name, load, blocksSleep } = findCommand(first);
   if (rest.some(isHelp)) return help([name]);
-  const allowSleep = blocksSleep ? (await import('../jobs/sleepBlocker')).systemSleepBlocker()() : null;
+  const allowSleep = blocksSleep
+    ? (await import('../../service/jobs/sleepBlocker')).systemSleepBlocker()()
+    : null;
   try {
     return await (await load()).start(name, rest, context);
   } finally {
@@ -51,7 +53,7 @@ async function help([name]: readonly string[]): Promise<number> {
       ),
     );
   } else if (name === 'completion') {
-    print((await import('./commandLine/completion')).COMPLETION_HELP);
+    print((await import('./completion')).COMPLETION_HELP);
   } else {
     const { about, load } = findCommand(name);
     print(helpOf(name, about, await load(), columns));

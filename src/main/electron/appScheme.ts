@@ -3,9 +3,9 @@ import { net, protocol } from 'electron';
 import type { OutgoingFile } from '../../lab/runs/outgoingFile';
 import { APP_ORIGIN, APP_SCHEME } from '../../shared/contract/bridge';
 import { OFFER_PATH } from '../../shared/results/export';
-import { headersOf, type FileOffers } from '../windows/fileOffers';
-import type { StaticFile } from '../windows/staticFiles';
-import { SECURITY_HEADERS } from '../windows/webPolicy';
+import { headersOf, type FileOffers } from '../../service/windows/fileOffers';
+import type { StaticFile } from '../../service/windows/staticFiles';
+import { SECURITY_HEADERS } from '../../service/windows/webPolicy';
 
 /** Makes app:// a scheme with an origin of its own, like https. Must come before the app is ready. */
 export function registerAppScheme(): void {

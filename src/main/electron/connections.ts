@@ -1,6 +1,6 @@
 import { ipcMain, MessageChannelMain, type IpcMainEvent, type MessagePortMain } from 'electron';
 import { ipcChannel } from '../../shared/contract/bridge';
-import { serveLab, type Channel, type HostedLab } from '../windows/rpc';
+import { serveLab, type Channel, type HostedLab } from '../../service/windows/rpc';
 
 /** Gives each page of `origin` that asks its own port to the lab, and ignores others. Resolves at the first one. */
 export function setupConnections(lab: HostedLab, origin: string): Promise<void> {

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { app } from 'electron';
-import { VERSION } from '../version';
+import { VERSION } from '../../service/version';
 import { AppLog } from './appLog';
 import { FailureReporter, onUnhandledFailure } from './failures';
 import { setupLifecycle } from './lifecycle';

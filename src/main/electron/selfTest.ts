@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { inspect, parseArgs } from 'node:util';
 import { app } from 'electron';
 import { LabError, messageOf } from '../../shared/basics/errors';
-import { VERSION } from '../version';
+import { VERSION } from '../../service/version';
 import { AppLog } from './appLog';
 import { onUnhandledFailure } from './failures';
 import { withinLimit } from './timeLimit';

@@ -7,7 +7,7 @@ import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
 import type { NodeLog } from '../../shared/cluster/logView';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../shared/cluster/settings';
 import type { LabApi, LabFrame } from '../../shared/contract/contract';
-import type { HostedLab } from '../windows/rpc';
+import type { HostedLab } from '../../service/windows/rpc';
 import type { Desktop } from './desktop';
 
 /** Long timeouts, because build machines are slow. */

@@ -6,12 +6,12 @@ import { pipeline } from 'node:stream/promises';
 import type { OutgoingFile } from '../../lab/runs/outgoingFile';
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { OFFER_PATH } from '../../shared/results/export';
-import { headersOf, type FileOffers } from '../windows/fileOffers';
-import { serveLab, type HostedLab } from '../windows/rpc';
+import { headersOf, type FileOffers } from '../../service/windows/fileOffers';
+import { serveLab, type HostedLab } from '../../service/windows/rpc';
 import { acceptSockets } from './sockets';
 import { Gate, urlOf } from './gate';
-import { listStaticFiles, type StaticFile } from '../windows/staticFiles';
-import { SECURITY_HEADERS } from '../windows/webPolicy';
+import { listStaticFiles, type StaticFile } from '../../service/windows/staticFiles';
+import { SECURITY_HEADERS } from '../../service/windows/webPolicy';
 
 export interface BrowserHost {
   /** The address for a person, secret included: http://127.0.0.1:PORT/?token=… */

@@ -2,7 +2,7 @@ import type { Server } from 'node:http';
 import { WebSocket, WebSocketServer, type RawData } from 'ws';
 import { FILE_LIMITS } from '../../shared/basics/limits';
 import { SOCKET_PATH } from '../../shared/contract/bridge';
-import type { Channel } from '../windows/rpc';
+import type { Channel } from '../../service/windows/rpc';
 import { urlOf, type Gate } from './gate';
 
 /** The largest request is a CSV to import. */

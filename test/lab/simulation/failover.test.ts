@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { crashExperiment } from '../../../src/lab/advice/crashes';
+import { crashExperiment } from '../../../src/tools/advisor/crashes';
 import { Failovers } from '../../../src/lab/simulation/failover';
 import type { FailoverEnvironment } from '../../../src/lab/simulation/failoverDelays';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';

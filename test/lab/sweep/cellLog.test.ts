@@ -4,7 +4,7 @@ import { expectedTrials, isEnough, type TrialCounts } from '../../../src/lab/tri
 import { summarise } from '../../../src/lab/trial/summary';
 import type { FinishedTrial } from '../../../src/lab/trial/finishedTrial';
 import type { SweepStop } from '../../../src/shared/sweep/sweep';
-import { trialRecord } from '../../main/trialRecord';
+import { trialRecord } from '../../service/trialRecord';
 
 /** Every tenth trial splits its votes. */
 const finished = (from: number, to: number): FinishedTrial[] =>

@@ -3,7 +3,7 @@ import { ClusterEvents } from '../../../src/lab/cluster/clusterEvents';
 import { TraceCollector } from '../../../src/lab/trial/traceCollector';
 import type { MessageTrace } from '../../../src/shared/cluster/control/toLab';
 import type { StampedFact } from '../../../src/shared/cluster/facts';
-import { trialRecord } from '../../main/trialRecord';
+import { trialRecord } from '../../service/trialRecord';
 
 const ORIGIN_MS = 5000;
 

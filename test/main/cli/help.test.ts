@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { COMMANDS } from '../../../src/main/cli/commands';
-import { readWords, typedName } from '../../../src/main/cli/commandLine/words';
+import { readWords, typedName } from '../../../src/terminal/commandLine/words';
 import { clusterIn, experimentIn, raftLab, sweepIn, wordsOf } from './raftLab';
 
 async function helpOf(command: string): Promise<string> {

@@ -1,8 +1,8 @@
 import { EventEmitter } from 'node:events';
 import type { ReadStream } from 'node:tty';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { onInterrupt } from '../../../src/main/cli/terminal/interrupt';
-import { takeKeysFromNpm } from '../../../src/main/cli/terminal/keys';
+import { onInterrupt } from '../../../src/terminal/io/interrupt';
+import { takeKeysFromNpm } from '../../../src/terminal/io/keys';
 
 /** A terminal's input as far as keys are read from it. */
 class FakeTerminal extends EventEmitter {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { summarise } from '../../../src/lab/trial/summary';
-import { parseLimit } from '../../../src/main/cli/flags/limit';
+import { parseLimit } from '../../../src/terminal/flags/limit';
 import { trialWith } from '../../lab/trial/trials';
 
 const DOWNTIMES_MS = Array.from({ length: 100 }, (_, i) => (i + 1) * 10);

@@ -10,7 +10,7 @@ import { importRun } from '../../../src/lab/runs/importRun';
 import { readDelayFile } from '../../../src/shared/delays/delayFile';
 import { LabError } from '../../../src/shared/basics/errors';
 import { parseEither } from '../../../src/shared/sweep/experimentFile';
-import { trialRecord } from '../trialRecord';
+import { trialRecord } from '../../service/trialRecord';
 import { experimentIn, sweepIn } from './raftLab';
 import { formatTrials } from '../../lab/runs/recordsCsv';
 

@@ -4,11 +4,11 @@ import { summarise } from '../../../src/lab/trial/summary';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { agreementOfRun, type Predict } from '../../../src/lab/predict/runAgreement';
 import { agreementAsJson, comparedWith } from '../../../src/main/cli/printed/agreement';
-import { headLine } from '../../../src/main/cli/printed/rows';
-import { ProgressDisplay } from '../../../src/main/cli/terminal/progress';
+import { headLine } from '../../../src/terminal/io/rows';
+import { ProgressDisplay } from '../../../src/terminal/io/progress';
 import { summaryAsJson, summaryAsText } from '../../../src/main/cli/printed/measure';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
-import { trialRecord } from '../trialRecord';
+import { trialRecord } from '../../service/trialRecord';
 
 const EXPERIMENT = experimentSchema.parse({ trials: 10 });
 const TRIALS = Array.from({ length: 10 }, (_, i) => ({

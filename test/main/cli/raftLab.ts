@@ -1,10 +1,10 @@
 import { stripVTControlCharacters } from 'node:util';
 import { vi } from 'vitest';
-import type { Flags, Values } from '../../../src/main/cli/commandLine/flag';
-import { readWords } from '../../../src/main/cli/commandLine/words';
-import { CLUSTER_FLAGS } from '../../../src/main/cli/flags/cluster';
-import { clusterOf, EXPERIMENT_FLAGS, experimentOf } from '../../../src/main/cli/flags/experiment';
-import { SWEEP_FLAGS, sweepOf } from '../../../src/main/cli/flags/sweep';
+import type { Flags, Values } from '../../../src/terminal/commandLine/flag';
+import { readWords } from '../../../src/terminal/commandLine/words';
+import { CLUSTER_FLAGS } from '../../../src/terminal/flags/cluster';
+import { clusterOf, EXPERIMENT_FLAGS, experimentOf } from '../../../src/terminal/flags/experiment';
+import { SWEEP_FLAGS, sweepOf } from '../../../src/terminal/flags/sweep';
 import { runCli } from '../../../src/main/cli/main';
 import type { ClusterSettings } from '../../../src/shared/cluster/settings';
 import type { Experiment } from '../../../src/shared/experiment/experiment';

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { RunRecorder } from '../../../src/lab/runs/recorder';
 import { SummaryBuilder } from '../../../src/lab/trial/summary';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
-import { trialRecord } from '../trialRecord';
+import { trialRecord } from '../../service/trialRecord';
 import { raftLab } from './raftLab';
 
 let folder: string;

@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { textFile } from '../../../src/lab/runs/outgoingFile';
-import { FileOffers } from '../../../src/main/windows/fileOffers';
+import { FileOffers } from '../../../src/service/windows/fileOffers';
 import { APP_ORIGIN, ipcChannel } from '../../../src/shared/contract/bridge';
-import { FakeLab } from '../fakeLab';
+import { FakeLab } from '../../service/fakeLab';
 import type { electronStandIn, StandInPort, StandInProcess } from './standIn';
 
 vi.mock('electron', async () => (await import('./standIn')).electronStandIn());
@@ -20,7 +20,7 @@ const { setupLifecycle } = await import('../../../src/main/electron/lifecycle');
 const { isAllowedOutside, setupLockdown } = await import('../../../src/main/electron/lockdown');
 const { setupMenu } = await import('../../../src/main/electron/menu');
 const { openWindow } = await import('../../../src/main/electron/window');
-const { listStaticFiles } = await import('../../../src/main/windows/staticFiles');
+const { listStaticFiles } = await import('../../../src/service/windows/staticFiles');
 const { utilitySpawner } = await import('../../../src/main/electron/utilitySpawner');
 const { FailureReporter } = await import('../../../src/main/electron/failures');
 

@@ -13,7 +13,7 @@ import { textFile } from '../../../src/lab/runs/outgoingFile';
 import { startBrowserHost, type BrowserHost } from '../../../src/main/server/browserHost';
 import { decodeMessage, encodeMessage } from '../../../src/shared/contract/bridge';
 import type { LabApi, LabFrame, WindowApi } from '../../../src/shared/contract/contract';
-import { emptyFrame, FakeLab } from '../fakeLab';
+import { emptyFrame, FakeLab } from '../../service/fakeLab';
 
 let folder: string;
 let lab: FakeLab;

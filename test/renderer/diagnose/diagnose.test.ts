@@ -3,7 +3,7 @@ import { useAdvisorStore } from '../../../src/renderer/state/advisor/advisorStor
 import { useDiagnosisStore } from '../../../src/renderer/state/diagnosis/diagnosisStore';
 import type { WatchEntry } from '../../../src/shared/contract/watching';
 import type { Diagnosis } from '../../../src/shared/diagnosis/diagnosis';
-import { diagnosisOf, election, findingsOf, stalled } from '../../lab/remedy/findings';
+import { diagnosisOf, election, findingsOf, stalled } from '../../tools/diagnose/findings';
 import { WATCH_START_MS } from '../fakeDiagnosis';
 import { choose, click, oneWindow, settle, type OpenWindow } from '../support';
 import { eventually } from '../../eventually';

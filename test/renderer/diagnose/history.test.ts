@@ -14,7 +14,7 @@ import {
   lasting,
   stalled,
   START_MS,
-} from '../../lab/remedy/findings';
+} from '../../tools/diagnose/findings';
 
 it.each([
   [40_000, ['08:00:00', '08:00:10', '08:00:20', '08:00:30', '08:00:40']],

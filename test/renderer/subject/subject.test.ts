@@ -4,7 +4,7 @@ import { percent } from '../../../src/shared/basics/format';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import { usualSettings } from '../../../src/shared/systems/measured';
 import { useSweepStore } from '../../../src/renderer/state/experiments/sweepStore';
-import { memoryStorage } from '../../main/memoryStorage';
+import { memoryStorage } from '../../service/memoryStorage';
 import type { FakeOptions } from '../fakeLab';
 import { choose, click, oneWindow, type, type OpenWindow } from '../support';
 

@@ -1,5 +1,5 @@
 import type { TrialTrace } from '../../../src/shared/results/trace';
-import { trialRecord } from '../../main/trialRecord';
+import { trialRecord } from '../../service/trialRecord';
 
 /** Three servers: A crashes at 100 ms; B times out at 260, gets C's vote at 270 and leads; C hears of it at 280. */
 export function threeServers(change: Partial<TrialTrace> = {}): TrialTrace {

@@ -1,11 +1,11 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { diagnosisReportPage } from '../../../src/lab/report/diagnosisReport';
-import { diagnosisAsText } from '../../../src/main/cli/printed/diagnosis';
+import { diagnosisReportPage } from '../../../src/tools/diagnose/diagnosisReport';
+import { diagnosisAsText } from '../../../src/tools/diagnose/cli/printed';
 import type { Diagnosis } from '../../../src/shared/diagnosis/diagnosis';
 import { electionsCsv } from '../../../src/shared/diagnosis/electionsCsv';
 import { replayFile } from '../../../src/shared/diagnosis/replayFile';
-import { diagnosisOf, election, findingsOf, stalled } from '../../lab/remedy/findings';
+import { diagnosisOf, election, findingsOf, stalled } from '../../tools/diagnose/findings';
 import { requireWellFormed } from '../../markup';
 
 const asText = (diagnosis: Diagnosis, all = false): string =>

@@ -6,7 +6,7 @@ import type { Findings } from '../../../src/shared/diagnosis/findings';
 import { replayFile } from '../../../src/shared/diagnosis/replayFile';
 import { parseSweep } from '../../../src/shared/sweep/experimentFile';
 import { cellOf, gridSize } from '../../../src/shared/sweep/grid';
-import { diagnosisOf, election, findingsOf, stalled } from '../../lab/remedy/findings';
+import { diagnosisOf, election, findingsOf, stalled } from '../../tools/diagnose/findings';
 import { raftLab } from '../../main/cli/raftLab';
 
 const withSettings = (

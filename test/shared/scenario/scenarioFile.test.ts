@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { LabError } from '../../../src/shared/basics/errors';
 import { MAX_TIMEOUT_MS } from '../../../src/shared/cluster/settings';
-import { parseScenario } from '../../../src/shared/scenario/scenarioFile';
+import { parseScenario } from '../../../src/tools/scenarios/scenarioFile';
 import { diskOf } from '../../../src/shared/scenario/scenario';
 
 const parse = (text: string) => parseScenario(text, 'a.yaml');

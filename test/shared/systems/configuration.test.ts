@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { systemIdSchema, SYSTEMS, type SystemId } from '../../../src/shared/systems';
-import { readConfiguration, type Configuration } from '../../../src/shared/systems/readKeys';
+import { readConfiguration, type Configuration } from '../../../src/tools/advisor/configuration/readKeys';
 import { sampleInput } from '../../testData';
 
 function read(id: SystemId, text: string): Configuration {

@@ -1,10 +1,10 @@
 import { compareRuns } from '../../../lab/compare/compareRuns';
-import { command, several } from '../commandLine/command';
-import { COMPARISON_FLAGS, comparisonOf, requireSeveral } from '../flags/comparison';
-import { json, runs, runsFolderOf } from '../flags/output';
+import { command, several } from '../../../terminal/commandLine/command';
+import { COMPARISON_FLAGS, comparisonOf, requireSeveral } from '../../../terminal/flags/comparison';
+import { json, runs, runsFolderOf } from '../../../terminal/flags/output';
 import { comparisonAsText } from '../printed/compare';
-import { findKept, runsTogether } from '../terminal/kept';
-import { print } from '../terminal/output';
+import { findKept, runsTogether } from '../../../terminal/io/kept';
+import { print } from '../../../terminal/io/output';
 
 export const compare = command({
   takes: several('runs'),

@@ -2,13 +2,13 @@ import { access } from 'node:fs/promises';
 import { importFile } from '../../../lab/runs/importRun';
 import { runInfo } from '../../../lab/runs/library';
 import { unreadable } from '../../../lab/basics/inputFile';
-import { writableFolder } from '../../folders';
-import { VERSION } from '../../version';
-import { command, one } from '../commandLine/command';
-import { json, runs, runsFolderOf } from '../flags/output';
+import { writableFolder } from '../../../service/folders';
+import { VERSION } from '../../../service/version';
+import { command, one } from '../../../terminal/commandLine/command';
+import { json, runs, runsFolderOf } from '../../../terminal/flags/output';
 import { runLine } from '../printed/library';
-import { EXIT_INTERRUPTED, onInterrupt } from '../terminal/interrupt';
-import { note, print } from '../terminal/output';
+import { EXIT_INTERRUPTED, onInterrupt } from '../../../terminal/io/interrupt';
+import { note, print } from '../../../terminal/io/output';
 
 export const importTrials = command({
   takes: one('file'),

@@ -3,13 +3,13 @@ import { relabelRun } from '../../../lab/runs/library';
 import { relabelSweep } from '../../../lab/sweep/library';
 import { LabError } from '../../../shared/basics/errors';
 import { labelChangeSchema, type LabelChange } from '../../../shared/results/labels';
-import { command, one } from '../commandLine/command';
-import { onOff, text, type Values } from '../commandLine/flag';
-import { checked } from '../flags/checked';
-import { json } from '../flags/output';
+import { command, one } from '../../../terminal/commandLine/command';
+import { onOff, text, type Values } from '../../../terminal/commandLine/flag';
+import { checked } from '../../../terminal/flags/checked';
+import { json } from '../../../terminal/flags/output';
 import { runLine, sweepLine } from '../printed/library';
-import { findKept } from '../terminal/kept';
-import { print } from '../terminal/output';
+import { findKept } from '../../../terminal/io/kept';
+import { print } from '../../../terminal/io/output';
 
 const FLAGS = {
   name: text('<text>', 'Name of the run or sweep'),

@@ -1,13 +1,13 @@
 import { requireEnoughNodes } from '../../../lab/trial/requireQuorum';
 import { computePrediction } from '../../../lab/predict/computePrediction';
 import { remarksOn } from '../../../shared/cluster/remarks';
-import { command, nothing } from '../commandLine/command';
-import { grouped, integer, withDefault } from '../commandLine/flag';
-import { CLUSTER_FLAGS } from '../flags/cluster';
-import { CELL_FLAGS, clusterOf, noteDefaults, seed } from '../flags/experiment';
-import { json } from '../flags/output';
+import { command, nothing } from '../../../terminal/commandLine/command';
+import { grouped, integer, withDefault } from '../../../terminal/commandLine/flag';
+import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
+import { CELL_FLAGS, clusterOf, noteDefaults, seed } from '../../../terminal/flags/experiment';
+import { json } from '../../../terminal/flags/output';
 import { predictionAsJson, predictionAsText } from '../printed/predict';
-import { note, print } from '../terminal/output';
+import { note, print } from '../../../terminal/io/output';
 
 const MOST_ELECTIONS = 100_000;
 

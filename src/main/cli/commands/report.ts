@@ -7,13 +7,13 @@ import { readSweepReport, sweepReportPage } from '../../../lab/report/sweepRepor
 import { writeOutput } from '../../../lab/runs/outputFile';
 import { LabError, messageOf } from '../../../shared/basics/errors';
 import { damageInWords } from '../../../shared/results/runs/comparison';
-import { VERSION } from '../../version';
-import { command, several } from '../commandLine/command';
-import { onOff, text, describeDefault, type Values } from '../commandLine/flag';
-import { COMPARISON_FLAGS, comparisonOf } from '../flags/comparison';
-import { findKept, runsTogether, type Kept } from '../terminal/kept';
-import { openBrowser } from '../terminal/openBrowser';
-import { note, print } from '../terminal/output';
+import { VERSION } from '../../../service/version';
+import { command, several } from '../../../terminal/commandLine/command';
+import { onOff, text, describeDefault, type Values } from '../../../terminal/commandLine/flag';
+import { COMPARISON_FLAGS, comparisonOf } from '../../../terminal/flags/comparison';
+import { findKept, runsTogether, type Kept } from '../../../terminal/io/kept';
+import { openBrowser } from '../../../terminal/io/openBrowser';
+import { note, print } from '../../../terminal/io/output';
 
 interface Report {
   readonly page: string;

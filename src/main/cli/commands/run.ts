@@ -1,7 +1,7 @@
 import { readTextFile } from '../../../lab/basics/inputFile';
 import { parseExperiment } from '../../../shared/sweep/experimentFile';
-import { command, one } from '../commandLine/command';
-import { note } from '../terminal/output';
+import { command, one } from '../../../terminal/commandLine/command';
+import { note } from '../../../terminal/io/output';
 import { measureAndPrint, RESULT_FLAGS } from './measure';
 
 export const run = command({

@@ -1,10 +1,10 @@
 import { listRuns } from '../../../lab/runs/library';
 import { searchRuns } from '../../../shared/results/runs/search';
-import { cleanUpAfterKilledLabs } from '../../folders';
-import { command, several } from '../commandLine/command';
-import { json, runs as runsFlag, runsFolderOf } from '../flags/output';
+import { cleanUpAfterKilledLabs } from '../../../service/folders';
+import { command, several } from '../../../terminal/commandLine/command';
+import { json, runs as runsFlag, runsFolderOf } from '../../../terminal/flags/output';
 import { runLine } from '../printed/library';
-import { note, print } from '../terminal/output';
+import { note, print } from '../../../terminal/io/output';
 
 export const runs = command({
   takes: several('words'),

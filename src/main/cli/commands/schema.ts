@@ -4,8 +4,8 @@ import { experimentSchema } from '../../../shared/experiment/experiment';
 import { placesSchema } from '../../../shared/delays/places';
 import { clusterSettingsSchema } from '../../../shared/cluster/settings';
 import { mayBeText } from '../../../shared/files/fieldForms';
-import { command, nothing } from '../commandLine/command';
-import { print } from '../terminal/output';
+import { command, nothing } from '../../../terminal/commandLine/command';
+import { print } from '../../../terminal/io/output';
 
 export const schema = command({
   takes: nothing,

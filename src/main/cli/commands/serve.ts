@@ -1,13 +1,13 @@
 import { childSpawner } from '../../../lab/spawn/childSpawner';
-import { defaultRunsFolder, writableFolder } from '../../folders';
+import { defaultRunsFolder, writableFolder } from '../../../service/folders';
 import { labBackend } from '../../backend';
-import { LabService } from '../../labService';
+import { LabService } from '../../../service/labService';
 import { startBrowserHost } from '../../server/browserHost';
-import { command, nothing } from '../commandLine/command';
-import { integer, onOff, describeDefault, withDefault } from '../commandLine/flag';
-import { print } from '../terminal/output';
-import { untilInterrupted } from '../terminal/interrupt';
-import { openBrowser } from '../terminal/openBrowser';
+import { command, nothing } from '../../../terminal/commandLine/command';
+import { integer, onOff, describeDefault, withDefault } from '../../../terminal/commandLine/flag';
+import { print } from '../../../terminal/io/output';
+import { untilInterrupted } from '../../../terminal/io/interrupt';
+import { openBrowser } from '../../../terminal/io/openBrowser';
 
 export const serve = command({
   takes: nothing,

@@ -12,19 +12,19 @@ import type { QueueAddress } from '../../../shared/sweep/queueAddress';
 import { parseSweep } from '../../../shared/sweep/experimentFile';
 import { mostClientLoad } from '../../../shared/sweep/grid';
 import type { Sweep } from '../../../shared/sweep/sweep';
-import { cleanUpAfterKilledLabs, defaultRunsFolder, writableFolder } from '../../folders';
-import { VERSION } from '../../version';
-import { atMostOne, command } from '../commandLine/command';
-import { grouped, type Values } from '../commandLine/flag';
-import { binary, json, out } from '../flags/output';
-import { cacert, on } from '../flags/queue';
-import { SWEEP_FLAGS, sweepOf, withFast } from '../flags/sweep';
+import { cleanUpAfterKilledLabs, defaultRunsFolder, writableFolder } from '../../../service/folders';
+import { VERSION } from '../../../service/version';
+import { atMostOne, command } from '../../../terminal/commandLine/command';
+import { grouped, type Values } from '../../../terminal/commandLine/flag';
+import { binary, json, out } from '../../../terminal/flags/output';
+import { cacert, on } from '../../../terminal/flags/queue';
+import { SWEEP_FLAGS, sweepOf, withFast } from '../../../terminal/flags/sweep';
 import { skippedInSweep } from '../../../shared/experiment/skippedFaults';
 import { remarksOnSweep } from '../../../shared/predict/machineRemarks';
 import { progressInWords, sweepAsJson, sweepAsLines, sweepAsMap } from '../printed/sweep';
-import { EXIT_INTERRUPTED, onInterrupt } from '../terminal/interrupt';
-import { EXIT_FAILED, note, print } from '../terminal/output';
-import { ProgressDisplay } from '../terminal/progress';
+import { EXIT_INTERRUPTED, onInterrupt } from '../../../terminal/io/interrupt';
+import { EXIT_FAILED, note, print } from '../../../terminal/io/output';
+import { ProgressDisplay } from '../../../terminal/io/progress';
 
 const REDRAW_MS = 200;
 
@@ -93,8 +93,8 @@ async function openQueue(
   caFile: string | undefined,
 ): Promise<{ run: RunSweep; close: () => void }> {
   const [{ connectQueue }, { runSharedSweep }] = await Promise.all([
-    import('../../../lab/distribution/connection'),
-    import('../../../lab/distribution/shareSweep'),
+    import('../../../tools/workers/connection'),
+    import('../../../tools/workers/shareSweep'),
   ]);
   const queue = await connectQueue(address, caFile);
   return {

@@ -1,11 +1,11 @@
 import { listSweeps } from '../../../lab/sweep/library';
 import { sweepsFolderFor } from '../../../lab/sweep/sweepFiles';
 import { searchSweeps } from '../../../shared/sweep/sweepList';
-import { cleanUpAfterKilledLabs } from '../../folders';
-import { command, several } from '../commandLine/command';
-import { json, runs, runsFolderOf } from '../flags/output';
+import { cleanUpAfterKilledLabs } from '../../../service/folders';
+import { command, several } from '../../../terminal/commandLine/command';
+import { json, runs, runsFolderOf } from '../../../terminal/flags/output';
 import { sweepLine } from '../printed/library';
-import { note, print } from '../terminal/output';
+import { note, print } from '../../../terminal/io/output';
 
 export const sweeps = command({
   takes: several('words'),

@@ -11,15 +11,15 @@ import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { monotonicMs } from '../../../shared/basics/time';
 import { remarksOn } from '../../../shared/cluster/remarks';
-import { startScratchCluster } from '../../cluster/scratchCluster';
-import { command, nothing } from '../commandLine/command';
-import { describeDefault, grouped, milliseconds } from '../commandLine/flag';
-import { CLUSTER_FLAGS } from '../flags/cluster';
-import { delay } from '../flags/delay';
-import { clusterOf, seed } from '../flags/experiment';
-import { note, print } from '../terminal/output';
-import { untilInterrupted } from '../terminal/interrupt';
-import { inNodeColour } from '../terminal/nodeColours';
+import { startScratchCluster } from '../../../service/cluster/scratchCluster';
+import { command, nothing } from '../../../terminal/commandLine/command';
+import { describeDefault, grouped, milliseconds } from '../../../terminal/commandLine/flag';
+import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
+import { delay } from '../../../terminal/flags/delay';
+import { clusterOf, seed } from '../../../terminal/flags/experiment';
+import { note, print } from '../../../terminal/io/output';
+import { untilInterrupted } from '../../../terminal/io/interrupt';
+import { inNodeColour } from '../../../terminal/io/nodeColours';
 import { ClusterCommands } from '../typed/clusterCommands';
 
 const MARKS: Readonly<Record<LabEvent['kind'], string>> = {

@@ -7,7 +7,7 @@ import {
 } from '../../../shared/predict/agreement';
 import { machineFacts } from '../../../shared/delays/machineDelays';
 import { type ComparedWith } from './measure';
-import { decimal, row } from './rows';
+import { decimal, row } from '../../../terminal/io/rows';
 
 /** The comparison with the prediction, as lines of the printed summary. */
 export function comparedWith(agreement: RunAgreement): ComparedWith {

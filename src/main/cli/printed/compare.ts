@@ -4,7 +4,7 @@ import { plainLine } from '../../../shared/basics/plainLine';
 import { countedElections } from '../../../shared/results/metrics';
 import { hourlyWords } from '../../../shared/results/metricWords';
 import { damageInWords, type Comparison, type Estimate } from '../../../shared/results/runs/comparison';
-import { decimal, proportion, row } from './rows';
+import { decimal, proportion, row } from '../../../terminal/io/rows';
 
 /** Runs side by side, and each against the baseline in words. */
 export function comparisonAsText({ runs: compared, settings, differences, baseline }: Comparison): string {

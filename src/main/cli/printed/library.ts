@@ -7,7 +7,7 @@ import type { SweepInfo } from '../../../shared/sweep/sweepData';
 import { axisLook } from '../../../shared/sweep/readings';
 import { progressInWords } from '../../../shared/sweep/sweepList';
 import { settingsLine } from './measure';
-import { decimal, headLine } from './rows';
+import { decimal, headLine } from '../../../terminal/io/rows';
 import { unknownSettingsInWords } from '../../../shared/settings/describe';
 
 /** A run in three lines. */

@@ -3,7 +3,7 @@ import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import type { ProcessState } from '../../../shared/cluster/clusterSnapshot';
 import { shortCommand } from '../../../shared/cluster/commandWords';
 import type { EntryView, LogsView, NodeLog } from '../../../shared/cluster/logView';
-import { inNodeColour } from '../terminal/nodeColours';
+import { inNodeColour } from '../../../terminal/io/nodeColours';
 
 /** One entry: its command and term, a mark, and the space after it. */
 const CELL_WIDTH = 14;

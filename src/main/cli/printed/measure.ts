@@ -23,7 +23,7 @@ import { remarksOnRun } from '../../../shared/predict/machineRemarks';
 import { whyNotCompared } from '../../../shared/predict/unpredicted';
 import { nonDefaults } from '../../../shared/settings/describe';
 import { SYSTEMS } from '../../../shared/systems';
-import { decimal, proportion, quantileNames, quantiles, row } from './rows';
+import { decimal, proportion, quantileNames, quantiles, row } from '../../../terminal/io/rows';
 import { skippedFaultsInWords } from '../../../shared/experiment/skippedFaults';
 import { hasClients, loadInWords } from '../../../shared/cluster/load';
 

@@ -5,7 +5,7 @@ import type { Prediction, PredictRequest } from '../../../shared/predict/predict
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { LOOPBACK_ONE_WAY_MS } from '../../../shared/cluster/remarks';
 import { clusterInWords, summaryAsJson } from './measure';
-import { decimal, proportion, quantileNames, quantiles, row } from './rows';
+import { decimal, proportion, quantileNames, quantiles, row } from '../../../terminal/io/rows';
 
 /** The prediction for people: theory, the simulation, and what the former takes for granted. */
 export function predictionAsText(

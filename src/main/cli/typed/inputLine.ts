@@ -1,7 +1,7 @@
 import { clearScreenDown, createInterface, cursorTo, moveCursor, type Interface } from 'node:readline';
 import { MAX_COMMAND_BYTES, tooMany } from '../../../shared/basics/limits';
-import { print } from '../terminal/output';
-import { takeKeysFromNpm } from '../terminal/keys';
+import { print } from '../../../terminal/io/output';
+import { takeKeysFromNpm } from '../../../terminal/io/keys';
 import { isInBackground } from './background';
 
 export interface InputLine {

@@ -1,7 +1,7 @@
 import { operationSchema, type ClientCommand } from '../../../shared/cluster/clientCommand';
 import { LabError } from '../../../shared/basics/errors';
 import { MAX_NODES, nodeLetter, serverIds, type NodeId } from '../../../shared/basics/ids';
-import { didYouMean } from '../commandLine/nearest';
+import { didYouMean } from '../../../terminal/commandLine/nearest';
 
 /** What a person types while a cluster runs. */
 export type TypedCommand =

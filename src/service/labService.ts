@@ -1,0 +1,330 @@
+import { LabError, messageOf } from '../shared/basics/errors';
+import type { Action } from '../shared/cluster/action';
+import type { ClientCommand, CommandOutcome } from '../shared/cluster/clientCommand';
+import type { EntryHolders } from '../shared/cluster/logView';
+import type { Hello, LabApi, WindowApi } from '../shared/contract/contract';
+import type { Prediction, PredictRequest } from '../shared/predict/prediction';
+import type { Experiment } from '../shared/experiment/experiment';
+import { DEFAULT_CONDITIONS } from '../shared/experiment/conditions';
+import { ownConditionsOf } from '../shared/experiment/ownConditions';
+import { FIRST_SETTINGS, type Retune } from '../shared/cluster/settings';
+import type { WantedCluster } from '../shared/cluster/wantedCluster';
+import type { SafetyReport } from '../shared/safety/safetyReport';
+import { monotonicMs } from '../shared/basics/time';
+import { ClusterHost, type ClusterBackend } from './cluster/clusterHost';
+import { ManualElections } from './cluster/manualElections';
+import { ClusterWatch } from '../tools/watch/clusterWatch';
+import { LogReading } from '../tools/diagnose/logReading';
+import { ChosenPrograms } from './preferences/chosenPrograms';
+import type { ProgramStorage } from './preferences/programsFile';
+import type { PreferenceStorage } from './preferences/settingsFile';
+import { StoredPreferences } from './preferences/storedPreferences';
+import type { FileOffers } from './windows/fileOffers';
+import type { FrameSource } from './windows/frames';
+import { runningCluster, type RunningCluster } from '../lab/predict/machineModel';
+import type { LiveCluster } from './cluster/liveCluster';
+import { MeasurementJob, type OpenedRun } from './jobs/measurementJob';
+import { Figure16Job, type MeasureFigure16 } from '../tools/reproduce/figure16Job';
+import { JobQueue } from './jobs/jobQueue';
+import type { BlockSleep } from './jobs/sleepBlocker';
+import type { Connection, HostedLab } from './windows/rpc';
+import { OpenScenario, type ScenarioBackend } from '../tools/scenarios/openScenario';
+import { SweepJobs, type SweepStorage } from './jobs/sweepJobs';
+import { Windows } from './windows/windows';
+
+/** What does the work behind the contract: clusters, threads and the disk. */
+export interface LabBackend<C extends LiveCluster> extends ClusterBackend<C> {
+  readonly hello: Hello;
+  readonly preferences: PreferenceStorage;
+  readonly programs: ProgramStorage;
+  /** Follows a person's command to its end. */
+  command(cluster: C, command: ClientCommand): Promise<CommandOutcome>;
+  openRun(experiment: Experiment): Promise<OpenedRun<C>>;
+  predict(request: PredictRequest, running: RunningCluster | null): Promise<Prediction>;
+  readonly scenarios: ScenarioBackend<C>;
+  readonly sweeps: SweepStorage;
+  readonly measureFigure16: MeasureFigure16;
+  readonly blockSleep: BlockSleep;
+  /** Ends its threads; what they were at has ended before. */
+  close(): Promise<void>;
+  /** What needs no live cluster. */
+  readonly features: LabFeatures;
+  /** Files that features have offered. */
+  readonly files: FileOffers;
+}
+
+/** Calls about the lab itself and its live cluster. */
+type LiveCalls = Pick<
+  LabApi,
+  | 'hello'
+  | 'startCluster'
+  | 'stopCluster'
+  | 'retune'
+  | 'act'
+  | 'manualElections'
+  | 'safetyReport'
+  | 'command'
+  | 'entryHolders'
+  | 'predict'
+>;
+
+/** Calls that are about the window that makes them. */
+type WindowCalls = Pick<
+  LabApi,
+  'watchLogs' | 'setVisible' | keyof LogReading['calls'] | keyof ClusterWatch['calls']
+>;
+
+export type LabFeatures = Omit<
+  LabApi,
+  | keyof LiveCalls
+  | keyof WindowCalls
+  | keyof StoredPreferences['calls']
+  | keyof ChosenPrograms['calls']
+  | keyof OpenScenario<unknown>['calls']
+  | keyof MeasurementJob<LiveCluster>['calls']
+  | keyof SweepJobs['calls']
+  | keyof Figure16Job['calls']
+>;
+
+/**
+ * The one implementation of the contract: one live cluster, at most one measurement on it, and any number of windows
+ * that see the same. The first window finds a cluster running.
+ */
+export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
+  private readonly windows = new Windows(() => this.frameSource());
+  private readonly live: ClusterHost<C>;
+  private readonly jobs: JobQueue;
+  private readonly scenario: OpenScenario<C>;
+  private readonly measurement: MeasurementJob<C>;
+  private readonly sweeps: SweepJobs;
+  private readonly figure16: Figure16Job;
+  private readonly preferences: StoredPreferences;
+  private readonly elections = new ManualElections(() =>
+    this.jobs.isMeasuring || this.scenario.state !== null ? null : (this.live.cluster?.snapshot() ?? null),
+  );
+  private firstStart: Promise<void> | null = null;
+  private started = false;
+
+  /** What is the same for all windows. */
+  readonly api: Omit<LabApi, keyof WindowCalls>;
+  readonly files: FileOffers;
+
+  constructor(private readonly backend: LabBackend<C>) {
+    this.files = backend.files;
+    this.preferences = new StoredPreferences(backend.preferences, (message) => {
+      this.windows.alert(message);
+    });
+    this.live = new ClusterHost(backend, this.windows, this.elections);
+    this.jobs = new JobQueue(async (processes) => {
+      await this.firstStart?.catch(() => undefined);
+      return this.live.makeRoom(processes);
+    }, backend.blockSleep);
+    this.scenario = new OpenScenario(backend.scenarios, this.live, (wish) => {
+      this.jobs.requireCluster(wish);
+    });
+    this.measurement = new MeasurementJob(
+      this.jobs,
+      this.live,
+      this.windows,
+      (experiment) => backend.openRun(experiment),
+      (wish) => {
+        this.scenario.requireNone(wish);
+      },
+    );
+    this.sweeps = new SweepJobs(this.jobs, backend.sweeps, {
+      onBegin: (cells) => {
+        this.windows.each((feed) => {
+          feed.replaceCells(cells);
+        });
+      },
+      onChange: (cell) => {
+        this.windows.each((feed) => {
+          feed.addCell(cell);
+        });
+      },
+      onProblem: (problem) => {
+        this.windows.note(problem, 'warning');
+      },
+    });
+    this.figure16 = new Figure16Job(this.jobs, backend.measureFigure16, (text) => {
+      this.windows.note(text, 'warning');
+    });
+    const programs = new ChosenPrograms(backend.programs, () => {
+      if (this.jobs.queue.length === 0) return;
+      throw new LabError('busy', 'Queued sweeps use the current programs: wait for them to finish first.');
+    });
+    this.api = {
+      ...backend.features,
+      ...this.preferences.calls,
+      ...programs.calls,
+      ...this.scenario.calls,
+      ...this.measurement.calls,
+      ...this.sweeps.calls,
+      ...this.figure16.calls,
+      hello: () => this.hello(),
+      startCluster: (wanted) => this.startCluster(wanted),
+      stopCluster: () => this.stopCluster(),
+      retune: (change) => this.retune(change),
+      act: (action) => this.act(action),
+      manualElections: () => this.manualElections(),
+      safetyReport: () => this.safetyReport(),
+      command: (command) => this.command(command),
+      entryHolders: (index) => this.entryHolders(index),
+      predict: (request) => this.predict(request),
+    };
+  }
+
+  connect(window: WindowApi): Connection {
+    const opened = this.windows.open(window, {
+      trials: this.measurement.latest?.trials ?? [],
+      cells: this.sweeps.cells,
+    });
+    this.live.watch();
+    if (!this.started) this.firstStart ??= this.startFirstCluster();
+    // The windows have been told of a failure.
+    this.firstStart?.catch(() => undefined);
+    const reading = new LogReading(this.files);
+    const watch = new ClusterWatch();
+    return {
+      api: {
+        ...this.api,
+        ...reading.calls,
+        ...watch.calls,
+        watchLogs: async (range) => {
+          opened.watchLogs(range);
+          return Promise.resolve();
+        },
+        setVisible: async (isVisible) => {
+          opened.setVisible(isVisible);
+          this.live.watch();
+          return Promise.resolve();
+        },
+      },
+      close: () => {
+        opened.close();
+        void reading.close();
+        watch.close();
+        this.live.watch();
+      },
+    };
+  }
+
+  async hello(): Promise<Hello> {
+    return Promise.resolve(this.backend.hello);
+  }
+
+  async startCluster(wanted: WantedCluster): Promise<void> {
+    this.jobs.requireCluster('start a cluster');
+    this.started = true;
+    await this.live.launch(wanted);
+    this.rememberCluster();
+  }
+
+  /** Waits for the cluster that the first window has started, if any. @throws LabError if it did not start */
+  async firstClusterStarted(): Promise<void> {
+    await this.firstStart;
+  }
+
+  private async startFirstCluster(): Promise<void> {
+    const { cluster } = await this.preferences.read();
+    if (this.started) return;
+    this.started = true;
+    try {
+      await this.live.launch(cluster ?? FIRST_SETTINGS);
+    } catch (error) {
+      if (cluster === undefined) throw error;
+      this.windows.alert(`The saved cluster did not start, so the defaults are used. ${messageOf(error)}`);
+      await this.live.launch(FIRST_SETTINGS);
+    }
+  }
+
+  private rememberCluster(): void {
+    if (this.live.cluster === null || this.scenario.state !== null) return;
+    const { settings, system, nodes } = this.live.cluster.snapshot();
+    // A node that was just added has no vote yet.
+    const learners = nodes.filter(({ isLearner }) => isLearner).length;
+    void this.preferences.remember({ cluster: { ...settings, nodes: settings.nodes + learners, system } });
+  }
+
+  async stopCluster(): Promise<void> {
+    this.jobs.requireCluster('stop the cluster');
+    await this.live.end();
+  }
+
+  async retune(change: Retune): Promise<void> {
+    this.jobs.requireCluster('retune');
+    this.scenario.requireNone('retune');
+    await this.live.change((cluster) => cluster.retune(change));
+    this.rememberCluster();
+  }
+
+  async act(action: Action): Promise<void> {
+    this.jobs.requireCluster('disturb the cluster');
+    if (this.scenario.state !== null) await this.scenario.beforeAction(action);
+    const nodes = this.live.cluster?.snapshot().nodes.length;
+    await this.live.change((cluster) => this.backend.act(cluster, action));
+    if (this.live.cluster?.snapshot().nodes.length !== nodes) this.rememberCluster();
+  }
+
+  async manualElections(): Promise<ManualElections['list']> {
+    return Promise.resolve(this.elections.list);
+  }
+
+  async safetyReport(): Promise<SafetyReport | null> {
+    return Promise.resolve(this.live.cluster?.safety.report ?? null);
+  }
+
+  async entryHolders(index: number): Promise<EntryHolders> {
+    return Promise.resolve(this.live.require().logs.holders(index));
+  }
+
+  async command(command: ClientCommand): Promise<CommandOutcome> {
+    this.jobs.requireCluster('send a command');
+    if (this.scenario.state !== null) await this.scenario.beforeAction(null);
+    return this.live.change((cluster) => this.backend.command(cluster, command));
+  }
+
+  async predict(wanted: PredictRequest): Promise<Prediction> {
+    const request = this.jobs.isMeasuring ? { ...wanted, elections: 0 } : wanted;
+    const { cluster } = this.live;
+    // The delays of one system's members say nothing about another's.
+    if (cluster === null || cluster.system !== request.system) return this.backend.predict(request, null);
+    // What a measurement does to the cluster is not of its conditions.
+    const conditions =
+      this.measurement.latest?.running === true
+        ? this.measurement.latest.progress.experiment.conditions
+        : ownConditionsOf(cluster.snapshot());
+    // Another durability takes a new cluster, which starts without faults.
+    const kept =
+      request.settings.durability === cluster.settings.durability ? conditions : DEFAULT_CONDITIONS;
+    return this.backend.predict(request, runningCluster(cluster.settings, cluster.machine, kept));
+  }
+
+  /** Ends all that is measured (what is done is kept), the cluster and all frames. */
+  async close(): Promise<void> {
+    this.started = true;
+    this.live.startNoMore();
+    this.windows.stop();
+    await this.jobs.close();
+    await this.live.end();
+    await this.preferences.flush();
+    await this.backend.close();
+  }
+
+  private frameSource(): FrameSource {
+    const { cluster } = this.live;
+    return {
+      nowMs: monotonicMs(),
+      wallMs: Date.now(),
+      cluster: cluster?.snapshot() ?? null,
+      safety: cluster?.safety.counts ?? null,
+      logReader: cluster?.logs ?? null,
+      traceEvery: cluster?.traceEvery ?? 1,
+      scenario: this.scenario.state,
+      measure: this.measurement.latest?.progress ?? null,
+      sweep: this.sweeps.sweep,
+      sweepQueue: this.jobs.queue,
+      manualElections: this.elections.count,
+    };
+  }
+}

@@ -1,0 +1,92 @@
+import { LabError } from '../../shared/basics/errors';
+import type { Flag, Flags, Values } from './flag';
+import { didYouMean } from './nearest';
+
+/** `electionTimeout` is typed as `--election-timeout`. */
+export function typedName(key: string): string {
+  return `--${key.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+}
+
+/**
+ * Reads the words after a command's name. The word after a flag is its value even if it begins with dashes, unless it
+ * is a flag of the same command.
+ *
+ * @throws LabError `bad-argument`
+ */
+export function readWords<Of extends Flags>(
+  command: string,
+  flags: Of,
+  words: readonly string[],
+): { readonly values: Values<Of>; readonly operands: readonly string[] } {
+  const given = new Map<string, string[]>();
+  const operands: string[] = [];
+  const left = [...words];
+  for (let word = left.shift(); word !== undefined; word = left.shift()) {
+    if (word === '--') operands.push(...left.splice(0));
+    else if (!word.startsWith('-') || word === '-') operands.push(word);
+    else {
+      const found = findFlag(flags, word);
+      if (found === null) throw unknownFlag(command, flags, word);
+      const isNextValue = found.value === undefined && left[0] !== undefined && !findFlag(flags, left[0]);
+      const value = isSwitch(found.flag)
+        ? switchValue(found)
+        : (found.value ?? (isNextValue ? left.shift() : null));
+      if (value == null) throw missingValue(command, found);
+      given.set(found.key, [...(given.get(found.key) ?? []), value]);
+    }
+  }
+  const values = Object.entries(flags).map(([key, { absent, read }]) => {
+    const texts = given.get(key);
+    return [key, texts === undefined ? absent : read(texts, typedName(key))];
+  });
+  return { values: Object.fromEntries(values) as Values<Of>, operands };
+}
+
+interface FoundFlag {
+  /** As in the command's table. */
+  readonly key: string;
+  /** The flag as typed, with its dashes. */
+  readonly name: string;
+  readonly flag: Flag<unknown>;
+  /** What is behind its `=`. */
+  readonly value: string | undefined;
+}
+
+/** The flag that a word names: `--nodes`, `--nodes=3`, `--pre-vote` or `--no-pre-vote`. */
+export function findFlag(flags: Flags, word: string): FoundFlag | null {
+  const [name = ''] = word.split('=', 1);
+  const value = word.includes('=') ? word.slice(name.length + 1) : undefined;
+  for (const [key, flag] of Object.entries(flags)) {
+    const typed = typedName(key);
+    if (name === typed || (isSwitch(flag) && name === typed.replace('--', '--no-'))) {
+      return { key, name, flag, value };
+    }
+  }
+  return null;
+}
+
+function isSwitch({ placeholder }: Flag<unknown>): boolean {
+  return placeholder === null;
+}
+
+/** As the readers of switches take it. */
+function switchValue({ key, name, flag, value }: FoundFlag): string {
+  if (value === undefined) return String(name === typedName(key));
+  if (flag.choices !== undefined && name === typedName(key)) return value;
+  throw new LabError('bad-argument', `${name} is a switch and takes no value.`);
+}
+
+function missingValue(command: string, { name, flag }: FoundFlag): LabError {
+  const form = `${name} ${flag.placeholder ?? ''}`;
+  return new LabError('bad-argument', `${name} needs a value: ${form}. See raft-lab help ${command}.`);
+}
+
+function unknownFlag(command: string, flags: Flags, word: string): LabError {
+  // What follows the name may be a password.
+  const [name = ''] = word.split(/[=:\s]/, 1);
+  const meant = didYouMean(name, Object.keys(flags).map(typedName));
+  return new LabError(
+    'bad-argument',
+    `Unknown flag ${name} for ${command}.${meant} See raft-lab help ${command}.`,
+  );
+}

@@ -1,0 +1,58 @@
+import { existsSync } from 'node:fs';
+import { LabError, messageOf } from '../../shared/basics/errors';
+import { percent } from '../../shared/basics/format';
+import { readDelayFile, type DelayFacts, type DelayRole } from '../../shared/delays/delayFile';
+import { parseDistribution, type Distribution } from '../../shared/delays/distribution';
+import { flag, type Flag } from '../commandLine/flag';
+import { note } from '../io/output';
+import { readFlagFile } from './flagFile';
+
+const FROM_FILE = /^empirical:(?<path>.+)$/;
+/** `FILE#COLUMN` */
+const WITH_COLUMN = /^(?<path>.+)#(?<column>[^#/]+)$/;
+
+/**
+ * A delay in its short form. `empirical:FILE` takes the delays in a file, and `empirical:FILE#COLUMN` those of one
+ * column. How the file was understood goes to standard error.
+ */
+export function delay(about: string): Flag<Distribution | undefined> {
+  return flag('<delay>', about, (text, name) => delayIn(text, name, 'write').delay);
+}
+
+/** The same for a message's way between servers: the round trips in a file are halved. */
+export function oneWayDelay(about: string): Flag<Distribution | undefined> {
+  return flag('<delay>', about, (text, name) => {
+    const { delay: read, facts } = delayIn(text, name, 'latency');
+    const loss = facts?.loss ?? 0;
+    if (loss > 0)
+      note(`${name} reads only the delays from this file. To apply its loss, use --loss ${percent(loss)}.`);
+    return read;
+  });
+}
+
+export interface GivenDelay {
+  readonly delay: Distribution;
+  /** Null where the delay was typed. */
+  readonly facts: DelayFacts | null;
+}
+
+/** A delay together with what its file says about it. */
+export function delayWithFacts(role: DelayRole, about: string): Flag<GivenDelay | undefined> {
+  return flag('<delay>', about, (text, name) => delayIn(text, name, role));
+}
+
+function delayIn(text: string, name: string, role: DelayRole): GivenDelay {
+  try {
+    return { delay: parseDistribution(text), facts: null };
+  } catch (error) {
+    const path = FROM_FILE.exec(text)?.groups?.['path'];
+    if (path !== undefined) return delayFromFile(path, role);
+    throw new LabError('bad-argument', `${name}: ${messageOf(error)}`, { cause: error });
+  }
+}
+
+function delayFromFile(given: string, role: DelayRole): GivenDelay {
+  const { path = given, column } = (existsSync(given) ? undefined : WITH_COLUMN.exec(given)?.groups) ?? {};
+  const { delay: read, facts } = readFlagFile(path, 'delays', (text) => readDelayFile(text, role, column));
+  return { delay: read, facts };
+}

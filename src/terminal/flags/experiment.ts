@@ -1,0 +1,212 @@
+import type { z } from 'zod';
+import { LabError } from '../../shared/basics/errors';
+import {
+  engineSchema,
+  experimentSchema,
+  MAX_SEED,
+  MAX_TRIALS,
+  type Experiment,
+} from '../../shared/experiment/experiment';
+import { durationMs } from '../../shared/basics/quantity';
+import { issueInWords } from '../../shared/basics/issues';
+import { clusterSettingsSchema, type ClusterSettings } from '../../shared/cluster/settings';
+import { measuredSystemSchema } from '../../shared/cluster/wantedCluster';
+import { DEFAULT_MAX_TRIALS } from '../../shared/experiment/precision';
+import { defaultSeed } from '../../shared/experiment/seed';
+import type { ExperimentFrame } from '../../shared/settings/setting';
+import { SETTING_IDS, SETTINGS } from '../../shared/settings/settings';
+import { overruledSettings } from '../../shared/settings/overruled';
+import { LAB_PROFILES } from '../../shared/systems/measured';
+import {
+  choice,
+  flag,
+  grouped,
+  integer,
+  text,
+  onOff,
+  describeDefault,
+  type Flag,
+  type Flags,
+  type Values,
+} from '../commandLine/flag';
+import { typedName } from '../commandLine/words';
+import { note } from '../io/output';
+import { CLUSTER_FLAGS } from './cluster';
+import { precision, within } from './precision';
+import { settingDelay, settingFlag, withSettings, type SettingFlag, type SettingTexts } from './settings';
+
+const MOST_CLUSTERS = 16;
+
+export const seed: Flag<number | undefined> = describeDefault(
+  'random on real nodes, 1 in a simulation',
+  integer({ min: 0, max: MAX_SEED }, 'Random seed; the same seed gives the same random values'),
+);
+
+export const concurrency: Flag<'auto' | number | undefined> = describeDefault(
+  'auto',
+  flag('<n>', 'Number of parallel clusters (threads in a simulation), or auto', (given, name) => {
+    const clusters = Number(given);
+    if (given === 'auto') return given;
+    if (Number.isInteger(clusters) && clusters >= 1 && clusters <= MOST_CLUSTERS) return clusters;
+    throw new LabError(
+      'bad-argument',
+      `${name} must be auto or a whole number of clusters from 1 to ${MOST_CLUSTERS}; got "${given}".`,
+    );
+  }),
+);
+
+/** A range; with `--system` also one number, which is the system's own key. */
+const timeoutOrKey: SettingFlag = {
+  ...CLUSTER_FLAGS.electionTimeout,
+  placeholder: '<min-max>',
+  about: `${CLUSTER_FLAGS.electionTimeout.about}. With --system, a single number: that system’s election timeout option`,
+  read: (texts, name) => {
+    const [text = ''] = texts;
+    const keyMs = texts.length === 1 ? durationMs(text) : null;
+    return keyMs === null ? CLUSTER_FLAGS.electionTimeout.read(texts, name) : String(keyMs);
+  },
+};
+
+/** @throws LabError `bad-argument` for one number where the lab's own nodes need a range */
+function withTimeout<Given extends Partial<Values<typeof CELL_FLAGS>>>(flags: Given): Given {
+  const { system, electionTimeout } = flags;
+  if (electionTimeout === undefined || durationMs(electionTimeout) === null) return flags;
+  if (system !== undefined) {
+    return { ...flags, electionTimeout: undefined, electionTimeoutMin: electionTimeout };
+  }
+  CLUSTER_FLAGS.electionTimeout.read([electionTimeout], typedName('electionTimeout'));
+  return flags;
+}
+
+export const engine = describeDefault(
+  'processes',
+  choice(engineSchema.options, 'processes (real nodes) or simulation (virtual time)'),
+);
+
+/** What describes an experiment, but for when it ends. */
+export const CELL_FLAGS = {
+  ...CLUSTER_FLAGS,
+  electionTimeout: timeoutOrKey,
+  ...grouped('Cluster', {
+    engine,
+    system: choice(
+      measuredSystemSchema.options,
+      'Measure this system instead of the built-in nodes',
+      '<name>',
+    ),
+  }),
+  ...grouped('Disk and timing', {
+    persist: settingDelay('persist'),
+    timerNoise: settingDelay('timerNoise'),
+  }),
+  ...grouped('Trial', {
+    kind: settingFlag('kind', '<kind>'),
+    outage: settingFlag('outage', '<ms>'),
+    observe: settingFlag('observe', '<ms>'),
+    candidateTimeout: settingFlag('candidateTimeout', '<min-max>'),
+    leader: settingFlag('leader', '<node>'),
+    crash: settingFlag('crash', '<kind>'),
+    trialCap: settingFlag('trialCap', '<ms>'),
+  }),
+  ...grouped('Run', {
+    fast: onOff(
+      'Run many clusters at once, in one process per node. A crash drops the node’s instance instead of killing its process',
+    ),
+    concurrency,
+    seed,
+    name: text('<text>', 'Name of the result'),
+  }),
+} satisfies Flags;
+
+export const EXPERIMENT_FLAGS = {
+  ...CELL_FLAGS,
+  ...grouped('Run', {
+    trials: describeDefault(
+      `100; with --precision at most ${DEFAULT_MAX_TRIALS}`,
+      integer({ min: 1, max: MAX_TRIALS }, 'Number of trials'),
+    ),
+    precision: precision(
+      'Stop when the split-vote rate is known to ± p (such as 0.01 or 1%), or p50 or p99 downtime to ± ms (such as p50:5)',
+    ),
+  }),
+} satisfies Flags;
+
+/** @throws LabError `bad-argument` where flags do not go together */
+export function experimentOf(flags: Partial<Values<typeof EXPERIMENT_FLAGS>>): Experiment {
+  const { engine = 'processes', system, name, trials, precision: wanted } = flags;
+  const settings = withTimeout(flags);
+  const given = { ...withSettings(settings, system), engine, system };
+  const parsed = experimentSchema.safeParse({
+    ...given,
+    name,
+    trials,
+    precision: wanted && within(trials ?? DEFAULT_MAX_TRIALS, wanted),
+    ...(flags.fast === true && { fast: true }),
+    concurrency: flags.concurrency,
+    seed: flags.seed ?? defaultSeed(engine),
+  });
+  if (!parsed.success) throw refusal(parsed.error.issues, given);
+  requireTaken(settings, given, parsed.data);
+  return parsed.data;
+}
+
+/** Says where the lab's default for a system differs from that of its current release. */
+export function noteDefaults({
+  system,
+  preVote,
+}: Pick<Values<typeof CELL_FLAGS>, 'system' | 'preVote'>): void {
+  const text = system === undefined ? undefined : LAB_PROFILES[system].preVoteNote;
+  if (text !== undefined && preVote === undefined) note(text);
+}
+
+/** @throws LabError `bad-argument` for a flag that the measured system would not follow */
+function requireTaken(flags: SettingTexts, given: Experiment, taken: Experiment): void {
+  const chosen = SETTING_IDS.filter((id) => flags[id] !== undefined);
+  const [first] = overruledSettings(chosen, given, taken);
+  if (first === undefined) return;
+  const name = typedName(first.id === 'electionTimeoutMin' ? 'electionTimeout' : first.id);
+  throw new LabError('bad-argument', `${name}: ${first.why} It would be ${first.taken}, not ${first.given}.`);
+}
+
+/** @throws LabError `bad-argument` where flags do not go together */
+export function clusterOf(flags: Values<typeof CLUSTER_FLAGS> & Pick<Experiment, 'system'>): ClusterSettings {
+  if (flags.system !== undefined) return experimentOf(flags).cluster;
+  const given = withSettings(withTimeout(flags));
+  const parsed = clusterSettingsSchema.safeParse(given.cluster);
+  if (parsed.success) return parsed.data;
+  const issues = parsed.error.issues.map((issue) => ({ ...issue, path: ['cluster', ...issue.path] }));
+  throw refusal(issues, given);
+}
+
+/** Schemas name the fields of files: `outageMs` becomes `--outage`, and `engine: simulation` `--engine simulation`. */
+export function withFlagNames(message: string): string {
+  const flagOfField = (field: string): string => {
+    const id = SETTING_IDS.find(
+      (each) => each in EXPERIMENT_FLAGS && SETTINGS[each].path.split('.').at(-1) === field,
+    );
+    return id === undefined ? field : typedName(id);
+  };
+  return message.replaceAll(/(?<!-)\b(engine|kind): /g, '--$1 ').replaceAll(/\b[a-z]+[A-Z]\w*/g, flagOfField);
+}
+
+function refusal(issues: readonly z.core.$ZodIssue[], frame: ExperimentFrame): LabError {
+  return new LabError(
+    'bad-argument',
+    `${withFlagNames(issues.map((issue) => issueOfFlag(issue, frame)).join('; '))}.`,
+  );
+}
+
+/** `--outage: nothing lasts in steady: …`. */
+function issueOfFlag(issue: z.core.$ZodIssue, frame: ExperimentFrame): string {
+  const place = issue.path.map(String).join('.');
+  const flags = SETTING_IDS.filter((id) => id in EXPERIMENT_FLAGS);
+  const name =
+    flags.find((id) => `${place}.`.startsWith(`${SETTINGS[id].path}.`)) ??
+    // All of a group was refused for the one that such an experiment cannot have.
+    flags.find((id) => SETTINGS[id].path.startsWith(`${place}.`) && !SETTINGS[id].belongsTo(frame)) ??
+    place.split('.')[0] ??
+    '';
+  return name in EXPERIMENT_FLAGS
+    ? `${typedName(name)}: ${issueInWords({ ...issue, path: [] })}`
+    : issueInWords(issue);
+}

@@ -1,0 +1,27 @@
+import { existsSync } from 'node:fs';
+import { readPlacesMatrix } from '../../shared/delays/placesMatrix';
+import { formatPlaces } from '../../shared/delays/placesText';
+import { SETTINGS } from '../../shared/settings/settings';
+import { readFlagFile } from './flagFile';
+import { settingFlag, type SettingFlag } from './settings';
+
+const TYPED = settingFlag('places', '<sites>');
+/** `a+a+b@FILE` */
+const WITH_SITES = /^(?<sites>[^@]+[+,][^@]+)@(?<path>.+)$/;
+const TABLE_FILE = /\.(?:csv|tsv|txt|md)$/i;
+
+/** Places as they are typed, or from a file with a matrix of round trips. */
+export const PLACES_FLAG: SettingFlag = {
+  ...TYPED,
+  about: `${TYPED.about}; or a CSV matrix of round trips: FILE, or a+a+b@FILE`,
+  read: (texts, name) =>
+    TYPED.read(texts.length === 1 ? texts.map((text) => asTyped(text.trim())) : texts, name),
+};
+
+function asTyped(text: string): string {
+  const { sites, path = text } = (existsSync(text) ? undefined : WITH_SITES.exec(text)?.groups) ?? {};
+  const isFile = TABLE_FILE.test(path) || (existsSync(path) && !SETTINGS.places.accepts(text));
+  if (!isFile) return text;
+  const nodeSites = sites?.split(/[+,]/).map((site) => site.trim());
+  return formatPlaces(readFlagFile(path, 'places', (matrix) => readPlacesMatrix(matrix, nodeSites)).places);
+}

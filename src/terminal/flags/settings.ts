@@ -1,0 +1,91 @@
+import { LabError } from '../../shared/basics/errors';
+import { asClause } from '../../shared/basics/format';
+import { parsePlaces } from '../../shared/delays/placesText';
+import { formatDistribution } from '../../shared/delays/distribution';
+import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
+import { SETTING_IDS, SETTINGS, type SettingId } from '../../shared/settings/settings';
+import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
+import { usualSettings } from '../../shared/systems/measured';
+import { flag, describeDefault, type Flag } from '../commandLine/flag';
+import { delay, oneWayDelay } from './delay';
+
+/** Settings as flags: the table of settings has their words, limits and defaults. Each value is the setting's text. */
+export type SettingFlag = Flag<string | undefined>;
+export type SettingTexts = Partial<Readonly<Record<SettingId, string | undefined>>>;
+
+const DEFAULTS = experimentSchema.parse({});
+const HALF = '50%';
+
+/** @param placeholder of the value in help, such as `<ms>` */
+export function settingFlag(id: SettingId, placeholder: string): SettingFlag {
+  const { accepts, canonical, allowed, options } = SETTINGS[id];
+  const read = (text: string, name: string): string => {
+    if (accepts(text)) return canonical(text);
+    throw new LabError('bad-argument', `${name} must be ${allowed}; got "${text}".`);
+  };
+  return describeDefault(usualOf(id), flag(placeholder, meaningOf(id), read, options ?? undefined));
+}
+
+/** A setting that is on or off, as a switch. */
+export function settingSwitch(id: SettingId): SettingFlag {
+  return {
+    placeholder: null,
+    about: asClause(SETTINGS[id].about),
+    absent: undefined,
+    read: (texts) => (texts.at(-1) === 'true' ? 'on' : 'off'),
+  };
+}
+
+/** A setting that is a delay, which may also come from a file. */
+export function settingDelay(id: SettingId): SettingFlag {
+  const kind = id === 'latency' ? oneWayDelay : delay;
+  const { read, ...rest } = kind(`${meaningOf(id)}, or empirical:FILE`);
+  const asText = (texts: readonly string[], name: string): string | undefined => {
+    const value = read(texts, name);
+    return value && formatDistribution(value);
+  };
+  return describeDefault(usualOf(id), { ...rest, absent: undefined, read: asText });
+}
+
+/**
+ * The default experiment with what flags say, not yet checked as a whole.
+ *
+ * @param system whose defaults hold; absent: those of the lab's own nodes
+ * @throws LabError `bad-argument` for two kinds of load
+ */
+export function withSettings(flags: SettingTexts, system?: MeasuredSystem): Experiment {
+  if (Number(flags.load ?? 0) > 0 && Number(flags.clients ?? 0) > 0)
+    throw new LabError('bad-argument', 'Use either --load (open-loop) or --clients (closed-loop), not both.');
+  const own = system === undefined;
+  const texts = {
+    ...flags,
+    nodes: flags.nodes ?? sitesIn(flags.places),
+    ...(own && { heartbeat: flags.heartbeat ?? HALF }),
+  };
+  return SETTING_IDS.reduce<Experiment>(
+    (experiment, id) => {
+      const text = texts[id];
+      return text === undefined ? experiment : SETTINGS[id].apply(text, experiment);
+    },
+    own ? DEFAULTS : { ...DEFAULTS, cluster: usualSettings(system) },
+  );
+}
+
+/** Without a number of nodes there are as many as sites. */
+function sitesIn(places: string | undefined): string | undefined {
+  const count = parsePlaces(places ?? '')?.sites.length;
+  return count === undefined ? undefined : String(count);
+}
+
+function usualOf(id: SettingId): string {
+  return id === 'heartbeat' ? HALF : SETTINGS[id].read(DEFAULTS);
+}
+
+/** What it is, and what it takes where that does not say so. */
+function meaningOf(id: SettingId): string {
+  const { about, allowed, options } = SETTINGS[id];
+  const sentence = asClause(about);
+  return options?.every((option) => about.includes(option)) === true
+    ? sentence
+    : `${sentence}. Accepts ${allowed}`;
+}

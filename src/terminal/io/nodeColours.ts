@@ -1,0 +1,25 @@
+import colors from 'picocolors';
+import type { NodeId } from '../../shared/basics/ids';
+
+type Paint = (text: string) => string;
+
+const NODE_COLOURS: readonly Paint[] = [
+  colors.cyan,
+  colors.yellow,
+  colors.green,
+  colors.magenta,
+  colors.blue,
+  colors.red,
+  colors.cyanBright,
+  colors.yellowBright,
+  colors.greenBright,
+  colors.magentaBright,
+  colors.blueBright,
+  colors.redBright,
+];
+
+/** Text in a node's colour; from the 13th node on, colours repeat. */
+export function inNodeColour(node: NodeId, text: string): string {
+  const paint = NODE_COLOURS[(node - 1) % NODE_COLOURS.length];
+  return paint ? paint(text) : text;
+}

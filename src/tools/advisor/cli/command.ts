@@ -1,0 +1,262 @@
+import { computeAdvice } from '../computeAdvice';
+import { systemAdvice, systemAlternatives } from '../systemAdvice';
+import { MS_PER_DAY } from '../../../shared/basics/quantity';
+import {
+  adviceEnvironmentSchema,
+  ASSUMED_STALLS,
+  ASSUMED_WRITES_PER_SECOND,
+  DEFAULT_GOAL,
+  FAILOVER_GOALS,
+  MAX_LOSS,
+  MAX_STALLS_PER_DAY,
+  MAX_WRITES_PER_SECOND,
+  type AdviceRequest,
+} from '../../../shared/predict/advice';
+import {
+  ASSUMED_CONDITIONS,
+  ASSUMED_ROUND_TRIP_MS,
+  checkMeasuredLoss,
+  oneWay,
+  resolveInputs,
+  type DelayInput,
+} from '../../../shared/predict/adviceInputs';
+import { MAX_ELECTIONS_PER_DAY, type Observation } from '../../../shared/predict/evidence';
+import { formatDistribution } from '../../../shared/delays/distribution';
+import { parsePlaces } from '../../../shared/delays/placesText';
+import { LabError } from '../../../shared/basics/errors';
+import { MAX_NODES } from '../../../shared/basics/ids';
+import { systemIdSchema, type SystemId } from '../../../shared/systems';
+import { command, nothing } from '../../../terminal/commandLine/command';
+import {
+  choice,
+  grouped,
+  integer,
+  milliseconds,
+  number,
+  onOff,
+  share,
+  text,
+  describeDefault,
+  withDefault,
+  type Values,
+} from '../../../terminal/commandLine/flag';
+import { checked } from '../../../terminal/flags/checked';
+import { configurationIn } from './configurationFlag';
+import { delayWithFacts } from '../../../terminal/flags/delay';
+import { seed } from '../../../terminal/flags/experiment';
+import { PLACES_FLAG } from '../../../terminal/flags/places';
+import { json } from '../../../terminal/flags/output';
+import { adviceAsJson, systemAdviceAsJson } from './adviceJson';
+import { adviceAsText } from './printedAdvice';
+import { systemAdviceAsText } from './printedSystemAdvice';
+import { note, print } from '../../../terminal/io/output';
+
+const LONGEST_MS = 60_000;
+const VERIFIED_ELECTIONS = 10_000;
+const EXIT_INFEASIBLE = 1;
+
+const FLAGS = {
+  ...grouped('System', {
+    for: choice(systemIdSchema.options, `Your system: ${systemIdSchema.options.join(', ')}`, '<system>'),
+    present: describeDefault(
+      'the system’s defaults',
+      text('<config>', 'Current configuration, as text or a file'),
+    ),
+    electionsPerDay: number(
+      'elections',
+      { min: 0, max: MAX_ELECTIONS_PER_DAY },
+      'Observed unplanned elections per day',
+    ),
+    observedFor: milliseconds(
+      { min: 1000, max: 3650 * MS_PER_DAY },
+      'Observation period, such as 10m or 30d',
+    ),
+  }),
+  ...grouped('Goal', {
+    goalP99: describeDefault(
+      `no limit with --for, else ${DEFAULT_GOAL.p99DowntimeMs}`,
+      milliseconds({ min: 5, max: 120_000 }, 'Maximum p99 downtime after a leader crash, ms'),
+    ),
+    maxSpuriousPerDay: withDefault(
+      number('elections', { min: 1e-9, max: 100_000 }, 'Maximum elections per day against a healthy leader'),
+      DEFAULT_GOAL.spuriousPerDay,
+    ),
+    maxSplit: describeDefault(
+      `no limit with --for, else ${DEFAULT_GOAL.splitVotes}`,
+      share({ min: 1e-6, max: 1 }, 'Maximum fraction of crashes with a split vote'),
+    ),
+    maxHeartbeats: describeDefault(
+      'no limit',
+      number(
+        'heartbeats per second',
+        { min: 0.1, max: 100_000 },
+        'Maximum heartbeats per second from the leader',
+      ),
+    ),
+  }),
+  ...grouped('Cluster', {
+    nodes: describeDefault(
+      '5',
+      integer({ min: 3, max: MAX_NODES }, 'Number of servers (with --places, one per site)'),
+    ),
+  }),
+  ...grouped('Network', {
+    places: PLACES_FLAG,
+    roundTrip: describeDefault(
+      String(ASSUMED_ROUND_TRIP_MS),
+      milliseconds({ min: 0, max: LONGEST_MS }, 'Median round trip between servers, ms'),
+    ),
+    roundTripP99: describeDefault(
+      'twice the median',
+      milliseconds({ min: 0, max: LONGEST_MS }, '99th percentile of the round trip, ms'),
+    ),
+    latency: delayWithFacts(
+      'latency',
+      'One-way delay instead of a round trip: lognormal:5:0.5, or empirical:FILE with ping output',
+    ),
+  }),
+  ...grouped('Disk and timing', {
+    persist: describeDefault(
+      formatDistribution(ASSUMED_CONDITIONS.persist),
+      delayWithFacts('write', 'Log sync latency, ms, or empirical:FILE with metrics or fio output'),
+    ),
+    writeRate: describeDefault(
+      `from the metrics, else ${ASSUMED_WRITES_PER_SECOND}`,
+      number(
+        'syncs per second',
+        { min: 0, max: MAX_WRITES_PER_SECOND },
+        'Log syncs per second on each server',
+      ),
+    ),
+  }),
+  ...grouped('Network', {
+    loss: describeDefault(
+      'from the ping output, else 0',
+      share({ min: 0, max: MAX_LOSS }, 'Probability that a message is lost'),
+    ),
+  }),
+  ...grouped('Disk and timing', {
+    stallsPerDay: describeDefault(
+      `from the log, else ${ASSUMED_STALLS.perDay}`,
+      number('stalls', { min: 0, max: MAX_STALLS_PER_DAY }, 'Stalls per day on each node'),
+    ),
+    stall: describeDefault(
+      formatDistribution(ASSUMED_STALLS.duration),
+      delayWithFacts('stall', 'Stall duration, ms, or empirical:FILE with a log'),
+    ),
+  }),
+  ...grouped('Cluster', {
+    preVote: onOff('Disable PreVote', true),
+    checkQuorum: onOff('Disable CheckQuorum', true),
+  }),
+  seed: withDefault(seed, 1),
+  json,
+};
+
+/** The exit code is 1 when no setting meets the goals. */
+export const advise = command({
+  takes: nothing,
+  flags: FLAGS,
+  examples: [
+    'advise --for etcd --present election-timeout=1000 --elections-per-day 12',
+    'advise --for consul --round-trip 2 --goal-p99 6000',
+    'advise --places us-east+us-east+london --goal-p99 3000',
+  ],
+  run: printAdvice,
+});
+
+function printAdvice(flags: Values<typeof FLAGS>): number {
+  const isFeasible = flags.for === undefined ? printRange(flags) : printVerdict(flags, flags.for);
+  return isFeasible ? 0 : EXIT_INFEASIBLE;
+}
+
+function printRange(flags: Values<typeof FLAGS>): boolean {
+  const ofSystem = {
+    '--present': flags.present,
+    '--elections-per-day': flags.electionsPerDay,
+    '--write-rate': flags.writeRate,
+  };
+  for (const [name, value] of Object.entries(ofSystem)) {
+    if (value !== undefined)
+      throw new LabError('bad-argument', `${name} needs --for with the name of your system.`);
+  }
+  const request = requestOf(flags);
+  const advice = computeAdvice(request, { elections: VERIFIED_ELECTIONS, budgetMs: Infinity });
+  const systems = flags.json
+    ? systemIdSchema.options.map((system) => systemAdvice({ ...request, system }))
+    : [];
+  print(flags.json ? adviceAsJson(advice, systems) : adviceAsText(advice));
+  return advice.recommended.feasible;
+}
+
+function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): boolean {
+  if (!flags.preVote || !flags.checkQuorum) {
+    note(
+      '--no-pre-vote and --no-check-quorum do not apply with --for: set them in the --present configuration.',
+    );
+  }
+  const present = flags.present === undefined ? undefined : presentOf(flags.present);
+  const request = { ...requestOf(flags), system, present };
+  const advice = systemAdvice(request);
+  print(flags.json ? systemAdviceAsJson(advice, systemAlternatives(request)) : systemAdviceAsText(advice));
+  return advice.advised.point.feasible;
+}
+
+function presentOf(given: string): string | undefined {
+  const content = configurationIn(given);
+  if (content.trim() !== '') return content;
+  note('The configuration in --present is empty, so the defaults are assumed.');
+  return undefined;
+}
+
+function requestOf(flags: Values<typeof FLAGS>): AdviceRequest {
+  const { persist, stall, loss, stallsPerDay, preVote, checkQuorum } = flags;
+  const stated = { p99DowntimeMs: flags.goalP99, splitVotes: flags.maxSplit };
+  if (loss === undefined) checkMeasuredLoss(flags.latency?.facts);
+  const places = parsePlaces(flags.places ?? '');
+  const { conditions, evidence } = resolveInputs(
+    {
+      latency: latencyOf(flags),
+      persist,
+      stall,
+      loss,
+      stallsPerDay,
+      writesPerSecond: flags.writeRate,
+      observed: observationOf(flags),
+    },
+    ASSUMED_CONDITIONS,
+  );
+  return {
+    goal: {
+      p99DowntimeMs: stated.p99DowntimeMs ?? DEFAULT_GOAL.p99DowntimeMs,
+      spuriousPerDay: flags.maxSpuriousPerDay,
+      splitVotes: stated.splitVotes ?? DEFAULT_GOAL.splitVotes,
+      heartbeatsPerSecond: flags.maxHeartbeats ?? null,
+    },
+    statedGoals: FAILOVER_GOALS.filter((name) => stated[name] !== undefined),
+    environment: checked(adviceEnvironmentSchema, {
+      nodes: flags.nodes ?? places?.sites.length ?? 5,
+      ...(places && { places }),
+      ...conditions,
+      preVote,
+      checkQuorum,
+    }),
+    evidence,
+    seed: flags.seed,
+  };
+}
+
+function observationOf({ electionsPerDay, observedFor }: Values<typeof FLAGS>): Observation | undefined {
+  if (electionsPerDay !== undefined) return { perDay: electionsPerDay, forMs: observedFor };
+  if (observedFor === undefined) return undefined;
+  throw new LabError('bad-argument', '--observed-for needs --elections-per-day, which may be 0.');
+}
+
+function latencyOf({ latency, roundTrip, roundTripP99 }: Values<typeof FLAGS>): DelayInput | undefined {
+  if (roundTrip === undefined && roundTripP99 === undefined) return latency;
+  if (latency === undefined) return { delay: oneWay(roundTrip, roundTripP99) };
+  throw new LabError(
+    'bad-argument',
+    '--latency (one way) and --round-trip both set the delay: use only one.',
+  );
+}

@@ -1,0 +1,68 @@
+import { LabError } from '../../shared/basics/errors';
+import type { AdviceRequest, Alternative } from '../../shared/predict/advice';
+import { goalsInForce, type SystemAdvice } from '../../shared/predict/systemAdvice';
+import type { SystemId } from '../../shared/systems';
+import { readConfiguration } from './configuration/readKeys';
+import { bestSetting } from './bestSetting';
+import { changePlan } from './changePlan';
+import { binding } from './chooseSetting';
+import { otherGoals } from './computeAdvice';
+import { leadersAdvice } from './leaders';
+import { SystemJudge } from './systemJudge';
+import { verdictOf } from './verdict';
+import { warningsOf, type Finding } from './warnings';
+import { systemAssumptions } from './words';
+
+export type SystemRequest = AdviceRequest & { readonly system: SystemId };
+
+/**
+ * @param pauseMs a pause of the leader that the advised setting must survive, however rare it is
+ * @throws LabError `bad-argument` if the configuration cannot be read
+ */
+export function systemAdvice(request: SystemRequest, pauseMs = 0): SystemAdvice {
+  const finding = findingFor(request, pauseMs);
+  const { system, judge, present, advised, origin } = finding;
+  const { name, place, rollout, notes, validation } = system;
+  const { elections, timing } = (advised.point.feasible ? advised : present).setting;
+  return {
+    request,
+    system: request.system,
+    description: { name, place, rollout, notes, validation },
+    ...verdictOf(finding),
+    warnings: warningsOf(finding),
+    binds: binding(judge.goal, advised.point),
+    present,
+    origin,
+    advised,
+    change: advised.point.feasible ? changePlan(system, present.setting, advised.setting, judge) : [],
+    leaders: leadersAdvice(request, timing, (leader) => {
+      const { p50DowntimeMs, p99DowntimeMs, splitVotes } = judge.crash(elections, { leader });
+      return { p50DowntimeMs, p99DowntimeMs: p99DowntimeMs.value, splitVotes: splitVotes.value ?? 0 };
+    }),
+    assumptions: systemAssumptions(request, system, elections),
+  };
+}
+
+/** What the advice would be with one of the goals in force changed. */
+export function systemAlternatives(request: SystemRequest): readonly Alternative[] {
+  return otherGoals(goalsInForce(request)).map(([instead, goal]) => {
+    const { point } = findingFor({ ...request, goal }).advised;
+    return { instead, point: point.feasible ? point : null };
+  });
+}
+
+function findingFor(request: SystemRequest, pauseMs = 0): Finding & Pick<SystemAdvice, 'origin'> {
+  const configuration = readConfiguration(request.system, request.present ?? '');
+  if ('problem' in configuration) throw new LabError('bad-argument', configuration.problem);
+  const { system, setting, isAssumed, origin } = configuration;
+  const judge = new SystemJudge(request, setting, pauseMs);
+  const present = judge.judge(setting);
+  return {
+    system,
+    origin,
+    isAssumed,
+    judge,
+    present,
+    advised: judge.judge(bestSetting(system, setting, judge)),
+  };
+}

@@ -1,0 +1,147 @@
+import type { NodeId } from '../../shared/basics/ids';
+import { wilson } from '../../shared/basics/proportion';
+import { distinctLinkDelays } from '../../shared/delays/places';
+import {
+  GOAL_NAMES,
+  meets,
+  syncsPerDay,
+  type AdviceGoal,
+  type AdvicePoint,
+  type AdviceRequest,
+  type Outlook,
+  type SpuriousRate,
+  type Verification,
+} from '../../shared/predict/advice';
+import { goalsInForce, type JudgedSetting } from '../../shared/predict/systemAdvice';
+import type { ElectionRules } from '../../shared/systems/elections';
+import type { SystemSetting } from '../../shared/systems/system';
+import { simulateFailovers } from '../../lab/predict/simulateFailovers';
+import { SpuriousRates } from '../../lab/predict/spuriousModel';
+import { survivesPauseMs } from '../../lab/predict/stallModel';
+import { observedRange, withObservation, type ObservedRange } from './observation';
+import { verificationOf } from './verify';
+
+/** Crashes that a verdict rests on: its 99th percentile on the slowest forty. The rarer split votes must be, the more. */
+const FEWEST_CRASHES = 4000;
+const MOST_CRASHES = 20_000;
+const SPLITS_EXPECTED = 4;
+const SLOWEST_SHARE = 0.01;
+/** Once this many failovers never ended, neither the 99th percentile nor the verdict can change. */
+const MOST_GIVEN_UP = 200;
+/** A search drops a setting early only after this many bad crashes, so that an unlucky start does not. */
+const FEWEST_MISSES = 10;
+
+/** Predicts a system's settings in one environment, by the system's own rules of election. */
+export class SystemJudge {
+  readonly request: AdviceRequest;
+  readonly goal: AdviceGoal;
+  readonly observed: ObservedRange | null;
+  /** A pause of the leader that a setting must survive, however rare it is; 0 for none. */
+  readonly pauseMs: number;
+  readonly #presentPauseMs: number;
+  readonly #spurious: SpuriousRates;
+  readonly #crashes: number;
+  /** Complete simulations only. */
+  readonly #known = new Map<SystemSetting, JudgedSetting>();
+
+  /** @param present the setting with which elections were observed */
+  constructor(request: AdviceRequest, present: SystemSetting, pauseMs = 0) {
+    const { environment, evidence } = request;
+    const syncs = { perDay: syncsPerDay(environment), duration: environment.persist };
+    this.request = request;
+    this.pauseMs = pauseMs;
+    this.goal = goalsInForce(request);
+    this.observed = evidence?.observed ? observedRange(evidence.observed, environment.nodes) : null;
+    this.#presentPauseMs = Math.max(1, survivesPauseMs(present.elections));
+    this.#spurious = new SpuriousRates({ ...environment, syncs }, distinctLinkDelays(environment));
+    const telling = Math.ceil(SPLITS_EXPECTED / this.goal.splitVotes);
+    this.#crashes = Math.min(MOST_CRASHES, Math.max(FEWEST_CRASHES, telling));
+  }
+
+  /** Elections against a healthy leader, from the environment alone. @param newTermsPerDay see `SpuriousModel` */
+  modeled(rules: ElectionRules, newTermsPerDay?: number): SpuriousRate {
+    return this.#spurious.rate(rules, newTermsPerDay);
+  }
+
+  /** The same, overridden by what was observed. */
+  spurious(rules: ElectionRules, newTermsPerDay?: number): SpuriousRate {
+    const modeled = this.modeled(rules, newTermsPerDay);
+    if (this.observed === null) return modeled;
+    const patience = Math.max(1, survivesPauseMs(rules)) / this.#presentPauseMs;
+    return withObservation(modeled, this.observed, patience);
+  }
+
+  /** Elections per day at the start of a term, before any have led to timeouts that outlast the stalls. */
+  initialPerDay(rules: ElectionRules): number {
+    return this.spurious(rules, Infinity).perDay;
+  }
+
+  survivesPause({ elections }: SystemSetting): boolean {
+    return survivesPauseMs(elections) >= this.pauseMs;
+  }
+
+  isStable(setting: SystemSetting): boolean {
+    return this.survivesPause(setting) && this.spurious(setting.elections).perDay <= this.goal.spuriousPerDay;
+  }
+
+  heartbeatsPerSecond({ heartbeatMs }: ElectionRules): number {
+    return ((this.request.environment.nodes - 1) * 1000) / heartbeatMs;
+  }
+
+  judge(setting: SystemSetting): JudgedSetting {
+    return this.#known.get(setting) ?? this.#judged(setting, this.crash(setting.elections));
+  }
+
+  /** Like `judge`, but it stops once a goal is clearly missed: then the figures are rough. */
+  screen(setting: SystemSetting): AdvicePoint {
+    return (
+      this.#known.get(setting) ?? this.#judged(setting, this.crash(setting.elections, { screens: true }))
+    ).point;
+  }
+
+  crash(
+    rules: ElectionRules,
+    { leader, screens = false }: { leader?: NodeId | undefined; screens?: boolean } = {},
+  ): Verification {
+    const { environment, seed } = this.request;
+    const { p99DowntimeMs, splitVotes } = this.goal;
+    let slow = 0;
+    const counts = simulateFailovers(
+      rules,
+      { ...environment, leader },
+      seed,
+      ({ crashes, split, capped }, last) => {
+        if (crashes >= this.#crashes || capped >= MOST_GIVEN_UP) return true;
+        if (last.downtimeMs >= p99DowntimeMs) slow += 1;
+        return screens && (exceeds(slow, crashes, SLOWEST_SHARE) || exceeds(split, crashes, splitVotes));
+      },
+    );
+    return verificationOf(this.goal, counts.downtimes, counts);
+  }
+
+  #judged(setting: SystemSetting, verified: Verification): JudgedSetting {
+    const { elections, timing } = setting;
+    const outlook: Outlook = {
+      p50DowntimeMs: verified.p50DowntimeMs,
+      p99DowntimeMs: verified.p99DowntimeMs.value,
+      splitVotes: verified.splitVotes.value ?? 0,
+      spurious: this.spurious(elections),
+      survivesPauseMs: survivesPauseMs(elections),
+      heartbeatsPerSecond: this.heartbeatsPerSecond(elections),
+    };
+    const point = {
+      minMs: timing.electionTimeoutMinMs,
+      maxMs: timing.electionTimeoutMaxMs,
+      heartbeatMs: timing.heartbeatMs,
+      outlook,
+      feasible: this.survivesPause(setting) && GOAL_NAMES.every((name) => meets(this.goal, name, outlook)),
+    };
+    const judged = { setting, point, verified };
+    if (verified.elections === this.#crashes) this.#known.set(setting, judged);
+    return judged;
+  }
+}
+
+function exceeds(misses: number, crashes: number, limit: number): boolean {
+  return misses >= FEWEST_MISSES && wilson(misses, crashes).low > limit;
+}

@@ -1,0 +1,134 @@
+import { count, duration, percent, perDay, timeLeft } from '../../shared/basics/format';
+import { MS_PER_DAY } from '../../shared/basics/quantity';
+import { longerThan } from '../../shared/delays/delayTail';
+import { syncsPerDay } from '../../shared/predict/advice';
+import { periodOf } from '../../shared/predict/adviceFigures';
+import { sourceOf } from '../../shared/predict/evidence';
+import type { JudgedSetting } from '../../shared/predict/systemAdvice';
+import type { RaftSystem } from '../../shared/systems/system';
+import { poissonInterval } from '../../lab/statistics/poisson';
+import { timeoutOf } from './candidates';
+import { RARER_PER_TIMEOUT } from './observation';
+import type { SystemJudge } from './systemJudge';
+
+/** What the advisor found for one system, before it is put into words. */
+export interface Finding {
+  readonly system: RaftSystem;
+  readonly judge: SystemJudge;
+  readonly present: JudgedSetting;
+  /** The present timeouts are the defaults, because the user gave none. */
+  readonly isAssumed: boolean;
+  readonly advised: JudgedSetting;
+}
+
+/** More lost terms than this are mentioned even without a goal. */
+const NOTABLE_SPLITS = 0.05;
+
+/** What the evidence does not show, and risks that no goal covers. */
+export function warningsOf(found: Finding): readonly string[] {
+  const finding = found.advised.point.feasible ? found : { ...found, advised: found.present };
+  return [
+    assumedTimeouts,
+    belowDefault,
+    unmodeledDisk,
+    bursts,
+    observation,
+    extrapolation,
+    thinEvidence,
+    lostTerms,
+  ]
+    .map((warning) => warning(finding))
+    .filter((sentence) => sentence !== null);
+}
+
+function assumedTimeouts({ isAssumed, present, advised }: Finding): string | null {
+  if (!isAssumed || advised.setting.text === present.setting.text) return null;
+  return 'No timeouts were given, so the defaults are assumed. If your servers use other values, enter them before applying this: they may be longer than the recommended ones.';
+}
+
+function slowSyncsPerDay({ judge, present, advised }: Finding): number {
+  const { environment } = judge.request;
+  return (
+    syncsPerDay(environment) *
+    longerThan(Math.min(timeoutOf(present.setting), timeoutOf(advised.setting)), environment.persist)
+  );
+}
+
+/** Syncs outlast the election timeout in a system whose model does not turn them into elections. */
+export function hasUnmodeledSlowDisk(finding: Finding): boolean {
+  return (
+    !finding.advised.setting.elections.diskStallsLeader &&
+    slowSyncsPerDay(finding) > finding.judge.goal.spuriousPerDay
+  );
+}
+
+function unmodeledDisk(finding: Finding): string | null {
+  if (!hasUnmodeledSlowDisk(finding)) return null;
+  return `Some disk syncs take longer than the election timeout (${perDay(slowSyncsPerDay(finding))}). Writes wait for them, and they are not counted as elections here. ${finding.system.slowDisk}`;
+}
+
+function bursts({ judge, advised: { setting, point } }: Finding): string | null {
+  if (!judge.isStable(setting) || judge.initialPerDay(setting.elections) <= judge.goal.spuriousPerDay)
+    return null;
+  return `Some stalls outlast the ${duration(point.outlook.survivesPauseMs)} that the leader always survives. Followers keep their random timeouts for a whole term, so such stalls can cause an election after a restart, and none once the followers have picked longer timeouts.`;
+}
+
+/** Elections were counted for long enough to show that the advised setting meets the goal. */
+function isProven({ judge: { observed, goal }, advised, present }: Finding): boolean {
+  return (
+    (observed?.most ?? Infinity) <= goal.spuriousPerDay &&
+    timeoutOf(advised.setting) >= timeoutOf(present.setting)
+  );
+}
+
+function belowDefault(finding: Finding): string | null {
+  const { system, advised } = finding;
+  if (timeoutOf(advised.setting) >= timeoutOf(system.installed) || isProven(finding)) return null;
+  const what = advised.setting.elections.diskStallsLeader ? 'stall or disk sync' : 'stall';
+  return `This timeout is below the default of ${system.name}. One ${what} of more than ${duration(advised.point.outlook.survivesPauseMs)} can depose the leader.`;
+}
+
+function observation({ judge, present }: Finding): string | null {
+  const given = judge.request.evidence?.observed;
+  if (given === undefined || judge.observed === null) return null;
+  const { least, most } = judge.observed;
+  const limit = judge.goal.spuriousPerDay;
+  const modeled = judge.modeled(present.setting.elections).perDay;
+  if (least < given.perDay) {
+    return `The elections observed${periodOf(given)} are too few for a daily rate: one rolling restart causes as many. If they were unplanned, enter the rate without its period, or observe for a day.`;
+  }
+  if (modeled > Math.max(most, limit)) {
+    return `The model predicts more elections (${perDay(modeled)}) than were observed (${perDay(given.perDay)}). The observation overrides it: check the write rate and the stalls.`;
+  }
+  if (least > limit || most <= limit) return null;
+  return `An observation${periodOf(given)} is too short to confirm the goal: it does not rule out ${count(Math.ceil(most))} elections per day (95% confidence).`;
+}
+
+function extrapolation({ judge, advised, present }: Finding): string | null {
+  if (advised === present || (advised.point.outlook.spurious.unexplained ?? 0) === 0) return null;
+  const knowsStalls = judge.pauseMs > 0 || sourceOf(judge.request.evidence, 'stalls') !== 'assumed';
+  const basis = knowsStalls
+    ? 'The election rate with the new timeout is extrapolated from the observed rate.'
+    : 'An election count does not show how long the stalls were.';
+  return `${basis} The estimate assumes ${RARER_PER_TIMEOUT} times fewer elections for each further multiple of your timeout. Count the elections again after the change.`;
+}
+
+function thinEvidence(finding: Finding): string | null {
+  const { judge, advised } = finding;
+  const { evidence, environment } = judge.request;
+  if (isProven(finding) || !judge.isStable(advised.setting)) return null;
+  const usesDisk = advised.setting.elections.diskStallsLeader === true;
+  if (usesDisk && evidence?.syncs !== undefined) {
+    const days = evidence.syncs / syncsPerDay(environment);
+    if (poissonInterval(0).high / days <= judge.goal.spuriousPerDay) return null;
+    return `The ${count(evidence.syncs)} measured syncs cover about ${timeLeft(days * MS_PER_DAY)} at this write rate. They say nothing about rarer, longer ones.`;
+  }
+  if (evidence?.observed !== undefined || sourceOf(evidence, 'stalls') === 'measured') return null;
+  return `${usesDisk ? 'Stalls and slow disk syncs' : 'Stalls'} are a common cause of elections, and none were measured, so this does not show that the cluster is stable. If it changes leaders, enter the elections that you see per day.`;
+}
+
+function lostTerms({ advised: { setting, point }, judge }: Finding): string | null {
+  if (judge.goal.splitVotes < Infinity || point.outlook.splitVotes <= NOTABLE_SPLITS) return null;
+  const remedy = setting.elections.preVote ? '' : ' PreVote is off: enable it if your version has it.';
+  return `${percent(point.outlook.splitVotes)} of failovers lose a term before a leader is elected.${remedy}`;
+}

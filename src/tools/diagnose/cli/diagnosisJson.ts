@@ -1,0 +1,25 @@
+import type { Diagnosis, RatedSetting } from '../../../shared/diagnosis/diagnosis';
+import { headlineOf } from '../../../shared/diagnosis/words';
+import { systemKeys } from '../../advisor/cli/adviceJson';
+
+/** Without the timelines and the election rules, which are internal. */
+export function diagnosisAsJson(diagnosis: Diagnosis): string {
+  const { elections, remedy } = diagnosis;
+  const { current, change, advice } = remedy;
+  const whole = {
+    headline: headlineOf(diagnosis),
+    ...diagnosis,
+    elections: elections.map((election) => ({ ...election, timeline: undefined })),
+    remedy: {
+      ...remedy,
+      current: current && withSettingKeys(current),
+      change: change && withSettingKeys(change),
+      advice: advice && systemKeys(advice),
+    },
+  };
+  return JSON.stringify(whole, null, 2);
+}
+
+function withSettingKeys({ setting, ...rest }: RatedSetting) {
+  return { keys: setting.inShort, text: setting.text, timing: setting.timing, ...rest };
+}

@@ -1,0 +1,91 @@
+import type { Cause } from '../../../shared/diagnosis/findings';
+import { SLACK_MS, type Episode } from './episode';
+import { disruptionVerdict, isolationVerdict, quorumVerdict } from './followerVerdicts';
+import { handoverIn } from './handover';
+import { exitOf, type Exit } from './leaderExit';
+import { timeOf } from './member';
+import { reportedStallVerdict, silentStallVerdict } from './stallVerdicts';
+import { startupVerdict } from './startup';
+import { goneVerdict, handedOverUnseen, stopVerdict } from './stopVerdicts';
+import { ANY_FAULT, hostMetricsOf, logOf, unknown, type Verdict } from './verdict';
+
+const ANY_CAUSE: readonly Cause[] = [...ANY_FAULT, 'transfer', 'startup'];
+
+/** Each rule needs lines that rule out the other causes. Where none applies, the cause is `unknown`. */
+export function verdictOn(episode: Episode): Verdict {
+  if (timeOf(episode.won.first.event) === null) {
+    const explanation = 'These lines have no timestamps, so the causes cannot be determined.';
+    return unknown(ANY_CAUSE, explanation, 'Logs with timestamps would settle this.', []);
+  }
+  const exit = exitOf(episode);
+  const verdict =
+    startupVerdict(episode) ?? (exit === null ? byFollowers(episode) : byOldLeader(episode, exit));
+  return verdict.cause === 'unknown' ? widened(verdict, episode, exit) : verdict;
+}
+
+/** A cause stays a candidate if the lines that would show it may have been left out. */
+function widened(verdict: Verdict, episode: Episode, exit: Exit | null): Verdict {
+  const { oldLeader, won, firstTimeout, atMs, waits } = episode;
+  if (exit?.handingOver !== undefined || handoverIn(episode) !== undefined) return verdict;
+  const partial = [oldLeader, won.leader].find((member) => member?.log?.isPartial === true) ?? null;
+  if (partial !== null)
+    return {
+      ...verdict,
+      candidates: ANY_CAUSE,
+      wouldDecide: `The unfiltered log of ${partial.name} would show more.`,
+    };
+  const lossMs = (firstTimeout?.atMs ?? atMs) - (waits?.longestMs ?? SLACK_MS);
+  if (exit === null || (exit.leader.log?.span?.fromMs ?? 0) < lossMs) return verdict;
+  const candidates = [...new Set<Cause>([...(verdict.candidates ?? []), 'crash', 'shutdown'])];
+  return { ...verdict, candidates, wouldDecide: `${logOf(exit.leader)} would show more.` };
+}
+
+function byOldLeader(episode: Episode, exit: Exit): Verdict {
+  const disruption = disruptionVerdict(episode, exit);
+  const verdict =
+    stopVerdict(episode, exit) ??
+    reportedStallVerdict(episode, exit) ??
+    quorumVerdict(episode, exit) ??
+    (disruption?.cause === 'unknown' ? null : disruption) ??
+    silentStallVerdict(episode, exit) ??
+    disruption;
+  if (verdict !== null) return verdict;
+  const { leader, event } = exit;
+  if (event === undefined) return byFollowers(episode);
+  const isolation = isolationVerdict(episode);
+  if (isolation !== null) return isolation;
+  const hasWinnersLog = episode.hasLogOf(episode.won.leader) && episode.won.leader.log?.isPartial === false;
+  const mayBePlanned = !hasWinnersLog || episode.cluster.system === 'nats';
+  return unknown(
+    ['leader-stall', 'partition', 'follower-stall', ...(mayBePlanned ? ['transfer' as const] : [])],
+    `The leader ${leader.name} was replaced without a restart, and logged no stall and no loss of its majority.`,
+    hasWinnersLog
+      ? hostMetricsOf(leader)
+      : `The complete logs of the other members would show whether they timed out. ${hostMetricsOf(leader)}`,
+    [episode.firstTimeout, event],
+  );
+}
+
+/** Without the old leader's log, or with one that ends too early. */
+function byFollowers(episode: Episode): Verdict {
+  const { oldLeader, firstTimeout, won } = episode;
+  const wanted = oldLeader === null ? 'The log of the previous leader' : logOf(oldLeader);
+  const handover = handoverIn(episode);
+  if (handover !== undefined)
+    return handedOverUnseen(episode, oldLeader, [handover], `${wanted} would show a signal.`);
+  const verdict = oldLeader === null ? null : (goneVerdict(episode, oldLeader) ?? isolationVerdict(episode));
+  if (verdict !== null) return verdict;
+  const hasTimedOut = episode.timeouts(won.leader).length > 0;
+  const candidates: Cause[] = [...ANY_FAULT, ...(hasTimedOut ? [] : ['transfer' as const])];
+  if (oldLeader === null) {
+    const explanation = 'The logs do not show the previous leader, or what happened to it.';
+    return unknown([...candidates, 'startup'], explanation, `${wanted} would settle this.`, [firstTimeout]);
+  }
+  const state = oldLeader.log === null ? 'is missing' : 'does not cover that time';
+  return unknown(
+    candidates,
+    `${firstTimeout === undefined ? `The leader ${oldLeader.name} was replaced` : `${firstTimeout.member.name} stopped hearing from the leader ${oldLeader.name}`}. The log of ${oldLeader.name} ${state}.`,
+    `${wanted} would settle this.`,
+    [firstTimeout, episode.reportsOf(oldLeader)[0]],
+  );
+}

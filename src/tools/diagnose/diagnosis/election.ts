@@ -1,0 +1,165 @@
+import type { StampedFact } from '../../../shared/cluster/facts';
+import type { Election, ElectionTimeline, FailedTerm } from '../../../shared/diagnosis/findings';
+import type { TracedDisturbance } from '../../../shared/results/trace';
+import { classifyFailedTerm } from '../../../lab/trial/classifyTerm';
+import { TermLedger, type Candidacy, type TermEntry } from '../../../lab/trial/termLedger';
+import { verdictOn } from './cause';
+import type { Episode } from './episode';
+import { is, leaderIn, quoted, timeOf, type LogEvent } from './member';
+import type { Verdict } from './verdict';
+
+const MAX_FAILED_TERMS = 100;
+const MAX_TIMELINE_FACTS = 200;
+const MAX_TIMELINE_MS = 120_000;
+
+export function electionIn(episode: Episode, hasTimeline: boolean): Election {
+  const { won, oldLeader } = episode;
+  const verdict = verdictOn(episode);
+  const atMs = timeOf(won.first.event);
+  const failed = failedTermsIn(episode, verdict);
+  return {
+    term: won.term,
+    leader: won.leader.name,
+    atMs,
+    previousLeader: oldLeader?.name ?? null,
+    leaderless: atMs === null ? null : leaderlessIn(episode, verdict),
+    failedTermCount: failed.length,
+    failedTerms: failed.slice(-MAX_FAILED_TERMS),
+    splitVotes:
+      won.term === null && failed.length === 0
+        ? null
+        : failed.filter(({ isSplitVote }) => isSplitVote).length,
+    cause: verdict.cause,
+    member: verdict.member?.name ?? null,
+    stall: verdict.stall ?? null,
+    explanation: verdict.explanation,
+    candidates: verdict.candidates ?? [],
+    wouldDecide: verdict.wouldDecide ?? null,
+    evidence: quoted([...verdict.evidence, won.first.event]),
+    timeline: hasTimeline && atMs !== null ? timelineOf(episode, verdict) : null,
+  };
+}
+
+function leaderlessIn(episode: Episode, { cause, lostAtMs }: Verdict): Election['leaderless'] {
+  const { won, atMs, firstTimeout, waits, oldLeader } = episode;
+  if (cause === 'startup' || !won.first.isPrompt) return null;
+  const sinceLossMs = lostAtMs !== undefined && lostAtMs <= atMs ? Math.round(atMs - lostAtMs) : null;
+  const isRounded = won.first.event.line.time?.isWholeSecond === true;
+  if (sinceLossMs !== null && !isRounded) return { ms: sinceLossMs, isLowerBound: false };
+  // A single follower's timeout does not show that the others had lost the leader too.
+  if (sinceLossMs === null && (firstTimeout === undefined || won.leader === oldLeader)) return null;
+  const logged = oldLeader === null ? undefined : episode.campaign(won.leader).find(is('waited'));
+  const waitedMs = logged?.sign.ms ?? waits?.shortestMs ?? 0;
+  const ms = sinceLossMs ?? Math.max(0, atMs - (firstTimeout?.atMs ?? atMs)) + waitedMs;
+  return ms === 0 ? null : { ms, isLowerBound: true };
+}
+
+function factsIn(events: readonly LogEvent[]): StampedFact[] {
+  return events
+    .filter(is('fact'))
+    .map(({ atMs, member, sign }) => ({ atMs, node: member.node, fact: sign.fact }));
+}
+
+function failedTermsIn(episode: Episode, { member: affected }: Verdict): FailedTerm[] {
+  const { cluster, won, previous, oldLeader } = episode;
+  const events = cluster.members.flatMap((member) => episode.before(member));
+  const ledger = new TermLedger();
+  for (const fact of factsIn(events)) ledger.observe(fact);
+  const rivals = new Set(events.filter(is('rival')).map(({ sign }) => sign.term));
+  const away = affected ?? (oldLeader === won.leader ? null : oldLeader);
+  const electorate = {
+    servers: episode.voters ?? Math.max(3, cluster.members.length),
+    live: cluster.members.filter((member) => member !== away).map(({ node }) => node),
+    untilMs: Infinity,
+  };
+  return ledger.terms
+    .filter(({ term }) => term > (previous?.term ?? 0) && term < (won.term ?? Infinity))
+    .filter((_, place, all) => won.term !== null || place < all.length - 1)
+    .map((entry) => ({
+      term: entry.term,
+      candidates: entry.candidacies.map(({ candidate }) => cluster.members[candidate - 1]?.name ?? ''),
+      isSplitVote:
+        rivals.has(entry.term) ||
+        (areSimultaneous(entry) && classifyFailedTerm(entry, ledger, electorate) === 'split'),
+    }));
+}
+
+/** A member that is cut off uses the same terms as the others, but at other times. */
+function areSimultaneous({ candidacies }: TermEntry): boolean {
+  const logged = candidacies.filter(({ startedMs }) => startedMs < Infinity);
+  const overlap = (a: Candidacy, b: Candidacy): boolean =>
+    a !== b && a.startedMs <= b.startedMs && b.startedMs <= a.endedMs;
+  return logged.length < candidacies.length || logged.some((a) => logged.some((b) => overlap(a, b)));
+}
+
+function timelineOf(episode: Episode, verdict: Verdict): ElectionTimeline {
+  const { cluster, atMs, won, previous, oldLeader } = episode;
+  const marks = disturbancesOf(episode, verdict);
+  const events = cluster.members
+    .flatMap((member) => [...episode.campaign(member), ...eventsOfSighting(episode, member.node)])
+    .filter((event) => timeOf(event) !== null && Math.abs(event.atMs - atMs) <= MAX_TIMELINE_MS);
+  const facts = factsIn(events.map((event) => asFact(event, won.term ?? 0)))
+    .sort((a, b) => a.atMs - b.atMs)
+    .slice(-MAX_TIMELINE_FACTS)
+    .map((fact) => ({ ...fact, atMs: fact.atMs - atMs }));
+  const disturbances = marks.filter((mark) => Math.abs(mark.atMs) <= MAX_TIMELINE_MS);
+  const times = [0, ...[...facts, ...disturbances].map((one) => one.atMs)];
+  const [firstMs, lastMs] = [Math.min(...times), Math.max(...times)];
+  const marginMs = Math.max(50, (lastMs - firstMs) / 10);
+  const isKnown = oldLeader !== null && verdict.cause !== 'startup';
+  return {
+    fromMs: firstMs - marginMs,
+    toMs: lastMs + marginMs,
+    startsWith: isKnown
+      ? { leader: oldLeader.node, term: previous?.leader === oldLeader ? (previous.term ?? 0) : 0 }
+      : null,
+    facts,
+    disturbances,
+  };
+}
+
+function eventsOfSighting({ won, cluster }: Episode, node: number): LogEvent[] {
+  const member = cluster.members[node - 1];
+  const sighting = member === undefined ? undefined : won.sightings.get(member);
+  return sighting === undefined ? [] : [sighting.event];
+}
+
+/** Logs without terms name the leader in messages of their own. */
+function asFact(event: LogEvent, term: number): LogEvent {
+  const leader = leaderIn(event);
+  if (leader === null || event.sign.type === 'fact') return event;
+  const fact =
+    leader === event.member
+      ? ({ type: 'roleChanged', role: 'leader', term, reason: 'electionWon' } as const)
+      : ({ type: 'leaderRecognised', leader: leader.node, term } as const);
+  return { ...event, sign: { type: 'fact', fact } };
+}
+
+function disturbancesOf(
+  episode: Episode,
+  { cause, member, stall, lostAtMs, evidence }: Verdict,
+): TracedDisturbance[] {
+  if (member === null) return [];
+  const mark = (
+    ms: number | undefined,
+    text: string,
+    effect: TracedDisturbance['effect'],
+  ): TracedDisturbance[] =>
+    ms === undefined ? [] : [{ atMs: ms - episode.atMs, node: member.node, text, effect }];
+  const own = (type: LogEvent['sign']['type']): number | undefined =>
+    evidence.find((event) => event?.member === member && event.sign.type === type)?.atMs;
+  if (stall !== undefined && stall.atMs !== null) {
+    const text =
+      stall.kind === 'disk' ? 'slow fsync' : stall.kind === 'inferred' ? 'earliest start of stall' : 'stall';
+    return [...mark(stall.atMs - stall.ms, text, 'paused'), ...mark(stall.atMs, 'stall ends', 'resumed')];
+  }
+  if (cause === 'transfer') return mark(own('handingOver') ?? lostAtMs, 'handover', 'other');
+  if (cause === 'shutdown') return mark(own('stopping'), 'signal', 'other');
+  if (cause !== 'crash') return [];
+  const [downMs, upMs] = [lostAtMs ?? episode.firstTimeout?.atMs, own('started')];
+  const isDownFirst = downMs !== undefined && downMs < (upMs ?? Infinity);
+  return [
+    ...mark(isDownFirst ? downMs : undefined, lostAtMs === undefined ? 'down by now' : 'crash', 'down'),
+    ...mark(upMs, 'restart', 'up'),
+  ];
+}

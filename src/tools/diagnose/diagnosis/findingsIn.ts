@@ -1,0 +1,115 @@
+import {
+  MAX_TIMELINES,
+  type Election,
+  type Findings,
+  type LoggedStall,
+  type LoggedSystem,
+} from '../../../shared/diagnosis/findings';
+import type { LogStream } from '../logs/logStream';
+import { alignClocks } from './clocks';
+import { electionIn } from './election';
+import { Episode, type Cluster } from './episode';
+import { is, placeAfter, timeOf, type LogEvent } from './member';
+import { membersIn } from './memberLogs';
+import { hasRaftLines, notesOn, refuseSeveralClusters } from './notes';
+import { sightingsOf } from './sightings';
+import { asLogged, stallsOf } from './stalls';
+import { hasUnequalTimeouts, TimingHistory } from './timing';
+import { unresolvedIn } from './unresolved';
+import { wonTermsOf, type WonTerm } from './wonTerms';
+
+/** Shorter ones fill the logs of busy clusters, and are thinned out when those are read. */
+const MIN_LISTED_STALL_MS = 500;
+
+/** @param streams at least one, all of this system */
+export function findingsIn(system: LoggedSystem, streams: readonly LogStream[]): Omit<Findings, 'files'> {
+  const dated = streams.flatMap(({ lastTime }) => (lastTime?.hasYear === true ? [lastTime.ms] : []));
+  const nearMs = dated.length > 0 ? Math.max(...dated) : Date.now();
+  const members = streams[0] === undefined ? [] : membersIn(streams, streams[0].dialect, nearMs);
+  const sightings = new Map(members.map((member) => [member, sightingsOf(member)]));
+  refuseSeveralClusters(system, sightings);
+  const offsets = alignClocks(sightings);
+  const terms = wonTermsOf(sightings);
+  const all = <T extends LogEvent>(isWanted: (event: LogEvent) => event is T): T[] =>
+    members.flatMap(({ log }) => log?.events.filter(isWanted) ?? []).sort((a, b) => a.atMs - b.atMs);
+  const cluster: Cluster = {
+    system,
+    members,
+    timing: new TimingHistory(system, members),
+    stalls: new Map(members.map((member) => [member, stallsOf(member)])),
+    sizes: all(is('voters')).filter(isSettled),
+  };
+  const elections = terms.flatMap((won, place) => {
+    const wasInOffice = place === 0 && ![...won.sightings.values()].some(({ isWitnessed }) => isWitnessed);
+    if (wasInOffice) return [];
+    const episode = new Episode(cluster, won, terms[place - 1], terms[place + 1]);
+    return [electionIn(episode, place >= terms.length - MAX_TIMELINES)];
+  });
+  const times = [
+    ...members.flatMap(({ log }) => (log?.span ? [log.span.fromMs, log.span.toMs] : [])),
+    ...(members.length > 0
+      ? []
+      : streams
+          .flatMap(({ firstTime, lastTime }) => [firstTime, lastTime])
+          .flatMap((time) => (time?.hasYear === true ? [time.ms] : []))),
+  ];
+  const clusterSize = cluster.sizes.at(-1)?.sign.count ?? null;
+  return {
+    system,
+    version: all(is('version')).at(-1)?.sign.version ?? null,
+    clusterSize,
+    members: members.map(({ name, log }) => ({ name, hasLog: log !== null })),
+    span: times.length === 0 ? null : { fromMs: Math.min(...times), toMs: Math.max(...times) },
+    settings: cluster.timing.latest,
+    ...(!hasRaftLines(members) && { lacksRaftLines: true }),
+    elections,
+    unresolved: unresolvedIn(members, terms.at(-1)),
+    stalls: stallsIn(cluster, terms, elections),
+    notes: notesOn({
+      system,
+      members,
+      clusterSize,
+      streams,
+      offsets,
+      elections,
+      hasUnequalTimeouts: hasUnequalTimeouts(members),
+    }),
+  };
+}
+
+/** A member that starts replays its configuration one voter at a time. */
+function isSettled({ member, atMs, sign }: LogEvent & { sign: { count: number } }): boolean {
+  const events = member.log?.events ?? [];
+  const soon = events.slice(placeAfter(events, atMs - 1000), placeAfter(events, atMs + 1000));
+  return !soon.some(
+    (other) =>
+      other.sign.type === 'voters' && other.sign.count > sign.count && /voters=/.test(other.line.text),
+  );
+}
+
+function stallsIn(
+  { stalls }: Cluster,
+  terms: readonly WonTerm[],
+  elections: readonly Election[],
+): LoggedStall[] {
+  const wins = terms
+    .map(({ leader, first }) => ({ leader, atMs: first.event.atMs }))
+    .sort((a, b) => a.atMs - b.atMs);
+  const causes = new Map(
+    elections.flatMap(({ stall }) => (stall === null ? [] : [[keyOf(stall), stall] as const])),
+  );
+  const others = [...stalls.values()].flat().flatMap((stall) => {
+    const leader =
+      timeOf(stall.event) === null ? undefined : wins[placeAfter(wins, stall.atMs - stall.ms) - 1]?.leader;
+    const logged = asLogged(
+      stall,
+      stall.isOfLeader || (leader === undefined ? null : leader === stall.event.member),
+    );
+    return stall.ms < MIN_LISTED_STALL_MS || causes.has(keyOf(logged)) ? [] : [logged];
+  });
+  return [...causes.values(), ...others].sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0));
+}
+
+function keyOf({ member, atMs, ms }: LoggedStall): string {
+  return `${atMs} ${ms} ${member}`;
+}

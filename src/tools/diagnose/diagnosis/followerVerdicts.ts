@@ -1,0 +1,224 @@
+import { duration, inSeries, plural } from '../../../shared/basics/format';
+import { NEARBY_MS, SLACK_MS, type Episode } from './episode';
+import type { Exit } from './leaderExit';
+import { eventsBetween, is, isTimeout, type EventOf, type LogEvent, type Member } from './member';
+import { asLogged } from './stalls';
+import { stallAt } from './stallVerdicts';
+import { ANY_FAULT, hostMetricsOf, logOf, unknown, type Verdict } from './verdict';
+
+/** For an old leader that stepped down because it heard no majority; null for any other. */
+export function quorumVerdict(episode: Episode, { leader, event, before, after }: Exit): Verdict | null {
+  if (event === undefined) return null;
+  // An OVSDB leader that hears no majority stands for election at once.
+  if (event.sign.type !== 'quorumLost' && !(isTimeout(event) && episode.cluster.system === 'ovsdb'))
+    return null;
+  const lostAtMs = Math.min(event.atMs, episode.firstTimeout?.atMs ?? Infinity);
+  const faults = episode.followers.flatMap((member) => faultOf(episode, member, event.atMs) ?? []);
+  const running = episode.followers.filter(
+    (member) => !faults.some((fault) => fault.member === member) && wasRunning(episode, member, event.atMs),
+  );
+  const [latest] = faults.sort((a, b) => (b.lostAtMs ?? 0) - (a.lostAtMs ?? 0));
+  const voters = episode.voters ?? episode.cluster.members.length;
+  if (latest !== undefined && voters - faults.length < episode.majority) {
+    const names = inSeries(faults.map(({ member }) => member?.name ?? ''));
+    const explanation = `The leader ${leader.name} lost its majority, because ${names} did not respond. ${latest.explanation}`;
+    return {
+      ...latest,
+      explanation,
+      evidence: [...faults.flatMap(({ evidence }) => evidence), event],
+      lostAtMs,
+    };
+  }
+  const lost = [...before, ...after].filter(is('peerLost'));
+  const stood = after.slice(1).filter(isTimeout);
+  const evidence = [lost[0], event, stood[0], episode.firstTimeout];
+  // A slow disk also keeps a leader from hearing answers, but does not keep it from hearing the new leader.
+  const wasCutOff = stood.length > 0 || lost.some(({ atMs }) => atMs <= event.atMs + SLACK_MS);
+  if (wasCutOff && running.length >= episode.majority - 1) {
+    const again =
+      stood.length === 0 ? '' : ` It started an election ${plural(stood.length, 'time')} without success.`;
+    const explanation = `The leader ${leader.name} kept running, but could not reach a majority and stepped down.${again}`;
+    return { cause: 'partition', member: leader, explanation, evidence };
+  }
+  const explanation = `The leader ${leader.name} stepped down because no majority responded.`;
+  const missing = episode.followers.filter((member) => !episode.hasLogOf(member));
+  return wasCutOff
+    ? unknown(
+        ['partition', 'follower-stall', 'crash', 'shutdown'],
+        explanation,
+        missing.length > 0 || episode.followers.length === 0
+          ? 'The logs of the other members would show whether they were running.'
+          : 'Packet loss between the members, and the followers’ CPU and disk latency, would settle this.',
+        evidence,
+      )
+    : unknown(['partition', 'leader-stall', 'follower-stall'], explanation, hostMetricsOf(leader), evidence);
+}
+
+/** It missed the leader when the leader missed it, and not only later, as one that wakes up does. */
+function wasRunning(episode: Episode, member: Member, exitMs: number): boolean {
+  const first = episode.timeouts(member)[0] ?? episode.won.sightings.get(member)?.event;
+  if (first === undefined) return false;
+  const isReplaced = episode.won.leader !== episode.oldLeader && episode.won.first.isPrompt;
+  const knewMs =
+    episode.oldLeader === null ? undefined : episode.won.sightings.get(episode.oldLeader)?.event.atMs;
+  const isWithoutLeader = isReplaced && knewMs !== undefined && knewMs > episode.atMs + SLACK_MS;
+  return (
+    isWithoutLeader ||
+    episode.timeouts(member).length > 1 ||
+    first.atMs < exitMs + (episode.waits?.longestMs ?? SLACK_MS) - (episode.waits?.shortestMs ?? 0) / 2
+  );
+}
+
+/** What a follower's own log shows of it being down or stalled at about `atMs`. */
+function faultOf(episode: Episode, member: Member, atMs: number): Verdict | null {
+  const { name, log } = member;
+  const events = eventsBetween(member, episode.previous?.first.event.atMs ?? -Infinity, episode.atMs);
+  const start = events.findLast((event) => event.sign.type === 'started');
+  const signal = events.findLast((event) => event.sign.type === 'stopping' && event.atMs <= atMs + SLACK_MS);
+  const isBack = start !== undefined && start.atMs < atMs - NEARBY_MS;
+  if (signal !== undefined && !(isBack && start.atMs > signal.atMs)) {
+    const explanation = `The follower ${name} was told to stop.`;
+    return { cause: 'shutdown', member, explanation, evidence: [signal, start], lostAtMs: signal.atMs };
+  }
+  if (start !== undefined && !isBack && log?.isPartial === false && episode.cluster.system !== 'k3s') {
+    const hasEarlierLife = (log.span?.fromMs ?? Infinity) < start.atMs - NEARBY_MS / 5;
+    const explanation = `The follower ${name} restarted without logging a signal.`;
+    if (hasEarlierLife) return { cause: 'crash', member, explanation, evidence: [start], lostAtMs: atMs };
+  }
+  const stall = stallAt(episode, member, atMs);
+  if (stall === undefined) return null;
+  const what = stall.kind === 'disk' ? 'an fsync' : `a ${stall.what}`;
+  return {
+    cause: 'follower-stall',
+    member,
+    explanation: `The follower ${name} logged ${what} of ${duration(stall.ms)}.`,
+    evidence: [stall.event],
+    stall: asLogged(stall, false),
+    lostAtMs: stall.atMs - stall.ms,
+  };
+}
+
+/** For an old leader that a single follower deposed with a higher term; null for any other. */
+export function disruptionVerdict(episode: Episode, exit: Exit): Verdict | null {
+  const { leader, event } = exit;
+  if (event === undefined || !is('higherTerm')(event) || event.peer === null) return null;
+  const { peer, sign } = event;
+  if (sign.isLeader === true || event.atMs > episode.atMs + SLACK_MS) return null;
+  // Others that timed out before the leader stepped down had lost it too.
+  const others = episode.followers.filter((member) => member !== peer);
+  if (others.some((member) => (episode.timeouts(member)[0]?.atMs ?? Infinity) < event.atMs - 100))
+    return null;
+  const verdict = disruptorVerdict(episode, exit, event, peer);
+  const explanation = `${verdict.explanation} Its higher term then deposed the leader ${leader.name}.`;
+  return { ...verdict, explanation, evidence: [...verdict.evidence, event], lostAtMs: event.atMs };
+}
+
+function disruptorVerdict(
+  episode: Episode,
+  exit: Exit,
+  event: EventOf<'higherTerm'>,
+  member: Member,
+): Verdict {
+  const { name } = member;
+  const { previous, waits } = episode;
+  const timeouts = episode.timeouts(member).filter(({ atMs }) => atMs <= event.atMs + 100);
+  const [first] = timeouts;
+  const campaign = episode.campaign(member);
+  const start = campaign.findLast(is('started'));
+  if (start !== undefined && campaign.some(is('bootstrapping')) && episode.hasLogOf(member)) {
+    const explanation = `${name} started for the first time, and started an election before it heard from the leader.`;
+    return { cause: 'startup', member: null, explanation, evidence: [start, first] };
+  }
+  const fault = timeouts.length > 2 ? null : faultOf(episode, member, first?.atMs ?? event.atMs);
+  if (fault !== null) return { ...fault, evidence: [...fault.evidence, first] };
+
+  const missed = exit.before.filter(is('peerLost')).find(({ peer }) => peer === member);
+  const oldTerm = previous?.leader === exit.leader ? previous.term : null;
+  const terms = oldTerm === null || event.sign.term === undefined ? 0 : event.sign.term - oldTerm;
+  const stood = Math.max(timeouts.length, terms);
+  const leaderRan =
+    (missed !== undefined && missed.atMs < event.atMs - 500) ||
+    stayedWithLeader(episode, member) !== undefined;
+  if (stood > 1 && leaderRan) {
+    const explanation = `${name} kept running, but could not reach the leader, and started an election ${plural(stood, 'time')}.`;
+    return { cause: 'partition', member, explanation, evidence: [missed, first, timeouts.at(-1)] };
+  }
+  if (terms > 1 && event.atMs - (previous?.first.event.atMs ?? -Infinity) < NEARBY_MS) {
+    const explanation = `The term of ${name} had risen while it had no leader, before and after the previous election.`;
+    return unknown(ANY_FAULT, explanation, 'The cause is probably the same as for the previous election.', [
+      first,
+    ]);
+  }
+  const missedMs = missed === undefined ? 0 : event.atMs - missed.atMs + (missed.sign.forMs ?? 0);
+  const isComplete = member.log?.isPartial === false && episode.hasLogOf(member);
+  const isLate =
+    first !== undefined &&
+    waits !== null &&
+    missedMs - (event.atMs - first.atMs) > waits.longestMs + SLACK_MS;
+  const hasWholeTime = (member.log?.span?.fromMs ?? Infinity) < event.atMs - missedMs;
+  if (isComplete && hasWholeTime && isLate && start === undefined) {
+    const explanation = `The leader could not reach ${name} for ${duration(missedMs)}. ${name} timed out only at the end of that time, so it was not running.`;
+    const stall = {
+      member: name,
+      atMs: first.atMs,
+      ms: missedMs,
+      kind: 'inferred',
+      wasLeader: false,
+    } as const;
+    return { cause: 'follower-stall', member, explanation, evidence: [missed, first], stall };
+  }
+  return unknown(
+    [
+      ...(leaderRan ? [] : ['leader-stall' as const]),
+      'follower-stall',
+      'partition',
+      ...(isComplete && start === undefined ? [] : (['crash', 'shutdown'] as const)),
+    ],
+    `${name} stopped hearing from the leader and started an election.`,
+    isComplete ? hostMetricsOf(member) : `${logOf(member)} would show whether it was running.`,
+    [missed, first],
+  );
+}
+
+/** Another follower's second refusal of a candidate because it still heard the leader. */
+function stayedWithLeader(episode: Episode, candidate: Member): LogEvent | undefined {
+  return episode.followers
+    .map((member) =>
+      episode
+        .before(member)
+        .filter(
+          ({ sign, peer }) =>
+            sign.type === 'fact' &&
+            sign.fact.type === 'voteAnswered' &&
+            sign.fact.reason === 'leaderAlive' &&
+            peer === candidate,
+        ),
+    )
+    .find((refusals) => refusals.length > 1)?.[1];
+}
+
+/** For a follower that was cut off while the others stayed with the leader, by the followers' logs alone. */
+export function isolationVerdict(episode: Episode): Verdict | null {
+  const { oldLeader, followers } = episode;
+  if (
+    oldLeader === null ||
+    episode.reportsOf(oldLeader).some(({ member }) => episode.timeouts(member).length < 3)
+  )
+    return null;
+  for (const member of followers) {
+    const timeouts = episode.timeouts(member);
+    const [first, , third] = timeouts;
+    const witnesses = followers.filter((other) => other !== member && episode.hasLogOf(other));
+    const hasStayed = (other: Member): boolean =>
+      (episode.timeouts(other)[0]?.atMs ?? Infinity) > (third?.atMs ?? 0);
+    const report = episode.reportsOf(member)[0] ?? stayedWithLeader(episode, member);
+    if (third === undefined || report === undefined || witnesses.length === 0 || !witnesses.every(hasStayed))
+      continue;
+    // With PreVote, its return deposes nobody.
+    if (episode.cluster.timing.at(episode.atMs).preVote === true || episode.won.leader !== oldLeader)
+      continue;
+    const explanation = `${member.name} kept running, but could not reach the leader, and started an election ${plural(timeouts.length, 'time')}, while the others stayed with the leader. Its higher term then forced an election.`;
+    return { cause: 'partition', member, explanation, evidence: [first, report, timeouts.at(-1)] };
+  }
+  return null;
+}

@@ -1,0 +1,140 @@
+import { LabError } from '../../../shared/basics/errors';
+import { duration, inSeries, plural } from '../../../shared/basics/format';
+import { plainLine } from '../../../shared/basics/plainLine';
+import { spanInWords } from '../../../shared/delays/measured';
+import type { Election, LoggedSystem } from '../../../shared/diagnosis/findings';
+import { KEPT_OF_CAMPAIGNS } from '../logs/dialect';
+import type { LogStream } from '../logs/logStream';
+import type { ClockOffset } from './clocks';
+import type { LogEvent, Member } from './member';
+import type { Sighting } from './sightings';
+
+interface Reading {
+  readonly system: LoggedSystem;
+  readonly members: readonly Member[];
+  readonly clusterSize: number | null;
+  readonly streams: readonly LogStream[];
+  readonly offsets: readonly ClockOffset[];
+  readonly hasUnequalTimeouts: boolean;
+  readonly elections: readonly Election[];
+}
+
+/** What limits the answer. */
+export function notesOn(reading: Reading): string[] {
+  const { system, members, streams, offsets, elections } = reading;
+  const names = (isWanted: (member: Member) => boolean): string =>
+    inSeries(members.filter(isWanted).map(({ name }) => name));
+  const mixed = names(({ log }) => log?.isMixed === true);
+  const filtered = names(({ log }) => log?.isPartial === true && !log.isMixed);
+  const untimed = names(({ log }) => log?.span === null);
+  const hasRaft = hasRaftLines(members);
+  const isCoarse = streams.some(({ kept }) => kept.some(({ time }) => time?.isWholeSecond === true));
+  const notes: readonly (readonly [boolean, string])[] = [
+    [
+      reading.hasUnequalTimeouts,
+      'The members last started with different election timeouts. The settings shown are those of the latest start.',
+    ],
+    [
+      mixed !== '',
+      `The lines of ${mixed} are interleaved without a host or pod prefix, so those that name no member were skipped. Provide one file per member.`,
+    ],
+    [
+      filtered !== '' && hasRaft,
+      `The lines of ${filtered} look like grep output, so a missing message is not treated as evidence.`,
+    ],
+    [untimed !== '', `The log of ${untimed} has no timestamps.`],
+    [
+      streams.some(({ firstTime }) => firstTime?.hasYear === false),
+      'Some timestamps have no year or time zone. They were read as UTC in the latest possible year.',
+    ],
+    [
+      isCoarse && elections.length > 0,
+      'Some timestamps have only whole seconds, so times can be off by up to one second.',
+    ],
+    [
+      system === 'nats',
+      "These are the elections of JetStream's metadata group. Those of streams and consumers are not read.",
+    ],
+    [
+      system === 'nats' && elections.some(({ term }) => term === null),
+      'NATS logs terms and votes only with -D.',
+    ],
+    [
+      elections.some(({ failedTermCount }) => failedTermCount >= 2 * KEPT_OF_CAMPAIGNS),
+      `In a long series of failed terms, only a member's first and last ${KEPT_OF_CAMPAIGNS} are counted.`,
+    ],
+  ];
+  return [
+    ...missingLogs(reading),
+    ...offsets.map(offsetNote),
+    ...notes.flatMap(([applies, note]) => (applies ? [note] : [])),
+  ];
+}
+
+export function hasRaftLines(members: readonly Member[]): boolean {
+  const isAboutRoles = ({ sign }: LogEvent): boolean =>
+    [
+      'fact',
+      'won',
+      'follows',
+      'quorumLost',
+      'leaderLost',
+      'higherTerm',
+      'deposed',
+      'hasLeader',
+      'rival',
+    ].includes(sign.type);
+  return members.some(({ log }) => log?.events.some(isAboutRoles));
+}
+
+function missingLogs({ system, members, clusterSize }: Reading): string[] {
+  const logged = members.filter(({ log }) => log !== null).length;
+  const missing = members.filter(({ log }) => log === null).map(({ name }) => name);
+  const unnamed = Math.max(0, (clusterSize ?? 0) - members.length);
+  const all = [
+    ...missing,
+    ...(unnamed > 0 ? [plural(unnamed, missing.length > 0 ? 'other member' : 'member')] : []),
+  ];
+  const consequence =
+    system === 'vault' || system === 'nomad' || system === 'hashicorp-raft'
+      ? 'Only the winner logs an election, so some may be missing.'
+      : 'Some causes and elections appear only in the missing logs.';
+  if (all.length > 0) return [`There is no log of ${inSeries(all)}. ${consequence}`];
+  return clusterSize === null && logged === 1 ? [`This is the log of only one member. ${consequence}`] : [];
+}
+
+function offsetNote({ member, reference, aheadMs }: ClockOffset): string {
+  const ms = Math.abs(aheadMs);
+  const length = ms < 120_000 ? duration(ms) : spanInWords(ms);
+  return `The clock of ${member.name} seems to be ${length} ${aheadMs > 0 ? 'ahead of' : 'behind'} that of ${reference.name}. Its times were corrected.`;
+}
+
+/**
+ * Where every member logs every leader, two that ran at the same time and name none in common are in different clusters.
+ *
+ * @throws LabError `bad-file`
+ */
+export function refuseSeveralClusters(
+  system: LoggedSystem,
+  sightings: ReadonlyMap<Member, readonly Sighting[]>,
+): void {
+  if (system !== 'etcd' && system !== 'k3s' && system !== 'ovsdb') return;
+  const groups: { readonly members: Set<Member>; readonly writer: Member }[] = [];
+  for (const [writer, own] of sightings) {
+    if (own.length === 0) continue;
+    const members = new Set([writer, ...(writer.log?.events ?? []).flatMap(({ peer }) => peer ?? [])]);
+    for (const group of groups.filter((other) => [...other.members].some((member) => members.has(member)))) {
+      for (const member of group.members) members.add(member);
+      groups.splice(groups.indexOf(group), 1);
+    }
+    groups.push({ members, writer });
+  }
+  // A few lines of each member may not mention the others.
+  const [a, b] = groups.filter(({ members }) => [...members].filter(({ log }) => log !== null).length > 1);
+  if (a === undefined || b === undefined) return;
+  const names = (members: Set<Member>): string => plainLine(inSeries([...members].map(({ name }) => name)));
+  throw new LabError(
+    'bad-file',
+    `These logs are from different clusters: one with ${names(a.members)}, another with ${names(b.members)}. Diagnose one cluster at a time.`,
+  );
+}

@@ -1,0 +1,101 @@
+import { duration } from '../../../shared/basics/format';
+import { LEASE_MS } from '../../../shared/systems/multiplier';
+import { SLACK_MS, type Episode } from './episode';
+import type { Exit } from './leaderExit';
+import { is, isTimeout, placeAfter, type LogEvent, type Member } from './member';
+import { asLogged, type ReportedStall } from './stalls';
+import type { Verdict } from './verdict';
+
+/** Stands for the timeout where the logs do not show it: shorter stalls are common, and rarely the cause. */
+const LIKELY_TIMEOUT_MS = 800;
+/** How many later reports are examined for one that began in time. */
+const REPORTS_AHEAD = 20;
+
+/** The member's longest stall that had lasted long enough to matter at `atMs` of its own log, or had just ended. */
+export function stallAt(episode: Episode, member: Member, atMs: number): ReportedStall | undefined {
+  const stalls = episode.cluster.stalls.get(member) ?? [];
+  const shortestMs =
+    episode.waits === null || episode.waits.shortestMs === 0 ? LIKELY_TIMEOUT_MS : episode.waits.shortestMs;
+  const from = placeAfter(stalls, atMs - Math.max(SLACK_MS, shortestMs));
+  return stalls
+    .slice(from, from + REPORTS_AHEAD)
+    .filter(({ atMs: endMs, ms, event }) => {
+      // The line that ends the term may have whole seconds.
+      const roundingMs = event.line.text.startsWith('{') ? 0 : 1000;
+      return ms >= 0.8 * shortestMs && endMs - ms <= atMs + roundingMs - shortestMs / 2;
+    })
+    .sort((a, b) => Number(b.kind === 'disk') - Number(a.kind === 'disk') || b.ms - a.ms)[0];
+}
+
+/** For an old leader that logged a stall when it lost its term; null for any other. */
+export function reportedStallVerdict(episode: Episode, { leader, event, before }: Exit): Verdict | null {
+  const atMs = event?.atMs ?? episode.firstTimeout?.atMs ?? episode.atMs;
+  const stall = stallAt(episode, leader, atMs);
+  if (stall === undefined)
+    return event?.sign.type === 'quorumLost' ? lateLeaseCheck(episode, event, before) : null;
+  const length = duration(stall.ms);
+  return {
+    cause: 'leader-stall',
+    member: leader,
+    explanation:
+      stall.kind === 'disk'
+        ? `An fsync of ${length} on the leader ${leader.name} delayed its heartbeats.`
+        : `The leader ${leader.name} logged a ${stall.what} of ${length}. It does not say whether the disk, the CPU or memory caused it.`,
+    evidence: [stall.event, episode.firstTimeout, event],
+    stall: asLogged(stall, true),
+    lostAtMs: stall.atMs - stall.ms,
+  };
+}
+
+/** hashicorp/raft looks for silent followers once per lease. A first report that is much later means that it did not run. */
+function lateLeaseCheck(episode: Episode, exit: LogEvent, before: readonly LogEvent[]): Verdict | null {
+  const { member } = exit;
+  const { multiplier = 10 } = episode.cluster.timing.at(exit.atMs);
+  const reports = before.filter(is('peerLost')).filter(({ sign }) => sign.forMs !== undefined);
+  const ms = Math.min(...reports.map(({ sign }) => sign.forMs ?? Infinity));
+  if (reports.length === 0 || member.log?.isPartial !== false || ms < multiplier * LEASE_MS + LEASE_MS)
+    return null;
+  return {
+    cause: 'leader-stall',
+    member,
+    explanation: `The leader ${member.name} noticed only after ${duration(ms)} that it had not heard from its followers, so it was not running.`,
+    evidence: [reports.at(-1), exit, episode.firstTimeout],
+    stall: { member: member.name, atMs: exit.atMs, ms, kind: 'process', wasLeader: true },
+    lostAtMs: exit.atMs - ms,
+  };
+}
+
+/**
+ * For an old leader that was replaced and did not notice: one that runs steps down when it hears no majority. Null for
+ * any other.
+ */
+export function silentStallVerdict(episode: Episode, { leader, event, before, after }: Exit): Verdict | null {
+  const { won, waits, firstTimeout } = episode;
+  if (event === undefined || won.leader === leader || leader.log?.isPartial !== false) return null;
+  if (event.sign.type === 'quorumLost' || isTimeout(event)) return null;
+  const hasLease = !['etcd', 'k3s', 'nats', 'ovsdb'].includes(episode.cluster.system);
+  const overlapMs = hasLease ? 0 : (waits?.overlapMs ?? Infinity);
+  const lateMs = event.atMs - episode.atMs;
+  const missed = [...before, ...after].find(is('missed'));
+  // Only the winner's own line says when it won.
+  const isLate = won.first.isPrompt && lateMs > overlapMs + (hasLease ? 0 : episode.clockErrorMs);
+  // Without a lease, trouble with a peer before the election is no sign that it ran afterwards.
+  const sinceMs = hasLease ? -Infinity : episode.atMs;
+  const hasRunMeanwhile = before.some(
+    ({ sign, atMs }) => sign.type === 'peerLost' && atMs > sinceMs && atMs < event.atMs - LEASE_MS,
+  );
+  const isCertain = hasLease ? (firstTimeout !== undefined && isLate) || missed !== undefined : isLate;
+  if (!isCertain || hasRunMeanwhile) return null;
+  const ms =
+    waits === null || firstTimeout === undefined ? null : event.atMs - firstTimeout.atMs + waits.longestMs;
+  const when = isLate ? `until ${duration(lateMs)} after the election` : 'of the election until it was over';
+  return {
+    cause: 'leader-stall',
+    member: leader,
+    explanation: `The leader ${leader.name} logged nothing ${when}, then continued without a restart. A running leader would have stepped down sooner. The logs do not say what stopped it.`,
+    evidence: [firstTimeout, event, missed],
+    ...(ms !== null && {
+      stall: { member: leader.name, atMs: event.atMs, ms, kind: 'inferred', wasLeader: true },
+    }),
+  };
+}

@@ -1,0 +1,53 @@
+import { LabError } from '../../../shared/basics/errors';
+import { LATE_HEARTBEAT, SLOW_SYNC, stallLinesIn, type StallLine } from '../../../shared/delays/stallLines';
+import { distinctStalls } from '../../../shared/delays/stallLog';
+import type { LoggedStall } from '../../../shared/diagnosis/findings';
+import { leaderIn, timeOf, type LogEvent, type Member } from './member';
+
+/** A stall that a member has logged. */
+export interface ReportedStall {
+  readonly event: LogEvent;
+  /** When it ended. */
+  readonly atMs: number;
+  readonly ms: number;
+  readonly kind: 'disk' | 'process';
+  /** Only a leader logs it. */
+  readonly isOfLeader: boolean;
+  /** "a WAL sync" */
+  readonly what: string;
+}
+
+export function stallsOf(member: Member): ReportedStall[] {
+  let wonMs = -Infinity;
+  const reports = (member.log?.events ?? []).flatMap((event) => {
+    if (leaderIn(event) === member) wonMs = event.atMs;
+    const stall = event.sign.type === 'stall' ? stallIn(event) : undefined;
+    if (stall === undefined) return [];
+    const atMs = timeOf(event);
+    // A member that leads again measures its first heartbeat from the last one of its previous term.
+    const isSinceLastTerm = stall.message === LATE_HEARTBEAT && atMs !== null && atMs - wonMs < stall.ms / 2;
+    return isSinceLastTerm ? [] : [{ ...stall, index: event.line.line, atMs, server: '', event }];
+  });
+  return distinctStalls(reports).map(({ event, ms, message }) => ({
+    event,
+    atMs: event.atMs,
+    ms: Math.round(ms),
+    kind: message === SLOW_SYNC ? 'disk' : 'process',
+    isOfLeader: message === LATE_HEARTBEAT,
+    what: message.name,
+  }));
+}
+
+export function asLogged({ event, ms, kind }: ReportedStall, wasLeader: boolean | null): LoggedStall {
+  return { member: event.member.name, atMs: timeOf(event), ms, kind, wasLeader };
+}
+
+/** Undefined for a line that was cut before its duration. */
+function stallIn({ line }: LogEvent): StallLine | undefined {
+  try {
+    return stallLinesIn([line.text])[0];
+  } catch (error) {
+    if (error instanceof LabError) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,138 @@
+import type { Findings, LoggedSystem } from '../../../shared/diagnosis/findings';
+import { SYSTEMS } from '../../../shared/systems';
+import { waitQuantile, type ElectionRules } from '../../../shared/systems/elections';
+import type { LoggedTiming } from '../logs/dialect';
+import { LEASE_MS } from '../../../shared/systems/multiplier';
+import { loggedConfiguration, loggedTimeoutMs } from './loggedConfiguration';
+import { is, isTimeout, placeAfter, quoted, timeOf, type LogEvent, type Member } from './member';
+
+/** A leader checks its lease at most this late, unless it stalls. */
+const LEASE_SLACK_MS = 100;
+const KEYS = ['electionTimeoutMs', 'heartbeatMs', 'preVote', 'multiplier'] as const;
+
+/** What the settings imply, in ms. */
+export interface Waits {
+  /** From the last heartbeat until a follower times out. */
+  readonly shortestMs: number;
+  readonly longestMs: number;
+  /** How long a leader that runs and hears no majority can go on after its successor has won. */
+  readonly overlapMs: number;
+}
+
+interface Statement {
+  readonly event: LogEvent;
+  readonly atMs: number;
+  /** With everything that was stated before. */
+  readonly timing: LoggedTiming;
+}
+
+/** The timing settings that the logs state or imply, over time. */
+export class TimingHistory {
+  readonly #system: LoggedSystem;
+  readonly #statements: Statement[] = [];
+  readonly #evidence = new Map<(typeof KEYS)[number], LogEvent>();
+  readonly #waits = new Map<string, Waits | null>();
+  #changedAtMs: number | null = null;
+
+  constructor(system: LoggedSystem, members: readonly Member[]) {
+    this.#system = system;
+    const stated = members.flatMap(({ log }) => (log?.events ?? []).flatMap(statedIn));
+    const hasMultiplier = stated.some(([, { multiplier }]) => multiplier !== undefined);
+    const all = [...stated, ...(hasMultiplier ? [] : multiplierIn(members))];
+    let timing: LoggedTiming = {};
+    for (const [event, next] of all.sort(([a], [b]) => a.atMs - b.atMs)) {
+      const changed = KEYS.filter((key) => next[key] !== undefined && next[key] !== timing[key]);
+      if (changed.length === 0) continue;
+      if (changed.some((key) => timing[key] !== undefined)) this.#changedAtMs = timeOf(event);
+      for (const key of changed) this.#evidence.set(key, event);
+      timing = { ...timing, ...next };
+      this.#statements.push({ event, atMs: event.atMs, timing });
+    }
+  }
+
+  get latest(): Findings['settings'] {
+    return {
+      ...this.#statements.at(-1)?.timing,
+      ...(this.#changedAtMs !== null && { changedAtMs: this.#changedAtMs }),
+      evidence: quoted([...this.#evidence.values()]),
+    };
+  }
+
+  /** What was first stated later is taken to have held before, unless the logs show a change. */
+  at(ms: number): LoggedTiming {
+    const statements = this.#statements;
+    return this.#changedAtMs === null
+      ? (statements.at(-1)?.timing ?? {})
+      : (statements[placeAfter(statements, ms) - 1]?.timing ?? {});
+  }
+
+  /** Null where the logs do not show the timeout. */
+  waitsAt(ms: number): Waits | null {
+    return this.waitsWith(this.at(ms));
+  }
+
+  waitsWith(settings: LoggedTiming): Waits | null {
+    const logged = { system: this.#system, settings };
+    if (loggedTimeoutMs(logged) === undefined && this.#system !== 'nats') return null;
+    const text = loggedConfiguration(logged);
+    if (!this.#waits.has(text)) {
+      const setting = SYSTEMS[this.#system].read(text);
+      this.#waits.set(text, 'problem' in setting ? null : waitsOf(setting.elections));
+    }
+    return this.#waits.get(text) ?? null;
+  }
+}
+
+export function hasUnequalTimeouts(members: readonly Member[]): boolean {
+  const latest = members.flatMap(({ log }) =>
+    (log?.events.filter(is('timing')) ?? [])
+      .flatMap(({ sign: { timing } }) => timing.multiplier ?? timing.electionTimeoutMs ?? [])
+      .slice(-1),
+  );
+  return new Set(latest).size > 1;
+}
+
+function waitsOf({ follower, stepsDown }: ElectionRules): Waits {
+  const shortestMs = waitQuantile(follower, 0);
+  const overlapMs = stepsDown === null ? Infinity : Math.max(0, waitQuantile(stepsDown, 1) - shortestMs);
+  return { shortestMs, longestMs: waitQuantile(follower, 1), overlapMs };
+}
+
+type Stated = readonly [LogEvent, LoggedTiming];
+
+function statedIn(event: LogEvent, place: number, events: readonly LogEvent[]): Stated[] {
+  const { sign } = event;
+  if (sign.type === 'timing') return [[event, sign.timing]];
+  // In etcd's text log, only the way it campaigns shows that PreVote is off.
+  const before = events[place - 1];
+  const isDirect =
+    event.line.text.includes(' became candidate at term ') &&
+    before !== undefined &&
+    isTimeout(before) &&
+    events[place - 2]?.sign.type !== 'handedOver' &&
+    events.slice(Math.max(0, place - 8), place + 8).some(isVoteCount);
+  return isDirect && sign.type === 'fact' ? [[event, { preVote: false }]] : [];
+}
+
+/** A log that has these has all lines of a campaign. */
+function isVoteCount({ sign }: LogEvent): boolean {
+  return sign.type === 'fact' && sign.fact.type === 'voteCounted';
+}
+
+/** A leader first reports a silent follower when its lease has passed, and then once per lease. */
+function multiplierIn(members: readonly Member[]): Stated[] {
+  const reports = members
+    .flatMap(({ log }) => log?.events.filter(is('peerLost')) ?? [])
+    .flatMap((event) => {
+      const { forMs } = event.sign;
+      const { log } = event.member;
+      if (forMs === undefined) return [];
+      const hasEarlierReports =
+        log?.isPartial === false && event.atMs - forMs >= (log.span?.fromMs ?? Infinity);
+      return hasEarlierReports || forMs < LEASE_MS + LEASE_SLACK_MS ? [{ event, forMs }] : [];
+    });
+  const [shortest] = reports.sort((a, b) => a.forMs - b.forMs);
+  if (shortest === undefined || shortest.forMs % LEASE_MS > LEASE_SLACK_MS) return [];
+  const multiplier = Math.floor(shortest.forMs / LEASE_MS);
+  return multiplier >= 1 && multiplier <= 10 ? [[shortest.event, { multiplier }]] : [];
+}

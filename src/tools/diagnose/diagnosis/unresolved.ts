@@ -1,0 +1,103 @@
+import { inSeries, plural } from '../../../shared/basics/format';
+import type { Findings } from '../../../shared/diagnosis/findings';
+import type { Sign } from '../logs/dialect';
+import { endsTerm } from './leaderExit';
+import { is, isTimeout, leaderIn, quoted, showsLeading, termOf, type LogEvent, type Member } from './member';
+import type { WonTerm } from './wonTerms';
+
+const EXITS: Partial<Record<Sign['type'], string>> = {
+  stopping: 'was told to stop',
+  died: 'died',
+  started: 'was restarted',
+  quorumLost: 'lost its majority',
+  handingOver: 'began a leadership transfer',
+};
+
+/** What a member logged after it last knew a leader. */
+interface Trouble {
+  readonly member: Member;
+  /** The end of its own term. */
+  readonly exit: LogEvent | undefined;
+  readonly timeouts: readonly LogEvent[];
+  /** Any other sign of an election. */
+  readonly other: LogEvent | undefined;
+}
+
+/** Signs that the last known leader was lost. */
+export function unresolvedIn(members: readonly Member[], last: WonTerm | undefined): Findings['unresolved'] {
+  const isPartial = members.length < 2 || members.some(({ log }) => log?.isPartial !== false);
+  const troubles = members
+    .map((member) => troubleOf(member, last, isPartial))
+    .filter(({ exit, timeouts, other }) => exit !== undefined || timeouts.length > 0 || other !== undefined);
+  if (troubles.length === 0) return null;
+  const standing = troubles.flatMap(({ timeouts }) => timeouts.slice(1, 2));
+  const refusal = members
+    .filter((member) => !troubles.some((trouble) => trouble.member === member))
+    .flatMap(({ log }) => log?.events.findLast(isRefusalForLeader) ?? [])
+    .find(({ atMs }) => standing.some((second) => atMs >= second.atMs));
+  const isCutOff = refusal !== undefined && troubles.every(({ exit }) => exit === undefined);
+  const happened = inSeries(troubles.map(inWords));
+  return {
+    explanation: isCutOff
+      ? `${happened}, while ${refusal.member.name} still had a leader.`
+      : `The logs name no leader after ${happened}.`,
+    evidence: quoted([
+      ...troubles.flatMap(({ member, exit, timeouts, other }) => [
+        exit,
+        other,
+        timeouts[0],
+        timeouts.at(-1),
+        timeouts.length > 2 ? member.log?.events.findLast(is('peerLost')) : undefined,
+      ]),
+      refusal,
+    ]),
+    isCutOff,
+    isPartial,
+  };
+}
+
+function troubleOf(member: Member, last: WonTerm | undefined, isPartial: boolean): Trouble {
+  const events = member.log?.events ?? [];
+  const known = events.findLastIndex((event) => leaderIn(event) !== null);
+  const since = events.slice(known + 1).filter(({ atMs }) => atMs >= (last?.first.event.atMs ?? -Infinity));
+  // A leader that a known election replaced may hear of that late.
+  const exit =
+    last === undefined
+      ? since.find(showsLeading)
+      : since.find((event) => member === last.leader && endsTerm(event, null));
+  // hashicorp/raft does not name the leader that ends a candidacy. With all logs, no new one was elected.
+  const ended = isPartial
+    ? -1
+    : since.findLastIndex(({ line }) => /entering follower state/i.test(line.text));
+  const open = since.slice(ended + 1);
+  // A member that starts logs its stored term in the same words.
+  const running = since.some(is('started')) ? [] : open;
+  const isLater = (event: LogEvent): boolean =>
+    (termOf(event) ?? 0) > (last === undefined ? 0 : (last.term ?? Infinity));
+  const other =
+    running.findLast((event) => showsElection(event) && isLater(event)) ??
+    (last === undefined ? running.find(is('leaderLost')) : undefined);
+  return { member, exit, timeouts: open.filter(isTimeout), other };
+}
+
+function showsElection({ sign }: LogEvent): boolean {
+  if (sign.type !== 'fact') return sign.type === 'higherTerm' || sign.type === 'rival';
+  return (
+    sign.fact.type === 'termAdvanced' || (sign.fact.type === 'roleChanged' && sign.fact.role !== 'follower')
+  );
+}
+
+function isRefusalForLeader({ sign }: LogEvent): boolean {
+  if (sign.type !== 'fact') return sign.type === 'hasLeader';
+  return sign.fact.type === 'voteAnswered' && sign.fact.reason === 'leaderAlive';
+}
+
+function inWords({ member, exit, timeouts, other }: Trouble): string {
+  const term = other === undefined ? null : termOf(other);
+  const deeds = [
+    ...(exit === undefined ? [] : [EXITS[exit.sign.type] ?? 'stepped down']),
+    ...(timeouts.length === 0 ? [] : [`timed out at least ${plural(timeouts.length, 'time')}`]),
+    ...(term === null ? [] : [`moved to term ${term}`]),
+  ];
+  return `${exit === undefined ? '' : 'the leader '}${member.name} ${deeds.length === 0 ? 'lost its leader' : inSeries(deeds)}`;
+}

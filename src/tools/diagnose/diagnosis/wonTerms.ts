@@ -1,0 +1,126 @@
+import { LabError } from '../../../shared/basics/errors';
+import { plainLine } from '../../../shared/basics/plainLine';
+import { timeOf, type Member } from './member';
+import type { Sighting } from './sightings';
+
+/** Without terms, followers that name a leader within this time of each other saw the same election. */
+const SAME_ELECTION_MS = 3000;
+/** Without terms, an error of a clock can go unnoticed. */
+const MAX_SKEW_MS = 120_000;
+
+export interface WonTerm {
+  term: number | null;
+  readonly leader: Member;
+  /** The winner's own sighting, else the earliest. */
+  first: Sighting;
+  readonly sightings: Map<Member, Sighting>;
+}
+
+/**
+ * The leaders in order. The first may have been elected before the logs begin.
+ *
+ * @throws LabError `bad-file` for logs of several clusters
+ */
+export function wonTermsOf(byMember: ReadonlyMap<Member, readonly Sighting[]>): WonTerm[] {
+  const all = [...byMember.values()].flat().sort((a, b) => a.event.atMs - b.event.atMs);
+  const resets = resetsIn(byMember);
+  const byTerm = new Map<string, { readonly epoch: number; readonly won: WonTerm }>();
+  for (const sighting of all) {
+    const { term, leader, event } = sighting;
+    if (term === null) continue;
+    const epoch = resets.filter((ms) => ms <= event.atMs + SAME_ELECTION_MS).length;
+    const key = `${epoch} ${term}`;
+    const known = byTerm.get(key)?.won;
+    if (known === undefined) byTerm.set(key, { epoch, won: newTerm(sighting) });
+    else if (known.leader === leader) addTo(known, sighting);
+    else throw twoLeaders(known.first, sighting);
+  }
+  const terms = [...byTerm.values()]
+    .sort((a, b) => a.epoch - b.epoch || (a.won.term ?? 0) - (b.won.term ?? 0))
+    .map(({ won }) => won);
+  const termless = all.filter(({ term }) => term === null);
+  // Wins first: they say which election a follower has seen.
+  for (const sighting of termless.filter(isOwnWin)) place(terms, sighting);
+  for (const sighting of termless.filter((one) => !isOwnWin(one))) place(terms, sighting);
+  return terms;
+}
+
+export function isOwnWin({ leader, event }: Sighting): boolean {
+  return leader === event.member && event.sign.type !== 'follows';
+}
+
+function newTerm(sighting: Sighting): WonTerm {
+  const { term, leader, event } = sighting;
+  return { term, leader, first: sighting, sightings: new Map([[event.member, sighting]]) };
+}
+
+function addTo(won: WonTerm, sighting: Sighting): void {
+  const { member } = sighting.event;
+  if (!won.sightings.has(member)) won.sightings.set(member, sighting);
+  if (isOwnWin(won.first) || timeOf(sighting.event) === null) return;
+  if (isOwnWin(sighting) || timeOf(won.first.event) === null) won.first = sighting;
+}
+
+function place(terms: WonTerm[], sighting: Sighting): void {
+  const after = terms.findLastIndex(({ first }) => first.event.atMs <= sighting.event.atMs);
+  const known = isOwnWin(sighting) ? undefined : electionSeenIn(sighting, terms, after);
+  if (known !== undefined) addTo(known, sighting);
+  else if (!sighting.isFoundAgain || after < 0) terms.splice(after + 1, 0, newTerm(sighting));
+}
+
+/** The known election that a follower's line without a term is about. @param after the last one before that line */
+function electionSeenIn(
+  { leader, event }: Sighting,
+  terms: readonly WonTerm[],
+  after: number,
+): WonTerm | undefined {
+  const [current, next] = [terms[after], terms[after + 1]];
+  const distanceTo = ({ first }: WonTerm): number => Math.abs(first.event.atMs - event.atMs);
+  // A winner's own log may not say what the others call it.
+  const mayBeLeader = (won: WonTerm): boolean =>
+    won.leader === leader || (leader.log === null && isOwnWin(won.first) && !won.leader.isNamed);
+  const same = [current, next]
+    .filter((won) => won !== undefined)
+    .filter((won) => mayBeLeader(won) && distanceTo(won) < SAME_ELECTION_MS)
+    .sort((a, b) => distanceTo(a) - distanceTo(b))[0];
+  if (same !== undefined) return same;
+  const span = leader.log?.span ?? null;
+  // A log that begins in the middle of a process may lack an earlier win.
+  const earlyMs = leader.log?.events[0]?.sign.type === 'started' ? MAX_SKEW_MS : 0;
+  if (span !== null && span.fromMs - earlyMs < event.atMs && event.atMs < span.toMs + MAX_SKEW_MS) {
+    // The leader's own log has its wins, so this one was heard of late, or by a wrong clock.
+    const isWin = (won: WonTerm): boolean => won.leader === leader && isOwnWin(won.first);
+    const wins = [
+      terms.findLast((won, at) => at <= after && isWin(won)),
+      terms.find((won, at) => at > after && isWin(won)),
+    ]
+      .filter((won) => won !== undefined)
+      .filter((won) => won.first.event.atMs < event.atMs + MAX_SKEW_MS);
+    const win = wins.find((won) => !won.sightings.has(event.member)) ?? wins[0];
+    if (win !== undefined) return win;
+  }
+  return current?.leader === leader && !current.sightings.has(event.member) ? current : undefined;
+}
+
+/** When terms began again, as after a restore from a snapshot. */
+function resetsIn(byMember: ReadonlyMap<Member, readonly Sighting[]>): number[] {
+  const perMember = [...byMember.values()].map((sightings) => {
+    const numbered = sightings.filter(({ term, event }) => term !== null && timeOf(event) !== null);
+    return numbered
+      .filter(({ term }, at) => at > 0 && (term ?? 0) <= (numbered[at - 1]?.term ?? 0))
+      .map(({ event }) => event.atMs);
+  });
+  const count = Math.max(0, ...perMember.map(({ length }) => length));
+  return Array.from({ length: count }, (_, at) =>
+    Math.min(...perMember.map((times) => times[at] ?? Infinity)),
+  );
+}
+
+function twoLeaders(a: Sighting, b: Sighting): LabError {
+  const where = ({ leader, event: { line } }: Sighting): string =>
+    plainLine(`${leader.name} (${line.file}:${line.line})`);
+  return new LabError(
+    'bad-file',
+    `Term ${a.term ?? ''} has two leaders: ${where(a)} and ${where(b)}. These logs seem to be from different clusters. Diagnose one cluster at a time.`,
+  );
+}

@@ -1,0 +1,71 @@
+import { count, plural } from '../../shared/basics/format';
+import { CAUSES, type Cause, type Election } from '../../shared/diagnosis/findings';
+import { CAUSE_LABELS } from '../../shared/diagnosis/words';
+import type { DotLook } from '../../shared/figures/dots';
+import type { KeyEntry } from '../../shared/figures/key';
+import type { Layer } from '../../shared/figures/layers';
+import { plotSvg } from '../../shared/figures/plot';
+
+const SIZE = { width: 720, height: 260 };
+/** Of one cause; more would cover each other. */
+const MOST_MARKS = 1000;
+
+const LOOKS: Readonly<Record<Cause, Pick<DotLook, 'shape' | 'colour'>>> = {
+  startup: { shape: 'dot', colour: 'grey' },
+  crash: { shape: 'cross', colour: 'node5' },
+  shutdown: { shape: 'square', colour: 'node3' },
+  transfer: { shape: 'plus', colour: 'node6' },
+  'leader-stall': { shape: 'triangle', colour: 'accent' },
+  'follower-stall': { shape: 'star', colour: 'node2' },
+  partition: { shape: 'diamond', colour: 'node4' },
+  unknown: { shape: 'dot', colour: 'ink' },
+};
+
+/** The first unit that the span does not exceed 180 times, or the last. */
+const UNITS = [
+  { name: 'seconds', ms: 1000 },
+  { name: 'minutes', ms: 60_000 },
+  { name: 'hours', ms: 3_600_000 },
+] as const;
+const DAYS = { name: 'days', ms: 86_400_000 } as const;
+
+/** The term over time, with each election marked by its cause. Null unless some election has a term and a time. */
+export function electionsFigure(
+  elections: readonly Election[],
+  span: { readonly fromMs: number; readonly toMs: number },
+): string | null {
+  const spanMs = span.toMs - span.fromMs;
+  const unit = UNITS.find(({ ms }) => spanMs <= 180 * ms) ?? DAYS;
+  const marks = elections.flatMap(({ atMs, term, cause }) =>
+    atMs === null || term === null ? [] : { x: (atMs - span.fromMs) / unit.ms, y: term, cause },
+  );
+  const last = marks.at(-1);
+  if (last === undefined || spanMs <= 0) return null;
+  const lowest = marks.reduce((least, { y }) => Math.min(least, y), Infinity);
+  const highest = marks.reduce((most, { y }) => Math.max(most, y), 0);
+  const seen = CAUSES.map((cause) => ({
+    cause,
+    points: thinned(marks.filter((mark) => mark.cause === cause)),
+  })).filter(({ points }) => points.length > 0);
+  const end = spanMs / unit.ms;
+  return plotSvg({
+    ...SIZE,
+    description: `The terms of ${plural(marks.length, 'election')} over time, by cause.`,
+    x: { label: `${unit.name} since the start of the logs`, min: 0, max: end, tick: String, ticks: 8 },
+    y: { label: 'term', min: Math.max(0, lowest - 1), max: highest + 1, tick: count, whole: true },
+    layers: [
+      { kind: 'line', points: [...thinned(marks), { x: end, y: last.y }], colour: 'axis', stepped: true },
+      ...seen.map(({ cause, points }): Layer => ({ kind: 'dots', points, size: 4.5, ...LOOKS[cause] })),
+    ],
+    key: seen.map(({ cause }): KeyEntry => ({
+      name: CAUSE_LABELS[cause],
+      colour: LOOKS[cause].colour,
+      mark: LOOKS[cause].shape,
+    })),
+  });
+}
+
+function thinned<Mark>(marks: readonly Mark[]): Mark[] {
+  const every = Math.ceil(marks.length / MOST_MARKS);
+  return marks.filter((_, i) => i % every === 0 || i === marks.length - 1);
+}

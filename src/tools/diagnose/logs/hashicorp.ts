@@ -1,0 +1,248 @@
+import { durationMs } from '../../../shared/basics/quantity';
+import type { Fact, Role } from '../../../shared/cluster/facts';
+import { LEASE_MS } from '../../../shared/systems/multiplier';
+import type { MessageReader } from '../../../lab/systems/adapter';
+import {
+  failureIn,
+  fieldOf,
+  ifKnown,
+  KEPT_OF_CAMPAIGNS,
+  KEPT_OF_ERRORS,
+  type Dialect,
+  type Message,
+  type Sign,
+} from './dialect';
+
+const LEVEL = String.raw`\[(?:TRACE|DEBUG|INFO|WARN|ERR|ERROR)\] +`;
+const MODULES = String.raw`(?:[a-z][\w./-]*(?::\d+)?: )*`;
+/** Before structured logging, a message about the role began with the node. */
+const NODE = String.raw`(?:Node at \S+ \[\w+\] )?`;
+const ADDRESS = String.raw`[\w.:[\]-]+:\d+`;
+
+/** Messages of hashicorp/raft, with and without structured logging. */
+const RAFT: readonly Message[] = [
+  {
+    words: 'initial configuration',
+    read: (_, line) => [
+      { type: 'started' },
+      ...(/index(?:=|":)0\b/.test(line) ? [{ type: 'bootstrapping' } as const] : []),
+      // A server that joins is made a voter later, and does not log that.
+      ...servers(line, !line.includes('Nonvoter')),
+    ],
+  },
+  { words: 'updating configuration', read: (_, line) => servers(line) },
+  { words: `${NODE}entering leader state`, read: (_, line) => [...writer(line), { type: 'won' }] },
+  { words: 'election won' },
+  { words: `${NODE}entering candidate state`, kept: KEPT_OF_CAMPAIGNS, read: (_, line) => writer(line) },
+  {
+    words: `${NODE}entering follower state`,
+    kept: KEPT_OF_CAMPAIGNS,
+    read: (_, line) => [
+      ...writer(line),
+      ...ifKnown(fieldOf(line, 'leader(?:-address)?') ?? /\(Leader: "([^"]+)"/.exec(line)?.[1], (peer) => ({
+        type: 'follows',
+        peer,
+      })),
+    ],
+  },
+  {
+    words: 'heartbeat timeout (?:from "([^"]+)" |from "" )?reached, starting election',
+    kept: KEPT_OF_CAMPAIGNS,
+    read: ([from], line) =>
+      ifKnown(from ?? fieldOf(line, 'last-leader(?:-addr)?'), (peer) => ({ type: 'leaderLost', peer })),
+  },
+  { words: 'election timeout reached', kept: KEPT_OF_CAMPAIGNS },
+  {
+    words: 'pre-vote ',
+    kept: KEPT_OF_CAMPAIGNS,
+    read: () => [{ type: 'timing', timing: { preVote: true } }],
+  },
+  {
+    words: String.raw`duplicate requestVote for same term.*?(?:term=|"term":|^|: )(\d+)(?![\d-])`,
+    kept: KEPT_OF_CAMPAIGNS,
+    read: ([term]) => [{ type: 'rival', term: Number(term) }],
+  },
+  {
+    words: 'rejecting (?:pre-)?vote .*since we have a leader',
+    kept: KEPT_OF_ERRORS,
+    read: () => [{ type: 'hasLeader' }],
+  },
+  { words: 'failed to contact quorum of nodes', read: () => [{ type: 'quorumLost' }] },
+  {
+    words: String.raw`failed to contact(?: (\S+) in (\S+))?`,
+    kept: KEPT_OF_ERRORS,
+    read: ([server, time], line) => {
+      const peer = server ?? fieldOf(line, 'server-id');
+      const forMs = durationMs(time ?? fieldOf(line, 'time') ?? '');
+      // JSON has nanoseconds.
+      const scale = /"time":\d/.test(line) ? 1e-6 : 1;
+      return peer === undefined || forMs === null
+        ? []
+        : [{ type: 'peerLost', peer, how: 'silent', forMs: forMs * scale }];
+    },
+  },
+  {
+    words: 'peer (?:.{1,200} )?has newer term',
+    read: (_, line) => ifKnown(peerIn(line), (peer) => ({ type: 'higherTerm', peer })),
+  },
+  ...['heartbeat', 'appendEntries', 'make requestVote'].map((call): Message => ({
+    words: `failed to ${call} `,
+    kept: KEPT_OF_ERRORS,
+    read: (_, line) => ifKnown(peerIn(line), (peer) => ({ type: 'peerLost', peer, how: failureIn(line) })),
+  })),
+  { words: 'pipelining replication', kept: KEPT_OF_ERRORS, read: (_, line) => servers(line, false) },
+];
+
+/** Messages of Consul, Vault and Nomad around it. */
+const PRODUCTS: readonly Message[] = [
+  {
+    words: '==> (?:Starting (?:Consul|Nomad) agent|Vault server configuration)',
+    read: () => [{ type: 'started' }],
+  },
+  { words: "Node name: '([^']+)'", read: ([alias = '']) => [{ type: 'self', kind: 'name', alias }] },
+  {
+    words: String.raw`Node ID: '?([\da-f-]{36})`,
+    read: ([alias = '']) => [{ type: 'self', kind: 'id', alias }],
+  },
+  {
+    words: String.raw`Version: '?(?:Vault )?v?(\d+\.\d+\.\d+)`,
+    read: ([version = '']) => [{ type: 'version', version }],
+  },
+  {
+    words: String.raw`creating Raft.*LeaderLeaseTimeout:(\d+), LocalID:\\*"([^"\\]+)`,
+    read: ([leaseNs, alias = ''], line) => [
+      { type: 'self', kind: 'id', alias },
+      {
+        type: 'timing',
+        timing: {
+          multiplier: Number(leaseNs) / 1e6 / LEASE_MS,
+          ...(line.includes('PreVoteDisabled:') && { preVote: line.includes('PreVoteDisabled:false') }),
+        },
+      },
+    ],
+  },
+  {
+    words: String.raw`adding (?:LAN )?server.*?[ "]([\w.-]+) \(Addr: (?:tcp/)?(${ADDRESS})\)`,
+    kept: KEPT_OF_ERRORS,
+    read: ([name = '', address = '']) => [{ type: 'aliases', aliases: [name, address], name }],
+  },
+  {
+    words: 'found expected number of peers.*?(\\S+,\\S+)',
+    read: ([peers = '']) => [{ type: 'voters', count: peers.split(',').length }],
+  },
+  {
+    words: String.raw`new leader elected(?:: (?:payload=)?|".*"payload":")([\w.-]+)`,
+    read: ([peer = '']) => [
+      { type: 'aliases', aliases: [peer], name: peer },
+      { type: 'follows', peer, isNews: true },
+    ],
+  },
+  {
+    words: String.raw`(?:==> )?caught\b.*(?:terminated|interrupt|"signal":(?:2|15)\b)|==> Vault shutdown triggered|marked as sealed|server starting leave|shutting down server|requesting shutdown|removed ourself`,
+    read: () => [{ type: 'stopping' }],
+  },
+  {
+    words: 'stepping down from active operation|(?:successfully )?transferr(?:ing|ed) leadership',
+    read: () => [{ type: 'handingOver' }],
+  },
+  { words: 'cluster leadership lost|leadership lost, stopping active', read: () => [{ type: 'deposed' }] },
+  { words: 'refuting a (?:suspect|dead) message', kept: KEPT_OF_ERRORS, read: () => [{ type: 'missed' }] },
+  {
+    words: String.raw`suspect (\S+) has failed`,
+    kept: KEPT_OF_ERRORS,
+    read: ([peer = '']) => [{ type: 'peerLost', peer, how: 'silent' }],
+  },
+];
+
+export const hashicorp: Dialect = {
+  name: 'Consul, Vault and Nomad (text and JSON)',
+  system: 'hashicorp-raft',
+  headers: [
+    String.raw`\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d\S* ${LEVEL}${MODULES}`,
+    String.raw`\{(?:"@caller":"[^"]*",)?"@level": ?"\w+", ?"@message": ?"(?:memberlist: )?`,
+    // Banners, and syslog, which leaves out the time.
+    String.raw`(?===> (?:Starting|Vault|Consul|Nomad|Caught) |Node (?:name|I[Dd]): |(?<=  )Version: )`,
+    String.raw`${LEVEL}(?=(?:agent|consul|nomad|core|storage|raft)[.:])${MODULES}`,
+    // Collectors that keep the level in a field of its own.
+    String.raw`(?=(?:agent\.server|storage|nomad)\.raft: |(?<=(?:consul|nomad|vault)\[\d+\]: )[a-z][\w.]*: )${MODULES}`,
+  ],
+  hint: String.raw`\[[A-Z]{3,5}\] |\{"@|==> |Node [nI]|Version: |\.raft: |(?:consul|nomad|vault)\[`,
+  marks: [
+    ['vault', /\bstorage\.raft\b|==> Vault |\] +core: |"@module":"core"/],
+    ['nomad', /(?:\] +|"@module":")nomad[.:"]|\bnomad\.raft\b|Starting Nomad agent|\bnomad\[\d+\]: /],
+    ['consul', /\bagent\.server\b|\] +consul[.:]|Starting Consul agent|\bconsul\[\d+\]: /],
+    ['hashicorp-raft', /\braft: |"@module":"[\w.]*raft"/],
+  ],
+  messages: [...RAFT, ...PRODUCTS],
+  readerFor(_self, _nodeOf, messages) {
+    const hasPreVote = messages.some((message) => /^pre-vote |PreVoteDisabled:false/.test(message));
+    return () => roleReader(hasPreVote);
+  },
+};
+
+function writer(line: string): Sign[] {
+  return ifKnown(/Node at (\S+) \[/.exec(line)?.[1], (alias) => ({
+    type: 'self',
+    kind: /:\d+$/.test(alias) ? 'address' : 'id',
+    alias,
+  }));
+}
+
+const SERVER = /\{(?:Suffrage:)?(Voter|Nonvoter|Staging) (?:ID:)?(\S+) (?:Address:)?([^\s}]+)\}/g;
+const PEER = new RegExp(String.raw`(?:"Address":"|"peer":"|peer=|\{\w+ \S+ |(?:to|peer) )(${ADDRESS})`);
+
+/** @param isAll the line lists the whole configuration */
+function servers(line: string, isAll = true): Sign[] {
+  const found = [...line.matchAll(SERVER)];
+  const count = found.filter(([, suffrage]) => suffrage === 'Voter').length;
+  return [
+    ...found.map(([, , id = '', address = '']): Sign => ({ type: 'aliases', aliases: [id, address] })),
+    ...(isAll && count > 0 && line.includes('}]') ? [{ type: 'voters', count } as const] : []),
+  ];
+}
+
+function peerIn(line: string): string | undefined {
+  return PEER.exec(line)?.[1];
+}
+
+const ROLE = new RegExp(`^${NODE}entering (follower|candidate|leader) state`, 'i');
+const TIMEOUT = /^(?:heartbeat|election) timeout /i;
+
+/** With PreVote, "entering candidate state" is logged for the pre-vote, with the term that would follow. */
+function roleReader(hasPreVote: boolean): MessageReader {
+  let role: Role = 'follower';
+  let term = 0;
+  /** Null before the first message about roles: the log may begin just after a timeout. */
+  let hasTimedOut: boolean | null = null;
+  const become = (next: Role, reason: Extract<Fact, { type: 'roleChanged' }>['reason']): Fact[] => {
+    role = next;
+    return [{ type: 'roleChanged', role, term, reason }];
+  };
+  const factsOf = (message: string): Fact[] => {
+    const named = Number(/\bterm(?:=|":| )(\d+)/.exec(message)?.[1] ?? NaN);
+    if (TIMEOUT.test(message)) {
+      hasTimedOut = true;
+      return [{ type: 'timerFired', timer: 'election', deadlineMs: 0, lateMs: 0 }];
+    }
+    if (message.startsWith('pre-vote successful')) {
+      term = named;
+      return Number.isNaN(term) ? [] : become('candidate', 'preVoteWon');
+    }
+    const next = /^election won/i.test(message) ? 'leader' : ROLE.exec(message)?.[1]?.toLowerCase();
+    if (next === undefined) {
+      if (!/^(?:pre-vote|duplicate|rejecting|failed to make)/i.test(message) && role === 'follower')
+        hasTimedOut ??= false;
+      return [];
+    }
+    const isTransfer = hasTimedOut === false && role === 'follower';
+    hasTimedOut = false;
+    if (next === 'follower') return role === 'follower' ? [] : become('follower', 'higherTerm');
+    const isStanding = role === 'candidate' || role === 'preCandidate';
+    if (!Number.isNaN(named)) term = named;
+    else if (next === 'candidate' || !isStanding) return [];
+    if (next === 'leader') return become('leader', 'electionWon');
+    if (isTransfer) return become('candidate', 'leadershipTransfer');
+    return become(hasPreVote ? 'preCandidate' : 'candidate', 'electionTimeout');
+  };
+  return (message) => ({ facts: factsOf(message) });
+}

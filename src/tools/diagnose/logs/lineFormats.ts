@@ -1,0 +1,183 @@
+import { isRecord } from '../../../shared/basics/isRecord';
+import { COLOR_CODE } from '../../../shared/basics/plainLine';
+import { withoutTimestamps } from '../../../shared/delays/logTime';
+import type { Dialect, Message } from './dialect';
+import { etcd } from './etcd';
+import { hashicorp } from './hashicorp';
+import { nats } from './nats';
+import { ovsdb } from './ovsdb';
+
+export const DIALECTS: readonly Dialect[] = [etcd, hashicorp, nats, ovsdb];
+
+/** A line in a known log format, with whatever a log collector or a person put before it. */
+export interface LogLine {
+  readonly dialect: Dialect;
+  readonly text: string;
+  /** Where the system's own line begins. */
+  readonly start: number;
+  readonly messageStart: number;
+  /** The host, pod or container that the wrappers name; empty if they name none. */
+  readonly source: string;
+}
+
+const HEADERS = new RegExp(DIALECTS.map(({ headers }) => `(${headers.join('|')})`).join('|'));
+const HEADER_HERE = new RegExp(HEADERS, 'y');
+const HINTS = new RegExp([...new Set(DIALECTS.map(({ hint }) => hint))].join('|'));
+/** Under journald, etcd up to 3.4 leaves out its own time, level and package. */
+const BARE_ETCD =
+  /\betcd2?(?:\[\d+\])?: |(?<=^|\s)(?=(?:raft\.node: )?[0-9a-f]{14,16} (?:became|elected|changed|lost|is starting) )/;
+const BARE_HINT = /etcd2?[[:]| (?:became|elected|changed|lost|is starting) /;
+/** Wrappers are short. A header further on is quoted in another message. */
+const MAX_PREFIX = 300;
+
+/** Null for a line in no known format. */
+export function parseLine(written: string): LogLine | null {
+  const text = written.includes('\x1b') ? written.replaceAll(COLOR_CODE, '') : written;
+  if (!isJsonRecord(text)) return lineAt(text, headerIn(text));
+  const found = headerAt(text, 0);
+  return found === null ? (fromJson(text) ?? lineAt(text, headerIn(text))) : lineAt(text, found);
+}
+
+function headerAt(text: string, start: number): RegExpExecArray | null {
+  HEADER_HERE.lastIndex = start;
+  return HEADER_HERE.exec(text);
+}
+
+/** Wrappers mostly have the same length in consecutive lines, and trying there first saves the search. */
+function headerIn(text: string): RegExpExecArray | null {
+  const found = headerAt(text, lastStart) ?? (HINTS.test(text) ? HEADERS.exec(text) : null);
+  lastStart = found?.index ?? lastStart;
+  return found;
+}
+
+let lastStart = 0;
+
+function lineAt(text: string, found: RegExpExecArray | null): LogLine | null {
+  if (found === null) return bareLine(text);
+  const { index: start } = found;
+  const dialect = DIALECTS[found.indexOf(found[0], 1) - 1];
+  if (dialect === undefined || start > MAX_PREFIX) return null;
+  const messageStart = start + found[0].length;
+  return { dialect, text, start, messageStart, source: start === 0 ? '' : sourceOf(text, start) };
+}
+
+function bareLine(text: string): LogLine | null {
+  const found = BARE_HINT.test(text) ? BARE_ETCD.exec(text) : null;
+  if (found === null || found.index > MAX_PREFIX) return null;
+  const start = found.index + found[0].length;
+  return { dialect: etcd, text, start, messageStart: start, source: sourceOf(text, start) };
+}
+
+/** Process names, the streams of CRI, line numbers, times of day and punctuation. */
+const NOISE =
+  /[\w.@-]+\[\d+\]:|\b(?:etcd2?|k3s|rke2|consul|vault|nomad): |\bstd(?:err|out)(?: [FP])?\b|\bLine \d+:|(?<=\.log):\d+:?|\d\d:\d\d:\d\d\S*|(?<=^|[\s:])\d+[:-]?(?=\s|$)|(?<=\[)pod\/|[|>[\]"'`]|:(?=\s|$)/g;
+/** In a table copied from Kibana, the host follows the message. */
+const LAST_CELL = /\t([\w.-]+)\s*$/;
+
+/** The host, pod or container in the wrappers around `text` from `start`. */
+export function sourceOf(text: string, start: number): string {
+  const prefix = text.slice(0, start);
+  const rest = withoutTimestamps(prefix);
+  let source = sources.get(rest);
+  if (source === undefined) {
+    if (sources.size >= MAX_CACHED_SOURCES) sources.clear();
+    source = copyOf(rest.replaceAll(NOISE, ' ').trim().replaceAll(/\s+/g, ' '));
+    sources.set(copyOf(rest), source);
+  }
+  return source === '' && prefix.includes('\t') ? (LAST_CELL.exec(text)?.[1] ?? '') : source;
+}
+
+const sources = new Map<string, string>();
+const MAX_CACHED_SOURCES = 1000;
+
+/** A slice would keep the whole chunk of the file in memory. */
+export function copyOf(text: string): string {
+  return Buffer.from(text).toString();
+}
+
+function isJsonRecord(text: string): boolean {
+  return text.startsWith('{"') || text.startsWith('{ "');
+}
+
+const LINE_KEYS = ['log', 'MESSAGE', 'message', 'line'];
+const SOURCE_KEYS = ['pod_name', 'pod', 'container_name', '_HOSTNAME', 'hostname', 'host', 'instance'];
+const TIME_KEYS = ['time', '@timestamp', 'timestamp'];
+
+/** A collector's record with the line in a field, or a line of JSON whose keys a tool has reordered. */
+function fromJson(text: string): LogLine | null {
+  const record = recordIn(text);
+  if (record === null) return null;
+  const { level, ts, caller, msg } = record;
+  if (typeof msg === 'string' && typeof level === 'string' && ts !== undefined) {
+    const ordered = JSON.stringify({ level, ts, caller, msg, ...record });
+    return lineAt(ordered, headerAt(ordered, 0));
+  }
+  const inner = firstText([record], LINE_KEYS);
+  if (inner === undefined) return null;
+  const places = [record['kubernetes'], record['labels'], record].filter(isRecord);
+  const program = firstText([record], ['SYSLOG_IDENTIFIER']);
+  const time = firstText([record], TIME_KEYS) ?? journalTime(record);
+  const source = firstText(places, SOURCE_KEYS) ?? '';
+  const wrapped = `${time} ${source} ${program === undefined ? '' : `${program}[0]: `}${inner.trimEnd()}`;
+  return lineAt(wrapped, headerIn(wrapped));
+}
+
+function recordIn(text: string): Readonly<Record<string, unknown>> | null {
+  try {
+    const record: unknown = JSON.parse(text);
+    return isRecord(record) ? record : null;
+  } catch {
+    return null;
+  }
+}
+
+function firstText(
+  records: readonly Readonly<Record<string, unknown>>[],
+  keys: readonly string[],
+): string | undefined {
+  for (const key of keys) {
+    for (const record of records) {
+      const value = record[key];
+      if (typeof value === 'string') return value;
+    }
+  }
+  return undefined;
+}
+
+function journalTime(record: Readonly<Record<string, unknown>>): string {
+  const time = new Date(Number(record['__REALTIME_TIMESTAMP']) / 1000);
+  return Number.isNaN(time.getTime()) ? '' : time.toISOString();
+}
+
+interface Matcher {
+  readonly any: RegExp;
+  readonly each: readonly { readonly message: Message; readonly words: RegExp }[];
+}
+
+const MATCHERS = new Map<Dialect, Matcher>(
+  DIALECTS.map((dialect) => [
+    dialect,
+    {
+      any: new RegExp(dialect.messages.map(({ words }) => `(?:${words})`).join('|'), 'iy'),
+      each: dialect.messages.map((message) => ({ message, words: new RegExp(message.words, 'iy') })),
+    },
+  ]),
+);
+
+/** The kind of the message at `start`, and what its pattern captures. Null if it does not concern elections. */
+export function messageAt(
+  dialect: Dialect,
+  text: string,
+  start: number,
+): { readonly message: Message; readonly found: readonly (string | undefined)[] } | null {
+  const matcher = MATCHERS.get(dialect);
+  if (matcher === undefined) return null;
+  matcher.any.lastIndex = start;
+  if (!matcher.any.test(text)) return null;
+  for (const { message, words } of matcher.each) {
+    words.lastIndex = start;
+    const found = words.exec(text);
+    if (found !== null) return { message, found: found.slice(1) };
+  }
+  return null;
+}

@@ -1,0 +1,150 @@
+import { basename } from 'node:path';
+import { timeIn, type LogTime } from '../../../shared/delays/logTime';
+import type { LoggedSystem } from '../../../shared/diagnosis/findings';
+import type { Dialect, Message, Sign } from './dialect';
+import { copyOf, messageAt, type LogLine } from './lineFormats';
+
+const MAX_BANNER_LINES = 40;
+const MAX_KEPT_LENGTH = 4000;
+/** A log of which every line matches one of these was probably searched for it. */
+const SEARCHES = [
+  /raft|lead|elect|term|vote|candidate|heartbeat|state|sync|became|entering/i,
+  /warn|\bWRN\b|\bERR|error| [WE] \| /i,
+];
+
+/** A line that concerns elections. */
+export interface KeptLine {
+  readonly file: string;
+  readonly line: number;
+  /** Without wrappers. */
+  readonly text: string;
+  readonly messageStart: number;
+  /** A banner has the time of the next line. */
+  time: LogTime | null;
+  /** For lines of the service manager, whose messages are not the dialect's. */
+  readonly signs?: readonly Sign[];
+}
+
+interface Repeats {
+  count: number;
+  readonly newest: { readonly parsed: LogLine; readonly line: number }[];
+}
+
+/** The lines of one dialect from one source in one file. Usually that is one member's log. */
+export class LogStream {
+  readonly file: string;
+  readonly source: string;
+  readonly dialect: Dialect;
+  /** In the order of the file, after `end`. */
+  readonly kept: KeptLine[] = [];
+  understood = 0;
+  firstTime: LogTime | null = null;
+  lastTime: LogTime | null = null;
+  /** The place of the best mark so far among the dialect's. */
+  #mark: number;
+  #searches = SEARCHES;
+  #last: LogLine | null = null;
+  #undated: KeptLine[] = [];
+  readonly #repeats = new Map<Message, Repeats>();
+
+  constructor(file: string, source: string, dialect: Dialect) {
+    this.file = file;
+    this.source = source;
+    this.dialect = dialect;
+    this.#mark = dialect.marks.length;
+    this.#identify(basename(file));
+  }
+
+  /** Null while it may be the log of another program. */
+  get system(): LoggedSystem | null {
+    return this.dialect.marks[this.#mark]?.[0] ?? null;
+  }
+
+  /** It seems to be the output of grep, so the absence of a message proves nothing. */
+  get isFiltered(): boolean {
+    return this.#searches.length > 0;
+  }
+
+  add(parsed: LogLine, line: number): void {
+    const { text, messageStart } = parsed;
+    this.understood += 1;
+    this.#last = parsed;
+    if (this.#mark > 0 && (this.understood <= 1000 || this.system === null)) this.#identify(text);
+    if (this.isFiltered)
+      this.#searches = this.#searches.filter((search) => search.test(text.slice(parsed.start)));
+    if (this.firstTime === null || this.#undated.length > 0) this.#date(timeOf(parsed));
+    const message = messageAt(this.dialect, text, messageStart)?.message;
+    if (message === undefined) return;
+    if (message.kept === undefined) this.#flush();
+    else if (this.#isHeldBack(message, message.kept, parsed, line)) return;
+    const kept = this.#keep(parsed, line);
+    if (kept.time === null && this.#undated.length < MAX_BANNER_LINES) this.#undated.push(kept);
+  }
+
+  /** A line of the service manager about this member. */
+  addSign(text: string, line: number, sign: Sign): void {
+    this.#flush();
+    const { file } = this;
+    this.kept.push({ file, line, text: copyOf(text), messageStart: 0, time: timeIn(text), signs: [sign] });
+  }
+
+  end(): void {
+    this.#flush();
+    this.kept.sort((a, b) => a.line - b.line);
+    this.lastTime = (this.#last === null ? null : timeOf(this.#last)) ?? this.kept.at(-1)?.time ?? null;
+    this.#last = null;
+  }
+
+  #identify(text: string): void {
+    const place = this.dialect.marks.findIndex(([, mark], at) => at < this.#mark && mark.test(text));
+    if (place >= 0) this.#mark = place;
+  }
+
+  #date(time: LogTime | null): void {
+    if (time === null) return;
+    this.firstTime ??= time;
+    for (const kept of this.#undated) kept.time = time;
+    this.#undated = [];
+  }
+
+  #isHeldBack(message: Message, kept: number, parsed: LogLine, line: number): boolean {
+    const repeats = this.#repeats.get(message) ?? { count: 0, newest: [] };
+    this.#repeats.set(message, repeats);
+    repeats.count += 1;
+    if (repeats.count <= kept) return false;
+    repeats.newest[(repeats.count - 1) % kept] = { parsed, line };
+    return true;
+  }
+
+  #flush(): void {
+    for (const { newest } of this.#repeats.values())
+      for (const { parsed, line } of newest) this.#keep(parsed, line);
+    this.#repeats.clear();
+  }
+
+  #keep(parsed: LogLine, line: number): KeptLine {
+    const { text, start, messageStart } = parsed;
+    const kept = {
+      file: this.file,
+      line,
+      text: copyOf(withoutSuffix(text.slice(start, start + MAX_KEPT_LENGTH))),
+      messageStart: messageStart - start,
+      time: timeOf(parsed),
+    };
+    this.kept.push(kept);
+    return kept;
+  }
+}
+
+/** The system's own time if it has one: that of a wrapper may be in another zone, or lack the year. */
+function timeOf({ text, start, messageStart }: LogLine): LogTime | null {
+  const field = text.startsWith('{"@', start) ? text.indexOf('"@timestamp"', messageStart) : -1;
+  const own = timeIn(field < 0 ? text.slice(start, messageStart) : text.slice(field, field + 60));
+  return own ?? timeIn(text.slice(0, start));
+}
+
+/** A pager marks where it cut a line, and a cut number would pass for a smaller one. A table may end with the host. */
+function withoutSuffix(text: string): string {
+  if (text.endsWith('>') || text.endsWith('…')) return text.replace(/[\w.]{0,40}.$/, '');
+  return text.includes('\t') ? text.replace(/\t[\w.-]+$/, '') : text;
+}

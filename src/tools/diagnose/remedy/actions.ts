@@ -1,0 +1,96 @@
+import { unreachable } from '../../../shared/basics/errors';
+import { inSeries } from '../../../shared/basics/format';
+import type { RemedyAction } from '../../../shared/diagnosis/diagnosis';
+import { CAUSES, type Cause, type Election, type Findings } from '../../../shared/diagnosis/findings';
+import { rangeInWords } from '../../../shared/diagnosis/words';
+import type { SystemSetting } from '../../../shared/systems/system';
+
+const MOST_NAMED = 5;
+/** A leader that hands over is replaced sooner than this. */
+const HANDOVER_MS = 500;
+
+/** What helps against each cause, apart from timeouts. @param setting null if it is not known */
+export function actionsFor(findings: Findings, setting: SystemSetting | null): RemedyAction[] {
+  return CAUSES.flatMap((cause) => {
+    if (cause === 'startup') return [];
+    const all = findings.elections.filter((election) => election.cause === cause);
+    const isDisk = ({ stall }: Election): boolean => stall?.kind === 'disk';
+    return [all.filter(isDisk), all.filter((election) => !isDisk(election))]
+      .filter(({ length }) => length > 0)
+      .map((group) => ({
+        cause,
+        elections: group.length,
+        text: sentencesFor(cause, group, preVoteRemedy(findings, setting))
+          .filter((sentence) => sentence !== null)
+          .join(' '),
+      }));
+  }).sort((a, b) => b.elections - a.elections);
+}
+
+function sentencesFor(
+  cause: Exclude<Cause, 'startup'>,
+  group: readonly Election[],
+  preVote: string | null,
+): (string | null)[] {
+  const members = membersOf(group);
+  switch (cause) {
+    case 'leader-stall':
+      return [stallRemedy(group, members ?? 'the leader')];
+    case 'follower-stall':
+      return [stallRemedy(group, members ?? 'the follower'), preVote];
+    case 'crash':
+      return [
+        `Find out why ${members ?? 'the leader'} died: check the end of the log, the kernel log for the OOM killer (journalctl -k), and failed liveness probes.`,
+        'A longer timeout only prolongs such an outage.',
+      ];
+    case 'shutdown':
+      return [
+        `If you did not plan to stop ${members ?? 'the leader'}, find out what did: a package upgrade, a node drain or a failed liveness probe.`,
+        group.some(({ leaderless }) => (leaderless?.ms ?? 0) > HANDOVER_MS)
+          ? 'In planned maintenance, transfer leadership first and restart the leader last.'
+          : null,
+      ];
+    case 'transfer':
+      return [
+        'Leadership was transferred on request, which is harmless. If you did not ask for it, look for an operator or a maintenance script that does.',
+      ];
+    case 'partition':
+      return [
+        `Check the network between ${members ?? 'the member that was cut off'} and the other members: packet loss, firewall changes, and restarts of a proxy or an overlay network.`,
+        'A longer timeout rides out only brief interruptions, and prolongs longer outages.',
+        preVote,
+      ];
+    case 'unknown': {
+      const [first, ...others] = new Set(group.flatMap(({ wouldDecide }) => wouldDecide ?? []));
+      const listed = 'Each of these elections lists the log or metric that would identify its cause.';
+      return ['Find the cause before you change anything.', others.length > 0 ? listed : (first ?? null)];
+    }
+    default:
+      return unreachable(cause);
+  }
+}
+
+function stallRemedy(group: readonly Election[], members: string): string {
+  const syncsMs = group.flatMap(({ stall }) => (stall?.kind === 'disk' ? stall.ms : []));
+  return syncsMs.length > 0
+    ? `Fix the disk of ${members}: writes wait for an fsync of ${rangeInWords(syncsMs)} at any timeout. Put the Raft log on a faster or dedicated disk, and look for backups and other heavy I/O.`
+    : `Find out why ${members} stalled: look for CPU throttling, swapping, a paused or migrated VM, and blocked I/O. A longer timeout keeps the leader, but requests still wait for a stalled one.`;
+}
+
+/** Null where PreVote is on, or not known. */
+function preVoteRemedy({ system, settings }: Findings, setting: SystemSetting | null): string | null {
+  const isOn = settings.preVote ?? setting?.elections.preVote;
+  if (isOn !== false) return null;
+  const risk = 'a member that lost contact can depose a healthy leader when it returns';
+  if (system === 'nats') return `NATS has no PreVote, so ${risk}.`;
+  const state = settings.preVote === false ? `PreVote is off, so ${risk}` : `If PreVote is off, ${risk}`;
+  const how =
+    system === 'etcd' || system === 'k3s' ? ' with --pre-vote=true' : ', or upgrade to a version that has it';
+  return `${state}: enable it${how}.`;
+}
+
+function membersOf(group: readonly Election[]): string | null {
+  const names = [...new Set(group.flatMap(({ member }) => member ?? []))].sort();
+  if (names.length === 0) return null;
+  return inSeries(names.length > MOST_NAMED ? [...names.slice(0, MOST_NAMED), 'others'] : names);
+}

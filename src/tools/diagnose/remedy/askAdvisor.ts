@@ -1,0 +1,102 @@
+import { MS_PER_DAY } from '../../../shared/basics/quantity';
+import { delayOfSamples } from '../../../shared/delays/distribution';
+import { MIN_SPAN_MS } from '../../../shared/delays/stallLog';
+import type { Findings } from '../../../shared/diagnosis/findings';
+import { lacksLogs } from '../../../shared/diagnosis/words';
+import { DEFAULT_GOAL } from '../../../shared/predict/advice';
+import { ASSUMED_CONDITIONS, resolveInputs, type AdviceInputs } from '../../../shared/predict/adviceInputs';
+import { MAX_ELECTIONS_PER_DAY } from '../../../shared/predict/evidence';
+import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
+import { HEADROOM } from '../../advisor/bestSetting';
+import { timeoutOf } from '../../advisor/candidates';
+import { observedRange } from '../../advisor/observation';
+import { systemAdvice } from '../../advisor/systemAdvice';
+import type { CurrentConfiguration } from './currentConfiguration';
+import type { MeasuredFiles } from './measuredFiles';
+import { isEarlier, ofKind, type StallElections } from './stallElections';
+
+export interface Situation {
+  readonly findings: Findings;
+  readonly nodes: number;
+  readonly configuration: CurrentConfiguration;
+  readonly measured: MeasuredFiles;
+  readonly stalls: StallElections;
+}
+
+export interface Answer {
+  readonly advice: SystemAdvice;
+  /** It rests on rates or on measured files, and not only on the longest stall. */
+  readonly hasMeasurements: boolean;
+  /** The advice with measurements, if it found no reasonable timeout and was therefore not used. */
+  readonly overruled: SystemAdvice | null;
+}
+
+/** Asks for a setting that survives the stalls that caused elections, and meets the advisor's default goals. */
+export function askAdvisor(situation: Situation): Answer {
+  const { measured, stalls } = situation;
+  const inputs = {
+    persist: measured.disk,
+    latency: measured.network,
+    stall: stallsIn(situation),
+    observed: observationIn(situation),
+  };
+  const hasMeasurements = Object.values(inputs).some((input) => input !== undefined);
+  const advice = adviceFor(situation, inputs);
+  const { point, setting } = advice.advised;
+  if (!hasMeasurements || (point.feasible && timeoutOf(setting) <= HEADROOM * stalls.longestTimeoutMs))
+    return { advice, hasMeasurements, overruled: null };
+  return { advice: adviceFor(situation, {}), hasMeasurements: false, overruled: advice };
+}
+
+function adviceFor(
+  { findings, nodes, configuration, stalls }: Situation,
+  inputs: AdviceInputs,
+): SystemAdvice {
+  const { conditions, evidence } = resolveInputs(inputs, ASSUMED_CONDITIONS);
+  const pauseMs = ofKind(stalls, 'timeout').reduce((longest, one) => Math.max(longest, one.pauseMs ?? 0), 0);
+  return systemAdvice(
+    {
+      system: findings.system,
+      ...(configuration.text !== '' && { present: configuration.text }),
+      goal: DEFAULT_GOAL,
+      statedGoals: [],
+      environment: { nodes, ...conditions, preVote: true, checkQuorum: true },
+      evidence,
+      seed: 1,
+    },
+    pauseMs,
+  );
+}
+
+/** Leaves out stalls that no timeout covers, and slow syncs that stop no heartbeats or that the metrics count already. */
+function stallsIn({ findings, configuration, measured, stalls }: Situation): AdviceInputs['stall'] {
+  const { span, members } = findings;
+  if (span === null || span.toMs - span.fromMs < MIN_SPAN_MS) return undefined;
+  const countsSyncs =
+    configuration.setting.elections.diskStallsLeader === true && measured.disk?.isMetrics !== true;
+  const lengthsMs = findings.stalls
+    .filter(({ ms, kind }) => ms <= stalls.longestPauseMs && (kind !== 'disk' || countsSyncs))
+    .map(({ ms }) => ms);
+  if (lengthsMs.length === 0) return undefined;
+  const logs = Math.max(1, members.filter(({ hasLog }) => hasLog).length);
+  return {
+    delay: delayOfSamples(lengthsMs),
+    facts: { count: lengthsMs.length, spanMs: logs * (span.toMs - span.fromMs) },
+  };
+}
+
+/** The elections that stalls caused under the current settings, where the logs have enough for a daily rate. */
+function observationIn({ findings, nodes, stalls }: Situation): AdviceInputs['observed'] {
+  const { span, settings, elections } = findings;
+  if (span === null) return undefined;
+  const forMs = span.toMs - (settings.changedAtMs ?? span.fromMs);
+  if (forMs < MIN_SPAN_MS) return undefined;
+  const { length } = ofKind(stalls, 'timeout', 'unexplained', 'unknown-length').filter(
+    ({ election }) => !isEarlier(election, findings),
+  );
+  // An election of unknown cause, or one in a missing log, may have followed a stall.
+  if (length === 0 && (lacksLogs(findings) || elections.some(({ cause }) => cause === 'unknown')))
+    return undefined;
+  const observed = { perDay: Math.min(MAX_ELECTIONS_PER_DAY, (length * MS_PER_DAY) / forMs), forMs };
+  return observedRange(observed, nodes).least < observed.perDay ? undefined : observed;
+}

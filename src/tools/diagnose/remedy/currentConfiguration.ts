@@ -1,0 +1,129 @@
+import { LabError } from '../../../shared/basics/errors';
+import type { CurrentSetting, OtherFileUse } from '../../../shared/diagnosis/diagnosis';
+import type { Findings } from '../../../shared/diagnosis/findings';
+import { SYSTEMS } from '../../../shared/systems';
+import { configuredTimeoutMs } from '../../../shared/systems/elections';
+import { readConfiguration, type Configuration } from '../../advisor/configuration/readKeys';
+import type { Problem } from '../../../shared/systems/system';
+import {
+  agreesWithLogs,
+  loggedConfiguration,
+  loggedTimeoutMs,
+  versionComment,
+} from '../diagnosis/loggedConfiguration';
+
+export interface TextFile {
+  readonly name: string;
+  readonly text: string;
+}
+
+interface Read extends Configuration {
+  /** For the advisor. */
+  readonly text: string;
+}
+
+export interface CurrentConfiguration extends Read {
+  readonly source: CurrentSetting['source'];
+  readonly notes: readonly string[];
+  readonly uses: readonly OtherFileUse[];
+}
+
+/** A file that mentions these was probably meant as a configuration, so its problem is worth reporting. */
+const TIMING_WORDS = /election.?(?:timeout|timer)|heartbeat.?(?:interval|timeout)|_multiplier/i;
+
+/**
+ * The user's text overrides the logs, and the logs override a file: they show what the servers ran with. A file that
+ * agrees with them is still used, for its syntax and for the values that they lack.
+ *
+ * @throws LabError `bad-argument` if `given` cannot be read
+ */
+export function currentConfiguration(
+  findings: Findings,
+  files: readonly TextFile[],
+  given: string | undefined,
+): CurrentConfiguration {
+  const { logged, hasTimeout, notes } = fromLogs(findings);
+  const agrees = ({ setting }: Read): boolean => agreesWithLogs(setting, logged.setting, findings);
+  const conflict = (name: string, { setting }: Read): string =>
+    `${name} sets ${setting.inShort}, but the logs show ${logged.setting.inShort}.`;
+  const candidates = files.map(({ name, text }) => ({ name, read: readFile(findings, text) }));
+  const usable = candidates.flatMap(({ name, read }) => ('problem' in read ? [] : [{ name, read }]));
+  const uses = (chosen: Read | null): OtherFileUse[] =>
+    candidates.map(({ name, read }) => {
+      if ('problem' in read) return { name, usedAs: null, detail: read.problem };
+      if (read === chosen) return { name, usedAs: 'configuration', detail: read.origin.join(' ') };
+      return {
+        name,
+        usedAs: null,
+        detail: `It sets ${read.setting.inShort}. Another source takes precedence.`,
+      };
+    });
+
+  if (given !== undefined) {
+    const read = readGiven(findings, given, hasTimeout ? logged : null);
+    const differs = agrees(read) ? [] : [`${conflict('Your configuration', read)} Yours is used.`];
+    return { ...read, source: read.isAssumed ? 'assumed' : 'given', notes: differs, uses: uses(null) };
+  }
+  // With different timeouts on different servers, the shortest starts the elections.
+  const [file] = usable
+    .filter(({ read }) => agrees(read))
+    .sort(
+      (a, b) => Number(a.read.isAssumed) - Number(b.read.isAssumed) || timeoutOf(a.read) - timeoutOf(b.read),
+    );
+  const conflicts = usable.flatMap(({ name, read }) => {
+    if (!agrees(read)) return `${conflict(name, read)} The logs are used.`;
+    if (file === undefined || read.isAssumed || timeoutOf(read) === timeoutOf(file.read)) return [];
+    return `${name} and ${file.name} set different timeouts. The shorter one, in ${file.name}, is used.`;
+  });
+  const read = file?.read ?? logged;
+  return {
+    ...read,
+    source: hasTimeout ? 'logs' : file === undefined || read.isAssumed ? 'assumed' : 'file',
+    notes: [...notes, ...conflicts],
+    uses: uses(read),
+  };
+}
+
+const timeoutOf = ({ setting }: Read): number => configuredTimeoutMs(setting.elections);
+
+function fromLogs(findings: Findings): { logged: Read; hasTimeout: boolean; notes: string[] } {
+  const read = withVersion(findings, loggedConfiguration(findings));
+  if (!('problem' in read))
+    return { logged: read, hasTimeout: loggedTimeoutMs(findings) !== undefined, notes: [] };
+  const defaults = withVersion(findings, '');
+  if ('problem' in defaults) throw new LabError('bad-file', defaults.problem);
+  return {
+    logged: defaults,
+    hasTimeout: false,
+    notes: [`The settings in the logs were not used: ${read.problem}`],
+  };
+}
+
+/** A text without timeouts, such as `pre-vote=true`, adds to those in the logs. */
+function readGiven(findings: Findings, given: string, logged: Read | null): Read {
+  const alone = readConfiguration(findings.system, given);
+  if ('problem' in alone) throw new LabError('bad-argument', alone.problem);
+  const read = withVersion(findings, alone.isAssumed && logged !== null ? `${logged.text}\n${given}` : given);
+  return 'problem' in read ? { ...alone, text: given } : read;
+}
+
+function readFile(findings: Findings, text: string): Read | Problem {
+  const { name } = SYSTEMS[findings.system];
+  const unknown = {
+    problem: `It is not a log or a configuration of ${name}, nor metrics, fio or ping output.`,
+  };
+  if (text.trim() === '') return { problem: 'It is empty.' };
+  // Without the version comment, which would make any text pass for a configuration.
+  const alone = readConfiguration(findings.system, text);
+  if ('problem' in alone) return TIMING_WORDS.test(text) ? alone : unknown;
+  if (findings.system === 'consul' && alone.system.name !== name)
+    return { problem: `It configures ${alone.system.name}, and the logs are from ${name}.` };
+  const read = withVersion(findings, text);
+  return 'problem' in read ? { ...alone, text } : read;
+}
+
+function withVersion(findings: Findings, configuration: string): Read | Problem {
+  const text = [configuration, versionComment(findings)].filter((part) => part !== '').join('\n');
+  const read = readConfiguration(findings.system, text);
+  return 'problem' in read ? read : { ...read, text };
+}

@@ -1,0 +1,85 @@
+import { LabError } from '../../../shared/basics/errors';
+import { asSentence } from '../../../shared/basics/format';
+import { readDelayFile, type DelayFile } from '../../../shared/delays/delayFile';
+import { longerThan } from '../../../shared/delays/delayTail';
+import { WAL_FSYNC } from '../../../shared/delays/etcdMetrics';
+import { fioJobsIn } from '../../../shared/delays/fioReport';
+import { readPingOutput } from '../../../shared/delays/pingOutput';
+import { isMetricsPage } from '../../../shared/delays/prometheus';
+import type { OtherFileUse } from '../../../shared/diagnosis/diagnosis';
+import type { LoggedSystem, OtherFile } from '../../../shared/diagnosis/findings';
+import { checkMeasuredLoss } from '../../../shared/predict/adviceInputs';
+import type { TextFile } from './currentConfiguration';
+
+interface Measurement extends DelayFile {
+  readonly name: string;
+  readonly of: 'disk' | 'network';
+  /** It counts every sync of a running server, including the slow ones in its log. */
+  readonly isMetrics: boolean;
+}
+
+export interface MeasuredFiles {
+  readonly disk: Measurement | undefined;
+  readonly network: Measurement | undefined;
+  readonly uses: readonly OtherFileUse[];
+  /** The text files that hold no measurements. */
+  readonly rest: readonly TextFile[];
+}
+
+/** Files are compared by their share of delays above these, the first difference deciding. */
+const THRESHOLDS_MS = [1000, 100, 10, 1];
+
+/** Finds metrics pages and the output of fio and ping. Of several files of one kind, the slowest is used. */
+export function measuredFiles(system: LoggedSystem, files: readonly OtherFile[]): MeasuredFiles {
+  const measurements: Measurement[] = [];
+  const refused: OtherFileUse[] = [];
+  const rest: TextFile[] = [];
+  for (const { name, text } of files) {
+    if (text === null) {
+      refused.push({
+        name,
+        usedAs: null,
+        detail: 'It is not a known log, and is binary or too large for anything else.',
+      });
+      continue;
+    }
+    try {
+      const measurement = measurementIn(system, { name, text });
+      if (measurement === null) rest.push({ name, text });
+      else measurements.push(measurement);
+    } catch (error) {
+      if (!(error instanceof LabError)) throw error;
+      refused.push({ name, usedAs: null, detail: error.message });
+    }
+  }
+  const slowest = (kind: Measurement['of']) =>
+    measurements.filter(({ of }) => of === kind).sort(slowestFirst)[0];
+  const used = { disk: slowest('disk'), network: slowest('network') };
+  const uses = measurements.map((measurement): OtherFileUse => {
+    const { name, of, readAs } = measurement;
+    return measurement === used[of]
+      ? { name, usedAs: of, detail: asSentence(readAs) }
+      : { name, usedAs: null, detail: `The ${of} in ${used[of]?.name ?? ''} is at least as slow.` };
+  });
+  return { ...used, uses: [...uses, ...refused], rest };
+}
+
+/** @throws LabError `bad-file` for a measurement that cannot be used */
+function measurementIn(system: LoggedSystem, { name, text }: TextFile): Measurement | null {
+  if (isMetricsPage(text)) {
+    if ((system !== 'etcd' && system !== 'k3s') || !text.includes(WAL_FSYNC))
+      throw new LabError('bad-file', `Metrics are read only with etcd logs, and need ${WAL_FSYNC}.`);
+    return { name, of: 'disk', isMetrics: true, ...readDelayFile(text, 'write', WAL_FSYNC) };
+  }
+  if (fioJobsIn(text) !== null)
+    return { name, of: 'disk', isMetrics: false, ...readDelayFile(text, 'write') };
+  if (readPingOutput(text, 'latency') === null) return null;
+  const pings = readDelayFile(text, 'latency');
+  checkMeasuredLoss(pings.facts);
+  return { name, of: 'network', isMetrics: false, ...pings };
+}
+
+function slowestFirst(a: Measurement, b: Measurement): number {
+  const differences = THRESHOLDS_MS.map((ms) => longerThan(ms, b.delay) - longerThan(ms, a.delay));
+  return differences.find((difference) => difference !== 0) ?? 0;
+}

@@ -1,0 +1,134 @@
+import { asClause, plural } from '../../../shared/basics/format';
+import { LabError, messageOf } from '../../../shared/basics/errors';
+import { MAX_NODES } from '../../../shared/basics/ids';
+import { spacedRanks } from '../../../shared/basics/spacedRanks';
+import type {
+  DiagnoseSettings,
+  RatedSetting,
+  Remedy,
+  Replay,
+  SettingChange,
+} from '../../../shared/diagnosis/diagnosis';
+import type { Findings, OtherFile } from '../../../shared/diagnosis/findings';
+import { incidentsOf } from '../../../shared/diagnosis/words';
+import { LONGEST_DELAY_MS } from '../../../shared/delays/distribution';
+import type { JudgedSetting } from '../../../shared/predict/systemAdvice';
+import { SYSTEMS } from '../../../shared/systems';
+import { actionsFor } from './actions';
+import { askAdvisor, type Answer, type Situation } from './askAdvisor';
+import { currentConfiguration } from './currentConfiguration';
+import { measuredFiles } from './measuredFiles';
+import { adviceNotes, headlineWithChange, headlineWithoutChange, stallNotes } from './remedyWords';
+import { ofKind, stallElections } from './stallElections';
+
+/** The advisor models no smaller cluster. */
+export const MIN_NODES = 3;
+const MOST_REPLAYED_STALLS = 20;
+
+/**
+ * What to do about the elections in the findings. If the advisor fails, the remedy says so and has no settings.
+ *
+ * @throws LabError `bad-argument` if `given.present` cannot be read
+ */
+export function remedyFor(
+  findings: Findings,
+  otherFiles: readonly OtherFile[],
+  given: DiagnoseSettings = {},
+): Remedy {
+  try {
+    const measured = measuredFiles(findings.system, otherFiles);
+    const configuration = currentConfiguration(findings, measured.rest, given.present);
+    const size = given.nodes ?? findings.clusterSize ?? findings.members.length;
+    const nodes = Math.min(MAX_NODES, Math.max(MIN_NODES, size));
+    const situation = {
+      findings,
+      nodes,
+      configuration,
+      measured,
+      stalls: stallElections(findings, configuration),
+    };
+    const isSizeKnown = nodes === (given.nodes ?? findings.clusterSize);
+    return remedyOf(situation, askAdvisor(situation), isSizeKnown);
+  } catch (error) {
+    if (error instanceof LabError && error.code === 'bad-argument' && given.present !== undefined)
+      throw error;
+    return {
+      headline: 'There is no advice on timeouts, because the advisor failed.',
+      current: null,
+      change: null,
+      actions: actionsFor(findings, null),
+      advice: null,
+      otherFiles: otherFiles.map(({ name }) => ({ name, usedAs: null, detail: 'The advisor failed.' })),
+      notes: [`The advisor failed: ${asClause(messageOf(error))}.`],
+      replay: null,
+    };
+  }
+}
+
+function remedyOf(situation: Situation, answer: Answer, isSizeKnown: boolean): Remedy {
+  const { findings, nodes, configuration, measured, stalls } = situation;
+  const { name, needs } = SYSTEMS[findings.system];
+  const current = { ...rated(answer.advice.present), source: configuration.source };
+  const change = changeOf(situation, answer);
+  // With measurements, the notes have the advisor's own warning about assumed timeouts.
+  const namesDefaults = change === null ? stalls.all.length > 0 : !answer.hasMeasurements;
+  const assumptions = [
+    ...(namesDefaults && current.source === 'assumed' && needs !== null
+      ? [
+          `The logs do not show the timeouts, so the defaults of ${name} are assumed. If yours differ, add your configuration.`,
+        ]
+      : []),
+    ...(change !== null && !isSizeKnown ? [`The advice assumes ${plural(nodes, 'voting member')}.`] : []),
+  ];
+  return {
+    headline:
+      change === null ? headlineWithoutChange(situation) : headlineWithChange(findings, current, change),
+    current,
+    change,
+    actions: actionsFor(findings, configuration.setting),
+    advice: change !== null || answer.hasMeasurements ? answer.advice : answer.overruled,
+    otherFiles: [...configuration.uses, ...measured.uses],
+    notes: [
+      ...configuration.notes,
+      ...assumptions,
+      ...stallNotes(situation, change?.prevented ?? []),
+      ...adviceNotes(answer, change !== null),
+    ],
+    replay: change && replayOf(situation),
+  };
+}
+
+function rated({ setting, point: { outlook } }: JudgedSetting): RatedSetting {
+  return {
+    setting,
+    survivesPauseMs: outlook.survivesPauseMs,
+    crashDowntimeMs: { p50: outlook.p50DowntimeMs, p99: outlook.p99DowntimeMs },
+  };
+}
+
+/** Null if the advisor changes nothing, or only for reasons that it assumed. */
+function changeOf({ stalls }: Situation, { advice, hasMeasurements }: Answer): SettingChange | null {
+  const advised = rated(advice.advised);
+  const prevented = ofKind(stalls, 'timeout', 'earlier', 'too-long')
+    .filter(({ pauseMs }) => pauseMs !== null && pauseMs <= advised.survivesPauseMs)
+    .map(({ place }) => place);
+  const { goal } = advice.request;
+  const isUnstable = hasMeasurements && advice.present.point.outlook.spurious.perDay > goal.spuriousPerDay;
+  if (advice.change.length === 0 || !(isUnstable || ofKind(stalls, 'timeout').length > 0)) return null;
+  const { place, rollout } = advice.description;
+  return { ...advised, prevented, place, rollout, steps: advice.change.map(({ setting }) => setting.text) };
+}
+
+function replayOf({ findings, nodes }: Situation): Replay | null {
+  const lengthsMs = incidentsOf(findings)
+    .flatMap(({ cause, stall }) => (cause === 'leader-stall' && stall !== null ? Math.ceil(stall.ms) : []))
+    .filter((ms) => ms <= LONGEST_DELAY_MS)
+    .sort((a, b) => a - b);
+  if (lengthsMs.length === 0) return null;
+  const isEtcd = findings.system === 'etcd' || findings.system === 'k3s';
+  return {
+    engines: isEtcd ? ['simulation', 'etcd'] : ['simulation'],
+    nodes,
+    stallsMs: spacedRanks(lengthsMs, MOST_REPLAYED_STALLS),
+  };
+}

@@ -1,0 +1,71 @@
+import type { Election, Findings, LoggedStall } from '../../../shared/diagnosis/findings';
+import { SYSTEMS } from '../../../shared/systems';
+import { configuredTimeoutMs } from '../../../shared/systems/elections';
+import type { Configuration } from '../../advisor/configuration/readKeys';
+import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from '../../advisor/candidates';
+import { STOPGAP_FACTOR } from '../../advisor/verdict';
+import { loggedTimeoutMs } from '../diagnosis/loggedConfiguration';
+import { survivesPauseMs } from '../../../lab/predict/stallModel';
+
+/** A stall alone does not justify a longer timeout than this, or than twice the current one. */
+const LONGEST_TIMEOUT_MS = 20_000;
+
+export interface StallElection {
+  /** In `Findings.elections`. */
+  readonly place: number;
+  readonly election: Election;
+  /** The pause that a setting must survive to rule it out; null if the logs do not show the stall's length. */
+  readonly pauseMs: number | null;
+  /**
+   * `timeout`: a longer timeout rules it out. `too-long`: no reasonable one does. `earlier`: it happened under earlier
+   * settings, and the current ones rule it out. `unexplained`: the current settings should have survived this stall.
+   */
+  readonly kind: 'timeout' | 'too-long' | 'earlier' | 'unexplained' | 'unknown-length';
+}
+
+export interface StallElections {
+  readonly all: readonly StallElection[];
+  /** The longest reasonable timeout. The advisor's headroom comes on top of it. */
+  readonly longestTimeoutMs: number;
+  /** The pause that it survives. */
+  readonly longestPauseMs: number;
+}
+
+/** The elections that stalls caused, by what a timeout can do about each. */
+export function stallElections(findings: Findings, { system, setting }: Configuration): StallElections {
+  const usualMs = Math.min(
+    LONGEST_TIMEOUT_MS,
+    STOPGAP_FACTOR * timeoutOf(SYSTEMS[findings.system].installed),
+  );
+  const longestTimeoutMs = Math.max(usualMs, 2 * timeoutOf(setting));
+  const longest = candidatesFor(system, setting, DEFAULT_SHAPE).findLast(
+    (candidate) => timeoutOf(candidate) <= longestTimeoutMs,
+  );
+  const currentPauseMs = survivesPauseMs(setting.elections);
+  const longestPauseMs = Math.max(currentPauseMs, survivesPauseMs((longest ?? setting).elections));
+  const isRaised = configuredTimeoutMs(setting.elections) > (loggedTimeoutMs(findings) ?? Infinity);
+  const kindOf = (election: Election, stall: LoggedStall): StallElection['kind'] => {
+    const hadOtherSettings = isRaised || isEarlier(election, findings);
+    if (stall.ms <= currentPauseMs) return hadOtherSettings ? 'earlier' : 'unexplained';
+    // An inferred length is an upper bound, so the current settings may be enough.
+    if (hadOtherSettings && stall.kind === 'inferred') return 'unknown-length';
+    if (stall.ms <= longestPauseMs) return 'timeout';
+    return stall.kind === 'inferred' ? 'unknown-length' : 'too-long';
+  };
+  const all = findings.elections.flatMap((election, place): StallElection[] => {
+    const { cause, stall } = election;
+    if (cause !== 'leader-stall' && cause !== 'follower-stall') return [];
+    if (stall === null) return [{ place, election, pauseMs: null, kind: 'unknown-length' }];
+    return [{ place, election, pauseMs: stall.ms, kind: kindOf(election, stall) }];
+  });
+  return { all, longestTimeoutMs, longestPauseMs };
+}
+
+/** Did it happen before the settings last changed? */
+export function isEarlier({ atMs }: { readonly atMs: number | null }, { settings }: Findings): boolean {
+  return atMs !== null && settings.changedAtMs !== undefined && atMs < settings.changedAtMs;
+}
+
+export function ofKind({ all }: StallElections, ...kinds: StallElection['kind'][]): readonly StallElection[] {
+  return all.filter(({ kind }) => kinds.includes(kind));
+}

@@ -1,0 +1,54 @@
+import { inSeries } from '../../shared/basics/format';
+import { nodeLetter } from '../../shared/basics/ids';
+import type { FaultTarget } from '../../shared/experiment/faultSchedule';
+import type { WrittenEntry } from '../../shared/scenario/expectation';
+import type { ScenarioAction } from '../../shared/scenario/scenario';
+
+/** What a step does, in a few words; null for what only waits. */
+export function actionInWords(action: ScenarioAction): string | null {
+  switch (action.type) {
+    case 'await':
+      return null;
+    case 'heal':
+      return 'heal all links';
+    case 'partition':
+      return `partition ${action.groups.map((group) => group.map(nodeLetter).join(' ')).join(' | ')}`;
+    case 'cut':
+    case 'mend':
+      return `${action.type === 'cut' ? 'cut' : 'restore'} ${who(action.from)} ${action.both ? '–' : '→'} ${who(action.to)}`;
+    case 'transfer':
+      return `transfer leadership to ${who(action.to)}`;
+    case 'set':
+      return `set ${action.key} to ${action.value} via ${who(action.through)}`;
+    case 'get':
+    case 'delete':
+      return `${action.type} ${action.key} via ${who(action.through)}`;
+    case 'campaign':
+      return `${who(action.node)} starts an election`;
+    case 'timeout':
+      return `${inSeries(action.nodes.map(nodeLetter))} ${action.nodes.length === 1 ? 'times' : 'time'} out`;
+    case 'startTimers':
+      return 'start the election timers';
+    case 'heartbeat':
+      return `${who(action.node)} sends a heartbeat`;
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+    case 'isolate':
+    case 'rejoin':
+      return `${action.type} ${who(action.node)}`;
+  }
+}
+
+function who(target: FaultTarget): string {
+  return typeof target === 'number' ? nodeLetter(target) : 'the leader';
+}
+
+/** `1 1 2:x←5`: each entry's term, and what it sets. */
+export function logInWords(log: readonly WrittenEntry[]): string {
+  if (log.length === 0) return 'empty';
+  return log
+    .map(({ term, set }) => (set === null ? String(term) : `${term}:${set.key}←${set.value}`))
+    .join(' ');
+}

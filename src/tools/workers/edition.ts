@@ -1,0 +1,57 @@
+import { createHash } from 'node:crypto';
+import { DEFAULT_SETTINGS } from '../../shared/cluster/settings';
+import { experimentSchema } from '../../shared/experiment/experiment';
+import { EXPERIMENT_KINDS } from '../../shared/experiment/experimentKinds';
+import { WITHOUT_SETTINGS } from '../../lab/runs/settingColumns';
+import { TrialWriter } from '../../lab/runs/trialWriter';
+import { simulateTrials } from '../../lab/simulation/simulateTrials';
+
+/**
+ * Which Raft Lab this is. Machines work together when theirs are the same: then each would simulate the same trials,
+ * byte for byte.
+ */
+export interface Edition {
+  readonly version: string;
+  /** Of some trials, as they are simulated here. A changed Raft core has another one, and so has other arithmetic. */
+  readonly fingerprint: string;
+}
+
+const TRIALS_OF_A_KIND = 3;
+
+/** Takes some hundredths of a second. @param version of Raft Lab */
+export function editionHere(version: string): Edition {
+  const hash = createHash('sha256');
+  for (const kind of EXPERIMENT_KINDS) {
+    const experiment = experimentSchema.parse({
+      kind,
+      engine: 'simulation',
+      trials: TRIALS_OF_A_KIND,
+      observeMs: kind === 'steady' || kind === 'workload' ? 500 : null,
+      cluster: {
+        ...DEFAULT_SETTINGS,
+        latency: { kind: 'lognormal', medianMs: 4, sigma: 0.6 },
+        loss: 0.01,
+        clientLoadPerSecond: kind === 'workload' ? 50 : 0,
+      },
+    });
+    const trials = [...simulateTrials({ experiment })].map(({ trial }) => trial);
+    hash.update(new TrialWriter(WITHOUT_SETTINGS).encode(trials));
+  }
+  return { version, fingerprint: hash.digest('hex').slice(0, 12) };
+}
+
+/** As part of a queue's name: machines of other editions have other queues. */
+export function editionId({ version, fingerprint }: Edition): string {
+  return `${version}-${fingerprint}`;
+}
+
+/** Why two editions do not work together, or null. @param who the other one, such as `the worker on rack-3` */
+export function mismatch(own: Edition, other: Edition, who: string): string | null {
+  if (own.version !== other.version) {
+    return `${who} has Raft Lab ${other.version}, but this machine has ${own.version}: install the same version on both.`;
+  }
+  if (own.fingerprint !== other.fingerprint) {
+    return `${who} has a different build of Raft Lab ${own.version}, or a different Node version, so it would simulate different trials. Install the same on both.`;
+  }
+  return null;
+}

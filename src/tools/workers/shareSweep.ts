@@ -1,0 +1,341 @@
+import { randomUUID } from 'node:crypto';
+import { hostname } from 'node:os';
+import { Queue } from 'bullmq';
+import type { Redis } from 'ioredis';
+import { LabError, messageOf } from '../../shared/basics/errors';
+import { plainLine } from '../../shared/basics/plainLine';
+import { queueInWords } from '../../shared/sweep/queueAddress';
+import type { FinishedTrial } from '../../lab/trial/finishedTrial';
+import { toItsEnd } from '../../lab/sweep/runSweep';
+import type { SweepLog } from '../../lab/sweep/sweepLog';
+import { sayWhenAway, type SweepQueue } from './connection';
+import { editionHere, mismatch, type Edition } from './edition';
+import {
+  machineNameFrom,
+  readAnswer,
+  workerSchema,
+  type Answer,
+  type Part,
+  type SharedSweep,
+  type TrialsAnswer,
+} from './messages';
+import { Failures } from './failures';
+import { machinesOf } from './machinesOf';
+import { OpenJobs } from './openJobs';
+import { portionsOf, type Capacity, type Portions } from './portions';
+import { answersKey, NoticeBoard, PREFIX, queueName } from './queueKeys';
+import { isOutOfMemory, watchMemory } from './queueMemory';
+import { repeat } from './repeat';
+import { SWEEP_KEPT_S } from './wantedSweeps';
+import { WORKER_KEPT_S } from './worker';
+
+export interface ShareSweepOptions {
+  /** Is closed at the end. */
+  readonly queue: SweepQueue;
+  /** Raft Lab's version. */
+  readonly version: string;
+  /** Its abort ends the sweep; what is done is kept. */
+  readonly signal: AbortSignal;
+  /** Told in sentences what goes on. */
+  readonly say?: (text: string) => void;
+}
+
+/** How often a look is taken at the machines and at what became of jobs, ms. */
+const LOOK_MS = 1000;
+/** Most jobs are answered sooner, ms: what became of the others is asked. */
+const OLD_JOB_MS = 3000;
+/** Some seconds' work for this machine, and as many trials as Redis may have to keep for it: some 400 bytes each. */
+const MOST_OPEN_TRIALS = 500_000;
+/** A wait for answers ends after this time, s, and the next one begins. */
+const WAIT_S = 2;
+/** Of the events that BullMQ keeps, nobody reads any. */
+const EVENTS_KEPT = 100;
+
+/**
+ * Does what is left of a sweep as `runSweep` does, on the machines that work for a queue.
+ *
+ * @throws LabError when it cannot be brought to its end; what is done until then is kept
+ */
+export async function runSharedSweep(log: SweepLog, options: ShareSweepOptions): Promise<void> {
+  await toItsEnd(log, () => shareSweep(log, options));
+}
+
+/**
+ * Shares out what the cells of a sweep still want: workers take it from a queue. What counts is the log here: whatever
+ * a machine, the network or the queue itself loses is handed out again, and what comes twice counts once.
+ *
+ * @throws LabError when trials cannot be written down
+ */
+async function shareSweep(log: SweepLog, options: ShareSweepOptions): Promise<void> {
+  const shared = new SharedOutSweep(log, options);
+  const stopWatching = watchMemory(options.queue.redis, (text) => options.say?.(text));
+  try {
+    await shared.run();
+  } finally {
+    stopWatching();
+    await shared.close();
+    options.queue.redis.disconnect();
+  }
+}
+
+class SharedOutSweep {
+  readonly #log: SweepLog;
+  readonly #redis: Redis;
+  /** Waits for answers, and could do nothing else meanwhile. */
+  readonly #reader: Redis;
+  readonly #options: ShareSweepOptions;
+  readonly #edition: Edition;
+  /** This start of the sweep. */
+  readonly #run: string;
+  readonly #queue: Queue;
+  readonly #sweeps: NoticeBoard;
+  readonly #workers: NoticeBoard;
+  readonly #open = new OpenJobs();
+  readonly #portions: Portions;
+  #capacity: Capacity = { machines: 0, simulations: 0 };
+  /** Trials that each machine has done, by its name. */
+  readonly #done = new Map<string, number>();
+  /** Jobs of which the queue knew nothing at the last look. */
+  #missing: ReadonlySet<string> = new Set();
+  readonly #failures = new Failures();
+  /** Names of the machines that can work on it. */
+  #able: ReadonlySet<string> = new Set();
+  readonly #said = new Set<string>();
+  readonly #over = new AbortController();
+
+  constructor(log: SweepLog, options: ShareSweepOptions) {
+    const { redis } = options.queue;
+    this.#log = log;
+    log.machines = [];
+    this.#redis = redis;
+    this.#reader = redis.duplicate();
+    this.#reader.on('error', () => undefined);
+    this.#options = options;
+    sayWhenAway(this.#reader, AbortSignal.any([options.signal, this.#over.signal]), (text) =>
+      options.say?.(text),
+    );
+    this.#edition = editionHere(options.version);
+    this.#run = `${log.sweepId.slice(-60)}-${randomUUID().slice(0, 8)}`;
+    this.#queue = new Queue(queueName(log.sweep.base.engine, this.#edition), {
+      connection: redis,
+      prefix: PREFIX,
+      skipVersionCheck: true,
+      streams: { events: { maxLen: EVENTS_KEPT } },
+      defaultJobOptions: { attempts: 1, removeOnComplete: true },
+    });
+    this.#queue.on('error', () => undefined);
+    this.#sweeps = new NoticeBoard(redis, 'sweeps', SWEEP_KEPT_S);
+    this.#workers = new NoticeBoard(redis, 'workers', WORKER_KEPT_S);
+    this.#portions = portionsOf(log);
+  }
+
+  async run(): Promise<void> {
+    const { signal } = this.#options;
+    const stop = (): void => {
+      this.#reader.disconnect();
+    };
+    signal.addEventListener('abort', stop);
+    const stopLooking = repeat(LOOK_MS, () => this.#look());
+    try {
+      while (!this.#log.isComplete && !signal.aborted) {
+        const bytes = await this.#nextAnswer();
+        const answer = bytes === null ? null : this.#read(bytes);
+        if (answer === null) continue;
+        await this.#take(answer);
+        await this.#handOut();
+      }
+    } finally {
+      stopLooking();
+      signal.removeEventListener('abort', stop);
+    }
+  }
+
+  /** Nobody is to work on it any more. */
+  async close(): Promise<void> {
+    this.#over.abort();
+    this.#reader.disconnect();
+    if (this.#redis.status === 'ready') {
+      await this.#sweeps.remove(this.#run);
+      // Workers drop the jobs that a full queue refuses to remove.
+      await Promise.allSettled(this.#open.ids.map((id) => this.#queue.remove(id)));
+      await this.#redis.del(answersKey(this.#run));
+    }
+    await this.#queue.close();
+  }
+
+  /** Null when none came for a while. */
+  async #nextAnswer(): Promise<Buffer | null> {
+    try {
+      const [, answer = null] = (await this.#reader.blpopBuffer(answersKey(this.#run), WAIT_S)) ?? [];
+      return answer;
+    } catch (error) {
+      if (this.#options.signal.aborted) return null;
+      throw error;
+    }
+  }
+
+  /** Null for what no worker of this sweep would say. */
+  #read(bytes: Buffer): Answer | null {
+    try {
+      const answer = readAnswer(bytes);
+      requireOfSweep(this.#log, answer);
+      return answer;
+    } catch (error) {
+      if (!(error instanceof LabError)) throw error;
+      this.#sayOnce(error.message);
+      return null;
+    }
+  }
+
+  async #take(answer: Answer): Promise<void> {
+    const log = this.#log;
+    const { cell, machine } = answer;
+    if (answer.kind === 'problem') log.fail(cell, answer.problem);
+    else {
+      const { from, tookMs, finished, problem } = answer;
+      const to = problem === null ? from + finished.length : Infinity;
+      if (!this.#open.answered(cell, from, to)) return;
+      this.#done.set(machine, (this.#done.get(machine) ?? 0) + finished.length);
+      if (tookMs !== null && finished.length > 0) this.#portions.learn(cell, finished.length, tookMs);
+      const trials = log.sweep.base.engine === 'processes' ? ranOn(machine, finished) : finished;
+      await log.record(cell, from, trials, problem);
+    }
+    if (log.isOver(cell)) this.#open.forget((each) => log.isOver(each));
+  }
+
+  async #handOut(): Promise<void> {
+    const jobs: Part[][] = [];
+    const wanted = this.#portions.wanted(this.#capacity);
+    let trials = this.#open.trials;
+    while (this.#open.size + jobs.length < wanted && trials < MOST_OPEN_TRIALS) {
+      const parts = this.#portions.next(this.#capacity);
+      if (parts.length === 0) break;
+      jobs.push(parts);
+      for (const { from, to } of parts) trials += to - from;
+    }
+    await this.#add(jobs);
+  }
+
+  async #add(jobs: readonly Part[][]): Promise<void> {
+    if (jobs.length === 0) return;
+    const run = this.#run;
+    const entries = jobs.map((parts) => ({
+      name: this.#log.sweep.name,
+      data: { run, parts },
+      opts: { jobId: this.#open.open(run, parts) },
+    }));
+    // What the queue does not take is missing there, and handed out again.
+    await this.#queue.addBulk(entries).catch((error: unknown) => {
+      if (this.#options.signal.aborted || isOutOfMemory(error)) return;
+      this.#sayOnce(`The queue is not accepting work: ${messageOf(error)}`);
+    });
+  }
+
+  async #look(): Promise<void> {
+    const host = machineNameFrom(hostname());
+    const shared: SharedSweep = { ...this.#edition, host, sweep: this.#log.sweep };
+    await this.#sweeps.put(this.#run, shared);
+    await this.#lookAtMachines();
+    await this.#lookAtJobs();
+    await this.#handOut();
+  }
+
+  async #lookAtMachines(): Promise<void> {
+    const workers = [...(await this.#workers.all(workerSchema)).values()];
+    const problems = workers.map((worker) => mismatch(this.#edition, worker, `The worker on ${worker.name}`));
+    const able = workers.filter((_, i) => problems[i] === null);
+    this.#capacity = {
+      machines: able.length,
+      simulations: able.reduce((sum, { simulations }) => sum + simulations, 0),
+    };
+    this.#able = new Set(able.map(({ name }) => name));
+    for (const problem of problems) if (problem !== null) this.#sayOnce(problem);
+    if (able.length === 0) {
+      const command = `raft-lab worker ${queueInWords(this.#options.queue.address)}`;
+      this.#sayOnce(`No worker is running this sweep yet. Start one with: ${command}`);
+    }
+    this.#log.machines = machinesOf(this.#run, workers, problems, this.#done);
+  }
+
+  /** Finds out what became of jobs that are not answered. */
+  async #lookAtJobs(): Promise<void> {
+    const ids = this.#open.olderThan(OLD_JOB_MS);
+    const states = await Promise.all(ids.map((id) => this.#queue.getJobState(id)));
+    const missing = ids.filter((_, i) => states[i] === 'unknown');
+    // Twice in a row: what a worker has just finished may be on its way here.
+    for (const id of missing)
+      if (this.#missing.has(id)) await this.#add([this.#open.close(id)].filter(isSome));
+    this.#missing = new Set(missing);
+    for (const id of ids.filter((_, i) => states[i] === 'failed')) await this.#tryAgain(id);
+  }
+
+  /** A machine may fail because of what it lacks, and others not: they are to have a try before a job is given up. */
+  async #tryAgain(id: string): Promise<void> {
+    const job = await this.#queue.getJob(id);
+    if (job === undefined) return;
+    const { processedBy: machine = 'a machine', failedReason: reason } = job;
+    if (isOutOfMemory(reason)) return job.retry();
+    if (isLost(reason) || this.#failures.isEnough(id, machine, this.#able)) {
+      await this.#giveUp(id, reason);
+      return;
+    }
+    this.#sayOnce(`Trials failed on ${machine} and will be retried: ${plainLine(reason)}`);
+    await job.retry();
+  }
+
+  /** Which of a job's cells is to blame shows when each is tried alone. */
+  async #giveUp(id: string, reason: string): Promise<void> {
+    await this.#queue.remove(id);
+    this.#failures.forget(id);
+    const parts = this.#open.close(id);
+    const [part, ...others] = parts;
+    if (part === undefined) return;
+    if (others.length > 0) await this.#add(parts.map((each) => [each]));
+    else this.#log.fail(part.cell, `Its trials failed repeatedly: ${reasonInWords(reason)}`);
+  }
+
+  #sayOnce(text: string): void {
+    if (this.#said.has(text)) return;
+    this.#said.add(text);
+    this.#options.say?.(text);
+  }
+}
+
+/** BullMQ says `stalled` of a job whose machines were not heard of any more. */
+function isLost(reason: string): boolean {
+  return /\bstalled\b/.test(reason);
+}
+
+function reasonInWords(reason: string): string {
+  return isLost(reason) ? 'every machine that started them was lost' : plainLine(reason);
+}
+
+/** Simulated trials are the same on every machine, and do not say where they were made. */
+function ranOn(host: string, finished: readonly FinishedTrial[]): FinishedTrial[] {
+  return finished.map(({ trial, terms }) => ({ trial: { ...trial, host }, terms }));
+}
+
+function isSome(parts: readonly Part[]): boolean {
+  return parts.length > 0;
+}
+
+/** @throws LabError `bad-file` when these are no trials of the sweep */
+function requireOfSweep(log: SweepLog, answer: Answer): void {
+  const { cell } = answer;
+  if (cell < log.size && (answer.kind === 'problem' || isOfCell(log, answer))) return;
+  throw new LabError('bad-file', `The queue contains a result for another sweep, from ${answer.machine}.`);
+}
+
+function isOfCell(log: SweepLog, { cell, from, finished }: TrialsAnswer): boolean {
+  const { seed, kind, engine, cluster } = log.experimentOf(cell);
+  const runId = log.runIdOf(cell);
+  return finished.every(
+    ({ trial }, i) =>
+      trial.trial === from + i &&
+      trial.runId === runId &&
+      trial.seed === seed &&
+      trial.kind === kind &&
+      trial.engine === engine &&
+      trial.nodes === cluster.nodes,
+  );
+}

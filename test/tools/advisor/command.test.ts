@@ -1,0 +1,134 @@
+// @module-tag slow
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { systemIdSchema } from '../../../src/shared/systems';
+import { raftLab } from '../../main/cli/raftLab';
+
+const CALM = 'advise --goal-p99 500 --round-trip 2 --stalls-per-day 24 --stall exponential:5 --persist 0';
+
+describe('advise', () => {
+  it('recommends a range and a heartbeat, and checks them', async () => {
+    const { code, out } = await raftLab(CALM);
+    expect(code).toBe(0);
+    expect(out).toMatch(/Recommended {2}[\d.]+–[\d.]+ ms, heartbeat [\d.]+ ms/);
+    expect(out).toMatch(/Downtime p99 +\d+ ms +✓ met {2}limit 500 ms/);
+    expect(out).toMatch(/Split votes +[\d.]+% +✓ met {2}limit 1.0%/);
+    expect(out).toMatch(/Spurious elections .* ✓ met/);
+    expect(out).toMatch(/Checked {2}10000 simulated crashes/);
+    expect(out).toMatch(/Leader pause survived +up to \d+ ms/);
+    const others = out.slice(out.indexOf('With other goals'), out.indexOf('Assumptions'));
+    const columns = [...others.matchAll(/^ {2}\S.*? {2,}(?=\S)/gm)].map(([label]) => label.length);
+    expect(columns).toHaveLength(4);
+    expect(new Set(columns).size).toBe(1);
+  });
+
+  it('starts with the verdict for a system, and does not take the default goal for the user’s', async () => {
+    const { code, out } = await raftLab('advise --for etcd');
+    expect(code).toBe(0);
+    expect(out).toMatch(/^\s*etcd: Keep the defaults\./);
+    expect(out).not.toMatch(/--election-timeout|Rollout/);
+    expect((await raftLab('advise --for etcd --goal-p99 500')).out).toMatch(
+      /^\s*etcd: You can lower.*Rollout.*--election-timeout=300 /s,
+    );
+  });
+
+  it('exits with 1 and gives no rollout where the system cannot meet the goals', async () => {
+    const { code, out } = await raftLab('advise --for consul --goal-p99 500');
+    expect(code).toBe(1);
+    expect(out).toMatch(/^\s*Consul: No setting meets the goals/);
+    expect(out).not.toMatch(/Recommended|Rollout/);
+  });
+
+  it('has the system’s setting in every JSON key, with the source of each input', async () => {
+    const { out } = await raftLab(
+      'advise --for etcd --elections-per-day 12 --observed-for 7d --write-rate 50 --persist empirical:1/2/3 --json',
+    );
+    const timing = { electionTimeoutMinMs: 2700, heartbeatMs: 300 };
+    const step = {
+      text: expect.stringContaining('--election-timeout=3000') as string,
+      spuriousPerHour: expect.any(Number) as number,
+    };
+    expect(JSON.parse(out)).toMatchObject({
+      verdict: 'raise',
+      statedGoals: [],
+      timing,
+      evidence: { sources: { persist: 'measured', writeRate: 'entered', stalls: 'assumed' } },
+      systems: {
+        etcd: {
+          timing,
+          present: { predicted: { survivesPauseMs: 800 } },
+          change: { steps: expect.arrayContaining([step]) as unknown },
+        },
+      },
+    });
+  });
+
+  it('takes a file with the keys by its name', async () => {
+    const folder = await mkdtemp(join(tmpdir(), 'raft-lab-keys-'));
+    const path = join(folder, 'etcd.conf');
+    await writeFile(path, 'ETCD_ELECTION_TIMEOUT=2000\n');
+    const { out } = await raftLab(`${CALM} --for etcd --present`, path);
+    await rm(folder, { recursive: true });
+    expect(out).toContain('Current  election-timeout 2000 ms');
+  });
+
+  it('for machines has all systems, and says with its exit code that no setting meets the goals', async () => {
+    const { code, out } = await raftLab(
+      'advise --goal-p99 50 --round-trip 100 --max-split 0.1% --stall exponential:5 --persist 0 --json',
+    );
+    expect(code).toBe(1);
+    const advice = JSON.parse(out) as Record<string, unknown>;
+    expect(advice['feasible']).toBe(false);
+    expect(Object.keys(advice['systems'] as object)).toHaveLength(systemIdSchema.options.length);
+    expect((advice['why'] as string[])[0]).toMatch(/^No setting meets all goals here/);
+  });
+
+  it('takes off the guards that are on by default', async () => {
+    const { out } = await raftLab('advise --no-pre-vote --goal-p99 300ms --json');
+    expect(JSON.parse(out)).toMatchObject({
+      goal: { p99DowntimeMs: 300 },
+      environment: { preVote: false, checkQuorum: true },
+    });
+  });
+
+  it.each([
+    ['--goal-p99 soon', /--goal-p99 must be a number of milliseconds from 5 to 120000.*; got "soon"/],
+    ['--for zookeeper', /--for must be etcd, k3s, consul, .* or rabbitmq; got "zookeeper"/],
+    ['--round-trip 2 --latency 1', /use only one/],
+    ['--loss 0.9', /--loss must be a probability from 0 to 0.5.*; got "0.9"/],
+    ['--present election-timeout=100', /--present needs --for/],
+    ['--elections-per-day 3', /--elections-per-day needs --for/],
+    ['--for etcd --observed-for 1h', /--observed-for needs --elections-per-day/],
+    ['--for etcd --present election-timeout=100', /^etcd needs an election-timeout of at least 5 heartbeat/],
+    ['--max-split 0', /--max-split must be a probability from 0.000001 to 1.*; got "0"/],
+  ])('refuses %s', async (flags, sentence) => {
+    const { code, err } = await raftLab(`advise ${flags}`);
+    expect(code).toBe(2);
+    expect(err).toMatch(sentence);
+  });
+});
+
+describe('advise --places', () => {
+  it('says which site should lead: commits within New York, a downtime that is a little longer', async () => {
+    const { out } = await raftLab(
+      'advise --places new-york+new-york+london@80 --round-trip 0.5 --goal-p99 3000 --persist 1',
+    );
+    const [, rows = ''] = out.split('Leader placement');
+    const row = (site: string): number[] =>
+      Array.from(new RegExp(`${site} \\([A-C, ]+\\)(.*)`).exec(rows)?.[1]?.matchAll(/[\d.]+/g) ?? [], Number);
+    const [commitMs = 0, p50Ms = 0] = row('new-york');
+    const [acrossMs = 0, quickerMs = 0] = row('london');
+    expect(rows.indexOf('new-york')).toBeLessThan(rows.indexOf('london'));
+    expect(commitMs).toBeLessThan(4);
+    expect(acrossMs).toBeGreaterThan(80);
+    expect(p50Ms).toBeGreaterThan(quickerMs);
+  });
+
+  it('refuses more sites than nodes', async () => {
+    const { code, err } = await raftLab('advise --nodes 3 --places a+b+c+d@1');
+    expect(code).toBe(2);
+    expect(err).toContain('more sites than nodes');
+  });
+});

@@ -1,0 +1,185 @@
+import {
+  chmodSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { fileURLToPath } from 'node:url';
+import { gzipSync } from 'node:zlib';
+import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
+import type { Diagnosis } from '../../../src/shared/diagnosis/diagnosis';
+import { parseSweep } from '../../../src/shared/sweep/experimentFile';
+import { requireWellFormed } from '../../markup';
+import { raftLab } from '../../main/cli/raftLab';
+
+const incident = (name: string): string =>
+  fileURLToPath(new URL(`../../fixtures/incidents/${name}`, import.meta.url));
+const SLOW_DISK = incident('etcd-17');
+const logOf = (member: string): Buffer => readFileSync(join(SLOW_DISK, `${member}.log`));
+const CAN_LINK = process.platform !== 'win32';
+
+const root = mkdtempSync(join(tmpdir(), 'raft-lab-diagnose-'));
+afterAll(() => {
+  rmSync(root, { recursive: true });
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+});
+
+const emptyFolder = (): string => mkdtempSync(join(root, 'logs-'));
+
+function folderWithLogs(): string {
+  const folder = emptyFolder();
+  for (const member of ['m1', 'm2', 'm3'])
+    cpSync(join(SLOW_DISK, `${member}.log`), join(folder, `${member}.log`));
+  return folder;
+}
+
+async function diagnosed(...words: string[]): Promise<Diagnosis> {
+  const { code, out, err } = await raftLab('diagnose --json', ...words);
+  expect({ code, err }).toEqual({ code: 0, err: '' });
+  return JSON.parse(out) as Diagnosis;
+}
+
+function pipeIn(stream: object): void {
+  vi.spyOn(process, 'stdin', 'get').mockReturnValue(stream as typeof process.stdin);
+}
+
+it('the answer comes first, then the log lines with their places, then what to do', async () => {
+  const { code, out } = await raftLab('diagnose', SLOW_DISK);
+  expect(code).toBe(0);
+  expect(out).toMatch(
+    /^\n1 election in \d+ s; it followed an fsync of 3 s on the leader\.\nWith election-timeout 5000 ms/,
+  );
+  expect(out).toMatch(
+    /term 3: m3 won · leader stall \(disk\).*m1\.log:\d+ .*slow fdatasync.*What to do.*Understood \d+/s,
+  );
+  expect(out).toMatch(/truth\.json: Not used/);
+});
+
+it('an unknown format gets exit code 2 and the known ones', async () => {
+  const path = join(emptyFolder(), 'nginx.log');
+  writeFileSync(path, '10.0.0.1 - - [05/Jan/2026:08:00:00 +0000] "GET / HTTP/1.1" 200 612\n');
+  const { code, out, err } = await raftLab('diagnose', path);
+  expect({ code, out }).toEqual({ code: 2, out: '' });
+  expect(err).toMatch(/etcd.*Consul/s);
+});
+
+describe('input', () => {
+  it('may be nested folders with compressed files', async () => {
+    const folder = emptyFolder();
+    for (const member of ['m1', 'm2', 'm3']) {
+      mkdirSync(join(folder, member, 'log'), { recursive: true });
+      writeFileSync(join(folder, member, 'log', 'etcd.log.gz'), gzipSync(logOf(member)));
+    }
+    expect((await diagnosed(folder)).elections).toMatchObject([
+      { term: 2, leader: 'm1', cause: 'startup' },
+      { term: 3, leader: 'm3', cause: 'leader-stall' },
+    ]);
+  });
+
+  it.each([[[]], [['-']]])('may be piped in, with the operands %j', async (operands) => {
+    pipeIn(Readable.from([logOf('m1')]));
+    expect((await diagnosed(...operands)).files).toMatchObject([{ name: 'standard input' }]);
+  });
+
+  it('is asked for on a terminal', async () => {
+    pipeIn({ isTTY: true });
+    expect(await raftLab('diagnose')).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('Specify log') as string,
+    });
+  });
+
+  it.runIf(CAN_LINK)('that is reached twice is read once', async () => {
+    const folder = folderWithLogs();
+    symlinkSync('m1.log', join(folder, 'z.log'));
+    expect((await diagnosed(folder, join(folder, 'm2.log'))).files).toHaveLength(3);
+  });
+
+  async function refusal(...words: string[]): Promise<string> {
+    const { code, out, err } = await raftLab('diagnose', ...words);
+    expect({ code, out }).toEqual({ code: 2, out: '' });
+    return err;
+  }
+
+  it('is refused if it is missing or an empty folder', async () => {
+    expect(await refusal(join(root, 'none.log'))).toMatch(/^There is no file/);
+    expect(await refusal(SLOW_DISK, emptyFolder())).toMatch(/has no files/);
+  });
+
+  it.runIf(CAN_LINK).each(['.', 'loop'])('is refused with a link to %s', async (target) => {
+    const folder = folderWithLogs();
+    symlinkSync(target, join(folder, 'loop'));
+    expect(await refusal(folder)).toMatch(/loop is a symbolic link loop/);
+  });
+
+  it.runIf(CAN_LINK && process.getuid?.() !== 0)('is refused if it cannot be read', async () => {
+    const folder = folderWithLogs();
+    chmodSync(join(folder, 'm2.log'), 0);
+    expect(await refusal(folder)).toMatch(/m2\.log cannot be read/);
+  });
+
+  it('is never overwritten by an output', async () => {
+    const path = join(folderWithLogs(), 'm1.log');
+    expect(await refusal(path, '--csv', path)).toMatch(/both an input and an output/);
+    expect(await refusal(join(path, '..'), '--csv', path)).toMatch(/both an input and an output/);
+  });
+
+  it.each([
+    ['--replay-on etcd', /needs --replay/],
+    ['--csv a --report ./a', /different files/],
+    ['--csv -', /need a file/],
+    ['--present election-timeout=10', /at least 5/],
+  ])('is refused with %s', async (flags, problem) => {
+    expect(await refusal(SLOW_DISK, ...flags.split(' '))).toMatch(problem);
+  });
+});
+
+it('writes a CSV, a report and a replay, and reads none of them the next time', async () => {
+  const folder = folderWithLogs();
+  const [csv, report, replay] = ['e.csv', 'r.html', 'r.yaml'].map((name) => join(folder, name)) as [
+    string,
+    string,
+    string,
+  ];
+  const words = [folder, '--csv', csv, '--report', report, '--replay', replay, '--replay-on', 'etcd'];
+  const first = await raftLab('diagnose', ...words);
+  expect(first.code).toBe(0);
+  expect(readFileSync(csv, 'utf8')).toMatch(/^term,.*\r\n2,.*startup.*\r\n3,.*leader-stall/);
+  requireWellFormed(readFileSync(report, 'utf8'));
+  expect(parseSweep(readFileSync(replay, 'utf8'), replay).base.system).toBe('etcd');
+  expect(await raftLab('diagnose', ...words)).toEqual(first);
+  const later = await diagnosed(folder);
+  expect(later.files).toHaveLength(3);
+  expect(later.remedy.otherFiles.filter(({ usedAs }) => usedAs !== null)).toEqual([]);
+});
+
+it('with nothing to replay it prints the diagnosis and exits with 1', async () => {
+  const { code, out, err } = await raftLab(
+    'diagnose',
+    incident('etcd-03'),
+    '--replay',
+    join(root, 'none.yaml'),
+  );
+  expect({ code, err }).toEqual({
+    code: 1,
+    err: 'There is nothing to replay: no other settings are recommended.\n',
+  });
+  expect(out).toContain('Elections');
+});
+
+it('docs/diagnose.md names every column of the CSV', async () => {
+  const csv = join(root, 'columns.csv');
+  await raftLab('diagnose', SLOW_DISK, '--csv', csv);
+  const page = readFileSync(new URL('../../../docs/diagnose.md', import.meta.url), 'utf8');
+  for (const column of readFileSync(csv, 'utf8').split('\r\n')[0]!.split(','))
+    expect(page).toContain(`\`${column}\``);
+});

@@ -1,0 +1,94 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { readFindings } from '../../../src/tools/diagnose/diagnosis/readFindings';
+import type { Cause, Findings } from '../../../src/shared/diagnosis/findings';
+
+/** By file name. */
+export type Logs = Readonly<Record<string, string | Uint8Array>>;
+
+export interface Incident {
+  readonly name: string;
+  /** What was done to the cluster. */
+  readonly cause: Cause | 'none';
+  /** By member. */
+  readonly logs: Readonly<Record<string, string>>;
+  readonly truth: {
+    readonly system: string;
+    readonly leaders?: readonly { readonly term: number; readonly member: string }[];
+    readonly electionsAfterStartup?: number;
+    readonly target?: { readonly member: string } | null;
+    readonly leaderBefore?: string;
+    readonly leaderAfter?: string;
+  };
+}
+
+function incidentsIn(folder: string): Incident[] {
+  const root = join(import.meta.dirname, '../../fixtures', folder);
+  return readdirSync(root).map((name) => {
+    const read = (file: string): string => readFileSync(join(root, name, file), 'utf8');
+    const truth = JSON.parse(read('truth.json')) as Incident['truth'] & Pick<Incident, 'cause'>;
+    const files = readdirSync(join(root, name)).filter((file) => file.endsWith('.log'));
+    const logs = Object.fromEntries(files.map((file) => [file.replace('.log', ''), read(file)]));
+    return { name, cause: truth.cause, logs, truth };
+  });
+}
+
+/** etcd 3.4, Consul and Vault, with every won term. */
+export const INCIDENTS = incidentsIn('incidents');
+/** etcd 3.4 and 3.5, NATS and OVSDB, with the leaders before and after. */
+export const MORE_INCIDENTS = incidentsIn('moreIncidents');
+export const ALL_INCIDENTS = [...INCIDENTS, ...MORE_INCIDENTS];
+
+export function incident(name: string): Incident {
+  return ALL_INCIDENTS.find((one) => one.name === name)!;
+}
+
+export function asFiles(
+  logs: Incident['logs'],
+  change: (text: string, member: string) => string = (text) => text,
+): Logs {
+  return Object.fromEntries(
+    Object.entries(logs).map(([member, text]) => [`${member}.log`, change(text, member)]),
+  );
+}
+
+export function readLogs(logs: Logs): ReturnType<typeof readFindings> {
+  return readFindings(
+    Object.entries(logs).map(([name, content]) => ({ name, chunks: Readable.from([Buffer.from(content)]) })),
+  );
+}
+
+export async function findingsOf(logs: Logs): Promise<Findings> {
+  return (await readLogs(logs)).findings;
+}
+
+/** "2:m1 startup" for each election. */
+export function inShort({ elections }: Findings): string[] {
+  return elections.map(({ term, leader, cause }) => `${term ?? '?'}:${leader} ${cause}`);
+}
+
+export function linesOf(text: string): string[] {
+  return text.trimEnd().split('\n');
+}
+
+const TIME = /(\d{4})([-/])(\d\d)[-/](\d\d)([T ])(\d\d:\d\d:\d\d)/g;
+
+/** The log of a member whose clock is ahead by whole seconds. */
+export function skewed(text: string, seconds: number): string {
+  return text.replaceAll(TIME, (...found: string[]) => {
+    const [, year, dash = '', month, day, gap, clock] = found;
+    const time = new Date(Date.parse(`${year}-${month}-${day}T${clock}Z`) + 1000 * seconds).toISOString();
+    return `${time.slice(0, 10).replaceAll('-', dash)}${gap}${time.slice(11, 19)}`;
+  });
+}
+
+/** The time of each line, or of the last before it that has one. */
+export function timesOf(lines: readonly string[]): string[] {
+  const own = lines.map((line) => new RegExp(TIME).exec(line)?.slice(1));
+  let last = own.find((found) => found !== undefined)!;
+  return own.map((found) => {
+    last = found ?? last;
+    return `${last[0]}-${last[2]}-${last[3]}T${last[5]}`;
+  });
+}

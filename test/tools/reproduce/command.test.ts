@@ -1,0 +1,113 @@
+import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { raftLab, type Said } from '../../main/cli/raftLab';
+
+/** Keeps its results in the test's folder. */
+const reproduce = (line: string, ...more: string[]): Promise<Said> =>
+  raftLab(`reproduce ${line}`, ...more, '--out', folder);
+
+let folder: string;
+beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'raft-lab-reproduce-'));
+});
+afterEach(async () => {
+  await rm(folder, { recursive: true });
+});
+
+async function keptCsv(name: string): Promise<string[]> {
+  const [run = ''] = await readdir(folder);
+  return (await readFile(join(folder, run, name), 'utf8')).trimEnd().split('\r\n');
+}
+
+describe('reproduce thesis-wan', () => {
+  it('is a table with the published means beside ours, a CSV, and exit code 0', async () => {
+    const { code, out } = await reproduce('thesis-wan --trials 2000');
+    expect(code).toBe(0);
+    expect(out).toMatch(/none +430 +4\d\d\.\d +4\d\d\.\d +4\d\d\.\d +[+−]\d\.\d% {2}within/);
+    expect(out).toMatch(/\n {2}2 +632 +6\d\d\.\d/);
+    expect(out).toContain('Reproduced. Requires means within 4% of the published values.');
+    expect(await keptCsv('thesis-wan.csv')).toHaveLength(4);
+  });
+
+  it('as JSON, and nothing else', async () => {
+    const { out } = await reproduce('thesis-wan --trials 2000 --json');
+    expect(JSON.parse(out)).toMatchObject({
+      reproduced: expect.any(Boolean) as boolean,
+      trials: 2000,
+      seed: 1,
+      settings: [
+        { failed: 0, publishedMeanMs: 430, tolerance: 0.04 },
+        { failed: 1, publishedMeanMs: 469 },
+        { failed: 2, publishedMeanMs: 632 },
+      ],
+      folder: expect.stringContaining(folder) as string,
+    });
+  });
+});
+
+describe('stopped before its end', () => {
+  it('a reproduction is not judged, and the exit code is that of Ctrl+C', async () => {
+    const stopped = reproduce('thesis-wan --trials 1000000');
+    await expect.poll(() => readdir(folder)).toHaveLength(1);
+    process.emit('SIGINT');
+    const { code, out } = await stopped;
+    expect(code).toBe(130);
+    expect(out).toContain('Not evaluated. Requires all requested results');
+    expect(await keptCsv('thesis-wan.csv')).toHaveLength(1);
+  });
+});
+
+describe('reproduce fig16', () => {
+  it('with too few trials says so, and has exit code 1 where they do not come to the same', async () => {
+    const { code, out } = await reproduce('fig16 --trials 2');
+    expect(code).toBe(1);
+    expect(out).toMatch(
+      /150–151 +paper +86\.2 +434\.4 +1198 +3132 +3906 +5982 +8232 +1536\n +ours( +[\d.]+){8}/,
+    );
+    expect(out).toContain('not evaluated');
+    expect(out).toContain('Not reproduced.');
+    expect(out).toContain('With 2 trials, chance alone shifts a fraction by up to 0.96');
+    const csv = await keptCsv('figure-16.csv');
+    expect(csv[0]).toMatch(/^engine,election_timeout_min_ms,.*,published_ms,.*,our_ms,relative_difference$/);
+    expect(csv).toHaveLength(1 + 10 * 11);
+  });
+});
+
+describe('reproduce fig16 --lines', () => {
+  it('is about these lines alone, in the order of the figure', async () => {
+    const { out } = await reproduce('fig16 --trials 2 --json --lines', '12-24, 150–155');
+    const { lines } = JSON.parse(out) as { lines: { electionTimeoutMinMs: number; engine: string }[] };
+    expect(lines.map(({ electionTimeoutMinMs }) => electionTimeoutMinMs)).toEqual([150, 12]);
+    expect(lines[0]!.engine).toBe('simulation');
+    expect(await keptCsv('figure-16.csv')).toHaveLength(1 + 2 * 11);
+  });
+});
+
+describe('reproduce fig16 of the line without randomness alone', () => {
+  it('is no reproduction: that line is not judged', async () => {
+    const { code, out } = await reproduce('fig16 --trials 2 --lines 150-150');
+    expect(code).toBe(1);
+    expect(out).toContain('Not evaluated. Requires all requested results');
+    expect(out).not.toContain('Reproduced.');
+  });
+});
+
+describe('what cannot be reproduced gets one sentence', () => {
+  it.each<[string, RegExp]>([
+    ['fig17', /^reproduce expects fig16 or thesis-wan; got "fig17"\.$/],
+    ['fig16 --lines 150-155,150-156', /^--lines must be a subset of 150-150,.*; got "150-156"\.$/],
+    ['fig16 --concurrency 0', /a whole number of clusters from 1 to 16/],
+    ['thesis-wan --lines 150-155', /^--lines applies only to reproduce fig16/],
+    ['thesis-wan --engine processes', /^reproduce thesis-wan needs --engine simulation/],
+    ['fig16 --engine steam', /processes or simulation/],
+    ['fig16 --trials 1', /a whole number from 2 to 1000000; got "1"/],
+    ['fig16 --seed -1', /from 0 to/],
+  ])('%s', async (line, sentence) => {
+    const { code, out, err } = await reproduce(line);
+    expect([code, out]).toEqual([2, '']);
+    expect(err.trimEnd()).toMatch(sentence);
+    expect(await readdir(folder)).toEqual([]);
+  });
+});

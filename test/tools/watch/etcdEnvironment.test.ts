@@ -1,0 +1,81 @@
+import { expect, it } from 'vitest';
+import { environmentIn, syncsOf, type MemberScrapes } from '../../../src/tools/watch/etcdEnvironment';
+import { parseMetrics } from '../../../src/shared/delays/prometheus';
+import { metricsPage } from './fakeEtcd';
+
+const scrape = (page: string, uptimeMs: number | null = 10_000) => ({
+  metrics: parseMetrics(page),
+  uptimeMs,
+});
+const steady = (page: string, uptimeMs?: number | null): MemberScrapes => ({
+  first: scrape(page, uptimeMs),
+  last: scrape(page, uptimeMs),
+});
+
+it('reads the members’ delays out of their histograms, and how many members there are', () => {
+  expect(environmentIn([steady(metricsPage()), steady(metricsPage())], null)).toMatchObject({
+    members: 3,
+    fsyncMs: 2,
+    fsyncP99Ms: 3.96,
+    roundTripMs: 0.1,
+    roundTripP99Ms: 0.198,
+  });
+  expect(environmentIn([steady('')], null)).toMatchObject({
+    members: 1,
+    fsyncMs: null,
+    roundTripMs: null,
+    persist: null,
+    syncsPerSecond: null,
+    leaderChanges: null,
+  });
+});
+
+it('keeps every bucket, also of a member that is down at the end, and gives the rate per member', () => {
+  const gone = { first: scrape(metricsPage({ syncs: 298, slowSyncs: 2 }), 30_000), last: null };
+  expect(environmentIn([steady(metricsPage()), gone], null)).toMatchObject({
+    persist: {
+      buckets: [
+        { fromMs: 1, toMs: 2, count: 199 },
+        { fromMs: 2, toMs: 4, count: 199 },
+        { fromMs: 2048, toMs: 4096, count: 2 },
+      ],
+    },
+    syncsPerSecond: 10,
+  });
+});
+
+it('takes leader changes from the member that has run longest, without the first leader', () => {
+  const oldest = {
+    first: scrape(metricsPage({ changesSeen: 5 }), 50_000),
+    last: scrape(metricsPage({ changesSeen: 8 }), 60_000),
+  };
+  expect(environmentIn([steady(metricsPage({ changesSeen: 2 })), oldest], null).leaderChanges).toEqual({
+    sinceStartup: 7,
+    uptimeMs: 60_000,
+    whileWatching: 3,
+  });
+});
+
+it('subtracts no counters across a restart', () => {
+  const restarted = {
+    first: scrape(metricsPage({ changesSeen: 5 })),
+    last: scrape(metricsPage({ startedAtMs: 2e12 })),
+  };
+  expect(environmentIn([restarted], null).leaderChanges).toMatchObject({ whileWatching: null });
+  expect(syncsOf(restarted).before).toEqual([]);
+});
+
+it('counts members by the member list, or else without peers that have left', () => {
+  const peers = ['1b"} 1', '2c"} 0'].map((end) => `etcd_network_active_peers{Local="1a",Remote="${end}\n`);
+  const member = steady(metricsPage() + peers.join(''));
+  expect(environmentIn([member], null).members).toBe(2);
+  expect(environmentIn([member], 5).members).toBe(5);
+});
+
+it('leaves out a malformed histogram, and says so', () => {
+  expect(environmentIn([steady(metricsPage({ slowSyncs: -1 }))], null)).toMatchObject({
+    persist: null,
+    roundTripMs: 0.1,
+    notes: [expect.stringContaining('etcd_disk_wal_fsync_duration_seconds is malformed')],
+  });
+});
