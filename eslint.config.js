@@ -12,7 +12,10 @@ const parts = {
   shared: [],
   node: ['shared'],
   lab: ['shared', 'node'],
-  main: ['shared', 'lab'],
+  service: ['shared', 'lab'],
+  terminal: ['shared', 'lab', 'service'],
+  tools: ['shared', 'node', 'lab', 'service', 'terminal'],
+  main: ['shared', 'lab', 'service', 'terminal'],
   preload: ['shared'],
   renderer: ['shared'],
 };
@@ -21,7 +24,7 @@ const parts = {
  *
  * @type {Record<string, string[]>}
  */
-const folders = {
+export const folders = {
   shared: [
     'basics',
     'delays',
@@ -29,6 +32,7 @@ const folders = {
     'safety',
     'systems',
     'files',
+    'experiment',
     'settings',
     'results',
     'sweep',
@@ -46,29 +50,22 @@ const folders = {
     'spawn',
     'linearizability',
     'safety',
-    'traces',
     'cluster',
     'systems',
-    'watch',
     'faults',
     'trial',
     'runs',
     'compare',
-    'experiment',
     'processes',
     'simulation',
-    'scenario',
     'predict',
-    'advice',
-    'logs',
-    'diagnosis',
-    'remedy',
-    'reproduce',
     'sweep',
-    'distribution',
     'replay',
     'report',
   ],
+  service: ['preferences', 'windows', 'cluster', 'jobs'],
+  terminal: ['io', 'commandLine', 'flags'],
+  tools: ['advisor', 'check', 'diagnose', 'watch', 'scenarios', 'reproduce', 'workers'],
   renderer: [
     'basics',
     ...[
@@ -185,5 +182,6 @@ export default tseslint.config(
   },
   { files: ['test/**/*.ts'], rules: Object.fromEntries(annotationRules.map((name) => [name, 'off'])) },
   ...arrows,
+  { files: ['src/main/toolList.ts'], rules: { 'no-restricted-imports': 'off' } },
   prettier,
 );

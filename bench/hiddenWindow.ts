@@ -1,8 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { labBackend } from '../src/main/backend';
-import { LabService } from '../src/service/labService';
+import { openLab } from '../src/main/openLab';
 import { encodeMessage } from '../src/shared/contract/bridge';
 import { atMost, told, type Figure } from './figure';
 import { delay, SPAWNER } from './lab';
@@ -15,9 +14,7 @@ const MEASURE_MS = 15_000;
 export async function hiddenWindow(): Promise<Figure[]> {
   const folder = await mkdtemp(join(tmpdir(), 'raft-lab-bench-'));
   const runsFolder = join(folder, 'runs');
-  const lab = new LabService(
-    labBackend({ host: 'browser', spawner: SPAWNER, scenariosFolder: 'scenarios', runsFolder }),
-  );
+  const lab = await openLab({ host: 'browser', spawner: SPAWNER, scenariosFolder: 'scenarios', runsFolder });
   let pids: number[] = [];
   const { api } = lab.connect({
     frame: (frame) => {

@@ -3,8 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type Browser, type Page } from 'playwright-core';
 import { childSpawner } from '../src/lab/spawn/childSpawner';
-import { labBackend } from '../src/main/backend';
-import { LabService } from '../src/service/labService';
+import { openLab } from '../src/main/openLab';
 import { startBrowserHost } from '../src/main/server/browserHost';
 import { atMost, quantile, told, type Figure } from './figure';
 import { delay, ROOT } from './lab';
@@ -33,14 +32,12 @@ export async function window(): Promise<Figure[]> {
   const executablePath = process.env['CHROMIUM_PATH'];
   if (executablePath === undefined) throw new Error('npm run bench names a Chromium in CHROMIUM_PATH');
   const runsFolder = await mkdtemp(join(tmpdir(), 'raft-lab-bench-'));
-  const lab = new LabService(
-    labBackend({
-      host: 'browser',
-      spawner: childSpawner(`${ROOT}out/main/node.cjs`),
-      scenariosFolder: 'scenarios',
-      runsFolder,
-    }),
-  );
+  const lab = await openLab({
+    host: 'browser',
+    spawner: childSpawner(`${ROOT}out/main/node.cjs`),
+    scenariosFolder: 'scenarios',
+    runsFolder,
+  });
   const host = await startBrowserHost({ lab, rendererFolder: `${ROOT}out/renderer`, port: 0 });
   const browser = await chromium.launch({
     executablePath,

@@ -1,4 +1,3 @@
-import { Advisor } from '../tools/advisor/advisor';
 import type { Cluster } from '../lab/cluster/cluster';
 import { sendCommand } from '../lab/cluster/sendCommand';
 import { pauseUnavailable } from '../lab/cluster/pauseGuard';
@@ -8,8 +7,6 @@ import type { RunEvent } from '../lab/processes/placement';
 import { compareRuns } from '../lab/compare/compareRuns';
 import { perform } from '../lab/faults/actions';
 import { predict } from '../lab/predict/predict';
-import { REFERENCES } from '../tools/reproduce/referenceCalls';
-import { reproduceFigure16 } from '../tools/reproduce/runFigure16';
 import { agreementOnDisk } from '../lab/predict/runAgreement';
 import { runReportPage } from '../lab/report/runPage';
 import { exportComparison } from '../lab/report/comparisonReport';
@@ -22,8 +19,6 @@ import { RunRecorder } from '../lab/runs/recorder';
 import { TraceRecorder } from '../lab/runs/traces';
 import { deleteRun, restoreRun } from '../lab/runs/trash';
 import { SIMULATOR_POOL } from '../lab/simulation/simulatorPool';
-import { viewTraceInThread } from '../tools/check/viewTraceInThread';
-import { scenariosFolderFor } from '../tools/scenarios/library';
 import type { Spawner } from '../lab/spawn/spawner';
 import { exportSweepCell } from '../lab/sweep/exportCell';
 import {
@@ -44,18 +39,17 @@ import { LabError } from '../shared/basics/errors';
 import type { MeasuredSystem } from '../shared/cluster/wantedCluster';
 import type { Sweep } from '../shared/sweep/sweep';
 import { requireSystemHas } from '../shared/systems/measured';
-import { FIGURE_16_LINES } from '../shared/reference/figure16';
 import type { Hello } from '../shared/contract/contract';
 import { FileOffers } from '../service/windows/fileOffers';
 import type { LabBackend } from '../service/labService';
 import { startScratchCluster } from '../service/cluster/scratchCluster';
-import { scenarioBackend } from '../tools/scenarios/scenarioCluster';
 import { systemSleepBlocker, type BlockSleep } from '../service/jobs/sleepBlocker';
 import { SweepMachines } from '../service/jobs/sweepMachines';
 import { requireProgram } from '../service/preferences/chosenPrograms';
 import { programsFile, type ProgramStorage } from '../service/preferences/programsFile';
 import { settingsFile } from '../service/preferences/settingsFile';
 import { VERSION } from '../service/version';
+import { openQueue } from './toolList';
 
 const makeReport: MakeReport = async (folder, runId) =>
   runReportPage(await readRunReport(folder, runId, predict));
@@ -73,8 +67,6 @@ export interface LabOptions {
   readonly host: Hello['host'];
   readonly spawner: Spawner;
   readonly runsFolder: string;
-  /** The scenarios that are shipped. */
-  readonly scenariosFolder: string;
   /** Absent: the operating system's command. */
   readonly blockSleep?: BlockSleep;
   /** Absent: the user's own file. */
@@ -86,18 +78,15 @@ export function labBackend({
   host,
   spawner,
   runsFolder,
-  scenariosFolder,
   blockSleep = systemSleepBlocker(),
   programs = programsFile(),
-}: LabOptions): LabBackend<Cluster> {
+}: LabOptions): LabBackend<Cluster> & { readonly runsUnderWay: Set<string> } {
   const files = new FileOffers();
-  /** Runs that are being measured. */
-  const underWay = new Set<string>();
+  const runsUnderWay = new Set<string>();
   /** Runs that are being read, and how much of each is. */
   const reading = new Map<string, number>();
   const sweepsFolder = sweepsFolderFor(runsFolder);
-  const machines = new SweepMachines();
-  const advisor = new Advisor();
+  const machines = new SweepMachines(openQueue);
   /** Settles when the predictions that were requested so far have ended. Real nodes are not timed before that. */
   let predicting: Promise<unknown> = Promise.resolve();
   const tracked = <T>(prediction: Promise<T>): Promise<T> => {
@@ -112,6 +101,7 @@ export function labBackend({
   let liveBinary: string | undefined;
   const openSweep = (log: SweepLog) => machines.open(log, () => membersOf(log.sweep));
   return {
+    runsUnderWay,
     files,
     blockSleep,
     programs,
@@ -143,7 +133,7 @@ export function labBackend({
       return {
         runId: recorder.runId,
         measure: async ({ cluster, signal, onProgress, timeLimitMs }) => {
-          underWay.add(recorder.runId);
+          runsUnderWay.add(recorder.runId);
           try {
             await predicting;
             const run = { signal, onProgress, traces };
@@ -156,13 +146,12 @@ export function labBackend({
             return await fillRun(recorder, { ...run, experiment, spawner, timeLimitMs, onEvent });
           } finally {
             if (experiment.fast === true) cluster.yieldMachine(false);
-            underWay.delete(recorder.runId);
+            runsUnderWay.delete(recorder.runId);
           }
         },
       };
     },
     predict: (request, running) => tracked(predict(request, running)),
-    scenarios: scenarioBackend(spawner, { shipped: scenariosFolder, own: scenariosFolderFor(runsFolder) }),
     sweeps: {
       create: async (sweep) => {
         if (sweep.base.engine === 'processes') await predicting;
@@ -173,37 +162,8 @@ export function labBackend({
       load: (sweepId) => loadSweep(sweepsFolder, sweepId),
       delete: (sweepId) => deleteSweep(sweepsFolder, sweepId),
     },
-    measureFigure16: async ({ lines, trials, seed }, hooks) => {
-      // Its lines are runs; one of them is running.
-      let current: string | null = null;
-      const goOnTo = (runId: string | null): void => {
-        if (current !== null) underWay.delete(current);
-        if (runId !== null) underWay.add(runId);
-        current = runId;
-      };
-      try {
-        await reproduceFigure16({
-          ...hooks,
-          lines: lines.flatMap((line) => FIGURE_16_LINES[line] ?? []),
-          engine: 'processes',
-          spawner,
-          trials,
-          seed,
-          folder: runsFolder,
-          version: VERSION,
-          onRun: goOnTo,
-        });
-      } finally {
-        goOnTo(null);
-      }
-    },
-    async close() {
-      await advisor.stop();
-      await SIMULATOR_POOL.close();
-    },
+    close: () => SIMULATOR_POOL.close(),
     features: {
-      advise: (request) => advisor.advise(request),
-      stopAdvising: () => advisor.stop(),
       listRuns: () => listRuns(runsFolder),
       loadRun: async (runId) => {
         try {
@@ -215,15 +175,13 @@ export function labBackend({
       readSoFar: (runId) => Promise.resolve(reading.get(runId) ?? null),
       relabelRun: (change) => relabelRun(runsFolder, change),
       deleteRun: async (runId) => {
-        if (underWay.has(runId)) throw new LabError('busy', 'This run is being measured: stop it first.');
+        if (runsUnderWay.has(runId)) throw new LabError('busy', 'This run is being measured: stop it first.');
         return { undoToken: await deleteRun(runsFolder, runId) };
       },
       restoreRun: (undoToken) => restoreRun(runsFolder, undoToken),
       importRun: async (request) =>
         runInfo(runsFolder, await importRun(runsFolder, request, { version: VERSION })),
-      checkTrace: viewTraceInThread,
       compareRuns: (request) => compareRuns(runsFolder, request),
-      ...REFERENCES,
       traceTrial: (request) => traceTrial({ runs: runsFolder, sweeps: sweepsFolder }, request),
       agreement: (runId) => tracked(agreementOnDisk(runsFolder, runId, predict)),
       exportRun: async (request) => files.offer(await exportRun(runsFolder, request, makeReport)),

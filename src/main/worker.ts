@@ -1,38 +1,24 @@
 import { parentPort } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
-import type { Diagnosis } from '../shared/diagnosis/diagnosis';
-import type { AdviseCalls } from '../tools/advisor/advisor';
 import type { PredictCalls } from '../lab/predict/predict';
 import { simulatePacked, type SimulateCalls } from '../lab/simulation/simulatorPool';
-import { FileExchange, type ExchangeCalls } from '../tools/diagnose/fileExchange';
-import type { TraceCalls } from '../tools/check/viewTraceInThread';
+import type { ThreadAnswers } from '../lab/threads/workerThread';
+import { TOOLS } from './toolList';
 
 /** Runs in a thread of its own and answers the calls of a `WorkerThread`. */
 const port = parentPort;
 if (port === null) throw new Error('worker.js is started by the lab, as a worker thread.');
 
-type Calls = AdviseCalls & PredictCalls & SimulateCalls & TraceCalls & ExchangeCalls<Diagnosis>;
-type Answers = {
-  [Name in keyof Calls]: (
-    ...args: Parameters<Calls[Name]>
-  ) => Promise<Awaited<ReturnType<Calls[Name]>>> | ReturnType<Calls[Name]>;
-};
-
 // A simulation starts a thread on each processor, so the code of the other calls is loaded on demand.
-createBirpc<object, Answers>(
-  {
-    advise: async (...args) => (await import('../tools/advisor/advise')).advise(...args),
-    predict: async (...args) => (await import('../lab/predict/computePrediction')).computePrediction(...args),
-    simulate: simulatePacked,
-    viewTrace: async (files) => (await import('../tools/check/viewTraceInThread')).viewOrRefusal(files),
-    ...new FileExchange(async (...args) =>
-      (await import('../tools/diagnose/remedy/diagnose')).diagnose(...args),
-    ).calls,
+const answers: ThreadAnswers<PredictCalls & SimulateCalls> = {
+  predict: async (...args) => (await import('../lab/predict/computePrediction')).computePrediction(...args),
+  simulate: simulatePacked,
+};
+for (const { threadCalls } of TOOLS) Object.assign(answers, threadCalls);
+
+createBirpc(answers, {
+  post: (data) => {
+    port.postMessage(data);
   },
-  {
-    post: (data) => {
-      port.postMessage(data);
-    },
-    on: (listener) => port.on('message', listener),
-  },
-);
+  on: (listener) => port.on('message', listener),
+});

@@ -13,8 +13,6 @@ import type { SafetyReport } from '../shared/safety/safetyReport';
 import { monotonicMs } from '../shared/basics/time';
 import { ClusterHost, type ClusterBackend } from './cluster/clusterHost';
 import { ManualElections } from './cluster/manualElections';
-import { ClusterWatch } from '../tools/watch/clusterWatch';
-import { LogReading } from '../tools/diagnose/logReading';
 import { ChosenPrograms } from './preferences/chosenPrograms';
 import type { ProgramStorage } from './preferences/programsFile';
 import type { PreferenceStorage } from './preferences/settingsFile';
@@ -24,12 +22,11 @@ import type { FrameSource } from './windows/frames';
 import { runningCluster, type RunningCluster } from '../lab/predict/machineModel';
 import type { LiveCluster } from './cluster/liveCluster';
 import { MeasurementJob, type OpenedRun } from './jobs/measurementJob';
-import { Figure16Job, type MeasureFigure16 } from '../tools/reproduce/figure16Job';
 import { JobQueue } from './jobs/jobQueue';
 import type { BlockSleep } from './jobs/sleepBlocker';
 import type { Connection, HostedLab } from './windows/rpc';
-import { OpenScenario, type ScenarioBackend } from '../tools/scenarios/openScenario';
 import { SweepJobs, type SweepStorage } from './jobs/sweepJobs';
+import type { ScenarioPlayer, ServiceParts, ToolService } from './toolService';
 import { Windows } from './windows/windows';
 
 /** What does the work behind the contract: clusters, threads and the disk. */
@@ -41,9 +38,7 @@ export interface LabBackend<C extends LiveCluster> extends ClusterBackend<C> {
   command(cluster: C, command: ClientCommand): Promise<CommandOutcome>;
   openRun(experiment: Experiment): Promise<OpenedRun<C>>;
   predict(request: PredictRequest, running: RunningCluster | null): Promise<Prediction>;
-  readonly scenarios: ScenarioBackend<C>;
   readonly sweeps: SweepStorage;
-  readonly measureFigure16: MeasureFigure16;
   readonly blockSleep: BlockSleep;
   /** Ends its threads; what they were at has ended before. */
   close(): Promise<void>;
@@ -68,23 +63,37 @@ type LiveCalls = Pick<
   | 'predict'
 >;
 
-/** Calls that are about the window that makes them. */
-type WindowCalls = Pick<
+/** Calls about stored runs and sweeps, and about where sweeps run. */
+export type LabFeatures = Pick<
   LabApi,
-  'watchLogs' | 'setVisible' | keyof LogReading['calls'] | keyof ClusterWatch['calls']
+  | 'listRuns'
+  | 'loadRun'
+  | 'readSoFar'
+  | 'relabelRun'
+  | 'deleteRun'
+  | 'restoreRun'
+  | 'importRun'
+  | 'compareRuns'
+  | 'traceTrial'
+  | 'agreement'
+  | 'exportRun'
+  | 'exportComparison'
+  | 'listSweeps'
+  | 'loadSweepCell'
+  | 'relabelSweep'
+  | 'restoreSweep'
+  | 'exportSweep'
+  | 'exportSweepCell'
+  | 'shareSweeps'
+  | 'sweepQueueAddress'
 >;
 
-export type LabFeatures = Omit<
-  LabApi,
-  | keyof LiveCalls
-  | keyof WindowCalls
-  | keyof StoredPreferences['calls']
-  | keyof ChosenPrograms['calls']
-  | keyof OpenScenario<unknown>['calls']
-  | keyof MeasurementJob<LiveCluster>['calls']
-  | keyof SweepJobs['calls']
-  | keyof Figure16Job['calls']
->;
+type CoreCalls = LiveCalls &
+  LabFeatures &
+  StoredPreferences['calls'] &
+  ChosenPrograms['calls'] &
+  MeasurementJob<LiveCluster>['calls'] &
+  SweepJobs['calls'];
 
 /**
  * The one implementation of the contract: one live cluster, at most one measurement on it, and any number of windows
@@ -94,22 +103,25 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   private readonly windows = new Windows(() => this.frameSource());
   private readonly live: ClusterHost<C>;
   private readonly jobs: JobQueue;
-  private readonly scenario: OpenScenario<C>;
+  private readonly tools: readonly ToolService[];
+  private readonly scenario: ScenarioPlayer | undefined;
   private readonly measurement: MeasurementJob<C>;
   private readonly sweeps: SweepJobs;
-  private readonly figure16: Figure16Job;
   private readonly preferences: StoredPreferences;
   private readonly elections = new ManualElections(() =>
-    this.jobs.isMeasuring || this.scenario.state !== null ? null : (this.live.cluster?.snapshot() ?? null),
+    this.jobs.isMeasuring || this.scenarioState !== null ? null : (this.live.cluster?.snapshot() ?? null),
   );
   private firstStart: Promise<void> | null = null;
   private started = false;
 
-  /** What is the same for all windows. */
-  readonly api: Omit<LabApi, keyof WindowCalls>;
+  /** The calls that all windows share, without those of the tools. */
+  readonly api: CoreCalls;
   readonly files: FileOffers;
 
-  constructor(private readonly backend: LabBackend<C>) {
+  constructor(
+    private readonly backend: LabBackend<C>,
+    tools: readonly ((parts: ServiceParts<C>) => ToolService)[] = [],
+  ) {
     this.files = backend.files;
     this.preferences = new StoredPreferences(backend.preferences, (message) => {
       this.windows.alert(message);
@@ -119,16 +131,16 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
       await this.firstStart?.catch(() => undefined);
       return this.live.makeRoom(processes);
     }, backend.blockSleep);
-    this.scenario = new OpenScenario(backend.scenarios, this.live, (wish) => {
-      this.jobs.requireCluster(wish);
-    });
+    const { live, jobs, windows, files } = this;
+    this.tools = tools.map((start) => start({ live, jobs, windows, files }));
+    this.scenario = this.tools.find((tool) => tool.scenario !== undefined)?.scenario;
     this.measurement = new MeasurementJob(
       this.jobs,
       this.live,
       this.windows,
       (experiment) => backend.openRun(experiment),
       (wish) => {
-        this.scenario.requireNone(wish);
+        this.scenario?.requireNone(wish);
       },
     );
     this.sweeps = new SweepJobs(this.jobs, backend.sweeps, {
@@ -146,9 +158,6 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
         this.windows.note(problem, 'warning');
       },
     });
-    this.figure16 = new Figure16Job(this.jobs, backend.measureFigure16, (text) => {
-      this.windows.note(text, 'warning');
-    });
     const programs = new ChosenPrograms(backend.programs, () => {
       if (this.jobs.queue.length === 0) return;
       throw new LabError('busy', 'Queued sweeps use the current programs: wait for them to finish first.');
@@ -157,10 +166,8 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
       ...backend.features,
       ...this.preferences.calls,
       ...programs.calls,
-      ...this.scenario.calls,
       ...this.measurement.calls,
       ...this.sweeps.calls,
-      ...this.figure16.calls,
       hello: () => this.hello(),
       startCluster: (wanted) => this.startCluster(wanted),
       stopCluster: () => this.stopCluster(),
@@ -183,27 +190,26 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     if (!this.started) this.firstStart ??= this.startFirstCluster();
     // The windows have been told of a failure.
     this.firstStart?.catch(() => undefined);
-    const reading = new LogReading(this.files);
-    const watch = new ClusterWatch();
-    return {
-      api: {
-        ...this.api,
-        ...reading.calls,
-        ...watch.calls,
-        watchLogs: async (range) => {
-          opened.watchLogs(range);
-          return Promise.resolve();
-        },
-        setVisible: async (isVisible) => {
-          opened.setVisible(isVisible);
-          this.live.watch();
-          return Promise.resolve();
-        },
+    const ownTools = this.tools.flatMap((tool) => tool.connect?.() ?? []);
+    const api: Partial<LabApi> = {
+      ...this.api,
+      watchLogs: async (range) => {
+        opened.watchLogs(range);
+        return Promise.resolve();
       },
+      setVisible: async (isVisible) => {
+        opened.setVisible(isVisible);
+        this.live.watch();
+        return Promise.resolve();
+      },
+    };
+    for (const { calls } of [...this.tools, ...ownTools]) Object.assign(api, calls);
+    return {
+      // test/main/openLab.test.ts checks that the tools answer all remaining calls.
+      api: api as LabApi,
       close: () => {
         opened.close();
-        void reading.close();
-        watch.close();
+        for (const tool of ownTools) tool.close();
         this.live.watch();
       },
     };
@@ -239,7 +245,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   }
 
   private rememberCluster(): void {
-    if (this.live.cluster === null || this.scenario.state !== null) return;
+    if (this.live.cluster === null || this.scenarioState !== null) return;
     const { settings, system, nodes } = this.live.cluster.snapshot();
     // A node that was just added has no vote yet.
     const learners = nodes.filter(({ isLearner }) => isLearner).length;
@@ -253,14 +259,14 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
 
   async retune(change: Retune): Promise<void> {
     this.jobs.requireCluster('retune');
-    this.scenario.requireNone('retune');
+    this.scenario?.requireNone('retune');
     await this.live.change((cluster) => cluster.retune(change));
     this.rememberCluster();
   }
 
   async act(action: Action): Promise<void> {
     this.jobs.requireCluster('disturb the cluster');
-    if (this.scenario.state !== null) await this.scenario.beforeAction(action);
+    if (this.scenarioState !== null) await this.scenario?.beforeAction(action);
     const nodes = this.live.cluster?.snapshot().nodes.length;
     await this.live.change((cluster) => this.backend.act(cluster, action));
     if (this.live.cluster?.snapshot().nodes.length !== nodes) this.rememberCluster();
@@ -280,7 +286,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
 
   async command(command: ClientCommand): Promise<CommandOutcome> {
     this.jobs.requireCluster('send a command');
-    if (this.scenario.state !== null) await this.scenario.beforeAction(null);
+    if (this.scenarioState !== null) await this.scenario?.beforeAction(null);
     return this.live.change((cluster) => this.backend.command(cluster, command));
   }
 
@@ -308,7 +314,12 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     await this.jobs.close();
     await this.live.end();
     await this.preferences.flush();
+    for (const tool of this.tools) await tool.close?.();
     await this.backend.close();
+  }
+
+  private get scenarioState(): ScenarioPlayer['state'] {
+    return this.scenario?.state ?? null;
   }
 
   private frameSource(): FrameSource {
@@ -320,7 +331,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
       safety: cluster?.safety.counts ?? null,
       logReader: cluster?.logs ?? null,
       traceEvery: cluster?.traceEvery ?? 1,
-      scenario: this.scenario.state,
+      scenario: this.scenarioState,
       measure: this.measurement.latest?.progress ?? null,
       sweep: this.sweeps.sweep,
       sweepQueue: this.jobs.queue,

@@ -20,7 +20,6 @@ const backend = () =>
   labBackend({
     host: 'browser',
     runsFolder,
-    scenariosFolder: 'scenarios',
     spawner: {
       fork: () => {
         throw new Error('Nothing is forked here.');

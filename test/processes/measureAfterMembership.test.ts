@@ -30,7 +30,6 @@ async function startLab(settings: Partial<ClusterSettings> = {}) {
     host: 'browser',
     spawner,
     runsFolder,
-    scenariosFolder: runsFolder,
   });
   const windows = new Windows(() => expect.unreachable('no window is open'));
   const live = new ClusterHost(backend, windows, new ManualElections(() => null));

@@ -2,7 +2,9 @@ import { ClusterEvents } from '../../src/lab/cluster/clusterEvents';
 import { TraceRequests } from '../../src/lab/cluster/traceRequests';
 import { FileOffers } from '../../src/service/windows/fileOffers';
 import type { LiveCluster, StartedCluster } from '../../src/service/cluster/liveCluster';
-import type { ScenarioBackend } from '../../src/tools/scenarios/openScenario';
+import type { ServiceParts } from '../../src/service/toolService';
+import { Figure16Job, type MeasureFigure16 } from '../../src/tools/reproduce/figure16Job';
+import { OpenScenario, type ScenarioBackend } from '../../src/tools/scenarios/openScenario';
 import { stepsAhead } from '../../src/tools/scenarios/scenarioRun';
 import { settingsOf } from '../../src/shared/scenario/scenario';
 import { parseScenario } from '../../src/tools/scenarios/scenarioFile';
@@ -251,13 +253,19 @@ export class FakeBackend implements LabBackend<FakeCluster> {
     return Promise.resolve();
   }
 
-  measureFigure16: LabBackend<FakeCluster>['measureFigure16'] = () => Promise.reject(new Error('not here'));
+  measureFigure16: MeasureFigure16 = () => Promise.reject(new Error('not here'));
+  /** The tools that take the live cluster or the machine. */
+  readonly tools = [
+    ({ live, jobs }: ServiceParts<FakeCluster>) => {
+      const scenario = new OpenScenario(this.scenarios, live, jobs);
+      return { calls: scenario.calls, scenario };
+    },
+    ({ jobs }: ServiceParts<FakeCluster>) => new Figure16Job(jobs, this.measureFigure16, () => undefined),
+  ];
   preferences = memoryStorage();
   readonly programs = { read: () => Promise.resolve({}), write: () => Promise.resolve() };
   readonly files = new FileOffers();
   readonly features: LabFeatures = {
-    advise: () => Promise.reject(new Error('no advice')),
-    stopAdvising: () => Promise.resolve(),
     shareSweeps: () => Promise.resolve(null),
     sweepQueueAddress: () => Promise.resolve(null),
     listRuns: () => Promise.resolve([]),
@@ -267,7 +275,6 @@ export class FakeBackend implements LabBackend<FakeCluster> {
     deleteRun: () => Promise.reject(new Error('not here')),
     restoreRun: () => Promise.reject(new Error('not here')),
     importRun: () => Promise.reject(new Error('not here')),
-    checkTrace: () => Promise.reject(new Error('not here')),
     compareRuns: () => Promise.reject(new Error('not here')),
     exportComparison: () => Promise.reject(new Error('no run')),
     exportRun: () => Promise.reject(new Error('no run')),
@@ -279,7 +286,5 @@ export class FakeBackend implements LabBackend<FakeCluster> {
     loadSweepCell: () => Promise.reject(new Error('no sweep')),
     exportSweepCell: () => Promise.reject(new Error('no sweep')),
     exportSweep: () => Promise.reject(new Error('no sweep')),
-    reproduceFigure16: () => Promise.reject(new Error('not here')),
-    reproduceThesisWan: () => Promise.reject(new Error('not here')),
   };
 }

@@ -19,7 +19,7 @@ let lab: LabService<FakeCluster>;
 beforeEach(() => {
   vi.useFakeTimers();
   backend = new FakeBackend();
-  lab = new LabService(backend);
+  lab = new LabService(backend, backend.tools);
 });
 
 afterEach(async () => {
@@ -394,7 +394,7 @@ describe('a sweep of real processes', () => {
   beforeEach(() => {
     storage = new FakeSweepStorage();
     backend.sweeps = storage;
-    lab = new LabService(backend);
+    lab = new LabService(backend, backend.tools);
   });
 
   it('that is started during a measurement waits for its end, as all windows see, and then has the machine', async () => {
@@ -452,25 +452,26 @@ describe('Figure 16 on real nodes', () => {
   const LINES = { lines: [2], trials: 2, seed: 1 };
 
   /** Beside the first cluster; it lasts until it is stopped. */
-  async function begin(): Promise<void> {
+  async function begin(): Promise<Connection['api']> {
     backend.measureFigure16 = (_request, { signal }) =>
       new Promise((resolve) => {
         signal.addEventListener('abort', () => {
           resolve();
         });
       });
-    lab = new LabService(backend);
-    open();
+    lab = new LabService(backend, backend.tools);
+    const { api } = open();
     await pass(50);
-    await lab.api.measureFigure16(LINES);
+    await api.measureFigure16(LINES);
+    return api;
   }
 
   it('has the machine for itself, and gives it back to a cluster like the one that ended', async () => {
-    await begin();
+    const api = await begin();
     expect(backend.clusters.map(({ stopped }) => stopped)).toEqual([true]);
     await expect(lab.startCluster(DEFAULT_SETTINGS)).rejects.toThrow(/Figure 16 .* To start a cluster/);
     await expect(lab.api.measure(REQUEST)).rejects.toThrow(/Figure 16 .* To measure/);
-    await lab.api.stopMeasuringFigure16();
+    await api.stopMeasuringFigure16();
     expect(backend.clusters.map(({ stopped }) => stopped)).toEqual([true, false]);
     expect(backend.clusters[1]!.settings).toEqual(FIRST_SETTINGS);
   });
@@ -478,10 +479,10 @@ describe('Figure 16 on real nodes', () => {
   it('is waited for by a sweep', async () => {
     const storage = new FakeSweepStorage();
     backend.sweeps = storage;
-    await begin();
+    const api = await begin();
     await lab.api.startSweep(sweepOf('simulation'));
     expect(storage.begun).toEqual([]);
-    await lab.api.stopMeasuringFigure16();
+    await api.stopMeasuringFigure16();
     await pass(40);
     expect(storage.begun).toEqual(['s1']);
   });
@@ -493,10 +494,10 @@ describe('Figure 16 on real nodes', () => {
   });
 
   it('waits for no measurement, and spoils none', async () => {
-    open();
+    const { api } = open();
     await pass(50);
     await lab.api.measure(REQUEST);
-    await expect(lab.api.measureFigure16(LINES)).rejects.toThrow(/A measurement is running/);
+    await expect(api.measureFigure16(LINES)).rejects.toThrow(/A measurement is running/);
     expect(backend.clusters.map(({ stopped }) => stopped)).toEqual([false]);
   });
 });
@@ -504,7 +505,7 @@ describe('Figure 16 on real nodes', () => {
 describe('after a restart', () => {
   async function restart(): Promise<LabFrame[]> {
     await lab.close();
-    lab = new LabService(backend);
+    lab = new LabService(backend, backend.tools);
     const { frames } = open();
     await pass(100);
     return frames;
@@ -513,7 +514,7 @@ describe('after a restart', () => {
   it('the cluster has the user’s last settings, not those of a scenario, which cannot be retuned', async () => {
     await lab.startCluster({ ...DEFAULT_SETTINGS, nodes: 7 });
     await lab.retune({ electionTimeoutMaxMs: 222 });
-    await lab.api.openScenario({ id: 'any' });
+    await open().api.openScenario({ id: 'any' });
     await expect(lab.retune({ heartbeatMs: 10 })).rejects.toThrow('A scenario is open: leave it to retune.');
     expect((await restart()).at(-1)!.cluster!.settings).toEqual({
       ...DEFAULT_SETTINGS,

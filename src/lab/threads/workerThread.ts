@@ -3,6 +3,13 @@ import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { createBirpc, type BirpcReturn } from 'birpc';
 
+/** The thread's side of `Calls`. An answer may load its code first. */
+export type ThreadAnswers<Calls> = {
+  [Name in keyof Calls]: Calls[Name] extends (...args: infer Args) => infer Result
+    ? (...args: Args) => Promise<Awaited<Result>> | Result
+    : never;
+};
+
 interface Running<Calls extends object> {
   readonly worker: Worker;
   readonly calls: BirpcReturn<Calls>;

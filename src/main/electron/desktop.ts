@@ -2,10 +2,10 @@ import { join } from 'node:path';
 import { app, powerSaveBlocker, type BrowserWindow } from 'electron';
 import type { Cluster } from '../../lab/cluster/cluster';
 import { APP_ORIGIN } from '../../shared/contract/bridge';
-import { labBackend } from '../backend';
+import { openLab } from '../openLab';
 import { writableFolder } from '../../service/folders';
 import type { BlockSleep } from '../../service/jobs/sleepBlocker';
-import { LabService } from '../../service/labService';
+import type { LabService } from '../../service/labService';
 import { listStaticFiles } from '../../service/windows/staticFiles';
 import type { AppLog } from './appLog';
 import { setupAppScheme, setupDevServer } from './appScheme';
@@ -52,15 +52,13 @@ export async function setupDesktop({ out, runsFolder, log }: DesktopOptions): Pr
   const origin = pageOrigin(app.isPackaged, process.env);
   const isBuiltPage = origin === APP_ORIGIN;
   await app.whenReady();
-  const lab = new LabService(
-    labBackend({
-      host: 'electron',
-      spawner: utilitySpawner(unpacked(join(out, 'main/node.cjs')), log),
-      scenariosFolder: join(out, '../scenarios'),
-      runsFolder: await writableFolder(runsFolder),
-      blockSleep,
-    }),
-  );
+  const lab = await openLab({
+    host: 'electron',
+    spawner: utilitySpawner(unpacked(join(out, 'main/node.cjs')), log),
+    scenariosFolder: join(out, '../scenarios'),
+    runsFolder: await writableFolder(runsFolder),
+    blockSleep,
+  });
   if (isBuiltPage) setupAppScheme(await listStaticFiles(join(out, 'renderer')), lab.files);
   else setupDevServer(origin, lab.files);
   setupLockdown(origin);

@@ -6,7 +6,20 @@ import { queueInWords, type QueueAddress } from '../../shared/sweep/queueAddress
 import { absolutePathOf } from '../preferences/typedPath';
 import { queueAddressOf } from './queuePassword';
 import type { OpenedSweep } from './sweepJobs';
-import { VERSION } from '../version';
+
+interface SweepHooks {
+  readonly signal: AbortSignal;
+  readonly say: (text: string) => void;
+}
+
+/** Runs the remaining trials of a sweep. */
+export type RunSweep = (log: SweepLog, hooks: SweepHooks) => Promise<void>;
+
+/** Connects to the queue of other machines. @throws LabError when there is no such queue */
+export type OpenQueue = (
+  address: QueueAddress,
+  caFile: string | undefined,
+) => Promise<{ readonly run: RunSweep; readonly close: () => void }>;
 
 interface Queue {
   readonly address: QueueAddress;
@@ -16,6 +29,8 @@ interface Queue {
 /** Where the window's sweeps are done: here, or on the machines that work for a queue. */
 export class SweepMachines {
   #queue: Queue | null = null;
+
+  constructor(private readonly openQueue: OpenQueue) {}
 
   /** The queue without its password; null: sweeps are done here. */
   get queue(): string | null {
@@ -32,10 +47,7 @@ export class SweepMachines {
       address: queueAddressOf(choice.address),
       caFile: choice.caFile === undefined ? undefined : absolutePathOf(choice.caFile),
     };
-    if (chosen !== null) {
-      const { connectQueue } = await import('../../tools/workers/connection');
-      (await connectQueue(chosen.address, chosen.caFile)).redis.disconnect();
-    }
+    if (chosen !== null) (await this.openQueue(chosen.address, chosen.caFile)).close();
     this.#queue = chosen;
     return this.queue;
   }
@@ -46,9 +58,10 @@ export class SweepMachines {
     return {
       log,
       isElsewhere: queue !== null,
-      run: (signal, say) => {
+      run: async (signal, say) => {
         for (const repair of log.repairs) say(repair);
-        return queue === null ? runHere(log, members, signal, say) : runShared(log, queue, signal, say);
+        if (queue === null) return runHere(log, members, signal, say);
+        return (await this.openQueue(queue.address, queue.caFile)).run(log, { signal, say });
       },
     };
   }
@@ -68,17 +81,4 @@ async function runHere(
       say(text);
     },
   });
-}
-
-async function runShared(
-  log: SweepLog,
-  { address, caFile }: Queue,
-  signal: AbortSignal,
-  say: (text: string) => void,
-): Promise<void> {
-  const [{ connectQueue }, { runSharedSweep }] = await Promise.all([
-    import('../../tools/workers/connection'),
-    import('../../tools/workers/shareSweep'),
-  ]);
-  await runSharedSweep(log, { queue: await connectQueue(address, caFile), version: VERSION, signal, say });
 }

@@ -54,6 +54,16 @@ export interface Command {
   readonly start: (name: string, words: readonly string[], context: CliContext) => Promise<number>;
 }
 
+/** A command as the list of all commands has it. */
+export interface ListedCommand {
+  /** Shown in the list of all commands, and at the top of the command's own help. */
+  readonly about: string;
+  /** Whether the computer is kept from sleeping while the command runs. */
+  readonly blocksSleep?: true;
+  /** Loads the command's flags and code, which takes longer than most commands run. */
+  readonly load: () => Promise<Command>;
+}
+
 /** Joins a command's flags and operands to the work that needs them. */
 export function command<Of extends Flags, Given>(definition: Definition<Of, Given>): Command {
   const { takes, flags, examples, run } = definition;

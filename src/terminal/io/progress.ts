@@ -1,6 +1,6 @@
-import { timeLeft } from '../../shared/basics/format';
+import { interval, percent, plural, timeLeft } from '../../shared/basics/format';
 import type { MeasurementProgress } from '../../shared/contract/measurement';
-import { rateInShort } from '../../main/cli/printed/measure';
+import type { TrialStatistics } from '../../shared/results/runStatistics';
 import { printable } from './output';
 
 const BAR_WIDTH = 24;
@@ -62,4 +62,15 @@ function inWords({ done, total, elapsedMs, remainingMs, summary }: MeasurementPr
   const rate = elapsedMs > 0 && done > 0 ? `${((done / elapsedMs) * 1000).toFixed(1)} trials/s` : '';
   const left = remainingMs === null ? '' : `${timeLeft(remainingMs)} left`;
   return [`${done}/${total}`, rate, left, rateInShort(summary)].filter((part) => part !== '').join(' · ');
+}
+
+/** The rate so far, in a few words. */
+function rateInShort(summary: TrialStatistics): string {
+  const { value } = summary.splitVoteRate;
+  const { spurious, rejoin } = summary;
+  if (spurious !== undefined) return plural(spurious.elections, 'spurious election');
+  if (rejoin !== undefined) return `${plural(rejoin.leaderDeposed.successes, 'leader')} deposed`;
+  return value === null
+    ? 'split votes n/a'
+    : `split votes ${percent(value)} (${interval(summary.splitVoteRate)})`;
 }

@@ -11,6 +11,8 @@ import {
 import { timersHeldAfter, type Scenario } from '../../shared/scenario/scenario';
 import type { ScenarioChoice, ScenarioList } from '../../shared/scenario/scenarioInfo';
 import type { StartedCluster } from '../../service/cluster/liveCluster';
+import type { JobQueue } from '../../service/jobs/jobQueue';
+import type { ScenarioPlayer } from '../../service/toolService';
 
 /** A cluster that has what the scenario begins with, and what plays it there. */
 export interface ScenarioCluster<C> extends StartedCluster<C> {
@@ -60,7 +62,7 @@ interface Playback<C> {
  * The one scenario that windows play. It has a cluster of its own in the place of the live one, and is over when that
  * cluster ends, whoever ends it.
  */
-export class OpenScenario<C> {
+export class OpenScenario<C> implements ScenarioPlayer {
   private playback: Playback<C> | null = null;
   private launching: Promise<unknown> = Promise.resolve();
 
@@ -77,11 +79,10 @@ export class OpenScenario<C> {
     leaveScenario: () => this.leave(),
   };
 
-  /** @param requireCluster throws a LabError while the live cluster is needed for something else */
   constructor(
     private readonly backend: ScenarioBackend<C>,
     private readonly host: Host<C>,
-    private readonly requireCluster: (wish: string) => void,
+    private readonly jobs: JobQueue,
   ) {}
 
   /** Null while none is open. Another object whenever something has changed. */
@@ -111,7 +112,7 @@ export class OpenScenario<C> {
     slowMotion?: SlowMotion | null,
   ): Promise<void> {
     const scenario = await this.backend.read(choice);
-    this.requireCluster('open a scenario');
+    this.jobs.requireCluster('open a scenario');
     if (this.playback !== null) this.requireReady();
     const replaying = Math.min(completed, scenario.steps.length);
     const { name, about } = scenario;

@@ -31,7 +31,6 @@ describe.skipIf(process.platform === 'win32')('a chosen program', () => {
     labBackend({
       host: 'browser',
       runsFolder: folder,
-      scenariosFolder: 'scenarios',
       spawner: { fork: () => expect.unreachable() },
       programs: programsFile(join(folder, 'own', 'programs.json')),
       blockSleep: () => () => undefined,

@@ -7,13 +7,15 @@ import { LabService } from '../../../src/service/labService';
 import type { Connection } from '../../../src/service/windows/rpc';
 import type { LabApi } from '../../../src/shared/contract/calls';
 import { CHUNK_BYTES } from '../../../src/shared/contract/diagnosing';
+import { startService as startDiagnose } from '../../../src/tools/diagnose/service';
+import { startService as startWatch } from '../../../src/tools/watch/service';
 import { fakeEtcd, LOGIN, metricsPage, STATUS, status, type Reply } from '../watch/fakeEtcd';
 import { FakeBackend, type FakeCluster } from '../../service/fakeCluster';
 import { eventually } from '../../eventually';
 
 let lab: LabService<FakeCluster>;
 beforeEach(() => {
-  lab = new LabService(new FakeBackend());
+  lab = new LabService(new FakeBackend(), [startDiagnose, startWatch]);
 });
 afterEach(async () => {
   await lab.close();

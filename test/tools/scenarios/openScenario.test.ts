@@ -14,7 +14,7 @@ let frames: LabFrame[];
 beforeEach(async () => {
   vi.useFakeTimers();
   backend = new FakeBackend();
-  lab = new LabService(backend);
+  lab = new LabService(backend, backend.tools);
   frames = [];
   api = lab.connect({
     frame: (frame) => {

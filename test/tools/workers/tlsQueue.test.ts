@@ -12,6 +12,7 @@ import { connectQueue } from '../../../src/tools/workers/connection';
 import { runWorker } from '../../../src/tools/workers/worker';
 import { freePort } from '../../../src/lab/systems/freePort';
 import { SweepMachines } from '../../../src/service/jobs/sweepMachines';
+import { openQueue } from '../../../src/tools/workers/openQueue';
 import { VERSION } from '../../../src/service/version';
 import { parseQueueAddress } from '../../../src/shared/sweep/queueAddress';
 import { raftLab } from '../../main/cli/raftLab';
@@ -69,7 +70,7 @@ describe.runIf(hasRedis())('a queue with TLS and its own certificate', () => {
   });
 
   it('is chosen in the window with a pasted path', async () => {
-    const machines = new SweepMachines();
+    const machines = new SweepMachines(openQueue);
     await expect(machines.choose({ address, caFile: key })).rejects.toThrow('has no PEM certificate');
     await expect(machines.choose({ address, caFile: 'queue.crt' })).rejects.toThrow('not an absolute path');
     expect(machines.queue).toBeNull();

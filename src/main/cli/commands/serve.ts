@@ -1,7 +1,6 @@
 import { childSpawner } from '../../../lab/spawn/childSpawner';
 import { defaultRunsFolder, writableFolder } from '../../../service/folders';
-import { labBackend } from '../../backend';
-import { LabService } from '../../../service/labService';
+import { openLab } from '../../openLab';
 import { startBrowserHost } from '../../server/browserHost';
 import { command, nothing } from '../../../terminal/commandLine/command';
 import { integer, onOff, describeDefault, withDefault } from '../../../terminal/commandLine/flag';
@@ -20,14 +19,12 @@ export const serve = command({
   },
   examples: ['serve --port 8080'],
   async run({ port, open }, _, { nodeEntry, rendererFolder, scenariosFolder }) {
-    const lab = new LabService(
-      labBackend({
-        host: 'browser',
-        spawner: childSpawner(nodeEntry),
-        scenariosFolder,
-        runsFolder: await writableFolder(defaultRunsFolder()),
-      }),
-    );
+    const lab = await openLab({
+      host: 'browser',
+      spawner: childSpawner(nodeEntry),
+      scenariosFolder,
+      runsFolder: await writableFolder(defaultRunsFolder()),
+    });
     const host = await startBrowserHost({ lab, rendererFolder, port });
     print(`Raft Lab: ${host.url}\nPress Ctrl+C to stop.`);
     if (open) await openBrowser(host.url);

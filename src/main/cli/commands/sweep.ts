@@ -8,11 +8,11 @@ import { SweepLog } from '../../../lab/sweep/sweepLog';
 import { crowdedRemark } from '../../../shared/experiment/concurrency';
 import { count, plural } from '../../../shared/basics/format';
 import { LabError } from '../../../shared/basics/errors';
-import type { QueueAddress } from '../../../shared/sweep/queueAddress';
 import { parseSweep } from '../../../shared/sweep/experimentFile';
 import { mostClientLoad } from '../../../shared/sweep/grid';
 import type { Sweep } from '../../../shared/sweep/sweep';
 import { cleanUpAfterKilledLabs, defaultRunsFolder, writableFolder } from '../../../service/folders';
+import type { RunSweep } from '../../../service/jobs/sweepMachines';
 import { VERSION } from '../../../service/version';
 import { atMostOne, command } from '../../../terminal/commandLine/command';
 import { grouped, type Values } from '../../../terminal/commandLine/flag';
@@ -25,6 +25,7 @@ import { progressInWords, sweepAsJson, sweepAsLines, sweepAsMap } from '../print
 import { EXIT_INTERRUPTED, onInterrupt } from '../../../terminal/io/interrupt';
 import { EXIT_FAILED, note, print } from '../../../terminal/io/output';
 import { ProgressDisplay } from '../../../terminal/io/progress';
+import { openQueue } from '../../toolList';
 
 const REDRAW_MS = 200;
 
@@ -66,13 +67,6 @@ export const sweep = command({
   },
 });
 
-interface Hooks {
-  readonly signal: AbortSignal;
-  readonly say: (text: string) => void;
-}
-/** Does what is left of a sweep. */
-type RunSweep = (log: SweepLog, hooks: Hooks) => Promise<void>;
-
 function runHere(membersOf: (sweep: Sweep) => Promise<Members>): RunSweep {
   return async (log, { signal, say }) => {
     const crowded = crowdedRemark(log.sweep.base, mostClientLoad(log.sweep));
@@ -84,24 +78,6 @@ function runHere(membersOf: (sweep: Sweep) => Promise<Members>): RunSweep {
         say(text);
       },
     });
-  };
-}
-
-/** @throws LabError when there is no such queue */
-async function openQueue(
-  address: QueueAddress,
-  caFile: string | undefined,
-): Promise<{ run: RunSweep; close: () => void }> {
-  const [{ connectQueue }, { runSharedSweep }] = await Promise.all([
-    import('../../../tools/workers/connection'),
-    import('../../../tools/workers/shareSweep'),
-  ]);
-  const queue = await connectQueue(address, caFile);
-  return {
-    run: (log, hooks) => runSharedSweep(log, { ...hooks, queue, version: VERSION }),
-    close: () => {
-      queue.redis.disconnect();
-    },
   };
 }
 

@@ -14,7 +14,7 @@ import {
 import { furtherMetricsOf, type MetricId } from '../../../shared/results/metrics';
 import { readingWords } from '../../../shared/results/metricWords';
 import { trialsInWords, whyNoSplitRate } from '../../../shared/experiment/experimentKinds';
-import { capitalised, interval, percent, plural, UNKNOWN } from '../../../shared/basics/format';
+import { capitalised, percent, plural, UNKNOWN } from '../../../shared/basics/format';
 import { plainLine } from '../../../shared/basics/plainLine';
 import { runSafetyInWords } from '../../../shared/safety/safetyReport';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
@@ -148,17 +148,6 @@ function furtherRows(summary: RunSummary, experiment: Experiment): string[] {
         ...details.map(([name, words]) => row(`  ${name}`, words)),
       ];
     });
-}
-
-/** One line for progress: what is known of the rate so far. */
-export function rateInShort(summary: TrialStatistics): string {
-  const { value } = summary.splitVoteRate;
-  const { spurious, rejoin } = summary;
-  if (spurious !== undefined) return plural(spurious.elections, 'spurious election');
-  if (rejoin !== undefined) return `${plural(rejoin.leaderDeposed.successes, 'leader')} deposed`;
-  return value === null
-    ? 'split votes n/a'
-    : `split votes ${percent(value)} (${interval(summary.splitVoteRate)})`;
 }
 
 /** The settings in a line: `simulated · 5 nodes · 150–300 ms · …`. */

@@ -1,0 +1,13 @@
+import { advisor } from '../tools/advisor';
+import { check } from '../tools/check';
+import { diagnose } from '../tools/diagnose';
+import { reproduce } from '../tools/reproduce';
+import { scenarios } from '../tools/scenarios';
+import type { Tool } from '../tools/tool';
+import { watch } from '../tools/watch';
+import { workers } from '../tools/workers';
+
+/** In the order of help. No other file outside src/tools imports a tool. */
+export const TOOLS: readonly Tool[] = [advisor, diagnose, watch, check, scenarios, reproduce, workers];
+
+export const { openQueue } = workers;

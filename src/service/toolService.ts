@@ -1,0 +1,37 @@
+import type { Action } from '../shared/cluster/action';
+import type { LabApi } from '../shared/contract/calls';
+import type { OpenScenarioState } from '../shared/scenario/progress';
+import type { ClusterHost } from './cluster/clusterHost';
+import type { LiveCluster } from './cluster/liveCluster';
+import type { JobQueue } from './jobs/jobQueue';
+import type { FileOffers } from './windows/fileOffers';
+import type { Windows } from './windows/windows';
+
+/** The parts of `LabService` that a tool may use. */
+export interface ServiceParts<C extends LiveCluster> {
+  readonly live: ClusterHost<C>;
+  readonly jobs: JobQueue;
+  readonly windows: Windows;
+  readonly files: FileOffers;
+}
+
+/** What a tool adds to `LabService`. */
+export interface ToolService {
+  /** Calls that all windows share. */
+  readonly calls?: Partial<LabApi>;
+  /** Creates the calls of one window. Their `close` is called when the window disconnects. */
+  readonly connect?: () => { readonly calls: Partial<LabApi>; close(): unknown };
+  readonly scenario?: ScenarioPlayer;
+  /** Called when the lab closes, after its jobs have ended. */
+  readonly close?: () => Promise<void>;
+}
+
+/** Plays scenarios on a cluster that replaces the live one. */
+export interface ScenarioPlayer {
+  /** Null while no scenario is open. */
+  readonly state: OpenScenarioState | null;
+  /** @throws LabError `busy` while a scenario is open */
+  requireNone(wish: string): void;
+  /** Called before the user acts on the scenario's cluster. @param action null: a client command */
+  beforeAction(action: Action | null): Promise<void>;
+}

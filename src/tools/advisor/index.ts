@@ -1,0 +1,17 @@
+import type { ThreadAnswers } from '../../lab/threads/workerThread';
+import type { Tool } from '../tool';
+import type { AdviseCalls } from './advisor';
+
+export const advisor: Tool = {
+  commands: {
+    advise: {
+      about:
+        'Find an election timeout and heartbeat interval that meet your goals, as configuration for your system',
+      load: async () => (await import('./cli/command')).advise,
+    },
+  },
+  loadService: async () => (await import('./service')).startService,
+  threadCalls: {
+    advise: async (...args) => (await import('./advise')).advise(...args),
+  } satisfies ThreadAnswers<AdviseCalls>,
+};

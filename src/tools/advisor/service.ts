@@ -1,0 +1,8 @@
+import type { ToolService } from '../../service/toolService';
+import { Advisor } from './advisor';
+
+export function startService(): ToolService {
+  const advisor = new Advisor();
+  const stop = (): Promise<void> => advisor.stop();
+  return { calls: { advise: (request) => advisor.advise(request), stopAdvising: stop }, close: stop };
+}
