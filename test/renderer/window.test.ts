@@ -147,14 +147,13 @@ describe('tuning', () => {
   it('predicts again once a measurement has ended, also for who has left the screen meanwhile', async () => {
     const { lab, pass, press, field, button, text } = await start();
     const asked = (): number => lab.calls.filter(({ name }) => name === 'predict').length;
-    const soon = { timeout: 5000 };
     lab.simulate = false;
     await pass(1500);
     await type(field('to'), '250');
     // The lab has no time, however often it is asked.
     await eventually(() => {
       expect(asked()).toBeGreaterThan(5);
-    }, soon);
+    });
     await press('m');
     await pass(100);
     await click(button('Runs'));
@@ -164,7 +163,7 @@ describe('tuning', () => {
     await click(button('Live'));
     await eventually(() => {
       expect(text()).toMatch(/downtime p50 ?\d+ ms/);
-    }, soon);
+    });
   });
 
   it('applies a preset at once', async () => {
