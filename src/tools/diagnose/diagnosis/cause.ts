@@ -1,4 +1,5 @@
 import type { Cause } from '../../../shared/diagnosis/findings';
+import { TRAITS } from '../systemTraits';
 import { SLACK_MS, type Episode } from './episode';
 import { disruptionVerdict, isolationVerdict, quorumVerdict } from './followerVerdicts';
 import { handoverIn } from './handover';
@@ -55,7 +56,7 @@ function byOldLeader(episode: Episode, exit: Exit): Verdict {
   const isolation = isolationVerdict(episode);
   if (isolation !== null) return isolation;
   const hasWinnersLog = episode.hasLogOf(episode.won.leader) && episode.won.leader.log?.isPartial === false;
-  const mayBePlanned = !hasWinnersLog || episode.cluster.system === 'nats';
+  const mayBePlanned = !hasWinnersLog || !TRAITS[episode.cluster.system].logsTransfers;
   return unknown(
     ['leader-stall', 'partition', 'follower-stall', ...(mayBePlanned ? ['transfer' as const] : [])],
     `The leader ${leader.name} was replaced without a restart, and logged no stall and no loss of its majority.`,

@@ -1,4 +1,5 @@
 import { duration, inSeries, plural } from '../../../shared/basics/format';
+import { TRAITS } from '../systemTraits';
 import { NEARBY_MS, SLACK_MS, type Episode } from './episode';
 import type { Exit } from './leaderExit';
 import { eventsBetween, is, isTimeout, type EventOf, type LogEvent, type Member } from './member';
@@ -9,8 +10,10 @@ import { ANY_FAULT, hostMetricsOf, logOf, unknown, type Verdict } from './verdic
 /** For an old leader that stepped down because it heard no majority; null for any other. */
 export function quorumVerdict(episode: Episode, { leader, event, before, after }: Exit): Verdict | null {
   if (event === undefined) return null;
-  // An OVSDB leader that hears no majority stands for election at once.
-  if (event.sign.type !== 'quorumLost' && !(isTimeout(event) && episode.cluster.system === 'ovsdb'))
+  if (
+    event.sign.type !== 'quorumLost' &&
+    !(isTimeout(event) && TRAITS[episode.cluster.system].campaignsWithoutQuorum)
+  )
     return null;
   const lostAtMs = Math.min(event.atMs, episode.firstTimeout?.atMs ?? Infinity);
   const faults = episode.followers.flatMap((member) => faultOf(episode, member, event.atMs) ?? []);
@@ -80,7 +83,12 @@ function faultOf(episode: Episode, member: Member, atMs: number): Verdict | null
     const explanation = `The follower ${name} was told to stop.`;
     return { cause: 'shutdown', member, explanation, evidence: [signal, start], lostAtMs: signal.atMs };
   }
-  if (start !== undefined && !isBack && log?.isPartial === false && episode.cluster.system !== 'k3s') {
+  if (
+    start !== undefined &&
+    !isBack &&
+    log?.isPartial === false &&
+    TRAITS[episode.cluster.system].logsSignals
+  ) {
     const hasEarlierLife = (log.span?.fromMs ?? Infinity) < start.atMs - NEARBY_MS / 5;
     const explanation = `The follower ${name} restarted without logging a signal.`;
     if (hasEarlierLife) return { cause: 'crash', member, explanation, evidence: [start], lostAtMs: atMs };

@@ -4,6 +4,7 @@ import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';
 import { TIMEOUT_MS } from '../../../shared/systems/multiplier';
 import type { SystemSetting } from '../../../shared/systems/system';
+import { offersPreVote } from '../systemTraits';
 
 /** Turns the settings in logs into the system's own configuration, which is what the advisor reads. */
 
@@ -15,7 +16,7 @@ interface Logged {
 /** A comment that names the version, from which the readers infer PreVote. Empty where there is none to name. */
 export function versionComment({ system, version }: Findings): string {
   const release = /^v?(\d{1,2}\.\d+)/.exec(version ?? '')?.[1];
-  if (release === undefined || system === 'nats' || system === 'ovsdb') return '';
+  if (release === undefined || !offersPreVote(system)) return '';
   if (system === 'k3s') return `# ${release.startsWith('1.') ? 'k3s' : 'etcd'} ${release}`;
   return `# ${SYSTEMS[system].name} ${release}`;
 }

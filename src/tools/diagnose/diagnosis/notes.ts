@@ -5,6 +5,7 @@ import { spanInWords } from '../../../shared/delays/measured';
 import type { Election, LoggedSystem } from '../../../shared/diagnosis/findings';
 import { KEPT_OF_CAMPAIGNS } from '../logs/dialect';
 import type { LogStream } from '../logs/logStream';
+import { TRAITS } from '../systemTraits';
 import type { ClockOffset } from './clocks';
 import type { LogEvent, Member } from './member';
 import type { Sighting } from './sightings';
@@ -96,7 +97,7 @@ function missingLogs({ system, members, clusterSize }: Reading): string[] {
     ...(unnamed > 0 ? [plural(unnamed, missing.length > 0 ? 'other member' : 'member')] : []),
   ];
   const consequence =
-    system === 'vault' || system === 'nomad' || system === 'hashicorp-raft'
+    TRAITS[system].leaderLoggedBy === 'winner'
       ? 'Only the winner logs an election, so some may be missing.'
       : 'Some causes and elections appear only in the missing logs.';
   if (all.length > 0) return [`There is no log of ${inSeries(all)}. ${consequence}`];
@@ -118,7 +119,7 @@ export function refuseSeveralClusters(
   system: LoggedSystem,
   sightings: ReadonlyMap<Member, readonly Sighting[]>,
 ): void {
-  if (system !== 'etcd' && system !== 'k3s' && system !== 'ovsdb') return;
+  if (TRAITS[system].leaderLoggedBy !== 'all') return;
   const groups: { readonly members: Set<Member>; readonly writer: Member }[] = [];
   for (const [writer, own] of sightings) {
     if (own.length === 0) continue;

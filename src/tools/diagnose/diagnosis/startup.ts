@@ -1,3 +1,4 @@
+import { TRAITS } from '../systemTraits';
 import { SLACK_MS, type Episode } from './episode';
 import { is, type LogEvent, type Member } from './member';
 import { unknown, type Verdict } from './verdict';
@@ -49,17 +50,17 @@ function isInitializingVault(episode: Episode): boolean {
   const { cluster, voters, previous, atMs, won } = episode;
   const isSameProcess = !episode.before(won.leader).some(({ line }) => line.text.startsWith('==>'));
   const isSoon = atMs - (previous?.first.event.atMs ?? -Infinity) < RECENT_MS;
-  return cluster.system === 'vault' && voters === 1 && isSoon && isSameProcess;
+  return TRAITS[cluster.system].startsSealed && voters === 1 && isSoon && isSameProcess;
 }
 
-/** Its last start, if it has known no leader since. */
+/** The member's last start, if the member has known no leader since. */
 function startOf(episode: Episode, member: Member): LogEvent | undefined {
   const events = episode.before(member);
   const place = events.findLastIndex(({ sign }) => sign.type === 'started' || sign.type === 'bootstrapping');
   const start = events[place];
   if (start === undefined || events.slice(place + 1).some(showsLeader)) return undefined;
   const isStale = episode.atMs - start.atMs > RECENT_MS && episode.timeouts(member).length === 0;
-  return isStale && episode.cluster.system === 'vault' ? undefined : start;
+  return isStale && TRAITS[episode.cluster.system].startsSealed ? undefined : start;
 }
 
 function showsLeader({ sign, peer }: LogEvent): boolean {

@@ -1,3 +1,4 @@
+import { TRAITS } from '../systemTraits';
 import { SLACK_MS, type Episode } from './episode';
 import { handoverIn } from './handover';
 import type { Exit } from './leaderExit';
@@ -86,8 +87,7 @@ function died(episode: Episode, event: LogEvent): Verdict {
   const { member, sign } = event;
   const closed = episode.reportsOf(member).find((report) => report.sign.how !== 'silent');
   const evidence = [event, closed, episode.firstTimeout];
-  // etcd within k3s logs no signal.
-  const mayHideSignal = member.log?.isPartial !== false || episode.cluster.system === 'k3s';
+  const mayHideSignal = member.log?.isPartial !== false || !TRAITS[episode.cluster.system].logsSignals;
   if (sign.type === 'started' && mayHideSignal) {
     const explanation = `The leader ${member.name} was restarted, and its log does not say why.`;
     return unknown(['crash', 'shutdown'], explanation, wholeLogOf(member), evidence);
@@ -146,7 +146,7 @@ function vanished(episode: Episode, leader: Member): Verdict | null {
   const closed = reports.find(({ sign }) => sign.how === 'closed');
   const evidence = [closed, refused, episode.firstTimeout];
   const explanation = `The log of the leader ${leader.name} ends without a signal, and connections to it are refused.`;
-  if (leader.log?.isPartial !== false || episode.cluster.system === 'k3s')
+  if (leader.log?.isPartial !== false || !TRAITS[episode.cluster.system].logsSignals)
     return unknown(['crash', 'shutdown'], explanation, wholeLogOf(leader), evidence);
   if (!wasGoneInTime(episode, leader)) return silentEnd(leader, evidence);
   return { cause: 'crash', member: leader, explanation, evidence, ...lossAt(episode, closed) };
@@ -161,7 +161,7 @@ export function goneVerdict(episode: Episode, leader: Member): Verdict | null {
   const evidence = [closed, refused, episode.firstTimeout];
   const { log } = episode.won.leader;
   const hasTimedOut = episode.timeouts(episode.won.leader).length > 0 && log?.isPartial === false;
-  if (episode.cluster.system === 'etcd' && closed !== undefined && hasTimedOut) {
+  if (TRAITS[episode.cluster.system].transfersOnStop && closed !== undefined && hasTimedOut) {
     const explanation = `The leader ${leader.name} closed its connections and refused new ones. It did not transfer leadership, as etcd does when it is told to stop.`;
     return { cause: 'crash', member: leader, explanation, evidence, ...lossAt(episode, closed) };
   }

@@ -3,6 +3,7 @@ import { SYSTEMS } from '../../../shared/systems';
 import { waitQuantile, type ElectionRules } from '../../../shared/systems/elections';
 import type { LoggedTiming } from '../logs/dialect';
 import { LEASE_MS } from '../../../shared/systems/multiplier';
+import { TRAITS } from '../systemTraits';
 import { loggedConfiguration, loggedTimeoutMs } from './loggedConfiguration';
 import { is, isTimeout, placeAfter, quoted, timeOf, type LogEvent, type Member } from './member';
 
@@ -73,7 +74,7 @@ export class TimingHistory {
 
   waitsWith(settings: LoggedTiming): Waits | null {
     const logged = { system: this.#system, settings };
-    if (loggedTimeoutMs(logged) === undefined && this.#system !== 'nats') return null;
+    if (loggedTimeoutMs(logged) === undefined && !TRAITS[this.#system].hasFixedTimeouts) return null;
     const text = loggedConfiguration(logged);
     if (!this.#waits.has(text)) {
       const setting = SYSTEMS[this.#system].read(text);

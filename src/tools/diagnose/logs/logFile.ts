@@ -13,6 +13,7 @@ import { plainLine } from '../../../shared/basics/plainLine';
 import { LineSplitter } from '../../check/lineSplitter';
 import { textChunks } from '../../check/textChunks';
 import { BadLine } from '../../check/traceParser';
+import { TRAITS } from '../systemTraits';
 import type { Dialect } from './dialect';
 import { parseLine, sourceOf } from './lineFormats';
 import { LogStream } from './logStream';
@@ -157,7 +158,8 @@ class Streams {
     if (found === null) return;
     const [stream, other] = this.#bySource.get(sourceOf(text, found.index)) ?? [];
     if (stream === undefined || other !== undefined) return;
-    const unit = stream.system === 'k3s' ? 'k3s|rke2|Lightweight' : (stream.system ?? stream.dialect.system);
+    const system = stream.system ?? stream.dialect.system;
+    const unit = TRAITS[system].unitPattern ?? system;
     if (new RegExp(unit, 'i').test(text.slice(found.index)))
       stream.addSign(text, line, { type: found[1] === undefined ? 'died' : 'stopping' });
   }

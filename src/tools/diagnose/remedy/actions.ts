@@ -4,6 +4,7 @@ import type { RemedyAction } from '../../../shared/diagnosis/diagnosis';
 import { CAUSES, type Cause, type Election, type Findings } from '../../../shared/diagnosis/findings';
 import { rangeInWords } from '../../../shared/diagnosis/words';
 import type { SystemSetting } from '../../../shared/systems/system';
+import { TRAITS } from '../systemTraits';
 
 const MOST_NAMED = 5;
 /** A leader that hands over is replaced sooner than this. */
@@ -82,10 +83,10 @@ function preVoteRemedy({ system, settings }: Findings, setting: SystemSetting | 
   const isOn = settings.preVote ?? setting?.elections.preVote;
   if (isOn !== false) return null;
   const risk = 'a member that lost contact can depose a healthy leader when it returns';
-  if (system === 'nats') return `NATS has no PreVote, so ${risk}.`;
+  const { preVoteBy } = TRAITS[system];
+  if (preVoteBy === 'nothing') return `NATS has no PreVote, so ${risk}.`;
   const state = settings.preVote === false ? `PreVote is off, so ${risk}` : `If PreVote is off, ${risk}`;
-  const how =
-    system === 'etcd' || system === 'k3s' ? ' with --pre-vote=true' : ', or upgrade to a version that has it';
+  const how = preVoteBy === 'flag' ? ' with --pre-vote=true' : ', or upgrade to a version that has it';
   return `${state}: enable it${how}.`;
 }
 

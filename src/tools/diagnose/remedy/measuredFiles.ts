@@ -9,6 +9,7 @@ import { isMetricsPage } from '../../../shared/delays/prometheus';
 import type { OtherFileUse } from '../../../shared/diagnosis/diagnosis';
 import type { LoggedSystem, OtherFile } from '../../../shared/diagnosis/findings';
 import { checkMeasuredLoss } from '../../../shared/predict/adviceInputs';
+import { TRAITS } from '../systemTraits';
 import type { TextFile } from './currentConfiguration';
 
 interface Measurement extends DelayFile {
@@ -67,7 +68,7 @@ export function measuredFiles(system: LoggedSystem, files: readonly OtherFile[])
 /** @throws LabError `bad-file` for a measurement that cannot be used */
 function measurementIn(system: LoggedSystem, { name, text }: TextFile): Measurement | null {
   if (isMetricsPage(text)) {
-    if ((system !== 'etcd' && system !== 'k3s') || !text.includes(WAL_FSYNC))
+    if (!TRAITS[system].runsEtcd || !text.includes(WAL_FSYNC))
       throw new LabError('bad-file', `Metrics are read only with etcd logs, and need ${WAL_FSYNC}.`);
     return { name, of: 'disk', isMetrics: true, ...readDelayFile(text, 'write', WAL_FSYNC) };
   }

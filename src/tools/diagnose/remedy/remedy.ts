@@ -14,6 +14,7 @@ import { incidentsOf } from '../../../shared/diagnosis/words';
 import { LONGEST_DELAY_MS } from '../../../shared/delays/distribution';
 import type { JudgedSetting } from '../../../shared/predict/systemAdvice';
 import { SYSTEMS } from '../../../shared/systems';
+import { TRAITS } from '../systemTraits';
 import { actionsFor } from './actions';
 import { askAdvisor, type Answer, type Situation } from './askAdvisor';
 import { currentConfiguration } from './currentConfiguration';
@@ -125,9 +126,8 @@ function replayOf({ findings, nodes }: Situation): Replay | null {
     .filter((ms) => ms <= LONGEST_DELAY_MS)
     .sort((a, b) => a - b);
   if (lengthsMs.length === 0) return null;
-  const isEtcd = findings.system === 'etcd' || findings.system === 'k3s';
   return {
-    engines: isEtcd ? ['simulation', 'etcd'] : ['simulation'],
+    engines: TRAITS[findings.system].runsEtcd ? ['simulation', 'etcd'] : ['simulation'],
     nodes,
     stallsMs: spacedRanks(lengthsMs, MOST_REPLAYED_STALLS),
   };

@@ -13,6 +13,7 @@ import {
 import { ASSUMED_ROUND_TRIP_MS } from '../../../shared/predict/adviceInputs';
 import { sourceOf } from '../../../shared/predict/evidence';
 import { SYSTEMS } from '../../../shared/systems';
+import { offersPreVote, TRAITS } from '../systemTraits';
 import type { Answer, Situation } from './askAdvisor';
 import { ofKind, type StallElection } from './stallElections';
 
@@ -44,7 +45,7 @@ export function headlineWithoutChange({ findings, stalls, configuration }: Situa
     return 'Fix the stalls: no reasonable timeout would have outlasted them.';
   const disruptions = incidents.filter(isDisruption).length;
   if (disruptions > 0 && lacksPreVote(findings, configuration))
-    return `${findings.system === 'etcd' || findings.system === 'k3s' ? 'Enable PreVote' : 'Run a version with PreVote enabled'}: in ${shareOf(disruptions, incidents.length)}, a follower that had lost contact deposed a working leader.`;
+    return `${TRAITS[findings.system].preVoteBy === 'flag' ? 'Enable PreVote' : 'Run a version with PreVote enabled'}: in ${shareOf(disruptions, incidents.length)}, a follower that had lost contact deposed a working leader.`;
   if (has('unexplained') || has('unknown-length'))
     return 'Find out why members stall: the logs do not show which timeout would have been long enough.';
   if (has('earlier'))
@@ -70,9 +71,8 @@ function isDisruption({ cause, member, previousLeader }: Election): boolean {
   return cause === 'partition' && member !== null && previousLeader !== null && member !== previousLeader;
 }
 
-/** NATS cannot have it, and the advisor only assumes that OVSDB does not. */
 function lacksPreVote({ system }: Findings, { setting }: Situation['configuration']): boolean {
-  return system !== 'nats' && system !== 'ovsdb' && !setting.elections.preVote;
+  return offersPreVote(system) && !setting.elections.preVote;
 }
 
 /** "8 of these 9 elections" */
