@@ -65,9 +65,7 @@ async function bothEngines(nodes: number, durability: string) {
     for (const untilMs = virtual.nowMs + REST_MS; virtual.nowMs < untilMs;) await virtual.changed(untilMs);
     const state = await stateOf(virtual);
     const agree = () =>
-      expect
-        .poll(() => stateOf(real), { interval: 10, timeout: 20_000, message: history.join('\n') })
-        .toEqual(state);
+      expect.poll(() => stateOf(real), { interval: 10, message: history.join('\n') }).toEqual(state);
     await agree();
     if (outcome[0] === 'done') {
       // Real nodes may pass through that state before their messages have arrived.

@@ -9,7 +9,6 @@ import { endedPid, leaveLock } from '../lab/locks';
 import { finishIn, startIn, type Started } from './terminal';
 
 const SIMULATE = 'measure --engine simulation --trials 200';
-const PATIENT = { timeout: 30_000 };
 
 let folder: string;
 let started: Started[] = [];
@@ -47,7 +46,7 @@ async function pathsWith(part: string): Promise<string[]> {
 describe.skipIf(process.platform === 'win32')('a lab that is stopped or killed', () => {
   it('keeps its sweep locked while it is stopped, and not after SIGKILL', async () => {
     const first = start('sweep --engine simulation --vary latency=1,5 --trials 1000000');
-    await expect.poll(() => pathsWith('trials.csv'), PATIENT).not.toEqual([]);
+    await expect.poll(() => pathsWith('trials.csv')).not.toEqual([]);
     first.child.kill('SIGSTOP');
     const [sweep] = await readdir(join(folder, 'sweeps'));
     const stale = await pathsWith('.lock');
@@ -58,17 +57,15 @@ describe.skipIf(process.platform === 'win32')('a lab that is stopped or killed',
     first.child.kill('SIGKILL');
     await first.ended;
     const second = start(`sweep --resume sweeps/${sweep!}`);
-    await expect
-      .poll(() => pathsWith('.lock'), PATIENT)
-      .toEqual([expect.stringContaining(`/${second.child.pid!}-`)]);
+    await expect.poll(() => pathsWith('.lock')).toEqual([expect.stringContaining(`/${second.child.pid!}-`)]);
     expect(stale).toHaveLength(1);
   });
 
   it.each(['measure', 'sweep --vary latency=1,5'])('leaves no node data: %s', async (command) => {
     const lab = start(`${command} --nodes 3 --concurrency 1 --trials 1000`);
-    await expect.poll(() => pathsWith('/cluster-1'), PATIENT).not.toEqual([]);
+    await expect.poll(() => pathsWith('/cluster-1')).not.toEqual([]);
     lab.child.kill('SIGKILL');
-    await expect.poll(() => pathsWith('/nodes'), PATIENT).toEqual([]);
+    await expect.poll(() => pathsWith('/nodes')).toEqual([]);
     expect(await pathsWith('.csv')).not.toEqual([]);
   });
 

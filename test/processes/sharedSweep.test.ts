@@ -161,8 +161,7 @@ describe('a sweep that machines share', () => {
     await configure('maxmemory-policy', 'allkeys-lru');
     const worker = await startWorker('only');
     const saying = (words: string): unknown => expect.stringContaining(words);
-    const patient = { timeout: 20_000 };
-    await expect.poll(() => worker.said, patient).toContainEqual(saying('set it to noeviction'));
+    await expect.poll(() => worker.said).toContainEqual(saying('set it to noeviction'));
     await configure('maxmemory-policy', 'noeviction');
 
     const log = await SweepLog.create(folder, sweepOf(), '1.2.3');
@@ -179,7 +178,7 @@ describe('a sweep that machines share', () => {
       say: (text) => said.push(text),
     });
     for (const lines of [said, worker.said]) {
-      await expect.poll(() => lines, patient).toContainEqual(saying('The queue is full'));
+      await expect.poll(() => lines).toContainEqual(saying('The queue is full'));
     }
     await configure('maxmemory', '0');
     await ended;

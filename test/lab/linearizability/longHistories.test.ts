@@ -6,7 +6,6 @@ import { answersIn, clientsChecked, drawn, evidenceOf } from './histories';
 import { simulatedClients, type Workload } from './simulatedClients';
 
 const BUSY = { seed: 1, operations: 12_000, clients: 10, timeouts: 0.02 };
-const SLOW = { timeout: 120_000 };
 
 function put(client: string, value: string): ClientEvent[] {
   return [
@@ -37,7 +36,7 @@ describe.each([
     ['five values and compare-and-set', { values: 5, types: ['get', 'put', 'cas'] }],
     ['appends', { operations: 3000, types: ['get', 'get', 'append', 'append', 'put'] }],
     ['50 clients', { operations: 3000, clients: 50 }],
-  ])('is decided with timeouts and %s', SLOW, (_, workload) => {
+  ])('is decided with timeouts and %s', (_, workload) => {
     const events = [...simulatedClients({ ...BUSY, ...workload })];
     const { checked, undecided, violations } = clientsChecked(events, { isTrace });
     expect({ checked, undecided, violations }).toEqual({
@@ -47,7 +46,7 @@ describe.each([
     });
   });
 
-  it.each([4, 12_000, 23_990])('has its one impossible read found at event %i', SLOW, (place) => {
+  it.each([4, 12_000, 23_990])('has its one impossible read found at event %i', (place) => {
     const events = [...simulatedClients(BUSY)].toSpliced(place, 0, ...get('reader', 'never written'));
     const history = clientsChecked(events, { isTrace });
     expect([history.violationCount, history.checked, history.undecided]).toEqual([1, answersIn(events), 0]);
@@ -67,7 +66,7 @@ describe('a write that timed out', () => {
     expect([history.violationCount, history.undecided]).toEqual([0, 0]);
   });
 
-  it('but only once', SLOW, () => {
+  it('but only once', () => {
     const history = clientsChecked([late!, ...get('r', 'late'), ...writes(5000), ...get('r', 'late')], {
       isTrace: true,
     });
@@ -75,7 +74,7 @@ describe('a write that timed out', () => {
     expect(evidenceOf(history).filter(({ type }) => type === 'called')).toHaveLength(4);
   });
 
-  it('is chosen anew when an early choice turns out wrong much later', SLOW, () => {
+  it('is chosen anew when an early choice turns out wrong much later', () => {
     const cas = {
       type: 'called',
       client: 'cas',
@@ -105,7 +104,7 @@ describe('overlapping writes', () => {
     ).toBe(1);
   });
 
-  it('are undecided beyond 1,000, and what follows is checked', SLOW, () => {
+  it('are undecided beyond 1,000, and what follows is checked', () => {
     const events = [...overlappingPuts(3000), ...put('w', 'a'), ...put('w', 'b'), ...get('r', 'a')];
     const history = clientsChecked(events, { isTrace: true });
     expect(history.undecided).toBeGreaterThan(2000);
@@ -113,7 +112,7 @@ describe('overlapping writes', () => {
     expect(history.violationCount).toBe(1);
   });
 
-  it('do not hide a value that nobody wrote', SLOW, () => {
+  it('do not hide a value that nobody wrote', () => {
     const history = clientsChecked(overlappingPuts(3000).toSpliced(2000, 0, ...get('r', 'none')), {
       isTrace: true,
     });
@@ -130,7 +129,7 @@ describe('a running cluster', () => {
     expect([history.violationCount, history.checked]).toEqual([1, 3]);
   });
 
-  it('is checked past a client that waits very long, whose answer is then undecided', SLOW, () => {
+  it('is checked past a client that waits very long, whose answer is then undecided', () => {
     const [call, answer] = get('slow', 'never written');
     const history = new ClientHistory();
     history.take(call!);
@@ -145,7 +144,7 @@ describe('a running cluster', () => {
 describe('a trace of several batches', () => {
   const workload = { ...BUSY, operations: 60_000, clients: 4 };
 
-  it('is checked to its end, with equal timestamps too', SLOW, () => {
+  it('is checked to its end, with equal timestamps too', () => {
     const events = [...simulatedClients({ ...workload, stepsPerTick: 5 })];
     const stale = [...put('w', 'a'), ...put('w', 'b'), ...get('w', 'a')];
     events.push(...stale.map((event) => ({ ...event, file: 'last', atMs: 1e9 })));
@@ -153,7 +152,7 @@ describe('a trace of several batches', () => {
     expect([history.violationCount, history.checked]).toEqual([1, answersIn(events)]);
   });
 
-  it('waits for an answer that takes all of it', SLOW, () => {
+  it('waits for an answer that takes all of it', () => {
     const [call, answer] = get('slow', 'never written');
     const history = clientsChecked([call!, ...simulatedClients(workload), answer!], { isTrace: true });
     expect([history.violationCount, history.undecided]).toEqual([1, 0]);

@@ -128,15 +128,11 @@ describe('spurious elections', () => {
       'delays that vary by more than a heartbeat',
       { latency: { kind: 'exponential', meanMs: 30 } as const, loss: 0.05 },
     ],
-  ])(
-    'are as many as the simulation counts: %s',
-    (_, environment) => {
-      const simulated = simulatedPerDay({ ...QUIET, ...environment }, 300);
-      expect(perDay(environment) / simulated).toBeGreaterThan(0.85);
-      expect(perDay(environment) / simulated).toBeLessThan(1.25);
-    },
-    30_000,
-  );
+  ])('are as many as the simulation counts: %s', (_, environment) => {
+    const simulated = simulatedPerDay({ ...QUIET, ...environment }, 300);
+    expect(perDay(environment) / simulated).toBeGreaterThan(0.85);
+    expect(perDay(environment) / simulated).toBeLessThan(1.25);
+  });
 
   it.each([
     ['five nodes', { loss: 0.3 }],

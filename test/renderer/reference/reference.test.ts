@@ -16,8 +16,8 @@ const askedFor = (name: string) =>
 
 /** Waits until nothing more is simulated. */
 async function finished(calls: string, n: number): Promise<void> {
-  await expect.poll(() => askedFor(calls).length, { timeout: 20_000 }).toBe(n);
-  await expect.poll(() => opened().text(), { timeout: 20_000 }).not.toContain('Stop');
+  await expect.poll(() => askedFor(calls).length).toBe(n);
+  await expect.poll(() => opened().text()).not.toContain('Stop');
   await settle();
 }
 
@@ -43,7 +43,7 @@ describe('the Reference screen', () => {
     const { button, text } = await openReference();
     await click(button('Reproduce'));
     await click(button('Stop'));
-    await expect.poll(() => text(), { timeout: 20_000 }).toContain('Real nodes1 of 10 lines');
+    await expect.poll(() => text()).toContain('Real nodes1 of 10 lines');
     expect(askedFor('reproduceFigure16')).toHaveLength(1);
   });
 
@@ -74,8 +74,8 @@ describe('the Reference screen', () => {
     expect(askedFor('measureFigure16')).toEqual([
       { lines: [1, 2, 3, 4, 5, 6, 7, 8, 9], trials: 100, seed: expect.any(Number) as number },
     ]);
-    await expect.poll(text, { timeout: 20_000 }).toContain('7 of 100; 2 contaminated; 61 s left');
-    await expect.poll(text, { timeout: 20_000 }).toMatch(/Reproduced: every judged|Not reproduced: \d/);
+    await expect.poll(text).toContain('7 of 100; 2 contaminated; 61 s left');
+    await expect.poll(text).toMatch(/Reproduced: every judged|Not reproduced: \d/);
     expect(text()).toContain('40, 39 clean');
     expect(askedFor('reproduceFigure16')).toEqual([]);
   });
@@ -116,10 +116,10 @@ describe('the Reference screen', () => {
     const { button, text } = await openReference();
     await click(button('Real nodes'));
     await click(button('Reproduce'));
-    await expect.poll(text, { timeout: 20_000 }).toContain('2 of 9 lines');
+    await expect.poll(text).toContain('2 of 9 lines');
     await click(button('Stop'));
     expect(askedFor('stopMeasuringFigure16')).toHaveLength(1);
-    await expect.poll(text, { timeout: 20_000 }).not.toContain('contaminated;');
+    await expect.poll(text).not.toContain('contaminated;');
     expect(text()).toMatch(/[2-4] of 9 lines/);
   });
 
@@ -131,17 +131,17 @@ describe('the Reference screen', () => {
       .spyOn(lab, 'figure16Measurement')
       .mockRejectedValue(new Error('No answer from the lab.'));
     lab.lose();
-    await expect.poll(text, { timeout: 20_000 }).toContain('No answer from the lab.');
+    await expect.poll(text).toContain('No answer from the lab.');
     asked.mockRestore();
     lab.regain();
-    await expect.poll(text, { timeout: 20_000 }).toMatch(/Reproduced: every judged|Not reproduced: \d/);
+    await expect.poll(text).toMatch(/Reproduced: every judged|Not reproduced: \d/);
   });
 
   it('can be stopped again where the stop did not get through', async () => {
     const { button, text, lab } = await openReference();
     await click(button('Real nodes'));
     await click(button('Reproduce'));
-    await expect.poll(text, { timeout: 20_000 }).toContain('1 of 9 lines');
+    await expect.poll(text).toContain('1 of 9 lines');
     vi.spyOn(lab, 'stopMeasuringFigure16').mockRejectedValue(new Error('No answer from the lab.'));
     await click(button('Stop'));
     expect(button('Stop')).toHaveProperty('disabled', false);

@@ -10,7 +10,7 @@ function journalOf(log: BusyLog): string {
   return Array.from(busyLog({ ...log, hasJournalPrefix: true }), ([, line]) => line).join('');
 }
 
-it('each of thousands of elections gets its cause', { timeout: 120_000 }, async () => {
+it('each of thousands of elections gets its cause', async () => {
   const { elections, stalls } = await findingsOf({
     journal: journalOf({ elections: 3000, linesBetween: 10 }),
   });
@@ -22,7 +22,7 @@ it('each of thousands of elections gets its cause', { timeout: 120_000 }, async 
   expect(elections.filter(({ timeline }) => timeline !== null)).toHaveLength(MAX_TIMELINES);
 });
 
-it('an election is found among repeated errors', { timeout: 120_000 }, async () => {
+it('an election is found among repeated errors', async () => {
   const { elections, files } = await findingsOf({
     journal: journalOf({ elections: 2, linesBetween: 30_000 }),
   });
@@ -30,7 +30,7 @@ it('an election is found among repeated errors', { timeout: 120_000 }, async () 
   expect(files[0]?.understood).toBe(files[0]!.lines);
 });
 
-it('logs past the limit are refused', { timeout: 120_000 }, async () => {
+it('logs past the limit are refused', async () => {
   await expect(findingsOf({ journal: journalOf({ elections: 51_000, linesBetween: 0 }) })).rejects.toThrow(
     /more than 300,000 lines about elections/,
   );
