@@ -157,7 +157,9 @@ describe('up', () => {
     'tells its story; SIGQUIT kills the leader, which comes back; SIGINT ends all',
     async () => {
       const lab = start(
-        ...'up --nodes 3 --election-timeout 500-1000 --heartbeat 75 --restart-after 200'.split(' '),
+        ...'up --nodes 3 --election-timeout 500-1000 --heartbeat 75 --restart-after 200 --persist 2'.split(
+          ' ',
+        ),
       );
       await until('a leader', () => /elected in term \d+/.test(lab.out()));
       const pids = [...lab.out().matchAll(/is process (\d+)/g)].map(([, pid]) => Number(pid));

@@ -49,7 +49,8 @@ export const up = command({
     seed: describeDefault('random', seed),
   },
   examples: ['up --nodes 3 --election-timeout 150-300 --restart-after 2000'],
-  run: (flags, _, { nodeEntry }) => upUntilInterrupted(clusterOf(flags), flags, nodeEntry),
+  run: (flags, _, { nodeEntry }) =>
+    upUntilInterrupted(clusterOf({ ...flags, persist: undefined }), flags, nodeEntry),
 });
 
 interface Wishes {
