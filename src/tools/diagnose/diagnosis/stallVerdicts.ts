@@ -74,19 +74,18 @@ export function silentStallVerdict(episode: Episode, { leader, event, before, af
   const { won, waits, firstTimeout } = episode;
   if (event === undefined || won.leader === leader || leader.log?.isPartial !== false) return null;
   if (event.sign.type === 'quorumLost' || isTimeout(event)) return null;
-  const overlapMs = TRAITS[episode.cluster.system].hasLease ? 0 : (waits?.overlapMs ?? Infinity);
+  const { hasLease } = TRAITS[episode.cluster.system];
+  const overlapMs = hasLease ? 0 : (waits?.overlapMs ?? Infinity);
   const lateMs = event.atMs - episode.atMs;
   const missed = [...before, ...after].find(is('missed'));
   // Only the winner's own line says when it won.
   const isLate = won.first.isPrompt && lateMs > overlapMs + (hasLease ? 0 : episode.clockErrorMs);
   // Without a lease, trouble with a peer before the election is no sign that it ran afterwards.
-  const sinceMs = TRAITS[episode.cluster.system].hasLease ? -Infinity : episode.atMs;
+  const sinceMs = hasLease ? -Infinity : episode.atMs;
   const hasRunMeanwhile = before.some(
     ({ sign, atMs }) => sign.type === 'peerLost' && atMs > sinceMs && atMs < event.atMs - LEASE_MS,
   );
-  const isCertain = TRAITS[episode.cluster.system].hasLease
-    ? (firstTimeout !== undefined && isLate) || missed !== undefined
-    : isLate;
+  const isCertain = hasLease ? (firstTimeout !== undefined && isLate) || missed !== undefined : isLate;
   if (!isCertain || hasRunMeanwhile) return null;
   const ms =
     waits === null || firstTimeout === undefined ? null : event.atMs - firstTimeout.atMs + waits.longestMs;
