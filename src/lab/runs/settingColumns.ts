@@ -1,6 +1,7 @@
 import { csvRows, type CsvValue } from '../../shared/basics/csv';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { nonDefaults } from '../../shared/settings/describe';
+import { SETTING_IDS, SETTINGS, type SettingId } from '../../shared/settings/settings';
 import type { ExperimentFile } from './runFiles';
 
 /** The columns of trials.csv that hold the run's settings and are no part of a trial's record. */
@@ -20,21 +21,16 @@ export interface SettingColumn {
   readonly of: (experiment: Experiment) => CsvValue;
 }
 
+/** Released files have durability before the other settings. */
+const CLUSTER_COLUMNS = [...new Set<SettingId>(['durability', ...SETTING_IDS])].flatMap((id) => {
+  const { rowColumn, path } = SETTINGS[id];
+  return rowColumn === undefined ? [] : [{ ...rowColumn, path }];
+});
+
 /** Columns that hold one setting each. */
 export const VALUE_COLUMNS: readonly SettingColumn[] = [
   { name: 'system', path: 'system', of: ({ system }) => system ?? OWN_SYSTEM },
-  { name: 'durability', path: 'cluster.durability', of: ({ cluster }) => cluster.durability },
-  {
-    name: 'client_load_per_second',
-    path: 'cluster.clientLoadPerSecond',
-    of: ({ cluster }) => cluster.clientLoadPerSecond,
-  },
-  { name: 'arrivals', path: 'cluster.arrivals', of: ({ cluster }) => cluster.arrivals ?? 'even' },
-  { name: 'clients', path: 'cluster.clients', of: ({ cluster }) => cluster.clients ?? 0 },
-  { name: 'value_bytes', path: 'cluster.valueBytes', of: ({ cluster }) => cluster.valueBytes ?? 0 },
-  { name: 'reads', path: 'cluster.reads', of: ({ cluster }) => cluster.reads ?? 0 },
-  { name: 'lease_reads', path: 'cluster.leaseReads', of: ({ cluster }) => cluster.leaseReads ?? false },
-  { name: 'key_skew', path: 'cluster.keySkew', of: ({ cluster }) => cluster.keySkew ?? 0 },
+  ...CLUSTER_COLUMNS,
   { name: 'outage_ms', path: 'outageMs', of: ({ outageMs }) => outageMs },
   { name: 'trial_cap_ms', path: 'trialCapMs', of: ({ trialCapMs }) => trialCapMs },
 ];

@@ -86,6 +86,11 @@ export const retuneSchema = z.partial(
 );
 export type Retune = z.infer<typeof retuneSchema>;
 
+/** The settings that a running cluster takes without a restart. */
+export const TUNABLE = Object.keys(clusterShape).filter(
+  (key): key is keyof Retune => key !== 'nodes' && key !== 'durability',
+);
+
 /** Five servers at the paper's range, no added latency: what the terminal starts with. */
 export const DEFAULT_SETTINGS: ClusterSettings = {
   nodes: 5,

@@ -1,11 +1,11 @@
+import { MAX_NODES } from '../basics/ids';
 import { durabilitySchema, MAX_TIMEOUT_MS, type ClusterSettings } from '../cluster/settings';
 import { distributionLabel, NO_DELAY } from '../delays/distribution';
 import { slowestLink, type Places } from '../delays/places';
 import { formatPlaces, parsePlaces, placesInShort, placesInWords, PLACES_HELP } from '../delays/placesText';
 import { medianOf } from '../delays/delayTail';
 import type { Experiment } from '../experiment/experiment';
-import { NUMBER_FIELDS } from './numberFields';
-import { setting, type ExperimentFrame } from './setting';
+import { setting, type ExperimentFrame, type NumberField } from './setting';
 import {
   choices,
   DELAYS,
@@ -20,7 +20,16 @@ import {
   wholeNumbers,
   type ValueForm,
 } from './valueForms';
-import { arrivalsSchema, closedLoad, openLoad, type Load } from '../cluster/load';
+import {
+  arrivalsSchema,
+  closedLoad,
+  MAX_CLIENT_LOAD,
+  MAX_CLIENTS,
+  MAX_KEY_SKEW,
+  MAX_VALUE_BYTES,
+  openLoad,
+  type Load,
+} from '../cluster/load';
 
 /** The settings of a cluster: `cluster` in an experiment's file. */
 
@@ -36,15 +45,14 @@ const inLoad = (experiment: Experiment, { clientLoadPerSecond, ...parts }: Parti
     ...Object.fromEntries(Object.entries(parts).map(([part, value]) => [part, value || undefined])),
   });
 
-const {
-  nodes: NODES,
-  electionTimeoutMin: TIMEOUT,
-  heartbeat: HEARTBEAT,
-  load: LOAD,
-  clients: CLIENTS,
-  valueSize: VALUE,
-  keySkew: SKEW,
-} = NUMBER_FIELDS;
+const TIMEOUT: NumberField = { unit: 'ms', min: 1, max: MAX_TIMEOUT_MS, step: 10 };
+const HEARTBEAT: NumberField = { unit: 'ms', min: 0.5, max: MAX_TIMEOUT_MS, step: 5 };
+
+/** A plain number, with the same limits in flags, sweeps and forms. */
+function numberOf(what: string, field: NumberField): ValueForm<number> & { readonly field: NumberField } {
+  const form = field.whole === true ? wholeNumbers : numbers;
+  return { ...form(what, field.unit === '' ? null : field.unit, field.min, field.max), field };
+}
 
 type Heartbeat = { readonly ms: number } | { readonly share: number };
 
@@ -82,9 +90,10 @@ export const CLUSTER_SETTINGS = {
     label: 'Nodes',
     about: 'Number of servers in the cluster, all voters.',
     path: 'cluster.nodes',
+    flag: { group: 'Cluster', takes: '<n>' },
     listed: 'always',
     example: '3..9/2',
-    ...wholeNumbers('servers', null, NODES.min, NODES.max),
+    ...numberOf('servers', { unit: '', min: 1, max: MAX_NODES, step: 1, whole: true }),
     of: ({ cluster }) => cluster.nodes,
     columns: ({ cluster: { nodes } }) => ({ nodes }),
     apply: (nodes, experiment) => inCluster(experiment, { nodes }),
@@ -93,6 +102,7 @@ export const CLUSTER_SETTINGS = {
     label: 'Election timeout',
     about: 'A follower picks each timeout uniformly at random from this range.',
     path: 'cluster.electionTimeoutMaxMs',
+    flag: { group: 'Cluster', takes: '<min-max>' },
     listed: 'always',
     example: '150-155,150-175,150-200,150-300',
     ...TIMEOUT_RANGES,
@@ -109,6 +119,7 @@ export const CLUSTER_SETTINGS = {
     label: 'Minimum election timeout',
     about: 'Lower bound of the election timeout range.',
     path: 'cluster.electionTimeoutMinMs',
+    field: TIMEOUT,
     listed: 'never',
     example: '50..300/50',
     ...times(TIMEOUT.min, TIMEOUT.max),
@@ -127,6 +138,7 @@ export const CLUSTER_SETTINGS = {
     label: 'Maximum election timeout',
     about: 'Upper bound of the election timeout range.',
     path: 'cluster.electionTimeoutMaxMs',
+    field: TIMEOUT,
     listed: 'never',
     example: '175..300/25',
     ...times(TIMEOUT.min, TIMEOUT.max),
@@ -152,6 +164,8 @@ export const CLUSTER_SETTINGS = {
     label: 'Heartbeat',
     about: 'Interval between the leader’s heartbeats.',
     path: 'cluster.heartbeatMs',
+    flag: { group: 'Cluster', takes: '<ms>' },
+    field: HEARTBEAT,
     listed: 'always',
     example: '20%..80%/20',
     ...HEARTBEATS,
@@ -169,6 +183,7 @@ export const CLUSTER_SETTINGS = {
     label: 'Latency',
     about: 'One-way delay added to every message on every link.',
     path: 'cluster.latency',
+    flag: { group: 'Network', takes: 'delay' },
     listed: 'always',
     given: true,
     example: '0..30/5',
@@ -181,6 +196,7 @@ export const CLUSTER_SETTINGS = {
     label: 'Sites',
     about: 'The site of each node. The one-way delay between two sites is half their round trip.',
     path: 'cluster.places',
+    flag: { group: 'Network', takes: '<sites>' },
     given: true,
     example: 'none,a+b+c@1,us-east+us-east+london',
     ...orWord('none', PLACES),
@@ -191,6 +207,8 @@ export const CLUSTER_SETTINGS = {
     label: 'Loss',
     about: 'Fraction of packets lost, independently on every link.',
     path: 'cluster.loss',
+    flag: { group: 'Network', takes: '<p>' },
+    field: { unit: '%', min: 0, max: 100, step: 1 },
     listed: 'inFull',
     given: true,
     example: '0%..20%/5',
@@ -203,6 +221,7 @@ export const CLUSTER_SETTINGS = {
     label: 'PreVote',
     about: 'Before starting an election, a node checks whether it could win (thesis §9.6).',
     path: 'cluster.preVote',
+    flag: { group: 'Cluster', takes: 'switch' },
     listed: 'inFull',
     example: 'off,on',
     ...ON_OFF,
@@ -215,6 +234,7 @@ export const CLUSTER_SETTINGS = {
     about:
       'A leader steps down if it does not hear from a majority within a timeout, and followers with a live leader ignore candidates.',
     path: 'cluster.checkQuorum',
+    flag: { group: 'Cluster', takes: 'switch' },
     listed: 'inFull',
     example: 'off,on',
     ...ON_OFF,
@@ -226,10 +246,12 @@ export const CLUSTER_SETTINGS = {
     label: 'Client load',
     about: 'Rate of client commands sent to the leader. Each resets the followers’ timers, like a heartbeat.',
     path: 'cluster.clientLoadPerSecond',
+    flag: { group: 'Load', takes: '<n>' },
+    column: 'client_load_per_second',
     listed: 'inFull',
     given: true,
     example: '10,100,1000',
-    ...numbers('commands per second', LOAD.unit, LOAD.min, LOAD.max),
+    ...numberOf('commands per second', { unit: '/s', min: 0, max: MAX_CLIENT_LOAD, step: 50 }),
     of: ({ cluster }) => cluster.clientLoadPerSecond,
     columns: ({ cluster: { clientLoadPerSecond } }) => ({ clientLoadPerSecond }),
     apply: (clientLoadPerSecond, experiment) => inLoad(experiment, openLoad(clientLoadPerSecond)),
@@ -238,6 +260,8 @@ export const CLUSTER_SETTINGS = {
     label: 'Arrivals',
     about: 'Client commands arrive at fixed intervals (even) or independently of each other (poisson).',
     path: 'cluster.arrivals',
+    flag: { group: 'Load', takes: '<kind>' },
+    column: 'arrivals',
     given: true,
     example: arrivalsSchema.options.join(','),
     ...choices(arrivalsSchema.options),
@@ -249,9 +273,11 @@ export const CLUSTER_SETTINGS = {
     about:
       'Number of closed-loop clients. Each sends its next command as soon as the previous one is answered.',
     path: 'cluster.clients',
+    flag: { group: 'Load', takes: '<n>' },
+    column: 'clients',
     given: true,
     example: '1,8,64,500',
-    ...wholeNumbers('clients', null, CLIENTS.min, CLIENTS.max),
+    ...numberOf('clients', { unit: '', min: 0, max: MAX_CLIENTS, step: 10, whole: true }),
     belongsTo: onRealNodes,
     decides: ['load', 'clients'],
     of: ({ cluster }) => cluster.clients ?? 0,
@@ -261,9 +287,11 @@ export const CLUSTER_SETTINGS = {
     label: 'Value size',
     about: 'Bytes written by each load command. With 0, most commands change nothing.',
     path: 'cluster.valueBytes',
+    flag: { group: 'Load', takes: '<bytes>' },
+    column: 'value_bytes',
     given: true,
     example: '64,1024,8000',
-    ...wholeNumbers('bytes', VALUE.unit, VALUE.min, VALUE.max),
+    ...numberOf('bytes', { unit: 'bytes', min: 0, max: MAX_VALUE_BYTES, step: 64, whole: true }),
     belongsTo: onRealNodes,
     of: ({ cluster }) => cluster.valueBytes ?? 0,
     apply: (valueBytes, experiment) => inLoad(experiment, { valueBytes }),
@@ -272,6 +300,9 @@ export const CLUSTER_SETTINGS = {
     label: 'Reads',
     about: 'Fraction of load commands that read a key. Reads add no log entry.',
     path: 'cluster.reads',
+    flag: { group: 'Load', takes: '<p>' },
+    column: 'reads',
+    field: { unit: '%', min: 0, max: 100, step: 10 },
     given: true,
     example: '0%..100%/25',
     ...SHARES,
@@ -284,6 +315,8 @@ export const CLUSTER_SETTINGS = {
     about:
       'The leader serves reads without contacting a majority while its lease lasts. Assumes that no clock stops and that clock rates differ by less than 10%.',
     path: 'cluster.leaseReads',
+    flag: { group: 'Load', takes: 'switch' },
+    column: 'lease_reads',
     example: 'off,on',
     ...ON_OFF,
     belongsTo: onRealNodes,
@@ -294,10 +327,12 @@ export const CLUSTER_SETTINGS = {
     label: 'Key skew',
     about: 'Zipf exponent of key popularity: the n-th key is used in proportion to 1 / n^skew (0: uniform).',
     path: 'cluster.keySkew',
+    flag: { group: 'Load', takes: '<s>' },
+    column: 'key_skew',
     given: true,
     example: '0,0.99',
-    ...numbers('', null, SKEW.min, SKEW.max),
-    allowed: `an exponent from ${SKEW.min} to ${SKEW.max}`,
+    ...numberOf('', { unit: '', min: 0, max: MAX_KEY_SKEW, step: 0.1 }),
+    allowed: `an exponent from 0 to ${MAX_KEY_SKEW}`,
     belongsTo: onRealNodes,
     of: ({ cluster }) => cluster.keySkew ?? 0,
     apply: (keySkew, experiment) => inLoad(experiment, { keySkew }),
@@ -307,6 +342,8 @@ export const CLUSTER_SETTINGS = {
     about:
       'Where data is stored before a node replies: on disk (fsync), in the page cache (os), or only in memory.',
     path: 'cluster.durability',
+    flag: { group: 'Disk and timing', takes: '<kind>' },
+    column: 'durability',
     listed: 'inFull',
     example: durabilitySchema.options.join(','),
     ...choices(durabilitySchema.options),

@@ -67,6 +67,7 @@ export const ENVIRONMENT_SETTINGS = {
     about:
       'Duration of a durable write, which precedes each vote request and reply. On real nodes this is a minimum: a slow disk takes longer.',
     path: 'environment.persist',
+    flag: { group: 'Disk and timing', takes: 'delay' },
     given: true,
     example: '0..10/2',
     ...DELAYS,
@@ -78,6 +79,7 @@ export const ENVIRONMENT_SETTINGS = {
     about:
       'How late a timer fires. Lateness close to the width of the timeout range causes split votes by itself.',
     path: 'environment.timerNoise',
+    flag: { group: 'Disk and timing', takes: 'delay' },
     given: true,
     example: '0,uniform:0:1,uniform:0:4',
     ...DELAYS,

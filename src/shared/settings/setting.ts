@@ -55,6 +55,24 @@ type Decides = 'timeoutMin' | 'timeoutMax' | SettingId;
 /** What an experiment must be for some settings to mean anything. */
 export type ExperimentFrame = Pick<Experiment, 'engine' | 'kind'>;
 
+/** A setting's flag on the command line, which is named after the setting's id. */
+export interface FlagForm {
+  /** The heading in help. */
+  readonly group: 'Cluster' | 'Network' | 'Disk and timing' | 'Load' | 'Trial';
+  /** The value's placeholder in help. A `delay` may also come from a file. */
+  readonly takes: `<${string}>` | 'switch' | 'delay';
+}
+
+/** A form's field for a number, in the unit that people type. */
+export interface NumberField {
+  readonly unit: string;
+  readonly min: number;
+  readonly max: number;
+  /** What an arrow key adds. */
+  readonly step: number;
+  readonly whole?: boolean;
+}
+
 /** How a setting is described. */
 export interface Description {
   /** As a field or a chart's axis is called. */
@@ -84,6 +102,12 @@ export interface Description {
 /** A setting that people can write in a word: in a flag, a field, or as a value that a sweep takes. */
 export interface Setting extends Description {
   readonly id: SettingId;
+  /** Absent: only files and sweeps can give the setting. */
+  readonly flag?: FlagForm;
+  /** Absent: forms have no number field for the setting. */
+  readonly field?: NumberField;
+  /** Its column in every row of trials.csv and cells.csv. Absent: none, or one that is part of a trial's record. */
+  readonly rowColumn?: { readonly name: string; readonly of: (experiment: Experiment) => CsvValue };
   /** Null where a value needs none. */
   readonly unit: string | null;
   /** Completes "takes …". */
@@ -118,14 +142,17 @@ type Optional = 'listed' | 'speaksForItself' | 'belongsTo';
 interface Definition<T>
   extends
     ValueForm<T>,
-    Pick<Setting, 'label' | 'about' | 'path' | 'example'>,
+    Pick<Setting, 'label' | 'about' | 'path' | 'example' | 'flag' | 'field'>,
     Partial<Pick<Setting, Optional | 'decides' | 'given' | 'columns'>> {
+  /** The name of `Setting.rowColumn`, for a value that fits into a cell as it is. */
+  readonly column?: T extends CsvValue ? string : never;
   readonly of: (experiment: Experiment) => T;
   readonly apply: (value: T, experiment: Experiment) => Experiment;
 }
 
 export function setting<T>(id: SettingId, definition: Definition<T>): Setting {
   const { label, unit, allowed, format, shown = format, order, of, apply } = definition;
+  const { flag, field, column } = definition;
   const { inWords = (value: T) => withUnit(shown(value), unit) } = definition;
   const parse = (text: string): T => {
     const value = definition.parse(text.trim());
@@ -143,6 +170,11 @@ export function setting<T>(id: SettingId, definition: Definition<T>): Setting {
   return {
     id,
     ...described(definition),
+    ...(flag && { flag }),
+    ...(field && { field }),
+    ...(column !== undefined && {
+      rowColumn: { name: column, of: of as (experiment: Experiment) => CsvValue },
+    }),
     unit,
     allowed,
     example: definition.example,

@@ -6,8 +6,8 @@ import { TRIAL_SETTINGS } from './trialSettings';
 export { SETTING_IDS, type SettingId } from './setting';
 
 /**
- * The settings of an experiment: what each is called, takes and means. Forms, flags, sweeps, reports and run details read
- * this table. A new setting needs its definition in one of the three files, and its id in SETTING_IDS.
+ * The settings of an experiment: what each is called, takes and means. Forms, flags, sweeps, CSV columns and reports
+ * read this table. A new setting needs its definition in one of the three files, and its id in SETTING_IDS.
  */
 export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
   ...CLUSTER_SETTINGS,

@@ -33,7 +33,7 @@ import { typedName } from '../commandLine/words';
 import { note } from '../io/output';
 import { CLUSTER_FLAGS } from './cluster';
 import { precision, within } from './precision';
-import { settingDelay, settingFlag, withSettings, type SettingFlag, type SettingTexts } from './settings';
+import { settingFlags, withSettings, type SettingFlag, type SettingTexts } from './settings';
 
 const MOST_CLUSTERS = 16;
 
@@ -85,7 +85,8 @@ export const engine = describeDefault(
 
 /** What describes an experiment, but for when it ends. */
 export const CELL_FLAGS = {
-  ...CLUSTER_FLAGS,
+  ...settingFlags(() => true),
+  places: CLUSTER_FLAGS.places,
   electionTimeout: timeoutOrKey,
   ...grouped('Cluster', {
     engine,
@@ -94,19 +95,6 @@ export const CELL_FLAGS = {
       'Measure this system instead of the built-in nodes',
       '<name>',
     ),
-  }),
-  ...grouped('Disk and timing', {
-    persist: settingDelay('persist'),
-    timerNoise: settingDelay('timerNoise'),
-  }),
-  ...grouped('Trial', {
-    kind: settingFlag('kind', '<kind>'),
-    outage: settingFlag('outage', '<ms>'),
-    observe: settingFlag('observe', '<ms>'),
-    candidateTimeout: settingFlag('candidateTimeout', '<min-max>'),
-    leader: settingFlag('leader', '<node>'),
-    crash: settingFlag('crash', '<kind>'),
-    trialCap: settingFlag('trialCap', '<ms>'),
   }),
   ...grouped('Run', {
     fast: onOff(

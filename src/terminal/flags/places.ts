@@ -3,9 +3,9 @@ import { readPlacesMatrix } from '../../shared/delays/placesMatrix';
 import { formatPlaces } from '../../shared/delays/placesText';
 import { SETTINGS } from '../../shared/settings/settings';
 import { readFlagFile } from './flagFile';
-import { settingFlag, type SettingFlag } from './settings';
+import { settingFlags, type SettingFlag } from './settings';
 
-const TYPED = settingFlag('places', '<sites>');
+const TYPED = settingFlags(({ id }) => id === 'places').places;
 /** `a+a+b@FILE` */
 const WITH_SITES = /^(?<sites>[^@]+[+,][^@]+)@(?<path>.+)$/;
 const TABLE_FILE = /\.(?:csv|tsv|txt|md)$/i;

@@ -3,6 +3,7 @@ import { asClause } from '../../shared/basics/format';
 import { parsePlaces } from '../../shared/delays/placesText';
 import { formatDistribution } from '../../shared/delays/distribution';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
+import type { Setting } from '../../shared/settings/setting';
 import { SETTING_IDS, SETTINGS, type SettingId } from '../../shared/settings/settings';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { usualSettings } from '../../shared/systems/measured';
@@ -16,8 +17,24 @@ export type SettingTexts = Partial<Readonly<Record<SettingId, string | undefined
 const DEFAULTS = experimentSchema.parse({});
 const HALF = '50%';
 
+/** The flags of the settings that have one and that `isWanted` selects. */
+export function settingFlags(
+  isWanted: (setting: Setting) => boolean,
+): Readonly<Record<SettingId, SettingFlag>> {
+  const entries = SETTING_IDS.flatMap((id) => {
+    const { flag: form } = SETTINGS[id];
+    if (form === undefined || !isWanted(SETTINGS[id])) return [];
+    const { takes, group } = form;
+    const made =
+      takes === 'switch' ? settingSwitch(id) : takes === 'delay' ? settingDelay(id) : settingFlag(id, takes);
+    return [[id, { ...made, group }]];
+  });
+  // A setting without a flag has the value `undefined`, like a flag that is not given.
+  return Object.fromEntries(entries) as Record<SettingId, SettingFlag>;
+}
+
 /** @param placeholder of the value in help, such as `<ms>` */
-export function settingFlag(id: SettingId, placeholder: string): SettingFlag {
+function settingFlag(id: SettingId, placeholder: string): SettingFlag {
   const { accepts, canonical, allowed, options } = SETTINGS[id];
   const read = (text: string, name: string): string => {
     if (accepts(text)) return canonical(text);
@@ -27,7 +44,7 @@ export function settingFlag(id: SettingId, placeholder: string): SettingFlag {
 }
 
 /** A setting that is on or off, as a switch. */
-export function settingSwitch(id: SettingId): SettingFlag {
+function settingSwitch(id: SettingId): SettingFlag {
   return {
     placeholder: null,
     about: asClause(SETTINGS[id].about),
@@ -37,7 +54,7 @@ export function settingSwitch(id: SettingId): SettingFlag {
 }
 
 /** A setting that is a delay, which may also come from a file. */
-export function settingDelay(id: SettingId): SettingFlag {
+function settingDelay(id: SettingId): SettingFlag {
   const kind = id === 'latency' ? oneWayDelay : delay;
   const { read, ...rest } = kind(`${meaningOf(id)}, or empirical:FILE`);
   const asText = (texts: readonly string[], name: string): string | undefined => {

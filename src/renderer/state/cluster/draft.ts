@@ -1,24 +1,5 @@
-import type { ClusterSettings, Retune } from '../../../shared/cluster/settings';
+import { TUNABLE, type ClusterSettings, type Retune } from '../../../shared/cluster/settings';
 import { same } from '../../basics/same';
-
-/** What a running cluster takes on without a restart, in the order of the panel. */
-export const TUNABLE = [
-  'electionTimeoutMinMs',
-  'electionTimeoutMaxMs',
-  'heartbeatMs',
-  'latency',
-  'places',
-  'loss',
-  'preVote',
-  'checkQuorum',
-  'clientLoadPerSecond',
-  'arrivals',
-  'clients',
-  'valueBytes',
-  'reads',
-  'leaseReads',
-  'keySkew',
-] as const satisfies readonly (keyof Retune)[];
 
 /** How long an edit is shown without the lab's confirmation, ms. After that the lab's settings are shown. */
 export const ANSWER_WITHIN_MS = 1500;
@@ -32,7 +13,7 @@ function sameTuning(a: ClusterSettings, b: ClusterSettings): boolean {
 }
 
 /** Absent places and no places are the same. */
-function valueOf(settings: ClusterSettings, key: (typeof TUNABLE)[number]): unknown {
+function valueOf(settings: ClusterSettings, key: keyof Retune): unknown {
   return settings[key] ?? null;
 }
 

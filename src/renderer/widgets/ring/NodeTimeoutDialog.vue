@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, reactive, watch } from 'vue';
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
-import { NUMBER_FIELDS } from '../../../shared/settings/numberFields';
 import { useLabStore } from '../../state/cluster/labStore';
 import NumberField from '../ui/NumberField.vue';
+import { numberLimits } from '../ui/settingField';
 import OwnConditionsDialog from './OwnConditionsDialog.vue';
 
 /** One node's own timeout range: a shorter one makes it the likely next leader. */
@@ -49,14 +49,14 @@ function apply(own: boolean): void {
   >
     <NumberField
       v-model="range.minMs"
-      v-bind="NUMBER_FIELDS.electionTimeoutMin"
+      v-bind="numberLimits('electionTimeoutMin')"
       label="From"
       :step="5"
       :tip="`The minimum election timeout for ${letter}.`"
     />
     <NumberField
       v-model="range.maxMs"
-      v-bind="NUMBER_FIELDS.electionTimeoutMax"
+      v-bind="numberLimits('electionTimeoutMax')"
       label="To"
       :step="5"
       :tip="`The maximum election timeout for ${letter}.`"

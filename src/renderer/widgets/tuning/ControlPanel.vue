@@ -3,7 +3,6 @@ import { Undo2 } from '@lucide/vue';
 import { computed } from 'vue';
 import { openLoad } from '../../../shared/cluster/load';
 import type { ClusterSettings, Durability } from '../../../shared/cluster/settings';
-import { NUMBER_FIELDS } from '../../../shared/settings/numberFields';
 import { SETTINGS } from '../../../shared/settings/settings';
 import { whyNotSet } from '../../../shared/systems/support';
 import { useActions } from '../../actions/useActions';
@@ -14,7 +13,7 @@ import NumberField from '../ui/NumberField.vue';
 import PlacesButton from '../ui/PlacesButton.vue';
 import SegmentedField from '../ui/SegmentedField.vue';
 import SystemField from '../ui/SystemField.vue';
-import { settingNumberField } from '../ui/settingField';
+import { numberLimits, settingNumberField } from '../ui/settingField';
 import SwitchRow from '../ui/SwitchRow.vue';
 import UiTip from '../ui/UiTip.vue';
 import LoadDetails from './LoadDetails.vue';
@@ -121,7 +120,7 @@ const durability = computed({
         <div class="grid">
           <NumberField
             v-model="heartbeat"
-            v-bind="NUMBER_FIELDS.heartbeat"
+            v-bind="numberLimits('heartbeat')"
             label="Heartbeat"
             :disabled="locked || fixed('heartbeatMs') !== null"
             :tip="
@@ -165,7 +164,7 @@ const durability = computed({
         <div class="grid wide links">
           <NumberField
             v-model="load"
-            v-bind="NUMBER_FIELDS.load"
+            v-bind="numberLimits('load')"
             label="Load"
             :disabled="locked || fixed('clientLoadPerSecond') !== null"
             :tip="fixed('clientLoadPerSecond') ?? SETTINGS.load.about"
@@ -175,7 +174,7 @@ const durability = computed({
         <div class="grid">
           <NumberField
             v-model="nodes"
-            v-bind="NUMBER_FIELDS.nodes"
+            v-bind="numberLimits('nodes')"
             label="Nodes"
             :disabled="locked"
             tip="Cluster size, one process per node. Changing it replaces the running cluster."

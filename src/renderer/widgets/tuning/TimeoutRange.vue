@@ -2,9 +2,9 @@
 import { SliderRange, SliderRoot, SliderThumb, SliderTrack } from 'reka-ui';
 import { computed, onBeforeUnmount, ref, watch } from 'vue';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
-import { NUMBER_FIELDS } from '../../../shared/settings/numberFields';
 import { whyNotSet } from '../../../shared/systems/support';
 import NumberField from '../ui/NumberField.vue';
+import { numberLimits } from '../ui/settingField';
 import { sliderEnd, sliderStep, withRange } from '../../state/cluster/draft';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
@@ -99,7 +99,7 @@ const max = computed({
     <div class="fields">
       <NumberField
         v-model="min"
-        v-bind="NUMBER_FIELDS.electionTimeoutMin"
+        v-bind="numberLimits('electionTimeoutMin')"
         label="from"
         :step="step"
         :disabled="props.disabled || fixedMin !== null"
@@ -110,7 +110,7 @@ const max = computed({
       />
       <NumberField
         v-model="max"
-        v-bind="NUMBER_FIELDS.electionTimeoutMax"
+        v-bind="numberLimits('electionTimeoutMax')"
         label="to"
         :step="step"
         :disabled="props.disabled || fixedMax !== null"

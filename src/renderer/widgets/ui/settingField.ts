@@ -1,4 +1,4 @@
-import { NUMBER_FIELDS } from '../../../shared/settings/numberFields';
+import type { NumberField } from '../../../shared/settings/setting';
 import { SETTINGS, type SettingId } from '../../../shared/settings/settings';
 
 /** The label and the tip of a setting's field, for `v-bind`. */
@@ -7,7 +7,14 @@ export function settingField(id: SettingId) {
   return { label, tip: about };
 }
 
-/** The same with the number's unit and limits. */
-export function settingNumberField(id: keyof typeof NUMBER_FIELDS) {
-  return { ...NUMBER_FIELDS[id], ...settingField(id) };
+/** The unit and limits of a setting's number field, for `v-bind`. */
+export function numberLimits(id: SettingId): NumberField {
+  const { field } = SETTINGS[id];
+  if (field === undefined) throw new Error(`The setting ${id} has no number field.`);
+  return field;
+}
+
+/** The label, tip, unit and limits together. */
+export function settingNumberField(id: SettingId) {
+  return { ...numberLimits(id), ...settingField(id) };
 }
