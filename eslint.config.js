@@ -42,6 +42,7 @@ export const folders = {
     'diagnosis',
     'figures',
     'contract',
+    'blocks',
   ],
   lab: [
     'basics',
@@ -90,6 +91,7 @@ export const folders = {
     ...[
       'ui',
       'labels',
+      'blocks',
       'charts',
       'measurement',
       'curve',

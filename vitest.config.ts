@@ -7,7 +7,7 @@ import { mutate } from './scripts/lib/mutate.mjs';
 import { hasPackaging } from './scripts/lib/packaging.mjs';
 import { ROOT } from './scripts/lib/project.mjs';
 import { hasRedis } from './scripts/lib/redis.mjs';
-import { FAST_NODE_START } from './scripts/lib/steps.mjs';
+import { FAST_NODE_START, FEWER_COLLECTIONS } from './scripts/lib/steps.mjs';
 
 /** What needs Electron's binary and a display; where they are not, npm test says that it was not run. */
 const electronOnly =
@@ -30,10 +30,16 @@ const EVERY_PROJECT = {
   env: FAST_NODE_START,
 };
 
+/** The projects that only compute share one worker per processor. */
+const COMPUTING = { ...EVERY_PROJECT, execArgv: FEWER_COLLECTIONS };
+
 const CORES = availableParallelism();
 
 /** Set by `npm run mutants`. */
 const mutant = process.env['RAFT_MUTANT'];
+
+/** Set by `npm test`: a new folder in which its projects share their compiled modules. */
+const modules = process.env['RAFT_LAB_TEST_MODULES'];
 
 /** Tests that put other modules in the place of the product's (`vi.mock`). */
 const WITH_MOCKS = 'test/**/*.mocks.test.ts';
@@ -46,6 +52,7 @@ export default defineConfig({
   test: {
     // Vitest would leave one processor to itself: half of a small machine.
     maxWorkers: CORES,
+    ...(modules !== undefined && { experimental: { fsModuleCache: true, fsModuleCachePath: modules } }),
     tags: [{ name: 'slow', description: 'Left out of `npm run test:quick`.' }],
     projects: [
       {
@@ -56,14 +63,14 @@ export default defineConfig({
           exclude: [WITH_MOCKS],
           isolate: false,
           setupFiles: ['test/fineTimers.ts'],
-          ...EVERY_PROJECT,
+          ...COMPUTING,
         },
       },
       {
         test: {
           name: 'mocks',
           include: [WITH_MOCKS],
-          ...EVERY_PROJECT,
+          ...COMPUTING,
         },
       },
       {
@@ -73,7 +80,7 @@ export default defineConfig({
           include: ['test/renderer/**/*.test.ts'],
           environment: 'happy-dom',
           isolate: false,
-          ...EVERY_PROJECT,
+          ...COMPUTING,
         },
       },
       {
@@ -95,6 +102,7 @@ export default defineConfig({
           sequence: { groupOrder: 2 },
           // A browser and its lab keep more than one processor busy.
           maxWorkers: Math.ceil(CORES / 4),
+          isolate: false,
           ...EVERY_PROJECT,
         },
       },

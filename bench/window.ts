@@ -79,10 +79,12 @@ async function measure(browser: Browser, url: string): Promise<Figure[]> {
   await page.goto(url);
   await page.getByText(/leads term \d+/).waitFor();
   const charts = await framesOf(browser, page);
+  await page.getByText('Compare with the prediction').click();
   const measured = await measuredHalfWidth(page);
   const halfWidths = await predictionHalfWidths(page);
   const advice = await adviceFigures(page);
   await page.keyboard.press('l');
+  await page.getByText('More settings').click();
   await page.getByLabel('Load', { exact: true }).fill(`${BUSY_PER_SECOND}`);
   await page.keyboard.press('Enter');
   const logs = await framesOf(browser, page);

@@ -31,7 +31,8 @@ steps:
       answer: 1
     say: >-
       C, D and E are a majority, so C wins term 2 and commits x←3. A still considers itself the leader of
-      term 1, but it cannot commit anything.
+      term 1, but it cannot commit anything. The logs strike out x←2 because C has committed another entry in its
+      place, which A and B do not know yet.
     do:
       - { type: campaign, node: C }
       - { type: await, leader: C }
@@ -39,14 +40,15 @@ steps:
     expect: { client: committed, value: { x: { A: 1, B: 1, C: 3, D: 3, E: 3 } } }
 
   - predict:
-      question: The partition heals. What is the value of x on every node afterwards?
+      question: The partition heals, and A hears of term 2. What does A tell the client that is still waiting for x←2?
       choices:
-        - x = 1
-        - x = 2
-        - x = 3
+        - The write succeeded
+        - The write failed
+        - The outcome is unknown
       answer: 3
     say: >-
-      A sees the higher term and steps down. C's entries overwrite x←2 on A and B. That is safe, because no
-      client was told that x←2 had succeeded.
+      A sees the higher term and steps down. It cannot tell yet whether the new leader has x←2, so it reports the
+      outcome as unknown. C's entries then overwrite x←2 on A and B. That is safe, because no client was told that x←2
+      had succeeded.
     do: { type: heal }
     expect: { leader: C, log: [1, 1, 2, 2], value: { x: 3 }, client: { minority: unknown } }

@@ -10,42 +10,49 @@ steps:
     expect: { leader: E, commitIndex: 1 }
 
   - predict:
-      question: E is about to crash. Then A, B and C time out at the same moment. Who becomes the leader?
+      question: D and E are about to crash. Then A, B and C time out at the same moment. Who becomes the leader?
       choices:
-        - The candidate that gets D's vote
+        - The candidate whose requests arrive first
         - A, because it is first in the alphabet
         - None of them
       answer: 3
     say: >-
-      Each candidate has voted for itself, so it refuses the others (the crosses). D
-      votes for the first request that arrives. The best result is two votes, and three are needed. This is a split vote: term 2 has no leader. A candidate that a majority has refused gives up and becomes a follower, shown as "lost vote". Press V to replay the election.
+      A, B and C are a majority, but each has voted for itself and refuses the others (the crosses). This is a split
+      vote: term 2 has no leader. A refusal does not end a candidacy. A node stays a candidate until it wins, hears
+      from a leader, or times out and starts a new election. Press V to replay the election.
     do:
+      # With D running, a majority would refuse two candidates, and the built-in nodes would step down (docs/raft.md).
+      - { type: crash, node: D }
       - { type: crash, node: E }
       - { type: timeout, nodes: [A, B, C] }
     expect:
       leader: nobody
+      role: candidate
       term: 2
       votedFor: { A: A, B: B, C: C }
 
   - predict:
       question: >-
-        The nodes must time out again to start a new election. What happens if they all use the same fixed timeout?
+        The candidates must time out again to start a new election. What happens if they all use the same fixed timeout?
       choices:
-        - The candidate with two votes wins this time
-        - The same nodes time out together, and the vote splits again
+        - They remember the split vote, and two of them give way
+        - They time out together, and the vote splits again
       answer: 2
     say: >-
-      Votes do not carry over to the next term. A, B and C restarted their timers together, so they time out together again, and term 3 has no leader either. With identical timeouts this can repeat many times, and the cluster is unavailable meanwhile.
+      A, B and C restarted their timers together, so they time out together again. Each votes for itself in term 3,
+      which has no leader either. With identical timeouts this can repeat many times, and the cluster is unavailable
+      meanwhile.
     do: { type: timeout, nodes: [A, B, C] }
     expect:
       leader: nobody
+      role: candidate
       term: 3
       votedFor: { A: A, B: B, C: C }
 
   - say: >-
-      Now each node picks a random timeout between 150 and 300 ms. Usually one node times out well before the rest, and
-      its requests arrive while they are still followers, so it wins. If the vote does split, the nodes pick new
-      timeouts and try again.
+      Now each node picks a random timeout between 150 and 300 ms. Usually one node times out well before the rest. Its
+      requests carry a higher term, so the other candidates become followers and vote for it. If the vote does split,
+      the nodes pick new timeouts and try again.
     do: { type: startTimers }
     expect: { leader: anybody }
 

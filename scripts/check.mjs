@@ -1,6 +1,6 @@
 import { main } from './lib/project.mjs';
 import { setUp } from './lib/setup.mjs';
-import { runStep } from './lib/steps.mjs';
+import { FEWER_COLLECTIONS, runStep } from './lib/steps.mjs';
 import { sum, tallyLines } from './lib/tally.mjs';
 
 /** Each check uses one processor, so they run in parallel. Their priority is low, because other work may have time limits. */
@@ -12,7 +12,9 @@ const CHECKS = {
 
 await main(async () => {
   await setUp({ build: false });
-  const steps = Object.entries(CHECKS).map(([name, words]) => runStep(name, words, { lowPriority: true }));
+  const steps = Object.entries(CHECKS).map(([name, words]) =>
+    runStep(name, [...FEWER_COLLECTIONS, ...words], { lowPriority: true }),
+  );
   const total = sum(await Promise.all(steps));
   process.stdout.write(tallyLines(total));
   if (total.failures.length > 0) process.exitCode = 1;

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { fetchElectron, findElectron } from './lib/electron.mjs';
+import { findElectron } from './lib/electron.mjs';
+import { fetchElectron } from './lib/electronDownload.mjs';
 import { ensureInstalled } from './lib/install.mjs';
 import { PACKAGING, withoutEmptySigningVariables } from './lib/packaging.mjs';
 import { main, ROOT, say, SetupError } from './lib/project.mjs';

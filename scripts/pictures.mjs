@@ -20,16 +20,15 @@ const PATIENCE_MS = 240_000;
 const PICTURES = {
   live: async (page) => {
     await page.getByText(/leads term \d+/).waitFor();
-    for (const longestMs of ['195', '225', '300']) {
-      await page.getByLabel('to', { exact: true }).fill(longestMs);
-      await page.keyboard.press('Enter');
-      await page.keyboard.press('m');
+    for (const key of ['m', 'u']) {
+      await page.getByRole('button', { name: /^Use 150/ }).waitFor();
+      // The predicted curve is simulated only between measurements.
+      await page.waitForTimeout(8000);
+      await page.keyboard.press(key);
       await page.getByLabel('Measuring').waitFor();
-      await page.getByLabel('Measuring').waitFor({ state: 'detached' });
+      await page.getByLabel('Measuring').waitFor({ state: 'detached', timeout: 300_000 });
     }
-    // The predicted curve is simulated only between measurements.
-    await page.waitForTimeout(15_000);
-    await page.getByRole('list', { name: 'Measured against predicted' }).waitFor();
+    await page.waitForTimeout(8000);
     await page.getByText('5 processes on loopback UDP').waitFor();
   },
   map: async (page) => {

@@ -1,4 +1,6 @@
-import { availableParallelism } from 'node:os';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { availableParallelism, tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { ensureChromium } from './lib/chromium.mjs';
 import { hasDesktop } from './lib/desktop.mjs';
 import { findElectron } from './lib/electron.mjs';
@@ -29,7 +31,7 @@ await main(async () => {
   const commands = words.filter((word) => word.startsWith(ALSO)).map((word) => word.slice(ALSO.length));
   const only = words.filter((word) => !word.startsWith(ALSO));
   await stage('install', () => setUp({ build: false }).then(() => sum([])));
-  await (only.length === 0 ? runAll(commands) : runOnly(only, commands));
+  await (only.length === 0 ? sharingModules(() => runAll(commands)) : runOnly(only, commands));
   const total = sum(stages);
   const files = stages.flatMap((result) => result.files ?? []);
   await sayWhatWasNotRun();
@@ -39,9 +41,20 @@ await main(async () => {
 });
 
 /**
- * Tests of real nodes mostly wait, but need a processor when their timers fire. Everything that only computes runs
- * beside them at a lower priority. `e2e` and `processes` take turns: an open window uses processor time for as long as
- * its test lasts, so slowing such a test down adds work. The tests that assert on real time run last, alone.
+ * Lets the projects share their compiled modules. The folder lasts for one run, so nothing in it can be stale.
+ *
+ * @param {() => Promise<void>} work
+ */
+async function sharingModules(work) {
+  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-modules-'));
+  process.env['RAFT_LAB_TEST_MODULES'] = folder;
+  await work().finally(() => rm(folder, { recursive: true, force: true }));
+}
+
+/**
+ * Tests of real nodes mostly wait, but need a processor when their timers fire. Tests that only compute run beside them
+ * at a lower priority. An open window uses processor time for as long as its test lasts, so slowing `e2e` down adds work:
+ * its companion gets only half of the processors. The tests that assert on real time run last, alone.
  *
  * @param {readonly string[]} commands
  */
@@ -49,15 +62,14 @@ async function runAll(commands) {
   const building = build();
   // The commands fill the processors, and would starve the tests that have a low priority.
   if (commands.length > 0 && (await building)) await runCommands(commands);
-  const computing = runProjects(['unit', 'mocks', 'window'], { lowPriority: true });
+  const inWindow = runProjects(['window'], { lowPriority: true }, '--maxWorkers=50%');
   const isBuilt = await building;
-  await Promise.all([computing, isBuilt && runWaitingTests()]);
+  if (isBuilt) await runInChromium('e2e', ['--project=e2e']);
+  await Promise.all([
+    inWindow.then(() => runProjects(['unit', 'mocks'], { lowPriority: true })),
+    isBuilt && runProjects(['processes']),
+  ]);
   if (isBuilt) await runProjects(['realtime']);
-}
-
-async function runWaitingTests() {
-  await runInChromium('e2e', ['--project=e2e']);
-  await runProjects(['processes']);
 }
 
 /** @param {readonly string[]} only Vitest's arguments @param {readonly string[]} commands */
@@ -96,9 +108,9 @@ async function runCommands(commands) {
   await Promise.all(Array.from({ length: availableParallelism() }, work));
 }
 
-/** @param {readonly string[]} names @param {{ lowPriority?: boolean }} [options] */
-function runProjects(names, options) {
-  const args = names.map((name) => `--project=${name}`);
+/** @param {readonly string[]} names @param {{ lowPriority?: boolean }} [options] @param {string[]} flags Vitest's */
+function runProjects(names, options, ...flags) {
+  const args = [...names.map((name) => `--project=${name}`), ...flags];
   return stage(names.join(', '), () => runVitest(args, options));
 }
 

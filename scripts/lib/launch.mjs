@@ -1,8 +1,12 @@
 import { parseArgs } from 'node:util';
 import { hasDesktop } from './desktop.mjs';
-import { fetchElectron, findElectron } from './electron.mjs';
+import { findElectron } from './electron.mjs';
+import { fetchElectron } from './electronDownload.mjs';
+import { diagnoseSandbox } from './electronSandbox.mjs';
 import { messageOf, ROOT, say, SetupError } from './project.mjs';
+import { describeExit } from './run.mjs';
 import { setUp } from './setup.mjs';
+import { noticingStopSignal } from './stopSignal.mjs';
 
 /**
  * @typedef {object} Hosts
@@ -12,7 +16,6 @@ import { setUp } from './setup.mjs';
 
 /** An Electron that ends this soon with a failure never showed a window (no sandbox, no display that works). */
 const FAILED_START_MS = 10_000;
-const STOP_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
 /**
  * Reads the command line, builds, and runs the lab in Electron or, failing that, in the browser.
@@ -62,20 +65,19 @@ function readArguments(command) {
  * @param {Hosts['electron']} start
  * @returns {Promise<string | undefined>}
  */
-async function tryElectron(start) {
+export async function tryElectron(start) {
   if (!hasDesktop()) return 'No display is available';
   const found = await findElectron(ROOT);
   const fetched = found === null ? await fetchElectron(ROOT) : { path: found };
   if (fetched.path === null) return `Electron's binary ${fetched.why}`;
-  const stopped = new AbortController();
-  const stop = () => stopped.abort();
-  for (const signal of STOP_SIGNALS) process.on(signal, stop);
   const startedAt = Date.now();
-  const code = await start(fetched.path).finally(() => {
-    for (const signal of STOP_SIGNALS) process.off(signal, stop);
-  });
-  if (code !== 0 && !stopped.signal.aborted && Date.now() - startedAt < FAILED_START_MS)
-    return `Electron exited immediately (exit code ${code})`;
-  process.exitCode = code;
-  return undefined;
+  const { code, stopSignal } = await noticingStopSignal(() => start(fetched.path));
+  if (code === 0 || stopSignal !== undefined || Date.now() - startedAt >= FAILED_START_MS) {
+    process.exitCode = code;
+    return undefined;
+  }
+  const sandbox = await diagnoseSandbox(fetched.path);
+  if (sandbox !== null) say(sandbox.remedy);
+  // Under `npm run dev`, electron-vite turns every signal into exit code 1.
+  return `Electron exited immediately (${sandbox?.exit ?? describeExit(code)})`;
 }

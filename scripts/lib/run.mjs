@@ -45,9 +45,20 @@ export function run(command, args, options = {}) {
     });
     child.once('close', (code, signal) => {
       settle();
-      resolve(code ?? 128 + (signal === 'SIGINT' ? 2 : signal === 'SIGKILL' ? 9 : 15));
+      resolve(code ?? exitCodeOf(signal ?? 'SIGTERM'));
     });
   });
+}
+
+/** The exit code that a shell reports for a program that `signal` ended. @param {NodeJS.Signals} signal */
+export function exitCodeOf(signal) {
+  return 128 + constants.signals[signal];
+}
+
+/** A result of `run` in words, such as "exit code 1" or "signal SIGTRAP". @param {number} code */
+export function describeExit(code) {
+  const signal = Object.entries(constants.signals).find(([, number]) => 128 + number === code)?.[0];
+  return signal === undefined || process.platform === 'win32' ? `exit code ${code}` : `signal ${signal}`;
 }
 
 /** Our standard error for all that a set-up step prints, so that standard output stays the command's own. */

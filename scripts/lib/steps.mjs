@@ -7,6 +7,9 @@ import { run } from './run.mjs';
 /** Reading extra certificates takes two thirds of Node's start, and no test needs them. */
 export const FAST_NODE_START = { NODE_EXTRA_CA_CERTS: '' };
 
+/** Node's flags for a program that allocates much: the default young generation of 16 MB is collected too often. */
+export const FEWER_COLLECTIONS = ['--max-semi-space-size=64'];
+
 /**
  * Runs a command that counts as one test, and shows its output only if it fails.
  *

@@ -12,15 +12,17 @@ import { runReportPage } from '../lab/report/runPage';
 import { exportComparison } from '../lab/report/comparisonReport';
 import { readRunReport } from '../lab/report/runReport';
 import { readSweepReport, sweepReportPage } from '../lab/report/sweepReport';
-import { exportRun, type MakeReport } from '../lab/runs/exportRun';
+import { exportRun, exportTogether, type MakeReport } from '../lab/runs/exportRun';
 import { importRun } from '../lab/runs/importRun';
 import { listRuns, loadRun, relabelRun, runInfo } from '../lab/runs/library';
+import { openRun } from '../lab/runs/openRun';
+import { poolTrials } from '../lab/runs/pool';
 import { RunRecorder } from '../lab/runs/recorder';
 import { TraceRecorder } from '../lab/runs/traces';
 import { deleteRun, restoreRun } from '../lab/runs/trash';
 import { SIMULATOR_POOL } from '../lab/simulation/simulatorPool';
 import type { Spawner } from '../lab/spawn/spawner';
-import { exportSweepCell } from '../lab/sweep/exportCell';
+import { exportSweepCell, openCell } from '../lab/sweep/exportCell';
 import {
   deleteSweep,
   exportSweep,
@@ -39,6 +41,7 @@ import { LabError } from '../shared/basics/errors';
 import type { MeasuredSystem } from '../shared/cluster/wantedCluster';
 import type { Sweep } from '../shared/sweep/sweep';
 import { requireSystemHas } from '../shared/systems/measured';
+import type { TrialsOf } from '../shared/contract/calls';
 import type { Hello } from '../shared/contract/contract';
 import { FileOffers } from '../service/windows/fileOffers';
 import type { LabBackend } from '../service/labService';
@@ -100,6 +103,10 @@ export function labBackend({
   /** The program of the last cluster of another system. Choosing another does not change a running cluster. */
   let liveBinary: string | undefined;
   const openSweep = (log: SweepLog) => machines.open(log, () => membersOf(log.sweep));
+  const openParts = (parts: readonly TrialsOf[]) =>
+    Promise.all(
+      parts.map((of) => ('runId' in of ? openRun(runsFolder, of.runId) : openCell(sweepsFolder, of))),
+    );
   return {
     runsUnderWay,
     files,
@@ -132,18 +139,18 @@ export function labBackend({
       const traces = await tracesBeside(recorder);
       return {
         runId: recorder.runId,
-        measure: async ({ cluster, signal, onProgress, timeLimitMs }) => {
+        measure: async ({ cluster, signal, onProgress, until }) => {
           runsUnderWay.add(recorder.runId);
           try {
             await predicting;
-            const run = { signal, onProgress, traces };
+            const run = { signal, onProgress, traces, until };
             if (experiment.fast !== true)
               return await runOnLiveCluster(cluster, experiment, { ...run, recorder });
             const onEvent = (event: RunEvent): void => {
               cluster.events.report({ ...event, node: null, marker: null, alert: true });
             };
             cluster.yieldMachine(true);
-            return await fillRun(recorder, { ...run, experiment, spawner, timeLimitMs, onEvent });
+            return await fillRun(recorder, { ...run, experiment, spawner, onEvent });
           } finally {
             if (experiment.fast === true) cluster.yieldMachine(false);
             runsUnderWay.delete(recorder.runId);
@@ -172,6 +179,7 @@ export function labBackend({
           reading.delete(runId);
         }
       },
+      loadPool: async (parts) => poolTrials(await openParts(parts)),
       readSoFar: (runId) => Promise.resolve(reading.get(runId) ?? null),
       relabelRun: (change) => relabelRun(runsFolder, change),
       deleteRun: async (runId) => {
@@ -185,6 +193,12 @@ export function labBackend({
       traceTrial: (request) => traceTrial({ runs: runsFolder, sweeps: sweepsFolder }, request),
       agreement: (runId) => tracked(agreementOnDisk(runsFolder, runId, predict)),
       exportRun: async (request) => files.offer(await exportRun(runsFolder, request, makeReport)),
+      exportPool: async ({ parts, kind }) => {
+        const runs = await openParts(parts);
+        return files.offer(
+          await exportTogether(runs, kind, `${runs[0]?.runId ?? ''}-and-${runs.length - 1}-more`),
+        );
+      },
       exportComparison: async (request) => files.offer(await exportComparison(runsFolder, request, VERSION)),
       restoreSweep: (undoToken) => restoreSweep(sweepsFolder, undoToken),
       relabelSweep: (change) => relabelSweep(sweepsFolder, change),

@@ -2,6 +2,7 @@ import { accessSync, constants, readFileSync, renameSync, rm, writeFileSync } fr
 import { join } from 'node:path';
 import v8 from 'node:v8';
 import { Script } from 'node:vm';
+import { codeCacheFolderIn } from '../shared/cluster/control/codeCacheFolder';
 
 /**
  * A forked node starts here. It loads the node's program with V8's code cache, so that nothing is compiled at the start or
@@ -10,7 +11,8 @@ import { Script } from 'node:vm';
  */
 
 const PROGRAM = join(__dirname, 'raftNode.cjs');
-const CODE_CACHE = join(__dirname, `raftNode.${process.versions.v8}-${process.arch}.cache`);
+const CACHE_FOLDER = codeCacheFolderIn(process.argv) ?? __dirname;
+const CODE_CACHE = join(CACHE_FOLDER, `raftNode.${process.versions.v8}-${process.arch}.cache`);
 
 const cached = codeCache();
 const script = cached === undefined && mayWrite() ? compileWithCache() : compile(cached);
@@ -54,7 +56,7 @@ function codeCache(): Buffer | undefined {
 
 function mayWrite(): boolean {
   try {
-    accessSync(__dirname, constants.W_OK);
+    accessSync(CACHE_FOLDER, constants.W_OK);
     return true;
   } catch {
     return false;

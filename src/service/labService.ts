@@ -12,6 +12,7 @@ import type { WantedCluster } from '../shared/cluster/wantedCluster';
 import type { SafetyReport } from '../shared/safety/safetyReport';
 import { monotonicMs } from '../shared/basics/time';
 import { ClusterHost, type ClusterBackend } from './cluster/clusterHost';
+import { LivePredictions } from './cluster/livePredictions';
 import { ManualElections } from './cluster/manualElections';
 import { ChosenPrograms } from './preferences/chosenPrograms';
 import type { ProgramStorage } from './preferences/programsFile';
@@ -68,6 +69,7 @@ export type LabFeatures = Pick<
   LabApi,
   | 'listRuns'
   | 'loadRun'
+  | 'loadPool'
   | 'readSoFar'
   | 'relabelRun'
   | 'deleteRun'
@@ -77,6 +79,7 @@ export type LabFeatures = Pick<
   | 'traceTrial'
   | 'agreement'
   | 'exportRun'
+  | 'exportPool'
   | 'exportComparison'
   | 'listSweeps'
   | 'loadSweepCell'
@@ -110,6 +113,9 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   private readonly preferences: StoredPreferences;
   private readonly elections = new ManualElections(() =>
     this.jobs.isMeasuring || this.scenarioState !== null ? null : (this.live.cluster?.snapshot() ?? null),
+  );
+  private readonly predictions = new LivePredictions((request, running) =>
+    this.backend.predict(request, running),
   );
   private firstStart: Promise<void> | null = null;
   private started = false;
@@ -290,11 +296,14 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     return this.live.change((cluster) => this.backend.command(cluster, command));
   }
 
-  async predict(wanted: PredictRequest): Promise<Prediction> {
-    const request = this.jobs.isMeasuring ? { ...wanted, elections: 0 } : wanted;
+  predict(request: PredictRequest): Promise<Prediction> {
+    return this.predictions.of(request, this.runningFor(request), this.jobs.isMeasuring);
+  }
+
+  private runningFor(request: PredictRequest): RunningCluster | null {
     const { cluster } = this.live;
     // The delays of one system's members say nothing about another's.
-    if (cluster === null || cluster.system !== request.system) return this.backend.predict(request, null);
+    if (cluster === null || cluster.system !== request.system) return null;
     // What a measurement does to the cluster is not of its conditions.
     const conditions =
       this.measurement.latest?.running === true
@@ -303,7 +312,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     // Another durability takes a new cluster, which starts without faults.
     const kept =
       request.settings.durability === cluster.settings.durability ? conditions : DEFAULT_CONDITIONS;
-    return this.backend.predict(request, runningCluster(cluster.settings, cluster.machine, kept));
+    return runningCluster(cluster.settings, cluster.machine, kept);
   }
 
   /** Ends all that is measured (what is done is kept), the cluster and all frames. */

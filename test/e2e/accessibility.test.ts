@@ -101,11 +101,17 @@ it.each([
   ['Experiments', 'Saved sweeps'],
   ['Advisor', 'Which system'],
   ['Diagnose', 'Why did my cluster'],
-  ['Reference', 'More randomness'],
   ['Runs', 'No runs yet'],
 ])('%s can be used by everybody', async (screen, shows) => {
   await page.getByRole('button', { name: screen, exact: true }).click();
   await page.getByText(shows).first().waitFor();
+  await expectAccessible(page);
+});
+
+it('published experiments can be used by everybody', async () => {
+  await page.getByRole('button', { name: 'Experiments', exact: true }).click();
+  await page.getByRole('button', { name: /^Published experiments/ }).click();
+  await page.getByText('More randomness').first().waitFor();
   await expectAccessible(page);
 });
 

@@ -64,6 +64,7 @@ describe('the Electron app', () => {
   });
 
   it('retunes the running cluster from the window', async () => {
+    await page.getByText('More settings').click();
     const heartbeat = page.getByLabel('Heartbeat');
     await heartbeat.fill('60');
     await heartbeat.press('Enter');

@@ -5,6 +5,7 @@
 export function frugalPage() {
   const FRAME_MS = 100;
   const REFINEMENT_PAUSE_MS = 700;
+  const REFINEMENT_ELECTIONS = 100;
 
   const request = window.requestAnimationFrame;
   const cancelled = new Set();
@@ -18,12 +19,19 @@ export function frugalPage() {
   window.cancelAnimationFrame = (id) => void cancelled.add(id);
 
   // The lab sends at most two frames without a response (`s`). A prediction's batches after the first only refine it.
+  const pace = (/** @type {string} */ text, /** @type {(text: string) => void} */ send) => {
+    const message = JSON.parse(text);
+    const { t: type, m: method, a: args } = message;
+    if (type === 's') setTimeout(send, 2 * FRAME_MS, text);
+    else if (method === 'predict' && args[0].seed > 1) {
+      args[0].elections = Math.min(args[0].elections, REFINEMENT_ELECTIONS);
+      setTimeout(send, REFINEMENT_PAUSE_MS, JSON.stringify(message));
+    } else send(text);
+  };
   const { send } = WebSocket.prototype;
   WebSocket.prototype.send = function (text) {
-    const { t: type, m: method, a: args } = JSON.parse(String(text));
-    const later = (/** @type {number} */ ms) => void setTimeout(() => send.call(this, text), ms);
-    if (type === 's') later(2 * FRAME_MS);
-    else if (method === 'predict' && args[0].seed > 1) later(REFINEMENT_PAUSE_MS);
-    else send.call(this, text);
+    pace(String(text), send.bind(this));
   };
+  // For the port of Electron's stand-in.
+  Object.assign(window, { __pace: pace });
 }

@@ -35,6 +35,13 @@ export class LabWindow {
     return this.page.getByRole('group', { name: 'split-vote rate', exact: true }).getByRole('button');
   }
 
+  /** The large figure of the answer, if it is measured. */
+  get measuredRate(): Locator {
+    return this.field('Split-vote rate')
+      .filter({ has: this.page.getByText('Measured', { exact: true }) })
+      .locator('.figure strong');
+  }
+
   field(label: string): Locator {
     return this.page.getByLabel(label, { exact: true });
   }
@@ -60,7 +67,7 @@ export class LabWindow {
     await this.set('Trials', trials);
     await begun;
     await this.field('Measuring').waitFor({ state: 'detached' });
-    await expect.poll(() => this.subject.innerText()).toMatch(new RegExp(`^Run\\s[^]*\\b${trials} trials`));
+    await expect.poll(() => this.subject.innerText()).toMatch(/^(Run|\d+ runs)\s/);
   }
 
   /** The rows of the CSV that a button saves. */

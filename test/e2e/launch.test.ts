@@ -34,6 +34,13 @@ afterEach(async () => {
 const start = (options: Partial<StandInOptions>) =>
   (app = startStandInApp(browser, { userData, ...options }));
 
+/** The self-test writes until the nodes compact their logs. One test keeps the real threshold of 8 MiB. */
+function compactSooner(program: string): string {
+  const threshold = 'LOG_BYTES = 8 * 2 ** 20';
+  expect(program).toContain(threshold);
+  return program.replace(threshold, 'LOG_BYTES = 2 ** 19');
+}
+
 /** A copy of the build in which one file is changed; null removes it. */
 async function buildWith(file: string, change: ((text: string) => string) | null): Promise<string> {
   const out = join(folder, 'app/out');
@@ -101,12 +108,24 @@ describe('--self-test', () => {
     return { exitCode, ...result, failedAt, log: await readFile(`${file}.log`, 'utf8') };
   }
 
-  it('passes beside a running app, and touches none of the user’s files', async () => {
+  it('passes beside a running app, reports late timers, and writes neither to the user’s files nor into the app', async () => {
+    // Real lateness cannot be provoked reliably, because a node polls for its deadlines.
+    const lateness = 'lateMs: state.nowMs - deadlineMs';
+    const out = await buildWith('main/raftNode.cjs', (text) => text.replace(lateness, `${lateness} + 500`));
+    const installed = await readdir(out, { recursive: true });
     const env = { STAND_IN_SECOND_INSTANCE: '1', RAFT_LAB_RUNS: join(userData, 'my runs') };
-    const result = await selfTest({ env });
+    const result = await selfTest({ out, env });
     expect(result, result.log).toMatchObject({ exitCode: 0, passed: true, error: null, failedAt: undefined });
     expect(result.steps.at(-1)?.name).toBe('read the scenarios');
+    expect(result.maxTimerLateMs).toBeGreaterThanOrEqual(500);
     expect(await readdir(userData)).toEqual([]);
+    // An added file, such as the nodes' code cache, would break the signature of a macOS bundle.
+    expect(await readdir(out, { recursive: true })).toEqual(installed);
+  });
+
+  it('fails when its window is not visible', async () => {
+    const result = await selfTest({ env: { STAND_IN_HIDDEN_WINDOW: '1' } });
+    expect(result).toMatchObject({ exitCode: 1, error: 'The window is not visible.' });
   });
 
   it('fails when nodes cannot start', async () => {
@@ -126,7 +145,8 @@ describe('--self-test', () => {
       fs.renameSync = refusing(fs.renameSync);
       fs.promises.rename = refusing(fs.promises.rename);
     }`;
-    const result = await selfTest({ out: await buildWith('main/node.cjs', (text) => refuseRename + text) });
+    const out = await buildWith('main/raftNode.cjs', (text) => refuseRename + compactSooner(text));
+    const result = await selfTest({ out });
     expect(result).toMatchObject({ exitCode: 1, passed: false, failedAt: 'compact the logs' });
     expect(result.error).toContain('ended unexpectedly');
   });
@@ -164,7 +184,7 @@ describe('--self-test', () => {
     onTestFinished(() => void server.close());
     await once(server, 'listening');
     const env = { ELECTRON_RENDERER_URL: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
-    const result = await selfTest({ env });
+    const result = await selfTest({ env, out: await buildWith('main/raftNode.cjs', compactSooner) });
     expect(result, result.log).toMatchObject({ exitCode: 0, passed: true });
     expect(requested).toContain('/');
     expect(requested.map(dirname)).not.toContain('/files');

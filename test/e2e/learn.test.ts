@@ -65,7 +65,8 @@ it('shows a split vote in slow motion with the keyboard alone, goes back, and ca
   await page.getByText('Correct: None of them').waitFor();
   await page.getByText('no leader · term 2').waitFor();
   const tally = await page.getByText(/^votes: /).innerText();
-  expect(tally.match(/\d/g)?.sort()).toEqual(['1', '1', '2']);
+  expect(tally.match(/\d/g)?.sort()).toEqual(['1', '1', '1']);
+  for (const letter of 'ABC') expect(await node(letter).getAttribute('aria-label')).toContain(', candidate,');
   await expectAccessible(page);
 
   await page.keyboard.press('b');

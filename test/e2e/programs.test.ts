@@ -53,10 +53,8 @@ exec '${(await findProgram(etcd)).path}' "$@"
 
     await restart.click();
     await expect.poll(() => readdir(home)).toContain('etcd.ran');
-    await page
-      .getByRole('button', { name: /^Measure/ })
-      .first()
-      .click();
+    // The button is called "Restart and measure" until the new cluster runs.
+    await page.getByRole('button', { name: 'Measure', exact: true }).click();
     const recorded = async () => {
       const files = await readdir(folder, { recursive: true });
       return readFile(

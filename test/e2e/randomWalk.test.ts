@@ -1,4 +1,4 @@
-import type { Browser } from 'playwright-core';
+import type { Browser, Locator } from 'playwright-core';
 import { median } from 'simple-statistics';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { seededRandom } from '../../src/node/random';
@@ -39,9 +39,10 @@ class Walk {
     },
     measure: async () => {
       await this.window.measure(this.pick([2, 3, 4]));
-      const runId = (await this.window.export('Export CSV'))[0]!['run_id']!;
-      expect(this.runs.map((run) => run.runId)).not.toContain(runId);
-      this.runs.push({ ...this.setup, runId });
+      const exported = runIdsOf(await this.window.export('Export CSV'));
+      const fresh = exported.filter((id) => !this.runs.some(({ runId }) => runId === id));
+      expect(fresh).toHaveLength(1);
+      this.runs.push({ ...this.setup, runId: fresh[0]! });
     },
     fault: async () => {
       const fault = this.setup.fault === null ? this.pick(['down', 'isolated'] as const) : null;
@@ -75,7 +76,8 @@ class Walk {
       const run = this.pick(this.runs);
       await this.window.button('Runs').click();
       await this.window.page.locator('tbody .name').nth(this.runs.toReversed().indexOf(run)).click();
-      expect((await this.exportAsShown(run))[0]!['run_id']).toBe(run.runId);
+      const rate = this.window.field('Split votes').locator('.large');
+      expect(runIdsOf(await this.exportAsShown(run, rate))).toEqual([run.runId]);
       if (this.random() < 0.7) {
         await this.window.button('Apply to the live cluster').click();
         await this.window.page.getByText('now uses the settings of this run').waitFor();
@@ -86,10 +88,10 @@ class Walk {
     point: async () => {
       if (this.onCurve.length === 0) return;
       const run = this.pick(this.onCurve);
-      const point = this.window.points.nth(this.onCurve.indexOf(run));
+      const point = this.window.points.nth(this.ranges.indexOf(run.maxMs));
       await point.press('Enter');
       await expect.poll(() => point.getAttribute('aria-pressed')).toBe('true');
-      expect((await this.window.export('Export CSV'))[0]!['run_id']).toBe(run.runId);
+      expect(runIdsOf(await this.window.export('Export CSV'))).toContain(run.runId);
       this.setup = run;
     },
     reload: () => this.window.page.reload(),
@@ -99,22 +101,25 @@ class Walk {
     const { window, setup } = this;
     const matching = this.onCurve.filter(({ maxMs }) => maxMs === setup.maxMs).map(({ runId }) => runId);
     const fault = setup.fault === null ? '' : `A ${setup.fault}, `;
-    const state = matching.length === 0 ? 'Not measured' : 'Run';
+    const state =
+      matching.length === 0 ? 'Not measured' : matching.length === 1 ? 'Run' : `${matching.length} runs`;
     await expect.poll(() => window.page.locator('[data-node]').count()).toBe(setup.nodes);
     await expect
       .poll(() => window.subject.innerText())
-      .toContain(`${state}\nLeader crash, ${setup.nodes} nodes, 150–${setup.maxMs} ms, ${fault}delay`);
+      .toContain(`${state}\nLeader crash, ${setup.nodes} nodes, 150–${setup.maxMs} ms, ${fault}latency`);
     expect(await window.field('to').inputValue()).toBe(`${setup.maxMs}`);
-    await expect.poll(() => window.points.count()).toBe(this.onCurve.length);
+    await expect.poll(() => window.points.count()).toBe(this.ranges.length);
 
     const measured = window.field('Predicted and measured').locator('td:nth-of-type(2)');
     if (matching.length === 0) {
-      expect(new Set(await measured.allInnerTexts())).toEqual(new Set(['n/a']));
-      expect(await window.field('Split votes').innerText()).not.toContain('%');
+      expect(new Set((await measured.allTextContents()).map((text) => text.trim()))).toEqual(
+        new Set(['n/a']),
+      );
+      expect(await window.measuredRate.count()).toBe(0);
     } else {
-      const rows = await this.exportAsShown(setup);
-      expect(matching).toContain(rows[0]!['run_id']);
-      const [rate, , p50] = await measured.allInnerTexts();
+      const rows = await this.exportAsShown(setup, window.measuredRate);
+      expect(runIdsOf(rows)).toEqual(matching.toSorted());
+      const [rate, , p50] = (await measured.allTextContents()).map((text) => text.trim());
       expect(rate).toBe(rateOf(rows));
       expect(await window.field('Downtime').innerText()).toContain(`p50 ${p50}`);
       const selected = window.points.and(window.page.locator('[aria-pressed="true"]'));
@@ -122,8 +127,9 @@ class Walk {
         `150–${setup.maxMs} ms: split votes ${rate} `,
       );
       const points = await window.export('Export points');
-      expect(points.map((row) => row['run_id'])).toEqual(this.onCurve.map(({ runId }) => runId));
-      const own = points.find((row) => row['run_id'] === rows[0]!['run_id'])!;
+      expect(points.map((row) => Number(row['election_timeout_max_ms']))).toEqual(this.ranges);
+      const own = points[this.ranges.indexOf(setup.maxMs)]!;
+      expect(own['pooled_runs']!.split(' ').sort()).toEqual(matching.toSorted());
       expect(percent(Number(own['split_vote_rate']))).toBe(rate);
     }
 
@@ -141,16 +147,22 @@ class Walk {
       .sort((a, b) => a.maxMs - b.maxMs);
   }
 
+  private get ranges(): number[] {
+    return [...new Set(this.onCurve.map(({ maxMs }) => maxMs))];
+  }
+
   /** Exports, and compares the file with the setup and with the charts. */
-  private async exportAsShown({ maxMs, nodes, fault }: Setup): Promise<Row[]> {
+  private async exportAsShown({ maxMs, nodes, fault }: Setup, rate: Locator): Promise<Row[]> {
     const rows = await this.window.export('Export CSV');
     const conditions = fault === null ? 'default' : `A ${fault}`;
     for (const row of rows) {
       expect(row).toMatchObject({ election_timeout_max_ms: `${maxMs}`, nodes: `${nodes}`, conditions });
     }
-    expect(await this.window.field('Split votes').locator('.large').innerText()).toBe(rateOf(rows));
-    const p50Ms = parseFloat(await this.window.field('Downtime').locator('strong').first().innerText());
-    expect(Math.abs(p50Ms - median(rows.map((row) => Number(row['downtime_ms']))))).toBeLessThan(0.51);
+    expect(await rate.innerText()).toBe(rateOf(rows));
+    const p50 = this.window.field('Downtime').locator('strong').first();
+    const medianMs = median(rows.map((row) => Number(row['downtime_ms'])));
+    // The downtime of several runs appears once the lab has read them.
+    await expect.poll(async () => Math.abs(parseFloat(await p50.innerText()) - medianMs)).toBeLessThan(0.51);
     return rows;
   }
 
@@ -164,8 +176,9 @@ class Walk {
   }
 }
 
+const runIdsOf = (rows: readonly Row[]) => [...new Set(rows.map((row) => row['run_id']!))].sort();
 const rateOf = (rows: readonly Row[]): string =>
-  percent(rows.filter((row) => Number(row['split_terms']) > 0).length / rows.length);
+  percent(rows.filter((row) => row['split_vote'] === '1').length / rows.length);
 
 let browser: Browser;
 beforeAll(async () => {

@@ -101,16 +101,17 @@ it('a partition is a manual election; widths measured with it have their own cur
   await window.page.getByText('1 manual').waitFor();
   expect(await window.points.count()).toBe(0);
   expect(await window.export('Export CSV')).toMatchObject([{ cause: 'partition', reachable: '4' }]);
-  await window.button('Measure widths…').click();
-  await window.field('Widths').fill('150, 250');
-  await window.set('Trials per point', 2);
-  await expect.poll(() => window.points.count()).toBe(2);
+  await window.button('Measure the curve').click();
+  await expect.poll(() => window.points.count()).toBeGreaterThan(0);
+  await window.button('Stop').click();
   await window.page.getByText(/2 partitions/).waitFor();
-  await window.points.last().click();
-  await expect.poll(() => window.subject.innerText()).toMatch(/^Sweep cell\s.*150–400 ms, [A-E] isolated/);
-  expect(await window.export('Export CSV')).toMatchObject(
-    Array(2).fill({ election_timeout_max_ms: '400', alive: '3' }),
-  );
+  await window.points.first().click();
+  await expect.poll(() => window.subject.innerText()).toMatch(/^Sweep cell\s.*150–\d+ ms, [A-E] isolated/);
+  const rows = await window.export('Export CSV');
+  expect(rows[0]).toMatchObject({
+    election_timeout_max_ms: await window.field('to').inputValue(),
+    alive: '3',
+  });
 });
 
 it('a damaged settings file is set aside with a message, and the runs are still there', async () => {
@@ -124,6 +125,20 @@ it('a damaged settings file is set aside with a message, and the runs are still 
   expect(await window.field('to').inputValue()).toBe('300');
   // The runs were measured without the latency and the load of a first launch.
   await window.set('Latency, one way', 0);
+  await window.page.getByText('More settings').click();
   await window.set('Load', 0);
   await expect.poll(() => window.points.count()).toBe(3);
+});
+
+it('one key applies a range that meets the target and confirms it, and the export has the trials that count', async () => {
+  await window.set('Latency, one way', 15);
+  await window.set('Target', 40);
+  const answer = window.field('Split-vote rate');
+  await answer.getByRole('button', { name: /^Use 150–\d+ ms and measure/ }).waitFor();
+  await window.page.keyboard.press('u');
+  await answer.getByText(/^\s*(Met|Missed)\s*$/).waitFor();
+  const rows = await window.export('Export CSV');
+  const splits = rows.filter((row) => row['split_vote'] === '1').length;
+  expect(rows.length).toBeGreaterThanOrEqual(100);
+  expect(await answer.innerText()).toContain(`${splits} of ${rows.length} leader crashes`);
 });

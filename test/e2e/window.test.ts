@@ -154,7 +154,7 @@ describe('tune the election timeout, see the split-vote rate', () => {
     await expect
       .poll(() =>
         page
-          .getByText(/\d+\.\d.*%, n 10$/)
+          .getByText(/^\d+ of 10 leader crashes$/)
           .first()
           .isVisible(),
       )

@@ -124,6 +124,7 @@ describe('sizes', () => {
 
   it.each([
     [1280, 800],
+    [1280, 640],
     [1024, 720],
     [1920, 1080],
   ])('nothing of Live is cut off or has to be scrolled at %d × %d', async (width, height) => {
@@ -136,7 +137,7 @@ describe('sizes', () => {
       );
     // Charts take a frame or two to follow their cards.
     await expect.poll(overflowing).toEqual([]);
-    expect(await page.getByRole('group', { name: 'Durability' }).isVisible()).toBe(true);
+    expect(await page.getByLabel('Target', { exact: true }).isVisible()).toBe(true);
   });
 });
 

@@ -1,9 +1,10 @@
 import { spawnSync } from 'node:child_process';
-import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { CODE_CACHE, makeCodeCache } from '../../scripts/lib/codeCache.mjs';
+import { codeCacheArgument } from '../../src/shared/cluster/control/codeCacheFolder';
 import { configOf, NodeProcess } from './nodeProcess';
 import { scratchFolder } from './support';
 
@@ -31,8 +32,11 @@ async function buildWith(cache: Uint8Array | null): Promise<string> {
   return main;
 }
 
-function loadedFrom(main: string): string {
-  return spawnSync(process.execPath, ['-e', LOADER], { cwd: main, encoding: 'utf8' }).stdout.trim();
+function loadedFrom(main: string, ...args: string[]): string {
+  return spawnSync(process.execPath, ['-e', LOADER, '--', ...args], {
+    cwd: main,
+    encoding: 'utf8',
+  }).stdout.trim();
 }
 
 beforeEach(async () => {
@@ -79,6 +83,13 @@ describe("a node's program is loaded", () => {
     const main = await buildWith(null);
     expect(loadedFrom(main)).toBe('null');
     expect(loadedFrom(main)).toBe('true');
+  });
+
+  it('from a cache in the folder that its arguments name', async () => {
+    const main = await buildWith(null);
+    expect(loadedFrom(main, codeCacheArgument(folder.path))).toBe('null');
+    expect(loadedFrom(main, codeCacheArgument(folder.path))).toBe('true');
+    expect(await readdir(main)).toEqual(['node.cjs', 'raftNode.cjs']);
   });
 });
 

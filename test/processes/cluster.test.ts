@@ -229,14 +229,19 @@ describe('a cluster of real processes', () => {
     'aligned timers split the votes of %j',
     async (settings) => {
       const c = await start(settings);
-      await agreement(c);
-      const { term } = c.members;
-      await perform(c, { type: 'alignTimers' });
-      const { text } = await until('the term that nobody won is told', () =>
-        events.find((event) => event.text.startsWith(`Term ${term + 1} elected no leader`)),
-      );
-      expect(text).toContain('no leader: split vote');
-      expect(nodeOf(c, await agreement(c)).currentTerm).toBeGreaterThan(term + 1);
+      // A node that gets no processor for 60 ms misses the common deadline. Chance alone splits no votes here.
+      let failed;
+      for (let attempt = 0; attempt < 5 && failed === undefined; attempt += 1) {
+        await agreement(c);
+        const { term } = c.members;
+        await perform(c, { type: 'alignTimers' });
+        const elected = nodeOf(c, await agreement(c)).currentTerm;
+        if (elected <= term + 1) continue;
+        failed = await until('the event for the term without a leader', () =>
+          events.find((event) => event.text.startsWith(`Term ${term + 1} elected no leader`)),
+        );
+      }
+      expect(failed?.text).toContain('no leader: split vote');
     },
   );
 

@@ -24,10 +24,10 @@ afterEach(async () => {
 const rowsOf = async (...path: string[]) =>
   parse<Row>(await readFile(join(...path), 'utf8'), { columns: true });
 
-/** Runs an experiment file in fast mode. @param onTrials called with the trials so far and the hosts' pids */
+/** Runs an experiment file in fast mode. @param beforeCrash called with the trials so far, before a host is told to drop a leader */
 async function runFast(
   text: string,
-  onTrials: (trials: TrialRecord[], pids: number[]) => void = () => undefined,
+  beforeCrash: (trials: TrialRecord[], hostPid: number) => void = () => undefined,
   timeLimitMs?: number,
 ) {
   const pids: number[] = [];
@@ -38,6 +38,12 @@ async function runFast(
     forkHost: (name, hosting) => {
       const host = spawner.forkHost!(name, hosting);
       pids.push(host.pid);
+      const send = host.send.bind(host);
+      host.send = (batch) => {
+        if (batch.some((message) => message.type === 'drop' && message.atMs > 0))
+          beforeCrash(trials, host.pid);
+        send(batch);
+      };
       return host;
     },
   };
@@ -48,13 +54,10 @@ async function runFast(
     spawner: hostsOnly,
     runsFolder: folder.path,
     version: '0.0.0',
-    timeLimitMs,
+    until: { timeLimitMs },
     signal: new AbortController().signal,
     onEvent: (event) => events.push(event.text),
-    onProgress: ({ newTrials }) => {
-      trials.push(...newTrials);
-      onTrials(trials, pids);
-    },
+    onProgress: ({ newTrials }) => trials.push(...newTrials),
   });
   expect(summary.safety?.violations).toEqual([]);
   expect(pids.filter(isAlive)).toEqual([]);
@@ -132,12 +135,13 @@ it('a crash at the very moment of the synchronised heartbeat follows the heartbe
 
 it('the death of a host loses no trial', async () => {
   let isKilled = false;
-  const { summary, events, pids } = await runFast('trials: 80\ncluster: { latency: 15 }', (trials, [pid]) => {
+  // Between two trials, a death interrupts nothing if a busy machine runs a single cluster.
+  const { summary, events, pids } = await runFast('trials: 80\ncluster: { latency: 15 }', (trials, pid) => {
     if (isKilled || trials.length < 20) return;
     isKilled = true;
-    process.kill(pid!, 'SIGKILL');
+    process.kill(pid, 'SIGKILL');
   });
-  expect(events).toContainEqual(expect.stringMatching(/process that hosts node A died/));
+  expect(events).toContainEqual(expect.stringMatching(/process that hosts node [A-E] died/));
   expect(pids).toHaveLength(6);
   expect(summary.startedOver).toBeGreaterThan(0);
   const [runId = ''] = await readdir(folder.path);

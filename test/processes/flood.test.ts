@@ -11,7 +11,8 @@ import { dropReasonSchema } from '../../src/shared/cluster/control/toLab';
 import { CLUSTER_ID, configOf, KEY, NodeProcess } from './nodeProcess';
 import { NODE_ENTRY, scratchFolder } from './support';
 
-const DATAGRAMS = 1_000_000;
+/** Every single flipped bit and every truncation is sent once. Only the other kinds are drawn. */
+const RANDOM_DATAGRAMS = 150_000;
 /** Few enough to fit in the smallest receive buffer that a system gives. */
 const BATCH = 200;
 
@@ -69,98 +70,94 @@ function signed(body: Buffer): Buffer {
 /** Datagrams that a node must drop, though some are made by someone who has the key. */
 const hostile: readonly [() => Buffer, ...(() => Buffer)[]] = [
   () => noise(upTo(120)),
-  () => {
-    const datagram = soundDatagram();
-    const bit = upTo(datagram.length * 8);
-    datagram.writeUInt8(datagram.readUInt8(bit >> 3) ^ (1 << (bit & 7)), bit >> 3);
-    return datagram;
-  },
-  () => {
-    const datagram = soundDatagram();
-    return datagram.subarray(0, upTo(datagram.length));
-  },
   () => Buffer.concat([soundDatagram(), noise(1 + upTo(20))]),
   drawing((message) =>
     new WireCodec({ clusterId: CLUSTER_ID + 1, key: KEY }, 2).encode({ message, stampUs: 0 }),
   ),
   drawing((message) => leader.encode({ message: { ...message, to: 3 }, stampUs: 0 })),
   () => signed(Buffer.concat([soundDatagram().subarray(0, -TAG_BYTES), noise(1 + upTo(20))])),
-  () => {
-    const withEntries = leader
-      .encode({ message: { ...heartbeat, entries }, stampUs: 0 })
-      .subarray(0, -TAG_BYTES);
-    return signed(withEntries.subarray(0, HEADER_BYTES + upTo(withEntries.length - HEADER_BYTES)));
-  },
 ];
 
-it(
-  'a million hostile datagrams leave a running node alive and its state unchanged',
-  { timeout: 900_000 },
-  async () => {
-    const folder = await scratchFolder();
-    const walPath = join(folder.path, 'node.wal');
-    const node = new NodeProcess(NODE_ENTRY);
-    const sockets: UdpSocket[] = [];
-    try {
-      const slow = { ...configOf({}).timing, electionTimeoutMinMs: 60_000, electionTimeoutMaxMs: 60_000 };
-      const { port } = await node.start(configOf({ servers: [1, 2, 3], walPath, timing: slow }));
-      let heard: () => void = () => undefined;
-      const peer = await openUdp({
-        port: 0,
-        onDatagram: () => {
-          heard();
-        },
-      });
-      const stranger = await openUdp({ port: 0, onDatagram: () => undefined });
-      sockets.push(peer, stranger);
-      node.send({
-        type: 'peers',
-        ports: [
-          [1, port],
-          [2, peer.port],
-          [3, stranger.port + 1],
-        ],
-      });
-
-      /** Sends what the leader of term 5 would, and waits for the answer: so all before it has been read. */
-      const ask = (message: AppendEntries): Promise<void> => {
-        const answered = new Promise<void>((resolve) => (heard = resolve));
-        peer.send(leader.encode({ message, stampUs: 0 }), port);
-        return answered;
-      };
-      await node.until(() => node.status !== null);
-      await ask({ ...heartbeat, entries });
-      await node.until(() => node.status?.lastLogIndex === 3);
-      const before = { status: node.status, log: await readFile(walPath) };
-
-      let asked = 1;
-      let sent = 0;
-      while (sent < DATAGRAMS) {
-        for (let i = 0; i < BATCH; i += 1) {
-          if (upTo(8) === 0) stranger.send(soundDatagram(), port);
-          else if (upTo(1000) === 0) peer.send(Buffer.alloc(MAX_DATAGRAM_BYTES + 1 + upTo(1000)), port);
-          else peer.send(anyOf(hostile)(), port);
-        }
-        sent += BATCH;
-        await ask({ ...heartbeat, prevLogIndex: 3, prevLogTerm: 5 });
-        asked += 1;
-      }
-
-      await node.until(() => node.counters?.received === sent + asked);
-      const dropped = node.counters?.dropped;
-      const drops = dropReasonSchema.options.map((reason) => dropped?.[reason] ?? 0);
-      expect(drops.reduce((sum, n) => sum + n, 0)).toBe(sent);
-      for (const count of drops) expect(count).toBeGreaterThan(0);
-      expect(node.status).toEqual({
-        ...before.status,
-        electionFromMs: node.status?.electionFromMs,
-        electionDeadlineMs: node.status?.electionDeadlineMs,
-      });
-      expect(await readFile(walPath)).toEqual(before.log);
-    } finally {
-      await node.kill();
-      await Promise.all(sockets.map((socket) => socket.close()));
-      await folder.remove();
+/** Each sound datagram with one bit flipped or cut short, and a signed one that is cut short. */
+function* damaged(): Generator<Buffer> {
+  for (const datagram of sound.map((message) => leader.encode({ message, stampUs: 0 }))) {
+    for (let at = 0; at < datagram.length; at += 1) {
+      yield datagram.subarray(0, at);
+      for (let bit = 0; bit < 8; bit += 1)
+        yield Buffer.from(datagram.map((byte, place) => (place === at ? byte ^ (1 << bit) : byte)));
     }
-  },
-);
+  }
+  const body = leader.encode({ message: { ...heartbeat, entries }, stampUs: 0 }).subarray(0, -TAG_BYTES);
+  for (let length = HEADER_BYTES; length < body.length; length += 1) yield signed(body.subarray(0, length));
+}
+
+it('a flood of hostile datagrams leave a running node alive and its state unchanged', async () => {
+  const folder = await scratchFolder();
+  const walPath = join(folder.path, 'node.wal');
+  const node = new NodeProcess(NODE_ENTRY);
+  const sockets: UdpSocket[] = [];
+  try {
+    const slow = { ...configOf({}).timing, electionTimeoutMinMs: 60_000, electionTimeoutMaxMs: 60_000 };
+    const { port } = await node.start(configOf({ servers: [1, 2, 3], walPath, timing: slow }));
+    let heard: () => void = () => undefined;
+    const peer = await openUdp({
+      port: 0,
+      onDatagram: () => {
+        heard();
+      },
+    });
+    const stranger = await openUdp({ port: 0, onDatagram: () => undefined });
+    sockets.push(peer, stranger);
+    node.send({
+      type: 'peers',
+      ports: [
+        [1, port],
+        [2, peer.port],
+        [3, stranger.port + 1],
+      ],
+    });
+
+    /** Sends what the leader of term 5 would, and waits for the answer: so all before it has been read. */
+    const ask = (message: AppendEntries): Promise<void> => {
+      const answered = new Promise<void>((resolve) => (heard = resolve));
+      peer.send(leader.encode({ message, stampUs: 0 }), port);
+      return answered;
+    };
+    await node.until(() => node.status !== null);
+    await ask({ ...heartbeat, entries });
+    await node.until(() => node.status?.lastLogIndex === 3);
+    const before = { status: node.status, log: await readFile(walPath) };
+
+    let asked = 1;
+    let sent = 0;
+    const waiting = [...damaged()];
+    const total = waiting.length + RANDOM_DATAGRAMS;
+    while (sent < total) {
+      for (let i = 0; i < BATCH; i += 1) {
+        if (waiting.length > 0) peer.send(waiting.pop()!, port);
+        else if (upTo(8) === 0) stranger.send(soundDatagram(), port);
+        else if (upTo(1000) === 0) peer.send(Buffer.alloc(MAX_DATAGRAM_BYTES + 1 + upTo(1000)), port);
+        else peer.send(anyOf(hostile)(), port);
+      }
+      sent += BATCH;
+      await ask({ ...heartbeat, prevLogIndex: 3, prevLogTerm: 5 });
+      asked += 1;
+    }
+
+    await node.until(() => node.counters?.received === sent + asked);
+    const dropped = node.counters?.dropped;
+    const drops = dropReasonSchema.options.map((reason) => dropped?.[reason] ?? 0);
+    expect(drops.reduce((sum, n) => sum + n, 0)).toBe(sent);
+    for (const count of drops) expect(count).toBeGreaterThan(0);
+    expect(node.status).toEqual({
+      ...before.status,
+      electionFromMs: node.status?.electionFromMs,
+      electionDeadlineMs: node.status?.electionDeadlineMs,
+    });
+    expect(await readFile(walPath)).toEqual(before.log);
+  } finally {
+    await node.kill();
+    await Promise.all(sockets.map((socket) => socket.close()));
+    await folder.remove();
+  }
+});

@@ -41,16 +41,17 @@ export async function scratchFolder(): Promise<{ path: string; remove: () => Pro
 const PATIENCE_MS = 60_000;
 
 /**
- * Looks every few ms until it sees something. What it returns is still so when the caller goes on.
- * @throws Error when nothing was to be seen for a minute
+ * Polls every few ms, or less often if `look` is slow. The result still holds when the caller continues.
+ * @throws Error after a minute without a result
  */
 export async function until<T>(what: string, look: () => T | null | undefined | false): Promise<T> {
   const endMs = performance.now() + PATIENCE_MS;
   for (;;) {
+    const startMs = performance.now();
     const seen = look();
     if (seen !== null && seen !== undefined && seen !== false) return seen;
     if (performance.now() > endMs) throw new Error(`not within ${PATIENCE_MS / 1000} s: ${what}`);
-    await new Promise((resolve) => setTimeout(resolve, 5));
+    await new Promise((resolve) => setTimeout(resolve, 5 + 3 * (performance.now() - startMs)));
   }
 }
 

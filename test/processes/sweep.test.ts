@@ -85,6 +85,6 @@ it('in virtual time, killed in the middle and resumed, has the bytes of one that
   const whole = sweepIn('whole') ?? '';
   for (const file of ['cells.csv', ...linesOf(whole).keys()]) {
     const path = file === 'cells.csv' ? file : join('cells', file);
-    expect(readFileSync(join(sweep, path)), file).toEqual(readFileSync(join(whole, path)));
+    expect(readFileSync(join(sweep, path), 'latin1'), file).toBe(readFileSync(join(whole, path), 'latin1'));
   }
 });

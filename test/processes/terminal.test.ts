@@ -131,6 +131,20 @@ describe('measure', () => {
     expect(await rows()).toBe(trials);
     expect(lab.err()).toContain(`Stopped: ${trials} of 5000 trials were saved.`);
   });
+
+  it.runIf(CAN_SIGNAL)(
+    'as a sweep that Ctrl+C stops quotes its folder in the command to resume',
+    async () => {
+      const flags = '--engine simulation --vary latency=1,2 --trials 1000000 --concurrency 1 --out';
+      const lab = start('sweep', ...flags.split(' '), 'my sweeps');
+      await expect
+        .poll(() => readdir(join(folder.path, 'my sweeps'), { recursive: true }))
+        .toContainEqual(expect.stringMatching(/trials\.csv$/));
+      lab.child.kill('SIGINT');
+      await lab.ended;
+      expect(lab.err()).toMatch(/To resume: raft-lab sweep --resume '[^']+my sweeps[^']+'$/m);
+    },
+  );
 });
 
 describe('clusters side by side whose clients keep each other waiting', () => {
@@ -192,7 +206,9 @@ describe('up', () => {
     expect(answers[2]).toMatch(/^get x: x is 5 · as of entry \d+ · /);
     expect(answers[3]).toMatch(/^delete x: committed as entry \d+ · /);
     expect(lab.out()).toMatch(/^Unknown command fly\./m);
-    expect(lab.out()).toMatch(/^\w crashed +no-op ·1 +x←5 ·1/m);
+    // Two followers are a majority, so the leader may be killed before its own disk has the committed entry.
+    expect(lab.out()).toMatch(/^\w crashed\b/m);
+    expect(lab.out()).toMatch(/^\w leads +no-op ·(\d+) +x←5 ·\1 /m);
     expect(lab.out()).toContain('All nodes have stopped.');
   });
 });

@@ -32,7 +32,14 @@ describe('on real processes', () => {
   it('leader-crash: with unequal logs only those win whose log a majority takes for up to date', async () => {
     const environment = { extraEntries: [3, 3, 2, 1, 0] };
     const { summary, trials } = await play({ environment, trials: 6 }, { nodes: 5 });
-    for (const { oldLeader, newLeader } of trials) {
+    // A leader that is deposed at once has already repaired shorter logs, whose nodes can then win.
+    const firstWins = trials.filter(
+      (trial) =>
+        trial.termsUsed ===
+        1 + trial.splitTerms + trial.preemptedTerms + trial.refusedTerms + trial.lostTerms,
+    );
+    expect(firstWins).not.toEqual([]);
+    for (const { oldLeader, newLeader } of firstWins) {
       const others = [1, 2, 3, 4, 5].filter((node) => node !== oldLeader);
       expect(others.slice(0, 2)).toContain(newLeader);
     }

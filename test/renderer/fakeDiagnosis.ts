@@ -13,6 +13,7 @@ export class FakeDiagnosis {
   answer: (files: Readonly<Record<string, string>>) => Diagnosis | Promise<Diagnosis> = () => {
     throw new Error('No file is a known log.');
   };
+  readonly requests: unknown[] = [];
   readonly watchRequests: WatchRequest[] = [];
   readonly entries: WatchEntry[] = [];
   /** Calls about the watch fail with it. */
@@ -22,6 +23,7 @@ export class FakeDiagnosis {
 
   readonly calls = {
     startDiagnosis: (request) => {
+      this.requests.push(request);
       this.#exchange?.close();
       this.#exchange = new FileExchange(async (files) => {
         const texts: Record<string, string> = {};

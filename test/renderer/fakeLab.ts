@@ -345,7 +345,7 @@ export class FakeLab implements LabApi {
 
   measure(argument: MeasurementRequest): Promise<{ readonly runId: string }> {
     this.calls.push({ name: 'measure', argument });
-    const { timeLimitMs, ...request } = argument;
+    const { timeLimitMs, target, ...request } = argument;
     if (this.cluster === null) return Promise.reject(new Error('No cluster is running.'));
     const runId = `2026-11-21T08-00-0${this.runs.length}Z-leader-crash`;
     this.cluster.tell('measure', null, `measuring: ${request.trials} leader crashes`, 'measure');
@@ -358,6 +358,7 @@ export class FakeLab implements LabApi {
         conditions: ownConditionsOf(this.cluster.snapshot()),
         // A trial takes about 300 ms here.
         ...(timeLimitMs !== undefined && { trials: timeLimitMs / 300 }),
+        ...(target !== undefined && { trials: 3, precision: null }),
         concurrency: request.fast === true ? 'auto' : 1,
       }),
       startedMs: this.nowMs,
@@ -633,6 +634,22 @@ export class FakeLab implements LabApi {
     });
   }
 
+  readonly loadPool: LabApi['loadPool'] = (parts) => {
+    const ids = parts.map((of) => ('runId' in of ? of.runId : ''));
+    const trials = this.runs.filter(({ runId }) => ids.includes(runId)).flatMap((run) => run.trials);
+    const downtimes = trials.flatMap(({ downtimeMs }) => downtimeMs ?? []).sort((a, b) => a - b);
+    return Promise.resolve({ summary: summaryOf(trials), spread: spreadOf(downtimes, trials.length) });
+  };
+  readonly exportPool: LabApi['exportPool'] = (argument) => {
+    this.calls.push({ name: 'exportPool', argument });
+    return Promise.resolve({
+      fileName: 'pool.csv',
+      mimeType: 'text/csv',
+      path: `${OFFER_PATH}pool`,
+      rows: null,
+    });
+  };
+
   readonly startSweep: LabApi['startSweep'] = (sweep) => {
     this.calls.push({ name: 'startSweep', argument: sweep });
     return this.sweeps.startSweep(sweep);
@@ -837,7 +854,7 @@ export function fakePrediction(request: PredictRequest, simulate: boolean): Pred
               runFolder: null,
             },
             downtimesMs,
-            tookMs: 40,
+            tookMs: 1,
           }
         : null,
   };

@@ -107,7 +107,7 @@ describe('tuning', () => {
   it('warns of what is legal but unwise', async () => {
     const { pass, field, text } = await start({ settings: { latency: { kind: 'fixed', ms: 15 } } });
     await pass(1500);
-    expect(text()).toContain('The range is 10 × the latency');
+    expect(text()).not.toContain('followers depose a live leader');
     await type(field('Heartbeat'), '200');
     expect(text()).toContain('followers depose a live leader');
   });
@@ -540,8 +540,10 @@ describe('measuring', () => {
     expect(text()).toMatch(/[1-5] of 6/);
     expect(text()).toContain('Settings are locked while a measurement runs.');
     await pass(6000);
-    expect(text()).toMatch(/Split votes ?\d.*%.*n 6/);
+    expect(text()).toMatch(/Measured ?[\d.]+%.*\d of 6 leader crashes/);
     expect(text()).not.toContain('Settings are locked');
+    expect(text()).not.toContain('contaminated');
+    await click(opened().button('Details'));
     expect(text()).toMatch(/contaminated ?0 of 6/);
   });
 
@@ -551,7 +553,7 @@ describe('measuring', () => {
     await click(button('Stop'));
     await pass(100);
     expect(lab.runs[0]!.summary.trials).toBeGreaterThan(1);
-    expect(text()).toContain(`n ${lab.runs[0]!.summary.trials}`);
+    expect(text()).toContain(`of ${lab.runs[0]!.summary.trials} leader crashes`);
     expect(button(/^Measure ?M?$/)).toBeDefined();
   });
 
@@ -586,6 +588,7 @@ describe('measuring', () => {
   it('keeps the run before in view, and lists both under Runs', async () => {
     const { pass, press, button, text } = await measured(3);
     await pass(4000);
+    await type(opened().field('to'), '320');
     await press('m');
     await pass(4000);
     expect(text()).toContain('previous run');

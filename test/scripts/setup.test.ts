@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { isBuilt, isUntouched, remember, sourceDigest } from '../../scripts/lib/build.mjs';
 import { findChromium, starts } from '../../scripts/lib/chromium.mjs';
 import { hasDesktop } from '../../scripts/lib/desktop.mjs';
-import { fetchElectron, findElectron } from '../../scripts/lib/electron.mjs';
+import { findElectron } from '../../scripts/lib/electron.mjs';
 import { isInstalled } from '../../scripts/lib/install.mjs';
 import { exclusively, lockPath } from '../../scripts/lib/lock.mjs';
 import { ROOT } from '../../scripts/lib/project.mjs';
@@ -146,38 +146,6 @@ describe("Electron's binary", () => {
     expect(await findElectron(root, {})).toBeNull();
     const path = await put('node_modules/electron/dist/electron', '', 0o755);
     expect(await findElectron(root, {})).toBe(path);
-  });
-
-  const installer = (code: string) => put('node_modules/electron/install.js', code);
-
-  it('is fetched by its own installer', async () => {
-    await installer(
-      `const { mkdirSync, writeFileSync } = require('node:fs');
-       mkdirSync(__dirname + '/dist'); writeFileSync(__dirname + '/dist/electron', '');
-       writeFileSync(__dirname + '/path.txt', 'electron');`,
-    );
-    expect(await fetchElectron(root)).toEqual({ path: join(root, 'node_modules/electron/dist/electron') });
-  });
-
-  it('is not waited for again after a failure, which is told in a line', async () => {
-    await installer(`console.error('Error: getaddrinfo ENOTFOUND github.com'); process.exit(1);`);
-    expect(await fetchElectron(root)).toEqual({
-      path: null,
-      why: 'could not be fetched (Error: getaddrinfo ENOTFOUND github.com)',
-    });
-    await installer(`throw new Error('asked again');`);
-    expect(await fetchElectron(root)).toMatchObject({
-      path: null,
-      why: expect.stringContaining('npx install-electron') as string,
-    });
-  });
-
-  it('is not waited for without end', async () => {
-    await installer('setInterval(() => {}, 1000);');
-    expect(await fetchElectron(root, 300)).toMatchObject({
-      path: null,
-      why: expect.stringContaining('no answer within') as string,
-    });
   });
 });
 

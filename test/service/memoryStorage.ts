@@ -6,9 +6,12 @@ export function memoryStorage(initial: Preferences = {}): PreferenceStorage {
   let text = JSON.stringify(initial);
   return {
     read: () => Promise.resolve(preferencesSchema.parse(JSON.parse(text))),
-    write: (preferences) => {
-      text = JSON.stringify(preferences);
-      return Promise.resolve();
+    update: async (change) => {
+      await Promise.resolve();
+      const stored = preferencesSchema.parse(JSON.parse(text));
+      const sections = change(stored);
+      text = JSON.stringify({ ...stored, ...sections });
+      return sections;
     },
   };
 }

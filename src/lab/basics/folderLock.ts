@@ -11,8 +11,11 @@ import { livenessOf, ownIdentity, type Liveness } from './processIdentity';
  * No name is used twice, so deleting a stale lock can never delete a new one. The name identifies the owner, so a lock
  * is valid even if a crash or a full disk left it empty. Its lines are the host name and the folder's inode and path.
  */
-const LOCK_NAME = /^([1-9]\d*)-(\d+)-([\da-f]+)-([\da-f]+)-([\da-f]+)-[\da-f]+\.lock$/;
+const LOCK_NAME = /^([1-9]\d*)-(\d+)-([\da-f]+)-([\da-f]+)-([\da-f]+)-[\da-f]+\.(lock|edit)$/;
 const MAX_BACKOFF_MS = 50;
+
+/** `lock` is held while a sweep runs, and `edit` while a small file is changed. They do not exclude each other. */
+type Purpose = 'lock' | 'edit';
 
 export interface FolderLock {
   readonly path: string;
@@ -28,11 +31,11 @@ export function isHeld({ owner }: FolderLock): boolean {
 }
 
 /** All locks in a folder, including stale ones. @throws the system's error */
-export async function locksIn(folder: string): Promise<FolderLock[]> {
+export async function locksIn(folder: string, purpose: Purpose = 'lock'): Promise<FolderLock[]> {
   const locks: FolderLock[] = [];
   for (const name of await readdir(folder)) {
-    const [, pid, started, machine = '', boot = '', namespace = ''] = LOCK_NAME.exec(name) ?? [];
-    if (pid === undefined) continue;
+    const [, pid, started, machine = '', boot = '', namespace = '', ending] = LOCK_NAME.exec(name) ?? [];
+    if (ending !== purpose) continue;
     const path = join(folder, name);
     const identity = { pid: Number(pid), started: Number(started), machine, boot, namespace };
     const [host = '', ...place] = (await readFile(path, 'utf8').catch(() => '')).split('\n');
@@ -53,18 +56,18 @@ export async function locksIn(folder: string): Promise<FolderLock[]> {
  * @returns the path of the new lock, which is released by deleting it; or the lock that is in the way
  * @throws the system's error
  */
-export async function lockFolder(folder: string): Promise<string | FolderLock> {
+export async function lockFolder(folder: string, purpose: Purpose = 'lock'): Promise<string | FolderLock> {
   const { pid, started, machine, boot, namespace } = await ownIdentity();
   for (;;) {
-    const held = (await locksIn(folder)).find(isHeld);
+    const held = (await locksIn(folder, purpose)).find(isHeld);
     if (held !== undefined) return held;
     const name = [pid, started, machine, boot, namespace, randomBytes(4).toString('hex')].join('-');
-    const path = join(folder, `${name}.lock`);
+    const path = join(folder, `${name}.${purpose}`);
     try {
       await writeFile(path, '', { flag: 'wx' });
       // A sweep on a full disk must still be deletable.
       await writeFile(path, [hostname(), ...(await placeOf(folder)), ''].join('\n')).catch(() => undefined);
-      const others = (await locksIn(folder)).filter((lock) => lock.path !== path);
+      const others = (await locksIn(folder, purpose)).filter((lock) => lock.path !== path);
       if (!others.some(isHeld)) {
         await Promise.all(others.map((stale) => unlock(stale.path)));
         return path;

@@ -1,6 +1,6 @@
 import type { LinkRule } from '../../shared/cluster/control/toNode';
 import { mostPerSecond, type Load } from '../../shared/cluster/load';
-import { FIRST_SETTINGS, type Timing } from '../../shared/cluster/settings';
+import { type Timing } from '../../shared/cluster/settings';
 import { longestDelayMs } from '../../shared/delays/delayTail';
 
 /** A look at another window changes nothing, ms. */
@@ -59,10 +59,12 @@ export class Idleness {
   }
 }
 
-/** The window's default load only gives it something to show. A heavier one was asked for, and keeps running. */
+/** A load up to this only gives the window something to show. A heavier one keeps running. */
+const LIGHT_PER_SECOND = 20;
+
 export function pausesWhenIdle(load: Load): boolean {
   const perSecond = mostPerSecond(load);
-  return perSecond > 0 && perSecond <= FIRST_SETTINGS.clientLoadPerSecond;
+  return perSecond > 0 && perSecond <= LIGHT_PER_SECOND;
 }
 
 /** A plain timeout is up to this late, besides the tick of a coarse clock, ms. */

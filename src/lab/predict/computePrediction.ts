@@ -7,7 +7,13 @@ import { experimentSchema, type Experiment } from '../../shared/experiment/exper
 import { serverIds } from '../../shared/basics/ids';
 import { requireEnoughNodes } from '../trial/requireQuorum';
 import { expectedSpurious } from './expectedSpurious';
-import { machineAssumptions, machineModel, type RunningCluster } from './machineModel';
+import {
+  addedDelayMs,
+  machineAssumptions,
+  machineModel,
+  timedCluster,
+  type RunningCluster,
+} from './machineModel';
 import { predictSystem } from './predictSystem';
 import { isOutOfTime, whyTooFew } from './timeBudget';
 import { loadedLeaderCrashes, loadOnlyResetsTimers } from '../simulation/loadedLeaderCrash';
@@ -42,7 +48,7 @@ export function computePrediction(
 ): Prediction {
   const { settings, system, elections } = request;
   if (system !== undefined) return predictSystem(system, request, running, budgetMs);
-  const machine = machineModel(settings, running);
+  const machine = machineModel(settings, timedCluster(running));
   // A cluster with another number of nodes says nothing about absent nodes.
   const { absent = 0, conditions, leftOut = [] } = running?.settings.nodes === settings.nodes ? running : {};
   const model = electionModel(settings, {
@@ -54,14 +60,18 @@ export function computePrediction(
     ...(absent === 0 ? [] : [`${Math.max(0, model.alive)} of ${settings.nodes} servers left to vote`]),
     ...(leftOut.length === 0 ? [] : [`identical servers and links, although ${leftOut.join(' and ')}`]),
     ...theoryAssumptions(settings),
-    ...machineAssumptions(settings, running),
+    ...machineAssumptions(settings, timedCluster(running)),
   ];
   const theory = {
     splitProbability: splitProbability(model),
     meanDowntimeMs: meanDowntimeMs(model),
     floorMs: floorDowntimeMs(model),
   };
-  const calculated = { theory, spurious: expectedSpurious(settings, running) };
+  const calculated = {
+    theory,
+    spurious: expectedSpurious(settings, running),
+    ...(running?.separatesMachine === true && { addedDelayMs: addedDelayMs(settings, running) }),
+  };
   if (elections === 0) return { ...calculated, assumptions, simulated: null };
   try {
     const { lossBursts, extraEntries } = running?.environment ?? IDEAL;

@@ -24,6 +24,8 @@ export interface RunningCluster {
   readonly conditions?: Pick<Conditions, 'down' | 'leader'>;
   /** What else a prediction leaves out, in a few words each. */
   readonly leftOut?: readonly string[];
+  /** Leader crashes are predicted without `measured`, and the machine's delay is reported separately. */
+  readonly separatesMachine?: boolean;
 }
 
 /** The live cluster. @param own the conditions of its single servers and links */
@@ -41,6 +43,17 @@ export function runningCluster(
     conditions: { down },
     leftOut: unpredicted({ ...DEFAULT_CONDITIONS, ...own }, nodes),
   };
+}
+
+/** The cluster whose delays are part of a simulated leader crash; null for an ideal machine. */
+export function timedCluster(running: RunningCluster | null): RunningCluster | null {
+  return running?.separatesMachine === true ? null : running;
+}
+
+/** The median delay between a timeout and its vote request on this machine, ms. */
+export function addedDelayMs(settings: ClusterSettings, running: RunningCluster): number {
+  const { ownLatency, persist } = machineModel(settings, running);
+  return medianOf(ownLatency) + medianOf(persist);
 }
 
 /** The delays that make a simulated cluster as slow as a real one. */

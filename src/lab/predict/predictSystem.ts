@@ -4,16 +4,18 @@ import { plainLoad } from '../../shared/cluster/load';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import type { Prediction, PredictRequest } from '../../shared/predict/prediction';
-import { SYSTEMS } from '../../shared/systems';
+import { SYSTEMS, type SystemId } from '../../shared/systems';
+import type { SystemSetting } from '../../shared/systems/system';
 import { systemSetting } from '../../shared/systems/measured';
 import { downtimeQuantiles } from '../trial/downtimeQuantiles';
 import { expectedSpuriousOf } from './expectedSpurious';
-import { systemAssumptions, type RunningCluster } from './machineModel';
+import { systemAssumptions, timedCluster, type RunningCluster } from './machineModel';
 import { simulateFailovers, type FailoverCounts } from './simulateFailovers';
 import { isOutOfTime, whyTooFew } from './timeBudget';
 
 /** Members sleep in whole milliseconds, so their timers are up to one late: evenly spaced samples, ms. */
 const OVERSLEPT_MS = [0.1, 0.3, 0.5, 0.7, 0.9];
+const theory = { splitProbability: null, meanDowntimeMs: null, floorMs: null };
 
 /**
  * What to expect of another system's members, by its own rules: its ticks, its leases, its timers. No formula covers
@@ -23,16 +25,30 @@ const OVERSLEPT_MS = [0.1, 0.3, 0.5, 0.7, 0.9];
  */
 export function predictSystem(
   system: MeasuredSystem,
+  request: PredictRequest,
+  running: RunningCluster | null,
+  budgetMs: number,
+): Prediction {
+  const setting = systemSetting(system, request.settings);
+  const spurious = expectedSpuriousOf(system, request.settings, running?.leftOut);
+  return 'problem' in setting
+    ? { theory, assumptions: [setting.problem], spurious, simulated: null }
+    : predictSetting({ system, setting, spurious }, request, running, budgetMs);
+}
+
+interface Modelled {
+  readonly system: SystemId;
+  readonly setting: SystemSetting;
+  readonly spurious: Prediction['spurious'];
+}
+
+/** As `predictSystem`, for one setting of any modelled system. The request's own timeouts are not used. */
+export function predictSetting(
+  { system, setting, spurious }: Modelled,
   { settings, elections, seed }: PredictRequest,
   running: RunningCluster | null,
   budgetMs: number,
 ): Prediction {
-  const theory = { splitProbability: null, meanDowntimeMs: null, floorMs: null };
-  const setting = systemSetting(system, settings);
-  const spurious = expectedSpuriousOf(system, settings, running?.leftOut);
-  if ('problem' in setting) {
-    return { theory, assumptions: [setting.problem], spurious, simulated: null };
-  }
   const { nodes, latency, places, loss } = settings;
   const { clientLoadPerSecond } = plainLoad(settings);
   // A cluster with another number of nodes says nothing about absent nodes.
@@ -41,7 +57,7 @@ export function predictSystem(
     const assumptions = ['no simulation: after a crash too few servers are left to elect a leader'];
     return { theory, assumptions, spurious: { rate: null, basis: assumptions }, simulated: null };
   }
-  const votesMs = running?.measured.voteDelaySpreadMs?.map((ms) => Math.max(0, ms)) ?? [];
+  const votesMs = timedCluster(running)?.measured.voteDelaySpreadMs?.map((ms) => Math.max(0, ms)) ?? [];
   const environment = {
     nodes,
     absent,
@@ -57,7 +73,7 @@ export function predictSystem(
   };
   const assumptions = [
     `${setting.inShort}, with ${SYSTEMS[system].name}’s election behaviour`,
-    ...systemAssumptions(running),
+    ...systemAssumptions(timedCluster(running)),
   ];
   if (elections === 0) return { theory, assumptions, spurious, simulated: null };
   const startedMs = performance.now();

@@ -2,7 +2,7 @@ import { predictedSplitShare, type RunAgreement } from '../../shared/predict/agr
 import type { MachineDelays } from '../../shared/delays/machineDelays';
 import type { PredictRequest, Prediction } from '../../shared/predict/prediction';
 import { wilson } from '../../shared/basics/proportion';
-import { spacedRanks } from '../../shared/basics/spacedRanks';
+import { thin } from '../../shared/basics/histogram';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { nonParticipants } from '../../shared/experiment/participants';
 import type { RunSummary } from '../../shared/results/runStatistics';
@@ -86,7 +86,7 @@ export async function agreementOfRun(run: ComparableRun, predict: Predict): Prom
       elections: summary.trials,
       splitVoteRate,
       downtimeMs,
-      downtimesMs: spacedRanks(downtimesMs, MOST_DOWNTIMES),
+      downtimesMs: thin(downtimesMs, MOST_DOWNTIMES),
       assumptions: prediction.assumptions,
     },
   };

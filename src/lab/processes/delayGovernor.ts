@@ -1,5 +1,5 @@
 import { plural } from '../../shared/basics/format';
-import { slowWriteMs } from '../../shared/cluster/contamination';
+import { contaminationThresholdMs, slowWriteMs } from '../../shared/cluster/contamination';
 import { COUNTED_ACTION_MS } from '../../shared/cluster/control/hosted';
 import { mostPerSecond } from '../../shared/cluster/load';
 import type { Experiment } from '../../shared/experiment/experiment';
@@ -76,9 +76,12 @@ export class DelayGovernor implements Governor {
     const ownMs = cluster.durability === 'fsync' ? COUNTED_ACTION_MS : 0;
     // A quick write in one trial does not make up for a wait in another.
     const excessMs = Math.max(0, (trial.addedDelayMs ?? 0) - ownMs);
+    // The allowance stops growing with the width: longer stalls would cause most of a wide range's few split votes.
+    const mostMs = Math.max(cluster.electionTimeoutMinMs / 20, contaminationThresholdMs(cluster));
+    const harmlessMs = Math.min(slowWriteMs(cluster), mostMs);
     this.#round.push({
       delay: Math.min(MOST_EXCESS_MS, excessMs) / allowedMs,
-      lateness: trial.maxTimerLateMs / Math.max(LATENESS_SHARE * this.absorbedMs, slowWriteMs(cluster)),
+      lateness: trial.maxTimerLateMs / Math.max(LATENESS_SHARE * this.absorbedMs, harmlessMs),
     });
     return this.#round.length < Math.max(FEWEST_TRIALS, this.#clusters) ? null : this.#decide();
   }
@@ -95,7 +98,7 @@ export class DelayGovernor implements Governor {
     this.#slowRounds = this.#clusters < SLOW_CLUSTERS ? this.#slowRounds + 1 : 0;
     if (this.#slowRounds < SLOW_AFTER || this.#hasToldSlow) return null;
     this.#hasToldSlow = true;
-    return `Only ${plural(this.clusters, 'cluster')} can run at once without delaying elections, so trials are slow. Possible causes are a busy machine, a slow disk, a heavy load, a low latency and a narrow range.`;
+    return `Only ${plural(this.clusters, 'cluster')} can run at once without delaying elections, so trials are slow. Close other programs, or lower the load. A slow disk, a low latency or a narrow range can also be the cause.`;
   }
 }
 

@@ -1,4 +1,4 @@
-import type { MeasurementProgress } from '../../shared/contract/measurement';
+import type { EarlyEnd, MeasurementProgress } from '../../shared/contract/measurement';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { Cluster } from '../cluster/cluster';
@@ -19,6 +19,7 @@ export interface RunOnLiveClusterOptions {
   readonly onProgress: (progress: MeasurementProgress) => void;
   /** Records each trial's trace; absent: no traces. The run closes it. */
   readonly traces?: TraceRecorder;
+  readonly until?: EarlyEnd | undefined;
   /** Decides when disturbances happen; absent: an alarm clock of its own. */
   readonly setAlarm?: SetAlarm;
 }
@@ -32,9 +33,9 @@ export interface RunOnLiveClusterOptions {
 export async function runOnLiveCluster(
   cluster: Cluster,
   experiment: Experiment,
-  { recorder, signal, onProgress, traces, setAlarm = new AlarmClock().set }: RunOnLiveClusterOptions,
+  { recorder, signal, onProgress, traces, until, setAlarm = new AlarmClock().set }: RunOnLiveClusterOptions,
 ): Promise<RunSummary> {
-  const log = new RunLog(experiment, recorder, onProgress);
+  const log = new RunLog(experiment, recorder, onProgress, until);
   const numbering = new RunNumbering(cluster.membership.voters);
   const tracing = traces === undefined ? null : new TrialTracing(cluster, traces, log.originMs, numbering);
   const delays = new RunDelays();

@@ -1,4 +1,4 @@
-import type { MeasurementProgress } from '../../shared/contract/measurement';
+import type { EarlyEnd, MeasurementProgress } from '../../shared/contract/measurement';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import { removeDataFolder } from '../cluster/dataFolder';
@@ -27,8 +27,7 @@ export interface FillRunOptions {
   readonly onEvent?: (event: RunEvent) => void;
   /** Records each trial's trace; absent: no traces. */
   readonly traces?: TraceRecorder;
-  /** No trial begins after this time, ms; absent: no limit. */
-  readonly timeLimitMs?: number | undefined;
+  readonly until?: EarlyEnd | undefined;
 }
 
 export interface RunOnNewClustersOptions extends FillRunOptions {
@@ -52,12 +51,12 @@ export async function runOnNewClusters(options: RunOnNewClustersOptions): Promis
 
 /** As `runOnNewClusters`, for a run that has its folder. */
 export async function fillRun(recorder: RunRecorder, options: FillRunOptions): Promise<RunSummary> {
-  const { experiment, onProgress, signal, traces, timeLimitMs } = options;
+  const { experiment, onProgress, signal, traces, until } = options;
   const dataFolder = await makeNodeData(recorder.folder).catch(async (error: unknown) => {
     await recorder.discard();
     throw error;
   });
-  const log = new RunLog(experiment, recorder, onProgress, timeLimitMs);
+  const log = new RunLog(experiment, recorder, onProgress, until);
   const delays = new RunDelays();
   const safety = new SafetyOfRun();
   const numbers = new TrialNumbers(experiment.trials, () => log.isEnough);

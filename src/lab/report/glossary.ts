@@ -1,7 +1,7 @@
-import { html, type Markup } from './markup';
+import { facts, section } from '../../shared/blocks/blocks';
 
 /** The words a reader needs, as in docs/measuring.md. */
-const GLOSSARY: readonly (readonly [word: string, meaning: string])[] = [
+const WORDS: readonly (readonly [word: string, meaning: string])[] = [
   [
     'trial',
     'one fault injected into a stable cluster, observed until the cluster is stable again or the time cap is reached',
@@ -31,17 +31,4 @@ const GLOSSARY: readonly (readonly [word: string, meaning: string])[] = [
   ],
 ];
 
-export function glossary(): Markup {
-  return html`<section>
-    <h2>Glossary</h2>
-    <dl class="words">
-      ${GLOSSARY.map(
-        ([word, meaning]) =>
-          html` <div>
-            <dt>${word}</dt>
-            <dd>${meaning}</dd>
-          </div>`,
-      )}
-    </dl>
-  </section>`;
-}
+export const GLOSSARY = section('Glossary', facts(WORDS));

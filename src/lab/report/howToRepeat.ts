@@ -1,43 +1,36 @@
 import { machineFacts } from '../../shared/delays/machineDelays';
 import { megabytes } from '../../shared/basics/format';
+import { code, facts, section, text, type Block } from '../../shared/blocks/blocks';
 import { hasUnknownSettings } from '../../shared/results/runs/run';
 import { formatJson } from '../runs/jsonFile';
 import type { ExperimentFile } from '../runs/runFiles';
 import { measureWords, shellLine } from './measureCommand';
-import { html, type Content, type Markup } from './markup';
 import type { RunReport } from './runReport';
-import { table } from './table';
 
-/** What it takes to do it again, and what it was done on. */
-export function repeatSection(report: RunReport): Markup {
+/** How to repeat a run, and the machine that it ran on. */
+export function repeatSection(report: RunReport): Block | null {
   const { file, imported } = report;
   const { experiment } = file;
   const fileName = `${file.runId}-experiment.json`;
   const words = measureWords(experiment);
   const command = [`raft-lab run ${fileName}`];
   if (words !== null) command.push('', '# or, without the file:', shellLine(words));
-  return html`<section>
-    <h2>How to reproduce</h2>
-    <p>Save the experiment below as <code>${fileName}</code>, and run it${whatComes(report)}.</p>
-    <pre class="command">${command.join('\n')}</pre>
-    <details open>
-      <summary>The experiment, including all defaults</summary>
-      <pre>${withShortLines(formatJson(experiment))}</pre>
-    </details>
-    ${table({
-      kind: 'words',
-      caption: imported === null ? 'Environment' : 'Origin',
-      head: ['', ''],
-      rows:
-        imported === null
-          ? ranOn(report)
-          : [
-              ['Run', html`<code>${imported.runId}</code>`],
-              ['File', imported.fileName],
-              ['Imported', utc(file.startedAt)],
-            ],
-    })}
-  </section>`;
+  return section(
+    'How to reproduce',
+    text(`Save the experiment below as ${fileName}, and run it${whatComes(report)}.`),
+    code(command.join('\n')),
+    code(withShortLines(formatJson(experiment)), 'The experiment, including all defaults'),
+    imported === null
+      ? section('Environment', facts(ranOn(report)))
+      : section(
+          'Origin',
+          facts([
+            ['Run', imported.runId],
+            ['File', imported.fileName],
+            ['Imported', utc(file.startedAt)],
+          ]),
+        ),
+  );
 }
 
 /** What one may expect of trials that are run again. */
@@ -59,12 +52,12 @@ export function sameToTheByte({ raftLab }: ExperimentFile['versions']): string {
   return `: with Raft Lab ${raftLab}, the trials will be byte-for-byte identical`;
 }
 
-function ranOn({ file, summary, damage }: RunReport): (readonly [what: string, value: Content])[] {
-  if (damage !== null && damage.settings !== 'whole') return [['Run', html`<code>${file.runId}</code>`]];
+function ranOn({ file, summary, damage }: RunReport): (readonly [what: string, value: string])[] {
+  if (damage !== null && damage.settings !== 'whole') return [['Run', file.runId]];
   const { host, versions } = file;
   const machine = summary.machine ?? { roundTripMs: null, persistMs: null };
   return [
-    ['Run', html`<code>${file.runId}</code>`],
+    ['Run', file.runId],
     ['Started', utc(file.startedAt)],
     ['Raft Lab, Node.js', `${versions.raftLab}, ${versions.node}`],
     ...(versions.system === undefined ? [] : [['Measured system', versions.system] as const]),
@@ -72,7 +65,7 @@ function ranOn({ file, summary, damage }: RunReport): (readonly [what: string, v
     ['CPU', `${host.cpu}, ${host.cores} logical ${host.cores === 1 ? 'core' : 'cores'}`],
     ['Memory', megabytes(host.memoryBytes)],
     ...machineFacts(machine).map(([what, ms]): [string, string] => [`Machine: ${what}`, measured(ms)]),
-    ['Seed', file.seed],
+    ['Seed', String(file.seed)],
   ];
 }
 

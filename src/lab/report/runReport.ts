@@ -4,9 +4,11 @@ import { medianOf } from '../../shared/delays/delayTail';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { RunInfo } from '../../shared/results/runs/run';
 import type { DowntimeQuantiles, RunSummary } from '../../shared/results/runStatistics';
-import type { Proportion } from '../../shared/basics/estimates';
+import type { Proportion, QuantileInterval } from '../../shared/basics/estimates';
 import type { TrialRecord } from '../../shared/results/trialRecord';
-import type { RateAfter } from '../../shared/figures/splitRateFigure';
+import { ecdf, histogram } from '../../shared/basics/histogram';
+import { TAIL } from '../../shared/figures/distribution';
+import type { DowntimeSpread } from '../../shared/results/spread';
 import type { ShownTrial } from '../../shared/figures/trialsFigure';
 import { wilson } from '../../shared/basics/proportion';
 import { unpredicted } from '../../shared/predict/unpredicted';
@@ -24,13 +26,14 @@ export interface RunReport extends Pick<RunInfo, 'name' | 'tags' | 'note' | 'imp
   readonly file: ExperimentFile;
   readonly summary: RunSummary;
   readonly downtime: {
-    /** Ascending, ms; those that were capped are not among them. */
-    readonly sortedMs: readonly number[];
-    readonly intervals: Readonly<Record<keyof DowntimeQuantiles, Interval | null>>;
+    readonly spread: DowntimeSpread;
+    /** The number of trials in the far tail, which the histogram leaves out. */
+    readonly beyond: number;
+    readonly intervals: Readonly<Record<keyof DowntimeQuantiles, QuantileInterval | null>>;
     readonly bandHalfWidth: number;
   };
   /** At most some hundred of them, evenly chosen. */
-  readonly rates: readonly RateAfter[];
+  readonly rates: readonly Proportion[];
   /** By how many terms; ascending, and none left out between. */
   readonly termsUsed: readonly { readonly terms: number; readonly share: Proportion }[];
   /** Trials that used more terms than are listed. */
@@ -46,12 +49,9 @@ export interface RunReport extends Pick<RunInfo, 'name' | 'tags' | 'note' | 'imp
   readonly agreement: RunAgreement | null;
 }
 
-/** In ms; a bound is null where too few trials lie beyond it to know. */
-export interface Interval {
-  readonly low: number | null;
-  readonly high: number | null;
-}
-
+const TAIL_REACH = 1.4;
+const MOST_BINS = 60;
+const MOST_STEPS = 400;
 const MOST_RATES = 400;
 const MOST_SHOWN_TRIALS = 1500;
 const MOST_TERMS = 16;
@@ -114,7 +114,7 @@ export function runReportOf(
     // Old summaries have no intervals.
     summary: { downtimeIntervals: { p50: intervals.p50, p99: intervals.p99 }, ...summarised },
     downtime: {
-      sortedMs,
+      ...spreadWithoutTail(sortedMs, trials.length),
       intervals,
       bandHalfWidth: dkwHalfWidth(trials.length),
     },
@@ -124,6 +124,17 @@ export function runReportOf(
     theory,
     agreement,
   };
+}
+
+/** A single outlier must not press all other bars together. */
+function spreadWithoutTail(
+  sortedMs: readonly number[],
+  trials: number,
+): Pick<RunReport['downtime'], 'spread' | 'beyond'> {
+  const tailMs = sortedMs[Math.ceil((sortedMs.length - 1) * TAIL)] ?? 0;
+  const binned = sortedMs.filter((ms) => ms <= TAIL_REACH * tailMs);
+  const spread = { trials, bins: histogram(binned, MOST_BINS), steps: ecdf(sortedMs, MOST_STEPS, trials) };
+  return { spread, beyond: sortedMs.length - binned.length };
 }
 
 function intervalsOf(sortedMs: readonly number[], capped: number, seed: number) {
@@ -140,15 +151,13 @@ function intervalsOf(sortedMs: readonly number[], capped: number, seed: number) 
 }
 
 /** The rate as it stood after trials along the run, the last among them. */
-function ratesOf(trials: readonly TrialRecord[]): RateAfter[] {
+function ratesOf(trials: readonly TrialRecord[]): Proportion[] {
   const wanted = new Set(thinned(trials.length, MOST_RATES));
-  const rates: RateAfter[] = [];
+  const rates: Proportion[] = [];
   let splits = 0;
   trials.forEach(({ splitTerms }, i) => {
     if (splitTerms > 0) splits += 1;
-    if (!wanted.has(i)) return;
-    const { value, low, high, n } = wilson(splits, i + 1);
-    rates.push({ n, value: value ?? 0, interval: { low, high } });
+    if (wanted.has(i)) rates.push(wilson(splits, i + 1));
   });
   return rates;
 }

@@ -1,35 +1,32 @@
 import { count, UNKNOWN } from '../../shared/basics/format';
+import { section, table, text, type Block } from '../../shared/blocks/blocks';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { KIND_WORDS } from '../../shared/experiment/experimentKinds';
 import { precisionInWords } from '../../shared/experiment/precision';
 import { SYSTEMS } from '../../shared/systems';
 import { describeSettings, unknownSettingsInWords } from '../../shared/settings/describe';
-import { html, type Markup } from './markup';
 import type { RunReport } from './runReport';
-import { table } from './table';
 
 /** Every setting with its unit, and what it is in plain words. */
-export function settingsSection(report: RunReport): Markup {
+export function settingsSection(report: RunReport): Block | null {
   const { experiment, unknownSettings } = report.file;
-  return html`<section>
-    <h2>Settings</h2>
-    <p>
-      ${KIND_WORDS[experiment.kind].about} ${serversInWords(report.file)}
-      ${unknownSettingsInWords(unknownSettings)}
-    </p>
-    ${table({
-      kind: 'words',
-      head: ['Setting', 'Value', 'Description'],
-      rows: [
-        ...describeSettings(experiment, 'full', unknownSettings).map(({ label, value, about }) => [
-          label,
-          value ?? UNKNOWN,
-          about,
-        ]),
-        trialsRow(experiment, report.summary.trials),
-      ],
-    })}
-  </section>`;
+  const rows = [
+    ...describeSettings(experiment, 'full', unknownSettings).map(
+      ({ label, value, about }) => [label, value ?? UNKNOWN, about] as const,
+    ),
+    trialsRow(experiment, report.summary.trials),
+  ];
+  return section(
+    'Settings',
+    text([
+      `${KIND_WORDS[experiment.kind].about} ${serversInWords(report.file)}`,
+      unknownSettingsInWords(unknownSettings),
+    ]),
+    table(
+      ['Setting', 'Value', 'Description'],
+      rows.map(([name, value, about]) => [name, value, { text: about, tone: 'soft' }]),
+    ),
+  );
 }
 
 function serversInWords({
@@ -48,7 +45,7 @@ function serversInWords({
     : 'The servers were real processes on one machine, communicating over UDP on loopback; their transport adds the link delays.';
 }
 
-function trialsRow({ trials, precision }: Experiment, done: number): string[] {
+function trialsRow({ trials, precision }: Experiment, done: number): [string, string, string] {
   if (precision !== null) {
     const about = `Until ${precisionInWords(precision)} is reached; at most ${count(trials)}, at least ${count(precision.minTrials)}.`;
     return ['Trials', count(done), about];

@@ -4,7 +4,7 @@ import { darkRules } from '../../shared/figures/look';
 export const REPORT_STYLE = `
 :root {
   color-scheme: light;
-  --paper: #ffffff; --ink: #161920; --soft: #525b6b; --line: #dfe3e9; --rule: #161920; --tint: #f5f6f8; --accent: #3450d2;
+  --paper: #ffffff; --ink: #161920; --soft: #525b6b; --line: #dfe3e9; --rule: #161920; --tint: #f5f6f8; --good: #0b7553; --warn: #8a5300; --bad: #b42a1f;
   --serif: Charter, 'Bitstream Charter', 'Iowan Old Style', 'Source Serif 4', 'Noto Serif', Cambria, Georgia, 'Liberation Serif', 'DejaVu Serif', serif;
   --sans: Inter, 'Helvetica Neue', Helvetica, Arial, 'Liberation Sans', 'DejaVu Sans', sans-serif;
   --mono: 'JetBrains Mono', 'SF Mono', Menlo, Consolas, 'Liberation Mono', 'DejaVu Sans Mono', monospace;
@@ -13,32 +13,35 @@ export const REPORT_STYLE = `
 html { background: var(--paper); -webkit-text-size-adjust: 100%; }
 body { margin: 0 auto; padding: 56px 24px 72px; max-width: 768px; color: var(--ink); font: 16px/1.55 var(--serif); font-variant-numeric: tabular-nums; counter-reset: figure table; }
 header { padding-bottom: 18px; border-bottom: 2px solid var(--rule); }
-header .kicker, .kind { margin: 0; color: var(--soft); font: 500 12px/1.4 var(--sans); letter-spacing: 0.02em; }
+header .kicker { margin: 0; color: var(--soft); font: 500 12px/1.4 var(--sans); letter-spacing: 0.02em; }
 h1 { margin: 10px 0 8px; font-size: 33px; font-weight: 700; line-height: 1.16; letter-spacing: -0.012em; text-wrap: balance; overflow-wrap: anywhere; }
 header .about { margin: 0; font-size: 17.5px; line-height: 1.45; color: var(--soft); text-wrap: pretty; }
 header .tags { margin-top: 8px; }
 .remark { margin: 12px 0 0; white-space: pre-line; overflow-wrap: anywhere; }
 h2 { margin: 44px 0 10px; font-size: 21px; line-height: 1.25; letter-spacing: -0.006em; break-after: avoid; }
 p { margin: 0 0 12px; text-wrap: pretty; orphans: 3; widows: 3; }
-.soft, .note { color: var(--soft); }
-.note { font-size: 14px; }
-b { font-weight: 700; }
-.answer { padding-top: 26px; }
-.figures { display: grid; grid-template-columns: repeat(3, 1fr); gap: 0; margin: 0 0 22px; }
-.figures > div { padding: 0 18px; border-left: 1px solid var(--line); }
-.figures > div:first-child { padding-left: 0; border-left: 0; }
-.figures dt { color: var(--soft); font: 500 12.5px/1.35 var(--sans); }
-.figures dd { margin: 0; font: 12.5px/1.5 var(--sans); }
-.figures .value { display: block; margin: 6px 0 4px; font-size: 38px; font-weight: 600; line-height: 1.1; letter-spacing: -0.025em; }
-.figures .value small { margin-left: 3px; font-size: 17px; font-weight: 500; letter-spacing: 0; color: var(--soft); }
-.figures .interval, .figures .beside { display: block; }
-.figures .beside { color: var(--soft); }
-h3 { margin: 0 0 3px; font: 600 14px/1.4 var(--sans); overflow-wrap: anywhere; }
-.difference + .difference { margin-top: 16px; }
-.range { display: block; font-size: 11.5px; }
-.named tbody th { width: auto; min-width: 96px; padding-right: 16px; white-space: normal; overflow-wrap: anywhere; }
-.plain th, .plain td { min-width: 88px; overflow-wrap: break-word; }
+.soft, small { color: var(--soft); }
+.strong { font-weight: 700; }
+.good { color: var(--good); }
+.warn { color: var(--warn); }
+.bad { color: var(--bad); }
+p > .soft { display: block; font-size: 0.88em; }
+small { font-size: 0.88em; font-weight: 400; }
+section, .lead { overflow-wrap: break-word; }
+h3 { margin: 20px 0 4px; font: 600 14px/1.4 var(--sans); break-after: avoid; }
+li { margin-bottom: 6px; }
+header + * { margin-top: 26px !important; }
 .lead { font-size: 17.5px; line-height: 1.5; }
+dd { margin: 0; }
+.figures { display: grid; grid-template-columns: repeat(3, 1fr); margin: 0 0 22px; font: 12.5px/1.5 var(--sans); }
+.figures > div + div { margin-left: 18px; padding-left: 18px; border-left: 1px solid var(--line); }
+.figures dt { color: var(--soft); font-weight: 500; }
+.figures dd > span { display: block; margin: 6px 0 4px; font-size: 34px; font-weight: 600; line-height: 1.1; letter-spacing: -0.025em; }
+.figures small { font-size: inherit; }
+.facts { margin: 10px 0 16px; font: 13px/1.45 var(--sans); }
+.facts > div { display: grid; grid-template-columns: 180px minmax(0, 1fr); gap: 14px; padding: 5px 0; border-top: 1px solid var(--line); break-inside: avoid; }
+.facts dt { font-weight: 500; }
+.facts .minor dt { padding-left: 14px; font-weight: 400; }
 figure { margin: 18px 0 22px; break-inside: avoid; }
 figure svg { display: block; width: 100%; height: auto; }
 figcaption { margin-top: 8px; color: var(--soft); font: 13px/1.5 var(--sans); }
@@ -49,35 +52,26 @@ caption { padding-bottom: 7px; text-align: left; color: var(--soft); }
 caption::before { counter-increment: table; content: 'Table ' counter(table) '. '; color: var(--ink); font-weight: 600; }
 th, td { padding: 5px 14px 5px 0; text-align: left; vertical-align: baseline; }
 th:last-child, td:last-child { padding-right: 0; }
+thead th:first-child { white-space: nowrap; }
 thead th { border-bottom: 1px solid var(--rule); font-weight: 600; }
 thead:not(:has(th:not(:empty))) { display: none; }
 tbody tr + tr > * { border-top: 1px solid var(--line); }
 tbody th { width: 1%; padding-right: 28px; font-weight: 500; white-space: nowrap; }
 .numbers th + th, .numbers td { text-align: right; white-space: nowrap; }
-.words td:nth-child(2) { font-weight: 500; }
-.words td:nth-child(3) { color: var(--soft); }
+table small { display: block; }
+.long tbody th { width: 30%; white-space: normal; overflow-wrap: anywhere; }
 pre { margin: 10px 0 16px; padding: 12px 14px; background: var(--tint); border-radius: 4px; font: 12px/1.55 var(--mono); white-space: pre-wrap; overflow-wrap: anywhere; }
-.election { margin-top: 22px; }
-.election p { margin-bottom: 6px; }
-.diagnosis { overflow-wrap: anywhere; }
-.diagnosis li { margin-bottom: 6px; }
-.diagnosis .plain th, .diagnosis .plain td { min-width: 0; overflow-wrap: break-word; }
 pre .soft { display: block; }
-code { font: 0.86em var(--mono); overflow-wrap: anywhere; }
 details > summary { cursor: pointer; font: 500 13px/1.5 var(--sans); }
-dl.words { display: block; margin: 0; font-size: 14.5px; line-height: 1.5; columns: 2 300px; column-gap: 32px; }
-dl.words > div { break-inside: avoid; margin-bottom: 9px; }
-dl.words dt { display: inline; font-weight: 700; }
-dl.words dt::after { content: ': '; }
-dl.words dd { display: inline; margin: 0; color: var(--soft); }
 footer { margin-top: 44px; padding-top: 12px; border-top: 1px solid var(--line); color: var(--soft); font: 12px/1.5 var(--sans); }
 @media (max-width: 640px) {
   body { padding-top: 32px; }
   .figures { grid-template-columns: 1fr; gap: 16px; }
-  .figures > div { padding: 0; border: 0; }
+  .figures > div + div { margin: 0; padding: 0; border: 0; }
+  .facts > div { grid-template-columns: 2fr 3fr; }
 }
 @media screen and (prefers-color-scheme: dark) {
-  :root { color-scheme: dark; --paper: #14171c; --ink: #eceef2; --soft: #a9b1be; --line: #2b313b; --rule: #69727f; --tint: #1c2027; --accent: #8fa2ff; }
+  :root { color-scheme: dark; --paper: #14171c; --ink: #eceef2; --soft: #a9b1be; --line: #2b313b; --rule: #69727f; --tint: #1c2027; --good: #4bcb9c; --warn: #eeb65a; --bad: #ff8f80; }
   ${darkRules('figure').replaceAll('\n', '\n  ')}
 }
 @page { margin: 17mm 17mm 19mm; @bottom-right { content: counter(page) ' / ' counter(pages); font: 9pt sans-serif; color: #525b6b; } }
@@ -86,10 +80,8 @@ footer { margin-top: 44px; padding-top: 12px; border-top: 1px solid var(--line);
   h1 { font-size: 22pt; }
   header .about, .lead { font-size: 11.5pt; }
   h2 { margin-top: 22pt; font-size: 14pt; }
-  .note, dl.words { font-size: 9.5pt; }
-  table, figcaption, .figures dd, .figures dt { font-size: 8.8pt; }
+  table, figcaption, .figures, .facts { font-size: 8.8pt; }
   pre { padding: 8pt; border: 1px solid var(--line); background: none; font-size: 8pt; }
-  pre.command { break-inside: avoid; }
   .wide { overflow: visible; }
 }
 `;

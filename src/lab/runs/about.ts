@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { plainLine } from '../../shared/basics/plainLine';
 import { labelsSchema } from '../../shared/results/labels';
+import { editFile } from './editFile';
 import { RUN_FILES } from './folder';
 import { formatJson, readJson } from './jsonFile';
 import { writeWhole } from './wholeFile';
@@ -23,26 +24,14 @@ export async function readAbout(folder: string): Promise<About> {
   return typeof about === 'string' ? NOTHING_SAID : about;
 }
 
-/** The last change of each folder: the next one reads what it wrote. */
-const lastChange = new Map<string, Promise<void>>();
-
 /**
- * Absent fields stay unchanged, also when several changes come at once.
+ * Absent fields stay unchanged, also when several labs change them at once.
  *
  * @throws LabError `io`
  */
 export async function writeAbout(folder: string, change: Partial<About>): Promise<void> {
-  const before = lastChange.get(folder) ?? Promise.resolve();
-  const done = before.catch(() => undefined).then(() => write(folder, change));
-  lastChange.set(folder, done);
-  try {
-    await done;
-  } finally {
-    if (lastChange.get(folder) === done) lastChange.delete(folder);
-  }
-}
-
-async function write(folder: string, change: Partial<About>): Promise<void> {
-  const about: About = { ...(await readAbout(folder)), ...change };
-  await writeWhole(join(folder, RUN_FILES.about), formatJson({ ...about, format: 1 }));
+  const path = join(folder, RUN_FILES.about);
+  await editFile(path, async () => {
+    await writeWhole(path, formatJson({ ...(await readAbout(folder)), ...change, format: 1 }));
+  });
 }

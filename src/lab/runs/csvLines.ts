@@ -61,6 +61,10 @@ function* linesOf(text: string): Generator<Line> {
 
 /** The fields of every line of a text with quotes; an empty line has none. */
 export function quotedRows(text: string): string[][] {
+  return parsedRows(text).map(withinColumns);
+}
+
+function parsedRows(text: string): string[][] {
   try {
     const rows = rowsSchema.parse(
       parse(text, { bom: true, relax_column_count: true, record_delimiter: ['\r\n', '\n', '\r'] }),

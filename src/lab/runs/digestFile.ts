@@ -7,7 +7,7 @@ import { SummaryBuilder, type RunDigest } from '../trial/summary';
 import { isSystemError, RUN_FILES, withoutTrials } from './folder';
 import { parseJson } from './jsonFile';
 import { readTrials } from './readTrials';
-import { proportionSchema, runSummarySchema } from './runFiles';
+import { proportionSchema, runSummarySchema } from '../../shared/results/runStatistics';
 import { writeWhole } from './wholeFile';
 
 /**

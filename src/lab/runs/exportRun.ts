@@ -2,15 +2,18 @@ import { createReadStream } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { storedSize } from '../basics/inputFile';
-import type { ExportRequest } from '../../shared/results/export';
+import type { ExportRequest, PoolExportKind } from '../../shared/results/export';
 import { textFile, type OutgoingFile } from './outgoingFile';
 import { stateOfRun } from './damage';
 import { digestOfRun } from './digestFile';
 import { RUN_FILES } from './folder';
-import { openRun } from './openRun';
+import { COMPACT_HEADER, compactRows } from './compactCsv';
+import { openRun, type OpenRun } from './openRun';
+import { poolTrials } from './pool';
+import { TRIALS_HEADER } from './trialsCsv';
 import { formatJson } from './jsonFile';
 import { runAsJson } from './runJson';
-import { needsUpgrade, upgradedTrials } from './upgradeTrials';
+import { needsUpgrade, upgradedRows, upgradedTrials } from './upgradeTrials';
 
 const CSV = 'text/csv;charset=utf-8';
 const JSON_TYPE = 'application/json';
@@ -39,6 +42,8 @@ export async function exportRun(
       const stored = await csvFile(`${runId}-trials.csv`, path);
       return (await needsUpgrade(path)) ? { ...stored, open: () => upgradedTrials(path, file) } : stored;
     }
+    case 'compact':
+      return exportTogether([run], kind, runId);
     case 'terms':
       return csvFile(`${runId}-${kind}.csv`, join(folder, RUN_FILES[kind]));
     case 'summary':
@@ -53,6 +58,32 @@ export async function exportRun(
     case 'report':
       return textFile(`${runId}.html`, 'text/html;charset=utf-8', await makeReport(runsFolder, runId));
   }
+}
+
+/**
+ * One file with the trials of several runs, in their order.
+ *
+ * @param name begins the file's name
+ * @throws LabError `bad-file` when a run's trials cannot be read
+ */
+export async function exportTogether(
+  runs: readonly OpenRun[],
+  kind: PoolExportKind,
+  name: string,
+): Promise<OutgoingFile> {
+  if (kind === 'summary')
+    return textFile(`${name}-summary.json`, JSON_TYPE, formatJson((await poolTrials(runs)).summary));
+  const stored = await Promise.all(runs.map(({ folder }) => csvFile('', join(folder, RUN_FILES.trials))));
+  return {
+    fileName: `${name}-${kind}.csv`,
+    mimeType: CSV,
+    rows: stored.reduce((sum, { rows }) => sum + (rows ?? 0), 0),
+    async *open() {
+      yield kind === 'compact' ? COMPACT_HEADER : TRIALS_HEADER;
+      for (const { folder, file } of runs)
+        yield* kind === 'compact' ? compactRows(folder) : upgradedRows(join(folder, RUN_FILES.trials), file);
+    },
+  };
 }
 
 /** The whole lines of a CSV file, without a row that is half written. */

@@ -1,4 +1,5 @@
 import { MAX_TABLE_COLUMNS } from '../../shared/basics/limits';
+import { numberFormatOf } from '../../shared/basics/numberFormat';
 import { delimiterOf, rowsOf, withinColumns } from '../../shared/basics/table';
 import { endOfLineAt } from './csvLines';
 
@@ -10,7 +11,6 @@ const TRUE = /^(?:true|wahr|vrai|verdadero|vero|verdadeiro|waar|prawda|sant|ис
 const FALSE = /^(?:false|falsch|faux|falso|onwaar|fałsz|falskt|ложь)$/i;
 const OTHERS_WORDS = /(?<=^|[,;\t"])(?:TRUE|FALSE|True|False|NA|NaN|nan|NULL|None)(?=[,;\t"\r\n]|$)/m;
 const PADDED_HEADER = /^\s*\w+ *, /;
-const DECIMAL_COMMA = /^-?\d+,\d+(?:e[+-]?\d+)?$/i;
 
 /**
  * How to rewrite a CSV that a spreadsheet, pandas or R has saved as the lab writes its own: commas between the fields,
@@ -27,10 +27,16 @@ export function foreignCsv(head: string): ((lines: string) => string) | null {
     line.includes('"')
       ? (rowsOf(withDoubledQuotes(line), delimiter)[0]?.cells ?? [])
       : withinColumns(line.split(delimiter, MAX_TABLE_COLUMNS + 1)).map((cell) => cell.trim());
-  const [header = [], row = []] = start
+  const rows = start
     .trim()
-    .split(/\r\n|\n|\r/, 2)
+    .split(/\r\n|\n|\r/)
     .map(cellsOf);
+  const [header = [], row = []] = rows;
+  // Counts are whole in either format, so only numbers with a mark decide.
+  const plain = numberFormatOf(
+    rows.flat().filter((cell) => /[.,]/.test(cell)),
+    { delimiter },
+  );
   // R's names of rows, which have no header.
   const named = row.length === header.length + 1 && /^\s*"?\d/.test(row[0] ?? '') ? row.length : null;
   return (lines) =>
@@ -39,7 +45,7 @@ export function foreignCsv(head: string): ((lines: string) => string) | null {
       .map((line) => {
         const written = cellsOf(line);
         const cells = written.length === named ? written.slice(1) : written;
-        return cells.every((cell) => cell === '') ? '' : cells.map(asOurs).join(',');
+        return cells.every((cell) => cell === '') ? '' : cells.map((cell) => asOurs(plain(cell))).join(',');
       })
       .join('\n');
 }
@@ -53,6 +59,5 @@ function asOurs(cell: string): string {
   if (TRUE.test(cell)) return 'true';
   if (FALSE.test(cell)) return 'false';
   if (NOTHING.test(cell)) return '';
-  if (DECIMAL_COMMA.test(cell)) return cell.replace(',', '.');
   return /[",]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
 }

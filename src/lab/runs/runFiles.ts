@@ -2,9 +2,6 @@ import { arch, cpus, platform, release, totalmem } from 'node:os';
 import { z } from 'zod';
 import { plainLine } from '../../shared/basics/plainLine';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
-import { SAFETY_PROPERTIES } from '../../shared/safety/violation';
-import type { RunSummary, TrialStatistics } from '../../shared/results/runStatistics';
-import { failedTermClassSchema, SPURIOUS_CAUSES } from '../../shared/results/trialRecord';
 
 /** On what something was recorded. */
 export const recordedOnShape = {
@@ -77,83 +74,3 @@ export function recordedHere(version: string, system?: string): RecordedOn {
     },
   };
 }
-
-const unit = z.number().min(0).max(1);
-export const proportionSchema = z.object({
-  value: unit.nullable(),
-  low: unit,
-  high: unit,
-  successes: z.int(),
-  n: z.int(),
-});
-const ms = z.number().nullable();
-/** Values at evenly spaced ranks, ascending, ms. */
-const spread = z.array(z.number()).readonly().optional();
-const quantilesSchema = z.object({ min: ms, p50: ms, p90: ms, p95: ms, p99: ms, max: ms, mean: ms });
-const quantileIntervalSchema = z.object({ low: ms, high: ms });
-const statisticsShape = {
-  trials: z.int(),
-  splitVoteRate: proportionSchema,
-  firstTermSplitRate: proportionSchema,
-  downtimeMs: quantilesSchema,
-  termsUsed: z.object({ mean: z.number().nullable(), max: z.int().nullable() }),
-  failedTerms: z.record(failedTermClassSchema, z.int()),
-  capped: z.int(),
-  spurious: z
-    .object({
-      elections: z.int(),
-      observedMs: z.number(),
-      perHour: z.object({ value: z.number(), low: z.number(), high: z.number() }).nullable(),
-      causes: z.record(z.enum([...SPURIOUS_CAUSES, 'unknown']), z.int()),
-    })
-    .optional(),
-  rejoin: z
-    .object({
-      inflated: proportionSchema,
-      termInflation: z.object({ mean: z.number().nullable(), max: z.int().nullable() }),
-      leaderDeposed: proportionSchema,
-    })
-    .optional(),
-  clients: z
-    .object({
-      downtimeMs: quantilesSchema,
-      acknowledged: z.int().nullable(),
-      commandsPerSecond: z.number().nullable(),
-      commitP50Ms: ms,
-      commitP99Ms: ms,
-    })
-    .optional(),
-};
-const statisticsSchema = z.object(statisticsShape) satisfies z.ZodType<TrialStatistics>;
-
-const propertySchema = z.enum(SAFETY_PROPERTIES);
-const runSafetySchema = z.object({
-  checked: z.record(propertySchema, z.int()),
-  undecided: z.int(),
-  violations: z.array(z.object({ property: propertySchema, text: z.string(), trace: z.string() })).readonly(),
-});
-
-/** summary.json. */
-export const runSummarySchema = z.object({
-  ...statisticsShape,
-  clean: z.int(),
-  cleanOnly: statisticsSchema,
-  startedOver: z.int().optional(),
-  skippedFaults: z
-    .array(z.object({ type: z.string(), atMs: z.number(), reason: z.string(), trials: z.int() }))
-    .readonly()
-    .optional(),
-  addedDelayMs: z.number().optional(),
-  downtimeIntervals: z.object({ p50: quantileIntervalSchema, p99: quantileIntervalSchema }).optional(),
-  runFolder: z.string().nullable(),
-  machine: z
-    .object({
-      roundTripMs: ms,
-      persistMs: ms,
-      persistSpreadMs: spread,
-      requestSpreadMs: spread,
-      voteDelaySpreadMs: spread,
-    })
-    .optional(),
-  safety: runSafetySchema.optional(),
-}) satisfies z.ZodType<RunSummary>;

@@ -1,7 +1,8 @@
-import type { MeasurementProgress } from '../../shared/contract/measurement';
+import type { EarlyEnd, MeasurementProgress } from '../../shared/contract/measurement';
 import { messageOf } from '../../shared/basics/errors';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { RunSummary } from '../../shared/results/runStatistics';
+import { settlesTarget, trialsToSettle } from '../../shared/results/target';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { monotonicMs } from '../../shared/basics/time';
 import type { RunRecorder } from './recorder';
@@ -25,16 +26,17 @@ export class RunLog {
   readonly #builder = new SummaryBuilder();
   readonly #recentAdditions: { readonly atMs: number; readonly done: number }[] = [];
   readonly #timeLimitMs: number;
+  readonly #target: EarlyEnd['target'];
   #done = 0;
 
-  /** @param timeLimitMs the run has enough trials after this time, however few they are */
   constructor(
     experiment: Experiment,
     recorder: Recorder,
     onProgress: (progress: MeasurementProgress) => void,
-    timeLimitMs = Infinity,
+    { timeLimitMs = Infinity, target }: EarlyEnd = {},
   ) {
     this.#timeLimitMs = timeLimitMs;
+    this.#target = target;
     this.#experiment = experiment;
     this.#recorder = recorder;
     this.#onProgress = onProgress;
@@ -55,7 +57,13 @@ export class RunLog {
   /** Are there enough trials? */
   get isEnough(): boolean {
     const isTimeUp = this.#timeLimitMs < Infinity && this.#timeLeftMs === 0;
-    return isTimeUp || isEnough(stopRuleOf(this.#experiment), this.#builder.counted);
+    const { counted } = this.#builder;
+    const target = this.#target;
+    const isSettled =
+      target !== undefined &&
+      counted.trials > 0 &&
+      settlesTarget(target.splits + counted.splits, target.trials + counted.trials, target.rate);
+    return isTimeUp || isSettled || isEnough(stopRuleOf(this.#experiment), counted);
   }
 
   get #timeLeftMs(): number {
@@ -144,11 +152,21 @@ export class RunLog {
   /** Of a run that ends by precision, this is an estimate. */
   get #total(): number {
     if (this.isEnough) return this.#done;
-    const expected = expectedTrials(stopRuleOf(this.#experiment), this.#builder.counted);
+    const expected = Math.min(
+      expectedTrials(stopRuleOf(this.#experiment), this.#builder.counted),
+      this.#trialsForTarget,
+    );
     const perTrialMs = this.#perTrialMs();
     return perTrialMs === null
       ? expected
       : Math.min(expected, this.#done + Math.ceil(this.#timeLeftMs / perTrialMs));
+  }
+
+  get #trialsForTarget(): number {
+    if (this.#target === undefined) return Infinity;
+    const { rate, splits, trials } = this.#target;
+    const needed = trialsToSettle(splits + this.#builder.counted.splits, trials + this.#done, rate);
+    return Math.max(this.#done + 1, needed - trials);
   }
 
   #remainingMs(): number | null {

@@ -3,10 +3,9 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { wilson } from '../../shared/basics/proportion';
 import { KIND_TRAITS, type ExperimentKind } from '../../shared/experiment/experimentKinds';
-import type { ClientStatistics, RunSummary } from '../../shared/results/runStatistics';
+import { type ClientStatistics, type RunSummary, runSummarySchema } from '../../shared/results/runStatistics';
 import { RUN_FILES } from './folder';
 import { formatJson, readJson } from './jsonFile';
-import { runSummarySchema } from './runFiles';
 import { writeWhole } from './wholeFile';
 
 /** summary.json: the statistics of a run that has ended, and how long its trials.csv was then. */

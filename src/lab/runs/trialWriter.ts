@@ -1,4 +1,5 @@
 import { csvText } from '../../shared/basics/csv';
+import { splitVoteOf } from '../../shared/results/trialColumns';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { CsvBuffer } from './csvBuffer';
 import type { RowSettings } from './settingColumns';
@@ -42,6 +43,7 @@ export class TrialWriter {
       writeOptionalFields(csv, trial);
       csv.raw(this.#settings);
       csv.timeField(trial.addedDelayMs);
+      csv.numberField(splitVoteOf(trial));
       csv.ascii('\r\n');
       this.#settings = this.#laterSettings;
     }

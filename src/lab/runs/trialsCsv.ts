@@ -2,6 +2,7 @@ import type { z } from 'zod';
 import { columnOf, csvRows, textOfCsv, type CsvValue } from '../../shared/basics/csv';
 import { LabError } from '../../shared/basics/errors';
 import {
+  SPLIT_VOTE_COLUMN,
   TRIAL_COLUMNS,
   trialRecordSchema,
   type TrialColumn,
@@ -50,15 +51,14 @@ const RECORD_COLUMN_NAMES = TRIAL_COLUMNS.map(({ name }) => name);
 
 /** Columns that were added after the settings had been released follow them, so that no column changes its place. */
 export const SETTINGS_FROM_COLUMN = RECORD_COLUMN_NAMES.indexOf(columnOf('addedDelayMs'));
-export const TRIALS_COLUMN_NAMES = RECORD_COLUMN_NAMES.toSpliced(
-  SETTINGS_FROM_COLUMN,
-  0,
-  ...SETTING_COLUMN_NAMES,
-);
+export const TRIALS_COLUMN_NAMES = [
+  ...RECORD_COLUMN_NAMES.toSpliced(SETTINGS_FROM_COLUMN, 0, ...SETTING_COLUMN_NAMES),
+  SPLIT_VOTE_COLUMN,
+];
 
 export const TRIALS_HEADER = csvRows([TRIALS_COLUMN_NAMES]);
 /** The header of rows that are written `WITHOUT_SETTINGS`. */
-export const RECORDS_HEADER = csvRows([RECORD_COLUMN_NAMES]);
+export const RECORDS_HEADER = csvRows([[...RECORD_COLUMN_NAMES, SPLIT_VOTE_COLUMN]]);
 
 /** The fields of the setting columns that are not empty, by column, each with the first line that has it. */
 export type SettingFields = ReadonlyMap<string, { readonly text: string; readonly line: number }>;

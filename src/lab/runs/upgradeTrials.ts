@@ -1,4 +1,4 @@
-import { TRIAL_COLUMNS } from '../../shared/results/trialColumns';
+import { splitVoteOf, TRIAL_COLUMNS } from '../../shared/results/trialColumns';
 import { endOfLineAt } from './csvLines';
 import { readLines } from './readTrials';
 import { rowSettings, SETTING_COLUMN_NAMES, type RowSettings, type RunSettings } from './settingColumns';
@@ -41,32 +41,42 @@ export async function upgradeTrialsFile(path: string, run: RunSettings): Promise
 
 function upgradeFrom(header: string, settings: RowSettings): Upgrade {
   if (header === TRIALS_HEADER) return (rows) => rows;
-  const names = header.trimEnd().split(',');
-  if (names.every((name, at) => name === TRIALS_COLUMN_NAMES[at])) {
-    const afterSettings = ','.repeat(TRIAL_COLUMNS.length - SETTINGS_FROM_COLUMN);
-    if (names.length === SETTINGS_FROM_COLUMN + SETTING_COLUMN_NAMES.length)
-      return appending(afterSettings, afterSettings);
-    const missing = TRIAL_COLUMNS.slice(names.length, SETTINGS_FROM_COLUMN);
-    if (names.length <= SETTINGS_FROM_COLUMN && missing.every(({ mayBeEmpty }) => mayBeEmpty)) {
-      const padding = ','.repeat(missing.length);
-      return appending(padding + settings.first + afterSettings, padding + settings.later + afterSettings);
-    }
-  }
   const reader = new TrialReader();
-  const writer = new TrialWriter(settings);
   reader.read(header);
+  const missing = missingFields(header.trimEnd().split(','), settings);
+  if (missing !== null) return appending(reader, missing);
+  const writer = new TrialWriter(settings);
   return (rows) => writer.encode(reader.read(rows));
 }
 
-/** Appends fields to the first row and to later rows, and leaves the existing fields as they are, byte for byte. */
-function appending(toFirst: string, toLater: string): Upgrade {
-  let fields = toFirst;
+/** The fields between the end of an older row and `split_vote`; null if the row must be written again. */
+function missingFields(names: readonly string[], settings: RowSettings): RowSettings | null {
+  if (
+    names.length >= TRIALS_COLUMN_NAMES.length ||
+    names.some((name, at) => name !== TRIALS_COLUMN_NAMES[at])
+  )
+    return null;
+  if (names.length >= SETTINGS_FROM_COLUMN + SETTING_COLUMN_NAMES.length) {
+    const padding = ','.repeat(TRIALS_COLUMN_NAMES.length - 1 - names.length);
+    return { first: padding, later: padding };
+  }
+  const missing = TRIAL_COLUMNS.slice(names.length, SETTINGS_FROM_COLUMN);
+  if (names.length > SETTINGS_FROM_COLUMN || !missing.every(({ mayBeEmpty }) => mayBeEmpty)) return null;
+  const before = ','.repeat(missing.length);
+  const after = ','.repeat(TRIAL_COLUMNS.length - SETTINGS_FROM_COLUMN);
+  return { first: before + settings.first + after, later: before + settings.later + after };
+}
+
+/** Appends fields to each row, and leaves the existing fields as they are, byte for byte. */
+function appending(reader: TrialReader, { first, later }: RowSettings): Upgrade {
+  let fields = first;
   return (rows) => {
     let text = '';
-    for (const row of rows.split(/\r?\n/)) {
-      if (row === '') continue;
-      text += `${row}${fields}\r\n`;
-      fields = toLater;
+    for (const row of rows.split(/\r?\n/).slice(0, -1)) {
+      const [trial] = reader.read(`${row}\n`);
+      if (trial === undefined) continue;
+      text += `${row}${fields},${splitVoteOf(trial) ?? ''}\r\n`;
+      fields = later;
     }
     return text;
   };

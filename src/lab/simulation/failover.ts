@@ -1,4 +1,4 @@
-import { majorityOf, serverIds, type NodeId } from '../../shared/basics/ids';
+import { majorityOf, type NodeId } from '../../shared/basics/ids';
 import { waitEndsMs, waitQuantile, type ElectionRules, type Wait } from '../../shared/systems/elections';
 import { seededRandom, type Random } from '../../node/random';
 import { EventQueue } from './eventQueue';
@@ -106,9 +106,8 @@ export class Failovers {
   #crash(): void {
     this.#queue.clear();
     this.#delays.crash();
-    const others = serverIds(this.#nodes).filter((node) => node !== this.#leader);
-    for (const [i, server] of this.#servers.entries()) {
-      server.node = others[i] ?? server.node;
+    for (const server of this.#servers) {
+      server.node = server.rank <= this.#leader ? server.rank - 1 : server.rank;
       server.phase = this.#random();
       server.term = 0;
       server.votedFor = null;

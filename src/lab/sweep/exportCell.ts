@@ -2,8 +2,17 @@ import { join } from 'node:path';
 import type { ExportKind } from '../../shared/results/export';
 import type { SweepCellRequest } from '../../shared/sweep/sweepData';
 import { exportRun, type MakeReport } from '../runs/exportRun';
+import { openRun, type OpenRun } from '../runs/openRun';
 import type { OutgoingFile } from '../runs/outgoingFile';
 import { cellRunId, CELLS_FOLDER, sweepFolderOf } from './sweepFiles';
+
+const cellsOf = (sweepsFolder: string, sweepId: string): string =>
+  join(sweepFolderOf(sweepsFolder, sweepId), CELLS_FOLDER);
+
+/** @throws LabError as `openRun` */
+export function openCell(sweepsFolder: string, { sweepId, cell }: SweepCellRequest): Promise<OpenRun> {
+  return openRun(cellsOf(sweepsFolder, sweepId), cellRunId(cell));
+}
 
 /** @throws LabError as `exportRun` */
 export async function exportSweepCell(
@@ -11,7 +20,7 @@ export async function exportSweepCell(
   { sweepId, cell, kind }: SweepCellRequest & { readonly kind: ExportKind },
   makeReport: MakeReport,
 ): Promise<OutgoingFile> {
-  const cells = join(sweepFolderOf(sweepsFolder, sweepId), CELLS_FOLDER);
+  const cells = cellsOf(sweepsFolder, sweepId);
   const file = await exportRun(cells, { runId: cellRunId(cell), kind }, makeReport);
   return { ...file, fileName: `${sweepId}-${file.fileName}` };
 }

@@ -51,7 +51,7 @@ const CORE: Readonly<Record<string, ListedCommand>> = {
     load: async () => (await import('./commands/import')).importTrials,
   },
   report: {
-    about: 'Write a single-page HTML report of a run, comparison or sweep',
+    about: 'Write a single-page HTML report of a run, comparison or sweep, or a CSV of runs',
     load: async () => (await import('./commands/report')).report,
   },
   serve: {

@@ -9,6 +9,7 @@ import type { LabService } from '../../service/labService';
 import { listStaticFiles } from '../../service/windows/staticFiles';
 import type { AppLog } from './appLog';
 import { setupAppScheme, setupDevServer } from './appScheme';
+import { newCodeCacheFolder } from './codeCache';
 import { setupConnections } from './connections';
 import { setupDownloads } from './downloads';
 import { setupLockdown } from './lockdown';
@@ -52,9 +53,10 @@ export async function setupDesktop({ out, runsFolder, log }: DesktopOptions): Pr
   const origin = pageOrigin(app.isPackaged, process.env);
   const isBuiltPage = origin === APP_ORIGIN;
   await app.whenReady();
+  const codeCacheFolder = await newCodeCacheFolder(app.getPath('userData'), log);
   const lab = await openLab({
     host: 'electron',
-    spawner: utilitySpawner(unpacked(join(out, 'main/node.cjs')), log),
+    spawner: utilitySpawner(unpacked(join(out, 'main/node.cjs')), codeCacheFolder, log),
     scenariosFolder: join(out, '../scenarios'),
     runsFolder: await writableFolder(runsFolder),
     blockSleep,

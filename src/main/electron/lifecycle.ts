@@ -5,7 +5,8 @@ export function setupLifecycle(endLab: () => Promise<void>): void {
   app.on('second-instance', () => {
     const [window] = BrowserWindow.getAllWindows();
     if (window?.isMinimized() === true) window.restore();
-    window?.focus();
+    // `show` also focuses the window, whereas `focus` ignores a hidden one.
+    window?.show();
   });
   app.on('window-all-closed', () => {
     app.quit();

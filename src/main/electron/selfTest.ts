@@ -7,6 +7,7 @@ import { LabError, messageOf } from '../../shared/basics/errors';
 import { VERSION } from '../../service/version';
 import { AppLog } from './appLog';
 import { onUnhandledFailure } from './failures';
+import type { Findings } from './selfTestSteps';
 import { withinLimit } from './timeLimit';
 
 const DEFAULT_LIMIT_S = 180;
@@ -19,6 +20,8 @@ export interface SelfTestResult {
   readonly version: string;
   readonly platform: string;
   readonly steps: { readonly name: string; passed: boolean; ms: number | null }[];
+  /** The greatest lateness of a node's timer in the measured trials, ms. Null unless the self-test passed. */
+  maxTimerLateMs: number | null;
   error: string | null;
 }
 
@@ -35,7 +38,14 @@ export async function selfTest(out: string, argv: readonly string[]): Promise<vo
   const { file = join(app.getPath('userData'), 'self-test.json'), limit } = readArguments(argv);
   const log = new AppLog(`${file}.log`);
   const platform = `${process.platform}-${process.arch}`;
-  const result: SelfTestResult = { passed: false, version: VERSION, platform, steps: [], error: null };
+  const result: SelfTestResult = {
+    passed: false,
+    version: VERSION,
+    platform,
+    steps: [],
+    maxTimerLateMs: null,
+    error: null,
+  };
   const save = (): void => {
     writeFileSync(file, `${JSON.stringify(result, null, 2)}\n`);
   };
@@ -57,7 +67,7 @@ export async function selfTest(out: string, argv: readonly string[]): Promise<vo
     return value;
   }
 
-  async function run(): Promise<void> {
+  async function run(): Promise<Findings> {
     // Chromium locks its profile, and the user's app may be running.
     const profile = mkdtempSync(join(tmpdir(), `raft-lab-${process.pid}-`));
     app.setPath('userData', profile);
@@ -70,15 +80,16 @@ export async function selfTest(out: string, argv: readonly string[]): Promise<vo
     });
     cleanups.unshift(() => withinLimit(desktop.lab.close(), CLOSE_MS, 'The lab did not close.'));
     const { runSteps } = await import('./selfTestSteps');
-    await runSteps(desktop, step);
+    return runSteps(desktop, step);
   }
 
   try {
     const limitS = limitInSeconds(limit);
     const expired = `The self-test exceeded its time limit of ${limitS} s.`;
-    await withinLimit(Promise.race([run(), interrupted]), limitS * 1000, expired);
+    const { maxTimerLateMs } = await withinLimit(Promise.race([run(), interrupted]), limitS * 1000, expired);
+    result.maxTimerLateMs = maxTimerLateMs;
     result.passed = true;
-    log.write('The self-test passed.');
+    log.write(`The self-test passed. The nodes' timers were at most ${maxTimerLateMs} ms late.`);
   } catch (error) {
     result.error = messageOf(error);
     log.write(`The self-test failed: ${inspect(error)}`);

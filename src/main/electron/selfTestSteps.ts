@@ -27,9 +27,18 @@ const MARKER = { key: 'marker', value: 'written before the compaction' };
 
 type Step = <T>(name: string, work: () => Promise<T>) => Promise<T>;
 
+export interface Findings {
+  /** Reported without a limit, because a busy build machine is late too. */
+  readonly maxTimerLateMs: number;
+}
+
 /** What the self-test checks, through the calls that a window makes. The caller limits the time. */
-export async function runSteps({ lab, showWindow, nodesStarted }: Desktop, step: Step): Promise<void> {
-  const window = await step('load the window', showWindow);
+export async function runSteps({ lab, showWindow, nodesStarted }: Desktop, step: Step): Promise<Findings> {
+  const window = await step('load the window', async () => {
+    const loaded = await showWindow();
+    if (!loaded.isVisible()) throw new Error('The window is not visible.');
+    return loaded;
+  });
   const client = await step('start the nodes', async () => {
     await nodesStarted();
     await lab.api.startCluster(SETTINGS);
@@ -44,11 +53,12 @@ export async function runSteps({ lab, showWindow, nodesStarted }: Desktop, step:
   });
   await step('compact the logs', () => compact(client));
   await step('restart from the snapshots', () => restore(client));
-  await step('measure and export CSV', () => measureAndExport(client, window));
+  const findings = await step('measure and export CSV', () => measureAndExport(client, window));
   await step('simulate in a worker thread', () => api.reproduceFigure16({ line: 1, trials: 100, seed: 1 }));
   await step('read the scenarios', async () => {
     if ((await api.listScenarios()).scenarios.length === 0) throw new Error('No scenarios are installed.');
   });
+  return findings;
 }
 
 async function compact(client: LabClient): Promise<void> {
@@ -75,7 +85,7 @@ async function restore(client: LabClient): Promise<void> {
   if (value !== MARKER.value) throw new Error('A value that was written before the compaction is lost.');
 }
 
-async function measureAndExport(client: LabClient, { webContents }: BrowserWindow): Promise<void> {
+async function measureAndExport(client: LabClient, { webContents }: BrowserWindow): Promise<Findings> {
   const { runId } = await client.api.measure({ trials: TRIALS, crash: 'kill', seed: 1 });
   await client.until(() => client.measurement !== null && client.measurement.state !== 'running');
   if (client.measurement?.state !== 'done') {
@@ -85,8 +95,12 @@ async function measureAndExport(client: LabClient, { webContents }: BrowserWindo
   const csv: unknown = await webContents.executeJavaScript(
     `fetch(${JSON.stringify(path)}).then((response) => response.text())`,
   );
-  const rows = parse(String(csv), { columns: true, bom: true }).length;
-  if (rows !== TRIALS) throw new Error(`The exported CSV has ${rows} trials instead of ${TRIALS}.`);
+  const rows = parse<Record<string, string>>(String(csv), { columns: true, bom: true });
+  if (rows.length !== TRIALS)
+    throw new Error(`The exported CSV has ${rows.length} trials instead of ${TRIALS}.`);
+  const maxTimerLateMs = Math.max(...rows.map((row) => Number(row['max_timer_late_ms'])));
+  if (Number.isNaN(maxTimerLateMs)) throw new Error('The exported CSV has no timer lateness.');
+  return { maxTimerLateMs };
 }
 
 /** A connection to the lab that keeps the latest state from its frames. */

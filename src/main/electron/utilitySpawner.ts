@@ -1,5 +1,6 @@
 import { utilityProcess, type UtilityProcess } from 'electron';
 import type { ForkedProcess, Spawner } from '../../lab/spawn/spawner';
+import { codeCacheArgument } from '../../shared/cluster/control/codeCacheFolder';
 import { hostArguments } from '../../shared/cluster/control/hosted';
 import type { AppLog } from './appLog';
 
@@ -7,9 +8,13 @@ import type { AppLog } from './appLog';
  * Forks nodes with Electron's utilityProcess, from the built node entry (`out/main/node.cjs`): the app's binary refuses
  * to run as plain Node.
  */
-export function utilitySpawner(nodeEntry: string, log: Pick<AppLog, 'write'>): Spawner {
+export function utilitySpawner(
+  nodeEntry: string,
+  codeCacheFolder: string,
+  log: Pick<AppLog, 'write'>,
+): Spawner {
   const fork = (name: string, args: string[]): ForkedProcess<object> => {
-    const child = utilityProcess.fork(nodeEntry, args, {
+    const child = utilityProcess.fork(nodeEntry, [...args, codeCacheArgument(codeCacheFolder)], {
       serviceName: name,
       // A Windows app has no console: 'inherit' would pass a null handle, which aborts the main process.
       stdio: ['ignore', 'ignore', 'pipe'],

@@ -6,6 +6,7 @@ import {
   Play,
   Square,
   StepForward,
+  Target,
   Undo2,
 } from '@lucide/vue';
 import { defaultSeed } from '../../shared/experiment/seed';
@@ -17,6 +18,9 @@ import { useMeasurementStore } from '../state/measurement/measurementStore';
 import { useViewStore } from '../state/view/viewStore';
 import { slowestTrials, traced, useTimelineStore } from '../state/timeline/timelineStore';
 import { useTuningStore } from '../state/tuning/tuningStore';
+import { rangeInWords } from '../basics/format';
+import { useAnswerStore } from '../state/subject/answerStore';
+import { usePredictionStore } from '../state/subject/predictionStore';
 import { useCurveStore } from '../state/subject/curveStore';
 import { useSubjectStore } from '../state/subject/subjectStore';
 import type { LabAction } from './action';
@@ -28,6 +32,8 @@ export function measurementActions() {
   const exports = useExportStore();
   const subject = useSubjectStore();
   const curve = useCurveStore();
+  const answers = useAnswerStore();
+  const prediction = usePredictionStore();
   const tuning = useTuningStore();
   const timeline = useTimelineStore();
   const sweeps = useSweepStore();
@@ -52,19 +58,40 @@ export function measurementActions() {
         void tuning.measure();
       },
     },
+    meetTarget: {
+      id: 'meetTarget',
+      get title() {
+        return answers.other === null
+          ? 'Measure until decided'
+          : `Use ${rangeInWords(answers.other.setup.settings)} and measure`;
+      },
+      about:
+        'Applies the narrowest range that is predicted to meet the target with a margin, and crashes leaders on real nodes until the target is met or missed.',
+      group: 'Measure',
+      keys: ['u'],
+      icon: Target,
+      blocked: () => {
+        if (answers.blocked !== null) return answers.blocked;
+        if (view.screen !== 'live') return 'Open the Live screen to see the suggested range.';
+        if (prediction.suggestion === 'pending') return 'The suggested range is being simulated.';
+        return answers.other === null && answers.isConfirmed ? 'The target is decided for this range.' : null;
+      },
+      run: () => void answers.applyAndDecide(),
+    },
     measureSeries: {
       id: 'measureSeries',
-      get title() {
-        return `Measure ${curve.axis?.plural ?? 'widths'}…`;
+      title: 'Measure the curve',
+      get about() {
+        const { values, trials } = curve.series;
+        return `Crashes ${trials} leaders on real nodes at each of the ${curve.axis?.plural ?? 'widths'} ${values.join(', ')} ms. The live cluster stops meanwhile, and the sweep is saved under Experiments.`;
       },
-      about: 'Measures several points of the tuning curve in one sweep on real nodes.',
       group: 'Measure',
       keys: ['w'],
       icon: ChartSpline,
       blocked: () => curve.seriesBlocked,
       run: () => {
         view.screen = 'live';
-        view.seriesOpen = true;
+        void curve.measureSeries();
       },
     },
     exportPoints: {

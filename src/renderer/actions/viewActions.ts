@@ -54,12 +54,15 @@ export function viewActions() {
       ),
       keys: ['d'],
     },
-    showReference: goTo(
-      'reference',
-      'Reference',
-      'Published experiments, compared with ours.',
-      BookOpenCheck,
-    ),
+    showReference: {
+      ...goTo(
+        'reference',
+        'Reference',
+        'Reference results from the Raft paper and thesis, compared with ours.',
+        BookOpenCheck,
+      ),
+      title: 'Go to published experiments',
+    },
     showRuns: goTo('runs', 'Runs', 'All saved measurements.', History),
     showPrograms: {
       id: 'showPrograms',

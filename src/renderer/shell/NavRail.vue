@@ -4,12 +4,13 @@ import { computed } from 'vue';
 import { useActions } from '../actions/useActions';
 import UiTip from '../widgets/ui/UiTip.vue';
 import { SCREENS } from './screens';
-import { useViewStore, type Theme } from '../state/view/viewStore';
+import { SCREEN_NAMES, useViewStore, type Theme } from '../state/view/viewStore';
 
 /** The screens there are, and the window's own settings. */
 const view = useViewStore();
 const { showManual, showKeys } = useActions();
 
+const IN_RAIL = SCREEN_NAMES.filter((screen) => SCREENS[screen].partOf === undefined);
 const NEXT: Readonly<Record<Theme, Theme>> = { system: 'light', light: 'dark', dark: 'system' };
 const THEMES = {
   system: { name: 'Theme', icon: Monitor, tip: 'Follows the system. Click for light.' },
@@ -28,14 +29,16 @@ const theme = computed(() => THEMES[view.theme]);
       <circle cx="23.8" cy="21.5" r="3.3" />
     </svg>
     <button
-      v-for="(one, screen) in SCREENS"
+      v-for="screen in IN_RAIL"
       :key="screen"
       type="button"
       class="item"
-      :aria-current="view.screen === screen ? 'page' : undefined"
+      :aria-current="(SCREENS[view.screen].partOf ?? view.screen) === screen ? 'page' : undefined"
       @click="view.screen = screen"
     >
-      <component :is="one.icon" :size="18" :stroke-width="1.8" aria-hidden="true" />{{ one.name }}
+      <component :is="SCREENS[screen].icon" :size="18" :stroke-width="1.8" aria-hidden="true" />{{
+        SCREENS[screen].name
+      }}
     </button>
     <span class="space"></span>
     <UiTip :text="`The manual’s page on ${SCREENS[view.screen].name}.`" keys="F1" side="right">

@@ -36,11 +36,12 @@ const store = useToastStore();
 <style scoped>
 .toasts {
   position: fixed;
-  right: 14px;
-  bottom: 40px;
+  /* A short message covers only the status bar. */
+  right: 40px;
+  bottom: 1px;
   z-index: 70;
   display: grid;
-  gap: 8px;
+  gap: 4px;
   justify-items: end;
 }
 
@@ -48,18 +49,18 @@ li {
   display: flex;
   align-items: flex-start;
   gap: 9px;
-  max-width: 420px;
-  padding: 8px 6px 8px 12px;
+  max-width: min(760px, 100vw - 130px);
+  padding: 2px 4px 2px 12px;
   line-height: 1.5;
 }
 
 li > svg {
   flex: none;
-  margin-top: 2px;
+  margin-top: 3px;
 }
 
 li > span {
-  padding: 1px 0;
+  padding: 2px 0 0;
   overflow-wrap: anywhere;
 }
 

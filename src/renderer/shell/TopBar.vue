@@ -3,6 +3,7 @@ import { computed } from 'vue';
 import { SYSTEMS } from '../../shared/systems';
 import { useActions } from '../actions/useActions';
 import { useLabStore } from '../state/cluster/labStore';
+import { useMeasurementStore } from '../state/measurement/measurementStore';
 import { useViewStore } from '../state/view/viewStore';
 import ExportControl from '../widgets/measurement/ExportControl.vue';
 import MeasurementControl from '../widgets/measurement/MeasurementControl.vue';
@@ -10,11 +11,15 @@ import ActionButton from '../widgets/ui/ActionButton.vue';
 import SlowMotionBadge from './SlowMotionBadge.vue';
 import FaultsMenu from './FaultsMenu.vue';
 import LeaderChip from './LeaderChip.vue';
+import { SCREENS } from './screens';
 
-/** What runs, who leads, and the four things people do most. */
+/** The live cluster and its main actions; on a screen without it, the screen's name and Export. */
 const lab = useLabStore();
 const view = useViewStore();
+const measurement = useMeasurementStore();
 const actions = useActions();
+
+const screen = computed(() => SCREENS[view.screen]);
 
 const NUMBERS = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine', 'Ten'];
 const title = computed(() => {
@@ -35,7 +40,13 @@ const about = computed(() => {
 </script>
 
 <template>
-  <header class="top">
+  <header v-if="screen.withoutCluster" class="top">
+    <h1>{{ screen.name }}</h1>
+    <span class="space"></span>
+    <ExportControl v-if="view.screen !== 'advisor'" />
+    <MeasurementControl v-if="measurement.running" />
+  </header>
+  <header v-else class="top">
     <h1>{{ title }}</h1>
     <span class="about">{{ about }}</span>
     <LeaderChip v-if="lab.cluster !== null" :cluster="lab.cluster" />

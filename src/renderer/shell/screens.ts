@@ -14,6 +14,10 @@ export interface ScreenEntry {
   readonly name: string;
   readonly icon: Component;
   readonly view: Component;
+  /** The top bar does not show the live cluster. */
+  readonly withoutCluster?: boolean;
+  /** The screen that leads to this one, which has no place in the rail. */
+  readonly partOf?: Screen;
 }
 
 /** Every screen of the window, in the rail's order. */
@@ -21,8 +25,13 @@ export const SCREENS: Readonly<Record<Screen, ScreenEntry>> = {
   live: { name: 'Live', icon: Radio, view: LiveView },
   learn: { name: 'Learn', icon: GraduationCap, view: LearnView },
   experiments: { name: 'Experiments', icon: Grid3x3, view: ExperimentsView },
-  advisor: { name: 'Advisor', icon: Compass, view: AdvisorView },
-  diagnose: { name: 'Diagnose', icon: FileSearch, view: DiagnoseView },
-  reference: { name: 'Reference', icon: BookOpenCheck, view: ReferenceView },
-  runs: { name: 'Runs', icon: History, view: RunsView },
+  advisor: { name: 'Advisor', icon: Compass, view: AdvisorView, withoutCluster: true },
+  diagnose: { name: 'Diagnose', icon: FileSearch, view: DiagnoseView, withoutCluster: true },
+  reference: {
+    name: 'Published experiments',
+    icon: BookOpenCheck,
+    view: ReferenceView,
+    partOf: 'experiments',
+  },
+  runs: { name: 'Runs', icon: History, view: RunsView, withoutCluster: true },
 };

@@ -9,6 +9,7 @@ import { NOT_IN_SLOW_MOTION } from '../../shared/cluster/slowMotion';
 import type { LabApi } from '../../shared/contract/contract';
 import {
   FAST_FRAME_MS,
+  type EarlyEnd,
   type MeasurementProgress,
   type MeasurementRequest,
 } from '../../shared/contract/measurement';
@@ -34,8 +35,7 @@ const POLL_MS = 20;
 export interface MeasureTask<C> {
   readonly cluster: C;
   readonly experiment: Experiment;
-  /** Of a fast run: see `MeasurementRequest`. */
-  readonly timeLimitMs?: number | undefined;
+  readonly until?: EarlyEnd;
   readonly signal: AbortSignal;
   readonly onProgress: (progress: MeasurementProgress) => void;
 }
@@ -70,6 +70,7 @@ export class MeasurementJob<C extends LiveCluster> {
 
   private async measure({
     timeLimitMs,
+    target,
     ...request
   }: MeasurementRequest): Promise<{ readonly runId: string }> {
     this.jobs.requireIdle('measure');
@@ -83,7 +84,7 @@ export class MeasurementJob<C extends LiveCluster> {
           const measurement = this.show(run.runId, experiment);
           if (experiment.fast === true) this.windows.setFrameInterval(FAST_FRAME_MS);
           await measurement.run(signal, (onProgress) =>
-            run.measure({ cluster, experiment, timeLimitMs, signal, onProgress }),
+            run.measure({ cluster, experiment, until: { timeLimitMs, target }, signal, onProgress }),
           );
           this.windows.setFrameInterval(null);
         },

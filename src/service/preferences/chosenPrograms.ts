@@ -37,7 +37,7 @@ export class ChosenPrograms {
   private async choose({ system, path }: ProgramChoice): Promise<ProgramStatus> {
     this.requireNoneWaiting();
     const found = path === null ? null : await requireProgram(system, absolutePathOf(path));
-    await this.storage.write({ ...(await this.storage.read()), [system]: found?.path });
+    await this.storage.update({ [system]: found?.path });
     return found === null ? statusOf(system, undefined) : { system, chosen: found.path, ...found };
   }
 }

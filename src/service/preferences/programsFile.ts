@@ -3,6 +3,7 @@ import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import * as z from 'zod';
 import { readStoredText } from '../../lab/basics/inputFile';
+import { editFile } from '../../lab/runs/editFile';
 import { formatJson, parseJson } from '../../lab/runs/jsonFile';
 import { writeWhole } from '../../lab/runs/wholeFile';
 import { LabError } from '../../shared/basics/errors';
@@ -20,7 +21,8 @@ export type Programs = z.infer<typeof fileSchema>['programs'];
 export interface ProgramStorage {
   /** @throws LabError `bad-file` */
   read(): Promise<Programs>;
-  write(programs: Programs): Promise<void>;
+  /** Systems that `change` leaves out keep their programs. */
+  update(change: Programs): Promise<void>;
 }
 
 /** In the user's own folder: runs folders are passed around, and opening one must not run a program that it names. */
@@ -34,17 +36,20 @@ export function programsPath(platform = process.platform, env = process.env, hom
 }
 
 export function programsFile(path = programsPath()): ProgramStorage {
+  async function read(): Promise<Programs> {
+    const text = await readStoredText(path);
+    if (text === null) return {};
+    const file = parseJson(text, fileSchema);
+    if (file === null) throw new LabError('bad-file', `${path} is damaged: repair or delete it.`);
+    return file.programs;
+  }
   return {
-    async read() {
-      const text = await readStoredText(path);
-      if (text === null) return {};
-      const file = parseJson(text, fileSchema);
-      if (file === null) throw new LabError('bad-file', `${path} is damaged: repair or delete it.`);
-      return file.programs;
-    },
-    async write(programs) {
+    read,
+    async update(change) {
       await mkdir(dirname(path), { recursive: true });
-      await writeWhole(path, formatJson({ format: FORMAT, programs }));
+      await editFile(path, async () => {
+        await writeWhole(path, formatJson({ format: FORMAT, programs: { ...(await read()), ...change } }));
+      });
     },
   };
 }

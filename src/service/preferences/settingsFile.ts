@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import { readStoredText } from '../../lab/basics/inputFile';
+import { editFile } from '../../lab/runs/editFile';
 import { formatJson, parseJson } from '../../lab/runs/jsonFile';
 import { renameFile, writeWhole } from '../../lab/runs/wholeFile';
 import { inSeries } from '../../shared/basics/format';
@@ -9,7 +10,11 @@ import { preferencesSchema, type Preferences } from '../../shared/contract/prefe
 export interface PreferenceStorage {
   /** @param onDamage called with a message for the user if something had to be reset */
   read(onDamage: (message: string) => void): Promise<Preferences>;
-  write(preferences: Preferences): Promise<void>;
+  /** Replaces the sections that `change` returns, with no other lab's change between reading and writing. */
+  update<T extends Preferences>(
+    change: (stored: Preferences) => T,
+    onDamage: (message: string) => void,
+  ): Promise<T>;
 }
 
 const FORMAT = 1;
@@ -41,5 +46,14 @@ export function settingsFile(folder: string): PreferenceStorage {
     return kept;
   }
 
-  return { read, write };
+  return {
+    read,
+    update: (change, onDamage) =>
+      editFile(path, async () => {
+        const stored = await read(onDamage);
+        const sections = change(stored);
+        await write({ ...stored, ...sections });
+        return sections;
+      }),
+  };
 }

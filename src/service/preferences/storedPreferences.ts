@@ -1,7 +1,12 @@
 import { LabError, messageOf } from '../../shared/basics/errors';
 import { asClause } from '../../shared/basics/format';
 import type { LabApi } from '../../shared/contract/calls';
-import type { Preferences, SavedPreset } from '../../shared/contract/preferences';
+import {
+  mergedLessons,
+  type Preferences,
+  type Remembered,
+  type SavedPreset,
+} from '../../shared/contract/preferences';
 import type { PreferenceStorage } from './settingsFile';
 
 /** Each change reads the storage again, so that it keeps what another lab has saved there. */
@@ -41,9 +46,17 @@ export class StoredPreferences {
   }
 
   /** Never rejects: a failure is alerted. */
-  async remember(sections: Preferences): Promise<void> {
+  async remember({
+    lessonsBefore,
+    ...sections
+  }: Preferences & Pick<Remembered, 'lessonsBefore'>): Promise<void> {
     try {
-      await this.change(() => sections);
+      const { lessons } = sections;
+      await this.change((stored) =>
+        lessons === undefined
+          ? sections
+          : { ...sections, lessons: mergedLessons(stored.lessons, lessonsBefore, lessons) },
+      );
       this.failing = false;
     } catch (error) {
       this.fail('Settings are not being saved', error);
@@ -59,12 +72,7 @@ export class StoredPreferences {
   }
 
   private change<T extends Preferences>(sectionsFor: (stored: Preferences) => T): Promise<T> {
-    return this.inTurn(async () => {
-      const stored = await this.storage.read(this.alert);
-      const sections = sectionsFor(stored);
-      await this.storage.write({ ...stored, ...sections });
-      return sections;
-    });
+    return this.inTurn(() => this.storage.update(sectionsFor, this.alert));
   }
 
   private inTurn<T>(work: () => Promise<T>): Promise<T> {

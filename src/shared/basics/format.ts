@@ -1,4 +1,4 @@
-import type { Proportion } from './estimates';
+import type { Proportion, QuantileInterval } from './estimates';
 
 /** What a number that is not known reads as. */
 export const UNKNOWN = 'n/a';
@@ -47,6 +47,19 @@ export function percentTick(share: number): string {
 /** The 95% interval of a proportion: "3.2–9.7%". */
 export function interval(p: Pick<Proportion, 'low' | 'high' | 'n'>): string {
   return p.n === 0 ? UNKNOWN : `${percent(p.low).slice(0, -1)}–${percent(p.high)}`;
+}
+
+/** "298–330 ms", "−2.1 to +0.4", "at least 298 ms"; null if neither bound is known. */
+export function boundsInWords(
+  { low, high }: QuantileInterval,
+  words: (value: number) => string,
+): string | null {
+  if (low === null) return high === null ? null : `at most ${words(high)}`;
+  if (high === null) return `at least ${words(low)}`;
+  const [from, to] = [words(low), words(high)];
+  const unit = /[^\d.]*$/.exec(to)?.[0] ?? '';
+  const number = from.slice(0, from.length - unit.length);
+  return from.endsWith(unit) && /^[^+−].*\d$|^\d$/.test(number) ? `${number}–${to}` : `${from} to ${to}`;
 }
 
 /** A rate with its interval and n. Nothing seen is never "0%" alone: "0% (at most 3.7%)". */

@@ -66,3 +66,18 @@ export function ecdf(sorted: ArrayLike<number>, limit: number, total = sorted.le
   }
   return steps;
 }
+
+/** The fraction of values at or below `x`; null without values. */
+export function shareAt(steps: readonly Step[], x: number): number | null {
+  if (steps.length === 0) return null;
+  return steps.findLast((step) => step.x <= x)?.y ?? 0;
+}
+
+/** At most `limit` of the items, evenly chosen, including the first and the last. */
+export function thin<Item>(items: readonly Item[], limit: number): readonly Item[] {
+  if (items.length <= limit) return items;
+  const step = (items.length - 1) / (limit - 1);
+  return Array.from({ length: limit }, (_, i) => items[Math.round(i * step)]).filter(
+    (item) => item !== undefined,
+  );
+}

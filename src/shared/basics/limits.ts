@@ -14,6 +14,10 @@ export const FILE_LIMITS = {
   colouredDelays: { bytes: 100_000_000, of: 'a delay file with colour codes or no-break spaces' },
   stored: { bytes: 32_000_000, of: 'a stored JSON file' },
   besideLogs: { bytes: 32_000_000, of: 'the files that accompany logs' },
+  zipInMemory: {
+    bytes: 200_000_000,
+    of: 'a zip archive in the window, a pipe or another archive: pass it to raft-lab diagnose by name',
+  },
   windowTrace: { bytes: 16 << 20, of: 'a trace in the window: use raft-lab check FILE' },
   windowImport: { bytes: 16 << 20, of: 'an import in the window: use raft-lab import FILE' },
 } as const;

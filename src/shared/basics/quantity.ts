@@ -1,3 +1,5 @@
+import { isAmbiguous } from './numberFormat';
+
 /** Numbers with units as people write them. One set of forms for flags, files, the window and pasted configuration. */
 
 export const MS_PER_DAY = 86_400_000;
@@ -89,9 +91,10 @@ export function rangeMs(text: string): readonly [number, number] | null {
 
 /**
  * What someone typed into a field that has its unit behind it: `15`, `15ms` or `0.015s` where that is ms, `5` or `5%`
- * where it is %. A comma may be the decimal point.
+ * where it is %. A comma may be the decimal point, except in a number such as `2,500`, which has two readings.
  */
 export function numberInField(text: string, unit: string): number | null {
+  if (isAmbiguous(text.trim()) && text.includes(',')) return null;
   const typed = text.trim().replace(',', '.');
   if (unit === 'ms') return durationMs(typed);
   return plainNumber(unit !== '' && typed.endsWith(unit) ? typed.slice(0, -unit.length) : typed);

@@ -1,21 +1,18 @@
 import { medianOf } from '../delays/delayTail';
 import { slowestLink } from '../delays/places';
-import { delayInWords } from '../delays/delayWords';
 import { majorityOf } from '../basics/ids';
 import type { ClusterSettings } from './settings';
 
 /** One line about legal settings: what will happen with them. */
 export interface Remark {
-  /** `warning`: unwise; `note`: good to know; `good`: as the literature advises. */
-  readonly level: 'warning' | 'note' | 'good';
+  /** `warning`: unwise; `note`: good to know. */
+  readonly level: 'warning' | 'note';
   readonly text: string;
 }
 
 /** Loopback's own one-way delay where none has been measured, ms (docs/prediction.md). */
 export const LOOPBACK_ONE_WAY_MS = 0.05;
 /** The thesis (§9.3) advises a range of about ten times the one-way latency. */
-const ADVISED_RANGE_IN_DELAYS = 10;
-/** Below this many delays wide, "about ten" no longer describes it. */
 const RANGE_TOO_NARROW_IN_DELAYS = 8;
 /** A range this many delays wide splits votes so rarely that a hundred crashes show none. */
 const RANGE_SHOWS_NO_SPLITS_IN_DELAYS = 200;
@@ -35,20 +32,25 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
   const widthInDelays = width / oneWayMs;
 
   if (s.nodes > 1) {
-    if (s.loss === 1) warn('At 100% loss no message arrives, so no leader can be elected.');
+    if (s.loss === 1) warn('At 100% loss no message arrives, so no leader can be elected. Lower the loss.');
     if (s.heartbeatMs >= s.electionTimeoutMinMs)
       warn(
-        `Heartbeats every ${ms(s.heartbeatMs)} are too slow for a ${ms(s.electionTimeoutMinMs)} timeout: followers depose a live leader.`,
+        `Heartbeats every ${ms(s.heartbeatMs)} are too slow for a ${ms(s.electionTimeoutMinMs)} timeout: followers depose a live leader. Shorten the heartbeat.`,
       );
     if (2 * oneWayMs >= s.electionTimeoutMinMs)
       warn(
-        `A vote takes ${ms(2 * oneWayMs)}, longer than the ${ms(s.electionTimeoutMinMs)} timeout: candidates time out before they can win.`,
+        `A vote takes ${ms(2 * oneWayMs)}, longer than the ${ms(s.electionTimeoutMinMs)} timeout: candidates time out before they can win. Raise the timeouts.`,
       );
-    if (width === 0) warn('All timeouts are equal: elections end in split votes repeatedly.');
+    if (width === 0)
+      warn('All timeouts are equal: elections end in split votes repeatedly. Widen the range.');
     else if (widthInDelays <= 1)
-      warn(`The range is no wider than the latency: nearly every election has a split vote.`);
+      warn(
+        `The range is no wider than the latency: nearly every election has a split vote. Widen the range.`,
+      );
     if (s.loss >= 0.3 && s.loss < 1)
-      warn(`At ${Number((s.loss * 100).toPrecision(3))}% loss, elections are won and lost by luck.`);
+      warn(
+        `At ${Number((s.loss * 100).toPrecision(3))}% loss, elections are won and lost by luck. Lower the loss.`,
+      );
     if (s.loss > 0 && 2 * s.heartbeatMs > s.electionTimeoutMinMs && s.heartbeatMs < s.electionTimeoutMinMs)
       warn('One lost heartbeat starts an election: fit at least two into the minimum timeout.');
     if (width > 0 && widthInDelays > 1 && widthInDelays < RANGE_TOO_NARROW_IN_DELAYS && s.nodes > 2)
@@ -66,12 +68,7 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
         text:
           addedMs === 0
             ? `Loopback takes about ${ms(oneWayMs)}: the network alone causes almost no split votes. Add latency or narrow the range.`
-            : 'The range is over 200 × the latency: split votes will be too rare to see.',
-      });
-    else if (remarks.length === 0 && widthInDelays <= 2 * ADVISED_RANGE_IN_DELAYS)
-      remarks.push({
-        level: 'good',
-        text: `The range is ${Number(widthInDelays.toPrecision(2))} × the latency (${delayInWords(slowestLink(s))}). For short downtime the thesis advises 10–20 ×.`,
+            : 'The range is over 200 × the latency: split votes will be too rare to measure.',
       });
   } else
     remarks.push({

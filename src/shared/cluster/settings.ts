@@ -109,7 +109,8 @@ export const DEFAULT_SETTINGS: ClusterSettings = {
 export const FIRST_SETTINGS: ClusterSettings = {
   ...DEFAULT_SETTINGS,
   latency: { kind: 'fixed', ms: 15 },
-  clientLoadPerSecond: 20,
+  // Enough to show commits. Each command slows a measurement.
+  clientLoadPerSecond: 2,
 };
 
 /** Only the timing part of a cluster's settings; candidates draw from the same range. */

@@ -18,11 +18,23 @@ import {
   type ReproducedLine,
   type ThesisWanComparison,
 } from '../reference/reference';
-import { exportKindSchema, exportRequestSchema, type FileOffer } from '../results/export';
+import {
+  exportKindSchema,
+  exportRequestSchema,
+  poolExportKindSchema,
+  type FileOffer,
+} from '../results/export';
 import { comparisonRequestSchema, type Comparison } from '../results/runs/comparison';
 import type { SafetyReport } from '../safety/safetyReport';
 import { traceFilesSchema, type TraceView } from '../safety/traceView';
-import { importSchema, relabelSchema, runIdSchema, type RunData, type RunInfo } from '../results/runs/run';
+import {
+  importSchema,
+  relabelSchema,
+  runIdSchema,
+  type PooledTrials,
+  type RunData,
+  type RunInfo,
+} from '../results/runs/run';
 import type { TrialTrace } from '../results/trace';
 import { scenarioChoiceSchema, stepCountSchema, type ScenarioList } from '../scenario/scenarioInfo';
 import {
@@ -30,7 +42,6 @@ import {
   sweepCellRequestSchema,
   sweepExportRequestSchema,
   sweepIdSchema,
-  type SweepCellRequest,
   type SweepData,
   type SweepInfo,
 } from '../sweep/sweepData';
@@ -40,7 +51,7 @@ import { measurementRequestSchema } from './measurement';
 import {
   presetNameSchema,
   savedPresetSchema,
-  windowPreferencesSchema,
+  rememberedSchema,
   type Preferences,
   type SavedPreset,
 } from './preferences';
@@ -88,7 +99,9 @@ const traceRequestSchema = z.union([
 export type TraceRequest = z.infer<typeof traceRequestSchema>;
 
 /** Where trials are: a run, or a sweep's cell. */
-export type TrialsOf = { readonly runId: string } | Readonly<SweepCellRequest>;
+const trialsOfSchema = z.union([z.strictObject({ runId: runIdSchema }), sweepCellRequestSchema]);
+export type TrialsOf = Readonly<z.infer<typeof trialsOfSchema>>;
+const poolSchema = z.array(trialsOfSchema).min(1).readonly();
 
 const queueChoiceSchema = z.strictObject({
   address: z.string().max(500),
@@ -111,7 +124,7 @@ export const CALLS = {
 
   preferences: call().answers<Preferences>(),
   /** Stores the given sections; the others stay. */
-  remember: call(windowPreferencesSchema),
+  remember: call(rememberedSchema),
   /** Answers all presets. Fails if the name is taken. */
   savePreset: call(savedPresetSchema).answers<readonly SavedPreset[]>(),
   deletePreset: call(presetNameSchema).answers<readonly SavedPreset[]>(),
@@ -160,7 +173,7 @@ export const CALLS = {
   /** Ends it, and starts a cluster like the one before. */
   leaveScenario: call(),
 
-  /** Simulates nothing while real nodes are being measured. */
+  /** What follows from the settings alone. While real nodes are measured, only earlier simulations are available. */
   predict: call(predictRequestSchema).answers<Prediction>(),
   /** Takes a few seconds, in a thread of its own. A newer question ends an older one, which then fails. */
   advise: call(adviceRequestSchema).answers<Advice | SystemAdvice>(),
@@ -184,6 +197,8 @@ export const CALLS = {
 
   listRuns: call().answers<readonly RunInfo[]>(),
   loadRun: call(runIdSchema).answers<RunData>(),
+  /** Runs and cells as one sample. */
+  loadPool: call(poolSchema).answers<PooledTrials>(),
   /** How much of a run's trials has been read, 0 to 1, while it is being loaded; else null. */
   readSoFar: call(runIdSchema).answers<number | null>(),
   /**
@@ -205,6 +220,7 @@ export const CALLS = {
   compareRuns: call(comparisonRequestSchema).answers<Comparison>(),
   /** Makes a file of a run ready to be fetched. */
   exportRun: call(exportRequestSchema).answers<FileOffer>(),
+  exportPool: call(z.strictObject({ parts: poolSchema, kind: poolExportKindSchema })).answers<FileOffer>(),
   /** Makes the report of several runs compared ready to be fetched. */
   exportComparison: call(comparisonRequestSchema).answers<FileOffer>(),
 

@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { MAX_LOG_FILES } from '../basics/limits';
+import { MAX_NODES } from '../basics/ids';
+import { FILE_LIMITS, MAX_LOG_FILES } from '../basics/limits';
 
 /** How a window hands its files to the lab: the lab asks for one chunk at a time, so neither holds a whole file. */
 
@@ -8,6 +9,9 @@ export const CHUNK_BYTES = 1 << 20;
 export const diagnosisRequestSchema = z.strictObject({
   /** Their names. */
   files: z.array(z.string().min(1).max(4096)).min(1).max(MAX_LOG_FILES),
+  /** As in `DiagnoseSettings`. */
+  present: z.string().max(FILE_LIMITS.configuration.bytes).optional(),
+  nodes: z.int().min(1).max(MAX_NODES).optional(),
 });
 export type DiagnosisRequest = z.infer<typeof diagnosisRequestSchema>;
 

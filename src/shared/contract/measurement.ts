@@ -4,7 +4,17 @@ import { crashModeSchema, MAX_TRIALS, seedSchema, type Experiment } from '../exp
 import { experimentKindSchema } from '../experiment/experimentKinds';
 import { precisionSchema } from '../experiment/precision';
 import type { RunSummary } from '../results/runStatistics';
+import { targetSchema } from '../results/target';
 import type { TrialRecord } from '../results/trialRecord';
+
+/** Reasons for a run to end before its trials or its precision are reached. They are not stored with the run. */
+const earlyEndSchema = z.object({
+  /** With `fast`: no trial begins after this time. Absent: no limit. */
+  timeLimitMs: z.number().min(1000).optional(),
+  /** The run ends once this rate is met or missed, together with the counts of earlier runs with the same settings. */
+  target: z.strictObject({ rate: targetSchema, splits: z.int().min(0), trials: z.int().min(0) }).optional(),
+});
+export type EarlyEnd = z.infer<typeof earlyEndSchema>;
 
 export const measurementRequestSchema = z
   .strictObject({
@@ -14,8 +24,7 @@ export const measurementRequestSchema = z
     trials: z.int().min(1).max(MAX_TRIALS),
     /** Absent: all requested trials run, however precise the result is. */
     precision: precisionSchema.optional(),
-    /** With `fast`: no trial begins after this time. Absent: no limit. */
-    timeLimitMs: z.number().min(1000).optional(),
+    ...earlyEndSchema.shape,
     crash: crashModeSchema,
     /** On many new clusters with the live cluster's settings, while the live cluster keeps running. Absent: false. */
     fast: z.boolean().optional(),

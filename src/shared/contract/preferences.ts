@@ -12,6 +12,8 @@ import {
   FAILOVER_GOALS,
 } from '../predict/advice';
 import { INPUT_NAMES } from '../predict/evidence';
+import { trialsCsvSchema } from '../results/export';
+import { targetSchema } from '../results/target';
 import { scenarioIdSchema, stepCountSchema } from '../scenario/scenarioInfo';
 import { systemIdSchema } from '../systems';
 import { SETTING_IDS } from '../settings/settings';
@@ -46,7 +48,7 @@ const sweepFormSchema = z.object({
 
 const delayFileSchema = z.object({
   delay: distributionSchema,
-  facts: z.partialRecord(z.enum(['count', 'spanMs', 'loss', 'leaderChanges']), amount),
+  facts: z.partialRecord(z.enum(['count', 'syncs', 'spanMs', 'loss', 'leaderChanges']), amount),
   readAs: z.string(),
 });
 
@@ -56,6 +58,8 @@ const advisorSchema = z.object({
   /** Absent: the goals that differ from their defaults. */
   statedGoals: z.array(z.enum(FAILOVER_GOALS)).optional(),
   observed: z.partialRecord(systemIdSchema, amount.nullable()).optional(),
+  /** The longest stall that a setting must survive. */
+  pausesMs: z.partialRecord(systemIdSchema, amount.nullable()).optional(),
   goal: adviceGoalSchema,
   form: z.object({
     nodes: adviceEnvironmentSchema.shape.nodes,
@@ -92,22 +96,51 @@ const measurementSchema = z.object({
   seed: seedSchema.nullable(),
 });
 
-/** The sections that a window writes. Each replaces the stored one as a whole. */
+/** By scenario id: the steps completed when the scenario was last open, and whether it was ever finished. */
+const lessonsSchema = z.record(
+  scenarioIdSchema,
+  z.object({ completed: stepCountSchema, finished: z.boolean() }),
+);
+type Lessons = z.infer<typeof lessonsSchema>;
+
+/** The sections that a window writes. */
 export const windowPreferencesSchema = z
   .object({
     theme: z.enum(['system', 'light', 'dark']),
     /** Null: chosen by the window's height. */
     lowerPanelPx: amount.nullable(),
     measurement: measurementSchema,
+    target: targetSchema,
+    /** The CSV that Export saves for a run. */
+    trialsCsv: trialsCsvSchema,
     /** Which run Live shows where several have the same settings; null: the newest. */
     selectedRun: z.string().nullable(),
     advisor: advisorSchema,
     sweepForm: sweepFormSchema,
-    /** By scenario id: the steps completed when it was last open, and whether it was ever finished. */
-    lessons: z.record(scenarioIdSchema, z.object({ completed: stepCountSchema, finished: z.boolean() })),
+    lessons: lessonsSchema,
   })
   .partial();
 export type WindowPreferences = z.infer<typeof windowPreferencesSchema>;
+
+/** Each section replaces the stored one, except `lessons`, of which only the changes from `lessonsBefore` apply. */
+export const rememberedSchema = windowPreferencesSchema.extend({ lessonsBefore: lessonsSchema.optional() });
+export type Remembered = z.infer<typeof rememberedSchema>;
+
+/** The stored progress with one window's changes, so that the progress made in another window stays. */
+export function mergedLessons(
+  stored: Lessons | undefined,
+  before: Lessons | undefined,
+  now: Lessons,
+): Lessons {
+  const merged = new Map(Object.entries(stored ?? {}));
+  const known = new Map(Object.entries(before ?? {}));
+  for (const id of known.keys()) if (!Object.hasOwn(now, id)) merged.delete(id);
+  for (const [id, { completed, finished }] of Object.entries(now)) {
+    if (known.get(id)?.completed === completed && known.get(id)?.finished === finished) continue;
+    merged.set(id, { completed, finished: finished || merged.get(id)?.finished === true });
+  }
+  return Object.fromEntries(merged);
+}
 
 export const MAX_PRESET_NAME = 60;
 export const presetNameSchema = z.string().trim().min(1).max(MAX_PRESET_NAME);

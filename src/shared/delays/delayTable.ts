@@ -1,4 +1,5 @@
 import { MAX_TABLE_CELLS, MAX_TABLE_COLUMNS, tooMany } from '../basics/limits';
+import { isFormattedNumber, numberFormatOf, withDecimalPoint } from '../basics/numberFormat';
 import { durationMs, plainNumber } from '../basics/quantity';
 import {
   delimiterOf,
@@ -11,6 +12,7 @@ import {
 import { LONGEST_DELAY_MS } from './distribution';
 import { LabError } from '../basics/errors';
 import { jsonRows } from './jsonRows';
+import { asOneColumn, isOneColumn, oneOrTwo, refuseCutNumbers, wholePairIn } from './splitNumbers';
 import { isSummaryRow, refuseUnlabeledSummary } from './summaryRows';
 import { timeHeaderOf, type TimeHeader } from './timeColumn';
 
@@ -46,7 +48,7 @@ interface Column {
  * @throws LabError `bad-file` with the line, or with the columns to choose from
  */
 export function delayColumnIn(text: string, wanted?: string): DelayColumn {
-  const { header, rows: body, hasDecimalCommas } = tableIn(text);
+  const { header, rows: body, delimiter } = tableIn(text);
   const rows = body.filter((row) => !isSummaryRow(row));
   const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), 0);
   if (width * rows.length > MAX_TABLE_CELLS) throw tooMany('The file', MAX_TABLE_CELLS, 'cells');
@@ -59,6 +61,10 @@ export function delayColumnIn(text: string, wanted?: string): DelayColumn {
   if (column === undefined) throw noDelays();
   const { at, name, says } = column;
   let isBare = says.unitMs === null;
+  const plain = numberFormatOf(
+    rows.map(({ cells }) => cells[at] ?? ''),
+    { delimiter, others: () => rows.flatMap(({ cells }) => cells) },
+  );
   const valuesMs = rows.flatMap(({ line, cells }) => {
     const cell = cells[at] ?? '';
     if (NO_VALUE.test(cell)) return [];
@@ -68,14 +74,8 @@ export function delayColumnIn(text: string, wanted?: string): DelayColumn {
         `Line ${line} has the spreadsheet error "${cell}" instead of a delay. Correct the cell or remove the row.`,
       );
     }
-    if (!hasDecimalCommas && /^\d{1,3}(,\d{3})+$/.test(cell)) {
-      throw new LabError(
-        'bad-file',
-        `Line ${line} has "${cell}": write ${cell.replace(',', '.')} or ${cell.replaceAll(',', '')}.`,
-      );
-    }
     isBare &&= numberIn(cell) !== null;
-    const value = delayIn(cell, says.unitMs ?? 1);
+    const value = delayIn(plain(cell, line), says.unitMs ?? 1);
     if (value !== null) return [value];
     throw new LabError(
       'bad-file',
@@ -137,32 +137,30 @@ function neverFalls(rows: readonly TableRow[], at: number): boolean {
 }
 
 function delayIn(cell: string, unitMs: number): number | null {
-  const value = durationMs(cell.replace(',', '.'), unitMs);
+  const value = durationMs(withDecimalPoint(cell), unitMs);
   return value !== null && value <= LONGEST_DELAY_MS ? value : null;
 }
 
 function isNumeric(cell: string): boolean {
-  return durationMs(cell.replace(/^-/, '').replace(',', '.')) !== null;
+  return durationMs(withDecimalPoint(cell.replace(/^-/, ''))) !== null;
 }
 
 function numberIn(cell: string): number | null {
-  return plainNumber(cell.replace(',', '.'));
+  return plainNumber(withDecimalPoint(cell));
 }
 
 interface DelayTable {
   readonly header: TableRow | null;
   readonly rows: readonly TableRow[];
-  /** Is a comma in a number surely a decimal one? */
-  readonly hasDecimalCommas: boolean;
+  /** Null for JSON. */
+  readonly delimiter: string | null;
 }
 
 /** The line above the first numbers is the header; a title above it is skipped. */
 function tableIn(text: string): DelayTable {
   const json = jsonRows(text);
   const delimiter = json === null ? delimiterOf(text) : null;
-  const rows = (json ?? inColumns(rowsOf(text, delimiter ?? ','))).filter(
-    ({ cells }) => !cells.every(isRule),
-  );
+  const rows = (json ?? rowsIn(text, delimiter ?? ',')).filter(({ cells }) => !cells.every(isRule));
   const first = rows.findIndex(({ cells }) =>
     cells.some((cell) => isNumeric(cell) || isSpreadsheetError(cell)),
   );
@@ -171,31 +169,26 @@ function tableIn(text: string): DelayTable {
   const body = rows
     .slice(end)
     .filter(({ cells: [cell = ''] }) => !cell.startsWith('#') || isSpreadsheetError(cell));
-  if (
-    delimiter === ',' &&
-    !HAS_ROW_NAMES.test(text) &&
-    body.every(({ cells }) => cells.length === 2 && cells.every((cell) => /^\d+$/.test(cell)))
-  ) {
-    // `0,41`: one number, or two columns?
-    const joined = body.map(({ line, cells }) => ({ line, cells: [cells.join('.')] }));
-    if (header === null ? hasFractions(body) : header.cells.length === 1)
-      return { header, rows: joined, hasDecimalCommas: true };
-    const [row] = joined;
-    if (header === null && row !== undefined && canBeDelays(body, 0) && canBeDelays(body, 1)) {
-      const [number = ''] = row.cells;
-      throw new LabError(
-        'bad-file',
-        `Line ${row.line} has "${number.replace('.', ',')}", which could be one number or two. Write ${number}, or add a header row with column names.`,
-      );
-    }
+  if (delimiter === ',' && !HAS_ROW_NAMES.test(text)) {
+    if (isOneColumn(header, body)) return { header, rows: asOneColumn(body), delimiter };
+    const pair = header === null ? wholePairIn(body) : undefined;
+    if (pair !== undefined && canBeDelays(body, 0) && canBeDelays(body, 1))
+      throw oneOrTwo(pair.line, pair.cells, 'add a header row with column names');
+    refuseCutNumbers(header, body);
   }
-  return { header: besideRowNames(header, body), rows: body, hasDecimalCommas: delimiter !== ',' };
+  return { header: besideRowNames(header, body), rows: body, delimiter };
 }
 
-/** Rows of two whole numbers that are no columns: `3,05` is among them, or most are like `0,41`. */
-function hasFractions(rows: readonly TableRow[]): boolean {
-  const belowOne = rows.filter(({ cells }) => cells[0] === '0');
-  return belowOne.length > rows.length / 2 || rows.some(({ cells }) => /^0\d/.test(cells[1] ?? ''));
+/** Between columns that blanks separate, a comma is part of a number. */
+function rowsIn(text: string, delimiter: string): readonly TableRow[] {
+  const rows = rowsOf(text, delimiter);
+  if (delimiter !== ',' || /\D,|,\D/.test(text) || !text.includes(',')) return inColumns(rows);
+  const lines = asOneColumn(rows);
+  const columns = inColumns(lines);
+  const fits = columns.every(({ cells }) =>
+    cells.every((cell) => !cell.includes(',') || isFormattedNumber(cell)),
+  );
+  return columns !== lines && fits ? columns : inColumns(rows);
 }
 
 /** R's: `"1",1200` */

@@ -8,6 +8,8 @@ export type DelayRole = 'latency' | 'write' | 'stall';
 export interface DelayFacts {
   /** How many values were measured. */
   readonly count?: number;
+  /** Of stalls: how many of them were slow disk syncs. */
+  readonly syncs?: number;
   /** The time over which a running cluster produced them. Absent for benchmarks such as fio and ping. */
   readonly spanMs?: number;
   /** Probability that a message is lost, one way. */

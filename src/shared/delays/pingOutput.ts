@@ -1,6 +1,7 @@
 import { MAX_TABLE_CELLS, tooMany } from '../basics/limits';
 import { LabError } from '../basics/errors';
 import { percent, plural } from '../basics/format';
+import { withDecimalPoint } from '../basics/numberFormat';
 import { durationMs } from '../basics/quantity';
 import { listed, type DelayRole, type Measured } from './measured';
 import { lossInPing, type PingLoss } from './pingLoss';
@@ -78,7 +79,7 @@ function answersInLines(lines: readonly string[]): Answers {
   const times = lines.map((line) => {
     if (line.length > MAX_ANSWER_LENGTH) return null;
     const [, amount, unit = ''] = ANSWER.exec(line) ?? ANSWER_FROM.exec(line) ?? [];
-    return amount === undefined ? null : durationMs(amount.replace(',', '.') + unit);
+    return amount === undefined ? null : durationMs(withDecimalPoint(amount) + unit);
   });
   return {
     valuesMs: times.filter((ms) => ms !== null),

@@ -2,6 +2,7 @@ import { MAX_MATRIX_ROWS, tooMany } from '../basics/limits';
 import { LabError } from '../basics/errors';
 import { inSeries, plural } from '../basics/format';
 import { MAX_NODES } from '../basics/ids';
+import { numberFormatOf, withDecimalPoint } from '../basics/numberFormat';
 import { durationMs, plainNumber } from '../basics/quantity';
 import { delimiterOf, isRule, rowsOf, type TableRow } from '../basics/table';
 import { LONGEST_DELAY_MS } from './distribution';
@@ -50,13 +51,17 @@ export function readPlacesMatrix(text: string, nodeSites?: readonly string[]): P
   refuseRepeats(to, 'columns');
   const isOneWay = /one.?way/i.test(caption);
   const captionUnitMs = timeHeaderOf(caption.replaceAll(/\bUS\b|\bus-\w+/g, '')).unitMs;
+  const plain = numberFormatOf(
+    rows.flatMap(({ cells }) => cells.slice(1)).filter((cell) => cell !== '0'),
+    { delimiter },
+  );
   const given = rows.flatMap(({ line, cells: [, ...cells] }, row) =>
     cells.flatMap((cell, column): RoundTrip[] => {
       if (EMPTY.test(cell)) return [];
       const [a = '', b] = [from[row], to[column]];
       if (b === undefined) throw refusal(`Line ${line} has "${cell}" in a column without a site. ${SHAPE}`);
       const unitMs = unitOf(columns.cells[column] ?? '') ?? captionUnitMs ?? 1;
-      const ms = msIn(cell, line, unitMs, delimiter) * (isOneWay ? 2 : 1);
+      const ms = msIn(plain(cell, line), line, unitMs) * (isOneWay ? 2 : 1);
       return ms === 0 ? [] : [[a, b, { kind: 'fixed', ms: Math.min(LONGEST_DELAY_MS, ms) }]];
     }),
   );
@@ -134,13 +139,11 @@ function comparable(name: string): string {
 }
 
 function isBareNumber(cell: string): boolean {
-  return (plainNumber(cell.replace(',', '.')) ?? 0) > 0;
+  return (plainNumber(withDecimalPoint(cell)) ?? 0) > 0;
 }
 
-function msIn(cell: string, line: number, unitMs: number, delimiter: string): number {
-  if (delimiter !== ';' && /^[1-9]\d{0,2},\d{3}(?!\d)/.test(cell))
-    throw refusal(`Line ${line} has "${cell}": write ${cell.replace(',', '.')} or ${cell.replace(',', '')}.`);
-  const ms = durationMs(cell.replace(',', '.'), unitMs);
+function msIn(cell: string, line: number, unitMs: number): number {
+  const ms = durationMs(cell, unitMs);
   if (ms !== null && ms <= LONGEST_DELAY_MS) return ms;
   throw refusal(
     `Line ${line} has "${cell.slice(0, 40)}" instead of a round trip: expected a time from 0 to ${LONGEST_DELAY_MS} ms. ${SHAPE}`,

@@ -1,5 +1,6 @@
 import { LabError } from '../basics/errors';
 import { plainLine } from '../basics/plainLine';
+import { numberFormatOf, withDecimalPoint } from '../basics/numberFormat';
 import { durationMs, plainNumber } from '../basics/quantity';
 
 /** A log message that reports how long a server stood still. */
@@ -12,6 +13,8 @@ export interface StallMessage {
   /** One stall can cause several of these, or one of these and another message. */
   readonly repeats?: true;
   readonly note?: string;
+  /** The program writes the decimal mark of its locale, and never groups digits. */
+  readonly isLocalized?: true;
 }
 
 /** A field in JSON, also escaped within JSON, in zap's console format, in logfmt or in PD's brackets. */
@@ -72,6 +75,7 @@ const MESSAGES: readonly StallMessage[] = [
     name: 'GC pause',
     sign: /GC\(\d+\) (?:\w: )?Pause .{0,300}\dms\s*$/,
     terms: [/(?<![\d.,])([\d.,]+ms)\s*$/],
+    isLocalized: true,
   },
 ];
 
@@ -89,13 +93,20 @@ export interface StallLine {
 
 /** @throws LabError `bad-file` for a message whose duration is missing or has no unit */
 export function stallLinesIn(lines: readonly string[]): StallLine[] {
-  return lines.flatMap((line, index) => {
+  const reports = lines.flatMap((line, index) => {
     const message = MESSAGES.find(({ sign }) => sign.test(line));
     // A pasted command quotes the message that it searches for.
     if (message === undefined || /\b(?:[ez]?grep|rg|jq) |--grep/.test(line)) return [];
-    const terms = message.terms.map((term) => {
-      const written = term.exec(line)?.slice(1).join('') ?? '';
-      const ms = plainNumber(written) === null ? durationMs(written.replace(',', '.')) : null;
+    return [
+      { message, index, durations: message.terms.map((term) => term.exec(line)?.slice(1).join('') ?? '') },
+    ];
+  });
+  const plain = numberFormatOf(reports.flatMap(({ durations }) => durations));
+  return reports.map(({ message, index, durations }) => {
+    const terms = durations.map((written) => {
+      const isPlain = message.isLocalized === true || !written.includes(',');
+      const number = isPlain ? withDecimalPoint(written) : plain(written, index + 1);
+      const ms = plainNumber(number) === null ? durationMs(number) : null;
       if (ms !== null) return ms;
       const found = written === '' ? 'no duration' : `the duration "${plainLine(written).slice(0, 40)}"`;
       throw new LabError(
@@ -103,6 +114,6 @@ export function stallLinesIn(lines: readonly string[]): StallLine[] {
         `Line ${index + 1} reports a ${message.name} with ${found}. A duration with a unit is needed: include the whole line, or remove it.`,
       );
     });
-    return [{ message, index, ms: Number(terms.reduce((sum, ms) => sum + ms, 0).toFixed(3)) }];
+    return { message, index, ms: Number(terms.reduce((sum, ms) => sum + ms, 0).toFixed(3)) };
   });
 }

@@ -54,7 +54,11 @@ export function readStallLog(text: string, role: DelayRole): Measured | null {
   const dropped = reports.length - stalls.length;
   return {
     delay,
-    facts: { ...facts, ...(spanMs !== undefined && { spanMs }) },
+    facts: {
+      ...facts,
+      ...(hasSyncs && { syncs: stalls.filter(({ message }) => message === SLOW_SYNC).length }),
+      ...(spanMs !== undefined && { spanMs }),
+    },
     isRoundTrip: false,
     what: `${inSeries(counts)} in the log`,
     notes: [

@@ -98,6 +98,25 @@ export interface LoggedMember {
   readonly name: string;
   /** False for a member that only its peers' logs mention. */
   readonly hasLog: boolean;
+  /** It has left the cluster, so its log is not missing. */
+  readonly isRemoved?: true;
+}
+
+/** A member that its peers still could not reach when their logs ended. */
+export interface UnreachableMember {
+  /** With its address, where a line has one. */
+  readonly member: string;
+  /** Its host answered, but nothing listened. */
+  readonly isRefused: boolean;
+  readonly evidence: readonly QuotedLine[];
+}
+
+/** Leader changes of a Raft group other than the cluster's own, such as a stream of NATS. */
+export interface GroupElections {
+  readonly group: string;
+  readonly elections: number;
+  /** How many of them closely followed a logged stall. */
+  readonly afterStall: number;
 }
 
 export interface FileSummary {
@@ -126,21 +145,34 @@ export interface Findings {
     readonly multiplier?: number;
     /** When they last changed within the logs. Earlier elections happened under other settings. */
     readonly changedAtMs?: number;
+    /** The shortest wait for a timeout that the logs show, where they do not state the timeout. */
+    readonly shortestWaitMs?: number;
     readonly evidence: readonly QuotedLine[];
   };
+  /** The etcd is the one embedded in PD, which has its own options and defaults. */
+  readonly isPd?: true;
   /** The logs have no lines about roles or votes, so they cannot show an election. */
   readonly lacksRaftLines?: true;
   /** In order of terms. */
   readonly elections: readonly Election[];
   /** The last leader was lost, and the logs name no successor. */
   readonly unresolved: {
+    /** What happened, as a clause. */
+    readonly summary: string;
     readonly explanation: string;
+    /** The causes that fit the logs. */
+    readonly candidates: readonly Cause[];
+    /** What to do or check next. */
+    readonly wouldDecide: string;
     readonly evidence: readonly QuotedLine[];
     /** Other members still had a leader. */
     readonly isCutOff?: boolean;
     /** Logs are missing or filtered, so they may lack an election. */
     readonly isPartial?: boolean;
   } | null;
+  readonly unreachable: readonly UnreachableMember[];
+  /** The most frequent first. */
+  readonly otherGroups: readonly GroupElections[];
   /** Those that caused an election, and all others of 500 ms or more, in order of time. */
   readonly stalls: readonly LoggedStall[];
   /** What limits the answer, such as a missing log or skewed clocks. Each is a sentence. */
@@ -152,4 +184,6 @@ export interface OtherFile {
   readonly name: string;
   /** Null if it is binary or too large for a configuration, a metrics page or the output of fio. */
   readonly text: string | null;
+  /** A sentence, where there is another reason for `text` being null. */
+  readonly whyUnread?: string;
 }

@@ -1,4 +1,5 @@
-import { capitalised, count, inSeries, plural, timeLeft } from '../basics/format';
+import { capitalised, count, inSeries, plural, timeLeft, UNKNOWN } from '../basics/format';
+import { plainLine } from '../basics/plainLine';
 import { SYSTEMS } from '../systems';
 import type { CurrentSetting, OtherFileUse, RatedSetting, RemedyAction } from './diagnosis';
 import { CAUSES, type Cause, type Election, type Findings } from './findings';
@@ -38,25 +39,56 @@ export function headlineOf(findings: Findings): string {
   const { span, elections, unresolved } = findings;
   const incidents = incidentsOf(findings);
   const period = span === null ? 'in these logs' : `in ${periodInWords(span.toMs - span.fromMs)}`;
-  const lost =
-    unresolved?.isCutOff === true
-      ? 'a member starts elections while others have a leader'
-      : 'a leader was lost, and the logs name no successor';
-  const ending = unresolved === null ? [] : [lost];
+  const ending = [...(unresolved === null ? [] : [unresolved.summary]), ...otherTroubleInWords(findings)];
   if (incidents.length === 0) {
     const stalls = otherStallsInWords(findings);
     const shown = stalls === null ? [] : [`the logs show ${stalls}`];
-    if (unresolved === null && findings.lacksRaftLines === true)
-      return ['Without lines about roles or votes, these logs cannot show elections', ...shown].join('; ');
+    if (ending.length > 0) return capitalised([...ending, ...shown].join('; '));
+    if (findings.lacksRaftLines === true)
+      return capitalised(
+        [...shown, 'without lines about roles or votes, these logs cannot show elections'].join('; '),
+      );
     const what = findings.system === 'nats' ? 'elections of the metadata leader' : 'elections';
     const startups = elections.length > 2 ? `${count(elections.length)} at startup` : 'startup';
     const caveat = lacksLogs(findings) ? ['the logs of some members are missing'] : [];
     const none = `No ${what} found ${period}${elections.length > 0 ? `, apart from ${startups}` : ''}`;
-    return [unresolved === null ? none : capitalised(lost), ...shown, ...caveat].join('; ');
+    return [none, ...shown, ...caveat].join('; ');
   }
   const groups = groupsOf(incidents);
   const causes = groups.map((group) => groupInWords(group, groups.length === 1));
   return [`${plural(incidents.length, 'election')} ${period}`, ...causes, ...ending].join('; ');
+}
+
+const MOST_GROUPS_NAMED = 3;
+
+/** Clauses on unreachable members and on other Raft groups. None begins with a name, which must keep its case. */
+function otherTroubleInWords({ unreachable, unresolved, otherGroups }: Findings): string[] {
+  const names = unreachable.map(({ member }) => member);
+  const total = otherGroups.reduce((sum, { elections }) => sum + elections, 0);
+  const afterStall = otherGroups.reduce((sum, group) => sum + group.afterStall, 0);
+  const named = otherGroups.slice(0, MOST_GROUPS_NAMED).map(({ group }) => `'${group}'`);
+  const groups = inSeries(
+    otherGroups.length > named.length
+      ? [...named, plural(otherGroups.length - named.length, 'other')]
+      : named,
+  );
+  const stalled = afterStall === 0 ? '' : `, ${count(afterStall)} just after a stall`;
+  return [
+    ...(names.length === 0 || unresolved !== null
+      ? []
+      : [`the ${names.length === 1 ? 'member' : 'members'} ${inSeries(names)} could not be reached`]),
+    ...(total === 0
+      ? []
+      : [`${plural(total, 'election')} of a stream or consumer leader (${groups})${stalled}`]),
+  ];
+}
+
+/** Leadership was handed over, for a shutdown or on request. Both are planned. */
+export function isHandover({ candidates }: Pick<Election, 'candidates'>): boolean {
+  return (
+    candidates.includes('transfer') &&
+    candidates.every((cause) => cause === 'transfer' || cause === 'shutdown')
+  );
 }
 
 /** "4 fsyncs of 2.5 s on m3": the stalls that are the cause of no election. Null without any. */
@@ -77,15 +109,18 @@ export function otherStallsInWords({ stalls, elections }: Findings): string | nu
 
 /** A single log that does not state the cluster's size is taken for one of several. */
 export function lacksLogs({ members, clusterSize }: Findings): boolean {
-  return members.filter(({ hasLog }) => hasLog).length < (clusterSize ?? Math.max(2, members.length));
+  const present = members.filter(({ isRemoved }) => isRemoved !== true);
+  return present.filter(({ hasLog }) => hasLog).length < (clusterSize ?? Math.max(2, present.length));
 }
 
-/** By cause, with slow disks apart; the largest first, and `unknown` last. */
+/** By cause, with slow disks and handovers apart; the largest first, and `unknown` last. */
 function groupsOf(incidents: readonly Election[]): Election[][] {
-  const size = (group: readonly Election[]): number => (group[0]?.cause === 'unknown' ? 0 : group.length);
+  const size = (group: readonly Election[]): number =>
+    group[0]?.cause === 'unknown' && !isHandover(group[0]) ? 0 : group.length;
   return CAUSES.flatMap((cause) => {
     const all = incidents.filter((election) => election.cause === cause);
-    return [all.filter(followsSlowSync), all.filter((election) => !followsSlowSync(election))];
+    const isApart = (election: Election): boolean => followsSlowSync(election) || isHandover(election);
+    return [all.filter(isApart), all.filter((election) => !isApart(election))];
   })
     .filter(({ length }) => length > 0)
     .sort((a, b) => size(b) - size(a));
@@ -93,9 +128,10 @@ function groupsOf(incidents: readonly Election[]): Election[][] {
 
 function groupInWords(group: readonly Election[], isAll: boolean): string {
   const { 0: first, length } = group;
+  const subject = isAll ? (['it', 'both'][length - 1] ?? 'all') : count(length);
+  if (first !== undefined && isHandover(first)) return `${subject} followed a planned handover`;
   if (first === undefined || first.cause === 'unknown' || first.cause === 'startup')
     return `the logs do not show ${!isAll ? `the cause of ${count(length)}` : length === 1 ? 'its cause' : 'their causes'}`;
-  const subject = isAll ? (['it', 'both'][length - 1] ?? 'all') : count(length);
   const lengthsMs = group.flatMap(({ stall }) => stall?.ms ?? []);
   if (first.cause !== 'leader-stall' || lengthsMs.length < group.length)
     return `${subject} followed ${FOLLOWED[first.cause]}`;
@@ -111,12 +147,29 @@ function followsSlowSync({ cause, stall }: Election): boolean {
 }
 
 /** "leader stall (disk)" */
-export function causeInWords({ cause, stall }: Election): string {
+export function causeInWords({ cause, stall, candidates }: Election): string {
+  if (isHandover({ candidates })) return 'handover';
   return `${CAUSE_LABELS[cause]}${stall?.kind === 'disk' ? ' (disk)' : ''}`;
 }
 
+export const ELECTION_COLUMNS = ['Term', 'Time', 'Winner', 'Without a leader', 'Split votes', 'Cause'];
+
+/** A row under `ELECTION_COLUMNS`. */
+export function electionInWords(election: Election): string[] {
+  const { term, atMs, leader, splitVotes } = election;
+  const row = [
+    term,
+    atMs === null ? null : timeInWords(atMs),
+    leader,
+    leaderlessInWords(election),
+    splitVotes,
+    causeInWords(election),
+  ];
+  return row.map((value) => plainLine(String(value ?? UNKNOWN)));
+}
+
 /** "leader stall or partition" */
-export function candidatesInWords({ candidates }: Election): string {
+export function candidatesInWords({ candidates }: Pick<Election, 'candidates'>): string {
   return inSeries(
     candidates.map((cause) => CAUSE_LABELS[cause]),
     'or',
@@ -139,7 +192,7 @@ export const SOURCE_LABELS: Readonly<Record<CurrentSetting['source'], string>> =
   given: 'as given',
   logs: 'from the logs',
   file: 'from the configuration file',
-  assumed: 'assumed defaults',
+  assumed: 'assumed',
 };
 
 /** "survives a stall of 900 ms; a crash costs 1.2 s (p99 2.7 s)" */

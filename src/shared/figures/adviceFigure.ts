@@ -1,79 +1,96 @@
-import type { Advice, AdvicePoint, GoalName } from '../predict/advice';
-import type { CellFill } from './cells';
-import { mapFigure } from './mapFigure';
+import { duration, percent, perDay, threeDigits } from '../basics/format';
+import {
+  GOAL_NAMES,
+  valueOf,
+  type Advice,
+  type AdviceGoal,
+  type AdvicePoint,
+  type GoalName,
+} from '../predict/advice';
+import { inUnit, settingInWords } from '../predict/adviceFigures';
+import type { CellLook } from './cells';
+import type { Chart, MapPlot } from './plot';
 
-/** Why a setting is out of the question; `time`: not enough between heartbeats. */
-export type Miss = GoalName | 'time';
-export type MissOf = (point: AdvicePoint) => Miss | null;
-
-/** What the hatches of a map stand for. */
-export const HATCHED = [
-  { miss: 'p99DowntimeMs', words: 'downtime too long' },
-  { miss: 'spuriousPerDay', words: 'too many spurious elections' },
-  { miss: 'splitVotes', words: 'too many split votes' },
-  { miss: 'heartbeatsPerSecond', words: 'too many heartbeats, or too little time between them' },
-] as const satisfies readonly { readonly miss: Miss; readonly words: string }[];
-
-const MET: CellFill = { kind: 'colour', colour: 'good', opacity: 0.6 };
-const MISSED: Readonly<Record<Miss, CellFill>> = {
-  p99DowntimeMs: { kind: 'hatch', hatch: 'upright', colour: 'node5' },
-  spuriousPerDay: { kind: 'hatch', hatch: 'slanted', colour: 'node4' },
-  splitVotes: { kind: 'hatch', hatch: 'level', colour: 'node1' },
-  heartbeatsPerSecond: { kind: 'hatch', hatch: 'dotted', colour: 'grey' },
-  time: { kind: 'hatch', hatch: 'dotted', colour: 'grey' },
+const MET: CellLook = { colour: 'good', opacity: 0.62 };
+/** Each missed goal has its own hatching, so that colour is never the only difference. */
+const MISSED: Readonly<Record<GoalName, CellLook & { readonly name: string }>> = {
+  p99DowntimeMs: { name: 'downtime too long', hatch: 'upright', colour: 'node5' },
+  spuriousPerDay: { name: 'too many spurious elections', hatch: 'slanted', colour: 'node4' },
+  splitVotes: { name: 'too many split votes', hatch: 'level', colour: 'node1' },
+  heartbeatsPerSecond: {
+    name: 'too many heartbeats, or too little time between them',
+    hatch: 'dotted',
+    colour: 'grey',
+  },
 };
 
-/** Every setting that was looked at, and where the recommendation lies among them. */
-export function adviceFigure(
-  { map, recommended }: Pick<Advice, 'map' | 'recommended'>,
-  missOf: MissOf,
-): string {
-  const { minsMs, widthsMs, cells } = map;
-  const range = `${recommended.minMs}–${recommended.maxMs} ms`;
-  return mapFigure({
-    heading: {
-      title: 'All settings',
-      about: `Recommended: ${range} with a heartbeat of ${Number(recommended.heartbeatMs.toPrecision(3))} ms`,
-    },
-    description: `Election timeouts that meet all goals; the recommended range is ${range}.`,
-    columns: { label: 'minimum timeout, ms', values: minsMs.map(String) },
-    rows: { label: 'range width, ms', values: widthsMs.map(String) },
-    panels: [
-      {
-        title: null,
-        cells: cells.flatMap((points, y) =>
-          points.map((point, x) => {
-            const miss = missOf(point);
-            return { x, y, fill: miss === null ? MET : MISSED[miss] };
-          }),
-        ),
-        over: [
-          {
-            kind: 'dots',
-            points: [
-              {
-                x: along(minsMs, recommended.minMs),
-                y: along(widthsMs, recommended.maxMs - recommended.minMs),
-              },
-            ],
-            shape: 'dot',
-            colour: 'ink',
-            hollow: true,
-            size: 6,
-          },
-        ],
+/** Every setting that was considered, and the recommendation. A cell's id is its index in `map.cells.flat()`. */
+export function adviceFigure({ map, recommended, request: { goal } }: Advice): Chart<MapPlot> {
+  const { minsMs, widthsMs } = map;
+  const cells = map.cells.map((points, row) =>
+    points.map((point, column) => {
+      const miss = missOf(goal, point);
+      const look = miss === null ? MET : MISSED[miss === 'time' ? 'heartbeatsPerSecond' : miss];
+      return { ...look, id: row * minsMs.length + column, words: outlookInWords(point).join(', ') };
+    }),
+  );
+  const marker = {
+    x: along(minsMs, recommended.minMs),
+    y: along(widthsMs, recommended.maxMs - recommended.minMs),
+  };
+  return {
+    title: 'All settings',
+    about: `Recommended: ${settingInWords(recommended)}`,
+    description: `Election timeouts that meet all goals. Recommended: ${settingInWords(recommended)}.`,
+    columns: { label: 'minimum timeout, ms', values: minsMs.map(threeDigits) },
+    rows: { label: 'range width, ms', values: widthsMs.map(threeDigits) },
+    panels: [{ title: null, cells, marker }],
+    key: [{ ...MET, name: 'all goals met' }, ...Object.values(MISSED)],
+    data: () => ({
+      columns: {
+        minimum_timeout_ms: duration,
+        width_ms: duration,
+        heartbeat_ms: duration,
+        p99_downtime_ms: duration,
+        split_vote_rate: percent,
+        spurious_per_day: perDay,
+        all_goals_met: String,
+        missed_goal: String,
       },
-    ],
-    key: [
-      { name: 'all goals met', mark: 'fill', fill: MET },
-      ...HATCHED.map(({ miss, words }) => ({ name: words, mark: 'fill', fill: MISSED[miss] }) as const),
-      { name: 'recommended', colour: 'ink', mark: 'dot', hollow: true },
-    ],
-  });
+      rows: map.cells.flat().map((point) => {
+        const { minMs, maxMs, heartbeatMs, outlook, feasible } = point;
+        const predicted = [outlook.p99DowntimeMs, outlook.splitVotes, outlook.spurious.perDay];
+        return [minMs, maxMs - minMs, heartbeatMs, ...predicted, feasible, missOf(goal, point)];
+      }),
+    }),
+  };
 }
 
-/** Where a value lies among some that ascend, which it need not be one of: along the logarithm between neighbours. */
-export function along(values: readonly number[], value: number): number {
+/** A setting, then what is predicted for it. */
+export function outlookInWords(point: AdvicePoint): string[] {
+  const { p99DowntimeMs, splitVotes, spurious } = point.outlook;
+  return [
+    settingInWords(point),
+    `p99 ${inUnit('p99DowntimeMs', p99DowntimeMs)}`,
+    `split votes ${inUnit('splitVotes', splitVotes)}`,
+    `spurious: ${inUnit('spuriousPerDay', spurious.perDay)}`,
+  ];
+}
+
+/** The goal that a setting misses most; `time` if it only lacks time between heartbeats; null if it is feasible. */
+function missOf(goal: AdviceGoal, { feasible, outlook }: AdvicePoint): GoalName | 'time' | null {
+  if (feasible) return null;
+  let [worst, excess]: [GoalName | 'time', number] = ['time', 1];
+  for (const name of GOAL_NAMES) {
+    const [limit, value] = [goal[name], valueOf(outlook, name)];
+    const ratio = limit === null ? 0 : value === null ? Infinity : value / limit;
+    if (ratio > excess) [worst, excess] = [name, ratio];
+  }
+  return worst;
+}
+
+/** The fractional index of a value among ascending values, interpolated by the logarithm. */
+function along(values: readonly number[], value: number): number {
   const after = values.findIndex((one) => one >= value);
   const upper = values[after];
   const lower = values[after - 1];

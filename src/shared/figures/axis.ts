@@ -7,18 +7,19 @@ export interface Axis {
   readonly min: number;
   readonly max: number;
   readonly tick: (value: number) => string;
+  /** A value in a table, where a tick's text is too short. */
+  readonly words?: (value: number) => string;
   /** About how many ticks there is room for; 5 unless said otherwise. */
   readonly ticks?: number;
   /** Ticks at whole numbers only. */
   readonly whole?: boolean;
   /** By the logarithm; its ends are above 0. */
   readonly logarithmic?: boolean;
-  /** Ticks where these are, and nowhere else: an axis of things, not of numbers. */
+  /** Draws grid lines on screen, which the left axis always has. */
+  readonly hasGrid?: boolean;
+  /** Fixed tick positions. */
   readonly at?: readonly number[];
 }
-
-/** Ticks of a distribution function. */
-export const QUARTERS = [0, 0.25, 0.5, 0.75, 1] as const;
 
 /** Round values within the axis, in ascending order. */
 export function ticksOf({

@@ -1,127 +1,70 @@
-import type { Frame } from './frame';
 import { ink, type ColourName } from './look';
-import { element, escaped, type Point } from './svg';
+import { element, type SvgElement } from './svg';
+import { text } from './text';
 
-/** What fills one cell of a map. */
-export type CellFill =
-  | { readonly kind: 'colour'; readonly colour: ColourName; readonly opacity?: number }
-  | { readonly kind: 'hatch'; readonly hatch: Hatch; readonly colour: ColourName };
-export type Hatch = 'upright' | 'level' | 'slanted' | 'dotted';
+type Hatch = 'upright' | 'level' | 'slanted' | 'dotted';
 
-/** One cell of a map, one wide and one high in the axes' units; `x` and `y` are its middle. */
-export interface FigureCell extends Point {
-  readonly fill: CellFill;
+/** How one cell of a map is drawn. */
+export interface CellLook {
+  /** The colour of the hatching if there is one, otherwise of the cell. */
+  readonly colour: ColourName;
+  readonly hatch?: Hatch;
+  readonly opacity?: number;
   readonly text?: string;
+  /** The colour of the text, the cross and the frame. */
   readonly ink?: ColourName;
-  /** Crossed out where its text does not fit: nothing will be known of it. */
+  /** A cell that will never have a value is crossed out where its text does not fit. */
   readonly crossed?: boolean;
-  /** Framed; dashed where that is not sure. */
+  /** `unsure` is dashed. */
   readonly frame?: 'sure' | 'unsure';
 }
 
-interface Box {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-}
-
-const GAP_PX = 1.5;
-
-export function cellSvg(cell: FigureCell, frame: Frame): string {
-  const [left, right] = [frame.x(cell.x - 0.5), frame.x(cell.x + 0.5)];
-  const [top, bottom] = [frame.y(cell.y + 0.5), frame.y(cell.y - 0.5)];
-  const box = {
-    x: left + GAP_PX / 2,
-    y: top + GAP_PX / 2,
-    width: Math.max(1, right - left - GAP_PX),
-    height: Math.max(1, bottom - top - GAP_PX),
-  };
-  return (
-    boxSvg(box, cell.fill) +
-    (cell.frame === undefined ? '' : frameSvg(box, cell.frame, cell.ink ?? 'ink')) +
-    (cell.text !== undefined && textFits(box, cell.text)
-      ? textSvg(box, cell.text, cell.ink ?? 'ink')
-      : cell.crossed
-        ? crossSvg(box, cell.ink ?? 'ink')
-        : '')
-  );
-}
-
-/** A filled box; a hatch is drawn line by line, as patterns need ids that a page could have twice. */
-export function boxSvg(box: Box, fill: CellFill): string {
-  const corners = { ...box, rx: Math.min(2, box.width / 4, box.height / 4) };
-  return fill.kind === 'colour'
-    ? element('rect', { ...corners, fill: ink(fill.colour), 'fill-opacity': fill.opacity })
-    : element('rect', { ...corners, fill: ink('inset') }) +
-        element('path', {
-          d: hatchPath(box, fill.hatch),
-          stroke: ink(fill.colour),
-          'stroke-opacity': 0.7,
-          'stroke-dasharray': fill.hatch === 'dotted' ? '1.5 3.5' : undefined,
-        });
-}
-
 const HATCH_PX = 5;
+const FRAME_INSET_PX = 2.5;
 
-function hatchPath({ x, y, width, height }: Box, hatch: Hatch): string {
-  const n = (value: number) => value.toFixed(1);
-  const steps = (length: number) =>
-    Array.from({ length: Math.floor(length / HATCH_PX) }, (_, i) => (i + 0.5) * HATCH_PX);
+/** The first element is the cell's background. */
+export function cellSvg(cell: CellLook, width: number, height: number, hasText: boolean): SvgElement[] {
+  const { colour, hatch, opacity, ink: inkName = 'ink', frame } = cell;
+  const rx = Math.min(4, width / 5, height / 5);
+  const pen = { fill: 'none', stroke: ink(inkName), 'stroke-width': 1.6 };
+  const fill = ink(hatch === undefined ? colour : 'inset');
+  const parts = [element('rect', { width, height, rx, fill, 'fill-opacity': opacity })];
+  if (hatch !== undefined) {
+    const look = { 'stroke-opacity': 0.6, 'stroke-dasharray': hatch === 'dotted' ? '1.5 3.5' : undefined };
+    parts.push(element('path', { d: hatchPath(width, height, hatch), stroke: ink(colour), ...look }));
+  }
+  if (frame !== undefined) {
+    const inset = Math.min(FRAME_INSET_PX, height / 8);
+    const box = { x: inset, y: inset, width: width - 2 * inset, height: height - 2 * inset, rx: rx / 2 };
+    parts.push(
+      element('rect', { ...box, ...pen, 'stroke-dasharray': frame === 'unsure' ? '5 3' : undefined }),
+    );
+  }
+  if (hasText && cell.text !== undefined)
+    parts.push(
+      text(cell.text, width / 2, height / 2 + 4, { anchor: 'middle', colour: inkName, weight: 540 }),
+    );
+  else if (cell.crossed === true)
+    parts.push(element('path', { d: `M${width / 2 - 3} ${height / 2 - 3}l6 6m0 -6l-6 6`, ...pen }));
+  return parts;
+}
+
+/** Hatching is drawn line by line, because a pattern needs an id that a page could have twice. */
+function hatchPath(width: number, height: number, hatch: Hatch): string {
+  const lines = (length: number, line: (at: number) => string) => {
+    const n = Math.round(length / HATCH_PX);
+    return Array.from({ length: n }, (_, i) => line(Math.round((10 * (i + 0.5) * length) / n) / 10)).join('');
+  };
   switch (hatch) {
     case 'upright':
-      return steps(width)
-        .map((dx) => `M${n(x + dx)} ${n(y)}V${n(y + height)}`)
-        .join('');
+      return lines(width, (x) => `M${x} 0V${height}`);
     case 'level':
     case 'dotted':
-      return steps(height)
-        .map((dy) => `M${n(x)} ${n(y + dy)}H${n(x + width)}`)
-        .join('');
+      return lines(height, (y) => `M0 ${y}H${width}`);
     case 'slanted':
-      return steps(width + height)
-        .map((d) => {
-          const [fromX, fromY] = d <= height ? [0, d] : [d - height, height];
-          const [toX, toY] = d <= width ? [d, 0] : [width, d - width];
-          return `M${n(x + fromX)} ${n(y + fromY)}L${n(x + toX)} ${n(y + toY)}`;
-        })
-        .join('');
+      return lines(width + height, (sum) => {
+        const [fromY, toX] = [Math.min(sum, height), Math.min(sum, width)];
+        return `M${(sum - fromY).toFixed(1)} ${fromY}L${toX} ${(sum - toX).toFixed(1)}`;
+      });
   }
-}
-
-function frameSvg({ x, y, width, height }: Box, frame: 'sure' | 'unsure', colour: ColourName): string {
-  return element('rect', {
-    x: x + 2,
-    y: y + 2,
-    width: Math.max(1, width - 4),
-    height: Math.max(1, height - 4),
-    rx: 1.5,
-    fill: 'none',
-    stroke: ink(colour),
-    'stroke-width': 1.6,
-    'stroke-dasharray': frame === 'unsure' ? '5 3' : undefined,
-  });
-}
-
-/** About how wide a character in a cell is, px. */
-const CHARACTER_PX = 6;
-
-function textFits({ width, height }: Box, text: string): boolean {
-  return text.length * CHARACTER_PX + 4 <= width && height >= 13;
-}
-
-function crossSvg({ x, y, width, height }: Box, colour: ColourName): string {
-  return element('path', {
-    d: `M${x + width / 2 - 3} ${y + height / 2 - 3}l6 6m0 -6l-6 6`,
-    stroke: ink(colour),
-    'stroke-width': 1.5,
-  });
-}
-
-function textSvg({ x, y, width, height }: Box, text: string, colour: ColourName): string {
-  return element(
-    'text',
-    { x: x + width / 2, y: y + height / 2 + 4, fill: ink(colour), 'text-anchor': 'middle' },
-    [escaped(text)],
-  );
 }

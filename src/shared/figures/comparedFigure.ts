@@ -1,61 +1,92 @@
+import { count, duration, percent, percentTick, plural, rate } from '../basics/format';
 import type { ComparedRun } from '../results/runs/comparison';
-import { count, percentTick, plural } from '../basics/format';
-import { niceStep } from '../basics/histogram';
-import { QUARTERS } from './axis';
-import { bandAround, isStepped, TAIL, withEnds } from './curve';
-import type { Layer } from './layers';
-import { dashOfSeries, seriesColour } from './look';
-import { plotSvg, type Plot } from './plot';
+import { roundTop } from './axis';
+import { bandAround, bulkOf, curve, FRACTION_AXIS, timeAxis } from './distribution';
+import { seriesColour, seriesLook } from './look';
+import type { Chart } from './plot';
+import { rowsFigure } from './rowsFigure';
 
-export type ComparedCurve = Pick<ComparedRun, 'name' | 'trials' | 'steps' | 'bandHalfWidth'>;
-
-const SIZE = { width: 720, height: 340 };
-const LEAST_STEPS = 5;
+/** The letter that stands for the i-th compared run, from 0. */
+export function runLetter(i: number): string {
+  return String.fromCharCode(65 + i);
+}
 
 /** The distribution functions of several runs over one axis, each in its 95% band. */
 export function comparedFigure(
-  runs: readonly ComparedCurve[],
-  given: Partial<Pick<Plot, 'heading' | 'width' | 'height'>> = {},
-): string {
-  const { minMs, maxMs } = comparedAxis(runs);
-  const layers = runs.map(({ steps, bandHalfWidth }, i): Layer[] => {
-    const points = withEnds(steps, maxMs);
-    const look = { colour: seriesColour(i), stepped: isStepped(steps) };
-    return [
-      { kind: 'band', ...bandAround(points, bandHalfWidth), ...look },
-      { kind: 'line', points, dash: dashOfSeries(i), ...look },
-    ];
-  });
-  return plotSvg({
-    ...SIZE,
-    ...given,
+  runs: readonly Pick<ComparedRun, 'runId' | 'name' | 'trials' | 'steps' | 'bandHalfWidth'>[],
+): Chart {
+  const x = timeAxis(
+    'downtime',
+    runs.flatMap(({ steps }) => bulkOf(steps)),
+  );
+  const lines = runs.map(({ name, steps }, i) =>
+    curve(steps, x, { name: `${runLetter(i)} ${name}`, ...seriesLook(i) }),
+  );
+  return {
+    title: 'Downtime',
+    about: 'cumulative distribution, with 95% bands',
     description: `Downtime distribution of ${runs.map(({ name, trials }) => `${name} (${plural(trials, 'trial')})`).join(', ')}.`,
-    x: { label: 'downtime, ms', min: minMs, max: maxMs, tick: count, ticks: 9 },
-    y: { label: 'cumulative fraction', min: 0, max: 1.03, tick: percentTick, at: QUARTERS },
-    // All bands first: none lies over a curve.
-    layers: [...layers.map(([band]) => band), ...layers.map(([, line]) => line)].filter(
-      (layer) => layer !== undefined,
-    ),
-    key: runs.map(({ name }, i) => ({
-      name,
-      colour: seriesColour(i),
-      mark: i === 0 ? 'line' : 'dashed',
-      dash: dashOfSeries(i),
-    })),
-  });
+    height: 340,
+    x,
+    y: FRACTION_AXIS,
+    layers: [...lines.map((line, i) => bandAround(line, runs[i]?.bandHalfWidth ?? 0)), ...lines],
+    isSampled: true,
+    data: () => ({
+      columns: {
+        run: String,
+        run_id: String,
+        downtime_ms: duration,
+        share_at_or_below: percent,
+        band_half_width: percent,
+      },
+      rows: runs.flatMap(({ name, runId, steps, bandHalfWidth }) =>
+        steps.map((step) => [name, runId, step.x, step.y, bandHalfWidth]),
+      ),
+    }),
+  };
 }
 
-/** The axis on which the curves can be compared: all but their far tails. */
-export function comparedAxis(runs: readonly Pick<ComparedRun, 'steps'>[]): {
-  readonly minMs: number;
-  readonly maxMs: number;
-} {
-  const curves = runs.map(({ steps }) => steps).filter((steps) => steps.length > 0);
-  if (curves.length === 0) return { minMs: 0, maxMs: 500 };
-  const low = Math.min(...curves.map((steps) => steps[0]?.x ?? 0));
-  const high = Math.max(...curves.map((steps) => (steps.findLast(({ y }) => y <= TAIL) ?? steps[0])?.x ?? 0));
-  const step = niceStep(Math.max(1, (high - low) / 8));
-  const minMs = Math.max(0, Math.floor(low / step) * step);
-  // Curves that all rise at one place have an axis to read, too.
-  return { minMs, maxMs: high > low ? Math.ceil(high / step) * step : minMs + LEAST_STEPS * step };
+/** The split-vote rates of several runs on one scale, each with its interval. */
+export function splitRatesFigure(
+  runs: readonly Pick<ComparedRun, 'runId' | 'name' | 'splitVoteRate'>[],
+): Chart {
+  const rates = runs.map(({ splitVoteRate, ...run }) => ({
+    ...run,
+    ...splitVoteRate,
+    ...(splitVoteRate.n === 0 && { low: null, high: null }),
+  }));
+  const highest = Math.max(0.001, ...rates.map(({ high }) => high ?? 0));
+  return {
+    title: 'Split votes',
+    about: 'with 95% CIs',
+    description: `Split-vote rates: ${runs.map(({ name, splitVoteRate }) => `${name} ${rate(splitVoteRate)}`).join('; ')}.`,
+    x: { label: 'split-vote rate', min: 0, max: Math.min(1, roundTop(highest)), tick: percentTick },
+    ...rowsFigure(
+      rates.map((run, i) => ({
+        ...run,
+        label: `${runLetter(i)} ${run.name}`,
+        look: { colour: seriesColour(i) },
+      })),
+    ),
+    data: () => ({
+      columns: {
+        run: String,
+        run_id: String,
+        trials: count,
+        split: count,
+        split_vote_rate: percent,
+        low_95: percent,
+        high_95: percent,
+      },
+      rows: rates.map(({ name, runId, n, successes, value, low, high }) => [
+        name,
+        runId,
+        n,
+        successes,
+        value,
+        low,
+        high,
+      ]),
+    }),
+  };
 }

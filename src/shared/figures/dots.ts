@@ -1,5 +1,5 @@
 import { ink, type ColourName } from './look';
-import { element, type Point } from './svg';
+import { element, type Point, type SvgElement } from './svg';
 
 /** Shapes of marks: colour is never the only difference. */
 export type DotShape = 'dot' | 'triangle' | 'cross' | 'square' | 'diamond' | 'plus' | 'star';
@@ -9,26 +9,21 @@ export interface DotLook {
   readonly colour: ColourName;
   /** An outline on paper. */
   readonly hollow?: boolean;
-  /** Half its width, px. */
+  /** Radius, px. */
   readonly size?: number;
+  readonly opacity?: number;
 }
 
-const DEFAULT_SIZE: Readonly<Record<DotShape, number>> = {
-  dot: 2,
-  triangle: 3.8,
-  cross: 3,
-  square: 3,
-  diamond: 4,
-  plus: 3.4,
-  star: 3.4,
-};
+export const DOT_PX = 3.4;
 
-export function dotSvg({ x, y }: Point, { shape, colour, hollow = false, size }: DotLook): string {
-  const r = size ?? DEFAULT_SIZE[shape];
+export function dotSvg(
+  { x, y }: Point,
+  { shape, colour, hollow = false, size: r = DOT_PX, opacity }: DotLook,
+): SvgElement {
   const paint = ink(colour);
   const body = hollow
     ? { fill: ink('paper'), stroke: paint, 'stroke-width': 1.4 }
-    : { fill: paint, 'fill-opacity': shape === 'dot' && size === undefined ? 0.55 : undefined };
+    : { fill: paint, 'fill-opacity': opacity };
   const strokes = { stroke: paint, 'stroke-width': 1.4 };
   const at = (dx: number, dy: number) => `${(x + dx * r).toFixed(1)} ${(y + dy * r).toFixed(1)}`;
   switch (shape) {

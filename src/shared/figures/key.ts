@@ -1,93 +1,72 @@
-import { boxSvg, type CellFill } from './cells';
-import { dotSvg, type DotShape } from './dots';
-import { ink, type ColourName } from './look';
-import { element } from './svg';
 import { inRoom } from '../basics/characters';
+import { layerSvg } from './layerSvg';
+import type { Layer, Plot } from './plot';
+import { shifted, type SvgElement } from './svg';
 import { CHARACTER_PX, text } from './text';
 
-/** What one colour, dash or shape of a figure stands for. */
-export type KeyEntry = { readonly name: string } & (
-  | {
-      readonly mark: 'line' | 'dashed' | 'area';
-      readonly colour: ColourName;
-      readonly dash?: readonly number[];
-      /** On the line, as an outline. */
-      readonly dot?: DotShape;
-    }
-  | { readonly mark: DotShape; readonly colour: ColourName; readonly hollow?: boolean }
-  | { readonly mark: 'fill'; readonly fill: CellFill }
-);
+/** An entry of a legend. */
+export interface KeyEntry {
+  readonly name: string;
+  /** Drawn within `SWATCH`. */
+  readonly swatch: readonly SvgElement[];
+}
 
+export const SWATCH = { width: 20, height: 10 } as const;
 export const ROW_PX = 18;
-const SWATCH_PX = 22;
 const GAP_PX = 16;
 const MOST_CHARACTERS = 56;
-/** In a key, marks are a little larger than among others. */
-const DOT_PX = 3.4;
 
-interface Placed {
-  readonly entry: KeyEntry;
-  readonly name: string;
-  /** From the left of the row, px. */
-  readonly x: number;
+/** One entry per name, for the names that have something drawn. */
+export function keyOf({ layers }: Plot): KeyEntry[] {
+  const names = new Set(layers.flatMap(({ name, points }) => (points.length === 0 ? [] : (name ?? []))));
+  return [...names].map((name) => ({
+    name,
+    swatch: swatchOf(layers.filter((layer) => layer.name === name)),
+  }));
 }
 
-/** Entries in as many rows as they need. */
-export function keyRows(key: readonly KeyEntry[], widthPx: number): readonly (readonly Placed[])[] {
-  const rows: Placed[][] = [];
-  let x = Infinity;
-  for (const entry of key) {
-    const name = inRoom(entry.name, MOST_CHARACTERS);
-    const takes = SWATCH_PX + 6 + name.length * CHARACTER_PX;
-    if (x + takes > widthPx) {
-      rows.push([]);
-      x = 0;
-    }
-    rows.at(-1)?.push({ entry, name, x });
-    x += takes + GAP_PX;
-  }
-  return rows;
+/** Draws a sample of each layer in a unit square. */
+export function swatchOf(layers: readonly Layer[]): SvgElement[] {
+  const { width, height } = SWATCH;
+  const scales = { x: (x: number) => x * width, y: (y: number) => (1 - y) * height };
+  return layers.flatMap((layer) =>
+    layerSvg(sampleOf(layer), { ...scales, top: 0, bottom: height, right: 0 }),
+  );
 }
 
-export function keySvg(rows: readonly (readonly Placed[])[], left: number, top: number): string[] {
-  return rows.flatMap((row, i) => {
-    const y = top + (i + 0.5) * ROW_PX - 1;
-    return row.flatMap(({ entry, name, x }) => [
-      swatch(entry, left + x, y),
-      text(name, left + x + SWATCH_PX + 6, y + 4),
-    ]);
-  });
-}
-
-function swatch(entry: KeyEntry, x: number, y: number): string {
-  const centre = { x: x + SWATCH_PX / 2, y };
-  const box = { x: x + 4, y: y - 5, width: SWATCH_PX - 8, height: 10 };
-  switch (entry.mark) {
+function sampleOf(layer: Layer): Layer {
+  const whole = { low: 0, high: 1 };
+  switch (layer.kind) {
     case 'line':
-    case 'dashed': {
-      const { colour, dash = [5, 3], dot } = entry;
-      const line = element('line', {
-        x1: x,
-        x2: x + SWATCH_PX,
-        y1: y,
-        y2: y,
-        stroke: ink(colour),
-        'stroke-width': 2,
-        'stroke-dasharray': entry.mark === 'dashed' ? dash.join(' ') : undefined,
-      });
-      return dot === undefined ? line : line + dotSvg(centre, { shape: dot, colour, hollow: true });
-    }
-    case 'area':
-      return boxSvg(box, { kind: 'colour', colour: entry.colour, opacity: 0.3 });
-    case 'fill':
-      return boxSvg(box, entry.fill);
-    case 'dot':
-    case 'triangle':
-    case 'cross':
-    case 'square':
-    case 'diamond':
-    case 'plus':
-    case 'star':
-      return dotSvg(centre, { ...entry, shape: entry.mark, size: DOT_PX });
+      return { ...layer, asidePx: 0, points: [0, 1].map((x) => ({ x, y: 0.5 })) };
+    case 'bars':
+      return { ...layer, barWidth: 0.6, points: [{ x: 0.5, y: 1 }] };
+    case 'band':
+      return { ...layer, points: [0, 1].map((x) => ({ x, ...whole })) };
+    case 'whiskers':
+      return { ...layer, points: [] };
+    case 'dots':
+      return { ...layer, size: Math.min(4, layer.size ?? 4), points: [{ x: 0.5, y: 0.5 }] };
+    case 'spans':
+      return { ...layer, width: Math.min(layer.width, SWATCH.height), points: [{ y: 0.5, ...whole }] };
+    case 'marks':
+      return { ...layer, points: [{ x: 0.5, label: '' }] };
   }
+}
+
+/** Lays a legend out in as many rows as it needs. */
+export function keySvg(
+  key: readonly KeyEntry[],
+  widthPx: number,
+): { readonly height: number; readonly body: readonly SvgElement[] } {
+  let [x, rows] = [Infinity, 0];
+  const body = key.map((entry) => {
+    const name = inRoom(entry.name, MOST_CHARACTERS);
+    const width = SWATCH.width + 6 + name.length * CHARACTER_PX;
+    if (x + width > widthPx) [x, rows] = [0, rows + 1];
+    const placed = shifted(x, (rows - 1) * ROW_PX, [...entry.swatch, text(name, SWATCH.width + 6, 9)]);
+    x += width + GAP_PX;
+    return placed;
+  });
+  return { height: rows * ROW_PX, body };
 }

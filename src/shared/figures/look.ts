@@ -11,6 +11,7 @@ const COLOURS = {
   accent: ['#3450d2', '#8fa2ff'],
   warm: ['#c65300', '#f0803c'],
   good: ['#2f8f5b', '#4fbd86'],
+  bad: ['#b42a1f', '#ff8f80'],
   grey: ['#79828f', '#8a93a2'],
   node1: ['#0072b2', '#4ba8e6'],
   node2: ['#b97700', '#e9a51f'],
@@ -30,11 +31,11 @@ export type ColourName = keyof typeof COLOURS | MapColour;
 
 const PAIRS: ReadonlyMap<string, ColourPair> = new Map([...Object.entries(COLOURS), ...MAP_COLOURS]);
 
-/** The colour on paper. */
-export function ink(name: ColourName): string {
+/** The colour as `#rrggbb`. */
+export function ink(name: ColourName, isDark = false): string {
   const pair = PAIRS.get(name);
   if (pair === undefined) throw new RangeError(`there is no colour ${name}`);
-  return pair[0];
+  return pair[isDark ? 1 : 0];
 }
 
 const NODE_COLOURS = ['node1', 'node2', 'node3', 'node4', 'node5', 'node6', 'node7', 'node8'] as const;
@@ -55,22 +56,20 @@ const DASHES: readonly (readonly number[])[] = [
   [6, 2, 1, 2, 1, 2],
 ];
 
-/** The dash of the i-th of several lines, from 0: with its colour it differs from a hundred others. */
-export function dashOfSeries(i: number): readonly number[] {
+/** The colour and dash of the i-th of several lines, from 0. The first 64 all differ. */
+export function seriesLook(i: number): { readonly colour: ColourName; readonly dash: readonly number[] } {
   const turn = Math.floor(i / NODE_COLOURS.length);
-  return DASHES[(i + turn * 3) % DASHES.length] ?? [];
+  return { colour: seriesColour(i), dash: DASHES[(i + turn * 3) % DASHES.length] ?? [] };
 }
 
 export const FONT = "Inter, 'Helvetica Neue', Helvetica, Arial, sans-serif";
 
 const DARK: ReadonlyMap<string, string> = new Map(PAIRS.values());
 
-/** The figure for a page that is light or dark by its `color-scheme`. */
-export function inBothThemes(svg: string): string {
-  return svg.replaceAll(/\b(fill|stroke)="(#[0-9a-f]{6})"/g, (written, paint: string, light: string) => {
-    const dark = DARK.get(light);
-    return dark === undefined ? written : `${paint}="light-dark(${light}, ${dark})"`;
-  });
+/** The CSS colour that follows the page's `color-scheme`, for a colour on paper. */
+export function inBothThemes(light: string): string {
+  const dark = DARK.get(light);
+  return dark === undefined ? light : `light-dark(${light}, ${dark})`;
 }
 
 /** CSS rules that turn figures inside `within` for a dark page. */

@@ -4,8 +4,8 @@ export type ColourPair = readonly [light: string, dark: string];
 /** A colour of the scale of maps, numbered from the low end. */
 export type MapColour = `map${number}`;
 
-/** Nine stops at equal steps in OKLab, on paper; `--scale-0` and so on in the window. */
-export const MAP_STOPS = [
+/** Nine stops at equal steps in OKLab, from low to high on a light page. */
+const MAP_STOPS = [
   '#f4f5d2',
   '#bbe6ad',
   '#74d3a9',
@@ -17,7 +17,7 @@ export const MAP_STOPS = [
   '#282353',
 ] as const;
 /** Finer than the eye can see. */
-const STEPS = 40;
+export const STEPS = 40;
 
 /** The colour at a place of the scale, 0 (low) to 1 (high). */
 export function mapColour(place: number): MapColour {

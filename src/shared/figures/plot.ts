@@ -1,112 +1,121 @@
-import { scaleOf, ticksOf, type Axis } from './axis';
-import { layerSvg, type Layer } from './layers';
-import type { Frame } from './frame';
-import { ink } from './look';
-import { headHeight, pictureSvg, type Picture } from './picture';
-import { element, escaped } from './svg';
-import { CHARACTER_PX, text } from './text';
+import type { CsvValue } from '../basics/csv';
+import type { Axis } from './axis';
+import type { CellLook } from './cells';
+import type { DotLook } from './dots';
+import type { ColourName } from './look';
+import type { Point } from './svg';
 
-export interface Plot extends Picture {
-  /** Of the whole picture but for rows of the key beyond the first, px. */
+/** The one description of a chart. The window's canvases, the SVG, the legend, the table and the CSV derive from it. */
+export interface Plot {
+  /** The picture in one sentence, for a screen reader. */
+  readonly description: string;
+  /** The height in print, px. */
   readonly height: number;
   readonly x: Axis;
   readonly y: Axis;
   readonly right?: Axis;
+  /** From back to front. */
   readonly layers: readonly Layer[];
-  /** Room for the y axis, px; by default as much as its numbers need. */
-  readonly left?: number;
-  /** Horizontal lines at the y axis' ticks; on by default. */
-  readonly grid?: boolean;
+  /** A second panel with the same x axis. */
+  readonly beneath?: Plot;
 }
 
-const EDGES = { left: 58, right: 18, rightAxis: 54, bottom: 44 } as const;
-/** Of an upright axis' label, with the gaps beside it. */
-const LABEL_PX = 30;
+/** The interval of y at an x. */
+export interface Bounds {
+  readonly x: number;
+  readonly low: number;
+  readonly high: number;
+}
 
-/** A standalone SVG picture on white: axes, layers in their order, a key above them. */
-export function plotSvg(plot: Plot): string {
-  const { width, x, y, right, layers, left = roomFor(y), grid = true } = plot;
-  const top = headHeight(plot, left);
-  const oneRow = headHeight({ ...plot, key: plot.key.slice(0, 1) }, left);
-  const height = plot.height + top - oneRow;
-  const box = {
-    left,
-    right: width - (right === undefined ? EDGES.right : EDGES.rightAxis),
-    top,
-    bottom: height - EDGES.bottom,
+/** A vertical line with a label at its top. */
+export interface Mark {
+  readonly x: number;
+  readonly label: string;
+  /** Defaults to the layer's colour. */
+  readonly colour?: ColourName;
+}
+
+export interface LineLayer {
+  readonly kind: 'line';
+  /** A `y` of NaN is a gap. */
+  readonly points: readonly Point[];
+  readonly width?: number;
+  readonly dash?: readonly number[];
+  /** Shades the area under the line. Only charts over time draw the shade. */
+  readonly filled?: boolean;
+  /** Raises the line by so many pixels, so that equal lines stay visible. */
+  readonly asidePx?: number;
+}
+
+/** Coordinates are in the units of the axes, and widths of lines in pixels. */
+export type Layer = {
+  /** The entry in the legend. Layers with the same name share an entry. */
+  readonly name?: string;
+  readonly colour: ColourName;
+  /** Uses the right axis. */
+  readonly onRight?: boolean;
+  /** A value holds until the next one. */
+  readonly stepped?: boolean;
+} & (
+  | LineLayer
+  | { readonly kind: 'bars'; readonly points: readonly Point[]; readonly barWidth: number }
+  | { readonly kind: 'band' | 'whiskers'; readonly points: readonly Bounds[] }
+  | ({ readonly kind: 'dots'; readonly points: readonly Point[] } & DotLook)
+  | {
+      readonly kind: 'spans';
+      /** Intervals of x, each at a y. */
+      readonly points: readonly { readonly y: number; readonly low: number; readonly high: number }[];
+      readonly width: number;
+      readonly opacity?: number;
+    }
+  | { readonly kind: 'marks'; readonly points: readonly Mark[] }
+);
+
+export const LINE_PX = 1.8;
+export const OPACITY = { bars: 0.32, band: 0.16 } as const;
+
+/** A value for each pair of two settings, with a panel for each value of a third. */
+export interface MapPlot {
+  readonly description: string;
+  readonly columns: MapAxis;
+  readonly rows: MapAxis;
+  readonly panels: readonly MapPanel[];
+  /** The colour bar. A tick's place is between 0 and 1. */
+  readonly scale?: {
+    readonly name: string;
+    readonly ticks: readonly { readonly place: number; readonly text: string }[];
   };
-  const frame: Frame = {
-    ...box,
-    x: scaleOf(x, box.left, box.right),
-    y: scaleOf(y, box.bottom, box.top),
-    share: scaleOf(right ?? y, box.bottom, box.top),
-  };
-  const drawn = clipped(
-    layers.map((layer) => layerSvg(layer, frame)),
-    frame,
-  );
-  const body = [...(grid ? gridSvg(y, frame) : []), drawn, ...axesSvg({ x, y, right }, frame)];
-  return pictureSvg(plot, { height, keyLeft: left, body });
+  readonly key: readonly (CellLook & { readonly name: string })[];
 }
 
-/** The room at the left for an upright axis: its label, and its longest number. */
-function roomFor(y: Axis): number {
-  const longest = Math.max(0, ...ticksOf(y).map((value) => y.tick(value).length));
-  return Math.max(EDGES.left, LABEL_PX + longest * CHARACTER_PX);
+export interface MapAxis {
+  readonly label: string;
+  readonly values: readonly string[];
 }
 
-/** Marks may reach this far beyond the axes, px. */
-const OVERHANG_PX = 5;
-
-/** An inner picture shows nothing beyond its edges, and needs no id that a page could have twice. */
-function clipped(layers: readonly string[], { left, right, top, bottom }: Frame): string {
-  const [x, y] = [left - OVERHANG_PX, top - OVERHANG_PX];
-  const [width, height] = [right - left + 2 * OVERHANG_PX, bottom - top + OVERHANG_PX];
-  return element('svg', { x, y, width, height, viewBox: `${x} ${y} ${width} ${height}` }, layers);
+export interface MapPanel {
+  readonly title: string | null;
+  /** Rows from the bottom. `words` is for a screen reader. */
+  readonly cells: readonly (readonly (CellLook & { readonly id: number; readonly words: string })[])[];
+  /** A highlighted position in columns and rows, which may lie between cells. */
+  readonly marker?: Point;
 }
 
-function gridSvg(y: Axis, frame: Frame): string[] {
-  return ticksOf(y).map((value) => {
-    const at = frame.y(value);
-    return element('line', { x1: frame.left, x2: frame.right, y1: at, y2: at, stroke: ink('line') });
-  });
+export type Figure = Plot | MapPlot;
+
+/** The numbers behind a chart. */
+export interface ChartData {
+  /** The CSV columns by name, each with the format of its numbers on screen. */
+  readonly columns: Readonly<Record<string, (value: number) => string>>;
+  readonly rows: readonly (readonly CsvValue[])[];
 }
 
-function axesSvg(
-  { x, y, right }: { readonly x: Axis; readonly y: Axis; readonly right: Axis | undefined },
-  frame: Frame,
-): string[] {
-  const middle = (frame.top + frame.bottom) / 2;
-  const ticks = ticksOf(x).map((value) => ({ value, at: frame.x(value) }));
-  return [
-    element('line', {
-      x1: frame.left,
-      x2: frame.right,
-      y1: frame.bottom,
-      y2: frame.bottom,
-      stroke: ink('axis'),
-    }),
-    ...ticks.map(({ at }) =>
-      element('line', { x1: at, x2: at, y1: frame.bottom, y2: frame.bottom + 4, stroke: ink('axis') }),
-    ),
-    ...ticks.map(({ value, at }) => text(x.tick(value), at, frame.bottom + 17, { anchor: 'middle' })),
-    text(x.label, (frame.left + frame.right) / 2, frame.bottom + 36, { anchor: 'middle', colour: 'ink' }),
-    ...ticksOf(y).map((value) => text(y.tick(value), frame.left - 8, frame.y(value) + 4, { anchor: 'end' })),
-    upwards(y.label, 13, middle),
-    ...(right === undefined
-      ? []
-      : [
-          ...ticksOf(right).map((value) => text(right.tick(value), frame.right + 8, frame.share(value) + 4)),
-          upwards(right.label, frame.right + 48, middle),
-        ]),
-  ];
-}
-
-/** An axis' label, read from below. */
-function upwards(label: string, x: number, y: number): string {
-  return element(
-    'text',
-    { x, y, fill: ink('ink'), 'text-anchor': 'middle', transform: `rotate(-90 ${x} ${y})` },
-    [escaped(label)],
-  );
-}
+/** A figure that can be saved. */
+export type Chart<Drawn extends Figure = Plot> = Drawn & {
+  readonly title: string;
+  /** The subtitle of a saved picture. */
+  readonly about: string;
+  readonly data: () => ChartData;
+  /** The table on screen samples the named layers instead of listing `data`. */
+  readonly isSampled?: boolean;
+};

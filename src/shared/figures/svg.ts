@@ -1,13 +1,31 @@
-/** SVG is made as text: the same functions serve the terminal's report, which has no browser, and the window. */
+/** SVG is built as a tree: files and reports write it as text, and the window renders it with Vue. */
+export interface SvgElement {
+  readonly name: string;
+  readonly attributes: Readonly<Record<string, string | number | undefined>>;
+  /** A string is unescaped text. */
+  readonly children: readonly (SvgElement | string)[];
+}
 
-export type Attributes = Readonly<Record<string, string | number | undefined>>;
+export function element(
+  name: string,
+  attributes: SvgElement['attributes'],
+  children: SvgElement['children'] = [],
+): SvgElement {
+  return { name, attributes, children };
+}
 
-/** One element. Attribute values are escaped; `children` are SVG already (see `text`). */
-export function element(name: string, attributes: Attributes, children: readonly string[] = []): string {
+export function shifted(x: number, y: number, children: readonly SvgElement[]): SvgElement {
+  return element('g', { transform: `translate(${inShort(x)} ${inShort(y)})` }, children);
+}
+
+export function svgText(node: SvgElement | string): string {
+  if (typeof node === 'string') return escaped(node);
+  const { name, attributes, children } = node;
   const written = Object.entries(attributes)
     .flatMap(([key, value]) => (value === undefined ? [] : [` ${key}="${escaped(inShort(value))}"`]))
     .join('');
-  return children.length === 0 ? `<${name}${written}/>` : `<${name}${written}>${children.join('')}</${name}>`;
+  const content = children.map(svgText).join('');
+  return content === '' ? `<${name}${written}/>` : `<${name}${written}>${content}</${name}>`;
 }
 
 /** Text, escaped for XML and HTML. */

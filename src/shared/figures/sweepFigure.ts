@@ -1,159 +1,185 @@
-import { columnOf, type CsvValue } from '../basics/csv';
-import type { SweepCell } from '../sweep/sweepData';
+import { columnOf } from '../basics/csv';
+import { count, plural } from '../basics/format';
+import type { Metric } from '../results/metrics';
+import { shortWords, tickWords } from '../results/metricWords';
 import { panelsOf, type Arrangement } from '../sweep/arrangement';
 import type { KneeLook } from '../sweep/kneeLook';
-import { lineView } from './lineView';
-import { placeOf, scaleOf, ticksOf, type Scale } from './mapScale';
-import type { Metric } from '../results/metrics';
-import { tickWords } from '../results/metricWords';
-import { axisLook, axisTitle, readingsOf, type AxisLook } from '../sweep/readings';
+import { axisLook, axisTitle, failedUntried, readingsOf, type AxisLook } from '../sweep/readings';
 import type { Sweep } from '../sweep/sweep';
-import type { CellFill, FigureCell } from './cells';
-import type { KeyEntry } from './key';
-import type { Layer } from './layers';
+import type { SweepCell } from '../sweep/sweepData';
+import { roundTop } from './axis';
+import type { CellLook } from './cells';
 import { inkOnMap, mapColour } from './mapColours';
-import { mapFigure } from './mapFigure';
-import type { Picture } from './picture';
-import { plotSvg } from './plot';
+import { placeOf, scaleOf, ticksOf } from './mapScale';
+import type { Chart, ChartData, Figure, Layer, MapAxis, MapPlot, Plot } from './plot';
 
-/** One number of every cell of a sweep. */
+/** One metric of every cell of a sweep. */
 export interface SweepFigure {
+  readonly name: string;
   readonly sweep: Pick<Sweep, 'axes'>;
-  /** By their numbers; null for those without trials. */
+  /** By cell number; null for cells without trials. */
   readonly cells: readonly (SweepCell | null)[];
   readonly arrangement: Arrangement;
   readonly metric: Metric;
   readonly knee: KneeLook;
-  readonly heading?: Picture['heading'];
 }
 
-/** A map over two settings, small maps for a third, and a line over one. */
-export function sweepFigure(figure: SweepFigure): string {
-  return figure.arrangement.rows === null ? sweepLine(figure) : sweepMap(figure, figure.arrangement.rows);
-}
+const NO_AXIS: AxisLook = { label: '', unit: null, values: [''] };
+const NOT_KNOWN: CellLook = { hatch: 'slanted', colour: 'axis' };
+const SCALE_WORDS = { root: ', square-root scale', log: ', logarithmic scale', linear: '' } as const;
+/** The margin at both ends of a line, as a fraction of its length. */
+const MARGIN = 0.03;
+const COLUMN_UNITS = {
+  share: '',
+  count: '',
+  ms: '_ms',
+  perHour: '_per_hour',
+  perDay: '_per_day',
+  perSecond: '_per_second',
+} as const;
 
-const NOT_KNOWN: CellFill = { kind: 'hatch', hatch: 'slanted', colour: 'axis' };
-const KEY_COLOURS = 6;
-
-function sweepMap({ sweep, cells, arrangement, metric, knee, heading }: SweepFigure, rows: number): string {
+/** A line over one setting, a map over two, and a panel for each value of a third. */
+export function sweepFigure(figure: SweepFigure): Chart<Figure> {
+  const { name, sweep, cells, arrangement, metric, knee } = figure;
   const axes = sweep.axes.map(axisLook);
+  const tried = cells.filter((cell) => (cell?.summary.trials ?? 0) > 0).length;
+  return {
+    ...(arrangement.rows === null ? sweepLine(figure, axes[0] ?? NO_AXIS) : sweepMap(figure, axes)),
+    title: `${name} · ${metric.name}`,
+    about: knee.sentence,
+    description: `${metric.name} over ${axes.map(axisTitle).join(' and ')}: ${tried} of ${plural(cells.length, 'cell')} have trials.`,
+    data: () => sweepData(figure),
+  };
+}
+
+function sweepMap(figure: SweepFigure, axes: readonly AxisLook[]): Omit<MapPlot, 'description'> {
+  const { cells, arrangement, metric, knee } = figure;
   const readings = readingsOf(axes, cells, metric);
   const scale = scaleOf(
     readings.flatMap(({ value }) => value ?? []),
     metric.unit,
   );
-  const cellAt = (number: number, x: number, y: number): FigureCell => {
-    const { value = null, short = '', failed = false } = readings[number] ?? {};
-    const sure = knee.cells.get(number);
-    const frame = sure === undefined ? {} : ({ frame: sure ? 'sure' : 'unsure' } as const);
-    if (value === null)
-      return { x, y, fill: NOT_KNOWN, text: short, ink: failed ? 'warm' : 'soft', crossed: failed, ...frame };
-    const place = placeOf(scale, value);
-    const fill = { kind: 'colour', colour: mapColour(place) } as const;
-    return { x, y, fill, text: short, ink: inkOnMap(place), ...frame };
+  const cellOf = (id: number) => {
+    const { value = null, short = '', words = '', failed = false } = readings[id] ?? {};
+    const isSure = knee.cells.get(id);
+    const place = value === null ? null : placeOf(scale, value);
+    const look: CellLook =
+      place === null
+        ? { ...NOT_KNOWN, ink: failed ? 'bad' : 'soft', crossed: failed }
+        : { colour: mapColour(place), ink: inkOnMap(place) };
+    return {
+      ...look,
+      id,
+      words,
+      text: short,
+      ...(isSure !== undefined && ({ frame: isSure ? 'sure' : 'unsure' } as const)),
+    };
   };
-  const panelAxis = arrangement.panels === null ? undefined : axes[arrangement.panels];
-  return mapFigure({
-    ...(heading === undefined ? {} : { heading }),
-    description: `${metric.name} over ${axes.map(axisTitle).join(' and ')}.`,
-    columns: lookOf(axes[arrangement.columns]),
-    rows: lookOf(axes[rows]),
-    panels: panelsOf(axes, arrangement).map((panel) => ({
-      title:
-        panel.value === null || panelAxis === undefined
-          ? null
-          : `${axisTitle(panelAxis)}: ${panelAxis.values[panel.value] ?? ''}`,
-      cells: panel.cells.flatMap((row, y) => row.map((number, x) => cellAt(number, x, y))),
-    })),
-    key: [
-      ...keyOf(scale, metric),
-      ...(readings.some(({ value }) => value === null)
-        ? [{ name: 'n/a', mark: 'fill', fill: NOT_KNOWN } as const]
-        : []),
-      ...(readings.some(({ failed }) => failed)
-        ? [{ name: 'failed', mark: 'cross', colour: 'warm' } as const]
-        : []),
-    ],
-  });
-}
-
-function lookOf(axis: AxisLook | undefined): { readonly label: string; readonly values: readonly string[] } {
-  return axis === undefined ? { label: '', values: [''] } : { label: axisTitle(axis), values: axis.values };
-}
-
-/** Some round values with their colours, the ends of the scale among them. */
-function keyOf(scale: Scale, metric: Metric): KeyEntry[] {
-  const all = ticksOf(scale);
-  const every = Math.max(1, Math.ceil((all.length - 1) / (KEY_COLOURS - 1)));
-  return all
-    .filter((_, i) => (all.length - 1 - i) % every === 0)
-    .map((value) => ({
-      name: tickWords(metric, value),
-      mark: 'fill',
-      fill: { kind: 'colour', colour: mapColour(placeOf(scale, value)) },
-    }));
-}
-
-const LINE_SIZE = { width: 720, height: 320 };
-
-function sweepLine({ sweep, cells, arrangement, metric, knee, heading }: SweepFigure): string {
-  const axis = sweep.axes.map(axisLook)[arrangement.columns] ?? { label: '', unit: null, values: [] };
-  const view = lineView(axis, cells, metric);
-  const { at, minX, maxX, top, points, stretches, failed } = view;
-  const banded = stretches.some(({ high }) => high.length > 0);
-  const knees = points.filter(({ cell }) => knee.cells.has(cell));
-  const layers: Layer[] = [
-    ...stretches.flatMap(({ points, low, high }): Layer[] => [
-      ...(high.length === 0 ? [] : [{ kind: 'band', low, high, colour: 'accent' } as const]),
-      { kind: 'line', points, colour: 'accent' },
-    ]),
-    { kind: 'dots', points, shape: 'dot', colour: 'accent', hollow: true, size: 3 },
-    { kind: 'dots', points: failed, shape: 'cross', colour: 'warm', size: 4.5 },
-    { kind: 'dots', points: knees, shape: 'square', colour: 'ink', hollow: true, size: 4.5 },
-  ];
-  return plotSvg({
-    ...LINE_SIZE,
-    ...(heading === undefined ? {} : { heading }),
-    description: `${metric.name} over ${axisTitle(axis)}.`,
-    x: { label: axisTitle(axis), min: minX, max: maxX, at, tick: (value) => view.labelAt(value) ?? '' },
-    y: { label: metric.name, min: 0, max: top, tick: (value) => tickWords(metric, value) },
-    layers,
-    key: [
-      { name: metric.name, mark: 'line', colour: 'accent', dot: 'dot' },
-      ...(banded ? [{ name: '95% CI', mark: 'area', colour: 'accent' } as const] : []),
-      ...(failed.length === 0 ? [] : [{ name: 'failed', mark: 'cross', colour: 'warm' } as const]),
-      ...(knees.length === 0 ? [] : [{ name: 'knee', mark: 'square', colour: 'ink', hollow: true } as const]),
-    ],
-  });
-}
-
-/** What is drawn, cell by cell: its place on each axis, and the value with its interval. */
-export function sweepPoints({ sweep, cells, metric, knee }: SweepFigure): {
-  readonly columns: readonly string[];
-  readonly rows: readonly (readonly CsvValue[])[];
-} {
-  const unit = {
-    share: '',
-    count: '',
-    ms: '_ms',
-    perHour: '_per_hour',
-    perDay: '_per_day',
-    perSecond: '_per_second',
-  }[metric.unit];
+  const axisAt = (place: number | null) => axes[place ?? axes.length] ?? NO_AXIS;
+  const labelled = (axis: AxisLook): MapAxis => ({ label: axisTitle(axis), values: axis.values });
+  const ofPanels = axisAt(arrangement.panels);
   return {
-    columns: [
-      ...sweep.axes.map(({ parameter }) => columnOf(parameter)),
-      'trials',
-      `${columnOf(metric.id)}${unit}`,
-      'low_95',
-      'high_95',
-      'knee',
+    columns: labelled(axisAt(arrangement.columns)),
+    rows: labelled(axisAt(arrangement.rows)),
+    panels: panelsOf(axes, arrangement).map(({ value, cells: ids }) => ({
+      title: value === null ? null : `${axisTitle(ofPanels)}: ${ofPanels.values[value] ?? ''}`,
+      cells: ids.map((row) => row.map(cellOf)),
+    })),
+    scale: {
+      name: `${metric.name}${SCALE_WORDS[scale.kind]}`,
+      ticks: ticksOf(scale).map((value) => ({
+        place: placeOf(scale, value),
+        text: tickWords(metric, value),
+      })),
+    },
+    key: [
+      ...(readings.some(({ value }) => value === null) ? [{ ...NOT_KNOWN, name: 'n/a' }] : []),
+      ...(readings.some(({ failed }) => failed)
+        ? [{ ...NOT_KNOWN, name: 'failed', crossed: true, ink: 'bad' } as const]
+        : []),
+      ...(knee.cells.size > 0
+        ? [{ name: 'threshold crossing', colour: 'paper', frame: 'sure' } as const]
+        : []),
     ],
-    rows: cells.flatMap((cell, number) => {
+  };
+}
+
+/** Cell i lies at `x.at[i]`: at its value, or in even steps if the values are not ascending numbers. */
+function sweepLine({ cells, metric, knee }: SweepFigure, axis: AxisLook): Omit<Plot, 'description'> {
+  const numbers = axis.values.map((value) => Number(value.replace(/%$/, '')));
+  const isPlain = numbers.every(
+    (value, i) => Number.isFinite(value) && value > (numbers[i - 1] ?? -Infinity),
+  );
+  const at = isPlain ? numbers : numbers.map((_, i) => i);
+  // A cell without a value has NaN, which interrupts the line.
+  const all = at.map((x, id) => {
+    const cell = cells[id] ?? null;
+    const reading = cell && metric.read(cell.summary);
+    const failed = cell !== null && failedUntried(cell);
+    return { x, id, failed, y: reading?.value ?? NaN, low: reading?.low ?? NaN, high: reading?.high ?? NaN };
+  });
+  const known = all.filter(({ y }) => !Number.isNaN(y));
+  const bands: (typeof all)[] = [[]];
+  for (const point of all)
+    if (Number.isNaN(point.low + point.high)) bands.push([]);
+    else bands.at(-1)?.push(point);
+  const [first = 0, last = first] = [at[0], at.at(-1)];
+  const margin = (last - first) * MARGIN || 1;
+  const highest = Math.max(...known.map(({ y, high }) => high || y), metric.unit === 'share' ? 0.001 : 1);
+  const failed = all.flatMap((point) => (point.failed ? { x: point.x, y: 0 } : []));
+  const knees = known.filter(({ id }) => knee.cells.has(id));
+  const look = { name: metric.name, colour: 'accent' } as const;
+  return {
+    height: 320,
+    x: {
+      label: axisTitle(axis),
+      min: first - margin,
+      max: last + margin,
+      at,
+      tick: (x) => axis.values[at.indexOf(x)] ?? '',
+    },
+    y: {
+      label: metric.name,
+      min: 0,
+      max: roundTop(highest),
+      tick: (value) => tickWords(metric, value),
+      ticks: 6,
+    },
+    layers: [
+      { ...look, kind: 'line', points: known.length === 0 ? [] : all, width: 2 },
+      ...bands.flatMap((points): Layer[] =>
+        points.length === 0 ? [] : [{ ...look, kind: 'band', name: '95% CI', points }],
+      ),
+      {
+        kind: 'dots',
+        name: 'threshold crossing',
+        points: knees,
+        shape: 'square',
+        colour: 'ink',
+        hollow: true,
+        size: 6,
+      },
+      { ...look, kind: 'dots', points: known, shape: 'dot', hollow: true, size: 3 },
+      { kind: 'dots', name: 'failed', points: failed, shape: 'cross', colour: 'bad', size: 5 },
+    ],
+  };
+}
+
+function sweepData({ sweep, cells, metric, knee }: SweepFigure): ChartData {
+  const words = (value: number) => shortWords(metric, value);
+  return {
+    columns: {
+      ...Object.fromEntries(sweep.axes.map(({ parameter }) => [columnOf(parameter), String])),
+      trials: count,
+      [`${columnOf(metric.id)}${COLUMN_UNITS[metric.unit]}`]: words,
+      low_95: words,
+      high_95: words,
+      knee: String,
+    },
+    rows: cells.flatMap((cell, id) => {
       if (cell === null) return [];
-      const reading = metric.read(cell.summary);
-      const numbers = [reading?.value ?? null, reading?.low ?? null, reading?.high ?? null];
-      return [[...cell.values, cell.summary.trials, ...numbers, knee.cells.has(number)]];
+      const { value = null, low = null, high = null } = metric.read(cell.summary) ?? {};
+      return [[...cell.values, cell.summary.trials, value, low, high, knee.cells.has(id)]];
     }),
   };
 }

@@ -1,19 +1,22 @@
 import { ink, type ColourName } from './look';
-import { element, escaped } from './svg';
+import { element, type SvgElement } from './svg';
 
 export const TEXT_PX = 11;
-/** About how wide a character is, px: there is nothing here to measure text with. */
+/** The approximate width of a character, px. Text cannot be measured without a browser. */
 export const CHARACTER_PX = 6;
 
-/** Characters at a place. */
-export function text(
-  characters: string,
-  x: number,
-  y: number,
-  look: { readonly anchor?: 'middle' | 'end'; readonly colour?: ColourName; readonly weight?: number } = {},
-): string {
-  const { anchor, colour = 'soft', weight } = look;
-  return element('text', { x, y, fill: ink(colour), 'text-anchor': anchor, 'font-weight': weight }, [
-    escaped(characters),
-  ]);
+interface TextLook {
+  readonly anchor?: 'middle' | 'end';
+  readonly colour?: ColourName;
+  readonly weight?: number;
+  readonly size?: number;
+  /** Rotated to be read from below. */
+  readonly upright?: boolean;
+}
+
+export function text(characters: string, x: number, y: number, look: TextLook = {}): SvgElement {
+  const { anchor, colour = 'soft', weight, size, upright = false } = look;
+  const font = { 'text-anchor': anchor, 'font-weight': weight, 'font-size': size };
+  const transform = upright ? `rotate(-90 ${x} ${y})` : undefined;
+  return element('text', { x, y, fill: ink(colour), ...font, transform }, [characters]);
 }

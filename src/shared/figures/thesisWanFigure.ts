@@ -1,43 +1,51 @@
-import { count } from '../basics/format';
+import { count, duration } from '../basics/format';
 import { THESIS_WAN_SETTINGS, THESIS_WAN_TOLERANCE, type ThesisWanComparison } from '../reference/reference';
-import { rowsFigure, type RowsFigure } from './rowsFigure';
+import type { Chart } from './plot';
+import { rowsFigure } from './rowsFigure';
 
-/** How many servers have failed, in words. */
+/** By the number of failed servers. */
 export const FAILED = ['none failed', 'one failed', 'two failed'] as const;
 
-const HEADING = {
-  title: 'Mean time to elect a leader',
-  about: 'Five servers over a wide area: one way 30–40 ms, timeouts 300–600 ms (Ongaro’s thesis, chapter 9)',
-};
-
-/** The wide-area means as published, with what they may differ by, and ours on them; null where not simulated yet. */
-export function thesisWanFigure(
-  ours: readonly (ThesisWanComparison | null)[],
-  given: Pick<RowsFigure, 'heading' | 'width'> = { heading: HEADING },
-): string {
-  return rowsFigure({
-    ...given,
-    description: 'Published means of the wide-area experiment compared with ours.',
-    x: { label: 'mean time to elect, ms', min: 400, max: 680, tick: count, ticks: 7 },
-    rows: THESIS_WAN_SETTINGS.map(({ publishedMeanMs }, i) => {
-      const { mean = null, low = null, high = null } = ours[i]?.simulated ?? {};
-      return {
-        name: FAILED[i] ?? '',
-        colour: 'accent',
-        value: mean,
-        low,
-        high,
-        reference: {
-          value: publishedMeanMs,
-          low: (1 - THESIS_WAN_TOLERANCE) * publishedMeanMs,
-          high: (1 + THESIS_WAN_TOLERANCE) * publishedMeanMs,
-        },
-      };
-    }),
-    key: [
-      { name: 'ours, with 95% CI', colour: 'accent', mark: 'dot' },
-      { name: 'published', colour: 'ink', mark: 'diamond', hollow: true },
-      { name: `published ± ${THESIS_WAN_TOLERANCE * 100}%`, colour: 'grey', mark: 'area' },
-    ],
+/** The published wide-area means with their tolerance, and ours. An entry of `ours` is null until it is simulated. */
+export function thesisWanFigure(ours: readonly (ThesisWanComparison | null)[]): Chart {
+  const rows = THESIS_WAN_SETTINGS.map(({ failed, publishedMeanMs }, i) => {
+    const { mean = null, low = null, high = null } = ours[i]?.simulated ?? {};
+    return { failed, publishedMeanMs, label: FAILED[i] ?? '', value: mean, low, high };
   });
+  const published = rows.map(({ publishedMeanMs: x }, i) => ({
+    x,
+    y: -i,
+    low: (1 - THESIS_WAN_TOLERANCE) * x,
+    high: (1 + THESIS_WAN_TOLERANCE) * x,
+  }));
+  const drawn = rowsFigure(
+    rows.map((row) => ({ ...row, look: { name: 'ours, with 95% CI', colour: 'accent' } })),
+  );
+  const name = `published ± ${THESIS_WAN_TOLERANCE * 100}%`;
+  return {
+    ...drawn,
+    title: 'Mean time to elect a leader',
+    about:
+      'Five servers over a wide area: one way 30–40 ms, timeouts 300–600 ms (Ongaro’s thesis, chapter 9)',
+    description: `Mean time to elect. ${rows.map((row) => `${row.label}: published ${duration(row.publishedMeanMs)}, ours ${duration(row.value)}`).join('; ')}.`,
+    x: { label: 'mean time to elect, ms', min: 400, max: 680, tick: count, ticks: 7 },
+    layers: [
+      { kind: 'spans', name, points: published, colour: 'grey', width: 20, opacity: 0.2 },
+      { kind: 'dots', name, points: published, shape: 'diamond', colour: 'ink', hollow: true, size: 6 },
+      ...drawn.layers,
+    ],
+    data: () => ({
+      columns: {
+        failed_servers: count,
+        source: String,
+        mean_election_ms: duration,
+        low_95_ms: duration,
+        high_95_ms: duration,
+      },
+      rows: rows.flatMap(({ failed, publishedMeanMs, value, low, high }) => [
+        [failed, 'published', publishedMeanMs, null, null],
+        ...(value === null ? [] : [[failed, 'ours', value, low, high]]),
+      ]),
+    }),
+  };
 }

@@ -34,14 +34,14 @@ export function rateWithDelay(
 
 export interface AddedDelay {
   readonly meanMs: number;
-  /** The part of the split-vote rate that the delay causes, 0 to 1; null under conditions that the formula lacks. */
+  /** The part of the split-vote rate that the delay causes, 0 to 1; null where the formula does not hold. */
   readonly splitVoteRate: number | null;
   /** Whether the result describes the machine more than the range. */
   readonly tooNarrow: boolean;
 }
 
 /** Without `trials`, the delay comes from a probe of the machine. */
-type MeanDelay = Pick<RunSummary, 'addedDelayMs'> & { readonly trials?: number };
+type MeanDelay = Pick<RunSummary, 'addedDelayMs'> & Partial<Pick<RunSummary, 'trials' | 'splitVoteRate'>>;
 
 /** In a shorter run, one stall decides the mean, which then says nothing about the range. */
 const FEWEST_TRIALS = 20;
@@ -49,7 +49,7 @@ const FEWEST_TRIALS = 20;
 /** Null where no delay was recorded, or no split-vote rate is measured. */
 export function addedDelayOf(
   experiment: Experiment,
-  { addedDelayMs: meanMs, trials = Infinity }: MeanDelay,
+  { addedDelayMs: meanMs, trials = Infinity, splitVoteRate: measured }: MeanDelay,
 ): AddedDelay | null {
   const { kind, cluster, conditions } = experiment;
   if (meanMs === undefined || !KIND_TRAITS[kind].elects) return null;
@@ -59,10 +59,12 @@ export function addedDelayOf(
   const distorts =
     rateWithDelay(experiment, leastMs) - idealRate >=
     Math.max(DISTORTING.absolute, DISTORTING.relative * idealRate);
-  const isCovered = unpredicted(conditions, cluster.nodes).length === 0;
+  const addedRate = rateWithDelay(experiment, meanMs) - idealRate;
+  // A few long stalls raise the mean delay more than the rate, and a part cannot exceed the whole.
+  const isCovered = unpredicted(conditions, cluster.nodes).length === 0 && addedRate <= (measured?.high ?? 1);
   return {
     meanMs,
-    splitVoteRate: isCovered ? rateWithDelay(experiment, meanMs) - idealRate : null,
+    splitVoteRate: isCovered ? addedRate : null,
     tooNarrow: trials >= FEWEST_TRIALS && (distorts || leastMs >= slowWriteMs(cluster)),
   };
 }

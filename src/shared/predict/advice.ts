@@ -89,6 +89,8 @@ export const adviceRequestSchema = z.strictObject({
   system: systemIdSchema.optional(),
   /** The system's configuration, as text; absent: its defaults. */
   present: z.string().max(FILE_LIMITS.configuration.bytes).optional(),
+  /** With a system: a pause of the leader that the setting must survive, however rare it is, ms. */
+  pauseMs: z.number().min(0).optional(),
   seed: seedSchema,
 });
 export type AdviceRequest = z.infer<typeof adviceRequestSchema>;

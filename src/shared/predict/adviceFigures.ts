@@ -1,5 +1,13 @@
 import { duration, percent, perDay, predictedPerDay, threeDigits, timeLeft, UNKNOWN } from '../basics/format';
-import { GOAL_NAMES, meets, valueOf, type AdviceRequest, type GoalName, type Outlook } from './advice';
+import {
+  GOAL_NAMES,
+  meets,
+  valueOf,
+  type AdvicePoint,
+  type AdviceRequest,
+  type GoalName,
+  type Outlook,
+} from './advice';
 import { basisOf, FAILOVER_INPUTS, INPUT_NAMES, STABILITY_INPUTS, type Observation } from './evidence';
 import { goalsInForce, type JudgedSetting, type SystemAdvice } from './systemAdvice';
 
@@ -21,6 +29,15 @@ const LABELS: Readonly<Record<GoalName, string>> = {
   heartbeatsPerSecond: 'Heartbeats',
 };
 const FROM_SETTINGS = 'from the settings';
+
+/** "250–450 ms". */
+export function rangeInWords({ minMs, maxMs }: Pick<AdvicePoint, 'minMs' | 'maxMs'>): string {
+  return `${threeDigits(minMs)}–${threeDigits(maxMs)} ms`;
+}
+
+export function settingInWords(point: AdvicePoint): string {
+  return `${rangeInWords(point)}, heartbeat ${threeDigits(point.heartbeatMs)} ms`;
+}
 
 /** A predicted value in the unit of its goal. */
 export function inUnit(name: GoalName, value: number | null): string {

@@ -86,6 +86,7 @@ export function resolveInputs(
         stallRate: stallRate.source,
       },
       ...(syncs != null && { syncs }),
+      ...(2 * (stall?.facts?.syncs ?? 0) > (stall?.facts?.count ?? Infinity) && { stallsAreSyncs: true }),
       ...(observed && { observed }),
     },
   };

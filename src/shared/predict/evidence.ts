@@ -24,6 +24,8 @@ export const evidenceSchema = z.strictObject({
   sources: z.partialRecord(z.enum(INPUT_NAMES), z.enum(SOURCES)),
   /** How many log syncs were measured. */
   syncs: z.number().positive().optional(),
+  /** Most of the measured stalls were slow disk syncs. */
+  stallsAreSyncs: z.literal(true).optional(),
   observed: observationSchema.optional(),
 });
 export type Evidence = z.infer<typeof evidenceSchema>;

@@ -36,6 +36,8 @@ export interface Prediction {
   readonly assumptions: readonly string[];
   /** The price of short timeouts. */
   readonly spurious: ExpectedSpurious;
+  /** What this machine adds to a vote request, ms. Present only where the other figures leave it out. */
+  readonly addedDelayMs?: number;
   /** The same core in virtual time; null when it was not requested or is not available. */
   readonly simulated: {
     readonly summary: RunSummary;

@@ -61,9 +61,3 @@ export function goalsInForce({ goal, system, statedGoals = [] }: AdviceRequest):
 export function spuriousWhileChanging(change: readonly ChangeStep[]): string {
   return predictedPerDay(24 * Math.max(...change.map(({ spuriousPerHour }) => spuriousPerHour)));
 }
-
-/** Says when a step of a rollout is due, and not where: some systems take one command for all servers. */
-export function stepHeading(index: number, steps: number): string {
-  const step = `Step ${index + 1} of ${steps}`;
-  return index === 0 ? step : `${step}, once step ${index} is in effect on every server`;
-}

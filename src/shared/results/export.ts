@@ -1,8 +1,22 @@
 import { z } from 'zod';
 import { runIdSchema } from './runs/run';
 
-/** What can be taken out of a run. `json` is all of it in one file, `report` a page for people. */
-export const exportKindSchema = z.enum(['trials', 'terms', 'summary', 'experiment', 'json', 'report']);
+/** The two forms of a trials CSV: all columns, or those that a plot needs. */
+export const trialsCsvSchema = z.enum(['trials', 'compact']);
+export type TrialsCsv = z.infer<typeof trialsCsvSchema>;
+
+/** The exports that several runs can share. */
+export const poolExportKindSchema = z.enum([...trialsCsvSchema.options, 'summary']);
+export type PoolExportKind = z.infer<typeof poolExportKindSchema>;
+
+/** The exports of a run. `json` has everything in one file, and `report` is an HTML page. */
+export const exportKindSchema = z.enum([
+  ...poolExportKindSchema.options,
+  'terms',
+  'experiment',
+  'json',
+  'report',
+]);
 export type ExportKind = z.infer<typeof exportKindSchema>;
 
 export const exportRequestSchema = z.strictObject({

@@ -1,4 +1,3 @@
-import { count } from '../basics/format';
 import type { FailedTermClass } from './trialRecord';
 
 /** Why a term that had a candidate got no leader: in a word, and what that means. */
@@ -22,18 +21,10 @@ export const FAILED_TERM_IN_WORDS: Readonly<
   },
 };
 
-const CLASSES = [
+export const FAILED_TERM_CLASSES = [
   'split',
   'preempted',
   'refused',
   'noQuorum',
   'lost',
 ] as const satisfies readonly FailedTermClass[];
-
-/** Those that there were: `12 split, 1 no quorum`; `none`. */
-export function failedTermsInWords(failed: Readonly<Record<FailedTermClass, number>>): string {
-  const some = CLASSES.filter((one) => failed[one] > 0);
-  return some.length === 0
-    ? 'none'
-    : some.map((one) => `${count(failed[one])} ${FAILED_TERM_IN_WORDS[one].name}`).join(', ');
-}

@@ -1,4 +1,5 @@
 import {
+  boundsInWords,
   capitalised,
   count,
   duration,
@@ -9,7 +10,7 @@ import {
   UNKNOWN,
 } from '../basics/format';
 import type { Metric, Reading } from './metrics';
-import type { RunSummary, SpuriousStatistics } from './runStatistics';
+import type { RunSummary } from './runStatistics';
 
 /** Readings of metrics, as people read them. */
 
@@ -37,8 +38,8 @@ const UNIT_IN_TITLE = {
 } as const satisfies Record<Metric['unit'], string>;
 
 /** Over numbers without their unit: "Split-vote rate", "P99 downtime, ms". */
-export function metricTitle({ name, unit }: Metric): string {
-  return `${capitalised(name)}${UNIT_IN_TITLE[unit]}`;
+export function metricTitle({ name, unit }: Metric, title = capitalised(name)): string {
+  return `${title}${UNIT_IN_TITLE[unit]}`;
 }
 
 /** A reading as short as a cell wants it. Nothing seen is the upper bound, never 0 alone. */
@@ -91,11 +92,9 @@ export interface ReadingWords {
 
 export function readingParts(metric: Unit, reading: Reading | null): ReadingWords {
   if (reading === null) return { value: UNKNOWN, interval: null };
-  const { low, high } = reading;
   const value = numberWords(metric, reading.value, reading.stallsObservedMs);
-  if (low === null && high === null) return { value, interval: null };
-  const [from, to] = [boundWords(metric, low), boundWords(metric, high)];
-  return { value, interval: reading.value === 0 && high !== null ? `at most ${to}` : between(from, to) };
+  const bounds = { low: reading.value === 0 ? null : reading.low, high: reading.high };
+  return { value, interval: boundsInWords(bounds, (bound) => boundWords(metric, bound)) };
 }
 
 /** The value with its interval: "312 ms (298–330 ms)", "0% (at most 3.7%)". */
@@ -104,22 +103,10 @@ export function readingWords(metric: Unit, reading: Reading | null): string {
   return interval === null ? value : `${value} (${interval})`;
 }
 
-/** The end of an interval. "An hour" is not repeated after the value. */
-function boundWords(metric: Unit, bound: number | null): string {
+/** The end of an interval. "Per hour" is not repeated after the value. */
+function boundWords(metric: Unit, bound: number): string {
   const unitIsClear = metric.unit === 'perHour' || metric.unit === 'perSecond';
-  return bound !== null && unitIsClear ? shortWords(metric, bound) : numberWords(metric, bound);
-}
-
-/** "298–330 ms"; where the units differ, or one end is not known, "298 ms to n/a". */
-function between(low: string, high: string): string {
-  const unit = /[^\d.]*$/.exec(high)?.[0] ?? '';
-  const alike = low.endsWith(unit) && /\d$/.test(low.slice(0, low.length - unit.length));
-  return alike ? `${low.slice(0, low.length - unit.length)}–${high}` : `${low} to ${high}`;
-}
-
-/** How often spurious elections were, with the interval: "12 an hour (2.5–35.1)". */
-export function hourlyWords(spurious: Pick<SpuriousStatistics, 'perHour'> | null): string {
-  return readingWords({ unit: 'perHour' }, spurious?.perHour ?? null);
+  return unitIsClear ? shortWords(metric, bound) : numberWords(metric, bound);
 }
 
 /** What a summary says of a metric, with its interval. */

@@ -1,22 +1,107 @@
-import type { DowntimeIntervals, HourlyRate, Proportion } from '../basics/estimates';
+import { z } from 'zod';
 import { plural } from '../basics/format';
-import type { MachineDelays } from '../delays/machineDelays';
-import type { SkippedFault } from '../experiment/skippedFaults';
-import type { RunSafety } from '../safety/safetyReport';
-import type { FailedTermClass, SpuriousCause } from './trialRecord';
+import { SAFETY_PROPERTIES } from '../safety/violation';
+import { failedTermClassSchema, SPURIOUS_CAUSES } from './trialRecord';
 
 /** Statistics of a run's trials. */
 
-/** Quantiles of downtime, ms. Null where they are not known: no trials, or a censored tail. */
-export interface DowntimeQuantiles {
-  readonly min: number | null;
-  readonly p50: number | null;
-  readonly p90: number | null;
-  readonly p95: number | null;
-  readonly p99: number | null;
-  readonly max: number | null;
-  readonly mean: number | null;
-}
+const unit = z.number().min(0).max(1);
+export const proportionSchema = z.object({
+  value: unit.nullable(),
+  low: unit,
+  high: unit,
+  successes: z.int(),
+  n: z.int(),
+});
+const ms = z.number().nullable();
+/** Values at evenly spaced ranks, ascending, ms. */
+const spread = z.array(z.number()).readonly().optional();
+/** Null where a quantile is not known: no trials, or a censored tail. */
+const quantilesSchema = z.object({ min: ms, p50: ms, p90: ms, p95: ms, p99: ms, max: ms, mean: ms });
+const quantileIntervalSchema = z.object({ low: ms, high: ms });
+const statisticsShape = {
+  trials: z.int(),
+  splitVoteRate: proportionSchema,
+  firstTermSplitRate: proportionSchema,
+  downtimeMs: quantilesSchema,
+  termsUsed: z.object({ mean: z.number().nullable(), max: z.int().nullable() }),
+  failedTerms: z.record(failedTermClassSchema, z.int()),
+  /** Trials that hit the time cap. */
+  capped: z.int(),
+  /** Only for kinds whose trials are watched for spurious elections. */
+  spurious: z
+    .object({
+      elections: z.int(),
+      observedMs: z.number(),
+      /** Null when nothing was observed. */
+      perHour: z.object({ value: z.number(), low: z.number(), high: z.number() }).nullable(),
+      causes: z.record(z.enum([...SPURIOUS_CAUSES, 'unknown']), z.int()),
+    })
+    .optional(),
+  rejoin: z
+    .object({
+      /** Trials whose isolated server came back with a higher term than the leader's. */
+      inflated: proportionSchema,
+      termInflation: z.object({ mean: z.number().nullable(), max: z.int().nullable() }),
+      leaderDeposed: proportionSchema,
+    })
+    .optional(),
+  clients: z
+    .object({
+      downtimeMs: quantilesSchema,
+      /** Null where only downtime is measured. */
+      acknowledged: z.int().nullable(),
+      commandsPerSecond: z.number().nullable(),
+      /** Over the commands of all trials, to about 1%; null where some trial's latencies are not known. */
+      commitP50Ms: ms,
+      commitP99Ms: ms,
+    })
+    .optional(),
+};
+const statisticsSchema = z.object(statisticsShape);
+
+const propertySchema = z.enum(SAFETY_PROPERTIES);
+const runSafetySchema = z.object({
+  checked: z.record(propertySchema, z.int()),
+  undecided: z.int(),
+  violations: z.array(z.object({ property: propertySchema, text: z.string(), trace: z.string() })).readonly(),
+});
+
+/** summary.json: all trials, and the clean ones on their own. Older files lack the optional keys. */
+export const runSummarySchema = z.object({
+  ...statisticsShape,
+  clean: z.int(),
+  cleanOnly: statisticsSchema,
+  /** Attempts at trials that were given up before they counted. */
+  startedOver: z.int().optional(),
+  /** Absent where every scheduled fault was possible. */
+  skippedFaults: z
+    .array(z.object({ type: z.string(), atMs: z.number(), reason: z.string(), trials: z.int() }))
+    .readonly()
+    .optional(),
+  /** The mean of the trials' `addedDelayMs`; absent where none has one. */
+  addedDelayMs: z.number().optional(),
+  downtimeIntervals: z.object({ p50: quantileIntervalSchema, p99: quantileIntervalSchema }).optional(),
+  /** Null until the run has a folder. */
+  runFolder: z.string().nullable(),
+  /** Real nodes have `machine` and `safety` once the run has ended. */
+  machine: z
+    .object({
+      roundTripMs: ms,
+      persistMs: ms,
+      persistSpreadMs: spread,
+      requestSpreadMs: spread,
+      voteDelaySpreadMs: spread,
+    })
+    .optional(),
+  safety: runSafetySchema.optional(),
+});
+
+export type DowntimeQuantiles = Readonly<z.infer<typeof quantilesSchema>>;
+export type TrialStatistics = Readonly<z.infer<typeof statisticsSchema>>;
+export type SpuriousStatistics = NonNullable<TrialStatistics['spurious']>;
+export type RejoinStatistics = NonNullable<TrialStatistics['rejoin']>;
+export type ClientStatistics = NonNullable<TrialStatistics['clients']>;
 
 export const DOWNTIME_QUANTILES = [
   'min',
@@ -28,66 +113,7 @@ export const DOWNTIME_QUANTILES = [
   'mean',
 ] as const satisfies readonly (keyof DowntimeQuantiles)[];
 
-export interface SpuriousStatistics {
-  readonly elections: number;
-  readonly observedMs: number;
-  /** Null when nothing was observed. */
-  readonly perHour: HourlyRate | null;
-  readonly causes: Readonly<Record<SpuriousCause | 'unknown', number>>;
-}
-
-export interface RejoinStatistics {
-  /** Trials whose isolated server came back with a higher term than the leader's. */
-  readonly inflated: Proportion;
-  readonly termInflation: { readonly mean: number | null; readonly max: number | null };
-  readonly leaderDeposed: Proportion;
-}
-
-export interface ClientStatistics {
-  readonly downtimeMs: DowntimeQuantiles;
-  /** Null where only downtime is measured. */
-  readonly acknowledged: number | null;
-  readonly commandsPerSecond: number | null;
-  /** Of the commands of all trials together, to about 1%; null where some trial's latencies are not known. */
-  readonly commitP50Ms: number | null;
-  readonly commitP99Ms: number | null;
-}
-
-export interface TrialStatistics {
-  readonly trials: number;
-  readonly splitVoteRate: Proportion;
-  readonly firstTermSplitRate: Proportion;
-  readonly downtimeMs: DowntimeQuantiles;
-  readonly termsUsed: { readonly mean: number | null; readonly max: number | null };
-  readonly failedTerms: Readonly<Record<FailedTermClass, number>>;
-  /** Trials that hit the time cap. */
-  readonly capped: number;
-  /** Where trials are watched for it. */
-  readonly spurious?: SpuriousStatistics;
-  /** Of `rejoin-after-partition`. */
-  readonly rejoin?: RejoinStatistics;
-  /** Where there are clients. */
-  readonly clients?: ClientStatistics;
-}
-
-/** summary.json: all trials, and the clean ones on their own. Nothing is dropped silently. */
-export interface RunSummary extends TrialStatistics {
-  readonly clean: number;
-  readonly cleanOnly: TrialStatistics;
-  /** Attempts at trials that were given up before they counted; absent where that was not recorded. */
-  readonly startedOver?: number | undefined;
-  /** Absent where every scheduled fault was possible, or where that was not recorded. */
-  readonly skippedFaults?: readonly SkippedFault[] | undefined;
-  /** The mean of the trials' `addedDelayMs`; absent where none has one. */
-  readonly addedDelayMs?: number | undefined;
-  /** Absent in what was written down before it was there. */
-  readonly downtimeIntervals?: DowntimeIntervals | undefined;
-  /** Null until the run has a folder. */
-  readonly runFolder: string | null;
-  /** Of real nodes, once the run has ended. */
-  readonly machine?: MachineDelays | undefined;
-  /** Of real nodes, once the run has ended: whether they kept Raft's promises. */
-  readonly safety?: RunSafety | undefined;
+export interface RunSummary extends Readonly<z.infer<typeof runSummarySchema>> {
   /**
    * Of a sweep's cells, and not from their trials: elections a day against a healthy leader, calculated for the
    * settings. Null where they cannot be; absent without trials.

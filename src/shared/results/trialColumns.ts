@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { columnOf } from '../basics/csv';
 import { nodeIdSchema } from '../basics/ids';
 import { engineSchema, recordedCrashSchema } from '../experiment/experiment';
-import { experimentKindSchema } from '../experiment/experimentKinds';
+import { experimentKindSchema, KIND_TRAITS } from '../experiment/experimentKinds';
 import { SKIPPED_FAULTS_COLUMN } from '../experiment/skippedFaults';
 
 /**
@@ -117,6 +117,14 @@ export const trialRecordSchema = z.object({
 type Row = z.infer<typeof trialRecordSchema>;
 export type TrialField = keyof Row;
 export type TrialValue = Row[TrialField];
+
+/** The last column. It derives from the others, so readers ignore it. */
+export const SPLIT_VOTE_COLUMN = 'split_vote';
+
+/** 1 or 0, so that the column's mean is the split-vote rate; null for a kind without elections. */
+export function splitVoteOf({ kind, splitTerms }: Pick<Row, 'kind' | 'splitTerms'>): number | null {
+  return KIND_TRAITS[kind].elects ? Math.sign(splitTerms) : null;
+}
 
 /** What only some kinds measure, where nothing of it is measured. */
 export const NOT_MEASURED = z.object(measuredByKind).parse({});

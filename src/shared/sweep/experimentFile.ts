@@ -33,17 +33,7 @@ const SWEEP: FileForm<Sweep> = {
   schema: sweepSchema,
   empty: EMPTY,
   prepare,
-  complete: (given) => {
-    const read = withFieldsRead(given);
-    if (!isRecord(read)) return read;
-    const { base, axes } = read;
-    const whole = { ...read, base: withDefaults(base) };
-    if (!isRecord(base) || base['system'] === undefined || !Array.isArray(axes)) return whole;
-    const ofSystem = axes.map((axis: unknown) =>
-      isRecord(axis) ? { ...axis, parameter: systemParameter(axis['parameter'], axis['values']) } : axis,
-    );
-    return { ...whole, axes: ofSystem };
-  },
+  complete: completeSweep,
   ignored: (given, { base }) =>
     overruledIn(isRecord(given) ? given['base'] : null, base).map(({ path, message }) => ({
       path: ['base', ...path],
@@ -56,9 +46,37 @@ export function parseExperiment(text: string, name: string, warn?: Warn): Experi
   return parseFile(text, name, EXPERIMENT, warn);
 }
 
-/** A sweep; its `base` is as an experiment's file. @throws LabError `bad-file`, as `parseExperiment` */
-export function parseSweep(text: string, name: string, warn?: Warn): Sweep {
-  return parseFile(text, name, SWEEP, warn);
+/**
+ * A sweep; its `base` is as an experiment's file.
+ *
+ * @param instead replaces fields of `base` before the defaults that depend on them are filled in
+ * @throws LabError `bad-file`, as `parseExperiment`
+ */
+export function parseSweep(
+  text: string,
+  name: string,
+  warn?: Warn,
+  instead: Partial<Pick<Experiment, 'engine' | 'system'>> = {},
+): Sweep {
+  const complete = (given: unknown): unknown => {
+    const base = isRecord(given) ? (given['base'] ?? {}) : null;
+    return completeSweep(
+      isRecord(given) && isRecord(base) ? { ...given, base: { ...base, ...instead } } : given,
+    );
+  };
+  return parseFile(text, name, { ...SWEEP, complete }, warn);
+}
+
+function completeSweep(given: unknown): unknown {
+  const read = withFieldsRead(given);
+  if (!isRecord(read)) return read;
+  const { base, axes } = read;
+  const whole = { ...read, base: withDefaults(base) };
+  if (!isRecord(base) || base['system'] === undefined || !Array.isArray(axes)) return whole;
+  const ofSystem = axes.map((axis: unknown) =>
+    isRecord(axis) ? { ...axis, parameter: systemParameter(axis['parameter'], axis['values']) } : axis,
+  );
+  return { ...whole, axes: ofSystem };
 }
 
 export type Described =

@@ -111,7 +111,7 @@ function whyNot(issue: z.core.$ZodIssue): string {
     : `${setting.label} must be ${withUnit(words, setting.unit)}`;
 }
 
-function withProportionalHeartbeat(experiment: Experiment, { cluster }: Experiment): Experiment {
+export function withProportionalHeartbeat(experiment: Experiment, { cluster }: Experiment): Experiment {
   const { electionTimeoutMinMs } = experiment.cluster;
   if (electionTimeoutMinMs === cluster.electionTimeoutMinMs) return experiment;
   const heartbeatMs = (cluster.heartbeatMs * electionTimeoutMinMs) / cluster.electionTimeoutMinMs;

@@ -1,5 +1,6 @@
 import { exactly } from './elections';
-import { defineSystem, notValidated } from './system';
+import { namesOfLimit } from './otherKeys';
+import { defineSystem, notValidated, type SystemDefinition } from './system';
 import { modelledSince, versionIn } from './version';
 
 /** COCKROACH_STORE_LIVENESS_SUPPORT_EXPIRY_INTERVAL, as installed: support that has ended is noticed within this. */
@@ -8,6 +9,13 @@ const EXPIRY_INTERVAL_MS = 100;
 const FEWEST_HEARTBEATS = 3;
 /** Ticks that a candidate may wait; as installed. */
 const JITTER_TICKS = 4;
+/** A lease serves requests only until this long before its support ends. CockroachDB does not check that time is left. */
+const MAX_OFFSET = { key: 'max-offset', defaultMs: 500 };
+/** In the time that a lease serves requests, so that one heartbeat may be missed. */
+const FEWEST_USABLE_HEARTBEATS = 2;
+/** The shortest in CockroachDB’s guide, where the offset takes at most half of the support. */
+const SHORTEST_SUPPORT_MS = 1000;
+const LARGEST_OFFSET_SHARE = 0.5;
 
 interface CockroachKeys {
   /** How long a store supports its leaders after a heartbeat. */
@@ -30,7 +38,8 @@ export const cockroachdb = defineSystem<CockroachKeys>({
     'Since 25.2, a follower supports its leader’s store for 3 s after a heartbeat, then waits a random number of ticks.',
   sources: [
     'cockroachdb/cockroach pkg/base/config.go (defaultStoreLiveness…, defaultRaftTickInterval, …ElectionTimeoutJitterTicks)',
-    'cockroachdb/cockroach guide “Leader Lease Interval & Failover” (deFortify skips the election timeout; votes are refused while the leader is supported)',
+    'cockroachdb/cockroach guide “Leader Lease Interval & Failover” (deFortify skips the election timeout; votes are refused while the leader is supported; constraints between the options)',
+    'cockroachdb/cockroach pkg/kv/kvserver/leases/status.go (a lease is unusable for the last --max-offset)',
     'cockroachdb/cockroach pull requests 91947 (2 s) and 142361 (the range width as an option)',
     'cockroachdb/cockroach pkg/kv/kvserver/storeliveness/support_manager.go (startLoop, handleMessages)',
   ],
@@ -38,7 +47,8 @@ export const cockroachdb = defineSystem<CockroachKeys>({
   slowDisk:
     'The loop that sends store liveness heartbeats also syncs to disk, so a slow sync acts as a pause.',
   needs:
-    'a support duration above the store liveness heartbeat, a tick interval, and at least one jitter tick',
+    'a support duration above the store liveness heartbeat plus --max-offset, a tick interval, and at least one jitter tick',
+  names: { [MAX_OFFSET.key]: namesOfLimit(MAX_OFFSET.key) },
   place: 'the environment of every node’s process',
   rollout: 'Drain and restart one node at a time (cockroach node drain).',
   defaultKeys: { supportMs: 3000, heartbeatMs: 1000, tickMs: 500, jitterTicks: 4 },
@@ -56,15 +66,7 @@ export const cockroachdb = defineSystem<CockroachKeys>({
       stepsDown: exactly(supportMs),
     };
   },
-  nearest({ timeoutMs, widthMs, heartbeatMs }) {
-    const supportMs = Math.max(FEWEST_HEARTBEATS, roundedUp(timeoutMs - EXPIRY_INTERVAL_MS / 2));
-    return {
-      supportMs,
-      heartbeatMs: Math.max(1, Math.floor(Math.min(heartbeatMs, supportMs / FEWEST_HEARTBEATS))),
-      tickMs: Math.max(1, Math.round(widthMs / JITTER_TICKS)),
-      jitterTicks: JITTER_TICKS,
-    };
-  },
+  ...withMaxOffset(undefined),
   text: ({ supportMs, heartbeatMs, tickMs, jitterTicks }) =>
     [
       `COCKROACH_STORE_LIVENESS_SUPPORT_DURATION=${supportMs}ms`,
@@ -72,18 +74,8 @@ export const cockroachdb = defineSystem<CockroachKeys>({
       `COCKROACH_RAFT_TICK_INTERVAL=${tickMs}ms`,
       `COCKROACH_RAFT_ELECTION_TIMEOUT_JITTER_TICKS=${jitterTicks}`,
     ].join('\n'),
-  parse(numberAt) {
-    const keys = {
-      supportMs: numberAt('COCKROACH_STORE_LIVENESS_SUPPORT_DURATION', 3000),
-      heartbeatMs: numberAt('COCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL', 1000),
-      tickMs: numberAt('COCKROACH_RAFT_TICK_INTERVAL', 500),
-      jitterTicks: numberAt('COCKROACH_RAFT_ELECTION_TIMEOUT_JITTER_TICKS', 4),
-    };
-    const taken =
-      keys.heartbeatMs > 0 && keys.supportMs > keys.heartbeatMs && keys.tickMs > 0 && keys.jitterTicks > 0;
-    return taken ? keys : null;
-  },
   variant: (given) => ({
+    ...withMaxOffset(given.find(MAX_OFFSET.key)),
     origin: [modelledSince('CockroachDB', [25, 2], versionIn(given, 'cockroach(?:db)?'))],
   }),
   inShort: ({ supportMs, heartbeatMs, tickMs, jitterTicks }, mark) =>
@@ -94,9 +86,53 @@ export const cockroachdb = defineSystem<CockroachKeys>({
     ].join(', '),
   notes: [
     'This applies to 25.2 and later, which have leader leases. Earlier versions used Raft’s own election timeout, and clients also waited for a 6 s lease.',
-    'These variables are meant for CockroachDB’s developers: test before relying on them, and use the same values on every node. Support must outlast --max-offset (default 500 ms) by several heartbeats, or leases expire in a healthy cluster.',
+    'These variables are meant for CockroachDB’s developers: test before relying on them, and use the same values on every node.',
+    `A lease stops serving requests --max-offset (default ${MAX_OFFSET.defaultMs} ms) before its support ends. A recommended support is therefore at least ${SHORTEST_SUPPORT_MS} ms, and outlasts that offset by ${FEWEST_USABLE_HEARTBEATS} heartbeats.`,
   ],
 });
+
+/** @param shownOffsetMs undefined where the text does not show the flag, which is set apart from the variables */
+function withMaxOffset(
+  shownOffsetMs: number | undefined,
+): Pick<SystemDefinition<CockroachKeys>, 'nearest' | 'parse' | 'reliesOn'> {
+  const offsetMs = shownOffsetMs ?? MAX_OFFSET.defaultMs;
+  const shortestMs = Math.max(SHORTEST_SUPPORT_MS, offsetMs / LARGEST_OFFSET_SHARE);
+  return {
+    nearest({ timeoutMs, widthMs, heartbeatMs }) {
+      const supportMs = roundedUp(Math.max(shortestMs, timeoutMs - EXPIRY_INTERVAL_MS / 2));
+      // A support that is raised to the shortest keeps the wanted proportions, not ticks of a millisecond.
+      const stretch = Math.max(1, (shortestMs + EXPIRY_INTERVAL_MS / 2) / timeoutMs);
+      const longestHeartbeatMs = Math.min(
+        supportMs / FEWEST_HEARTBEATS,
+        (supportMs - offsetMs) / FEWEST_USABLE_HEARTBEATS,
+      );
+      return {
+        supportMs,
+        heartbeatMs: Math.max(1, Math.floor(Math.min(stretch * heartbeatMs, longestHeartbeatMs))),
+        tickMs: Math.max(1, Math.round((stretch * widthMs) / JITTER_TICKS)),
+        jitterTicks: JITTER_TICKS,
+      };
+    },
+    parse(numberAt) {
+      const keys = {
+        supportMs: numberAt('COCKROACH_STORE_LIVENESS_SUPPORT_DURATION', 3000),
+        heartbeatMs: numberAt('COCKROACH_STORE_LIVENESS_HEARTBEAT_INTERVAL', 1000),
+        tickMs: numberAt('COCKROACH_RAFT_TICK_INTERVAL', 500),
+        jitterTicks: numberAt('COCKROACH_RAFT_ELECTION_TIMEOUT_JITTER_TICKS', 4),
+      };
+      const taken =
+        keys.heartbeatMs > 0 &&
+        keys.supportMs > keys.heartbeatMs + (shownOffsetMs ?? 0) &&
+        keys.tickMs > 0 &&
+        keys.jitterTicks > 0;
+      return taken ? keys : null;
+    },
+    reliesOn: ({ supportMs, heartbeatMs }) =>
+      supportMs - heartbeatMs <= offsetMs
+        ? `With these values, leases stay usable only if --max-offset is below ${supportMs - heartbeatMs} ms (default ${MAX_OFFSET.defaultMs} ms).`
+        : null,
+  };
+}
 
 /** To two significant digits, in whole milliseconds. */
 function roundedUp(ms: number): number {

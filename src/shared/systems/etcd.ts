@@ -29,7 +29,7 @@ const PRE_VOTE_FLAG_SINCE: Version = [3, 4];
 const PRE_VOTE_DEFAULT_SINCE: Version = [3, 5];
 
 const VALIDATION =
-  'The failover model was compared with 9000 leader kills of etcd 3.4.23 at seven settings. Elections under slow syncs and pauses were within a factor of 2 of the count at five settings; those under packet loss were not compared.';
+  'The failover model was compared with 7000 leader kills of etcd 3.4.23 at seven settings. Elections under slow syncs and pauses were within a factor of 2 of the count at five settings; those under packet loss were not compared.';
 
 interface EtcdKeys extends EtcdTiming {
   readonly preVote: boolean;

@@ -30,6 +30,9 @@ const BETWEEN = [
   String.raw`["']?\s*,?\s*["']?(?:variable-)?value["']?\s*[:=]`,
 ].join('|');
 
+/** A mistyped assignment, such as `KEY==5000`, `key::5` or `key -> 5`. With blanks, `==` is a comparison in code. */
+const UNREADABLE = String.raw`["']?(?:==|[ \t]*(?:::|->|[~;＝：]|==(?=[ \t]*["']?\d\w*["']?[ \t]*$))[ \t]*["']?(?=\d))`;
+
 const MAX_NAME_LENGTH = 200;
 
 export interface KeySyntax {
@@ -114,9 +117,13 @@ export class KeysInText {
   /** One for each section that has any of the names. */
   #valuesOf(names: string): { readonly name: string; readonly value: number }[] {
     const pattern = new RegExp(`${BEFORE}(${names})(?:${BETWEEN})`, 'gm');
+    const unreadable = new RegExp(`${BEFORE}(${names})(?:${UNREADABLE})`, 'm');
     return this.#sections.flatMap((text) => {
       const last = [...text.matchAll(pattern)].at(-1);
-      if (last === undefined) return [];
+      if (last === undefined) {
+        const [, name] = unreadable.exec(text) ?? [];
+        return name === undefined ? [] : [{ name, value: Number.NaN }];
+      }
       const rest = text.slice(last.index + last[0].length);
       return [{ name: last[1] ?? '', value: valueAtStart(rest, this.#syntax.bareMs ?? 1, this.#resolve) }];
     });

@@ -106,3 +106,20 @@ export function hasOtherKeyOf(systemId: string, text: string): boolean {
   const path = `[:=]\\s*["']?/[\\w./-]*/(?:${PROGRAMS[systemId] ?? '(?!)'})(?=["'\\s]|$)`;
   return new RegExp(`(?<![\\w.-])-{0,2}(?:${names})(?:${isSet}|${isVariable})|${path}`).test(text);
 }
+
+/** Patterns for an option that only limits the timing. A value without a unit, such as a variable, is passed over. */
+export function namesOfLimit(key: string): readonly string[] {
+  return [String.raw`${key}(?=\W{1,20}\d[\d.]*[a-z])`];
+}
+
+/** The kinds of Kubernetes objects that can run or configure a server. */
+const CONFIGURING_KIND =
+  /^(?:Pod|StatefulSet|Deployment|DaemonSet|ConfigMap|Secret|Etcd|HelmRelease|Config|\w*(?:Cluster|ClusterConfig|ControlPlane)|(?:Cluster|Init|Join)Configuration|Kafka|Redpanda)(?:List)?$|^List$/;
+
+/** Is the text Kubernetes objects that only mention a system, such as its Endpoints or a webhook? */
+export function isOtherObject(text: string): boolean {
+  const kinds = [...text.matchAll(/^(?:kind| {2,4}"kind"): *["']?(\w+)/gm)].map(([, kind = '']) => kind);
+  return (
+    kinds.length > 0 && text.includes('apiVersion') && !kinds.some((kind) => CONFIGURING_KIND.test(kind))
+  );
+}

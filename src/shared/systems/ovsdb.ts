@@ -33,7 +33,7 @@ export const ovsdb = defineSystem<OvsdbKeys>({
   about:
     'Starts an election after the election timer plus up to one second. The leader sends three heartbeats per election timer.',
   sources: [
-    'openvswitch/ovs ovsdb/raft.c (raft_reset_election_timer, raft_reset_ping_timer, raft_should_suppress_disruptive_server)',
+    'openvswitch/ovs ovsdb/raft.c (raft_reset_election_timer, raft_reset_ping_timer, raft_should_suppress_disruptive_server; raft_unixctl_change_election_timer: limits)',
     'ovsdb-server(1), cluster/change-election-timer',
     'openvswitch/ovs ovsdb/log.c (afsync_thread), NEWS (PreVote in 3.3)',
   ],

@@ -2,7 +2,7 @@ import { MAX_TIMEOUT_MS, timingSchema, type Timing } from '../cluster/settings';
 import { nearestTiming, type ElectionRules } from './elections';
 import { KeysInText, type KeySyntax, type NumberAt } from './keysInText';
 import { originOf } from './origin';
-import { hasOtherKeyOf } from './otherKeys';
+import { hasOtherKeyOf, isOtherObject } from './otherKeys';
 
 /** What the lab knows of a system that runs Raft: its own keys for election timing, and how it elects with them. */
 export interface RaftSystem {
@@ -88,6 +88,8 @@ export interface SystemDefinition<Keys>
   text(keys: Keys): string;
   /** @returns null where the system would refuse it */
   parse(numberAt: NumberAt): Keys | null;
+  /** What these keys require of an option that the text does not show, in a sentence; null where its default will do. */
+  reliesOn?(keys: Keys): string | null;
   inShort(keys: Keys, mark: Mark): string;
   /** Why servers with this text (without its comments) elect otherwise, in a sentence; null where they do not. */
   whyNot?(text: string): string | null;
@@ -180,7 +182,7 @@ function configurationOf<Keys>(base: SystemDefinition<Keys>, given: KeysInText):
       problem: `This text has log or metrics lines, and does not show ${[...defaulted].join(', ')}. Provide only the configuration of ${name}, or a startup log that has these values.`,
     };
   }
-  if (given.read.size === 0 && !variant.isRecognised && !hasOtherKeyOf(id, text)) {
+  if (given.read.size === 0 && (isOtherObject(text) || (!variant.isRecognised && !hasOtherKeyOf(id, text)))) {
     return {
       problem: `This text sets none of ${name}’s election timing options. Defaults: ${installed.inShort}.`,
     };
@@ -192,6 +194,8 @@ function configurationOf<Keys>(base: SystemDefinition<Keys>, given: KeysInText):
     return { problem: `${name} needs ${needs ?? 'nothing'}.${note}` };
   }
   const setting = settingOf(definition, keys, (key) => (defaulted.has(key) ? ' (default)' : ''));
+  const reliance = definition.reliesOn?.(keys) ?? null;
+  if (reliance !== null) origin.push(reliance);
   if (timingSchema.safeParse(setting.timing).success) return { system, setting, isAssumed, origin };
   return {
     problem: `${setting.inShort} is out of range: the lab supports timeouts from 1 to ${MAX_TIMEOUT_MS} ms.`,

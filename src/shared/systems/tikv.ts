@@ -1,4 +1,5 @@
 import type { KeysInText } from './keysInText';
+import { namesOfLimit } from './otherKeys';
 import { defineSystem, notValidated, type SystemDefinition, type Variant } from './system';
 import { formatVersion, isBefore, versionIn, type Version } from './version';
 
@@ -6,8 +7,10 @@ import { formatVersion, isBefore, versionIn, type Version } from './version';
 const HEARTBEAT_TICKS = 2;
 /** A leader's lease is this share of the election timeout, as installed (9 s of 10 s). */
 const LEASE_SHARE = 0.9;
-/** peer-stale-state-check-interval, 5 min as installed, must be two election timeouts or more. */
-const LONGEST_ELECTION_TIMEOUT_MS = 150_000;
+/** TiKV starts only if the keepalive time covers so many heartbeat intervals. TiDB has a unitless key of this name. */
+const KEEPALIVE = { key: 'grpc-keepalive-time', defaultMs: 10_000, heartbeats: 2 };
+/** TiKV starts only if the check interval covers so many election timeouts. */
+const STALE_CHECK = { key: 'peer-stale-state-check-interval', defaultMs: 300_000, timeouts: 2 };
 const DEFAULT_ELECTION_TICKS = 10;
 /** The first version with a store-io-pool-size of 1 by default. */
 const ASYNC_IO_SINCE: Version = [8, 0];
@@ -30,7 +33,13 @@ interface Installation {
   /** A comment that names the version, where `syncsInline` follows from it. */
   readonly versionLine: string | null;
   readonly isTiup: boolean;
+  /** Undefined where the text does not show the option. */
+  readonly keepaliveMs?: number | undefined;
+  readonly staleCheckMs?: number;
 }
+
+const leastKeepaliveMs = ({ tickMs, heartbeatTicks }: TikvKeys): number =>
+  KEEPALIVE.heartbeats * heartbeatTicks * tickMs;
 
 /**
  * TiKV: ticks of raft-base-tick-interval. A server stands after raft-min-election-timeout-ticks to
@@ -42,6 +51,8 @@ const definitionOf = ({
   syncsInline,
   versionLine,
   isTiup,
+  keepaliveMs,
+  staleCheckMs = STALE_CHECK.defaultMs,
 }: Installation): SystemDefinition<TikvKeys> => ({
   id: 'tikv',
   name: 'TiKV',
@@ -49,14 +60,15 @@ const definitionOf = ({
     'Counts base ticks since the last heartbeat, and starts an election after a random number of ticks from a configurable range.',
   sources: [
     'tikv/tikv components/raftstore/src/store/config.rs (defaults; validate)',
+    'tikv/tikv src/config/mod.rs (validate: grpc_keepalive_time)',
     'tikv/raft-rs src/raft.rs (reset_randomized_election_timeout; step: votes ignored within the lease)',
     'tikv/tikv components/raftstore/src/store/fsm/store.rs (sync_write_worker)',
   ],
   validation: notValidated('TiKV'),
   slowDisk:
     'With store-io-pool-size 0, the default before 8.0, the threads that send heartbeats also sync the log, so a slow sync acts as a pause. Otherwise separate threads sync it; whether slow followers then depose the leader is unconfirmed.',
-  needs:
-    'raft-election-timeout-ticks above raft-heartbeat-ticks, a minimum no lower than it, a maximum above that, and a raft-store-max-leader-lease (default 9 s) at least one tick shorter than the election timeout',
+  needs: `raft-election-timeout-ticks above raft-heartbeat-ticks, a minimum no lower than it, a maximum above that, a raft-store-max-leader-lease (default 9 s) at least one tick shorter than the election timeout, a ${KEEPALIVE.key} of at least ${KEEPALIVE.heartbeats} heartbeat intervals, and a ${STALE_CHECK.key} of at least ${STALE_CHECK.timeouts} election timeouts`,
+  names: Object.fromEntries([KEEPALIVE, STALE_CHECK].map(({ key }) => [key, namesOfLimit(key)])),
   place: isTiup ? 'the TiUP topology (tiup cluster edit-config)' : 'tikv.toml',
   rollout: 'Restart one store at a time, after moving its leaders away (tiup cluster reload does this).',
   defaultKeys: {
@@ -83,19 +95,21 @@ const definitionOf = ({
     };
   },
   nearest({ timeoutMs, widthMs, heartbeatMs, readLeaseMs = Infinity }) {
+    const longestHeartbeatMs = (keepaliveMs ?? KEEPALIVE.defaultMs) / KEEPALIVE.heartbeats;
+    const longestTimeoutMs = staleCheckMs / STALE_CHECK.timeouts;
     const tickMs = Math.max(
       1,
       Math.floor(
-        Math.min(heartbeatMs / HEARTBEAT_TICKS, LONGEST_ELECTION_TIMEOUT_MS / DEFAULT_ELECTION_TICKS),
+        Math.min(
+          Math.min(heartbeatMs, longestHeartbeatMs) / HEARTBEAT_TICKS,
+          longestTimeoutMs / DEFAULT_ELECTION_TICKS,
+        ),
       ),
     );
     const wantedTicks = Math.max(HEARTBEAT_TICKS + 1, Math.ceil(timeoutMs / tickMs));
     // The shortest wait of the default 10 ticks is 9: a multiple of the defaults keeps their count.
     const addedTicks = wantedTicks === DEFAULT_ELECTION_TICKS - 1 ? 1 : 0;
-    const electionTicks = Math.min(
-      Math.floor(LONGEST_ELECTION_TIMEOUT_MS / tickMs),
-      wantedTicks + addedTicks,
-    );
+    const electionTicks = Math.min(Math.floor(longestTimeoutMs / tickMs), wantedTicks + addedTicks);
     const minTicks = electionTicks + 1;
     const longestLeaseMs = Math.min(LEASE_SHARE * electionTicks, electionTicks - 1) * tickMs;
     return {
@@ -146,9 +160,14 @@ const definitionOf = ({
       keys.minTicks >= electionTicks &&
       keys.maxTicks > keys.minTicks &&
       keys.leaseMs <= (electionTicks - 1) * keys.tickMs &&
-      electionTicks * keys.tickMs <= LONGEST_ELECTION_TIMEOUT_MS;
+      STALE_CHECK.timeouts * electionTicks * keys.tickMs <= staleCheckMs &&
+      leastKeepaliveMs(keys) <= (keepaliveMs ?? Infinity);
     return taken ? keys : null;
   },
+  reliesOn: (keys) =>
+    keepaliveMs === undefined && leastKeepaliveMs(keys) > KEEPALIVE.defaultMs
+      ? `TiKV starts with these values only if server.${KEEPALIVE.key} is at least ${leastKeepaliveMs(keys)} ms (default ${KEEPALIVE.defaultMs} ms).`
+      : null,
   inShort({ tickMs, heartbeatTicks, electionTicks, minTicks, maxTicks }, mark) {
     const isUsual = minTicks === electionTicks && maxTicks === 2 * electionTicks;
     return [
@@ -167,6 +186,7 @@ const definitionOf = ({
     'The minimum is one tick above the election timeout. By default they are equal, and stores ignore votes until they have counted all their ticks, so one failover in ten takes longer.',
     'Both ends of the range are configurable, in whole ticks. Each region ticks separately, so short ticks cost CPU time on stores with many regions.',
     'Use the same values on every store. TiKV starts only if raft-store-max-leader-lease is at least one tick shorter than the election timeout.',
+    `TiKV also needs ${KEEPALIVE.heartbeats} heartbeat intervals to fit server.${KEEPALIVE.key} (default ${KEEPALIVE.defaultMs} ms), so long timeouts get more ticks instead of longer ones.`,
     'Idle regions hibernate: their leader sends no heartbeats until something wakes them.',
   ],
 });
@@ -183,6 +203,8 @@ function variant(given: KeysInText): Variant<TikvKeys> {
       syncsInline: isOld || poolSize === 0,
       versionLine: isOld ? `# ${release}` : null,
       isTiup: /^(?:server_configs|tikv_servers):/m.test(given.active),
+      keepaliveMs: given.find(KEEPALIVE.key),
+      staleCheckMs: given.find(STALE_CHECK.key) ?? STALE_CHECK.defaultMs,
     }),
     origin: [
       ...(preVote === undefined ? ['PreVote is assumed to be on, which is the default.'] : []),

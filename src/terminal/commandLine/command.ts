@@ -41,8 +41,13 @@ interface Definition<Of extends Flags, Given> {
   readonly flags: Of;
   /** Command lines without `raft-lab`. */
   readonly examples: readonly string[];
-  /** Resolves to the exit code. */
-  readonly run: (flags: Values<Of>, given: Given, context: CliContext) => number | Promise<number>;
+  /** Resolves to the exit code. `typed` has the keys of the flags that the command line names. */
+  readonly run: (
+    flags: Values<Of>,
+    given: Given,
+    context: CliContext,
+    typed: readonly string[],
+  ) => number | Promise<number>;
 }
 
 /** A command, whatever its flags are. */
@@ -72,10 +77,10 @@ export function command<Of extends Flags, Given>(definition: Definition<Of, Give
     flags,
     examples,
     async start(name, words, context) {
-      const { values, operands } = readWords(name, flags, words);
+      const { values, operands, typed } = readWords(name, flags, words);
       const given = takes.read(operands);
       if (given === undefined) throw wrongOperands(name, takes.usage, operands);
-      return run(values, given, context);
+      return run(values, given, context, typed);
     },
   };
 }

@@ -1,3 +1,4 @@
+import { wrap } from '../io/blockLines';
 import type { Command } from './command';
 import { FLAG_GROUPS, type Flag } from './flag';
 import { typedName } from './words';
@@ -93,16 +94,4 @@ function section(title: string, rows: readonly Row[], columns: number, width = t
     return `  ${term}`.padEnd(width) + wrapped.join(`\n${' '.repeat(width)}`);
   });
   return `${title}:\n${lines.join('\n')}`;
-}
-
-/** Lines of at most `width` characters, broken at spaces. */
-export function wrap(text: string, width: number): string[] {
-  const lines = [''];
-  for (const word of text.split(' ')) {
-    const line = lines.at(-1) ?? '';
-    if (line === '') lines[lines.length - 1] = word;
-    else if (line.length + 1 + word.length <= width) lines[lines.length - 1] = `${line} ${word}`;
-    else lines.push(word);
-  }
-  return lines;
 }

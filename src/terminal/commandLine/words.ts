@@ -17,7 +17,7 @@ export function readWords<Of extends Flags>(
   command: string,
   flags: Of,
   words: readonly string[],
-): { readonly values: Values<Of>; readonly operands: readonly string[] } {
+): { readonly values: Values<Of>; readonly operands: readonly string[]; readonly typed: readonly string[] } {
   const given = new Map<string, string[]>();
   const operands: string[] = [];
   const left = [...words];
@@ -39,7 +39,7 @@ export function readWords<Of extends Flags>(
     const texts = given.get(key);
     return [key, texts === undefined ? absent : read(texts, typedName(key))];
   });
-  return { values: Object.fromEntries(values) as Values<Of>, operands };
+  return { values: Object.fromEntries(values) as Values<Of>, operands, typed: [...given.keys()] };
 }
 
 interface FoundFlag {

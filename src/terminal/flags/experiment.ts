@@ -138,6 +138,26 @@ export function experimentOf(flags: Partial<Values<typeof EXPERIMENT_FLAGS>>): E
   return parsed.data;
 }
 
+/** A file's experiment with the settings that flags override. @throws LabError `bad-argument` */
+export function overridden(
+  base: Experiment,
+  flags: Partial<Values<typeof CELL_FLAGS>>,
+  adjust: (changed: Experiment) => Experiment,
+): Experiment {
+  const settings = withTimeout({ ...flags, system: base.system });
+  const { fast, ...changed } = adjust(withSettings(settings, base.system, base));
+  const given: Experiment = {
+    ...changed,
+    ...((flags.fast ?? fast) === true && { fast: true }),
+    concurrency: flags.concurrency ?? base.concurrency,
+    seed: flags.seed ?? base.seed,
+  };
+  const parsed = experimentSchema.safeParse(given);
+  if (!parsed.success) throw refusal(parsed.error.issues, given);
+  requireTaken(settings, given, parsed.data);
+  return parsed.data;
+}
+
 /** Says where the lab's default for a system differs from that of its current release. */
 export function noteDefaults({
   system,

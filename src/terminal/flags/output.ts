@@ -1,3 +1,5 @@
+import { LabError } from '../../shared/basics/errors';
+import type { Experiment } from '../../shared/experiment/experiment';
 import { parseLimit, type Limit } from './limit';
 import { resolve } from 'node:path';
 import { defaultRunsFolder } from '../../service/folders';
@@ -34,3 +36,12 @@ export const failIf: Flag<readonly Limit[]> = {
   absent: [],
   read: (given) => given.map(parseLimit),
 };
+
+/** @throws LabError `bad-argument` for `--binary` where the built-in nodes run */
+export function requireSystemFor(program: string | undefined, { system }: Pick<Experiment, 'system'>): void {
+  if (program !== undefined && system === undefined)
+    throw new LabError(
+      'bad-argument',
+      '--binary applies only to another system: add --system, or remove --binary.',
+    );
+}

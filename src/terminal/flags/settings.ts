@@ -68,23 +68,24 @@ function settingDelay(id: SettingId): SettingFlag {
  * The default experiment with what flags say, not yet checked as a whole.
  *
  * @param system whose defaults hold; absent: those of the lab's own nodes
+ * @param base a file's experiment, in place of the default one
  * @throws LabError `bad-argument` for two kinds of load
  */
-export function withSettings(flags: SettingTexts, system?: MeasuredSystem): Experiment {
+export function withSettings(flags: SettingTexts, system?: MeasuredSystem, base?: Experiment): Experiment {
   if (Number(flags.load ?? 0) > 0 && Number(flags.clients ?? 0) > 0)
     throw new LabError('bad-argument', 'Use either --load (open-loop) or --clients (closed-loop), not both.');
   const own = system === undefined;
   const texts = {
     ...flags,
     nodes: flags.nodes ?? sitesIn(flags.places),
-    ...(own && { heartbeat: flags.heartbeat ?? HALF }),
+    ...(own && base === undefined && { heartbeat: flags.heartbeat ?? HALF }),
   };
   return SETTING_IDS.reduce<Experiment>(
     (experiment, id) => {
       const text = texts[id];
       return text === undefined ? experiment : SETTINGS[id].apply(text, experiment);
     },
-    own ? DEFAULTS : { ...DEFAULTS, cluster: usualSettings(system) },
+    base ?? (own ? DEFAULTS : { ...DEFAULTS, cluster: usualSettings(system) }),
   );
 }
 

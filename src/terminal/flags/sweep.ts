@@ -1,11 +1,15 @@
+import { isDeepStrictEqual } from 'node:util';
+import { durationMs } from '../../shared/basics/quantity';
+import { withProportionalHeartbeat } from '../../shared/sweep/grid';
+import { typedName } from '../commandLine/words';
 import { LabError } from '../../shared/basics/errors';
-import { MAX_TRIALS, whyNotFast, type Experiment } from '../../shared/experiment/experiment';
+import { MAX_TRIALS, type Experiment } from '../../shared/experiment/experiment';
 import { DEFAULT_MAX_TRIALS } from '../../shared/experiment/precision';
-import { flagOf, SETTING_IDS, type SettingId } from '../../shared/settings/settings';
+import { flagOf, SETTING_IDS, SETTINGS, type SettingId } from '../../shared/settings/settings';
 import { systemParameter } from '../../shared/files/clusterFields';
 import { sweepSchema, type Sweep, type SweepInput } from '../../shared/sweep/sweep';
 import { grouped, integer, text, texts, describeDefault, type Flags, type Values } from '../commandLine/flag';
-import { CELL_FLAGS, experimentOf, withFlagNames } from './experiment';
+import { CELL_FLAGS, experimentOf, overridden, withFlagNames } from './experiment';
 import { precision, within } from './precision';
 
 const DEFAULT_TRIALS: Readonly<Record<Experiment['engine'], number>> = { simulation: 1000, processes: 100 };
@@ -23,7 +27,7 @@ export const SWEEP_FLAGS = {
       integer({ min: 1, max: MAX_TRIALS }, 'Trials per cell (with --precision, the maximum)'),
     ),
     precision: precision('Stop each cell at this precision, as in measure'),
-    resume: text('<folder>', 'Resume a stopped or interrupted sweep'),
+    resume: text('<folder>', 'Resume a stopped or interrupted sweep, with the settings that it began with'),
   }),
   ...CELL_FLAGS,
 } satisfies Flags;
@@ -41,6 +45,7 @@ export function sweepOf(flags: SweepValues): Sweep {
     parameter: flags.system === undefined ? parameter : systemParameter(parameter, values),
     values,
   }));
+  refuseVaried(flags, axes);
   const given: SweepInput = {
     name: name ?? axes.map(({ parameter }) => flagOf(parameter)).join(' by '),
     base,
@@ -51,12 +56,64 @@ export function sweepOf(flags: SweepValues): Sweep {
   return checked(given);
 }
 
-/** The sweep of a file, in fast mode if the flag asks for it. @throws LabError `bad-argument` */
-export function withFast(sweep: Sweep, { fast }: Pick<SweepValues, 'fast'>): Sweep {
-  if (!fast) return sweep;
-  const why = whyNotFast(sweep.base);
-  if (why !== null) throw new LabError('bad-argument', `--fast: ${why}.`);
-  return checked({ ...sweep, base: { ...sweep.base, fast } });
+/**
+ * A file's sweep with what flags override. `--engine` and `--system` apply while the file is parsed.
+ *
+ * @param flags only those that were typed
+ * @throws LabError `bad-argument`
+ */
+export function withFlags(sweep: Sweep, flags: Partial<SweepValues>): Sweep {
+  const { name = sweep.name, heartbeat, trials, precision: wanted } = flags;
+  refuseVaried(flags, sweep.axes);
+  const keepsShare = heartbeat === undefined && sweep.heartbeat === 'proportional';
+  const base = overridden(sweep.base, flags, (changed) =>
+    keepsShare ? withProportionalHeartbeat(changed, sweep.base) : changed,
+  );
+  const stop =
+    wanted !== undefined || (trials !== undefined && 'trials' in sweep.stop)
+      ? stopOf(
+          {
+            trials: trials ?? ('maxTrials' in sweep.stop ? sweep.stop.maxTrials : undefined),
+            precision: wanted,
+          },
+          base.engine,
+        )
+      : trials === undefined || 'trials' in sweep.stop
+        ? sweep.stop
+        : { ...sweep.stop, minTrials: Math.min(sweep.stop.minTrials, trials), maxTrials: trials };
+  return checked({ ...sweep, name, base, stop, heartbeat: keepsShare ? 'proportional' : 'fixed' });
+}
+
+/** @param flags only those that were typed @throws LabError `bad-argument` for a flag that would change the sweep */
+export function requireUnchanged(sweep: Sweep, flags: Partial<SweepValues>): void {
+  for (const [key, value] of Object.entries(flags)) {
+    const isSame =
+      key === 'engine' || key === 'system'
+        ? value === sweep.base[key]
+        : isDeepStrictEqual(withFlags(sweep, { [key]: value }), withFlags(sweep, {}));
+    if (isSame) continue;
+    const name = typedName(key);
+    throw new LabError(
+      'bad-argument',
+      `${name}: a resumed sweep keeps the settings that it began with. Resume it without ${name}, or start a new sweep.`,
+    );
+  }
+}
+
+/** @throws LabError `bad-argument` for a flag whose setting every cell replaces */
+function refuseVaried(flags: Partial<SweepValues>, axes: readonly Pick<GivenAxis, 'parameter'>[]): void {
+  const varied = new Set(axes.flatMap(({ parameter }) => SETTINGS[parameter].decides));
+  const isKey = durationMs(flags.electionTimeout ?? '') !== null;
+  const id = SETTING_IDS.find((each) => {
+    const { decides } = SETTINGS[each === 'electionTimeout' && isKey ? 'electionTimeoutMin' : each];
+    return flags[each] !== undefined && decides.length > 0 && decides.every((what) => varied.has(what));
+  });
+  if (id === undefined) return;
+  const name = typedName(id);
+  throw new LabError(
+    'bad-argument',
+    `${name}: the sweep varies this setting. Remove ${name}, or change the varied values.`,
+  );
 }
 
 function checked(given: SweepInput): Sweep {
@@ -93,7 +150,7 @@ function axesOf(vary: readonly string[]): GivenAxis[] {
 }
 
 function stopOf(
-  { trials, precision: wanted }: SweepValues,
+  { trials, precision: wanted }: Pick<SweepValues, 'trials' | 'precision'>,
   engine: Experiment['engine'],
 ): SweepInput['stop'] {
   if (wanted === undefined) return { trials: trials ?? DEFAULT_TRIALS[engine] };

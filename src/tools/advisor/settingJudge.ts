@@ -12,7 +12,7 @@ import {
   type Outlook,
   type SpuriousRate,
 } from '../../shared/predict/advice';
-import { spacedRanks } from '../../shared/basics/spacedRanks';
+import { thin } from '../../shared/basics/histogram';
 import type { Distribution } from '../../shared/delays/distribution';
 import { distinctLinkDelays, slowestLink } from '../../shared/delays/places';
 import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
@@ -63,7 +63,7 @@ export class SettingJudge {
     const typicalMs = typicalOf(environment);
     const widestMs = Math.min(MAX_TIMEOUT_MS / 2, Math.max(goal.p99DowntimeMs, 40 * typicalMs));
     const narrowestMs = Math.min(widestMs / 4, Math.max(0.5, 2 * typicalMs, widestMs / 1000));
-    const widths = spacedRanks(roundBetween(narrowestMs, widestMs, ROUND_WIDTHS), MOST_WIDTHS);
+    const widths = thin(roundBetween(narrowestMs, widestMs, ROUND_WIDTHS), MOST_WIDTHS);
     const run = { trials: elections, seed };
     return new SettingJudge(goal, basisOf(environment, widths, goal.p99DowntimeMs / 2, run));
   }

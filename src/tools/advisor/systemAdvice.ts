@@ -15,12 +15,9 @@ import { systemAssumptions } from './words';
 
 export type SystemRequest = AdviceRequest & { readonly system: SystemId };
 
-/**
- * @param pauseMs a pause of the leader that the advised setting must survive, however rare it is
- * @throws LabError `bad-argument` if the configuration cannot be read
- */
-export function systemAdvice(request: SystemRequest, pauseMs = 0): SystemAdvice {
-  const finding = findingFor(request, pauseMs);
+/** @throws LabError `bad-argument` if the configuration cannot be read */
+export function systemAdvice(request: SystemRequest): SystemAdvice {
+  const finding = findingFor(request);
   const { system, judge, present, advised, origin } = finding;
   const { name, place, rollout, notes, validation } = system;
   const { elections, timing } = (advised.point.feasible ? advised : present).setting;
@@ -51,11 +48,11 @@ export function systemAlternatives(request: SystemRequest): readonly Alternative
   });
 }
 
-function findingFor(request: SystemRequest, pauseMs = 0): Finding & Pick<SystemAdvice, 'origin'> {
+function findingFor(request: SystemRequest): Finding & Pick<SystemAdvice, 'origin'> {
   const configuration = readConfiguration(request.system, request.present ?? '');
   if ('problem' in configuration) throw new LabError('bad-argument', configuration.problem);
   const { system, setting, isAssumed, origin } = configuration;
-  const judge = new SystemJudge(request, setting, pauseMs);
+  const judge = new SystemJudge(request, setting);
   const present = judge.judge(setting);
   return {
     system,

@@ -45,8 +45,8 @@ export class SystemJudge {
   readonly #known = new Map<SystemSetting, JudgedSetting>();
 
   /** @param present the setting with which elections were observed */
-  constructor(request: AdviceRequest, present: SystemSetting, pauseMs = 0) {
-    const { environment, evidence } = request;
+  constructor(request: AdviceRequest, present: SystemSetting) {
+    const { environment, evidence, pauseMs = 0 } = request;
     const syncs = { perDay: syncsPerDay(environment), duration: environment.persist };
     this.request = request;
     this.pauseMs = pauseMs;

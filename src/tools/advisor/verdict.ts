@@ -6,7 +6,7 @@ import {
   predictedPerDay,
   threeDigits,
 } from '../../shared/basics/format';
-import { GOAL_NAMES, meets } from '../../shared/predict/advice';
+import { DEFAULT_GOAL, GOAL_NAMES, meets } from '../../shared/predict/advice';
 import { periodOf } from '../../shared/predict/adviceFigures';
 import type { SystemAdvice, Verdict } from '../../shared/predict/systemAdvice';
 import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from './candidates';
@@ -49,10 +49,12 @@ const CAUSES = {
 
 function mainCause({ present, judge }: Finding): (typeof CAUSES)[keyof typeof CAUSES] {
   const rate = present.point.outlook.spurious;
-  if (rate.perDay <= judge.goal.spuriousPerDay) return CAUSES.stalls;
+  const stalls = judge.request.evidence?.stallsAreSyncs === true ? CAUSES.disk : CAUSES.stalls;
+  if (rate.perDay <= judge.goal.spuriousPerDay) return stalls;
   if ((rate.unexplained ?? 0) > MOSTLY_UNEXPLAINED * rate.perDay) return CAUSES.unexplained;
   const names = ['disk', 'network', 'stalls'] as const;
-  return CAUSES[names.reduce((main, name) => (rate[name] > rate[main] ? name : main))];
+  const main = names.reduce((most, name) => (rate[name] > rate[most] ? name : most));
+  return main === 'stalls' ? stalls : CAUSES[main];
 }
 
 export function verdictOf(finding: Finding): Explained {
@@ -70,11 +72,25 @@ function kept(finding: Finding): Explained {
       why: ['Keep the timeouts: the model gives no reason to change them, but the disk is slow.'],
     };
   }
+  const headline = finding.isAssumed ? 'Keep the defaults' : 'Keep your settings';
+  const { observed, stallsAreSyncs } = judge.request.evidence ?? {};
+  const seenPerDay = observed?.perDay ?? 0;
+  const isOurGoal =
+    seenPerDay > 0 &&
+    judge.goal.spuriousPerDay === DEFAULT_GOAL.spuriousPerDay &&
+    seenPerDay <= DEFAULT_GOAL.spuriousPerDay;
   return {
     verdict: 'keep',
-    headline: finding.isAssumed ? 'Keep the defaults' : 'Keep your settings',
+    headline: isOurGoal
+      ? `${headline}, unless ${perDay(seenPerDay)} is too many elections for you`
+      : headline,
     why: [
-      'With these inputs, they meet the goals.',
+      isOurGoal
+        ? `The limit of ${DEFAULT_GOAL.spuriousPerDay} per day is Raft Lab’s default goal; a healthy cluster has no unplanned elections. To find their cause, run raft-lab diagnose on the logs. To ask for fewer, lower the goal (--max-spurious-per-day).`
+        : 'With these inputs, they meet the goals.',
+      ...(stallsAreSyncs === true
+        ? ['The stalls are slow disk syncs. Writes wait for them at any timeout, so fix the disk anyway.']
+        : []),
       ...(judge.goal.p99DowntimeMs === Infinity
         ? ['You set no downtime goal, so there is no reason to risk a shorter timeout.']
         : []),
@@ -138,7 +154,9 @@ function limitOf({ system, present, judge }: Finding): string {
   if (shortest === undefined) return 'Even the longest timeouts would not keep a leader stable.';
   const { p99DowntimeMs, splitVotes } = judge.judge(shortest).point.outlook;
   const splits = splitVotes > judge.goal.splitVotes ? ` and ${percent(splitVotes)} split votes` : '';
-  return `The shortest timeout that is stable with these inputs gives a p99 downtime of ${duration(p99DowntimeMs)}${splits}.`;
+  const which =
+    shortest === candidates[0] ? `within the limits of ${system.name}` : 'that is stable with these inputs';
+  return `The shortest timeout ${which} gives a p99 downtime of ${duration(p99DowntimeMs)}${splits}.`;
 }
 
 /** Why the present setting is not kept. */

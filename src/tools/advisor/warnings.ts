@@ -123,7 +123,8 @@ function thinEvidence(finding: Finding): string | null {
     if (poissonInterval(0).high / days <= judge.goal.spuriousPerDay) return null;
     return `The ${count(evidence.syncs)} measured syncs cover about ${timeLeft(days * MS_PER_DAY)} at this write rate. They say nothing about rarer, longer ones.`;
   }
-  if (evidence?.observed !== undefined || sourceOf(evidence, 'stalls') === 'measured') return null;
+  const knowsStalls = sourceOf(evidence, 'stalls') === 'measured' || judge.pauseMs > 0;
+  if (evidence?.observed !== undefined || knowsStalls) return null;
   return `${usesDisk ? 'Stalls and slow disk syncs' : 'Stalls'} are a common cause of elections, and none were measured, so this does not show that the cluster is stable. If it changes leaders, enter the elections that you see per day.`;
 }
 

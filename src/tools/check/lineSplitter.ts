@@ -7,11 +7,15 @@ type OnLine = (text: string, line: number, isUnterminated: boolean) => void;
 /** Splits chunks into lines. A line is a slice that keeps its whole chunk in memory, so do not store it. */
 export class LineSplitter implements TraceParser {
   readonly #onLine: OnLine;
+  readonly #onOverlong: ((line: number) => void) | undefined;
   #rest = '';
   #line = 1;
+  #overlongLine = 0;
 
-  constructor(onLine: OnLine) {
+  /** @param onOverlong makes an overlong line an empty one; without it, such a line throws `BadLine` */
+  constructor(onLine: OnLine, onOverlong?: (line: number) => void) {
     this.#onLine = onLine;
+    this.#onOverlong = onOverlong;
   }
 
   push(chunk: string): void {
@@ -30,7 +34,13 @@ export class LineSplitter implements TraceParser {
   }
 
   #continued(text: string): string {
+    if (this.#overlongLine === this.#line) return '';
     if (this.#rest.length + text.length <= MAX_TRACE_LINE) return this.#rest + text;
+    if (this.#onOverlong !== undefined) {
+      this.#overlongLine = this.#line;
+      this.#onOverlong(this.#line);
+      return '';
+    }
     throw new BadLine(
       this.#line,
       `it is longer than ${sizeInWords(MAX_TRACE_LINE)}. A trace has one event per line`,

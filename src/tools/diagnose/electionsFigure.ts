@@ -1,12 +1,10 @@
 import { count, plural } from '../../shared/basics/format';
+import { thin } from '../../shared/basics/histogram';
 import { CAUSES, type Cause, type Election } from '../../shared/diagnosis/findings';
 import { CAUSE_LABELS } from '../../shared/diagnosis/words';
 import type { DotLook } from '../../shared/figures/dots';
-import type { KeyEntry } from '../../shared/figures/key';
-import type { Layer } from '../../shared/figures/layers';
-import { plotSvg } from '../../shared/figures/plot';
+import type { Layer, Plot } from '../../shared/figures/plot';
 
-const SIZE = { width: 720, height: 260 };
 /** Of one cause; more would cover each other. */
 const MOST_MARKS = 1000;
 
@@ -33,7 +31,7 @@ const DAYS = { name: 'days', ms: 86_400_000 } as const;
 export function electionsFigure(
   elections: readonly Election[],
   span: { readonly fromMs: number; readonly toMs: number },
-): string | null {
+): Plot | null {
   const spanMs = span.toMs - span.fromMs;
   const unit = UNITS.find(({ ms }) => spanMs <= 180 * ms) ?? DAYS;
   const marks = elections.flatMap(({ atMs, term, cause }) =>
@@ -45,27 +43,31 @@ export function electionsFigure(
   const highest = marks.reduce((most, { y }) => Math.max(most, y), 0);
   const seen = CAUSES.map((cause) => ({
     cause,
-    points: thinned(marks.filter((mark) => mark.cause === cause)),
-  })).filter(({ points }) => points.length > 0);
+    points: thin(
+      marks.filter((mark) => mark.cause === cause),
+      MOST_MARKS,
+    ),
+  }));
   const end = spanMs / unit.ms;
-  return plotSvg({
-    ...SIZE,
+  return {
+    height: 260,
     description: `The terms of ${plural(marks.length, 'election')} over time, by cause.`,
     x: { label: `${unit.name} since the start of the logs`, min: 0, max: end, tick: String, ticks: 8 },
     y: { label: 'term', min: Math.max(0, lowest - 1), max: highest + 1, tick: count, whole: true },
     layers: [
-      { kind: 'line', points: [...thinned(marks), { x: end, y: last.y }], colour: 'axis', stepped: true },
-      ...seen.map(({ cause, points }): Layer => ({ kind: 'dots', points, size: 4.5, ...LOOKS[cause] })),
+      {
+        kind: 'line',
+        points: [...thin(marks, MOST_MARKS), { x: end, y: last.y }],
+        colour: 'axis',
+        stepped: true,
+      },
+      ...seen.map(({ cause, points }): Layer => ({
+        kind: 'dots',
+        name: CAUSE_LABELS[cause],
+        points,
+        size: 4.5,
+        ...LOOKS[cause],
+      })),
     ],
-    key: seen.map(({ cause }): KeyEntry => ({
-      name: CAUSE_LABELS[cause],
-      colour: LOOKS[cause].colour,
-      mark: LOOKS[cause].shape,
-    })),
-  });
-}
-
-function thinned<Mark>(marks: readonly Mark[]): Mark[] {
-  const every = Math.ceil(marks.length / MOST_MARKS);
-  return marks.filter((_, i) => i % every === 0 || i === marks.length - 1);
+  };
 }

@@ -15,7 +15,7 @@ export interface StreamedFile {
 
 export type ReadFiles<Result> = (
   files: readonly StreamedFile[],
-  options: { readonly signal: AbortSignal },
+  options: Omit<DiagnosisRequest, 'files'> & { readonly signal: AbortSignal },
 ) => Promise<Result>;
 
 /** The calls of worker.ts for files that a window has. */
@@ -40,9 +40,9 @@ export class FileExchange<Result> {
   #onChange = (): void => undefined;
 
   readonly calls: ExchangeCalls<Result> = {
-    startReading: ({ files }) => {
+    startReading: ({ files, ...given }) => {
       const streams = files.map((name, file) => ({ name, chunks: this.#chunksOf(file) }));
-      this.#read(streams, { signal: this.#stop.signal }).then(
+      this.#read(streams, { ...given, signal: this.#stop.signal }).then(
         (result) => {
           this.#end({ result });
         },

@@ -56,6 +56,11 @@ export const TRAITS: Readonly<Record<LoggedSystem, SystemTraits>> = {
   ovsdb: { ...USUAL, campaignsWithoutQuorum: true, preVoteBy: 'unknown', leaderLoggedBy: 'all' },
 };
 
+/** "enable it with --pre-vote=true" */
+export function howToGetPreVote(system: LoggedSystem): string {
+  return `enable it${TRAITS[system].preVoteBy === 'flag' ? ' with --pre-vote=true' : ', or upgrade to a version that has it'}`;
+}
+
 /** Whether a version or a setting of the system has PreVote. */
 export function offersPreVote(system: LoggedSystem): boolean {
   return TRAITS[system].preVoteBy === 'flag' || TRAITS[system].preVoteBy === 'upgrade';

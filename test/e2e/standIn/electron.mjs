@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { PassThrough } from 'node:stream';
 import { chromium } from 'playwright-core';
 import { pageSide } from './pageSide.mjs';
-import { emitExit, outputModes, requireReady } from './rules.mjs';
+import { emitExit, NativeWindow, outputModes, requireReady, WORK_AREA } from './rules.mjs';
 
 /**
  * Stands in for the `electron` module where its binary is not: the app's main process runs under Node, its windows are
@@ -183,14 +183,14 @@ class WebContents extends EventEmitter {
   }
 }
 
-class BrowserWindow extends EventEmitter {
+class BrowserWindow extends NativeWindow {
   /** @type {BrowserWindow[]} */
   static all = [];
   webContents = new WebContents();
 
-  /** @param {{ webPreferences: { preload: string } }} options */
+  /** @param {{ show?: boolean, webPreferences: { preload: string } }} options */
   constructor(options) {
-    super();
+    super(options);
     requireReady(app.ready, 'BrowserWindow');
     this.options = options;
     seen['preferences'] = options.webPreferences;
@@ -218,15 +218,11 @@ class BrowserWindow extends EventEmitter {
       if (BrowserWindow.all.length === 0 && !app.emit('window-all-closed')) app.quit();
     });
     await page.goto(toWeb(url), { timeout: 0 });
-    this.emit('ready-to-show');
+    if (process.env['STAND_IN_HIDDEN_WINDOW'] !== undefined) this.hide();
   }
 
   isDestroyed() {
     return !BrowserWindow.all.includes(this);
-  }
-
-  show() {
-    return undefined;
   }
 }
 
@@ -323,6 +319,12 @@ export const powerSaveBlocker = {
   stop: (/** @type {number} */ id) => blockers.delete(id),
 };
 export const shell = { openExternal: async () => Promise.resolve() };
+export const screen = {
+  getPrimaryDisplay() {
+    requireReady(app.ready, 'screen');
+    return { workAreaSize: WORK_AREA };
+  },
+};
 export const nativeTheme = { shouldUseDarkColors: false };
 export const dialog = {
   showErrorBox: (/** @type {string} */ title, /** @type {string} */ text) => {

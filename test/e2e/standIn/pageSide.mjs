@@ -25,7 +25,11 @@ export function pageSide(preloadSource) {
     __fromMain: (/** @type {string} */ channel, /** @type {unknown[]} */ args) => emit(channel, [], args),
     __portFromMain: (/** @type {string} */ channel, /** @type {number} */ id) => {
       const { port1, port2 } = new MessageChannel();
-      port1.onmessage = ({ data }) => void host['__toPort']?.(id, data);
+      port1.onmessage = ({ data }) => {
+        const send = (/** @type {unknown} */ message) => void host['__toPort']?.(id, message);
+        if (host['__pace'] === undefined) send(data);
+        else void host['__pace'](data, send);
+      };
       ports.set(id, port1);
       emit(channel, [port2], []);
     },

@@ -1,10 +1,59 @@
-/** What Electron refuses, for both stand-ins. They play the strictest host: a Windows app without a console. */
+import { EventEmitter } from 'node:events';
+
+/**
+ * What Electron refuses, for both stand-ins. They play the strictest host: a Windows app without a console for
+ * processes, and a small laptop with Wayland for windows.
+ */
+
+/** 1080p at 150% scaling, less a task bar. */
+export const WORK_AREA = { width: 1280, height: 672 };
 
 const STDIO_MODES = ['pipe', 'ignore', 'inherit'];
 
 /** @param {boolean} isReady @param {string} api */
 export function requireReady(isReady, api) {
   if (!isReady) throw new Error(`${api} cannot be used before the app is ready`);
+}
+
+/** Never emits `ready-to-show`, like a hidden window on Wayland (electron/electron#48859). */
+export class NativeWindow extends EventEmitter {
+  #isMinimized = false;
+  #isFocused = false;
+  #isShown;
+
+  /** @param {{ show?: boolean }} options */
+  constructor({ show = true }) {
+    super();
+    this.#isShown = show;
+  }
+
+  isVisible = () => this.#isShown && !this.#isMinimized;
+  isMinimized = () => this.#isMinimized;
+  isFocused = () => this.#isFocused;
+
+  show() {
+    this.#isShown = true;
+    this.focus();
+  }
+
+  hide() {
+    this.#isShown = false;
+    this.#isFocused = false;
+  }
+
+  minimize() {
+    this.#isMinimized = true;
+    this.#isFocused = false;
+  }
+
+  restore() {
+    this.#isMinimized = false;
+  }
+
+  /** Ignored unless the window is visible (shell/browser/native_window_views.cc). */
+  focus() {
+    this.#isFocused = this.isVisible();
+  }
 }
 
 /**

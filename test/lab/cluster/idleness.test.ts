@@ -30,7 +30,7 @@ describe('a cluster that nobody watches', () => {
     vi.useRealTimers();
   });
 
-  it('pauses the default load, says so, and resumes it when it is watched again', async () => {
+  it('pauses a light load, says so, and resumes it when it is watched again', async () => {
     await unwatched({ clientLoadPerSecond: 20 });
     expect(await commandsInASecond()).toBe(0);
     live.cluster.idleness.setWatched(true);

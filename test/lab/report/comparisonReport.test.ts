@@ -45,7 +45,7 @@ describe('the report of several runs', () => {
     const page = comparisonReportPage(await readComparisonReport(folder, request, BY));
     requireWellFormed(page);
     expect(page).toContain('&lt;Narrow&gt; &amp; =1+1 and Wide');
-    expect(page).toContain('The median is 150 ms longer');
+    expect(page).toMatch(/The median is 150\sms longer/);
     expect(page.match(/<figure>/g)).toHaveLength(2);
     expect(page).not.toMatch(/<script|(?:src|href)=|NaN|undefined/);
     expect(page).toMatch(/2 runs with\s+100 trials,\s+compared\s+with/);
@@ -60,8 +60,8 @@ describe('the report of several runs', () => {
     const request = { runIds, baseline: runIds[0]!, trials: 'all' as const };
     const page = comparisonReportPage(await readComparisonReport(folder, request, BY));
     requireWellFormed(page);
-    expect(page).toContain('Spurious elections are 3 times as frequent: 150 in 1800.0 s vs 50 in 1800.0 s');
-    expect(page).toContain('300 per hour (254–352)');
+    expect(page).toMatch(/Spurious elections are 3 times as frequent: 150 in 1800.0\ss vs 50 in 1800.0\ss/);
+    expect(page).toMatch(/300 per hour<\/span> <small>95% CI 254–352/);
   });
 
   it('of clean trials says that others are left out', async () => {

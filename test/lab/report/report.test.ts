@@ -84,7 +84,7 @@ describe('the report of a run', () => {
     expect(page).toContain('<title>Three zones · Raft Lab</title>');
     expect(wordsOf(page)).toContain('wan · prod');
     expect(page).toContain('Before &lt;the&gt; upgrade.\nRepeated on Monday.');
-    expect(wordsOf(runReportPage(report))).toContain('Leader crash, 5 nodes, 150–300 ms, delay 15 ms');
+    expect(wordsOf(runReportPage(report))).toContain('Leader crash, 5 nodes, 150–300 ms, latency 15 ms');
   });
 
   it('says how many attempts at trials started over', async () => {
@@ -95,8 +95,8 @@ describe('the report of a run', () => {
 
   it('gives the answer first: the rate with its n and interval, and downtime, beside what was predicted', async () => {
     const words = wordsOf(await pageOf());
-    expect(words).toMatch(/Split-vote rate 5\.0 % 95% CI 2\.7–9\.0% predicted \d/);
-    expect(words).toMatch(/Median downtime 250 ms 95% CI 235–265 ms predicted \d/);
+    expect(words).toMatch(/Split-vote rate 5\.0% 95% CI 2\.7–9\.0% · 10 of 200 · predicted \d/);
+    expect(words).toMatch(/Median downtime 250 ms 95% CI 235–265 ms · predicted \d/);
     expect(words).toContain('A split vote occurred in 10 of 200 leader crashes.');
     expect(words.indexOf('Split-vote rate')).toBeLessThan(words.indexOf('Settings'));
   });
@@ -121,7 +121,7 @@ describe('the report of a run', () => {
     const page = await pageOf();
     expect(page.match(/<figcaption>/g)).toHaveLength(4);
     expect(page.match(/<svg xmlns/g)).toHaveLength(4);
-    expect(page.match(/<caption>/g)).toHaveLength(4);
+    expect(page.match(/<caption>/g)).toHaveLength(2);
   });
 
   it('says all that was asked, clocks and network of a simulation too', async () => {
@@ -152,8 +152,8 @@ describe('the report of a run', () => {
 
   it('says that a trial was capped, and gives no mean then', async () => {
     const words = wordsOf(await pageOf());
-    expect(words).toContain('1 trial hit the time cap and is only known to be longer');
-    expect(words).toMatch(/mean n\/a/);
+    expect(words).toContain('1 of 200 trials reached the time cap');
+    expect(words).toMatch(/max mean all 200( [\d.]+){5} n\/a n\/a/);
   });
 
   it('has all that repeats it: the experiment, the command, the seed, the machine', async () => {

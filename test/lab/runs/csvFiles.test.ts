@@ -5,7 +5,7 @@ import { encodeTerms, TERMS_HEADER } from '../../../src/lab/runs/termsCsv';
 import { parseTrials, RECORDS_HEADER, asWritten, TRIALS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { LabError } from '../../../src/shared/basics/errors';
 import { crashModeSchema, engineSchema } from '../../../src/shared/experiment/experiment';
-import { TRIAL_COLUMNS } from '../../../src/shared/results/trialColumns';
+import { splitVoteOf, TRIAL_COLUMNS } from '../../../src/shared/results/trialColumns';
 import type { TermRecord, TrialRecord } from '../../../src/shared/results/trialRecord';
 import { EXPERIMENT_KINDS } from '../../../src/shared/experiment/experimentKinds';
 import { CAPPED, trialWith } from '../trial/trials';
@@ -50,7 +50,7 @@ describe('trials.csv', () => {
         'spurious_asymmetric_link,term_inflation,leader_deposed,client_downtime_ms,acknowledged_commands,' +
         'commit_p50_ms,commit_p99_ms,commit_ms_counts,started_over,host,skipped_faults,' +
         'system,durability,client_load_per_second,arrivals,clients,value_bytes,reads,lease_reads,key_skew,' +
-        'outage_ms,trial_cap_ms,conditions,system_version,experiment,added_delay_ms\r\n',
+        'outage_ms,trial_cap_ms,conditions,system_version,experiment,added_delay_ms,split_vote\r\n',
     );
   });
 
@@ -63,7 +63,7 @@ describe('trials.csv', () => {
   it('ends each line with CRLF, writes booleans as words and leaves empty what does not apply', () => {
     expect(formatTrials([trialWith(CAPPED)])).toBe(
       '2026-01-02T03-04-05Z-example,0,1,5,4,150,300,75,0,0,false,false,kill,1000,1000.05,1160,,,,1,,1,,,' +
-        '0,0,0,0,0,0.05,true,capped,false,processes,leader-crash,,,,,,,,,,,,,,,0,,,\r\n',
+        '0,0,0,0,0,0.05,true,capped,false,processes,leader-crash,,,,,,,,,,,,,,,0,,,,0\r\n',
     );
   });
 
@@ -92,7 +92,9 @@ describe('trials.csv', () => {
       fc.property(fc.record(Object.fromEntries(fields)), (given) => {
         const trial = trialWith(given);
         const rounded = asWritten(trial);
-        expect(formatTrials([trial])).toBe(csvRows([TRIAL_COLUMNS.map(({ field }) => rounded[field])]));
+        expect(formatTrials([trial])).toBe(
+          csvRows([[...TRIAL_COLUMNS.map(({ field }) => rounded[field]), splitVoteOf(trial)]]),
+        );
       }),
     );
   });
@@ -121,8 +123,14 @@ describe('trials.csv', () => {
     expect(parseTrials(mixed)).toEqual([trialWith()]);
   });
 
+  it.each(['x', '"x"'])('refuses more columns than the limit, written as %s', (cell) => {
+    const more = `,${cell}`.repeat(1000);
+    const [header, row] = [RECORDS_HEADER, formatTrials([trialWith()])].map((line) => line.trimEnd());
+    expect(() => parseTrials(`${header}${more}\n${row}${more}\n`)).toThrow(/1,?000 columns/);
+  });
+
   it('reads the CSV of a lab that did not record engine and kind yet: they were leader crashes of real processes', () => {
-    const older = (line: string): string => line.replace(/(,[^,]*){20}\r\n$/, '\r\n');
+    const older = (line: string): string => line.replace(/(,[^,]*){21}\r\n$/, '\r\n');
     const row = formatTrials([trialWith({ engine: 'simulation' })]);
     expect(parseTrials(older(RECORDS_HEADER) + older(row))).toEqual([
       trialWith({ engine: 'processes', startedOver: null }),

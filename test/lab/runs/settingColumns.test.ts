@@ -181,7 +181,7 @@ describe('export and import', () => {
     [/,etcd,/g, ',nats,', 'it has "etcd" where column system has "nats"'],
     [/,1900,100,/g, ',1900,50,', 'it has 100 where column heartbeat_ms has 50'],
     [/,etcd,/, ',nats,', 'Line 3, column system: it differs from line 2'],
-    [/""cluster.*/, '",', 'Line 2, column experiment: this is not valid JSON'],
+    [/""cluster.*/, '",,0', 'Line 2, column experiment: this is not valid JSON'],
   ])('refuse a file with %s changed to %s', async (pattern, replacement, message) => {
     await expect(imported((await csvOf(ETCD)).replace(pattern, replacement))).rejects.toThrow(message);
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { summarise } from '../../../src/lab/trial/summary';
-import { runSummarySchema } from '../../../src/lab/runs/runFiles';
+import { runSummarySchema } from '../../../src/shared/results/runStatistics';
 import type { TrialRecord } from '../../../src/shared/results/trialRecord';
 import { trialWith } from './trials';
 

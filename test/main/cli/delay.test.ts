@@ -66,7 +66,7 @@ describe('a delay on the command line', () => {
     expect(placesIn(path)).toEqual([3, 'a+b+c@a:b=10@a:c=20@b:c=30']);
     expect(placesIn(`a+a+c+c@${path}`)).toEqual([4, 'a+a+c+c@a:c=20']);
     expect(() => placesIn('nowhere.csv')).toThrow('There is no file nowhere.csv.');
-    expect((await raftLab('advise --for etcd --places', path)).out).toMatch(/c \(C\) +21\.0 ms/);
+    expect((await raftLab('advise --for etcd --places', path)).out).toMatch(/c \(C\) +21 ms/);
   });
 
   it('says which file is missing or wrong, and where', async () => {

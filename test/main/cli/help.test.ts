@@ -23,7 +23,11 @@ const defaultsIn = (help: string): [string, string][] =>
 
 describe.each(Object.entries(READ))('help %s', (command, read) => {
   const own =
-    command === 'sweep' ? '--engine simulation --vary latency=1,2' : command === 'measure' ? '--seed 1' : '';
+    command === 'sweep'
+      ? '--engine simulation --vary clock-drift=0,100'
+      : command === 'measure'
+        ? '--seed 1'
+        : '';
 
   it('states the defaults that are in force: to give one changes nothing', async () => {
     const ours = ['--trials', '--seed', '--json', ...wordsOf(own)];

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { summarise } from '../../../src/lab/trial/summary';
 import { computePrediction } from '../../../src/lab/predict/computePrediction';
 import { agreementOfRun, type Predict } from '../../../src/lab/predict/runAgreement';
-import { agreementAsJson, comparedWith } from '../../../src/main/cli/printed/agreement';
-import { headLine } from '../../../src/terminal/io/rows';
+import { agreementAsJson } from '../../../src/main/cli/printed/agreement';
+import { headLine } from '../../../src/main/cli/printed/library';
 import { ProgressDisplay } from '../../../src/terminal/io/progress';
 import { summaryAsJson, summaryAsText } from '../../../src/main/cli/printed/measure';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
@@ -145,7 +145,7 @@ describe('the summary beside the prediction', () => {
 
   it('has the predicted numbers under the measured ones, and the verdicts in words', async () => {
     const agreement = await agreementOfRun(run, withoutHurry);
-    const text = stripVTControlCharacters(summaryAsText(SUMMARY, EXPERIMENT, comparedWith(agreement!)));
+    const text = stripVTControlCharacters(summaryAsText(SUMMARY, EXPERIMENT, agreement));
     expect(text).toMatch(/Split-vote rate +10\.0% +95% .* · 1 of 10 · predicted (0|<?0\.0+\d*)%\n/);
     expect(text).toMatch(/ {2}predicted +1\d\d\.\d( +[12]\d\d\.\d){3} +1\d\d\.\d\n/);
     expect(text).toContain('Compared with the model  2000 simulated elections\n');
@@ -159,7 +159,7 @@ describe('the summary beside the prediction', () => {
     const slower = (await agreementOfRun(run, withoutHurry))!;
     const faster = { ...slower, clean: { ...slower.clean, direction: 'faster' as const } };
     const warns = (agreement: typeof slower) =>
-      comparedWith(agreement).inWords.join().includes('contaminated more often');
+      summaryAsText(SUMMARY, EXPERIMENT, agreement).includes('contaminated more often');
     expect([slower, faster, { ...faster, all: faster.clean }].map(warns)).toEqual([false, true, false]);
   });
 

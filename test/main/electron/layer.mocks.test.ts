@@ -7,6 +7,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { textFile } from '../../../src/lab/runs/outgoingFile';
 import { FileOffers } from '../../../src/service/windows/fileOffers';
 import { APP_ORIGIN, ipcChannel } from '../../../src/shared/contract/bridge';
+import { WORK_AREA } from '../../e2e/standIn/rules.mjs';
 import { FakeLab } from '../../service/fakeLab';
 import type { electronStandIn, StandInPort, StandInProcess } from './standIn';
 
@@ -221,7 +222,7 @@ describe('lockdown', () => {
 });
 
 describe('the window', () => {
-  it('is sandboxed and isolated, shows our page, and appears when it is drawn', async () => {
+  it('is sandboxed and isolated, shows our page, and appears without ready-to-show', async () => {
     const window = (await openWindow('/preload.cjs', APP_ORIGIN, log)) as unknown as InstanceType<
       typeof electron.BrowserWindow
     >;
@@ -231,11 +232,34 @@ describe('the window', () => {
       contextIsolation: true,
       nodeIntegration: false,
     });
-    expect(window.options).toMatchObject({ show: false, backgroundColor: '#0d0f13' });
+    expect(window.options).toMatchObject({ backgroundColor: '#0d0f13' });
     expect(window.loadURL).toHaveBeenCalledWith('app://lab/');
-    expect(window.show).not.toHaveBeenCalled();
-    window.emit('ready-to-show');
-    expect(window.show).toHaveBeenCalled();
+    expect(window.isVisible()).toBe(true);
+  });
+
+  it.each([
+    [
+      { width: 2560, height: 1400 },
+      { width: 1440, height: 900, minWidth: 1024, minHeight: 600 },
+    ],
+    [WORK_AREA, { ...WORK_AREA, minWidth: 1024, minHeight: 600 }],
+    [
+      { width: 960, height: 492 },
+      { width: 960, height: 492, minWidth: 960, minHeight: 492 },
+    ],
+  ])('fits a work area of %j', async (workAreaSize, sizes) => {
+    electron.screen.getPrimaryDisplay.mockReturnValueOnce({ workAreaSize });
+    await openWindow('/preload.cjs', APP_ORIGIN, log);
+    expect(electron.BrowserWindow.all.at(-1)!.options).toMatchObject(sizes);
+  });
+
+  it.each(['hide', 'minimize'] as const)('comes to the front at a second start after %s()', async (leave) => {
+    electron.BrowserWindow.all.length = 0;
+    const window = await openWindow('/preload.cjs', APP_ORIGIN, log);
+    setupLifecycle(() => Promise.resolve());
+    window[leave]();
+    electron.app.emit('second-instance');
+    expect([window.isVisible(), window.isFocused()]).toEqual([true, true]);
   });
 
   it('logs the page’s errors', async () => {
@@ -320,7 +344,7 @@ describe('the end', () => {
 
 describe('nodes as utility processes', () => {
   function fork() {
-    const node = utilitySpawner('/out/main/node.cjs', log).fork('raft-lab node A', 1);
+    const node = utilitySpawner('/out/main/node.cjs', '/cache', log).fork('raft-lab node A', 1);
     const child = electron.utilityProcess.fork.mock.results.at(-1)!.value as StandInProcess;
     return { node, child };
   }

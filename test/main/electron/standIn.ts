@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { PassThrough } from 'node:stream';
 import { vi } from 'vitest';
-import { emitExit, outputModes } from '../../e2e/standIn/rules.mjs';
+import { emitExit, NativeWindow, outputModes, WORK_AREA } from '../../e2e/standIn/rules.mjs';
 
 /** As much of the `electron` module as the app's small layer touches, each part keeping what was done to it. */
 export function electronStandIn() {
@@ -31,6 +31,7 @@ export function electronStandIn() {
     MessageChannelMain: StandInChannel,
     BrowserWindow: StandInWindow,
     Menu: { buildFromTemplate: vi.fn((template: unknown) => template), setApplicationMenu: vi.fn() },
+    screen: { getPrimaryDisplay: vi.fn(() => ({ workAreaSize: WORK_AREA })) },
     nativeTheme: { shouldUseDarkColors: true },
     utilityProcess: {
       fork: vi.fn(
@@ -70,7 +71,7 @@ class StandInChannel {
   }
 }
 
-class StandInWindow extends EventEmitter {
+class StandInWindow extends NativeWindow {
   static readonly all: StandInWindow[] = [];
   static getAllWindows = () => StandInWindow.all;
   static getFocusedWindow = (): StandInWindow | null => StandInWindow.all[0] ?? null;
@@ -79,15 +80,11 @@ class StandInWindow extends EventEmitter {
     navigationHistory: { goBack: vi.fn(), goForward: vi.fn() },
   });
   readonly loadURL = vi.fn(async () => Promise.resolve());
-  readonly show = vi.fn();
-  readonly focus = vi.fn();
-  readonly restore = vi.fn();
-  readonly isMinimized = () => true;
   destroyed = false;
   readonly isDestroyed = () => this.destroyed;
 
   constructor(readonly options: Electron.BrowserWindowConstructorOptions) {
-    super();
+    super(options);
     StandInWindow.all.push(this);
   }
 }

@@ -11,7 +11,6 @@ import {
 } from '../../../src/renderer/state/advisor/environment';
 import { useAdvisorStore } from '../../../src/renderer/state/advisor/advisorStore';
 import { checkedBy } from '../../../src/renderer/state/advisor/liveCheck';
-import { worstMiss } from '../../../src/renderer/state/advisor/outcome';
 import type { Measurement } from '../../../src/renderer/state/measurement/measurement';
 import type { Environment } from '../../../src/shared/experiment/environment';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
@@ -50,10 +49,12 @@ describe('the advisor screen', () => {
   it('has a recommendation at once, each goal beside its limit and its check in words', async () => {
     await openAdvisor();
     expect(questions()).toHaveLength(1);
-    expect(open.text()).toMatch(/Recommended ?200–400 ms election timeout ?50 ms heartbeat/);
-    expect(open.text()).toMatch(/p99 downtime ≤ 500 ms ?all inputs assumed ?340 ms ?met/);
-    expect(open.text()).toMatch(/split votes ≤ 1.0% ?all inputs assumed ?0.18% ?met ?0.20% \(.*\) passes/);
-    expect(open.text()).toMatch(/spurious elections ≤ 1 per day.*calculated/);
+    expect(open.text()).toMatch(/Recommended ?election timeout ?200–400 ms ?heartbeat ?50 ms/);
+    expect(open.text()).toMatch(/Downtime p99 ?340 ms met limit 500 ms · all inputs assumed/);
+    expect(open.text()).toMatch(
+      /Split votes ?0.18% met limit 1.0% · all inputs assumed.*Checked.*Split votes ?0.20% met 95% CI/,
+    );
+    expect(open.text()).toMatch(/Spurious elections[^·]* met limit 1 per day/);
   });
 
   it('waits for the end of a measurement, whose processors it would take, unless it is asked', async () => {
@@ -105,7 +106,7 @@ describe('the advisor screen', () => {
     await type(open.field('Downtime, p99'), '20');
     vi.advanceTimersByTime(400);
     await settle();
-    expect(open.text()).toMatch(/No setting meets all goals\. Closest match ?50–70 ms/);
+    expect(open.text()).toMatch(/No setting meets all goals\. Closest match ?election timeout ?50–70 ms/);
     expect(open.text()).toMatch(/missed/);
   });
 
@@ -190,10 +191,10 @@ describe('the advisor screen', () => {
     await click(open.button('Measure 100 crashes'));
     await open.pass(9000);
     await openAdvisor();
-    expect(open.text()).toMatch(/\d+ of 100 real crashes so far ?p99 downtime n\/a ?unclear/);
+    expect(open.text()).toMatch(/\d+ of 100 real crashes so far ?Downtime p99 ?n\/a ?unclear/);
     await click(open.button('Stop'));
     await open.pass(99);
-    expect(open.text()).toMatch(/\d+ real crashes ?p99 downtime/);
+    expect(open.text()).toMatch(/\d+ real crashes ?Downtime p99/);
     await type(open.field('Nodes'), '3');
     vi.advanceTimersByTime(400);
     await settle();
@@ -210,6 +211,7 @@ describe('the advisor screen', () => {
   });
 
   it('leaves the options of Measure as they are', async () => {
+    await click(open.button('Live'));
     await click(open.button('Measurement options'));
     await choose('Until', 'number of trials');
     await type(open.field('Trials'), '7');
@@ -226,9 +228,11 @@ describe('the advisor screen', () => {
 
   it('reads the map’s cells with the arrow keys', async () => {
     await openAdvisor();
-    const map = document.querySelector<HTMLElement>('.plot[role="img"][tabindex="0"]')!;
+    const map = document.querySelector<HTMLElement>('[role="grid"]')!;
     expect(map.getAttribute('aria-label')).toMatch(/Recommended: 200–400 ms/);
-    map.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowLeft', bubbles: true }));
+    map
+      .querySelector('[tabindex="0"]')!
+      .dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowLeft', bubbles: true }));
     await settle();
     expect(open.text()).toMatch(/100–300 ms, heartbeat 25 ms/);
   });
@@ -289,22 +293,5 @@ describe('the environment form', () => {
     const latency = { kind: 'uniform', minMs: 10, maxMs: 20 } as const;
     const far = cluster({ roundTripMs: 30.2, roundTripP99Ms: 38.5 }, { latency });
     expect(environmentOfCluster(far, FIRST_ENVIRONMENT).roundTripP99Ms).toBe(39.8);
-  });
-});
-
-describe('the words', () => {
-  it('name the goal that is missed most', () => {
-    const goal = { p99DowntimeMs: 100, spuriousPerDay: 1, splitVotes: 0.01, heartbeatsPerSecond: 10 };
-    const outlook = {
-      p50DowntimeMs: 90,
-      p99DowntimeMs: 150,
-      splitVotes: 0.005,
-      spurious: { perDay: 3, network: 3, stalls: 0, disk: 0 },
-      survivesPauseMs: 150,
-      heartbeatsPerSecond: 5,
-    };
-    expect(worstMiss(goal, outlook)).toBe('spuriousPerDay');
-    expect(worstMiss(goal, { ...outlook, p99DowntimeMs: null })).toBe('p99DowntimeMs');
-    expect(worstMiss({ ...goal, p99DowntimeMs: 200, spuriousPerDay: 5 }, outlook)).toBeNull();
   });
 });

@@ -1,44 +1,54 @@
 import { describe, expect, it } from 'vitest';
-import { advicePoints } from '../../../src/renderer/screens/advisor/advicePoints';
-import { cellAt, cornerOf, mapGrid, middleOf } from '../../../src/renderer/screens/advisor/mapGrid';
 import { FIRST_ENVIRONMENT, inputsOf } from '../../../src/renderer/state/advisor/environment';
+import { adviceFigure } from '../../../src/shared/figures/adviceFigure';
+import { figureSvg } from '../../../src/shared/figures/figureSvg';
+import { requireWellFormed } from '../../markup';
 import { fakeAdvice } from '../fakeAdvice';
 
-describe('the map’s grid', () => {
-  const grid = mapGrid({ width: 454, height: 238 }, 4, 5);
-
-  it('has the cell that a point lies in, rows counted from the bottom', () => {
-    expect(middleOf(grid, { row: 0, column: 0 })).toEqual({ x: 86, y: 179 });
-    for (let row = 0; row < 4; row++)
-      for (let column = 0; column < 5; column++) {
-        const { x, y } = middleOf(grid, { row, column });
-        expect(cellAt(grid, x, y)).toEqual({ row, column });
-      }
-  });
-
-  it('has none beside the cells, where the values of the axes stand', () => {
-    const { x, y } = cornerOf(grid, { row: 3, column: 0 });
-    expect(cellAt(grid, x, y)).toEqual({ row: 3, column: 0 });
-    expect(cellAt(grid, x - 1, y)).toBeNull();
-    expect(cellAt(grid, x, y - 1)).toBeNull();
-    expect(cellAt(grid, x + 5 * grid.cellWidth + 1, y)).toBeNull();
-    expect(cellAt(grid, x, y + 4 * grid.cellHeight + 1)).toBeNull();
-  });
-});
-
-describe('the map’s points', () => {
+describe('the map of advice', () => {
   const goal = { p99DowntimeMs: 300, spuriousPerDay: 1, splitVotes: 0.05, heartbeatsPerSecond: null };
-  const { columns, rows } = advicePoints(
-    fakeAdvice({ goal, environment: inputsOf(FIRST_ENVIRONMENT).environment, seed: 1 }),
-  );
+  const advice = fakeAdvice({ goal, environment: inputsOf(FIRST_ENVIRONMENT).environment, seed: 1 });
+  const chart = adviceFigure(advice);
+  const { columns, rows } = chart.data();
   const missed = (minMs: number, widthMs: number) =>
-    rows.find((row) => row[0] === minMs && row[1] === widthMs)?.[columns.indexOf('missed_goal')];
+    rows.find((row) => row[0] === minMs && row[1] === widthMs)?.[Object.keys(columns).indexOf('missed_goal')];
 
-  it('are a row for every setting, with the goal that it misses most, and none where it meets all', () => {
+  it('has a row for every setting, with the goal that it misses most, and none where it meets all', () => {
     expect(rows).toHaveLength(16);
-    for (const row of rows) expect(row).toHaveLength(columns.length);
+    for (const row of rows) expect(row).toHaveLength(Object.keys(columns).length);
     expect(missed(100, 50)).toBeNull();
     expect(missed(400, 50)).toBe('p99DowntimeMs');
     expect(missed(100, 20)).toBe('splitVotes');
+  });
+
+  it('hatches the settings that miss a goal, and marks the recommendation', () => {
+    const { cells, marker } = chart.panels[0]!;
+    const points = advice.map.cells.flat();
+    expect(cells.flat().map(({ id, hatch }) => [id, hatch === undefined])).toEqual(
+      points.map(({ feasible }, id) => [id, feasible]),
+    );
+    expect(advice.map.minsMs[Math.round(marker!.x)]).toBe(advice.recommended.minMs);
+    const svg = figureSvg(chart, chart);
+    requireWellFormed(svg);
+    for (const words of ['Recommended: ', 'too many split votes', 'downtime too long'])
+      expect(svg).toContain(words);
+  });
+
+  it('names the goal that is missed by the largest factor, or the time between heartbeats', () => {
+    const { recommended } = advice;
+    const missOf = (outlook: object) => {
+      const point = {
+        ...recommended,
+        feasible: false,
+        outlook: { ...recommended.outlook, p99DowntimeMs: 1, splitVotes: 0, ...outlook },
+      };
+      return adviceFigure({ ...advice, map: { ...advice.map, cells: [[point]] } })
+        .data()
+        .rows[0]!.at(-1);
+    };
+    expect(missOf({ p99DowntimeMs: 600, splitVotes: 0.2 })).toBe('splitVotes');
+    expect(missOf({ p99DowntimeMs: 3000, splitVotes: 0.2 })).toBe('p99DowntimeMs');
+    expect(missOf({ p99DowntimeMs: null, splitVotes: 0.9 })).toBe('p99DowntimeMs');
+    expect(missOf({})).toBe('time');
   });
 });

@@ -158,4 +158,7 @@ it('tries the range of a setting on the lab’s own nodes', async () => {
     electionTimeoutMaxMs: 1900,
     heartbeatMs: 100,
   });
+  expect(open.text()).toContain(
+    'etcd counts a 1000 ms timeout as 10–19 ticks of 100 ms. The first tick can come at once, so the built-in nodes use 900–1900 ms.',
+  );
 });

@@ -1,18 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LabEvent } from '../../../src/shared/cluster/labEvent';
-import { minMaxBuckets, thin } from '../../../src/renderer/widgets/charts/bucket';
-import { downtimeView, shareAt } from '../../../src/renderer/state/measurement/downtime';
+import { minMaxBuckets } from '../../../src/renderer/widgets/charts/bucket';
 import { lagOf } from '../../../src/renderer/widgets/charts/commitLines';
-import { secondsAgo, valuesAt } from '../../../src/renderer/widgets/charts/timeReadings';
-import { rateBand, rateCeiling, rateLine } from '../../../src/renderer/widgets/charts/splitVotes';
+import { marksOf, secondsAgo, valuesAt } from '../../../src/renderer/widgets/charts/timeFigure';
 import { termGroups } from '../../../src/renderer/widgets/charts/termGroups';
-import { marksOf } from '../../../src/renderer/widgets/charts/timeMarks';
 import { labelled } from '../../../src/renderer/widgets/charts/timePlot';
 import type { NodeSeries } from '../../../src/renderer/state/cluster/liveBuffers';
 import { Series } from '../../../src/renderer/state/cluster/series';
-import { wilson } from '../../../src/shared/basics/proportion';
-import { spreadOf } from '../../../src/shared/results/spread';
 
 const series = (samples: readonly (readonly [number, number])[]): Series => {
   const made = new Series(4000);
@@ -121,85 +116,6 @@ describe('thinning a series for drawing', () => {
       ),
     );
   });
-
-  it('thins points evenly and keeps both ends', () => {
-    const all = Array.from({ length: 100 }, (_, i) => i);
-    expect(thin(all, 4)).toEqual([0, 33, 66, 99]);
-    expect(thin([1, 2], 4)).toEqual([1, 2]);
-  });
-});
-
-describe('the downtime chart', () => {
-  const NONE = spreadOf([], 0);
-
-  it('shows an empty half second before anything is known', () => {
-    expect(downtimeView(NONE, NONE, [])).toMatchObject({ bins: null, measured: [], minMs: 0, maxMs: 500 });
-  });
-
-  it.each([[[300.6]], [[0]], [[0, 0, 0]]])(
-    'has an axis with numbers to tell apart for %j alone',
-    (downtimesMs) => {
-      const { minMs, maxMs } = downtimeView(spreadOf(downtimesMs, downtimesMs.length), NONE, []);
-      expect(maxMs - minMs).toBeGreaterThanOrEqual(5);
-      expect(minMs).toBeLessThanOrEqual(downtimesMs[0]!);
-      expect(maxMs).toBeGreaterThanOrEqual(downtimesMs[0]!);
-    },
-  );
-
-  it('keeps the curve below one when trials were capped', () => {
-    const view = downtimeView(spreadOf([100, 200, 300], 4), NONE, []);
-    expect(view.measured.at(-1)).toEqual({ x: 300, y: 0.75 });
-    expect(shareAt(view.measured, 99)).toBe(0);
-    expect(shareAt(view.measured, 200)).toBe(0.5);
-    expect(shareAt([], 200)).toBeNull();
-  });
-
-  it('has room for all that is measured but not for the last of what is predicted', () => {
-    const predicted = [...Array.from({ length: 999 }, (_, i) => 150 + i / 10), 9000];
-    const view = downtimeView(spreadOf([400], 1), spreadOf([120], 1), predicted);
-    expect(view.minMs).toBeLessThanOrEqual(120);
-    expect(view.maxMs).toBeGreaterThanOrEqual(400);
-    expect(view.maxMs).toBeLessThan(1000);
-  });
-});
-
-describe('the split-vote chart', () => {
-  const point = (n: number) => wilson(1, n);
-
-  it('draws the rate as the run filled, and its interval all along', () => {
-    const rates = [point(1), point(2), point(3)];
-    expect(rateLine(rates).map((p) => p.x)).toEqual([1, 2, 3]);
-    expect(rateBand(rates).high.map((p) => p.x)).toEqual([1, 2, 3]);
-    expect(rateBand(rates).low[1]).toEqual({ x: 2, y: wilson(1, 2).low });
-    expect(rateBand([])).toEqual({ low: [], high: [] });
-  });
-
-  it('stays drawable after very many trials', () => {
-    const rates = Array.from({ length: 100_000 }, (_, i) => point(i + 1));
-    expect(rateLine(rates).length).toBeLessThanOrEqual(300);
-    expect(rateBand(rates).high.length).toBeLessThanOrEqual(300);
-  });
-
-  it.each([
-    [null, null, 0.02],
-    [null, 0.052, 0.2],
-    [wilson(6, 100).high, 0.052, 0.2],
-    [wilson(90, 100).high, null, 1],
-  ])('has room for an interval up to %s and a prediction of %s', (high, predicted, top) => {
-    expect(rateCeiling(high, predicted)).toBeCloseTo(top, 6);
-  });
-});
-
-describe('pinned runs', () => {
-  it('are curves from zero of their own, and widen the axis', () => {
-    const steps = [
-      { x: 900, y: 0.5 },
-      { x: 1000, y: 1 },
-    ];
-    const { pinned, maxMs } = downtimeView(spreadOf([150, 200], 2), spreadOf([], 0), [], [{ steps }]);
-    expect(pinned).toEqual([[{ x: 900, y: 0 }, ...steps]]);
-    expect(maxMs).toBeGreaterThanOrEqual(900);
-  });
 });
 
 describe('marks on the time axis', () => {
@@ -225,7 +141,7 @@ describe('marks on the time axis', () => {
   });
 
   it('are named from the newest back, as long as names do not touch', () => {
-    const marks = [0, 30, 60, 65].map((x) => ({ x, label: String(x), kind: 'fault' as const }));
+    const marks = [0, 30, 60, 65].map((x) => ({ x, label: String(x) }));
     const named = labelled(
       marks,
       (x) => x,
@@ -237,7 +153,7 @@ describe('marks on the time axis', () => {
 
   it('have no names in a crowd, which would hop with each new one, unless they stand alone', () => {
     const crowd = Array.from({ length: 20 }, (_, i) => 40 + 5 * i);
-    const marks = [0, ...crowd, 200].map((x) => ({ x, label: String(x), kind: 'fault' as const }));
+    const marks = [0, ...crowd, 200].map((x) => ({ x, label: String(x) }));
     const named = labelled(
       marks,
       (x) => x,

@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Colours } from '../../../src/renderer/widgets/ui/colours';
-import { drawTimePlot, type TimeLine, type TimePicture } from '../../../src/renderer/widgets/charts/timePlot';
+import { LAST_MINUTE, type TimeLine } from '../../../src/renderer/widgets/charts/timeFigure';
+import { drawTimePlot } from '../../../src/renderer/widgets/charts/timePlot';
 
 const COLOURS: Colours = {
+  isDark: false,
   surface: 'surface',
   text: 'text',
   soft: 'soft',
@@ -19,17 +21,11 @@ const COLOURS: Colours = {
   mono: 'mono',
 };
 
-const line = (part: Partial<TimeLine>): TimeLine => ({
-  points: [],
-  colour: 'red',
-  dash: [],
-  fill: null,
-  asidePx: 0,
-  ...part,
-});
+const [LINE, FILL] = ['#3450d2ff', '#3450d21f'];
+const line = (part: Partial<TimeLine>): TimeLine => ({ kind: 'line', points: [], colour: 'accent', ...part });
 
 /** What is drawn on 164 × 122, or wider or less wide: letters of 5 px, so that the lines have 150 × 100 when a label has one letter. */
-function drawn(part: Partial<TimePicture>, width = 164) {
+function drawn({ lines = [], cursor = null }: { lines?: TimeLine[]; cursor?: number | null }, width = 164) {
   const paths: { colour: unknown; path: string }[] = [];
   const words: { text: string; x: number; y: number }[] = [];
   let path = '';
@@ -46,15 +42,8 @@ function drawn(part: Partial<TimePicture>, width = 164) {
   const area = drawTimePlot(
     context as unknown as CanvasRenderingContext2D,
     { width, height: 122 },
-    60,
-    {
-      lines: [],
-      y: { min: 0, max: 4, whole: true, tick: String },
-      stepped: false,
-      marks: [],
-      cursor: null,
-      ...part,
-    },
+    { x: LAST_MINUTE, y: { label: '', min: 0, max: 4, whole: true, tick: String }, layers: lines },
+    cursor,
     COLOURS,
   );
   return {
@@ -74,20 +63,19 @@ describe('the plot of the last minute', () => {
       '2',
       '3',
       '4',
-      '−60 s',
-      '−45',
-      '−30',
-      '−15',
       'now',
+      '−20 s',
+      '−40 s',
+      '−60 s',
     ]);
-    expect(words.find(({ text }) => text === '−30')?.x).toBe(85);
+    expect(words.find(({ text }) => text === '−20 s')?.x).toBe(110 - 12.5);
   });
 
   it('names fewer seconds where their words would touch', () => {
     const seconds = (width: number) =>
       drawn({}, width).words.flatMap(({ text }) => (/^−|now/.test(text) ? [text] : []));
-    expect(seconds(150)).toEqual(['−60 s', '−30', 'now']);
-    expect(seconds(80)).toEqual(['−60 s', 'now']);
+    expect(seconds(150)).toEqual(['now', '−50 s']);
+    expect(seconds(50)).toEqual(['now']);
   });
 
   it('draws a line through its points, straight or in steps', () => {
@@ -96,8 +84,8 @@ describe('the plot of the last minute', () => {
       { x: -30, y: 4 },
       { x: 0, y: 4 },
     ];
-    expect(drawn({ lines: [line({ points })] }).of('red')).toEqual(['M10 104L85 4L160 4']);
-    expect(drawn({ lines: [line({ points })], stepped: true }).of('red')).toEqual([
+    expect(drawn({ lines: [line({ points })] }).of(LINE)).toEqual(['M10 104L85 4L160 4']);
+    expect(drawn({ lines: [line({ points, stepped: true })] }).of(LINE)).toEqual([
       'M10 104L85 104L85 4L160 4',
     ]);
   });
@@ -110,8 +98,8 @@ describe('the plot of the last minute', () => {
       { x: -30, y: 4 },
       { x: 0, y: 4 },
     ];
-    expect(drawn({ lines: [line({ points })] }).of('red')).toEqual(['M10 104L60 104M85 4L160 4']);
-    expect(drawn({ lines: [line({ points })], stepped: true }).of('red')).toEqual([
+    expect(drawn({ lines: [line({ points })] }).of(LINE)).toEqual(['M10 104L60 104M85 4L160 4']);
+    expect(drawn({ lines: [line({ points, stepped: true })] }).of(LINE)).toEqual([
       'M10 104L60 104L65 104M85 4L160 4',
     ]);
   });
@@ -123,7 +111,7 @@ describe('the plot of the last minute', () => {
       { x: -20, y: NaN },
       { x: 0, y: 4 },
     ];
-    expect(drawn({ lines: [line({ points, fill: 'pink' })] }).of('pink')).toEqual([
+    expect(drawn({ lines: [line({ points, filled: true })] }).of(FILL)).toEqual([
       'M10 4L85 4L85 104L10 104',
       'M160 4L160 104L160 104',
     ]);
@@ -134,7 +122,7 @@ describe('the plot of the last minute', () => {
       { x: -60, y: 2 },
       { x: 0, y: 2 },
     ];
-    expect(drawn({ lines: [line({ points, asidePx: 3 })] }).of('red')).toEqual(['M10 51L160 51']);
+    expect(drawn({ lines: [line({ points, asidePx: 3 })] }).of(LINE)).toEqual(['M10 51L160 51']);
   });
 
   it('draws the shared cursor over the whole height', () => {

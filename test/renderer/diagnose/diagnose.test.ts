@@ -5,7 +5,7 @@ import type { WatchEntry } from '../../../src/shared/contract/watching';
 import type { Diagnosis } from '../../../src/shared/diagnosis/diagnosis';
 import { diagnosisOf, election, findingsOf, stalled } from '../../tools/diagnose/findings';
 import { WATCH_START_MS } from '../fakeDiagnosis';
-import { choose, click, oneWindow, settle, type OpenWindow } from '../support';
+import { choose, click, oneWindow, settle, type, type OpenWindow } from '../support';
 import { eventually } from '../../eventually';
 
 const { start, opened } = oneWindow();
@@ -67,6 +67,17 @@ describe('the files', () => {
     const clipboardData = { files: [], getData: () => 'größe' };
     window.dispatchEvent(Object.assign(new Event('paste'), { clipboardData }));
     await got({ empty: '', 'etcd (2).log': 'another', 'pasted-1': 'größe' });
+  });
+
+  it('are diagnosed again with the configuration and the number of nodes that the user enters', async () => {
+    const { lab } = await diagnosed(STALLS);
+    const config = document.querySelector<HTMLTextAreaElement>('.cluster textarea')!;
+    config.value = '--election-timeout=5000';
+    config.dispatchEvent(new Event('change'));
+    await type(document.querySelector<HTMLInputElement>('.cluster input')!, '5');
+    await eventually(() => {
+      expect(lab.diagnosis.requests.at(-1)).toEqual({ files: ['all.log'], present: config.value, nodes: 5 });
+    });
   });
 
   it('are not taken while a dialog is open', async () => {
@@ -221,17 +232,19 @@ describe('the elections', () => {
 });
 
 describe('the remedy', () => {
-  it('opens in the Advisor with the advised configuration, which Undo takes back', async () => {
+  it('opens in the Advisor with the same advice, which Undo takes back', async () => {
     const { button } = await diagnosed(STALLS);
     const before = useAdvisorStore().inputs;
     await click(button('Open in Advisor'));
     expect(location.hash).toBe('#/advisor');
     expect(useAdvisorStore().request).toMatchObject({
       system: 'etcd',
-      present: STALLS.remedy.change!.setting.text,
+      pauseMs: STALLS.remedy.advice!.request.pauseMs,
       environment: { nodes: 3 },
     });
-    await shows('This verdict is for the configuration that Diagnose recommends');
+    await shows('Raise the timeouts');
+    expect(useAdvisorStore().request.pauseMs).toBeGreaterThanOrEqual(3400);
+    expect(opened().text()).not.toMatch(/Keep your settings|none were measured/);
     await click(button('Undo'));
     expect(useAdvisorStore().inputs).toEqual(before);
   });

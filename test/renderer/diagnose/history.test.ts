@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
+import { toValue } from 'vue';
 import { diagnosedInputs } from '../../../src/renderer/state/advisor/diagnosedInputs';
 import { FIRST_ENVIRONMENT, inputsOf } from '../../../src/renderer/state/advisor/environment';
 import { historyOfLogs } from '../../../src/renderer/state/diagnosis/electionHistory';
-import { clockTicks } from '../../../src/renderer/widgets/charts/period';
+import { clockAxis } from '../../../src/renderer/widgets/charts/period';
 import { wonTerms } from '../../../src/renderer/widgets/charts/wonTerms';
 import { windowPreferencesSchema } from '../../../src/shared/contract/preferences';
 import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
@@ -18,16 +19,18 @@ import {
 
 it.each([
   [40_000, ['08:00:00', '08:00:10', '08:00:20', '08:00:30', '08:00:40']],
-  [3 * HOUR_MS, ['08:00', '09:00', '10:00', '11:00']],
-  [30 * HOUR_MS, ['01-05 12:00', '01-06 00:00', '01-06 12:00']],
-  [72 * HOUR_MS, ['2026-01-06', '2026-01-07', '2026-01-08']],
+  [4 * HOUR_MS, ['08:00', '09:00', '10:00', '11:00', '12:00']],
+  [50 * HOUR_MS, ['01-05 12:00', '01-06 00:00', '01-06 12:00', '01-07 00:00']],
+  [96 * HOUR_MS, ['2026-01-06', '2026-01-07', '2026-01-08', '2026-01-09']],
 ])('an axis of %d ms has round times', (ms, labels) => {
-  expect(clockTicks({ fromMs: START_MS, toMs: START_MS + ms }, 4).map(({ label }) => label)).toEqual(labels);
+  const { at, tick } = clockAxis(START_MS, START_MS + ms);
+  expect(at!.map(tick)).toEqual(labels);
 });
 
 it('draws each term in its winner’s line until the next is won', () => {
   const terms = wonTerms(historyOfLogs(findingsOf([election('crash', { leader: 'm3' })])));
-  const drawn = terms.figure().lines.map(({ points }) => points.map(({ x, y }) => `${x}:${y}`).join(' '));
+  const lines = toValue(terms.chart).layers.filter((layer) => layer.kind === 'line');
+  const drawn = lines.map(({ points }) => points.map(({ x, y }) => `${x}:${y}`).join(' '));
   expect(drawn).toEqual(['', '-39:2 -39:2 -20:2 -20:NaN', '-20:2 -20:3 0:3 0:NaN']);
   expect(terms.reading(-21)).toBe('2026-01-05 08:00:19  term 2, won by m2');
 });

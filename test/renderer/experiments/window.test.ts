@@ -52,7 +52,7 @@ describe('experiments', () => {
     await pass(3000);
     expect(text()).toContain('72 cells, 72 000 trials');
     expect(tried()).toMatch(/: 72 of 72 cells/);
-    expect(document.querySelectorAll('.knee').length).toBeGreaterThan(3);
+    expect(document.querySelectorAll('[data-cell] rect[fill="none"]').length).toBeGreaterThan(3);
     expect(
       labelled(/^Timeout range width 10 ms, Latency 1 ms: split-vote rate .+ 1000 trials$/),
     ).toBeDefined();
@@ -82,8 +82,8 @@ describe('experiments', () => {
     await pass(4000);
     labelled(/ 600 ms, Latency 15 ms/).focus();
     await settle();
-    expect(document.querySelector('[aria-label="Cell details"] h2')?.textContent).toContain(
-      'Election timeout 150–750 ms',
+    expect(document.querySelector('[aria-label="Cell details"]')?.textContent).toMatch(
+      /Election timeout ?150–750 ms/,
     );
   });
 

@@ -1,14 +1,15 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { chartFile, type SavableChart } from '../../../src/renderer/state/export/chartFile';
+import { chartFile } from '../../../src/renderer/state/export/chartFile';
 import { useSaving } from '../../../src/renderer/state/export/saving';
 import { useToastStore } from '../../../src/renderer/state/view/toastStore';
+import { splitRatesFigure } from '../../../src/shared/figures/comparedFigure';
+import type { Chart } from '../../../src/shared/figures/plot';
 
-const chart: SavableChart = {
-  fileName: 'Ünsplit =votes 🗳',
-  figure: () => '<svg/>',
-  points: () => ({
-    columns: ['run', 'downtime_ms'],
+const chart: Chart = {
+  ...splitRatesFigure([]),
+  data: () => ({
+    columns: { run: String, downtime_ms: String },
     rows: [
       ['=1+1', -1.5],
       ['a, "b"', null],
@@ -18,19 +19,19 @@ const chart: SavableChart = {
 
 describe('a chart as a file', () => {
   it('has a name that every system takes', async () => {
-    expect((await chartFile(chart, 'svg')).fileName).toBe('unsplit-votes.svg');
-    expect((await chartFile({ ...chart, fileName: '🗳' }, 'svg')).fileName).toBe('chart.svg');
+    expect((await chartFile(chart, 'Ünsplit =votes 🗳', 'svg')).fileName).toBe('unsplit-votes.svg');
+    expect((await chartFile(chart, '🗳', 'svg')).fileName).toBe('chart.svg');
   });
 
   it('is its points, with units in the header and no formula in them', async () => {
-    const { content, rows } = await chartFile(chart, 'csv');
+    const { content, rows } = await chartFile(chart, 'runs', 'csv');
     expect(rows).toBe(2);
     expect(await content.text()).toBe('run,downtime_ms\r\n\'=1+1,-1.5\r\n"a, ""b""",\r\n');
   });
 
   it('is not made of nothing', async () => {
-    const empty = { ...chart, points: () => ({ columns: ['x'], rows: [] }) };
-    await expect(chartFile(empty, 'csv')).rejects.toThrow('There is no data in this chart yet.');
+    const empty = { ...chart, data: () => ({ columns: { x: String }, rows: [] }) };
+    await expect(chartFile(empty, 'runs', 'csv')).rejects.toThrow('There is no data in this chart yet.');
   });
 });
 
@@ -69,10 +70,11 @@ describe('what is said of a saved file', () => {
     await useSaving().saveChart(
       {
         ...chart,
-        figure: () => {
+        get layers(): never {
           throw new Error('The chart is gone.');
         },
       },
+      'runs',
       'svg',
     );
     expect(texts()).toEqual(['problem: The SVG was not saved. The chart is gone.']);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { MessageTrace } from '../../../src/shared/cluster/control/toLab';
-import { COMMIT_MODES, commitLines } from '../../../src/renderer/widgets/charts/commitLines';
+import { COMMIT_MODES, commitLines, type CommitMode } from '../../../src/renderer/widgets/charts/commitLines';
 import { LiveBuffers, SHOWN_MS, type LiveSamples } from '../../../src/renderer/state/cluster/liveBuffers';
 import {
   DRAW_BEHIND_MS,
@@ -133,7 +133,9 @@ describe('samples of the running cluster', () => {
     const copy = buffers.copy();
     const { nowMs } = lab;
     const lines = (samples: LiveSamples) =>
-      COMMIT_MODES.map(({ value }) => commitLines(value, samples, nowMs - SHOWN_MS, nowMs));
+      (Object.keys(COMMIT_MODES) as CommitMode[]).map((value) =>
+        commitLines(value, samples, nowMs - SHOWN_MS, nowMs),
+      );
     const before = structuredClone(lines(buffers));
     buffers.take({ ...lab.frame(), cluster: null }, lab.nowMs);
     pass();

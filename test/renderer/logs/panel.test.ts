@@ -50,7 +50,7 @@ describe('L', () => {
     const { press, text } = await openLogs();
     expect(location.hash).toBe('#/live/logs');
     expect(document.querySelector('section[aria-label="Logs"]')).not.toBeNull();
-    expect(text()).not.toContain('Split votes');
+    expect(text()).not.toContain('Committed');
     expect(lastCall('watchLogs')).toMatchObject({ fromIndex: null });
     await press('l');
     expect(document.querySelector('section[aria-label="Logs"]')).toBeNull();

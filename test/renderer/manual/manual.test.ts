@@ -18,7 +18,9 @@ async function openManual(open: OpenWindow): Promise<void> {
 
 it.each(SCREEN_NAMES)('the screen %s opens its own page', async (screen) => {
   const open = await start();
-  await click(open.button(new RegExp(`^${SCREENS[screen].name}$`)));
+  const { name, partOf } = SCREENS[screen];
+  if (partOf !== undefined) await click(open.button(SCREENS[partOf].name));
+  await click(open.button(new RegExp(`^${name}`)));
   await openManual(open);
   expect(PAGES.has(MANUAL_PAGES[screen])).toBe(true);
   expect(title()).toBe(PAGES.get(MANUAL_PAGES[screen])?.title);

@@ -1,8 +1,9 @@
 import { describe, expect, it, vi } from 'vitest';
 import { FIGURE_16_LINES } from '../../../src/shared/reference/figure16';
 import type { Figure16Comparison } from '../../../src/shared/reference/reference';
-import { lookOf } from '../../../src/renderer/screens/reference/lineLook';
-import { figure16Verdict, overall, thesisWanVerdict } from '../../../src/renderer/screens/reference/words';
+import { figure16Layers } from '../../../src/shared/figures/figure16Figure';
+import { figure16Verdict, thesisWanVerdict } from '../../../src/shared/blocks/referenceBlocks';
+import { overall } from '../../../src/renderer/screens/reference/words';
 import { click, oneWindow, settle, type OpenWindow } from '../support';
 
 const { start, opened } = oneWindow();
@@ -24,7 +25,7 @@ async function finished(calls: string, n: number): Promise<void> {
 describe('the Reference screen', () => {
   it('has the published numbers before anything is simulated, and n/a for ours', async () => {
     const { text, button } = await openReference();
-    expect(text()).toContain('150–151 msn/a434.4n/a');
+    expect(text()).toContain('150–151 msn/an/a (434.4)n/a');
     expect(text()).toContain('two of the four survivors cannot win');
     expect(button('CSV').getAttribute('aria-disabled')).toBe('true');
   });
@@ -53,7 +54,7 @@ describe('the Reference screen', () => {
     await click(button('Reproduce'));
     await finished('reproduceThesisWan', 3);
     expect(askedFor('reproduceThesisWan')[2]).toEqual({ setting: 2, trials: 10_000, seed: 1 });
-    expect(text()).toContain('two failed40632');
+    expect(text()).toContain('two failed632');
   });
 
   it('does not simulate during a measurement, and says why', async () => {
@@ -61,7 +62,8 @@ describe('the Reference screen', () => {
     await pass(1500);
     await press('m');
     await pass(300);
-    await click(button('Reference'));
+    await click(button('Experiments'));
+    await click(button(/^Published experiments/));
     await click(button('Reproduce'));
     expect(button('Reproduce').getAttribute('aria-disabled')).toBe('true');
     expect(askedFor('reproduceFigure16')).toEqual([]);
@@ -76,7 +78,7 @@ describe('the Reference screen', () => {
     ]);
     await expect.poll(text).toContain('7 of 100; 2 contaminated; 61 s left');
     await expect.poll(text).toMatch(/Reproduced: every judged|Not reproduced: \d/);
-    expect(text()).toContain('40, 39 clean');
+    expect(text()).toContain('40 39 clean');
     expect(askedFor('reproduceFigure16')).toEqual([]);
   });
 
@@ -108,7 +110,8 @@ describe('the Reference screen', () => {
     await click(button('Live'));
     lab.lose();
     const asked = vi.spyOn(lab, 'figure16Measurement');
-    await click(button('Reference'));
+    await click(button('Experiments'));
+    await click(button(/^Published experiments/));
     expect(asked).not.toHaveBeenCalled();
   });
 
@@ -166,32 +169,32 @@ describe('the verdict on a line', () => {
     }) as Figure16Comparison;
 
   it('says what is outside, and what was allowed', () => {
-    expect(figure16Verdict(comparison({ medianDifference: -0.071 })).words).toBe('median −7.1%, ±5% allowed');
-    expect(figure16Verdict(comparison({ medianDifference: 0.06, distance: 0.11 })).words).toBe(
+    expect(figure16Verdict(comparison({ medianDifference: -0.071 })).text).toBe('median −7.1%, ±5% allowed');
+    expect(figure16Verdict(comparison({ medianDifference: 0.06, distance: 0.11 })).text).toBe(
       'median +6.0%, ±5% allowed; gap 0.11, 0.08 allowed',
     );
-    expect(figure16Verdict(comparison({ within: true })).words).toBe('reproduced');
+    expect(figure16Verdict(comparison({ within: true })).text).toBe('reproduced');
     const wan = { failed: 0, publishedMeanMs: 430, elections: 9, simulated: { mean: 1, low: 1, high: 1 } };
-    expect(thesisWanVerdict({ ...wan, meanDifference: 0.05, within: false }).words).toBe(
+    expect(thesisWanVerdict({ ...wan, meanDifference: 0.05, within: false }).text).toBe(
       'mean +5.0%, ±4% allowed',
     );
   });
 
   it('on all is none until all are done', () => {
-    const good = { within: true, words: '' };
-    expect(overall([good, null], 1000)).toEqual({ within: null, words: '1 of 2 lines' });
-    expect(overall([good, { within: null, words: '' }], 1000).within).toBe(true);
-    expect(overall([good, { within: false, words: '' }], 50).words).toBe(
+    const good = { tone: 'good', text: '' } as const;
+    expect(overall([good, null], 1000)).toEqual({ tone: 'soft', text: '1 of 2 lines' });
+    expect(overall([good, { tone: 'soft', text: '' }], 1000).tone).toBe('good');
+    expect(overall([good, { tone: 'warn', text: '' }], 50).text).toBe(
       'Not reproduced: 1 line out of tolerance, but with only 50 trials per line',
     );
   });
 });
 
 it('no two lines of the figure look alike, whatever the eye sees of colour', () => {
-  const upper = [0, 1, 2, 3, 4, 5];
-  const lower = [5, 6, 7, 8, 9];
-  for (const panel of [upper, lower]) {
-    expect(new Set(panel.map((line) => lookOf(line).mark)).size).toBe(panel.length);
-  }
-  expect(new Set([...upper, ...lower].map((line) => JSON.stringify(lookOf(line)))).size).toBe(10);
+  const looks = FIGURE_16_LINES.map((line, i) => figure16Layers(line, i)[1]!).map(
+    (dots) => ({ ...dots, name: '', points: [] }) as { shape?: string },
+  );
+  for (const panel of [looks.slice(0, 6), looks.slice(5)])
+    expect(new Set(panel.map(({ shape }) => shape)).size).toBe(panel.length);
+  expect(new Set(looks.map((look) => JSON.stringify(look))).size).toBe(10);
 });

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   type ClusterSnapshot,
   type LinkSnapshot,
+  type NodeSnapshot,
   votersOf,
 } from '../../../src/shared/cluster/clusterSnapshot';
 import { serverIds } from '../../../src/shared/basics/ids';
@@ -18,6 +19,7 @@ import {
 import { cutSummary, linkLines } from '../../../src/renderer/widgets/ring/linkLines';
 import { describeNode, learnt, nodeState, votesOf } from '../../../src/renderer/widgets/ring/nodeLook';
 import { dragAction, linkMenu, nodeLinksMenu, nodeMenu } from '../../../src/renderer/widgets/ring/ringMenu';
+import { ringNodes } from '../../../src/renderer/widgets/ring/ringNodes';
 import { FakeLab } from '../fakeLab';
 
 const nodes = (n: number) => serverIds(n).map((id) => ({ id }));
@@ -185,12 +187,19 @@ describe('how a node is drawn', () => {
     expect(nodeState(leader, null)).toBe('leader');
   });
 
-  it('tells a candidate that lost, and waits for its timeout, from other followers', () => {
+  it('shows a candidate that lost as a follower, with the lost election beside its role', () => {
     const lost = { ...follower, leader: null, lostElection: true };
-    expect(nodeState(lost, null)).toBe('lostElection');
+    const drawn = (node: NodeSnapshot) =>
+      ringNodes({ ...cluster, nodes: [node] }, ringLayout([node.id], 864, 420).places, new Set())[0];
+    expect(drawn(lost)).toMatchObject({ state: 'follower', lostElection: true });
+    expect(drawn({ ...lost, process: 'crashed' })).toMatchObject({ state: 'crashed', lostElection: false });
     expect(describeNode(lost, cluster, false)).toContain(
-      'rejected by a majority, waiting for its next timeout',
+      'follower, rejected by a majority, waiting for its next timeout',
     );
+  });
+
+  it('names the role of a node that asks for pre-votes', () => {
+    expect(describeNode({ ...follower, role: 'preCandidate' }, cluster, false)).toContain(', pre-candidate,');
   });
 
   it('counts votes of candidates only', () => {

@@ -106,10 +106,10 @@ describe('the runs on disk', () => {
     await click(opened().button('Pin Narrow'));
     await click(opened().button('Live'));
     await settle();
-    expect(document.querySelector('.charts .pinned')?.textContent).toContain('Narrow');
+    expect(document.querySelector('[aria-label="Downtime"] .key')?.textContent).toContain('Narrow');
     await click(opened().button('Unpin Narrow'));
     await settle();
-    expect(document.querySelector('.charts .pinned')).toBeNull();
+    expect(document.querySelector('[aria-label="Downtime"] .key')?.textContent).not.toContain('Narrow');
     expect(opened().lab.runs.find(({ name }) => name === 'Narrow')?.pinned).toBe(false);
   });
 
@@ -238,7 +238,7 @@ describe('the runs on disk', () => {
     await click(opened().button('Compare 2'));
     await settle();
     expect(opened().text()).toContain('The medians cannot be told apart.');
-    expect(opened().text()).toMatch(/election timeout ?150–200 ms ?150–300 ms/);
+    expect(opened().text()).toMatch(/Election timeout ?150–200 ms ?150–300 ms/);
   });
 
   it('are said to be damaged when they are compared', async () => {

@@ -22,8 +22,8 @@ it('counts what was checked of the cluster, and tells each property', async () =
   const { pass, button, text } = await start();
   await pass(3000);
   await click(button(/^checked/));
-  expect(text()).toContain('holdsElection Safetya term has at most one leader1 election');
-  expect(text()).toContain('not checkedLinearizability');
+  expect(text()).toContain('Election Safetyholds1 electiona term has at most one leader');
+  expect(text()).toContain('Linearizabilitynot checked');
 });
 
 it('stops the view at the event that violates a property, and says which', async () => {
@@ -35,7 +35,7 @@ it('stops the view at the event that violates a property, and says which', async
   await expect.poll(text).toContain('One Vote is violated: A voted for B and for C in term 9.');
   expect(text()).toContain('view paused');
   await click(button('1 violation'));
-  expect(text()).toContain('violatedOne Vote');
+  expect(text()).toContain('One Voteviolated');
   expect(text()).toContain('A votes for C in term 9');
 });
 
@@ -58,7 +58,7 @@ it('checks a trace and shows the event that violates a property first', async ()
   await click(button(/^checked/));
   await choose(example);
   expect(text()).toContain('trace.jsonl: 12 events.');
-  expect(text()).toContain('violatedLeader Completeness');
+  expect(text()).toContain('Leader Completenessviolated');
   const named = [...document.querySelectorAll<SVGTextElement>('.names text')];
   const colours = named.filter((name) => name.textContent.trim() === 'n3').map((name) => name.style.fill);
   expect(colours, 'in the trace, and in the violation').toEqual(['var(--node-3)', 'var(--node-3)']);
@@ -75,7 +75,7 @@ it('draws the operations of a violation in a Jepsen history, and warns of its cu
   const { button, text } = await start();
   await click(button(/^checked/));
   await choose('0 :invoke :read nil\n0 :ok :read 7\n1 :inv', 'history.txt');
-  expect(text()).toContain('violatedLinearizability');
+  expect(text()).toContain('Linearizabilityviolated');
   expect(text()).not.toContain('Election Safety');
   expect(text()).toContain('history.txt, line 3: the last line is truncated');
   expect(document.querySelector('tr.offending')!.textContent).toMatch(

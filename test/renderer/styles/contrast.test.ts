@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { ink } from '../../../src/shared/figures/look';
+import { inkOnMap, mapColour } from '../../../src/shared/figures/mapColours';
 import { tokens } from './tokens';
 
 /** WCAG 2.2, relative luminance. */
@@ -28,12 +30,6 @@ const text: [string, string, number][] = [
   ['on-accent', 'accent', 4.5],
   ['on-accent', 'accent-strong', 4.5],
 ];
-/** Numbers on a map: each third of the scale has its ink (see scale.ts). */
-const onScale: [string, string, number][] = Array.from({ length: 9 }, (_, i) => [
-  `scale-ink-${i < 3 ? 'low' : i > 5 ? 'high' : 'middle'}`,
-  `scale-${i}`,
-  4.5,
-]);
 /** An entry of a log: its command, and its term. */
 const onTerms: [string, string, number][] = ['text', 'text-soft'].flatMap((ink) =>
   Array.from({ length: 6 }, (_, i): [string, string, number] => [ink, `term-${i + 1}`, 4.5]),
@@ -45,17 +41,20 @@ const shapes: [string, string, number][] = [
 ];
 
 describe.each(['light', 'dark'] as const)('contrast in the %s theme', (theme) => {
-  it.each([...text, ...onScale, ...onTerms, ...shapes])(
-    '%s on %s is at least %d to 1',
-    (ink, paper, least) => {
-      expect(contrast(tokens.get(ink)![theme], tokens.get(paper)![theme])).toBeGreaterThanOrEqual(least);
-    },
-  );
+  it.each([...text, ...onTerms, ...shapes])('%s on %s is at least %d to 1', (colour, paper, least) => {
+    expect(contrast(tokens.get(colour)![theme], tokens.get(paper)![theme])).toBeGreaterThanOrEqual(least);
+  });
 });
 
 describe.each(['light', 'dark'] as const)('the scale of maps in the %s theme', (theme) => {
-  const stops = Array.from({ length: 9 }, (_, i) => oklab(tokens.get(`scale-${i}`)![theme]));
+  const colourAt = (place: number) => ink(mapColour(place), theme === 'dark');
+  const stops = Array.from({ length: 9 }, (_, i) => oklab(colourAt(i / 8)));
   const steps = stops.slice(1).map((stop, i) => Math.hypot(...stop.map((value, k) => value - stops[i]![k]!)));
+
+  it('has an ink that can be read on each stop', () => {
+    for (let place = 0; place <= 1; place += 1 / 8)
+      expect(contrast(ink(inkOnMap(place), theme === 'dark'), colourAt(place))).toBeGreaterThanOrEqual(4.5);
+  });
 
   it('goes in steps that look alike', () => {
     const mean = steps.reduce((a, b) => a + b) / steps.length;

@@ -13,25 +13,29 @@ const upTo = (electionTimeoutMaxMs: number): Setup => ({
 });
 const idle = () => new Promise((resolve) => setImmediate(resolve));
 
-/** @param perBatch how many elections the lab has time for */
-function setUp(perBatch: number) {
+/** @param perBatch how many elections the lab has time for @param tookMs the lab's time for a batch */
+function setUp(perBatch: number, tookMs = 1) {
   const lab = { asked: [] as PredictRequest[], errors: [] as unknown[], failing: false };
+  /** How many batches had been requested at each report. */
+  const reports: number[] = [];
   let estimates: ReadonlyMap<string, Estimate> = new Map();
   const predictor = new Predictor({
     ask: (request) => {
       lab.asked.push(request);
       if (lab.failing) return Promise.reject(new Error('no thread'));
-      return Promise.resolve(
-        fakePrediction({ ...request, elections: Math.min(perBatch, request.elections) }, true),
-      );
+      const batch = fakePrediction({ ...request, elections: Math.min(perBatch, request.elections) }, true);
+      return Promise.resolve({ ...batch, simulated: batch.simulated && { ...batch.simulated, tookMs } });
     },
-    onEstimates: (fresh) => (estimates = fresh),
+    onEstimates: (fresh) => {
+      estimates = fresh;
+      reports.push(lab.asked.length);
+    },
     onError: (error) => lab.errors.push(error),
   });
   const want = (maxMs: number, curve: number[] = [], simulate = true) => {
     predictor.want({ headline: upTo(maxMs), curve: curve.map(upTo), simulate });
   };
-  return { lab, predictor, want, at: (maxMs: number) => estimates.get(setupKey(upTo(maxMs))) };
+  return { lab, predictor, reports, want, at: (maxMs: number) => estimates.get(setupKey(upTo(maxMs))) };
 }
 
 it.each([101, 2500])(
@@ -60,16 +64,25 @@ it('asks only for formulas during a measurement', async () => {
   const { lab, want } = setUp(2500);
   want(300, [200], false);
   await idle();
-  expect(lab.asked.map(({ elections }) => elections)).toEqual([0]);
+  expect(lab.asked.map(({ elections }) => elections)).toEqual([0, 0]);
 });
 
-it('drops a batch that was simulated for earlier delays of the machine', async () => {
-  const { predictor, want, at } = setUp(2500);
-  want(300);
-  predictor.forget();
-  predictor.want(null);
+it('refines a low rate until it can be compared with a target', async () => {
+  const { want, at } = setUp(2500);
+  want(900);
   await idle();
-  expect(at(300)).toBeUndefined();
+  expect(at(900)!.splitVotes.n).toBe(25_000);
+});
+
+it.each([
+  [1, [1, 10]],
+  [20, [1, 4, 7, 10]],
+  [100, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]],
+])('with %i ms per batch, reports after the batches %j', async (tookMs, expected) => {
+  const { reports, want } = setUp(2500, tookMs);
+  want(900);
+  await idle();
+  expect(reports).toEqual(expected);
 });
 
 it('gives up on settings that cannot be simulated', async () => {
@@ -87,7 +100,7 @@ it('calculates spurious elections again when more stalls are measured, and keeps
   await idle();
   const before = at(300)!;
   lab.asked.length = 0;
-  predictor.stallsChanged();
+  predictor.machineChanged();
   await idle();
   expect(at(300)!.spurious).not.toBe(before.spurious);
   expect(at(300)!.splitVotes).toEqual(before.splitVotes);

@@ -29,10 +29,10 @@ async function retune(maxMs: number): Promise<void> {
   await opened().pass(200);
 }
 
-async function measure(trials: number) {
+async function measure(trials: number, request = {}) {
   const { lab, pass } = opened();
   const before = lab.runs.length;
-  await lab.measure({ trials, crash: 'kill', seed: 1 });
+  await lab.measure({ trials, crash: 'kill', seed: 1, ...request });
   while (lab.runs.length === before) await pass(1000);
   await pass(200);
   return lab.runs.at(-1)!;
@@ -46,7 +46,7 @@ async function press(name: string | RegExp): Promise<void> {
 const textOf = (selector: string) => document.querySelector(selector)?.textContent.trim();
 const rates = () => [
   textOf('[aria-label="Predicted and measured"] td:nth-of-type(2)'),
-  textOf('[aria-label="Split votes"] .large'),
+  textOf('[aria-label="Split-vote rate"]:has(.measured) .figure strong'),
 ];
 const points = () =>
   [...document.querySelectorAll('[aria-label="split-vote rate"] button')].map(
@@ -76,15 +76,46 @@ describe('table, charts and Export', () => {
     await retune(300);
     const rate = percent(wide.summary.splitVoteRate.value);
     expect(rates()).toEqual([rate, rate]);
-    expect(window.text()).toMatch(/contaminated ?0 of 4/);
     await window.press('e');
     expect(lastCall('exportRun')).toEqual({ runId: wide.runId, kind: 'trials' });
   });
 
-  it('follow the choice among runs with equal settings, and forget a deleted one', async () => {
+  it('count every run with the same settings and kind of crash, so that a stopped run displaces nothing', async () => {
     const window = await live();
-    const [older, newer] = [await measure(2), await measure(3)];
-    await choose('Runs with these settings', '1 of 2');
+    const [whole, short] = [await measure(5), await measure(2, { seed: 2 })];
+    expect(window.text()).toMatch(/\d of 7 leader crashes/);
+    expect(document.querySelector('[aria-label^="Downtime after 7 leader crashes"]')).not.toBeNull();
+    expect(points()).toEqual(['150–300 ms']);
+    await window.press('e');
+    expect(lastCall('exportPool')).toEqual({
+      parts: [{ runId: whole.runId }, { runId: short.runId }],
+      kind: 'trials',
+    });
+  });
+
+  it('do not count a run that repeats the seed of a longer one', async () => {
+    const window = await live();
+    await measure(3);
+    await measure(2);
+    expect(window.text()).toMatch(/\d of 3 leader crashes.*1 run with a repeated seed not counted/);
+  });
+
+  it('save the form of CSV that was chosen last, also in the next window', async () => {
+    const storage = memoryStorage();
+    const { lab, window } = await live({ storage });
+    const { runId } = await measure(2);
+    await press('More export options');
+    await press('Compact trials CSV');
+    window.unmount();
+    const next = await live({ storage, runs: lab.runs });
+    await next.press('e');
+    expect(lastCall('exportRun')).toEqual({ runId, kind: 'compact' });
+  });
+
+  it('follow the choice among kinds of crash, and forget a deleted run', async () => {
+    const window = await live();
+    const [older, newer] = [await measure(2), await measure(3, { fast: true })];
+    await choose('Runs with these settings', 'kill: 2 trials');
     await window.pass(100);
     await window.press('e');
     expect(lastCall('exportRun')).toMatchObject({ runId: older.runId });
@@ -183,7 +214,7 @@ describe('the live cluster', () => {
 
   it.each([
     ['Advisor', ['etcd', 'Try it live']],
-    ['Measure timeouts', [/^Measure \d+ leader/]],
+    ['Measure the curve', []],
   ])('of etcd is not ended without a question by %s', async (first, then) => {
     const { lab, pass, text } = await live();
     await lab.startCluster({ ...usualSettings('etcd'), system: 'etcd' });
@@ -201,18 +232,23 @@ describe('the tuning curve', () => {
     const window = await live();
     await measure(2);
     await window.press('w');
-    await type(window.field('Widths'), '30, wide');
-    expect(textOf('[role="dialog"] [role="alert"]')).toContain('wide');
-    await type(window.field('Widths'), '30, 60');
-    await press('Measure 200 leader crashes');
-    expect(lastCall('startSweep')).toMatchObject({ base: { engine: 'processes', cluster: FIRST_SETTINGS } });
-    expect(points()).toEqual(['150–180 ms', '150–210 ms', '150–300 ms']);
-    await press('150–210 ms');
-    expect(window.lab.cluster!.settings.electionTimeoutMaxMs).toBe(210);
+    await window.pass(500);
+    expect(lastCall('startSweep')).toMatchObject({
+      base: { engine: 'processes', fast: true, cluster: FIRST_SETTINGS },
+      stop: { trials: 400 },
+    });
+    await window.pass(3000);
+    expect(points()).toEqual([195, 240, 300, 330, 470, 650, 870].map((maxMs) => `150–${maxMs} ms`));
+    await press('150–240 ms');
+    expect(window.lab.cluster!.settings.electionTimeoutMaxMs).toBe(240);
     await window.press('e');
     expect(lastCall('exportSweepCell')).toMatchObject({ cell: 1 });
     await press('Export points');
-    expect((await saved.at(-1)!.text()).match(/^\d+,\d+/gm)).toEqual(['30,100', '60,100', '150,2']);
+    expect((await saved.at(-1)!.text()).match(/^\d+,\d+/gm)?.slice(0, 3)).toEqual([
+      '45,400',
+      '90,400',
+      '150,2',
+    ]);
     await type(window.field('Heartbeat'), '50');
     expect(points()).toEqual([]);
   });
@@ -235,7 +271,7 @@ it('manual elections with the settings on screen are marked in the histogram, an
     { ...election, cluster: { ...FIRST_SETTINGS, electionTimeoutMaxMs: 180 }, downtimeMs: 900 },
   );
   await window.pass(100);
-  expect(textOf('[aria-label="Downtime"] .manual')).toBe('1 manual');
+  expect(textOf('[aria-label="Downtime"] .key li:last-child')).toBe('1 manual');
   await window.press('e');
   expect((await saved[0]!.text()).match(/crash,[\d.]+,B/g)).toEqual(['crash,231.5,B']);
 });

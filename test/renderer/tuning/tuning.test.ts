@@ -13,11 +13,7 @@ import { predictionRows, spuriousRow } from '../../../src/renderer/widgets/tunin
 import { predictedSplitShare } from '../../../src/shared/predict/agreement';
 import type { Prediction } from '../../../src/shared/predict/prediction';
 import { pooled } from '../../../src/renderer/state/subject/estimate';
-import {
-  NOTHING_PREDICTED,
-  predictedBy,
-  predictedForRun,
-} from '../../../src/renderer/state/subject/predicted';
+import { NOTHING_PREDICTED, predictedBy } from '../../../src/renderer/state/subject/predicted';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { fakePrediction, summaryOf } from '../fakeLab';
 
@@ -129,21 +125,6 @@ describe('prediction beside measurement', () => {
     expect(local.simulated?.summary.splitVoteRate.successes).toBe(0);
     expect(predictedSplitShare(local)).toBe(local.theory.splitProbability);
     expect(predictedSplitShare({ ...local, theory: { ...local.theory, splitProbability: null } })).toBeNull();
-  });
-
-  it('is what the measurement is held against, once that is known: not another number than its verdict speaks of', () => {
-    const against = {
-      elections: 10_000,
-      splitVoteRate: 0.063,
-      downtimeMs: { ...summaryOf([]).downtimeMs, p50: 171, p99: 402 },
-      downtimesMs: [],
-      assumptions: ['equal logs'],
-    };
-    const rows = predictionRows(predictedForRun(against), null);
-    expect(rows.map((row) => row.predicted)).toEqual(['6.3%', '5.8–6.8%', '171 ms', '402 ms']);
-    expect(predictedForRun(against).source).toMatch(
-      /^10\s000 elections.* during this run.* Assumes equal logs/,
-    );
   });
 
   it('gives each rate an interval that never reaches below zero', () => {

@@ -38,6 +38,17 @@ describe('a delay', () => {
     expect(told()).toBeUndefined();
   });
 
+  it('that is too long for the field is summarised, and stays whole for editing and in the tip', async () => {
+    const { wrapper, input } = field({ kind: 'lognormal', medianMs: 0.75, sigma: 0.5175 });
+    expect(wrapper.get('.summarised .summary').text()).toBe('median 0.75 ms');
+    expect(input.element.value).toBe('lognormal:0.75:0.5175');
+    expect(input.attributes('aria-description')).toContain('lognormal:0.75:0.5175 ms.');
+    for (const text of ['uniform:30:40', 'lognormal:0.75:wide']) {
+      await input.setValue(text);
+      expect(wrapper.find('.summarised, .summary').exists(), text).toBe(false);
+    }
+  });
+
   it('comes from a CSV file', async () => {
     const { told, choose } = field({ kind: 'fixed', ms: 15 });
     await choose('mine.csv', 'ms\n0.4\n0.2\n');

@@ -1,7 +1,8 @@
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { readAbout, writeAbout } from '../../../src/lab/runs/about';
 import { listRuns } from '../../../src/lab/runs/library';
 import { settingsFile } from '../../../src/service/preferences/settingsFile';
 import { StoredPreferences } from '../../../src/service/preferences/storedPreferences';
@@ -63,4 +64,37 @@ it('says once that settings cannot be saved, and refuses a preset', async () => 
   await stored.remember({ theme: 'light' });
   expect(alerts).toEqual([expect.stringContaining('Settings are not being saved')]);
   await expect(stored.calls.savePreset(preset('a'))).rejects.toThrow('settings.json');
+});
+
+it('loses no preset when two labs save at the same time, and leaves no lock', async () => {
+  // Another spelling of the folder keeps the two labs out of one queue, as two processes are.
+  const link = join(folder, 'link');
+  await symlink(folder, link, 'junction');
+  const labs = [open(), new StoredPreferences(settingsFile(link), (message) => alerts.push(message))];
+  const names = Array.from({ length: 20 }, (_, at) => `preset ${at}`);
+  await Promise.all(names.map((name, at) => labs[at % 2].calls.savePreset(preset(name))));
+  expect((await open().read()).presets.map(({ name }) => name).sort()).toEqual(names.toSorted());
+  expect((await readdir(folder)).sort()).toEqual(['link', 'settings.json']);
+});
+
+it('loses no label when two labs change a run at the same time', async () => {
+  const link = join(folder, 'link');
+  await symlink(folder, link, 'junction');
+  for (let round = 0; round < 5; round += 1) {
+    const note = `note ${round}`;
+    await Promise.all([writeAbout(folder, { note }), writeAbout(link, { tags: [`tag${round}`] })]);
+    expect(await readAbout(folder)).toMatchObject({ note, tags: [`tag${round}`] });
+  }
+});
+
+it('keeps the lesson progress of another window, and resets only what a window shows', async () => {
+  const at = (completed: number, finished = false) => ({ completed, finished });
+  await open().remember({ lessons: { one: at(5, true), two: at(1) }, lessonsBefore: {} });
+  await open().remember({ lessons: { one: at(2), three: at(3) }, lessonsBefore: {} });
+  expect((await open().read()).lessons).toEqual({ one: at(2, true), two: at(1), three: at(3) });
+  await open().remember({
+    lessons: { two: at(0), four: at(1) },
+    lessonsBefore: { two: at(0), three: at(3) },
+  });
+  expect((await open().read()).lessons).toEqual({ one: at(2, true), two: at(1), four: at(1) });
 });

@@ -7,10 +7,8 @@ const texts = (s: Partial<ClusterSettings>, roundTripMs: number | null = null) =
   remarksOn({ ...paper, ...s }, roundTripMs).map((a) => `${a.level}: ${a.text}`);
 
 describe('advice on legal settings', () => {
-  it('says of a range ten delays wide that it is what the thesis advises', () => {
-    expect(texts({})).toEqual([
-      'good: The range is 10 × the latency (15 ms). For short downtime the thesis advises 10–20 ×.',
-    ]);
+  it('does not approve a range: only its split-vote rate can', () => {
+    expect(texts({})).toEqual([]);
   });
 
   it('warns first that heartbeats at or over the shortest timeout depose a live leader', () => {
@@ -34,7 +32,7 @@ describe('advice on legal settings', () => {
   });
 
   it('warns about loss when one missed heartbeat starts an election, and when loss decides elections', () => {
-    expect(texts({ loss: 0.01, heartbeatMs: 75 })[0]).not.toContain('lost heartbeat');
+    expect(texts({ loss: 0.01, heartbeatMs: 75 })).toEqual([]);
     expect(texts({ loss: 0.01, heartbeatMs: 100 })[0]).toContain('One lost heartbeat starts an election');
     expect(texts({ loss: 0.3 })[0]).toContain('At 30% loss');
   });

@@ -90,7 +90,7 @@ describe('delays in a table', () => {
     ['latency_ms\n-0.5\n0.4', 'Line 2 has "-0.5"'],
     ['rpc_seconds{quantile="0.5"} 0.01', 'These metrics have no histogram'],
     ['12,41\n12,53', 'Line 1 has "12,41", which could be one number or two.'],
-    ['"latency_ms","host"\n"1,234","a"', 'Line 2 has "1,234": write 1.234 or 1234.'],
+    ['"latency_ms","host"\n"1,234","a"', 'Line 2 has "1,234", which could be 1.234 or 1234.'],
     ['1\nfast\n', 'Line 2 has "fast"'],
     ['ms\n1\n-4\n', 'Line 3 has "-4"'],
     ['1\n70000\n', 'Line 2 has "70000"'],

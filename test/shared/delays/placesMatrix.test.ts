@@ -40,7 +40,7 @@ it.each([
   [',london,paris\nlondon,,\nparis,,', 'There is no round trip between london and paris'],
   [',a,b\na,,fast', 'Line 2 has "fast" instead of a round trip'],
   [',a,b\na,,-3', 'Line 2 has "-3"'],
-  [',a,b\na,,"1,200"', 'Line 2 has "1,200": write 1.200 or 1200.'],
+  [',a,b\na,,"1,200"', 'Line 2 has "1,200", which could be 1.2 or 1200.'],
   [',a,b\na,0,20,5', 'Line 2 has "5" in a column without a site'],
   [',a,b\na,,1\na,,2', 'Two rows are named a'],
   [',a,b:1\na,,1', 'Line 1 has "b:1" instead of a site name, which must'],

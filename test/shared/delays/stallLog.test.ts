@@ -115,7 +115,8 @@ describe('the time that a log covers', () => {
     [sync('wal:') + sync('wal:'), 2, /timestamps are missing.*--stalls-per-day/],
   ])('gives no rate where it is short or unknown', (text, count, words) => {
     const { facts, readAs } = readDelayFile(text, 'stall');
-    expect(facts).toEqual({ count });
+    expect(facts.count).toBe(count);
+    expect(facts.spanMs).toBeUndefined();
     expect(readAs).toMatch(words);
   });
 

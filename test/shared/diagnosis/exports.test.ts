@@ -20,7 +20,7 @@ describe('text from logs stays text', () => {
       version: odd,
       members: [{ name: odd, hasLog: true }],
       files: [0, 1].map(() => ({ name: odd, lines: 9, understood: 1 })),
-      unresolved: { explanation: odd, evidence },
+      unresolved: { summary: odd, explanation: odd, candidates: ['crash'], wouldDecide: odd, evidence },
       notes: [odd],
     }),
     [{ name: odd, text: 'ETCD_ELECTION_TIMEOUT=5000' }],

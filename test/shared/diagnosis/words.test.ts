@@ -29,8 +29,17 @@ it.each([
   ],
   [findingsOf([election('unknown')]), '1 election in 40 s; the logs do not show its cause'],
   [
-    findingsOf([], { elections: [], unresolved: { explanation: '', evidence: [] } }),
-    'A leader was lost, and the logs name no successor',
+    findingsOf([], {
+      elections: [],
+      unresolved: {
+        summary: 'a leader was lost',
+        explanation: '',
+        candidates: [],
+        wouldDecide: '',
+        evidence: [],
+      },
+    }),
+    'A leader was lost',
   ],
 ])('headline %#', (findings, headline) => {
   expect(headlineOf(findings)).toBe(headline);
@@ -51,6 +60,6 @@ it('names stalls that caused no election, and logs that cannot show one', () => 
     (ms) => ({ member: 'm3', atMs: ms, ms, kind: 'disk', wasLeader: false }) as const,
   );
   expect(headlineOf(findingsOf([], { stalls, lacksRaftLines: true }))).toBe(
-    'Without lines about roles or votes, these logs cannot show elections; the logs show 2 fsyncs of 1.5–2.5 s on m3',
+    'The logs show 2 fsyncs of 1.5–2.5 s on m3; without lines about roles or votes, these logs cannot show elections',
   );
 });

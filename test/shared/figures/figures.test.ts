@@ -1,25 +1,38 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { roundTop, ticksOf } from '../../../src/shared/figures/axis';
-import { adviceFigure, HATCHED } from '../../../src/shared/figures/adviceFigure';
-import { comparedAxis, comparedFigure } from '../../../src/shared/figures/comparedFigure';
-import { figure16Figure } from '../../../src/shared/figures/figure16Figure';
-import { mapColour } from '../../../src/shared/figures/mapColours';
-import { mapFigure } from '../../../src/shared/figures/mapFigure';
-import { splitRatesFigure } from '../../../src/shared/figures/splitRatesFigure';
-import { thesisWanFigure } from '../../../src/shared/figures/thesisWanFigure';
-import { FIGURE_16_LINES } from '../../../src/shared/reference/figure16';
-import { downtimeAxis, downtimeFigure } from '../../../src/shared/figures/downtimeFigure';
-import { linesFigure } from '../../../src/shared/figures/linesFigure';
-import { pathThrough } from '../../../src/shared/figures/svg';
+import { wilson } from '../../../src/shared/basics/proportion';
+import { tableOf } from '../../../src/shared/figures/chartTable';
+import { comparedFigure, splitRatesFigure } from '../../../src/shared/figures/comparedFigure';
+import { downtimeFigure, type DowntimeFigure } from '../../../src/shared/figures/downtimeFigure';
+import { FIGURE_16_PANELS, figure16Figure } from '../../../src/shared/figures/figure16Figure';
+import { figureSvg } from '../../../src/shared/figures/figureSvg';
+import { keyOf } from '../../../src/shared/figures/key';
 import { darkRules, ink } from '../../../src/shared/figures/look';
+import { mapColour } from '../../../src/shared/figures/mapColours';
+import type { Figure, Plot } from '../../../src/shared/figures/plot';
 import { splitRateFigure } from '../../../src/shared/figures/splitRateFigure';
+import { pathThrough } from '../../../src/shared/figures/svg';
 import { termsUsedFigure } from '../../../src/shared/figures/termsUsedFigure';
+import { thesisWanFigure } from '../../../src/shared/figures/thesisWanFigure';
 import { trialsFigure } from '../../../src/shared/figures/trialsFigure';
+import { spreadOf } from '../../../src/shared/results/spread';
 import { requireWellFormed } from '../../markup';
 
 const tick = String;
 const count = (svg: string, what: string) => svg.split(what).length - 1;
+
+const namesIn = (plot: Plot) => keyOf(plot).map(({ name }) => name);
+
+function svgOf(...given: Parameters<typeof figureSvg>): string {
+  const svg = figureSvg(...given);
+  requireWellFormed(svg);
+  expect(svg).not.toMatch(/NaN|Infinity|undefined/);
+  return svg;
+}
+
+const downtime = (downtimesMs: number[], more: Partial<DowntimeFigure> = {}) =>
+  downtimeFigure({ name: 'measured', spread: spreadOf(downtimesMs, downtimesMs.length), ...more });
 
 describe('an axis', () => {
   it('has round ticks within its ends, whatever those are', () => {
@@ -57,96 +70,130 @@ describe('an axis', () => {
 describe('the downtime figure', () => {
   const downtimesMs = Array.from({ length: 100 }, (_, i) => 150 + i);
 
-  it('has one bar for each bin that is not empty, and both curves', () => {
-    const svg = downtimeFigure({ downtimesMs, capped: 0, predictedMs: [140, 190, 260], bandHalfWidth: 0.1 });
-    requireWellFormed(svg);
-    expect(svg).toContain('predicted by simulation');
-    expect(svg).toContain('95% band');
+  it('has one bar for each bin, its band and both curves', () => {
+    const chart = downtime(downtimesMs, { predictedMs: [140, 190, 260], bandHalfWidth: 0.1 });
+    expect(namesIn(chart)).toEqual(['measured', 'predicted']);
+    const svg = svgOf(chart);
     expect(svg).toContain('Downtime of 100 trials');
-    expect(count(svg, `fill="${ink('grey')}"`)).toBeGreaterThan(20);
+    // The legend has one more of each.
+    expect([count(svg, 'fill-opacity="0.32"'), count(svg, 'fill-opacity="0.16"')]).toEqual([21, 2]);
   });
 
-  it('is a picture even of nothing', () => {
-    const svg = downtimeFigure({ downtimesMs: [], capped: 0, predictedMs: [], bandHalfWidth: null });
-    requireWellFormed(svg);
-    expect(svg).not.toMatch(/NaN|Infinity|undefined/);
+  it('shows an empty half second before anything is known', () => {
+    const chart = downtime([]);
+    expect(chart.x).toMatchObject({ min: 0, max: 500 });
+    expect([namesIn(chart), tableOf(chart).rows, chart.data().rows]).toEqual([[], [], []]);
+    svgOf(chart);
   });
 
-  it('does not let a single outlier press all the others together', () => {
-    const [, toMs] = downtimeAxis({ downtimesMs: [...downtimesMs, ...downtimesMs, 30_000], predictedMs: [] });
-    expect(toMs).toBeLessThan(400);
+  it.each([[[300.6]], [[0]], [[0, 0, 0]]])('has an axis with numbers to tell apart for %j alone', (alone) => {
+    const { min, max } = downtime(alone).x;
+    expect(max - min).toBeGreaterThanOrEqual(5);
+    expect(min).toBeLessThanOrEqual(alone[0]!);
+    expect(max).toBeGreaterThanOrEqual(alone[0]!);
+  });
+
+  it('keeps the curve below one when trials were capped, in the picture, the table and the CSV', () => {
+    const chart = downtime([], { spread: spreadOf([100, 200, 300], 4) });
+    expect(chart.layers.findLast(({ kind }) => kind === 'line')!.points.at(-1)).toEqual({ x: 300, y: 0.75 });
+    expect(tableOf(chart).head).toEqual(['downtime, ms', 'trials per 10 ms', 'measured']);
+    expect(tableOf(chart).rows.at(-1)).toEqual(['310 ms', '1', '75.0%']);
+    expect(Object.keys(chart.data().columns)).toEqual(['curve', 'downtime_ms', 'share_at_or_below']);
+    expect(chart.data().rows.map((row) => row.join())).toEqual([
+      'measured,100,0',
+      'measured,100,0.25',
+      'measured,200,0.5',
+      'measured,300,0.75',
+    ]);
+  });
+
+  it('has room for all that is measured or pinned, but not for the last of what is predicted', () => {
+    const predictedMs = [...Array.from({ length: 999 }, (_, i) => 150 + i / 10), 9000];
+    const { x } = downtime([400], { before: spreadOf([120], 1).steps, predictedMs });
+    expect([x.min, x.max]).toEqual([100, 400]);
+    const pinned = downtime([150, 200], { pinned: [{ name: 'WAN', steps: spreadOf([900, 1000], 2).steps }] });
+    expect(pinned.x.max).toBeGreaterThanOrEqual(900);
+    expect(namesIn(pinned)).toEqual(['measured', 'WAN']);
+  });
+
+  it('marks a manual election that is far longer than the others at the end of the axis', () => {
+    const chart = downtime([150, 200], { manualMs: [60_000, 250] });
+    expect(chart.x.max).toBeLessThan(300);
+    expect(chart.layers.slice(-2).map(({ points }) => points)).toMatchObject([
+      [{ x: 250 }],
+      [{ x: chart.x.max }],
+    ]);
   });
 
   it('escapes what people wrote', () => {
-    const heading = { title: '<script>alert("1")</script>', about: 'a & b' };
-    const svg = downtimeFigure({ downtimesMs, capped: 0, predictedMs: [], bandHalfWidth: null, heading });
-    requireWellFormed(svg);
+    const svg = svgOf(downtime(downtimesMs), { title: '<script>alert("1")</script>', about: 'a & b' });
     expect(svg).toContain('&lt;script&gt;alert(&quot;1&quot;)&lt;/script&gt;');
     expect(svg).not.toContain('<script');
   });
 });
 
+describe('the split-vote figure', () => {
+  const of = (rates: ReturnType<typeof wilson>[], predicted: number | null = null) =>
+    splitRateFigure({ name: 'measured', rates, trials: rates.at(-1)?.n ?? 0, predicted });
+
+  it('has the rate as the run filled, its interval all along, and the prediction', () => {
+    const chart = of([wilson(1, 1), wilson(1, 2), wilson(1, 4)], 0.052);
+    expect(namesIn(chart)).toEqual(['measured', 'predicted']);
+    expect(tableOf(chart).head).toEqual(['trials', '95% CI', 'predicted', 'measured']);
+    expect(tableOf(chart).rows[2]).toEqual(['2', '9.5–90.5%', '5.2%', '50.0%']);
+    svgOf(chart);
+    svgOf(of([]));
+  });
+
+  it('stays drawable after very many trials', () => {
+    const { layers } = of(Array.from({ length: 100_000 }, (_, i) => wilson(1, i + 1)));
+    expect(Math.max(...layers.map(({ points }) => points.length))).toBe(300);
+  });
+
+  it.each([
+    [[], null, 0.02],
+    [[], 0.052, 0.2],
+    [[wilson(6, 100)], 0.052, 0.2],
+    [[wilson(90, 100)], null, 1],
+  ])('has room for the interval of %j and a prediction of %s', (rates, predicted, top) => {
+    expect(of(rates, predicted).y.max).toBeCloseTo(top, 6);
+  });
+});
+
 describe('the other figures', () => {
-  it('the rate has its band where the interval is known, and theory where there is one', () => {
-    const rates = [1, 2, 3, 4].map((n) => ({ n, value: 0.25, interval: { low: 0.1, high: 0.6 } }));
-    const svg = splitRateFigure({ rates, predicted: 0.052 });
-    requireWellFormed(svg);
-    expect(svg).toContain('95% CI');
-    expect(svg).toContain('theory');
-    const bare = splitRateFigure({ rates: rates.map((r) => ({ ...r, interval: null })), predicted: null });
-    requireWellFormed(bare);
-    expect(bare).not.toContain('95% CI');
-    expect(splitRateFigure({ rates: [], predicted: null })).not.toMatch(/NaN|Infinity/);
-  });
-
   it('terms used say each share in words, too', () => {
-    const share = (successes: number) => ({ value: successes / 10, low: 0, high: 1, successes, n: 10 });
-    const svg = termsUsedFigure({
-      shares: [
-        { terms: 1, share: share(9) },
-        { terms: 2, share: share(1) },
-      ],
-    });
-    requireWellFormed(svg);
-    expect(svg).toContain('Terms used by 10 trials: 1 in 90.0%, 2 in 10.0%');
+    const shares = [9, 1].map((successes, i) => ({ terms: i + 1, share: wilson(successes, 10) }));
+    expect(svgOf(termsUsedFigure(shares))).toContain('Terms used by 10 trials: 1 in 90.0%, 2 in 10.0%');
   });
 
-  it('trials are told apart by shape, and only kinds that are there stand in the key', () => {
+  it('trials are told apart by shape, and only kinds that are there stand in the legend', () => {
     const trial = { place: 1, downtimeMs: 200, split: false, clean: true };
-    const plain = trialsFigure({ trials: [trial] });
-    requireWellFormed(plain);
-    expect(plain).not.toContain('contaminated');
-    const all = trialsFigure({
-      trials: [trial, { ...trial, split: true }, { ...trial, clean: false }, { ...trial, downtimeMs: null }],
-    });
-    expect(all).toContain('contaminated');
-    expect(all).toContain('with a split vote');
-    expect(all).not.toMatch(/NaN|Infinity/);
+    expect(namesIn(trialsFigure([trial]))).toEqual(['trial']);
+    const all = trialsFigure([
+      trial,
+      { ...trial, split: true },
+      { ...trial, clean: false },
+      { ...trial, downtimeMs: null },
+    ]);
+    expect(namesIn(all)).toEqual(['trial', 'with a split vote', 'contaminated']);
+    svgOf(all);
   });
 
-  it('lines have a name, a colour and a dash each', () => {
-    const svg = linesFigure({
-      heading: { title: 'Terms', about: '' },
+  it('lines have their dashes, marks their labels, and a second panel stands beneath', () => {
+    const axis = { label: 's', min: 0, max: 9, tick };
+    const plot: Plot = {
       description: 'Terms',
-      x: { label: 's', min: -60, max: 0, tick },
-      y: { label: 'term', tick, whole: true },
-      lines: [
-        { name: 'A', dash: [], points: [{ x: -60, y: 1 }] },
-        {
-          name: 'B',
-          dash: [2, 2],
-          points: [
-            { x: -60, y: 1 },
-            { x: -3, y: 2 },
-          ],
-        },
+      height: 200,
+      x: axis,
+      y: axis,
+      layers: [
+        { kind: 'marks', colour: 'warm', points: [{ x: 3, label: 'crash A' }] },
+        { kind: 'line', colour: 'node2', dash: [2, 2], points: [1, 2].map((x) => ({ x, y: x })) },
       ],
-      stepped: true,
-      marks: [{ x: -3, label: 'crash A' }],
-    });
-    requireWellFormed(svg);
-    expect(svg).toContain('stroke-dasharray="2 2"');
-    expect(svg).toContain('crash A');
+    };
+    const svg = svgOf({ ...plot, beneath: plot });
+    expect([count(svg, 'stroke-dasharray="2 2"'), count(svg, 'crash A')]).toEqual([2, 2]);
+    expect(svg).toContain('viewBox="0 0 720 400"');
   });
 
   it('lines have the gaps that their points have', () => {
@@ -162,74 +209,73 @@ describe('the other figures', () => {
 });
 
 describe('figures of what is compared', () => {
-  const steps = [
-    { x: 150, y: 0.5 },
-    { x: 300, y: 1 },
-  ];
-  const run = (name: string) => ({ name, trials: 2, steps, bandHalfWidth: 0.2 });
-
-  it('a curve, a band and a name for each run, in looks of their own', () => {
-    const svg = comparedFigure([run('Narrow'), run('Wide')], {
-      heading: { title: 'Downtime', about: '' },
-    });
-    requireWellFormed(svg);
-    for (const text of ['Narrow', 'Wide', ink('node1'), ink('node2')]) expect(svg).toContain(text);
-    expect(count(svg, 'fill-opacity="0.16"')).toBe(2);
-    expect(comparedFigure([])).not.toMatch(/NaN|Infinity|undefined/);
+  const run = (name: string) => ({
+    runId: name,
+    name,
+    trials: 2,
+    steps: spreadOf([150, 300], 2).steps,
+    bandHalfWidth: 0.2,
   });
 
-  it('curves that all rise at one place have an axis of several steps', () => {
-    const at = (x: number) => [{ steps: [{ x, y: 1 }] }, { steps: [{ x, y: 0.5 }] }];
-    expect(comparedAxis(at(0))).toEqual({ minMs: 0, maxMs: 5 });
-    expect(comparedAxis(at(150))).toEqual({ minMs: 150, maxMs: 155 });
+  it('a curve, a band and a name for each run, in looks of their own', () => {
+    const svg = svgOf(comparedFigure([run('Narrow'), run('Wide')]));
+    for (const text of ['A Narrow', 'B Wide', ink('node1'), ink('node2')]) expect(svg).toContain(text);
+    // Two of the bands are in the legend.
+    expect(count(svg, 'fill-opacity="0.16"')).toBe(4);
+    svgOf(comparedFigure([]));
+  });
+
+  it.each([
+    [0, 0, 6],
+    [150, 142, 158],
+  ])('curves that all rise at %d have an axis of several steps', (x, min, max) => {
+    expect(comparedFigure([{ ...run('A'), steps: [{ x, y: 1 }] }]).x).toMatchObject({ min, max });
   });
 
   it('many long names take rows of their own, shortened, and nothing from the plot', () => {
     const heightOf = (svg: string) => Number(/height="(\d+)"/.exec(svg)?.[1]);
-    const long = Array.from({ length: 12 }, (_, i) => run(`${i} ${'a very long name '.repeat(6)}`));
-    const svg = comparedFigure(long);
-    requireWellFormed(svg);
+    const svg = svgOf(
+      comparedFigure(Array.from({ length: 12 }, (_, i) => run(`${i} ${'a very long name '.repeat(6)}`))),
+    );
     expect(svg).toContain('…');
-    expect(heightOf(svg)).toBe(heightOf(comparedFigure([run('A')])) + 11 * 18);
+    expect(heightOf(svg)).toBe(heightOf(svgOf(comparedFigure([run('A')]))) + 11 * 18);
   });
 
-  it('a rate on each row with its interval; of none that is known, just its name', () => {
-    const rate = { value: 0.1, low: 0.05, high: 0.2, successes: 10, n: 100 };
-    const unknown = { value: null, low: 0, high: 1, successes: 0, n: 0 };
-    const svg = splitRatesFigure([
-      { name: 'Narrow', splitVoteRate: rate },
-      { name: 'Empty', splitVoteRate: unknown },
+  it('a rate on each row with its interval; an unknown one has just its name', () => {
+    const chart = splitRatesFigure([
+      { runId: 'a', name: 'Narrow', splitVoteRate: wilson(10, 100) },
+      { runId: 'b', name: 'Empty', splitVoteRate: wilson(0, 0) },
     ]);
-    requireWellFormed(svg);
-    expect(svg).toContain('Empty');
-    expect(count(svg, '<circle')).toBe(1);
+    expect(svgOf(chart)).toContain('B Empty');
+    expect(count(svgOf(chart), '<circle')).toBe(1);
+    expect(tableOf(chart).rows.map((row) => row.join())).toEqual([
+      'Narrow,a,100,10,10.0%,5.5%,17.4%',
+      'Empty,b,0,0,n/a,n/a,n/a',
+    ]);
   });
 
   it('the wide-area means stand beside what was published, before and after they are simulated', () => {
-    const before = thesisWanFigure([null, null, null]);
-    requireWellFormed(before);
+    const simulated = { mean: 431, low: 429, high: 433 };
     const ours = {
       failed: 0,
       publishedMeanMs: 430,
       elections: 10,
-      simulated: { mean: 431, low: 429, high: 433 },
+      simulated,
+      meanDifference: 0,
+      within: true,
     };
-    const after = thesisWanFigure([{ ...ours, meanDifference: 0, within: true }, null, null]);
-    expect(count(after, '<circle') - count(before, '<circle')).toBe(1);
+    expect(namesIn(thesisWanFigure([null, null, null]))).toEqual(['published ± 4%']);
+    const after = thesisWanFigure([ours, null, null]);
+    expect(after.data().rows[1]).toEqual([0, 'ours', 431, 429, 433]);
+    expect(svgOf(after)).toContain('ours, with 95% CI');
   });
 
   it('Figure 16 has its marks, on a logarithmic axis too', () => {
-    const [line] = FIGURE_16_LINES;
-    const panel = { heading: { title: 'Figure 16', about: '' }, minMs: 100, maxMs: 1e6 };
-    const svg = figure16Figure({
-      ...panel,
-      curves: [{ index: 0, line: line!, ours: [] }],
-      logarithmic: true,
-    });
-    requireWellFormed(svg);
-    expect(svg).toContain('10\u202f000');
-    // One of them in the key.
-    expect(count(svg, '<circle')).toBe(9);
+    const [upper, lower] = FIGURE_16_PANELS.map((panel) => figure16Figure(panel, []));
+    expect(svgOf(upper!)).toContain('1000 s');
+    // One of the circles is in the legend.
+    expect(count(svgOf(upper!), '<circle')).toBe(9);
+    expect(namesIn(lower!)).toEqual(['12–24 ms', '25–50 ms', '50–100 ms', '100–200 ms', '150–300 ms']);
   });
 });
 
@@ -238,55 +284,33 @@ describe('a map', () => {
     label: 'latency, ms',
     values: Array.from({ length: n }, (_, i) => String(i)),
   });
-  const panel = (title: string | null, columns: number, rows: number) => ({
-    title,
-    cells: Array.from({ length: columns * rows }, (_, i) => ({
-      x: i % columns,
-      y: Math.floor(i / columns),
-      fill: { kind: 'colour', colour: mapColour(i / (columns * rows)) } as const,
-      text: '5%',
+  const map = (columns: number, rows: number, titles: (string | null)[] = [null]): Figure => ({
+    description: 'map',
+    key: [],
+    columns: axis(columns),
+    rows: axis(rows),
+    panels: titles.map((title) => ({
+      title,
+      cells: axis(rows).values.map((_, row) =>
+        axis(columns).values.map((__, id) => ({ id, words: '', colour: mapColour(row / rows), text: '5%' })),
+      ),
     })),
   });
 
   it('has a cell for each pair, with its number where there is room', () => {
-    const figure = { description: 'map', key: [], columns: axis(4), rows: axis(3) };
-    const svg = mapFigure({ ...figure, panels: [panel(null, 4, 3)] });
-    requireWellFormed(svg);
-    expect(count(svg, '5%')).toBe(12);
-    const crowded = mapFigure({ ...figure, columns: axis(60), panels: [panel(null, 60, 3)] });
-    expect(count(crowded, '5%')).toBe(0);
+    expect(count(svgOf(map(4, 3)), '5%')).toBe(12);
+    expect(count(svgOf(map(60, 3)), '5%')).toBe(0);
   });
 
   it('has a small one for each value of a third setting', () => {
-    const panels = ['loss 0%', 'loss 1%', 'loss 5%', 'loss 9%'].map((title) => panel(title, 3, 2));
-    const svg = mapFigure({ description: 'maps', key: [], columns: axis(3), rows: axis(2), panels });
-    requireWellFormed(svg);
-    for (const { title } of panels) expect(svg).toContain(title);
-    expect(svg).not.toMatch(/NaN|undefined/);
-  });
-
-  it('of advice hatches what misses a goal, and marks the recommendation', () => {
-    const point = (minMs: number, feasible: boolean) => ({
-      minMs,
-      maxMs: minMs * 2,
-      heartbeatMs: 10,
-      feasible,
-    });
-    const cells = [[point(100, true), point(200, false)]];
-    const map = { minsMs: [100, 200], widthsMs: [100], cells };
-    const svg = adviceFigure({ map, recommended: point(100, true) } as never, ({ feasible }) =>
-      feasible ? null : 'splitVotes',
-    );
-    requireWellFormed(svg);
-    expect(svg).toContain('Recommended: 100–200 ms');
-    for (const { words } of HATCHED) expect(svg).toContain(words);
-    expect(svg).toContain(ink('node1'));
+    const titles = ['loss 0%', 'loss 1%', 'loss 5%', 'loss 9%'];
+    for (const title of titles) expect(svgOf(map(3, 2, titles))).toContain(title);
   });
 });
 
 it('every colour of a figure has one for dark pages', () => {
   const rules = darkRules('figure');
-  const svg = downtimeFigure({ downtimesMs: [1, 2], capped: 0, predictedMs: [1], bandHalfWidth: 0.2 });
+  const svg = svgOf(downtime([1, 2], { predictedMs: [1], bandHalfWidth: 0.2 }));
   for (const [, paint] of svg.matchAll(/(?:fill|stroke)="(#[0-9a-f]+)"/g))
     expect(rules).toContain(`"${paint!}"`);
 });

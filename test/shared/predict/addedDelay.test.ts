@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { wilson } from '../../../src/shared/basics/proportion';
 import { addedDelayInWords, addedDelayOf } from '../../../src/shared/predict/addedDelay';
 import { remarksOnRun } from '../../../src/shared/predict/machineRemarks';
 import { parseExperiment, parseSweep } from '../../../src/shared/sweep/experimentFile';
@@ -54,4 +55,13 @@ describe('experiment files', () => {
     expect(parse('engine: simulation').seed).toBe(1);
     expect(parse('seed: 1').seed).toBe(1);
   });
+});
+
+it('states no part of the rate that exceeds the measured rate', () => {
+  const narrow = parseExperiment('cluster: { electionTimeout: 150-155, latency: 0.5 }', 'narrow.yaml');
+  const partOf = (splits: number) =>
+    addedDelayOf(narrow, { addedDelayMs: 1.92, trials: 400, splitVoteRate: wilson(splits, 400) })
+      .splitVoteRate;
+  expect(partOf(43)).toBeNull();
+  expect(partOf(280)).toBeCloseTo(0.61, 1);
 });

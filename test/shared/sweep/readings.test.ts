@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { sweepFigure, sweepPoints } from '../../../src/shared/figures/sweepFigure';
+import { figureSvg } from '../../../src/shared/figures/figureSvg';
+import { sweepFigure } from '../../../src/shared/figures/sweepFigure';
 import type { RunSummary } from '../../../src/shared/results/runStatistics';
 import type { SweepCell } from '../../../src/shared/sweep/sweepData';
 import { arrange } from '../../../src/shared/sweep/arrangement';
@@ -59,28 +60,33 @@ describe('what a cell shows', () => {
     const failed = { ...cell(1, empty), state: 'failed' as const, problem: 'Too few servers.' };
     const wide = { ...sweep, axes: sweep.axes.map((axis) => ({ ...axis, values: manyOf(axis.values) })) };
     const picture = (cells: readonly SweepCell[]) =>
-      sweepFigure({
-        sweep: wide,
-        cells,
-        arrangement: arrange(wide.axes),
-        metric: split,
-        knee: { cells: new Map(), sentence: '' },
-      });
+      figureSvg(
+        sweepFigure({
+          name: '',
+          sweep: wide,
+          cells,
+          arrangement: arrange(wide.axes),
+          metric: split,
+          knee: { cells: new Map(), sentence: '' },
+        }),
+      );
     const crosses = (svg: string) => svg.split('l6 6m0 -6l-6 6').length - 1;
-    expect(crosses(picture([cell(0, summary(12, 100)), failed]))).toBe(1);
+    // The other cross is in the legend.
+    expect(crosses(picture([cell(0, summary(12, 100)), failed]))).toBe(2);
     expect(picture([cell(0, summary(12, 100)), failed])).toContain('failed');
     expect(picture([cell(0, summary(12, 100))])).not.toContain('failed');
   });
 
   it('is taken along with its settings and its interval, units in the columns, nothing where it is not known', () => {
     const figure = {
+      name: '',
       sweep,
       arrangement: arrange(sweep.axes),
       knee: { cells: new Map([[0, true]]), sentence: '' },
     };
     const cells = [cell(0, summary(12, 100)), cell(1, empty), null];
-    const rates = sweepPoints({ ...figure, cells, metric: split });
-    expect(rates.columns).toEqual([
+    const rates = sweepFigure({ ...figure, cells, metric: split }).data();
+    expect(Object.keys(rates.columns)).toEqual([
       'timeout_width',
       'latency',
       'trials',
@@ -93,8 +99,8 @@ describe('what a cell shows', () => {
       ['10', '1', 100, 0.12, expect.closeTo(0.07, 2), expect.closeTo(0.198, 2), true],
       ['10', '10', 0, null, null, null, false],
     ]);
-    const waits = sweepPoints({ ...figure, cells, metric: metricOf('commitP99', METRICS) });
-    expect(waits.columns[3]).toBe('commit_p99_ms');
+    const waits = sweepFigure({ ...figure, cells, metric: metricOf('commitP99', METRICS) }).data();
+    expect(Object.keys(waits.columns)[3]).toBe('commit_p99_ms');
   });
 
   it('with nothing seen is the upper bound, never 0 alone', () => {
@@ -103,14 +109,14 @@ describe('what a cell shows', () => {
     expect(unseen?.words).toContain('split-vote rate 0% (at most 3.7%)');
   });
 
-  it('of a quantile has its order-statistic interval, n/a where an end is not known', () => {
+  it('of a quantile has its order-statistic interval, which may be open at one end', () => {
     const p99 = metricOf('p99', METRICS);
     const of = (low: number | null, high: number | null): RunSummary => ({
       ...summary(0, 100, 312),
       downtimeIntervals: { p50: { low: null, high: null }, p99: { low, high } },
     });
     expect(summaryWords(p99, of(298, 330))).toBe('312 ms (298–330 ms)');
-    expect(summaryWords(p99, of(298, null))).toBe('312 ms (298 ms to n/a)');
+    expect(summaryWords(p99, of(298, null))).toBe('312 ms (at least 298 ms)');
     expect(summaryWords(p99, of(298, 12_000))).toBe('312 ms (298 ms to 12.0 s)');
     expect(summaryWords(p99, summary(0, 100, 312))).toBe('312 ms');
   });

@@ -343,3 +343,17 @@ it('Kafka that moves from ZooKeeper to KRaft is judged by its controllers', () =
     'process.roles=controller\nzookeeper.connect=zk1:2181\nzookeeper.metadata.migration.enable=true';
   expect(readKeys('kafka', moving)).toHaveProperty('timing');
 });
+
+it.each([
+  ['etcd', 'ETCD_HEARTBEAT_INTERVAL=100\nETCD_ELECTION_TIMEOUT==5000', 'ETCD_ELECTION_TIMEOUT'],
+  ['etcd', 'heartbeat-interval: 100\nelection-timeout:: 5000', 'election-timeout'],
+  ['etcd', '--heartbeat-interval=100 --election-timeout==5000', 'election-timeout'],
+  ['etcd', 'heartbeat-interval = 100\nelection-timeout == 5000', 'election-timeout'],
+  ['etcd', 'heartbeat-interval: 100\nelection-timeout：5000', 'election-timeout'],
+  ['etcd', 'heartbeat-interval: 100\nelection-timeout: 5,000', 'election-timeout'],
+  ['etcd', 'ETCD_HEARTBEAT_INTERVAL=100\nETCD_ELECTION_TIMEOUT=5OOO', 'ETCD_ELECTION_TIMEOUT'],
+  ['consul', 'performance {\n  raft_multiplier == 3\n}', 'raft_multiplier'],
+  ['kafka', 'controller.quorum.fetch.timeout.ms==5000', 'controller.quorum.fetch.timeout.ms'],
+])('an unreadable setting of %s is named, not taken for unset: %j', (system, text, key) => {
+  expect(readKeys(system, text)).toEqual({ problem: expect.stringContaining(`${key} has no numeric value`) });
+});

@@ -89,7 +89,7 @@ describe('the texts', () => {
     expect(text('consul')).toBe('performance {\n  raft_multiplier = 1\n}');
     expect(text('hashicorp-raft')).toContain('config.HeartbeatTimeout = 200 * time.Millisecond');
     expect(text('tikv')).toContain('raft-base-tick-interval = "25ms"');
-    expect(text('cockroachdb')).toContain('COCKROACH_STORE_LIVENESS_SUPPORT_DURATION=150ms');
+    expect(text('cockroachdb')).toContain('COCKROACH_STORE_LIVENESS_SUPPORT_DURATION=1000ms');
     expect(text('kafka')).toContain('controller.quorum.fetch.timeout.ms=1000');
     expect(text('nats')).toMatch(/no option/);
     expect(text('ovsdb')).toBe('ovs-appctl cluster/change-election-timer DATABASE 200');

@@ -16,11 +16,12 @@ describe('advise', () => {
     expect(out).toMatch(/Downtime p99 +\d+ ms +✓ met {2}limit 500 ms/);
     expect(out).toMatch(/Split votes +[\d.]+% +✓ met {2}limit 1.0%/);
     expect(out).toMatch(/Spurious elections .* ✓ met/);
-    expect(out).toMatch(/Checked {2}10000 simulated crashes/);
+    expect(out).toMatch(/Checked {2}10.000 simulated crashes/);
     expect(out).toMatch(/Leader pause survived +up to \d+ ms/);
     const others = out.slice(out.indexOf('With other goals'), out.indexOf('Assumptions'));
     const columns = [...others.matchAll(/^ {2}\S.*? {2,}(?=\S)/gm)].map(([label]) => label.length);
-    expect(columns).toHaveLength(4);
+    // The fourth goal leads to the recommended setting, and is left out.
+    expect(columns).toHaveLength(3);
     expect(new Set(columns).size).toBe(1);
   });
 

@@ -158,7 +158,7 @@ describe('observed elections', () => {
 
   it('are said to show no stall lengths only where none are known', () => {
     const caveatOf = (given: Given, pauseMs?: number) =>
-      systemAdvice(requestFor('etcd', { observed: { perDay: 12 }, ...given }), pauseMs).warnings.find(
+      systemAdvice({ ...requestFor('etcd', { observed: { perDay: 12 }, ...given }), pauseMs }).warnings.find(
         (warning) => warning.includes('times fewer elections'),
       );
     expect(caveatOf({})).toContain('does not show how long the stalls were');

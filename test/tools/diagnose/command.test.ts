@@ -52,14 +52,14 @@ function pipeIn(stream: object): void {
   vi.spyOn(process, 'stdin', 'get').mockReturnValue(stream as typeof process.stdin);
 }
 
-it('the answer comes first, then the log lines with their places, then what to do', async () => {
+it('the answer comes first, then what to do, then the log lines with their places', async () => {
   const { code, out } = await raftLab('diagnose', SLOW_DISK);
   expect(code).toBe(0);
   expect(out).toMatch(
     /^\n1 election in \d+ s; it followed an fsync of 3 s on the leader\.\nWith election-timeout 5000 ms/,
   );
   expect(out).toMatch(
-    /term 3: m3 won · leader stall \(disk\).*m1\.log:\d+ .*slow fdatasync.*What to do.*Understood \d+/s,
+    /What to do.*term 3: m3 won · leader stall \(disk\).*m1\.log:\d+ .*slow fdatasync.*Understood \d+/s,
   );
   expect(out).toMatch(/truth\.json: Not used/);
 });

@@ -57,6 +57,8 @@ export function findingsOf(incidents: readonly Election[], changed: Partial<Find
     settings: { electionTimeoutMs: 1000, heartbeatMs: 100, preVote: true, evidence: [] },
     elections: elections.map((one, place) => ({ ...one, term: place + 2 })),
     unresolved: null,
+    unreachable: [],
+    otherGroups: [],
     stalls: incidents.flatMap(({ stall }) => stall ?? []),
     notes: [],
     ...changed,

@@ -16,6 +16,7 @@ export interface Incident {
   readonly truth: {
     readonly system: string;
     readonly leaders?: readonly { readonly term: number; readonly member: string }[];
+    readonly elections?: readonly { readonly term: number; readonly leader: string; readonly cause: Cause }[];
     readonly electionsAfterStartup?: number;
     readonly target?: { readonly member: string } | null;
     readonly leaderBefore?: string;
@@ -38,10 +39,12 @@ function incidentsIn(folder: string): Incident[] {
 export const INCIDENTS = incidentsIn('incidents');
 /** etcd 3.4 and 3.5, NATS and OVSDB, with the leaders before and after. */
 export const MORE_INCIDENTS = incidentsIn('moreIncidents');
+/** Nomad, Vault and etcd 3.5, with several faults each and the cause of every election. */
+export const HARD_INCIDENTS = incidentsIn('hardIncidents');
 export const ALL_INCIDENTS = [...INCIDENTS, ...MORE_INCIDENTS];
 
 export function incident(name: string): Incident {
-  return ALL_INCIDENTS.find((one) => one.name === name)!;
+  return [...ALL_INCIDENTS, ...HARD_INCIDENTS].find((one) => one.name === name)!;
 }
 
 export function asFiles(

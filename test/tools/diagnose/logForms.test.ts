@@ -237,14 +237,9 @@ describe('is refused', () => {
       /known format/,
     ],
     [
-      'TiKV’s PD',
-      '[2026/03/03 10:00:01.100 +08:00] [INFO] [raft.go:1] ["16bfaba70624bfa5 became leader at term 2"]',
-      /known format/,
-    ],
-    [
       'Kafka',
       '[2026-03-03 10:00:01,100] INFO [RaftManager id=1] Completed transition to Leader',
-      /known format/,
+      /advise --for kafka/,
     ],
     [
       'ovn-northd',
@@ -256,7 +251,7 @@ describe('is refused', () => {
       'E0303 10:00:01.100000 1 leaderelection.go:330] failed to renew lease',
       /not a Raft election/,
     ],
-    ['a file without line breaks', 'x'.repeat(5_000_000), /longer than 4 MB/],
+    ['a file without line breaks', 'x'.repeat(5_000_000), /1 line of more than 4 MB/],
   ])('%s, with the known formats', async (_, text, message) => {
     const reading = findingsOf({ 'a.log': text });
     await expect(reading).rejects.toThrow(message);

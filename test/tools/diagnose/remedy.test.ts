@@ -200,7 +200,7 @@ describe('the current settings', () => {
       [],
     );
     expect(current?.source).toBe('assumed');
-    expect(headline).toContain('than with the default settings');
+    expect(headline).toContain('than with the assumed settings');
     expect(notes.join()).toMatch(/defaults of etcd are assumed.*assumes 3 voting members/);
   });
 

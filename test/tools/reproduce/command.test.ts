@@ -25,9 +25,11 @@ describe('reproduce thesis-wan', () => {
   it('is a table with the published means beside ours, a CSV, and exit code 0', async () => {
     const { code, out } = await reproduce('thesis-wan --trials 2000');
     expect(code).toBe(0);
-    expect(out).toMatch(/none +430 +4\d\d\.\d +4\d\d\.\d +4\d\d\.\d +[+−]\d\.\d% {2}within/);
-    expect(out).toMatch(/\n {2}2 +632 +6\d\d\.\d/);
-    expect(out).toContain('Reproduced. Requires means within 4% of the published values.');
+    expect(out).toMatch(
+      /none failed +430 +4\d\d\.\d +2000 +[+−]\d\.\d% +reproduced\n +95% CI 4\d\d\.\d–4\d\d\.\d/,
+    );
+    expect(out).toMatch(/\n {2}two failed +632 +6\d\d\.\d/);
+    expect(out).toContain('Reproduced.  Requires means within 4% of the published values.');
     expect(await keptCsv('thesis-wan.csv')).toHaveLength(4);
   });
 
@@ -54,7 +56,7 @@ describe('stopped before its end', () => {
     process.emit('SIGINT');
     const { code, out } = await stopped;
     expect(code).toBe(130);
-    expect(out).toContain('Not evaluated. Requires all requested results');
+    expect(out).toContain('Not evaluated.  Requires all requested results');
     expect(await keptCsv('thesis-wan.csv')).toHaveLength(1);
   });
 });
@@ -64,9 +66,9 @@ describe('reproduce fig16', () => {
     const { code, out } = await reproduce('fig16 --trials 2');
     expect(code).toBe(1);
     expect(out).toMatch(
-      /150–151 +paper +86\.2 +434\.4 +1198 +3132 +3906 +5982 +8232 +1536\n +ours( +[\d.]+){8}/,
+      /150–151 ms +2( +[\d.]+){6} .*\n +\(434\.4\) +\(1198\) +\(3132\) +\(3906\) +\(5982\) +\(1536\)\n/,
     );
-    expect(out).toContain('not evaluated');
+    expect(out).toContain('not judged');
     expect(out).toContain('Not reproduced.');
     expect(out).toContain('With 2 trials, chance alone shifts a fraction by up to 0.96');
     const csv = await keptCsv('figure-16.csv');
@@ -89,7 +91,7 @@ describe('reproduce fig16 of the line without randomness alone', () => {
   it('is no reproduction: that line is not judged', async () => {
     const { code, out } = await reproduce('fig16 --trials 2 --lines 150-150');
     expect(code).toBe(1);
-    expect(out).toContain('Not evaluated. Requires all requested results');
+    expect(out).toContain('Not evaluated.  Requires all requested results');
     expect(out).not.toContain('Reproduced.');
   });
 });

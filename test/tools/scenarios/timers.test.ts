@@ -95,11 +95,12 @@ it('progress tells of a client that waits, and of its response in a later step',
   expect([...new Set(heard)]).toEqual([undefined, 'waiting', 'committed']);
 });
 
-it('the lesson on split votes says that D votes for one candidate, and so it does', async () => {
-  const scenario = parseScenario(readFileSync('scenarios/random-timeouts.yaml', 'utf8'), 'x.yaml');
+it('a follower whose timer did not expire votes for one of the candidates', async () => {
+  const scenario = parseScenario(
+    '{ name: x, about: x, steps: [{ say: x, do: [{ type: crash, node: E }, { type: timeout, nodes: [A, B, C] }], expect: { term: 1 } }] }',
+    'x.yaml',
+  );
   const nodes = new VirtualNodes(scenario);
-  const run = new ScenarioRun(scenario, nodes);
-  await run.next();
-  await run.next();
+  await new ScenarioRun(scenario, nodes).next();
   expect([1, 2, 3]).toContain((await nodes.look())[3]?.status.votedFor);
 });

@@ -1,8 +1,12 @@
 import { compareRuns } from '../../../lab/compare/compareRuns';
+import { lead } from '../../../shared/blocks/blocks';
+import { comparedNumbers, differenceBlocks } from '../../../shared/blocks/comparisonBlocks';
+import { runLetter } from '../../../shared/figures/comparedFigure';
+import type { Comparison } from '../../../shared/results/runs/comparison';
 import { command, several } from '../../../terminal/commandLine/command';
 import { COMPARISON_FLAGS, comparisonOf, requireSeveral } from '../../../terminal/flags/comparison';
 import { json, runs, runsFolderOf } from '../../../terminal/flags/output';
-import { comparisonAsText } from '../printed/compare';
+import { blocksAsText } from '../../../terminal/io/blockLines';
 import { findKept, runsTogether } from '../../../terminal/io/kept';
 import { print } from '../../../terminal/io/output';
 
@@ -19,3 +23,13 @@ export const compare = command({
     return 0;
   },
 });
+
+function comparisonAsText(comparison: Comparison): string {
+  const names = comparison.runs.map(({ name, runId }, i) =>
+    lead({
+      text: `${runLetter(i)}  ${name}${runId === comparison.baseline ? ' (baseline)' : ''}`,
+      detail: runId,
+    }),
+  );
+  return blocksAsText([names, comparedNumbers(comparison), differenceBlocks(comparison)]);
+}

@@ -14,8 +14,8 @@ import { VERSION } from '../../../service/version';
 import { command, nothing } from '../../../terminal/commandLine/command';
 import { grouped, type Values } from '../../../terminal/commandLine/flag';
 import { EXPERIMENT_FLAGS, experimentOf, noteDefaults } from '../../../terminal/flags/experiment';
-import { binary, failIf, json, out } from '../../../terminal/flags/output';
-import { agreementAsJson, comparedWith } from '../printed/agreement';
+import { binary, failIf, json, out, requireSystemFor } from '../../../terminal/flags/output';
+import { agreementAsJson } from '../printed/agreement';
 import { summaryAsJson, summaryAsText } from '../printed/measure';
 import { LabError } from '../../../shared/basics/errors';
 import type { Limit } from '../../../terminal/flags/limit';
@@ -50,6 +50,7 @@ export async function measureAndPrint(
   context: CliContext,
 ): Promise<number> {
   requireLeader(experiment);
+  requireSystemFor(program, experiment);
   requireCheckable(limits, experiment);
   const runsFolder = await writableFolder(folder ?? defaultRunsFolder());
   if (experiment.system === undefined) {
@@ -101,7 +102,7 @@ export async function measureAndPrint(
         ),
       );
     } else {
-      print(summaryAsText(summary, experiment, agreement && comparedWith(agreement)));
+      print(summaryAsText(summary, experiment, agreement));
     }
     if (stop.signal.aborted) {
       note(`Stopped: ${summary.trials} of ${experiment.trials} trials were saved.`);

@@ -1,8 +1,13 @@
 import { requireEnoughNodes } from '../../../lab/trial/requireQuorum';
 import { computePrediction } from '../../../lab/predict/computePrediction';
+import { expectedSpurious } from '../../../lab/predict/expectedSpurious';
+import { predictSetting } from '../../../lab/predict/predictSystem';
+import { measuredSystemSchema } from '../../../shared/cluster/wantedCluster';
+import { systemIdSchema } from '../../../shared/systems';
+import { modelledCluster } from '../../../terminal/flags/modelledSystem';
 import { remarksOn } from '../../../shared/cluster/remarks';
 import { command, nothing } from '../../../terminal/commandLine/command';
-import { grouped, integer, withDefault } from '../../../terminal/commandLine/flag';
+import { choice, grouped, integer, withDefault } from '../../../terminal/commandLine/flag';
 import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
 import { CELL_FLAGS, clusterOf, noteDefaults, seed } from '../../../terminal/flags/experiment';
 import { json } from '../../../terminal/flags/output';
@@ -16,10 +21,13 @@ export const predict = command({
   flags: {
     ...CLUSTER_FLAGS,
     electionTimeout: CELL_FLAGS.electionTimeout,
-    system: {
-      ...CELL_FLAGS.system,
-      about: 'Predict for this system; it need not be installed',
-    },
+    ...grouped('Cluster', {
+      system: choice(
+        systemIdSchema.options,
+        `Predict for this system, which need not be installed: ${systemIdSchema.options.join(', ')}`,
+        '<name>',
+      ),
+    }),
     ...grouped('Run', {
       trials: withDefault(
         integer({ min: 0, max: MOST_ELECTIONS }, 'Number of simulated elections (0: theory only)'),
@@ -35,18 +43,31 @@ export const predict = command({
     'predict --nodes 5 --election-timeout 150-300 --latency 15',
     'predict --system etcd --election-timeout 500 --latency 10',
   ],
-  run({ trials, ...flags }) {
-    const { system } = flags;
-    const request = { settings: clusterOf(flags), system, elections: trials, seed: flags.seed };
-    const { nodes } = request.settings;
-    requireEnoughNodes('leader-crash', nodes, nodes);
-    noteDefaults(flags);
-    if (system === undefined) {
-      for (const { level, text } of remarksOn(request.settings)) if (level === 'warning') note(text);
+  run({ trials, system: id, ...flags }, _, __, typed) {
+    const system = measuredSystemSchema.safeParse(id).data;
+    const modelled = id === undefined || system !== undefined ? null : modelledCluster(id, flags, typed);
+    const settings = modelled?.settings ?? clusterOf({ ...flags, system });
+    const request = { settings, system, elections: trials, seed: flags.seed };
+    requireEnoughNodes('leader-crash', settings.nodes, settings.nodes);
+    noteDefaults({ ...flags, system });
+    if (id === undefined) {
+      for (const { level, text } of remarksOn(settings)) if (level === 'warning') note(text);
     }
-    // No slider waits for this: all elections, however long they take.
-    const prediction = computePrediction(request, null, Infinity);
-    print(flags.json ? predictionAsJson(prediction, request) : predictionAsText(prediction, request));
+    // No slider waits for the result, so all elections are simulated however long they take.
+    const prediction =
+      id === undefined || modelled === null
+        ? computePrediction(request, null, Infinity)
+        : predictSetting(
+            {
+              system: id,
+              setting: modelled.setting,
+              spurious: expectedSpurious(settings, null, modelled.setting.elections),
+            },
+            request,
+            null,
+            Infinity,
+          );
+    print((flags.json ? predictionAsJson : predictionAsText)(prediction, { ...request, system: id }));
     return 0;
   },
 });

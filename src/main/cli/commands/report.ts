@@ -1,22 +1,26 @@
 import { basename, dirname, join, resolve } from 'node:path';
+import { text as textOf } from 'node:stream/consumers';
 import { computePrediction } from '../../../lab/predict/computePrediction';
 import { comparisonReportPage, readComparisonReport } from '../../../lab/report/comparisonReport';
 import { runReportPage } from '../../../lab/report/runPage';
 import { readRunReport } from '../../../lab/report/runReport';
 import { readSweepReport, sweepReportPage } from '../../../lab/report/sweepReport';
+import { stateOfRun } from '../../../lab/runs/damage';
+import { exportTogether } from '../../../lab/runs/exportRun';
+import { openRun } from '../../../lab/runs/openRun';
 import { writeOutput } from '../../../lab/runs/outputFile';
 import { LabError, messageOf } from '../../../shared/basics/errors';
 import { damageInWords } from '../../../shared/results/runs/comparison';
 import { VERSION } from '../../../service/version';
 import { command, several } from '../../../terminal/commandLine/command';
-import { onOff, text, describeDefault, type Values } from '../../../terminal/commandLine/flag';
+import { choice, onOff, text, describeDefault, type Values } from '../../../terminal/commandLine/flag';
 import { COMPARISON_FLAGS, comparisonOf } from '../../../terminal/flags/comparison';
 import { findKept, runsTogether, type Kept } from '../../../terminal/io/kept';
 import { openBrowser } from '../../../terminal/io/openBrowser';
 import { note, print } from '../../../terminal/io/output';
 
 interface Report {
-  readonly page: string;
+  readonly content: string;
   /** Where it is written by default. */
   readonly path: string;
   /** A sentence for each damaged run or sweep. */
@@ -27,8 +31,12 @@ const STANDARD_OUTPUT = ['/dev/stdout', '/dev/fd/1', '/proc/self/fd/1'];
 
 const FLAGS = {
   out: describeDefault(
-    'report.html in the result folder, or ./comparison.html',
+    'report.html in the result folder, ./comparison.html, or ./compact.csv or ./full.csv',
     text('<file>', 'Output file'),
+  ),
+  csv: choice(
+    ['compact', 'full'],
+    'Write the trials of the runs as one CSV file instead: 12 columns, or all',
   ),
   ...COMPARISON_FLAGS,
   open: onOff('Also open the report in a browser'),
@@ -40,6 +48,7 @@ export const report = command({
   examples: [
     'report runs/2026-11-21T07-56-12Z-leader-crash --open',
     'report 2026-11-21T07-56-12Z-narrow 2026-11-21T08-01-40Z-wide',
+    'report runs/2026-11-21T07-56-12Z-leader-crash --csv compact',
     'report sweeps/2026-11-21T09-00-00Z-ranges',
   ],
   run: writeReport,
@@ -51,15 +60,19 @@ async function writeReport(flags: Values<typeof FLAGS>, names: readonly string[]
   if (first === undefined) {
     throw new LabError('bad-argument', 'Specify one or more runs, or a sweep, by folder or id.');
   }
-  const { page, path, damage } =
-    found.length === 1 ? await reportOfOne(first, flags) : await comparisonReport(found, flags);
+  const { content, path, damage } = await (flags.csv !== undefined
+    ? trialsCsv(found, flags)
+    : found.length === 1
+      ? reportOfOne(first, flags)
+      : comparisonReport(found, flags));
   const out = resolve(flags.out ?? path);
   for (const sentence of damage) note(sentence);
   if (STANDARD_OUTPUT.includes(out)) {
-    process.stdout.write(page);
+    if (flags.open) throw new LabError('bad-argument', '--open needs a file in --out, not standard output.');
+    process.stdout.write(content);
     return 0;
   }
-  await writeOutput(out, page).catch((error: unknown) => {
+  await writeOutput(out, content).catch((error: unknown) => {
     const reason = messageOf(error instanceof LabError ? error.cause : error);
     throw new LabError('bad-argument', `Cannot write the report to ${out}: ${reason}.`, {
       cause: error,
@@ -68,6 +81,24 @@ async function writeReport(flags: Values<typeof FLAGS>, names: readonly string[]
   print(out);
   if (flags.open) await openBrowser(out);
   return 0;
+}
+
+async function trialsCsv(found: readonly Kept[], flags: Values<typeof FLAGS>): Promise<Report> {
+  if (flags.baseline !== undefined || flags.clean || flags.open)
+    throw new LabError(
+      'bad-argument',
+      '--baseline, --clean and --open apply only to an HTML report, not to --csv.',
+    );
+  if (found.some(({ kind }) => kind !== 'run'))
+    throw new LabError('bad-argument', '--csv applies only to runs. A sweep has cells.csv in its folder.');
+  const runs = await Promise.all(found.map(({ folder }) => openRun(dirname(folder), basename(folder))));
+  const states = await Promise.all(runs.map(async (run) => ({ ...run, ...(await stateOfRun(run)) })));
+  const file = await exportTogether(runs, flags.csv === 'full' ? 'trials' : 'compact', '');
+  return {
+    content: await textOf(file.open()),
+    path: `${flags.csv ?? ''}.csv`,
+    damage: damageInWords(states),
+  };
 }
 
 async function reportOfOne({ kind, folder }: Kept, flags: Values<typeof FLAGS>): Promise<Report> {
@@ -80,13 +111,13 @@ async function reportOfOne({ kind, folder }: Kept, flags: Values<typeof FLAGS>):
 async function runReport(folder: string): Promise<Report> {
   const read = await readRunReport(dirname(folder), basename(folder), computePrediction);
   const damage = damageInWords([{ runId: basename(folder), damage: read.damage }]);
-  return { page: runReportPage(read), path: join(folder, 'report.html'), damage };
+  return { content: runReportPage(read), path: join(folder, 'report.html'), damage };
 }
 
 async function sweepReport(folder: string): Promise<Report> {
   const read = await readSweepReport(dirname(folder), basename(folder));
   const damage = read.damage === null ? [] : [`Sweep ${basename(folder)} is damaged: ${read.damage}`];
-  return { page: sweepReportPage(read), path: join(folder, 'report.html'), damage };
+  return { content: sweepReportPage(read), path: join(folder, 'report.html'), damage };
 }
 
 async function comparisonReport(found: readonly Kept[], flags: Values<typeof FLAGS>): Promise<Report> {
@@ -94,7 +125,7 @@ async function comparisonReport(found: readonly Kept[], flags: Values<typeof FLA
   const by = { madeAt: new Date().toISOString(), version: VERSION };
   const read = await readComparisonReport(runsFolder, comparisonOf(runIds, flags), by);
   return {
-    page: comparisonReportPage(read),
+    content: comparisonReportPage(read),
     path: 'comparison.html',
     damage: damageInWords(read.comparison.runs),
   };

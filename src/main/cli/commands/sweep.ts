@@ -1,5 +1,6 @@
 import { basename, dirname, resolve } from 'node:path';
 import { readTextFile } from '../../../lab/basics/inputFile';
+import { shellLine } from '../../../lab/report/measureCommand';
 import { childSpawner } from '../../../lab/spawn/childSpawner';
 import { membersFor, type Members } from '../../../lab/systems/systemSpawner';
 import { runSweep } from '../../../lab/sweep/runSweep';
@@ -16,9 +17,9 @@ import type { RunSweep } from '../../../service/jobs/sweepMachines';
 import { VERSION } from '../../../service/version';
 import { atMostOne, command } from '../../../terminal/commandLine/command';
 import { grouped, type Values } from '../../../terminal/commandLine/flag';
-import { binary, json, out } from '../../../terminal/flags/output';
+import { binary, json, out, requireSystemFor } from '../../../terminal/flags/output';
 import { cacert, on } from '../../../terminal/flags/queue';
-import { SWEEP_FLAGS, sweepOf, withFast } from '../../../terminal/flags/sweep';
+import { requireUnchanged, SWEEP_FLAGS, sweepOf, withFlags } from '../../../terminal/flags/sweep';
 import { skippedInSweep } from '../../../shared/experiment/skippedFaults';
 import { remarksOnSweep } from '../../../shared/predict/machineRemarks';
 import { progressInWords, sweepAsJson, sweepAsLines, sweepAsMap } from '../printed/sweep';
@@ -42,9 +43,10 @@ export const sweep = command({
   examples: [
     'sweep --fast --latency 15 --vary election-timeout=150-300,150-450,150-600 --precision 1%',
     'sweep --engine simulation --vary election-timeout=150-155,150-200,150-300 --vary latency=1..21/5',
+    'sweep ranges.yaml --trials 200 --latency 5',
     'sweep --engine simulation --kind steady --vary loss=0%..20%/5 --vary heartbeat=20%..80%/20',
   ],
-  run: async (flags, file, context) => {
+  run: async (flags, file, context, typed) => {
     if (flags.on === undefined && flags.cacert !== undefined) {
       throw new LabError('bad-argument', '--cacert applies only to a queue: add --on rediss://HOST:PORT.');
     }
@@ -52,12 +54,14 @@ export const sweep = command({
       note('--binary applies only to this machine. Each worker has its own --binary.');
     }
     // Without its queue there is no reason to begin.
-    const membersOf = (wanted: Sweep): Promise<Members> =>
-      membersFor(wanted, childSpawner(context.nodeEntry), flags.binary);
+    const membersOf = (wanted: Sweep): Promise<Members> => {
+      requireSystemFor(flags.binary, wanted.base);
+      return membersFor(wanted, childSpawner(context.nodeEntry), flags.binary);
+    };
     const queue = flags.on === undefined ? null : await openQueue(flags.on, flags.cacert);
     let log: SweepLog | undefined;
     try {
-      log = await openSweep(file, flags, membersOf);
+      log = await openSweep(file, flags, typed, membersOf);
       for (const repair of log.repairs) note(repair);
       return await runAndPrint(log, flags.json, queue?.run ?? runHere(membersOf));
     } finally {
@@ -108,7 +112,7 @@ async function runAndPrint(log: SweepLog, asJson: boolean, run: RunSweep): Promi
     if (log.isComplete) return exitCodeOf(log);
     const { trialsDone, trialsTotal } = log.progress;
     note(
-      `Stopped: ${trialsDone} of ${trialsTotal} trials were saved. To resume: raft-lab sweep --resume ${log.folder}`,
+      `Stopped: ${trialsDone} of ${trialsTotal} trials were saved. To resume: ${shellLine(['raft-lab', 'sweep', '--resume', log.folder])}`,
     );
     return EXIT_INTERRUPTED;
   } finally {
@@ -129,25 +133,33 @@ function exitCodeOf({ data: { cells } }: SweepLog): number {
   return failed.length === cells.length ? EXIT_FAILED : 0;
 }
 
-/** What the flags or a file describe, or what is left of an earlier sweep. */
+/** What the flags describe, a file with the flags that override it, or what is left of an earlier sweep. */
 async function openSweep(
   file: string | null,
   flags: Values<typeof FLAGS>,
+  typed: readonly string[],
   membersOf: (sweep: Sweep) => Promise<Members>,
 ): Promise<SweepLog> {
-  const { resume, vary } = flags;
+  const { resume, vary, engine, system } = flags;
   if ([resume !== undefined, file !== null, vary.length > 0].filter(Boolean).length > 1) {
     throw new LabError('bad-argument', 'sweep needs exactly one of: a file, --vary or --resume.');
   }
+  const given: Partial<Values<typeof SWEEP_FLAGS>> = Object.fromEntries(
+    Object.entries(flags).filter(([key]) => typed.includes(key) && key in SWEEP_FLAGS && key !== 'resume'),
+  );
   if (resume !== undefined) {
-    const folder = resolve(resume);
-    const log = await SweepLog.resume(dirname(folder), basename(folder));
-    if (flags.fast && log.sweep.base.fast !== true) {
-      await log.close();
+    if (flags.out !== undefined && resolve(flags.out) !== dirname(resolve(resume)))
       throw new LabError(
         'bad-argument',
-        '--fast: this sweep began without it, and its trials must all be of one kind. Resume it without --fast, or start a new sweep.',
+        '--out: a resumed sweep stays in its folder. Resume it without --out.',
       );
+    const folder = resolve(resume);
+    const log = await SweepLog.resume(dirname(folder), basename(folder));
+    try {
+      requireUnchanged(log.sweep, given);
+    } catch (error) {
+      await log.close();
+      throw error;
     }
     await cleanUpAfterKilledLabs(dirname(folder));
     return log;
@@ -155,7 +167,13 @@ async function openSweep(
   const wanted =
     file === null
       ? sweepOf(flags)
-      : withFast(parseSweep(readTextFile(file, 'experiment'), file, note), flags);
+      : withFlags(
+          parseSweep(readTextFile(file, 'experiment'), file, note, {
+            ...(engine && { engine }),
+            ...(system && { system }),
+          }),
+          given,
+        );
   const folder = flags.out ?? sweepsFolderFor(defaultRunsFolder());
   const { systemVersion } = await membersOf(wanted);
   return SweepLog.create(await writableFolder(folder), wanted, VERSION, systemVersion);

@@ -7,8 +7,15 @@ import type { SweepInfo } from '../../../shared/sweep/sweepData';
 import { axisLook } from '../../../shared/sweep/readings';
 import { progressInWords } from '../../../shared/sweep/sweepList';
 import { settingsLine } from './measure';
-import { decimal, headLine } from '../../../terminal/io/rows';
+import { decimal } from '../../../shared/blocks/cells';
+import type { Labelled } from '../../../shared/results/labels';
 import { unknownSettingsInWords } from '../../../shared/settings/describe';
+
+/** The name of a run or a sweep, followed by its marks and tags. */
+export function headLine({ name, pinned, tags }: Labelled, marks: readonly string[]): string {
+  const all = [...(pinned ? ['pinned'] : []), ...marks, ...tags.map(plainLine)];
+  return `${colors.bold(plainLine(name))}${all.length === 0 ? '' : `  ${colors.dim(all.join(' · '))}`}`;
+}
 
 /** A run in three lines. */
 export function runLine(info: RunInfo): string {

@@ -1,52 +1,57 @@
-import colors from 'picocolors';
+import { facts, lead, numbers, section, text } from '../../../shared/blocks/blocks';
+import { decimal, rateCell } from '../../../shared/blocks/cells';
+import { QUANTILE_HEAD, quantileRow } from '../../../shared/blocks/runBlocks';
 import { isNone } from '../../../shared/delays/distribution';
 import { calculatedPerDay, percent, UNKNOWN } from '../../../shared/basics/format';
 import type { Prediction, PredictRequest } from '../../../shared/predict/prediction';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { LOOPBACK_ONE_WAY_MS } from '../../../shared/cluster/remarks';
+import type { SystemId } from '../../../shared/systems';
 import { clusterInWords, summaryAsJson } from './measure';
-import { decimal, proportion, quantileNames, quantiles, row } from '../../../terminal/io/rows';
+import { blocksAsText } from '../../../terminal/io/blockLines';
+
+type Asked = Omit<PredictRequest, 'system'> & { readonly system?: SystemId | undefined };
 
 /** The prediction for people: theory, the simulation, and what the former takes for granted. */
 export function predictionAsText(
   { theory, assumptions, simulated, spurious }: Prediction,
-  { settings, system, seed }: PredictRequest,
+  { settings, system, seed }: Asked,
 ): string {
   const { splitProbability, meanDowntimeMs, floorMs } = theory;
-  const lines = [
-    '',
-    `${colors.bold('Leader crash')}  ${colors.dim(clusterInWords(settings).join(' · '))}`,
-    '',
-    ...(system === undefined
-      ? [
-          colors.bold('Theory'),
-          row('Split votes per term', splitProbability === null ? UNKNOWN : percent(splitProbability)),
-          row('Downtime, ms', `mean ${decimal(meanDowntimeMs, 1)} · at least ${decimal(floorMs, 1)}`),
-        ]
-      : []),
-    row('Assumes', colors.dim(assumptions[0] ?? '')),
-    ...assumptions.slice(1).map((assumption) => row('', colors.dim(assumption))),
-  ];
-  if (simulated !== null) {
-    const { summary } = simulated;
-    lines.push(
-      '',
-      `${colors.bold('Simulated')}  ${colors.dim(`${summary.trials} elections · ideal machine · seed ${seed}`)}`,
-      ...ideals(settings).map((ideal) => row('', colors.dim(ideal))),
-      row('First-term split rate', proportion(summary.firstTermSplitRate)),
-      row('Split-vote rate', proportion(summary.splitVoteRate)),
-      row('Downtime, ms', quantileNames()),
-      row('', quantiles(summary.downtimeMs)),
-    );
-    if (summary.capped > 0) lines.push(row('', `${summary.capped} elections reached the time cap`));
-  }
-  lines.push(
-    '',
-    colors.bold('Without a crash'),
-    row('Spurious elections', spurious.rate === null ? UNKNOWN : calculatedPerDay(spurious.rate.perDay)),
-    ...spurious.basis.map((part) => row('', colors.dim(part))),
-  );
-  return `${lines.join('\n')}\n`;
+  const notes = (title: string, sentences: readonly string[]) =>
+    sentences.map((sentence, i) => [i === 0 ? title : '', { text: sentence, tone: 'soft' }] as const);
+  const summary = simulated?.summary;
+  return blocksAsText([
+    lead({ text: 'Leader crash', detail: clusterInWords(settings).join(' · ') }),
+    system === undefined
+      ? section(
+          'Theory',
+          facts([
+            ['Split votes per term', percent(splitProbability)],
+            ['Downtime, ms', `mean ${decimal(meanDowntimeMs)} · at least ${decimal(floorMs)}`],
+            ...notes('Assumes', assumptions),
+          ]),
+        )
+      : facts(notes('Assumes', assumptions)),
+    summary !== undefined &&
+      section(
+        { text: 'Simulated', detail: `${summary.trials} elections · ideal machine · seed ${seed}` },
+        facts([
+          ...notes('', ideals(settings)),
+          ['First-term split rate', rateCell(summary.firstTermSplitRate)],
+          ['Split-vote rate', rateCell(summary.splitVoteRate)],
+        ]),
+        numbers(QUANTILE_HEAD, [quantileRow('', summary.downtimeMs)]),
+        summary.capped > 0 && text(`${summary.capped} elections reached the time cap`),
+      ),
+    section(
+      'Without a crash',
+      facts([
+        ['Spurious elections', spurious.rate === null ? UNKNOWN : calculatedPerDay(spurious.rate.perDay)],
+        ...notes('', spurious.basis),
+      ]),
+    ),
+  ]);
 }
 
 /** What an ideal machine does not have, where the numbers depend on it. */
@@ -63,7 +68,7 @@ function ideals({ electionTimeoutMinMs, electionTimeoutMaxMs, latency }: Cluster
 /** The same for machines, with the keys of a measurement's summary. */
 export function predictionAsJson(
   { theory, assumptions, simulated, spurious }: Prediction,
-  { settings, system, seed }: PredictRequest,
+  { settings, system, seed }: Asked,
 ): string {
   const result = {
     system,

@@ -10,15 +10,13 @@ const props = defineProps<{ timing: Timing; small?: boolean }>();
 const advisor = useAdvisorStore();
 const trials = computed(() => advisor.nextTrials(props.timing));
 const size = computed(() => (props.small ? 13 : 15));
+const tryTip = computed(() =>
+  `${advisor.originOf(props.timing) ?? ''} Applies this timing and the environment’s latency and loss to the live cluster. It still uses this machine’s disk and CPU. A different node count requires a new cluster.`.trim(),
+);
 </script>
 
 <template>
-  <UiTip
-    :text="
-      advisor.blocked ??
-      'Applies this timing and the environment’s latency and loss to the live cluster. It still uses this machine’s disk and CPU. A different node count requires a new cluster.'
-    "
-  >
+  <UiTip :text="advisor.blocked ?? tryTip">
     <button
       type="button"
       class="button"

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, useId } from 'vue';
+import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
 import { MAX_ELECTIONS_PER_DAY } from '../../../shared/predict/evidence';
 import { SYSTEMS } from '../../../shared/systems';
 import { SYSTEM_CHOICES, useAdvisorStore } from '../../state/advisor/advisorStore';
@@ -54,6 +55,18 @@ function observe(perDay: number | null): void {
         :step="1"
         tip="Unplanned elections with the current configuration, averaged over several days. This overrides the model."
         @enter="observe"
+      />
+      <NumberField
+        :model-value="advisor.pausesMs[system] ?? 0"
+        label="Stall to survive"
+        unit="ms"
+        optional="none"
+        :empty="advisor.pausesMs[system] == null"
+        :min="0"
+        :max="MAX_TIMEOUT_MS"
+        :step="100"
+        tip="A pause of the leader that must not cause an election, however rare it is. Diagnose fills in the longest one in your logs."
+        @enter="advisor.pausesMs = { ...advisor.pausesMs, [system]: $event }"
       />
     </div>
   </template>

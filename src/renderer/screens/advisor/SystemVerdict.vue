@@ -1,95 +1,67 @@
 <script setup lang="ts">
-import { CircleArrowDown, CircleArrowUp, CircleCheck, TriangleAlert, Wrench } from '@lucide/vue';
 import { computed } from 'vue';
-import type { SystemAdvice, Verdict } from '../../../shared/predict/systemAdvice';
+import {
+  assumptionSection,
+  changeSection,
+  judgedSettings,
+  leaderSection,
+  systemSection,
+  verdictBlocks,
+} from '../../../shared/blocks/adviceBlocks';
+import { folded, text } from '../../../shared/blocks/blocks';
+import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import { SYSTEMS } from '../../../shared/systems';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
-import ChangeSteps from './ChangeSteps.vue';
-import LeaderTable from './LeaderTable.vue';
-import SettingCard from './SettingCard.vue';
+import BlockList from '../../widgets/blocks/BlockList.vue';
+import LiveButtons from './LiveButtons.vue';
+import LiveCheck from './LiveCheck.vue';
+import MeasureMembers from './MeasureMembers.vue';
 
 /** The verdict for one system, then the evidence and the rollout. */
 const props = defineProps<{ advice: SystemAdvice }>();
 const advisor = useAdvisorStore();
 
-const ICONS: Partial<Record<Verdict, typeof Wrench>> = {
-  keep: CircleCheck,
-  raise: CircleArrowUp,
-  lower: CircleArrowDown,
-};
-const tone = computed(() =>
-  props.advice.verdict === 'keep' ? 'good' : props.advice.advised.point.feasible ? 'warn' : 'bad',
-);
+const settings = computed(() => judgedSettings(props.advice));
+const about = computed(() => {
+  const { about: summary, sources } = SYSTEMS[props.advice.system];
+  return systemSection(
+    props.advice,
+    ...text(summary, 'soft'),
+    folded('Sources', text(`${sources.join('; ')}.`, 'soft')),
+  );
+});
 </script>
 
 <template>
-  <div class="page selectable">
-    <section class="card" aria-label="Verdict" aria-live="polite">
-      <p v-if="advisor.isAdvised" class="warning">
-        <TriangleAlert :size="14" aria-hidden="true" />This verdict is for the configuration that Diagnose
-        recommends, not for the one in your logs.
-      </p>
-      <h2>
-        <component
-          :is="ICONS[advice.verdict] ?? Wrench"
-          :size="24"
-          :style="{ color: `var(--${tone})` }"
-          aria-hidden="true"
-        />
-        {{ advice.description.name }}: {{ advice.headline }}
-      </h2>
-      <p>{{ advice.why.join(' ') }}</p>
-      <p v-for="warning in advice.warnings" :key="warning" class="warning">
-        <TriangleAlert :size="14" aria-hidden="true" />{{ warning }}
-      </p>
+  <div class="page">
+    <section class="card sheet whole" aria-label="Verdict" aria-live="polite">
+      <BlockList :blocks="verdictBlocks(advice)" />
     </section>
-    <div class="pair">
-      <SettingCard
-        :title="
-          advisor.isAdvised
-            ? 'Advised by Diagnose'
-            : advice.request.present === undefined
-              ? 'Defaults'
-              : 'Current'
-        "
-        :of="advice.present"
-        :advice="advice"
-      >
-        <p v-if="advice.origin.length > 0" class="small">{{ advice.origin.join(' ') }}</p>
-      </SettingCard>
-      <SettingCard
-        v-if="advice.change.length > 0"
-        title="Recommended"
-        :of="advice.advised"
-        :advice="advice"
-      />
-    </div>
-    <ChangeSteps v-if="advice.change.length > 0" :advice="advice" />
-    <div v-if="advice.leaders.length > 0" class="card"><LeaderTable :leaders="advice.leaders" /></div>
-    <div class="pair">
-      <section class="card" aria-label="Assumptions">
-        <h3>Assumptions</h3>
-        <p v-for="assumption in advice.assumptions" :key="assumption" class="small">{{ assumption }}</p>
-      </section>
-      <section class="card" aria-label="About the system">
-        <h3>About {{ advice.description.name }}</h3>
-        <p
-          v-for="note in [
-            advice.description.validation,
-            SYSTEMS[advice.system].about,
-            ...advice.description.notes,
-          ]"
-          :key="note"
-          class="small"
-        >
-          {{ note }}
-        </p>
-        <details class="small">
-          <summary>Sources</summary>
-          {{ SYSTEMS[advice.system].sources.join('; ') }}.
-        </details>
-      </section>
-    </div>
+    <section
+      v-for="{ title, judged: { setting }, block } in settings"
+      :key="title"
+      class="card sheet"
+      :class="{ whole: settings.length === 1 }"
+      :aria-label="title"
+    >
+      <BlockList :blocks="[block]" narrow />
+      <div class="buttons">
+        <LiveButtons :timing="setting.timing" small />
+        <MeasureMembers :key="advice.system" :system="advice.system" :setting="setting" />
+      </div>
+      <LiveCheck :of="advisor.liveCheck(setting.timing)" :request="advice.request" />
+      <LiveCheck :of="advisor.membersCheck(advice.system, setting)" :request="advice.request" />
+    </section>
+    <section v-if="advice.change.length > 0" class="card sheet whole" aria-label="Rollout">
+      <BlockList :blocks="[changeSection(advice)]" :stale="advisor.stale" />
+    </section>
+    <section v-if="advice.leaders.length > 0" class="card sheet whole" aria-label="Leader placement">
+      <BlockList :blocks="[leaderSection(advice.leaders)]" />
+    </section>
+    <section class="card sheet" aria-label="Assumptions">
+      <BlockList :blocks="[assumptionSection(advice)]" />
+    </section>
+    <section class="card sheet" aria-label="About the system"><BlockList :blocks="[about]" /></section>
   </div>
 </template>
 
@@ -98,64 +70,20 @@ const tone = computed(() =>
   display: grid;
   flex: 1;
   grid-auto-rows: max-content;
+  grid-template-columns: repeat(2, minmax(0, 1fr));
   gap: var(--gap);
   min-width: 0;
   overflow-y: auto;
 }
 
-.card {
+.whole {
+  grid-column: 1 / -1;
+}
+
+.buttons {
   display: flex;
-  flex-direction: column;
+  flex-wrap: wrap;
   gap: 6px;
-  padding: 12px 16px 13px;
-  line-height: 1.45;
-}
-
-.pair {
-  display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(300px, 1fr));
-  gap: var(--gap);
-}
-
-h2 {
-  display: flex;
-  align-items: center;
-  gap: 9px;
-  font-size: 21px;
-  letter-spacing: -0.015em;
-}
-
-.page :deep(h3) {
-  margin: 0;
-  font-size: inherit;
-  font-weight: 600;
-}
-
-p {
-  max-width: 120ch;
-}
-
-svg {
-  flex: none;
-}
-
-.warning {
-  display: flex;
-  gap: 7px;
-  color: var(--text-soft);
-}
-
-.warning svg {
-  margin-top: 2px;
-  color: var(--warn);
-}
-
-.small {
-  color: var(--text-soft);
-  font-size: 11.5px;
-}
-
-summary {
-  cursor: pointer;
+  margin-top: auto;
 }
 </style>

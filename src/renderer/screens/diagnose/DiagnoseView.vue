@@ -5,6 +5,7 @@ import { isCovered } from '../../actions/shortcuts';
 import { useDiagnosisStore } from '../../state/diagnosis/diagnosisStore';
 import { chosenFiles } from '../../state/diagnosis/logFiles';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
+import ClusterFields from './ClusterFields.vue';
 import FileList from './FileList.vue';
 import LogsResult from './LogsResult.vue';
 import WatchForm from './WatchForm.vue';
@@ -39,14 +40,17 @@ onBeforeUnmount(() => {
   <div class="diagnose">
     <section class="card source" aria-label="Source">
       <SegmentedField v-model="store.source" label="Source" :options="SOURCES" />
-      <FileList v-if="store.source === 'logs'" />
+      <template v-if="store.source === 'logs'">
+        <FileList />
+        <ClusterFields v-if="store.files.length > 0" />
+      </template>
       <WatchForm v-else />
       <p class="privacy small soft">
         <Lock :size="13" aria-hidden="true" />
         {{
           store.source === 'logs'
             ? 'Everything stays on this machine. Files are neither uploaded nor stored.'
-            : 'The lab connects only to this cluster, and changes no key, member or setting. The password is not stored. Faults in the top bar affect only the lab’s local cluster.'
+            : 'The lab connects only to this cluster, and changes no key, member or setting. The password is not stored.'
         }}
       </p>
     </section>

@@ -1,14 +1,15 @@
 <script setup lang="ts">
 import { Maximize2 } from '@lucide/vue';
 import { computed } from 'vue';
-import { plainLine } from '../../../shared/basics/plainLine';
+import { text } from '../../../shared/blocks/blocks';
+import { explanationBlocks, quotedLines } from '../../../shared/blocks/diagnosisBlocks';
 import type { Election } from '../../../shared/diagnosis/findings';
-import { candidatesInWords, failedTermsInWords } from '../../../shared/diagnosis/words';
+import { failedTermsInWords } from '../../../shared/diagnosis/words';
 import { failedTermInWords } from '../../widgets/timeline/failedTerms';
 import type { LoggedTrace } from '../../widgets/timeline/timeline';
 import TimelineLegend from '../../widgets/timeline/TimelineLegend.vue';
 import TimelinePlot from '../../widgets/timeline/TimelinePlot.vue';
-import QuotedLines from './QuotedLines.vue';
+import BlockList from '../../widgets/blocks/BlockList.vue';
 
 const props = defineProps<{
   election: Election;
@@ -30,22 +31,17 @@ const failedTerms = computed(() => {
   const omission = listed.length > 0 && listed.length < failedTermCount ? ['…'] : [];
   return [`${total}.`, ...omission, ...listed].join(' ');
 });
+const blocks = computed(() => [
+  explanationBlocks(props.election),
+  text(failedTerms.value, 'soft'),
+  props.isPrevented && text('With the advised settings, this election would not have happened.', 'good'),
+  quotedLines(props.election.evidence),
+]);
 </script>
 
 <template>
   <div class="about">
-    <p>{{ plainLine(election.explanation) }}</p>
-    <p v-if="election.candidates.length > 0">
-      <strong>Possible causes:</strong> {{ candidatesInWords(election) }}.
-    </p>
-    <p v-if="election.wouldDecide !== null">
-      <strong>To narrow it down:</strong> {{ plainLine(election.wouldDecide) }}
-    </p>
-    <p v-if="failedTerms !== null" class="soft">{{ plainLine(failedTerms) }}</p>
-    <p v-if="isPrevented" class="prevented">
-      With the advised settings, this election would not have happened.
-    </p>
-    <QuotedLines :lines="election.evidence" />
+    <BlockList :blocks="blocks" />
     <p v-if="trace === null" class="faint">{{ withoutTimeline }}</p>
     <template v-else>
       <div class="timeline" :style="{ height: `${AXIS_PX + LANE_PX * (trace.nodes - 1)}px` }">
@@ -67,18 +63,6 @@ const failedTerms = computed(() => {
   grid-template-columns: minmax(0, 1fr);
   gap: 6px;
   padding: 0 0 8px 20px;
-}
-
-p {
-  max-width: 120ch;
-}
-
-strong {
-  font-weight: 600;
-}
-
-.prevented {
-  color: var(--good);
 }
 
 .timeline {

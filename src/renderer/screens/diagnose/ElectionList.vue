@@ -4,8 +4,13 @@ import { computed, nextTick, ref, useId } from 'vue';
 import { plainLine } from '../../../shared/basics/plainLine';
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import { CAUSES, MAX_TIMELINES, type Cause, type Election } from '../../../shared/diagnosis/findings';
-import { CAUSE_LABELS, causeInWords, leaderlessInWords, timeInWords } from '../../../shared/diagnosis/words';
-import { count, UNKNOWN } from '../../basics/format';
+import {
+  CAUSE_LABELS,
+  causeInWords,
+  ELECTION_COLUMNS,
+  electionInWords,
+} from '../../../shared/diagnosis/words';
+import { count } from '../../basics/format';
 import { loggedTraceOf } from '../../widgets/timeline/timeline';
 import TimelineDialog from '../../widgets/timeline/TimelineDialog.vue';
 import SelectField from '../../widgets/ui/SelectField.vue';
@@ -14,8 +19,6 @@ import PagedTable from './PagedTable.vue';
 
 /** Every election in order of terms; one is open with its evidence. */
 const props = defineProps<{ diagnosis: Diagnosis }>();
-
-const COLUMNS = ['Term', 'Time', 'Winner', 'Without a leader', 'Split votes', 'Cause'];
 
 const id = useId();
 const cause = ref<Cause | 'all'>('all');
@@ -69,7 +72,13 @@ async function closeDialog(): Promise<void> {
 </script>
 
 <template>
-  <PagedTable v-model:position="position" title="Elections" :columns="COLUMNS" :rows="rows" empty="None.">
+  <PagedTable
+    v-model:position="position"
+    title="Elections"
+    :columns="ELECTION_COLUMNS"
+    :rows="rows"
+    empty="None."
+  >
     <template #tools>
       <SelectField
         :model-value="cause"
@@ -92,16 +101,13 @@ async function closeDialog(): Promise<void> {
             {{ election.term }}
           </button>
         </td>
-        <td class="unbroken soft">{{ election.atMs === null ? UNKNOWN : timeInWords(election.atMs) }}</td>
-        <td>{{ plainLine(election.leader) }}</td>
-        <td class="unbroken">{{ leaderlessInWords(election) ?? UNKNOWN }}</td>
-        <td>{{ election.splitVotes === null ? UNKNOWN : count(election.splitVotes) }}</td>
+        <td v-for="(words, i) in electionInWords(election).slice(1, -1)" :key="i">{{ words }}</td>
         <td class="unbroken">
           <span class="cause" :class="election.cause">{{ causeInWords(election) }}</span>
         </td>
       </tr>
       <tr v-if="openPlace === place" class="detail">
-        <td :colspan="COLUMNS.length">
+        <td :colspan="ELECTION_COLUMNS.length">
           <ElectionDetail
             :election="election"
             :is-prevented="prevented.has(place)"

@@ -3,10 +3,10 @@ import { ClipboardPaste, FilePlus, FolderPlus, X } from '@lucide/vue';
 import { computed, ref, useTemplateRef } from 'vue';
 import { sizeInWords } from '../../../shared/basics/limits';
 import { plainLine } from '../../../shared/basics/plainLine';
-import { fileUseInWords } from '../../../shared/diagnosis/words';
-import { count, plural } from '../../basics/format';
+import { fileUses } from '../../../shared/blocks/diagnosisBlocks';
+import { plural } from '../../basics/format';
 import { useDiagnosisStore } from '../../state/diagnosis/diagnosisStore';
-import { chosenFiles, type LogFile } from '../../state/diagnosis/logFiles';
+import { chosenFiles } from '../../state/diagnosis/logFiles';
 import PasteDialog from './PasteDialog.vue';
 
 /** The files of the diagnosis, what became of each, and the ways to add more. */
@@ -16,16 +16,15 @@ const folderPicker = useTemplateRef<HTMLInputElement>('folderPicker');
 const addButton = useTemplateRef<HTMLButtonElement>('addButton');
 const isPasting = ref(false);
 
-const rows = computed(() => store.files.map((one) => ({ name: one.name, ...useOf(one) })));
-
-function useOf({ name, file }: LogFile): { readonly words: string; readonly isUnused: boolean } {
-  const other = store.diagnosis?.remedy.otherFiles.find((one) => one.name === name);
-  if (other !== undefined) return { words: fileUseInWords(other), isUnused: other.usedAs === null };
-  const log = store.diagnosis?.files.find((one) => one.name === name);
-  if (log === undefined) return { words: sizeInWords(Math.ceil(file.size / 1000) * 1000), isUnused: false };
-  const words = `${count(log.understood)} of ${plural(log.lines, 'line')} understood`;
-  return { words, isUnused: log.understood === 0 };
-}
+const rows = computed(() => {
+  const uses = new Map(
+    (store.diagnosis === null ? [] : fileUses(store.diagnosis)).map((use) => [use.name, use]),
+  );
+  return store.files.map(
+    ({ name, file }) =>
+      uses.get(name) ?? { name, words: sizeInWords(Math.ceil(file.size / 1000) * 1000), isUnused: false },
+  );
+});
 
 function picked({ target }: Event): void {
   if (!(target instanceof HTMLInputElement)) return;

@@ -42,7 +42,7 @@ const progress = computed(() => {
       <ElectionList :diagnosis="store.diagnosis" />
     </template>
   </template>
-  <section v-else class="card panel alone">
+  <section v-else class="card sheet alone">
     <ProgressLine v-if="progress !== null" class="progress" label="Reading the logs" v-bind="progress" />
     <template v-else-if="store.reading.state === 'failed'">
       <TriangleAlert :size="26" aria-hidden="true" />

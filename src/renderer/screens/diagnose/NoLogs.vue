@@ -10,7 +10,7 @@ const COMMANDS = [
 </script>
 
 <template>
-  <section class="card panel alone">
+  <section class="card sheet alone">
     <FileSearch :size="30" :stroke-width="1.6" aria-hidden="true" />
     <h2 class="headline">Why did my cluster elect a new leader?</h2>
     <p>Drop the members’ logs anywhere in this window, or paste them. Folders and .gz files work too.</p>

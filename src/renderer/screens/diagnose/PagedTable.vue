@@ -29,8 +29,8 @@ const turns = computed(() => [
 </script>
 
 <template>
-  <section class="card panel" :aria-label="title">
-    <header class="buttons">
+  <section class="card sheet" :aria-label="title">
+    <header>
       <h2>{{ title }}</h2>
       <slot name="tools" />
       <template v-if="lastPage > 0">
@@ -64,12 +64,7 @@ const turns = computed(() => [
   </section>
 </template>
 
-<style scoped src="./diagnose.css"></style>
 <style scoped>
-h2 {
-  margin-right: auto;
-}
-
 .range {
   margin: 0 4px 0 8px;
 }

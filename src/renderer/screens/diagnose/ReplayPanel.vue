@@ -2,10 +2,12 @@
 import { Download, Grid3x3, Play, Square } from '@lucide/vue';
 import { computed } from 'vue';
 import type { Replay, ReplayEngine } from '../../../shared/diagnosis/diagnosis';
+import { table } from '../../../shared/blocks/blocks';
 import { rangeInWords } from '../../../shared/diagnosis/words';
 import { axisLook, settingsOf } from '../../../shared/sweep/readings';
 import { count, UNKNOWN } from '../../basics/format';
 import { useReplayStore } from '../../state/diagnosis/replayStore';
+import BlockTable from '../../widgets/blocks/BlockTable.vue';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
 import SweepProgressBar from '../experiments/SweepProgressBar.vue';
 
@@ -22,15 +24,15 @@ const rows = computed(() => {
   return (store.result?.cells ?? []).map((cell, number, { length }) => {
     const elections = cell?.summary.spurious?.elections;
     const stalls = (cell?.summary.trials ?? 0) * props.replay.stallsMs.length;
-    return {
-      // The file lists the current value of each axis first.
-      name: number === 0 ? 'Current' : number === length - 1 ? 'Advised' : 'Mixed',
-      settings: settingsOf(axes, number)
-        .map((pair) => pair.join(' '))
-        .join(', '),
-      stalls: count(stalls),
-      elections: cell?.problem ?? (elections === undefined || stalls === 0 ? UNKNOWN : count(elections)),
-    };
+    // The file lists the current value of each axis first.
+    const name = number === 0 ? 'Current' : number === length - 1 ? 'Advised' : 'Mixed';
+    const settings = settingsOf(axes, number).map((pair) => pair.join(' '));
+    const counted = elections === undefined || stalls === 0 ? UNKNOWN : count(elections);
+    return [
+      `${name} · ${settings.join(', ')}`,
+      count(stalls),
+      cell?.problem ?? { text: counted, tone: 'strong' as const },
+    ];
   });
 });
 const caption = computed(() => {
@@ -41,10 +43,12 @@ const caption = computed(() => {
 </script>
 
 <template>
-  <section class="card panel" aria-label="Try it">
-    <header class="buttons">
-      <h2>Try it</h2>
-      <p class="soft">Pause the leader for {{ rangeInWords(replay.stallsMs) }} with both settings.</p>
+  <section class="card sheet" aria-label="Try it">
+    <header>
+      <h2>
+        Try it
+        <span class="soft">Pause the leader for {{ rangeInWords(replay.stallsMs) }} with both settings.</span>
+      </h2>
       <SegmentedField v-if="engines.length > 1" v-model="store.engine" label="Replay on" :options="engines" />
       <button type="button" class="button small-button" @click="store.save">
         <Download :size="13" aria-hidden="true" />Save file
@@ -65,23 +69,8 @@ const caption = computed(() => {
     </p>
     <template v-else-if="store.result !== null">
       <p v-if="store.result.problem !== null" class="problem" role="alert">{{ store.result.problem }}</p>
-      <table class="selectable">
-        <thead>
-          <tr>
-            <th scope="col">{{ caption }}</th>
-            <th scope="col">Stalls</th>
-            <th scope="col">Elections</th>
-          </tr>
-        </thead>
-        <tbody>
-          <tr v-for="{ name, settings, stalls, elections } in rows" :key="settings">
-            <th scope="row">{{ name }} <span class="soft">· {{ settings }}</span></th>
-            <td>{{ stalls }}</td>
-            <td>{{ elections }}</td>
-          </tr>
-        </tbody>
-      </table>
-      <footer class="buttons">
+      <BlockTable :table="table([caption, 'Stalls', 'Elections'], rows)" />
+      <footer>
         <SweepProgressBar v-if="store.isRunning" :view="store.result" />
         <button type="button" class="button small-button" @click="store.openSweep">
           <Grid3x3 :size="13" aria-hidden="true" />Open in Experiments
@@ -93,30 +82,10 @@ const caption = computed(() => {
 
 <style scoped src="./diagnose.css"></style>
 <style scoped>
-.panel header p {
-  flex: 1;
-  max-width: none;
-  margin-left: 4px;
-}
-
-th,
-td {
-  padding: 4px 14px 4px 0;
+h2 span {
+  margin-left: 6px;
+  font-size: var(--size-body);
   font-weight: 400;
-  text-align: left;
-}
-
-thead {
-  color: var(--text-faint);
-  font-size: var(--size-small);
-}
-
-tbody tr {
-  border-top: 1px solid var(--line);
-}
-
-td:last-child {
-  font-weight: 600;
 }
 
 footer button {

@@ -2,11 +2,13 @@
 import { Activity, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { plainLine } from '../../../shared/basics/plainLine';
+import { list, text } from '../../../shared/blocks/blocks';
+import { watchedBlocks } from '../../../shared/blocks/diagnosisBlocks';
 import { periodInWords, timeInWords } from '../../../shared/diagnosis/words';
 import { plural } from '../../basics/format';
 import { historyOfWatch } from '../../state/diagnosis/electionHistory';
 import { useWatchStore } from '../../state/diagnosis/watchStore';
-import CopyableText from '../../widgets/ui/CopyableText.vue';
+import BlockList from '../../widgets/blocks/BlockList.vue';
 import HistoryCharts from './HistoryCharts.vue';
 import PagedTable from './PagedTable.vue';
 
@@ -36,31 +38,18 @@ const status = computed(() => {
 
 <template>
   <template v-if="store.progress !== null && history !== null">
-    <section class="card panel selectable" aria-label="Observations">
+    <section class="card sheet selectable" aria-label="Observations">
       <h2 class="headline">{{ headline }}</h2>
       <p v-if="store.problem !== null" class="problem" role="alert">
         The watch was interrupted, so nothing after {{ timeInWords(store.progress.toMs) }} UTC is shown.
         {{ store.problem }}
       </p>
       <p v-else role="status">{{ plainLine(status) }}</p>
-      <p class="soft">{{ LIMITS }}</p>
-      <ul v-if="store.progress.notes.length > 0" class="bullets soft" aria-label="Notes">
-        <li v-for="(note, i) in store.progress.notes" :key="i">{{ note }}</li>
-      </ul>
+      <BlockList :blocks="[text(LIMITS, 'soft'), list(store.progress.notes)]" />
     </section>
-    <section v-if="store.progress.summary !== null" class="card panel selectable" aria-label="Summary">
+    <section v-if="store.progress.summary !== null" class="card sheet selectable" aria-label="Summary">
       <h2>Summary</h2>
-      <dl>
-        <template v-for="([name, value], i) in store.progress.summary.rows" :key="i">
-          <dt v-if="name !== ''" class="soft">{{ name }}</dt>
-          <dd>{{ value }}</dd>
-        </template>
-      </dl>
-      <p>To check your timeouts against this:</p>
-      <CopyableText :text="store.progress.summary.advise.command" />
-      <ul class="bullets soft small">
-        <li v-for="note in store.progress.summary.advise.notes" :key="note">{{ note }}</li>
-      </ul>
+      <BlockList :blocks="[watchedBlocks(store.progress.summary)]" />
     </section>
     <HistoryCharts
       :history="history"
@@ -82,7 +71,7 @@ const status = computed(() => {
       </template>
     </PagedTable>
   </template>
-  <section v-else class="card panel alone">
+  <section v-else class="card sheet alone">
     <template v-if="store.problem !== null">
       <TriangleAlert :size="26" aria-hidden="true" />
       <p class="problem selectable" role="alert">{{ store.problem }}</p>

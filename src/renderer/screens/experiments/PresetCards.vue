@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { PencilLine, Play } from '@lucide/vue';
+import { BookOpenCheck, PencilLine, Play } from '@lucide/vue';
 import { gridSize } from '../../../shared/sweep/grid';
 import { sweepSchema } from '../../../shared/sweep/sweep';
 import { plural } from '../../basics/format';
@@ -7,9 +7,11 @@ import UiTip from '../../widgets/ui/UiTip.vue';
 import { useDraftStore } from '../../state/experiments/draftStore';
 import { SWEEP_PRESETS } from '../../state/experiments/sweepPresets';
 import { useSweepStore } from '../../state/experiments/sweepStore';
+import { useViewStore } from '../../state/view/viewStore';
 
 /** Questions with the sweep that answers each: a click runs it. */
 const sweeps = useSweepStore();
+const view = useViewStore();
 const form = useDraftStore();
 
 const presets = SWEEP_PRESETS.map((preset) => {
@@ -58,6 +60,15 @@ const presets = SWEEP_PRESETS.map((preset) => {
           <PencilLine :size="14" aria-hidden="true" />
         </button>
       </UiTip>
+    </article>
+    <article class="card preset">
+      <button type="button" class="run" @click="view.screen = 'reference'">
+        <strong>Published experiments</strong>
+        <span class="about"
+          >Figure 16 of the Raft paper and the thesis’s wide-area elections, compared with ours.</span
+        >
+        <span class="size"><BookOpenCheck :size="12" aria-hidden="true" />simulated or on real nodes</span>
+      </button>
     </article>
   </section>
 </template>

@@ -19,7 +19,7 @@ import {
 } from 'reka-ui';
 import { computed, ref } from 'vue';
 import { useActions } from '../../actions/useActions';
-import type { SavableChart } from '../../state/export/chartFile';
+import type { Chart, Figure } from '../../../shared/figures/plot';
 import { useSaving } from '../../state/export/saving';
 import { count, plural } from '../../basics/format';
 import ActionButton from '../../widgets/ui/ActionButton.vue';
@@ -33,7 +33,7 @@ import { useSweepStore } from '../../state/experiments/sweepStore';
 import type { SweepView } from '../../state/experiments/sweepView';
 
 /** The open sweep: its name, its progress, and what can be done with it. */
-const props = defineProps<{ view: SweepView; chart: SavableChart }>();
+const props = defineProps<{ view: SweepView; chart: Chart<Figure> }>();
 
 const sweeps = useSweepStore();
 const form = useDraftStore();
@@ -120,13 +120,13 @@ function change(): void {
           <DropdownMenuItem class="menu-item" @select="sweeps.exportAs('trials')">
             <FileSpreadsheet :size="15" aria-hidden="true" />All trials, CSV
           </DropdownMenuItem>
-          <DropdownMenuItem class="menu-item" @select="saveChart(chart, 'csv')">
+          <DropdownMenuItem class="menu-item" @select="saveChart(chart, chart.title, 'csv')">
             <FileSpreadsheet :size="15" aria-hidden="true" />Chart data, CSV
           </DropdownMenuItem>
-          <DropdownMenuItem class="menu-item" @select="saveChart(chart, 'png')">
+          <DropdownMenuItem class="menu-item" @select="saveChart(chart, chart.title, 'png')">
             <ImageDown :size="15" aria-hidden="true" />Image, PNG
           </DropdownMenuItem>
-          <DropdownMenuItem class="menu-item" @select="saveChart(chart, 'svg')">
+          <DropdownMenuItem class="menu-item" @select="saveChart(chart, chart.title, 'svg')">
             <ImageDown :size="15" aria-hidden="true" />Image, SVG
           </DropdownMenuItem>
           <DropdownMenuItem class="menu-item" @select="sweeps.exportAs('report')">

@@ -1,20 +1,17 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue';
 import { arrange, type Arrangement } from '../../../shared/sweep/arrangement';
-import type { SavableChart } from '../../state/export/chartFile';
-import { sweepFigure, sweepPoints, type SweepFigure } from '../../../shared/figures/sweepFigure';
+import { sweepFigure } from '../../../shared/figures/sweepFigure';
 import CellReadout from './CellReadout.vue';
 import { kneeLook } from '../../../shared/sweep/kneeLook';
 import MapControls from './MapControls.vue';
 import { metricOf } from '../../../shared/results/metrics';
-import { tickWords } from '../../../shared/results/metricWords';
 import { DEFAULT_THRESHOLDS, type Thresholds } from '../../../shared/sweep/thresholds';
-import { axisLook, axisTitle, headlinesOf, metricsOf, readingsOf } from '../../../shared/sweep/readings';
+import { axisLook, headlinesOf, metricsOf } from '../../../shared/sweep/readings';
 import ResultHeader from './ResultHeader.vue';
-import { scaleOf } from '../../../shared/figures/mapScale';
 import SweepLine from './SweepLine.vue';
 import SweepMachines from './SweepMachines.vue';
-import SweepMap from './SweepMap.vue';
+import MapView from '../../widgets/charts/MapView.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import type { SweepView } from '../../state/experiments/sweepView';
 
@@ -35,40 +32,21 @@ const metric = computed(
     metrics.value.find(({ id }) => id === sweeps.metric) ??
     metricOf(headlinesOf(props.view.sweep)[0]?.id ?? 'mean', metrics.value),
 );
-const readings = computed(() => readingsOf(axes.value, props.view.cells, metric.value));
-const scale = computed(() =>
-  scaleOf(
-    readings.value.flatMap(({ value }) => value ?? []),
-    metric.value.unit,
-  ),
-);
 const knee = computed(() =>
   kneeLook(sweepAxes.value, props.view.cells, arrangement.value, metric.value, thresholds.value),
 );
-const tried = computed(() => props.view.cells.filter((cell) => (cell?.summary.trials ?? 0) > 0).length);
-const label = computed(
-  () =>
-    `${metric.value.name} over ${axes.value.map(axisTitle).join(' and ')}: ${tried.value} of ${readings.value.length} cells have trials.`,
+const chart = computed(() =>
+  sweepFigure({
+    name: sweeps.nameOf(props.view),
+    sweep: props.view.sweep,
+    cells: props.view.cells,
+    arrangement: arrangement.value,
+    metric: metric.value,
+    knee: knee.value,
+  }),
 );
-const figured = (): SweepFigure => ({
-  sweep: props.view.sweep,
-  cells: props.view.cells,
-  arrangement: arrangement.value,
-  metric: metric.value,
-  knee: knee.value,
-  heading: {
-    title: `${sweeps.nameOf(props.view)} · ${metric.value.name}`,
-    about: knee.value.sentence,
-  },
-});
-const chart = computed<SavableChart>(() => ({
-  fileName: `${sweeps.nameOf(props.view)} ${metric.value.name}`,
-  figure: () => sweepFigure(figured()),
-  points: () => sweepPoints(figured()),
-}));
 const isShared = computed(() => props.view.machines !== null);
 const shown = computed(() => hovered.value ?? selected.value);
-const tick = (value: number) => tickWords(metric.value, value);
 </script>
 
 <template>
@@ -86,29 +64,18 @@ const tick = (value: number) => tickWords(metric.value, value);
           :shown="metric"
           @update:metric="sweeps.metric = $event"
         />
-        <SweepLine
-          v-if="arrangement.rows === null"
+        <MapView
+          v-if="'panels' in chart"
           v-model:selected="selected"
-          :axis="axes[0] ?? { label: '', unit: null, values: [] }"
-          :cells="view.cells"
-          :readings="readings"
-          :metric="metric"
-          :knees="knee.cells"
-          :label="label"
+          :map="chart"
           @look="hovered = $event"
           @open="sweeps.showCell($event)"
         />
-        <SweepMap
+        <SweepLine
           v-else
           v-model:selected="selected"
-          :axes="axes"
-          :arrangement="arrangement"
-          :readings="readings"
-          :scale="scale"
-          :metric="metric.name"
-          :tick="tick"
-          :knees="knee.cells"
-          :label="label"
+          :plot="chart"
+          :marked="shown"
           @look="hovered = $event"
           @open="sweeps.showCell($event)"
         />
@@ -116,7 +83,6 @@ const tick = (value: number) => tickWords(metric.value, value);
       </section>
       <CellReadout
         :axes="axes"
-        :cells="view.cells"
         :metrics="metrics"
         :shown="metric"
         :view="view"

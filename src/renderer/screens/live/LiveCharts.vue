@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { useLabStore } from '../../state/cluster/labStore';
 import { sameSetup, setupOf } from '../../state/cluster/setup';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
@@ -12,11 +11,9 @@ import { useTuningStore } from '../../state/tuning/tuningStore';
 import CommitChart from '../../widgets/charts/CommitChart.vue';
 import DowntimeChart from '../../widgets/charts/DowntimeChart.vue';
 import { useLiveTerms } from '../../widgets/charts/liveTerms';
-import SplitVoteChart from '../../widgets/charts/SplitVoteChart.vue';
 import TermsChart from '../../widgets/charts/TermsChart.vue';
-import KindCard from '../../widgets/measurement/KindCard.vue';
 
-/** Terms and commits of the running cluster; downtime and split votes of the run on screen. */
+/** Terms and commits of the running cluster; downtime of the run on screen. */
 const lab = useLabStore();
 const measurement = useMeasurementStore();
 const pins = usePinStore();
@@ -35,6 +32,7 @@ const invitation = computed(() => {
     return current.problem;
   }
   return (
+    tuning.unsurvivable ??
     (lab.running && tuning.unmeasurable) ??
     `Press M to measure ${taskInWords(asMeasured(options, tuning.system))}.`
   );
@@ -50,19 +48,11 @@ const invitation = computed(() => {
       :before="subject.before"
       :pinned="pinned"
       :manual="subject.manual"
-      :predicted-ms="prediction.shown.downtimesMs"
+      :predicted-ms="prediction.agreement?.predicted.downtimesMs ?? prediction.shown.downtimesMs"
       :agreement="prediction.agreement"
       :timelines="subject.result?.of ?? null"
       :empty="invitation"
       @unpin="pins.unpin"
-    />
-    <KindCard v-if="subject.run !== null && !KIND_TRAITS[kind].elects" :run="subject.run" />
-    <SplitVoteChart
-      v-else
-      :current="subject.run"
-      :before="subject.before"
-      :predicted="prediction.shown.splitShare"
-      :empty="subject.absence ?? ''"
     />
   </div>
 </template>
@@ -70,7 +60,7 @@ const invitation = computed(() => {
 <style scoped>
 .charts {
   display: grid;
-  grid-template: minmax(0, 1fr) / repeat(4, minmax(192px, 1fr));
+  grid-template: minmax(0, 1fr) / minmax(150px, 0.75fr) repeat(2, minmax(170px, 1.125fr));
   gap: var(--gap);
   min-height: 0;
   overflow-x: auto;

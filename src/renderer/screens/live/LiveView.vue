@@ -1,5 +1,10 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue';
+import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
+import { useMeasurementStore } from '../../state/measurement/measurementStore';
+import { useSubjectStore } from '../../state/subject/subjectStore';
+import KindCard from '../../widgets/measurement/KindCard.vue';
+import AnswerCard from '../../widgets/tuning/AnswerCard.vue';
 import LogsCard from '../../widgets/logs/LogsCard.vue';
 import ClusterRing from '../../widgets/ring/ClusterRing.vue';
 import TuningCurve from '../../widgets/curve/TuningCurve.vue';
@@ -14,9 +19,11 @@ import PanelResizer from './PanelResizer.vue';
 import ScenarioNotice from './ScenarioNotice.vue';
 import SubjectLine from './SubjectLine.vue';
 
-/** The running cluster on one screen: ring, tuning curve, settings, and charts or logs. */
+/** The answer and the settings, the tuning curve, the ring, and charts or logs. */
 const lab = useLabStore();
 const view = useViewStore();
+const measurement = useMeasurementStore();
+const subject = useSubjectStore();
 
 const MIN_LOWER_PX = 176;
 const MIN_UPPER_PX = 280;
@@ -38,11 +45,17 @@ const style = computed(() =>
     :class="[view.lowerRow === 'logs' && 'with-logs', { tuning: lab.scenario === null }]"
     :style="style"
   >
-    <ClusterRing v-if="lab.cluster !== null" :cluster="lab.cluster" />
-    <NoCluster v-else />
-    <TuningCurve v-if="lab.scenario === null" class="curve" />
     <ScenarioNotice v-if="lab.scenario !== null" class="side" :name="lab.scenario.name" />
-    <ControlPanel v-else class="side" />
+    <template v-else>
+      <div class="side column">
+        <AnswerCard v-if="KIND_TRAITS[measurement.options.kind].elects" />
+        <KindCard v-else-if="subject.run !== null" class="kind" :run="subject.run" />
+        <ControlPanel />
+      </div>
+      <TuningCurve class="curve" />
+    </template>
+    <ClusterRing v-if="lab.cluster !== null" class="cluster" :cluster="lab.cluster" />
+    <NoCluster v-else class="cluster" />
     <PanelResizer
       class="edge"
       :px="lowerSize.height"
@@ -65,12 +78,12 @@ const style = computed(() =>
 .live {
   --usual: clamp(190px, 27.5vh, 340px);
   --lower: var(--usual);
-  --side: clamp(296px, 24.5vw, 372px);
+  --side: clamp(318px, 27vw, 420px);
 
   container: live / size;
   display: grid;
   flex: 1;
-  grid-template: minmax(0, 1fr) var(--gap) var(--lower) / minmax(0, 1fr) var(--side);
+  grid-template: minmax(0, 1fr) var(--gap) var(--lower) / var(--side) minmax(0, 1fr);
   gap: 0 var(--gap);
   min-height: 0;
   padding: var(--gap);
@@ -82,16 +95,33 @@ const style = computed(() =>
 }
 
 .side {
+  grid-area: 1 / 1 / -1;
+}
+
+.column {
+  display: flex;
+  flex-direction: column;
+  gap: var(--gap);
+  min-height: 0;
+  overflow-y: auto;
+  scrollbar-width: thin;
+}
+
+.kind {
+  flex: none;
+}
+
+.cluster {
   grid-area: 1 / -2;
 }
 
 .edge {
-  grid-area: 2 / 1 / auto / -1;
+  grid-area: 2 / 2 / auto / -1;
 }
 
 .lower {
   display: flex;
-  grid-area: 3 / 1 / auto / -1;
+  grid-area: 3 / 2 / auto / -1;
   gap: 5px;
   min-height: 0;
 }
@@ -108,31 +138,27 @@ const style = computed(() =>
   flex: 1;
 }
 
-@media (width >= 1240px) {
+@media (width >= 1180px) {
   .tuning {
-    grid-template-columns: minmax(0, 1fr) clamp(288px, 40vw - 224px, 560px) var(--side);
+    grid-template-columns: var(--side) clamp(270px, 40vw - 204px, 560px) minmax(0, 1fr);
   }
 }
 
-/* Without room beside the settings, the curve is below them, unless the logs need the row. */
-@media (width < 1240px) {
+/* Without room beside the ring, the curve is below the settings. */
+@media (width < 1180px) {
+  .tuning .side {
+    grid-row-end: 2;
+  }
+
   .curve {
-    grid-area: 3 / -2;
-  }
-
-  .tuning:not(.with-logs) .lower {
-    grid-column-end: -2;
-  }
-
-  .with-logs > .curve {
-    display: none;
+    grid-area: 3 / 1;
   }
 }
 
-/* In a low window the settings need the height more. */
+/* In a low window the ring needs the height more. */
 @media (max-height: 760px) {
   .live {
-    --usual: 190px;
+    --usual: 180px;
   }
 }
 </style>

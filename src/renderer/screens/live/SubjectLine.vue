@@ -5,11 +5,11 @@ import { renumberingInWords } from '../../../shared/experiment/ownConditions';
 import { useLabStore } from '../../state/cluster/labStore';
 import { dayAndTime, plural } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
-import type { Result } from '../../state/subject/result';
+import type { Pool } from '../../state/subject/pool';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 import SelectField from '../../widgets/ui/SelectField.vue';
 
-/** Names what the table, the charts and Export refer to. */
+/** Names what the answer, the charts and Export refer to. */
 const lab = useLabStore();
 const subject = useSubjectStore();
 const measurement = useMeasurementStore();
@@ -17,16 +17,21 @@ const measurement = useMeasurementStore();
 const state = computed(() => {
   if (subject.result === null) return 'Not measured';
   if (measurement.running) return 'Measuring';
+  if (subject.result.parts.length > 1) return plural(subject.result.parts.length, 'run');
   return 'runId' in subject.result.of ? 'Run' : 'Sweep cell';
 });
 const name = computed(() => subject.result?.name ?? subject.settingsName);
 const renumbering = computed(() => lab.running && renumberingInWords(votersOf(lab.running)));
-const details = ({ summary, startedAt }: Result) =>
-  `${plural(summary.trials, 'trial')}, ${dayAndTime(startedAt)}`;
+function details({ summary, startedAt, parts, ids }: Pool): string {
+  const repeats = ids.length - parts.length;
+  const when = parts.length === 1 ? `, ${dayAndTime(startedAt)}` : '';
+  const leftOut = repeats === 0 ? '' : `; ${plural(repeats, 'run')} with a repeated seed not counted`;
+  return `${plural(summary.trials, 'trial')}${when}${leftOut}`;
+}
 const choices = computed(() =>
-  subject.candidates.map((one, i, { length }) => ({
+  subject.candidates.map((one) => ({
     value: one.id,
-    name: `${length - i} of ${length}: ${details(one)}`,
+    name: `${one.experiment.fast === true ? 'fast' : one.experiment.crash}: ${details(one)}`,
   })),
 );
 </script>

@@ -1,23 +1,28 @@
 <script setup lang="ts">
-import { Download, FlaskConical, Square } from '@lucide/vue';
+import { ArrowLeft, Download, FlaskConical, Square } from '@lucide/vue';
 import { computed, onMounted } from 'vue';
 import { csvRows } from '../../../shared/basics/csv';
+import { figure16Verdict, thesisWanTable, thesisWanVerdict } from '../../../shared/blocks/referenceBlocks';
+import { thesisWanFigure } from '../../../shared/figures/thesisWanFigure';
 import type { Engine } from '../../../shared/experiment/experiment';
 import { FIGURE_16_RANDOMISED } from '../../../shared/reference/reference';
 import { figure16Rows, thesisWanRows } from '../../../shared/reference/referenceRows';
 import { count } from '../../basics/format';
 import { useSaving } from '../../state/export/saving';
+import BlockTable from '../../widgets/blocks/BlockTable.vue';
+import BlockValue from '../../widgets/blocks/BlockValue.vue';
+import ChartCard from '../../widgets/charts/ChartCard.vue';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
 import UiTip from '../../widgets/ui/UiTip.vue';
 import Figure16Panels from './Figure16Panels.vue';
 import { useMeasuredStore } from '../../state/reference/measuredStore';
 import { useReferenceStore, type ReferenceName } from '../../state/reference/referenceStore';
-import ThesisWanPanels from './ThesisWanPanels.vue';
-import VerdictMark from './VerdictMark.vue';
-import { figure16Verdict, overall, progressInWords, thesisWanVerdict } from './words';
+import { useViewStore } from '../../state/view/viewStore';
+import { overall, progressInWords } from './words';
 
 /** Published experiments beside ours, on demand: simulated, or on real nodes. */
 const reference = useReferenceStore();
+const view = useViewStore();
 const measured = useMeasuredStore();
 const { saveFile } = useSaving();
 onMounted(() => measured.follow());
@@ -92,7 +97,15 @@ function saveCsv(): void {
 <template>
   <div class="reference">
     <header class="on-ground">
-      <h2>Reference</h2>
+      <button
+        type="button"
+        class="button quiet icon-only"
+        aria-label="Back to Experiments"
+        @click="view.screen = 'experiments'"
+      >
+        <ArrowLeft :size="15" aria-hidden="true" />
+      </button>
+      <h2>Published</h2>
       <SegmentedField v-model="reference.open" class="which" label="Published experiment" :options="WHICH" />
       <SegmentedField
         v-if="reference.open === 'figure-16'"
@@ -102,7 +115,7 @@ function saveCsv(): void {
         :options="ENGINES"
       />
       <div class="stand">
-        <VerdictMark v-if="verdict" :verdict="verdict" role="status" />
+        <span v-if="verdict" role="status"><BlockValue :value="verdict" /></span>
         <span v-if="progress" class="faint small">{{ progress }}</span>
       </div>
       <span class="trials-of faint small">{{
@@ -147,7 +160,12 @@ function saveCsv(): void {
     </header>
     <p class="about soft small selectable">{{ ABOUT[reference.open] }}</p>
     <Figure16Panels v-if="reference.open === 'figure-16'" />
-    <ThesisWanPanels v-else />
+    <template v-else>
+      <ChartCard class="means" :chart="thesisWanFigure(reference.thesisWan)" file-name="thesis-wan" />
+      <section class="card sheet selectable" aria-label="Thesis, setting by setting">
+        <BlockTable :table="thesisWanTable(reference.thesisWan)" />
+      </section>
+    </template>
   </div>
 </template>
 
@@ -197,6 +215,11 @@ h2 {
 
 .about {
   white-space: normal;
+}
+
+.means {
+  flex: 0 1 240px;
+  min-height: 200px;
 }
 
 .which {

@@ -4,22 +4,17 @@ import { computed, shallowRef, watch } from 'vue';
 import { storeToRefs } from 'pinia';
 import { messageOf } from '../../../shared/basics/errors';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
-import {
-  damageInWords,
-  type ComparedRun,
-  type Comparison,
-  type Estimate,
-} from '../../../shared/results/runs/comparison';
-import { count, duration, UNKNOWN } from '../../basics/format';
+import { comparedNumbers, differenceBlocks } from '../../../shared/blocks/comparisonBlocks';
+import { comparedFigure, runLetter, splitRatesFigure } from '../../../shared/figures/comparedFigure';
+import type { Comparison } from '../../../shared/results/runs/comparison';
 import { useExportStore } from '../../state/subject/exportStore';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useRunsStore } from '../../state/runs/runsStore';
 import UiTip from '../../widgets/ui/UiTip.vue';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
 import SelectField from '../../widgets/ui/SelectField.vue';
-import CurvesChart from './CurvesChart.vue';
-import RateDots from './RateDots.vue';
-import RunKey from './RunKey.vue';
+import BlockList from '../../widgets/blocks/BlockList.vue';
+import ChartCard from '../../widgets/charts/ChartCard.vue';
 
 /** Runs compared: curves, rates, the settings that differ, and the differences in words. */
 const lab = useLabStore();
@@ -44,52 +39,26 @@ watch(
   { immediate: true },
 );
 
-/** With this many runs the words fit beside the curves, and the table has the whole width. */
-const FEW = 3;
-
 const WHICH = [
   { value: 'all' as const, name: 'all trials' },
   { value: 'clean' as const, name: 'clean only' },
 ];
-const QUANTILES = [
-  'p50',
-  'p90',
-  'p95',
-  'p99',
-] as const satisfies readonly (keyof ComparedRun['downtimeMs'])[];
 
 const baselines = computed(() =>
   (comparison.value?.runs ?? []).map(({ runId, name }, i) => ({
     value: runId,
-    name: `${String.fromCharCode(65 + i)} ${name}`,
+    name: `${runLetter(i)} ${name}`,
   })),
 );
-const words = computed(() =>
-  (comparison.value?.differences ?? []).map((difference) => ({
-    ...difference,
-    index: comparison.value?.runs.findIndex(({ runId }) => runId === difference.runId) ?? 0,
-  })),
-);
-
-function between({ low, high }: Estimate): string {
-  return low === null && high === null ? '' : `${bound(low)}–${bound(high)}`;
-}
-
-function hourly(rate: number | undefined): string {
-  return rate === undefined ? UNKNOWN : String(Number(rate.toPrecision(3)));
-}
-
-function bound(ms: number | null): string {
-  return ms === null ? UNKNOWN : duration(ms).replace(/ ms$/, '');
-}
+const isCalm = computed(() => comparison.value?.runs.every(({ steps }) => steps.every(({ x }) => x === 0)));
 </script>
 
 <template>
   <p v-if="problem" class="card message" role="alert">{{ problem }}</p>
   <p v-else-if="comparison === null" class="card message soft" role="status">Comparing…</p>
-  <div v-else class="compare" :class="{ few: comparison.runs.length <= FEW }">
+  <div v-else class="compare">
     <div class="right">
-      <section class="card part words" aria-label="Summary" aria-live="polite">
+      <section class="card sheet words" aria-label="Summary" aria-live="polite">
         <header>
           <h2>Summary</h2>
           <div class="against faint">
@@ -107,63 +76,22 @@ function bound(ms: number | null): string {
             </button>
           </UiTip>
         </header>
-        <p v-for="sentence in damageInWords(comparison.runs)" :key="sentence" class="damage selectable">
-          {{ sentence }}
-        </p>
-        <div v-for="one in words" :key="one.runId" class="difference selectable">
-          <RunKey :index="one.index" />
-          <ul>
-            <li v-for="sentence in one.words" :key="sentence">{{ sentence }}</li>
-          </ul>
-        </div>
+        <BlockList :blocks="differenceBlocks(comparison)" />
       </section>
-      <RateDots v-if="comparison.runs.some(({ kind }) => KIND_TRAITS[kind].elects)" :runs="comparison.runs" />
+      <ChartCard
+        v-if="comparison.runs.some(({ kind }) => KIND_TRAITS[kind].elects)"
+        :chart="splitRatesFigure(comparison.runs)"
+        :style="{ minHeight: `${84 + 22 * comparison.runs.length}px` }"
+        file-name="compared-split-votes"
+      />
     </div>
-    <CurvesChart :runs="comparison.runs" />
-    <section class="card part tables" aria-label="Numbers">
-      <table>
-        <thead>
-          <tr>
-            <th scope="col"><span class="unseen">value</span></th>
-            <th v-for="(run, i) in comparison.runs" :key="run.runId" scope="col">
-              <RunKey :index="i" />
-              <span class="name" :title="run.name">{{ run.name }}</span>
-            </th>
-          </tr>
-        </thead>
-        <tbody class="selectable">
-          <tr v-for="setting in comparison.settings" :key="setting.name">
-            <th scope="row">{{ setting.name }}</th>
-            <td v-for="(value, i) in setting.values" :key="i">{{ value ?? UNKNOWN }}</td>
-          </tr>
-          <tr v-if="comparison.settings.length === 0">
-            <th scope="row">settings</th>
-            <td :colspan="comparison.runs.length">identical</td>
-          </tr>
-          <tr class="line">
-            <th scope="row">trials</th>
-            <td v-for="run in comparison.runs" :key="run.runId">
-              {{ count(run.trials) }}{{ run.capped === 0 ? '' : `, ${count(run.capped)} capped` }}
-            </td>
-          </tr>
-          <tr v-for="name in QUANTILES" :key="name">
-            <th scope="row">downtime {{ name }}</th>
-            <td v-for="run in comparison.runs" :key="run.runId">
-              {{ duration(run.downtimeMs[name].value) }}
-              <span class="faint">{{ between(run.downtimeMs[name]) }}</span>
-            </td>
-          </tr>
-          <tr v-if="comparison.runs.some(({ spurious }) => spurious !== null)">
-            <th scope="row">spurious elections per hour</th>
-            <td v-for="run in comparison.runs" :key="run.runId">
-              {{ hourly(run.spurious?.perHour?.value) }}
-              <span v-if="run.spurious?.perHour" class="faint"
-                >{{ hourly(run.spurious.perHour.low) }}–{{ hourly(run.spurious.perHour.high) }}</span
-              >
-            </td>
-          </tr>
-        </tbody>
-      </table>
+    <ChartCard
+      :chart="comparedFigure(comparison.runs)"
+      :empty="isCalm ? 'No downtime: the cluster always had a leader.' : ''"
+      file-name="compared-downtime"
+    />
+    <section class="card sheet numbers" aria-label="Numbers">
+      <BlockList :blocks="comparedNumbers(comparison)" />
     </section>
   </div>
 </template>
@@ -172,63 +100,32 @@ function bound(ms: number | null): string {
 .compare {
   display: grid;
   flex: 1;
-  grid-template: minmax(230px, 1fr) auto / minmax(0, 1.15fr) minmax(0, 1fr);
-  grid-template-areas: 'curves right' 'tables right';
+  grid-template: minmax(min-content, 1fr) max-content / minmax(0, 1.15fr) minmax(0, 1fr);
+  grid-auto-flow: dense;
   gap: var(--gap);
   min-height: 0;
   overflow: auto;
-}
-
-.few {
-  grid-template-rows: minmax(376px, 1fr) auto;
-  grid-template-areas: 'curves right' 'tables tables';
 }
 
 .right {
-  grid-area: right;
   display: flex;
   flex-direction: column;
+  grid-column: 2;
+  min-height: 360px;
   gap: var(--gap);
-  min-height: 0;
 }
 
 .words {
-  flex: 0 1 auto;
-  min-height: 0;
+  flex: 1 0 auto;
 }
 
-.few .words {
-  flex: 1;
-}
-
-.compare > :deep(.chart) {
-  grid-area: curves;
-  min-height: 230px;
-}
-
-.right > :deep(.dots) {
-  flex: none;
-}
-
-.tables {
-  grid-area: tables;
-}
-
-.part {
-  padding: 10px 14px;
-  overflow: auto;
+.numbers {
+  grid-column: 1 / -1;
 }
 
 .message {
   padding: 60px 20px;
   text-align: center;
-}
-
-header {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 10px;
-  align-items: center;
 }
 
 .against {
@@ -240,65 +137,5 @@ header {
 .against :deep(.field) {
   width: 150px;
   color: var(--text);
-}
-
-/* Two lines of a name, the whole of it on pointing. */
-.name {
-  display: -webkit-box;
-  overflow: hidden;
-  min-width: 88px;
-  line-height: 1.35;
-  overflow-wrap: anywhere;
-  -webkit-box-orient: vertical;
-  -webkit-line-clamp: 2;
-}
-
-h2 {
-  flex: 1;
-  white-space: nowrap;
-}
-
-td .faint {
-  white-space: nowrap;
-}
-
-.damage {
-  margin-top: 12px;
-  font-weight: 500;
-  overflow-wrap: anywhere;
-}
-
-.difference {
-  display: grid;
-  grid-template-columns: 52px 1fr;
-  align-items: start;
-  gap: 10px;
-  margin-top: 12px;
-  line-height: 1.55;
-}
-
-table {
-  width: 100%;
-}
-
-th,
-td {
-  padding: 4px 10px 4px 0;
-  text-align: left;
-}
-
-thead th {
-  font-weight: 500;
-  vertical-align: top;
-}
-
-tbody th {
-  color: var(--text-faint);
-  font-weight: 450;
-  white-space: nowrap;
-}
-
-.line > * {
-  border-top: 1px solid var(--line);
 }
 </style>

@@ -12,7 +12,7 @@ import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import type { WindowPreferences } from '../../../shared/contract/preferences';
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import { messageOf } from '../../../shared/basics/errors';
-import type { Retune, Timing } from '../../../shared/cluster/settings';
+import type { Timing } from '../../../shared/cluster/settings';
 import { isMeasured, type WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { systemIdSchema, SYSTEMS, type SystemId } from '../../../shared/systems';
 import { settingsWith } from '../../../shared/systems/measured';
@@ -30,8 +30,9 @@ import { usePreferencesStore } from '../preferences/preferencesStore';
 import { diagnosedInputs } from './diagnosedInputs';
 import { FIRST_ENVIRONMENT, inputsOf, type EnvironmentForm } from './environment';
 import { checkedBy, checkedOn } from './liveCheck';
+import { rangeOrigin } from './rangeOrigin';
 import type { Measurement } from '../measurement/measurement';
-import { DEFAULT_OPTIONS } from '../measurement/options';
+import { asMeasured, DEFAULT_OPTIONS, requestOf } from '../measurement/options';
 import { NO_LOAD } from '../../../shared/cluster/load';
 
 /** Advice is requested this long after the last change of the form, ms. */
@@ -63,6 +64,8 @@ export const useAdvisorStore = defineStore('advisor', () => {
   const presentKeys = shallowRef<Partial<Record<SystemId, string>>>({});
   /** Elections per day with these keys. */
   const observed = shallowRef<Partial<Record<SystemId, number | null>>>({});
+  /** The longest stall that a setting must survive. */
+  const pausesMs = shallowRef<Partial<Record<SystemId, number | null>>>({});
   const inputs = computed<NonNullable<WindowPreferences['advisor']>>({
     get: () => ({
       system: system.value,
@@ -71,6 +74,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
       form: form.value,
       presentKeys: presentKeys.value,
       observed: observed.value,
+      pausesMs: pausesMs.value,
     }),
     set: (given) => {
       system.value = given.system ?? null;
@@ -80,6 +84,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
       form.value = given.form;
       presentKeys.value = given.presentKeys;
       observed.value = given.observed ?? {};
+      pausesMs.value = given.pausesMs ?? {};
     },
   });
   const defaults = inputs.value;
@@ -96,11 +101,13 @@ export const useAdvisorStore = defineStore('advisor', () => {
     const id = system.value;
     if (id === null || id === 'own') return { ...common, ...inputsOf(form.value) };
     const present = presentKeys.value[id] ?? '';
+    const pauseMs = pausesMs.value[id] ?? null;
     const perDay = observed.value[id] ?? null;
     return {
       ...common,
       ...inputsOf(form.value, perDay === null ? undefined : { perDay }),
       system: id,
+      ...(pauseMs !== null && { pauseMs }),
       ...(present.trim() !== '' && { present }),
     };
   });
@@ -166,22 +173,16 @@ export const useAdvisorStore = defineStore('advisor', () => {
     },
   );
 
-  const advisedText = ref<string | null>(null);
-  /** The form's configuration is one that a diagnosis advises, and not the one that runs. */
-  const isAdvised = computed(() => request.value.present === advisedText.value);
-
   /** Opens the screen with the inputs of a diagnosis in place of the form's. */
   function adopt(diagnosis: Diagnosis): void {
     const before = inputs.value;
     const diagnosed = diagnosedInputs(diagnosis, before);
     if (diagnosed === null) return;
     inputs.value = diagnosed;
-    advisedText.value = diagnosis.remedy.change?.setting.text ?? null;
     advice.value = null;
     view.screen = 'advisor';
-    const which = diagnosis.remedy.change === null ? 'current' : 'advised';
     useToastStore().undoable(
-      `Loaded the ${which} configuration from the diagnosis`,
+      'Loaded the current configuration and the stalls from the diagnosis',
       () => (inputs.value = before),
     );
   }
@@ -229,25 +230,35 @@ export const useAdvisorStore = defineStore('advisor', () => {
     if (blocked.value !== null || !(await applying.apply(wanted, NO_FAULTS))) return;
     view.screen = 'live';
     await measure.start(
-      { ...DEFAULT_OPTIONS, kind: 'leader-crash', until: 'trials', trials: CHECK_TRIALS },
-      wanted.system,
+      requestOf(
+        asMeasured(
+          { ...DEFAULT_OPTIONS, kind: 'leader-crash', until: 'trials', trials: CHECK_TRIALS },
+          wanted.system,
+        ),
+      ),
     );
   }
 
-  /**
-   * The live cluster takes on this timing, and the environment's delays and loss; then it is shown. Resolves to whether
-   * it did.
-   *
-   * @param otherSettings what else it takes on
-   */
-  async function tryLive(timing: Timing, otherSettings: Retune = {}): Promise<boolean> {
-    if (advice.value === null || blocked.value !== null) return false;
-    const { latency, places = null, loss, nodes } = advice.value.request.environment;
-    const change: Retune = { ...timing, latency, places, loss, ...otherSettings };
-    const base = tuning.running ?? tuning.settings;
-    const done = await applying.apply({ ...base, ...change, nodes, durability: base.durability });
-    if (done) view.screen = 'live';
-    return done;
+  /** How a system's setting leads to this timing; null where the advice states the range itself. */
+  function originOf(timing: Timing): string | null {
+    const shown = advice.value;
+    if (shown === null || !('system' in shown)) return null;
+    const judged = [shown.present, shown.advised].find(({ setting }) => same(setting.timing, timing));
+    return judged === undefined ? null : rangeOrigin(SYSTEMS[shown.system].name, judged.setting);
+  }
+
+  /** The live cluster with this timing, and with the size, latency and loss of the advice's environment. */
+  function clusterWith(timing: Timing, { environment }: AdviceRequest): WantedCluster {
+    const { latency, places = null, loss, nodes } = environment;
+    return { ...(tuning.running ?? tuning.settings), ...timing, latency, places, loss, nodes };
+  }
+
+  async function tryLive(timing: Timing): Promise<void> {
+    if (advice.value === null || blocked.value !== null) return;
+    const message =
+      `${originOf(timing) ?? ''} The live cluster now uses the Advisor’s timing, latency and loss.`.trim();
+    if (await applying.applyUndoably(message, clusterWith(timing, advice.value.request)))
+      view.screen = 'live';
   }
 
   /** Crashes as the advice assumes them: no clients, and writes as slow as the environment's. */
@@ -255,11 +266,15 @@ export const useAdvisorStore = defineStore('advisor', () => {
     const shown = advice.value;
     const trials = nextTrials(timing);
     if (shown === null || uncheckable.value !== null) return;
-    if (!(await tryLive(timing, NO_LOAD))) return;
+    if (!(await applying.apply({ ...clusterWith(timing, shown.request), ...NO_LOAD }))) return;
+    view.screen = 'live';
+    const origin = originOf(timing);
+    if (origin !== null) useToastStore().done(origin);
     const { persist } = shown.request.environment;
     await measure.start(
-      { ...measure.options, kind: 'leader-crash', until: 'trials', trials, persist },
-      undefined,
+      requestOf(
+        asMeasured({ ...measure.options, kind: 'leader-crash', until: 'trials', trials, persist }, undefined),
+      ),
     );
   }
 
@@ -270,6 +285,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
     goal,
     statedGoals,
     observed,
+    pausesMs,
     request,
     form,
     presentKeys,
@@ -289,7 +305,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
     stop,
     open,
     adopt,
-    isAdvised,
+    originOf,
     tryLive,
     measureLive,
   };

@@ -10,21 +10,18 @@ import { FIRST_ENVIRONMENT, rounded, type EnvironmentForm } from './environment'
 
 type Inputs = NonNullable<WindowPreferences['advisor']>;
 
-/**
- * The Advisor's inputs for a diagnosis; null if it has no advice. An advised change takes the place of the current
- * configuration: it rests on the longest stall, which is no input of the Advisor, so the Advisor would not repeat it.
- */
-export function diagnosedInputs({ remedy: { advice, change } }: Diagnosis, present: Inputs): Inputs | null {
+/** The Advisor's inputs for a diagnosis, with which it gives the same advice; null if the diagnosis has none. */
+export function diagnosedInputs({ remedy: { advice } }: Diagnosis, present: Inputs): Inputs | null {
   if (advice === null) return null;
   const { system, request } = advice;
-  const observed = change === null ? request.evidence?.observed?.perDay : undefined;
   return {
     system,
     goal: request.goal,
     statedGoals: request.statedGoals ?? [],
     form: formOf(request),
-    presentKeys: { ...present.presentKeys, [system]: change?.setting.text ?? request.present ?? '' },
-    observed: { ...present.observed, [system]: observed ?? null },
+    presentKeys: { ...present.presentKeys, [system]: request.present ?? '' },
+    observed: { ...present.observed, [system]: request.evidence?.observed?.perDay ?? null },
+    pausesMs: { ...present.pausesMs, [system]: request.pauseMs ?? null },
   };
 }
 
@@ -53,7 +50,13 @@ function formOf({ environment, evidence }: AdviceRequest): EnvironmentForm {
       stall: file(
         'stalls',
         stalls.duration,
-        isMeasured('stallRate') ? { count: stalls.perDay, spanMs: MS_PER_DAY } : {},
+        isMeasured('stallRate')
+          ? {
+              count: stalls.perDay,
+              spanMs: MS_PER_DAY,
+              ...(evidence?.stallsAreSyncs === true && { syncs: stalls.perDay }),
+            }
+          : {},
       ),
     },
   };

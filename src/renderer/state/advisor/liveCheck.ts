@@ -1,23 +1,14 @@
-import { goalVerdict, type Advice, type GoalVerdict } from '../../../shared/predict/advice';
+import { goalVerdict, type Advice, type AdviceRequest } from '../../../shared/predict/advice';
 import { goalsInForce } from '../../../shared/predict/systemAdvice';
 import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { nonDefaultConditions } from '../../../shared/settings/describe';
-import { count, duration, interval, percent, UNKNOWN } from '../../basics/format';
+import { count } from '../../basics/format';
 import type { Measurement } from '../measurement/measurement';
 import { NO_FAULTS, sameSetup, setupOf } from '../cluster/setup';
 import { same } from '../../basics/same';
-import { LABELS } from './outcome';
+import { checkedFacts } from '../../../shared/blocks/adviceBlocks';
+import type { Block } from '../../../shared/blocks/blocks';
 import { hasClients } from '../../../shared/cluster/load';
-
-/** What real crashes say of one goal. */
-export interface CheckedGoal {
-  readonly name: 'p99DowntimeMs' | 'splitVotes';
-  readonly label: string;
-  /** With its interval. */
-  readonly measured: string;
-  /** Null where no goal was stated. */
-  readonly verdict: GoalVerdict | null;
-}
 
 /**
  * The newest of the runs that crashed leaders of just the recommended setting in its environment, with all nodes up and
@@ -58,36 +49,19 @@ export function checkedOn<T extends Measurement>(
 }
 
 /** Results for the goals that crashes can decide; spurious elections are too rare to count. */
-export function checkedGoals(
-  { request }: Pick<Advice, 'request'>,
-  { summary }: Pick<Measurement, 'summary'>,
-): readonly CheckedGoal[] {
-  const { splitVoteRate, downtimeMs, downtimeIntervals } = summary;
-  const p99 = downtimeIntervals?.p99 ?? { low: null, high: null };
+export function checkedGoals(request: AdviceRequest, summary: Measurement['summary']): Block | null {
+  const { splitVoteRate: splitVotes, downtimeMs, downtimeIntervals } = summary;
+  const p99DowntimeMs = { value: downtimeMs.p99, low: null, high: null, ...downtimeIntervals?.p99 };
   const goal = goalsInForce(request);
-  const goals: CheckedGoal[] = [
+  // Without a p99 there are too few trials to decide.
+  const ofP99 = downtimeMs.p99 === null ? 'unclear' : goalVerdict(p99DowntimeMs, goal.p99DowntimeMs);
+  return checkedFacts(
+    { p99DowntimeMs, splitVotes },
     {
-      name: 'p99DowntimeMs',
-      label: LABELS.p99DowntimeMs,
-      measured:
-        downtimeMs.p99 === null
-          ? UNKNOWN
-          : `${duration(downtimeMs.p99)} (${bound(p99.low)}–${bound(p99.high)})`,
-      // Without a value the trials are too few to say anything.
-      verdict: downtimeMs.p99 === null ? 'unclear' : goalVerdict(p99, goal.p99DowntimeMs),
+      ...(goal.p99DowntimeMs < Infinity && { p99DowntimeMs: ofP99 }),
+      ...(goal.splitVotes < Infinity && { splitVotes: goalVerdict(splitVotes, goal.splitVotes) }),
     },
-    {
-      name: 'splitVotes',
-      label: LABELS.splitVotes,
-      measured: `${percent(splitVoteRate.value)} (${interval(splitVoteRate)})`,
-      verdict: goalVerdict(splitVoteRate, goal.splitVotes),
-    },
-  ];
-  return goals.map((each) => (goal[each.name] === Infinity ? { ...each, verdict: null } : each));
-}
-
-function bound(ms: number | null): string {
-  return ms === null ? UNKNOWN : String(Math.round(ms));
+  );
 }
 
 /** "100 real crashes", "38 of 100 real crashes so far". */

@@ -31,10 +31,17 @@ export function beyondSetup(experiment: Experiment): string[] {
   return nonDefaults({ ...experiment, conditions: { ...experiment.conditions, ...NO_FAULTS } });
 }
 
+/** The predictor looks up every setup of the curve before each batch. */
+const keys = new WeakMap<Setup, string>();
+
 /** Equal for equal setups, however they spell "off" (absent, null, 0, false) and order their lists. */
-export function setupKey({ settings, system, own }: Setup): string {
-  const active = Object.entries(settings).filter(([, value]) => Boolean(value) && value !== 'even');
-  return canonical([system, Object.fromEntries(active), faultsKey(own)]);
+export function setupKey(setup: Setup): string {
+  const known = keys.get(setup);
+  if (known !== undefined) return known;
+  const active = Object.entries(setup.settings).filter(([, value]) => Boolean(value) && value !== 'even');
+  const key = canonical([setup.system, Object.fromEntries(active), faultsKey(setup.own)]);
+  keys.set(setup, key);
+  return key;
 }
 
 export function faultsKey({ nodeTimeouts, slowDisks, links, down }: OwnConditions): string {

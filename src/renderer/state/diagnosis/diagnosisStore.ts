@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia';
-import { computed, ref, shallowRef } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
 import { CHUNK_BYTES } from '../../../shared/contract/diagnosing';
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
@@ -26,6 +26,10 @@ export const useDiagnosisStore = defineStore('diagnosis', () => {
   const files = shallowRef<readonly LogFile[]>([]);
   const reading = shallowRef<Reading>({ state: 'empty' });
   const diagnosis = computed(() => (reading.value.state === 'done' ? reading.value.diagnosis : null));
+  /** The user's configuration and number of voters, which override the logs. */
+  const present = ref('');
+  const nodes = ref<number | null>(null);
+  watch([present, nodes], () => files.value.length > 0 && read());
   /** Counts readings: one that is no longer the latest ends silently. */
   let latest = 0;
   let pastes = 0;
@@ -38,7 +42,11 @@ export const useDiagnosisStore = defineStore('diagnosis', () => {
     let bytes = 0;
     reading.value = { state: 'reading', bytes, totalBytes };
     try {
-      let step = await lab.lab().startDiagnosis({ files: all.map(({ name }) => name) });
+      let step = await lab.lab().startDiagnosis({
+        files: all.map(({ name }) => name),
+        ...(present.value.trim() !== '' && { present: present.value }),
+        ...(nodes.value !== null && { nodes: nodes.value }),
+      });
       while (mine === latest && step.type === 'read') {
         const wanted = all[step.file];
         if (wanted === undefined) throw new RangeError(`There is no file ${step.file}.`);
@@ -98,7 +106,7 @@ export const useDiagnosisStore = defineStore('diagnosis', () => {
   }
 
   function clear(): void {
-    files.value = [];
+    [files.value, present.value, nodes.value] = [[], '', null];
     end({ state: 'empty' });
   }
 
@@ -109,5 +117,5 @@ export const useDiagnosisStore = defineStore('diagnosis', () => {
   // The lab forgets a diagnosis with its connection, and could not make its report.
   lab.onConnected(() => reading.value.state === 'done' && read());
 
-  return { source, files, reading, diagnosis, add, paste, remove, clear, cancel, read };
+  return { source, files, present, nodes, reading, diagnosis, add, paste, remove, clear, cancel, read };
 });

@@ -3,7 +3,7 @@ import { computed, reactive, ref, shallowRef } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
 import type { WatchProgress, WatchRequest } from '../../../shared/contract/watching';
 import { useLabStore } from '../cluster/labStore';
-import type { ChartPoints } from '../export/chartFile';
+import type { CsvTable } from '../export/chartFile';
 
 const POLL_MS = 500;
 
@@ -87,7 +87,7 @@ export const useWatchStore = defineStore('watch', () => {
 
   const entries = computed(() => progress.value?.entries ?? []);
 
-  function table(): ChartPoints {
+  function table(): CsvTable {
     return {
       columns: ['time', 'event', 'member', 'term', 'gap_ms', 'pause_ms'],
       rows: entries.value

@@ -1,27 +1,13 @@
 import { csvRows, type CsvValue } from '../../../shared/basics/csv';
 import { slug } from '../../../shared/basics/slug';
+import { figureSvg } from '../../../shared/figures/figureSvg';
+import type { Chart, Figure } from '../../../shared/figures/plot';
 
 const LONGEST_NAME = 80;
 
-/** What is drawn, as numbers: columns with their units in their names. */
-export interface ChartPoints {
+export interface CsvTable {
   readonly columns: readonly string[];
   readonly rows: readonly (readonly CsvValue[])[];
-}
-
-/** The chart's present data as a table, for people who cannot see or prefer not to read the picture. */
-export interface TableData {
-  readonly head: readonly string[];
-  readonly rows: readonly (readonly string[])[];
-}
-
-/** A chart as it can be taken along. */
-export interface SavableChart {
-  /** Without its ending. */
-  readonly fileName: string;
-  /** For print, on white, with its axes named: an SVG. */
-  readonly figure: () => string;
-  readonly points: () => ChartPoints;
 }
 
 export type ChartFormat = 'png' | 'svg' | 'csv';
@@ -34,22 +20,26 @@ interface ChartFile {
 }
 
 /** @throws Error in words for people */
-export async function chartFile(chart: SavableChart, format: ChartFormat): Promise<ChartFile> {
-  const fileName = `${slug(chart.fileName, LONGEST_NAME, 'chart')}.${format}`;
+export async function chartFile(chart: Chart<Figure>, name: string, format: ChartFormat): Promise<ChartFile> {
+  const fileName = `${slug(name, LONGEST_NAME, 'chart')}.${format}`;
   switch (format) {
     case 'svg':
-      return { fileName, content: new Blob([chart.figure()], { type: 'image/svg+xml' }), rows: null };
+      return {
+        fileName,
+        content: new Blob([figureSvg(chart, chart)], { type: 'image/svg+xml' }),
+        rows: null,
+      };
     case 'png':
-      return { fileName, content: await pngOf(chart.figure()), rows: null };
+      return { fileName, content: await pngOf(figureSvg(chart, chart)), rows: null };
     case 'csv': {
-      const points = chart.points();
-      if (points.rows.length === 0) throw new Error('There is no data in this chart yet.');
-      return { fileName, content: csvBlob(points), rows: points.rows.length };
+      const { columns, rows } = chart.data();
+      if (rows.length === 0) throw new Error('There is no data in this chart yet.');
+      return { fileName, content: csvBlob({ columns: Object.keys(columns), rows }), rows: rows.length };
     }
   }
 }
 
-export function csvBlob({ columns, rows }: ChartPoints): Blob {
+export function csvBlob({ columns, rows }: CsvTable): Blob {
   return new Blob([csvRows([columns, ...rows])], { type: 'text/csv;charset=utf-8' });
 }
 

@@ -1,9 +1,10 @@
 import { messageOf } from '../../../shared/basics/errors';
 import { savedFileSchema, type FileOffer } from '../../../shared/results/export';
 import { plural } from '../../basics/format';
+import type { Chart, Figure } from '../../../shared/figures/plot';
 import { download, save } from './download';
 import { useToastStore } from '../view/toastStore';
-import { chartFile, csvBlob, type ChartFormat, type ChartPoints, type SavableChart } from './chartFile';
+import { chartFile, csvBlob, type ChartFormat, type CsvTable } from './chartFile';
 
 /** Saves files, and says of every one what was saved and where, or why not. */
 export function useSaving() {
@@ -21,7 +22,7 @@ export function useSaving() {
     handedOver(fileName, rows);
   }
 
-  function saveTable(name: string, table: ChartPoints): void {
+  function saveTable(name: string, table: CsvTable): void {
     saveFile(`${name}.csv`, csvBlob(table), table.rows.length);
   }
 
@@ -51,9 +52,9 @@ export function useSaving() {
     }
   }
 
-  async function saveChart(chart: SavableChart, format: ChartFormat): Promise<void> {
+  async function saveChart(chart: Chart<Figure>, name: string, format: ChartFormat): Promise<void> {
     try {
-      const { fileName, content, rows } = await chartFile(chart, format);
+      const { fileName, content, rows } = await chartFile(chart, name, format);
       saveFile(fileName, content, rows);
     } catch (error) {
       toasts.problem(`The ${format.toUpperCase()} was not saved. ${messageOf(error)}`);

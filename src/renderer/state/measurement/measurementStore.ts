@@ -1,10 +1,10 @@
 import { defineStore } from 'pinia';
 import { computed, reactive, ref, shallowRef } from 'vue';
 import type { RunAgreement } from '../../../shared/predict/agreement';
-import { FAST_FRAME_MS } from '../../../shared/contract/measurement';
+import { FAST_FRAME_MS, type MeasurementRequest } from '../../../shared/contract/measurement';
 import type { WindowPreferences } from '../../../shared/contract/preferences';
 import { NOT_IN_SLOW_MOTION } from '../../../shared/cluster/slowMotion';
-import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
+import { DEFAULT_TARGET } from '../../../shared/results/target';
 import { ownAmong, ownConditionsOf, type OwnConditions } from '../../../shared/experiment/ownConditions';
 import { useLabStore } from '../cluster/labStore';
 import { drawLoop } from '../../basics/drawLoop';
@@ -12,15 +12,7 @@ import { share } from '../../basics/share';
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import { useScenarioStore } from '../scenario/scenarioStore';
 import { useToastStore } from '../view/toastStore';
-import {
-  asMeasured,
-  requestOf,
-  restoredOptions,
-  taskOf,
-  unfit,
-  DEFAULT_OPTIONS,
-  type MeasurementOptions,
-} from './options';
+import { restoredOptions, taskOf, unfit, DEFAULT_OPTIONS, type MeasurementOptions } from './options';
 import { isRunning, NO_MEASUREMENTS, reduceMeasurements, type Measurements } from './measurement';
 
 /** The measurement on the live cluster: its options, its progress, and the one before it. */
@@ -31,6 +23,9 @@ export const useMeasurementStore = defineStore('measurement', () => {
   const known = shallowRef<Measurements>(NO_MEASUREMENTS);
   const options = reactive<MeasurementOptions>({ ...DEFAULT_OPTIONS });
   const starting = ref(false);
+  /** The highest acceptable split-vote rate, 0 to 1. */
+  const target = ref(DEFAULT_TARGET);
+  usePreferencesStore().bind('target', target);
   usePreferencesStore().bind(
     'measurement',
     computed<NonNullable<WindowPreferences['measurement']>>({
@@ -93,14 +88,27 @@ export const useMeasurementStore = defineStore('measurement', () => {
   }
 
   /** Does not check `blocked`: the cluster may have just started, and no frame has shown it yet. */
-  async function start(wanted: MeasurementOptions, system: MeasuredSystem | undefined): Promise<void> {
+  async function start(request: MeasurementRequest): Promise<void> {
     if (running.value || starting.value) return;
     starting.value = true;
-    await lab.attempt((api) => api.measure(requestOf(asMeasured(wanted, system))));
+    await lab.attempt((api) => api.measure(request));
     starting.value = false;
   }
 
   const stop = (): Promise<boolean> => lab.attempt((api) => api.stopMeasure());
 
-  return { options, current, before, running, starting, own, blocked, agreementOf, compare, start, stop };
+  return {
+    options,
+    target,
+    current,
+    before,
+    running,
+    starting,
+    own,
+    blocked,
+    agreementOf,
+    compare,
+    start,
+    stop,
+  };
 });

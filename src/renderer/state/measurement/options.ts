@@ -9,7 +9,10 @@ import {
 } from '../../../shared/experiment/experiment';
 import { KIND_TRAITS, KIND_WORDS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
 import { plural } from '../../../shared/basics/format';
-import { whyNoLeader } from '../../../shared/experiment/participants';
+import type { Proportion } from '../../../shared/basics/estimates';
+import { majorityOf } from '../../../shared/basics/ids';
+import type { OwnConditions } from '../../../shared/experiment/ownConditions';
+import { participants, whyNoLeader } from '../../../shared/experiment/participants';
 import {
   halfWidthInWords,
   DEFAULT_MAX_TRIALS,
@@ -149,4 +152,39 @@ export function unfit(
   if (kind === 'workload' && !hasClients(cluster))
     return 'A workload needs clients: set a client load first.';
   return whyNoLeader(kind, cluster);
+}
+
+/** Why a cluster with these faults could not elect a leader after a crash, and what to do; null if it could. */
+export function whyNoSurvival(nodes: number, own: OwnConditions): string | null {
+  if (nodes < 3)
+    return `A cluster of ${plural(nodes, 'node')} cannot survive a crash: no majority is left. Use at least 3 nodes.`;
+  const taking = participants(nodes, own).length;
+  if (taking > majorityOf(nodes)) return null;
+  const state =
+    taking === 0
+      ? 'has no connected majority'
+      : `cannot survive a crash: only ${taking} of ${nodes} nodes take part`;
+  return `This cluster ${state}. Restart nodes (R) or heal the network (H).`;
+}
+
+/**
+ * Leader crashes until a target is decided, with a random seed.
+ *
+ * @param options from `asMeasured`
+ * @param earlier the split votes of the runs that the new one adds to
+ */
+export function requestToDecide(
+  { crash, fast }: MeasurementOptions,
+  rate: number,
+  earlier: Proportion | undefined,
+): MeasurementRequest {
+  return {
+    kind: 'leader-crash',
+    trials: DEFAULT_MAX_TRIALS,
+    // Ends a run whose rate is too close to the target to be decided.
+    precision: { halfWidth: Math.max(0.0001, rate / 10), minTrials: DEFAULT_MIN_TRIALS },
+    target: { rate, splits: earlier?.successes ?? 0, trials: earlier?.n ?? 0 },
+    crash,
+    ...(fast && { fast }),
+  };
 }

@@ -35,8 +35,11 @@ export const usePreferencesStore = defineStore('preferences', () => {
       if (saving) return;
       saving = true;
       while (lab.connection.kind === 'connected' && !same(stored, state.value)) {
+        const before: WindowPreferences = { [section]: stored };
         stored = state.value;
-        await lab.attempt((api) => api.remember({ [section]: stored }));
+        await lab.attempt((api) =>
+          api.remember({ [section]: stored, ...(before.lessons && { lessonsBefore: before.lessons }) }),
+        );
       }
       saving = false;
     }

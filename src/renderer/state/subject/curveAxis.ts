@@ -17,7 +17,11 @@ export interface CurveAxis {
 }
 
 const exact = (ms: number): number => Number(ms.toPrecision(12));
-const stepUp = (unitMs: number, ms: number): number => unitMs * 2 ** Math.ceil(Math.log2(ms / unitMs));
+/** The unit times 1, 2, 3, 4, 6, 8, 12 and so on. */
+function stepUp(unitMs: number, ms: number): number {
+  const endMs = unitMs * 2 ** Math.ceil(Math.log2(ms / unitMs));
+  return endMs >= 4 * unitMs && ms <= 0.75 * endMs ? 0.75 * endMs : endMs;
+}
 
 /** The range's width; for a system that derives the range from one timeout, that timeout; null if it has neither. */
 export function curveAxis(setup: Setup): CurveAxis | null {

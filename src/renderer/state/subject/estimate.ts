@@ -19,13 +19,20 @@ export function isNarrow({ low, high }: Proportion): boolean {
   return (high - low) / 2 <= NARROW;
 }
 
-/** @param batch simulated with a seed that no batch of `known` had */
-export function pooled(known: Estimate | null, { simulated, ...calculated }: Prediction): Estimate {
+/**
+ * @param batch simulated with a seed that no batch of `known` had
+ * @param wasAsked false if only formulas were requested: without a simulation, the batch's seed is then still unused
+ */
+export function pooled(
+  known: Estimate | null,
+  { simulated, ...calculated }: Prediction,
+  wasAsked = true,
+): Estimate {
   const { successes = 0, n = 0 } = known?.splitVotes ?? {};
   const added = simulated?.summary.splitVoteRate ?? { successes: 0, n: 0 };
   return {
     ...(known !== null && n > 0 && simulated === null ? known : calculated),
-    batches: (known?.batches ?? 0) + 1,
+    batches: (known?.batches ?? 0) + (wasAsked || simulated !== null ? 1 : 0),
     splitVotes: wilson(successes + added.successes, n + added.n),
     downtimesMs: [...(known?.downtimesMs ?? []), ...(simulated?.downtimesMs ?? [])].sort((a, b) => a - b),
   };

@@ -1,15 +1,22 @@
 import { defineStore } from 'pinia';
-import { computed } from 'vue';
+import { computed, ref } from 'vue';
 import type { LabApi, TrialsOf } from '../../../shared/contract/calls';
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import { electionsCsv } from '../../../shared/diagnosis/electionsCsv';
-import type { ExportKind, FileOffer } from '../../../shared/results/export';
+import {
+  poolExportKindSchema,
+  trialsCsvSchema,
+  type ExportKind,
+  type FileOffer,
+  type TrialsCsv,
+} from '../../../shared/results/export';
 import type { SweepExportKind } from '../../../shared/sweep/sweepData';
 import { plural } from '../../basics/format';
 import { useLabStore } from '../cluster/labStore';
 import { useWatchStore } from '../diagnosis/watchStore';
 import { useSweepStore } from '../experiments/sweepStore';
 import { useSaving } from '../export/saving';
+import { usePreferencesStore } from '../preferences/preferencesStore';
 import { useViewStore } from '../view/viewStore';
 import { useCurveStore } from './curveStore';
 import { useSubjectStore } from './subjectStore';
@@ -23,12 +30,14 @@ interface Described {
 
 export interface Export extends Described {
   readonly save: () => unknown;
+  readonly isPrimary?: boolean;
 }
 
 const REPORT: Described = { title: 'Report', format: 'HTML', about: 'one page to read, print or share' };
 
 const OF_RUN: readonly (Described & { readonly kind: ExportKind })[] = [
-  { kind: 'trials', title: 'Trials', format: 'CSV', about: 'one row per trial' },
+  { kind: 'trials', title: 'Trials', format: 'CSV', about: 'one row per trial, all columns' },
+  { kind: 'compact', title: 'Compact trials', format: 'CSV', about: '12 columns, ready to plot' },
   { kind: 'terms', title: 'Terms', format: 'CSV', about: 'one row per term that had a candidate' },
   { kind: 'summary', title: 'Summary', format: 'JSON', about: 'rates with 95% CIs, quantiles' },
   { kind: 'json', title: 'Everything', format: 'JSON', about: 'experiment, summary and every trial' },
@@ -60,6 +69,24 @@ export const useExportStore = defineStore('export', () => {
       'runId' in of ? api.exportRun({ ...of, kind }) : api.exportSweepCell({ ...of, kind }),
     );
 
+  /** The form that was saved last is the one that `E` saves. */
+  const trialsCsv = ref<TrialsCsv>('trials');
+  usePreferencesStore().bind('trialsCsv', trialsCsv);
+
+  function ofRun(of: TrialsOf, parts: readonly TrialsOf[]): Export[] {
+    return OF_RUN.map(({ kind, ...described }) => {
+      const pooled = poolExportKindSchema.safeParse(kind).data;
+      const save = () => {
+        trialsCsv.value = trialsCsvSchema.safeParse(kind).data ?? trialsCsv.value;
+        if (parts.length < 2 || pooled === undefined) return saveRun(of, kind);
+        return saveOffer((api) => api.exportPool({ parts, kind: pooled }));
+      };
+      const scope = pooled === undefined ? 'largest run only' : `all ${parts.length} runs`;
+      const about = parts.length < 2 ? described.about : `${described.about}; ${scope}`;
+      return { ...described, about, save, isPrimary: kind === trialsCsv.value };
+    });
+  }
+
   function saveElections(diagnosis: Diagnosis): void {
     const content = new Blob([electionsCsv(diagnosis)], { type: 'text/csv;charset=utf-8' });
     saving.saveFile('elections.csv', content, diagnosis.elections.length);
@@ -69,7 +96,7 @@ export const useExportStore = defineStore('export', () => {
     const shown = subject.onScreen;
     switch (shown.type) {
       case 'run':
-        return OF_RUN.map((one) => ({ ...one, save: () => saveRun(shown.of, one.kind) }));
+        return ofRun(shown.of, shown.parts ?? []);
       case 'sweep':
         return OF_SWEEP.map((one) => ({ ...one, save: () => sweeps.exportAs(one.kind) }));
       case 'comparison':
@@ -128,7 +155,12 @@ export const useExportStore = defineStore('export', () => {
   );
 
   /** What `E` saves. Without a run, manual elections are all that the histogram shows. */
-  const primary = computed(() => ofSubject.value[0] ?? (subject.result === null ? manual.value : null));
+  const primary = computed(
+    () =>
+      ofSubject.value.find(({ isPrimary }) => isPrimary) ??
+      ofSubject.value[0] ??
+      (subject.result === null ? manual.value : null),
+  );
   /** What the files of `ofSubject` and `primary` are of. */
   const name = computed(() =>
     subject.onScreen.type === 'none' ? subject.settingsName : subject.onScreen.name,

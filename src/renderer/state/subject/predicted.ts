@@ -1,6 +1,6 @@
 import type { Proportion } from '../../../shared/basics/estimates';
 import { wilson } from '../../../shared/basics/proportion';
-import { likelySplitShare, type RunAgreement } from '../../../shared/predict/agreement';
+import { likelySplitShare } from '../../../shared/predict/agreement';
 import { count, duration, percent } from '../../basics/format';
 import { downtimeAt, isNarrow, type Estimate } from './estimate';
 
@@ -30,7 +30,7 @@ export const NOTHING_PREDICTED: Predicted = {
 export function predictedBy(estimate: Estimate, measuring = false): Predicted {
   const { splitVotes, downtimesMs, theory, assumptions } = estimate;
   const unsimulated = measuring ? 'Not simulated until the measurement finishes.' : 'Not simulated.';
-  const simulated = `${count(splitVotes.n)} simulated elections. The interval covers their sampling error only.`;
+  const simulated = `${count(splitVotes.n)} simulated elections without this machine’s delays. The interval covers their sampling error only.`;
   const formulas = `Theory: ${percent(theory.splitProbability)} split votes, mean downtime ${duration(theory.meanDowntimeMs)}, floor ${duration(theory.floorMs)}.`;
   return {
     splitShare: likelySplitShare(splitVotes, theory.splitProbability),
@@ -42,17 +42,19 @@ export function predictedBy(estimate: Estimate, measuring = false): Predicted {
   };
 }
 
-/** The prediction that a finished run was compared with. */
-export function predictedForRun(predicted: RunAgreement['predicted']): Predicted {
-  const { elections, splitVoteRate, downtimeMs, downtimesMs, assumptions } = predicted;
-  return {
-    splitShare: splitVoteRate,
-    splitVotes: wilson(Math.round((splitVoteRate ?? 0) * elections), elections),
-    p50Ms: downtimeMs.p50,
-    p99Ms: downtimeMs.p99,
-    downtimesMs,
-    source: `${count(elections)} elections, simulated with the delays measured on the machine during this run. Assumes ${assumptions.join(', ')}.`,
-  };
+/** With fewer simulated split votes, a point of the curve is visibly noisy. */
+const SMOOTH_FROM = 100;
+/** In standard deviations. */
+const PLAUSIBLE = 3.3;
+
+/** The rate on the curve: the formula's where the simulation is noisy and does not contradict it. */
+export function smoothedShare({ splitVotes, theory: { splitProbability } }: Estimate): number | null {
+  const { successes, n } = splitVotes;
+  const expected = n * (splitProbability ?? Number.NaN);
+  const isPlausible = Math.abs(successes - expected) <= PLAUSIBLE * Math.sqrt(expected) + 1;
+  return successes < SMOOTH_FROM && isPlausible
+    ? splitProbability
+    : likelySplitShare(splitVotes, splitProbability);
 }
 
 /** "5.2%" once the confidence interval is narrow, "≈5%" until then; an upper bound if no split vote was seen. */

@@ -1,19 +1,22 @@
 import { defineStore } from 'pinia';
-import { computed, shallowRef, watch } from 'vue';
+import { computed, onScopeDispose, shallowRef, watch } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
 import { unpredicted } from '../../../shared/predict/unpredicted';
+import { verdictOn } from '../../../shared/results/target';
 import { useLabStore } from '../cluster/labStore';
 import { beyondSetup, experimentOf, setupKey } from '../cluster/setup';
 import { useSweepStore } from '../experiments/sweepStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
+import { whyNoSurvival } from '../measurement/options';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useViewStore } from '../view/viewStore';
 import { samplesOf } from './curveAxis';
 import { useCurveStore } from './curveStore';
 import type { Estimate } from './estimate';
-import { NOTHING_PREDICTED, predictedBy, predictedForRun, type Predicted } from './predicted';
+import { NOTHING_PREDICTED, predictedBy, smoothedShare, type Predicted } from './predicted';
 import { Predictor } from './predictor';
 import { useSubjectStore } from './subjectStore';
+import { narrowest } from './suggestion';
 
 export interface CurveSample extends Predicted {
   /** On the curve's axis. */
@@ -37,8 +40,20 @@ export const usePredictionStore = defineStore('prediction', () => {
   const unmodelled = computed(() =>
     unpredicted(experimentOf(tuning.setup).conditions, tuning.settings.nodes),
   );
+  const unsurvivable = computed(() => whyNoSurvival(tuning.settings.nodes, tuning.setup.own));
+  const isPredictable = computed(() => unmodelled.value.length === 0 && unsurvivable.value === null);
   const samples = computed(() =>
-    curve.axis === null || unmodelled.value.length > 0 ? [] : samplesOf(curve.axis, curve.endMs),
+    curve.axis === null || !isPredictable.value ? [] : samplesOf(curve.axis, curve.endMs),
+  );
+  const suggested = computed(() =>
+    narrowest(isPredictable.value ? curve.candidates : [], measurement.target, (setup) => ({
+      estimate: estimates.value.get(setupKey(setup)),
+      wasMissed: curve.points.some(
+        ({ ms, summary }) =>
+          ms === curve.axis?.of(setup.settings) &&
+          verdictOn(summary.splitVoteRate, measurement.target) === 'missed',
+      ),
+    })),
   );
 
   /** The most recent batch for any settings in the panel. */
@@ -46,13 +61,8 @@ export const usePredictionStore = defineStore('prediction', () => {
   const predictor = new Predictor({
     ask: (request) => lab.lab().predict(request),
     onEstimates: (fresh) => {
-      // After `forget`, the curve stays on screen until each of its samples is more than a sketch again.
-      const drawn = samples.value.map(setupKey);
-      const kept = [...estimates.value].filter(
-        ([key, { splitVotes }]) =>
-          drawn.includes(key) && splitVotes.n > 0 && (fresh.get(key)?.batches ?? 0) < 2,
-      );
-      estimates.value = new Map([...fresh, ...kept]);
+      estimates.value = fresh;
+      const drawn = [...samples.value, ...curve.candidates].map(setupKey);
       const [key, newest] = [...fresh].at(-1) ?? [];
       if (key !== undefined && !drawn.includes(key)) recent.value = newest ?? null;
       failure.value = null;
@@ -67,29 +77,37 @@ export const usePredictionStore = defineStore('prediction', () => {
       lab.scenario === null &&
       view.screen === 'live',
   );
-  /** Without a cluster, a job has the machine, or nothing is known of its delays. */
+  /** Without a cluster, a job may have the machine. */
   const isPaused = computed(() => measuring.value || lab.running === null);
   /** Changes when the lab has gathered enough samples of the machine's delays, or has discarded them. */
   const machine = computed(() => {
     const { system, measured } = lab.running ?? {};
-    return [system, measured?.roundTripP99Ms === null, measured?.persistP99Ms === null].join();
+    return [
+      system,
+      measured?.roundTripP99Ms === null,
+      measured?.persistP99Ms === null,
+      measured?.stallsObservedMs,
+    ].join();
   });
   watch(
-    [machine, isPaused, isShown, () => tuning.setup, samples],
-    ([machineNow, busy], [machineBefore, wasBusy]) => {
-      if (!busy && (wasBusy === true || machineNow !== machineBefore)) predictor.forget();
-      predictor.want(
-        isShown.value ? { headline: tuning.setup, curve: samples.value, simulate: !busy } : null,
-      );
+    [isPaused, isShown, () => tuning.setup, samples, suggested],
+    () => {
+      const wanted = {
+        headline: tuning.setup,
+        suggested: suggested.value ?? undefined,
+        curve: samples.value,
+      };
+      predictor.want(isShown.value ? { ...wanted, simulate: !isPaused.value } : null);
     },
     { immediate: true },
   );
-  watch(
-    () => lab.running?.measured.stallsObservedMs,
-    () => {
-      predictor.stallsChanged();
-    },
-  );
+  watch([machine, isPaused], ([, paused], [, wasPaused]) => {
+    if (wasPaused && !paused) predictor.retryEmpty();
+    predictor.machineChanged();
+  });
+  onScopeDispose(() => {
+    predictor.want(null);
+  });
 
   const exact = computed(() => estimates.value.get(setupKey(tuning.setup)) ?? null);
   /** While the slider moves, it may be that of a moment ago. */
@@ -112,17 +130,16 @@ export const usePredictionStore = defineStore('prediction', () => {
   /** Why there is no prediction; null if there is one, or will be. */
   const whyNone = computed(() => {
     const experiment = subject.result?.experiment;
-    if (agreement.value !== null) return null;
     if (lab.scenario !== null) return 'A scenario is open.';
     if (experiment !== undefined && experiment.kind !== 'leader-crash')
       return 'Only leader crashes are predicted.';
+    if (unsurvivable.value !== null) return unsurvivable.value;
     const left = [...unmodelled.value, ...(experiment === undefined ? [] : beyondSetup(experiment))];
     return left.length > 0 ? `No prediction with ${left.join(', ')}.` : failure.value;
   });
 
-  /** Once a run is compared, the prediction is the one that its verdict refers to. */
+  /** What follows from the settings alone. */
   const shown = computed(() => {
-    if (agreement.value !== null) return predictedForRun(agreement.value.predicted);
     if (whyNone.value !== null || estimate.value === null) return NOTHING_PREDICTED;
     return predictedBy(estimate.value, measuring.value);
   });
@@ -132,13 +149,23 @@ export const usePredictionStore = defineStore('prediction', () => {
     const all = samples.value.map((setup): CurveSample | null => {
       const known = estimates.value.get(setupKey(setup));
       if (known === undefined || known.splitVotes.n === 0 || curve.axis === null) return null;
-      return { ...predictedBy(known), ms: curve.axis.of(setup.settings) };
+      return { ...predictedBy(known), splitShare: smoothedShare(known), ms: curve.axis.of(setup.settings) };
     });
     return all.slice(all.lastIndexOf(null) + 1).filter((sample) => sample !== null);
   });
 
+  /** The narrowest range that meets the target with a margin; `pending` until it has been simulated. */
+  const suggestion = computed(() => {
+    if (suggested.value === null) return null;
+    const known = estimates.value.get(setupKey(suggested.value));
+    if (known === undefined || known.batches === 0) return 'pending';
+    return known.splitVotes.n === 0 ? null : { setup: suggested.value, predicted: predictedBy(known) };
+  });
+
   return {
     shown,
+    suggestion,
+    addedDelayMs: computed(() => estimate.value?.addedDelayMs),
     whyNone,
     agreement,
     line,

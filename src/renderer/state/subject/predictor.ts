@@ -4,7 +4,7 @@ import { isNarrow, pooled, type Estimate } from './estimate';
 
 export interface PredictorOptions {
   readonly ask: (request: PredictRequest) => Promise<Prediction>;
-  /** Called after each batch with the estimates by `setupKey`. */
+  /** Called with the estimates by `setupKey`, as they improve. */
   readonly onEstimates: (estimates: ReadonlyMap<string, Estimate>) => void;
   readonly onError: (error: unknown) => void;
 }
@@ -12,6 +12,8 @@ export interface PredictorOptions {
 export interface Wanted {
   /** Refined until its confidence interval is narrow. */
   readonly headline: Setup;
+  /** The range that may meet the target, refined like the headline. */
+  readonly suggested?: Setup | undefined;
   /** From left to right. */
   readonly curve: readonly Setup[];
   /** False: formulas only, and only where nothing is known. */
@@ -26,20 +28,26 @@ const SKETCH_ELECTIONS = 200;
 const SLOW_FROM = 0.6;
 /** Enough for a smooth curve, and for a p99 where split votes are rare. */
 const MIN_ELECTIONS = 2000;
+/** A low rate is refined until either count is reached, so that it can be compared with a target. */
+const RARE = { splits: 60, elections: 25_000 };
 /** Large clusters simulate slowly. Past these limits the interval stays as wide as it is. */
 const MAX_BATCHES = { headline: 300, curve: 8, empty: 3 };
 /** Batches of the headline before the curve's second pass. */
 const HEAD_START = 20;
+/** Each report redraws the curve, so batches are reported together until the lab has spent this long on them. */
+const REPORT_AFTER_MS = 50;
 /** Earlier estimates that are kept, so that going back shows the same figure at once. */
 const KEPT = 40;
 
 /** Refines predictions one batch at a time, always for the most recent request. */
 export class Predictor {
   #wanted: Wanted | null = null;
-  #estimates = new Map<string, Estimate>();
-  /** The keys of estimates whose spurious elections were calculated with older stalls. */
+  readonly #estimates = new Map<string, Estimate>();
+  /** The keys of estimates whose spurious elections and added delay rest on older measurements of the machine. */
   #outdated = new Set<string>();
   #working = false;
+  /** The lab's time for the batches since the last report; null if there are none. */
+  #unreportedMs: number | null = null;
 
   constructor(private readonly options: PredictorOptions) {}
 
@@ -49,14 +57,13 @@ export class Predictor {
     if (!this.#working) void this.#work();
   }
 
-  /** Discards all batches, including the one in flight. Call `want` afterwards. */
-  forget(): void {
-    this.#estimates = new Map();
-    this.#outdated.clear();
+  /** Gives settings for which the lab had no time another chance. */
+  retryEmpty(): void {
+    for (const [key, { splitVotes }] of this.#estimates) if (splitVotes.n === 0) this.#estimates.delete(key);
   }
 
-  /** Call when more stalls have been measured. The headline's spurious elections are calculated again, without simulation. */
-  stallsChanged(): void {
+  /** Recalculates the headline's spurious elections and added delay, without simulation. */
+  machineChanged(): void {
     this.#outdated = new Set(this.#estimates.keys());
     this.want(this.#wanted);
   }
@@ -68,66 +75,89 @@ export class Predictor {
         if (this.#outdated.delete(setupKey(setup))) await this.#recalculate(setup);
         else await this.#refine(setup);
       }
+      this.#reportRest();
     } catch (error) {
+      this.#reportRest();
       this.options.onError(error);
     }
     this.#working = false;
   }
 
+  #report(): void {
+    this.#unreportedMs = null;
+    this.options.onEstimates(new Map(this.#estimates));
+  }
+
+  #reportRest(): void {
+    if (this.#unreportedMs !== null) this.#report();
+  }
+
   async #recalculate(setup: Setup): Promise<void> {
     const { settings, system } = setup;
-    const { spurious } = await this.options.ask({ settings, system, elections: 0, seed: 1 });
+    const { spurious, addedDelayMs } = await this.options.ask({ settings, system, elections: 0, seed: 0 });
     const known = this.#estimates.get(setupKey(setup));
     if (known === undefined) return;
-    this.#estimates.set(setupKey(setup), { ...known, spurious });
-    this.options.onEstimates(new Map(this.#estimates));
+    this.#estimates.set(setupKey(setup), {
+      ...known,
+      spurious,
+      ...(addedDelayMs !== undefined && { addedDelayMs }),
+    });
+    this.#report();
   }
 
   async #refine(setup: Setup): Promise<void> {
     const estimates = this.#estimates;
     const key = setupKey(setup);
     const known = estimates.get(key) ?? null;
-    const elections = known === null && setup !== this.#wanted?.headline ? SKETCH_ELECTIONS : BATCH_ELECTIONS;
+    const isOnCurve = this.#wanted?.curve.includes(setup) === true;
+    const elections = known === null && isOnCurve ? SKETCH_ELECTIONS : BATCH_ELECTIONS;
+    const simulates = this.#wanted?.simulate === true;
     const batch = await this.options.ask({
       settings: setup.settings,
       system: setup.system,
-      elections: this.#wanted?.simulate === true ? elections : 0,
+      elections: simulates ? elections : 0,
       seed: (known?.batches ?? 0) + 1,
     });
-    if (estimates !== this.#estimates) return;
     estimates.delete(key);
-    estimates.set(key, pooled(known, batch));
-    const needed = this.#wanted === null ? [] : [this.#wanted.headline, ...this.#wanted.curve].map(setupKey);
+    estimates.set(key, pooled(known, batch, simulates));
+    const { headline, suggested, curve = [] } = this.#wanted ?? {};
+    const needed = [headline, suggested, ...curve].filter((one) => one !== undefined).map(setupKey);
     const others = [...estimates.keys()].filter((other) => !needed.includes(other));
     for (const old of others.slice(0, -KEPT)) {
       estimates.delete(old);
       this.#outdated.delete(old);
     }
-    this.options.onEstimates(new Map(estimates));
+    this.#unreportedMs = (this.#unreportedMs ?? 0) + (batch.simulated?.tookMs ?? 0);
+    const isFirstAnswer = !isOnCurve && (known?.batches ?? 0) === 0;
+    if (isFirstAnswer || this.#unreportedMs >= REPORT_AFTER_MS) this.#report();
   }
 
   #next(): Setup | null {
     if (this.#wanted === null) return null;
-    const { headline, curve, simulate } = this.#wanted;
+    const { headline, suggested, curve, simulate } = this.#wanted;
     const known = (setup: Setup) => this.#estimates.get(setupKey(setup));
     const first = known(headline);
     if (first === undefined || this.#outdated.has(setupKey(headline))) return headline;
-    if (!simulate) return null;
     const missing = curve.findLast((setup) => known(setup) === undefined);
+    if (!simulate) return missing ?? null;
+    const batchesOf = (setup: Setup) => known(setup)?.batches ?? 0;
+    const prominent = suggested === undefined ? [headline] : [headline, suggested];
+    const unsimulated = prominent.find((setup) => batchesOf(setup) === 0);
+    if (unsimulated !== undefined) return unsimulated;
     const isSlow = curve
       .slice(missing && curve.indexOf(missing))
       .some((setup) => (known(setup)?.splitVotes.value ?? 0) > SLOW_FROM);
     if (missing !== undefined && !isSlow) return missing;
-    const batchesOf = (setup: Setup) => known(setup)?.batches ?? 0;
     const [coarsest] = curve
       .filter((setup) => needsMore(known(setup), 'curve'))
       .reverse()
       .sort((a, b) => batchesOf(a) - batchesOf(b));
-    if (!needsMore(first, 'headline')) return coarsest ?? null;
+    const vague = prominent.find((setup) => needsMore(known(setup), 'headline'));
+    if (vague === undefined) return coarsest ?? null;
     // A slow headline must not leave the curve a sketch for long.
-    return coarsest !== undefined && batchesOf(coarsest) < 2 && first.batches >= HEAD_START
+    return coarsest !== undefined && batchesOf(coarsest) < 2 && batchesOf(vague) >= HEAD_START
       ? coarsest
-      : headline;
+      : vague;
   }
 }
 
@@ -135,5 +165,7 @@ function needsMore(estimate: Estimate | undefined, role: 'headline' | 'curve'): 
   if (estimate === undefined) return true;
   const { batches, splitVotes } = estimate;
   if (batches >= MAX_BATCHES[splitVotes.n === 0 ? 'empty' : role]) return false;
-  return batches < 2 || splitVotes.n < MIN_ELECTIONS || (role === 'headline' && !isNarrow(splitVotes));
+  const isRough =
+    !isNarrow(splitVotes) || (splitVotes.successes < RARE.splits && splitVotes.n < RARE.elections);
+  return batches < 2 || splitVotes.n < MIN_ELECTIONS || (role === 'headline' && isRough);
 }

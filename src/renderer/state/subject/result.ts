@@ -4,7 +4,7 @@ import type { RunSummary } from '../../../shared/results/runStatistics';
 import { beyondSetup, setupKey, setupOf, type Setup } from '../cluster/setup';
 import { isTask, type MeasurementOptions } from '../measurement/options';
 
-/** Trials on real nodes: a run, or a cell of a sweep. */
+/** Trials on real nodes: a run, or a cell of a sweep. `Pool` combines several. */
 export interface Result {
   readonly id: string;
   readonly of: TrialsOf;

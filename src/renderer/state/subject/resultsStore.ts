@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
-import { computed, shallowReactive, shallowRef, watch } from 'vue';
+import { computed, shallowReactive, shallowRef, watch, watchEffect } from 'vue';
 import type { Experiment } from '../../../shared/experiment/experiment';
-import { hasUnknownSettings } from '../../../shared/results/runs/run';
+import { hasUnknownSettings, type PooledTrials } from '../../../shared/results/runs/run';
 import { titleOfRun } from '../../../shared/results/runs/title';
 import { cellOf } from '../../../shared/sweep/grid';
 import type { SweepCell, SweepInfo } from '../../../shared/sweep/sweepData';
@@ -10,6 +10,7 @@ import { useLabStore } from '../cluster/labStore';
 import { useSweepStore } from '../experiments/sweepStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { useRunsStore } from '../runs/runsStore';
+import { contentKey, poolsOf, type Pool } from './pool';
 import { idOf, type Result } from './result';
 
 /** Everything that this lab has measured on real nodes. Imported runs are from an unknown machine and are left out. */
@@ -50,6 +51,7 @@ export const useResultsStore = defineStore('results', () => {
         !isReal(experiment) ||
         info.imported !== null ||
         hasUnknownSettings(info) ||
+        info.damage?.trialsLeft === 0 ||
         summary === null ||
         summary.trials === 0
       )
@@ -93,7 +95,24 @@ export const useResultsStore = defineStore('results', () => {
     ].sort((a, b) => b.startedAt.localeCompare(a.startedAt)),
   );
 
-  return { latest, all };
+  const read = shallowReactive(new Map<string, PooledTrials | null>());
+  const pooled = (some: readonly Result[]): Pool[] =>
+    poolsOf(some, measurement.running ? latest.value?.id : undefined, read);
+
+  /** Reads the trials of pools with several parts whenever they change, but not while nodes are being timed. */
+  function keepRead(pools: () => readonly Pool[]): void {
+    watchEffect(() => {
+      if (measurement.running || sweeps.measuring) return;
+      for (const pool of pools()) {
+        const key = contentKey(pool);
+        if (pool.parts.length === 1 || read.has(key)) continue;
+        read.set(key, null);
+        void lab.attempt(async (api) => read.set(key, await api.loadPool(pool.parts.map(({ of }) => of))));
+      }
+    });
+  }
+
+  return { latest, all, pooled, keepRead };
 });
 
 const isReal = ({ engine }: Experiment): boolean => engine === 'processes';

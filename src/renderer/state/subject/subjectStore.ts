@@ -4,16 +4,18 @@ import { messageOf } from '../../../shared/basics/errors';
 import type { ManualElection } from '../../../shared/cluster/manualElection';
 import type { TrialsOf } from '../../../shared/contract/calls';
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
+import { crashOf } from '../../../shared/experiment/experiment';
 import type { ComparisonRequest } from '../../../shared/results/runs/comparison';
 import { titleOfRun } from '../../../shared/results/runs/title';
 import { plural } from '../../basics/format';
 import { useLabStore } from '../cluster/labStore';
-import { experimentOf, sameSetup } from '../cluster/setup';
+import { experimentOf, sameSetup, setupOf } from '../cluster/setup';
 import { useDiagnosisStore } from '../diagnosis/diagnosisStore';
 import { useWatchStore } from '../diagnosis/watchStore';
 import { useSweepStore } from '../experiments/sweepStore';
 import { measurementOf, type Measurement } from '../measurement/measurement';
 import { useMeasurementStore } from '../measurement/measurementStore';
+import { asMeasured } from '../measurement/options';
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import { useRunsStore } from '../runs/runsStore';
 import { useTuningStore } from '../tuning/tuningStore';
@@ -23,7 +25,14 @@ import { useResultsStore } from './resultsStore';
 
 /** What the current screen shows, and so what Export, Report and Timelines act on. */
 export type Subject =
-  | { readonly type: 'run'; readonly name: string; readonly of: TrialsOf; readonly run: Measurement }
+  | {
+      readonly type: 'run';
+      readonly name: string;
+      readonly of: TrialsOf;
+      readonly run: Measurement;
+      /** On Live: all runs whose trials are counted, `of` first. */
+      readonly parts?: readonly TrialsOf[];
+    }
   | { readonly type: 'sweep'; readonly name: string }
   | { readonly type: 'comparison'; readonly name: string; readonly request: ComparisonRequest }
   | { readonly type: 'diagnosis'; readonly name: string; readonly diagnosis: Diagnosis }
@@ -54,20 +63,30 @@ export const useSubjectStore = defineStore('subject', () => {
     },
   );
 
-  /** All results with the settings in the panel, newest first. */
+  /** The results with the settings in the panel, one pool per kind of crash, newest first. */
   const candidates = computed(() => {
     if (lab.scenario !== null || !tuning.isKnown) return [];
-    if (measurement.running && results.latest !== null) return [results.latest];
-    return resultsFor(results.all, tuning.setup, measurement.options, selectedId.value);
+    const running = measurement.running ? results.latest : null;
+    if (running === null)
+      return results.pooled(resultsFor(results.all, tuning.setup, measurement.options, selectedId.value));
+    const alike = resultsFor(results.all, setupOf(running.experiment), measurement.options, running.id);
+    return results.pooled(alike).filter(({ id }) => id === running.id);
   });
-  const result = computed(
-    () => candidates.value.find(({ id }) => id === selectedId.value) ?? candidates.value[0] ?? null,
-  );
+  const result = computed(() => {
+    const crash = crashOf(asMeasured(measurement.options, tuning.system));
+    return (
+      candidates.value.find(({ ids }) => ids.includes(selectedId.value ?? '')) ??
+      candidates.value.find(({ experiment }) => crashOf(experiment) === crash) ??
+      candidates.value[0] ??
+      null
+    );
+  });
+  results.keepRead(() => (result.value === null ? [] : [result.value]));
   const resultId = computed(() => result.value?.id);
   const isLatest = computed(() => result.value !== null && result.value.id === measurement.current?.runId);
 
   const loaded = shallowRef<{ id: string; run: Measurement | null; problem: string | null } | null>(null);
-  watch([resultId, () => result.value?.summary, isLatest], async () => {
+  watch([resultId, () => result.value?.parts[0]?.summary, isLatest], async () => {
     if (result.value === null || isLatest.value) return;
     const { id, of } = result.value;
     const api = lab.lab();
@@ -79,8 +98,13 @@ export const useSubjectStore = defineStore('subject', () => {
   });
   const fromDisk = computed(() => (loaded.value?.id === result.value?.id ? loaded.value : null));
 
-  /** The run on Live; null while there is none, or it is being read. */
-  const run = computed(() => (isLatest.value ? measurement.current : (fromDisk.value?.run ?? null)));
+  /** The run on Live, with the statistics of its whole pool; null while there is none, or it is being read. */
+  const run = computed((): Measurement | null => {
+    const first = isLatest.value ? measurement.current : (fromDisk.value?.run ?? null);
+    const { summary, spread = null } = result.value ?? {};
+    if (first === null || summary === undefined || spread === null) return first;
+    return { ...first, summary, spread, done: summary.trials };
+  });
   /** The measurement that preceded it in this window, drawn in grey. */
   const before = computed(() => {
     const { current, options } = measurement;
@@ -91,12 +115,14 @@ export const useSubjectStore = defineStore('subject', () => {
         : null;
     const isComparable =
       previous?.experiment.kind === options.kind && previous.experiment.system === tuning.system;
-    return lab.scenario === null && isComparable ? previous : null;
+    const isPooled = result.value?.ids.includes(previous?.runId ?? '') === true;
+    return lab.scenario === null && isComparable && !isPooled ? previous : null;
   });
   /** Why Live shows no trials; null if it does. */
   const absence = computed(() => {
     if (lab.scenario !== null) return 'A scenario is open: leave it to measure.';
-    if (result.value === null) return 'These settings have not been measured: press M.';
+    if (result.value === null)
+      return tuning.unsurvivable ?? 'These settings have not been measured: press M.';
     if (run.value === null) return fromDisk.value?.problem ?? 'Loading the run…';
     return run.value.done === 0 ? 'The first trial has not finished yet.' : null;
   });
@@ -124,7 +150,8 @@ export const useSubjectStore = defineStore('subject', () => {
   function onLive(): Subject {
     if (absence.value !== null || result.value === null || run.value === null)
       return none(absence.value ?? '');
-    return { type: 'run', name: result.value.name, of: result.value.of, run: run.value };
+    const { name, of, parts } = result.value;
+    return { type: 'run', name, of, run: run.value, parts: parts.map((part) => part.of) };
   }
 
   function onRuns(): Subject {

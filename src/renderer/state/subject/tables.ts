@@ -7,15 +7,15 @@ import { formatDistribution } from '../../../shared/delays/distribution';
 import { formatPlaces } from '../../../shared/delays/placesText';
 import { crashOf } from '../../../shared/experiment/experiment';
 import { nonDefaults } from '../../../shared/settings/describe';
-import type { ChartPoints } from '../export/chartFile';
-import type { Result } from './result';
+import type { CsvTable } from '../export/chartFile';
+import type { Pool } from './pool';
 
 type Row = Readonly<Record<string, CsvValue>>;
 
 /** One row per measured point of the tuning curve. */
-export function pointsTable(points: readonly Result[]): ChartPoints {
+export function pointsTable(points: readonly Pool[]): CsvTable {
   return tableOf(
-    points.map(({ of, name, startedAt, experiment, summary }) => {
+    points.map(({ of, parts, name, startedAt, experiment, summary }) => {
       const { cluster, system } = experiment;
       const { splitVoteRate, downtimeMs, downtimeIntervals } = summary;
       return {
@@ -39,12 +39,13 @@ export function pointsTable(points: readonly Result[]): ChartPoints {
         cell: 'runId' in of ? null : of.cell,
         name,
         started_at: startedAt,
+        pooled_runs: parts.map(({ id }) => id).join(' '),
       };
     }),
   );
 }
 
-export function manualTable(elections: readonly ManualElection[]): ChartPoints {
+export function manualTable(elections: readonly ManualElection[]): CsvTable {
   return tableOf(
     elections.map(({ at, cause, downtimeMs, leader, term, reachable, cluster }) => ({
       recovered_at: at,
@@ -77,6 +78,6 @@ function settingsRow(cluster: WantedCluster): Row {
 
 const rounded = (ms: number | null): number | null => (ms === null ? null : Number(ms.toFixed(3)));
 
-function tableOf(rows: readonly Row[]): ChartPoints {
+function tableOf(rows: readonly Row[]): CsvTable {
   return { columns: Object.keys(rows[0] ?? {}), rows: rows.map((row) => Object.values(row)) };
 }

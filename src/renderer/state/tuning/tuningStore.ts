@@ -9,13 +9,14 @@ import {
 import { placesFor } from '../../../shared/delays/places';
 import { latenessRemark, remarksOn, type Remark } from '../../../shared/cluster/remarks';
 import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
+import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
 import { SYSTEMS } from '../../../shared/systems';
 import { asSystemHasThem, systemSetting, usualSettings } from '../../../shared/systems/measured';
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { followCluster, retuneBetween, type Draft } from '../cluster/draft';
 import { NO_FAULTS, type Setup } from '../cluster/setup';
-import { unfit } from '../measurement/options';
+import { asMeasured, requestOf, unfit, whyNoSurvival } from '../measurement/options';
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import { share } from '../../basics/share';
 
@@ -200,18 +201,24 @@ export const useTuningStore = defineStore('tuning', () => {
     return true;
   }
 
+  const unsurvivable = computed(() =>
+    KIND_TRAITS[measurement.options.kind].struck
+      ? whyNoSurvival(settings.value.nodes, setup.value.own)
+      : null,
+  );
+
   /** Why the settings in the panel cannot be measured now, or null. */
   const unmeasurable = computed(() => {
     if (measurement.running) return 'A measurement is running.';
     if (lab.restarting) return 'The cluster is starting.';
     const isNew = needsRestart.value && lab.connection.kind === 'connected';
-    return isNew ? unfit(measurement.options, settings.value) : measurement.blocked;
+    return (isNew ? unfit(measurement.options, settings.value) : measurement.blocked) ?? unsurvivable.value;
   });
 
   /** Measures the settings in the panel, on a new cluster if they need one. */
-  async function measure(): Promise<void> {
+  async function measure(request = requestOf(asMeasured(measurement.options, system.value))): Promise<void> {
     if (unmeasurable.value !== null || (needsRestart.value && !(await restart()))) return;
-    await measurement.start(measurement.options, system.value);
+    await measurement.start(request);
   }
 
   return {
@@ -222,6 +229,7 @@ export const useTuningStore = defineStore('tuning', () => {
     needsRestart,
     setup,
     isKnown,
+    unsurvivable,
     unmeasurable,
     dragging: computed(() => beforeDrag.value !== null),
     canUndo: computed(() => running.value !== null && planned.value === null && past.value.length > 0),

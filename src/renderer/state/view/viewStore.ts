@@ -31,6 +31,7 @@ export type LowerRow = 'charts' | 'logs';
 
 const THEME_KEY = 'raft-lab.theme';
 const LOWER_ROW_KEY = 'raft-lab.lower-row';
+const MORE_SETTINGS_KEY = 'raft-lab.more-settings';
 
 /** What is open, selected and chosen in the window itself. */
 export const useViewStore = defineStore('view', () => {
@@ -42,13 +43,13 @@ export const useViewStore = defineStore('view', () => {
   const paletteOpen = ref(false);
   const eventsOpen = ref(false);
   const partitionOpen = ref(false);
-  const seriesOpen = ref(false);
   const programsOpen = ref(false);
   /** Null: chosen by the window's height. */
   const lowerPanelPx = ref<number | null>(null);
   /** The browser's copy colours the first paint; the lab's preferences then replace it. */
   const theme = ref<Theme>(rememberedTheme());
   const lowerRow = ref<LowerRow>(remembered(LOWER_ROW_KEY) === 'logs' ? 'logs' : 'charts');
+  const moreSettingsOpen = ref(remembered(MORE_SETTINGS_KEY) === 'true');
 
   watchEffect(() => {
     if (theme.value === 'system') delete document.documentElement.dataset['theme'];
@@ -57,6 +58,7 @@ export const useViewStore = defineStore('view', () => {
   });
   watchEffect(() => {
     remember(LOWER_ROW_KEY, lowerRow.value);
+    remember(MORE_SETTINGS_KEY, String(moreSettingsOpen.value));
   });
 
   /** A second time on the same node lets go of it. */
@@ -72,7 +74,7 @@ export const useViewStore = defineStore('view', () => {
     paletteOpen,
     eventsOpen,
     partitionOpen,
-    seriesOpen,
+    moreSettingsOpen,
     programsOpen,
     lowerPanelPx,
     theme,

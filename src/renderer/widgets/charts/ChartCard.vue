@@ -1,83 +1,86 @@
 <script setup lang="ts">
 import { ChartLine, Table2 } from '@lucide/vue';
 import { DropdownMenuItem } from 'reka-ui';
-import { onBeforeUnmount, ref, shallowRef, watch } from 'vue';
-import type { ChartPoints, TableData } from '../../state/export/chartFile';
+import { computed, ref, shallowRef, toValue, watch } from 'vue';
+import { tableOf, type ChartTable } from '../../../shared/figures/chartTable';
+import type { Chart } from '../../../shared/figures/plot';
 import ChartMenu from './ChartMenu.vue';
+import PlotCanvas from './PlotCanvas.vue';
+import PlotKey from './PlotKey.vue';
 
-/**
- * The frame of one chart: title, reading, its data as a table, and the way to take it along. What its lines mean is in
- * the slot `key`, above them: there it covers nothing.
- */
+/** A chart with its title, legend, table and menu. Slots replace the parts that derive from the chart. */
 const props = defineProps<{
-  title: string;
-  about: string;
-  /** The picture in one sentence, for a screen reader. */
-  label: string;
-  table: () => TableData;
-  /** The same as a figure for print, and as numbers. */
-  figure: () => string;
-  points: () => ChartPoints;
+  /** A chart that moves with the time is a function, and brings its own title, label and slots. */
+  chart: Chart | (() => Chart);
   fileName: string;
+  title?: string;
+  /** The picture in one sentence, for a screen reader. */
+  label?: string;
+  /** Why there is nothing to see. */
+  empty?: string;
+  /** Where `empty` does not cover what is drawn. */
+  emptyAt?: 'top' | 'middle' | 'bottom' | 'corner';
   /** The plot contains controls. */
   interactive?: boolean;
 }>();
 
 const REFRESH_MS = 1000;
+const shown = computed(() => toValue(props.chart));
+const heading = computed(() => props.title ?? shown.value.title);
 const enlarged = ref(false);
 const asTable = ref(false);
-const data = shallowRef<TableData>({ head: [], rows: [] });
-let timer: ReturnType<typeof setInterval> | null = null;
+const table = shallowRef<ChartTable>({ head: [], rows: [] });
 
-watch(asTable, (shown) => {
-  if (timer !== null) clearInterval(timer);
-  timer = null;
-  if (!shown) return;
-  const read = () => {
-    data.value = props.table();
-  };
+watch(asTable, (isShown, _, onCleanup) => {
+  if (!isShown) return;
+  const read = () => (table.value = tableOf(toValue(props.chart)));
   read();
-  timer = setInterval(read, REFRESH_MS);
-});
-onBeforeUnmount(() => {
-  if (timer !== null) clearInterval(timer);
+  const timer = setInterval(read, REFRESH_MS);
+  onCleanup(() => {
+    clearInterval(timer);
+  });
 });
 </script>
 
 <template>
-  <section class="card chart" :class="{ enlarged }" :aria-label="title">
+  <section class="card chart" :class="{ enlarged }" :aria-label="heading">
     <header>
-      <h2>{{ title }}</h2>
-      <div class="reading"><slot name="reading" /></div>
+      <h2>{{ heading }}</h2>
+      <div class="reading"><slot name="reading">{{ shown.about }}</slot></div>
       <slot name="tools" />
-      <ChartMenu v-model:enlarged="enlarged" :title="title" :chart="{ fileName, figure, points }">
+      <ChartMenu v-model:enlarged="enlarged" :title="heading" :chart="chart" :file-name="fileName">
         <DropdownMenuItem class="menu-item" @select="asTable = !asTable">
           <component :is="asTable ? ChartLine : Table2" :size="15" aria-hidden="true" />
           {{ asTable ? 'Show chart' : 'Show data' }}
         </DropdownMenuItem>
       </ChartMenu>
     </header>
-    <div v-show="!asTable" class="key"><slot name="key" /></div>
-    <div v-show="!asTable" class="plot" :role="interactive ? 'group' : 'img'" :aria-label="label">
-      <slot />
+    <div v-show="!asTable" class="key">
+      <slot name="key"><PlotKey :plot="shown" /></slot>
+    </div>
+    <div
+      v-show="!asTable"
+      class="plot"
+      :role="interactive ? 'group' : 'img'"
+      :aria-label="label ?? shown.description"
+    >
+      <slot><PlotCanvas :plot="shown" titled /></slot>
+      <p v-if="empty" class="empty" :class="emptyAt">{{ empty }}</p>
     </div>
     <div v-if="asTable" class="table selectable" tabindex="0">
-      <table>
-        <caption class="unseen">
-          {{ about }}
-        </caption>
+      <table v-if="table.rows.length > 0" :aria-label="heading">
         <thead>
           <tr>
-            <th v-for="head in data.head" :key="head" scope="col">{{ head }}</th>
+            <th v-for="(head, i) in table.head" :key="i" scope="col">{{ head }}</th>
           </tr>
         </thead>
         <tbody>
-          <tr v-for="(row, i) in data.rows" :key="i">
+          <tr v-for="(row, i) in table.rows" :key="i">
             <td v-for="(cell, j) in row" :key="j">{{ cell }}</td>
           </tr>
         </tbody>
       </table>
-      <p v-if="data.rows.length === 0" class="soft">There is no data yet.</p>
+      <p v-else class="soft">There is no data yet.</p>
     </div>
     <slot name="footer" />
   </section>
@@ -130,7 +133,7 @@ h2 {
  * Without room beside the title, what can be chosen goes below it, the first number stays, and what is read at the
  * pointer lies over the key: the plot keeps its height.
  */
-@container chart (width < 240px) {
+@container chart (width < 262px) {
   header {
     position: relative;
     flex-wrap: wrap;
@@ -155,22 +158,42 @@ h2 {
 
 .plot {
   position: relative;
+  display: flex;
   flex: 1;
   min-height: 0;
 }
 
-.key :deep(ul) {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 0 12px;
-  padding-bottom: 3px;
-  color: var(--text-faint);
-  font-size: 10.5px;
+.empty {
+  position: absolute;
+  top: 42%;
+  left: 50%;
+  width: max-content;
+  max-width: 66%;
+  padding: 1px 5px;
+  border-radius: 5px;
+  background: color-mix(in srgb, var(--surface) 85%, transparent);
+  color: var(--text-soft);
+  font-size: 12px;
+  text-align: center;
+  text-wrap: balance;
+  transform: translate(-50%, -50%);
+  pointer-events: none;
 }
 
-.plot :deep(canvas) {
-  position: absolute;
-  inset: 0;
+.empty.top {
+  top: 22%;
+}
+
+.empty.bottom {
+  top: 66%;
+}
+
+.empty.corner {
+  inset: auto 44px 38px auto;
+  max-width: 56%;
+  font-size: 11px;
+  text-align: right;
+  transform: none;
 }
 
 .table {

@@ -7,13 +7,14 @@ import {
   DropdownMenuRoot,
   DropdownMenuTrigger,
 } from 'reka-ui';
-import { watch } from 'vue';
-import type { ChartFormat, SavableChart } from '../../state/export/chartFile';
+import { toValue, watch } from 'vue';
+import type { Chart, Figure } from '../../../shared/figures/plot';
+import type { ChartFormat } from '../../state/export/chartFile';
 import { pressOf } from '../../actions/shortcuts';
 import { useSaving } from '../../state/export/saving';
 
-/** What can be done with any chart: enlarge it, take it along as a picture or as numbers; and what the slot adds. */
-defineProps<{ title: string; chart: SavableChart }>();
+/** Enlarges a chart, or saves it as a picture or as numbers. The slot adds items. */
+defineProps<{ title: string; chart: Chart<Figure> | (() => Chart); fileName: string }>();
 
 /** The chart's card has the class `enlarged` meanwhile. */
 const enlarged = defineModel<boolean>('enlarged', { required: true });
@@ -60,7 +61,7 @@ const FORMATS: readonly {
             v-for="{ format, name, icon } in FORMATS"
             :key="format"
             class="menu-item"
-            @select="saveChart(chart, format)"
+            @select="saveChart(toValue(chart), fileName, format)"
           >
             <component :is="icon" :size="15" aria-hidden="true" />{{ name }}
           </DropdownMenuItem>

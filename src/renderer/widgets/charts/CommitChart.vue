@@ -1,23 +1,16 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
-import { nodeLetter } from '../../../shared/basics/ids';
-import { colourOf, faded, type Colours } from '../ui/colours';
-import { count, duration, UNKNOWN } from '../../basics/format';
+import type { Chart } from '../../../shared/figures/plot';
 import { SYSTEMS } from '../../../shared/systems';
-import { linesFigure } from '../../../shared/figures/linesFigure';
+import { count, duration, threeDigits } from '../../basics/format';
 import { useLabStore } from '../../state/cluster/labStore';
 import { SHOWN_MS } from '../../state/cluster/liveBuffers';
-import type { ChartPoints, TableData } from '../../state/export/chartFile';
 import SegmentedField from '../ui/SegmentedField.vue';
-import { rangeOf } from './bucket';
 import ChartCard from './ChartCard.vue';
-import { COMMIT_MODES, commitLines, type CommitLine, type CommitMode } from './commitLines';
-import { secondsAgo, TABLE_SECONDS, timePoints, valuesAt } from './timeReadings';
-import { marksOf, timeCursor } from './timeMarks';
-import type { TimePicture } from './timePlot';
+import { COMMIT_MODES, commitLines, type CommitMode } from './commitLines';
+import { LAST_MINUTE, marksOf, timeData, timeFigure, valuesAt } from './timeFigure';
+import { timeCursor } from './timePlot';
 import TimePlot from './TimePlot.vue';
-
-const FROM_ZERO = { points: [{ x: 0, y: 0 }] };
 
 /** Clients' commands: the commit index, the rate, and the latency. */
 const lab = useLabStore();
@@ -28,36 +21,30 @@ const blocked = computed(() => {
   return system === undefined ? null : `${SYSTEMS[system].name} does not report its members’ commit indexes.`;
 });
 const modes = computed(() =>
-  COMMIT_MODES.map((one) => ({ ...one, blocked: one.ofNodes ? blocked.value : null })),
+  (['index', 'rate', 'lag', 'latency'] as const).map((value) => ({
+    value,
+    name: value,
+    blocked: COMMIT_MODES[value].ofNodes ? blocked.value : null,
+  })),
 );
 const mode = computed({
-  get: () =>
-    modes.value.some((one) => one.value === chosen.value && one.blocked !== null) ? 'rate' : chosen.value,
+  get: () => (COMMIT_MODES[chosen.value].ofNodes && blocked.value !== null ? 'rate' : chosen.value),
   set: (value) => (chosen.value = value),
 });
-const about = computed(() => COMMIT_MODES.find(({ value }) => value === mode.value));
 
-function linesAt(nowMs: number): readonly CommitLine[] {
-  return commitLines(mode.value, lab.buffers, nowMs - SHOWN_MS, nowMs);
-}
-
-function picture(nowMs: number, c: Colours): Omit<TimePicture, 'marks' | 'cursor'> {
-  const lines = linesAt(nowMs);
-  const index = mode.value === 'index';
-  const { low, high } = rangeOf(index ? lines : [...lines, FROM_ZERO]) ?? { low: 0, high: 1 };
-  const pad = Math.max(index ? 1 : 0, (high - low) * 0.08);
-  const min = index ? Math.max(0, low - pad) : 0;
-  const max = Math.max(high + pad, min + (mode.value === 'latency' ? 0.1 : 1));
+function chart(): Chart {
+  const nowMs = lab.buffers.clock.at(performance.now()) ?? 0;
+  const { label, column, leastSpan } = COMMIT_MODES[mode.value];
+  const whole = mode.value !== 'latency';
+  const y = { label, leastSpan, whole, tick: whole ? count : threeDigits, fromZero: mode.value !== 'index' };
+  const lines = commitLines(mode.value, lab.buffers, nowMs - SHOWN_MS, nowMs);
   return {
-    lines: lines.map(({ node, dash, points }) => ({
-      points,
-      colour: node === null ? c.accent : colourOf(c, node),
-      dash,
-      fill: mode.value === 'rate' ? faded(c.accent, 0.12) : null,
-      asidePx: 0,
-    })),
-    y: { min, max, whole: mode.value !== 'latency', tick },
-    stepped: false,
+    ...timeFigure(LAST_MINUTE, y, lines, marksOf(lab.events, nowMs)),
+    title: 'Committed',
+    about: `${label}, the last minute`,
+    description: `${label} over the last minute.`,
+    isSampled: true,
+    data: () => timeData(column, lines),
   };
 }
 
@@ -66,7 +53,6 @@ const hovered = computed(() => {
   if (timeCursor.value === null || nowMs === null) return null;
   return valuesAt(lab.buffers.nodes, 'commit', nowMs + timeCursor.value * 1000, 2);
 });
-/** In figures, as it is now. */
 const now = computed(() => {
   if (lab.cluster === null) return '';
   const { commitsPerSecond, commitLatencyMs } = lab.cluster;
@@ -79,73 +65,28 @@ const now = computed(() => {
 const label = computed(() =>
   lab.cluster === null
     ? 'Committed: no cluster is running.'
-    : `Committed: ${about.value?.label ?? ''} over the last minute; ${count(lab.cluster.commitsPerSecond)} commits per second now.`,
+    : `Committed: ${COMMIT_MODES[mode.value].label} over the last minute; ${count(lab.cluster.commitsPerSecond)} commits per second now.`,
 );
-/** Latencies of a millisecond need their fractions; entries have none. */
-function tick(value: number): string {
-  if (mode.value === 'latency') return String(Number(value.toPrecision(3)));
-  return Number.isInteger(value) ? count(value) : '';
-}
-
-function nowOnAxis(): number {
-  return lab.buffers.clock.at(performance.now()) ?? 0;
-}
-
-function figure(): string {
-  const nowMs = nowOnAxis();
-  const label = about.value?.label ?? '';
-  return linesFigure({
-    heading: { title: 'Committed', about: `${label}, the last minute` },
-    description: `${label} over the last minute.`,
-    x: { label: 'seconds before now', min: -SHOWN_MS / 1000, max: 0, tick: String },
-    y: { label, tick, whole: mode.value !== 'latency' },
-    lines: linesAt(nowMs),
-    stepped: mode.value === 'index',
-    marks: marksOf(lab.events, nowMs, SHOWN_MS),
-  });
-}
-
-function points(): ChartPoints {
-  return timePoints(about.value?.column ?? '', linesAt(nowOnAxis()));
-}
-
-function table(): TableData {
-  const nowMs = nowOnAxis();
-  const nodes = [...lab.buffers.nodes];
-  const words = (value: number | null) => (value === null ? UNKNOWN : count(value));
-  return {
-    head: ['time', ...nodes.map(([id]) => nodeLetter(id)), 'per second'],
-    rows: TABLE_SECONDS.map((s) => [
-      secondsAgo(s),
-      ...nodes.map(([, series]) => words(series.commit.at(nowMs + s * 1000))),
-      words(lab.buffers.commitsPerSecond.at(nowMs + s * 1000)),
-    ]),
-  };
-}
 </script>
 
 <template>
   <ChartCard
     title="Committed"
-    about="The commit index of each node and commits per second over the last minute, every five seconds."
     :label="label"
-    :table="table"
-    :figure="figure"
-    :points="points"
+    :chart="chart"
+    :empty="lab.cluster === null ? 'Commits appear once a cluster is running.' : ''"
     :file-name="`committed-${mode}`"
   >
+    <template #reading><span></span></template>
     <template #tools>
       <SegmentedField v-model="mode" class="modes" label="Values to show" :options="modes" />
     </template>
     <template #key>
-      <p v-if="lab.cluster !== null" class="now">{{ hovered ?? now }}</p>
+      <p class="now">{{ hovered ?? now }}</p>
     </template>
-    <TimePlot :picture="picture" />
-    <p v-if="lab.cluster === null" class="empty">Commits appear once a cluster is running.</p>
+    <TimePlot v-show="lab.cluster !== null" :plot="chart" />
   </ChartCard>
 </template>
-
-<style scoped src="./measured.css"></style>
 
 <style scoped>
 .now {
@@ -163,7 +104,7 @@ function table(): TableData {
   font-size: 10.5px;
 }
 
-@container chart (width < 240px) {
+@container chart (width < 262px) {
   .modes {
     order: 1;
   }

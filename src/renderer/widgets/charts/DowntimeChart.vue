@@ -1,21 +1,23 @@
 <script setup lang="ts">
 import { CircleCheck, CircleHelp, PinOff, TriangleAlert } from '@lucide/vue';
 import { computed, ref } from 'vue';
+import { ecdf, shareAt } from '../../../shared/basics/histogram';
 import type { TrialsOf } from '../../../shared/contract/calls';
 import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
+import { downtimeFigure } from '../../../shared/figures/downtimeFigure';
 import { titleOfRun } from '../../../shared/results/runs/title';
 import { NO_SPREAD } from '../../../shared/results/spread';
 import type { PinnedRun } from '../../state/runs/pinStore';
 import type { RunAgreement } from '../../../shared/predict/agreement';
-import { count, duration, percent, plural } from '../../basics/format';
+import { duration, percent, plural } from '../../basics/format';
 import { madeWord, type Measurement } from '../../state/measurement/measurement';
 import type { ManualElection } from '../../../shared/cluster/manualElection';
 import UiTip from '../ui/UiTip.vue';
 import { traced, useTimelineStore } from '../../state/timeline/timelineStore';
 import ChartCard from './ChartCard.vue';
-import { downtimeView, shareAt, trialsAt } from '../../state/measurement/downtime';
-import { downtimeFigure, downtimePoints, downtimeTable, type DrawnDowntime } from './downtimeExport';
-import DowntimePlot from './DowntimePlot.vue';
+import { trialsAt } from '../../state/measurement/downtime';
+import PlotCanvas from './PlotCanvas.vue';
+import PlotKey from './PlotKey.vue';
 
 /** How long crashes left the cluster without a leader: bins, and the share at or below each duration. */
 const props = defineProps<{
@@ -39,18 +41,20 @@ const timeline = useTimelineStore();
 // Compared by identity: progress comes often, new trials only now and then.
 const spread = computed(() => props.current?.spread ?? NO_SPREAD);
 const spreadBefore = computed(() => props.before?.spread ?? NO_SPREAD);
-const view = computed(() =>
-  downtimeView(
-    spread.value,
-    spreadBefore.value,
-    props.predictedMs,
-    (props.pinned ?? []).map((run) => run.spread),
-    (props.manual ?? []).map(({ downtimeMs }) => downtimeMs),
-  ),
+const predicted = computed(() => ecdf(props.predictedMs, Infinity));
+const name = computed(() => madeWord(props.current));
+const chart = computed(() =>
+  downtimeFigure({
+    name: name.value,
+    spread: spread.value,
+    predictedMs: props.predictedMs,
+    before: spreadBefore.value.steps,
+    pinned: (props.pinned ?? []).map((run) => ({ name: run.name, steps: run.spread.steps })),
+    manualMs: (props.manual ?? []).map(({ downtimeMs }) => downtimeMs),
+  }),
 );
 const hoverMs = ref<number | null>(null);
 
-const name = computed(() => madeWord(props.current));
 /** Words in place of a picture; empty if there is one. */
 const nothing = computed(() => {
   const { current, empty } = props;
@@ -63,13 +67,6 @@ const nothing = computed(() => {
   return longest === 0 ? 'No downtime: the cluster always had a leader.' : '';
 });
 const hasTrials = computed(() => (props.current?.done ?? 0) > 0);
-const hasKey = computed(
-  () =>
-    hasTrials.value ||
-    view.value.manualMs.length > 0 ||
-    props.predictedMs.length > 0 ||
-    (props.pinned ?? []).length > 0,
-);
 const quantiles = computed(() => props.current?.summary.downtimeMs ?? null);
 const ICONS = { agrees: CircleCheck, differs: TriangleAlert, 'too-few': CircleHelp } as const;
 const verdict = computed(() => {
@@ -86,8 +83,8 @@ const reading = computed(() => {
   const at = hoverMs.value;
   if (at === null) return null;
   const words = [
-    [name.value, shareAt(view.value.measured, at)],
-    ['predicted', shareAt(view.value.predicted, at)],
+    [name.value, shareAt(spread.value.steps, at)],
+    ['predicted', shareAt(predicted.value, at)],
   ] as const;
   const known = words.flatMap(([name, share]) => (share === null ? [] : `${name} ${percent(share)}`));
   return `≤ ${duration(at)}: ${known.join(', ')}`;
@@ -96,7 +93,7 @@ const reading = computed(() => {
 /** A bar opens its trials. */
 function openTrials(atMs: number): void {
   const { current } = props;
-  const { bins } = view.value;
+  const { bins } = spread.value;
   if (current === null || bins === null) return;
   const { timelines: of = { runId: current.runId } } = props;
   if (of === null) return;
@@ -106,29 +103,18 @@ function openTrials(atMs: number): void {
   const about = `downtime ${duration(fromMs)} to ${duration(fromMs + bins.width)}`;
   void timeline.open({ of, runName: titleOfRun(current.experiment), trials, about });
 }
-
-const drawnNow = computed<DrawnDowntime>(() => ({
-  name: name.value,
-  spread: spread.value,
-  before: props.before === null ? null : spreadBefore.value,
-  pinned: props.pinned ?? [],
-  predictedMs: props.predictedMs,
-  view: view.value,
-}));
 </script>
 
 <template>
   <ChartCard
-    title="Downtime"
-    about="Histogram and cumulative distribution of downtime per trial."
+    :chart="chart"
     :label="
       current === null
         ? 'Downtime: nothing measured yet.'
         : `Downtime after ${plural(current.done, ...KIND_WORDS[current.experiment.kind].trial)}: median ${duration(quantiles?.p50 ?? null)}, 99th percentile ${duration(quantiles?.p99 ?? null)}.`
     "
-    :table="() => downtimeTable(drawnNow)"
-    :figure="() => downtimeFigure(drawnNow)"
-    :points="() => downtimePoints(drawnNow)"
+    :empty="nothing"
+    :empty-at="predictedMs.length > 0 ? 'corner' : 'middle'"
     file-name="downtime"
   >
     <template #reading>
@@ -145,62 +131,25 @@ const drawnNow = computed<DrawnDowntime>(() => ({
       <template v-else>ms</template>
     </template>
     <template #key>
-      <ul v-if="hasKey">
-        <li v-if="hasTrials" class="measured">{{ name }}</li>
-        <li v-if="predictedMs.length > 0" class="predicted">predicted</li>
-        <li v-if="view.manualMs.length > 0" class="manual">{{ count(view.manualMs.length) }} manual</li>
-        <li v-if="before !== null" class="before">previous run</li>
-        <li v-for="(run, i) in pinned ?? []" :key="run.runId" class="pinned" :class="`look-${i}`">
-          <span class="name" :title="run.name">{{ run.name }}</span>
-          <button type="button" :aria-label="`Unpin ${run.name}`" @click="emit('unpin', run.runId)">
-            <PinOff :size="10" aria-hidden="true" />
-          </button>
-        </li>
-      </ul>
+      <PlotKey v-slot="{ entry }" :plot="chart">
+        <button
+          v-for="run in pinned?.filter((one) => one.name === entry)"
+          :key="run.runId"
+          type="button"
+          class="unpin"
+          :aria-label="`Unpin ${run.name}`"
+          @click="emit('unpin', run.runId)"
+        >
+          <PinOff :size="10" aria-hidden="true" />
+        </button>
+      </PlotKey>
     </template>
-    <DowntimePlot v-model:hover-ms="hoverMs" :view="view" @choose="openTrials" />
-    <p v-if="nothing" class="empty" :class="{ beside: predictedMs.length > 0 }">{{ nothing }}</p>
+    <PlotCanvas :plot="chart" @point="hoverMs = $event" @choose="openTrials" />
   </ChartCard>
 </template>
 
-<style scoped src="./measured.css"></style>
-
 <style scoped>
-/* Clear of the shares on the right. */
-.empty {
-  left: 43%;
-  max-width: 62%;
-}
-
-/* Below a curve that rises on the left. */
-.empty.beside {
-  top: auto;
-  right: 44px;
-  bottom: 38px;
-  left: auto;
-  max-width: 56%;
-  font-size: 11px;
-  text-align: right;
-  text-wrap: pretty;
-  transform: none;
-}
-
-.key .manual::before {
-  width: 7px;
-  height: 7px;
-  border: 0;
-  background: var(--warn);
-  transform: rotate(45deg);
-}
-
-.pinned .name {
-  overflow: hidden;
-  max-width: 120px;
-  text-overflow: ellipsis;
-  white-space: nowrap;
-}
-
-.pinned button {
+.unpin {
   display: inline-flex;
   padding: 2px;
   border: 0;
@@ -210,21 +159,9 @@ const drawnNow = computed<DrawnDowntime>(() => ({
   cursor: pointer;
 }
 
-.pinned button:hover {
+.unpin:hover {
   background: var(--inset-strong);
   color: var(--text);
-}
-
-.key .look-0::before {
-  border-top: 1.5px dashed var(--node-5);
-}
-
-.key .look-1::before {
-  border-top: 1.5px dashed var(--node-6);
-}
-
-.key .look-2::before {
-  border-top: 1.5px dotted var(--node-7);
 }
 
 .verdict {

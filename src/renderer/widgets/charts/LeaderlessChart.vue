@@ -1,16 +1,13 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
-import { histogram } from '../../../shared/basics/histogram';
+import { histogram, shareAt } from '../../../shared/basics/histogram';
 import { lengthInWords } from '../../../shared/diagnosis/words';
-import { spreadFigure } from '../../../shared/figures/downtimeFigure';
-import { NO_SPREAD, spreadOf } from '../../../shared/results/spread';
+import { downtimeFigure } from '../../../shared/figures/downtimeFigure';
+import { spreadOf } from '../../../shared/results/spread';
 import { count, percent, plural } from '../../basics/format';
 import type { ElectionHistory } from '../../state/diagnosis/electionHistory';
-import type { TableData } from '../../state/export/chartFile';
-import { downtimeView, shareAt } from '../../state/measurement/downtime';
 import ChartCard from './ChartCard.vue';
-import { binRows } from './downtimeExport';
-import DowntimePlot from './DowntimePlot.vue';
+import PlotCanvas from './PlotCanvas.vue';
 
 /** How long the elections of logs or of a watch took. */
 const props = defineProps<{ title: string; history: ElectionHistory; empty: string }>();
@@ -26,11 +23,6 @@ const spread = computed(() => {
   const counts = bins?.counts.map((n, i, { length }) => n - Number(i === 0) - Number(i === length - 1)) ?? [];
   return { ...spreadOf(gapsMs, gapsMs.length), bins: bins && { ...bins, counts } };
 });
-const view = computed(() => {
-  const { bins } = spread.value;
-  const maxMs = bins === null ? SHORTEST_AXIS_MS : bins.width * (bins.counts.length + 1);
-  return { ...downtimeView(spread.value, NO_SPREAD, []), minMs: 0, maxMs };
-});
 const longest = computed(() => {
   const { gapsMs, lowerBounds } = props.history;
   const ms = gapsMs.at(-1);
@@ -45,57 +37,31 @@ const basis = computed(() => {
   ].join(' · ');
 });
 
-const table = (): TableData => ({ head: ['time', 'elections', 'cumulative'], rows: binRows(view.value) });
-const points = () => ({ columns: ['time_ms'], rows: props.history.gapsMs.map((ms) => [ms]) });
-
-function figure(): string {
-  return spreadFigure({
+const chart = computed(() => ({
+  ...downtimeFigure({
+    name: basis.value,
     spread: spread.value,
-    fromMs: view.value.minMs,
-    toMs: view.value.maxMs,
-    predictedMs: [],
-    bandHalfWidth: null,
+    includedMs: [0, Math.max(SHORTEST_AXIS_MS, 1.1 * (props.history.gapsMs.at(-1) ?? 0))],
     words: { time: props.title.toLowerCase(), counted: 'election' },
-    heading: { title: props.title, about: basis.value },
-  });
-}
+  }),
+  data: () => ({ columns: { time_ms: lengthInWords }, rows: props.history.gapsMs.map((ms) => [ms]) }),
+}));
 </script>
 
 <template>
   <ChartCard
-    :title="title"
-    about="Histogram and cumulative distribution of election durations."
+    :chart="chart"
     :label="longest === null ? empty : `${title}: ${basis}; the longest is ${longest}.`"
-    :table="table"
-    :figure="figure"
-    :points="points"
+    :empty="longest === null ? empty : ''"
     :file-name="title"
   >
     <template #reading>
       <span v-if="hoverMs !== null && longest !== null" class="hovered"
         >≤ {{ lengthInWords(hoverMs) }}: {{ history.lowerBounds > 0 ? 'at most' : '' }}
-        {{ percent(shareAt(view.measured, hoverMs)) }}</span
+        {{ percent(shareAt(spread.steps, hoverMs)) }}</span
       >
-      <span v-else-if="longest !== null">longest <strong>{{ longest }}</strong></span>
+      <span v-else v-show="longest !== null">longest <strong>{{ longest }}</strong></span>
     </template>
-    <template #key>
-      <ul v-if="longest !== null">
-        <li class="basis">{{ basis }}</li>
-        <li>cumulative % by time, ms</li>
-      </ul>
-    </template>
-    <DowntimePlot v-if="longest !== null" v-model:hover-ms="hoverMs" :view="view" />
-    <p v-else class="empty">{{ empty }}</p>
+    <PlotCanvas v-show="longest !== null" :plot="chart" titled="x" @point="hoverMs = $event" />
   </ChartCard>
 </template>
-
-<style scoped src="./measured.css"></style>
-
-<style scoped>
-.key .basis::before {
-  width: 8px;
-  height: 8px;
-  border: 0;
-  background: color-mix(in srgb, var(--accent) 34%, transparent);
-}
-</style>

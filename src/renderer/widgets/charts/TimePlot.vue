@@ -1,72 +1,49 @@
 <script setup lang="ts">
-import { onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue';
-import { useColours, type Colours } from '../ui/colours';
+import { onBeforeUnmount, toValue, useTemplateRef, watch } from 'vue';
+import type { Plot } from '../../../shared/figures/plot';
 import { drawLoop } from '../../basics/drawLoop';
-import { useLabStore } from '../../state/cluster/labStore';
-import { SHOWN_MS } from '../../state/cluster/liveBuffers';
+import { useColours } from '../ui/colours';
 import { useSize } from '../ui/useSize';
-import { clockTicks, type Period } from './period';
-import { marksOf, timeCursor } from './timeMarks';
-import { drawTimePlot, type Area, type TimePicture } from './timePlot';
+import { drawTimePlot, timeCursor, type Area } from './timePlot';
 
-/** Lines over time, with the marks and the cursor that all charts over time share. */
-const props = defineProps<{
-  /** What to draw when the axis ends at `endMs`. */
-  picture: (endMs: number, colours: Colours) => Pick<TimePicture, 'lines' | 'y' | 'stepped'>;
-  /** Absent or null: the last minute of the live cluster. */
-  period?: Period | null;
-}>();
+/** Lines over time, with the cursor that all such charts share. A function is drawn continually. */
+const props = defineProps<{ plot: Plot | (() => Plot) }>();
 
-/** A minute over some 250 px moves a pixel every quarter of a second: drawing it more often than this shows nothing. */
+/** A minute over 250 px moves a pixel every 240 ms, so a shorter interval would show nothing more. */
 const INTERVAL_MS = 100;
-const CLOCK_TICK_PX = 85;
 
-const lab = useLabStore();
 const colours = useColours();
 const canvas = useTemplateRef<HTMLCanvasElement>('canvas');
 const size = useSize(canvas);
-let area: Area | null = null;
-/** A fixed period is drawn only after a change. */
-let isDrawn = false;
-watch([() => props.period, size, colours, timeCursor], () => (isDrawn = false));
+let drawn: { readonly area: Area; readonly fromSeconds: number } | null = null;
+let isCurrent = false;
+watch([() => props.plot, size, colours, timeCursor], () => (isCurrent = false));
 
-const shownS = (): number => (props.period ? props.period.toMs - props.period.fromMs : SHOWN_MS) / 1000;
-
-function draw(localMs: number): void {
-  const { period } = props;
-  if (period && isDrawn) return;
+function draw(): void {
   const element = canvas.value;
   const context = element?.getContext('2d') ?? null;
-  const endMs = period?.toMs ?? lab.buffers.clock.at(localMs);
-  const { width, height } = size.value;
-  if (element === null || context === null || endMs === null || width === 0) return;
-  const ratio = window.devicePixelRatio;
-  if (element.width !== Math.round(width * ratio) || element.height !== Math.round(height * ratio)) {
-    element.width = Math.round(width * ratio);
-    element.height = Math.round(height * ratio);
-  }
-  const picture: TimePicture = {
-    ...props.picture(endMs, colours.value),
-    ...(period && { ticks: clockTicks(period, width / CLOCK_TICK_PX) }),
-    marks: period?.marks ?? marksOf(lab.events, endMs, SHOWN_MS),
-    cursor: timeCursor.value,
+  const [width = 0, height = 0] = [size.value.width, size.value.height].map((px) =>
+    Math.round(px * window.devicePixelRatio),
+  );
+  if (isCurrent || element === null || context === null || width === 0) return;
+  if (element.width !== width || element.height !== height) Object.assign(element, { width, height });
+  const plot = toValue(props.plot);
+  drawn = {
+    area: drawTimePlot(context, size.value, plot, timeCursor.value, colours.value),
+    fromSeconds: plot.x.min,
   };
-  area = drawTimePlot(context, size.value, shownS(), picture, colours.value);
-  isDrawn = true;
+  isCurrent = typeof props.plot !== 'function';
 }
 
 function hover(event: PointerEvent): void {
-  if (area === null) return;
-  const part = (event.offsetX - area.right) / (area.right - area.left);
-  timeCursor.value = Math.min(0, Math.max(-1, part)) * shownS();
+  if (drawn === null) return;
+  const { left, right } = drawn.area;
+  timeCursor.value = Math.min(1, Math.max(0, (right - event.offsetX) / (right - left))) * drawn.fromSeconds;
 }
 
-let stop: (() => void) | null = null;
-onMounted(() => {
-  stop = drawLoop.add({ intervalMs: INTERVAL_MS, draw });
-});
+const stop = drawLoop.add({ intervalMs: INTERVAL_MS, draw });
 onBeforeUnmount(() => {
-  stop?.();
+  stop();
   timeCursor.value = null;
 });
 </script>
@@ -77,6 +54,7 @@ onBeforeUnmount(() => {
 
 <style scoped>
 canvas {
+  position: absolute;
   width: 100%;
   height: 100%;
 }

@@ -1,10 +1,5 @@
+import type { Point } from '../../../shared/figures/svg';
 import type { Series } from '../../state/cluster/series';
-
-export interface Point {
-  x: number;
-  /** NaN: nothing is known from here to the next point. */
-  y: number;
-}
 
 /**
  * The part of a series in [fromMs, toMs] thinned for drawing: of each of `buckets` equal slices of time only the
@@ -68,13 +63,4 @@ export function rangeOf(
       if (y > high) high = y;
     }
   return low > high ? null : { low, high };
-}
-
-/** At most `limit` of the points, evenly chosen, the first and the last always among them. */
-export function thin<T>(points: readonly T[], limit: number): T[] {
-  if (points.length <= limit) return [...points];
-  return Array.from(
-    { length: limit },
-    (_, i) => points[Math.round((i * (points.length - 1)) / (limit - 1))],
-  ).filter((point): point is T => point !== undefined);
 }

@@ -1,6 +1,4 @@
 import {
-  BarController,
-  BarElement,
   Chart,
   Filler,
   LinearScale,
@@ -10,66 +8,147 @@ import {
   PointElement,
   type ChartDataset,
   type ChartOptions,
-  type ScaleOptionsByType,
+  type PointStyle,
+  type Scale,
 } from 'chart.js';
-import type { Colours } from '../ui/colours';
-import type { Point } from './bucket';
+import { ticksOf, type Axis } from '../../../shared/figures/axis';
+import { DOT_PX, type DotShape } from '../../../shared/figures/dots';
+import { LINE_PX, OPACITY, type Layer, type Plot } from '../../../shared/figures/plot';
+import type { Point } from '../../../shared/figures/svg';
+import { paint, type Colours } from '../ui/colours';
 
-Chart.register(
-  BarController,
-  BarElement,
-  Filler,
-  LinearScale,
-  LineController,
-  LineElement,
-  LogarithmicScale,
-  PointElement,
-);
+/** Translates a `Plot` for Chart.js. */
 
-export type LabChart = Chart<'line' | 'bar', Point[]>;
-export type LabDataset = ChartDataset<'line' | 'bar', Point[]>;
-export type LabOptions = ChartOptions<'line' | 'bar'>;
+Chart.register(Filler, LinearScale, LineController, LineElement, LogarithmicScale, PointElement);
 
-type Axis = {
-  min?: number;
-  max?: number;
-  ticks?: Partial<ScaleOptionsByType<'linear'>['ticks']>;
-  grid?: boolean;
+export { Chart };
+
+type Dataset = ChartDataset<'line', Point[]>;
+
+/** The least room for a tick, px. */
+const TICK_PX = { bottom: 42, left: 24, right: 24 } as const;
+/** The gap on each side of a bar, as a fraction of its width. */
+const BAR_GAP = 0.025;
+const FADED = 0.22;
+const POINT_STYLES: Readonly<Record<DotShape, PointStyle>> = {
+  dot: 'circle',
+  square: 'rect',
+  triangle: 'triangle',
+  diamond: 'rectRot',
+  cross: 'crossRot',
+  plus: 'cross',
+  star: 'star',
 };
 
-/** One linear axis in the window's look. */
-export function axis(colours: Colours, { min, max, ticks, grid = true }: Axis) {
-  return {
-    type: 'linear' as const,
-    min,
-    max,
+/** @param titled whether the axes, or only the x axis, show their labels */
+export function optionsOf(
+  { x, y, right }: Plot,
+  colours: Colours,
+  titled: boolean | 'x',
+): ChartOptions<'line'> {
+  const font = { family: colours.font, size: 10 };
+  const scale = (axis: Axis, position: keyof typeof TICK_PX) => ({
+    type: axis.logarithmic === true ? ('logarithmic' as const) : ('linear' as const),
+    position,
+    min: axis.min,
+    max: axis.max,
     border: { display: false },
-    grid: { display: grid, color: colours.line, drawTicks: false },
+    grid: { display: position === 'left' || axis.hasGrid === true, color: colours.line, drawTicks: false },
+    title: {
+      display: (titled === true || (titled === 'x' && axis === x)) && axis.label !== '',
+      text: axis.label,
+      color: colours.soft,
+      font: { ...font, size: 11 },
+    },
     ticks: {
       color: colours.faint,
-      font: { family: colours.font, size: 10 },
+      font,
       padding: 5,
       maxRotation: 0,
-      includeBounds: false,
-      autoSkipPadding: 12,
-      ...ticks,
+      autoSkipPadding: position === 'bottom' ? 10 : 2,
+      callback: (value: number | string) => axis.tick(Number(value)),
     },
-  };
-}
-
-/** Options of every chart: no parsing, no animation, our own handling of the pointer. */
-export function baseOptions(scales: LabOptions['scales']): LabOptions {
+    afterBuildTicks(built: Scale) {
+      const room = (position === 'bottom' ? built.width : built.height) / TICK_PX[position];
+      built.ticks = ticksOf({ ...axis, ticks: Math.max(2, Math.min(axis.ticks ?? 5, room)) }).map(
+        (value) => ({ value }),
+      );
+    },
+  });
   return {
     animation: false,
     parsing: false,
-    normalized: true,
-    responsive: true,
     maintainAspectRatio: false,
     events: [],
     layout: { padding: { top: 4, right: 4 } },
-    elements: { point: { radius: 0 }, line: { borderWidth: 1.6, borderJoinStyle: 'round' } },
-    ...(scales === undefined ? {} : { scales }),
+    elements: { point: { radius: 0 }, line: { borderJoinStyle: 'round' } },
+    scales: { x: scale(x, 'bottom'), y: scale(y, 'left'), ...(right && { right: scale(right, 'right') }) },
   };
 }
 
-export { Chart };
+/** @param highlighted the name of the layers that stand out */
+export function datasetsOf(plot: Plot, colours: Colours, highlighted: string | null): Dataset[] {
+  // Chart.js draws the first dataset last.
+  return plot.layers.toReversed().flatMap((layer) => {
+    if (layer.points.length === 0) return [];
+    const strength = highlighted === null || highlighted === layer.name ? 1 : FADED;
+    const colour = (opacity = 1) => paint(colours, layer.colour, strength * opacity);
+    const common = {
+      yAxisID: layer.onRight === true ? 'right' : 'y',
+      stepped: layer.stepped === true,
+      borderColor: colour(),
+    };
+    return partsOf(layer, plot.y, colour, colours.surface).map((part) => ({ ...common, ...part }));
+  });
+}
+
+/** Without parsing, Chart.js requires the points of a dataset to ascend in x. */
+function partsOf(layer: Layer, y: Axis, colour: (opacity?: number) => string, paper: string): Dataset[] {
+  const upright = (x: number, low: number, high: number) => [low, high].map((end) => ({ x, y: end }));
+  switch (layer.kind) {
+    case 'line':
+      return [
+        { data: [...layer.points], borderWidth: layer.width ?? LINE_PX, borderDash: [...(layer.dash ?? [])] },
+      ];
+    case 'bars': {
+      const half = layer.barWidth * (0.5 - BAR_GAP);
+      const data = layer.points.flatMap((bar) => [
+        ...upright(bar.x - half, 0, bar.y),
+        ...upright(bar.x + half, bar.y, 0),
+      ]);
+      return [{ data, borderWidth: 0, fill: 'origin', backgroundColor: colour(OPACITY.bars) }];
+    }
+    case 'band': {
+      const edge = (side: 'low' | 'high') => ({
+        data: layer.points.map((at) => ({ x: at.x, y: at[side] })),
+        borderWidth: 0,
+      });
+      return [edge('low'), { ...edge('high'), fill: '-1', backgroundColor: colour(OPACITY.band) }];
+    }
+    case 'dots': {
+      const { points, shape, size = DOT_PX, hollow = false } = layer;
+      const look = { pointStyle: POINT_STYLES[shape], pointRadius: size, pointBorderWidth: 1.5 };
+      const data = points.toSorted((a, b) => a.x - b.x);
+      return [{ ...look, data, showLine: false, clip: 2 * size, backgroundColor: hollow ? paper : colour() }];
+    }
+    case 'spans':
+      return layer.points.map((span) => ({
+        data: [span.low, span.high].map((x) => ({ x, y: span.y })),
+        borderWidth: layer.width,
+        borderColor: colour(layer.opacity),
+      }));
+    case 'whiskers':
+      return layer.points.map(({ x, low, high }) => ({
+        data: upright(x, low, high),
+        borderWidth: 1,
+        pointStyle: 'line',
+        pointRadius: 4,
+      }));
+    case 'marks':
+      return layer.points.map(({ x }) => ({
+        data: upright(x, y.min, y.max),
+        borderWidth: 1.5,
+        borderDash: [2, 3],
+      }));
+  }
+}

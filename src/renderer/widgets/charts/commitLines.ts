@@ -1,41 +1,21 @@
 import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
-import { dashOf } from '../ui/colours';
+import { seriesLook } from '../../../shared/figures/look';
+import type { Point } from '../../../shared/figures/svg';
 import type { LiveSamples, NodeSeries } from '../../state/cluster/liveBuffers';
-import { minMaxBuckets, type Point } from './bucket';
+import type { Series } from '../../state/cluster/series';
+import { minMaxBuckets } from './bucket';
+import type { TimeLine } from './timeFigure';
 
 /** How far each node has committed, how fast, how far behind the foremost it is, or how long a command waits. */
 export type CommitMode = 'index' | 'rate' | 'lag' | 'latency';
 
-export const COMMIT_MODES: readonly {
-  readonly value: CommitMode;
-  readonly name: string;
-  /** A line for each node, from its commit index. */
-  readonly ofNodes: boolean;
-  /** On an axis. */
-  readonly label: string;
-  /** Of a CSV. */
-  readonly column: string;
-}[] = [
-  { value: 'index', name: 'index', ofNodes: true, label: 'commit index', column: 'commit_index' },
-  { value: 'rate', name: 'rate', ofNodes: false, label: 'commits per second', column: 'commits_per_second' },
-  { value: 'lag', name: 'lag', ofNodes: true, label: 'commit lag, entries', column: 'lag_entries' },
-  {
-    value: 'latency',
-    name: 'latency',
-    ofNodes: false,
-    label: 'commit latency, ms',
-    column: 'commit_latency_ms',
-  },
-];
-
-export interface CommitLine {
-  readonly name: string;
-  /** The node that it is of; null: of the cluster. */
-  readonly node: NodeId | null;
-  readonly dash: readonly number[];
-  /** `x` is seconds before now, ≤ 0. */
-  readonly points: readonly Point[];
-}
+/** `ofNodes` has a line per node, `label` is for the axis and `column` for the CSV. */
+export const COMMIT_MODES = {
+  index: { ofNodes: true, label: 'commit index', column: 'commit_index', leastSpan: 2 },
+  rate: { ofNodes: false, label: 'commits per second', column: 'commits_per_second', leastSpan: 1 },
+  lag: { ofNodes: true, label: 'commit lag, entries', column: 'lag_entries', leastSpan: 1 },
+  latency: { ofNodes: false, label: 'commit latency, ms', column: 'commit_latency_ms', leastSpan: 0.1 },
+} as const satisfies Record<CommitMode, object>;
 
 const BUCKETS = 120;
 
@@ -44,43 +24,22 @@ export function commitLines(
   { nodes, commitsPerSecond, commitLatency }: LiveSamples,
   fromMs: number,
   nowMs: number,
-): readonly CommitLine[] {
-  switch (mode) {
-    case 'rate':
-      return [
-        {
-          name: 'cluster',
-          node: null,
-          dash: [],
-          points: minMaxBuckets(commitsPerSecond, fromMs, nowMs, BUCKETS),
-        },
-      ];
-    case 'latency':
-      return [
-        {
-          name: 'p50',
-          node: null,
-          dash: [],
-          points: minMaxBuckets(commitLatency.p50Ms, fromMs, nowMs, BUCKETS),
-        },
-        {
-          name: 'p99',
-          node: null,
-          dash: [5, 3],
-          points: minMaxBuckets(commitLatency.p99Ms, fromMs, nowMs, BUCKETS),
-        },
-      ];
-    case 'index':
-    case 'lag': {
-      const lag = mode === 'lag' ? lagOf(nodes, fromMs, nowMs, BUCKETS) : null;
-      return [...nodes].map(([id, { commit }]) => ({
-        name: nodeLetter(id),
-        node: id,
-        dash: dashOf(id),
-        points: lag?.get(id) ?? minMaxBuckets(commit, fromMs, nowMs, BUCKETS),
-      }));
-    }
-  }
+): readonly TimeLine[] {
+  const line = (name: string, series: Series): TimeLine => ({
+    kind: 'line',
+    name,
+    colour: 'accent',
+    points: minMaxBuckets(series, fromMs, nowMs, BUCKETS),
+  });
+  if (mode === 'rate') return [{ ...line('cluster', commitsPerSecond), filled: true }];
+  if (mode === 'latency')
+    return [line('p50', commitLatency.p50Ms), { ...line('p99', commitLatency.p99Ms), dash: [5, 3] }];
+  const lag = mode === 'lag' ? lagOf(nodes, fromMs, nowMs, BUCKETS) : null;
+  return [...nodes].map(([id, { commit }]) => ({
+    ...line(nodeLetter(id), commit),
+    ...seriesLook(id - 1),
+    ...(lag && { points: lag.get(id) ?? [] }),
+  }));
 }
 
 /** How many entries each node's commit index was behind the foremost, at `points` moments of [fromMs, toMs]; a gap where unknown. */

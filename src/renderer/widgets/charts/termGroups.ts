@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../shared/basics/ids';
+import type { Point } from '../../../shared/figures/svg';
 import type { NodeSeries } from '../../state/cluster/liveBuffers';
-import type { Point } from './bucket';
 
 /** Of more nodes than this, lines that are set apart where they coincide look like one band. */
 export const MOST_APART = 9;

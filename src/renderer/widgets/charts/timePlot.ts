@@ -1,36 +1,13 @@
-import { scaleOf, ticksOf } from '../../../shared/figures/axis';
-import { faded, type Colours } from '../ui/colours';
-import { partsOf, type Point } from './bucket';
-import type { ClockTick } from './period';
-import type { Mark } from './timeMarks';
+import { ref } from 'vue';
+import { scaleOf, ticksOf, type Axis } from '../../../shared/figures/axis';
+import type { Mark, Plot } from '../../../shared/figures/plot';
+import { paint, type Colours } from '../ui/colours';
+import type { Size } from '../ui/useSize';
+import { partsOf } from './bucket';
+import type { TimeLine } from './timeFigure';
 
-export interface TimeLine {
-  /** `x` is seconds before the end of the axis, ≤ 0; a `y` that is NaN is a gap. */
-  readonly points: readonly Point[];
-  readonly colour: string;
-  readonly dash: readonly number[];
-  /** Fills what is under it; null: nothing. */
-  readonly fill: string | null;
-  /** So far above its place, where lines coincide, px. */
-  readonly asidePx: number;
-}
-
-export interface TimePicture {
-  readonly lines: readonly TimeLine[];
-  readonly y: {
-    readonly min: number;
-    readonly max: number;
-    readonly whole: boolean;
-    readonly tick: (value: number) => string;
-  };
-  /** Values hold until the next one. */
-  readonly stepped: boolean;
-  /** Absent: seconds before now. */
-  readonly ticks?: readonly ClockTick[];
-  readonly marks: readonly Mark[];
-  /** The shared cursor's place, seconds before now; null without one. */
-  readonly cursor: number | null;
-}
+/** The pointer's place on the shared time axis, in seconds before its end (≤ 0); null when it is on no chart. */
+export const timeCursor = ref<number | null>(null);
 
 /** Where the lines are on the canvas, px. */
 export interface Area {
@@ -45,26 +22,24 @@ const LABEL_GAP_PX = 5;
 const FONT_PX = 10;
 /** Beneath the lines, for the seconds. */
 const SECONDS_PX = 18;
-/** Between two labels of the seconds; the first that leaves room between them. */
-const SECONDS_STEPS = [15, 30, 60];
-const SECONDS_GAP_PX = 4;
+/** The least room for a label of the x axis. */
+const TICK_PX = 50;
 /** Above the lines, for what marks are called. */
 const MARKS_PX = 12;
 /** From this many on, marks without a label are short strokes at the bottom. */
 const CROWD = 14;
 const STROKE_PX = 5;
-const Y_TICKS = 4;
 const LINE_PX = 1.6;
 
 /**
- * Draws `shownS` seconds. The live cluster is drawn ten times a second, and a charting library spent most of that time on laying out
- * unchanged axes. Returns where the lines are.
+ * Draws the lines and marks of a plot over time, and returns their area. The live cluster is drawn ten times per second,
+ * and Chart.js spends most of that time on laying out unchanged axes.
  */
 export function drawTimePlot(
   context: CanvasRenderingContext2D,
-  size: { readonly width: number; readonly height: number },
-  shownS: number,
-  picture: TimePicture,
+  size: Size,
+  plot: Pick<Plot, 'x' | 'y' | 'layers'>,
+  cursor: number | null,
   colours: Colours,
 ): Area {
   const ratio = window.devicePixelRatio;
@@ -72,20 +47,17 @@ export function drawTimePlot(
   context.clearRect(0, 0, size.width, size.height);
   context.font = `${FONT_PX}px ${colours.font}`;
   context.setLineDash([]);
-  const { min, max, whole, tick } = picture.y;
-  const ticks = ticksOf({ label: '', min, max, whole, ticks: Y_TICKS, tick }).map((value) => ({
-    value,
-    label: tick(value),
-  }));
+  const marks = plot.layers.flatMap((layer) => (layer.kind === 'marks' ? layer.points : []));
+  const ticks = ticksOf(plot.y).map((value) => ({ value, label: plot.y.tick(value) }));
   const widest = Math.max(0, ...ticks.map(({ label }) => context.measureText(label).width));
   const area = {
     left: Math.ceil(widest) + LABEL_GAP_PX,
     right: size.width - MARGIN_PX,
-    top: picture.marks.length === 0 ? MARGIN_PX : MARKS_PX,
+    top: marks.length === 0 ? MARGIN_PX : MARKS_PX,
     bottom: size.height - SECONDS_PX,
   };
-  const x = scaleOf({ label: '', min: -shownS, max: 0, tick: String }, area.left, area.right);
-  const y = scaleOf({ label: '', min, max, tick }, area.bottom, area.top);
+  const x = scaleOf(plot.x, area.left, area.right);
+  const y = scaleOf(plot.y, area.bottom, area.top);
 
   context.fillStyle = colours.faint;
   context.strokeStyle = colours.line;
@@ -101,18 +73,18 @@ export function drawTimePlot(
   }
   context.stroke();
   context.textBaseline = 'top';
-  if (picture.ticks === undefined) drawSeconds(context, area, x, shownS);
-  else drawClock(context, area, x, picture.ticks);
+  drawTimes(context, area, x, plot.x);
 
-  drawMarks(context, area, x, picture.marks, picture.cursor, colours);
+  drawMarks(context, area, x, marks, cursor, colours);
   context.save();
   context.beginPath();
   context.rect(area.left, area.top - LINE_PX, area.right - area.left, area.bottom - area.top + 2 * LINE_PX);
   context.clip();
   context.lineWidth = LINE_PX;
   context.lineJoin = 'round';
-  for (const line of picture.lines)
-    drawLine(context, line, x, (value) => y(value) - line.asidePx, picture.stepped, area.bottom);
+  for (const line of plot.layers)
+    if (line.kind === 'line')
+      drawLine(context, line, x, (value) => y(value) - (line.asidePx ?? 0), area.bottom, colours);
   context.restore();
   return area;
 }
@@ -120,11 +92,11 @@ export function drawTimePlot(
 /** A point without a value ends its part of the line. */
 function drawLine(
   context: CanvasRenderingContext2D,
-  { points, colour, dash, fill }: TimeLine,
+  { points, colour, dash = [], filled = false, stepped = false }: TimeLine,
   x: (seconds: number) => number,
   y: (value: number) => number,
-  stepped: boolean,
   floor: number,
+  colours: Colours,
 ): void {
   context.beginPath();
   let before: number | null = null;
@@ -136,11 +108,11 @@ function drawLine(
     else if (py !== null) context.lineTo(px, py);
     before = py;
   }
-  context.strokeStyle = colour;
+  context.strokeStyle = paint(colours, colour);
   context.setLineDash([...dash]);
   context.stroke();
-  if (fill === null) return;
-  context.fillStyle = fill;
+  if (!filled) return;
+  context.fillStyle = paint(colours, colour, 0.12);
   for (const part of partsOf(points)) {
     context.beginPath();
     for (const [i, point] of part.entries())
@@ -152,49 +124,23 @@ function drawLine(
   }
 }
 
-function drawSeconds(
+/** From the newest label back. A label at an edge moves inward, and one that would touch the next is left out. */
+function drawTimes(
   context: CanvasRenderingContext2D,
   area: Area,
   x: (seconds: number) => number,
-  shownS: number,
+  axis: Axis,
 ): void {
-  const step = secondsStep(context, area, shownS);
-  for (let s = -shownS; s <= 0; s += step) {
-    context.textAlign = s === -shownS ? 'left' : s === 0 ? 'right' : 'center';
-    context.fillText(secondsLabel(s, shownS), x(s), area.bottom + LABEL_GAP_PX);
+  context.textAlign = 'left';
+  let freePx = Infinity;
+  for (const value of ticksOf({ ...axis, ticks: (area.right - area.left) / TICK_PX }).toReversed()) {
+    const label = axis.tick(value);
+    const { width } = context.measureText(label);
+    const left = Math.max(0, Math.min(x(value) - width / 2, area.right - width));
+    if (left + width > freePx) continue;
+    context.fillText(label, left, area.bottom + LABEL_GAP_PX);
+    freePx = left - LABEL_GAP_PX;
   }
-}
-
-/** A label that an edge would cut is left out. */
-function drawClock(
-  context: CanvasRenderingContext2D,
-  area: Area,
-  x: (seconds: number) => number,
-  ticks: readonly ClockTick[],
-): void {
-  context.textAlign = 'center';
-  for (const tick of ticks) {
-    const [px, half] = [x(tick.x), context.measureText(tick.label).width / 2];
-    if (px - half >= 0 && px + half <= area.right + MARGIN_PX)
-      context.fillText(tick.label, px, area.bottom + LABEL_GAP_PX);
-  }
-}
-
-/** The first and the last label are moved inward, the others are centred. */
-function secondsStep(context: CanvasRenderingContext2D, { left, right }: Area, shownS: number): number {
-  const wide = (seconds: number) => context.measureText(secondsLabel(seconds, shownS)).width;
-  return (
-    SECONDS_STEPS.find((step) => {
-      const apart = ((right - left) * step) / shownS;
-      return apart >= wide(-shownS) + wide(step - shownS) / 2 + SECONDS_GAP_PX;
-    }) ?? shownS
-  );
-}
-
-/** "−60 s", "−45", …, "now". */
-function secondsLabel(seconds: number, shownS: number): string {
-  if (seconds === 0) return 'now';
-  return `−${Math.abs(seconds)}${seconds === -shownS ? ' s' : ''}`;
 }
 
 /**
@@ -227,25 +173,25 @@ function drawMarks(
   toPixel: (x: number) => number,
   marks: readonly Mark[],
   cursor: number | null,
-  { warn, accent, faint, soft }: Colours,
+  colours: Colours,
 ): void {
   context.textAlign = 'left';
   context.textBaseline = 'top';
   const named = labelled(marks, toPixel, (label) => context.measureText(label).width, area.right + 2);
   for (const mark of marks) {
     const px = Math.round(toPixel(mark.x)) + 0.5;
-    const colour = mark.kind === 'fault' ? warn : mark.kind === 'retune' ? accent : faint;
+    const { colour = 'grey' } = mark;
     const short = marks.length >= CROWD && !named.has(mark);
-    context.strokeStyle = faded(colour, named.has(mark) ? 0.75 : 0.45);
+    context.strokeStyle = paint(colours, colour, named.has(mark) ? 0.75 : 0.45);
     context.setLineDash(short ? [] : [2, 3]);
     upright(context, px, short ? area.bottom - STROKE_PX : named.has(mark) ? 0 : area.top, area.bottom);
     if (!named.has(mark)) continue;
-    context.fillStyle = colour;
+    context.fillStyle = paint(colours, colour);
     context.fillText(mark.label, px + 3, 0);
   }
   context.setLineDash([]);
   if (cursor === null) return;
-  context.strokeStyle = soft;
+  context.strokeStyle = colours.soft;
   upright(context, Math.round(toPixel(cursor)) + 0.5, area.top, area.bottom);
 }
 

@@ -2,8 +2,9 @@
 import { computed } from 'vue';
 import { columnOf } from '../../../shared/basics/csv';
 import { useActions } from '../../actions/useActions';
-import { count, plural, timeLeft } from '../../basics/format';
+import { count, timeLeft } from '../../basics/format';
 import { useSweepStore } from '../../state/experiments/sweepStore';
+import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useCurveStore } from '../../state/subject/curveStore';
 import { usePredictionStore } from '../../state/subject/predictionStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
@@ -11,26 +12,29 @@ import ChartCard from '../charts/ChartCard.vue';
 import ActionButton from '../ui/ActionButton.vue';
 import ProgressLine from '../ui/ProgressLine.vue';
 import CurvePlot from './CurvePlot.vue';
-import { curveData, curveFigure, curveTable, p99View, rateView } from './curveView';
-import SeriesDialog from './SeriesDialog.vue';
+import { curveFigure } from './curveFigure';
 
 /** How the split-vote rate and p99 downtime change with the timeout range: predicted, and wherever it was measured. */
 const curve = useCurveStore();
 const prediction = usePredictionStore();
 const subject = useSubjectStore();
+const measurement = useMeasurementStore();
 const sweeps = useSweepStore();
 const actions = useActions();
 
 const label = computed(() => curve.axis?.label ?? 'range width');
-const rates = computed(() => rateView(prediction.line, curve.points));
-const p99 = computed(() => p99View(prediction.line, curve.points));
-const figure = () =>
-  curveFigure(rates.value, p99.value, {
+const chart = computed(() =>
+  curveFigure({
+    samples: prediction.line,
+    points: curve.points,
     label: label.value,
+    column: `${columnOf(curve.axis?.parameter ?? '')}_ms`,
     endMs: curve.endMs,
+    markerMs: curve.markerMs,
+    target: measurement.target,
     about: subject.settingsName,
-  });
-const data = () => curveData(prediction.line, curve.points, `${columnOf(curve.axis?.parameter ?? '')}_ms`);
+  }),
+);
 
 const progress = computed(() => {
   if (!sweeps.measuring || sweeps.latest === null) return null;
@@ -43,37 +47,24 @@ const progress = computed(() => {
 
 <template>
   <ChartCard
-    title="Tuning curve"
-    :about="`Split-vote rate and p99 downtime after a leader crash, by ${label}.`"
-    :label="`Split-vote rate and p99 downtime by ${label}: ${plural(curve.points.length, 'measured point')}.`"
-    :table="() => curveTable(prediction.line, curve.points, label)"
-    :figure="figure"
-    :points="data"
+    :chart="chart"
+    :empty="curve.axis === null ? (curve.seriesBlocked ?? '') : ''"
     file-name="tuning-curve-chart"
     interactive
   >
-    <template v-if="curve.axis !== null" #reading>by {{ label }}, ms</template>
-    <template #key>
-      <ul v-if="curve.axis !== null">
-        <li v-if="prediction.line.length > 0" class="predicted">predicted</li>
-        <li class="point">measured, 95% CI</li>
-        <li class="current">{{ curve.markerMs }} ms</li>
-      </ul>
-    </template>
-    <div v-if="curve.axis !== null" class="frame">
+    <template #reading><span v-show="curve.axis !== null">by {{ label }}, ms</span></template>
+    <template v-if="curve.axis === null" #key><span></span></template>
+    <div v-show="curve.axis !== null" class="frame">
       <div class="plots">
         <CurvePlot
-          v-for="view in [rates, p99]"
-          :key="view.name"
-          :view="view"
-          :end-ms="curve.endMs"
-          :marker-ms="curve.markerMs"
+          v-for="panel in [chart, chart.beneath]"
+          :key="panel.y.label"
+          :panel="panel"
           :selected-id="subject.result?.id ?? null"
           @select="curve.select"
         />
       </div>
     </div>
-    <p v-else class="empty">{{ curve.seriesBlocked }}</p>
     <template #footer>
       <footer v-if="progress !== null">
         <ProgressLine class="grow" label="Sweep" v-bind="progress" />
@@ -81,19 +72,16 @@ const progress = computed(() => {
       </footer>
       <footer v-else>
         <ActionButton :action="actions.measureSeries" small bare />
-        <ActionButton :action="actions.exportPoints" small bare />
+        <ActionButton v-if="curve.points.length > 0" :action="actions.exportPoints" small bare />
       </footer>
-      <SeriesDialog />
     </template>
   </ChartCard>
 </template>
 
-<style scoped src="../charts/measured.css"></style>
-
 <style scoped>
 .frame {
   position: absolute;
-  inset: 0 -6px 0 -8px;
+  inset: 0;
   container: curve / size;
 }
 
@@ -107,21 +95,6 @@ const progress = computed(() => {
   .plots {
     grid-template: 1fr / 1fr 1fr;
   }
-}
-
-.key .point::before {
-  box-sizing: border-box;
-  width: 9px;
-  height: 9px;
-  border: 2px solid var(--accent);
-  border-radius: 50%;
-}
-
-.key .current::before {
-  width: 0;
-  height: 11px;
-  border-top: 0;
-  border-left: 2px solid color-mix(in srgb, var(--warn) 55%, transparent);
 }
 
 footer {

@@ -11,12 +11,8 @@ import { machineFacts } from '../../../shared/delays/machineDelays';
 import { count, duration } from '../../basics/format';
 import UiTip from '../ui/UiTip.vue';
 
-/** How a run compares with the model, in words: its clean trials, and all of them in the tooltip. */
-const props = defineProps<{
-  agreement: RunAgreement;
-  /** In one line: the figures are in the tooltip. */
-  brief?: boolean;
-}>();
+/** Whether a run's clean trials agree with the model, in one line. The figures are in the tooltip. */
+const props = defineProps<{ agreement: RunAgreement }>();
 
 const ICONS: Readonly<Record<Verdict, typeof CircleCheck>> = {
   agrees: CircleCheck,
@@ -29,21 +25,18 @@ const shown = computed(() =>
 );
 const rows = computed(() => {
   const all = rowsOf(shown.value);
-  if (!props.brief) return all;
   if (all.some(({ verdict }) => verdict !== 'too-few'))
     return all.map((row) => ({ ...row, words: row.inBrief }));
   const which = shown.value.trials < props.agreement.all.trials ? 'clean trials' : 'trials';
   return [{ what: `Too few ${which}`, verdict: 'too-few', words: 'to compare' } as const];
 });
 const advice = computed(() => adviceOnDifference(props.agreement));
-/** Advice stands under a visible warning. Otherwise it is in the tooltip. */
-const showsAdvice = computed(() => !props.brief && rows.value.some(({ verdict }) => verdict === 'differs'));
 const tip = computed(() => {
   const { all, clean, machine, predicted } = props.agreement;
   const inFull = (agreement: Agreement) => rowsOf(agreement).map(({ what, words }) => `${what} ${words}`);
   const rest = inFull(all);
-  const clipped = props.brief ? ` ${inFull(shown.value).join('; ')}.` : '';
-  const todo = advice.value === null || showsAdvice.value ? '' : ` ${advice.value}`;
+  const clipped = ` ${inFull(shown.value).join('; ')}.`;
+  const todo = advice.value === null ? '' : ` ${advice.value}`;
   const trials =
     clean.trials === all.trials
       ? 'All trials are clean.'
@@ -73,28 +66,22 @@ function rowsOf({ verdict, downtimeInWords, splitVoteRate, splitVotesInWords }: 
 
 <template>
   <UiTip :text="tip" side="left">
-    <ul class="agreement selectable" :class="{ brief }" tabindex="0" aria-label="Measured against predicted">
+    <ul class="agreement selectable" tabindex="0" aria-label="Measured against predicted">
       <li v-for="row in rows" :key="row.what" :class="row.verdict">
         <component :is="ICONS[row.verdict]" :size="13" aria-hidden="true" />
         <span><strong>{{ row.what }}</strong> {{ row.words }}</span>
       </li>
-      <li v-if="showsAdvice">{{ advice }}</li>
     </ul>
   </UiTip>
 </template>
 
 <style scoped>
 .agreement {
-  display: grid;
-  gap: 3px;
-  font-size: 11px;
-  line-height: 1.35;
-}
-
-.brief {
   display: flex;
   flex-wrap: wrap;
   gap: 3px 14px;
+  font-size: 11px;
+  line-height: 1.35;
 }
 
 li {

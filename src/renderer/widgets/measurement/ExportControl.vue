@@ -47,6 +47,7 @@ const groups = computed(() =>
               <span class="grow"
                 >{{ one.title }} <span class="faint small">{{ one.format }} · {{ one.about }}</span></span
               >
+              <kbd v-if="one.isPrimary" aria-hidden="true">E</kbd>
             </DropdownMenuItem>
           </DropdownMenuGroup>
         </DropdownMenuContent>

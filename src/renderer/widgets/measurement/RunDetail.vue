@@ -4,23 +4,18 @@ import { computed, watch } from 'vue';
 import { hasUnknownSettings, type RunInfo } from '../../../shared/results/runs/run';
 import DowntimeChart from '../charts/DowntimeChart.vue';
 import SplitVoteChart from '../charts/SplitVoteChart.vue';
-import { count, duration, rate, UNKNOWN } from '../../basics/format';
+import { count, UNKNOWN } from '../../basics/format';
 import { useExportStore } from '../../state/subject/exportStore';
-import AgreementNote from './AgreementNote.vue';
+import BlockList from '../blocks/BlockList.vue';
 import KindCard from './KindCard.vue';
 import type { Measurement } from '../../state/measurement/measurement';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import type { TrialsOf } from '../../../shared/contract/calls';
-import { runSafetyInWords } from '../../../shared/safety/safetyReport';
-import { failedTermsInWords } from '../../../shared/results/failedTerms';
-import { skippedFaultsInWords } from '../../../shared/experiment/skippedFaults';
+import { facts, section, text } from '../../../shared/blocks/blocks';
+import { runBlocks } from '../../../shared/blocks/runBlocks';
 import { KIND_TRAITS } from '../../../shared/experiment/experimentKinds';
-import { furtherMetricsOf } from '../../../shared/results/metrics';
-import { summaryWords } from '../../../shared/results/metricWords';
-import { addedDelayInWords, addedDelayOf } from '../../../shared/predict/addedDelay';
-import { remarksOnRun } from '../../../shared/predict/machineRemarks';
-import { whyNotCompared } from '../../../shared/predict/unpredicted';
-import { describeSettings, inSentence } from '../../../shared/settings/describe';
+import { titleOfRun } from '../../../shared/results/runs/title';
+import { describeSettings } from '../../../shared/settings/describe';
 import LabelFields from '../labels/LabelFields.vue';
 import { slowestTrials, useTimelineStore } from '../../state/timeline/timelineStore';
 import { useSweepStore } from '../../state/experiments/sweepStore';
@@ -41,8 +36,6 @@ const labels = computed(() => runs.all?.find(({ runId }) => runId === props.info
 const exports = useExportStore();
 const measurement = useMeasurementStore();
 const agreement = computed(() => measurement.agreementOf(props.run.runId));
-/** Cells are never compared, whatever their conditions. */
-const notCompared = computed(() => (props.cell === undefined ? whyNotCompared(props.info.experiment) : null));
 watch(
   [() => props.run.runId, () => measurement.running || sweeps.measuring],
   ([runId, busy]) => {
@@ -55,49 +48,33 @@ watch(
 const timeline = useTimelineStore();
 const traces = computed<TrialsOf>(() => props.cell ?? { runId: props.run.runId });
 
-const facts = computed<readonly (readonly [string, string])[]>(() => {
-  const { experiment, unknownSettings } = props.info;
-  const { kind } = experiment;
-  const s = props.run.summary;
-  const added = addedDelayOf(experiment, s);
+const blocks = computed(() => {
+  const { experiment, unknownSettings, damage, name } = props.info;
+  const { summary } = props.run;
+  const { trials, clean, capped } = summary;
+  const settings = describeSettings(
+    experiment,
+    hasUnknownSettings(props.info) ? 'full' : 'short',
+    unknownSettings,
+  );
   return [
-    ...describeSettings(experiment, hasUnknownSettings(props.info) ? 'full' : 'short', unknownSettings).map(
-      ({ label, value }) => [inSentence(label), value ?? UNKNOWN] as const,
+    name !== titleOfRun(experiment) && text(titleOfRun(experiment)),
+    text(damage?.words ?? null, 'warn'),
+    runBlocks({ experiment, summary, agreement: agreement.value }),
+    section(
+      'Settings',
+      facts([
+        ...settings.map(({ label, value }) => [label, value ?? UNKNOWN] as const),
+        ['Trials', `${count(trials)}, ${count(clean)} clean, ${count(capped)} capped`],
+      ]),
     ),
-    ['trials', `${count(s.trials)}, ${count(s.clean)} clean, ${count(s.capped)} capped`],
-    ...(s.startedOver ? ([['restarted attempts', count(s.startedOver)]] as const) : []),
-    ...(s.safety ? ([['safety checks', runSafetyInWords(s.safety)]] as const) : []),
-    ...furtherMetricsOf(experiment).flatMap((metric) => [
-      [metric.name, summaryWords(metric, s)] as const,
-      ...(metric.details?.(s, experiment) ?? []),
-    ]),
-    ...(KIND_TRAITS[kind].elects
-      ? ([
-          ['split-vote rate', rate(s.splitVoteRate)],
-          ['in the first term only', rate(s.firstTermSplitRate)],
-        ] as const)
-      : []),
-    ...(added === null ? [] : ([['added by the machine', addedDelayInWords(added)]] as const)),
-    ['failed terms', failedTermsInWords(s.failedTerms)],
-    [
-      'terms used',
-      s.termsUsed.mean === null
-        ? UNKNOWN
-        : `${s.termsUsed.mean.toFixed(2)} on average, ${s.termsUsed.max ?? UNKNOWN} at most`,
-    ],
-    ['downtime min, p50', `${duration(s.downtimeMs.min)}, ${duration(s.downtimeMs.p50)}`],
-    [
-      'downtime p90, p95, p99',
-      `${duration(s.downtimeMs.p90)}, ${duration(s.downtimeMs.p95)}, ${duration(s.downtimeMs.p99)}`,
-    ],
-    ['downtime max, mean', `${duration(s.downtimeMs.max)}, ${duration(s.downtimeMs.mean)}`],
   ];
 });
 </script>
 
 <template>
   <div class="detail">
-    <section class="card facts" aria-label="Run details">
+    <section class="card sheet about" aria-label="Run details">
       <h2 v-if="cell !== undefined">{{ info.name }}</h2>
       <LabelFields
         v-else
@@ -108,25 +85,7 @@ const facts = computed<readonly (readonly [string, string])[]>(() => {
         {{ info.runId
         }}<template v-if="info.imported"> · imported from {{ info.imported.fileName }}</template>
       </LabelFields>
-      <p v-if="info.damage" class="soft small">{{ info.damage.words }}</p>
-      <p
-        v-for="sentence in [
-          ...skippedFaultsInWords(run.summary),
-          ...remarksOnRun(info.experiment, run.summary),
-        ]"
-        :key="sentence"
-        class="soft small"
-      >
-        {{ sentence }}
-      </p>
-      <dl>
-        <template v-for="[name, value] in facts" :key="name">
-          <dt>{{ name }}</dt>
-          <dd class="selectable">{{ value }}</dd>
-        </template>
-      </dl>
-      <AgreementNote v-if="agreement" class="agreement" :agreement="agreement" />
-      <p v-else-if="notCompared" class="agreement soft small">{{ notCompared }}</p>
+      <BlockList :blocks="blocks" narrow />
       <footer>
         <button
           type="button"
@@ -175,44 +134,7 @@ const facts = computed<readonly (readonly [string, string])[]>(() => {
   min-height: 0;
 }
 
-.facts {
-  display: flex;
-  flex-direction: column;
+.about {
   grid-row: span 2;
-  padding: 14px 16px;
-  overflow-y: auto;
-}
-
-dl {
-  display: grid;
-  grid-template-columns: auto 1fr;
-  gap: 5px 14px;
-  margin: 14px 0;
-}
-
-dt {
-  color: var(--text-faint);
-}
-
-dd {
-  font-weight: 520;
-  text-align: right;
-}
-
-.agreement {
-  margin-bottom: 14px;
-}
-
-/* The actions stay in view, however long the facts are. */
-footer {
-  position: sticky;
-  bottom: -14px;
-  display: flex;
-  flex-wrap: wrap;
-  gap: 6px;
-  margin: auto -16px -14px;
-  padding: 8px 16px 12px;
-  border-top: 1px solid var(--line);
-  background: var(--surface);
 }
 </style>

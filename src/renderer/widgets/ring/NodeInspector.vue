@@ -8,7 +8,7 @@ import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import { colourToken } from '../ui/colours';
 import { count, megabytes, UNKNOWN } from '../../basics/format';
 import type { InspectorPlace } from './inspectorPlace';
-import { learnt, nodeState, percent, stateWord, votesOf } from './nodeLook';
+import { hasLostElection, learnt, nodeState, percent, stateName, votesOf } from './nodeLook';
 
 /** Everything that is known of the selected node. */
 const props = defineProps<{
@@ -33,9 +33,14 @@ const rows = computed<readonly (readonly [string, string])[]>(() => {
     ...(places ? ([['site', siteOf(places, node.id)]] as const) : []),
     ['term', String(node.currentTerm)],
     ['voted for', letterOr(node.votedFor)],
-    votes === null
-      ? ['follows', node.role === 'leader' ? 'itself' : letterOr(node.leader)]
-      : ['votes', `${votes.granted.map(nodeLetter).join(' ')} (${votes.granted.length} of ${votes.needed})`],
+    hasLostElection(node)
+      ? ['election', 'lost']
+      : votes === null
+        ? ['follows', node.role === 'leader' ? 'itself' : letterOr(node.leader)]
+        : [
+            'votes',
+            `${votes.granted.map(nodeLetter).join(' ')} (${votes.granted.length} of ${votes.needed})`,
+          ],
     // Members of other systems tell neither their logs nor their memory.
     ...(isOwn
       ? ([
@@ -69,7 +74,7 @@ const rows = computed<readonly (readonly [string, string])[]>(() => {
     <header>
       <span class="letter">{{ nodeLetter(node) }}</span>
       <span class="state"
-        >{{ stateWord(nodeState(snapshot, cluster.leader)) }}{{ isolated ? ', isolated' : '' }}</span
+        >{{ stateName(nodeState(snapshot, cluster.leader)) }}{{ isolated ? ', isolated' : '' }}</span
       >
       <button type="button" class="button quiet icon-only" aria-label="Deselect node" @click="emit('close')">
         <X :size="14" aria-hidden="true" />

@@ -19,6 +19,7 @@ const props = defineProps<{
   radius: number;
   words: boolean;
   state: NodeState;
+  lostElection: boolean;
   isolated: boolean;
   /** Its writes are slower than the others'. */
   slowDisk: boolean;
@@ -119,6 +120,7 @@ const icon = computed(() =>
       :radius="radius"
       :state="state"
       :candidate="votes !== null"
+      :lost-election="lostElection"
       :isolated="isolated"
       :term="term"
       :commit-index="commitIndex"

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { inRoom } from '../../../shared/basics/characters';
 import { count } from '../../basics/format';
 import { TOP_WORDS_UP_PX, WORDS_GAP_PX } from './layout';
-import type { NodeState } from './nodeLook';
+import { stateName, type NodeState } from './nodeLook';
 
 /** What is known of a node, beside it on the outer side of the ring. */
 const props = defineProps<{
@@ -13,6 +13,7 @@ const props = defineProps<{
   radius: number;
   state: NodeState;
   candidate: boolean;
+  lostElection: boolean;
   isolated: boolean;
   term: number;
   commitIndex: number;
@@ -30,8 +31,8 @@ const gone = computed(() => props.state === 'crashed' || props.state === 'starti
 <template>
   <g class="words" :class="side" :transform="`translate(${x} ${y})`">
     <text y="-11">
-      <tspan v-if="candidate" class="strong">candidate</tspan>
-      <tspan v-else-if="state === 'lostElection'" class="strong warn">lost election</tspan>
+      <tspan v-if="candidate" class="strong">{{ stateName(state) }}</tspan>
+      <tspan v-else-if="lostElection" class="strong warn">lost election</tspan>
       <tspan v-else-if="isolated && !gone" class="strong warn">isolated</tspan>
       <tspan v-else-if="state === 'learner'" class="strong">non-voting</tspan>
       <tspan v-else-if="state === 'paused'" class="strong warn">not responding</tspan>

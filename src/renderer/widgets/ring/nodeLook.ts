@@ -18,7 +18,6 @@ export type NodeState =
   | 'oldLeader'
   | 'candidate'
   | 'preCandidate'
-  | 'lostElection'
   | 'follower';
 
 /** How a node is drawn: the process's state first, then its role. */
@@ -26,7 +25,7 @@ export function nodeState(node: NodeSnapshot, leader: NodeId | null): NodeState 
   if (node.process !== 'running') return node.process;
   if (node.role === 'leader' && leader !== null && leader !== node.id) return 'oldLeader';
   if (node.isLearner === true) return 'learner';
-  return node.lostElection ? 'lostElection' : node.role;
+  return node.role;
 }
 
 const WORDS: Readonly<Record<NodeState, string>> = {
@@ -38,12 +37,21 @@ const WORDS: Readonly<Record<NodeState, string>> = {
   oldLeader: 'old leader',
   candidate: 'candidate',
   preCandidate: 'pre-vote',
-  lostElection: 'lost vote',
   follower: 'follower',
 };
 
+/** Short enough for a node's disc and the head of its log. */
 export function stateWord(state: NodeState): string {
   return WORDS[state];
+}
+
+export function stateName(state: NodeState): string {
+  return state === 'preCandidate' ? 'pre-candidate' : stateWord(state);
+}
+
+/** A follower that a majority refused as a candidate, until it sees a new term or a leader. */
+export function hasLostElection(node: NodeSnapshot): boolean {
+  return node.process === 'running' && node.lostElection;
 }
 
 /** "64%". */
@@ -79,8 +87,9 @@ export function describeNode(node: NodeSnapshot, cluster: ClusterSnapshot, isola
   const parts = [
     `Node ${nodeLetter(node.id)}`,
     places ? `in ${siteOf(places, node.id)}` : null,
-    (state === 'lostElection' ? 'rejected by a majority, waiting for its next timeout' : stateWord(state)) +
-      (isolated ? ', isolated' : ''),
+    stateName(state),
+    hasLostElection(node) ? 'rejected by a majority, waiting for its next timeout' : null,
+    isolated ? 'isolated' : null,
     state === 'learner' ? `has ${percent(learnt(node, cluster.nodes))} of the log, non-voting` : null,
     node.ownPersist === null ? null : `slow disk, ${delayInWords(node.ownPersist)} per write`,
     `term ${node.currentTerm}`,

@@ -2,11 +2,12 @@ import { settingsById, type ClusterSnapshot } from '../../../shared/cluster/clus
 import { siteOf } from '../../../shared/delays/places';
 import type { NodeId } from '../../../shared/basics/ids';
 import type { Place } from './layout';
-import { describeNode, nodeState, votesOf, type NodeState } from './nodeLook';
+import { describeNode, hasLostElection, nodeState, votesOf, type NodeState } from './nodeLook';
 
 /** A node at its place, in plain values: only what changed is drawn again. */
 export interface DrawnNode extends Place {
   readonly state: NodeState;
+  readonly lostElection: boolean;
   readonly isolated: boolean;
   /** Its writes are slower than the others'. */
   readonly slowDisk: boolean;
@@ -33,6 +34,7 @@ export function ringNodes(
       {
         ...place,
         state: nodeState(node, cluster.leader),
+        lostElection: hasLostElection(node),
         isolated: isolated.has(node.id),
         slowDisk: node.ownPersist !== null,
         term: node.currentTerm,

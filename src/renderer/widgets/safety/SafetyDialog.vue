@@ -12,6 +12,7 @@ import {
 import { computed, onBeforeUnmount, ref, useTemplateRef, watch } from 'vue';
 import { inSeries } from '../../../shared/basics/format';
 import { MAX_NODES, nodeLetter, serverIds } from '../../../shared/basics/ids';
+import { propertyTable } from '../../../shared/blocks/safetyBlocks';
 import { undecidedInWords } from '../../../shared/safety/eventWords';
 import { resultsOf } from '../../../shared/safety/safetyReport';
 import { shownResults } from '../../../shared/safety/shownResults';
@@ -19,7 +20,7 @@ import type { TraceEvent } from '../../../shared/safety/traceView';
 import { count, plural } from '../../basics/format';
 import EventDiagram from './EventDiagram.vue';
 import { nodesIn } from './eventLanes';
-import PropertyTable from './PropertyTable.vue';
+import BlockTable from '../blocks/BlockTable.vue';
 import { useSafetyStore } from '../../state/safety/safetyStore';
 import ViolationCard from './ViolationCard.vue';
 
@@ -153,7 +154,7 @@ function dropped(event: DragEvent): void {
                 <TriangleAlert :size="14" aria-hidden="true" />{{ warning }}
               </p>
             </div>
-            <PropertyTable :results="results" />
+            <BlockTable :table="propertyTable(results, true)" />
             <ViolationCard
               v-for="(violation, at) in safety.report.violations"
               :key="`${at} ${violation.property} ${violation.text}`"

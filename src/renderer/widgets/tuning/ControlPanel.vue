@@ -8,6 +8,7 @@ import { whyNotSet } from '../../../shared/systems/support';
 import { useActions } from '../../actions/useActions';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
+import { useViewStore } from '../../state/view/viewStore';
 import DistributionField from '../ui/DistributionField.vue';
 import NumberField from '../ui/NumberField.vue';
 import PlacesButton from '../ui/PlacesButton.vue';
@@ -17,7 +18,6 @@ import { numberLimits, settingNumberField } from '../ui/settingField';
 import SwitchRow from '../ui/SwitchRow.vue';
 import UiTip from '../ui/UiTip.vue';
 import LoadDetails from './LoadDetails.vue';
-import PredictionTable from './PredictionTable.vue';
 import PresetsMenu from './PresetsMenu.vue';
 import SettingsRemark from './SettingsRemark.vue';
 import TimeoutRange from './TimeoutRange.vue';
@@ -27,6 +27,7 @@ import { useTuningStore } from '../../state/tuning/tuningStore';
 const tuning = useTuningStore();
 const measurement = useMeasurementStore();
 const lab = useLabStore();
+const view = useViewStore();
 const actions = useActions();
 
 const locked = computed(
@@ -82,41 +83,69 @@ const durability = computed({
     tuning.plan({ durability: value });
   },
 });
+
+function onToggle({ target }: Event): void {
+  if (target instanceof HTMLDetailsElement) view.moreSettingsOpen = target.open;
+}
 </script>
 
 <template>
-  <section class="card panel" aria-label="Cluster settings">
-    <div class="settings">
-      <div class="rows">
-        <header>
-          <UiTip
-            text="How long a follower waits to hear from the leader before it starts an election. Each node picks a random timeout from this range every time it resets its timer (§5.2)."
-            side="left"
-          >
-            <h2>Election timeout</h2>
-          </UiTip>
-          <span class="space"></span>
-          <UiTip
-            v-if="tuning.canUndo"
-            :text="actions.undoRetune.blocked() ?? actions.undoRetune.about"
-            side="bottom"
-          >
-            <button
-              type="button"
-              class="button quiet icon-only"
-              aria-label="Undo settings change"
-              :aria-disabled="actions.undoRetune.blocked() !== null"
-              @click="actions.undoRetune.blocked() === null && tuning.undo()"
-            >
-              <Undo2 :size="14" aria-hidden="true" />
-            </button>
-          </UiTip>
-          <PresetsMenu :disabled="measurement.running || lab.connection.kind !== 'connected'" />
-        </header>
+  <section class="card rows panel" aria-label="Cluster settings">
+    <header>
+      <UiTip
+        text="How long a follower waits to hear from the leader before it starts an election. Each node picks a random timeout from this range every time it resets its timer (§5.2)."
+        side="left"
+      >
+        <h2>Election timeout</h2>
+      </UiTip>
+      <span class="space"></span>
+      <UiTip
+        v-if="tuning.canUndo"
+        :text="actions.undoRetune.blocked() ?? actions.undoRetune.about"
+        side="bottom"
+      >
+        <button
+          type="button"
+          class="button quiet icon-only"
+          aria-label="Undo settings change"
+          :aria-disabled="actions.undoRetune.blocked() !== null"
+          @click="actions.undoRetune.blocked() === null && tuning.undo()"
+        >
+          <Undo2 :size="14" aria-hidden="true" />
+        </button>
+      </UiTip>
+      <PresetsMenu :disabled="measurement.running || lab.connection.kind !== 'connected'" />
+    </header>
 
-        <TimeoutRange :disabled="locked" />
-        <PredictionTable />
-
+    <TimeoutRange :disabled="locked" />
+    <div class="grid wide links">
+      <DistributionField
+        v-model="latency"
+        :label="places === null ? 'Latency, one way' : 'Delay within a site'"
+        one-way
+        :disabled="locked"
+        :tip="SETTINGS.latency.about"
+      />
+      <PlacesButton v-model="places" :nodes="tuning.running?.nodes ?? nodes" :disabled="locked" />
+    </div>
+    <div class="grid">
+      <NumberField
+        v-model="nodes"
+        v-bind="numberLimits('nodes')"
+        label="Nodes"
+        :disabled="locked"
+        tip="Cluster size, one process per node. Changing it replaces the running cluster."
+      />
+      <SystemField
+        v-model="system"
+        :disabled="measurement.running || lab.connection.kind !== 'connected'"
+        tip="The Raft implementation to run: the built-in one, or another system. Its binary must be installed, or set with “Choose programs” in the command palette. Changing this requires a new cluster."
+      />
+    </div>
+    <SettingsRemark />
+    <details class="fold" :open="view.moreSettingsOpen" @toggle="onToggle">
+      <summary>More settings</summary>
+      <div class="rows more">
         <div class="grid">
           <NumberField
             v-model="heartbeat"
@@ -129,16 +158,6 @@ const durability = computed({
             "
           />
           <NumberField v-model="lossPercent" v-bind="settingNumberField('loss')" :disabled="locked" />
-        </div>
-        <div class="grid wide links">
-          <DistributionField
-            v-model="latency"
-            :label="places === null ? 'Latency, one way' : 'Delay within a site'"
-            one-way
-            :disabled="locked"
-            :tip="SETTINGS.latency.about"
-          />
-          <PlacesButton v-model="places" :nodes="tuning.running?.nodes ?? nodes" :disabled="locked" />
         </div>
         <div class="halves">
           <div>
@@ -171,20 +190,6 @@ const durability = computed({
           />
           <LoadDetails :disabled="locked || fixed('clientLoadPerSecond') !== null" />
         </div>
-        <div class="grid">
-          <NumberField
-            v-model="nodes"
-            v-bind="numberLimits('nodes')"
-            label="Nodes"
-            :disabled="locked"
-            tip="Cluster size, one process per node. Changing it replaces the running cluster."
-          />
-          <SystemField
-            v-model="system"
-            :disabled="measurement.running || lab.connection.kind !== 'connected'"
-            tip="The Raft implementation to run: the built-in one, or another system. Its binary must be installed, or set with “Choose programs” in the command palette. Changing this requires a new cluster."
-          />
-        </div>
         <div class="grid wide durability">
           <UiTip :text="fixed('durability') ?? DURABILITY" side="left"><span>Durability</span></UiTip>
           <SegmentedField
@@ -195,29 +200,24 @@ const durability = computed({
           />
         </div>
       </div>
-    </div>
-    <SettingsRemark />
+    </details>
   </section>
 </template>
 
 <style scoped>
-.panel {
-  display: flex;
-  flex-direction: column;
-}
-
-.settings {
-  container: settings / size;
-  flex: 1;
-  min-height: 0;
-  overflow-y: auto;
-}
-
 .rows {
   display: flex;
   flex-direction: column;
-  gap: clamp(8px, 1vh, 14px);
-  padding: 10px 14px 6px;
+  gap: clamp(5px, 1vh, 12px);
+}
+
+.panel {
+  flex: 1 0 auto;
+  padding: 6px 14px;
+}
+
+.more {
+  padding: 4px 0 8px;
 }
 
 header {
@@ -256,37 +256,12 @@ header :deep(.button:not(:disabled)) {
   gap: 18px;
 }
 
-/* In a low window, or above several remarks, all of it is in view, closer together. */
-@container settings (height < 470px) {
-  .rows {
-    gap: 4px;
-    padding-block: 5px 2px;
-  }
-
+@media (height < 720px) {
   .rows :deep(.field) {
     height: 26px;
   }
 
-  .rows :deep(.segment) {
-    height: 20px;
-  }
-}
-
-/* The fields below the range say what its scale does. */
-@container settings (height < 415px) {
-  .rows {
-    gap: 2px;
-    padding-block: 4px 2px;
-  }
-
-  .rows :deep(.field) {
-    height: 24px;
-  }
-
-  .rows :deep(.segment) {
-    height: 18px;
-  }
-
+  /* The fields below the slider say what its scale does. */
   .rows :deep(.scale) {
     display: none;
   }

@@ -19,7 +19,7 @@ const heading = computed(() =>
     ? occasion(tuning.setup.own, tuning.settings.nodes)
     : KIND_WORDS[kind.value].title,
 );
-const summary = computed(() => (KIND_TRAITS[kind.value].elects ? (subject.run?.summary ?? null) : null));
+const summary = computed(() => (KIND_TRAITS[kind.value].elects ? (subject.result?.summary ?? null) : null));
 const rows = computed(() => predictionRows(prediction.shown, summary.value));
 const spurious = computed(() => spuriousRow(prediction.spurious));
 </script>
@@ -73,13 +73,14 @@ const spurious = computed(() => spuriousRow(prediction.spurious));
     </table>
     <p v-if="prediction.whyNone" class="note">{{ prediction.whyNone }}</p>
     <div v-if="prediction.agreement" class="agreement">
-      <AgreementNote :agreement="prediction.agreement" brief />
+      <AgreementNote :agreement="prediction.agreement" />
     </div>
   </div>
 </template>
 
 <style scoped>
 .box {
+  margin: 2px 0 6px;
   padding: 6px 8px 6px 10px;
   border-radius: var(--radius);
   background: var(--inset);

@@ -1,27 +1,18 @@
 <script setup lang="ts">
-import { CircleCheck, Info, TriangleAlert } from '@lucide/vue';
+import { Info, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
-import { narrowRangesWarning } from '../../../shared/predict/addedDelay';
 import { SYSTEMS } from '../../../shared/systems';
 import { plural } from '../../basics/format';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
-import { useSubjectStore } from '../../state/subject/subjectStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
 /** What the chosen settings cause: a new cluster, a wait, or a warning, the most harmful first. */
 const tuning = useTuningStore();
 const measurement = useMeasurementStore();
 const lab = useLabStore();
-const subject = useSubjectStore();
 
-const ICONS = { warning: TriangleAlert, note: Info, good: CircleCheck };
-
-/** A range that the run on screen could not measure comes first. */
-const remarks = computed(() => {
-  const text = subject.run && narrowRangesWarning([subject.run]);
-  return text === null ? tuning.remarks : [{ level: 'warning' as const, text }, ...tuning.remarks];
-});
+const ICONS = { warning: TriangleAlert, note: Info };
 
 const wanted = computed(() => {
   const { system, settings } = tuning;
@@ -47,22 +38,16 @@ const wanted = computed(() => {
   <p v-else-if="measurement.running" class="foot remark note">
     <Info :size="14" aria-hidden="true" /><span>Settings are locked while a measurement runs.</span>
   </p>
-  <div v-else class="foot" :class="{ many: remarks.length > 1 }" role="status">
-    <p v-for="remark in remarks" :key="remark.text" class="remark" :class="remark.level">
+  <div v-else class="foot" role="status">
+    <p v-for="remark in tuning.remarks" :key="remark.text" class="remark" :class="remark.level">
       <component :is="ICONS[remark.level]" :size="14" aria-hidden="true" /><span>{{ remark.text }}</span>
     </p>
   </div>
 </template>
 
 <style scoped>
-/* In view however low the window is: the settings above scroll. */
-.foot {
-  flex: none;
-  padding: 5px 14px 10px;
-}
-
-.many {
-  border-top: 1px solid var(--line);
+.foot:empty {
+  display: contents;
 }
 
 .restart {
@@ -99,9 +84,5 @@ const wanted = computed(() => {
 
 .note {
   color: var(--text-soft);
-}
-
-.good {
-  color: var(--good);
 }
 </style>

@@ -3,6 +3,7 @@ import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import { FileUp } from '@lucide/vue';
 import { textOfFile } from '../../../shared/basics/decodeText';
 import { readDelayFile } from '../../../shared/delays/delayFile';
+import { delayInShort } from '../../../shared/delays/delayWords';
 import {
   distributionLabel,
   formatDistribution,
@@ -25,6 +26,8 @@ const model = defineModel<Distribution>({ required: true });
 
 const FORMS =
   '15, uniform:30:40, normal:5:1, lognormal:5:0.5 or exponential:5; with spikes 15+1%:exponential:200';
+/** The most characters that the narrowest field shows whole. */
+const FITTING_LENGTH = 13;
 const text = ref('');
 const fileProblem = ref('');
 /** How the file was understood that the delay is from. */
@@ -53,7 +56,13 @@ const read = computed<Distribution | string>(() => {
     return messageOf(error);
   }
 });
-const wholeTip = computed(() => readAs.value || `${props.tip} Examples: ${FORMS}.`);
+/** Shown in place of a long text until the field is focused; empty for a text that fits. */
+const summary = computed(() =>
+  text.value.length > FITTING_LENGTH && typeof read.value !== 'string' ? delayInShort(read.value) : '',
+);
+const wholeTip = computed(
+  () => readAs.value || `${summary.value && `${text.value} ms. `}${props.tip} Examples: ${FORMS}.`,
+);
 const problem = computed(() => (typeof read.value === 'string' ? read.value : fileProblem.value));
 
 function take(): void {
@@ -85,6 +94,7 @@ async function takeFile(): Promise<void> {
 <template>
   <TextField
     v-model="text"
+    :class="{ summarised: summary !== '' }"
     :label="label"
     unit="ms"
     :tip="wholeTip"
@@ -93,6 +103,7 @@ async function takeFile(): Promise<void> {
     @take="take"
     @give-up="giveUp"
   >
+    <span v-if="summary" class="summary" aria-hidden="true">{{ summary }}</span>
     <label
       class="from-file"
       title="Load measured delays from a CSV file, ping output or a Prometheus histogram"
@@ -112,6 +123,35 @@ async function takeFile(): Promise<void> {
 </template>
 
 <style scoped>
+.summarised :deep(.field) {
+  position: relative;
+}
+
+/* The input stays in place under the summary, so that clicks and the keyboard reach it as usual. */
+.summarised :deep(.field:not(:has([type='text']:focus)) :is([type='text'], .unit)) {
+  opacity: 0;
+}
+
+.summary {
+  position: absolute;
+  right: 21px;
+  left: 7px;
+  overflow: hidden;
+  font-weight: 520;
+  text-align: right;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+  pointer-events: none;
+}
+
+:focus ~ .summary {
+  display: none;
+}
+
+:disabled ~ .summary {
+  opacity: 0.55;
+}
+
 .from-file {
   position: relative;
   display: grid;

@@ -20,7 +20,7 @@ const open = ref(false);
     <TooltipTrigger as-child v-bind="$attrs">
       <slot />
     </TooltipTrigger>
-    <TooltipPortal>
+    <TooltipPortal v-if="held || open">
       <TooltipContent class="tip" :side="side ?? 'bottom'" :side-offset="7" :collision-padding="8">
         {{ text }} <kbd v-if="keys">{{ keys }}</kbd>
       </TooltipContent>

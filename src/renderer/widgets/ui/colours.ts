@@ -1,5 +1,5 @@
 import { onScopeDispose, shallowRef, watch, type ShallowRef } from 'vue';
-import { dashOfSeries } from '../../../shared/figures/look';
+import { ink, type ColourName } from '../../../shared/figures/look';
 import type { NodeId } from '../../../shared/basics/ids';
 import { useViewStore } from '../../state/view/viewStore';
 
@@ -10,6 +10,7 @@ export const TERM_COLOURS = 6;
 
 /** The theme's colours as a canvas needs them: resolved to `rgb(…)`. */
 export interface Colours {
+  readonly isDark: boolean;
   readonly surface: string;
   readonly text: string;
   readonly soft: string;
@@ -27,9 +28,12 @@ export interface Colours {
   readonly mono: string;
 }
 
-/** Its line's dashes, px: with the letter they tell nodes apart without colour. */
-export function dashOf(id: NodeId): number[] {
-  return [...dashOfSeries(id - 1)];
+/** A colour of a figure in the current theme. */
+export function paint({ isDark }: Colours, name: ColourName, opacity = 1): string {
+  const alpha = Math.round(opacity * 255)
+    .toString(16)
+    .padStart(2, '0');
+  return `${ink(name, isDark)}${alpha}`;
 }
 
 /** The token of a node's colour, for styles. */
@@ -53,6 +57,7 @@ function readColours(): Colours {
     return getComputedStyle(probe).color;
   };
   const colours: Colours = {
+    isDark: resolve('--scheme') === 'rgb(0, 0, 0)',
     surface: resolve('--surface'),
     text: resolve('--text'),
     soft: resolve('--text-soft'),

@@ -48,6 +48,9 @@ export interface RunData extends RunInfo {
   readonly trials: readonly TrialPoint[];
 }
 
+/** Several runs with the same settings, as one sample. */
+export type PooledTrials = Pick<RunData, 'summary' | 'spread'>;
+
 /** Absent fields stay unchanged. */
 export const relabelSchema = z.strictObject({ runId: runIdSchema, ...labelChangeSchema.shape });
 export type Relabel = z.infer<typeof relabelSchema>;

@@ -39,7 +39,7 @@ function clusterDetails({ system, cluster }: Experiment): string[] {
   const usualHeartbeat = system === undefined ? usualHeartbeatMs(electionTimeoutMinMs) : usual.heartbeatMs;
   return [
     ...(heartbeatMs === usualHeartbeat ? [] : [`heartbeat ${Number(heartbeatMs.toFixed(2))} ms`]),
-    ...(isNone(latency) ? [] : [`delay ${delayInWords(latency)}`]),
+    ...(isNone(latency) ? [] : [`latency ${delayInWords(latency)}`]),
     ...(places ? [placesInWords(places)] : []),
     ...(loss > 0 ? [`loss ${percentTick(loss)}`] : []),
     ...(preVote ? ['PreVote'] : []),
@@ -47,4 +47,12 @@ function clusterDetails({ system, cluster }: Experiment): string[] {
     ...(isSameLoad(cluster, usual) ? [] : [`load ${loadInFull(cluster)}`]),
     ...(durability === usual.durability ? [] : [`durability ${durability}`]),
   ];
+}
+
+/** A run as `--json` prints it. Scripts may match the title of an unnamed run, which was released with "delay". */
+export function runForJson<Run extends { readonly name: string; readonly experiment: Experiment }>(
+  run: Run,
+): Run {
+  const isUnnamed = run.name !== run.experiment.name && run.name === titleOfRun(run.experiment);
+  return isUnnamed ? { ...run, name: run.name.replace(', latency ', ', delay ') } : run;
 }

@@ -41,14 +41,15 @@ import {
   type Values,
 } from '../../../terminal/commandLine/flag';
 import { checked } from '../../../terminal/flags/checked';
+import { plural } from '../../../shared/basics/format';
+import { clusterSizeIn } from '../configuration/clusterSize';
 import { configurationIn } from './configurationFlag';
 import { delayWithFacts } from '../../../terminal/flags/delay';
 import { seed } from '../../../terminal/flags/experiment';
 import { PLACES_FLAG } from '../../../terminal/flags/places';
 import { json } from '../../../terminal/flags/output';
 import { adviceAsJson, systemAdviceAsJson } from './adviceJson';
-import { adviceAsText } from './printedAdvice';
-import { systemAdviceAsText } from './printedSystemAdvice';
+import { adviceAsText, systemAdviceAsText } from './printedAdvice';
 import { note, print } from '../../../terminal/io/output';
 
 const LONGEST_MS = 60_000;
@@ -96,7 +97,7 @@ const FLAGS = {
   }),
   ...grouped('Cluster', {
     nodes: describeDefault(
-      '5',
+      'from --present, else 5',
       integer({ min: 3, max: MAX_NODES }, 'Number of servers (with --places, one per site)'),
     ),
   }),
@@ -191,15 +192,30 @@ function printRange(flags: Values<typeof FLAGS>): boolean {
 
 function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): boolean {
   if (!flags.preVote || !flags.checkQuorum) {
-    note(
+    throw new LabError(
+      'bad-argument',
       '--no-pre-vote and --no-check-quorum do not apply with --for: set them in the --present configuration.',
     );
   }
   const present = flags.present === undefined ? undefined : presentOf(flags.present);
-  const request = { ...requestOf(flags), system, present };
+  const request = {
+    ...requestOf({ ...flags, nodes: flags.nodes ?? votersIn(present, flags) }),
+    system,
+    present,
+  };
   const advice = systemAdvice(request);
   print(flags.json ? systemAdviceAsJson(advice, systemAlternatives(request)) : systemAdviceAsText(advice));
   return advice.advised.point.feasible;
+}
+
+/** @throws LabError `bad-argument` for a single server */
+function votersIn(present: string | undefined, { places }: Values<typeof FLAGS>): number | undefined {
+  const voters = places === undefined ? clusterSizeIn(present ?? '') : null;
+  if (voters === null || voters >= 3) return voters ?? undefined;
+  throw new LabError(
+    'bad-argument',
+    `This configuration expects ${plural(voters, 'server')}. With fewer than 3, no other server can take over, so timeouts do not matter. If the cluster is larger, add --nodes.`,
+  );
 }
 
 function presentOf(given: string): string | undefined {

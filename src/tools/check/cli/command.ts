@@ -37,7 +37,7 @@ export const check = command({
     // By default V8 lets the heap grow to four times what is in use.
     setFlagsFromString('--heap-growing-percent=100');
     const trace = await checkTrace(sourcesOf(paths), { members: flags.members });
-    print(flags.json ? JSON.stringify(traceAsJson(trace), null, 2) : `\n${traceAsText(trace)}\n`);
+    print(flags.json ? JSON.stringify(traceAsJson(trace), null, 2) : traceAsText(trace));
     if (trace.error !== null) note(trace.error.split('\n').map(plainLine).join('\n'));
     const { violations, undecided, incomplete } = trace.report;
     if (violations.length > 0) return EXIT_FAILED;

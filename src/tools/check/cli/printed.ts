@@ -1,25 +1,18 @@
 import colors from 'picocolors';
 import { plural } from '../../../shared/basics/format';
 import { plainLine } from '../../../shared/basics/plainLine';
+import { text } from '../../../shared/blocks/blocks';
+import { propertyTable } from '../../../shared/blocks/safetyBlocks';
 import { eventInWords, originInWords, undecidedInWords } from '../../../shared/safety/eventWords';
-import { VERDICT_WORDS, type SafetyVerdict } from '../../../shared/safety/safetyReport';
 import { shownResults } from '../../../shared/safety/shownResults';
 import { asTrace } from '../../../shared/safety/traceFormat';
 import type { CheckedTrace, TraceEvent } from '../../../shared/safety/traceView';
 import { PROPERTIES, type Violation } from '../../../shared/safety/violation';
 import { operationTimeline } from './operationTimeline';
-import { row } from '../../../terminal/io/rows';
+import { blocksAsText } from '../../../terminal/io/blockLines';
 
-const VERDICT_WIDTH = 18;
 /** Longer lists are cut: `--json` has all of them. */
 const MAX_EVENTS = 12;
-
-const COLOURS: Readonly<Record<SafetyVerdict, (text: string) => string>> = {
-  holds: colors.green,
-  violated: colors.red,
-  tooLong: colors.yellow,
-  unchecked: colors.dim,
-};
 
 /** Each property with its verdict, then the warnings, then the violations with the events that show them. */
 export function traceAsText(trace: CheckedTrace): string {
@@ -28,33 +21,27 @@ export function traceAsText(trace: CheckedTrace): string {
   const who = isHistory
     ? `${clients} in a Jepsen history`
     : `${plural(trace.nodes.length, 'node')} and ${clients}`;
-  const table = shownResults(trace).map(({ property, verdict, checked }) =>
-    row(
-      PROPERTIES[property].name,
-      COLOURS[verdict](VERDICT_WORDS[verdict].padEnd(VERDICT_WIDTH)) +
-        colors.dim(plural(checked, ...PROPERTIES[property].checked)),
+  const verdicts = blocksAsText([
+    text(`${plural(trace.events, 'event')} from ${who}`),
+    propertyTable(shownResults(trace), false),
+    text(
+      warningsOf(trace).map((warning) => `Warning: ${warning}`),
+      'warn',
     ),
-  );
-  const warnings = warningsOf(trace).map((text) => `  ${colors.yellow(`Warning: ${plainLine(text)}`)}`);
-  const parts = [
-    [`${plural(trace.events, 'event')} from ${who}`],
-    table,
-    warnings,
-    ...report.violations.map(violationLines),
-  ];
-  return parts
-    .filter((lines) => lines.length > 0)
-    .map((lines) => lines.join('\n'))
-    .join('\n\n');
+  ]);
+  return [
+    verdicts,
+    ...report.violations.map((violation) => `${violationLines(violation).join('\n')}\n`),
+  ].join('\n');
 }
 
 function warningsOf({ report: { undecided }, warnings }: CheckedTrace): readonly string[] {
   return undecided === 0 ? warnings : [undecidedInWords(undecided), ...warnings];
 }
 
-function violationLines({ property, text, events }: Violation): string[] {
+function violationLines({ property, text: what, events }: Violation): string[] {
   return [
-    `  ${colors.bold(`${PROPERTIES[property].name}: ${plainLine(text)}`)}`,
+    `  ${colors.bold(`${PROPERTIES[property].name}: ${plainLine(what)}`)}`,
     ...(property === 'linearizability' ? operationTimeline(events) : eventLines(events)),
   ];
 }

@@ -1,6 +1,5 @@
 import { resolve } from 'node:path';
 import { diagnose as diagnoseLogs } from '../remedy/diagnose';
-import { MIN_NODES } from '../remedy/remedy';
 import { diagnosisReportPage } from '../diagnosisReport';
 import { shellLine } from '../../../lab/report/measureCommand';
 import { writeOutput } from '../../../lab/runs/outputFile';
@@ -38,7 +37,10 @@ const FLAGS = {
       'from the logs or a file among them, else the defaults',
       text('<config>', 'Current configuration, as text or a file'),
     ),
-    nodes: describeDefault('from the logs', integer({ min: MIN_NODES, max: MAX_NODES }, 'Voting members')),
+    nodes: describeDefault(
+      'from the logs or the configuration',
+      integer({ min: 1, max: MAX_NODES }, 'Voting members'),
+    ),
   }),
   ...grouped('Output', {
     all: onOff(`Print every election, not only the last ${ELECTIONS_SHOWN}`),
@@ -60,6 +62,7 @@ export const diagnose = command({
   examples: [
     'diagnose m1.log m2.log m3.log.gz',
     'diagnose logs/ etcd.yaml metrics.txt --report postmortem.html',
+    'diagnose bundle.tar.gz',
     'diagnose logs/ --replay replay.yaml --replay-on etcd',
     'diagnose - < etcd.log',
   ],

@@ -3,7 +3,7 @@ import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readPieces, systemCodeOf, unreadable } from '../../../lab/basics/inputFile';
 import type { LogSources } from '../remedy/diagnose';
-import { isOwnExport } from '../remedy/ownExports';
+import { isOwnExport } from '../logs/ownExports';
 import { LabError } from '../../../shared/basics/errors';
 import { MAX_LOG_FILES, tooMany } from '../../../shared/basics/limits';
 
@@ -60,10 +60,10 @@ export async function findLogs(paths: readonly string[], outputs: readonly strin
   }
   const all = [...files.values()];
   return {
-    sources: all.map(({ path }) =>
+    sources: all.map(({ path, bytes }) =>
       path === '-'
         ? { name: 'standard input', chunks: process.stdin as AsyncIterable<Buffer> }
-        : { name: path, chunks: readPieces(path) },
+        : { name: path, chunks: readPieces(path), path: bytes === null ? undefined : path },
     ),
     bytes: all.some(({ bytes }) => bytes === null)
       ? null

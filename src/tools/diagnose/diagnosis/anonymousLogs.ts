@@ -41,6 +41,6 @@ function originOf({ stream }: Part): string {
   return stream.source === '' ? stream.file.replace(ROTATION, '') : stream.source;
 }
 
-function overlap({ span: a }: Part, { span: b }: Part): boolean {
+export function overlap({ span: a }: Part, { span: b }: Part): boolean {
   return a === null || b === null || Math.min(a.toMs, b.toMs) - Math.max(a.fromMs, b.fromMs) > DISORDER_MS;
 }

@@ -1,15 +1,17 @@
-import type { Cause } from '../../../shared/diagnosis/findings';
+import { duration } from '../../../shared/basics/format';
+import { CAUSES, type Cause } from '../../../shared/diagnosis/findings';
 import { TRAITS } from '../systemTraits';
 import { SLACK_MS, type Episode } from './episode';
 import { disruptionVerdict, isolationVerdict, quorumVerdict } from './followerVerdicts';
 import { handoverIn } from './handover';
 import { exitOf, type Exit } from './leaderExit';
-import { timeOf } from './member';
-import { reportedStallVerdict, silentStallVerdict } from './stallVerdicts';
+import { placeAfter, timeOf } from './member';
+import { lateStepDown, reportedStallVerdict, silentStallVerdict } from './stallVerdicts';
 import { startupVerdict } from './startup';
 import { goneVerdict, handedOverUnseen, stopVerdict } from './stopVerdicts';
 import { ANY_FAULT, hostMetricsOf, logOf, unknown, type Verdict } from './verdict';
 
+const NOTABLE_STALL_MS = 500;
 const ANY_CAUSE: readonly Cause[] = [...ANY_FAULT, 'transfer', 'startup'];
 
 /** Each rule needs lines that rule out the other causes. Where none applies, the cause is `unknown`. */
@@ -21,31 +23,56 @@ export function verdictOn(episode: Episode): Verdict {
   const exit = exitOf(episode);
   const verdict =
     startupVerdict(episode) ?? (exit === null ? byFollowers(episode) : byOldLeader(episode, exit));
-  return verdict.cause === 'unknown' ? widened(verdict, episode, exit) : verdict;
+  return verdict.cause === 'unknown' ? withStall(widened(verdict, episode, exit), episode) : verdict;
+}
+
+/** Mentions the longest stall that ended as the leader changed. */
+function withStall(verdict: Verdict, { cluster, atMs, firstTimeout }: Episode): Verdict {
+  const fromMs = (firstTimeout?.atMs ?? atMs) - 2 * SLACK_MS;
+  const [stall] = [...cluster.stalls.values()]
+    .flatMap((own) => own.slice(placeAfter(own, fromMs), placeAfter(own, atMs + 2 * SLACK_MS)))
+    .sort((a, b) => b.ms - a.ms);
+  if (stall === undefined || stall.ms < NOTABLE_STALL_MS) return verdict;
+  const what = stall.kind === 'disk' ? 'an fsync' : `a ${stall.what}`;
+  return {
+    ...verdict,
+    explanation: `${verdict.explanation} ${stall.event.member.name} logged ${what} of ${duration(stall.ms)} that ended as the leader changed.`,
+    evidence: [...verdict.evidence, stall.event],
+  };
 }
 
 /** A cause stays a candidate if the lines that would show it may have been left out. */
 function widened(verdict: Verdict, episode: Episode, exit: Exit | null): Verdict {
-  const { oldLeader, won, firstTimeout, atMs, waits } = episode;
+  const { oldLeader, won } = episode;
   if (exit?.handingOver !== undefined || handoverIn(episode) !== undefined) return verdict;
+  const wasRunning = exit?.wasLeading === true && exit.event?.sign.type !== 'stopping';
+  const adding = (causes: readonly Cause[], wouldDecide: string): Verdict => ({
+    ...verdict,
+    candidates: CAUSES.filter((cause) => causes.includes(cause) || verdict.candidates?.includes(cause)),
+    wouldDecide,
+  });
   const partial = [oldLeader, won.leader].find((member) => member?.log?.isPartial === true) ?? null;
-  if (partial !== null)
-    return {
-      ...verdict,
-      candidates: ANY_CAUSE,
-      wouldDecide: `The unfiltered log of ${partial.name} would show more.`,
-    };
-  const lossMs = (firstTimeout?.atMs ?? atMs) - (waits?.longestMs ?? SLACK_MS);
-  if (exit === null || (exit.leader.log?.span?.fromMs ?? 0) < lossMs) return verdict;
-  const candidates = [...new Set<Cause>([...(verdict.candidates ?? []), 'crash', 'shutdown'])];
-  return { ...verdict, candidates, wouldDecide: `${logOf(exit.leader)} would show more.` };
+  if (partial !== null) {
+    const more = `The unfiltered log of ${partial.name} would show more.`;
+    const type = exit?.event?.sign.type;
+    // A leader that wins again may have lost its majority, because followers ended.
+    const mayLackFollowers = won.leader === oldLeader && type !== 'higherTerm';
+    const hidden: Cause[] = ['leader-stall'];
+    if (type !== 'quorumLost') hidden.push('transfer');
+    if (mayLackFollowers) hidden.push('crash', 'shutdown');
+    return wasRunning ? adding(hidden, `${verdict.wouldDecide ?? ''} ${more}`) : adding(ANY_CAUSE, more);
+  }
+  if (exit === null || exit.coversLoss || wasRunning) return verdict;
+  return adding(['crash', 'shutdown'], `${logOf(exit.leader)} would show more.`);
 }
 
 function byOldLeader(episode: Episode, exit: Exit): Verdict {
+  if (!exit.isOfThisTerm) return reportedStallVerdict(episode, exit) ?? byFollowers(episode);
   const disruption = disruptionVerdict(episode, exit);
   const verdict =
     stopVerdict(episode, exit) ??
     reportedStallVerdict(episode, exit) ??
+    lateStepDown(episode, exit) ??
     quorumVerdict(episode, exit) ??
     (disruption?.cause === 'unknown' ? null : disruption) ??
     silentStallVerdict(episode, exit) ??

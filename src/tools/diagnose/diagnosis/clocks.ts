@@ -89,7 +89,7 @@ function differenceOf(mine: Sighting, theirs: Sighting): number | null {
   const ms = mine.event.atMs - theirs.event.atMs;
   const isSameTerm = mine.term !== null && theirs.term !== null;
   if (mine.isPrompt && theirs.isPrompt)
-    return isSameTerm || isEarliest(mine) === isEarliest(theirs) ? ms : null;
+    return isSameTerm || Math.abs(ms) <= AGREEMENT_MS || isEarliest(mine) === isEarliest(theirs) ? ms : null;
   const zoneMs = Math.round(ms / ZONE_STEP_MS) * ZONE_STEP_MS;
   if (zoneMs !== 0 && Math.abs(ms - zoneMs) < ZONE_SLACK_MS) return zoneMs;
   const later = ms < 0 ? theirs : mine;

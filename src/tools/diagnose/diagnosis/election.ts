@@ -6,6 +6,7 @@ import { TermLedger, type Candidacy, type TermEntry } from '../../../lab/trial/t
 import { verdictOn } from './cause';
 import type { Episode } from './episode';
 import { is, leaderIn, quoted, timeOf, type LogEvent } from './member';
+import { outageBefore } from './outage';
 import type { Verdict } from './verdict';
 
 const MAX_FAILED_TERMS = 100;
@@ -17,12 +18,15 @@ export function electionIn(episode: Episode, hasTimeline: boolean): Election {
   const verdict = verdictOn(episode);
   const atMs = timeOf(won.first.event);
   const failed = failedTermsIn(episode, verdict);
+  const outage = atMs === null || verdict.cause === 'startup' ? null : outageBefore(episode);
+  const leaderless = atMs === null ? null : leaderlessIn(episode, verdict);
+  const outageMs = Math.round(episode.atMs - (outage?.since.atMs ?? episode.atMs));
   return {
     term: won.term,
     leader: won.leader.name,
     atMs,
     previousLeader: oldLeader?.name ?? null,
-    leaderless: atMs === null ? null : leaderlessIn(episode, verdict),
+    leaderless: outageMs > (leaderless?.ms ?? 0) ? { ms: outageMs, isLowerBound: true } : leaderless,
     failedTermCount: failed.length,
     failedTerms: failed.slice(-MAX_FAILED_TERMS),
     splitVotes:
@@ -32,10 +36,10 @@ export function electionIn(episode: Episode, hasTimeline: boolean): Election {
     cause: verdict.cause,
     member: verdict.member?.name ?? null,
     stall: verdict.stall ?? null,
-    explanation: verdict.explanation,
+    explanation: outage === null ? verdict.explanation : `${verdict.explanation} ${outage.sentence}`,
     candidates: verdict.candidates ?? [],
     wouldDecide: verdict.wouldDecide ?? null,
-    evidence: quoted([...verdict.evidence, won.first.event]),
+    evidence: quoted([...verdict.evidence, outage?.since, won.first.event]),
     timeline: hasTimeline && atMs !== null ? timelineOf(episode, verdict) : null,
   };
 }

@@ -49,14 +49,14 @@ export class Episode {
   readonly #before = new Map<Member, readonly LogEvent[]>();
   readonly #campaigns = new Map<Member, readonly LogEvent[]>();
   /** When the next election was won. */
-  readonly #untilMs: number;
+  readonly untilMs: number;
 
   constructor(cluster: Cluster, won: WonTerm, previous: WonTerm | undefined, next: WonTerm | undefined) {
     this.cluster = cluster;
     this.won = won;
     this.previous = previous;
     this.atMs = won.first.event.atMs;
-    this.#untilMs = next?.first.event.atMs ?? Infinity;
+    this.untilMs = next?.first.event.atMs ?? Infinity;
     for (const member of cluster.members) {
       const before = this.#eventsBefore(member);
       this.#before.set(member, before);
@@ -71,7 +71,12 @@ export class Episode {
     witnesses.unshift(won.leader);
     // Lines that are found only by their time are less certain.
     if (!won.sightings.has(won.leader)) witnesses.push(...cluster.members);
-    const lost = witnesses.map((member) => this.campaign(member).findLast(namesLostLeader)?.peer);
+    const lost = witnesses.map(
+      (member) =>
+        this.campaign(member).findLast(
+          (event) => namesLostLeader(event) && event.atMs <= this.atMs + SLACK_MS,
+        )?.peer,
+    );
     this.oldLeader =
       lost.find((leader) => leader !== undefined) ??
       previous?.leader ??
@@ -105,8 +110,9 @@ export class Episode {
     return this.#campaigns.get(member) ?? [];
   }
 
+  /** Up to the win. A member that hears of it late may time out later for other reasons. */
   timeouts(member: Member): LogEvent[] {
-    return this.campaign(member).filter(isTimeout);
+    return this.campaign(member).filter((event) => isTimeout(event) && event.atMs <= this.atMs + SLACK_MS);
   }
 
   /** The first timeout of the winner, or the earliest of any follower. */
@@ -121,11 +127,16 @@ export class Episode {
     return firsts.find(({ atMs }) => latestMs - atMs <= (this.waits?.longestMs ?? NEARBY_MS)) ?? own;
   }
 
+  /** The old leader's last heartbeat was no earlier than this. */
+  get earliestLossMs(): number {
+    return (this.firstTimeout?.atMs ?? this.atMs) - (this.waits?.longestMs ?? SLACK_MS);
+  }
+
   /** From shortly before the trouble began until shortly after the win, within the neighboring elections. */
   around(member: Member): readonly LogEvent[] {
     const startMs = Math.min(this.firstTimeout?.atMs ?? Infinity, this.atMs) - NEARBY_MS;
     const fromMs = Math.max(startMs, this.previous?.first.event.atMs ?? -Infinity);
-    return eventsBetween(member, fromMs, Math.min(this.atMs + NEARBY_MS, this.#untilMs));
+    return eventsBetween(member, fromMs, Math.min(this.atMs + NEARBY_MS, this.untilMs));
   }
 
   /** What the others log about failing to reach a member. */

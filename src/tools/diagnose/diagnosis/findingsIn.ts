@@ -12,9 +12,12 @@ import { Episode, type Cluster } from './episode';
 import { is, placeAfter, timeOf, type LogEvent } from './member';
 import { membersIn } from './memberLogs';
 import { hasRaftLines, notesOn, refuseSeveralClusters } from './notes';
+import { otherGroupsIn } from './otherGroups';
+import { shortestWaitIn } from './shortestWait';
 import { sightingsOf } from './sightings';
 import { asLogged, stallsOf } from './stalls';
 import { hasUnequalTimeouts, TimingHistory } from './timing';
+import { unreachableIn } from './unreachable';
 import { unresolvedIn } from './unresolved';
 import { wonTermsOf, type WonTerm } from './wonTerms';
 
@@ -58,12 +61,19 @@ export function findingsIn(system: LoggedSystem, streams: readonly LogStream[]):
     system,
     version: all(is('version')).at(-1)?.sign.version ?? null,
     clusterSize,
-    members: members.map(({ name, log }) => ({ name, hasLog: log !== null })),
+    members: members.map(({ name, log, isRemoved }) => ({
+      name,
+      hasLog: log !== null,
+      ...(isRemoved === true && { isRemoved }),
+    })),
     span: times.length === 0 ? null : { fromMs: Math.min(...times), toMs: Math.max(...times) },
-    settings: cluster.timing.latest,
+    settings: { ...cluster.timing.latest, ...shortestWaitIn(cluster) },
+    ...(streams.some(({ kept }) => /^\[\d{4}\/.*\.go:\d+\]/.test(kept[0]?.text ?? '')) && { isPd: true }),
     ...(!hasRaftLines(members) && { lacksRaftLines: true }),
     elections,
-    unresolved: unresolvedIn(members, terms.at(-1)),
+    unresolved: unresolvedIn(cluster, terms.at(-1)),
+    unreachable: unreachableIn(members),
+    otherGroups: otherGroupsIn(cluster),
     stalls: stallsIn(cluster, terms, elections),
     notes: notesOn({
       system,
@@ -77,13 +87,12 @@ export function findingsIn(system: LoggedSystem, streams: readonly LogStream[]):
   };
 }
 
-/** A member that starts replays its configuration one voter at a time. */
-function isSettled({ member, atMs, sign }: LogEvent & { sign: { count: number } }): boolean {
+/** A member that starts replays its configuration one change at a time. */
+function isSettled({ member, atMs, line }: LogEvent): boolean {
   const events = member.log?.events ?? [];
-  const soon = events.slice(placeAfter(events, atMs - 1000), placeAfter(events, atMs + 1000));
+  const soon = events.slice(placeAfter(events, atMs - 1), placeAfter(events, atMs + 1000));
   return !soon.some(
-    (other) =>
-      other.sign.type === 'voters' && other.sign.count > sign.count && /voters=/.test(other.line.text),
+    (other) => other.sign.type === 'voters' && other.line.line > line.line && /voters=/.test(other.line.text),
   );
 }
 

@@ -1,6 +1,8 @@
 import { duration, inSeries, plural } from '../../../shared/basics/format';
+import type { Cause } from '../../../shared/diagnosis/findings';
 import { TRAITS } from '../systemTraits';
 import { NEARBY_MS, SLACK_MS, type Episode } from './episode';
+import { preVoteCheck } from './checks';
 import type { Exit } from './leaderExit';
 import { eventsBetween, is, isTimeout, type EventOf, type LogEvent, type Member } from './member';
 import { asLogged } from './stalls';
@@ -16,9 +18,10 @@ export function quorumVerdict(episode: Episode, { leader, event, before, after }
   )
     return null;
   const lostAtMs = Math.min(event.atMs, episode.firstTimeout?.atMs ?? Infinity);
+  const stood = after.slice(1).filter(isTimeout);
   const faults = episode.followers.flatMap((member) => faultOf(episode, member, event.atMs) ?? []);
   const running = episode.followers.filter(
-    (member) => !faults.some((fault) => fault.member === member) && wasRunning(episode, member, event.atMs),
+    (member) => !faults.some((fault) => fault.member === member) && wasRunning(episode, member, stood),
   );
   const [latest] = faults.sort((a, b) => (b.lostAtMs ?? 0) - (a.lostAtMs ?? 0));
   const voters = episode.voters ?? episode.cluster.members.length;
@@ -33,7 +36,6 @@ export function quorumVerdict(episode: Episode, { leader, event, before, after }
     };
   }
   const lost = [...before, ...after].filter(is('peerLost'));
-  const stood = after.slice(1).filter(isTimeout);
   const evidence = [lost[0], event, stood[0], episode.firstTimeout];
   // A slow disk also keeps a leader from hearing answers, but does not keep it from hearing the new leader.
   const wasCutOff = stood.length > 0 || lost.some(({ atMs }) => atMs <= event.atMs + SLACK_MS);
@@ -54,11 +56,23 @@ export function quorumVerdict(episode: Episode, { leader, event, before, after }
           : 'Packet loss between the members, and the followers’ CPU and disk latency, would settle this.',
         evidence,
       )
-    : unknown(['partition', 'leader-stall', 'follower-stall'], explanation, hostMetricsOf(leader), evidence);
+    : unknown(
+        [
+          ...new Set<Cause>([
+            'partition',
+            'leader-stall',
+            'follower-stall',
+            ...faults.map(({ cause }) => cause),
+          ]),
+        ],
+        explanation,
+        hostMetricsOf(leader),
+        evidence,
+      );
 }
 
-/** It missed the leader when the leader missed it, and not only later, as one that wakes up does. */
-function wasRunning(episode: Episode, member: Member, exitMs: number): boolean {
+/** Did the follower act while the leader still reached nobody? One that wakes up times out too, but then all are in touch. */
+function wasRunning(episode: Episode, member: Member, leadersTimeouts: readonly LogEvent[]): boolean {
   const first = episode.timeouts(member)[0] ?? episode.won.sightings.get(member)?.event;
   if (first === undefined) return false;
   const isReplaced = episode.won.leader !== episode.oldLeader && episode.won.first.isPrompt;
@@ -68,7 +82,7 @@ function wasRunning(episode: Episode, member: Member, exitMs: number): boolean {
   return (
     isWithoutLeader ||
     episode.timeouts(member).length > 1 ||
-    first.atMs < exitMs + (episode.waits?.longestMs ?? SLACK_MS) - (episode.waits?.shortestMs ?? 0) / 2
+    leadersTimeouts.some(({ atMs }) => atMs > first.atMs + episode.clockErrorMs)
   );
 }
 
@@ -175,15 +189,19 @@ function disruptorVerdict(
     } as const;
     return { cause: 'follower-stall', member, explanation, evidence: [missed, first], stall };
   }
+  // A member that ends closes its connections.
+  const reports = exit.before.filter(is('peerLost')).filter(({ peer }) => peer === member);
+  const wasOnlySilent =
+    start === undefined && reports.length > 0 && reports.every(({ sign }) => sign.how === 'silent');
   return unknown(
     [
       ...(leaderRan ? [] : ['leader-stall' as const]),
       'follower-stall',
       'partition',
-      ...(isComplete && start === undefined ? [] : (['crash', 'shutdown'] as const)),
+      ...((isComplete && start === undefined) || wasOnlySilent ? [] : (['crash', 'shutdown'] as const)),
     ],
     `${name} stopped hearing from the leader and started an election.`,
-    isComplete ? hostMetricsOf(member) : `${logOf(member)} would show whether it was running.`,
+    `${isComplete ? hostMetricsOf(member) : `${logOf(member)} would show whether it was running.`}${preVoteCheck(episode.cluster, event.atMs)}`,
     [missed, first],
   );
 }

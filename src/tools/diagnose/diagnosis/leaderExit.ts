@@ -1,5 +1,5 @@
-import { NEARBY_MS, type Episode } from './episode';
-import { is, leaderIn, placeAfter, termOf, type LogEvent, type Member } from './member';
+import { NEARBY_MS, SLACK_MS, type Episode } from './episode';
+import { is, leaderIn, placeAfter, showsLeading, termOf, type LogEvent, type Member } from './member';
 
 /** How the old leader's own log shows the end of its term. */
 export interface Exit {
@@ -11,6 +11,12 @@ export interface Exit {
   /** From the exit until it knows the next leader, restarts, or its log ends. */
   readonly after: readonly LogEvent[];
   readonly handingOver: LogEvent | undefined;
+  /** False if the log begins so late that `event` may belong to a later term. */
+  readonly isOfThisTerm: boolean;
+  /** Its own lines show that it led until `event`, so it was running. */
+  readonly wasLeading: boolean;
+  /** Its log begins before its last heartbeat, so a gap in the log is silence. */
+  readonly coversLoss: boolean;
 }
 
 /** Null without a log of the old leader that begins in time. */
@@ -40,13 +46,29 @@ export function exitOf(episode: Episode): Exit | null {
   const endMs = event?.atMs ?? span.toMs;
   const before = events.slice(Math.max(from, placeAfter(events, endMs - NEARBY_MS)), place);
   let end = place;
-  while (end < events.length && !endsSearch(events[end])) end += 1;
+  while (end < events.length && !endsSearch(events[end]) && (events[end]?.atMs ?? 0) < episode.untilMs)
+    end += 1;
+  const after = events.slice(place, end + 1);
+  // Lines that only a leader writes show that the term ended here, wherever the log begins.
+  const atExit = after.filter(({ atMs }) => atMs <= Math.min(endMs + SLACK_MS, episode.untilMs));
+  const ledTerm =
+    event?.sign.type === 'quorumLost' ? atExit.map(termOf).find((term) => term !== null) : undefined;
+  const isLaterTerm =
+    (ledTerm ?? 0) >= (episode.won.term ?? Infinity) ||
+    (!hasBegunInTime && endMs > episode.atMs + 2 * NEARBY_MS);
+  const wasLeading = !isLaterTerm && atExit.some(showsLeading);
+  // A log that ends before the member is known to have led says nothing about this term.
+  if (win === undefined && event !== undefined && !wasLeading && span.toMs < episode.earliestLossMs)
+    return null;
   return {
     leader,
     event,
     before,
-    after: events.slice(place, end + 1),
+    after,
     handingOver: before.find(is('handingOver')),
+    isOfThisTerm: hasBegunInTime || wasLeading,
+    wasLeading,
+    coversLoss: win !== undefined || span.fromMs < episode.earliestLossMs,
   };
 }
 
@@ -63,5 +85,7 @@ export function endsTerm(event: LogEvent | undefined, term: number | null): bool
 }
 
 function endsSearch(event: LogEvent | undefined): boolean {
-  return event === undefined || event.sign.type === 'started' || leaderIn(event) !== null;
+  if (event === undefined || event.sign.type === 'started' || leaderIn(event) !== null) return true;
+  // Vault's followers name their leader only when they lose it, which is another election's trouble.
+  return event.sign.type === 'leaderLost' && event.peer !== null && event.peer !== event.member;
 }

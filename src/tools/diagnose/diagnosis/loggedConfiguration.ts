@@ -1,10 +1,10 @@
 import { unreachable } from '../../../shared/basics/errors';
 import type { Findings } from '../../../shared/diagnosis/findings';
 import { SYSTEMS } from '../../../shared/systems';
-import { configuredTimeoutMs } from '../../../shared/systems/elections';
+import { configuredTimeoutMs, waitQuantile } from '../../../shared/systems/elections';
 import { TIMEOUT_MS } from '../../../shared/systems/multiplier';
 import type { SystemSetting } from '../../../shared/systems/system';
-import { offersPreVote } from '../systemTraits';
+import { offersPreVote, TRAITS } from '../systemTraits';
 
 /** Turns the settings in logs into the system's own configuration, which is what the advisor reads. */
 
@@ -14,7 +14,8 @@ interface Logged {
 }
 
 /** A comment that names the version, from which the readers infer PreVote. Empty where there is none to name. */
-export function versionComment({ system, version }: Findings): string {
+export function versionComment({ system, version, isPd }: Findings): string {
+  if (isPd === true) return '# pd-server';
   const release = /^v?(\d{1,2}\.\d+)/.exec(version ?? '')?.[1];
   if (release === undefined || !offersPreVote(system)) return '';
   if (system === 'k3s') return `# ${release.startsWith('1.') ? 'k3s' : 'etcd'} ${release}`;
@@ -58,17 +59,60 @@ export function loggedTimeoutMs({ settings: { multiplier, electionTimeoutMs } }:
   return multiplier === undefined ? electionTimeoutMs : multiplier * TIMEOUT_MS;
 }
 
-/** Does the setting have every value that the logs state? @param logged the setting of `loggedConfiguration` */
+/** Does the setting have the timeout and the heartbeat interval that the logs state? @param logged the setting of `loggedConfiguration` */
 export function agreesWithLogs(
   { elections }: SystemSetting,
   logged: SystemSetting,
   findings: Findings,
 ): boolean {
-  const { heartbeatMs, preVote } = findings.settings;
   return (
     (loggedTimeoutMs(findings) === undefined ||
       configuredTimeoutMs(elections) === configuredTimeoutMs(logged.elections)) &&
-    (heartbeatMs === undefined || elections.heartbeatMs === logged.elections.heartbeatMs) &&
-    (preVote === undefined || elections.preVote === logged.elections.preVote)
+    (findings.settings.heartbeatMs === undefined || elections.heartbeatMs === logged.elections.heartbeatMs)
   );
 }
+
+/** etcd's defaults, and those of most distributions, have a timeout of so many heartbeat intervals. */
+const USUAL_TICKS = 10;
+/** A tick, or a late line, can make a wait look this much longer. */
+const WAIT_ERROR = 1.1;
+const LONGEST_ASSUMED_MS = 50_000;
+
+/**
+ * The timing to assume where the logs state no timeout but contradict the defaults; null where the defaults fit. Of the
+ * timeouts that are possible it is a long one, so that advice based on it is no cut.
+ */
+export function impliedTiming(
+  findings: Findings,
+  defaults: SystemSetting,
+): { readonly settings: Logged['settings']; readonly why: string } | null {
+  const { system, settings } = findings;
+  const { heartbeatMs, shortestWaitMs = 0 } = settings;
+  if (loggedTimeoutMs(findings) !== undefined || TRAITS[system].hasFixedTimeouts) return null;
+  if (heartbeatMs !== undefined) {
+    if (heartbeatMs === defaults.elections.heartbeatMs && fits(defaults, shortestWaitMs)) return null;
+    const electionTimeoutMs = Math.min(
+      LONGEST_ASSUMED_MS,
+      Math.max(USUAL_TICKS * heartbeatMs, roundTimeoutMs(shortestWaitMs)),
+    );
+    return { settings: { ...settings, electionTimeoutMs }, why: `heartbeats every ${heartbeatMs} ms` };
+  }
+  if (fits(defaults, shortestWaitMs)) return null;
+  const electionTimeoutMs = Math.min(
+    TRAITS[system].hasLease ? 10 * TIMEOUT_MS : LONGEST_ASSUMED_MS,
+    roundTimeoutMs(shortestWaitMs),
+  );
+  return {
+    settings: {
+      ...settings,
+      electionTimeoutMs,
+      ...(TRAITS[system].runsEtcd && { heartbeatMs: electionTimeoutMs / USUAL_TICKS }),
+    },
+    why: `no election timeout sooner than after ${Math.round(shortestWaitMs)} ms`,
+  };
+}
+
+const fits = ({ elections }: SystemSetting, waitMs: number): boolean =>
+  waitMs <= WAIT_ERROR * waitQuantile(elections.follower, 1);
+
+const roundTimeoutMs = (waitMs: number): number => 1000 * Math.floor((WAIT_ERROR * waitMs) / 1000);

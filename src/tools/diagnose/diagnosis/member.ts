@@ -12,6 +12,8 @@ export interface Member {
   /** The logs state its name. */
   isNamed: boolean;
   log: MemberLog | null;
+  /** A log reports that it has left the cluster. */
+  isRemoved?: boolean;
 }
 
 export interface MemberLog {

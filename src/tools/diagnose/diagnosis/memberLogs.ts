@@ -1,11 +1,13 @@
+import { LabError } from '../../../shared/basics/errors';
+import { plainLine } from '../../../shared/basics/plainLine';
 import type { Fact } from '../../../shared/cluster/facts';
 import type { Dialect, Sign } from '../logs/dialect';
 import type { LogStream } from '../logs/logStream';
 import { Aliases, type AliasGroup } from './aliases';
-import { nameAnonymous } from './anonymousLogs';
+import { nameAnonymous, overlap } from './anonymousLogs';
 import type { LogEvent, Member, MemberLog } from './member';
 import { namesOf } from './memberNames';
-import { linesOf, type ReadLine } from './streamLines';
+import { DISORDER_MS, linesOf, type ReadLine } from './streamLines';
 import { partsOf, type Part } from './writers';
 
 /** The members that streams of one dialect tell of, each with the events of its own log. */
@@ -20,6 +22,7 @@ export function membersIn(streams: readonly LogStream[], dialect: Dialect, nearM
       for (const alias of sign.aliases) named.add(alias);
     }
   }
+  for (const { lines } of read) joinAnnounced(lines, aliases);
   const parts = read.flatMap((stream) => partsOf(stream, aliases));
   nameAnonymous(parts, aliases);
   const partsByGroup = new Map<AliasGroup, Part[]>();
@@ -27,6 +30,7 @@ export function membersIn(streams: readonly LogStream[], dialect: Dialect, nearM
     const group = aliases.of(part.writer);
     partsByGroup.set(group, [...(partsByGroup.get(group) ?? []), part]);
   }
+  for (const [group, own] of partsByGroup) refuseNamesakes(group, own);
   for (const [group, own] of partsByGroup)
     if (own.every(({ lines }) => lines.length === 0)) partsByGroup.delete(group);
 
@@ -49,6 +53,8 @@ export function membersIn(streams: readonly LogStream[], dialect: Dialect, nearM
       return group !== undefined && (byGroup.has(group) || named.has(alias)) ? memberOf(group) : null;
     },
   };
+  // A peer may be reported as unreachable before another line shows that it is a member.
+  for (const sign of parts.flatMap(({ lines }) => lines.flatMap(({ signs }) => signs))) peerOf(sign, lookup);
   for (const [group, own] of partsByGroup) memberOf(group).log = logOf(memberOf(group), own, dialect, lookup);
   const names = namesOf(new Map([...byGroup.keys()].map((group) => [group, partsByGroup.get(group) ?? []])));
   for (const [group, member] of byGroup) {
@@ -56,6 +62,47 @@ export function membersIn(streams: readonly LogStream[], dialect: Dialect, nearM
     member.isNamed = group.name !== null;
   }
   return all;
+}
+
+/** Consul names a new leader twice: by its address, and just afterwards by its name. */
+function joinAnnounced(lines: readonly ReadLine[], aliases: Aliases): void {
+  let followed: { readonly peer: string; readonly atMs: number } | undefined;
+  for (const { signs, atMs, message } of lines) {
+    const sign = signs.find((one) => one.type === 'follows');
+    if (sign?.isNews === true && followed !== undefined && Math.abs(atMs - followed.atMs) < DISORDER_MS)
+      aliases.join([followed.peer], sign.peer);
+    if (sign !== undefined || /entering/i.test(message))
+      followed =
+        sign === undefined || sign.isNews === true || !/:\d+$/.test(sign.peer)
+          ? undefined
+          : { peer: sign.peer, atMs };
+  }
+}
+
+/** A member cannot run with two IDs or addresses at once. @throws LabError `bad-file` */
+function refuseNamesakes({ name }: AliasGroup, parts: readonly Part[]): void {
+  const selves = parts.map((part) => ({
+    part,
+    own: new Map(
+      part.lines.flatMap(({ signs }) =>
+        signs.flatMap((sign) => (sign.type === 'self' ? [[sign.kind, sign.alias] as const] : [])),
+      ),
+    ),
+  }));
+  for (const [place, a] of selves.entries()) {
+    const differs = ({ own }: typeof a) =>
+      [...own].some(([kind, alias]) => (a.own.get(kind) ?? alias) !== alias);
+    const b = selves
+      .slice(place + 1)
+      .find((other) => other.part.span !== null && overlap(a.part, other.part) && differs(other));
+    if (b === undefined || a.part.span === null) continue;
+    throw new LabError(
+      'bad-file',
+      plainLine(
+        `Two members that ran at the same time are both called ${name ?? 'the same'}, in ${a.part.stream.file} and ${b.part.stream.file}. These logs are from different clusters. Diagnose one cluster at a time.`,
+      ),
+    );
+  }
 }
 
 interface Lookup {
@@ -78,7 +125,9 @@ function logOf(member: Member, parts: readonly Part[], dialect: Dialect, lookup:
     const facts = kept.signs === undefined ? (read(message)?.facts ?? []) : [];
     for (const sign of [...signs, ...facts.map((fact): Sign => ({ type: 'fact', fact }))]) {
       if (sign.type === 'self' || sign.type === 'aliases' || sign.type === 'leads') continue;
-      events.push({ member, sign, peer: peerOf(sign, lookup), line: kept, atMs });
+      const peer = peerOf(sign, lookup);
+      if (sign.type === 'removed' && peer !== null) peer.isRemoved = true;
+      events.push({ member, sign, peer, line: kept, atMs });
     }
   }
   const spans = parts.flatMap(({ span }) => span ?? []);

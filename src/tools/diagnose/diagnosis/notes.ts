@@ -54,7 +54,7 @@ export function notesOn(reading: Reading): string[] {
     ],
     [
       system === 'nats',
-      "These are the elections of JetStream's metadata group. Those of streams and consumers are not read.",
+      "Causes are given for the elections of JetStream's metadata group. Those of streams and consumers are only counted.",
     ],
     [
       system === 'nats' && elections.some(({ term }) => term === null),
@@ -84,11 +84,13 @@ export function hasRaftLines(members: readonly Member[]): boolean {
       'deposed',
       'hasLeader',
       'rival',
+      'leadsGroup',
     ].includes(sign.type);
   return members.some(({ log }) => log?.events.some(isAboutRoles));
 }
 
-function missingLogs({ system, members, clusterSize }: Reading): string[] {
+function missingLogs({ system, members: ever, clusterSize }: Reading): string[] {
+  const members = ever.filter(({ isRemoved }) => isRemoved !== true);
   const logged = members.filter(({ log }) => log !== null).length;
   const missing = members.filter(({ log }) => log === null).map(({ name }) => name);
   const unnamed = Math.max(0, (clusterSize ?? 0) - members.length);

@@ -1,12 +1,13 @@
-import { LabError } from '../../../shared/basics/errors';
 import { inSeries } from '../../../shared/basics/format';
-import { plainLine } from '../../../shared/basics/plainLine';
+import { MAX_LOG_FILES, tooMany } from '../../../shared/basics/limits';
 import type { Findings, LoggedSystem, OtherFile } from '../../../shared/diagnosis/findings';
 import { SYSTEMS } from '../../../shared/systems';
-import { DIALECTS } from '../logs/lineFormats';
-import { Allowance, readLogFile, type LogFile, type LogSource } from '../logs/logFile';
+import { plainFiles, type LogSource } from '../logs/bundles';
+import { Allowance, readLogFile, type LogFile } from '../logs/logFile';
 import type { LogStream } from '../logs/logStream';
+import { isOwnExport } from '../logs/ownExports';
 import { findingsIn } from './findingsIn';
+import { unknownFormat } from './unknownFormat';
 
 export type { LogSource };
 
@@ -37,12 +38,18 @@ export async function readFindings(
   const allowance = new Allowance();
   const files: LogFile[] = [];
   const uses = new Map<string, number>();
-  for await (const { name, chunks } of sources) {
-    const use = (uses.get(name) ?? 0) + 1;
-    uses.set(name, use);
-    files.push(
-      await readLogFile({ name: use === 1 ? name : `${name} (${use})`, chunks: counted(chunks) }, allowance),
-    );
+  const skipped: OtherFile[] = [];
+  for await (const source of sources) {
+    for await (const file of plainFiles({ ...source, chunks: counted(source.chunks) })) {
+      signal?.throwIfAborted();
+      if (files.length + skipped.length >= MAX_LOG_FILES) throw tooMany('The input', MAX_LOG_FILES, 'files');
+      const use = (uses.get(file.name) ?? 0) + 1;
+      uses.set(file.name, use);
+      const name = use === 1 ? file.name : `${file.name} (${use})`;
+      if (isOwnExport(file.head))
+        skipped.push({ name, text: null, whyUnread: 'It was written by Raft Lab.' });
+      else files.push(await readLogFile({ ...file, name }, allowance));
+    }
   }
 
   const [chosen, ...others] = bySystem(files.flatMap(({ streams }) => streams));
@@ -59,14 +66,21 @@ export async function readFindings(
       ...findings,
       files: logs.map((file) => ({ name: file.name, lines: file.lines, understood: understoodIn(file) })),
       notes: [
-        ...files.flatMap(({ name, damage }) =>
-          damage === null ? [] : [`${name} was only partly read: ${damage}.`],
-        ),
+        ...files.flatMap(({ name, damage }) => (damage === null ? [] : [`${name} ${damage}.`])),
         ...(ignored === '' ? [] : [`The lines of ${ignored} were skipped. Diagnose one system at a time.`]),
         ...findings.notes,
       ],
     },
-    otherFiles: files.filter((file) => !logs.includes(file)).map(({ name, text }) => ({ name, text })),
+    otherFiles: [
+      ...files
+        .filter((file) => !logs.includes(file))
+        .map(({ name, text, damage }) => ({
+          name,
+          text,
+          ...(damage !== null && { whyUnread: `It ${damage}.` }),
+        })),
+      ...skipped,
+    ],
   };
 }
 
@@ -85,31 +99,4 @@ function bySystem(streams: readonly LogStream[]): [LoggedSystem, LogStream[]][] 
   const weight = (group: readonly LogStream[]): number =>
     group.reduce((sum, { kept }) => sum + kept.length, 0);
   return [...groups].sort(([, a], [, b]) => weight(b) - weight(a));
-}
-
-function unknownFormat(files: readonly LogFile[]): LabError {
-  const [first] = files;
-  const lines = files.reduce((sum, file) => sum + file.lines, 0);
-  const subject = files.length === 1 && first !== undefined ? plainLine(first.name) : 'The input';
-  const damage = files.find((file) => file.damage !== null);
-  const lookalike = files.find((file) => file.lookalike !== undefined)?.lookalike;
-  const isLease = files.some(({ text }) => text?.includes('leaderelection.go') === true);
-  const sentences = [
-    lines === 0 && damage === undefined ? `${subject} is empty.` : `${subject} has no log in a known format.`,
-    ...(damage === undefined
-      ? []
-      : [`${plainLine(damage.name)} was only partly read: ${damage.damage ?? ''}.`]),
-    ...(lookalike === undefined
-      ? []
-      : [
-          `Some lines look like those of ${lookalike.name}, but other programs write similar lines: include more of the log, with its Raft lines.`,
-        ]),
-    ...(isLease
-      ? [
-          "Lines from leaderelection.go are about a Kubernetes lease, not a Raft election: provide etcd's logs for that time.",
-        ]
-      : []),
-    `Supported logs: ${DIALECTS.map(({ name }) => name).join('; ')}.`,
-  ];
-  return new LabError('bad-file', sentences.join(' '));
 }

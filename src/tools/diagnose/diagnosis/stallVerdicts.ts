@@ -56,6 +56,8 @@ function lateLeaseCheck(episode: Episode, exit: LogEvent, before: readonly LogEv
   const ms = Math.min(...reports.map(({ sign }) => sign.forMs ?? Infinity));
   if (reports.length === 0 || member.log?.isPartial !== false || ms < multiplier * LEASE_MS + LEASE_MS)
     return null;
+  // The earlier reports of a running leader may have been cut off.
+  if ((member.log.span?.fromMs ?? Infinity) > exit.atMs - ms) return null;
   return {
     cause: 'leader-stall',
     member,
@@ -67,12 +69,45 @@ function lateLeaseCheck(episode: Episode, exit: LogEvent, before: readonly LogEv
 }
 
 /**
+ * A running leader of hashicorp/raft warns of each silent follower, and steps down before a successor can win. For one
+ * that did neither; null for any other.
+ */
+export function lateStepDown(episode: Episode, { leader, event, before, coversLoss }: Exit): Verdict | null {
+  const { won, cluster, firstTimeout, waits } = episode;
+  if (event?.sign.type !== 'quorumLost' || !TRAITS[cluster.system].hasLease) return null;
+  const hasWarned = before.some(({ sign }) => sign.type === 'peerLost' && sign.forMs !== undefined);
+  const lateMs = event.atMs - episode.atMs;
+  if (hasWarned || !coversLoss || leader.log?.isPartial !== false || !won.first.isPrompt || lateMs <= 0)
+    return null;
+  const ms =
+    waits === null || firstTimeout === undefined ? null : event.atMs - firstTimeout.atMs + waits.longestMs;
+  return {
+    cause: 'leader-stall',
+    member: leader,
+    explanation: `The leader ${leader.name} noticed only ${duration(lateMs)} after the election that it had not heard from its followers, so it was not running.`,
+    evidence: [firstTimeout, event],
+    ...(ms !== null && {
+      stall: { member: leader.name, atMs: event.atMs, ms, kind: 'inferred', wasLeader: true },
+    }),
+  };
+}
+
+/**
  * For an old leader that was replaced and did not notice: one that runs steps down when it hears no majority. Null for
  * any other.
  */
-export function silentStallVerdict(episode: Episode, { leader, event, before, after }: Exit): Verdict | null {
+export function silentStallVerdict(
+  episode: Episode,
+  { leader, event, before, after, coversLoss, wasLeading }: Exit,
+): Verdict | null {
   const { won, waits, firstTimeout } = episode;
-  if (event === undefined || won.leader === leader || leader.log?.isPartial !== false) return null;
+  if (
+    event === undefined ||
+    !(coversLoss || wasLeading) ||
+    won.leader === leader ||
+    leader.log?.isPartial !== false
+  )
+    return null;
   if (event.sign.type === 'quorumLost' || isTimeout(event)) return null;
   const { hasLease } = TRAITS[episode.cluster.system];
   const overlapMs = hasLease ? 0 : (waits?.overlapMs ?? Infinity);

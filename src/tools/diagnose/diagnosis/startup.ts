@@ -1,6 +1,6 @@
 import { TRAITS } from '../systemTraits';
 import { SLACK_MS, type Episode } from './episode';
-import { is, type LogEvent, type Member } from './member';
+import { is, isTimeout, type LogEvent, type Member } from './member';
 import { unknown, type Verdict } from './verdict';
 
 /** Vault's followers never name their leader, so only a recent start shows that one has none. */
@@ -22,16 +22,20 @@ export function startupVerdict(episode: Episode): Verdict | null {
     evidence: starts,
   });
   const isMajority = starts.length >= episode.majority;
-  const isNew = starts.some(({ member }) => episode.before(member).some(is('bootstrapping')));
+  const isNew = starts.some((start) => isFirstStart(episode, start));
   if (oldLeader !== null) {
-    if (isNew && startOf(episode, won.leader) !== undefined && isMajority)
+    const own = startOf(episode, won.leader);
+    if (own !== undefined && isFirstStart(episode, own) && isMajority)
       return startup('The cluster was newly created and elected its first leader.');
     if (isInitializingVault(episode))
       return startup('Vault starts Raft a second time when it is initialised.');
     const wereStopped = [oldLeader, ...starts.map(({ member }) => member)].every((member) =>
       episode.before(member).some(is('stopping')),
     );
-    return isMajority && wereStopped
+    // In a rolling restart, the others are back before the leader stops.
+    const stopMs = episode.before(oldLeader).findLast(is('stopping'))?.atMs ?? Infinity;
+    const wereDownTogether = starts.filter(({ atMs }) => atMs > stopMs).length >= episode.majority;
+    return wereDownTogether && wereStopped
       ? startup('The cluster was stopped, and elected a leader when it started again.')
       : null;
   }
@@ -44,6 +48,10 @@ export function startupVerdict(episode: Episode): Verdict | null {
     'The logs of the other members, and the log from before the restart, would settle this.',
     starts,
   );
+}
+
+function isFirstStart(episode: Episode, { member, atMs }: LogEvent): boolean {
+  return episode.before(member).some((event) => is('bootstrapping')(event) && event.atMs > atMs - SLACK_MS);
 }
 
 function isInitializingVault(episode: Episode): boolean {
@@ -59,8 +67,17 @@ function startOf(episode: Episode, member: Member): LogEvent | undefined {
   const place = events.findLastIndex(({ sign }) => sign.type === 'started' || sign.type === 'bootstrapping');
   const start = events[place];
   if (start === undefined || events.slice(place + 1).some(showsLeader)) return undefined;
-  const isStale = episode.atMs - start.atMs > RECENT_MS && episode.timeouts(member).length === 0;
-  return isStale && TRAITS[episode.cluster.system].startsSealed ? undefined : start;
+  const { system, timing } = episode.cluster;
+  if (TRAITS[system].leaderLoggedBy !== 'winner') return start;
+  const timeout = events.slice(place + 1).find(isTimeout);
+  // Such followers do not log that they have a leader. One that outwaits its timeout had one.
+  const longestMs = (episode.waits ?? timing.defaultWaits).longestMs + SLACK_MS;
+  const patienceMs = isFirstStart(episode, start)
+    ? timeout === undefined
+      ? RECENT_MS
+      : Infinity
+    : longestMs;
+  return (timeout?.atMs ?? episode.atMs) - start.atMs > patienceMs ? undefined : start;
 }
 
 function showsLeader({ sign, peer }: LogEvent): boolean {

@@ -125,7 +125,11 @@ function closingsOf(episode: Episode, member: Member): EventOf<'peerLost'>[] {
 
 /** A process that dies closes its connections at once. One that hangs keeps them open. */
 function wasGoneInTime(episode: Episode, member: Member): boolean {
-  return (closingsOf(episode, member)[0]?.atMs ?? Infinity) <= episode.atMs + SLACK_MS;
+  // A member that heard of the winner late does not show when the election was.
+  return (
+    episode.won.first.isPrompt &&
+    (closingsOf(episode, member)[0]?.atMs ?? Infinity) <= episode.atMs + SLACK_MS
+  );
 }
 
 function silentEnd({ name }: Member, evidence: Verdict['evidence']): Verdict {
@@ -148,7 +152,20 @@ function vanished(episode: Episode, leader: Member): Verdict | null {
   const explanation = `The log of the leader ${leader.name} ends without a signal, and connections to it are refused.`;
   if (leader.log?.isPartial !== false || !TRAITS[episode.cluster.system].logsSignals)
     return unknown(['crash', 'shutdown'], explanation, wholeLogOf(leader), evidence);
-  if (!wasGoneInTime(episode, leader)) return silentEnd(leader, evidence);
+  // The log may have been cut before a signal. Only a handover that did not happen rules that out.
+  const mayBeCut =
+    !TRAITS[episode.cluster.system].transfersOnStop || episode.timeouts(episode.won.leader).length === 0;
+  if (!wasGoneInTime(episode, leader)) {
+    const verdict = silentEnd(leader, evidence);
+    return mayBeCut ? { ...verdict, candidates: ['crash', 'shutdown', 'leader-stall'] } : verdict;
+  }
+  if (mayBeCut) {
+    const wouldDecide = `If this is the real end of the log of ${leader.name}, it crashed: check the kernel log (journalctl -k). Otherwise the rest of its log would show a signal.`;
+    return {
+      ...unknown(['crash', 'shutdown'], explanation, wouldDecide, evidence),
+      ...lossAt(episode, closed),
+    };
+  }
   return { cause: 'crash', member: leader, explanation, evidence, ...lossAt(episode, closed) };
 }
 

@@ -46,6 +46,12 @@ export class TimingHistory {
       if (changed.length === 0) continue;
       if (changed.some((key) => timing[key] !== undefined)) this.#changedAtMs = timeOf(event);
       for (const key of changed) this.#evidence.set(key, event);
+      // A new heartbeat interval comes with a restart, after which an earlier timeout is no longer known.
+      const isRetimed = changed.includes('heartbeatMs') && timing.heartbeatMs !== undefined;
+      if (isRetimed && next.electionTimeoutMs === undefined) {
+        timing = withoutTimeout(timing);
+        this.#evidence.delete('electionTimeoutMs');
+      }
       timing = { ...timing, ...next };
       this.#statements.push({ event, atMs: event.atMs, timing });
     }
@@ -67,6 +73,10 @@ export class TimingHistory {
       : (statements[placeAfter(statements, ms) - 1]?.timing ?? {});
   }
 
+  get defaultWaits(): Waits {
+    return waitsOf(SYSTEMS[this.#system].installed.elections);
+  }
+
   /** Null where the logs do not show the timeout. */
   waitsAt(ms: number): Waits | null {
     return this.waitsWith(this.at(ms));
@@ -82,6 +92,10 @@ export class TimingHistory {
     }
     return this.#waits.get(text) ?? null;
   }
+}
+
+function withoutTimeout({ heartbeatMs, preVote }: LoggedTiming): LoggedTiming {
+  return { ...(heartbeatMs !== undefined && { heartbeatMs }), ...(preVote !== undefined && { preVote }) };
 }
 
 export function hasUnequalTimeouts(members: readonly Member[]): boolean {
@@ -132,8 +146,22 @@ function multiplierIn(members: readonly Member[]): Stated[] {
         log?.isPartial === false && event.atMs - forMs >= (log.span?.fromMs ?? Infinity);
       return hasEarlierReports || forMs < LEASE_MS + LEASE_SLACK_MS ? [{ event, forMs }] : [];
     });
-  const [shortest] = reports.sort((a, b) => a.forMs - b.forMs);
-  if (shortest === undefined || shortest.forMs % LEASE_MS > LEASE_SLACK_MS) return [];
-  const multiplier = Math.floor(shortest.forMs / LEASE_MS);
-  return multiplier >= 1 && multiplier <= 10 ? [[shortest.event, { multiplier }]] : [];
+  const statementOf = (some: typeof reports): Stated[] => {
+    const [shortest] = some.toSorted((a, b) => a.forMs - b.forMs);
+    if (shortest === undefined || shortest.forMs % LEASE_MS > LEASE_SLACK_MS) return [];
+    const multiplier = Math.floor(shortest.forMs / LEASE_MS);
+    return multiplier >= 1 && multiplier <= 10 ? [[shortest.event, { multiplier }]] : [];
+  };
+  // The process that reported last may have a longer lease. Its second report, a lease later, rules out a stall.
+  const last = reports.toSorted((a, b) => a.event.atMs - b.event.atMs).at(-1)?.event;
+  const startMs = last?.member.log?.events.findLast(
+    (event) => is('started')(event) && event.atMs <= last.atMs,
+  )?.atMs;
+  const recent = reports.filter(
+    ({ event }) => event.member === last?.member && event.atMs > (startMs ?? Infinity),
+  );
+  const latest = statementOf(recent).filter(([, { multiplier = 0 }]) =>
+    recent.some(({ forMs }) => Math.abs(forMs - 2 * multiplier * LEASE_MS) <= 2 * LEASE_SLACK_MS),
+  );
+  return [...statementOf(reports), ...latest];
 }

@@ -1,7 +1,9 @@
 import { inSeries, plural } from '../../../shared/basics/format';
 import type { Findings } from '../../../shared/diagnosis/findings';
 import type { Sign } from '../logs/dialect';
+import type { Cluster } from './episode';
 import { endsTerm } from './leaderExit';
+import { lossIn, type Loss, type Trouble } from './lostLeader';
 import { is, isTimeout, leaderIn, quoted, showsLeading, termOf, type LogEvent, type Member } from './member';
 import type { WonTerm } from './wonTerms';
 
@@ -13,18 +15,9 @@ const EXITS: Partial<Record<Sign['type'], string>> = {
   handingOver: 'began a leadership transfer',
 };
 
-/** What a member logged after it last knew a leader. */
-interface Trouble {
-  readonly member: Member;
-  /** The end of its own term. */
-  readonly exit: LogEvent | undefined;
-  readonly timeouts: readonly LogEvent[];
-  /** Any other sign of an election. */
-  readonly other: LogEvent | undefined;
-}
-
 /** Signs that the last known leader was lost. */
-export function unresolvedIn(members: readonly Member[], last: WonTerm | undefined): Findings['unresolved'] {
+export function unresolvedIn(cluster: Cluster, last: WonTerm | undefined): Findings['unresolved'] {
+  const { members } = cluster;
   const isPartial = members.length < 2 || members.some(({ log }) => log?.isPartial !== false);
   const troubles = members
     .map((member) => troubleOf(member, last, isPartial))
@@ -37,7 +30,9 @@ export function unresolvedIn(members: readonly Member[], last: WonTerm | undefin
     .find(({ atMs }) => standing.some((second) => atMs >= second.atMs));
   const isCutOff = refusal !== undefined && troubles.every(({ exit }) => exit === undefined);
   const happened = inSeries(troubles.map(inWords));
+  const { evidence = [], ...loss } = isCutOff ? isolation(troubles) : lossIn(cluster, troubles);
   return {
+    ...loss,
     explanation: isCutOff
       ? `${happened}, while ${refusal.member.name} still had a leader.`
       : `The logs name no leader after ${happened}.`,
@@ -50,9 +45,19 @@ export function unresolvedIn(members: readonly Member[], last: WonTerm | undefin
         timeouts.length > 2 ? member.log?.events.findLast(is('peerLost')) : undefined,
       ]),
       refusal,
+      ...evidence,
     ]),
     isCutOff,
     isPartial,
+  };
+}
+
+function isolation(troubles: readonly Trouble[]): Loss {
+  const names = inSeries(troubles.map(({ member }) => member.name));
+  return {
+    summary: `the member ${names} starts elections while others have a leader`,
+    candidates: ['partition'],
+    wouldDecide: `Check the connections of ${names}, which keeps starting elections: DNS, TLS and firewalls.`,
   };
 }
 
@@ -77,7 +82,7 @@ function troubleOf(member: Member, last: WonTerm | undefined, isPartial: boolean
   const other =
     running.findLast((event) => showsElection(event) && isLater(event)) ??
     (last === undefined ? running.find(is('leaderLost')) : undefined);
-  return { member, exit, timeouts: open.filter(isTimeout), other };
+  return { member, exit, timeouts: open.filter(isTimeout), other, events: since };
 }
 
 function showsElection({ sign }: LogEvent): boolean {

@@ -21,6 +21,10 @@ export type Sign =
   | { readonly type: 'version'; readonly version: string }
   | { readonly type: 'timing'; readonly timing: LoggedTiming }
   | { readonly type: 'voters'; readonly count: number }
+  /** A member has left the cluster. */
+  | { readonly type: 'removed'; readonly peer: string }
+  /** The writer now leads another Raft group of its process, such as a stream of NATS. */
+  | { readonly type: 'leadsGroup'; readonly group: string }
   | { readonly type: 'started' }
   /** It started without stored state. */
   | { readonly type: 'bootstrapping' }
@@ -92,15 +96,17 @@ export interface Dialect {
   readerFor(self: NodeId, nodeOf: NodeLookup, messages: readonly string[]): () => MessageReader;
 }
 
-/** A field in JSON or logfmt. Undefined if it is absent, empty or cut off. */
+/** A field in JSON, logfmt or PD's brackets. Undefined if it is absent, empty or cut off. */
 export function fieldOf(line: string, name: string): string | undefined {
   let pattern = FIELDS.get(name);
   if (pattern === undefined) {
-    pattern = new RegExp(String.raw`[ "]${name}(?:": ?|=)(?:"((?:[^"\\]|\\.)*)"|([^\s",}]+))`);
+    pattern = new RegExp(
+      String.raw`[ "]${name}(?:": ?|=)(?:"((?:[^"\\]|\\.)*)"|([^\s",}]+))|\[${name}="?([^\]"]*)`,
+    );
     FIELDS.set(name, pattern);
   }
-  const [, quoted, bare] = pattern.exec(line) ?? [];
-  return quoted === '' ? undefined : (quoted ?? bare);
+  const [, quoted, bare, bracketed] = pattern.exec(line) ?? [];
+  return quoted === '' ? undefined : (quoted ?? bare ?? bracketed);
 }
 
 const FIELDS = new Map<string, RegExp>();

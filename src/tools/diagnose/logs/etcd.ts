@@ -94,6 +94,14 @@ const STARTUP: readonly Message[] = [
   },
 ];
 
+const MEMBERSHIP: readonly Message[] = [
+  {
+    words: `removed member(?: (${ID}))?`,
+    read: ([id], line) =>
+      ifKnown(id ?? fieldOf(line, 'removed-remote-peer-id'), (peer) => ({ type: 'removed', peer })),
+  },
+];
+
 const TROUBLE: readonly Message[] = [
   {
     words: String.raw`received (?:\w+ )?signal[;,] shutting down|closing etcd server|(?:server error.*)?the member has been permanently removed`,
@@ -135,14 +143,16 @@ const TROUBLE: readonly Message[] = [
 ];
 
 export const etcd: Dialect = {
-  name: 'etcd (JSON and text; also k3s, RKE2 and kubeadm)',
+  name: 'etcd (JSON and text; also k3s, RKE2, kubeadm and PD)',
   system: 'etcd',
   headers: [
-    String.raw`\{"level": ?"\w+", ?"ts": ?[^,]+,(?: ?"(?:logger|caller)": ?"[^"]*",)* ?"msg": ?"`,
+    String.raw`\{"level": ?"\w+",(?: ?"ts": ?[^,]+,)?(?: ?"(?:logger|caller)": ?"[^"]*",)* ?"msg": ?"`,
     String.raw`${DATE_TIME}\.\d+ [IWECND] \| (?:[\w/]+: )?`,
     String.raw`raft${DATE_TIME} [A-Z]+: `,
     // zap's console format.
     String.raw`${DATE_TIME}\S*\s+(?:debug|info|warn|error|fatal|panic)\s+(?:\S+\s+)?\S+\.go:\d+\s+`,
+    // PD, which embeds etcd.
+    String.raw`\[${DATE_TIME}\S* [+-]\d\d:\d\d\] \[[A-Z]+\] \[\w+\.go:\d+\] \["?`,
   ],
   hint: String.raw`\{"level"|[-/]\d\d[-/]\d\d?[T ]`,
   marks: [
@@ -152,7 +162,7 @@ export const etcd: Dialect = {
       /"caller": ?"(?:etcdserver|etcdmain|rafthttp|embed|mvcc|wal|v3rpc|traceutil|txn|membership)\/|\| (?:etcd\w+|rafthttp|embed|mvcc|wal)[:/]|\setcdserver\/\w+\.go|\betcd2?(?:\[\d+\])?: |[\s"][0-9a-f]{14,16} (?:became|elected|changed|lost|is starting) |slow fdatasync/,
     ],
   ],
-  messages: [...RAFT, ...STARTUP, ...TROUBLE],
+  messages: [...RAFT, ...STARTUP, ...MEMBERSHIP, ...TROUBLE],
   writerOf: (message) => WRITER.exec(message)?.[1] ?? fieldOf(message, 'local-member-id'),
   readerFor: (_, nodeOf) => () => etcdMessageReader(nodeOf),
 };

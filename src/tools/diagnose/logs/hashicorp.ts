@@ -30,7 +30,18 @@ const RAFT: readonly Message[] = [
       ...servers(line, !line.includes('Nonvoter')),
     ],
   },
-  { words: 'updating configuration', read: (_, line) => servers(line) },
+  {
+    words: 'updating configuration',
+    read: (_, line) => [
+      ...servers(line),
+      ...ifKnown(
+        /RemoveServer/.test(line)
+          ? (fieldOf(line, 'server-id') ?? /RemoveServer \(([^,\s]+)/.exec(line)?.[1])
+          : null,
+        (peer) => ({ type: 'removed', peer }),
+      ),
+    ],
+  },
   { words: `${NODE}entering leader state`, read: (_, line) => [...writer(line), { type: 'won' }] },
   { words: 'election won' },
   { words: `${NODE}entering candidate state`, kept: KEPT_OF_CAMPAIGNS, read: (_, line) => writer(line) },
@@ -90,22 +101,35 @@ const RAFT: readonly Message[] = [
     kept: KEPT_OF_ERRORS,
     read: (_, line) => ifKnown(peerIn(line), (peer) => ({ type: 'peerLost', peer, how: failureIn(line) })),
   })),
-  { words: 'pipelining replication', kept: KEPT_OF_ERRORS, read: (_, line) => servers(line, false) },
+  {
+    words: '(?:pipelining|aborting pipeline) replication',
+    kept: KEPT_OF_ERRORS,
+    read: (_, line) => servers(line, false),
+  },
 ];
 
 /** Messages of Consul, Vault and Nomad around it. */
 const PRODUCTS: readonly Message[] = [
   {
-    words: '==> (?:Starting (?:Consul|Nomad) agent|Vault server configuration)',
+    words: '(?:==> )?Starting (?:Consul|Nomad) agent|==> Vault server configuration',
     read: () => [{ type: 'started' }],
   },
   { words: "Node name: '([^']+)'", read: ([alias = '']) => [{ type: 'self', kind: 'name', alias }] },
   {
     words: String.raw`Node ID: '?([\da-f-]{36})`,
-    read: ([alias = '']) => [{ type: 'self', kind: 'id', alias }],
+    // Nomad's "Node Id" changes at each start.
+    read: ([alias = ''], line) => (line.includes('Node ID') ? [{ type: 'self', kind: 'id', alias }] : []),
   },
   {
-    words: String.raw`Version: '?(?:Vault )?v?(\d+\.\d+\.\d+)`,
+    words: String.raw` *Advertise Addrs: .*?RPC: (${ADDRESS})`,
+    read: ([alias = '']) => [{ type: 'self', kind: 'address', alias }],
+  },
+  {
+    words: String.raw`bootstrap_expect > 0: expecting (\d+) servers`,
+    read: ([count]) => [{ type: 'voters', count: Number(count) }],
+  },
+  {
+    words: String.raw` *Version: '?(?:Vault )?v?(\d+\.\d+\.\d+)`,
     read: ([version = '']) => [{ type: 'version', version }],
   },
   {
@@ -124,10 +148,13 @@ const PRODUCTS: readonly Message[] = [
   {
     words: String.raw`adding (?:LAN )?server.*?[ "]([\w.-]+) \(Addr: (?:tcp/)?(${ADDRESS})\)`,
     kept: KEPT_OF_ERRORS,
-    read: ([name = '', address = '']) => [{ type: 'aliases', aliases: [name, address], name }],
+    read: ([name = '', address = ''], line) => [
+      serverCalled(/nomad/.test(line) ? withoutRegion(name) : name, address),
+    ],
   },
+  { words: 'adding server', kept: KEPT_OF_ERRORS, read: (_, line) => nomadServer(line) },
   {
-    words: 'found expected number of peers.*?(\\S+,\\S+)',
+    words: `found expected number of peers.*?((?:${ADDRESS},)+${ADDRESS})`,
     read: ([peers = '']) => [{ type: 'voters', count: peers.split(',').length }],
   },
   {
@@ -161,12 +188,12 @@ export const hashicorp: Dialect = {
     String.raw`\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d\S* ${LEVEL}${MODULES}`,
     String.raw`\{(?:"@caller":"[^"]*",)?"@level": ?"\w+", ?"@message": ?"(?:memberlist: )?`,
     // Banners, and syslog, which leaves out the time.
-    String.raw`(?===> (?:Starting|Vault|Consul|Nomad|Caught) |Node (?:name|I[Dd]): |(?<=  )Version: )`,
+    String.raw`(?===> (?:Starting|Vault|Consul|Nomad|Caught) |Node (?:name|I[Dd]): |(?<=  )(?:Version|Advertise Addrs): )`,
     String.raw`${LEVEL}(?=(?:agent|consul|nomad|core|storage|raft)[.:])${MODULES}`,
     // Collectors that keep the level in a field of its own.
     String.raw`(?=(?:agent\.server|storage|nomad)\.raft: |(?<=(?:consul|nomad|vault)\[\d+\]: )[a-z][\w.]*: )${MODULES}`,
   ],
-  hint: String.raw`\[[A-Z]{3,5}\] |\{"@|==> |Node [nI]|Version: |\.raft: |(?:consul|nomad|vault)\[`,
+  hint: String.raw`\[[A-Z]{3,5}\] |\{"@|==> |Node [nI]|Version: |Addrs: |\.raft: |(?:consul|nomad|vault)\[`,
   marks: [
     ['vault', /\bstorage\.raft\b|==> Vault |\] +core: |"@module":"core"/],
     ['nomad', /(?:\] +|"@module":")nomad[.:"]|\bnomad\.raft\b|Starting Nomad agent|\bnomad\[\d+\]: /],
@@ -188,12 +215,31 @@ function writer(line: string): Sign[] {
   }));
 }
 
+/** Nomad appends the region to a server's name. */
+const withoutRegion = (name: string): string => name.replace(/\.[^.]+$/, '');
+
+const serverCalled = (name: string, address: string): Sign => ({
+  type: 'aliases',
+  aliases: [name, address],
+  name,
+});
+
+function nomadServer(line: string): Sign[] {
+  const name = fieldOf(line, 'name');
+  const [, ip, port] = /"addr":\{"IP":"([^"]+)","Port":(\d+)/.exec(line) ?? [];
+  const address =
+    ip === undefined ? fieldOf(line, 'addr') : `${ip.includes(':') ? `[${ip}]` : ip}:${port ?? ''}`;
+  return name === undefined || address === undefined ? [] : [serverCalled(withoutRegion(name), address)];
+}
+
 const SERVER = /\{(?:Suffrage:)?(Voter|Nonvoter|Staging) (?:ID:)?(\S+) (?:Address:)?([^\s}]+)\}/g;
 const PEER = new RegExp(String.raw`(?:"Address":"|"peer":"|peer=|\{\w+ \S+ |(?:to|peer) )(${ADDRESS})`);
 
 /** @param isAll the line lists the whole configuration */
 function servers(line: string, isAll = true): Sign[] {
   const found = [...line.matchAll(SERVER)];
+  const [, jsonId, jsonAddress = ''] = /"ID":"([^"]+)","Address":"([^"]+)"/.exec(line) ?? [];
+  if (jsonId !== undefined) return [{ type: 'aliases', aliases: [jsonId, jsonAddress] }];
   const count = found.filter(([, suffrage]) => suffrage === 'Voter').length;
   return [
     ...found.map(([, , id = '', address = '']): Sign => ({ type: 'aliases', aliases: [id, address] })),

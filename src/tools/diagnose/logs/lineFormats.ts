@@ -27,6 +27,8 @@ const HINTS = new RegExp([...new Set(DIALECTS.map(({ hint }) => hint))].join('|'
 const BARE_ETCD =
   /\betcd2?(?:\[\d+\])?: |(?<=^|\s)(?=(?:raft\.node: )?[0-9a-f]{14,16} (?:became|elected|changed|lost|is starting) )/;
 const BARE_HINT = /etcd2?[[:]| (?:became|elected|changed|lost|is starting) /;
+/** Docker Swarm logs the messages of etcd's Raft library too. */
+const OTHER_USERS = /\bdockerd\b|\blevel=\w+ msg="(?:raft\.node: )?[0-9a-f]{14,16} /;
 /** Wrappers are short. A header further on is quoted in another message. */
 const MAX_PREFIX = 300;
 
@@ -63,14 +65,16 @@ function lineAt(text: string, found: RegExpExecArray | null): LogLine | null {
 
 function bareLine(text: string): LogLine | null {
   const found = BARE_HINT.test(text) ? BARE_ETCD.exec(text) : null;
-  if (found === null || found.index > MAX_PREFIX) return null;
+  if (found === null || found.index > MAX_PREFIX || OTHER_USERS.test(text)) return null;
   const start = found.index + found[0].length;
   return { dialect: etcd, text, start, messageStart: start, source: sourceOf(text, start) };
 }
 
 /** Process names, the streams of CRI, line numbers, times of day and punctuation. */
 const NOISE =
-  /[\w.@-]+\[\d+\]:|\b(?:etcd2?|k3s|rke2|consul|vault|nomad): |\bstd(?:err|out)(?: [FP])?\b|\bLine \d+:|(?<=\.log):\d+:?|\d\d:\d\d:\d\d\S*|(?<=^|[\s:])\d+[:-]?(?=\s|$)|(?<=\[)pod\/|[|>[\]"'`]|:(?=\s|$)/g;
+  /[\w.@-]+\[\d+\]:|\b(?:etcd2?|k3s|rke2|consul|vault|nomad|raft): |(?<![\w.-])(?:INFO|WARN(?:ING)?|ERROR|DEBUG|info|warn|raft(?=\s))(?![\w.-])|\bstd(?:err|out)(?: [FP])?\b|\bLine \d+:|(?<=\.log):\d+:?|\d\d:\d\d:\d\d\S*|(?<=^|[\s:])\d+[:-]?(?=\s|$)|(?<=\[)pod\/|[|>[\]"'`]|:(?=\s|$)/g;
+/** The end of another line, where a paste begins in its middle or has lost a line break. */
+const CUT_LINE = /^[^{]*\}\s*$|^[^(]*\)|"\}$/;
 /** In a table copied from Kibana, the host follows the message. */
 const LAST_CELL = /\t([\w.-]+)\s*$/;
 
@@ -81,7 +85,7 @@ export function sourceOf(text: string, start: number): string {
   let source = sources.get(rest);
   if (source === undefined) {
     if (sources.size >= MAX_CACHED_SOURCES) sources.clear();
-    source = copyOf(rest.replaceAll(NOISE, ' ').trim().replaceAll(/\s+/g, ' '));
+    source = CUT_LINE.test(rest) ? '' : copyOf(rest.replaceAll(NOISE, ' ').trim().replaceAll(/\s+/g, ' '));
     sources.set(copyOf(rest), source);
   }
   return source === '' && prefix.includes('\t') ? (LAST_CELL.exec(text)?.[1] ?? '') : source;

@@ -1,6 +1,4 @@
-import { pipeline, Readable } from 'node:stream';
-import { createGunzip } from 'node:zlib';
-import { LabError, messageOf } from '../../../shared/basics/errors';
+import { LabError } from '../../../shared/basics/errors';
 import {
   FILE_LIMITS,
   LimitError,
@@ -9,20 +7,17 @@ import {
   MAX_TRACE_LINE,
   sizeInWords,
 } from '../../../shared/basics/limits';
+import { plural } from '../../../shared/basics/format';
 import { plainLine } from '../../../shared/basics/plainLine';
 import { LineSplitter } from '../../check/lineSplitter';
 import { textChunks } from '../../check/textChunks';
-import { BadLine } from '../../check/traceParser';
 import { TRAITS } from '../systemTraits';
+import { UnreadableFile, type PlainFile } from './bundles';
+import { captionIn } from './captions';
 import type { Dialect } from './dialect';
+import { hasSpreadRecords, RecordSplitter } from './jsonRecords';
 import { parseLine, sourceOf } from './lineFormats';
 import { LogStream } from './logStream';
-
-export interface LogSource {
-  readonly name: string;
-  /** Plain or compressed with gzip. */
-  readonly chunks: AsyncIterable<Uint8Array>;
-}
 
 export interface LogFile {
   readonly name: string;
@@ -34,7 +29,7 @@ export interface LogFile {
   readonly lookalike: Dialect | undefined;
   /** Of a file without them, if it is text and not too long. */
   readonly text: string | null;
-  /** Why its end was not read. */
+  /** What was not read of it, as the rest of a sentence that begins with its name. */
   readonly damage: string | null;
 }
 
@@ -45,37 +40,52 @@ export class Allowance {
   otherText: number = FILE_LIMITS.besideLogs.bytes;
 }
 
-/** As `tail` writes it between files. */
-const CAPTION = /^\s*==> (.+) <==$/;
 const SYSTEMD =
   /\bsystemd\[1\]: (?:(Stopping) .*\b(?:etcd|k3s|rke2|Lightweight Kubernetes|consul|vault|nomad|nats|ovsdb)|(?:etcd|k3s|rke2|consul|vault|nomad|nats|ovn-ovsdb|ovsdb)[\w@.-]*: Main process exited, code=(?:killed, status=(?!15\/)|dumped|exited, status=[1-9]))/i;
 
 /** @throws LabError `bad-file` past a limit */
-export async function readLogFile({ name, chunks }: LogSource, allowance: Allowance): Promise<LogFile> {
+export async function readLogFile({ name, chunks }: PlainFile, allowance: Allowance): Promise<LogFile> {
   const streams = new Streams(name, allowance);
-  const splitter = new LineSplitter((text, line) => {
+  const add = (text: string, line: number): void => {
     streams.add(text, line);
-  });
+  };
+  const longLines: number[] = [];
+  let splitter: LineSplitter | RecordSplitter | undefined;
   let text: string | null = '';
   let damage: string | null = null;
   try {
-    for await (const chunk of textChunks(uncompressed(chunks))) {
-      splitter.push(chunk);
+    for await (const chunk of textChunks(withoutHole(chunks))) {
+      splitter ??= hasSpreadRecords(chunk)
+        ? new RecordSplitter(add)
+        : new LineSplitter(add, (line) => longLines.push(line));
+      const hasNuls = chunk.includes('\0');
+      splitter.push(hasNuls ? chunk.replaceAll(/\0+/g, '') : chunk);
       streams.checkLimit();
       if (text !== null)
-        text =
-          streams.isLog || chunk.includes('\0') || text.length > allowance.otherText ? null : text + chunk;
+        text = streams.isLog || hasNuls || text.length > allowance.otherText ? null : text + chunk;
     }
-    splitter.end();
+    splitter?.end();
   } catch (error) {
-    if (error instanceof BadLine) damage = `line ${error.line} is longer than ${sizeInWords(MAX_TRACE_LINE)}`;
-    else if (isGzipError(error)) damage = `its compressed data is damaged (${messageOf(error)})`;
-    else throw error;
+    if (!(error instanceof UnreadableFile)) throw error;
+    damage = `${streams.lines === 0 ? 'was not read' : 'was only partly read'}: ${error.message}`;
   }
+  if (longLines[0] !== undefined)
+    damage ??= `has ${plural(longLines.length, 'line')} of more than ${sizeInWords(MAX_TRACE_LINE)}, which were skipped; the first is line ${longLines[0]}`;
   const known = streams.end();
   if (known.length > 0 || damage !== null) text = null;
   allowance.otherText -= text?.length ?? 0;
   return { name, lines: streams.lines, streams: known, lookalike: streams.lookalike, text, damage };
+}
+
+/** After `copytruncate`, a log begins with NUL bytes, which would pass for UTF-16. */
+async function* withoutHole(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void> {
+  let isInHole: boolean | undefined;
+  for await (const chunk of chunks) {
+    isInHole ??= chunk[0] === 0 && chunk[1] === 0;
+    const start: number = isInHole ? chunk.findIndex((byte) => byte !== 0) : 0;
+    isInHole = start < 0;
+    if (!isInHole) yield chunk.subarray(start);
+  }
 }
 
 class Streams {
@@ -107,8 +117,8 @@ class Streams {
     const parsed = parseLine(text);
     if (parsed !== null) {
       this.#streamOf(parsed.source === '' ? this.#caption : parsed.source, parsed.dialect).add(parsed, line);
-    } else if (text.endsWith('<==')) this.#caption = CAPTION.exec(text)?.[1] ?? this.#caption;
-    else if (text.includes('systemd[1]: ')) this.#addSystemd(text, line);
+    } else if (text.includes('systemd[1]: ')) this.#addSystemd(text, line);
+    else this.#caption = captionIn(text) ?? this.#caption;
   }
 
   checkLimit(): void {
@@ -163,29 +173,4 @@ class Streams {
     if (new RegExp(unit, 'i').test(text.slice(found.index)))
       stream.addSign(text, line, { type: found[1] === undefined ? 'died' : 'stopping' });
   }
-}
-
-async function* uncompressed(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void> {
-  const iterator = chunks[Symbol.asyncIterator]();
-  let head = Buffer.alloc(0);
-  while (head.length < 2) {
-    const next = await iterator.next();
-    if (next.done === true) break;
-    head = Buffer.concat([head, next.value]);
-  }
-  async function* whole(): AsyncGenerator<Uint8Array, void> {
-    try {
-      yield head;
-      yield* { [Symbol.asyncIterator]: () => iterator };
-    } finally {
-      await iterator.return?.();
-    }
-  }
-  if (head[0] !== 0x1f || head[1] !== 0x8b) yield* whole();
-  // Errors reach the reader through the last stream.
-  else yield* pipeline(Readable.from(whole()), createGunzip({ chunkSize: 1 << 16 }), () => undefined);
-}
-
-function isGzipError(error: unknown): boolean {
-  return error instanceof Error && 'code' in error && String(error.code).startsWith('Z_');
 }

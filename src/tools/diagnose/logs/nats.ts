@@ -34,6 +34,10 @@ export const nats: Dialect = {
         { type: 'follows', peer },
       ],
     },
+    {
+      words: "JetStream cluster new (?:stream|consumer) leader for '([^']+)'",
+      read: ([group = '']) => [{ type: 'leadsGroup', group }],
+    },
     { words: 'JetStream cluster no metadata leader', read: () => [{ type: 'leaderLost' }] },
     { words: 'Selected .* for new leader|Being asked to stepdown', read: () => [{ type: 'handingOver' }] },
     { words: 'Received transfer request', read: () => [{ type: 'handedOver' }] },

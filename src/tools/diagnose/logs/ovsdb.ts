@@ -20,6 +20,10 @@ const MESSAGES: readonly Message[] = [
     words: String.raw`terminating with signal (\d+)`,
     read: ([signal = '']) => [{ type: ['1', '2', '15'].includes(signal) ? 'stopping' : 'died' }],
   },
+  {
+    words: String.raw`server (\w{4}) removed from configuration`,
+    read: ([peer = '']) => [{ type: 'removed', peer }],
+  },
   { words: 'Transferring leadership', read: () => [{ type: 'handingOver' }] },
   { words: 'received leadership transfer', read: () => [{ type: 'handedOver' }] },
   {

@@ -2,9 +2,10 @@ import { unreachable } from '../../../shared/basics/errors';
 import { inSeries } from '../../../shared/basics/format';
 import type { RemedyAction } from '../../../shared/diagnosis/diagnosis';
 import { CAUSES, type Cause, type Election, type Findings } from '../../../shared/diagnosis/findings';
-import { rangeInWords } from '../../../shared/diagnosis/words';
+import { isHandover } from '../../../shared/diagnosis/words';
 import type { SystemSetting } from '../../../shared/systems/system';
-import { TRAITS } from '../systemTraits';
+import { diskRemedy, pauseRemedy } from '../diagnosis/checks';
+import { howToGetPreVote, TRAITS } from '../systemTraits';
 
 const MOST_NAMED = 5;
 /** A leader that hands over is replaced sooner than this. */
@@ -14,7 +15,7 @@ const HANDOVER_MS = 500;
 export function actionsFor(findings: Findings, setting: SystemSetting | null): RemedyAction[] {
   return CAUSES.flatMap((cause) => {
     if (cause === 'startup') return [];
-    const all = findings.elections.filter((election) => election.cause === cause);
+    const all = findings.elections.filter((election) => election.cause === cause && !isHandover(election));
     const isDisk = ({ stall }: Election): boolean => stall?.kind === 'disk';
     return [all.filter(isDisk), all.filter((election) => !isDisk(election))]
       .filter(({ length }) => length > 0)
@@ -74,8 +75,8 @@ function sentencesFor(
 function stallRemedy(group: readonly Election[], members: string): string {
   const syncsMs = group.flatMap(({ stall }) => (stall?.kind === 'disk' ? stall.ms : []));
   return syncsMs.length > 0
-    ? `Fix the disk of ${members}: writes wait for an fsync of ${rangeInWords(syncsMs)} at any timeout. Put the Raft log on a faster or dedicated disk, and look for backups and other heavy I/O.`
-    : `Find out why ${members} stalled: look for CPU throttling, swapping, a paused or migrated VM, and blocked I/O. A longer timeout keeps the leader, but requests still wait for a stalled one.`;
+    ? diskRemedy(members, syncsMs)
+    : `${pauseRemedy(members)} A longer timeout keeps the leader, but requests still wait for a stalled one.`;
 }
 
 /** Null where PreVote is on, or not known. */
@@ -86,8 +87,7 @@ function preVoteRemedy({ system, settings }: Findings, setting: SystemSetting | 
   const { preVoteBy } = TRAITS[system];
   if (preVoteBy === 'nothing') return `NATS has no PreVote, so ${risk}.`;
   const state = settings.preVote === false ? `PreVote is off, so ${risk}` : `If PreVote is off, ${risk}`;
-  const how = preVoteBy === 'flag' ? ' with --pre-vote=true' : ', or upgrade to a version that has it';
-  return `${state}: enable it${how}.`;
+  return `${state}: ${howToGetPreVote(system)}.`;
 }
 
 function membersOf(group: readonly Election[]): string | null {

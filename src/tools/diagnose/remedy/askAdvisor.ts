@@ -54,18 +54,16 @@ function adviceFor(
 ): SystemAdvice {
   const { conditions, evidence } = resolveInputs(inputs, ASSUMED_CONDITIONS);
   const pauseMs = ofKind(stalls, 'timeout').reduce((longest, one) => Math.max(longest, one.pauseMs ?? 0), 0);
-  return systemAdvice(
-    {
-      system: findings.system,
-      ...(configuration.text !== '' && { present: configuration.text }),
-      goal: DEFAULT_GOAL,
-      statedGoals: [],
-      environment: { nodes, ...conditions, preVote: true, checkQuorum: true },
-      evidence,
-      seed: 1,
-    },
-    pauseMs,
-  );
+  return systemAdvice({
+    system: findings.system,
+    ...(configuration.text !== '' && { present: configuration.text }),
+    goal: DEFAULT_GOAL,
+    statedGoals: [],
+    environment: { nodes, ...conditions, preVote: true, checkQuorum: true },
+    evidence,
+    ...(pauseMs > 0 && { pauseMs }),
+    seed: 1,
+  });
 }
 
 /** Leaves out stalls that no timeout covers, and slow syncs that stop no heartbeats or that the metrics count already. */
@@ -74,14 +72,19 @@ function stallsIn({ findings, configuration, measured, stalls }: Situation): Adv
   if (span === null || span.toMs - span.fromMs < MIN_SPAN_MS) return undefined;
   const countsSyncs =
     configuration.setting.elections.diskStallsLeader === true && measured.disk?.isMetrics !== true;
-  const lengthsMs = findings.stalls
-    .filter(({ ms, kind }) => ms <= stalls.longestPauseMs && (kind !== 'disk' || countsSyncs))
-    .map(({ ms }) => ms);
+  const counted = findings.stalls.filter(
+    ({ ms, kind }) => ms <= stalls.longestPauseMs && (kind !== 'disk' || countsSyncs),
+  );
+  const lengthsMs = counted.map(({ ms }) => ms);
   if (lengthsMs.length === 0) return undefined;
   const logs = Math.max(1, members.filter(({ hasLog }) => hasLog).length);
   return {
     delay: delayOfSamples(lengthsMs),
-    facts: { count: lengthsMs.length, spanMs: logs * (span.toMs - span.fromMs) },
+    facts: {
+      count: lengthsMs.length,
+      syncs: counted.filter(({ kind }) => kind === 'disk').length,
+      spanMs: logs * (span.toMs - span.fromMs),
+    },
   };
 }
 

@@ -4,9 +4,12 @@ import type { Findings } from '../../../shared/diagnosis/findings';
 import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';
 import { readConfiguration, type Configuration } from '../../advisor/configuration/readKeys';
+import { clusterSizeIn } from '../../advisor/configuration/clusterSize';
+import { TRAITS } from '../systemTraits';
 import type { Problem } from '../../../shared/systems/system';
 import {
   agreesWithLogs,
+  impliedTiming,
   loggedConfiguration,
   loggedTimeoutMs,
   versionComment,
@@ -24,6 +27,10 @@ interface Read extends Configuration {
 
 export interface CurrentConfiguration extends Read {
   readonly source: CurrentSetting['source'];
+  /** Says why other timeouts than the defaults are assumed; else null. */
+  readonly assumption: string | null;
+  /** The number of voters that the configuration states. */
+  readonly voters: number | null;
   readonly notes: readonly string[];
   readonly uses: readonly OtherFileUse[];
 }
@@ -42,7 +49,7 @@ export function currentConfiguration(
   files: readonly TextFile[],
   given: string | undefined,
 ): CurrentConfiguration {
-  const { logged, hasTimeout, notes } = fromLogs(findings);
+  const { logged, hasTimeout, notes, assumption } = fromLogs(findings);
   const agrees = ({ setting }: Read): boolean => agreesWithLogs(setting, logged.setting, findings);
   const conflict = (name: string, { setting }: Read): string =>
     `${name} sets ${setting.inShort}, but the logs show ${logged.setting.inShort}.`;
@@ -55,48 +62,77 @@ export function currentConfiguration(
       return {
         name,
         usedAs: null,
-        detail: `It sets ${read.setting.inShort}. Another source takes precedence.`,
+        detail: read.isAssumed
+          ? 'It has no timeouts.'
+          : `It sets ${read.setting.inShort}. Another source takes precedence.`,
       };
     });
 
   if (given !== undefined) {
-    const read = readGiven(findings, given, hasTimeout ? logged : null);
+    const read = readGiven(findings, given, hasTimeout || assumption !== null ? logged : null);
     const differs = agrees(read) ? [] : [`${conflict('Your configuration', read)} Yours is used.`];
-    return { ...read, source: read.isAssumed ? 'assumed' : 'given', notes: differs, uses: uses(null) };
+    return {
+      ...read,
+      source: read.isAssumed ? 'assumed' : 'given',
+      assumption: null,
+      voters: clusterSizeIn(given),
+      notes: differs,
+      uses: uses(null),
+    };
   }
   // With different timeouts on different servers, the shortest starts the elections.
   const [file] = usable
-    .filter(({ read }) => agrees(read))
+    .filter(({ read }) => agrees(read) && !(read.isAssumed && assumption !== null))
     .sort(
       (a, b) => Number(a.read.isAssumed) - Number(b.read.isAssumed) || timeoutOf(a.read) - timeoutOf(b.read),
     );
   const conflicts = usable.flatMap(({ name, read }) => {
+    if (read.isAssumed) return [];
     if (!agrees(read)) return `${conflict(name, read)} The logs are used.`;
-    if (file === undefined || read.isAssumed || timeoutOf(read) === timeoutOf(file.read)) return [];
+    if (file === undefined || timeoutOf(read) === timeoutOf(file.read)) return [];
     return `${name} and ${file.name} set different timeouts. The shorter one, in ${file.name}, is used.`;
   });
-  const read = file?.read ?? logged;
+  const read = file === undefined ? logged : withLoggedPreVote(findings, file.read);
   return {
     ...read,
     source: hasTimeout ? 'logs' : file === undefined || read.isAssumed ? 'assumed' : 'file',
+    assumption: file === undefined ? assumption : null,
+    voters: usable.map((one) => clusterSizeIn(one.read.text)).find((size) => size !== null) ?? null,
     notes: [...notes, ...conflicts],
-    uses: uses(read),
+    uses: uses(file?.read ?? null),
   };
 }
 
 const timeoutOf = ({ setting }: Read): number => configuredTimeoutMs(setting.elections);
 
-function fromLogs(findings: Findings): { logged: Read; hasTimeout: boolean; notes: string[] } {
-  const read = withVersion(findings, loggedConfiguration(findings));
-  if (!('problem' in read))
-    return { logged: read, hasTimeout: loggedTimeoutMs(findings) !== undefined, notes: [] };
+function fromLogs(findings: Findings): {
+  logged: Read;
+  hasTimeout: boolean;
+  notes: string[];
+  assumption: string | null;
+} {
   const defaults = withVersion(findings, '');
   if ('problem' in defaults) throw new LabError('bad-file', defaults.problem);
-  return {
-    logged: defaults,
-    hasTimeout: false,
-    notes: [`The settings in the logs were not used: ${read.problem}`],
-  };
+  const implied = impliedTiming(findings, defaults.setting);
+  const read = withVersion(findings, loggedConfiguration({ ...findings, ...implied }));
+  if ('problem' in read) {
+    const notes = [`The settings in the logs were not used: ${read.problem}`];
+    return { logged: defaults, hasTimeout: false, notes, assumption: null };
+  }
+  const assumption =
+    implied &&
+    `The logs do not state the timeout, and show ${implied.why}, so ${read.setting.inShort} is assumed. If yours differs, add your configuration.`;
+  return { logged: read, hasTimeout: loggedTimeoutMs(findings) !== undefined, notes: [], assumption };
+}
+
+/** A file's timeouts with the PreVote that the logs show, which a file often leaves to the version's default. */
+function withLoggedPreVote(findings: Findings, file: Read): Read {
+  const { elections } = file.setting;
+  if ((findings.settings.preVote ?? elections.preVote) === elections.preVote) return file;
+  const heartbeat = TRAITS[findings.system].runsEtcd && { heartbeatMs: elections.heartbeatMs };
+  const settings = { ...findings.settings, ...heartbeat, electionTimeoutMs: timeoutOf(file) };
+  const read = withVersion(findings, loggedConfiguration({ ...findings, settings }));
+  return 'problem' in read ? file : { ...read, isAssumed: file.isAssumed };
 }
 
 /** A text without timeouts, such as `pre-vote=true`, adds to those in the logs. */

@@ -35,12 +35,12 @@ export function measuredFiles(system: LoggedSystem, files: readonly OtherFile[])
   const measurements: Measurement[] = [];
   const refused: OtherFileUse[] = [];
   const rest: TextFile[] = [];
-  for (const { name, text } of files) {
+  for (const { name, text, whyUnread } of files) {
     if (text === null) {
       refused.push({
         name,
         usedAs: null,
-        detail: 'It is not a known log, and is binary or too large for anything else.',
+        detail: whyUnread ?? 'It is not a known log, and is binary or too large for anything else.',
       });
       continue;
     }

@@ -1,7 +1,7 @@
 import { asClause, plural } from '../../../shared/basics/format';
 import { LabError, messageOf } from '../../../shared/basics/errors';
 import { MAX_NODES } from '../../../shared/basics/ids';
-import { spacedRanks } from '../../../shared/basics/spacedRanks';
+import { thin } from '../../../shared/basics/histogram';
 import type {
   DiagnoseSettings,
   RatedSetting,
@@ -19,11 +19,17 @@ import { actionsFor } from './actions';
 import { askAdvisor, type Answer, type Situation } from './askAdvisor';
 import { currentConfiguration } from './currentConfiguration';
 import { measuredFiles } from './measuredFiles';
-import { adviceNotes, headlineWithChange, headlineWithoutChange, stallNotes } from './remedyWords';
+import {
+  adviceNotes,
+  headlineWithChange,
+  headlineWithoutChange,
+  stallNotes,
+  stallsHeadline,
+} from './remedyWords';
 import { ofKind, stallElections } from './stallElections';
 
 /** The advisor models no smaller cluster. */
-export const MIN_NODES = 3;
+const MIN_NODES = 3;
 const MOST_REPLAYED_STALLS = 20;
 
 /**
@@ -39,7 +45,10 @@ export function remedyFor(
   try {
     const measured = measuredFiles(findings.system, otherFiles);
     const configuration = currentConfiguration(findings, measured.rest, given.present);
-    const size = given.nodes ?? findings.clusterSize ?? findings.members.length;
+    const stated = given.nodes ?? findings.clusterSize ?? configuration.voters;
+    const size = stated ?? findings.members.filter(({ isRemoved }) => isRemoved !== true).length;
+    if (stated === 1 && findings.members.length <= 1)
+      return remedyForOne(findings, [...configuration.uses, ...measured.uses]);
     const nodes = Math.min(MAX_NODES, Math.max(MIN_NODES, size));
     const situation = {
       findings,
@@ -48,7 +57,7 @@ export function remedyFor(
       measured,
       stalls: stallElections(findings, configuration),
     };
-    const isSizeKnown = nodes === (given.nodes ?? findings.clusterSize);
+    const isSizeKnown = nodes === stated;
     return remedyOf(situation, askAdvisor(situation), isSizeKnown);
   } catch (error) {
     if (error instanceof LabError && error.code === 'bad-argument' && given.present !== undefined)
@@ -66,6 +75,20 @@ export function remedyFor(
   }
 }
 
+function remedyForOne(findings: Findings, otherFiles: Remedy['otherFiles']): Remedy {
+  const stalls = stallsHeadline(findings);
+  return {
+    headline: `A single server cannot lose an election, so its timeouts do not matter.${stalls === null ? '' : ` ${stalls}`}`,
+    current: null,
+    change: null,
+    actions: [],
+    advice: null,
+    otherFiles,
+    notes: [],
+    replay: null,
+  };
+}
+
 function remedyOf(situation: Situation, answer: Answer, isSizeKnown: boolean): Remedy {
   const { findings, nodes, configuration, measured, stalls } = situation;
   const { name, needs } = SYSTEMS[findings.system];
@@ -74,7 +97,8 @@ function remedyOf(situation: Situation, answer: Answer, isSizeKnown: boolean): R
   // With measurements, the notes have the advisor's own warning about assumed timeouts.
   const namesDefaults = change === null ? stalls.all.length > 0 : !answer.hasMeasurements;
   const assumptions = [
-    ...(namesDefaults && current.source === 'assumed' && needs !== null
+    ...(configuration.assumption === null ? [] : [configuration.assumption]),
+    ...(namesDefaults && current.source === 'assumed' && needs !== null && configuration.assumption === null
       ? [
           `The logs do not show the timeouts, so the defaults of ${name} are assumed. If yours differ, add your configuration.`,
         ]
@@ -129,6 +153,6 @@ function replayOf({ findings, nodes }: Situation): Replay | null {
   return {
     engines: TRAITS[findings.system].runsEtcd ? ['simulation', 'etcd'] : ['simulation'],
     nodes,
-    stallsMs: spacedRanks(lengthsMs, MOST_REPLAYED_STALLS),
+    stallsMs: thin(lengthsMs, MOST_REPLAYED_STALLS),
   };
 }

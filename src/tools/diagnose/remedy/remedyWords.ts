@@ -1,10 +1,12 @@
 import { asClause, count, inSeries, perDay, plural, predictedPerDay } from '../../../shared/basics/format';
 import { MS_PER_DAY } from '../../../shared/basics/quantity';
 import type { CurrentSetting, RatedSetting, SettingChange } from '../../../shared/diagnosis/diagnosis';
-import type { Cause, Election, Findings } from '../../../shared/diagnosis/findings';
+import { CAUSES, type Cause, type Election, type Findings } from '../../../shared/diagnosis/findings';
 import {
+  candidatesInWords,
   otherStallsInWords,
   incidentsOf,
+  isHandover,
   lengthInWords,
   periodInWords,
   rangeInWords,
@@ -13,6 +15,7 @@ import {
 import { ASSUMED_ROUND_TRIP_MS } from '../../../shared/predict/adviceInputs';
 import { sourceOf } from '../../../shared/predict/evidence';
 import { SYSTEMS } from '../../../shared/systems';
+import { diskRemedy, pauseRemedy, unreachableRemedy } from '../diagnosis/checks';
 import { offersPreVote, TRAITS } from '../systemTraits';
 import type { Answer, Situation } from './askAdvisor';
 import { ofKind, type StallElection } from './stallElections';
@@ -50,20 +53,46 @@ export function headlineWithoutChange({ findings, stalls, configuration }: Situa
     return 'Find out why members stall: the logs do not show which timeout would have been long enough.';
   if (has('earlier'))
     return `Keep the current settings: with them, ${shareOf(stalls.all.length, incidents.length)} would not have happened.`;
-  const { unresolved } = findings;
-  if (unresolved?.isCutOff === true)
-    return 'Check the connections of the member that keeps starting elections: DNS, TLS and firewalls.';
-  if (unresolved !== null) {
-    return unresolved.isPartial === true
-      ? 'Provide the complete logs of all members: they show whether one of them took over, and why.'
-      : 'If the cluster still has no leader, check that a majority of its members are running and can reach each other.';
+  const { unresolved, unreachable, otherGroups } = findings;
+  if (unresolved !== null) return unresolved.wouldDecide;
+  const isPlanned = (election: Election): boolean => election.cause === 'transfer' || isHandover(election);
+  const others = [
+    ...unreachable.slice(0, 2).map(({ member, isRefused }) => unreachableRemedy(member, isRefused)),
+    stallsHeadline(findings),
+  ].filter((sentence) => sentence !== null);
+  const withOthers = (sentence: string): string => [sentence, ...others].join(' ');
+  if (incidents.length === 0) {
+    if (others.length > 0) return others.join(' ');
+    if (otherGroups.length > 0)
+      return 'Unless these streams and consumers were just created or moved, look for restarts, stalls and lost routes on their previous leaders.';
+    return findings.lacksRaftLines === true
+      ? 'Provide the unfiltered logs, at log level info.'
+      : 'These logs give no reason to change the timeouts.';
   }
-  if (findings.lacksRaftLines === true) return 'Provide the unfiltered logs, at log level info.';
-  if (incidents.length > 0 && incidents.every(({ cause }) => UNAVOIDABLE.includes(cause)))
+  if (incidents.every(isPlanned))
+    return withOthers('No change is needed: a handover is planned, and costs almost no downtime.');
+  if (incidents.every((election) => UNAVOIDABLE.includes(election.cause) || isPlanned(election)))
     return `No timeout would have prevented ${shareOf(incidents.length, incidents.length, 'any')}.`;
-  return incidents.some(({ cause }) => cause === 'unknown')
-    ? 'Find the cause first: these logs do not show whether other timeouts would help.'
-    : 'These logs give no reason to change the timeouts.';
+  const unknown = incidents.filter((election) => election.cause === 'unknown' && !isPlanned(election));
+  if (unknown.length === 0) return 'These logs give no reason to change the timeouts.';
+  const candidates = CAUSES.filter((cause) =>
+    unknown.some((election) => election.candidates.includes(cause)),
+  );
+  return withOthers(`Find the cause first: the logs allow for ${candidatesInWords({ candidates })}.`);
+}
+
+/** What to do about the logged stalls, whether or not they caused an election. Null without any. */
+export function stallsHeadline({ stalls }: Findings): string | null {
+  const syncs = stalls.filter(({ kind }) => kind === 'disk');
+  const members = inSeries(
+    [...new Set((syncs.length > 0 ? syncs : stalls).map(({ member }) => member))].sort(),
+  );
+  if (syncs.length > 0)
+    return diskRemedy(
+      members,
+      syncs.map(({ ms }) => ms),
+    );
+  return stalls.length === 0 ? null : pauseRemedy(members);
 }
 
 function isDisruption({ cause, member, previousLeader }: Election): boolean {
@@ -91,7 +120,7 @@ function changeInWords(current: RatedSetting, { setting }: RatedSetting): string
 function costOf(current: CurrentSetting, change: RatedSetting): string {
   const [from, to] = [current.crashDowntimeMs.p50, change.crashDowntimeMs.p50];
   if (from === null || to === null) return '';
-  const than = current.source === 'assumed' ? ' than with the default settings' : '';
+  const than = current.source === 'assumed' ? ' than with the assumed settings' : '';
   return `; a real crash would cost about ${lengthInWords(Math.abs(to - from))} ${to < from ? 'less' : 'more'}${than}`;
 }
 

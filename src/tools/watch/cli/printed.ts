@@ -2,7 +2,8 @@ import colors from 'picocolors';
 import type { TimedEvent, Watched } from '../watchEtcd';
 import { entryOfEvent, watchedRows } from '../watchWords';
 import type { AdviseCommand } from '../../../shared/contract/watching';
-import { row } from '../../../terminal/io/rows';
+import { watchedBlocks } from '../../../shared/blocks/diagnosisBlocks';
+import { blocksAsText } from '../../../terminal/io/blockLines';
 
 export function watchEventInWords(event: TimedEvent): string {
   const { text } = entryOfEvent(event);
@@ -10,13 +11,5 @@ export function watchEventInWords(event: TimedEvent): string {
 }
 
 export function watchedAsText(watched: Watched, advise: AdviseCommand): string {
-  return [
-    '',
-    ...watchedRows(watched).map(([name, value]) => row(name, value)),
-    '',
-    'To check your timeouts against this:',
-    `  ${advise.command}`,
-    '',
-    ...advise.notes.map((note) => `  - ${note}`),
-  ].join('\n');
+  return blocksAsText(watchedBlocks({ rows: watchedRows(watched), advise }));
 }

@@ -1,0 +1,63 @@
+import { createHash } from 'node:crypto';
+import { blocksOf, type Block, type Parts } from '../../shared/blocks/blocks';
+import type { Labelled } from '../../shared/results/labels';
+import { blockMarkup } from './blockMarkup';
+import { html, trusted } from './markup';
+import { REPORT_STYLE } from './style';
+
+export interface Report extends Partial<Pick<Labelled, 'tags' | 'note'>> {
+  /** The parts of the line above the title. */
+  readonly kicker: readonly string[];
+  readonly title: string;
+  /** Sentences beneath the title. */
+  readonly about?: readonly (string | null)[];
+  readonly blocks: Parts<Block>;
+  readonly footer: string;
+}
+
+/** The page loads nothing and runs nothing. Only our style is allowed, by its digest. */
+const POLICY = [
+  "default-src 'none'",
+  `style-src 'sha256-${createHash('sha256').update(REPORT_STYLE).digest('base64')}'`,
+  "base-uri 'none'",
+  "form-action 'none'",
+].join('; ');
+
+/** A self-contained page, for a browser without a network or for paper. */
+export function reportPage({
+  kicker,
+  title,
+  about = [],
+  tags = [],
+  note = '',
+  blocks,
+  footer,
+}: Report): string {
+  return html`<!doctype html>
+    <html lang="en">
+      <head>
+        <meta charset="utf-8" />
+        <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
+        <meta name="viewport" content="width=device-width, initial-scale=1" />
+        <meta name="referrer" content="no-referrer" />
+        <title>${title} · Raft Lab</title>
+        ${trusted(`<style>${REPORT_STYLE}</style>`)}
+      </head>
+      <body>
+        <header>
+          <p class="kicker">${['Raft Lab', ...kicker].join(' · ')}</p>
+          <h1>${title}</h1>
+          ${about.map((sentence) => sentence && html`<p class="about">${sentence}</p>`)}
+          ${tags.length === 0 ? null : html`<p class="kicker tags">${tags.join(' · ')}</p>`}
+          ${note && html`<p class="remark">${note}</p>`}
+        </header>
+        ${blocksOf(blocks).map((block) => blockMarkup(block))}
+        <footer>${footer}</footer>
+      </body>
+    </html> `.text;
+}
+
+/** "21 November 2026", in UTC. */
+export function dayInWords(iso: string): string {
+  return new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'UTC' }).format(new Date(iso));
+}

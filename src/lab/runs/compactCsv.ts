@@ -1,0 +1,36 @@
+import { join } from 'node:path';
+import { columnOf, csvRows } from '../../shared/basics/csv';
+import { SPLIT_VOTE_COLUMN, splitVoteOf, type TrialField } from '../../shared/results/trialColumns';
+import { RUN_FILES } from './folder';
+import { readTrials } from './readTrials';
+
+/** The columns of trials.csv that a plot usually needs, with the same names and values. */
+
+const IDS = ['runId', 'trial'] as const satisfies readonly TrialField[];
+const VALUES = [
+  'downtimeMs',
+  'termsUsed',
+  'clean',
+  'nodes',
+  'electionTimeoutMinMs',
+  'electionTimeoutMaxMs',
+  'heartbeatMs',
+  'latency',
+  'crashMode',
+] as const satisfies readonly TrialField[];
+
+export const COMPACT_HEADER = csvRows([[...IDS.map(columnOf), SPLIT_VOTE_COLUMN, ...VALUES.map(columnOf)]]);
+
+/** The rows of the run in this folder. @throws LabError `bad-file` */
+export async function* compactRows(folder: string): AsyncGenerator<string> {
+  for await (const trials of readTrials(join(folder, RUN_FILES.trials))) {
+    if (trials.length === 0) continue;
+    yield csvRows(
+      trials.map((trial) => [
+        ...IDS.map((field) => trial[field]),
+        splitVoteOf(trial),
+        ...VALUES.map((field) => trial[field]),
+      ]),
+    );
+  }
+}

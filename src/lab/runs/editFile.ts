@@ -1,0 +1,47 @@
+import { randomInt } from 'node:crypto';
+import { dirname } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { removePath } from '../../node/storage/busyFiles';
+import { lockFolder, unlock } from '../basics/folderLock';
+import { cannotWrite } from './folder';
+
+/** An edit takes milliseconds. A lock that lasts this long belongs to a suspended process or an unreachable machine. */
+const ABANDONED_MS = 10_000;
+const MAX_RETRY_MS = 20;
+
+/** The last edit of each file in this process, which keeps its edits in order. */
+const lastEdits = new Map<string, Promise<unknown>>();
+
+/**
+ * Runs `edit`, which reads and rewrites a file, while no other edit of that file runs in any process.
+ *
+ * @throws LabError `io`, or the error of `edit`
+ */
+export async function editFile<T>(path: string, edit: () => Promise<T>): Promise<T> {
+  const before = lastEdits.get(path) ?? Promise.resolve();
+  const done = before
+    .catch(() => undefined)
+    .then(async () => {
+      const lock = await acquire(dirname(path)).catch((error: unknown) => {
+        throw cannotWrite(path, error);
+      });
+      return edit().finally(() => unlock(lock));
+    });
+  lastEdits.set(path, done);
+  try {
+    return await done;
+  } finally {
+    if (lastEdits.get(path) === done) lastEdits.delete(path);
+  }
+}
+
+async function acquire(folder: string): Promise<string> {
+  let waiting = { path: '', sinceMs: 0 };
+  for (;;) {
+    const lock = await lockFolder(folder, 'edit');
+    if (typeof lock === 'string') return lock;
+    if (lock.path !== waiting.path) waiting = { path: lock.path, sinceMs: performance.now() };
+    else if (performance.now() - waiting.sinceMs > ABANDONED_MS) await removePath(lock.path);
+    await sleep(1 + randomInt(MAX_RETRY_MS));
+  }
+}

@@ -1,0 +1,19 @@
+import { join } from 'node:path';
+import type { PooledTrials } from '../../shared/results/runs/run';
+import { spreadOf } from '../../shared/results/spread';
+import { SummaryBuilder } from '../trial/summary';
+import { RUN_FILES } from './folder';
+import type { OpenRun } from './openRun';
+import { readTrials } from './readTrials';
+
+/** The statistics of several runs' trials as one sample. @throws LabError `bad-file` */
+export async function poolTrials(runs: readonly OpenRun[]): Promise<PooledTrials> {
+  const builder = new SummaryBuilder();
+  for (const { folder } of runs) {
+    for await (const trials of readTrials(join(folder, RUN_FILES.trials))) {
+      for (const trial of trials) builder.add(trial);
+    }
+  }
+  const { summary, downtimesMs } = builder.digest(null);
+  return { summary, spread: spreadOf(downtimesMs, summary.trials) };
+}

@@ -1,0 +1,99 @@
+<script setup lang="ts">
+import { computed, nextTick, useTemplateRef } from 'vue';
+import { mapSvg } from '../../../shared/figures/mapSvg';
+import type { MapPlot } from '../../../shared/figures/plot';
+import { useSize } from '../ui/useSize';
+import { moveWithin } from './mapKeys';
+import { SvgView } from './svgView';
+
+/** A map that fills its box. The arrow keys move between cells, and Enter or a click opens one. */
+const props = defineProps<{ map: MapPlot }>();
+const emit = defineEmits<{ look: [cell: number | null]; open: [cell: number] }>();
+/** The cell that the keyboard is on. */
+const selected = defineModel<number | null>('selected', { required: true });
+
+const box = useTemplateRef<HTMLElement>('box');
+const size = useSize(box);
+/** Tab reaches the selected cell, otherwise the marked one, otherwise the upper left one. */
+const tabStop = computed(() => {
+  const { cells = [], marker = { x: 0, y: -1 } } = props.map.panels[0] ?? {};
+  return selected.value ?? cells.at(Math.round(marker.y))?.[Math.round(marker.x)]?.id ?? 0;
+});
+const drawing = computed(() => {
+  const { width, height } = size.value;
+  return mapSvg(props.map, { width: Math.max(width, 220), height: Math.max(height, 240) }, tabStop.value);
+});
+
+function cellOf({ target }: Event): number | null {
+  const cell = target instanceof Element ? target.closest('[data-cell]') : null;
+  return cell === null ? null : Number(cell.getAttribute('data-cell'));
+}
+
+function open(event: Event): void {
+  const cell = cellOf(event);
+  if (cell === null) return;
+  selected.value = cell;
+  emit('open', cell);
+}
+
+async function key(event: KeyboardEvent): Promise<void> {
+  const cell = cellOf(event);
+  if (cell === null || event.ctrlKey || event.metaKey || event.altKey) return;
+  if (event.key === 'Enter' || event.key === ' ') {
+    event.preventDefault();
+    event.stopPropagation();
+    open(event);
+    return;
+  }
+  const panels = props.map.panels.map(({ cells }) => ({
+    cells: cells.map((row) => row.map(({ id }) => id)),
+  }));
+  const next = moveWithin(panels, cell, event.key);
+  if (next === null) return;
+  event.preventDefault();
+  selected.value = next;
+  await nextTick();
+  box.value?.querySelector<SVGElement>(`[data-cell="${next}"]`)?.focus();
+}
+</script>
+
+<template>
+  <div
+    ref="box"
+    class="map"
+    @pointerover="emit('look', cellOf($event))"
+    @pointerleave="emit('look', null)"
+    @click="open"
+    @keydown="key"
+    @focusin="selected = cellOf($event) ?? selected"
+  >
+    <SvgView :drawing="drawing" role="grid" tabindex="-1" :aria-label="map.description" />
+  </div>
+</template>
+
+<style scoped>
+.map {
+  display: grid;
+  flex: 1;
+  place-items: center;
+  min-width: 0;
+  min-height: 0;
+  overflow: auto;
+  font-size: 11px;
+}
+
+.map :deep([data-cell]) {
+  outline: 0;
+  cursor: pointer;
+}
+
+.map :deep([data-cell]:hover > :first-child) {
+  stroke: var(--text);
+  stroke-width: 2;
+}
+
+.map :deep([data-cell]:focus-visible > :first-child) {
+  stroke: var(--accent);
+  stroke-width: 3;
+}
+</style>

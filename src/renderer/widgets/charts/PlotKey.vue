@@ -1,0 +1,50 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { keyOf, SWATCH } from '../../../shared/figures/key';
+import type { Plot } from '../../../shared/figures/plot';
+import { SvgView } from './svgView';
+
+/** The legend of a plot. The slot follows each name. */
+const props = defineProps<{ plot: Plot }>();
+defineSlots<{ default?(props: { entry: string }): unknown }>();
+const entries = computed(() => keyOf(props.plot));
+</script>
+
+<template>
+  <ul v-if="entries.length > 0">
+    <li v-for="{ name, swatch } in entries" :key="name">
+      <SvgView :drawing="{ ...SWATCH, body: swatch }" aria-hidden="true" />
+      <span :title="name">{{ name }}</span>
+      <slot :entry="name" />
+    </li>
+  </ul>
+</template>
+
+<style scoped>
+ul {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 10px;
+  padding-bottom: 3px;
+  color: var(--text-faint);
+  font-size: 10.5px;
+}
+
+li {
+  display: flex;
+  align-items: center;
+  gap: 4px;
+  min-width: 0;
+  max-width: min(100%, 320px);
+}
+
+li > :first-child {
+  flex: none;
+}
+
+span {
+  overflow: hidden;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+</style>

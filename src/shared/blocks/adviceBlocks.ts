@@ -1,0 +1,217 @@
+import { count, duration, percent, threeDigits } from '../basics/format';
+import { nodeLetter } from '../basics/ids';
+import { delayInWords } from '../delays/delayWords';
+import { placesInWords } from '../delays/placesText';
+import type { Advice, GoalName, GoalVerdict, LeaderOutlook, Verification } from '../predict/advice';
+import {
+  adviceFigures,
+  rangeInWords,
+  settingInWords,
+  systemFigures,
+  type AdviceFigure,
+} from '../predict/adviceFigures';
+import { spuriousWhileChanging, type JudgedSetting, type SystemAdvice } from '../predict/systemAdvice';
+import {
+  blocksOf,
+  code,
+  facts,
+  lead,
+  numbers,
+  section,
+  table,
+  text,
+  type Block,
+  type Cell,
+  type Value,
+} from './blocks';
+import { estimateCell, rateCell } from './cells';
+
+const VERDICTS: Readonly<Record<GoalVerdict, Value>> = {
+  holds: { text: 'met', tone: 'good' },
+  fails: { text: 'missed', tone: 'bad' },
+  unclear: { text: 'unclear', tone: 'warn', tip: 'The limit is within the confidence interval.' },
+};
+
+const ABOUT: Readonly<Record<AdviceFigure['name'], string>> = {
+  pause: 'No follower starts an election while the leader is silent for this long.',
+  p99DowntimeMs: '1% of leader crashes leave the cluster without a leader for longer than this.',
+  spuriousPerDay:
+    'Elections started while the leader is alive and connected. Calculated, because they are too rare to count.',
+  splitVotes: 'The fraction of leader crashes followed by a split vote, where a term has no winner.',
+  heartbeatsPerSecond: 'Total heartbeats the leader sends to all followers. Each one gets a reply.',
+};
+
+function figureRow({ name, label, value, goal, basis }: AdviceFigure): [Cell, Cell] {
+  const judged = goal && {
+    verdict: VERDICTS[goal.met ? 'holds' : 'fails'],
+    detail: `limit ${goal.limit} · ${basis}`,
+  };
+  return [
+    { text: label, tip: ABOUT[name] },
+    { text: value, tone: 'strong', detail: basis, ...judged },
+  ];
+}
+
+/** What simulated or real crashes say about the goals that crashes can decide. A goal without a verdict has no limit. */
+export function checkedFacts(
+  { p99DowntimeMs, splitVotes }: Pick<Verification, 'p99DowntimeMs' | 'splitVotes'>,
+  verdicts: Partial<Record<GoalName, GoalVerdict>>,
+): Block | null {
+  const judged = (value: Value, verdict?: GoalVerdict) => ({
+    ...value,
+    ...(verdict && { verdict: VERDICTS[verdict] }),
+  });
+  return facts([
+    ['Downtime p99', judged(estimateCell(p99DowntimeMs, duration), verdicts.p99DowntimeMs)],
+    ['Split votes', judged(rateCell(splitVotes), verdicts.splitVotes)],
+  ]);
+}
+
+/** The recommended setting for the user's own implementation, in large type. */
+export function recommendationFacts({ recommended }: Advice): Block | null {
+  const { heartbeatMs, outlook } = recommended;
+  return facts(
+    [
+      ['election timeout', rangeInWords(recommended)],
+      ['heartbeat', `${threeDigits(heartbeatMs)} ms`],
+      ['median downtime', duration(outlook.p50DowntimeMs)],
+    ],
+    true,
+  );
+}
+
+export function environmentInWords({ request: { environment } }: Advice): string {
+  const { nodes, latency, places, persist, loss } = environment;
+  const network = [`one way ${delayInWords(latency)}`, ...(places ? [placesInWords(places)] : [])];
+  return [`${nodes} nodes`, ...network, `write ${delayInWords(persist)}`, `loss ${percent(loss)}`].join(
+    ' · ',
+  );
+}
+
+/** The evidence for a recommended range. */
+export function adviceBlocks({
+  recommended,
+  request,
+  verified,
+  why,
+  alternatives,
+  leaders,
+}: Advice): Block[] {
+  const others = alternatives.filter(
+    ({ point }) => point === null || settingInWords(point) !== settingInWords(recommended),
+  );
+  return blocksOf(
+    section('Predicted', facts(adviceFigures(request, recommended.outlook).map(figureRow))),
+    section(
+      { text: 'Checked', detail: `${count(verified.elections)} simulated crashes with a different seed` },
+      checkedFacts(verified, verified.verdicts),
+    ),
+    text(why),
+    leaderSection(leaders),
+    others.length > 0 &&
+      section(
+        'With other goals',
+        table(
+          [],
+          others.map(({ instead, point }) => [
+            instead,
+            point === null ? 'no setting meets all goals' : settingInWords(point),
+          ]),
+        ),
+      ),
+  );
+}
+
+/** What to expect while each site has the leader. */
+export function leaderSection(leaders: readonly LeaderOutlook[]): Block | null {
+  if (leaders.length === 0) return null;
+  const tip =
+    'The best site has the lowest commit latency. Ties go to the site with the shortest downtime after a leader crash.';
+  return section(
+    { text: 'Leader placement', detail: 'best first', tip },
+    numbers(
+      ['site', 'commit', 'downtime p50', 'p99', 'split votes'],
+      leaders.map(({ site, nodes, commitMs, p50DowntimeMs, p99DowntimeMs, splitVotes }) => [
+        `${site} (${nodes.map(nodeLetter).join(', ')})`,
+        ...[commitMs, p50DowntimeMs, p99DowntimeMs].map(duration),
+        percent(splitVotes),
+      ]),
+    ),
+  );
+}
+
+export function assumptionSection({ assumptions }: Pick<Advice, 'assumptions'>): Block | null {
+  return section('Assumptions', text(assumptions, 'soft'));
+}
+
+/** The verdict for a system, with its reasons. */
+export function verdictBlocks({
+  description,
+  verdict,
+  headline,
+  why,
+  warnings,
+  advised,
+}: SystemAdvice): Block[] {
+  const tone = verdict === 'keep' ? 'good' : advised.point.feasible ? 'warn' : 'bad';
+  return blocksOf(
+    lead({ text: `${description.name}: ${headline}.`, tone }),
+    text(why),
+    text(
+      warnings.map((warning) => `Note: ${warning}`),
+      'warn',
+    ),
+  );
+}
+
+/** The present setting of a system, and the advised one if it differs. */
+export function judgedSettings(
+  advice: SystemAdvice,
+): { readonly title: string; readonly judged: JudgedSetting; readonly block: Block | null }[] {
+  const of = (name: string, judged: JudgedSetting, origin: readonly string[]) => ({
+    title: name,
+    judged,
+    block: section(
+      { text: name, detail: judged.setting.inShort },
+      facts(systemFigures(advice, judged).map(figureRow)),
+      text(origin, 'soft'),
+    ),
+  });
+  return [
+    of(advice.request.present === undefined ? 'Defaults' : 'Current', advice.present, advice.origin),
+    ...(advice.change.length === 0 ? [] : [of('Recommended', advice.advised, [])]),
+  ];
+}
+
+/** The configurations to paste, in order, and how to apply them. */
+export function rolloutSection(
+  place: string,
+  steps: readonly string[],
+  how: readonly string[],
+): Block | null {
+  // A step says when it is due and not where, because some systems take one command for all servers.
+  const labelOf = (i: number) =>
+    `Step ${i + 1} of ${steps.length}${i === 0 ? '' : `, once step ${i} is in effect on every server`}`;
+  return section(
+    { text: 'Rollout', detail: `for ${place}` },
+    steps.map((step, i) => code(step, steps.length === 1 ? '' : labelOf(i))),
+    text(how.join(' '), 'soft'),
+  );
+}
+
+export function changeSection({ description: { place, rollout }, change }: SystemAdvice): Block | null {
+  if (change.length === 0) return null;
+  const risk = `Spurious elections during the rollout: ${spuriousWhileChanging(change)}.`;
+  return rolloutSection(
+    place,
+    change.map(({ setting }) => setting.text),
+    [rollout, risk],
+  );
+}
+
+export function systemSection(
+  { description: { name, validation, notes } }: SystemAdvice,
+  ...more: readonly (Block | null)[]
+): Block | null {
+  return section(`About ${name}`, text([validation, ...notes], 'soft'), more);
+}

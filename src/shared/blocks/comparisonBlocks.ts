@@ -1,0 +1,76 @@
+import { capitalised, count, UNKNOWN } from '../basics/format';
+import { whyNoSplitRate } from '../experiment/experimentKinds';
+import { runLetter } from '../figures/comparedFigure';
+import { countedElections } from '../results/metrics';
+import {
+  damageInWords,
+  type ComparedRun,
+  type Comparison,
+  type RunDifference,
+} from '../results/runs/comparison';
+import { blocksOf, section, table, text, type Block, type Cell } from './blocks';
+import { decimal, estimateCell, NOT_KNOWN, rateCell, readingCell, signed } from './cells';
+
+/** More runs than this continue in another table. */
+const RUNS_PER_TABLE = 6;
+const QUANTILES = ['p50', 'p90', 'p95', 'p99'] as const;
+
+/** How each run differs from the baseline, in words. */
+export function differenceBlocks({ runs, baseline, differences }: Comparison): Block[] {
+  const placeOf = (id: string) => runs.findIndex(({ runId }) => runId === id);
+  return blocksOf(
+    text(damageInWords(runs), 'warn'),
+    differences.map(({ runId, words }) => {
+      const title = `${runLetter(placeOf(runId))} vs ${runLetter(placeOf(baseline))}`;
+      return section({ text: title, detail: runs[placeOf(runId)]?.name ?? runId }, text(words));
+    }),
+  );
+}
+
+/** The runs side by side: the results, then the settings that differ. */
+export function comparedNumbers({ runs, settings }: Comparison): Block[] {
+  const row = (name: string, cellOf: (run: ComparedRun) => Cell) => [name, ...runs.map(cellOf)];
+  const rows = [
+    ['', ...runs.map(({ name }, i) => ({ text: runLetter(i), detail: name }))],
+    row(
+      'Trials',
+      ({ trials, capped }) => `${count(trials)}${capped === 0 ? '' : `, ${count(capped)} capped`}`,
+    ),
+    row('Split-vote rate', (run) => rateCell(run.splitVoteRate)),
+    row('First-term split rate', (run) => rateCell(run.firstTermSplitRate)),
+    ...(runs.some(({ spurious }) => spurious !== null) ? [row('Spurious elections', spuriousCell)] : []),
+    ...QUANTILES.map((name) => row(`Downtime ${name}, ms`, (run) => estimateCell(run.downtimeMs[name]))),
+    ...settings.map(({ name, values }) => [capitalised(name), ...values.map((value) => value ?? UNKNOWN)]),
+  ];
+  const tables = Array.from({ length: Math.ceil(runs.length / RUNS_PER_TABLE) }, (_, nth) => {
+    const first = 1 + nth * RUNS_PER_TABLE;
+    const [head = [], ...body] = rows.map((cells) => [
+      ...cells.slice(0, 1),
+      ...cells.slice(first, first + RUNS_PER_TABLE),
+    ]);
+    return table(head, body);
+  });
+  return blocksOf(
+    tables,
+    settings.length === 0 && text('All runs have the same settings, as far as they are known.', 'soft'),
+    text([...new Set(runs.map(({ kind }) => whyNoSplitRate(kind)))], 'soft'),
+  );
+}
+
+/** The numbers behind `differenceBlocks`. */
+export function differenceTable({ runs, differences }: Comparison): Block {
+  const rowOf = ({ runId, medianMs, splitVoteRate, ks }: RunDifference) => [
+    runLetter(runs.findIndex((run) => run.runId === runId)),
+    estimateCell(medianMs, signed),
+    estimateCell(splitVoteRate, (share) => signed(100 * share, 2)),
+    ks === null ? NOT_KNOWN : { text: decimal(ks.distance, 3), detail: `5% limit ${decimal(ks.limit, 3)}` },
+  ];
+  const head = ['', 'Median, ms', 'Split votes, points', 'KS distance'];
+  return table(head, differences.map(rowOf), 'Each run minus the baseline');
+}
+
+function spuriousCell({ spurious }: ComparedRun): Cell {
+  if (spurious === null) return NOT_KNOWN;
+  const rate = readingCell({ unit: 'perHour' }, spurious.perHour);
+  return { ...rate, detail: [rate.detail, countedElections(spurious)].filter(Boolean).join(' · ') };
+}

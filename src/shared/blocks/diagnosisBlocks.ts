@@ -1,0 +1,125 @@
+import { count, inSeries, plural } from '../basics/format';
+import type { WatchSummary } from '../contract/watching';
+import type { Diagnosis, Remedy } from '../diagnosis/diagnosis';
+import type { Election, QuotedLine } from '../diagnosis/findings';
+import {
+  actionTitle,
+  candidatesInWords,
+  causeInWords,
+  coverageInWords,
+  failedTermsInWords,
+  fileUseInWords,
+  leaderlessInWords,
+  ratingInWords,
+  SOURCE_LABELS,
+  systemInWords,
+  timeInWords,
+} from '../diagnosis/words';
+import { rolloutSection } from './adviceBlocks';
+import { blocksOf, code, facts, list, quote, section, text, type Block } from './blocks';
+
+export function quotedLines(lines: readonly QuotedLine[]): Block | null {
+  return quote(lines.map(({ file, line, text: logged }) => ({ text: logged, detail: `${file}:${line}` })));
+}
+
+/** A loss of the leader that no election ended, and members that cannot be reached. */
+export function unresolvedBlocks({ unresolved, unreachable }: Diagnosis): Block[] {
+  if (unresolved === null) return blocksOf(quotedLines(unreachable.flatMap(({ evidence }) => evidence)));
+  const { explanation, candidates, evidence } = unresolved;
+  const causes = `${candidates.length > 1 ? 'Possible causes' : 'Cause'}: ${candidatesInWords(unresolved)}.`;
+  return blocksOf(text(`${explanation} ${causes}`, 'warn'), quotedLines(evidence));
+}
+
+/** Why an election happened, without the lines that show it. */
+export function explanationBlocks(election: Election): Block[] {
+  const { explanation, candidates, wouldDecide } = election;
+  return text([
+    explanation,
+    candidates.length === 0 ? null : `Possible causes: ${candidatesInWords(election)}.`,
+    wouldDecide && `To narrow it down: ${wouldDecide}`,
+  ]);
+}
+
+export function electionSection(election: Election, hasEvidence: boolean): Block | null {
+  const { term, leader, atMs, evidence } = election;
+  const leaderless = leaderlessInWords(election);
+  const title = [
+    atMs === null ? null : timeInWords(atMs),
+    `${term === null ? '' : `term ${term}: `}${leader} won`,
+    causeInWords(election),
+    leaderless === null ? null : `no leader for ${leaderless}`,
+    failedTermsInWords(election),
+  ];
+  return section(
+    title.filter((part) => part !== null).join(' · '),
+    explanationBlocks(election),
+    hasEvidence && quotedLines(evidence),
+  );
+}
+
+/** The change of settings, and what else to do about each cause. */
+export function remedyBlocks({ current, change, actions }: Remedy): Block[] {
+  return blocksOf(
+    current &&
+      change &&
+      facts([
+        [`Current (${SOURCE_LABELS[current.source]})`, current.setting.inShort],
+        ['', { text: ratingInWords(current), tone: 'soft' }],
+        ['Advised', { text: change.setting.inShort, tone: 'strong' }],
+        ['', { text: ratingInWords(change), tone: 'soft' }],
+      ]),
+    change && rolloutSection(change.place, change.steps, [change.rollout]),
+    actions.map((action) => section(actionTitle(action), text(action.text))),
+  );
+}
+
+/** The system, the period and the settings that the input shows. */
+export function inputBlocks(diagnosis: Diagnosis): Block[] {
+  const { members, span, remedy } = diagnosis;
+  const { current, change } = remedy;
+  const names = members.map(({ name, hasLog, isRemoved }) =>
+    isRemoved === true ? `${name} (removed)` : hasLog ? name : `${name} (no log)`,
+  );
+  return text([
+    `${systemInWords(diagnosis)}${names.length === 0 ? '' : `: ${inSeries(names)}`}`,
+    span && `From ${timeInWords(span.fromMs)} to ${timeInWords(span.toMs)}`,
+    current === null || change !== null
+      ? null
+      : `Settings (${SOURCE_LABELS[current.source]}): ${current.setting.inShort}`,
+    coverageInWords(diagnosis),
+  ]);
+}
+
+/** How each file was read: logs first, and unused files last. */
+export function fileUses({ files, remedy }: Diagnosis): {
+  readonly name: string;
+  readonly words: string;
+  readonly share: number | null;
+  readonly isUnused: boolean;
+}[] {
+  const others = remedy.otherFiles.toSorted((a, b) => Number(a.usedAs === null) - Number(b.usedAs === null));
+  return [
+    ...files.map(({ name, lines, understood }) => ({
+      name,
+      words: `${count(understood)} of ${plural(lines, 'line')} understood`,
+      share: understood / lines,
+      isUnused: understood === 0,
+    })),
+    ...others.map((use) => ({
+      name: use.name,
+      words: fileUseInWords(use),
+      share: null,
+      isUnused: use.usedAs === null,
+    })),
+  ];
+}
+
+/** The summary of a watch, and the command that turns it into advice. */
+export function watchedBlocks({ rows, advise }: WatchSummary): Block[] {
+  return blocksOf(
+    facts(rows),
+    text('To check your timeouts against this:'),
+    code(advise.command),
+    list(advise.notes),
+  );
+}

@@ -1,0 +1,93 @@
+import { count } from '../basics/format';
+import { FAILED } from '../figures/thesisWanFigure';
+import { lineName, type DowntimeStatistics, type Figure16Line } from '../reference/figure16';
+import {
+  figure16Tolerance,
+  THESIS_WAN_SETTINGS,
+  THESIS_WAN_TOLERANCE,
+  type Figure16Comparison,
+  type Figure16Differences,
+  type ThesisWanComparison,
+} from '../reference/reference';
+import { numbers, type Cell, type Table, type Value } from './blocks';
+import { decimal, estimateCell, NOT_KNOWN, signed } from './cells';
+
+const REPRODUCED: Value = { text: 'reproduced', tone: 'good' };
+
+function differenceInWords(ratio: number): string {
+  return `${signed(100 * ratio)}%`;
+}
+
+function milliseconds(ms: number): string {
+  return ms >= 1000 ? count(ms) : decimal(ms);
+}
+
+export function figure16Verdict({ line, medianDifference, distance, within }: Figure16Comparison): Value {
+  const tolerance = figure16Tolerance(line);
+  if (tolerance === null) return { text: 'not judged: depends on chance', tone: 'soft' };
+  if (within === true) return REPRODUCED;
+  const reasons = [
+    Math.abs(medianDifference) > tolerance.median &&
+      `median ${differenceInWords(medianDifference)}, ±${tolerance.median * 100}% allowed`,
+    distance > tolerance.distance && `gap ${distance.toFixed(2)}, ${tolerance.distance} allowed`,
+  ];
+  return { text: reasons.filter(Boolean).join('; '), tone: 'warn' };
+}
+
+/** Our downtimes beside the published ones. `ours` is null until a line is reproduced. */
+export function figure16Table(
+  lines: readonly { readonly line: Figure16Line; readonly ours: Figure16Comparison | null }[],
+  statistics: readonly (keyof DowntimeStatistics)[],
+): Table {
+  const rows = lines.map(({ line, ours }): Cell[] => {
+    const clean = ours?.clean ?? null;
+    const compared = (words: (differences: Figure16Differences) => string): Cell =>
+      ours === null
+        ? NOT_KNOWN
+        : { text: words(ours), detail: clean?.differences ? `clean ${words(clean.differences)}` : '' };
+    return [
+      lineName(line),
+      ours === null
+        ? NOT_KNOWN
+        : { text: count(ours.trials), detail: clean === null ? '' : `${count(clean.trials)} clean` },
+      ...statistics.map((name): Value => ({
+        ...(ours === null ? NOT_KNOWN : { text: milliseconds(ours.ours[name]), tone: 'strong' }),
+        detail: `(${milliseconds(line.published[name])})`,
+      })),
+      compared(({ medianDifference }) => differenceInWords(medianDifference)),
+      compared(({ distance }) => decimal(distance, 3)),
+      ours === null ? '' : figure16Verdict(ours),
+    ];
+  });
+  const head = ['timeouts', 'trials', ...statistics, 'median', 'largest gap', 'verdict'];
+  return numbers(head, rows, 'Our downtime, ms, with the published value in brackets');
+}
+
+export function thesisWanVerdict({ meanDifference, within }: ThesisWanComparison): Value {
+  if (within) return REPRODUCED;
+  return {
+    text: `mean ${differenceInWords(meanDifference)}, ±${THESIS_WAN_TOLERANCE * 100}% allowed`,
+    tone: 'warn',
+  };
+}
+
+/** @param all in the order of `THESIS_WAN_SETTINGS`; null or missing until simulated */
+export function thesisWanTable(all: readonly (ThesisWanComparison | null)[]): Table {
+  const rows = THESIS_WAN_SETTINGS.map(({ publishedMeanMs }, i) => {
+    const ours = all[i] ?? null;
+    const results =
+      ours === null
+        ? [NOT_KNOWN, NOT_KNOWN, NOT_KNOWN, '']
+        : [
+            estimateCell({ ...ours.simulated, value: ours.simulated.mean }),
+            count(ours.elections),
+            differenceInWords(ours.meanDifference),
+            thesisWanVerdict(ours),
+          ];
+    return [FAILED[i] ?? '', count(publishedMeanMs), ...results];
+  });
+  return numbers(
+    ['of five servers', 'published mean, ms', 'our mean, ms', 'elections', 'difference', 'verdict'],
+    rows,
+  );
+}

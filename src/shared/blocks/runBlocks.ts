@@ -1,0 +1,150 @@
+import type { QuantileInterval } from '../basics/estimates';
+import { boundsInWords, capitalised, count, percent, plural } from '../basics/format';
+import { machineFacts } from '../delays/machineDelays';
+import type { Experiment } from '../experiment/experiment';
+import { whyNoSplitRate } from '../experiment/experimentKinds';
+import { skippedFaultsInWords } from '../experiment/skippedFaults';
+import { addedDelayInWords, addedDelayOf } from '../predict/addedDelay';
+import { adviceOnDifference, type Agreement, type RunAgreement, type Verdict } from '../predict/agreement';
+import { remarksOnRun } from '../predict/machineRemarks';
+import { whyNotCompared } from '../predict/unpredicted';
+import { FAILED_TERM_IN_WORDS, FAILED_TERM_CLASSES } from '../results/failedTerms';
+import { furtherMetricsOf } from '../results/metrics';
+import {
+  DOWNTIME_QUANTILES,
+  startedOverInWords,
+  type DowntimeQuantiles,
+  type RunSummary,
+} from '../results/runStatistics';
+import { runSafetyInWords } from '../safety/safetyReport';
+import {
+  blocksOf,
+  facts,
+  numbers,
+  section,
+  text,
+  type Block,
+  type Cell,
+  type Tone,
+  type Value,
+} from './blocks';
+import { decimal, NOT_KNOWN, rateCell, readingCell } from './cells';
+
+export interface RunResult {
+  readonly experiment: Experiment;
+  readonly summary: RunSummary;
+  readonly agreement: RunAgreement | null;
+  /** The 95% intervals of the downtime's quantiles. Defaults to those of the summary. */
+  readonly intervals?: Partial<Record<keyof DowntimeQuantiles, QuantileInterval | null>>;
+}
+
+const TONES: Readonly<Record<Verdict, Tone>> = { agrees: 'good', differs: 'warn', 'too-few': 'soft' };
+
+/** What a run measured, beside what was predicted. */
+export function runBlocks(run: RunResult): Block[] {
+  const { experiment, summary, agreement } = run;
+  const { trials, clean, capped, safety } = summary;
+  const of = (some: number) => `${count(some)} of ${plural(trials, 'trial')}`;
+  return blocksOf(
+    runFacts(run),
+    caveatBlocks(experiment, summary),
+    downtimeTable(run),
+    agreement === null ? text(whyNotCompared(experiment)) : agreementSection(agreement),
+    text([
+      clean === trials ? null : `${of(trials - clean)} were contaminated by a late timer or a slow write.`,
+      startedOverInWords(summary),
+      capped === 0 ? null : `${of(capped)} reached the time cap and have no downtime value.`,
+      safety === undefined ? null : `Safety checks: ${runSafetyInWords(safety)}.`,
+    ]),
+  );
+}
+
+/** What makes a result differ from what its settings say. */
+export function caveatBlocks(experiment: Experiment | null, summary: RunSummary): Block[] {
+  return blocksOf(
+    text(skippedFaultsInWords(summary), 'warn'),
+    experiment && text(remarksOnRun(experiment, summary)),
+  );
+}
+
+function runFacts({ experiment, summary, agreement }: RunResult): Block | null {
+  const { splitVoteRate, firstTermSplitRate, failedTerms, termsUsed } = summary;
+  const whyNot = whyNoSplitRate(experiment.kind);
+  const predicted = agreement?.predicted.splitVoteRate ?? null;
+  const added = addedDelayOf(experiment, summary);
+  const beside = predicted === null ? [] : [`predicted ${percent(predicted)}`];
+  const failed = FAILED_TERM_CLASSES.map(
+    (why) => `${count(failedTerms[why])} ${FAILED_TERM_IN_WORDS[why].name}`,
+  );
+  const further = furtherMetricsOf(experiment).flatMap((metric): (readonly [Cell, Cell])[] => {
+    const reading = metric.read(summary);
+    const details = reading === null ? [] : (metric.details?.(summary, experiment) ?? []);
+    return [
+      [{ text: capitalised(metric.name), tip: metric.about }, readingCell(metric, reading)],
+      ...details.map(([name, words]) => [{ text: name, isMinor: true }, words] as const),
+    ];
+  });
+  return facts([
+    [
+      'Split-vote rate',
+      whyNot === null ? rateCell(splitVoteRate, ...beside) : { ...NOT_KNOWN, detail: whyNot },
+    ],
+    whyNot === null && ['First-term split rate', rateCell(firstTermSplitRate)],
+    added && ['Added by this machine', addedDelayInWords(added)],
+    ['Failed terms', failed.join(' · ')],
+    ['Terms used', `mean ${decimal(termsUsed.mean, 2)} · max ${decimal(termsUsed.max, 0)}`],
+    ...further,
+  ]);
+}
+
+/** The head of a table whose rows are made by `quantileRow`. */
+export const QUANTILE_HEAD = ['Downtime, ms', ...DOWNTIME_QUANTILES];
+
+export function quantileRow(name: string, downtimeMs: DowntimeQuantiles): string[] {
+  return [name, ...DOWNTIME_QUANTILES.map((quantile) => decimal(downtimeMs[quantile]))];
+}
+
+function downtimeTable({
+  summary,
+  agreement,
+  intervals = summary.downtimeIntervals ?? {},
+}: RunResult): Block {
+  const { trials, clean, cleanOnly, clients } = summary;
+  const bounds = DOWNTIME_QUANTILES.map((name): Value => {
+    const interval = intervals[name];
+    return { text: interval ? (boundsInWords(interval, decimal) ?? '') : '', tone: 'soft' };
+  });
+  // Extremes depend on the number of trials, so those of the simulation are not comparable.
+  const predicted = DOWNTIME_QUANTILES.map((name) =>
+    name === 'min' || name === 'max' ? '' : decimal(agreement?.predicted.downtimeMs[name] ?? null),
+  );
+  return numbers(QUANTILE_HEAD, [
+    quantileRow(`all ${count(trials)}`, summary.downtimeMs),
+    bounds.some((cell) => cell.text !== '') && ['95% CI', ...bounds],
+    clean < trials && quantileRow(`clean ${count(clean)}`, cleanOnly.downtimeMs),
+    clients !== undefined && quantileRow('for clients', clients.downtimeMs),
+    agreement !== null && ['predicted', ...predicted],
+  ]);
+}
+
+function agreementSection(agreement: RunAgreement): Block | null {
+  const { all, clean, machine, predicted } = agreement;
+  const measured = machineFacts(machine).map(([what, ms]) => `${what} ${decimal(ms, 2)} ms`);
+  const rows = (which: string, { verdict, downtimeInWords, splitVoteRate, splitVotesInWords }: Agreement) =>
+    [
+      [`Downtime${which}`, { text: downtimeInWords, tone: TONES[verdict] }],
+      [`Split votes${which}`, { text: splitVotesInWords, tone: TONES[splitVoteRate.verdict] }],
+    ] as const;
+  return section(
+    {
+      text: 'Compared with the model',
+      detail: [`${count(predicted.elections)} simulated elections`, ...measured].join(' · '),
+    },
+    facts(
+      clean.trials === all.trials
+        ? rows('', all)
+        : [...rows(`, clean ${count(clean.trials)}`, clean), ...rows(`, all ${count(all.trials)}`, all)],
+    ),
+    text(adviceOnDifference(agreement)),
+  );
+}

@@ -1,0 +1,24 @@
+import { plural } from '../basics/format';
+import { VERDICT_WORDS, type PropertyResult, type SafetyVerdict } from '../safety/safetyReport';
+import { PROPERTIES } from '../safety/violation';
+import { table, type Table, type Tone } from './blocks';
+
+const TONES: Readonly<Record<SafetyVerdict, Tone>> = {
+  holds: 'good',
+  violated: 'bad',
+  tooLong: 'warn',
+  unchecked: 'soft',
+};
+
+/** Each property with its verdict. @param isExplained adds what the property guarantees */
+export function propertyTable(results: readonly PropertyResult[], isExplained: boolean): Table {
+  return table(
+    ['Property', 'Verdict', 'Checked', ...(isExplained ? ['Guarantee'] : [])],
+    results.map(({ property, verdict, checked }) => [
+      PROPERTIES[property].name,
+      { text: VERDICT_WORDS[verdict], tone: TONES[verdict] },
+      { text: plural(checked, ...PROPERTIES[property].checked), tone: 'soft' },
+      ...(isExplained ? [PROPERTIES[property].says] : []),
+    ]),
+  );
+}

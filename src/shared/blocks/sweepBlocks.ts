@@ -1,0 +1,156 @@
+import { count, UNKNOWN } from '../basics/format';
+import type { Metric, MetricId } from '../results/metrics';
+import { cellWords, metricTitle, readingParts } from '../results/metricWords';
+import type { RunSummary } from '../results/runStatistics';
+import type { SettingId } from '../settings/settings';
+import { withUnit } from '../settings/valueForms';
+import type { SweepAxis } from '../sweep/axis';
+import { cellAt, gridSize, placesOf, valuesOf } from '../sweep/grid';
+import {
+  FEW_CALCULATED_SPURIOUS,
+  FEW_SPLIT_VOTES,
+  FEW_SPURIOUS_ELECTIONS,
+  kneesOf,
+  type KneeCriterion,
+} from '../sweep/knee';
+import { axisLook, axisTitle, headlinesOf } from '../sweep/readings';
+import type { Sweep } from '../sweep/sweep';
+import type { SweepData } from '../sweep/sweepData';
+import { blocksOf, numbers, section, text, type Block, type Cell } from './blocks';
+
+/** Axes that may have a knee, the likeliest first. */
+const TIMEOUT_AXES: readonly SettingId[] = [
+  'electionTimeout',
+  'timeoutWidth',
+  'electionTimeoutMax',
+  'electionTimeoutMin',
+];
+
+/** What to keep rare, for the kinds of experiment that measure it. */
+const WISHES: readonly (readonly [MetricId, KneeCriterion, string])[] = [
+  ['split', FEW_SPLIT_VOTES, 'Split votes stay at 1% or less'],
+  ['spurious', FEW_SPURIOUS_ELECTIONS, 'Spurious elections stay at one per hour or fewer'],
+  [
+    'calculatedSpurious',
+    FEW_CALCULATED_SPURIOUS,
+    'Calculated spurious elections stay at one per day or fewer',
+  ],
+];
+
+/** Under a fault schedule the hourly rate depends on how the faults are spaced, so the count is shown, and no knee. */
+export function countsElections(sweep: Sweep): boolean {
+  return sweep.base.conditions.timeline.length > 0 && headlinesOf(sweep).some(({ id }) => id === 'spurious');
+}
+
+export function electionCount(summary: RunSummary): string {
+  return summary.spurious === undefined ? UNKNOWN : count(summary.spurious.elections);
+}
+
+/** One row per cell. Beneath a value is its 95% interval, where known. */
+export function cellsTable({ sweep, cells }: SweepData): Block {
+  const axes = sweep.axes.map(axisLook);
+  const metrics = headlinesOf(sweep);
+  const counts: (readonly [string, (summary: RunSummary) => string])[] = [
+    ['trials', ({ trials }) => count(trials)],
+  ];
+  if (cells.some(({ summary }) => summary.clean < summary.trials))
+    counts.push(['clean', ({ clean }) => count(clean)]);
+  if (countsElections(sweep)) counts.push(['Elections', electionCount]);
+  const estimate = (metric: Metric, summary: RunSummary): Cell => {
+    const reading = metric.read(summary);
+    return {
+      text: cellWords(metric, reading),
+      tone: 'strong',
+      detail: readingParts(metric, reading).interval ?? '',
+    };
+  };
+  return numbers(
+    [
+      ...axes.map(axisTitle),
+      ...counts.map(([name]) => name),
+      ...metrics.map((metric) => metricTitle(metric, metric.short)),
+    ],
+    cells.map(({ cell, summary }) => [
+      ...valuesOf(axes, cell),
+      ...counts.map(([, words]) => words(summary)),
+      ...metrics.map((metric) => estimate(metric, summary)),
+    ]),
+    'All cells, with 95% CIs where known',
+  );
+}
+
+/** A table per metric: the first axis down, the last across, and a set of tables for each value of the others. */
+export function gridTables({ sweep, cells }: SweepData, rows: SweepAxis, across: SweepAxis): Block[] {
+  const between = sweep.axes.slice(1, -1);
+  const shown = [
+    ...(countsElections(sweep) ? [['Elections', electionCount] as const] : []),
+    ...headlinesOf(sweep).map(
+      (metric) =>
+        [metricTitle(metric), (summary: RunSummary) => cellWords(metric, metric.read(summary))] as const,
+    ),
+  ];
+  return Array.from({ length: gridSize(between) }, (_, nth) => placesOf(between, nth)).flatMap((places) => {
+    const axes = [`rows: ${titleOf(rows)}`, `columns: ${titleOf(across)}`];
+    const detail = [...between.map((axis, i) => inWords(axis, places[i] ?? 0)), ...axes].join(' · ');
+    return blocksOf(
+      shown.map(([title, words]) => {
+        const body = rows.values.map((value, row) => [
+          value,
+          ...across.values.map((_, column) => {
+            const summary = cells[cellAt(sweep.axes, [row, ...places, column])]?.summary;
+            return summary === undefined ? UNKNOWN : words(summary);
+          }),
+        ]);
+        return section({ text: title, detail }, numbers(['', ...across.values], body));
+      }),
+    );
+  });
+}
+
+/** From which timeout on the unwanted events stay rare, for each combination of the other axes. */
+export function kneeSections({ sweep, cells }: SweepData): Block[] {
+  const { axes } = sweep;
+  const along =
+    TIMEOUT_AXES.map((id) => axes.findIndex(({ parameter }) => parameter === id)).find((axis) => axis >= 0) ??
+    -1;
+  const axis = axes[along];
+  if (axis === undefined || countsElections(sweep)) return [];
+  const wishes = WISHES.filter(([id]) => headlinesOf(sweep).some((metric) => metric.id === id));
+  return blocksOf(
+    wishes.map(([, criterion, words]) => {
+      const found = kneesOf(axes, cells, along, criterion).map(({ places, certain }) => {
+        const others = axes.flatMap((other, i) => (i === along ? [] : [inWords(other, places[i] ?? 0)]));
+        const place = places[along] ?? null;
+        const from = place === null ? 'at none of these values' : `from ${axis.values[place] ?? ''} upwards`;
+        const chance = place === null || certain ? '' : ' (their CIs extend above that)';
+        return `${[others.join(', '), from].filter((part) => part !== '').join(': ')}${chance}`;
+      });
+      return section({ text: words, detail: titleOf(axis) }, text(found));
+    }),
+  );
+}
+
+/** The cells that could not run, by their reasons. */
+export function failureBlocks({ sweep, cells }: SweepData): Block[] {
+  const axes = sweep.axes.map(axisLook);
+  const reasons = new Set(cells.flatMap(({ problem }) => problem ?? []));
+  return text(
+    [...reasons].map((reason) => {
+      const failed = cells
+        .filter(({ problem }) => problem === reason)
+        .map(({ cell }) => valuesOf(axes, cell).join(' × '));
+      return `Could not run ${failed.join(', ')}: ${reason}`;
+    }),
+    'warn',
+  );
+}
+
+/** "Latency 5 ms". */
+function inWords(axis: SweepAxis, place: number): string {
+  const { label, unit } = axisLook(axis);
+  return `${label} ${withUnit(axis.values[place] ?? '', unit)}`;
+}
+
+function titleOf(axis: SweepAxis): string {
+  return axisTitle(axisLook(axis));
+}

@@ -1,0 +1,152 @@
+import { inRoom } from '../basics/characters';
+import { cellSvg } from './cells';
+import { dotSvg } from './dots';
+import { keySvg, SWATCH } from './key';
+import { ink } from './look';
+import { mapColour, STEPS } from './mapColours';
+import { fits, GAP_PX, labelStep, mapLayout, TITLE_PX } from './mapLayout';
+import type { MapPlot } from './plot';
+import type { Drawing } from './plotSvg';
+import { element, shifted, type SvgElement } from './svg';
+import { CHARACTER_PX, text } from './text';
+
+const MOST_ROW_LETTERS = 28;
+const LEGEND_LEFT_PX = 24;
+const LEGEND_PX = 620;
+const BAR = { most: 280, least: 120, height: 9, top: 25, room: 56 } as const;
+const AXIS_NAME = { anchor: 'middle', weight: 540 } as const;
+
+/**
+ * Fits a map and its legend into `room`. The drawing is larger if cells would be too small to see.
+ *
+ * @param tabStop the id of the cell that Tab reaches; if given, the cells have the roles and labels of a grid
+ */
+export function mapSvg(map: MapPlot, room: Pick<Drawing, 'width' | 'height'>, tabStop?: number): Drawing {
+  const { columns, panels } = map;
+  const rowValues = map.rows.values.map((value) => inRoom(value, MOST_ROW_LETTERS));
+  const legend = legendSvg(map, Math.min(LEGEND_PX, room.width - LEGEND_LEFT_PX));
+  const layout = mapLayout({
+    width: room.width,
+    height: room.height - legend.height,
+    panels: panels.length,
+    rows: rowValues.length,
+    columns: columns.values.length,
+    rowLetters: longest(rowValues),
+  });
+  const { cellWidth, cellHeight, panelWidth, panelHeight, left } = layout;
+  const hasText = fits(
+    layout,
+    longest(panels.flatMap(({ cells }) => cells.flat().map((cell) => cell.text ?? ''))),
+  );
+  const xOf = (column: number) => column * (cellWidth + GAP_PX);
+  const yOf = (row: number) => (rowValues.length - 1 - row) * (cellHeight + GAP_PX);
+  const [rowStep, columnStep] = [labelStep(cellHeight, 1.4), labelStep(cellWidth, longest(columns.values))];
+  const rowLabels = [
+    ...rowValues.flatMap((value, row) =>
+      row % rowStep === 0 ? text(value, -7, yOf(row) + cellHeight / 2 + 4, { anchor: 'end' }) : [],
+    ),
+    text(map.rows.label, 12 - left, panelHeight / 2, { ...AXIS_NAME, upright: true }),
+  ];
+  const columnLabels = [
+    ...columns.values.flatMap((value, column) =>
+      column % columnStep === 0
+        ? text(value, xOf(column) + cellWidth / 2, panelHeight + 14, { anchor: 'middle' })
+        : [],
+    ),
+    text(columns.label, panelWidth / 2, panelHeight + 32, AXIS_NAME),
+  ];
+  const margin = Math.max(0, Math.floor((room.width - layout.width) / 2));
+  const isGrid = tabStop !== undefined;
+  const body = panels.map(({ title, cells, marker }, i) => {
+    const { x = 0, y = 0, first = false, last = false } = layout.panels[i] ?? {};
+    const rows = cells.map((ofRow, row) =>
+      element(
+        'g',
+        { role: isGrid ? 'row' : undefined },
+        ofRow.map((cell, column) => {
+          const { id, words } = cell;
+          const grid = {
+            role: 'gridcell',
+            'data-cell': id,
+            'aria-label': words,
+            tabindex: id === tabStop ? 0 : -1,
+          };
+          const transform = `translate(${xOf(column)} ${yOf(row)})`;
+          return element(
+            'g',
+            { transform, ...(isGrid && grid) },
+            cellSvg(cell, cellWidth, cellHeight, hasText),
+          );
+        }),
+      ),
+    );
+    const marked = marker && { x: xOf(marker.x) + cellWidth / 2, y: yOf(marker.y) + cellHeight / 2 };
+    const labels = [
+      ...(title === null ? [] : [text(title, 0, 4 - TITLE_PX / 2, { colour: 'ink', weight: 580 })]),
+      ...(first ? rowLabels : []),
+      ...(last ? columnLabels : []),
+      ...(marked === undefined
+        ? []
+        : [8, 3].map((size) => dotSvg(marked, { shape: 'dot', colour: 'ink', size, hollow: size > 3 }))),
+    ];
+    return shifted(x, y, [...rows, decoration(labels)]);
+  });
+  return {
+    width: Math.max(layout.width, room.width),
+    height: layout.height + legend.height,
+    body: [
+      shifted(margin, 0, body),
+      shifted(Math.max(LEGEND_LEFT_PX, Math.min(margin + left, room.width - LEGEND_PX)), layout.height, [
+        decoration(legend.body),
+      ]),
+    ],
+  };
+}
+
+function decoration(children: readonly SvgElement[]): SvgElement {
+  return element('g', { 'aria-hidden': 'true', 'pointer-events': 'none' }, children);
+}
+
+/** The colour bar, with the other entries beside it. */
+function legendSvg({ scale, key }: MapPlot, width: number): Omit<Drawing, 'width'> {
+  const entries = key.map((cell) => ({
+    name: cell.name,
+    swatch: cellSvg(cell, SWATCH.width, SWATCH.height, false),
+  }));
+  if (scale === undefined) {
+    const { height, body } = keySvg(entries, width);
+    return { height: height + 4, body: [shifted(0, 6, body)] };
+  }
+  const barWidth = Math.max(BAR.least, Math.min(BAR.most, width / 2));
+  const beside = keySvg(entries, width - barWidth - 28);
+  const bar = Array.from({ length: STEPS }, (_, step) => {
+    const x = (step * barWidth) / STEPS;
+    const fill = ink(mapColour((step + 0.5) / STEPS));
+    return element('rect', { x, y: BAR.top, width: barWidth - x, height: BAR.height, fill });
+  });
+  const ticks = apart(scale.ticks.map((tick) => ({ ...tick, x: tick.place * barWidth })));
+  return {
+    height: Math.max(BAR.room, BAR.top + beside.height),
+    body: [
+      text(scale.name, 0, 18, { weight: 540 }),
+      ...bar,
+      ...ticks.map((tick) => text(tick.text, tick.x, 47, { anchor: 'middle' })),
+      shifted(barWidth + 28, BAR.top, beside.body),
+    ],
+  };
+}
+
+/** Both ends, and from the top as many ticks between them as do not touch. */
+function apart<Tick extends { readonly x: number; readonly text: string }>(ticks: readonly Tick[]): Tick[] {
+  const kept: Tick[] = [];
+  for (const tick of [...ticks.slice(0, 1), ...ticks.slice(1).reverse()]) {
+    const touches = (other: Tick) =>
+      Math.abs(other.x - tick.x) < ((other.text.length + tick.text.length) * CHARACTER_PX) / 2 + 8;
+    if (!kept.some(touches)) kept.push(tick);
+  }
+  return kept;
+}
+
+function longest(values: readonly string[]): number {
+  return values.reduce((most, { length }) => Math.max(most, length), 0);
+}

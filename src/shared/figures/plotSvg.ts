@@ -1,0 +1,75 @@
+import { scaleOf, ticksOf } from './axis';
+import { keyOf, keySvg, ROW_PX } from './key';
+import { layerSvg } from './layerSvg';
+import { ink, type ColourName } from './look';
+import type { Plot } from './plot';
+import { element, shifted, type SvgElement } from './svg';
+import { CHARACTER_PX, text } from './text';
+
+/** SVG elements with their size, px. */
+export interface Drawing {
+  readonly width: number;
+  readonly height: number;
+  readonly body: readonly SvgElement[];
+}
+
+const EDGES = { left: 58, right: 18, rightAxis: 54, top: 10, bottom: 44 } as const;
+/** The width of a vertical axis label with its gaps. */
+const LABEL_PX = 30;
+/** Dots may reach this far beyond the axes. */
+const OVERHANG_PX = 5;
+
+/** The legend, and beneath it the axes and layers. A legend of several rows makes the drawing taller. */
+export function plotSvg(plot: Plot, width: number): Drawing {
+  const { x: xAxis, y: yAxis, right: rightAxis, layers } = plot;
+  const longest = Math.max(0, ...ticksOf(yAxis).map((value) => yAxis.tick(value).length));
+  const left = Math.max(EDGES.left, LABEL_PX + longest * CHARACTER_PX);
+  const key = keySvg(keyOf(plot), width - left);
+  const height = plot.height + Math.max(0, key.height - ROW_PX);
+  const [top, bottom] = [EDGES.top + key.height, height - EDGES.bottom];
+  const right = width - (rightAxis === undefined ? EDGES.right : EDGES.rightAxis);
+  const x = scaleOf(xAxis, left, right);
+  const [y, yRight] = [scaleOf(yAxis, bottom, top), scaleOf(rightAxis ?? yAxis, bottom, top)];
+  const rule = (d: string, colour: ColourName) => element('path', { d, stroke: ink(colour) });
+  const label = { anchor: 'middle', colour: 'ink' } as const;
+  const drawn = layers
+    .filter(({ points }) => points.length > 0)
+    .flatMap((layer) => layerSvg(layer, { top, right, bottom, x, y: layer.onRight === true ? yRight : y }));
+  const beneath = plot.beneath && plotSvg(plot.beneath, width);
+  const body = [
+    shifted(left, EDGES.top - 2, key.body),
+    ...ticksOf(yAxis).flatMap((value) => [
+      rule(`M${left} ${y(value)}H${right}`, 'line'),
+      text(yAxis.tick(value), left - 8, y(value) + 4, { anchor: 'end' }),
+    ]),
+    clipped(drawn, left, top, right, bottom),
+    rule(`M${left} ${bottom}H${right}`, 'axis'),
+    ...ticksOf(xAxis).flatMap((value) => [
+      rule(`M${x(value)} ${bottom}v4`, 'axis'),
+      text(xAxis.tick(value), x(value), bottom + 17, { anchor: 'middle' }),
+    ]),
+    text(xAxis.label, (left + right) / 2, bottom + 36, label),
+    text(yAxis.label, 13, (top + bottom) / 2, { ...label, upright: true }),
+    ...(rightAxis === undefined
+      ? []
+      : [
+          ...ticksOf(rightAxis).map((value) => text(rightAxis.tick(value), right + 8, yRight(value) + 4)),
+          text(rightAxis.label, right + 48, (top + bottom) / 2, { ...label, upright: true }),
+        ]),
+    shifted(0, height, beneath?.body ?? []),
+  ];
+  return { width, height: height + (beneath?.height ?? 0), body };
+}
+
+/** A nested `svg` clips its content without an id, which a page could have twice. */
+function clipped(
+  content: SvgElement[],
+  left: number,
+  top: number,
+  right: number,
+  bottom: number,
+): SvgElement {
+  const [x, y] = [left - OVERHANG_PX, top - OVERHANG_PX];
+  const [width, height] = [right - left + 2 * OVERHANG_PX, bottom - top + OVERHANG_PX];
+  return element('svg', { x, y, width, height, viewBox: `${x} ${y} ${width} ${height}` }, content);
+}

@@ -1,0 +1,32 @@
+import type { GroupElections } from '../../../shared/diagnosis/findings';
+import { NEARBY_MS, type Cluster } from './episode';
+import { is, placeAfter } from './member';
+
+/** Every group elects a leader when its servers start. */
+const STARTING_MS = 60_000;
+
+/** Counts the elections of streams and consumers. Their logs name only the winner, so no cause is given. */
+export function otherGroupsIn({ members, stalls }: Cluster): GroupElections[] {
+  const events = members.flatMap(({ log }) => log?.events ?? []).sort((a, b) => a.atMs - b.atMs);
+  const starts = events.filter(is('started'));
+  const allStalls = [...stalls.values()].flat().sort((a, b) => a.atMs - b.atMs);
+  const follows = (earlier: readonly { readonly atMs: number }[], atMs: number, withinMs: number): boolean =>
+    atMs - (earlier[placeAfter(earlier, atMs) - 1]?.atMs ?? -Infinity) <= withinMs;
+  const groups = new Map<string, GroupElections>();
+  for (const { atMs, sign } of events.filter(is('leadsGroup'))) {
+    const { group } = sign;
+    if (!groups.has(group) && follows(starts, atMs, STARTING_MS)) {
+      groups.set(group, { group, elections: 0, afterStall: 0 });
+      continue;
+    }
+    const { elections = 0, afterStall = 0 } = groups.get(group) ?? {};
+    groups.set(group, {
+      group,
+      elections: elections + 1,
+      afterStall: afterStall + Number(follows(allStalls, atMs, NEARBY_MS)),
+    });
+  }
+  return [...groups.values()]
+    .filter(({ elections }) => elections > 0)
+    .sort((a, b) => b.elections - a.elections);
+}

@@ -1,0 +1,61 @@
+import { LabError } from '../../../shared/basics/errors';
+import { plainLine } from '../../../shared/basics/plainLine';
+import { isMetricsPage } from '../../../shared/delays/prometheus';
+import { SYSTEMS, type SystemId } from '../../../shared/systems';
+import { DIALECTS } from '../logs/lineFormats';
+import type { LogFile } from '../logs/logFile';
+
+const HEAD_LENGTH = 200_000;
+
+const adviseFor = (system: SystemId): string =>
+  `This looks like ${SYSTEMS[system].name}, whose logs are not diagnosed. To check its timeouts, run: raft-lab advise --for ${system} --elections-per-day N.`;
+
+/** What does work for input that is no supported log. The first match counts. */
+const POINTERS: readonly (readonly [Pick<RegExp, 'test'>, string])[] = [
+  [
+    { test: isMetricsPage },
+    'Metrics show no single election, but the advisor reads them: raft-lab advise --for SYSTEM --persist empirical:FILE.',
+  ],
+  [
+    /\bdockerd\b|\bswarm\b/,
+    'This looks like Docker Swarm, which is not supported. Its managers elect as etcd does: look for a slow disk or an unreachable manager (docker node ls).',
+  ],
+  [/\bkafka\.|RaftManager|QuorumState/, adviseFor('kafka')],
+  [/\bcockroach|kv\/kvserver/i, adviseFor('cockroachdb')],
+  [/\.rs:\d+\]|\btikv\b/i, adviseFor('tikv')],
+  [/\bredpanda\b|\[shard +\d/i, adviseFor('redpanda')],
+  [/\brabbit(?:mq|@)|<0\.\d+\.\d+>/i, adviseFor('rabbitmq')],
+  [
+    /leaderelection\.go/,
+    "Lines from leaderelection.go are about a Kubernetes lease, not a Raft election: provide etcd's logs for that time.",
+  ],
+  [/icmp_seq=/, 'The advisor reads ping output: raft-lab advise --for SYSTEM --latency empirical:FILE.'],
+  [/\bfio-\d/, 'The advisor reads fio output: raft-lab advise --for SYSTEM --persist empirical:FILE.'],
+  [
+    /election.?(?:timeout|timer)|heartbeat.?interval|_multiplier/i,
+    'To check a configuration without logs, run: raft-lab advise --for SYSTEM --present FILE.',
+  ],
+];
+
+/** The error for input without a log of a supported system. */
+export function unknownFormat(files: readonly LogFile[]): LabError {
+  const [first] = files;
+  const lines = files.reduce((sum, file) => sum + file.lines, 0);
+  const subject = files.length === 1 && first !== undefined ? plainLine(first.name) : 'The input';
+  const damaged = files.find((file) => file.damage !== null);
+  const lookalike = files.find((file) => file.lookalike !== undefined)?.lookalike;
+  const pointer = POINTERS.find(([sign]) =>
+    files.some(({ text }) => sign.test(text?.slice(0, HEAD_LENGTH) ?? '')),
+  );
+  const sentences = [
+    lines === 0 && damaged === undefined
+      ? `${subject} is empty.`
+      : `${subject} has no log in a known format.`,
+    damaged && `${plainLine(damaged.name)} ${damaged.damage ?? ''}.`,
+    pointer?.[1],
+    lookalike &&
+      `Some lines look like those of ${lookalike.name}, but other programs write similar lines: include more of the log, with its Raft lines.`,
+    `Supported logs: ${DIALECTS.map(({ name }) => name).join('; ')}.`,
+  ];
+  return new LabError('bad-file', sentences.filter((sentence) => sentence !== undefined).join(' '));
+}

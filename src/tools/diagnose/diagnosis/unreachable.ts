@@ -1,0 +1,48 @@
+import type { UnreachableMember } from '../../../shared/diagnosis/findings';
+import { is, quoted, type EventOf, type LogEvent, type Member } from './member';
+
+type Report = EventOf<'peerLost'>;
+
+/** Members that start together cannot reach each other for a moment. */
+const STARTING_MS = 30_000;
+/** A member retries a peer more often than this, so older reports are of an outage that has ended. */
+const RETRY_MS = 15_000;
+const ADDRESS = /dial tcp (\S+:\d+)/;
+
+/** The reports for each peer, by the peer's name or else by what the log calls it. */
+export function byPeer(events: readonly LogEvent[]): Map<string, Report[]> {
+  const reports = new Map<string, Report[]>();
+  for (const event of events.filter(is('peerLost'))) {
+    const name = event.peer?.name ?? event.sign.peer;
+    if (name !== undefined) reports.set(name, [...(reports.get(name) ?? []), event]);
+  }
+  return reports;
+}
+
+export const isRefused = (reports: readonly Report[]): boolean =>
+  reports.some(({ sign }) => sign.how === 'refused');
+
+/** The peers that members were still failing to reach when their logs ended. */
+export function unreachableIn(members: readonly Member[]): UnreachableMember[] {
+  const recent = members.flatMap(({ log }) => {
+    const events = log?.events ?? [];
+    const startMs = events.findLast(is('started'))?.atMs ?? -Infinity;
+    const endMs = log?.span?.toMs ?? 0;
+    if (events.some((event) => is('stopping')(event) && event.atMs > startMs)) return [];
+    return events.filter(({ atMs }) => atMs > startMs + STARTING_MS && atMs >= endMs - RETRY_MS);
+  });
+  return [...byPeer(recent)].flatMap(([name, reports]) => {
+    const last = reports.reduce((a, b) => (b.atMs > a.atMs ? b : a));
+    const { peer, sign, line } = last;
+    const isBack =
+      (peer?.log?.span?.toMs ?? -Infinity) >= last.atMs ||
+      recent.some((event) => event.atMs >= last.atMs && !is('peerLost')(event) && event.peer?.name === name);
+    // A connection that closes once, or a silent client, does not show that a member is missing.
+    const isLasting =
+      isRefused(reports) || (sign.how === 'silent' && !line.text.includes('inactivity probe'));
+    if (isBack || !isLasting || peer?.isRemoved === true) return [];
+    const address = ADDRESS.exec(line.text)?.[1];
+    const member = address === undefined || address === name ? name : `${name} (${address})`;
+    return [{ member, isRefused: isRefused(reports), evidence: quoted([last]) }];
+  });
+}

@@ -1,0 +1,32 @@
+/** Lines with which people, and `tail`, say whose log follows. The group is the caption. */
+const CAPTIONS = [
+  /^\s*==> (.+) <==$/,
+  /^#{1,6} ?([^#=]+)$/,
+  /^\*\*(.+?):?\*\*:?$/,
+  /^[=#*-]{2,} ?(\w.*?) ?[=#*-]{2,}$/,
+  /\b(?:kubectl|oc|docker|podman)\b.* logs (?:-\S+ (?:[a-z-]+ (?=\S))?)*(\w[\w.-]*)/,
+  /^\[?\w+@([\w.-]+)[^#$]*[#$] .*(?:journalctl|cat|tail|grep)\b/,
+  // A name with a number, alone or in a few words before a colon.
+  /^([A-Za-z][\w.-]*\d)$/,
+  /^((?:[A-Za-z]+ ){0,3}(?:[A-Za-z][\w.-]*\d|[a-z]+-[a-z]|[Ll]eader|[Ff]ollower|(?:[Nn]ode|[Ss]erver|[Mm]ember|[Hh]ost) \w)(?: \(?[A-Za-z ]{1,20}\)?)?):$/,
+];
+const MAX_CAPTION = 300;
+const FILLER = /\b(?:the|logs?|of|from|on|for)\b|\(.*\)|[`:]/gi;
+
+/** The member that a line in no log format introduces; null for any other line. */
+export function captionIn(line: string): string | null {
+  if (line.length > MAX_CAPTION) return null;
+  for (const [place, pattern] of CAPTIONS.entries()) {
+    const caption = pattern.exec(line)?.[1];
+    if (caption === undefined) continue;
+    // The first form has a path.
+    return place === 0
+      ? caption
+      : caption
+          .replace(/\.log\b/, '')
+          .replaceAll(FILLER, '')
+          .trim()
+          .replaceAll(/\s+/g, '-') || null;
+  }
+  return null;
+}

@@ -1,0 +1,61 @@
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { parse } from 'csv-parse/sync';
+import { expect, it, onTestFinished } from 'vitest';
+import { exportRun, exportTogether } from '../../../src/lab/runs/exportRun';
+import { openRun } from '../../../src/lab/runs/openRun';
+import { poolTrials } from '../../../src/lab/runs/pool';
+import { RunRecorder } from '../../../src/lab/runs/recorder';
+import { RunLog } from '../../../src/lab/runs/runLog';
+import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
+import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
+import { experimentSchema } from '../../../src/shared/experiment/experiment';
+
+async function stored(seed, trials, until?) {
+  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-pool-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const cluster = { ...FIRST_SETTINGS, electionTimeoutMaxMs: 200, clientLoadPerSecond: 0 };
+  const experiment = experimentSchema.parse({ engine: 'simulation', cluster, seed, trials });
+  const recorder = await RunRecorder.create(folder, experiment, { version: 'test' });
+  const log = new RunLog(experiment, recorder, () => undefined, until);
+  await log.add([...simulateTrials({ experiment, runId: recorder.runId })], 'untilEnough');
+  const summary = await log.end('done', null);
+  return { ...(await openRun(folder, recorder.runId)), runsFolder: folder, summary };
+}
+
+const rowsOf = async (file) => parse(await text(file.open()), { columns: true });
+
+it.each([
+  ['trials', 68],
+  ['compact', 12],
+])('the %s CSV of several runs has the trials that their pooled rate counts', async (kind, columns) => {
+  const runs = [await stored(1, 50), await stored(2, 20)];
+  const { splitVoteRate } = (await poolTrials(runs)).summary;
+  const file = await exportTogether(runs, kind, 'both');
+  const rows = await rowsOf(file);
+  expect([file.rows, rows.length, splitVoteRate.n]).toEqual([70, 70, 70]);
+  expect(Object.keys(rows[0])).toHaveLength(columns);
+  expect(splitVoteRate.successes).toBeGreaterThan(10);
+  expect(rows.reduce((sum, row) => sum + Number(row.split_vote), 0)).toBe(splitVoteRate.successes);
+});
+
+it.each([1, 2])(
+  'a file without its last %i columns gains split_vote when it is exported',
+  async (missing) => {
+    const { folder, runsFolder, runId } = await stored(1, 30);
+    const path = join(folder, 'trials.csv');
+    const whole = await readFile(path, 'utf8');
+    await writeFile(path, whole.replaceAll(new RegExp(`(,[^,\r\n]*){${missing}}\r\n`, 'g'), '\r\n'));
+    expect(await readFile(path, 'utf8')).not.toContain('split_vote');
+    expect(await text((await exportRun(runsFolder, { runId, kind: 'trials' }, null)).open())).toBe(whole);
+  },
+);
+
+it('a run ends once its target is decided, counting earlier trials', async () => {
+  const trialsWith = async (earlier) =>
+    (await stored(1, 300, { target: { rate: 0.01, ...earlier } })).summary.trials;
+  expect(await trialsWith({ splits: 0, trials: 0 })).toBe(100);
+  expect(await trialsWith({ splits: 20, trials: 60 })).toBe(40);
+});

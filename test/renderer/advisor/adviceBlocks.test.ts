@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest';
+import { FIRST_ENVIRONMENT, inputsOf } from '../../../src/renderer/state/advisor/environment';
+import { adviceBlocks } from '../../../src/shared/blocks/adviceBlocks';
+import { DEFAULT_GOAL } from '../../../src/shared/predict/advice';
+import { fakeAdvice } from '../fakeAdvice';
+
+it('another goal is listed if its setting differs from the recommended one, even in the heartbeat alone', () => {
+  const { environment } = inputsOf(FIRST_ENVIRONMENT);
+  const advice = fakeAdvice({ goal: DEFAULT_GOAL, environment, seed: 1 });
+  const { recommended } = advice;
+  const alternatives = [
+    { instead: 'same setting', point: { ...recommended } },
+    { instead: 'other heartbeat', point: { ...recommended, heartbeatMs: recommended.heartbeatMs / 2 } },
+  ];
+  expect(adviceBlocks({ ...advice, alternatives }).at(-1)).toMatchObject({
+    title: { text: 'With other goals' },
+    blocks: [{ rows: [[{ text: 'other heartbeat' }, {}]] }],
+  });
+});

@@ -1,0 +1,57 @@
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { tryElectron } from '../../scripts/lib/launch.mjs';
+import { run } from '../../scripts/lib/run.mjs';
+
+const SANDBOX_ABORT =
+  '[7:0101/120000.000000:FATAL:setuid_sandbox_host.cc:166] The SUID sandbox helper binary was found, but is not ' +
+  "configured correctly. You need to make sure that /home/o'neil/dist/chrome-sandbox is owned by root and has mode 4755.";
+
+describe.runIf(process.platform === 'linux')('an Electron that aborts at its start', () => {
+  let folder: string;
+  let printed: string;
+
+  beforeEach(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'raft-lab-abort-'));
+    vi.stubEnv('DISPLAY', ':0').stubEnv('ELECTRON_EXEC_PATH', join(folder, 'electron'));
+    printed = '';
+    vi.spyOn(process.stderr, 'write').mockImplementation((text) => Boolean((printed += String(text))));
+    vi.useFakeTimers({ toFake: ['Date'] });
+  });
+
+  afterEach(async () => {
+    vi.useRealTimers();
+    vi.restoreAllMocks();
+    vi.unstubAllEnvs();
+    await rm(folder, { recursive: true });
+  });
+
+  async function abortWith(message: string, signal: string): Promise<void> {
+    const script = `#!/bin/sh\nulimit -c 0\necho "$@" >> "$0.arguments"\necho "${message}" >&2\nkill -${signal} $$\n`;
+    await writeFile(join(folder, 'electron'), script, { mode: 0o755 });
+  }
+
+  const start = (binary: string) => run(binary, ['app'], { stdio: 'ignore' });
+
+  it.each([
+    ['npm start', start],
+    ['npm run dev, where the signal is lost', async (binary: string) => Math.min(await start(binary), 1)],
+  ])('for its sandbox gets the signal, cause and fix from %s', async (_command, host) => {
+    await abortWith(SANDBOX_ABORT, 'TRAP');
+    expect(await tryElectron(host)).toBe('Electron exited immediately (signal SIGTRAP)');
+    expect(printed).toContain('restricts user namespaces');
+    const helper = String.raw`'/home/o'\''neil/dist/chrome-sandbox'`;
+    expect(printed).toContain(`  sudo chown root ${helper}\n  sudo chmod 4755 ${helper}\n`);
+    expect(printed + (await readFile(join(folder, 'electron.arguments'), 'utf8'))).not.toContain(
+      'no-sandbox',
+    );
+  });
+
+  it('for another reason gets its signal and no advice about the sandbox', async () => {
+    await abortWith('Missing X server', 'SEGV');
+    expect(await tryElectron(start)).toBe('Electron exited immediately (signal SIGSEGV)');
+    expect(printed).toBe('');
+  });
+});

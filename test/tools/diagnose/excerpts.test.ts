@@ -1,0 +1,76 @@
+// @module-tag slow
+import { expect, it } from 'vitest';
+import { seededRandom } from '../../../src/node/random';
+import { LabError } from '../../../src/shared/basics/errors';
+import { ALL_INCIDENTS, asFiles, findingsOf, HARD_INCIDENTS, linesOf, timesOf } from './incidents';
+
+/** `RAFT_LAB_SEEDS=1000` tries more excerpts of each incident. */
+const EXCERPTS = Number(process.env['RAFT_LAB_SEEDS'] ?? 40);
+/** Logs that begin as a majority restarts show a startup, and nothing that came before it. */
+const MAJORITY_RESTARTS = ['etcd35-all-crash', 'etcd-quorum-lost-61s', 'etcd35-followers-crash'];
+
+/** Some members' logs, each for a period of its own. */
+function excerpt(logs, random) {
+  const periods = [];
+  const files = {};
+  for (const [member, text] of Object.entries(logs)) {
+    if (random() < 0.25) continue;
+    const lines = linesOf(text);
+    const seconds = timesOf(lines).map((time) => Date.parse(`${time}Z`) / 1000);
+    const [first, last] = [Math.min(...seconds), Math.max(...seconds) + 1];
+    const [a = 0, b = 0] = [random(), random()]
+      .map((share) => Math.round(share * (last - first)))
+      .sort((x, y) => x - y);
+    const [from, to] = [random() < 0.35 ? 0 : a, random() < 0.45 ? last - first : b];
+    files[`${member}.log`] = lines
+      .filter((_, at) => seconds[at] >= first + from && seconds[at] < first + to)
+      .join('\n');
+    periods.push(`${member} ${from}-${to}`);
+  }
+  return { files, name: periods.join(', ') };
+}
+
+it.each([...ALL_INCIDENTS, ...HARD_INCIDENTS].map((one) => [one.name, one]))(
+  'in any excerpt of %s, a cause is right, or unknown with the truth among its candidates',
+  async (name, { logs, cause, truth }) => {
+    const whole = (await findingsOf(asFiles(logs))).elections.map((election, place) => ({
+      ...election,
+      cause: truth.elections?.[place].cause ?? (election.cause === 'startup' ? 'startup' : cause),
+    }));
+    const wrong = [];
+    for (let seed = 0; seed < EXCERPTS; seed += 1) {
+      const { files, name: periods } = excerpt(logs, seededRandom(seed, 0));
+      const findings = await findingsOf(files).catch((error: unknown) => {
+        if (error instanceof LabError && /known format|is empty/.test(error.message)) return null;
+        throw error;
+      });
+      for (const election of findings?.elections ?? []) {
+        const same = whole.filter(({ term, atMs }) =>
+          term === null || election.term === null
+            ? atMs <= Number(election.atMs) + 1500
+            : term === election.term,
+        );
+        const truths = [same.at(-1)?.cause, ...(MAJORITY_RESTARTS.includes(name) ? ['startup'] : [])];
+        const said = election.cause === 'unknown' ? election.candidates : [election.cause];
+        if (!said.some((one) => truths.includes(one)))
+          wrong.push(
+            `${periods}: term ${election.term} is ${said.join(' or ')}, not ${truths[0]}: ${election.explanation}`,
+          );
+      }
+    }
+    expect(wrong).toEqual([]);
+  },
+);
+
+it.each(HARD_INCIDENTS.map((one) => [one.name, one]))(
+  'the whole logs of %s give every recorded election',
+  async (_, { logs, truth }) => {
+    const { elections } = await findingsOf(asFiles(logs));
+    const found = elections.map(({ term, leader, cause, candidates }, place) => {
+      const expected = truth.elections[place];
+      const isHonest = expected?.mayBeUnknown === true && candidates.includes(expected.cause);
+      return `${term}:${leader} ${isHonest ? expected.cause : cause}`;
+    });
+    expect(found).toEqual(truth.elections.map(({ term, leader, cause }) => `${term}:${leader} ${cause}`));
+  },
+);
