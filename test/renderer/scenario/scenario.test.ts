@@ -201,6 +201,16 @@ describe('a question', () => {
     expect(open.text()).not.toContain('Correct');
   });
 
+  it('is forgotten with its answer after going back, even if no frame shows the replay', async () => {
+    await toQuestion();
+    await click(/No, never/);
+    await press('b');
+    expect(currentStep()).toBe('1');
+    await click('Step 2 of 3');
+    expect(currentStep()).toBe('2');
+    expect(open.text()).not.toMatch(/Correct|You predicted/);
+  });
+
   it('is not judged when its step fails', async () => {
     open.lab.scenarios.failing = 1;
     await toQuestion();

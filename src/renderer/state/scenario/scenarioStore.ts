@@ -58,12 +58,15 @@ export const useScenarioStore = defineStore('scenario', () => {
   /** Why `proceed` does nothing now, or null. */
   const blocked = computed(() => notReady.value ?? (stage.value && BLOCKED[stage.value]) ?? null);
 
+  function forgetQuestions(): void {
+    asked.value = null;
+    guesses.value = new Map();
+  }
+
+  // Another window may open or replay a scenario.
   watch(
     () => [progress.value?.id, progress.value?.name, progress.value?.replaying !== null].join(),
-    () => {
-      asked.value = null;
-      guesses.value = new Map();
-    },
+    forgetQuestions,
   );
 
   async function open(choice: ScenarioChoice): Promise<void> {
@@ -114,6 +117,8 @@ export const useScenarioStore = defineStore('scenario', () => {
     if (opening.value) return;
     playing.value = false;
     opening.value = true;
+    // A short replay can start and end between two frames.
+    forgetQuestions();
     showPresent();
     await ask();
     opening.value = false;
