@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { expectEvent } from './labWindow';
 import { startStandInApp, type StandInApp } from './standInApp';
 import { launchSharedChromium, type SharedChromium } from './support';
 
@@ -40,8 +41,6 @@ async function standInState(): Promise<Record<string, unknown>> {
   return (await told)[0];
 }
 
-const shown = (text: string | RegExp) => () => page.getByText(text).first().isVisible();
-
 describe('the Electron app', () => {
   it('shows a live cluster of five with a leader', async () => {
     await page.getByText(/leads term \d+/).waitFor();
@@ -68,13 +67,13 @@ describe('the Electron app', () => {
     const heartbeat = page.getByLabel('Heartbeat');
     await heartbeat.fill('60');
     await heartbeat.press('Enter');
-    await expect.poll(shown(/heartbeat 75 ms → 60 ms/)).toBe(true);
+    await expectEvent(page, 'heartbeat 75 ms → 60 ms');
   });
 
   it('does what its menu asks: the leader crashes and another follows', async () => {
     app.process.send({ click: 'crashLeader' });
-    await expect.poll(shown(/is killed \(SIGKILL\)/)).toBe(true);
-    await expect.poll(shown(/elected in term \d+.* after the crash/)).toBe(true);
+    await expectEvent(page, 'is killed (SIGKILL)');
+    await expectEvent(page, /elected in term \d+.* after the crash/);
   });
 
   it('measures in utility processes that host many nodes, and blocks sleep only meanwhile', async () => {
@@ -85,6 +84,7 @@ describe('the Electron app', () => {
     await expect
       .poll(() => page.getByRole('group', { name: 'Shown run' }).innerText())
       .toMatch(/fast\s+[1-9]\d* trials/);
+    expect(await page.getByLabel('Measuring', { exact: true }).isVisible()).toBe(true);
     await page.getByRole('button', { name: /^Stop/ }).first().click();
     await expect.poll(blockers).toEqual([]);
   });
@@ -93,7 +93,7 @@ describe('the Electron app', () => {
     await page.getByRole('button', { name: 'Experiments', exact: true }).click();
     await page.getByRole('button', { name: 'File', exact: true }).click();
     await page.getByRole('button', { name: 'Copy', exact: true }).click();
-    await expect.poll(shown('Copied to the clipboard')).toBe(true);
+    await expect.poll(() => page.getByText('Copied to the clipboard').first().isVisible()).toBe(true);
   });
 
   it('broke no rule of its own policy', () => {

@@ -5,6 +5,7 @@ import { _electron } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { findElectron } from '../../scripts/lib/electron.mjs';
 import { ROOT } from '../../scripts/lib/project.mjs';
+import { expectEvent } from './labWindow';
 import { PATIENCE_MS } from './support';
 
 /** Runs where Electron's binary and a display are (vitest.config.ts leaves it out elsewhere, and npm test says so). */
@@ -23,10 +24,7 @@ it('shows a live cluster in a real Electron window, and ends with it', async () 
   expect(await window.evaluate('location.origin')).toBe('app://lab');
   expect(await window.evaluate('typeof require')).toBe('undefined');
   await window.getByText('Crash leader').click();
-  await window
-    .getByText(/elected in term \d+.* after the crash/)
-    .first()
-    .waitFor();
+  await expectEvent(window, /elected in term \d+.* after the crash/);
   await app.close();
   await rm(userData, { recursive: true, force: true });
 });

@@ -6,6 +6,15 @@ import { newPage } from './support';
 
 export type Row = Record<string, string>;
 
+/** Waits for an event in the list of all events. The status bar shows only the latest, which a frame may skip. */
+export async function expectEvent(page: Page, text: RegExp | string): Promise<void> {
+  // Unlike a click, a dispatched event leaves the focus where it is.
+  const toggleList = () => page.locator('footer.status .events').dispatchEvent('click');
+  await toggleList();
+  await expect.poll(() => page.getByRole('complementary', { name: 'Events' }).innerText()).toMatch(text);
+  await toggleList();
+}
+
 /** What a user does in the window, and reads there. */
 export class LabWindow {
   /** Uncaught exceptions and console errors. */
@@ -63,11 +72,12 @@ export class LabWindow {
   async measure(trials: number): Promise<void> {
     await this.button('Measurement options').click();
     await this.page.getByRole('group', { name: 'Crash mode' }).getByText('kill').click();
-    const begun = this.field('Measuring').waitFor();
+    const before = await this.subject.innerText();
     await this.set('Trials', trials);
-    await begun;
-    await this.field('Measuring').waitFor({ state: 'detached' });
-    await expect.poll(() => this.subject.innerText()).toMatch(/^(Run|\d+ runs)\s/);
+    // A short measurement can start and end between two frames, so only its result is certain to appear.
+    await expect
+      .poll(() => this.subject.innerText())
+      .toSatisfy((text: string) => text !== before && /^(Run|\d+ runs)\s/.test(text));
   }
 
   /** The rows of the CSV that a button saves. */

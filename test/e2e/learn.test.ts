@@ -1,7 +1,7 @@
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { expectAccessible, loadAxe } from './axe';
-import { LabWindow } from './labWindow';
+import { expectEvent, LabWindow } from './labWindow';
 import { ENDED_WELL, launchChromium, QUIET, serveLab, type ServedLab } from './support';
 
 /** The course on real nodes, and the manual, in a real browser. */
@@ -69,6 +69,7 @@ it('shows a split vote in slow motion with the keyboard alone, goes back, and ca
   for (const letter of 'ABC') expect(await node(letter).getAttribute('aria-label')).toContain(', candidate,');
   await expectAccessible(page);
 
+  await restsAfter(2);
   await page.keyboard.press('b');
   await restsAfter(1);
   await expect.poll(() => node('E').getAttribute('aria-label')).toContain('leader, term 1');
@@ -77,7 +78,7 @@ it('shows a split vote in slow motion with the keyboard alone, goes back, and ca
   await page.getByText('You control the cluster.').waitFor();
   await expectAccessible(page);
   await page.getByText(/^\s*[A-D]\s+leads term/).waitFor();
-  await page.getByText('after the crash (in slow motion)').first().waitFor();
+  await expectEvent(page, 'after the crash (in slow motion)');
   await page.keyboard.press('Enter');
   await restsAfter(1);
   await expect.poll(() => node('E').getAttribute('aria-label')).toContain('leader, term 1');

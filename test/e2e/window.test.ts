@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { expectEvent } from './labWindow';
 import { ARTIFACTS, ENDED_WELL, launchChromium, newPage, serveLab, type ServedLab } from './support';
 
 /** The three journeys, in the built window, against five real processes. */
@@ -40,10 +41,6 @@ const LEADS = /^\s*[A-E]\s+leads term \d+/;
 
 async function leader(): Promise<string> {
   return (await page.getByText(LEADS).first().innerText()).trim().charAt(0);
-}
-
-async function happened(what: RegExp): Promise<void> {
-  await page.getByText(what).first().waitFor();
 }
 
 /** Of the page's text and background, from 0 (black) to 1 (white). */
@@ -102,7 +99,7 @@ describe('disturb it', () => {
     await page.keyboard.press('p');
     await expect.poll(leader).not.toBe(before);
     await page.keyboard.press('h');
-    await happened(/All links are healed/);
+    await expectEvent(page, 'All links are healed');
   });
 
   it('go back to the election, vote by vote, and on with the cluster as it is now', async () => {
@@ -135,7 +132,7 @@ describe('tune the election timeout, see the split-vote rate', () => {
     expect(before).not.toEqual([]);
     await page.getByLabel('to', { exact: true }).fill('190');
     await page.getByLabel('to', { exact: true }).press('Enter');
-    await happened(/election timeout 150–300 ms → 150–190 ms/);
+    await expectEvent(page, 'election timeout 150–300 ms → 150–190 ms');
     expect(await pids()).toEqual(before);
   });
 
@@ -144,13 +141,10 @@ describe('tune the election timeout, see the split-vote rate', () => {
     await page.getByLabel('Until').selectOption('trials');
     await page.getByLabel('Trials').fill('10');
     await page.getByLabel('Trials').press('Tab');
-    const measuring = page.getByLabel('Measuring').waitFor();
     await page
       .getByRole('button', { name: /^measure/i })
       .last()
       .click();
-    await measuring;
-    await page.getByLabel('Measuring').waitFor({ state: 'detached' });
     await expect
       .poll(() =>
         page
@@ -159,6 +153,7 @@ describe('tune the election timeout, see the split-vote rate', () => {
           .isVisible(),
       )
       .toBe(true);
+    await page.getByLabel('Measuring').waitFor({ state: 'detached' });
     await page.screenshot({ path: join(ARTIFACTS, 'measured-light-1280x800.png') });
   });
 });

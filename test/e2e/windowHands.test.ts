@@ -1,5 +1,6 @@
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { expectEvent } from './labWindow';
 import { launchChromium, newPage, serveLab, type ServedLab } from './support';
 
 /** What only a real browser can tell: hands on the ring and the slider, sizes, and a lab that goes away. */
@@ -89,7 +90,7 @@ describe('the slider', () => {
     await drag([x, y], [x - 60, y]);
     await expect.poll(async () => Number(await to.inputValue())).toBeLessThan(260);
     const tuned = await to.inputValue();
-    await page.getByText(`→ 150–${tuned} ms`).first().waitFor();
+    await expectEvent(page, `→ 150–${tuned} ms`);
     await page.getByRole('button', { name: 'Undo settings change' }).click();
     await expect.poll(() => to.inputValue()).toBe('300');
   });
