@@ -526,6 +526,15 @@ describe('measuring', () => {
     expect(lab.calls.some(({ name }) => name === 'agreement')).toBe(false);
   });
 
+  it('one that fails before the next frame says why', async () => {
+    const { pass, press, text, lab } = await start();
+    await pass(1500);
+    await press('m');
+    lab.failMeasure('No space left on device');
+    await pass(66);
+    expect(text()).toContain('The measurement stopped: No space left on device');
+  });
+
   it('says what to do while nothing is measured', async () => {
     const { pass, text, button } = await start();
     await pass(1500);

@@ -34,15 +34,19 @@ export const useMeasurementStore = defineStore('measurement', () => {
     }),
   );
 
+  /** Until this window requests a measurement, a run that is first seen as failed may be an old one. */
+  let hasRequested = false;
+
   lab.onFrame((frame) => {
     if (frame.measure === null) return;
-    const wasRunning = isRunning(known.value.current);
+    const last = known.value.current;
     known.value = reduceMeasurements(known.value, frame.measure);
     const { current } = known.value;
     drawLoop.restMs = isRunning(current) && current?.experiment.fast === true ? FAST_FRAME_MS : 0;
     // The advisor or another window may have started it.
     if (current?.state === 'running') Object.assign(options, taskOf(current.experiment));
-    if (wasRunning && current?.state === 'failed')
+    const isNews = isRunning(last) || (hasRequested && current?.runId !== last?.runId);
+    if (isNews && current?.state === 'failed')
       toasts.problem(`The measurement stopped: ${current.problem ?? 'reason unknown'}`);
   });
 
@@ -91,6 +95,7 @@ export const useMeasurementStore = defineStore('measurement', () => {
   async function start(request: MeasurementRequest): Promise<void> {
     if (running.value || starting.value) return;
     starting.value = true;
+    hasRequested = true;
     await lab.attempt((api) => api.measure(request));
     starting.value = false;
   }
