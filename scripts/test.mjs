@@ -54,7 +54,7 @@ async function sharingModules(work) {
 /**
  * Tests of real nodes mostly wait, but need a processor when their timers fire. Tests that only compute run beside them
  * at a lower priority. An open window uses processor time for as long as its test lasts, so slowing `e2e` down adds work:
- * its companion gets only half of the processors. The tests that assert on real time run last, alone.
+ * `window` gets only half of the processors. The tests that assert on real time run last, alone.
  *
  * @param {readonly string[]} commands
  */
@@ -62,13 +62,13 @@ async function runAll(commands) {
   const building = build();
   // The commands fill the processors, and would starve the tests that have a low priority.
   if (commands.length > 0 && (await building)) await runCommands(commands);
-  const inWindow = runProjects(['window'], { lowPriority: true }, '--maxWorkers=50%');
+  const computing = runProjects(['window'], { lowPriority: true }, '--maxWorkers=50%').then(() =>
+    runProjects(['unit', 'mocks'], { lowPriority: true }),
+  );
   const isBuilt = await building;
   if (isBuilt) await runInChromium('e2e', ['--project=e2e']);
-  await Promise.all([
-    inWindow.then(() => runProjects(['unit', 'mocks'], { lowPriority: true })),
-    isBuilt && runProjects(['processes']),
-  ]);
+  if (isBuilt) await runProjects(['processes']);
+  await computing;
   if (isBuilt) await runProjects(['realtime']);
 }
 
