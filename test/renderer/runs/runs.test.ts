@@ -197,6 +197,24 @@ describe('the runs on disk', () => {
     expect(names()).toContain('Wide area');
   });
 
+  it('keep the tags being typed while a new name is saved', async () => {
+    await twoRuns();
+    await click(opened().button(/^Wide$/));
+    const [name, tags] = document.querySelectorAll<HTMLTextAreaElement>('.labels textarea');
+    const type = (field: HTMLTextAreaElement, text: string) => {
+      field.value = text;
+      field.dispatchEvent(new Event('input'));
+    };
+    type(name!, 'Wide area');
+    name!.dispatchEvent(new Event('blur'));
+    type(tags!, 'WAN,wan, slow');
+    await settle();
+    expect(tags!.value).toBe('WAN,wan, slow');
+    tags!.dispatchEvent(new Event('blur'));
+    await settle();
+    expect(tags!.value).toBe('wan, slow');
+  });
+
   it('that are long say how far they are read, and can be left meanwhile', async () => {
     await twoRuns();
     let finish = (): void => undefined;

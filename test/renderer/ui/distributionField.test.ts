@@ -28,6 +28,15 @@ describe('a delay', () => {
     expect(told()).toEqual({ kind: 'uniform', minMs: 30, maxMs: 40 });
   });
 
+  it('keeps the text being typed until the value changes', async () => {
+    const { wrapper, input } = field({ kind: 'fixed', ms: 0 });
+    await input.setValue('15');
+    await wrapper.setProps({ modelValue: { kind: 'fixed', ms: 0 } });
+    expect(input.element.value).toBe('15');
+    await wrapper.setProps({ modelValue: { kind: 'fixed', ms: 4 } });
+    expect(input.element.value).toBe('4');
+  });
+
   it('that is none is marked, says what is allowed, and is given up on leaving', async () => {
     const { input, told } = field({ kind: 'fixed', ms: 15 });
     await input.setValue('fast');

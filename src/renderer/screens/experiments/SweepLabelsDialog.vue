@@ -4,7 +4,7 @@ import LabelFields from '../../widgets/labels/LabelFields.vue';
 import UiDialog from '../../widgets/ui/UiDialog.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 
-/** What people say of a sweep, to read and to change. */
+/** Shows and edits a sweep's name, tags and note. */
 defineProps<{ info: SweepInfo }>();
 const open = defineModel<boolean>('open', { required: true });
 const sweeps = useSweepStore();
@@ -17,6 +17,7 @@ const sweeps = useSweepStore();
     about="These are shown in the list of sweeps and are searchable."
   >
     <LabelFields
+      :key="info.sweepId"
       class="fields"
       what="sweep"
       :labels="info"

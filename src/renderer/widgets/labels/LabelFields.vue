@@ -14,12 +14,17 @@ const emit = defineEmits<{ change: [change: LabelChange] }>();
 const name = ref('');
 const tags = ref('');
 const note = ref('');
+const fields = [
+  { text: name, saved: () => props.labels.name },
+  { text: tags, saved: () => props.labels.tags.join(', ') },
+  { text: note, saved: () => props.labels.note },
+];
+// Saving one field must not replace the text being typed in the next.
+for (const { text, saved } of fields) watch(saved, (value) => (text.value = value), { immediate: true });
+
 function read(): void {
-  name.value = props.labels.name;
-  tags.value = props.labels.tags.join(', ');
-  note.value = props.labels.note;
+  for (const { text, saved } of fields) text.value = saved();
 }
-watch(() => props.labels, read, { immediate: true });
 
 function takeName(): void {
   const wanted = name.value.trim();
@@ -46,8 +51,9 @@ const problemId = useId();
 
 function takeTags(): void {
   if (tagsProblem.value !== '') return;
-  if (wantedTags.value.join(', ') !== props.labels.tags.join(', '))
-    emit('change', { tags: [...wantedTags.value] });
+  const change = labelChangeSchema.parse({ tags: wantedTags.value });
+  tags.value = change.tags?.join(', ') ?? '';
+  if (tags.value !== props.labels.tags.join(', ')) emit('change', change);
 }
 
 function takeNote(): void {

@@ -78,6 +78,7 @@ const blocks = computed(() => {
       <h2 v-if="cell !== undefined">{{ info.name }}</h2>
       <LabelFields
         v-else
+        :key="info.runId"
         what="run"
         :labels="labels"
         @change="runs.relabel({ runId: info.runId, ...$event })"

@@ -33,16 +33,15 @@ const fileProblem = ref('');
 /** How the file was understood that the delay is from. */
 const readAs = ref('');
 const chooser = useTemplateRef<HTMLInputElement>('chooser');
+// An equal delay arrives as a new object when the lab confirms any edit, and must not replace the text being typed.
 watch(
-  model,
-  (value) => {
-    text.value = distributionLabel(value);
-    fileProblem.value = '';
+  () => formatDistribution(model.value),
+  () => {
+    giveUp();
     readAs.value = '';
   },
   { immediate: true },
 );
-// What is typed since says nothing of the file.
 watch(text, () => {
   fileProblem.value = '';
 });
