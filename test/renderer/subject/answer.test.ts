@@ -42,6 +42,15 @@ it('leads with the predicted rate, misses 1%, and applies and measures the narro
   expect(lastCall('measure')).toMatchObject({ fast: true, target: { rate: 0.01, splits: 0, trials: 0 } });
 });
 
+it('does not call the target unreachable when nothing was simulated', async () => {
+  const { lab, field, pass } = await live();
+  lab.simulate = false;
+  await type(field('Target'), '0.5');
+  await pass(500);
+  expect(card()).toContain('No range is suggested, because the simulation has finished no election in time.');
+  expect(card()).not.toContain('No range is predicted');
+});
+
 it('follows the target', async () => {
   const { field, pass } = await live();
   await type(field('Target'), '10');

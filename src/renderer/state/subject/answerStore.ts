@@ -52,7 +52,9 @@ export const useAnswerStore = defineStore('answer', () => {
     return addedDelayMs === undefined ? null : addedDelayOf(experimentOf(tuning.setup), { addedDelayMs });
   });
 
-  const suggestion = computed(() => (prediction.suggestion === 'pending' ? null : prediction.suggestion));
+  const suggestion = computed(() =>
+    typeof prediction.suggestion === 'string' ? null : prediction.suggestion,
+  );
   /** The suggestion, unless the panel already has its range. */
   const other = computed(() =>
     suggestion.value === null || sameSetup(suggestion.value.setup, tuning.setup) ? null : suggestion.value,

@@ -154,12 +154,15 @@ export const usePredictionStore = defineStore('prediction', () => {
     return all.slice(all.lastIndexOf(null) + 1).filter((sample) => sample !== null);
   });
 
-  /** The narrowest range that meets the target with a margin; `pending` until it has been simulated. */
+  /**
+   * The narrowest range that meets the target with a margin, or null if no range does. `pending` until the range has
+   * been simulated, and `unknown` while its simulation has finished no election.
+   */
   const suggestion = computed(() => {
     if (suggested.value === null) return null;
     const known = estimates.value.get(setupKey(suggested.value));
     if (known === undefined || known.batches === 0) return 'pending';
-    return known.splitVotes.n === 0 ? null : { setup: suggested.value, predicted: predictedBy(known) };
+    return known.splitVotes.n === 0 ? 'unknown' : { setup: suggested.value, predicted: predictedBy(known) };
   });
 
   return {

@@ -49,6 +49,8 @@ const advice = computed(() => {
     return 'Confirmed on real nodes: the whole interval meets the target. Fast runs crash separate clusters.';
   if (answers.suggestion !== null) return 'This is the narrowest range that meets the target with a margin.';
   if (prediction.suggestion === 'pending') return 'Looking for a range that meets the target…';
+  if (prediction.suggestion === 'unknown')
+    return 'No range is suggested, because the simulation has finished no election in time.';
   return curve.axis === null || prediction.whyNone !== null
     ? ''
     : 'No range is predicted to meet the target with a margin. Raise the target, or lower the latency or loss.';
