@@ -139,6 +139,7 @@ export function unpackForeignTrials(packed: PackedTrials): FinishedTrial[] {
   const trials = columns.length / NUMBERS.length;
   const isWhole =
     Number.isInteger(trials) &&
+    (packed.first === null) === (trials === 0) &&
     packed.texts.length === TEXTS.length &&
     packed.texts.every(({ length }) => length === 0 || length === trials);
   if (!isWhole) throw new LabError('bad-file', 'These trials are incomplete.');

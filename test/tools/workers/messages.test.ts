@@ -21,11 +21,13 @@ describe('a worker’s answer', () => {
   });
 
   it('that is cut off anywhere is refused', () => {
-    fc.assert(
-      fc.property(fc.nat({ max: BYTES.length - 1 }), (length) => {
-        expect(() => readAnswer(BYTES.subarray(0, length))).toThrow(LabError);
-      }),
-    );
+    for (const length of BYTES.keys())
+      expect(() => readAnswer(BYTES.subarray(0, length)), `${length} bytes`).toThrow(LabError);
+  });
+
+  it('with numbers but no first trial is refused', () => {
+    const bytes = writeTrials(ANSWER, { ...packTrials(finished), first: null });
+    expect(() => readAnswer(bytes)).toThrow('These trials are incomplete.');
   });
 
   it('with any byte changed is refused, or read as trials', () => {
