@@ -61,16 +61,3 @@ it.each([...ALL_INCIDENTS, ...HARD_INCIDENTS].map((one) => [one.name, one]))(
     expect(wrong).toEqual([]);
   },
 );
-
-it.each(HARD_INCIDENTS.map((one) => [one.name, one]))(
-  'the whole logs of %s give every recorded election',
-  async (_, { logs, truth }) => {
-    const { elections } = await findingsOf(asFiles(logs));
-    const found = elections.map(({ term, leader, cause, candidates }, place) => {
-      const expected = truth.elections[place];
-      const isHonest = expected?.mayBeUnknown === true && candidates.includes(expected.cause);
-      return `${term}:${leader} ${isHonest ? expected.cause : cause}`;
-    });
-    expect(found).toEqual(truth.elections.map(({ term, leader, cause }) => `${term}:${leader} ${cause}`));
-  },
-);

@@ -1,0 +1,21 @@
+// @module-tag slow
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { raftLab } from '../../main/cli/raftLab';
+import { thirdPartyPath } from '../../testData';
+
+const FOLDER = thirdPartyPath('histories');
+
+it.skipIf(FOLDER === null)(
+  'histories of Porcupine and Knossos get their published verdicts (RAFT_LAB_TEST_DATA)',
+  async () => {
+    const verdicts = Object.entries(JSON.parse(readFileSync(join(FOLDER, 'verdicts.json'), 'utf8')));
+    expect(verdicts).not.toEqual([]);
+    for (const [file, isLinearizable] of verdicts) {
+      const { code, out, err } = await raftLab('check', join(FOLDER, file));
+      const verdict = /Linearizability +(holds|violated)/.exec(out)?.[1];
+      expect.soft([code, verdict], `${file} ${err}`).toEqual(isLinearizable ? [0, 'holds'] : [1, 'violated']);
+    }
+  },
+);

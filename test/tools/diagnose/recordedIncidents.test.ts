@@ -1,0 +1,54 @@
+// @module-tag slow
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { raftLab } from '../../main/cli/raftLab';
+import { asFiles, HARD_INCIDENTS, INCIDENTS, linesOf } from './incidents';
+
+/** The output of `docker compose logs`, saved on Windows. */
+function asComposeLog(logs) {
+  const lines = Object.entries(logs).flatMap(([member, text]) =>
+    linesOf(text).map((line) => `${member}  | ${line}\r\n`),
+  );
+  return { 'all.txt': lines.join('') };
+}
+
+async function diagnose(files) {
+  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-incident-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  for (const [name, text] of Object.entries(files)) await writeFile(join(folder, name), text);
+  const paths = Object.keys(files).map((name) => join(folder, name));
+  const { code, out, err } = await raftLab('diagnose --json', ...paths);
+  expect(code, err).toBe(0);
+  return JSON.parse(out);
+}
+
+const leadersOf = (elections) => elections.map(({ term, leader }) => ({ term, member: leader }));
+
+describe.each([
+  ['a file per member', asFiles],
+  ['one Compose log', asComposeLog],
+])('diagnose --json with %s', (_, filesOf) => {
+  it.for(INCIDENTS)('finds the leaders and the cause in $name', async ({ logs, truth, cause }) => {
+    const { elections } = await diagnose(filesOf(logs));
+    expect(leadersOf(elections)).toEqual(truth.leaders);
+    expect(elections.map((election) => election.cause).filter((found) => found !== 'startup')).toEqual(
+      Array(truth.electionsAfterStartup).fill(cause),
+    );
+  });
+
+  it.for(HARD_INCIDENTS)('explains every election in $name', async ({ logs, truth }) => {
+    const { elections, clusterSize } = await diagnose(filesOf(logs));
+    expect(leadersOf(elections)).toEqual(truth.leaders);
+    expect([null, Object.keys(logs).length]).toContain(clusterSize);
+    for (const [place, { term, cause, mayBeUnknown, leaderlessMs }] of truth.elections.entries()) {
+      const found = elections[place];
+      const causes = mayBeUnknown && found.cause === 'unknown' ? found.candidates : [found.cause];
+      expect(causes, `term ${term}`).toContain(cause);
+      if (leaderlessMs === undefined) continue;
+      expect(found.leaderless.ms, `term ${term}`).toBeGreaterThanOrEqual(leaderlessMs[0]);
+      expect(found.leaderless.ms, `term ${term}`).toBeLessThanOrEqual(leaderlessMs[1]);
+    }
+  });
+});
