@@ -1,20 +1,23 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ESLint } from 'eslint';
+import tseslint from 'typescript-eslint';
 import rules from '../eslint.config.js';
+import { lintVueScripts } from './lib/lintVueScripts.mjs';
 import { oxlintConfig } from './lib/oxlintConfig.mjs';
 import { ROOT } from './lib/project.mjs';
 import { run } from './lib/run.mjs';
 
-// eslint.config.js defines all rules. Oxlint applies them in a tenth of the time, but has no types for Vue components.
+// eslint.config.js defines all rules. Oxlint applies them in a tenth of the time, but cannot read Vue templates.
 await writeFile(join(ROOT, '.oxlintrc.json'), JSON.stringify(oxlintConfig(rules)));
 const oxlintCode = await run(process.execPath, ['node_modules/oxlint/bin/oxlint']);
 
-// Each .vue script that the parser sees for the first time changes the TypeScript program, which discards every type
-// computed so far. Parsing them all first, with no rules, lets the real pass share one type checker.
-await new ESLint({ cwd: ROOT, ruleFilter: () => false }).lintFiles('**/*.vue');
-const eslint = new ESLint({ cwd: ROOT });
+const typed = await lintVueScripts(ROOT, rules);
+process.stdout.write(typed.report);
+
+const eslint = new ESLint({ cwd: ROOT, overrideConfig: tseslint.configs.disableTypeChecked });
 const results = await eslint.lintFiles('**/*.vue');
 process.stdout.write(await (await eslint.loadFormatter()).format(results));
 
-if (oxlintCode !== 0 || results.some(({ errorCount }) => errorCount > 0)) process.exitCode = 1;
+if (oxlintCode !== 0 || typed.code !== 0 || results.some(({ errorCount }) => errorCount > 0))
+  process.exitCode = 1;

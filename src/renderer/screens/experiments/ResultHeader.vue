@@ -45,7 +45,9 @@ const { saveChart } = useSaving();
 
 const running = computed(() => props.view.state === 'running');
 const waits = computed(() => !running.value && sweeps.waits(props.view.sweepId));
-const words = computed(() => {
+const words = computed(describeProgress);
+
+function describeProgress(): string {
   const { state, cells, cellsDone, trialsDone, problem } = props.view;
   const failed = cells.filter((cell) => cell?.state === 'failed').length;
   const done = `${plural(trialsDone, 'trial')}${failed === 0 ? '' : `, ${plural(failed, 'cell')} failed`}`;
@@ -60,7 +62,7 @@ const words = computed(() => {
     case 'failed':
       return `failed after ${done}: ${problem ?? 'reason unknown'}`;
   }
-});
+}
 
 function change(): void {
   form.write(props.view.sweep);
