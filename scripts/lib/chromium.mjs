@@ -4,7 +4,9 @@ import { delimiter, join } from 'node:path';
 import { SetupError, say } from './project.mjs';
 import { run, TO_STDERR } from './run.mjs';
 
+/** In order of preference. The headless shell draws no browser interface, which saves processor time. */
 const NAMES = [
+  'chromium-headless-shell',
   'chromium',
   'chromium-browser',
   'google-chrome',
@@ -76,11 +78,12 @@ function installers() {
   const playwright = 'node_modules/playwright-core/cli.js';
   const asRoot = process.getuid?.() === 0 ? '' : 'sudo -n ';
   const apt = `${asRoot}env DEBIAN_FRONTEND=noninteractive apt-get`;
+  const install = `${apt} install -y --no-install-recommends`;
   return [
     { command: process.execPath, args: [playwright, 'install', 'chromium'], limitMs: 180_000 },
     {
       command: 'sh',
-      args: ['-c', `${apt} update && ${apt} install -y --no-install-recommends chromium`],
+      args: ['-c', `${apt} update && { ${install} chromium-headless-shell || ${install} chromium; }`],
       limitMs: 600_000,
     },
     {
