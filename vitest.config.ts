@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'vitest/config';
+import { constantImports } from './scripts/lib/constantImports.mjs';
 import { hasDesktop } from './scripts/lib/desktop.mjs';
 import { findElectron } from './scripts/lib/electron.mjs';
 import { mutate } from './scripts/lib/mutate.mjs';
@@ -41,6 +42,9 @@ const mutant = process.env['RAFT_MUTANT'];
 /** Set by `npm test`: a new folder in which its projects share their compiled modules. */
 const modules = process.env['RAFT_LAB_TEST_MODULES'];
 
+/** The projects that run in Node have the same plugins, because only then do they share compiled modules. */
+const plugins = [constantImports(), mutant !== undefined && mutate(mutant)];
+
 /** Tests that put other modules in the place of the product's (`vi.mock`). */
 const WITH_MOCKS = 'test/**/*.mocks.test.ts';
 
@@ -56,7 +60,7 @@ export default defineConfig({
     tags: [{ name: 'slow', description: 'Left out of `npm run test:quick`.' }],
     projects: [
       {
-        plugins: mutant === undefined ? [] : [mutate(mutant)],
+        plugins,
         test: {
           name: 'unit',
           include: ['test/{shared,node,lab,service,tools,main,conformance,scripts}/**/*.test.ts'],
@@ -67,6 +71,7 @@ export default defineConfig({
         },
       },
       {
+        plugins,
         test: {
           name: 'mocks',
           include: [WITH_MOCKS],
@@ -84,6 +89,7 @@ export default defineConfig({
         },
       },
       {
+        plugins,
         test: {
           name: 'processes',
           include: ['test/processes/**/*.test.ts'],
@@ -95,6 +101,7 @@ export default defineConfig({
         },
       },
       {
+        plugins,
         test: {
           name: 'e2e',
           include: ['test/e2e/**/*.test.ts'],
@@ -107,6 +114,7 @@ export default defineConfig({
         },
       },
       {
+        plugins,
         test: {
           name: 'realtime',
           include: ['test/realtime/**/*.test.ts'],

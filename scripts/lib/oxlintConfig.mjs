@@ -13,7 +13,9 @@ export function oxlintConfig(blocks) {
       .map(([name]) => name),
   );
   return {
-    plugins: ['typescript'],
+    plugins: ['typescript', 'import'],
+    // constantImports.mjs relies on these rules.
+    rules: { 'import/no-cycle': 'error', 'import/no-mutable-exports': 'error' },
     categories: { correctness: 'off' },
     options: { typeAware: true },
     ignorePatterns: ['**/*.vue', ...blocks.flatMap((block) => block.ignores ?? [])],

@@ -22,6 +22,9 @@ it('Oxlint applies the rules of eslint.config.js, each to its own files', async 
     'src/main/tool.ts': "export * from '../tools/advisor';",
     'src/main/toolList.ts': "export * from '../tools/advisor';",
     'src/lab/untyped.ts': "export const value: number = JSON.parse('1');",
+    'src/node/first.ts': "export * from './second';",
+    'src/node/second.ts': "export * from './first';",
+    'src/node/variable.ts': 'export let count = 0;\ncount += 1;',
     'test/untyped.test.ts': "export const value: number = JSON.parse('1');",
     'test/floating.test.ts': 'Promise.resolve();',
     'scripts/unused.mjs': 'const unused = 1;',
@@ -44,8 +47,11 @@ it('Oxlint applies the rules of eslint.config.js, each to its own files', async 
     'src/lab/tool.ts eslint(no-restricted-imports)',
     'src/lab/untyped.ts typescript(no-unsafe-assignment)',
     'src/main/tool.ts eslint(no-restricted-imports)',
+    'src/node/first.ts import(no-cycle)',
     'src/node/floating.ts typescript(no-floating-promises)',
+    'src/node/second.ts import(no-cycle)',
     'src/node/upwards.ts eslint(no-restricted-imports)',
+    'src/node/variable.ts import(no-mutable-exports)',
     'test/floating.test.ts typescript(no-floating-promises)',
   ]);
 });

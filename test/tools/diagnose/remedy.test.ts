@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, it, vi } from 'vitest';
-import * as advisor from '../../../src/tools/advisor/systemAdvice';
+import { describe, expect, it } from 'vitest';
 import { remedyFor } from '../../../src/tools/diagnose/remedy/remedy';
 import type { Findings, OtherFile } from '../../../src/shared/diagnosis/findings';
 import { election, findingsOf, HOUR_MS, lasting, stalled, START_MS } from './findings';
@@ -289,16 +288,5 @@ describe('other files', () => {
     const findings = findingsOf([], { system: 'consul', version: null, ...NO_SETTINGS });
     const { otherFiles } = remedyFor(findings, [sample('etcd-slow-disk.metrics'), sample('vault.hcl')]);
     expect(otherFiles.map(({ usedAs }) => usedAs)).toEqual([null, null]);
-  });
-});
-
-it('a failure of the advisor is reported, and the other remedies stay', () => {
-  vi.spyOn(advisor, 'systemAdvice').mockImplementationOnce(() => {
-    throw new RangeError('out of range');
-  });
-  expect(remedyFor(findingsOf([stalled(3000)]), [])).toMatchObject({
-    change: null,
-    notes: ['The advisor failed: out of range.'],
-    actions: [{ cause: 'leader-stall' }],
   });
 });

@@ -1,21 +1,20 @@
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { LatenessWatch } from '../../../src/lab/systems/latenessWatch';
 import { MemberNetwork } from '../../../src/lab/systems/memberNetwork';
 import { MemberReports } from '../../../src/lab/systems/memberReports';
-import * as time from '../../../src/shared/basics/time';
+import { monotonicMs } from '../../../src/shared/basics/time';
 import type { Telemetry } from '../../../src/shared/cluster/control/toLab';
 import type { LinkRule } from '../../../src/shared/cluster/control/toNode';
 import type { Fact } from '../../../src/shared/cluster/facts';
+
+vi.mock(import('../../../src/shared/basics/time'), { spy: true });
 
 const SERVERS = [1, 2, 3];
 const HEARTBEAT_MS = 1000;
 
 /** Member 2, 50 ms behind member 1. `logs` returns what it reports of a line of its log. */
 function member(link: Partial<LinkRule> = {}) {
-  const clock = vi.spyOn(time, 'monotonicMs').mockReturnValue(0);
-  onTestFinished(() => {
-    clock.mockRestore();
-  });
+  const clock = vi.mocked(monotonicMs).mockReturnValue(0);
   const network = new MemberNetwork(1, () => undefined);
   network.links.schedule(1, [
     { to: 2, cut: false, loss: 0, lossBursts: null, duplicate: 0, delay: { kind: 'fixed', ms: 50 }, ...link },
