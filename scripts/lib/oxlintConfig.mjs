@@ -14,8 +14,8 @@ export function oxlintConfig(blocks) {
   );
   return {
     plugins: ['typescript', 'import'],
-    // constantImports.mjs relies on these rules.
-    rules: { 'import/no-cycle': 'error', 'import/no-mutable-exports': 'error' },
+    // constantImports.mjs relies on this rule.
+    rules: { 'import/no-mutable-exports': 'error' },
     categories: { correctness: 'off' },
     options: { typeAware: true },
     ignorePatterns: ['**/*.vue', ...blocks.flatMap((block) => block.ignores ?? [])],
