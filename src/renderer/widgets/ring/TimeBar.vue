@@ -17,8 +17,10 @@ const actions = useActions();
 const resumes = computed(() => lab.viewPaused && !moment.playing);
 
 const FULL = 'full';
+/** Computed apart from `speeds`, which would otherwise be a new array, and render again, with every frame. */
+const speedBlocked = computed(() => actions.slowMotion.blocked());
 const speeds = computed(() => {
-  const blocked = actions.slowMotion.blocked();
+  const blocked = speedBlocked.value;
   return [
     { value: FULL, name: 'full speed', blocked },
     ...SLOW_MOTIONS.map((times) => ({ value: String(times), name: `${times} × slower`, blocked })),

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { PopoverAnchor, PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui';
+import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka-ui';
 import type { Component } from 'vue';
 import UiTip from './UiTip.vue';
 
@@ -17,21 +17,18 @@ defineProps<{
 
 <template>
   <PopoverRoot>
-    <!-- Without an anchor of its own the popover would be placed by the tip, which is closed. -->
-    <PopoverAnchor as-child>
-      <span>
-        <UiTip :text="tip">
-          <PopoverTrigger
-            class="button quiet icon-only"
-            :class="{ marked }"
-            :aria-label="label"
-            :disabled="disabled"
-          >
-            <component :is="icon" :size="14" aria-hidden="true" />
-          </PopoverTrigger>
-        </UiTip>
-      </span>
-    </PopoverAnchor>
+    <span>
+      <UiTip :text="tip">
+        <PopoverTrigger
+          class="button quiet icon-only"
+          :class="{ marked }"
+          :aria-label="label"
+          :disabled="disabled"
+        >
+          <component :is="icon" :size="14" aria-hidden="true" />
+        </PopoverTrigger>
+      </UiTip>
+    </span>
     <PopoverPortal>
       <PopoverContent
         class="floating"

@@ -29,7 +29,7 @@ function focusFirst(event: Event): void {
 </script>
 
 <template>
-  <DialogRoot v-model:open="open">
+  <DialogRoot v-if="open" v-model:open="open">
     <DialogPortal>
       <DialogOverlay class="veil" />
       <DialogContent class="floating dialog" :class="{ wide }" @open-auto-focus="focusFirst">

@@ -1,29 +1,79 @@
 <script setup lang="ts">
-import { TooltipContent, TooltipPortal, TooltipRoot, TooltipTrigger } from 'reka-ui';
-import { ref } from 'vue';
+import { injectTooltipProviderContext, Slot, TooltipRoot, useForwardExpose } from 'reka-ui';
+import { nextTick, ref, useId, useTemplateRef } from 'vue';
+import TipContent from './TipContent.vue';
 
-/** A tooltip on the one element in its slot. Without text it is not there. */
+/**
+ * A tooltip on the one element in the slot. Reka UI's components are mounted at first use: with `TooltipTrigger` around
+ * each element, closed tooltips would be 40% of the components of the Live screen.
+ */
 defineProps<{
+  /** Empty: no tooltip. */
   text: string;
   side?: 'top' | 'right' | 'bottom' | 'left';
   keys?: string;
-  /** It is in the page, pointed at or not. */
+  /** Keeps the tooltip open wherever the pointer is. */
   held?: boolean;
 }>();
 defineOptions({ inheritAttrs: false });
 
+type Change = 'onTriggerEnter' | 'onTriggerLeave' | 'onOpen' | 'onClose';
+
+const id = useId();
+const provider = injectTooltipProviderContext();
+const { forwardRef, currentElement } = useForwardExpose();
+const content = useTemplateRef<{ tooltip: Record<Change, () => void> }>('content');
 const open = ref(false);
+const isUsed = ref(false);
+let isPointedAt = false;
+let isPressed = false;
+
+function report(change: Change): void {
+  isUsed.value = true;
+  void nextTick(() => content.value?.tooltip[change]());
+}
+
+function close(): void {
+  if (isUsed.value) report('onClose');
+}
+
+const listeners = {
+  pointermove({ pointerType }: PointerEvent) {
+    if (isPointedAt || pointerType === 'touch' || provider.isPointerInTransitRef.value) return;
+    isPointedAt = true;
+    report('onTriggerEnter');
+  },
+  pointerleave() {
+    isPointedAt = false;
+    report('onTriggerLeave');
+  },
+  pointerdown() {
+    isPressed = true;
+    // A tap moves the focus only after its `pointerup`.
+    document.addEventListener('pointerup', () => setTimeout(() => (isPressed = false), 1), { once: true });
+    close();
+  },
+  focus() {
+    if (!isPressed) report('onOpen');
+  },
+  blur: close,
+  click: close,
+};
 </script>
 
 <template>
-  <TooltipRoot :disabled="text === ''" :open="held || open" @update:open="open = $event">
-    <TooltipTrigger as-child v-bind="$attrs">
-      <slot />
-    </TooltipTrigger>
-    <TooltipPortal v-if="held || open">
-      <TooltipContent class="tip" :side="side ?? 'bottom'" :side-offset="7" :collision-padding="8">
-        {{ text }} <kbd v-if="keys">{{ keys }}</kbd>
-      </TooltipContent>
-    </TooltipPortal>
+  <Slot
+    :ref="forwardRef"
+    :aria-describedby="held || open ? id : undefined"
+    data-grace-area-trigger
+    v-bind="$attrs"
+    v-on="text === '' ? {} : listeners"
+  >
+    <slot />
+  </Slot>
+  <TooltipRoot v-if="held || isUsed" :open="held || open" @update:open="open = $event">
+    <TipContent :id="id" ref="content" :trigger="currentElement" :side="side ?? 'bottom'">
+      {{ text }} <kbd v-if="keys">{{ keys }}</kbd>
+    </TipContent>
   </TooltipRoot>
 </template>
