@@ -65,6 +65,9 @@ export interface FakeOptions {
   readonly storage?: PreferenceStorage;
 }
 
+/** By request. Most windows ask for the same predictions. */
+const drawnDowntimes = new Map<string, readonly number[]>();
+
 interface Measuring {
   readonly runId: string;
   readonly experiment: Experiment;
@@ -831,7 +834,9 @@ export function fakePrediction(request: PredictRequest, simulate: boolean): Pred
     const again = random() < split ? s.electionTimeoutMinMs + width * 0.4 : 0;
     return s.electionTimeoutMinMs + first * width + 3 * delay - random() * s.heartbeatMs + again;
   };
-  const downtimesMs = [...new Float64Array(elections).map(draw).sort()];
+  const key = JSON.stringify(request);
+  const downtimesMs = drawnDowntimes.get(key) ?? [...new Float64Array(elections).map(draw).sort()];
+  drawnDowntimes.set(key, downtimesMs);
   return {
     theory: {
       splitProbability: split,

@@ -1,6 +1,7 @@
 // @module-tag slow
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
+import type { RaftChecker } from '../../../src/lab/safety/raftChecker';
 import { SafetyChecker } from '../../../src/lab/safety/safetyChecker';
 import { seededRandom, type Random } from '../../../src/node/random';
 import type { RaftEvent } from '../../../src/shared/safety/raftEvent';
@@ -62,9 +63,11 @@ const randomTrace = (hasCleanSnapshots: boolean) =>
       return NODES.flatMap((node) => randomEvents(node, count, random, hasCleanSnapshots));
     });
 
-function expectEvidence(events: readonly RaftEvent[], members?: readonly string[]): void {
-  for (const { property, events: shownBy } of check(events, members).violations)
-    expect(violated(check(shownBy.filter((event) => 'node' in event)))).toContain(property);
+function expectEvidence({ violations }: RaftChecker): void {
+  const unproven = violations.filter(
+    ({ property, events }) => !violated(check(events.filter((event) => 'node' in event))).includes(property),
+  );
+  expect(unproven).toEqual([]);
 }
 
 describe('random events', () => {
@@ -88,9 +91,9 @@ describe('random events', () => {
     fc.assert(
       fc.property(randomTrace(false), omission, order, (all, omissions, { seed, burst }) => {
         const events = omissions.reduce((rest, omit) => omit(rest), all);
-        const mixed = e.interleaved(events, seededRandom(seed), burst);
-        expect(verdictsOf(check(mixed, NODES))).toEqual(verdictsOf(check(events, NODES)));
-        expectEvidence(mixed, NODES);
+        const mixed = check(e.interleaved(events, seededRandom(seed), burst), NODES);
+        expect(verdictsOf(mixed)).toEqual(verdictsOf(check(events, NODES)));
+        expectEvidence(mixed);
       }),
       { seed: 27, numRuns: 5000 },
     );
@@ -115,9 +118,9 @@ function expectSameInAnyOrder(events: readonly RaftEvent[], members?: readonly s
   const expected = verdictsOf(check(events, members));
   fc.assert(
     fc.property(order, ({ seed, burst }) => {
-      const mixed = e.interleaved(events, seededRandom(seed), burst);
-      expect(verdictsOf(check(mixed, members))).toEqual(expected);
-      expectEvidence(mixed, members);
+      const mixed = check(e.interleaved(events, seededRandom(seed), burst), members);
+      expect(verdictsOf(mixed)).toEqual(expected);
+      expectEvidence(mixed);
     }),
     { seed: 27, numRuns: 6 },
   );

@@ -9,14 +9,17 @@ const EXCERPTS = Number(process.env['RAFT_LAB_SEEDS'] ?? 40);
 /** Logs that begin as a majority restarts show a startup, and nothing that came before it. */
 const MAJORITY_RESTARTS = ['etcd35-all-crash', 'etcd-quorum-lost-61s', 'etcd35-followers-crash'];
 
+function timedLines([member, text]) {
+  const lines = linesOf(text);
+  return { member, lines, seconds: timesOf(lines).map((time) => Date.parse(`${time}Z`) / 1000) };
+}
+
 /** Some members' logs, each for a period of its own. */
 function excerpt(logs, random) {
   const periods = [];
   const files = {};
-  for (const [member, text] of Object.entries(logs)) {
+  for (const { member, lines, seconds } of logs) {
     if (random() < 0.25) continue;
-    const lines = linesOf(text);
-    const seconds = timesOf(lines).map((time) => Date.parse(`${time}Z`) / 1000);
     const [first, last] = [Math.min(...seconds), Math.max(...seconds) + 1];
     const [a = 0, b = 0] = [random(), random()]
       .map((share) => Math.round(share * (last - first)))
@@ -37,9 +40,10 @@ it.each([...ALL_INCIDENTS, ...HARD_INCIDENTS].map((one) => [one.name, one]))(
       ...election,
       cause: truth.elections?.[place].cause ?? (election.cause === 'startup' ? 'startup' : cause),
     }));
+    const timed = Object.entries(logs).map(timedLines);
     const wrong = [];
     for (let seed = 0; seed < EXCERPTS; seed += 1) {
-      const { files, name: periods } = excerpt(logs, seededRandom(seed, 0));
+      const { files, name: periods } = excerpt(timed, seededRandom(seed, 0));
       const findings = await findingsOf(files).catch((error: unknown) => {
         if (error instanceof LabError && /known format|is empty/.test(error.message)) return null;
         throw error;

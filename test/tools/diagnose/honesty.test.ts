@@ -86,22 +86,22 @@ function* searches({ logs }: Incident): Generator<readonly [string, Logs]> {
 
 /** What `journalctl --since` and `--until` leave of every log, and of each single one. */
 function* periods({ logs }: Incident): Generator<readonly [string, Logs]> {
-  const seconds = [...new Set(Object.values(logs).flatMap((text) => timesOf(linesOf(text))))].sort();
-  for (const second of seconds) {
-    for (const side of ['since', 'until']) {
-      const cut = (text: string): string => {
-        const times = timesOf(linesOf(text));
-        return linesOf(text)
-          .filter((_, at) => (side === 'since') === times[at]! >= second)
-          .join('\n');
-      };
-      yield [`${side} ${second}`, asFiles(logs, cut)];
-      for (const member of side === 'since' ? Object.keys(logs) : [])
-        yield [
-          `${member} ${side} ${second}`,
-          asFiles(logs, (text, own) => (own === member ? cut(text) : text)),
-        ];
-    }
+  const times = Object.fromEntries(
+    Object.entries(logs).map(([member, text]) => [member, timesOf(linesOf(text))]),
+  );
+  const seconds = [...new Set(Object.values(times).flat())].sort();
+  for (const [place, second] of seconds.entries()) {
+    const cut = (side: string) => (text: string, member: string) =>
+      linesOf(text)
+        .filter((_, at) => (side === 'since') === times[member]![at]! >= second)
+        .join('\n');
+    for (const side of ['since', 'until']) yield [`${side} ${second}`, asFiles(logs, cut(side))];
+    // A log without a line in the previous second is cut as it was then.
+    for (const member of Object.keys(logs).filter((one) => times[one]!.includes(seconds[place - 1]!)))
+      yield [
+        `${member} since ${second}`,
+        asFiles(logs, (text, own) => (own === member ? cut('since')(text, own) : text)),
+      ];
   }
 }
 

@@ -79,16 +79,19 @@ const TIME = /(\d{4})([-/])(\d\d)[-/](\d\d)([T ])(\d\d:\d\d:\d\d)/g;
 
 /** The log of a member whose clock is ahead by whole seconds. */
 export function skewed(text: string, seconds: number): string {
-  return text.replaceAll(TIME, (...found: string[]) => {
-    const [, year, dash = '', month, day, gap, clock] = found;
+  let last = { stamp: '', moved: '' };
+  return text.replaceAll(TIME, (stamp, year, dash, month, day, gap, clock) => {
+    if (stamp === last.stamp) return last.moved;
     const time = new Date(Date.parse(`${year}-${month}-${day}T${clock}Z`) + 1000 * seconds).toISOString();
-    return `${time.slice(0, 10).replaceAll('-', dash)}${gap}${time.slice(11, 19)}`;
+    last = { stamp, moved: `${time.slice(0, 10).replaceAll('-', dash)}${gap}${time.slice(11, 19)}` };
+    return last.moved;
   });
 }
 
 /** The time of each line, or of the last before it that has one. */
 export function timesOf(lines: readonly string[]): string[] {
-  const own = lines.map((line) => new RegExp(TIME).exec(line)?.slice(1));
+  const firstTime = new RegExp(TIME.source);
+  const own = lines.map((line) => firstTime.exec(line)?.slice(1));
   let last = own.find((found) => found !== undefined)!;
   return own.map((found) => {
     last = found ?? last;
