@@ -49,7 +49,7 @@ export class NodeProcess {
   private readonly listeners = new Set<() => void>();
 
   constructor(program: string) {
-    this.child = fork(program, { serialization: 'advanced' });
+    this.child = fork(program, { execArgv: [], serialization: 'advanced' });
     this.exited = new Promise((resolve) => {
       this.child.once('exit', (code, signal) => {
         resolve({ code, signal });

@@ -1,34 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { parsePlaces } from '../../src/shared/delays/placesText';
 import { CALM } from '../processes/support';
-import { LONG_OUTAGE_MS, play } from './play';
+import { LONG_OUTAGE_MS, play } from '../processes/play';
 
 /** The shortest timeout, less the longest time since the last heartbeat; half of it, as that one may have been late. */
 const SOONEST_MS = (150 - 75) / 2;
 
 describe('on real processes', () => {
-  it('leader-crash: who stands and who votes wait for disks that were made slow', async () => {
-    const persist = { kind: 'fixed', ms: 30 };
-    const { trials } = await play({ environment: { persist } }, { electionTimeoutMaxMs: 600 });
-    for (const trial of trials) {
-      expect(trial).toMatchObject({ outcome: 'recovered', alive: 2 });
-      expect(trial.electedMs! - trial.detectedMs!).toBeGreaterThan(2 * 30);
-    }
-  });
-
-  it('leader-crash: in several sites the named leader crashes, and votes take as long as between their sites', async () => {
-    const places = parsePlaces('ny+ny+london@100');
-    const range = { electionTimeoutMinMs: 300, electionTimeoutMaxMs: 1200 };
-    for (const leader of [1, 3]) {
-      const { trials } = await play({ conditions: { leader } }, { ...range, places });
-      expect(trials.map(({ oldLeader }) => oldLeader)).toEqual([leader, leader]);
-      // Without New York’s leader, a majority needs London.
-      if (leader === 1) {
-        for (const { detectedMs, electedMs } of trials) expect(electedMs! - detectedMs!).toBeGreaterThan(100);
-      }
-    }
-  });
-
   it('leader-crash: with unequal logs only those win whose log a majority takes for up to date', async () => {
     const environment = { extraEntries: [3, 3, 2, 1, 0] };
     const { summary, trials } = await play({ environment, trials: 6 }, { nodes: 5 });

@@ -1,15 +1,13 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { isInMemory } from '../../src/lab/cluster/dataFolder';
 import { perform } from '../../src/lab/faults/actions';
-import { temporaryFolderOnDisk } from '../../src/service/folders';
 import type { StampedFact } from '../../src/shared/cluster/facts';
 import { scratchFolder, startCluster, until } from '../processes/support';
-import { finishIn, startIn } from '../processes/terminal';
+import { startIn } from '../processes/terminal';
 
 async function folder(): Promise<string> {
   const { path, remove } = await scratchFolder();
@@ -51,29 +49,6 @@ describe.skipIf(process.platform === 'win32')('a machine that sleeps during a me
     expect(trials).toHaveLength(3);
     expect(trials.some((trial) => Number(trial['started_over']) > 0)).toBe(true);
     for (const trial of trials) expect(Number(trial['commit_p99_ms'])).toBeLessThan(3000);
-  });
-});
-
-describe.runIf(existsSync('/dev/shm') && (await isInMemory('/dev/shm')))('logs on a tmpfs', () => {
-  it('are warned of once, where fsync is asked for', async () => {
-    const cwd = mkdtempSync('/dev/shm/raft-lab-test-');
-    onTestFinished(() => {
-      rmSync(cwd, { recursive: true });
-    });
-    const measure = (...more: string[]) =>
-      finishIn(cwd, 'measure', '--trials', '2', '--concurrency', '2', ...more);
-    expect((await measure()).err.match(/logs are on a tmpfs/g)).toHaveLength(1);
-    const { code, err } = await measure('--durability', 'memory');
-    expect(code).toBe(0);
-    expect(err).not.toContain('tmpfs');
-  });
-
-  it('are avoided for the live cluster, unless TMPDIR asks for them or there is no other place', async () => {
-    const disk = import.meta.dirname;
-    expect(await temporaryFolderOnDisk({}, ['/dev/shm', disk])).toBe(disk);
-    expect(await temporaryFolderOnDisk({}, [disk, '/dev/shm'])).toBe(disk);
-    expect(await temporaryFolderOnDisk({ TMPDIR: '/dev/shm' }, ['/dev/shm', disk])).toBe('/dev/shm');
-    expect(await temporaryFolderOnDisk({}, ['/dev/shm', join(disk, 'missing')])).toBe('/dev/shm');
   });
 });
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { CALM } from '../processes/support';
-import { LONG_OUTAGE_MS, play } from './play';
+import { LONG_OUTAGE_MS, play } from '../processes/play';
 
-describe('rejoin, cold start, steady and workload on real processes', () => {
+describe('rejoin, steady and workload on real processes', () => {
   it('rejoin-after-partition: without PreVote the term is inflated and the leader deposed', async () => {
     const { summary, trials } = await play({ kind: 'rejoin-after-partition', outageMs: LONG_OUTAGE_MS });
     for (const trial of trials) {
@@ -26,16 +26,6 @@ describe('rejoin, cold start, steady and workload on real processes', () => {
       expect(trial.downtimeMs).toBeCloseTo(trial.crashMs - trial.scheduledCrashMs, 2);
     }
     expect(summary.rejoin?.leaderDeposed.successes).toBe(0);
-  });
-
-  it('cold-start: all start from disk in the terms they had, and elect a leader', async () => {
-    const { trials } = await play({ kind: 'cold-start' });
-    for (const trial of trials) {
-      expect(trial).toMatchObject({ kind: 'cold-start', oldLeader: null, alive: 3, outcome: 'recovered' });
-      expect(trial.oldTerm).toBeGreaterThan(0);
-      expect(trial.newTerm).toBeGreaterThan(trial.oldTerm);
-      expect(trial.downtimeMs).toBeGreaterThan(150);
-    }
   });
 
   it('steady: a link cut one way makes spurious elections, of which the cause is known', async () => {

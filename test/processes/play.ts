@@ -6,7 +6,7 @@ import type { RunSummary } from '../../src/shared/results/runStatistics';
 import { trialRecordSchema } from '../../src/shared/results/trialColumns';
 import type { TrialRecord } from '../../src/shared/results/trialRecord';
 import { DEFAULT_SETTINGS } from '../../src/shared/cluster/settings';
-import { spawner, scratchFolder } from '../processes/support';
+import { spawner, scratchFolder } from './support';
 
 /** Time for an election, and for several more where votes are split or the machine stands still. */
 export const LONG_OUTAGE_MS = 2000;

@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import { parsePlaces } from '../../src/shared/delays/placesText';
+import { play } from './play';
+
+it('leader-crash: who stands and who votes wait for disks that were made slow', async () => {
+  const persist = { kind: 'fixed', ms: 30 };
+  const { trials } = await play({ environment: { persist } }, { electionTimeoutMaxMs: 600 });
+  for (const trial of trials) {
+    expect(trial).toMatchObject({ outcome: 'recovered', alive: 2 });
+    expect(trial.electedMs! - trial.detectedMs!).toBeGreaterThan(2 * 30);
+  }
+});
+
+it('leader-crash: in several sites the named leader crashes, and votes take as long as between their sites', async () => {
+  const places = parsePlaces('ny+ny+london@100');
+  const range = { electionTimeoutMinMs: 300, electionTimeoutMaxMs: 1200 };
+  for (const leader of [1, 3]) {
+    const { trials } = await play({ conditions: { leader } }, { ...range, places });
+    expect(trials.map(({ oldLeader }) => oldLeader)).toEqual([leader, leader]);
+    // Without New York’s leader, a majority needs London.
+    if (leader === 1) {
+      for (const { detectedMs, electedMs } of trials) expect(electedMs! - detectedMs!).toBeGreaterThan(100);
+    }
+  }
+});
+
+it('cold-start: all start from disk in the terms they had, and elect a leader', async () => {
+  const { trials } = await play({ kind: 'cold-start' });
+  for (const trial of trials) {
+    expect(trial).toMatchObject({ kind: 'cold-start', oldLeader: null, alive: 3, outcome: 'recovered' });
+    expect(trial.oldTerm).toBeGreaterThan(0);
+    expect(trial.newTerm).toBeGreaterThan(trial.oldTerm);
+    expect(trial.downtimeMs).toBeGreaterThan(150);
+  }
+});

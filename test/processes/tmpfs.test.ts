@@ -1,0 +1,29 @@
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { isInMemory } from '../../src/lab/cluster/dataFolder';
+import { temporaryFolderOnDisk } from '../../src/service/folders';
+import { finishIn } from './terminal';
+
+describe.runIf(existsSync('/dev/shm') && (await isInMemory('/dev/shm')))('logs on a tmpfs', () => {
+  it('are warned of once, where fsync is asked for', async () => {
+    const cwd = mkdtempSync('/dev/shm/raft-lab-test-');
+    onTestFinished(() => {
+      rmSync(cwd, { recursive: true });
+    });
+    const measure = (...more: string[]) =>
+      finishIn(cwd, 'measure', '--trials', '2', '--concurrency', '2', ...more);
+    expect((await measure()).err.match(/logs are on a tmpfs/g)).toHaveLength(1);
+    const { code, err } = await measure('--durability', 'memory');
+    expect(code).toBe(0);
+    expect(err).not.toContain('tmpfs');
+  });
+
+  it('are avoided for the live cluster, unless TMPDIR asks for them or there is no other place', async () => {
+    const disk = import.meta.dirname;
+    expect(await temporaryFolderOnDisk({}, ['/dev/shm', disk])).toBe(disk);
+    expect(await temporaryFolderOnDisk({}, [disk, '/dev/shm'])).toBe(disk);
+    expect(await temporaryFolderOnDisk({ TMPDIR: '/dev/shm' }, ['/dev/shm', disk])).toBe('/dev/shm');
+    expect(await temporaryFolderOnDisk({}, ['/dev/shm', join(disk, 'missing')])).toBe('/dev/shm');
+  });
+});
