@@ -8,7 +8,7 @@ import { mutate } from './scripts/lib/mutate.mjs';
 import { hasPackaging } from './scripts/lib/packaging.mjs';
 import { ROOT } from './scripts/lib/project.mjs';
 import { hasRedis } from './scripts/lib/redis.mjs';
-import { FAST_NODE_START, FEWER_COLLECTIONS } from './scripts/lib/steps.mjs';
+import { BUSY_MACHINE_FLAGS, COMPUTING_FLAGS, FAST_NODE_START } from './scripts/lib/steps.mjs';
 
 /** What needs Electron's binary and a display; where they are not, npm test says that it was not run. */
 const electronOnly =
@@ -29,10 +29,11 @@ const EVERY_PROJECT = {
   hookTimeout: 240_000,
   expect: { poll: { timeout: 60_000 }, requireAssertions: true },
   env: FAST_NODE_START,
+  execArgv: BUSY_MACHINE_FLAGS,
 };
 
 /** The projects that only compute share one worker per processor. */
-const COMPUTING = { ...EVERY_PROJECT, execArgv: FEWER_COLLECTIONS };
+const COMPUTING = { ...EVERY_PROJECT, execArgv: COMPUTING_FLAGS };
 
 const CORES = availableParallelism();
 
@@ -121,6 +122,7 @@ export default defineConfig({
           sequence: { groupOrder: 3 },
           // These tests wait nearly all the time.
           maxWorkers: 2 * CORES,
+          isolate: false,
           ...EVERY_PROJECT,
         },
       },

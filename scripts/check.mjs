@@ -1,19 +1,19 @@
 import { main } from './lib/project.mjs';
 import { setUp } from './lib/setup.mjs';
-import { FEWER_COLLECTIONS, runStep } from './lib/steps.mjs';
+import { COMPUTING_FLAGS, runStep } from './lib/steps.mjs';
 import { sum, tallyLines } from './lib/tally.mjs';
 
 /** Each check uses one processor, so they run in parallel. Their priority is low, because other work may have time limits. */
 const CHECKS = {
   lint: ['scripts/lint.mjs'],
-  types: ['node_modules/vue-tsc/bin/vue-tsc.js', '--project', 'tsconfig.source.json'],
+  types: ['scripts/typecheck.mjs', '--project', 'tsconfig.source.json'],
   format: ['node_modules/oxfmt/bin/oxfmt', '--check'],
 };
 
 await main(async () => {
   await setUp({ build: false });
   const steps = Object.entries(CHECKS).map(([name, words]) =>
-    runStep(name, [...FEWER_COLLECTIONS, ...words], { lowPriority: true }),
+    runStep(name, [...COMPUTING_FLAGS, ...words], { lowPriority: true }),
   );
   const total = sum(await Promise.all(steps));
   process.stdout.write(tallyLines(total));

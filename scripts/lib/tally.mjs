@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join, relative, sep } from 'node:path';
 import { ROOT } from './project.mjs';
 import { run } from './run.mjs';
-import { FEWER_COLLECTIONS } from './steps.mjs';
+import { COMPUTING_FLAGS } from './steps.mjs';
 
 /**
  * @typedef {object} Tally
@@ -138,7 +138,7 @@ export async function runVitest(args, { env = {}, quick = false, lowPriority = f
     const code = await run(
       process.execPath,
       [
-        ...FEWER_COLLECTIONS,
+        ...COMPUTING_FLAGS,
         'node_modules/vitest/vitest.mjs',
         'run',
         ...args,

@@ -13,6 +13,7 @@ import {
 } from 'playwright-core';
 import { vi } from 'vitest';
 import { findChromium } from '../../scripts/lib/chromium.mjs';
+import { BUSY_MACHINE_FLAGS } from '../../scripts/lib/steps.mjs';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../src/shared/cluster/settings';
 import { frugalPage } from './frugalPage.mjs';
 
@@ -21,8 +22,13 @@ export const OUT = fileURLToPath(new URL('../../out', import.meta.url));
 /** Screenshots and the like; kept, not committed. */
 export const ARTIFACTS = fileURLToPath(new URL('../../test-artifacts', import.meta.url));
 
-/** Chromium refuses its sandbox to root. */
-const ROOT_ARGS = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
+const CHROMIUM_ARGS = [
+  '--disable-gpu',
+  // A test's page does not live long enough for the last tier of optimization to pay off.
+  '--js-flags=--no-turbofan',
+  // Chromium refuses its sandbox to root.
+  ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
+];
 
 async function executablePath(): Promise<string> {
   const path = await findChromium();
@@ -37,7 +43,7 @@ export const PATIENCE_MS = 90_000;
 export async function launchChromium(): Promise<Browser> {
   return chromium.launch({
     executablePath: await executablePath(),
-    args: ROOT_ARGS,
+    args: CHROMIUM_ARGS,
     timeout: PATIENCE_MS,
   });
 }
@@ -66,7 +72,7 @@ export async function launchSharedChromium(): Promise<SharedChromium> {
   const profile = await mkdtemp(join(tmpdir(), 'raft-lab-profile-'));
   const context = await chromium.launchPersistentContext(profile, {
     executablePath: await executablePath(),
-    args: [...ROOT_ARGS, '--remote-debugging-port=0'],
+    args: [...CHROMIUM_ARGS, '--remote-debugging-port=0'],
     timeout: PATIENCE_MS,
   });
   await prepare(context);
@@ -118,7 +124,7 @@ export function storeCluster(runsFolder: string, cluster: ClusterSettings): Prom
 export async function serveLab({ keptFolder, cluster }: ServeOptions = {}): Promise<ServedLab> {
   const runsFolder = keptFolder ?? (await mkdtemp(join(tmpdir(), 'raft-lab-runs-')));
   if (cluster !== undefined) await storeCluster(runsFolder, cluster);
-  const child = spawn(process.execPath, [join(OUT, 'main/cli.js'), 'serve'], {
+  const child = spawn(process.execPath, [...BUSY_MACHINE_FLAGS, join(OUT, 'main/cli.js'), 'serve'], {
     env: { ...process.env, RAFT_LAB_RUNS: runsFolder, XDG_CONFIG_HOME: join(runsFolder, '.config') },
     stdio: ['ignore', 'pipe', 'inherit'],
   });
