@@ -65,9 +65,6 @@ export interface FakeOptions {
   readonly storage?: PreferenceStorage;
 }
 
-/** By request. Most windows ask for the same predictions. */
-const drawnDowntimes = new Map<string, readonly number[]>();
-
 interface Measuring {
   readonly runId: string;
   readonly experiment: Experiment;
@@ -834,9 +831,7 @@ export function fakePrediction(request: PredictRequest, simulate: boolean): Pred
     const again = random() < split ? s.electionTimeoutMinMs + width * 0.4 : 0;
     return s.electionTimeoutMinMs + first * width + 3 * delay - random() * s.heartbeatMs + again;
   };
-  const key = JSON.stringify(request);
-  const downtimesMs = drawnDowntimes.get(key) ?? [...new Float64Array(elections).map(draw).sort()];
-  drawnDowntimes.set(key, downtimesMs);
+  const downtimesMs = [...new Float64Array(elections).map(draw).sort()];
   return {
     theory: {
       splitProbability: split,
