@@ -10,6 +10,9 @@ const CHECKS = {
   format: ['node_modules/oxfmt/bin/oxfmt', '--check'],
 };
 
+// Both type checkers are Go programs, which by default collect garbage whenever their heap has doubled.
+process.env['GOGC'] ??= '400';
+
 await main(async () => {
   await setUp({ build: false });
   const steps = Object.entries(CHECKS).map(([name, words]) =>

@@ -28,6 +28,16 @@ const field = (label: string): Locator => page.getByLabel(label, { exact: true }
 const hasFocus = (locator: Locator) => locator.evaluate((element) => element === document.activeElement);
 const boxOf = async (locator: Locator) => (await locator.boundingBox())!;
 
+it('a tooltip opens beside its element, and closes when the pointer has left', async () => {
+  const button = page.getByRole('button', { name: 'Manual', exact: true });
+  const tip = page.locator('.tip', { hasText: 'F1' });
+  await button.hover();
+  const { x, width } = await boxOf(button);
+  await expect.poll(async () => (await boxOf(tip)).x - x - width).toSatisfy((px) => px > 0 && px < 12);
+  await page.mouse.move(500, 0, { steps: 5 });
+  await tip.waitFor({ state: 'detached' });
+});
+
 it('after Enter in a field, Tab goes to the next one and other keys are shortcuts', async () => {
   await field('from').fill('400');
   await page.keyboard.press('Enter');
