@@ -3,7 +3,7 @@ import { main } from './lib/project.mjs';
 import { run } from './lib/run.mjs';
 import { setUp } from './lib/setup.mjs';
 
-const VITEST = ['node_modules/vitest/vitest.mjs', 'run', '--project', 'unit', '--bail', '1'];
+const VITEST = ['node_modules/vitest/vitest.mjs', 'run', '--project', 'unit'];
 const CORE_TESTS = 'test/node/raft';
 const TORTURE_TEST = 'test/node/torture.test.ts';
 
@@ -33,10 +33,11 @@ await main(async () => {
 async function runTests(mutant, tests) {
   let log = '';
   const env = { ...process.env, RAFT_MUTANT: mutant, NO_COLOR: '1' };
-  await run(process.execPath, [...VITEST, tests], { env, onOutput: (text) => (log += text) });
-  const failed = /FAIL .*> (.*)/.exec(log);
-  return {
-    isFound: failed !== null,
-    text: failed === null ? `not by ${tests}:\n${log}` : `by: ${failed[1]}`,
-  };
+  // A run with --bail can end without reporting any test, so only a complete run shows that a mutant survives.
+  for (const flags of [['--bail=1'], []]) {
+    await run(process.execPath, [...VITEST, ...flags, tests], { env, onOutput: (text) => (log += text) });
+    const failed = /FAIL .*> (.*)/.exec(log);
+    if (failed !== null) return { isFound: true, text: `by: ${failed[1]}` };
+  }
+  return { isFound: false, text: `not by ${tests}:\n${log}` };
 }
