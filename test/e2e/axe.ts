@@ -13,29 +13,25 @@ interface Violation {
   readonly nodes: readonly { readonly html: string }[];
 }
 
-/** A node's accessible name has all the figures of its disc, but in another order. */
-const ALL_RULES = { rules: { 'label-content-name-mismatch': { enabled: false } } };
-/** The themes differ only in their colours. */
-const RULES = { dark: { runOnly: ['color-contrast', 'link-in-text-block'] }, light: ALL_RULES };
-
 /** Checks the page as it is now in both themes, and leaves it in the light one. */
 export async function expectAccessible(page: Page): Promise<void> {
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
-    expect(await findings(page, RULES[colorScheme]), `in the ${colorScheme} theme`).toEqual([]);
+    expect(await findings(page), `in the ${colorScheme} theme`).toEqual([]);
   }
 }
 
 /** Serious and critical findings, each with its first element. */
-async function findings(page: Page, options: object): Promise<readonly string[]> {
+async function findings(page: Page): Promise<readonly string[]> {
   // A colour in transition may have too little contrast. Transitions in hidden content never end by themselves.
   // The end of one transition can start those of the elements that inherit its colour.
   await page.evaluate(() => {
     const running = () => document.getAnimations().filter((one) => one instanceof CSSTransition);
     for (let all = running(); all.length > 0; all = running()) for (const one of all) one.finish();
   });
+  // A node's name tells in words what its disc shows in figures: it has all of them, in another order.
   const violations = await page.evaluate<readonly Violation[]>(
-    `axe.run(document, ${JSON.stringify({ ...options, resultTypes: ['violations'] })})
+    `axe.run(document, { resultTypes: ['violations'], rules: { 'label-content-name-mismatch': { enabled: false } } })
       .then(({ violations }) => violations)`,
   );
   return violations

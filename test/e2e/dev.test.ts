@@ -127,8 +127,6 @@ describe('npm run dev in the browser', () => {
 
   it('reloads the page when a store is edited', async () => {
     const before = await loadedAt();
-    // The first load has run all modules, which takes the development server several seconds.
-    await page.route('**/main.ts*', (route) => route.abort());
     const reloaded = page.waitForEvent('load');
     await edit('state/advisor/advisorStore.ts', (text) => `${text}\n// Edited.\n`);
     await reloaded;
