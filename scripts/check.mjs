@@ -10,7 +10,7 @@ const CHECKS = {
   format: ['node_modules/oxfmt/bin/oxfmt', '--check'],
 };
 
-// Both type checkers are Go programs, which by default collect garbage whenever their heap has doubled.
+// The type check and Oxlint's typed rules run in Go. A larger heap makes Go collect garbage less often.
 process.env['GOGC'] ??= '400';
 
 await main(async () => {

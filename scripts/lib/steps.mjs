@@ -7,10 +7,7 @@ import { run } from './run.mjs';
 /** Reading extra certificates takes two thirds of Node's start, and no test needs them. */
 export const FAST_NODE_START = { NODE_EXTRA_CA_CERTS: '' };
 
-/**
- * V8's defaults assume spare processors for optimizing and collecting, and a test run has none. Not for a process that
- * lives for less than a few seconds: any V8 flag invalidates the code cache of Node's own modules.
- */
+/** Reduces the work of V8's helper threads, for which a test run has no spare processor. */
 export const BUSY_MACHINE_FLAGS = ['--max-inlined-bytecode-size-cumulative=150', '--no-parallel-scavenge'];
 
 /** Node's flags for a program that allocates much: the default young generation of 16 MB is collected too often. */

@@ -96,7 +96,7 @@ function* periods({ logs }: Incident): Generator<readonly [string, Logs]> {
         .filter((_, at) => (side === 'since') === times[member]![at]! >= second)
         .join('\n');
     for (const side of ['since', 'until']) yield [`${side} ${second}`, asFiles(logs, cut(side))];
-    // A log without a line in the previous second is cut as it was then.
+    // Cutting a log that has no line in the previous second would repeat an earlier variant.
     for (const member of Object.keys(logs).filter((one) => times[one]!.includes(seconds[place - 1]!)))
       yield [
         `${member} since ${second}`,
