@@ -1,5 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { afterEach, describe, expect, it } from 'vitest';
+import { Worker } from 'node:worker_threads';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { PredictCalls } from '../../src/lab/predict/predict';
 import { computePrediction } from '../../src/lab/predict/computePrediction';
 import { simulateInParallel } from '../../src/lab/simulation/parallelThreads';
@@ -61,6 +62,42 @@ describe('predictions in a thread', () => {
   it('fail with the reason when the thread cannot start', async () => {
     thread = new WorkerThread<PredictCalls>('/nowhere/worker.js');
     await expect(thread.ask((calls) => calls.predict(request, null))).rejects.toThrow(/nowhere/);
+  });
+});
+
+describe('a thread that is being closed', () => {
+  it('keeps the process alive although its last call ends meanwhile', async () => {
+    thread = new WorkerThread<PredictCalls>(WORKER_ENTRY);
+    await thread.ask((calls) => calls.predict(request, null));
+    const unref = vi.spyOn(Worker.prototype, 'unref');
+    onTestFinished(() => unref.mockRestore());
+    await thread.ask(() => Promise.resolve());
+    expect(unref).toHaveBeenCalledTimes(1);
+
+    const answered = thread.ask(() => Promise.resolve());
+    await Promise.all([thread.close(), answered]);
+    expect(unref).toHaveBeenCalledTimes(1);
+  });
+
+  it('leaves a new call to a new thread, which the next close ends', async () => {
+    thread = new WorkerThread<PredictCalls>(WORKER_ENTRY);
+    await thread.ask((calls) => calls.predict(request, null));
+    const closed = thread.close();
+    const answer = thread.ask((calls) => calls.predict(request, null, UNHURRIED_MS));
+    expect((await answer).simulated?.summary.trials).toBe(200);
+    await closed;
+    const terminate = vi.spyOn(Worker.prototype, 'terminate');
+    onTestFinished(() => terminate.mockRestore());
+    await thread.close();
+    expect(terminate).toHaveBeenCalledTimes(1);
+  });
+
+  it('has ended when a second close resolves', async () => {
+    thread = new WorkerThread<PredictCalls>(WORKER_ENTRY);
+    const calls = await thread.ask((open) => Promise.resolve({ open }));
+    void thread.close();
+    await thread.close();
+    expect(calls.open.$closed).toBe(true);
   });
 });
 

@@ -13,6 +13,7 @@ export type ThreadAnswers<Calls> = {
 interface Running<Calls extends object> {
   readonly worker: Worker;
   readonly calls: BirpcReturn<Calls>;
+  openCalls: number;
 }
 
 /**
@@ -23,28 +24,33 @@ interface Running<Calls extends object> {
 export class WorkerThread<Calls extends object> {
   readonly #entry: string;
   #running: Running<Calls> | null = null;
-  #open = 0;
+  #terminated: Promise<void> = Promise.resolve();
 
   /** @param entry the built worker.ts */
   constructor(entry: string) {
     this.#entry = entry;
   }
 
-  /** Ends the thread; its open calls fail. */
+  /** Ends the thread; its open calls fail. A later call starts a new thread, even before the old one has ended. */
   async close(): Promise<void> {
-    await this.#running?.worker.terminate();
+    this.#terminated = Promise.all([this.#terminated, this.#running?.worker.terminate()]).then(
+      () => undefined,
+    );
+    this.#running = null;
+    await this.#terminated;
   }
 
   /** Calls are answered one after another. @throws what the called function throws, but as a plain Error */
   async ask<T>(question: (calls: BirpcReturn<Calls>) => Promise<T>): Promise<T> {
-    const { worker, calls } = (this.#running ??= this.#start());
-    this.#open += 1;
-    worker.ref();
+    const running = (this.#running ??= this.#start());
+    running.openCalls += 1;
+    running.worker.ref();
     try {
-      return await question(calls);
+      return await question(running.calls);
     } finally {
-      this.#open -= 1;
-      if (this.#open === 0) worker.unref();
+      running.openCalls -= 1;
+      // A terminating thread must keep the process alive, or Node exits with code 13 while `close` is awaited.
+      if (running.openCalls === 0 && running === this.#running) running.worker.unref();
     }
   }
 
@@ -65,10 +71,10 @@ export class WorkerThread<Calls extends object> {
       cause = error instanceof Error ? error : new Error(String(error));
     });
     worker.once('exit', () => {
-      this.#running = null;
+      if (this.#running?.worker === worker) this.#running = null;
       calls.$close(cause ?? new Error('the thread was terminated'));
     });
-    return { worker, calls };
+    return { worker, calls, openCalls: 0 };
   }
 }
 
