@@ -2,7 +2,7 @@ import type { EarlyEnd, MeasurementProgress } from '../../shared/contract/measur
 import { messageOf } from '../../shared/basics/errors';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { RunSummary } from '../../shared/results/runStatistics';
-import { settlesTarget, trialsToSettle } from '../../shared/results/target';
+import { TRIALS_TO_DECIDE, trialsToSettle, verdictOn } from '../../shared/results/target';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { monotonicMs } from '../../shared/basics/time';
 import type { RunRecorder } from './recorder';
@@ -54,16 +54,27 @@ export class RunLog {
     this.#report('running', [], null);
   }
 
-  /** Are there enough trials? */
+  /**
+   * Whether the run can end. A run with both a target and a precision needs both. Trials that were under way can make
+   * this false again.
+   */
   get isEnough(): boolean {
-    const isTimeUp = this.#timeLimitMs < Infinity && this.#timeLeftMs === 0;
     const { counted } = this.#builder;
-    const target = this.#target;
-    const isSettled =
-      target !== undefined &&
-      counted.trials > 0 &&
-      settlesTarget(target.splits + counted.splits, target.trials + counted.trials, target.rate);
-    return isTimeUp || isSettled || isEnough(stopRuleOf(this.#experiment), counted);
+    const { trials, precision } = this.#experiment;
+    if (counted.trials >= trials || (this.#timeLimitMs < Infinity && this.#timeLeftMs === 0)) return true;
+    if (precision === null) return this.#isDecided;
+    return isEnough(stopRuleOf(this.#experiment), counted) && (this.#target === undefined || this.#isDecided);
+  }
+
+  get #isDecided(): boolean {
+    if (this.#target === undefined || this.#builder.counted.trials === 0) return false;
+    const counts = this.#countsWith(this.#target);
+    return counts.n >= TRIALS_TO_DECIDE.min && verdictOn(counts, this.#target.rate) !== 'undecided';
+  }
+
+  #countsWith(earlier: NonNullable<EarlyEnd['target']>): { readonly successes: number; readonly n: number } {
+    const { splits, trials } = this.#builder.counted;
+    return { successes: earlier.splits + splits, n: earlier.trials + trials };
   }
 
   get #timeLeftMs(): number {
@@ -149,24 +160,23 @@ export class RunLog {
     });
   }
 
-  /** Of a run that ends by precision, this is an estimate. */
+  /** The run's number of trials: an estimate if a precision or a target ends the run. */
   get #total(): number {
     if (this.isEnough) return this.#done;
-    const expected = Math.min(
-      expectedTrials(stopRuleOf(this.#experiment), this.#builder.counted),
-      this.#trialsForTarget,
-    );
+    const expected = this.#expectedTrials;
     const perTrialMs = this.#perTrialMs();
     return perTrialMs === null
       ? expected
       : Math.min(expected, this.#done + Math.ceil(this.#timeLeftMs / perTrialMs));
   }
 
-  get #trialsForTarget(): number {
-    if (this.#target === undefined) return Infinity;
-    const { rate, splits, trials } = this.#target;
-    const needed = trialsToSettle(splits + this.#builder.counted.splits, trials + this.#done, rate);
-    return Math.max(this.#done + 1, needed - trials);
+  get #expectedTrials(): number {
+    const { trials, precision } = this.#experiment;
+    const target = this.#target;
+    const withoutTarget = expectedTrials(stopRuleOf(this.#experiment), this.#builder.counted);
+    if (target === undefined) return withoutTarget;
+    const inAll = Math.max(TRIALS_TO_DECIDE.min, trialsToSettle(this.#countsWith(target), target.rate));
+    return Math.min(trials, Math.max(inAll - target.trials, precision === null ? 0 : withoutTarget));
   }
 
   #remainingMs(): number | null {

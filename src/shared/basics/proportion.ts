@@ -27,16 +27,21 @@ export function wilson(successes: number, n: number): Proportion {
  * @param halfWidth above 0
  */
 export function trialsForHalfWidth(p: number, halfWidth: number): number {
+  return fewestTrials((n) => scoreInterval(p, n).halfWidth <= halfWidth);
+}
+
+/** The smallest positive number of trials that suffices. @param suffices false up to some number, and true from there on */
+export function fewestTrials(suffices: (trials: number) => boolean): number {
   let tooFew = 0;
   let enough = 1;
-  while (scoreInterval(p, enough).halfWidth > halfWidth) {
+  while (!suffices(enough)) {
     tooFew = enough;
     enough *= 2;
   }
   while (enough - tooFew > 1) {
     const middle = Math.floor((tooFew + enough) / 2);
-    if (scoreInterval(p, middle).halfWidth > halfWidth) tooFew = middle;
-    else enough = middle;
+    if (suffices(middle)) enough = middle;
+    else tooFew = middle;
   }
   return enough;
 }

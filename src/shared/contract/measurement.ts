@@ -7,11 +7,14 @@ import type { RunSummary } from '../results/runStatistics';
 import { targetSchema } from '../results/target';
 import type { TrialRecord } from '../results/trialRecord';
 
-/** Reasons for a run to end before its trials or its precision are reached. They are not stored with the run. */
+/** Reasons for a run to end before its last trial. They are not stored with the run. */
 const earlyEndSchema = z.object({
   /** With `fast`: no trial begins after this time. Absent: no limit. */
   timeLimitMs: z.number().min(1000).optional(),
-  /** The run ends once this rate is met or missed, together with the counts of earlier runs with the same settings. */
+  /**
+   * The run ends once this rate is met or missed, and its precision, if any, is reached. `splits` and `trials` are those
+   * of earlier runs with the same settings, which count towards the verdict.
+   */
   target: z.strictObject({ rate: targetSchema, splits: z.int().min(0), trials: z.int().min(0) }).optional(),
 });
 export type EarlyEnd = z.infer<typeof earlyEndSchema>;
@@ -20,7 +23,7 @@ export const measurementRequestSchema = z
   .strictObject({
     /** Absent: leader-crash. */
     kind: experimentKindSchema.optional(),
-    /** At most so many, with `precision`. */
+    /** At most so many, with `precision` or `target`. */
     trials: z.int().min(1).max(MAX_TRIALS),
     /** Absent: all requested trials run, however precise the result is. */
     precision: precisionSchema.optional(),

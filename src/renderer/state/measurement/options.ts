@@ -24,6 +24,7 @@ import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import type { WindowPreferences } from '../../../shared/contract/preferences';
 import { hasClients } from '../../../shared/cluster/load';
+import { TRIALS_TO_DECIDE } from '../../../shared/results/target';
 import { same } from '../../basics/same';
 
 /** When a measurement ends: after a number of trials, once a result is precise enough, or as `QUICK` says. */
@@ -180,9 +181,7 @@ export function requestToDecide(
 ): MeasurementRequest {
   return {
     kind: 'leader-crash',
-    trials: DEFAULT_MAX_TRIALS,
-    // Ends a run whose rate is too close to the target to be decided.
-    precision: { halfWidth: Math.max(0.0001, rate / 10), minTrials: DEFAULT_MIN_TRIALS },
+    trials: TRIALS_TO_DECIDE.max,
     target: { rate, splits: earlier?.successes ?? 0, trials: earlier?.n ?? 0 },
     crash,
     ...(fast && { fast }),
