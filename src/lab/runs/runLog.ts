@@ -7,7 +7,7 @@ import type { TrialRecord } from '../../shared/results/trialRecord';
 import { monotonicMs } from '../../shared/basics/time';
 import type { RunRecorder } from './recorder';
 import type { FinishedTrial } from '../trial/finishedTrial';
-import { expectedTrials, isEnough, stopRuleOf } from '../trial/stopRule';
+import { expectedTrials, isEnough, stopRuleOf } from '../../shared/results/stopRule';
 import { SummaryBuilder } from '../trial/summary';
 
 /** How many recent additions the remaining time is estimated from. */

@@ -8,7 +8,7 @@ import { expectedSpuriousPerDay, measuredStallsPerDay } from '../predict/expecte
 import { asWritten } from '../runs/trialsCsv';
 import type { FinishedTrial } from '../trial/finishedTrial';
 import { SummaryBuilder } from '../trial/summary';
-import { expectedTrials, isEnough, mostTrials, type TrialCounts } from '../trial/stopRule';
+import { expectedTrials, isEnough, mostTrials, type TrialCounts } from '../../shared/results/stopRule';
 
 /** Trials handed out together: from the first up to, not including, the last. */
 export interface Batch {

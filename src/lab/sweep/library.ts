@@ -23,7 +23,7 @@ import { loadRun } from '../runs/library';
 import { openRun } from '../runs/openRun';
 import { moveToTrash, takeFromTrash, TRASH } from '../runs/trash';
 import { formatJson } from '../runs/jsonFile';
-import { countsOf } from '../trial/stopRule';
+import { countsOf } from '../../shared/results/stopRule';
 import { summarise } from '../trial/summary';
 import { cellState, withCalculated } from './cellLog';
 import { formatCells } from './cellsCsv';

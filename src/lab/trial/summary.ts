@@ -6,7 +6,7 @@ import { SkippedFaultTally } from '../../shared/experiment/skippedFaults';
 import { wilson } from '../../shared/basics/proportion';
 import { RateLine } from './rateLine';
 import { SortedSamples } from '../statistics/sortedSamples';
-import type { TrialCounts } from './stopRule';
+import type { TrialCounts } from '../../shared/results/stopRule';
 import { downtimeInterval, downtimeIntervals, downtimeQuantiles } from './downtimeQuantiles';
 import { TrialSample } from './trialSample';
 import { ClientTally, RejoinTally, SpuriousTally } from './kindStatistics';

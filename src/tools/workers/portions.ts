@@ -2,7 +2,7 @@ import type { SweepLog } from '../../lab/sweep/sweepLog';
 import { turnsOfClusters } from '../../lab/sweep/measureSweep';
 import { Turns } from '../../lab/sweep/turns';
 import { VISIT_TRIALS } from '../../lab/sweep/visits';
-import { mostTrials } from '../../lab/trial/stopRule';
+import { mostTrials } from '../../shared/results/stopRule';
 import type { Part } from './messages';
 
 /** What the machines can take now. */

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { loadTrials } from '../../../src/lab/runs/library';
 import { runSimulation } from '../../../src/lab/simulation/runSimulation';
 import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
-import { countsOf, isEnough, stopRuleOf } from '../../../src/lab/trial/stopRule';
+import { countsOf, isEnough, stopRuleOf } from '../../../src/shared/results/stopRule';
 import { summarise } from '../../../src/lab/trial/summary';
 import type { MeasurementProgress } from '../../../src/shared/contract/measurement';
 import { experimentSchema, type Experiment } from '../../../src/shared/experiment/experiment';

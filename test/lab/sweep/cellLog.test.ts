@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { CellLog } from '../../../src/lab/sweep/cellLog';
-import { expectedTrials, isEnough, type TrialCounts } from '../../../src/lab/trial/stopRule';
+import { expectedTrials, isEnough, type TrialCounts } from '../../../src/shared/results/stopRule';
 import { summarise } from '../../../src/lab/trial/summary';
 import type { FinishedTrial } from '../../../src/lab/trial/finishedTrial';
 import type { SweepStop } from '../../../src/shared/sweep/sweep';

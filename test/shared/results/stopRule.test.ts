@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { countsOf, expectedTrials, isEnough, type TrialCounts } from '../../../src/lab/trial/stopRule';
+import { countsOf, expectedTrials, isEnough, type TrialCounts } from '../../../src/shared/results/stopRule';
 import { summarise } from '../../../src/lab/trial/summary';
-import { trialWith } from './trials';
+import { trialWith } from '../../lab/trial/trials';
 
 const counted = (
   trials: number,

@@ -1,8 +1,8 @@
-import type { Experiment } from '../../shared/experiment/experiment';
-import type { StopRule } from '../../shared/experiment/precision';
-import { trialsForHalfWidth, wilson } from '../../shared/basics/proportion';
-import type { RunSummary } from '../../shared/results/runStatistics';
-import type { DowntimeIntervals, QuantileInterval } from '../../shared/basics/estimates';
+import type { Experiment } from '../experiment/experiment';
+import type { StopRule } from '../experiment/precision';
+import { trialsForHalfWidth, wilson } from '../basics/proportion';
+import type { RunSummary } from './runStatistics';
+import type { DowntimeIntervals, QuantileInterval } from '../basics/estimates';
 
 /** What decides whether there are enough trials. */
 export interface TrialCounts {
