@@ -10,6 +10,7 @@ import { remarksOnRun } from '../predict/machineRemarks';
 import { whyNotCompared } from '../predict/unpredicted';
 import { FAILED_TERM_IN_WORDS, FAILED_TERM_CLASSES } from '../results/failedTerms';
 import { furtherMetricsOf } from '../results/metrics';
+import { missedPrecisionInWords } from '../results/missedPrecision';
 import {
   DOWNTIME_QUANTILES,
   startedOverInWords,
@@ -47,6 +48,7 @@ export function runBlocks(run: RunResult): Block[] {
   const of = (some: number) => `${count(some)} of ${plural(trials, 'trial')}`;
   return blocksOf(
     runFacts(run),
+    text(missedPrecisionInWords(experiment.precision, summary), 'warn'),
     caveatBlocks(experiment, summary),
     downtimeTable(run),
     agreement === null ? text(whyNotCompared(experiment)) : agreementSection(agreement),

@@ -1,5 +1,5 @@
 import type { Experiment } from '../experiment/experiment';
-import type { StopRule } from '../experiment/precision';
+import type { Precision, StopRule } from '../experiment/precision';
 import { trialsForHalfWidth, wilson } from '../basics/proportion';
 import type { RunSummary } from './runStatistics';
 import type { DowntimeIntervals, QuantileInterval } from '../basics/estimates';
@@ -34,32 +34,33 @@ export function mostTrials(stop: StopRule): number {
 export function isEnough(stop: StopRule, counted: TrialCounts): boolean {
   if (counted.trials >= mostTrials(stop)) return true;
   if ('trials' in stop || counted.trials < stop.minTrials) return false;
-  if ('halfWidth' in stop) {
-    const { low, high } = wilson(counted.splits, counted.trials);
-    return (high - low) / 2 <= stop.halfWidth;
-  }
-  const halfWidthMs = halfWidthOf(counted, stop.downtime);
-  return halfWidthMs !== null && halfWidthMs <= stop.halfWidthMs;
+  return halfWidthOf(stop, counted) <= wantedHalfWidth(stop);
 }
 
 /** How many trials there will be, estimated from those that are done. */
 export function expectedTrials(stop: StopRule, counted: TrialCounts): number {
   if ('trials' in stop) return stop.trials;
   const { trials } = counted;
-  return Math.min(stop.maxTrials, Math.max(estimatedTrials(stop, counted), stop.minTrials, trials));
+  return Math.min(stop.maxTrials, Math.max(trialsForPrecision(stop, counted), stop.minTrials, trials));
 }
 
-function estimatedTrials(stop: Exclude<StopRule, { readonly trials: number }>, counted: TrialCounts): number {
+/** An estimate of the trials, in all, that reach a precision; Infinity while the interval is unbounded. */
+export function trialsForPrecision(precision: Precision, counted: TrialCounts): number {
   const { trials, splits } = counted;
   // One success and one failure are added: no split vote in a few trials does not mean a rate of 0.
-  if ('halfWidth' in stop) return trialsForHalfWidth((splits + 1) / (trials + 2), stop.halfWidth);
-  const halfWidthMs = halfWidthOf(counted, stop.downtime);
+  if ('halfWidth' in precision) return trialsForHalfWidth((splits + 1) / (trials + 2), precision.halfWidth);
   // The interval narrows with the square root of the number of trials.
-  return halfWidthMs === null ? stop.maxTrials : Math.ceil(trials * (halfWidthMs / stop.halfWidthMs) ** 2);
+  return Math.ceil(Math.max(1, trials) * (halfWidthOf(precision, counted) / precision.halfWidthMs) ** 2);
 }
 
-/** Half the width of a quantile's interval, ms; null where a bound is unknown. */
-function halfWidthOf({ interval }: TrialCounts, quantile: keyof DowntimeIntervals): number | null {
-  const { low = null, high = null } = interval(quantile) ?? {};
-  return low === null || high === null ? null : (high - low) / 2;
+/** Half the width of the interval that a precision refers to, as a share or in ms; Infinity where a bound is unknown. */
+export function halfWidthOf(precision: Precision, { splits, trials, interval }: TrialCounts): number {
+  const bounds = 'halfWidth' in precision ? wilson(splits, trials) : interval(precision.downtime);
+  const { low = null, high = null } = bounds ?? {};
+  return low === null || high === null ? Infinity : (high - low) / 2;
+}
+
+/** The greatest `halfWidthOf` that a precision accepts. */
+export function wantedHalfWidth(precision: Precision): number {
+  return 'halfWidth' in precision ? precision.halfWidth : precision.halfWidthMs;
 }

@@ -7,6 +7,7 @@ import { runSimulation } from '../../../lab/simulation/runSimulation';
 import { crowdedRemark } from '../../../shared/experiment/concurrency';
 import type { MeasurementProgress } from '../../../shared/contract/measurement';
 import type { Experiment } from '../../../shared/experiment/experiment';
+import { missedPrecisionInWords } from '../../../shared/results/missedPrecision';
 import { requireLeader } from '../../../lab/trial/requireQuorum';
 import { remarksOn } from '../../../shared/cluster/remarks';
 import { defaultRunsFolder, writableFolder } from '../../../service/folders';
@@ -101,6 +102,8 @@ export async function measureAndPrint(
           2,
         ),
       );
+      const imprecise = missedPrecisionInWords(experiment.precision, summary);
+      if (imprecise !== null) note(imprecise);
     } else {
       print(summaryAsText(summary, experiment, agreement));
     }

@@ -9,9 +9,12 @@ import { SweepLog } from '../../../lab/sweep/sweepLog';
 import { crowdedRemark } from '../../../shared/experiment/concurrency';
 import { count, plural } from '../../../shared/basics/format';
 import { LabError } from '../../../shared/basics/errors';
+import { missedPrecisionInWords } from '../../../shared/results/missedPrecision';
+import { countsOf, halfWidthOf, wantedHalfWidth } from '../../../shared/results/stopRule';
 import { parseSweep } from '../../../shared/sweep/experimentFile';
 import { mostClientLoad } from '../../../shared/sweep/grid';
 import type { Sweep } from '../../../shared/sweep/sweep';
+import type { SweepData } from '../../../shared/sweep/sweepData';
 import { cleanUpAfterKilledLabs, defaultRunsFolder, writableFolder } from '../../../service/folders';
 import type { RunSweep } from '../../../service/jobs/sweepMachines';
 import { VERSION } from '../../../service/version';
@@ -109,6 +112,7 @@ async function runAndPrint(log: SweepLog, asJson: boolean, run: RunSweep): Promi
     // Piped output is one line per cell and nothing else.
     if (!asJson && !process.stdout.isTTY) note(`Saved to ${log.folder}`);
     for (const sentence of [...skippedInSweep(log.data.cells), ...remarksOnSweep(log.data)]) note(sentence);
+    noteMissedPrecision(log.data);
     if (log.isComplete) return exitCodeOf(log);
     const { trialsDone, trialsTotal } = log.progress;
     note(
@@ -120,6 +124,20 @@ async function runAndPrint(log: SweepLog, asJson: boolean, run: RunSweep): Promi
     display.end();
     takeOff();
   }
+}
+
+/** Counts the finished cells that missed their precision, and describes the least precise one. */
+function noteMissedPrecision({ sweep: { stop }, cells }: SweepData): void {
+  if ('trials' in stop) return;
+  const missed = cells
+    .filter(({ state }) => state === 'done')
+    .map((cell) => ({ ...cell, halfWidth: halfWidthOf(stop, countsOf(cell.summary)) }))
+    .filter(({ halfWidth }) => halfWidth > wantedHalfWidth(stop));
+  if (missed.length === 0) return;
+  const worst = missed.reduce((most, cell) => (cell.halfWidth > most.halfWidth ? cell : most));
+  note(
+    `${count(missed.length)} of ${plural(cells.length, 'cell')} ended at the trial limit. The least precise is cell ${worst.cell} (${worst.values.join(', ')}). ${missedPrecisionInWords(stop, worst.summary) ?? ''}`,
+  );
 }
 
 /** Failed cells are a result, as long as some cell has not failed. */
