@@ -6,6 +6,7 @@ import { runOnNewClusters } from '../../src/lab/processes/runOnNewClusters';
 import { loadTrials } from '../../src/lab/runs/library';
 import type { Spawner } from '../../src/lab/spawn/spawner';
 import { parseExperiment } from '../../src/shared/sweep/experimentFile';
+import { verdictOn } from '../../src/shared/results/target';
 import type { TrialRecord } from '../../src/shared/results/trialRecord';
 import { CAN_SIGNAL, isAlive, spawner, scratchFolder, until } from './support';
 import { finishIn, startIn } from './terminal';
@@ -147,6 +148,17 @@ it('the death of a host loses no trial', async () => {
   const [runId = ''] = await readdir(folder.path);
   const numbers = (await loadTrials(folder.path, runId)).map(({ trial }) => trial);
   expect(numbers.sort((a, b) => a - b)).toEqual([...Array(80).keys()]);
+});
+
+it('measure --fast --target ends with a verdict that holds for all saved trials', async () => {
+  const words = ['measure', '--fast', '--latency', '15', '--target', '50%', '--json', '--out', 'runs'];
+  const { code, out, err } = await finishIn(folder.path, ...words);
+  expect(code, err).toBe(0);
+  const { target, runFolder } = JSON.parse(out);
+  const rows = await rowsOf(runFolder, 'trials.csv');
+  const successes = rows.filter((row) => row['split_terms'] !== '0').length;
+  expect([target.verdict, verdictOn({ successes, n: rows.length }, 0.5)]).toEqual(['met', 'met']);
+  expect(rows.length).toBeLessThan(1000);
 });
 
 it('a time limit ends a run that has not reached its precision', async () => {

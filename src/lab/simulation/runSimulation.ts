@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import type { MeasurementProgress } from '../../shared/contract/measurement';
+import type { EarlyEnd, MeasurementProgress } from '../../shared/contract/measurement';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import { requireLeader } from '../trial/requireQuorum';
@@ -13,6 +13,7 @@ export interface RunSimulationOptions extends Pick<InParallelOptions, 'signal' |
   /** Raft Lab's version, for the record. */
   readonly version: string;
   readonly onProgress: (progress: MeasurementProgress) => void;
+  readonly until?: EarlyEnd | undefined;
 }
 
 /** With more threads, writing the trials takes longer than simulating them. */
@@ -25,10 +26,10 @@ const MAX_THREADS = 16;
  * @throws LabError when the experiment cannot be run, or not to its end; finished trials are kept
  */
 export async function runSimulation(options: RunSimulationOptions): Promise<RunSummary> {
-  const { experiment, runsFolder, version, signal, simulators, onProgress } = options;
+  const { experiment, runsFolder, version, signal, simulators, onProgress, until } = options;
   requireLeader(experiment);
   const recorder = await RunRecorder.create(runsFolder, experiment, { version });
-  const log = new RunLog(experiment, recorder, onProgress);
+  const log = new RunLog(experiment, recorder, onProgress, until);
   const enough = new AbortController();
   try {
     log.begin();
@@ -39,7 +40,7 @@ export async function runSimulation(options: RunSimulationOptions): Promise<RunS
         signal: AbortSignal.any([signal, enough.signal]),
         take: async (finished) => {
           await log.add(finished, 'untilEnough');
-          if (experiment.precision !== null && log.isEnough) enough.abort();
+          if ((experiment.precision !== null || until !== undefined) && log.isEnough) enough.abort();
         },
         ...(simulators && { simulators }),
       },

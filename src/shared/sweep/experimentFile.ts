@@ -41,9 +41,16 @@ const SWEEP: FileForm<Sweep> = {
     })),
 };
 
-/** @throws LabError `bad-file`: one line for each thing wrong, with its line and column and what is allowed */
-export function parseExperiment(text: string, name: string, warn?: Warn): Experiment {
-  return parseFile(text, name, EXPERIMENT, warn);
+/**
+ * @param trials applies if the file states no number of trials
+ * @throws LabError `bad-file`: one line for each thing wrong, with its line and column and what is allowed
+ */
+export function parseExperiment(text: string, name: string, warn?: Warn, trials?: number): Experiment {
+  const complete = (given: unknown): unknown => {
+    const fields = withDefaults(given);
+    return isRecord(fields) ? { trials, ...fields } : fields;
+  };
+  return parseFile(text, name, { ...EXPERIMENT, complete }, warn);
 }
 
 /**

@@ -110,7 +110,7 @@ export const EXPERIMENT_FLAGS = {
   ...CELL_FLAGS,
   ...grouped('Run', {
     trials: describeDefault(
-      `100; with --precision at most ${DEFAULT_MAX_TRIALS}`,
+      `100; with --precision or --target at most ${DEFAULT_MAX_TRIALS}`,
       integer({ min: 1, max: MAX_TRIALS }, 'Number of trials'),
     ),
     precision: precision(

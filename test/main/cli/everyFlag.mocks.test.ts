@@ -104,6 +104,7 @@ const VALUES = {
   stall: '900',
   stallsPerDay: '77',
   system: 'nats',
+  target: '1%',
   timerNoise: '2',
   trialCap: '9000',
   trials: '7',

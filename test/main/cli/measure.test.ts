@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { verdictOn } from '../../../src/shared/results/target';
 import { raftLab } from './raftLab';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-lab-measure-'));
@@ -57,4 +58,58 @@ describe('a run that ends before its precision', () => {
 it('a run that reaches its precision has no warning', async () => {
   const { out, err } = await measure('--trials 300 --precision 5%');
   expect(out + err).not.toContain('precision');
+});
+
+describe('--target', () => {
+  it.each([
+    ['--election-timeout 150-950', 'met', 0],
+    ['--election-timeout 150-300', 'missed', 1],
+    ['--election-timeout 150-510 --trials 500', 'undecided', 1],
+  ])('with %s is %s, and the exit code is %i', async (line, verdict, code) => {
+    const said = await measure(`${line} --target 1%`);
+    expect(said.out).toContain(`The target of 1% split votes is ${verdict} at 95% confidence`);
+    expect(said.err.includes(`Failed: the target of 1% is ${verdict}`)).toBe(code === 1);
+    expect(said.code).toBe(code);
+  });
+
+  it('ends a simulation at its first verdict, on any number of threads', async () => {
+    const line = '--election-timeout 150-950 --target 0.01 --json --concurrency';
+    const { trials, splitVoteRate, target } = JSON.parse((await measure(line, '1')).out);
+    expect(target).toMatchObject({ rate: 0.01, verdict: 'met', confidence: 0.95 });
+    expect(verdictOn({ successes: Math.round(splitVoteRate.value * trials), n: trials - 1 }, 0.01)).toBe(
+      'undecided',
+    );
+    expect(JSON.parse((await measure(line, '7')).out)).toMatchObject({ trials, splitVoteRate });
+  });
+
+  it('goes on until a precision is reached as well', async () => {
+    const { splitVoteRate, target } = JSON.parse((await measure('--target 20% --precision 1% --json')).out);
+    expect(target.verdict).toBe('met');
+    expect(splitVoteRate.high - splitVoteRate.low).toBeLessThanOrEqual(0.02);
+  });
+
+  it('leaves --fail-if enough trials for its quantile, and its exit code', async () => {
+    expect((await measure('--target 50% --fail-if', 'downtime p99 > 10s')).code).toBe(0);
+    expect((await measure('--target 50% --fail-if', 'downtime p99 > 10')).code).toBe(1);
+  });
+
+  it('runs a file until the verdict, or up to the trials that the file states', async () => {
+    expect((await runFile('', '--target 1%')).code).toBe(0);
+    expect(JSON.parse((await runFile('trials: 2500', '--target 0.2% --json')).out)).toMatchObject({
+      trials: 2500,
+      target: { verdict: 'undecided' },
+    });
+  });
+
+  it.each([
+    ['--target 1', 'from 0.05% to 50%'],
+    ['--target 0', 'from 0.05% to 50%'],
+    ['--target 0.01%', 'from 0.05% to 50%'],
+    ['--target low', 'got "low"'],
+    ['--target 0.5', 'ambiguous: write 0.5% or 50%'],
+    ['--target 1% --kind steady', 'steady involves no election'],
+    ['--target 1% --trials 472', 'needs at least 473 trials'],
+  ])('is refused in %s', async (line, words) => {
+    expect(await measure(line)).toMatchObject({ code: 2, out: '', err: expect.stringContaining(words) });
+  });
 });

@@ -8,6 +8,7 @@ import { crowdedRemark } from '../../../shared/experiment/concurrency';
 import type { MeasurementProgress } from '../../../shared/contract/measurement';
 import type { Experiment } from '../../../shared/experiment/experiment';
 import { missedPrecisionInWords } from '../../../shared/results/missedPrecision';
+import { TRIALS_TO_DECIDE } from '../../../shared/results/target';
 import { requireLeader } from '../../../lab/trial/requireQuorum';
 import { remarksOn } from '../../../shared/cluster/remarks';
 import { defaultRunsFolder, writableFolder } from '../../../service/folders';
@@ -16,9 +17,11 @@ import { command, nothing } from '../../../terminal/commandLine/command';
 import { grouped, type Values } from '../../../terminal/commandLine/flag';
 import { EXPERIMENT_FLAGS, experimentOf, noteDefaults } from '../../../terminal/flags/experiment';
 import { binary, failIf, json, out, requireSystemFor } from '../../../terminal/flags/output';
+import { requireMeetable, target } from '../../../terminal/flags/target';
 import { agreementAsJson } from '../printed/agreement';
-import { summaryAsJson, summaryAsText } from '../printed/measure';
+import { decisionOn, summaryAsJson, summaryAsText } from '../printed/measure';
 import { LabError } from '../../../shared/basics/errors';
+import { percentTick } from '../../../shared/basics/format';
 import type { Limit } from '../../../terminal/flags/limit';
 import { EXIT_INTERRUPTED, onInterrupt } from '../../../terminal/io/interrupt';
 import { EXIT_FAILED, note, print, type CliContext } from '../../../terminal/io/output';
@@ -26,33 +29,45 @@ import { ProgressDisplay } from '../../../terminal/io/progress';
 import { hasClients, mostPerSecond } from '../../../shared/cluster/load';
 
 /** Flags of what is measured and kept. */
-export const RESULT_FLAGS = { binary, failIf, out: out(), json };
+export const RESULT_FLAGS = { binary, target, failIf, out: out(), json };
 
 export const measure = command({
   takes: nothing,
-  flags: { ...EXPERIMENT_FLAGS, ...grouped('Output', RESULT_FLAGS), ...grouped('Cluster', { binary }) },
+  flags: {
+    ...EXPERIMENT_FLAGS,
+    ...grouped('Output', RESULT_FLAGS),
+    ...grouped('Cluster', { binary }),
+    ...grouped('Run', { target }),
+  },
   examples: [
     'measure --fast --latency 15 --precision 1%',
+    'measure --fast --latency 15 --election-timeout 150-950 --target 1%',
     'measure --nodes 5 --election-timeout 150-300 --latency 15 --trials 200',
     'measure --engine simulation --latency 15 --trials 100000',
     'measure --engine simulation --kind steady --loss 5% --observe 60000',
   ],
   run(flags, _, context) {
-    const experiment = experimentOf(flags);
+    const experiment = experimentOf({ ...flags, trials: flags.trials ?? defaultTrialsFor(flags.target) });
     noteDefaults(flags);
     return measureAndPrint(experiment, flags, context);
   },
 });
 
+/** The trials of a run that states no number; undefined leaves the experiment's own default. */
+export function defaultTrialsFor(rate: number | undefined): number | undefined {
+  return rate === undefined ? undefined : TRIALS_TO_DECIDE.max;
+}
+
 /** Measures an experiment, keeps it and prints its summary. Resolves to the exit code. */
 export async function measureAndPrint(
   experiment: Experiment,
-  { json: asJson, out: folder, binary: program, failIf: limits }: Values<typeof RESULT_FLAGS>,
+  { json: asJson, out: folder, binary: program, failIf: limits, target: rate }: Values<typeof RESULT_FLAGS>,
   context: CliContext,
 ): Promise<number> {
   requireLeader(experiment);
   requireSystemFor(program, experiment);
   requireCheckable(limits, experiment);
+  if (rate !== undefined) requireMeetable(rate, experiment);
   const runsFolder = await writableFolder(folder ?? defaultRunsFolder());
   if (experiment.system === undefined) {
     for (const { level, text } of remarksOn(experiment.cluster)) if (level === 'warning') note(text);
@@ -73,6 +88,7 @@ export async function measureAndPrint(
       runsFolder,
       version: VERSION,
       signal: stop.signal,
+      until: rate === undefined ? undefined : { target: { rate, splits: 0, trials: 0 } },
       onProgress: (progress: MeasurementProgress) => {
         display.show(progress);
         // Only real trials are compared with a prediction.
@@ -91,13 +107,20 @@ export async function measureAndPrint(
           });
     display.end();
     const checks = limits.map((limit) => ({ limit: limit.text, ...limit.check(summary) }));
+    const decision = rate === undefined ? null : decisionOn(summary.splitVoteRate, rate);
     const agreement = await agreementOfRun({ experiment, trials, summary }, computePrediction);
     if (asJson) {
       const compared = agreement === null ? {} : { agreement: agreementAsJson(agreement) };
       const checked = checks.length === 0 ? {} : { checks };
       print(
         JSON.stringify(
-          { ...summaryAsJson(summary, experiment), seed: experiment.seed, ...compared, ...checked },
+          {
+            ...summaryAsJson(summary, experiment),
+            seed: experiment.seed,
+            ...compared,
+            ...checked,
+            ...(decision && { target: decision }),
+          },
           null,
           2,
         ),
@@ -105,15 +128,19 @@ export async function measureAndPrint(
       const imprecise = missedPrecisionInWords(experiment.precision, summary);
       if (imprecise !== null) note(imprecise);
     } else {
-      print(summaryAsText(summary, experiment, agreement));
+      print(summaryAsText(summary, experiment, agreement, decision));
     }
     if (stop.signal.aborted) {
-      note(`Stopped: ${summary.trials} of ${experiment.trials} trials were saved.`);
+      const atMost = rate === undefined && experiment.precision === null ? '' : 'at most ';
+      note(`Stopped: ${summary.trials} of ${atMost}${experiment.trials} trials were saved.`);
       return EXIT_INTERRUPTED;
     }
     const broken = checks.filter(({ failed }) => failed);
     for (const { limit, inWords } of broken) note(`Failed: ${inWords} (--fail-if "${limit}").`);
-    return broken.length > 0 ? EXIT_FAILED : 0;
+    const isUnmet = decision !== null && decision.verdict !== 'met';
+    if (isUnmet)
+      note(`Failed: the target of ${percentTick(decision.rate)} is ${decision.verdict} (--target).`);
+    return broken.length > 0 || isUnmet ? EXIT_FAILED : 0;
   } finally {
     display.end();
     takeOff();

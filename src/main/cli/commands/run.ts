@@ -2,12 +2,14 @@ import { readTextFile } from '../../../lab/basics/inputFile';
 import { parseExperiment } from '../../../shared/sweep/experimentFile';
 import { command, one } from '../../../terminal/commandLine/command';
 import { note } from '../../../terminal/io/output';
-import { measureAndPrint, RESULT_FLAGS } from './measure';
+import { defaultTrialsFor, measureAndPrint, RESULT_FLAGS } from './measure';
 
 export const run = command({
   takes: one('file'),
   flags: RESULT_FLAGS,
   examples: ['run experiment.yaml --out results'],
-  run: async (flags, path, context) =>
-    measureAndPrint(parseExperiment(readTextFile(path, 'experiment'), path, note), flags, context),
+  run: async (flags, path, context) => {
+    const text = readTextFile(path, 'experiment');
+    return measureAndPrint(parseExperiment(text, path, note, defaultTrialsFor(flags.target)), flags, context);
+  },
 });

@@ -1,6 +1,6 @@
 import type { Proportion } from '../../../shared/basics/estimates';
-import { percent, plural } from '../../../shared/basics/format';
-import { lead, text } from '../../../shared/blocks/blocks';
+import { count, percent, percentTick, plural } from '../../../shared/basics/format';
+import { lead, text, type Tone } from '../../../shared/blocks/blocks';
 import { runBlocks } from '../../../shared/blocks/runBlocks';
 import { hasClients, loadInWords } from '../../../shared/cluster/load';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
@@ -11,6 +11,12 @@ import { trialsInWords } from '../../../shared/experiment/experimentKinds';
 import { addedDelayOf } from '../../../shared/predict/addedDelay';
 import type { RunAgreement } from '../../../shared/predict/agreement';
 import type { RunSummary } from '../../../shared/results/runStatistics';
+import {
+  TARGET_CONFIDENCE,
+  trialsToSettle,
+  verdictOn,
+  type TargetVerdict,
+} from '../../../shared/results/target';
 import { nonDefaults } from '../../../shared/settings/describe';
 import { SYSTEMS } from '../../../shared/systems';
 import { blocksAsText } from '../../../terminal/io/blockLines';
@@ -50,15 +56,45 @@ export function summaryAsJson(summary: RunSummary, experiment: Experiment | null
   };
 }
 
+/** The verdict on `--target`, as `--json` prints it. */
+export interface Decision {
+  readonly rate: number;
+  readonly verdict: TargetVerdict;
+  readonly confidence: number;
+  readonly inWords: string;
+}
+
+const VERDICT_TONES: Readonly<Record<TargetVerdict, Tone>> = {
+  met: 'good',
+  missed: 'bad',
+  undecided: 'warn',
+};
+
+export function decisionOn(splitVotes: Proportion, rate: number): Decision {
+  const verdict = verdictOn(splitVotes, rate);
+  const found = `The target of ${percentTick(rate)} split votes is ${verdict} at ${percentTick(TARGET_CONFIDENCE)} confidence (sequential test).`;
+  const inWords = verdict === 'undecided' ? `${found} ${howToDecide(splitVotes, rate)}` : found;
+  return { rate, verdict, confidence: TARGET_CONFIDENCE, inWords };
+}
+
+function howToDecide(splitVotes: Proportion, rate: number): string {
+  const needed = trialsToSettle(splitVotes, rate);
+  return needed === Infinity
+    ? 'The rate is too close to the target: change the settings or the target.'
+    : `At this rate, a verdict takes about ${count(needed)} trials.`;
+}
+
 /** The summary for people, beside what was predicted. */
 export function summaryAsText(
   summary: RunSummary,
   experiment: Experiment,
   agreement: RunAgreement | null = null,
+  decision: Decision | null = null,
 ): string {
   return blocksAsText([
     lead({ text: trialsInWords(experiment.kind, summary.trials), detail: settingsLine(experiment) }),
     runBlocks({ experiment, summary, agreement }),
+    decision && text(decision.inWords, VERDICT_TONES[decision.verdict]),
     text(summary.runFolder && `Saved to ${summary.runFolder}`),
   ]);
 }
