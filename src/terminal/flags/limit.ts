@@ -1,11 +1,14 @@
 import { LabError } from '../../shared/basics/errors';
-import { percent } from '../../shared/basics/format';
+import type { QuantileInterval } from '../../shared/basics/estimates';
+import { boundsInWords, percent, percentTick } from '../../shared/basics/format';
 import { durationMs, shareIn } from '../../shared/basics/quantity';
 import {
   DOWNTIME_QUANTILES,
   type DowntimeQuantiles,
-  type TrialStatistics,
+  type RunSummary,
 } from '../../shared/results/runStatistics';
+import { targetSchema } from '../../shared/results/target';
+import { TARGET_RANGE } from './target';
 
 /** A limit that a run's result must keep: `downtime p99 > 2000` fails a run whose p99 is above 2000 ms. */
 export interface Limit {
@@ -15,7 +18,8 @@ export interface Limit {
   readonly fewestTrials: number;
   /** Whether it speaks of clients. */
   readonly ofClients: boolean;
-  check(summary: TrialStatistics): LimitCheck;
+  /** @param target the run's `--target`, which an undecided check need not suggest */
+  check(summary: RunSummary, target?: number): LimitCheck;
 }
 
 export interface LimitCheck {
@@ -24,6 +28,10 @@ export interface LimitCheck {
   readonly value: number | null;
   /** "downtime p99 is 2310 ms" */
   readonly inWords: string;
+  /** Whether the number's 95% interval reaches both sides of the limit; null where it has no interval. */
+  readonly undecided: boolean | null;
+  /** The interval and what to do, if the check is undecided. */
+  readonly advice: string | null;
 }
 
 const COMPARED = {
@@ -47,24 +55,48 @@ export function parseLimit(text: string): Limit {
   }
   const isBroken = COMPARED[comparison === '>=' ? '>=' : '>'];
   const ofClients = what.toLowerCase().startsWith('client');
-  const read = (summary: TrialStatistics): number | null => {
+  const read = (summary: RunSummary): number | null => {
     if (name === null) return summary.splitVoteRate.value;
     return (ofClients ? summary.clients?.downtimeMs : summary.downtimeMs)?.[name] ?? null;
+  };
+  const intervalIn = (summary: RunSummary): QuantileInterval | undefined => {
+    if (name === null) return summary.splitVoteRate;
+    return !ofClients && (name === 'p50' || name === 'p99') ? summary.downtimeIntervals?.[name] : undefined;
+  };
+  const amountInWords = (value: number): string =>
+    name === null ? percent(value) : `${value.toFixed(1)} ms`;
+  const remedy = ({ splitVoteRate }: RunSummary, target: number | undefined): string => {
+    if (name !== null) {
+      return `Run more trials${splitVoteRate.n > 0 ? `, or stop at a narrower interval with --precision ${name}:MS` : ''}.`;
+    }
+    if (limit === target) return 'Run more trials.';
+    return targetSchema.safeParse(limit).success
+      ? `Use --target ${percentTick(limit)} to run until it is decided.`
+      : `Run more trials, or use --target, which decides limits from ${TARGET_RANGE}.`;
   };
   return {
     text: text.trim(),
     fewestTrials: name === null ? 1 : FEWEST_TRIALS[name],
     ofClients,
-    check(summary) {
+    check(summary, target) {
       const value = read(summary);
       const subject =
         name === null ? 'the split-vote rate' : `${ofClients ? 'clients’ downtime' : 'downtime'} ${name}`;
-      const amountInWords =
-        value === null ? 'unknown' : name === null ? percent(value) : `${value.toFixed(1)} ms`;
+      const interval = value === null ? undefined : intervalIn(summary);
+      const undecided =
+        interval === undefined
+          ? null
+          : !isBroken(interval.low ?? 0, limit) && isBroken(interval.high ?? Infinity, limit);
+      const bounds = (interval && boundsInWords(interval, amountInWords)) ?? 'unbounded';
       return {
         failed: value === null || isBroken(value, limit),
         value,
-        inWords: `${subject} is ${amountInWords}`,
+        inWords: `${subject} is ${value === null ? 'unknown' : amountInWords(value)}`,
+        undecided,
+        advice:
+          undecided === true
+            ? `The 95% interval, ${bounds}, contains the limit. ${remedy(summary, target)}`
+            : null,
       };
     },
   };

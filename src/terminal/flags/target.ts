@@ -6,17 +6,17 @@ import { KIND_TRAITS } from '../../shared/experiment/experimentKinds';
 import { fewestTrialsToMeet, TARGET_LIMITS, targetSchema } from '../../shared/results/target';
 import { flag, type Flag } from '../commandLine/flag';
 
-const RANGE = `${percentTick(TARGET_LIMITS.min)} to ${percentTick(TARGET_LIMITS.max)}`;
+export const TARGET_RANGE = `${percentTick(TARGET_LIMITS.min)} to ${percentTick(TARGET_LIMITS.max)}`;
 
 export const target: Flag<number | undefined> = flag(
   '<p>',
-  `Run until the split-vote rate is shown to be below or above p, such as 1% (${RANGE}), and exit 1 unless it is below. With a precision, run until both are reached`,
+  `Run until the split-vote rate is shown to be below or above p, such as 1% (${TARGET_RANGE}), and exit 1 unless it is below. With a precision, run until both are reached`,
   (text, name) => {
     const parsed = targetSchema.safeParse(shareIn(text));
     if (!parsed.success) {
       throw new LabError(
         'bad-argument',
-        `${name} must be a split-vote rate from ${RANGE}, such as 1%; got "${text}".`,
+        `${name} must be a split-vote rate from ${TARGET_RANGE}, such as 1%; got "${text}".`,
       );
     }
     // A gate that read 0.5 as 50% where 0.5% was meant would pass almost anything.

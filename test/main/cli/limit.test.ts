@@ -23,7 +23,41 @@ describe('a limit on a run', () => {
 
   it('is broken as well where its number is not known: a check that cannot tell must not pass', () => {
     const check = parseLimit('clients p99 > 2000').check(summary);
-    expect(check).toEqual({ failed: true, value: null, inWords: 'clients’ downtime p99 is unknown' });
+    expect(check).toEqual({
+      failed: true,
+      value: null,
+      inWords: 'clients’ downtime p99 is unknown',
+      undecided: null,
+      advice: null,
+    });
+  });
+
+  it.each([
+    ['split votes > 1%', false, /0–3\.7%, contains the limit\. Use --target 1% /],
+    ['split votes > 0', false, /--target, which decides limits from 0\.05% to 50%/],
+    ['downtime p50 > 550', false, /400\.0–610\.0 ms, contains the limit\..*--precision p50:/],
+    ['downtime p50 > 450', true, /--precision p50:/],
+    ['downtime p99 > 5s', false, /at least 970\.0 ms/],
+  ])('is undecided where the interval contains it: %s', (text, failed, advice) => {
+    expect(parseLimit(text).check(summary)).toMatchObject({
+      failed,
+      undecided: true,
+      advice: expect.stringMatching(advice),
+    });
+  });
+
+  it.each([
+    ['split votes > 10%', false],
+    ['split votes >= 0', false],
+    ['downtime p50 > 610', false],
+    ['downtime p99 > 100', false],
+    ['downtime max > 1000', null],
+  ])('gives no advice outside the interval, or without one: %s', (text, undecided) => {
+    expect(parseLimit(text).check(summary)).toMatchObject({ undecided, advice: null });
+  });
+
+  it('does not suggest the target that the run already has', () => {
+    expect(parseLimit('split votes > 1%').check(summary, 0.01).advice).toMatch(/limit\. Run more trials\.$/);
   });
 
   it.each([

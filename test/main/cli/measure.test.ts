@@ -113,3 +113,16 @@ describe('--target', () => {
     expect(await measure(line)).toMatchObject({ code: 2, out: '', err: expect.stringContaining(words) });
   });
 });
+
+it.each([
+  ['150-400', 0, /Passed, but undecided: .* Use --target 1%/],
+  ['150-300', 1, /Failed: the split-vote rate is .* undecided\. .* Use --target 3%/],
+])(
+  '--fail-if at %s keeps exit code %i, and says that the interval contains the limit',
+  async (range, code, words) => {
+    const limit = `split votes > ${code === 0 ? 1 : 3}%`;
+    const said = await measure(`--election-timeout ${range} --seed 5 --json --fail-if`, limit);
+    expect(said).toMatchObject({ code, err: expect.stringMatching(words) });
+    expect(JSON.parse(said.out).checks).toMatchObject([{ limit, failed: code === 1, undecided: true }]);
+  },
+);

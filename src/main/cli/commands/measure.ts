@@ -106,7 +106,7 @@ export async function measureAndPrint(
             },
           });
     display.end();
-    const checks = limits.map((limit) => ({ limit: limit.text, ...limit.check(summary) }));
+    const checks = limits.map((limit) => ({ limit: limit.text, ...limit.check(summary, rate) }));
     const decision = rate === undefined ? null : decisionOn(summary.splitVoteRate, rate);
     const agreement = await agreementOfRun({ experiment, trials, summary }, computePrediction);
     if (asJson) {
@@ -135,12 +135,15 @@ export async function measureAndPrint(
       note(`Stopped: ${summary.trials} of ${atMost}${experiment.trials} trials were saved.`);
       return EXIT_INTERRUPTED;
     }
-    const broken = checks.filter(({ failed }) => failed);
-    for (const { limit, inWords } of broken) note(`Failed: ${inWords} (--fail-if "${limit}").`);
+    for (const { limit, failed, inWords, advice } of checks) {
+      const found = `${inWords} (--fail-if "${limit}").`;
+      if (failed) note(`Failed: ${found}${advice === null ? '' : ` The check is undecided. ${advice}`}`);
+      else if (advice !== null) note(`Passed, but undecided: ${found} ${advice}`);
+    }
     const isUnmet = decision !== null && decision.verdict !== 'met';
     if (isUnmet)
       note(`Failed: the target of ${percentTick(decision.rate)} is ${decision.verdict} (--target).`);
-    return broken.length > 0 || isUnmet ? EXIT_FAILED : 0;
+    return checks.some(({ failed }) => failed) || isUnmet ? EXIT_FAILED : 0;
   } finally {
     display.end();
     takeOff();
