@@ -26,6 +26,8 @@ export class ProgressDisplay {
 
   /** Progress of any work. `words` is called only when there is something to write. */
   showShare({ done, total }: { readonly done: number; readonly total: number }, words: () => string): void {
+    // An estimated total can rise again after it was reached.
+    if (done < total) this.linesPrinted = Math.min(this.linesPrinted, PIPE_LINES - 1);
     if (this.stream.isTTY === true) {
       const line = ` ${bar(done / total)}  ${printable(words())}`;
       this.stream.write(`\r\x1b[2K${line.slice(0, this.columns - 1)}`);

@@ -198,6 +198,18 @@ describe('progress', () => {
     expect(lines[3]).toBe('40/100 · 4.0 trials/s · 15 s left · split votes 10.0% (1.8–40.4%)\n');
   });
 
+  it('in a pipe goes on when an estimated total rises after it was reached', () => {
+    const lines: string[] = [];
+    const display = new ProgressDisplay({ write: (text) => lines.push(text) });
+    for (const [done, total] of [
+      [100, 100],
+      [101, 150],
+      [150, 150],
+    ] as const)
+      display.show({ ...at(100), done, total });
+    expect(lines.map((line) => line.split(' ')[0])).toEqual(['100/100', '150/150']);
+  });
+
   it('on a terminal is one line that fits, and leaves nothing behind', () => {
     const written: string[] = [];
     const display = new ProgressDisplay({ isTTY: true, columns: 60, write: (text) => written.push(text) });
