@@ -70,7 +70,9 @@ describe('a thread that is being closed', () => {
     thread = new WorkerThread<PredictCalls>(WORKER_ENTRY);
     await thread.ask((calls) => calls.predict(request, null));
     const unref = vi.spyOn(Worker.prototype, 'unref');
-    onTestFinished(() => unref.mockRestore());
+    onTestFinished(() => {
+      unref.mockRestore();
+    });
     await thread.ask(() => Promise.resolve());
     expect(unref).toHaveBeenCalledTimes(1);
 
@@ -87,7 +89,9 @@ describe('a thread that is being closed', () => {
     expect((await answer).simulated?.summary.trials).toBe(200);
     await closed;
     const terminate = vi.spyOn(Worker.prototype, 'terminate');
-    onTestFinished(() => terminate.mockRestore());
+    onTestFinished(() => {
+      terminate.mockRestore();
+    });
     await thread.close();
     expect(terminate).toHaveBeenCalledTimes(1);
   });

@@ -7,7 +7,9 @@ import { verdictOn } from '../../../src/shared/results/target';
 import { raftLab } from './raftLab';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-lab-measure-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => {
+  rmSync(folder, { recursive: true });
+});
 
 const SIMULATED = '--engine simulation --latency 15';
 const measure = (line: string, ...more: string[]) =>

@@ -20,19 +20,20 @@ const TARGETS = [TARGET_LIMITS.min, 0.001, 0.01, 0.05, 0.2, TARGET_LIMITS.max];
 function outcomes(target: number, trueRate: number, mostTrials: number = TRIALS_TO_DECIDE.max) {
   const undecided = new Float64Array(mostTrials + 2);
   undecided[0] = 1;
+  const at = (splits: number) => undecided[splits] ?? 0;
   const result = { met: 0, missed: 0, medianTrials: Infinity, contradictions: 0 };
   let [low, high] = [0, 0];
   for (let n = 1; n <= mostTrials; n += 1) {
     high += 1;
     for (let splits = high; splits > low; splits -= 1)
-      undecided[splits] += trueRate * (undecided[splits - 1] - undecided[splits]);
+      undecided[splits] = (1 - trueRate) * at(splits) + trueRate * at(splits - 1);
     undecided[low] *= 1 - trueRate;
     for (; verdictOn({ successes: low, n }, target) === 'met'; low += 1) {
-      result.met += undecided[low];
+      result.met += at(low);
       if (wilson(low, n).high >= target) result.contradictions += 1;
     }
     for (; verdictOn({ successes: high, n }, target) === 'missed'; high -= 1) {
-      result.missed += undecided[high];
+      result.missed += at(high);
       undecided[high] = 0;
       if (wilson(high, n).low <= target) result.contradictions += 1;
     }
