@@ -9,6 +9,10 @@ export interface Failover {
   readonly downtimeMs: number;
   /** Terms that had candidates and no leader. */
   readonly lostTerms: number;
+  /** Whether the votes of a term were so divided that no candidate could have won, even without lost messages. */
+  readonly hasSplit: boolean;
+  /** Timeouts and messages, as a measure of the work to simulate them. */
+  readonly events: number;
 }
 
 /** A failover is given up after this many of the longest timeouts. */
@@ -52,7 +56,9 @@ interface Message {
 export class Failovers {
   readonly #rules: ElectionRules;
   readonly #nodes: number;
-  readonly #random: Random;
+  readonly #seed: number;
+  #stream: Random;
+  readonly #random: Random = () => this.#stream();
   readonly #delays: FailoverDelays;
   readonly #servers: readonly Server[];
   readonly #anyServer: Server;
@@ -62,6 +68,8 @@ export class Failovers {
   #leader: NodeId;
   readonly #fixedLeader: NodeId | undefined;
   readonly #queue = new EventQueue<Message>();
+  /** The votes of the current failover: each one's term, then its candidate's rank. */
+  #ballots: number[] = [];
 
   constructor(rules: ElectionRules, environment: FailoverEnvironment, seed: number) {
     const { nodes, absent = 0 } = environment;
@@ -69,7 +77,8 @@ export class Failovers {
     this.#fixedLeader = environment.leader;
     this.#leader = environment.leader ?? 1;
     this.#nodes = nodes;
-    this.#random = seededRandom(seed);
+    this.#seed = seed;
+    this.#stream = seededRandom(seed);
     this.#delays = new FailoverDelays(rules, environment, this.#random);
     this.#anyServer = newServer(2);
     const others = Array.from({ length: nodes - 2 - absent }, (_, i) => newServer(i + 3));
@@ -78,14 +87,15 @@ export class Failovers {
     this.#capMs = LONGEST_IN_TIMEOUTS * waitQuantile(rules.follower, 1);
   }
 
-  /** The next crash. */
-  next(): Failover {
+  /** @param stream restarts the random numbers, so that crashes with different timeouts draw the same ones */
+  next(stream?: number): Failover {
+    if (stream !== undefined) this.#stream = seededRandom(this.#seed, stream);
     this.#crash();
-    for (;;) {
+    for (let events = 1; ; events++) {
       const first = this.#firstToStand();
       // A message of the same time was sent before.
       const nowMs = Math.min(this.#queue.nextMs, first.standsMs);
-      if (nowMs > this.#capMs) return { downtimeMs: Infinity, lostTerms: first.term };
+      if (nowMs > this.#capMs) return this.#outcome(Infinity, first.term, events);
       if (nowMs < this.#queue.nextMs) {
         this.#timeOut(first, nowMs);
         continue;
@@ -97,14 +107,32 @@ export class Failovers {
       this.#receive(message, nowMs);
       if (message.type === 'heartbeat' && this.#allFollow(message.from)) {
         this.#leader = this.#fixedLeader ?? message.from.node;
-        return { downtimeMs: nowMs, lostTerms: message.term - 1 };
+        return this.#outcome(nowMs, message.term - 1, events);
       }
     }
+  }
+
+  #outcome(downtimeMs: number, lostTerms: number, events: number): Failover {
+    let hasSplit = false;
+    for (let term = 1; term <= lostTerms && !hasSplit; term++) hasSplit = this.#isSplit(term);
+    return { downtimeMs, lostTerms, hasSplit, events };
+  }
+
+  #isSplit(term: number): boolean {
+    const votes = this.#ballots.filter((_, i, all) => i % 2 === 1 && all[i - 1] === term);
+    const most = Math.max(...votes.map((rank) => votes.filter((other) => other === rank).length));
+    return this.#servers.length - votes.length + most < this.#majority;
+  }
+
+  #vote(voter: Server, candidate: Server): void {
+    voter.votedFor = candidate;
+    this.#ballots.push(voter.term, candidate.rank);
   }
 
   /** The leader crashes at time 0. */
   #crash(): void {
     this.#queue.clear();
+    this.#ballots = [];
     this.#delays.crash();
     for (const server of this.#servers) {
       server.node = server.rank <= this.#leader ? server.rank - 1 : server.rank;
@@ -145,7 +173,7 @@ export class Failovers {
   /** Its own vote must be on disk before it asks for others'. */
   #startTerm(server: Server, nowMs: number): void {
     server.term += 1;
-    server.votedFor = server;
+    this.#vote(server, server);
     this.#ask(server, 'voteRequest', nowMs + this.#delays.writeMs());
   }
 
@@ -162,7 +190,7 @@ export class Failovers {
   }
 
   #wait(server: Server, wait: Wait, fromMs: number): void {
-    server.dueMs = waitEndsMs(wait, fromMs, server.phase, this.#random);
+    server.dueMs = waitEndsMs(wait, fromMs, server.phase, this.#random) + this.#delays.timerNoiseMs();
     server.standsMs = server.dueMs + this.#delays.reactionMs();
   }
 
@@ -175,8 +203,8 @@ export class Failovers {
       case 'voteRequest':
         if (!this.#mayVote(from, to, term, nowMs)) return;
         this.#adopt(to, term);
-        to.votedFor = from;
-        this.#waitAgain(to, nowMs);
+        this.#vote(to, from);
+        this.#wait(to, this.#rules.voter ?? this.#rules.candidate, nowMs);
         this.#send({ type: 'vote', from: to, to: from, term }, nowMs + this.#delays.writeMs());
         return;
       case 'preVote':

@@ -18,6 +18,8 @@ export interface FailoverEnvironment {
   readonly persist: Distribution;
   /** How late a server notices its timer, unless a message wakes it; absent: at once. */
   readonly reaction?: Distribution;
+  /** How late a timer fires, whatever arrives meanwhile; absent: on time. */
+  readonly timerNoise?: Distribution | undefined;
   /** What processes add to a heartbeat or a message of PreVote, which no write delays; absent: nothing. */
   readonly handling?: Distribution;
   /** Independent probability that a message vanishes; below 1. */
@@ -127,6 +129,11 @@ export class FailoverDelays {
 
   writeMs(): number {
     return drawDelayMs(this.#environment.persist, this.#random);
+  }
+
+  timerNoiseMs(): number {
+    const { timerNoise } = this.#environment;
+    return timerNoise === undefined ? 0 : drawDelayMs(timerNoise, this.#random);
   }
 
   /** How late a timer is noticed. */

@@ -15,6 +15,8 @@ export interface ElectionRules {
   readonly keepsTimeout?: boolean;
   /** How long a server waits after it has stood, or voted, before it stands (again). */
   readonly candidate: Wait;
+  /** The wait after a vote for another server, where that differs from `candidate`. */
+  readonly voter?: Wait;
   /**
    * How long after the last heartbeat a follower refuses its vote to others: `until-it-stands` itself, or a wait of its
    * own; null: it never does.
@@ -102,10 +104,14 @@ export function labElections(timing: Timing): ElectionRules {
     heartbeatMs,
     preVote,
     checkQuorum,
+    candidateTimeout,
   } = timing;
   const wait = { kind: 'timer', minMs, maxMs } as const;
   const heard = checkQuorum ? exactly(minMs) : null;
-  return { heartbeatMs, follower: wait, candidate: wait, refuses: heard, preVote, stepsDown: heard };
+  const rules = { heartbeatMs, follower: wait, candidate: wait, refuses: heard, preVote, stepsDown: heard };
+  return candidateTimeout
+    ? { ...rules, candidate: { kind: 'timer', ...candidateTimeout }, voter: wait }
+    : rules;
 }
 
 /**

@@ -25,7 +25,8 @@ function crash(rules: ElectionRules, environment: Partial<FailoverEnvironment> =
   const all = Array.from({ length: crashes }, () => failovers.next());
   const downtimesMs = all.map(({ downtimeMs }) => downtimeMs).sort((a, b) => a - b);
   const at = (share: number): number => downtimesMs[Math.floor(share * (crashes - 1))]!;
-  return { downtimesMs, at, lost: all.filter(({ lostTerms }) => lostTerms > 0).length / crashes };
+  const split = all.filter(({ hasSplit }) => hasSplit).length / crashes;
+  return { downtimesMs, at, split, lost: all.filter(({ lostTerms }) => lostTerms > 0).length / crashes };
 }
 
 const elections = (id: keyof typeof SYSTEMS, text = ''): ElectionRules => {
@@ -35,7 +36,9 @@ const elections = (id: keyof typeof SYSTEMS, text = ''): ElectionRules => {
 };
 
 describe('by the lab’s own rules', () => {
-  it.each<[string, boolean, Partial<FailoverEnvironment>]>([
+  it.each([
+    ['with late timers', false, { timerNoise: { kind: 'exponential', meanMs: 30 } }],
+    ['with a range for candidates', false, { nodes: 3, candidateTimeout: { minMs: 40, maxMs: 90 } }],
     ['bare', false, {}],
     ['with PreVote and CheckQuorum', true, {}],
     ['with loss', false, { loss: 0.05 }],
@@ -52,13 +55,19 @@ describe('by the lab’s own rules', () => {
     const stalls = { perDay: 0, duration: LAN.persist };
     const run = { trials: 3000, seed: 3 };
     const experiment = crashExperiment(timing, { ...environment, ...timing, stalls }, run);
+    const { timerNoise = experiment.environment.timerNoise, candidateTimeout = null } = more;
+    experiment.environment = { ...experiment.environment, timerNoise };
+    experiment.conditions = { ...experiment.conditions, candidateTimeout };
     const core = Array.from(simulateTrials({ experiment }), ({ trial }) => trial);
-    const { downtimesMs, lost } = crash(labElections(timing), environment);
+    const { downtimesMs, lost, split } = crash(labElections({ ...timing, candidateTimeout }), environment);
     const ofCore = core.map(({ downtimeMs }) => downtimeMs ?? Infinity).sort((a, b) => a - b);
     expect(kolmogorovSmirnov(downtimesMs, ofCore)!.distance).toBeLessThan(0.045);
     const lostByCore = wilson(core.filter(({ termsUsed }) => termsUsed! > 1).length, core.length);
     expect(lost).toBeGreaterThan(lostByCore.low * 0.85);
     expect(lost).toBeLessThan(lostByCore.high * 1.15);
+    const splitByCore = wilson(core.filter(({ splitTerms }) => splitTerms > 0).length, core.length);
+    expect(split).toBeGreaterThan(splitByCore.low * 0.85);
+    expect(split).toBeLessThan(splitByCore.high * 1.15);
   });
 });
 
