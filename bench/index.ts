@@ -11,6 +11,7 @@ import { hiddenWindow } from './hiddenWindow';
 import { idle } from './idle';
 import { ROOT } from './lab';
 import { machine } from './machine';
+import { recommendation } from './recommendation';
 import { replication } from './replication';
 import { machines } from './machines';
 import { runs } from './runs';
@@ -28,6 +29,7 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   diagnosis,
   runs,
   sweep,
+  recommendation,
   machines,
   startup,
   machine,

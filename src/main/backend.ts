@@ -6,7 +6,7 @@ import { fillRun } from '../lab/processes/runOnNewClusters';
 import type { RunEvent } from '../lab/processes/placement';
 import { compareRuns } from '../lab/compare/compareRuns';
 import { perform } from '../lab/faults/actions';
-import { predict } from '../lab/predict/predict';
+import { predict, recommend } from '../lab/predict/predict';
 import { agreementOnDisk } from '../lab/predict/runAgreement';
 import { runReportPage } from '../lab/report/runPage';
 import { exportComparison } from '../lab/report/comparisonReport';
@@ -39,6 +39,7 @@ import { SweepLog } from '../lab/sweep/sweepLog';
 import { traceTrial } from '../lab/replay/trialTrace';
 import { LabError } from '../shared/basics/errors';
 import type { MeasuredSystem } from '../shared/cluster/wantedCluster';
+import { clusterQuestion } from '../shared/predict/adviceInputs';
 import type { Sweep } from '../shared/sweep/sweep';
 import { requireSystemHas } from '../shared/systems/measured';
 import type { TrialsOf } from '../shared/contract/calls';
@@ -191,6 +192,7 @@ export function labBackend({
         runInfo(runsFolder, await importRun(runsFolder, request, { version: VERSION })),
       compareRuns: (request) => compareRuns(runsFolder, request),
       traceTrial: (request) => traceTrial({ runs: runsFolder, sweeps: sweepsFolder }, request),
+      recommend: ({ settings, target }) => tracked(recommend(clusterQuestion(settings, target))),
       agreement: (runId) => tracked(agreementOnDisk(runsFolder, runId, predict)),
       exportRun: async (request) => files.offer(await exportRun(runsFolder, request, makeReport)),
       exportPool: async ({ parts, kind }) => {

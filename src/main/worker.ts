@@ -12,6 +12,7 @@ if (port === null) throw new Error('worker.js is started by the lab, as a worker
 // A simulation starts a thread on each processor, so the code of the other calls is loaded on demand.
 const answers: ThreadAnswers<PredictCalls & SimulateCalls> = {
   predict: async (...args) => (await import('../lab/predict/computePrediction')).computePrediction(...args),
+  recommend: async (question) => (await import('../lab/predict/recommendRange')).recommendRange(question),
   simulate: simulatePacked,
 };
 for (const { threadCalls } of TOOLS) Object.assign(answers, threadCalls);

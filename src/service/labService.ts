@@ -64,7 +64,7 @@ type LiveCalls = Pick<
   | 'predict'
 >;
 
-/** Calls about stored runs and sweeps, and about where sweeps run. */
+/** Calls that need no live cluster: stored runs and sweeps, where sweeps run, and recommendations. */
 export type LabFeatures = Pick<
   LabApi,
   | 'listRuns'
@@ -78,6 +78,7 @@ export type LabFeatures = Pick<
   | 'compareRuns'
   | 'traceTrial'
   | 'agreement'
+  | 'recommend'
   | 'exportRun'
   | 'exportPool'
   | 'exportComparison'

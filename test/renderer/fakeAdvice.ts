@@ -1,12 +1,22 @@
-import { timingAt, type Advice, type AdvicePoint, type AdviceRequest } from '../../src/shared/predict/advice';
+import {
+  timingAt,
+  DEFAULT_TIMEOUTS,
+  goalsInForce,
+  timeoutsOf,
+  type AdvicePoint,
+  type AdviceRequest,
+  type MappedAdvice,
+  type Recommendation,
+} from '../../src/shared/predict/advice';
 import { wilson } from '../../src/shared/basics/proportion';
 
 const MINS_MS = [50, 100, 200, 400];
 const WIDTHS_MS = [20, 50, 100, 200];
 
 /** An answer of the advisor's shape, from a rule of thumb instead of a simulation. */
-export function fakeAdvice(request: AdviceRequest): Advice {
-  const { goal, environment } = request;
+export function fakeAdvice(request: AdviceRequest): MappedAdvice {
+  const { environment } = request;
+  const goal = goalsInForce(request);
   const point = (minMs: number, widthMs: number, heartbeatMs = minMs / 4): AdvicePoint => {
     const p99DowntimeMs = minMs + 0.7 * widthMs;
     const splitVotes = Math.min(1, 5 / widthMs ** 1.5);
@@ -35,7 +45,11 @@ export function fakeAdvice(request: AdviceRequest): Advice {
     recommended,
     timing,
     binds: 'p99DowntimeMs',
-    why: [recommended.feasible ? 'Downtime is the limit.' : 'No setting meets all goals here.'],
+    current: point(DEFAULT_TIMEOUTS.minMs, 150, 75),
+    forSplitLimit: null,
+    trade: 'Half the split votes.',
+    warnings: recommended.feasible ? [] : ['No setting meets all goals here.'],
+    why: ['Downtime is the limit.'],
     alternatives: [
       { instead: 'p99 downtime up to 1000 ms', point: point(400, 200) },
       { instead: 'p99 downtime up to 10 ms', point: null },
@@ -50,6 +64,21 @@ export function fakeAdvice(request: AdviceRequest): Advice {
     leaders: [],
     map: { minsMs: MINS_MS, widthsMs: WIDTHS_MS, cells },
     assumptions: ['Every message is independent of every other.'],
-    tookMs: 40,
   };
+}
+
+/** A width of 350 ms for any cluster, for the tests that do not look at the recommendation. */
+export function fakeRecommendation({ settings }): Recommendation {
+  const spurious = { perDay: 0, network: 0, stalls: 0, disk: 0 };
+  const outlook = {
+    p50DowntimeMs: 230,
+    p99DowntimeMs: 450,
+    splitVotes: 0.01,
+    spurious,
+    survivesPauseMs: 75,
+    heartbeatsPerSecond: 50,
+  };
+  const current = { ...timeoutsOf(settings), outlook, feasible: true };
+  const recommended = { ...current, maxMs: current.minMs + 350 };
+  return { current, recommended, forSplitLimit: null, trade: 'A trade.', warnings: [], why: [] };
 }

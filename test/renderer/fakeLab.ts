@@ -1,5 +1,5 @@
 import { FIGURE_16_LINES } from '../../src/shared/reference/figure16';
-import type { Advice, AdviceRequest } from '../../src/shared/predict/advice';
+import type { AdviceRequest, MappedAdvice } from '../../src/shared/predict/advice';
 import type { Action } from '../../src/shared/cluster/action';
 import type { ClientCommand, CommandOutcome } from '../../src/shared/cluster/clientCommand';
 import type { EntryHolders, LogRange } from '../../src/shared/cluster/logView';
@@ -49,7 +49,7 @@ import { StoredPreferences } from '../../src/service/preferences/storedPreferenc
 import { memoryStorage } from '../service/memoryStorage';
 import { systemAdvice } from '../../src/tools/advisor/systemAdvice';
 import type { SystemAdvice } from '../../src/shared/predict/systemAdvice';
-import { fakeAdvice } from './fakeAdvice';
+import { fakeAdvice, fakeRecommendation } from './fakeAdvice';
 import { FakeCluster } from './fakeCluster';
 import { FakeDiagnosis } from './fakeDiagnosis';
 import { FakeScenarios } from './fakeScenarios';
@@ -63,6 +63,8 @@ export interface FakeOptions {
   /** Those that are on its disk already. */
   readonly runs?: FakeLab['runs'];
   readonly storage?: PreferenceStorage;
+  /** In place of `fakeRecommendation`. */
+  readonly recommend?: LabApi['recommend'];
 }
 
 interface Measuring {
@@ -119,11 +121,13 @@ export class FakeLab implements LabApi {
   #startMs: number;
   readonly #seed: number;
   readonly #stored: StoredPreferences;
+  readonly recommend: LabApi['recommend'];
   readonly manual: ManualElection[] = [];
 
   constructor(options: FakeOptions = {}) {
     this.#startMs = options.startMs ?? 5000;
     this.#seed = options.seed ?? 1;
+    this.recommend = options.recommend ?? ((request) => Promise.resolve(fakeRecommendation(request)));
     this.#stored = new StoredPreferences(options.storage ?? memoryStorage(), (message) => {
       throw new Error(message);
     });
@@ -392,7 +396,7 @@ export class FakeLab implements LabApi {
     );
   }
 
-  advise(request: AdviceRequest): Promise<Advice | SystemAdvice> {
+  advise(request: AdviceRequest): Promise<MappedAdvice | SystemAdvice> {
     this.calls.push({ name: 'advise', argument: request });
     return new Promise((resolve, reject) => {
       const { system } = request;

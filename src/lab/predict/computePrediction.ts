@@ -1,4 +1,4 @@
-import type { PredictRequest, Prediction } from '../../shared/predict/prediction';
+import type { PredictRequest, Prediction, SimulatedSettings } from '../../shared/predict/prediction';
 import { medianOf } from '../../shared/delays/delayTail';
 import type { Conditions } from '../../shared/experiment/conditions';
 import { IDEAL, type Environment } from '../../shared/experiment/environment';
@@ -21,6 +21,7 @@ import { simulateTrials } from '../simulation/simulateTrials';
 import { electionModel, floorDowntimeMs, meanDowntimeMs, theoryAssumptions } from '../statistics/theory';
 import { splitProbability } from '../../shared/cluster/splitProbability';
 import { SummaryBuilder } from '../trial/summary';
+import { labElections } from '../../shared/systems/elections';
 import { plainLoad } from '../../shared/cluster/load';
 
 /** Simulation stops after this time, ms, so that the window follows a slider. */
@@ -42,11 +43,11 @@ const LONGEST_IN_TIMEOUTS = 40;
  * @param running null: an ideal machine
  */
 export function computePrediction(
-  request: PredictRequest,
+  request: PredictRequest & SimulatedSettings,
   running: RunningCluster | null,
   budgetMs = BUDGET_MS,
 ): Prediction {
-  const { settings, system, elections } = request;
+  const { settings, system, elections, persist, timerNoise, candidateTimeout, leader } = request;
   if (system !== undefined) return predictSystem(system, request, running, budgetMs);
   const machine = machineModel(settings, timedCluster(running));
   // A cluster with another number of nodes says nothing about absent nodes.
@@ -60,6 +61,8 @@ export function computePrediction(
     ...(absent === 0 ? [] : [`${Math.max(0, model.alive)} of ${settings.nodes} servers left to vote`]),
     ...(leftOut.length === 0 ? [] : [`identical servers and links, although ${leftOut.join(' and ')}`]),
     ...theoryAssumptions(settings),
+    ...(timerNoise ? ['punctual timers'] : []),
+    ...(candidateTimeout ? ['the same range for candidates as for followers'] : []),
     ...machineAssumptions(settings, timedCluster(running)),
   ];
   const theory = {
@@ -69,16 +72,26 @@ export function computePrediction(
   };
   const calculated = {
     theory,
-    spurious: expectedSpurious(settings, running),
+    spurious: expectedSpurious(settings, running, labElections(settings), timerNoise),
     ...(running?.separatesMachine === true && { addedDelayMs: addedDelayMs(settings, running) }),
   };
   if (elections === 0) return { ...calculated, assumptions, simulated: null };
   try {
     const { lossBursts, extraEntries } = running?.environment ?? IDEAL;
-    const environment: Environment = { ...IDEAL, ...machine, lossBursts, extraEntries };
+    const environment: Environment = {
+      ...IDEAL,
+      ...machine,
+      lossBursts,
+      extraEntries,
+      ...(persist && { persist }),
+      ...(timerNoise && { timerNoise }),
+    };
     if (absent > 0) requireEnoughNodes('leader-crash', settings.nodes, settings.nodes - absent);
     const down = serverIds(settings.nodes).slice(settings.nodes - absent);
-    const experiment = experimentOf(request, environment, conditions ?? { down });
+    const experiment = experimentOf(request, environment, {
+      ...(conditions ?? { down, leader }),
+      candidateTimeout: candidateTimeout ?? null,
+    });
     const simulated = simulate(experiment, budgetMs);
     const tooFew = whyTooFew(simulated.summary.trials, elections);
     if (tooFew === null) return { ...calculated, assumptions, simulated };
@@ -100,7 +113,7 @@ export function computePrediction(
 function experimentOf(
   { settings, elections, seed }: PredictRequest,
   environment: Environment,
-  conditions: Pick<Conditions, 'down' | 'leader'>,
+  conditions: Pick<Conditions, 'down' | 'leader' | 'candidateTimeout'>,
 ): Experiment {
   const load = plainLoad(settings);
   // With leases, followers ignore candidates for as long as with CheckQuorum.

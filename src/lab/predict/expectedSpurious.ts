@@ -21,15 +21,17 @@ const STALLS = `${ASSUMED_STALLS.perDay} per day per node, ${ASSUMED_STALLS.dura
  *
  * @param running the live cluster, whose round trips and measured stalls count too; null: an ideal machine
  * @param elections by which rules servers elect; absent: those of the lab's own nodes
+ * @param timerNoise how late heartbeats are sent on a simulated machine
  */
 export function expectedSpurious(
   settings: ClusterSettings,
   running: RunningCluster | null,
   elections: ElectionRules = labElections(settings),
+  timerNoise: Distribution = NO_DELAY,
 ): ExpectedSpurious {
   const { absent = 0, leftOut = [] } = running ?? {};
   if (leftOut.length > 0) return unknownWith(leftOut);
-  const own = running === null ? NO_DELAY : heartbeatDelay(running);
+  const own = running === null ? timerNoise : heartbeatDelay(running);
   if (own === null) {
     return { rate: null, basis: ['Too few heartbeats have been answered to estimate their delays yet.'] };
   }

@@ -1,11 +1,14 @@
+import type { Recommendation } from '../../shared/predict/advice';
 import type { PredictRequest, Prediction } from '../../shared/predict/prediction';
 import type { RunningCluster } from './machineModel';
 import { computePrediction } from './computePrediction';
+import { recommendRange, type RangeQuestion } from './recommendRange';
 import { builtWorkerEntry, WorkerThread } from '../threads/workerThread';
 
 /** The calls of worker.ts for predictions. */
 export interface PredictCalls {
   predict: typeof computePrediction;
+  recommend: typeof recommendRange;
 }
 
 const entry = builtWorkerEntry();
@@ -26,4 +29,9 @@ export async function predict(
   return thread === null
     ? computePrediction(request, running, budgetMs)
     : thread.ask((calls) => calls.predict(request, running, budgetMs));
+}
+
+/** `recommendRange` in the thread of `predict`, so that the two never take more than one processor. */
+export async function recommend(question: RangeQuestion): Promise<Recommendation> {
+  return thread === null ? recommendRange(question) : thread.ask((calls) => calls.recommend(question));
 }

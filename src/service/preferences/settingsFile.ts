@@ -25,8 +25,8 @@ const OWNER_ONLY = 0o600;
 /** `settings.json` in a folder. A damaged file is renamed; its valid sections stay in use. */
 export function settingsFile(folder: string): PreferenceStorage {
   const path = join(folder, 'settings.json');
-  const write = (preferences: Preferences) =>
-    writeWhole(path, formatJson({ format: FORMAT, ...preferences }), OWNER_ONLY);
+  const write = ({ target, ...preferences }: Preferences) =>
+    writeWhole(path, formatJson({ format: FORMAT, ...preferences, target: target ?? undefined }), OWNER_ONLY);
 
   async function read(onDamage: (message: string) => void): Promise<Preferences> {
     const text = await readStoredText(path);

@@ -1,8 +1,17 @@
-import { count, duration, percent, threeDigits } from '../basics/format';
+import { count, duration, percent, predictedPerDay } from '../basics/format';
 import { nodeLetter } from '../basics/ids';
 import { delayInWords } from '../delays/delayWords';
 import { placesInWords } from '../delays/placesText';
-import type { Advice, GoalName, GoalVerdict, LeaderOutlook, Verification } from '../predict/advice';
+import {
+  FAILOVER_GOALS,
+  type Advice,
+  type AdvicePoint,
+  type GoalName,
+  type GoalVerdict,
+  type LeaderOutlook,
+  type Recommendation,
+  type Verification,
+} from '../predict/advice';
 import {
   adviceFigures,
   rangeInWords,
@@ -73,10 +82,50 @@ export function recommendationFacts({ recommended }: Advice): Block | null {
   return facts(
     [
       ['election timeout', rangeInWords(recommended)],
-      ['heartbeat', `${threeDigits(heartbeatMs)} ms`],
+      ['heartbeat', `${heartbeatMs} ms`],
       ['median downtime', duration(outlook.p50DowntimeMs)],
     ],
     true,
+  );
+}
+
+/** Whether the recommendation is only the nearest setting, because none meets the goals. */
+export function isNearest({ recommended, forSplitLimit }: Recommendation): boolean {
+  return !recommended.feasible && forSplitLimit === null;
+}
+
+/** The answer in a line, for the terminal. */
+export function recommendationLead(recommendation: Recommendation): Block[] {
+  const { recommended, warnings } = recommendation;
+  const title = isNearest(recommendation) ? 'Nearest' : 'Recommended';
+  return blocksOf(
+    text(warnings, 'warn'),
+    lead({ text: `${title}  ${settingInWords(recommended)}`, tone: recommended.feasible ? 'good' : 'warn' }),
+  );
+}
+
+/** What the recommended range gains and costs. @param currentName what the range that it is compared with is called */
+export function tradeBlocks(
+  { current, recommended, forSplitLimit, trade, why }: Recommendation,
+  currentName: string,
+): Block[] {
+  const row = (name: string, point: AdvicePoint): Cell[] => [
+    `${rangeInWords(point)} (${name})`,
+    percent(point.outlook.splitVotes),
+    ...[point.outlook.p50DowntimeMs, point.outlook.p99DowntimeMs].map(duration),
+    predictedPerDay(point.outlook.spurious.perDay),
+  ];
+  return blocksOf(
+    text(trade),
+    numbers(
+      ['range', 'split votes', 'median', 'p99', 'spurious elections'],
+      [
+        row(currentName, current),
+        settingInWords(recommended) !== settingInWords(current) && row('new', recommended),
+        forSplitLimit !== null && row('for the limit', forSplitLimit),
+      ],
+    ),
+    text(why),
   );
 }
 
@@ -89,24 +138,19 @@ export function environmentInWords({ request: { environment } }: Advice): string
 }
 
 /** The evidence for a recommended range. */
-export function adviceBlocks({
-  recommended,
-  request,
-  verified,
-  why,
-  alternatives,
-  leaders,
-}: Advice): Block[] {
+export function adviceBlocks(advice: Advice): Block[] {
+  const { recommended, request, verified, alternatives, leaders } = advice;
+  const stated = FAILOVER_GOALS.filter((name) => request.statedGoals?.includes(name));
   const others = alternatives.filter(
     ({ point }) => point === null || settingInWords(point) !== settingInWords(recommended),
   );
   return blocksOf(
+    tradeBlocks(advice, request.current === undefined ? 'default' : 'current'),
     section('Predicted', facts(adviceFigures(request, recommended.outlook).map(figureRow))),
     section(
       { text: 'Checked', detail: `${count(verified.elections)} simulated crashes with a different seed` },
-      checkedFacts(verified, verified.verdicts),
+      checkedFacts(verified, Object.fromEntries(stated.map((name) => [name, verified.verdicts[name]]))),
     ),
-    text(why),
     leaderSection(leaders),
     others.length > 0 &&
       section(

@@ -6,10 +6,10 @@ import type { ManualElection } from '../cluster/manualElection';
 import { retuneSchema } from '../cluster/settings';
 import { wantedClusterSchema } from '../cluster/wantedCluster';
 import type { Diagnosis } from '../diagnosis/diagnosis';
-import { adviceRequestSchema, type Advice } from '../predict/advice';
+import { adviceRequestSchema, type MappedAdvice, type Recommendation } from '../predict/advice';
 import type { SystemAdvice } from '../predict/systemAdvice';
 import type { RunAgreement } from '../predict/agreement';
-import { predictRequestSchema, type Prediction } from '../predict/prediction';
+import { predictRequestSchema, recommendRequestSchema, type Prediction } from '../predict/prediction';
 import {
   figure16RequestSchema,
   measureFigure16RequestSchema,
@@ -175,8 +175,10 @@ export const CALLS = {
 
   /** What follows from the settings alone. While real nodes are measured, only earlier simulations are available. */
   predict: call(predictRequestSchema).answers<Prediction>(),
+  /** The range to use for built-in nodes with these settings. Fails if no range can help. */
+  recommend: call(recommendRequestSchema).answers<Recommendation>(),
   /** Takes a few seconds, in a thread of its own. A newer question ends an older one, which then fails. */
-  advise: call(adviceRequestSchema).answers<Advice | SystemAdvice>(),
+  advise: call(adviceRequestSchema).answers<MappedAdvice | SystemAdvice>(),
   /** Ends the question under way, if there is one: it fails. */
   stopAdvising: call(),
 

@@ -10,6 +10,7 @@ import {
   adviceGoalSchema,
   adviceRequestSchema,
   FAILOVER_GOALS,
+  timeoutsSchema,
 } from '../predict/advice';
 import { INPUT_NAMES } from '../predict/evidence';
 import { trialsCsvSchema } from '../results/export';
@@ -73,6 +74,7 @@ const advisorSchema = z.object({
     stallMs: amount,
     preVote: z.boolean(),
     checkQuorum: z.boolean(),
+    current: timeoutsSchema.optional(),
     writesPerSecond: amount.optional(),
     entered: z.array(z.enum(INPUT_NAMES)).optional(),
     files: z.partialRecord(z.enum(['latency', 'write', 'stall']), delayFileSchema.nullable()).optional(),
@@ -110,7 +112,8 @@ export const windowPreferencesSchema = z
     /** Null: chosen by the window's height. */
     lowerPanelPx: amount.nullable(),
     measurement: measurementSchema,
-    target: targetSchema,
+    /** Null: none, which the file records by leaving the key out. */
+    target: targetSchema.nullable(),
     /** The CSV that Export saves for a run. */
     trialsCsv: trialsCsvSchema,
     /** Which run Live shows where several have the same settings; null: the newest. */

@@ -1,36 +1,43 @@
 import { duration, percent, perDay, threeDigits } from '../basics/format';
 import {
   GOAL_NAMES,
+  goalsInForce,
   valueOf,
-  type Advice,
+  type MappedAdvice,
   type AdviceGoal,
   type AdvicePoint,
   type GoalName,
 } from '../predict/advice';
 import { inUnit, settingInWords } from '../predict/adviceFigures';
+import { WORSE_P99 } from '../results/rangeRule';
 import type { CellLook } from './cells';
 import type { Chart, MapPlot } from './plot';
 
 const MET: CellLook = { colour: 'good', opacity: 0.62 };
+const SLOWER: CellLook = { colour: 'good', opacity: 0.22 };
 /** Each missed goal has its own hatching, so that colour is never the only difference. */
 const MISSED: Readonly<Record<GoalName, CellLook & { readonly name: string }>> = {
   p99DowntimeMs: { name: 'downtime too long', hatch: 'upright', colour: 'node5' },
   spuriousPerDay: { name: 'too many spurious elections', hatch: 'slanted', colour: 'node4' },
   splitVotes: { name: 'too many split votes', hatch: 'level', colour: 'node1' },
   heartbeatsPerSecond: {
-    name: 'too many heartbeats, or too little time between them',
+    name: 'too many heartbeats, or no time for a vote',
     hatch: 'dotted',
     colour: 'grey',
   },
 };
 
-/** Every setting that was considered, and the recommendation. A cell's id is its index in `map.cells.flat()`. */
-export function adviceFigure({ map, recommended, request: { goal } }: Advice): Chart<MapPlot> {
+/** The recommendation among the settings around it. A cell's id is its index in `map.cells.flat()`. */
+export function adviceFigure({ map, recommended, request }: MappedAdvice): Chart<MapPlot> {
+  const goal = goalsInForce(request);
   const { minsMs, widthsMs } = map;
+  const p99Of = (point?: AdvicePoint): number => point?.outlook.p99DowntimeMs ?? Infinity;
+  const lowestMs = minsMs.map((_, column) => Math.min(...map.cells.map((points) => p99Of(points[column]))));
   const cells = map.cells.map((points, row) =>
     points.map((point, column) => {
       const miss = missOf(goal, point);
-      const look = miss === null ? MET : MISSED[miss === 'time' ? 'heartbeatsPerSecond' : miss];
+      const met = p99Of(point) > WORSE_P99 * (lowestMs[column] ?? Infinity) ? SLOWER : MET;
+      const look = miss === null ? met : MISSED[miss === 'time' ? 'heartbeatsPerSecond' : miss];
       return { ...look, id: row * minsMs.length + column, words: outlookInWords(point).join(', ') };
     }),
   );
@@ -45,7 +52,11 @@ export function adviceFigure({ map, recommended, request: { goal } }: Advice): C
     columns: { label: 'minimum timeout, ms', values: minsMs.map(threeDigits) },
     rows: { label: 'range width, ms', values: widthsMs.map(threeDigits) },
     panels: [{ title: null, cells, marker }],
-    key: [{ ...MET, name: 'all goals met' }, ...Object.values(MISSED)],
+    key: [
+      { ...MET, name: 'all goals met' },
+      { ...SLOWER, name: 'met, but another width fails over faster' },
+      ...Object.values(MISSED),
+    ],
     data: () => ({
       columns: {
         minimum_timeout_ms: duration,
@@ -77,7 +88,7 @@ export function outlookInWords(point: AdvicePoint): string[] {
   ];
 }
 
-/** The goal that a setting misses most; `time` if it only lacks time between heartbeats; null if it is feasible. */
+/** The goal that a setting misses most; `time` if it only lacks time for a vote; null if it is feasible. */
 function missOf(goal: AdviceGoal, { feasible, outlook }: AdvicePoint): GoalName | 'time' | null {
   if (feasible) return null;
   let [worst, excess]: [GoalName | 'time', number] = ['time', 1];

@@ -6,7 +6,7 @@ import type { Proportion } from '../basics/estimates';
 import { MS_PER_DAY } from '../basics/quantity';
 import { MAX_NODES, type NodeId } from '../basics/ids';
 import { hasNodeForEachSite, MORE_SITES_THAN_NODES, placesSchema } from '../delays/places';
-import type { Timing } from '../cluster/settings';
+import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type Timing } from '../cluster/settings';
 import { systemIdSchema } from '../systems';
 import { evidenceSchema } from './evidence';
 
@@ -23,6 +23,7 @@ export const adviceGoalSchema = z.strictObject({
 });
 export type AdviceGoal = z.infer<typeof adviceGoalSchema>;
 
+/** The values of `FAILOVER_GOALS` here are only where their fields start: see `goalsInForce`. */
 export const DEFAULT_GOAL = {
   p99DowntimeMs: 500,
   spuriousPerDay: 1,
@@ -30,7 +31,7 @@ export const DEFAULT_GOAL = {
   heartbeatsPerSecond: null,
 } as const satisfies AdviceGoal;
 
-/** The goals whose defaults do not apply to a system. */
+/** The goals that apply only if the user states them. */
 export const FAILOVER_GOALS = ['p99DowntimeMs', 'splitVotes'] as const;
 export type FailoverGoal = (typeof FAILOVER_GOALS)[number];
 
@@ -78,6 +79,19 @@ export function syncsPerDay({
   return (writesPerSecond * MS_PER_DAY) / 1000;
 }
 
+const timeoutMs = z.number().min(1).max(MAX_TIMEOUT_MS);
+/** What the user of plain Raft can change. */
+export const timeoutsSchema = z
+  .strictObject({ minMs: timeoutMs, maxMs: timeoutMs, heartbeatMs: z.number().min(0.5).max(MAX_TIMEOUT_MS) })
+  .refine(({ minMs, maxMs }) => minMs <= maxMs, 'the minimum election timeout must not exceed the maximum');
+export type Timeouts = z.infer<typeof timeoutsSchema>;
+
+export function timeoutsOf({ electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs }: Timing): Timeouts {
+  return { minMs: electionTimeoutMinMs, maxMs: electionTimeoutMaxMs, heartbeatMs };
+}
+
+export const DEFAULT_TIMEOUTS = timeoutsOf(DEFAULT_SETTINGS);
+
 export const adviceRequestSchema = z.strictObject({
   goal: adviceGoalSchema,
   environment: adviceEnvironmentSchema,
@@ -87,6 +101,8 @@ export const adviceRequestSchema = z.strictObject({
   evidence: evidenceSchema.optional(),
   /** Absent: an implementation that takes any range. */
   system: systemIdSchema.optional(),
+  /** Without a system: the timeouts in use; absent: `DEFAULT_TIMEOUTS`. */
+  current: timeoutsSchema.optional(),
   /** The system's configuration, as text; absent: its defaults. */
   present: z.string().max(FILE_LIMITS.configuration.bytes).optional(),
   /** With a system: a pause of the leader that the setting must survive, however rare it is, ms. */
@@ -94,6 +110,18 @@ export const adviceRequestSchema = z.strictObject({
   seed: seedSchema,
 });
 export type AdviceRequest = z.infer<typeof adviceRequestSchema>;
+
+/** A failover goal that the user did not state is no limit: Infinity. */
+export function goalsInForce({
+  goal,
+  statedGoals = [],
+}: Pick<AdviceRequest, 'goal' | 'statedGoals'>): AdviceGoal {
+  return {
+    ...goal,
+    p99DowntimeMs: statedGoals.includes('p99DowntimeMs') ? goal.p99DowntimeMs : Infinity,
+    splitVotes: statedGoals.includes('splitVotes') ? goal.splitVotes : Infinity,
+  };
+}
 
 /** Elections against a healthy leader, expected a day, by cause. */
 export interface SpuriousRate {
@@ -121,10 +149,7 @@ export interface Outlook {
 }
 
 /** A setting, and what to expect of it. */
-export interface AdvicePoint {
-  readonly minMs: number;
-  readonly maxMs: number;
-  readonly heartbeatMs: number;
+export interface AdvicePoint extends Timeouts {
   readonly outlook: Outlook;
   /** Are all goals met? */
   readonly feasible: boolean;
@@ -132,7 +157,7 @@ export interface AdvicePoint {
 
 /** The point's setting, as the nodes of such an environment take it. */
 export function timingAt(
-  { minMs, maxMs, heartbeatMs }: Pick<AdvicePoint, 'minMs' | 'maxMs' | 'heartbeatMs'>,
+  { minMs, maxMs, heartbeatMs }: Timeouts,
   { preVote, checkQuorum }: Pick<AdviceEnvironment, 'preVote' | 'checkQuorum'>,
 ): Timing {
   return { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs, heartbeatMs, preVote, checkQuorum };
@@ -141,7 +166,7 @@ export function timingAt(
 export const GOAL_NAMES = ['p99DowntimeMs', 'spuriousPerDay', 'splitVotes', 'heartbeatsPerSecond'] as const;
 export type GoalName = (typeof GOAL_NAMES)[number];
 
-/** Every setting that was looked at: minimum timeouts across, widths of the range up. */
+/** The settings around a recommendation: minimum timeouts across, widths of the range up. */
 export interface AdviceMap {
   readonly minsMs: readonly number[];
   readonly widthsMs: readonly number[];
@@ -191,23 +216,37 @@ export interface AdviceBase {
   readonly request: AdviceRequest;
   /** The goal that holds it back. */
   readonly binds: GoalName;
-  /** The reasons, in sentences; the first one is the gist. */
+  /** The reasons, in sentences. */
   readonly why: readonly string[];
   /** Who should lead: the best site first. Empty where all links are alike. */
   readonly leaders: readonly LeaderOutlook[];
   readonly assumptions: readonly string[];
 }
 
-/** A range and heartbeat for an implementation that takes any, and all that speaks for it. */
-export interface Advice extends AdviceBase {
-  /** Meets all goals, as calculated and as checked, where `recommended.feasible`; else the nearest trade-off. */
+/** The answer to "which range should I use?" for plain Raft. */
+export interface Recommendation {
+  readonly current: AdvicePoint;
+  /** Equal to `current` if that is as good. Where it is not feasible, the nearest trade-off. */
   readonly recommended: AdvicePoint;
+  /** The range that the limit on split votes needs, where it costs too much downtime to be recommended. */
+  readonly forSplitLimit: AdvicePoint | null;
+  /** The recommended range with what it gains and costs, in a sentence. */
+  readonly trade: string;
+  /** Sentences on the goals that are missed or costly, to be read before the trade. */
+  readonly warnings: readonly string[];
+  /** Sentences on why the minimum, the heartbeat and the width are what they are. */
+  readonly why: readonly string[];
+}
+
+/** A recommendation with its evidence. `recommended.feasible` is false also if the check contradicts it. */
+export interface Advice extends AdviceBase, Recommendation {
   readonly timing: Timing;
   readonly alternatives: readonly Alternative[];
   readonly verified: Verification;
+}
+
+export interface MappedAdvice extends Advice {
   readonly map: AdviceMap;
-  /** ms */
-  readonly tookMs: number;
 }
 
 /** @param interval an end is null if it is beyond all that was counted */
@@ -229,4 +268,12 @@ export function meets(goal: AdviceGoal, name: GoalName, outlook: Outlook): boole
 /** What the outlook says about this goal, in the goal's unit. */
 export function valueOf(outlook: Outlook, name: GoalName): number | null {
   return name === 'spuriousPerDay' ? outlook.spurious.perDay : outlook[name];
+}
+
+/** The logarithm of limit ÷ value: above 0 the goal is met with room, below it is missed. */
+export function room(goal: AdviceGoal, name: GoalName, outlook: Outlook): number {
+  const limit = goal[name];
+  if (limit === null) return Infinity;
+  const value = valueOf(outlook, name);
+  return value === null ? -Infinity : Math.log(limit / value);
 }

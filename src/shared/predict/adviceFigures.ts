@@ -1,15 +1,17 @@
 import { duration, percent, perDay, predictedPerDay, threeDigits, timeLeft, UNKNOWN } from '../basics/format';
 import {
   GOAL_NAMES,
+  goalsInForce,
   meets,
   valueOf,
-  type AdvicePoint,
+  type AdviceGoal,
   type AdviceRequest,
   type GoalName,
   type Outlook,
+  type Timeouts,
 } from './advice';
 import { basisOf, FAILOVER_INPUTS, INPUT_NAMES, STABILITY_INPUTS, type Observation } from './evidence';
-import { goalsInForce, type JudgedSetting, type SystemAdvice } from './systemAdvice';
+import type { JudgedSetting, SystemAdvice } from './systemAdvice';
 
 /** One figure of a setting, as the terminal and the window show it. */
 export interface AdviceFigure {
@@ -31,12 +33,26 @@ const LABELS: Readonly<Record<GoalName, string>> = {
 const FROM_SETTINGS = 'from the settings';
 
 /** "250–450 ms". */
-export function rangeInWords({ minMs, maxMs }: Pick<AdvicePoint, 'minMs' | 'maxMs'>): string {
-  return `${threeDigits(minMs)}–${threeDigits(maxMs)} ms`;
+export function rangeInWords({ minMs, maxMs }: Pick<Timeouts, 'minMs' | 'maxMs'>): string {
+  return `${minMs}–${maxMs} ms`;
 }
 
-export function settingInWords(point: AdvicePoint): string {
-  return `${rangeInWords(point)}, heartbeat ${threeDigits(point.heartbeatMs)} ms`;
+export function settingInWords(point: Timeouts): string {
+  return `${rangeInWords(point)}, heartbeat ${point.heartbeatMs} ms`;
+}
+
+/** A goal as people say it: "p99 downtime up to 500 ms". */
+export function goalInWords(name: GoalName, goal: AdviceGoal): string {
+  switch (name) {
+    case 'p99DowntimeMs':
+      return `p99 downtime up to ${threeDigits(goal.p99DowntimeMs)} ms`;
+    case 'spuriousPerDay':
+      return `up to ${threeDigits(goal.spuriousPerDay)} spurious elections per day`;
+    case 'splitVotes':
+      return `up to ${threeDigits(100 * goal.splitVotes)}% split votes`;
+    case 'heartbeatsPerSecond':
+      return `up to ${threeDigits(goal.heartbeatsPerSecond ?? Infinity)} heartbeats per second`;
+  }
 }
 
 /** A predicted value in the unit of its goal. */

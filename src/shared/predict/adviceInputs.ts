@@ -1,15 +1,19 @@
 import { LabError } from '../basics/errors';
 import { percent, percentTick } from '../basics/format';
 import { MS_PER_DAY } from '../basics/quantity';
+import type { ClusterSettings } from '../cluster/settings';
 import type { DelayFacts } from '../delays/delayFile';
 import { delayWithTail } from '../delays/delayTail';
 import { sampleCount, type Distribution } from '../delays/distribution';
 import {
   ASSUMED_STALLS,
+  DEFAULT_GOAL,
   MAX_LOSS,
   MAX_STALLS_PER_DAY,
   MAX_WRITES_PER_SECOND,
+  timeoutsOf,
   type AdviceEnvironment,
+  type AdviceRequest,
 } from './advice';
 import { MAX_ELECTIONS_PER_DAY, type Evidence, type Observation, type Source } from './evidence';
 
@@ -50,6 +54,37 @@ export const ASSUMED_CONDITIONS: Assumed = {
   loss: 0,
   stalls: ASSUMED_STALLS,
 };
+
+/** The durable write that a range for plain Raft counts on. Without it, any range would do on loopback. */
+export const ASSUMED_WRITE: Distribution = { kind: 'fixed', ms: 1 };
+
+/**
+ * A cluster's settings as a question about its range. The client load is left out: it delays every range alike.
+ *
+ * @param target the highest acceptable split-vote rate; null for none
+ */
+export function clusterQuestion(
+  settings: ClusterSettings,
+  target: number | null,
+  persist = ASSUMED_WRITE,
+): Pick<AdviceRequest, 'goal' | 'statedGoals' | 'environment' | 'current'> {
+  const { nodes, latency, places, loss, preVote, checkQuorum } = settings;
+  return {
+    goal: { ...DEFAULT_GOAL, splitVotes: target ?? DEFAULT_GOAL.splitVotes },
+    statedGoals: target === null ? [] : ['splitVotes'],
+    environment: {
+      nodes,
+      latency,
+      ...(places && { places }),
+      loss,
+      persist,
+      stalls: ASSUMED_STALLS,
+      preVote,
+      checkQuorum,
+    },
+    current: timeoutsOf(settings),
+  };
+}
 
 /** Each value is the one entered, else what a file implies, else the assumed one. The evidence records which. */
 export function resolveInputs(

@@ -2,7 +2,10 @@ import { z } from 'zod';
 import type { SpuriousRate } from './advice';
 import { seedSchema } from '../experiment/experiment';
 import type { RunSummary } from '../results/runStatistics';
-import { clusterSettingsSchema } from '../cluster/settings';
+import { targetSchema } from '../results/target';
+import type { NodeId } from '../basics/ids';
+import type { Distribution } from '../delays/distribution';
+import { clusterSettingsSchema, type TimeoutRange } from '../cluster/settings';
 import { measuredSystemSchema } from '../cluster/wantedCluster';
 
 /** What to predict for: settings in a form, applied or not. */
@@ -15,6 +18,20 @@ export const predictRequestSchema = z.strictObject({
   seed: seedSchema,
 });
 export type PredictRequest = z.infer<typeof predictRequestSchema>;
+
+/** The settings of a simulated experiment that a cluster's settings lack. Absent: the experiment's default. */
+export interface SimulatedSettings {
+  readonly persist?: Distribution | undefined;
+  readonly timerNoise?: Distribution | undefined;
+  readonly candidateTimeout?: TimeoutRange | undefined;
+  readonly leader?: NodeId | undefined;
+}
+
+export const recommendRequestSchema = z.strictObject({
+  settings: clusterSettingsSchema.check(z.refine(({ nodes }) => nodes >= 3, 'needs at least 3 nodes')),
+  /** The highest acceptable split-vote rate; null for none. */
+  target: targetSchema.nullable(),
+});
 
 /** Elections against a healthy leader, calculated: most settings have too few to be counted. */
 export interface ExpectedSpurious {

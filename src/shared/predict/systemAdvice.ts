@@ -1,7 +1,7 @@
 import { predictedPerDay } from '../basics/format';
 import type { SystemId } from '../systems';
 import type { RaftSystem, SystemSetting } from '../systems/system';
-import type { AdviceBase, AdviceGoal, AdvicePoint, AdviceRequest, Verification } from './advice';
+import type { AdviceBase, AdvicePoint, Verification } from './advice';
 
 /** `adjust`: another option changes, such as PreVote, and the election timeout stays. */
 export type Verdict =
@@ -45,16 +45,6 @@ export interface SystemAdvice extends AdviceBase {
   readonly advised: JudgedSetting;
   /** Empty if the present setting is kept, or if no setting meets the goals. */
   readonly change: readonly ChangeStep[];
-}
-
-/** For a system, a failover goal that the user did not state is no limit: Infinity. */
-export function goalsInForce({ goal, system, statedGoals = [] }: AdviceRequest): AdviceGoal {
-  if (system === undefined) return goal;
-  return {
-    ...goal,
-    p99DowntimeMs: statedGoals.includes('p99DowntimeMs') ? goal.p99DowntimeMs : Infinity,
-    splitVotes: statedGoals.includes('splitVotes') ? goal.splitVotes : Infinity,
-  };
 }
 
 /** The rate of spurious elections at the worst step of a rollout: "0.2 a day". */

@@ -177,7 +177,9 @@ function requireTaken(flags: SettingTexts, given: Experiment, taken: Experiment)
 }
 
 /** @throws LabError `bad-argument` where flags do not go together */
-export function clusterOf(flags: Values<typeof CLUSTER_FLAGS> & Pick<Experiment, 'system'>): ClusterSettings {
+export function clusterOf(
+  flags: Partial<Values<typeof CLUSTER_FLAGS>> & Pick<Experiment, 'system'>,
+): ClusterSettings {
   if (flags.system !== undefined) return experimentOf(flags).cluster;
   const given = withSettings(withTimeout(flags));
   const parsed = clusterSettingsSchema.safeParse(given.cluster);

@@ -1,4 +1,4 @@
-import type { Advice, AdviceRequest } from '../../shared/predict/advice';
+import type { AdviceRequest, MappedAdvice } from '../../shared/predict/advice';
 import type { SystemAdvice } from '../../shared/predict/systemAdvice';
 import { LabError } from '../../shared/basics/errors';
 import { builtWorkerEntry, WorkerThread } from '../../lab/threads/workerThread';
@@ -6,7 +6,7 @@ import { advise } from './advise';
 import type { VerifyBudget } from './verify';
 
 /** A person waits: the check of the recommendation ends after this, with what it has. */
-const WHILE_SOMEBODY_WAITS: VerifyBudget = { elections: 10_000, budgetMs: 2000 };
+const WHILE_SOMEBODY_WAITS: VerifyBudget = { elections: 10_000, budgetMs: 400 };
 
 /** What worker.ts answers for advice. */
 export interface AdviseCalls {
@@ -26,7 +26,7 @@ export class Advisor {
   }
 
   /** @throws LabError `busy` when it is stopped or a newer question takes its place */
-  async advise(request: AdviceRequest): Promise<Advice | SystemAdvice> {
+  async advise(request: AdviceRequest): Promise<MappedAdvice | SystemAdvice> {
     if (this.#entry === null) return advise(request, WHILE_SOMEBODY_WAITS);
     const thread = this.#idle ?? new WorkerThread<AdviseCalls>(this.#entry);
     this.#idle = null;

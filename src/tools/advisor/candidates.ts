@@ -1,7 +1,7 @@
 import { timingSchema } from '../../shared/cluster/settings';
 import { configuredTimeoutMs, waitQuantile } from '../../shared/systems/elections';
 import type { RaftSystem, SystemSetting, WantedTiming } from '../../shared/systems/system';
-import { roundBetween } from './roundNumbers';
+import { roundBetween } from '../../shared/basics/roundNumbers';
 
 /** Multiples of a system's defaults, about 10% apart. */
 const FACTORS = roundBetween(

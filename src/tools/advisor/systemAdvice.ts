@@ -1,12 +1,11 @@
 import { LabError } from '../../shared/basics/errors';
-import type { AdviceRequest, Alternative } from '../../shared/predict/advice';
-import { goalsInForce, type SystemAdvice } from '../../shared/predict/systemAdvice';
+import { goalsInForce, type AdviceRequest, type Alternative } from '../../shared/predict/advice';
+import type { SystemAdvice } from '../../shared/predict/systemAdvice';
 import type { SystemId } from '../../shared/systems';
 import { readConfiguration } from './configuration/readKeys';
 import { bestSetting } from './bestSetting';
 import { changePlan } from './changePlan';
-import { binding } from './chooseSetting';
-import { otherGoals } from './computeAdvice';
+import { binding, otherGoals } from './goals';
 import { leadersAdvice } from './leaders';
 import { SystemJudge } from './systemJudge';
 import { verdictOf } from './verdict';

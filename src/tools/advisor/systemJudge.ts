@@ -3,6 +3,7 @@ import { wilson } from '../../shared/basics/proportion';
 import { distinctLinkDelays } from '../../shared/delays/places';
 import {
   GOAL_NAMES,
+  goalsInForce,
   meets,
   syncsPerDay,
   type AdviceGoal,
@@ -12,7 +13,7 @@ import {
   type SpuriousRate,
   type Verification,
 } from '../../shared/predict/advice';
-import { goalsInForce, type JudgedSetting } from '../../shared/predict/systemAdvice';
+import type { JudgedSetting } from '../../shared/predict/systemAdvice';
 import type { ElectionRules } from '../../shared/systems/elections';
 import type { SystemSetting } from '../../shared/systems/system';
 import { simulateFailovers } from '../../lab/predict/simulateFailovers';

@@ -7,11 +7,10 @@ import {
   threeDigits,
 } from '../../shared/basics/format';
 import { DEFAULT_GOAL, GOAL_NAMES, meets } from '../../shared/predict/advice';
-import { periodOf } from '../../shared/predict/adviceFigures';
+import { goalInWords, periodOf } from '../../shared/predict/adviceFigures';
 import type { SystemAdvice, Verdict } from '../../shared/predict/systemAdvice';
 import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from './candidates';
 import { hasUnmodeledSlowDisk, type Finding } from './warnings';
-import { goalInWords } from './words';
 
 type Explained = Pick<SystemAdvice, 'verdict' | 'headline' | 'why'>;
 

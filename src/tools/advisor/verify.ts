@@ -1,16 +1,18 @@
 import {
+  goalsInForce,
   goalVerdict,
   timingAt,
   type AdviceGoal,
-  type AdvicePoint,
   type AdviceRequest,
+  type Timeouts,
   type Verification,
 } from '../../shared/predict/advice';
+import { MAX_SEED } from '../../shared/experiment/experiment';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { simulateTrials } from '../../lab/simulation/simulateTrials';
 import { wilson } from '../../shared/basics/proportion';
 import { ascending, quantile, quantileInterval } from '../../shared/basics/quantile';
-import { crashExperiment, WidthSample } from './crashes';
+import { crashExperiment } from './crashes';
 
 export interface VerifyBudget {
   /** The most crashes of a check. */
@@ -22,37 +24,28 @@ export interface VerifyBudget {
 /** With fewer than these the 99th percentile has no upper bound worth showing. */
 const FEWEST_ELECTIONS = 1000;
 
-export interface Check {
-  readonly verified: Verification;
-  readonly crashes: WidthSample;
-}
-
-/**
- * Crashes the leader at just this setting, again and again in virtual time.
- *
- * @param seed another than the setting was chosen by
- */
+/** Checks timeouts on the built-in Raft core, a simulator that took no part in choosing them. */
 export function verify(
-  { goal, environment }: AdviceRequest,
-  point: AdvicePoint,
+  request: AdviceRequest,
+  timeouts: Timeouts,
   { elections, budgetMs }: VerifyBudget,
-  seed: number,
-): Check {
-  const experiment = crashExperiment(timingAt(point, environment), environment, { trials: elections, seed });
+): Verification {
+  const { environment } = request;
+  const run = { trials: elections, seed: (request.seed + 1) % (MAX_SEED + 1) };
+  const experiment = crashExperiment(timingAt(timeouts, environment), environment, run);
   const startedMs = performance.now();
   const trials: TrialRecord[] = [];
   for (const { trial } of simulateTrials({ experiment })) {
     trials.push(trial);
     if (trials.length >= FEWEST_ELECTIONS && performance.now() - startedMs > budgetMs) break;
   }
-  const crashes = new WidthSample(experiment, trials);
   const downtimesMs = trials.map(({ downtimeMs }) => downtimeMs).filter((ms) => ms !== null);
   const counts = {
     crashes: trials.length,
-    split: crashes.withSplit,
+    split: trials.filter(({ splitTerms }) => splitTerms > 0).length,
     capped: trials.length - downtimesMs.length,
   };
-  return { verified: verificationOf(goal, ascending(downtimesMs.sort((a, b) => a - b)), counts), crashes };
+  return verificationOf(goalsInForce(request), ascending(downtimesMs.sort((a, b) => a - b)), counts);
 }
 
 /** @param samples the downtimes of the crashes that were not capped */

@@ -24,6 +24,7 @@ beforeEach(async () => {
   open = await openWindow({ screen: 'runs', settings: { latency: { kind: 'fixed', ms: 15 } } });
   await open.pass(500);
   useAdvisorStore().system = 'own';
+  useAdvisorStore().statedGoals = ['p99DowntimeMs', 'splitVotes'];
 });
 afterEach(() => {
   open.window.unmount();
@@ -55,6 +56,21 @@ describe('the advisor screen', () => {
       /Split votes ?0.18% met limit 1.0% · all inputs assumed.*Checked.*Split votes ?0.20% met 95% CI/,
     );
     expect(open.text()).toMatch(/Spurious elections[^·]* met limit 1 per day/);
+  });
+
+  it('sets no goal for downtime or split votes, and compares with the range that is entered', async () => {
+    const advisor = useAdvisorStore();
+    advisor.inputs = { ...advisor.defaults, system: 'own' };
+    await openAdvisor();
+    expect([open.field('Downtime, p99').value, open.field('Split votes').value]).toEqual(['', '']);
+    expect(open.text()).not.toMatch(/limit (500 ms|1\.0%)/);
+    await type(open.field('Current minimum timeout'), '400');
+    vi.advanceTimersByTime(400);
+    await settle();
+    expect(questions().at(-1)).toMatchObject({
+      statedGoals: [],
+      current: { minMs: 400, maxMs: 400, heartbeatMs: 75 },
+    });
   });
 
   it('waits for the end of a measurement, whose processors it would take, unless it is asked', async () => {
@@ -106,7 +122,7 @@ describe('the advisor screen', () => {
     await type(open.field('Downtime, p99'), '20');
     vi.advanceTimersByTime(400);
     await settle();
-    expect(open.text()).toMatch(/No setting meets all goals\. Closest match ?election timeout ?50–70 ms/);
+    expect(open.text()).toMatch(/No setting meets all goals\. Closest match.*election timeout ?50–70 ms/);
     expect(open.text()).toMatch(/missed/);
   });
 

@@ -7,7 +7,12 @@ import { fakeAdvice } from '../fakeAdvice';
 
 describe('the map of advice', () => {
   const goal = { p99DowntimeMs: 300, spuriousPerDay: 1, splitVotes: 0.05, heartbeatsPerSecond: null };
-  const advice = fakeAdvice({ goal, environment: inputsOf(FIRST_ENVIRONMENT).environment, seed: 1 });
+  const advice = fakeAdvice({
+    goal,
+    statedGoals: ['p99DowntimeMs', 'splitVotes'],
+    environment: inputsOf(FIRST_ENVIRONMENT).environment,
+    seed: 1,
+  });
   const chart = adviceFigure(advice);
   const { columns, rows } = chart.data();
   const missed = (minMs: number, widthMs: number) =>
@@ -34,7 +39,12 @@ describe('the map of advice', () => {
       expect(svg).toContain(words);
   });
 
-  it('names the goal that is missed by the largest factor, or the time between heartbeats', () => {
+  it('fades the settings that meet the goals but fail over more slowly than another width', () => {
+    const unlimited = adviceFigure(fakeAdvice({ ...advice.request, statedGoals: [] }));
+    expect(unlimited.panels[0]!.cells.map((row) => row[3]!.opacity)).toEqual([0.62, 0.62, 0.22, 0.22]);
+  });
+
+  it('names the goal that is missed by the largest factor, or the time for a vote', () => {
     const { recommended } = advice;
     const missOf = (outlook: object) => {
       const point = {

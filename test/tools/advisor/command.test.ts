@@ -14,15 +14,41 @@ describe('advise', () => {
     expect(code).toBe(0);
     expect(out).toMatch(/Recommended {2}[\d.]+–[\d.]+ ms, heartbeat [\d.]+ ms/);
     expect(out).toMatch(/Downtime p99 +\d+ ms +✓ met {2}limit 500 ms/);
-    expect(out).toMatch(/Split votes +[\d.]+% +✓ met {2}limit 1.0%/);
+    expect(out).not.toMatch(/Split votes.*limit/);
     expect(out).toMatch(/Spurious elections .* ✓ met/);
     expect(out).toMatch(/Checked {2}10.000 simulated crashes/);
     expect(out).toMatch(/Leader pause survived +up to \d+ ms/);
-    const others = out.slice(out.indexOf('With other goals'), out.indexOf('Assumptions'));
-    const columns = [...others.matchAll(/^ {2}\S.*? {2,}(?=\S)/gm)].map(([label]) => label.length);
-    // The fourth goal leads to the recommended setting, and is left out.
-    expect(columns).toHaveLength(3);
-    expect(new Set(columns).size).toBe(1);
+  });
+
+  it.each([
+    ['5 --latency 15', '150–500'],
+    ['3 --latency 15', '150–450'],
+  ])('and predict recommend the same range without a goal: --nodes %s', async (flags, range) => {
+    for (const command of ['advise', 'predict --trials 100 --seed 7']) {
+      const { code, out } = await raftLab(`${command} --nodes ${flags}`);
+      expect([code, /Recommended {2}(\S+)/.exec(out)?.[1]]).toEqual([0, range]);
+    }
+  });
+
+  it('and predict agree in every figure for the same inputs', async () => {
+    const inputs = '--nodes 4 --latency 40 --loss 1% --persist 5 --election-timeout 300-400 --json';
+    const advice = JSON.parse((await raftLab(`advise --no-check-quorum ${inputs}`)).out);
+    const { recommendation } = JSON.parse((await raftLab(`predict --trials 100 --pre-vote ${inputs}`)).out);
+    const { minMs, maxMs, heartbeatMs, outlook } = recommendation.recommended;
+    expect(minMs).toBe(300);
+    expect(advice).toMatchObject({
+      timing: { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs, heartbeatMs },
+      predicted: outlook,
+      current: recommendation.current,
+    });
+  });
+
+  it('prices a costly limit on split votes first, and exits with 1 because the recommended range misses it', async () => {
+    const { code, out } = await raftLab('advise --nodes 3 --latency 15 --max-split 2%');
+    expect(code).toBe(1);
+    expect(out).toMatch(
+      /^\s*Staying safely below 2% split votes takes 150–\d{4} ms.*Recommended {2}150–450 ms/s,
+    );
   });
 
   it('starts with the verdict for a system, and does not take the default goal for the user’s', async () => {
@@ -99,6 +125,8 @@ describe('advise', () => {
     ['--for zookeeper', /--for must be etcd, k3s, consul, .* or rabbitmq; got "zookeeper"/],
     ['--round-trip 2 --latency 1', /use only one/],
     ['--loss 0.9', /--loss must be a probability from 0 to 0.5.*; got "0.9"/],
+    ['--for etcd --election-timeout 100-200', /do not apply with --for/],
+    ['--election-timeout 300-200', /--election-timeout must be/],
     ['--present election-timeout=100', /--present needs --for/],
     ['--elections-per-day 3', /--elections-per-day needs --for/],
     ['--for etcd --observed-for 1h', /--observed-for needs --elections-per-day/],

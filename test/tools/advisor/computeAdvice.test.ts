@@ -1,9 +1,8 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { computeAdvice } from '../../../src/tools/advisor/computeAdvice';
-import { crashExperiment, WidthSample } from '../../../src/tools/advisor/crashes';
-import { simulateTrials } from '../../../src/lab/simulation/simulateTrials';
-import { summarise } from '../../../src/lab/trial/summary';
+import { settingsMap } from '../../../src/tools/advisor/settingsMap';
+import { recommendRange } from '../../../src/lab/predict/recommendRange';
 import { meets, type AdviceEnvironment, type AdviceGoal } from '../../../src/shared/predict/advice';
 
 const ZONES: AdviceEnvironment = {
@@ -23,31 +22,15 @@ const GOAL: AdviceGoal = {
 };
 const BUDGET = { elections: 3000, budgetMs: Infinity };
 const advice = (goal: Partial<AdviceGoal> = {}, environment: Partial<AdviceEnvironment> = {}) =>
-  computeAdvice({ goal: { ...GOAL, ...goal }, environment: { ...ZONES, ...environment }, seed: 14 }, BUDGET);
-
-describe('crashes of one width', () => {
-  it('tell the downtimes of any minimum and heartbeat, as if these had been simulated', () => {
-    const timing = (minMs: number, heartbeatMs: number) => ({
-      electionTimeoutMinMs: minMs,
-      electionTimeoutMaxMs: minMs + 60,
-      heartbeatMs,
-    });
-    const sample = new WidthSample(crashExperiment(timing(200, 50), ZONES, { trials: 1500, seed: 1 }));
-    const run = crashExperiment(timing(330, 110), ZONES, { trials: 1500, seed: 2 });
-    const { downtimeMs } = summarise(
-      [...simulateTrials({ experiment: run })].map(({ trial }) => trial),
-      null,
-    );
-    const told = sample.downtimes(330, 110);
-    expect(told.p50! / downtimeMs.p50!).toBeCloseTo(1, 1);
-    expect(Math.abs(told.p99! / downtimeMs.p99! - 1)).toBeLessThan(0.12);
-  });
-
-  it('has the width that was asked for, whatever it was added to', () => {
-    const timing = { electionTimeoutMinMs: 29.3, electionTimeoutMaxMs: 29.3 + 0.7, heartbeatMs: 10 };
-    expect(new WidthSample(crashExperiment(timing, ZONES, { trials: 1, seed: 1 })).widthMs).toBe(0.7);
-  });
-});
+  computeAdvice(
+    {
+      goal: { ...GOAL, ...goal },
+      statedGoals: ['p99DowntimeMs', 'splitVotes'],
+      environment: { ...ZONES, ...environment },
+      seed: 14,
+    },
+    BUDGET,
+  );
 
 describe('the advice', () => {
   const given = advice();
@@ -68,10 +51,6 @@ describe('the advice', () => {
     });
   });
 
-  it('leaves room for two heartbeats that are lost or late', () => {
-    expect(given.recommended.minMs / given.recommended.heartbeatMs).toBeGreaterThanOrEqual(3);
-  });
-
   it('predicts what the check then finds', () => {
     const { recommended, verified } = given;
     expect(recommended.outlook.p50DowntimeMs! / verified.p50DowntimeMs!).toBeCloseTo(1, 1);
@@ -82,14 +61,25 @@ describe('the advice', () => {
     expect(recommended.outlook.splitVotes).toBeLessThan(verified.splitVotes.high * 1.5);
   });
 
-  it('says why, and what other goals would lead to', () => {
-    expect(given.why[0]).toMatch(/(is|are) the constraint/);
-    const twice = given.alternatives.find(({ instead }) => instead === 'p99 downtime up to 1000 ms');
-    expect(twice!.point!.minMs).toBeGreaterThan(given.recommended.minMs);
+  it('is the range of the rule, whatever the seed', () => {
+    const { recommended } = recommendRange(given.request);
+    expect(given.recommended).toEqual(recommended);
+    const other = computeAdvice({ ...given.request, seed: 15 }, BUDGET);
+    expect(other.recommended).toEqual(recommended);
+    expect(other.verified).not.toEqual(given.verified);
+  });
+
+  it('spends no allowed downtime, and says what a stricter goal would lead to', () => {
+    const pointAt = (goal) =>
+      given.alternatives.find(({ instead }) => instead === `p99 downtime up to ${goal}`)!.point;
+    expect(pointAt('1000 ms')).toEqual(given.recommended);
+    expect(pointAt('250 ms')!.outlook.p99DowntimeMs).toBeLessThan(250);
   });
 
   it('shows every setting on its map as feasible just where all goals are met', () => {
-    const { map, request } = given;
+    const { request } = given;
+    const map = settingsMap(given);
+    expect(map.cells.flat()).toContain(given.recommended);
     expect(map.cells).toHaveLength(map.widthsMs.length);
     for (const point of map.cells.flat()) {
       const met = (['p99DowntimeMs', 'splitVotes', 'spuriousPerDay'] as const).every((name) =>
@@ -98,18 +88,13 @@ describe('the advice', () => {
       if (point.feasible) expect(met).toBe(true);
     }
   });
-
-  it('is the same for the same request', () => {
-    const again = advice();
-    expect({ ...again, tookMs: 0 }).toEqual({ ...given, tookMs: 0 });
-  });
 });
 
 describe('goals that no setting meets', () => {
   it('are answered with the nearest trade-off, and with what stands against what', () => {
-    const { recommended, why } = advice({ p99DowntimeMs: 40, splitVotes: 0.001 });
+    const { recommended, warnings, why } = advice({ p99DowntimeMs: 40, splitVotes: 0.001 });
     expect(recommended.feasible).toBe(false);
-    expect(why[0]).toMatch(
+    expect(warnings[0]).toMatch(
       /^No setting meets all goals here\. The nearest misses .*p99 downtime up to 40 ms/,
     );
     expect(why.at(-1)).toMatch(/It is enough to allow|Relaxing a single goal is not enough/);

@@ -2,25 +2,36 @@ import { requireEnoughNodes } from '../../../lab/trial/requireQuorum';
 import { computePrediction } from '../../../lab/predict/computePrediction';
 import { expectedSpurious } from '../../../lab/predict/expectedSpurious';
 import { predictSetting } from '../../../lab/predict/predictSystem';
+import { recommendRange } from '../../../lab/predict/recommendRange';
+import { LabError } from '../../../shared/basics/errors';
+import { clusterQuestion } from '../../../shared/predict/adviceInputs';
+import type { Recommendation } from '../../../shared/predict/advice';
+import type { SimulatedSettings } from '../../../shared/predict/prediction';
+import type { ClusterSettings } from '../../../shared/cluster/settings';
+import { typedName } from '../../../terminal/commandLine/words';
 import { measuredSystemSchema } from '../../../shared/cluster/wantedCluster';
 import { systemIdSchema } from '../../../shared/systems';
 import { modelledCluster } from '../../../terminal/flags/modelledSystem';
 import { remarksOn } from '../../../shared/cluster/remarks';
 import { command, nothing } from '../../../terminal/commandLine/command';
-import { choice, grouped, integer, withDefault } from '../../../terminal/commandLine/flag';
+import { choice, grouped, integer, withDefault, type Values } from '../../../terminal/commandLine/flag';
 import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
-import { CELL_FLAGS, clusterOf, noteDefaults, seed } from '../../../terminal/flags/experiment';
+import { CELL_FLAGS, clusterOf, experimentOf, noteDefaults, seed } from '../../../terminal/flags/experiment';
 import { json } from '../../../terminal/flags/output';
 import { predictionAsJson, predictionAsText } from '../printed/predict';
 import { note, print } from '../../../terminal/io/output';
 
 const MOST_ELECTIONS = 100_000;
 
+const { persist, timerNoise, candidateTimeout, leader } = CELL_FLAGS;
+const SIMULATED_FLAGS = { persist, timerNoise, ...grouped('Cluster', { candidateTimeout, leader }) };
+
 export const predict = command({
   takes: nothing,
   flags: {
     ...CLUSTER_FLAGS,
     electionTimeout: CELL_FLAGS.electionTimeout,
+    ...SIMULATED_FLAGS,
     ...grouped('Cluster', {
       system: choice(
         systemIdSchema.options,
@@ -30,7 +41,10 @@ export const predict = command({
     }),
     ...grouped('Run', {
       trials: withDefault(
-        integer({ min: 0, max: MOST_ELECTIONS }, 'Number of simulated elections (0: theory only)'),
+        integer(
+          { min: 0, max: MOST_ELECTIONS },
+          'Number of simulated elections (0: theory only, and no recommendation)',
+        ),
         20_000,
       ),
       seed: withDefault(seed, 1),
@@ -44,11 +58,20 @@ export const predict = command({
     'predict --system etcd --election-timeout 500 --latency 10',
   ],
   run({ trials, system: id, ...flags }, _, __, typed) {
+    const unmodelled = id && typed.find((key) => key in SIMULATED_FLAGS);
+    if (unmodelled !== undefined) {
+      const instead = unmodelled === 'persist' ? ` Use raft-lab advise --for ${id} --persist instead.` : '';
+      throw new LabError(
+        'bad-argument',
+        `${typedName(unmodelled)} applies only to the built-in nodes, not with --system.${instead}`,
+      );
+    }
     const system = measuredSystemSchema.safeParse(id).data;
     const modelled = id === undefined || system !== undefined ? null : modelledCluster(id, flags, typed);
     const settings = modelled?.settings ?? clusterOf({ ...flags, system });
-    const request = { settings, system, elections: trials, seed: flags.seed };
     requireEnoughNodes('leader-crash', settings.nodes, settings.nodes);
+    const given = id === undefined ? simulatedSettings(flags) : {};
+    const request = { settings, system, elections: trials, seed: flags.seed, ...given };
     noteDefaults({ ...flags, system });
     if (id === undefined) {
       for (const { level, text } of remarksOn(settings)) if (level === 'warning') note(text);
@@ -67,7 +90,48 @@ export const predict = command({
             null,
             Infinity,
           );
-    print((flags.json ? predictionAsJson : predictionAsText)(prediction, { ...request, system: id }));
+    const recommendation = id === undefined && trials > 0 ? recommendationFor(settings, given) : null;
+    print(
+      (flags.json ? predictionAsJson : predictionAsText)(
+        prediction,
+        { ...request, system: id },
+        recommendation,
+      ),
+    );
     return 0;
   },
 });
+
+/** The values of the flags that were given, checked as those of a simulated experiment. */
+function simulatedSettings(flags: Values<typeof SIMULATED_FLAGS & typeof CLUSTER_FLAGS>): SimulatedSettings {
+  const { nodes, places, persist, timerNoise, candidateTimeout, leader } = flags;
+  const { environment, conditions } = experimentOf({
+    engine: 'simulation',
+    nodes,
+    places,
+    persist,
+    timerNoise,
+    candidateTimeout,
+    leader,
+  });
+  return {
+    ...(persist !== undefined && { persist: environment.persist }),
+    ...(timerNoise !== undefined && { timerNoise: environment.timerNoise }),
+    ...(conditions.candidateTimeout && { candidateTimeout: conditions.candidateTimeout }),
+    ...(conditions.leader !== undefined && { leader: conditions.leader }),
+  };
+}
+
+function recommendationFor(
+  settings: ClusterSettings,
+  { persist, ...others }: SimulatedSettings,
+): Recommendation | null {
+  const question = clusterQuestion(settings, null, persist);
+  try {
+    return recommendRange({ ...question, environment: { ...question.environment, ...others } });
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error;
+    note(error.message);
+    return null;
+  }
+}

@@ -1,28 +1,39 @@
+import { recommendationLead, tradeBlocks } from '../../../shared/blocks/adviceBlocks';
 import { facts, lead, numbers, section, text } from '../../../shared/blocks/blocks';
 import { decimal, rateCell } from '../../../shared/blocks/cells';
 import { QUANTILE_HEAD, quantileRow } from '../../../shared/blocks/runBlocks';
+import { nodeLetter } from '../../../shared/basics/ids';
+import { delayInWords } from '../../../shared/delays/delayWords';
+import type { Recommendation } from '../../../shared/predict/advice';
+import { rangeInWords } from '../../../shared/predict/adviceFigures';
+import { ASSUMED_WRITE } from '../../../shared/predict/adviceInputs';
 import { isNone } from '../../../shared/delays/distribution';
 import { calculatedPerDay, percent, UNKNOWN } from '../../../shared/basics/format';
-import type { Prediction, PredictRequest } from '../../../shared/predict/prediction';
+import type { Prediction, PredictRequest, SimulatedSettings } from '../../../shared/predict/prediction';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { LOOPBACK_ONE_WAY_MS } from '../../../shared/cluster/remarks';
 import type { SystemId } from '../../../shared/systems';
 import { clusterInWords, summaryAsJson } from './measure';
 import { blocksAsText } from '../../../terminal/io/blockLines';
 
-type Asked = Omit<PredictRequest, 'system'> & { readonly system?: SystemId | undefined };
+type Asked = Omit<PredictRequest, 'system'> & SimulatedSettings & { readonly system?: SystemId | undefined };
 
-/** The prediction for people: theory, the simulation, and what the former takes for granted. */
 export function predictionAsText(
   { theory, assumptions, simulated, spurious }: Prediction,
-  { settings, system, seed }: Asked,
+  asked: Asked,
+  recommendation: Recommendation | null,
 ): string {
+  const { settings, system, seed, persist, timerNoise } = asked;
+  const machine = (persist ?? timerNoise) ? [] : ['ideal machine'];
   const { splitProbability, meanDowntimeMs, floorMs } = theory;
   const notes = (title: string, sentences: readonly string[]) =>
     sentences.map((sentence, i) => [i === 0 ? title : '', { text: sentence, tone: 'soft' }] as const);
   const summary = simulated?.summary;
   return blocksAsText([
-    lead({ text: 'Leader crash', detail: clusterInWords(settings).join(' · ') }),
+    lead({
+      text: 'Leader crash',
+      detail: [...clusterInWords(settings), ...simulatedInWords(asked)].join(' · '),
+    }),
     system === undefined
       ? section(
           'Theory',
@@ -35,7 +46,10 @@ export function predictionAsText(
       : facts(notes('Assumes', assumptions)),
     summary !== undefined &&
       section(
-        { text: 'Simulated', detail: `${summary.trials} elections · ideal machine · seed ${seed}` },
+        {
+          text: 'Simulated',
+          detail: [`${summary.trials} elections`, ...machine, `seed ${seed}`].join(' · '),
+        },
         facts([
           ...notes('', ideals(settings)),
           ['First-term split rate', rateCell(summary.firstTermSplitRate)],
@@ -51,7 +65,25 @@ export function predictionAsText(
         ...notes('', spurious.basis),
       ]),
     ),
+    recommendation !== null && [
+      recommendationLead(recommendation),
+      tradeBlocks(recommendation, 'current'),
+      text(
+        `These figures assume no clients and a durable write of ${delayInWords(persist ?? ASSUMED_WRITE)} (--persist). To set limits, use raft-lab advise.`,
+        'soft',
+      ),
+    ],
+    system !== undefined && text(`For recommended timeouts, run raft-lab advise --for ${system}.`, 'soft'),
   ]);
+}
+
+function simulatedInWords({ persist, timerNoise, candidateTimeout, leader }: SimulatedSettings): string[] {
+  return [
+    ...(persist ? [`write ${delayInWords(persist)}`] : []),
+    ...(timerNoise ? [`timer noise ${delayInWords(timerNoise)}`] : []),
+    ...(candidateTimeout ? [`candidates ${rangeInWords(candidateTimeout)}`] : []),
+    ...(leader === undefined ? [] : [`leader ${nodeLetter(leader)}`]),
+  ];
 }
 
 /** What an ideal machine does not have, where the numbers depend on it. */
@@ -68,11 +100,16 @@ function ideals({ electionTimeoutMinMs, electionTimeoutMaxMs, latency }: Cluster
 /** The same for machines, with the keys of a measurement's summary. */
 export function predictionAsJson(
   { theory, assumptions, simulated, spurious }: Prediction,
-  { settings, system, seed }: Asked,
+  { settings, system, seed, persist, timerNoise, candidateTimeout, leader }: Asked,
+  recommendation: Recommendation | null,
 ): string {
   const result = {
     system,
     cluster: settings,
+    persist,
+    timerNoise,
+    candidateTimeout,
+    leader,
     theory: { ...theory, assumptions },
     simulated: simulated && {
       seed,
@@ -80,6 +117,7 @@ export function predictionAsJson(
       capped: simulated.summary.capped,
     },
     spurious: spurious.rate && { ...spurious.rate, basis: spurious.basis },
+    recommendation,
   };
   return JSON.stringify(result, null, 2);
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { adviceBlocks, recommendationFacts } from '../../../shared/blocks/adviceBlocks';
+import { adviceBlocks, isNearest, recommendationFacts } from '../../../shared/blocks/adviceBlocks';
 import { folded, text } from '../../../shared/blocks/blocks';
 import type { Advice } from '../../../shared/predict/advice';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
@@ -18,8 +18,8 @@ const NEAREST = { text: 'No setting meets all goals. Closest match', tone: 'bad'
 
 <template>
   <section class="card sheet" aria-label="Recommendation" aria-live="polite">
-    <h2><BlockValue :value="advice.recommended.feasible ? FEASIBLE : NEAREST" /></h2>
-    <BlockList :blocks="[recommendationFacts(advice)]" />
+    <h2><BlockValue :value="isNearest(advice) ? NEAREST : FEASIBLE" /></h2>
+    <BlockList :blocks="[text(advice.warnings, 'warn'), recommendationFacts(advice)]" />
     <LiveCheck :of="advisor.liveCheck(advice.timing)" :request="advice.request" />
     <BlockList :blocks="[adviceBlocks(advice), folded('Assumptions', text(advice.assumptions, 'soft'))]" />
     <footer><LiveButtons :timing="advice.timing" /></footer>

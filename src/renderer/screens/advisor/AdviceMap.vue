@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
 import { adviceFigure, outlookInWords } from '../../../shared/figures/adviceFigure';
-import type { Advice } from '../../../shared/predict/advice';
+import type { MappedAdvice } from '../../../shared/predict/advice';
 import ChartMenu from '../../widgets/charts/ChartMenu.vue';
 import MapView from '../../widgets/charts/MapView.vue';
 
 /** All settings that were considered. The pointer or the arrow keys read one. */
-const props = defineProps<{ advice: Advice }>();
+const props = defineProps<{ advice: MappedAdvice }>();
 
 const chart = computed(() => adviceFigure(props.advice));
 const enlarged = ref(false);

@@ -2,6 +2,7 @@
 import { RefreshCw, Square } from '@lucide/vue';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import ResetButton from '../../widgets/ui/ResetButton.vue';
+import CurrentFields from './CurrentFields.vue';
 import EnvironmentFields from './EnvironmentFields.vue';
 import GoalFields from './GoalFields.vue';
 import SystemFields from './SystemFields.vue';
@@ -13,11 +14,8 @@ const advisor = useAdvisorStore();
 <template>
   <section class="card form" aria-label="Goals and environment">
     <SystemFields />
-    <GoalFields
-      v-model="advisor.goal"
-      v-model:stated="advisor.statedGoals"
-      :has-system="advisor.system !== 'own'"
-    />
+    <CurrentFields v-if="advisor.system === 'own'" v-model="advisor.form" />
+    <GoalFields v-model="advisor.goal" v-model:stated="advisor.statedGoals" />
     <EnvironmentFields v-model="advisor.form" :has-system="advisor.system !== 'own'" />
     <span class="space"></span>
     <footer>

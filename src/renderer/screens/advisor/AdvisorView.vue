@@ -43,9 +43,7 @@ onMounted(() => {
           <LoaderCircle :size="26" class="turning" aria-hidden="true" />
           <p role="status">
             {{
-              advisor.system === 'own'
-                ? 'Simulating elections over many ranges. This takes a few seconds.'
-                : 'Simulating elections…'
+              advisor.system === 'own' ? 'Simulating elections over many ranges…' : 'Simulating elections…'
             }}
           </p>
         </template>

@@ -95,7 +95,7 @@ function takeCluster(): void {
     <UiTip
       :text="
         noCluster ||
-        'Copies the node count, loss, PreVote and CheckQuorum from the running cluster, with its latest measured round-trip and durable write times (median and p99).'
+        'Copies the node count, timeouts, loss, PreVote and CheckQuorum from the running cluster, with its latest measured round-trip and durable write times (median and p99).'
       "
     >
       <button

@@ -6,13 +6,12 @@ import NumberField from '../../widgets/ui/NumberField.vue';
 /** What the timeouts are for. */
 const goal = defineModel<AdviceGoal>({ required: true });
 const stated = defineModel<FailoverGoal[]>('stated', { required: true });
-const props = defineProps<{ hasSystem: boolean }>();
 
-/** For a system, a failover goal applies only once the user has entered it. */
+/** A failover goal applies only once the user has entered it. */
 function optional(name: FailoverGoal) {
   return {
-    optional: props.hasSystem ? 'no limit' : undefined,
-    empty: props.hasSystem && !stated.value.includes(name),
+    optional: 'no limit',
+    empty: !stated.value.includes(name),
     onEnter: (value: number | null) => {
       stated.value = [...stated.value.filter((other) => other !== name), ...(value === null ? [] : [name])];
     },

@@ -3,10 +3,10 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import {
   DEFAULT_GOAL,
   FAILOVER_GOALS,
-  type Advice,
   type AdviceGoal,
   type AdviceRequest,
   type FailoverGoal,
+  type MappedAdvice,
 } from '../../../shared/predict/advice';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import type { WindowPreferences } from '../../../shared/contract/preferences';
@@ -89,7 +89,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
   });
   const defaults = inputs.value;
   usePreferencesStore().bind('advisor', inputs);
-  const advice = shallowRef<Advice | SystemAdvice | null>(null);
+  const advice = shallowRef<MappedAdvice | SystemAdvice | null>(null);
   const problem = ref<string | null>(null);
   const stopped = ref(false);
   /** The question that waits for its answer; answers to older ones are dropped. */
@@ -99,7 +99,9 @@ export const useAdvisorStore = defineStore('advisor', () => {
   const request = computed<AdviceRequest>(() => {
     const common = { goal: goal.value, statedGoals: statedGoals.value, seed: SEED };
     const id = system.value;
-    if (id === null || id === 'own') return { ...common, ...inputsOf(form.value) };
+    const { current } = form.value;
+    if (id === null || id === 'own')
+      return { ...common, ...inputsOf(form.value), ...(current && { current }) };
     const present = presentKeys.value[id] ?? '';
     const pauseMs = pausesMs.value[id] ?? null;
     const perDay = observed.value[id] ?? null;

@@ -1,4 +1,9 @@
-import { ASSUMED_STALLS, type AdviceEnvironment } from '../../../shared/predict/advice';
+import {
+  ASSUMED_STALLS,
+  timeoutsOf,
+  type AdviceEnvironment,
+  type Timeouts,
+} from '../../../shared/predict/advice';
 import { resolveInputs } from '../../../shared/predict/adviceInputs';
 import type { Evidence, InputName, Observation } from '../../../shared/predict/evidence';
 import type { DelayFile, DelayRole } from '../../../shared/delays/delayFile';
@@ -22,6 +27,8 @@ export interface EnvironmentForm {
   readonly stallMs: number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
+  /** Of the user's own implementation; absent: the defaults. */
+  readonly current?: Timeouts | undefined;
   readonly writesPerSecond?: number | undefined;
   /** The inputs that the user set. The other fields hold assumptions. */
   readonly entered?: InputName[] | undefined;
@@ -148,6 +155,7 @@ export function environmentOfCluster(cluster: Cluster, form: EnvironmentForm): E
     ),
     ...roundTripsOf(cluster),
     ...writesOf(cluster, form),
+    current: timeoutsOf(cluster.settings),
     nodes: Math.max(3, nodes),
     places,
     lossPercent: rounded(100 * Math.min(0.5, loss)),

@@ -1,5 +1,4 @@
-import { goalVerdict, type Advice, type AdviceRequest } from '../../../shared/predict/advice';
-import { goalsInForce } from '../../../shared/predict/systemAdvice';
+import { goalsInForce, goalVerdict, type Advice, type AdviceRequest } from '../../../shared/predict/advice';
 import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { nonDefaultConditions } from '../../../shared/settings/describe';
 import { count } from '../../basics/format';

@@ -1,8 +1,10 @@
-import type { Advice, Alternative } from '../../../shared/predict/advice';
+import type { Advice, AdviceBase, Alternative } from '../../../shared/predict/advice';
 import type { JudgedSetting, SystemAdvice } from '../../../shared/predict/systemAdvice';
 
 export function adviceAsJson(advice: Advice, systems: readonly SystemAdvice[]): string {
-  return JSON.stringify(keysOf(advice, systems), null, 2);
+  const { current, forSplitLimit, trade, warnings, why } = advice;
+  const keys = keysOf({ ...advice, why: [...warnings, trade, ...why] }, systems);
+  return JSON.stringify({ ...keys, current, forSplitLimit }, null, 2);
 }
 
 /** The same keys. They describe the system's advised setting, so that none holds a range that it cannot take. */
@@ -12,7 +14,10 @@ export function systemAdviceAsJson(advice: SystemAdvice, alternatives: readonly 
   return JSON.stringify({ verdict: advice.verdict, ...keys }, null, 2);
 }
 
-function keysOf(advice: Omit<Advice, 'map' | 'tookMs'>, systems: readonly SystemAdvice[]) {
+function keysOf(
+  advice: AdviceBase & Pick<Advice, 'recommended' | 'timing' | 'alternatives' | 'verified'>,
+  systems: readonly SystemAdvice[],
+) {
   const { request, recommended, timing, binds, why, alternatives, verified, leaders, assumptions } = advice;
   const { goal, statedGoals, environment, evidence, seed } = request;
   return {

@@ -10,11 +10,13 @@ import {
   MAX_LOSS,
   MAX_STALLS_PER_DAY,
   MAX_WRITES_PER_SECOND,
+  timeoutsOf,
   type AdviceRequest,
 } from '../../../shared/predict/advice';
 import {
   ASSUMED_CONDITIONS,
   ASSUMED_ROUND_TRIP_MS,
+  ASSUMED_WRITE,
   checkMeasuredLoss,
   oneWay,
   resolveInputs,
@@ -45,7 +47,8 @@ import { plural } from '../../../shared/basics/format';
 import { clusterSizeIn } from '../configuration/clusterSize';
 import { configurationIn } from './configurationFlag';
 import { delayWithFacts } from '../../../terminal/flags/delay';
-import { seed } from '../../../terminal/flags/experiment';
+import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
+import { clusterOf, seed } from '../../../terminal/flags/experiment';
 import { PLACES_FLAG } from '../../../terminal/flags/places';
 import { json } from '../../../terminal/flags/output';
 import { adviceAsJson, systemAdviceAsJson } from './adviceJson';
@@ -75,7 +78,7 @@ const FLAGS = {
   }),
   ...grouped('Goal', {
     goalP99: describeDefault(
-      `no limit with --for, else ${DEFAULT_GOAL.p99DowntimeMs}`,
+      'no limit',
       milliseconds({ min: 5, max: 120_000 }, 'Maximum p99 downtime after a leader crash, ms'),
     ),
     maxSpuriousPerDay: withDefault(
@@ -83,7 +86,7 @@ const FLAGS = {
       DEFAULT_GOAL.spuriousPerDay,
     ),
     maxSplit: describeDefault(
-      `no limit with --for, else ${DEFAULT_GOAL.splitVotes}`,
+      'no limit',
       share({ min: 1e-6, max: 1 }, 'Maximum fraction of crashes with a split vote'),
     ),
     maxHeartbeats: describeDefault(
@@ -100,6 +103,14 @@ const FLAGS = {
       'from --present, else 5',
       integer({ min: 3, max: MAX_NODES }, 'Number of servers (with --places, one per site)'),
     ),
+    electionTimeout: {
+      ...CLUSTER_FLAGS.electionTimeout,
+      about: 'Without --for: the range in use, ms. Its minimum is kept where possible',
+    },
+    heartbeat: {
+      ...CLUSTER_FLAGS.heartbeat,
+      about: 'Without --for: the heartbeat interval in use, in ms or as a percentage of the minimum timeout',
+    },
   }),
   ...grouped('Network', {
     places: PLACES_FLAG,
@@ -118,7 +129,7 @@ const FLAGS = {
   }),
   ...grouped('Disk and timing', {
     persist: describeDefault(
-      formatDistribution(ASSUMED_CONDITIONS.persist),
+      `${formatDistribution(ASSUMED_WRITE)}; with --for ${formatDistribution(ASSUMED_CONDITIONS.persist)}`,
       delayWithFacts('write', 'Log sync latency, ms, or empirical:FILE with metrics or fio output'),
     ),
     writeRate: describeDefault(
@@ -154,13 +165,14 @@ const FLAGS = {
   json,
 };
 
-/** The exit code is 1 when no setting meets the goals. */
+/** The exit code is 1 when the advised setting misses a goal. */
 export const advise = command({
   takes: nothing,
   flags: FLAGS,
   examples: [
     'advise --for etcd --present election-timeout=1000 --elections-per-day 12',
     'advise --for consul --round-trip 2 --goal-p99 6000',
+    'advise --nodes 3 --latency 15 --election-timeout 300-600',
     'advise --places us-east+us-east+london --goal-p99 3000',
   ],
   run: printAdvice,
@@ -181,16 +193,31 @@ function printRange(flags: Values<typeof FLAGS>): boolean {
     if (value !== undefined)
       throw new LabError('bad-argument', `${name} needs --for with the name of your system.`);
   }
-  const request = requestOf(flags);
-  const advice = computeAdvice(request, { elections: VERIFIED_ELECTIONS, budgetMs: Infinity });
+  const { electionTimeout, heartbeat } = flags;
+  const current =
+    (electionTimeout ?? heartbeat) === undefined
+      ? undefined
+      : timeoutsOf(clusterOf({ electionTimeout, heartbeat }));
+  const request = requestOf(flags, { ...ASSUMED_CONDITIONS, persist: ASSUMED_WRITE });
+  const advice = computeAdvice(
+    { ...request, current },
+    { elections: VERIFIED_ELECTIONS, budgetMs: Infinity },
+  );
+  const ofSystems = requestOf(flags);
   const systems = flags.json
-    ? systemIdSchema.options.map((system) => systemAdvice({ ...request, system }))
+    ? systemIdSchema.options.map((system) => systemAdvice({ ...ofSystems, system }))
     : [];
   print(flags.json ? adviceAsJson(advice, systems) : adviceAsText(advice));
   return advice.recommended.feasible;
 }
 
 function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): boolean {
+  if ((flags.electionTimeout ?? flags.heartbeat) !== undefined) {
+    throw new LabError(
+      'bad-argument',
+      '--election-timeout and --heartbeat do not apply with --for: set them in the --present configuration.',
+    );
+  }
   if (!flags.preVote || !flags.checkQuorum) {
     throw new LabError(
       'bad-argument',
@@ -225,7 +252,7 @@ function presentOf(given: string): string | undefined {
   return undefined;
 }
 
-function requestOf(flags: Values<typeof FLAGS>): AdviceRequest {
+function requestOf(flags: Values<typeof FLAGS>, assumed = ASSUMED_CONDITIONS): AdviceRequest {
   const { persist, stall, loss, stallsPerDay, preVote, checkQuorum } = flags;
   const stated = { p99DowntimeMs: flags.goalP99, splitVotes: flags.maxSplit };
   if (loss === undefined) checkMeasuredLoss(flags.latency?.facts);
@@ -240,7 +267,7 @@ function requestOf(flags: Values<typeof FLAGS>): AdviceRequest {
       writesPerSecond: flags.writeRate,
       observed: observationOf(flags),
     },
-    ASSUMED_CONDITIONS,
+    assumed,
   );
   return {
     goal: {

@@ -1,4 +1,3 @@
-import { duration } from '../../../shared/basics/format';
 import {
   adviceBlocks,
   assumptionSection,
@@ -6,30 +5,23 @@ import {
   environmentInWords,
   judgedSettings,
   leaderSection,
+  recommendationLead,
   systemSection,
   verdictBlocks,
 } from '../../../shared/blocks/adviceBlocks';
-import { lead, text } from '../../../shared/blocks/blocks';
+import { text } from '../../../shared/blocks/blocks';
 import type { Advice } from '../../../shared/predict/advice';
-import { settingInWords } from '../../../shared/predict/adviceFigures';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import { blocksAsText } from '../../../terminal/io/blockLines';
 
 /** A range for an implementation that takes any. */
 export function adviceAsText(advice: Advice): string {
-  const { recommended, request } = advice;
-  const title = recommended.feasible ? 'Recommended' : 'Nearest';
   return blocksAsText([
-    lead({ text: `${title}  ${settingInWords(recommended)}`, tone: recommended.feasible ? 'good' : 'warn' }),
-    text(
-      `${environmentInWords(advice)} · median downtime ${duration(recommended.outlook.p50DowntimeMs)}`,
-      'soft',
-    ),
+    recommendationLead(advice),
+    text(environmentInWords(advice), 'soft'),
     text(
       'This range is for your own implementation. For etcd, Consul or another system, add --for <system>.',
     ),
-    !request.statedGoals?.includes('p99DowntimeMs') &&
-      text(`The downtime goal of ${request.goal.p99DowntimeMs} ms is a default: set yours with --goal-p99.`),
     adviceBlocks(advice),
     assumptionSection(advice),
   ]);

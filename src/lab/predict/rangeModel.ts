@@ -1,0 +1,161 @@
+import { roundBetween } from '../../shared/basics/roundNumbers';
+import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
+import { splitProbability } from '../../shared/cluster/splitProbability';
+import { medianOf } from '../../shared/delays/delayTail';
+import { distinctLinkDelays, typicalLink } from '../../shared/delays/places';
+import {
+  timingAt,
+  type AdviceEnvironment,
+  type Outlook,
+  type SpuriousRate,
+  type Timeouts,
+} from '../../shared/predict/advice';
+import type { SimulatedSettings } from '../../shared/predict/prediction';
+import { SAME_P99, voteRoundTripMs, type RangeResult } from '../../shared/results/rangeRule';
+import { labElections, type ElectionRules } from '../../shared/systems/elections';
+import { RangeSample, type RangeEstimate } from './rangeSample';
+import { SpuriousRates } from './spuriousModel';
+import { survivesPauseMs } from './stallModel';
+
+export type RangeEnvironment = AdviceEnvironment & Omit<SimulatedSettings, 'persist'>;
+
+/** A minimum timeout with its heartbeat interval: timeouts that lack only the width of the range. */
+export type Pace = Omit<Timeouts, 'maxMs'>;
+
+/** Sample sizes. Each is used only for the widths that the one before has not ruled out. */
+export const ROUGH = 1000;
+export const FINE = 16_000;
+const STAGES = [250, ROUGH, 4000, FINE];
+/** In standard errors: how far a p99 must be from the lowest for its width to be ruled out. */
+const RULED_OUT = 1.5;
+/**
+ * In standard errors: how far a p99 is moved up before widths are compared. It jumps by a whole timeout where 1% of the
+ * crashes need another term, and a range must not be chosen because its sample fell just short of that.
+ */
+const CAUTION = 1;
+/** With fewer simulated split votes, the formula's rate is a lower bound. */
+const FEW_SPLITS = 20;
+
+export function withWidth({ minMs, heartbeatMs }: Pace, widthMs: number): Timeouts {
+  return { minMs, maxMs: Number((minMs + widthMs).toPrecision(12)), heartbeatMs };
+}
+
+/** Predicts any timeouts of plain Raft in one environment, and remembers what it has simulated. */
+export class RangeModel {
+  readonly environment: RangeEnvironment;
+  readonly shortestMinMs: number;
+  /** The usual time within which two candidates take votes from each other. */
+  readonly #contentionMs: number;
+  readonly #spurious: SpuriousRates;
+  readonly #samples = new Map<string, RangeSample>();
+
+  constructor(environment: RangeEnvironment) {
+    const { timerNoise } = environment;
+    this.environment = environment;
+    this.shortestMinMs = Math.max(1, voteRoundTripMs(environment, environment.persist));
+    this.#contentionMs = medianOf(typicalLink(environment)) + medianOf(environment.persist);
+    this.#spurious = new SpuriousRates(environment, [
+      ...distinctLinkDelays(environment),
+      ...(timerNoise ? [timerNoise] : []),
+    ]);
+  }
+
+  get samples(): number {
+    return this.#samples.size;
+  }
+
+  /** The widths worth trying, ascending: those whose maximum is a round number, in steps of up to a quarter. */
+  widths({ minMs }: Pace): readonly number[] {
+    const steps = roundBetween(Math.max(1, this.#contentionMs, minMs / 100) / 4, MAX_TIMEOUT_MS, [1, 2, 5]);
+    return steps.flatMap((stepMs, i) => {
+      const endMs = Math.min(4 * (steps[i + 1] ?? Infinity), MAX_TIMEOUT_MS - minMs + 1e-6);
+      const widths: number[] = [];
+      for (let n = Math.ceil(minMs / stepMs) + 4; n * stepMs - minMs < endMs; n++)
+        widths.push(Number((n * stepMs - minMs).toPrecision(9)));
+      return widths;
+    });
+  }
+
+  /** The widths whose p99 may be practically the lowest, with a cautious p99, ascending. */
+  contenders(pace: Pace, size: number): readonly RangeResult[] {
+    const estimate = (widthMs: number, stage: number) => this.#estimate(withWidth(pace, widthMs), stage);
+    const firstTimeoutShare = 1 - 0.01 ** (1 / (this.environment.nodes - 1));
+    let widths = this.widths(pace);
+    for (const stage of STAGES.filter((each) => each < size)) {
+      let boundMs = Infinity;
+      widths = widths
+        .filter((widthMs) => {
+          // No failover ends before the first follower has timed out.
+          if (pace.minMs - pace.heartbeatMs + firstTimeoutShare * widthMs > boundMs) return false;
+          boundMs = Math.min(boundMs, SAME_P99 * estimate(widthMs, stage).p99AtMs(RULED_OUT));
+          return true;
+        })
+        .filter((widthMs) => estimate(widthMs, stage).p99AtMs(-RULED_OUT) <= boundMs);
+    }
+    return widths.map((widthMs) => ({ widthMs, p99Ms: this.cautiousP99Ms(withWidth(pace, widthMs), size) }));
+  }
+
+  cautiousP99Ms(timeouts: Timeouts, size: number): number {
+    return this.#estimate(timeouts, size).p99AtMs(CAUTION);
+  }
+
+  /** Whether at most this share of crashes has a split vote. Stops simulating once it is clearly more. */
+  splitsAtMost(timeouts: Timeouts, share: number, size: number): boolean {
+    const stages = STAGES.filter((stage) => stage < size);
+    return (
+      stages.every((stage) => this.#estimate(timeouts, stage).splitVotes.low <= share) &&
+      this.#splitShare(timeouts, size) <= share
+    );
+  }
+
+  spurious(timeouts: Timeouts): SpuriousRate {
+    return this.#spurious.rate(this.#rules(timeouts));
+  }
+
+  heartbeatsPerSecond(heartbeatMs: number): number {
+    return ((this.environment.nodes - 1) * 1000) / heartbeatMs;
+  }
+
+  outlook(timeouts: Timeouts, size: number): Outlook {
+    // With slower heartbeats a leader may not last until its crash.
+    const estimate = timeouts.heartbeatMs <= timeouts.minMs ? this.#estimate(timeouts, size) : null;
+    const known = (ms = Infinity): number | null => (ms < Infinity ? ms : null);
+    return {
+      p50DowntimeMs: known(estimate?.p50Ms),
+      p99DowntimeMs: known(estimate?.p99Ms),
+      splitVotes: estimate === null ? this.#formula(timeouts) : this.#splitShare(timeouts, size),
+      spurious: this.spurious(timeouts),
+      survivesPauseMs: survivesPauseMs(this.#rules(timeouts)),
+      heartbeatsPerSecond: this.heartbeatsPerSecond(timeouts.heartbeatMs),
+    };
+  }
+
+  #splitShare(timeouts: Timeouts, size: number): number {
+    const { successes, n } = this.#estimate(timeouts, size).splitVotes;
+    return Math.max(
+      successes / n,
+      successes < FEW_SPLITS ? Math.min(FEW_SPLITS / n, this.#formula(timeouts)) : 0,
+    );
+  }
+
+  #formula({ minMs, maxMs }: Timeouts): number {
+    const { nodes } = this.environment;
+    const model = { servers: nodes, alive: nodes - 1, latencyMs: this.#contentionMs, widthMs: maxMs - minMs };
+    return splitProbability(model) ?? 1;
+  }
+
+  #estimate(timeouts: Timeouts, size: number): RangeEstimate {
+    const key = [timeouts.minMs, timeouts.maxMs, timeouts.heartbeatMs].join();
+    const sample = this.#samples.get(key) ?? new RangeSample(this.#rules(timeouts), this.environment);
+    this.#samples.set(key, sample);
+    return sample.estimate(size);
+  }
+
+  #rules(timeouts: Timeouts): ElectionRules {
+    const { candidateTimeout } = this.environment;
+    return labElections({
+      ...timingAt(timeouts, this.environment),
+      ...(candidateTimeout && { candidateTimeout }),
+    });
+  }
+}

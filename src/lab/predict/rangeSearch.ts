@@ -1,0 +1,176 @@
+import { roundBetween } from '../../shared/basics/roundNumbers';
+import { MAX_TIMEOUT_MS } from '../../shared/cluster/settings';
+import {
+  GOAL_NAMES,
+  meets,
+  room,
+  type AdviceGoal,
+  type AdvicePoint,
+  type Timeouts,
+} from '../../shared/predict/advice';
+import { preferredRange } from '../../shared/results/rangeRule';
+import { FINE, ROUGH, withWidth, type Pace, type RangeModel } from './rangeModel';
+
+/** A setting that has to change is aimed at this share of a limit on split votes or spurious elections. */
+const MARGIN = 1 / 2;
+/** Shorter heartbeat intervals to try, as divisors of the minimum timeout. */
+const HEARTBEATS_IN_MINIMUM = [2, 3, 4, 5, 6, 10];
+const SHORTEST_HEARTBEAT_MS = 0.5;
+/** A limit on split votes costs too much if it multiplies the p99 downtime by more than this. */
+const TOO_COSTLY = 2;
+/** A rough p99 that exceeds a goal by this factor is not worth a finer sample. */
+const ROUGH_ERROR = 1.15;
+
+/** The best range for one minimum timeout and heartbeat interval. */
+export interface Choice {
+  readonly point: AdvicePoint;
+  /** The range that is best without limits on split votes and downtime. */
+  readonly preferred: AdvicePoint;
+  /** The range that the limit on split votes needs, where that costs too much. */
+  readonly forSplitLimit: AdvicePoint | null;
+  /** Of all widths. */
+  readonly lowestP99Ms: number;
+}
+
+/** Finds the minimum timeout, heartbeat interval and width that the rule prefers, starting from the current ones. */
+export class RangeSearch {
+  constructor(
+    private readonly model: RangeModel,
+    private readonly goal: AdviceGoal,
+    private readonly current: Timeouts,
+  ) {}
+
+  /** Null if no range elects a leader after 99% of crashes. */
+  best(): Choice | null {
+    const { model, current, goal } = this;
+    const longer = roundBetween(current.minMs, MAX_TIMEOUT_MS / 2).filter((ms) => ms > current.minMs);
+    const usable = [current.minMs, ...longer].filter(
+      (ms) => ms >= model.shortestMinMs && ms < MAX_TIMEOUT_MS,
+    );
+    const paces = (usable.length > 0 ? usable : [MAX_TIMEOUT_MS / 2]).flatMap((ms) => this.#paces(ms));
+    const usual = this.#firstStable(paces, FINE) ?? this.#choose(paces.at(-1) ?? current, FINE);
+    const isLimited = goal.p99DowntimeMs < Infinity && usual !== null && !usual.point.feasible;
+    return isLimited ? this.#lowered(usual) : usual;
+  }
+
+  point(timeouts: Timeouts, size: number): AdvicePoint {
+    const outlook = this.model.outlook(timeouts, size);
+    const feasible =
+      timeouts.minMs >= this.model.shortestMinMs &&
+      GOAL_NAMES.every((name) => meets(this.goal, name, outlook));
+    return { ...timeouts, outlook, feasible };
+  }
+
+  /** A range with the fewest heartbeats that keep a leader stable, or else with the most that are allowed. */
+  withHeartbeat(minMs: number, widthMs: number): Timeouts {
+    const all = this.#paces(minMs).map((pace) => withWidth(pace, widthMs));
+    return (
+      all.find((timeouts) => this.#isStable(timeouts)) ??
+      all.at(-1) ??
+      withWidth({ minMs, heartbeatMs: minMs / 2 }, widthMs)
+    );
+  }
+
+  /** The current heartbeat interval, scaled down with a lower minimum, then shorter ones that the goal allows. */
+  #paces(minMs: number): Pace[] {
+    const { current, goal, model } = this;
+    const baseMs = Math.min(minMs, current.minMs);
+    const floorMs = Math.max(
+      SHORTEST_HEARTBEAT_MS,
+      model.heartbeatsPerSecond(goal.heartbeatsPerSecond ?? Infinity),
+    );
+    const roundDown = (ms: number): number => roundBetween(ms / 2, ms).at(-1) ?? ms;
+    const firstMs =
+      minMs < current.minMs ? roundDown((current.heartbeatMs * minMs) / current.minMs) : current.heartbeatMs;
+    const shorter = HEARTBEATS_IN_MINIMUM.map((n) => roundDown(baseMs / n)).filter((ms) => ms < firstMs);
+    const slowestMs = roundBetween(floorMs, 2 * floorMs)[0] ?? floorMs;
+    const allowed = [firstMs, ...shorter].map((ms) => (ms < floorMs ? slowestMs : ms));
+    return [...new Set(allowed)]
+      .filter((ms) => (ms === firstMs ? ms < minMs : ms <= minMs / 2))
+      .map((heartbeatMs) => ({ minMs, heartbeatMs }));
+  }
+
+  #isStable(timeouts: Timeouts): boolean {
+    const { current, goal, model } = this;
+    const isCurrent = timeouts.minMs === current.minMs && timeouts.heartbeatMs === current.heartbeatMs;
+    const margin = isCurrent || timeouts.minMs < current.minMs ? 1 : MARGIN;
+    return model.spurious(timeouts).perDay <= margin * goal.spuriousPerDay;
+  }
+
+  /**
+   * Spurious elections depend on the width, and the width on the heartbeat and minimum, so the two are settled in
+   * turns: with rough samples first, because most paces are discarded.
+   */
+  #firstStable(paces: readonly Pace[], size: number): Choice | null {
+    let stage = ROUGH;
+    for (let at = 0; at >= 0;) {
+      const pace = paces[at];
+      const choice = pace === undefined ? null : this.#choose(pace, stage);
+      if (choice === null) return null;
+      const widthMs = choice.point.maxMs - choice.point.minMs;
+      const from = at;
+      at = paces.findIndex((other, i) => i >= from && this.#isStable(withWidth(other, widthMs)));
+      if (at === from && stage === size) return choice;
+      if (at === from) stage = size;
+    }
+    return null;
+  }
+
+  /** The longest lower minimum that meets all goals; without one, the choice that comes nearest. */
+  #lowered(usual: Choice): Choice {
+    const { model, goal } = this;
+    const shortfall = ({ point }: Choice): number =>
+      -Math.min(...GOAL_NAMES.map((name) => room(goal, name, point.outlook)));
+    let nearest = usual;
+    for (const minMs of roundBetween(model.shortestMinMs, usual.point.minMs).reverse()) {
+      if (minMs === usual.point.minMs) continue;
+      const rough = this.#firstStable(this.#paces(minMs), ROUGH);
+      if (rough === null) break;
+      const mayFit = rough.lowestP99Ms <= ROUGH_ERROR * goal.p99DowntimeMs && shortfall(rough) < Math.log(2);
+      const choice = mayFit ? this.#firstStable(this.#paces(minMs), FINE) : rough;
+      if (mayFit && choice?.point.feasible === true) return choice;
+      if (choice !== null && shortfall(choice) < shortfall(nearest)) nearest = choice;
+    }
+    return (nearest === usual ? null : this.#firstStable(this.#paces(nearest.point.minMs), FINE)) ?? usual;
+  }
+
+  #choose(pace: Pace, size: number): Choice | null {
+    const { model, goal } = this;
+    const contenders = model.contenders(pace, size);
+    const best = preferredRange(contenders);
+    if (best === undefined) return null;
+    const at = (widthMs: number): Timeouts => withWidth(pace, widthMs);
+    const preferred = this.point(at(best.widthMs), size);
+    const lowest = contenders.reduce((a, b) => (b.p99Ms < a.p99Ms ? b : a));
+    const lowestP99Ms = model.outlook(at(lowest.widthMs), size).p99DowntimeMs ?? Infinity;
+    const neededMs = this.#widthForSplitLimit(pace, best.widthMs, size);
+    const choice = { preferred, lowestP99Ms, forSplitLimit: null };
+    if (goal.p99DowntimeMs < Infinity) {
+      const isFast = (widthMs: number): boolean =>
+        model.cautiousP99Ms(at(widthMs), ROUGH) <= 2 * goal.p99DowntimeMs &&
+        model.cautiousP99Ms(at(widthMs), size) <= goal.p99DowntimeMs;
+      const widthMs =
+        model.widths(pace).findLast((ms) => ms >= lowest.widthMs && ms <= neededMs && isFast(ms)) ??
+        lowest.widthMs;
+      return { ...choice, point: this.point(at(widthMs), size) };
+    }
+    const needed = this.point(at(neededMs), size);
+    const isCostly = (needed.outlook.p99DowntimeMs ?? Infinity) > TOO_COSTLY * best.p99Ms;
+    return isCostly ? { ...choice, point: preferred, forSplitLimit: needed } : { ...choice, point: needed };
+  }
+
+  /** The narrowest width from `fromMs` on that meets the limit, with a margin if possible; `fromMs` if none does. */
+  #widthForSplitLimit(pace: Pace, fromMs: number, size: number): number {
+    const { model, goal } = this;
+    if (goal.splitVotes === Infinity) return fromMs;
+    const widths = model.widths(pace).filter((widthMs) => widthMs >= fromMs);
+    for (const share of [MARGIN * goal.splitVotes, goal.splitVotes]) {
+      const isEnough = (widthMs: number): boolean =>
+        model.splitsAtMost(withWidth(pace, widthMs), share, size);
+      if (isEnough(fromMs)) return fromMs;
+      // Lost messages split some votes at any width.
+      if (isEnough(widths.at(-1) ?? fromMs)) return widths.find(isEnough) ?? fromMs;
+    }
+    return fromMs;
+  }
+}

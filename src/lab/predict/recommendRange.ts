@@ -1,0 +1,76 @@
+import { LabError } from '../../shared/basics/errors';
+import { percentTick } from '../../shared/basics/format';
+import {
+  DEFAULT_TIMEOUTS,
+  GOAL_NAMES,
+  goalsInForce,
+  MAX_LOSS,
+  meets,
+  type AdvicePoint,
+  type AdviceRequest,
+  type Recommendation,
+} from '../../shared/predict/advice';
+import { FINE, RangeModel, type RangeEnvironment } from './rangeModel';
+import { RangeSearch, type Choice } from './rangeSearch';
+import { NEGLIGIBLE_SPLITS, recommendationInWords } from './rangeWords';
+
+export interface RangeQuestion extends Pick<AdviceRequest, 'goal' | 'statedGoals' | 'current'> {
+  readonly environment: RangeEnvironment;
+}
+
+/** The current range is kept if its p99 is within this multiple of the lowest. That leaves 2% of `WORSE_P99` for error. */
+const KEPT_P99 = 1.08;
+/** A range with at most this share of the current split votes is worth the change. */
+const FEWER_SPLITS = 2 / 3;
+/** Bounds the memory of the remembered model to some tens of MB. */
+const MOST_SAMPLES = 200;
+
+let remembered: { readonly key: string; readonly model: RangeModel } | null = null;
+
+/** The model of the last question is reused, because most questions only try another range in the same environment. */
+export function rangeModel(environment: RangeEnvironment): RangeModel {
+  const key = JSON.stringify(environment);
+  if (remembered?.key !== key || remembered.model.samples > MOST_SAMPLES)
+    remembered = { key, model: new RangeModel(environment) };
+  return remembered.model;
+}
+
+/**
+ * The range to use for plain Raft. Live, `predict` and the advisor all answer with this function.
+ *
+ * @throws LabError `bad-argument` if no range can help
+ */
+export function recommendRange(question: RangeQuestion): Recommendation {
+  const { environment, current: timeouts = DEFAULT_TIMEOUTS } = question;
+  if (environment.loss > MAX_LOSS)
+    throw noRange(`timeouts do not compensate for more than ${percentTick(MAX_LOSS)} loss`);
+  const goal = goalsInForce(question);
+  const model = rangeModel(environment);
+  const search = new RangeSearch(model, goal, timeouts);
+  const choice = search.best();
+  if (choice === null) throw noRange('at every width, more than 1% of simulated crashes elect no leader');
+  const current = search.point(timeouts, FINE);
+  const isAllowed =
+    current.minMs >= model.shortestMinMs &&
+    GOAL_NAMES.every(
+      (name) => meets(goal, name, current.outlook) || !meets(goal, name, choice.point.outlook),
+    );
+  const recommended = isAllowed && isAsGood(current, choice) ? current : choice.point;
+  const found = { current, recommended, forSplitLimit: choice.forSplitLimit };
+  return {
+    ...found,
+    ...recommendationInWords({ ...choice, ...found, goal, shortestMinMs: model.shortestMinMs }),
+  };
+}
+
+function isAsGood({ outlook }: AdvicePoint, { point, preferred, lowestP99Ms }: Choice): boolean {
+  const isWidened = point.maxMs > preferred.maxMs;
+  const referenceMs = isWidened ? (point.outlook.p99DowntimeMs ?? Infinity) : lowestP99Ms;
+  const splitsLess =
+    outlook.splitVotes >= NEGLIGIBLE_SPLITS && point.outlook.splitVotes <= FEWER_SPLITS * outlook.splitVotes;
+  return !splitsLess && (outlook.p99DowntimeMs ?? Infinity) <= KEPT_P99 * referenceMs;
+}
+
+function noRange(reason: string): LabError {
+  return new LabError('bad-argument', `No range is recommended: ${reason}. Fix the network first.`);
+}

@@ -1,0 +1,50 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
+import { DEFAULT_TIMEOUTS, type Timeouts } from '../../../shared/predict/advice';
+import type { EnvironmentForm } from '../../state/advisor/environment';
+import NumberField from '../../widgets/ui/NumberField.vue';
+
+/** The timeouts that the user's own implementation has now. */
+const form = defineModel<EnvironmentForm>({ required: true });
+const current = computed(() => form.value.current ?? DEFAULT_TIMEOUTS);
+
+function change(part: Partial<Timeouts>): void {
+  form.value = { ...form.value, current: { ...current.value, ...part } };
+}
+</script>
+
+<template>
+  <div class="field-grid">
+    <NumberField
+      :model-value="current.minMs"
+      label="Current minimum timeout"
+      unit="ms"
+      :min="1"
+      :max="MAX_TIMEOUT_MS"
+      :step="10"
+      tip="The minimum is kept, unless votes or stability need a longer one, or your downtime goal a shorter one."
+      @update:model-value="change({ minMs: $event, maxMs: Math.max($event, current.maxMs) })"
+    />
+    <NumberField
+      :model-value="current.maxMs"
+      label="Current maximum timeout"
+      unit="ms"
+      :min="1"
+      :max="MAX_TIMEOUT_MS"
+      :step="10"
+      tip="The recommendation is compared with your current range."
+      @update:model-value="change({ maxMs: $event, minMs: Math.min($event, current.minMs) })"
+    />
+    <NumberField
+      :model-value="current.heartbeatMs"
+      label="Current heartbeat"
+      unit="ms"
+      :min="0.5"
+      :max="MAX_TIMEOUT_MS"
+      :step="5"
+      tip="The heartbeat interval is kept, unless healthy leaders would be deposed too often."
+      @update:model-value="change({ heartbeatMs: $event })"
+    />
+  </div>
+</template>

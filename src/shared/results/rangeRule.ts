@@ -1,0 +1,36 @@
+import { medianOf, p99Of } from '../delays/delayTail';
+import type { Distribution } from '../delays/distribution';
+import { slowestLink, type LinkedServers } from '../delays/places';
+
+/**
+ * Which timeout range is best (docs/advisor.md). Split votes matter only through downtime, and a wider range detects a
+ * crash later, so p99 downtime has a shallow minimum over the width. Recommendations and sweeps both choose by this file.
+ */
+
+/** A p99 downtime up to this multiple of the lowest counts as the same. */
+export const SAME_P99 = 1.05;
+/** A p99 downtime beyond this multiple of the lowest is clearly worse. */
+export const WORSE_P99 = 1.1;
+
+export interface RangeResult {
+  readonly widthMs: number;
+  /** Infinity where more than 1% of the crashes elect no leader. */
+  readonly p99Ms: number;
+}
+
+/** The widest range whose p99 is practically the lowest: the fewest split votes that cost no downtime. */
+export function preferredRange<Range extends RangeResult>(ranges: readonly Range[]): Range | undefined {
+  const lowestMs = Math.min(...ranges.map(({ p99Ms }) => p99Ms));
+  return ranges
+    .filter(({ p99Ms }) => p99Ms < Infinity && p99Ms <= SAME_P99 * lowestMs)
+    .sort((a, b) => b.widthMs - a.widthMs || a.p99Ms - b.p99Ms)[0];
+}
+
+/**
+ * A request and its vote on the slowest link, each after a durable write and one of them slow, ms. A minimum timeout
+ * must not be shorter.
+ */
+export function voteRoundTripMs(servers: LinkedServers, persist: Distribution): number {
+  const link = slowestLink(servers);
+  return medianOf(link) + medianOf(persist) + p99Of(link) + p99Of(persist);
+}
