@@ -34,7 +34,7 @@ const PICTURES = {
   map: async (page) => {
     await page.getByRole('button', { name: 'Experiments', exact: true }).click();
     await page.getByRole('button', { name: /^How wide must the range be/ }).click();
-    await page.getByRole('status').getByText('72 cells, 72 000 trials').waitFor();
+    await page.getByRole('status').getByText('36 cells, 180 000 trials').waitFor();
   },
 };
 

@@ -46,7 +46,7 @@ export function sweepReportPage({ name, tags, note, damage, file, data }: SweepR
   const arrangement = arrange(sweep.axes);
   const found = headlinesOf(sweep).map((metric) => ({
     metric,
-    knee: kneeLook(sweep.axes, cells, arrangement, metric, DEFAULT_THRESHOLDS),
+    knee: kneeLook(sweep, cells, arrangement, metric, DEFAULT_THRESHOLDS),
   }));
   const axes = sweep.axes.map((axis) => axisLook(axis).label).join(' × ');
   const table = cellsTable(data);

@@ -1,18 +1,14 @@
-import { count, UNKNOWN } from '../basics/format';
+import { count, duration, percent, percentTick, UNKNOWN } from '../basics/format';
 import type { Metric, MetricId } from '../results/metrics';
 import { cellWords, metricTitle, readingParts } from '../results/metricWords';
+import { SAME_P99 } from '../results/rangeRule';
 import type { RunSummary } from '../results/runStatistics';
 import type { SettingId } from '../settings/settings';
 import { withUnit } from '../settings/valueForms';
 import type { SweepAxis } from '../sweep/axis';
 import { cellAt, gridSize, placesOf, valuesOf } from '../sweep/grid';
-import {
-  FEW_CALCULATED_SPURIOUS,
-  FEW_SPLIT_VOTES,
-  FEW_SPURIOUS_ELECTIONS,
-  kneesOf,
-  type KneeCriterion,
-} from '../sweep/knee';
+import { FEW_CALCULATED_SPURIOUS, FEW_SPURIOUS_ELECTIONS, kneesOf, type KneeCriterion } from '../sweep/knee';
+import { caveatsOf, preferredCells, rangeAxis } from '../sweep/preferredCells';
 import { axisLook, axisTitle, headlinesOf } from '../sweep/readings';
 import type { Sweep } from '../sweep/sweep';
 import type { SweepData } from '../sweep/sweepData';
@@ -28,7 +24,6 @@ const TIMEOUT_AXES: readonly SettingId[] = [
 
 /** What to keep rare, for the kinds of experiment that measure it. */
 const WISHES: readonly (readonly [MetricId, KneeCriterion, string])[] = [
-  ['split', FEW_SPLIT_VOTES, 'Split votes stay at 1% or less'],
   ['spurious', FEW_SPURIOUS_ELECTIONS, 'Spurious elections stay at one per hour or fewer'],
   [
     'calculatedSpurious',
@@ -105,6 +100,28 @@ export function gridTables({ sweep, cells }: SweepData, rows: SweepAxis, across:
       }),
     );
   });
+}
+
+/** The range that the rule prefers, for each combination of the other axes. */
+export function recommendedSection({ sweep, cells }: SweepData): Block | null {
+  const along = rangeAxis(sweep);
+  if (along === null) return null;
+  const found = preferredCells(sweep, cells).map((preferred) => {
+    const { cell, minMs, maxMs } = preferred;
+    const places = placesOf(sweep.axes, cell);
+    const others = sweep.axes.flatMap((other, i) => (i === along ? [] : [inWords(other, places[i] ?? 0)]));
+    const { splitVoteRate, downtimeMs } = cells[cell]?.summary ?? {};
+    const caveats = caveatsOf(preferred).join('; ');
+    const range = `${minMs}–${maxMs} ms with ${percent(splitVoteRate?.value ?? null)} split votes and a p99 downtime of ${duration(downtimeMs?.p99 ?? null)}`;
+    return `${others.length === 0 ? '' : `${others.join(', ')}: `}${range}${caveats && ` (${caveats})`}`;
+  });
+  return section(
+    {
+      text: 'Recommended range',
+      detail: `the widest within ${percentTick(SAME_P99 - 1)} of the lowest p99 downtime`,
+    },
+    text(found.length > 0 ? found : 'None: no cell has a p99 downtime, which needs at least 100 trials.'),
+  );
 }
 
 /** From which timeout on the unwanted events stay rare, for each combination of the other axes. */

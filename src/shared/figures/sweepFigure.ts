@@ -97,9 +97,7 @@ function sweepMap(figure: SweepFigure, axes: readonly AxisLook[]): Omit<MapPlot,
       ...(readings.some(({ failed }) => failed)
         ? [{ ...NOT_KNOWN, name: 'failed', crossed: true, ink: 'bad' } as const]
         : []),
-      ...(knee.cells.size > 0
-        ? [{ name: 'threshold crossing', colour: 'paper', frame: 'sure' } as const]
-        : []),
+      ...(knee.cells.size > 0 ? [{ name: knee.name, colour: 'paper', frame: 'sure' } as const] : []),
     ],
   };
 }
@@ -152,7 +150,7 @@ function sweepLine({ cells, metric, knee }: SweepFigure, axis: AxisLook): Omit<P
       ),
       {
         kind: 'dots',
-        name: 'threshold crossing',
+        name: knee.name,
         points: knees,
         shape: 'square',
         colour: 'ink',

@@ -38,13 +38,6 @@ export interface Knee {
   readonly certain: boolean;
 }
 
-/** Split votes in fewer than one election in a hundred. */
-export const FEW_SPLIT_VOTES: KneeCriterion = {
-  kind: 'rateAtMost',
-  rateOf: (summary) => summary.splitVoteRate,
-  threshold: 0.01,
-};
-
 /** At most one spurious election an hour, where trials are watched for them. */
 export const FEW_SPURIOUS_ELECTIONS: KneeCriterion = {
   kind: 'rateAtMost',

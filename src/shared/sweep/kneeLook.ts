@@ -6,6 +6,10 @@ import { SETTINGS } from '../settings/settings';
 import type { SweepAxis } from './axis';
 import type { Arrangement } from './arrangement';
 import type { Metric } from '../results/metrics';
+import { percentTick } from '../basics/format';
+import { SAME_P99 } from '../results/rangeRule';
+import { preferredCells, rangeAxis } from './preferredCells';
+import type { Sweep } from './sweep';
 import { axisLook } from './readings';
 import { thresholdUnit, thresholdWords, type Thresholds } from './thresholds';
 
@@ -13,22 +17,28 @@ import { thresholdUnit, thresholdWords, type Thresholds } from './thresholds';
 export interface KneeLook {
   /** By its number, whether it is beyond chance: the whole interval lies within, from there on. */
   readonly cells: ReadonlyMap<number, boolean>;
+  /** What the frame is called in the legend. */
+  readonly name: string;
   /** Empty where there is nothing to say. */
   readonly sentence: string;
 }
 
-const NOTHING: KneeLook = { cells: new Map(), sentence: '' };
+const DASHED = '; dashed where more trials could change the result';
+const NOTHING: KneeLook = { cells: new Map(), name: '', sentence: '' };
 
-/**
- * Where along the chosen setting it becomes good enough, for each value of the others.
- */
+/** The recommended range, unless a threshold applies: then where the chosen setting becomes good enough. */
 export function kneeLook(
-  axes: readonly SweepAxis[],
+  sweep: Sweep,
   cells: readonly (SweepCell | null)[],
   arrangement: Arrangement,
   metric: Metric,
   thresholds: Thresholds,
 ): KneeLook {
+  const { axes } = sweep;
+  const unit = thresholdUnit(metric);
+  const ranges = rangeAxis(sweep);
+  if (ranges !== null && (unit === null || thresholds[unit] === null))
+    return recommendedLook(sweep, cells, ranges);
   const along = kneeAxis(axes, arrangement);
   const axis = axes[along];
   const criterion = criterionOf(metric, thresholds);
@@ -47,18 +57,37 @@ export function kneeLook(
       ? { ...NOTHING, sentence: `Nothing is outlined: there is no cell where ${price}.` }
       : NOTHING;
   }
-  const others = axes.filter((_, i) => i !== along).map((other) => inSentence(axisLook(other).label));
-  const each = others.length === 0 ? 'Outlined' : `Outlined for each ${others.join(' and ')}`;
+  const each = outlined(axes, along);
   const label = inSentence(axisLook(axis).label);
-  const unit = thresholdUnit(metric);
-  const chance = knees.every(([, certain]) => certain)
-    ? ''
-    : '; dashed where more trials could change the result';
+  const chance = knees.every(([, certain]) => certain) ? '' : DASHED;
   const sentence =
     criterion.kind === 'least'
       ? `${each}: the ${label} with the lowest ${metric.name}${costly ? ` where ${price}` : ''}.`
       : `${each}: the smallest ${label} from which the ${metric.name} stays at or below ${thresholdWords(unit ?? 'share', criterion.threshold)}${chance}.`;
-  return { cells: new Map(knees), sentence };
+  return {
+    cells: new Map(knees),
+    name: criterion.kind === 'least' ? 'lowest' : 'threshold crossing',
+    sentence,
+  };
+}
+
+function recommendedLook(sweep: Sweep, cells: readonly (SweepCell | null)[], along: number): KneeLook {
+  const preferred = preferredCells(sweep, cells);
+  if (preferred.length === 0) return NOTHING;
+  const chance = preferred.every(({ isCertain }) => isCertain) ? '' : DASHED;
+  const unstable = preferred.every(({ isStable }) => isStable)
+    ? ''
+    : ' Some of them do not keep a leader stable: raise the minimum or shorten the heartbeat.';
+  return {
+    cells: new Map(preferred.map(({ cell, isCertain }) => [cell, isCertain])),
+    name: 'recommended range',
+    sentence: `${outlined(sweep.axes, along)}: the recommended range, the widest of these whose p99 downtime is within ${percentTick(SAME_P99 - 1)} of the lowest${chance}.${unstable}`,
+  };
+}
+
+function outlined(axes: readonly SweepAxis[], along: number): string {
+  const others = axes.filter((_, i) => i !== along).map((other) => inSentence(axisLook(other).label));
+  return others.length === 0 ? 'Outlined' : `Outlined for each ${others.join(' and ')}`;
 }
 
 /** The upright axis if it is something one chooses, else the one across, else any such. */
@@ -87,7 +116,8 @@ function criterionOf(metric: Metric, thresholds: Thresholds): KneeCriterion | nu
     // What is calculated has no interval, and nothing to do with chance.
     return reading && { value: reading.value, high: reading.high ?? reading.value };
   };
-  return { kind: 'rateAtMost', rateOf, threshold: thresholds[unit] };
+  const threshold = thresholds[unit];
+  return threshold === null ? null : { kind: 'rateAtMost', rateOf, threshold };
 }
 
 /** Are there more spurious elections than the threshold allows? */

@@ -1,9 +1,14 @@
 import type { Metric } from '../results/metrics';
 
 /** At most how much of a rate is good enough. */
-export type Thresholds = Readonly<Record<'share' | 'perHour' | 'perDay', number>>;
+export interface Thresholds {
+  /** Null until the user chooses one. */
+  readonly share: number | null;
+  readonly perHour: number;
+  readonly perDay: number;
+}
 
-export const DEFAULT_THRESHOLDS: Thresholds = { share: 0.01, perHour: 1, perDay: 1 };
+export const DEFAULT_THRESHOLDS: Thresholds = { share: null, perHour: 1, perDay: 1 };
 
 interface Threshold {
   readonly value: number;

@@ -39,22 +39,22 @@ describe('experiments', () => {
     expect(text()).not.toContain('parallel clusters');
   });
 
-  it('fills in a map two clicks from launch, cell by cell, and frames the knee', async () => {
+  it('fills in a map two clicks from launch, cell by cell, and outlines the recommended ranges', async () => {
     const { button, pass, text } = await experiments();
     await click(button('How wide must the range be?'));
     await pass(99);
-    expect(cells()).toHaveLength(72);
-    expect(text()).toMatch(/\d+ of 72\s000 trials · .* per second · .* left/);
+    expect(cells()).toHaveLength(36);
+    expect(text()).toMatch(/\d+ of 180\s000 trials · .* per second · .* left/);
     expect(labelled(/no trials yet/)).toBeDefined();
     const tried = () =>
       document.querySelector('[aria-label$="cells have trials."]')?.getAttribute('aria-label');
-    expect(tried()).toMatch(/: [1-9] of 72 cells/);
+    expect(tried()).toMatch(/: [1-9] of 36 cells/);
     await pass(3000);
-    expect(text()).toContain('72 cells, 72 000 trials');
-    expect(tried()).toMatch(/: 72 of 72 cells/);
+    expect(text()).toContain('36 cells, 180 000 trials');
+    expect(tried()).toMatch(/: 36 of 36 cells/);
     expect(document.querySelectorAll('[data-cell] rect[fill="none"]').length).toBeGreaterThan(3);
     expect(
-      labelled(/^Timeout range width 10 ms, Latency 1 ms: split-vote rate .+ 1000 trials$/),
+      labelled(/^Timeout range width 20 ms, Latency 2 ms: split-vote rate .+ 5000 trials$/),
     ).toBeDefined();
   });
 
@@ -73,17 +73,17 @@ describe('experiments', () => {
     expect(text()).toContain('Back to the sweep');
     await click(button('Back to the sweep'));
     expect(text()).not.toContain('Back to the sweep');
-    expect(cells()).toHaveLength(72);
+    expect(cells()).toHaveLength(36);
   });
 
   it('says which election timeouts the width of a cell stands for', async () => {
     const { button, pass } = await experiments();
     await click(button('How wide must the range be?'));
     await pass(4000);
-    labelled(/ 600 ms, Latency 15 ms/).focus();
+    labelled(/ 650 ms, Latency 15 ms/).focus();
     await settle();
     expect(document.querySelector('[aria-label="Cell details"]')?.textContent).toMatch(
-      /Election timeout ?150–750 ms/,
+      /Election timeout ?150–800 ms/,
     );
   });
 
@@ -109,10 +109,10 @@ describe('experiments', () => {
     const { button, pass, press } = await experiments();
     await click(button('How wide must the range be?'));
     await pass(4000);
-    await click(labelled(/width 40 ms, Latency 15 ms/));
+    await click(labelled(/width 50 ms, Latency 15 ms/));
     await click(button('Apply to the live cluster'));
     expect(lastCall('retune')).toMatchObject({
-      electionTimeoutMaxMs: 190,
+      electionTimeoutMaxMs: 200,
       latency: { kind: 'fixed', ms: 15 },
     });
     await pass(99);
@@ -147,7 +147,7 @@ describe('experiments', () => {
       ]);
       expect(text()).toMatch(/waiting.*waiting.*running/);
       expect(button('Queue sweep').getAttribute('aria-disabled')).toBe('false');
-      await pass(3000);
+      await pass(1500);
       expect(queue()).toEqual([expect.stringMatching(/^1 ?How much loss/)]);
       await pass(9000);
       expect(queue()).toEqual([]);
@@ -169,8 +169,8 @@ describe('experiments', () => {
       const { pass, text } = await threeStarted();
       await click(document.querySelector('[aria-label="Running sweep"] .name')!);
       await pass(3000);
-      expect(text()).toContain('72 cells, 72 000 trials');
-      expect(cells()).toHaveLength(72);
+      expect(text()).toContain('36 cells, 180 000 trials');
+      expect(cells()).toHaveLength(36);
       expect(labelled(/no trials yet/)).toBeUndefined();
     });
 
@@ -193,15 +193,15 @@ describe('experiments', () => {
     await pass(330);
     await click(button('Stop'));
     await pass(66);
-    expect(text()).toMatch(/stopped: \d+ of 72 cells done/);
+    expect(text()).toMatch(/stopped: \d+ of 36 cells done/);
     await click(button('All experiments'));
-    expect(text()).toMatch(/\d+ of 72 cells done/);
+    expect(text()).toMatch(/\d+ of 36 cells done/);
     const row = document.querySelector<HTMLElement>('tbody .name')!;
     await click(row);
     await click(button('Resume'));
     await pass(4000);
     expect(lab.sweeps.kept).toHaveLength(1);
-    expect(text()).toContain('72 cells, 72 000 trials');
+    expect(text()).toContain('36 cells, 180 000 trials');
   });
 
   it('deletes one, and takes that back', async () => {

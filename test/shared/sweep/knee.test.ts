@@ -2,9 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { summarise } from '../../../src/lab/trial/summary';
 import type { SweepCell } from '../../../src/shared/sweep/sweepData';
-import { kneesOf, type KneeCriterion, FEW_SPLIT_VOTES } from '../../../src/shared/sweep/knee';
+import { kneesOf, type KneeCriterion } from '../../../src/shared/sweep/knee';
 import type { SweepAxis } from '../../../src/shared/sweep/axis';
 
+const FEW_SPLIT_VOTES: KneeCriterion = {
+  kind: 'rateAtMost',
+  rateOf: (summary) => summary.splitVoteRate,
+  threshold: 0.01,
+};
 const WIDTHS: SweepAxis = { parameter: 'timeoutWidth', values: ['50', '10', '20', '100'] };
 const LATENCIES: SweepAxis = { parameter: 'latency', values: ['1', '5'] };
 

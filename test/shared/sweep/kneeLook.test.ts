@@ -5,6 +5,11 @@ import { METRICS, metricOf } from '../../../src/shared/results/metrics';
 import { DEFAULT_THRESHOLDS } from '../../../src/shared/sweep/thresholds';
 import { cell, summary, sweep } from './grid';
 
+const overMinimums = {
+  ...sweep,
+  axes: sweep.axes.with(0, { parameter: 'electionTimeoutMin', values: ['10', '50', '100'] }),
+};
+
 describe('the knee', () => {
   const arrangement = arrange(sweep.axes);
   const split = metricOf('split', METRICS);
@@ -23,7 +28,7 @@ describe('the knee', () => {
       cell(4, summary(0, 1000)),
       cell(5, summary(0, 50)),
     ];
-    const look = kneeLook(sweep.axes, cells, arrangement, split, DEFAULT_THRESHOLDS);
+    const look = kneeLook(sweep, cells, arrangement, split, { ...DEFAULT_THRESHOLDS, share: 0.01 });
     expect([...look.cells]).toEqual([
       [2, true],
       [5, false],
@@ -31,9 +36,26 @@ describe('the knee', () => {
     expect(look.sentence).toMatch(/^Outlined for each latency: the smallest timeout range width/);
   });
 
+  it.each(['split', 'p50', 'p99'])(
+    'is the recommended range in a sweep over ranges, also on the map of %s',
+    (id) => {
+      const cells = [900, 0, 400, 0, 415, 0].map((p99, i) => cell(i, summary(50, 1000, p99 || null)));
+      const look = kneeLook(sweep, cells, arrangement, metricOf(id, METRICS), DEFAULT_THRESHOLDS);
+      expect([...look.cells]).toEqual([[4, false]]);
+      expect(look.sentence).toMatch(
+        /^Outlined for each latency: the recommended range.*dashed where more trials/,
+      );
+    },
+  );
+
+  it('assumes no limit on split votes', () => {
+    const cells = [0, 1, 2, 3, 4, 5].map((i) => cell(i, summary(0, 1000)));
+    expect(kneeLook(overMinimums, cells, arrangement, split, DEFAULT_THRESHOLDS).cells.size).toBe(0);
+  });
+
   it('of a time is where it is least', () => {
     const cells = [200, 0, 120, 0, 150, 0].map((p99, i) => cell(i, summary(0, 100, p99 === 0 ? null : p99)));
-    const look = kneeLook(sweep.axes, cells, arrangement, metricOf('p99', METRICS), DEFAULT_THRESHOLDS);
+    const look = kneeLook(overMinimums, cells, arrangement, metricOf('p99', METRICS), DEFAULT_THRESHOLDS);
     expect([...look.cells]).toEqual([[2, true]]);
   });
 
@@ -43,7 +65,7 @@ describe('the knee', () => {
       const cells = [100, 0, 120, 0, 150, 0].map((ms, i) =>
         cell(i, { ...summary(0, 100, ms === 0 ? null : ms), calculatedSpuriousPerDay: perDay[i >> 1] ?? 0 }),
       );
-      return kneeLook(sweep.axes, cells, arrangement, metric, thresholds);
+      return kneeLook(overMinimums, cells, arrangement, metric, thresholds);
     };
 
     it('is the least downtime among those that do so no more often than the threshold', () => {
@@ -60,6 +82,7 @@ describe('the knee', () => {
     it('is nowhere when all do, and it says so', () => {
       expect(lookAt([12, 5, 2])).toEqual({
         cells: new Map(),
+        name: '',
         sentence:
           'Nothing is outlined: there is no cell where calculated spurious elections are at most one per day.',
       });

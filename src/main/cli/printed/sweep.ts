@@ -7,11 +7,13 @@ import {
   failureBlocks,
   gridTables,
   kneeSections,
+  recommendedSection,
 } from '../../../shared/blocks/sweepBlocks';
 import { summaryWords } from '../../../shared/results/metricWords';
 import { flagOf } from '../../../shared/settings/settings';
 import { experimentOfCell } from '../../../shared/sweep/grid';
 import { machinesInWords, type SweepMachine } from '../../../shared/sweep/machines';
+import { caveatsOf, preferredCells } from '../../../shared/sweep/preferredCells';
 import { headlinesOf } from '../../../shared/sweep/readings';
 import type { Sweep } from '../../../shared/sweep/sweep';
 import type { SweepCell, SweepData, SweepProgress } from '../../../shared/sweep/sweepData';
@@ -54,13 +56,31 @@ export function sweepAsJson(
     problem,
     ...summaryAsJson(summary, experimentOfCell(sweep, cell)),
   }));
-  const whole = { sweepId, complete, folder, seed: sweep.base.seed, axes: sweep.axes, cells: cellsAsJson };
+  const recommended = preferredCells(sweep, cells);
+  const whole = {
+    sweepId,
+    complete,
+    folder,
+    seed: sweep.base.seed,
+    axes: sweep.axes,
+    cells: cellsAsJson,
+    recommended,
+  };
   return JSON.stringify(machines === undefined ? whole : { ...whole, machines }, null, 2);
 }
 
 /** One plain line a cell, for a pipe. */
 export function sweepAsLines({ sweep, cells, machines = [] }: SweepData): string {
-  return [...cells.map((cell) => lineOf(sweep, cell)), ...machinesInWords(machines)].join('\n');
+  const marks = new Map(
+    preferredCells(sweep, cells).map((preferred) => [
+      preferred.cell,
+      `  ${['Recommended', ...caveatsOf(preferred)].join('; ')}`,
+    ]),
+  );
+  return [
+    ...cells.map((cell) => lineOf(sweep, cell) + (marks.get(cell.cell) ?? '')),
+    ...machinesInWords(machines),
+  ].join('\n');
 }
 
 function lineOf(sweep: Sweep, cell: SweepCell): string {
@@ -87,6 +107,7 @@ export function sweepAsMap(data: SweepData, folder: string, columns: number): st
       detail: `${trialsDone} trials · ${sweep.base.engine} · seed ${sweep.base.seed}`,
     }),
     rows === undefined || across === undefined ? cellsTable(data) : gridTables(data, rows, across),
+    recommendedSection(data),
     kneeSections(data),
     failureBlocks(data),
     text([...machinesInWords(machines), `Saved to ${folder}`]),

@@ -49,14 +49,18 @@ const kneeUnit = computed(() => thresholdUnit(props.shown));
 const knees = computed(() =>
   kneeUnit.value === null
     ? []
-    : THRESHOLDS[kneeUnit.value].map(({ value, words }) => ({
-        value: String(value),
-        name: `threshold ${words}`,
-      })),
+    : [
+        ...(kneeUnit.value === 'share' ? [{ value: String(null), name: 'no threshold' }] : []),
+        ...THRESHOLDS[kneeUnit.value].map(({ value, words }) => ({
+          value: String(value),
+          name: `threshold ${words}`,
+        })),
+      ],
 );
 
 function setThreshold(value: string): void {
-  if (kneeUnit.value !== null) thresholds.value = { ...thresholds.value, [kneeUnit.value]: Number(value) };
+  const threshold = value === String(null) ? null : Number(value);
+  if (kneeUnit.value !== null) thresholds.value = { ...thresholds.value, [kneeUnit.value]: threshold };
 }
 
 function put(place: Place, axis: string): void {
@@ -108,7 +112,7 @@ function hold(value: string): void {
       :model-value="String(thresholds[kneeUnit])"
       label="Threshold"
       hide-label
-      tip="Marks the threshold crossing: the smallest value from which the rate stays at or below this threshold."
+      tip="Marks the threshold crossing: the smallest value from which the rate stays at or below this threshold. Without one, a sweep over ranges marks the recommended range."
       :options="knees"
       @update:model-value="setThreshold"
     />

@@ -33,7 +33,7 @@ const metric = computed(
     metricOf(headlinesOf(props.view.sweep)[0]?.id ?? 'mean', metrics.value),
 );
 const knee = computed(() =>
-  kneeLook(sweepAxes.value, props.view.cells, arrangement.value, metric.value, thresholds.value),
+  kneeLook(props.view.sweep, props.view.cells, arrangement.value, metric.value, thresholds.value),
 );
 const chart = computed(() =>
   sweepFigure({

@@ -14,7 +14,6 @@ export interface SweepPreset {
   readonly sweep: SweepInput;
 }
 
-/** In virtual time, with the disk and the timers of an ordinary server. */
 function simulated(cluster: Partial<ClusterSettings>): Experiment {
   return experimentSchema.parse({
     engine: 'simulation',
@@ -27,30 +26,31 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
     id: 'width',
     question: 'How wide must the range be?',
     about:
-      'Split votes for range widths of 10 to 1000 ms at one-way latencies of 1 to 30 ms. Outlined: the narrowest within 1%.',
+      'Range widths of 20 to 850 ms at one-way latencies of 2 to 30 ms. Outlined: the fewest split votes that cost no downtime.',
     metric: 'split',
     sweep: {
       name: 'How wide must the range be?',
       base: simulated({}),
       axes: [
-        { parameter: 'timeoutWidth', values: '10,20,40,80,150,200,300,600,1000' },
-        { parameter: 'latency', values: '1,2,5,10,15,20,25,30' },
+        { parameter: 'timeoutWidth', values: '20,50,100,150,250,350,450,650,850' },
+        { parameter: 'latency', values: '2,5,15,30' },
       ],
-      stop: { trials: 1000 },
+      stop: { trials: 5000 },
     },
   },
   {
     id: 'network',
     question: 'Which timeouts for which network?',
-    about: 'Ranges from 25–50 to 500–1000 ms against latency. Outlined: the shortest with few split votes.',
+    about:
+      'Ranges from 25–50 to 500–1000 ms against latency. Outlined: the best of them from a minimum of 150 ms.',
     metric: 'split',
     sweep: {
       name: 'Which timeouts for which network?',
-      base: simulated({ electionTimeoutMinMs: 100, electionTimeoutMaxMs: 200, heartbeatMs: 50 }),
+      base: simulated({}),
       axes: [
         {
           parameter: 'electionTimeout',
-          values: '25-50,50-100,75-150,100-200,150-300,200-400,300-600,500-1000',
+          values: '25-50,50-100,75-150,100-200,150-300,150-500,300-900,500-1000',
         },
         { parameter: 'latency', values: '0.5,1,2,5,10,15,20,30,40' },
       ],

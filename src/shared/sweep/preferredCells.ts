@@ -1,0 +1,115 @@
+import type { Experiment } from '../experiment/experiment';
+import { preferredRange, SAME_P99, voteRoundTripMs, WORSE_P99, type RangeResult } from '../results/rangeRule';
+import type { SettingId } from '../settings/settings';
+import { cellAt, experimentOfCell, gridSize, placesOf } from './grid';
+import { metricsOf } from './readings';
+import type { Sweep } from './sweep';
+import type { SweepCell } from './sweepData';
+import { DEFAULT_THRESHOLDS } from './thresholds';
+
+/** The settings that vary the width of the range. */
+const RANGE_AXES: readonly SettingId[] = ['electionTimeout', 'timeoutWidth', 'electionTimeoutMax'];
+
+/** The range that the rule prefers among the cells that differ in their range alone. */
+export interface PreferredCell {
+  readonly cell: number;
+  readonly minMs: number;
+  readonly maxMs: number;
+  /** Whether the confidence intervals of p99 downtime leave no clearly better cell possible. */
+  readonly isCertain: boolean;
+  /** Whether no wider range was tried. */
+  readonly isWidest: boolean;
+  /** False if every minimum was too short for a vote, or had too many spurious elections. */
+  readonly isStable: boolean;
+}
+
+interface Tried extends RangeResult, Omit<PreferredCell, 'isCertain' | 'isWidest'> {
+  readonly lowMs: number;
+  readonly highMs: number;
+}
+
+/** The axis along which a sweep compares the downtime of ranges; null if it does not. */
+export function rangeAxis(sweep: Sweep): number | null {
+  const along = sweep.axes.findIndex(
+    ({ parameter, values }) => RANGE_AXES.includes(parameter) && values.length > 1,
+  );
+  return along >= 0 && metricsOf(sweep).some(({ id }) => id === 'p99') ? along : null;
+}
+
+/** One for each combination of the other axes' values that has a p99 downtime. */
+export function preferredCells(sweep: Sweep, cells: readonly (SweepCell | null)[]): PreferredCell[] {
+  const { axes, base } = sweep;
+  const along = rangeAxis(sweep);
+  if (along === null) return [];
+  const others = axes.map((axis, i) => (i === along ? { values: [''] } : axis));
+  return Array.from({ length: gridSize(others) }, (_, nth) => {
+    const line = (axes[along]?.values ?? []).flatMap((_, place) => {
+      const cell = cells[cellAt(axes, placesOf(others, nth).with(along, place))];
+      const experiment = cell ? experimentOf(sweep, cell.cell) : null;
+      return cell && experiment ? tried(cell, experiment) : [];
+    });
+    return preferredAmong(line, base.cluster.electionTimeoutMinMs) ?? [];
+  }).flat();
+}
+
+/** A shorter minimum always fails over sooner, so the base's minimum is kept if it was tried. */
+function preferredAmong(line: readonly Tried[], baseMinMs: number): PreferredCell | null {
+  const minimums = [...new Set(line.map(({ minMs }) => minMs))];
+  const floorMs = minimums.includes(baseMinMs) ? baseMinMs : 0;
+  const best = minimums
+    .filter((ms) => ms >= floorMs)
+    .flatMap((ms) => preferredRange(line.filter(({ minMs }) => minMs === ms)) ?? []);
+  const chosen = preferredRange(best.filter(({ isStable }) => isStable)) ?? preferredRange(best);
+  if (chosen === undefined) return null;
+  const { cell, minMs, maxMs, isStable, widthMs, p99Ms, highMs } = chosen;
+  const rivals = line.filter((other) => other.minMs === minMs && other !== chosen);
+  const lowestMs = Math.min(p99Ms, ...rivals.map((rival) => rival.p99Ms));
+  const isCertain =
+    highMs <= WORSE_P99 * lowestMs &&
+    rivals.every((rival) => rival.widthMs < widthMs || rival.lowMs > SAME_P99 * lowestMs);
+  return {
+    cell,
+    minMs,
+    maxMs,
+    isStable,
+    isCertain,
+    isWidest: rivals.every((rival) => rival.widthMs < widthMs),
+  };
+}
+
+function tried({ cell, summary }: SweepCell, { cluster, environment }: Experiment): Tried {
+  const { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs } = cluster;
+  const { low, high } = summary.downtimeIntervals?.p99 ?? {};
+  return {
+    cell,
+    minMs,
+    maxMs,
+    widthMs: maxMs - minMs,
+    p99Ms: summary.downtimeMs.p99 ?? Infinity,
+    lowMs: low ?? 0,
+    highMs: high ?? Infinity,
+    isStable:
+      minMs >= voteRoundTripMs(cluster, environment.persist) &&
+      (summary.calculatedSpuriousPerDay ?? 0) <= DEFAULT_THRESHOLDS.perDay,
+  };
+}
+
+/** A running sweep is judged again with every frame, and validating its experiments would take most of that time. */
+const experiments = new WeakMap<Sweep, readonly (Experiment | null)[]>();
+
+function experimentOf(sweep: Sweep, cell: number): Experiment | null {
+  const all =
+    experiments.get(sweep) ??
+    Array.from({ length: gridSize(sweep.axes) }, (_, each) => experimentOfCell(sweep, each));
+  experiments.set(sweep, all);
+  return all[cell] ?? null;
+}
+
+/** What limits a preferred cell as an answer, a clause each. */
+export function caveatsOf({ isCertain, isWidest, isStable }: PreferredCell): string[] {
+  return [
+    ...(isCertain ? [] : ['more trials could change this']),
+    ...(isWidest ? ['no wider range was tried at this minimum'] : []),
+    ...(isStable ? [] : ['leaders are not stable: raise the minimum or shorten the heartbeat']),
+  ];
+}

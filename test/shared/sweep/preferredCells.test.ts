@@ -1,0 +1,64 @@
+import { expect, it } from 'vitest';
+import { preferredCells } from '../../../src/shared/sweep/preferredCells';
+import { sweepSchema } from '../../../src/shared/sweep/sweep';
+import { base, cell, summary } from './grid';
+
+/** @param p99sMs by range, such as `150-300` */
+function preferred(
+  p99sMs,
+  { errorMs = 5, perDay = (_range) => 0, latencyMs = 15, kind = 'leader-crash' } = {},
+) {
+  const sweep = sweepSchema.parse({
+    base: {
+      engine: 'simulation',
+      kind,
+      cluster: { ...base.cluster, latency: { kind: 'fixed', ms: latencyMs } },
+    },
+    axes: [{ parameter: 'electionTimeout', values: Object.keys(p99sMs) }],
+  });
+  const cells = Object.entries(p99sMs).map(([range, p99], i) => {
+    const downtimeIntervals = { p99: { low: p99 - errorMs, high: p99 + errorMs } };
+    return cell(
+      i,
+      { ...summary(10, 1000, p99), downtimeIntervals, calculatedSpuriousPerDay: perDay(range) },
+      sweep,
+    );
+  });
+  return preferredCells(sweep, cells);
+}
+
+const CURVE = { '150-600': 506, '150-250': 525, '150-450': 444, '150-500': 455, '150-300': 460 };
+
+it('a sweep prefers the widest range within 5% of the lowest p99, in any order of its values', () => {
+  expect(preferred(CURVE)).toEqual([
+    { cell: 3, minMs: 150, maxMs: 500, isCertain: true, isWidest: false, isStable: true },
+  ]);
+});
+
+it('the choice is uncertain while a wider range may be as fast', () => {
+  expect(preferred({ ...CURVE, '150-600': 470 })).toMatchObject([{ maxMs: 500, isCertain: false }]);
+  expect(preferred({ '150-300': 460, '150-500': 455 }, { errorMs: 60 })).toMatchObject([
+    { isCertain: false, isWidest: true },
+  ]);
+});
+
+it('the minimum of the base is kept, although a shorter one fails over sooner', () => {
+  expect(preferred({ '100-300': 380, '150-500': 455, '300-600': 700 })).toMatchObject([{ minMs: 150 }]);
+});
+
+it('the minimum is raised while votes return too late or leaders are deposed', () => {
+  const ranges = { '150-950': 1300, '200-1200': 1468, '400-1400': 1900 };
+  expect(preferred(ranges, { latencyMs: 80 })).toMatchObject([{ minMs: 200, isStable: true }]);
+  const perDay = (range) => (range.startsWith('400') ? 0.1 : 30);
+  expect(preferred(ranges, { perDay })).toMatchObject([{ minMs: 400, isStable: true }]);
+});
+
+it('width is no remedy for spurious elections: the best range is marked as unstable', () => {
+  const perDay = (range) => (range === '150-600' ? 0.9 : 1.2);
+  expect(preferred(CURVE, { perDay })).toMatchObject([{ maxMs: 500, isStable: false }]);
+});
+
+it('nothing is preferred without a p99, or without elections', () => {
+  expect(preferred({ '150-300': null, '150-500': null })).toEqual([]);
+  expect(preferred(CURVE, { kind: 'steady' })).toEqual([]);
+});
