@@ -130,11 +130,11 @@ it('a damaged settings file is set aside with a message, and the runs are still 
   await expect.poll(() => window.points.count()).toBe(3);
 });
 
-it('one key applies a range that meets the target and confirms it, and the export has the trials that count', async () => {
+it('one key applies the recommended range and decides the target, and the export has the trials that count', async () => {
   await window.set('Latency, one way', 15);
   await window.set('Target', 40);
   const answer = window.field('Split-vote rate');
-  await answer.getByRole('button', { name: /^Use 150–\d+ ms and measure/ }).waitFor();
+  await answer.getByRole('button', { name: /^Use 150–500 ms and measure/ }).waitFor();
   await window.page.keyboard.press('u');
   await answer.getByText(/^\s*(Met|Missed)\s*$/).waitFor();
   const rows = await window.export('Export CSV');

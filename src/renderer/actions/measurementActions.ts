@@ -20,7 +20,7 @@ import { slowestTrials, traced, useTimelineStore } from '../state/timeline/timel
 import { useTuningStore } from '../state/tuning/tuningStore';
 import { rangeInWords } from '../basics/format';
 import { useAnswerStore } from '../state/subject/answerStore';
-import { usePredictionStore } from '../state/subject/predictionStore';
+import { useRecommendationStore } from '../state/subject/recommendationStore';
 import { useCurveStore } from '../state/subject/curveStore';
 import { useSubjectStore } from '../state/subject/subjectStore';
 import type { LabAction } from './action';
@@ -33,7 +33,7 @@ export function measurementActions() {
   const subject = useSubjectStore();
   const curve = useCurveStore();
   const answers = useAnswerStore();
-  const prediction = usePredictionStore();
+  const recommendation = useRecommendationStore();
   const tuning = useTuningStore();
   const timeline = useTimelineStore();
   const sweeps = useSweepStore();
@@ -58,25 +58,25 @@ export function measurementActions() {
         void tuning.measure();
       },
     },
-    meetTarget: {
-      id: 'meetTarget',
+    useRecommended: {
+      id: 'useRecommended',
       get title() {
-        return answers.other === null
-          ? 'Measure until decided'
-          : `Use ${rangeInWords(answers.other.setup.settings)} and measure`;
+        if (answers.other !== null) return `Use ${rangeInWords(answers.other)} and measure`;
+        return measurement.target === null ? 'Confirm on real nodes' : 'Measure until decided';
       },
       about:
-        'Applies the narrowest range that is predicted to meet the target with a margin, and crashes leaders on real nodes until the target is met or missed.',
+        'Applies the recommended range and crashes leaders on real nodes: until the split-vote rate is known to ± 1 point from at least 1,000 trials, or until your target is met or missed.',
       group: 'Measure',
       keys: ['u'],
       icon: Target,
       blocked: () => {
         if (answers.blocked !== null) return answers.blocked;
-        if (view.screen !== 'live') return 'Open the Live screen to see the suggested range.';
-        if (prediction.suggestion === 'pending') return 'The suggested range is being simulated.';
-        return answers.other === null && answers.isConfirmed ? 'The target is decided for this range.' : null;
+        if (view.screen !== 'live') return 'Open the Live screen to see the recommended range.';
+        if (recommendation.current === null && recommendation.whyNone === null)
+          return 'The recommended range is being simulated.';
+        return answers.other === null && answers.isSettled ? 'This range has enough trials.' : null;
       },
-      run: () => void answers.applyAndDecide(),
+      run: () => void answers.applyAndSettle(answers.other),
     },
     measureSeries: {
       id: 'measureSeries',

@@ -8,7 +8,6 @@ import { DEFAULT_MAX_TRIALS, DEFAULT_MIN_TRIALS } from '../experiment/precision'
 /** The highest split-vote rate that the user accepts, 0 to 1. */
 export const TARGET_LIMITS = { min: 0.0005, max: 0.5 } as const;
 export const targetSchema = z.number().min(TARGET_LIMITS.min).max(TARGET_LIMITS.max);
-export const DEFAULT_TARGET = 0.01;
 
 export type TargetVerdict = 'met' | 'missed' | 'undecided';
 

@@ -3,7 +3,10 @@ import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { wilson } from '../../../src/shared/basics/proportion';
 import { experimentSchema } from '../../../src/shared/experiment/experiment';
 import { NO_SPREAD } from '../../../src/shared/results/spread';
-import { eventually } from '../../eventually';
+import { recommendRange } from '../../../src/lab/predict/recommendRange';
+import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
+import { usualSettings } from '../../../src/shared/systems/measured';
+import { memoryStorage } from '../../service/memoryStorage';
 import { summaryOf } from '../fakeLab';
 import { click, oneWindow, type } from '../support';
 
@@ -11,68 +14,162 @@ const { start, lastCall } = oneWindow();
 const card = () =>
   document.querySelector('[aria-label="Split-vote rate"]')!.textContent.replaceAll(/\s+/g, ' ');
 
-async function live(settings = {}, runs = []) {
-  const open = await start({ settings: { ...FIRST_SETTINGS, ...settings }, runs });
+const recommend = ({ settings, target }) =>
+  Promise.resolve().then(() => recommendRange(clusterQuestion(settings, target)));
+
+async function live(settings = {}, runs = [], options = {}) {
+  const open = await start({ settings: { ...FIRST_SETTINGS, ...settings }, runs, recommend, ...options });
   await open.pass(1500);
   return open;
 }
 
-function storedRun(electionTimeoutMaxMs, splits, trials) {
+function storedRun(electionTimeoutMaxMs, splits, trials, p99Ms = 460) {
   const cluster = { ...FIRST_SETTINGS, electionTimeoutMaxMs };
   return {
     runId: `run-${electionTimeoutMaxMs}`,
     name: 'stored',
     startedAt: '2026-11-20T08:00:00.000Z',
     experiment: experimentSchema.parse({ cluster, trials, fast: true }),
-    summary: { ...summaryOf([]), trials, clean: trials, splitVoteRate: wilson(splits, trials) },
+    summary: {
+      ...summaryOf([]),
+      trials,
+      clean: trials,
+      splitVoteRate: wilson(splits, trials),
+      downtimeIntervals: { p50: { low: 230, high: 235 }, p99: { low: p99Ms - 20, high: p99Ms + 20 } },
+    },
     ...{ tags: [], note: '', pinned: false, imported: null, damage: null },
     ...{ spread: NO_SPREAD, rates: [], trials: [] },
   };
 }
 
-it('leads with the predicted rate, misses 1%, and applies and measures the narrowest range with one key', async () => {
+it('Live states the recommended range as a trade, and one key applies and measures it', async () => {
   const { press, pass, lab } = await live();
   expect(card()).toMatch(
     /^Split votes at 150–300 ms ?Predicted ?≈?5[.\d]*% ?95% CI [\d.]+–[\d.]+%.*Downtime \d+ ms median/,
   );
-  expect(card()).toMatch(/Missed in simulation.*Use 150–950 ms and measure/);
+  expect(card()).toMatch(
+    /Recommended: 150–500 ms: a fifth of the split votes and the same p99 downtime.*Use 150–500 ms and measure/,
+  );
+  expect(card()).not.toMatch(/Met|Missed|decided/);
   await press('u');
   await pass(100);
-  expect(lab.cluster!.settings.electionTimeoutMaxMs).toBe(950);
-  expect(lastCall('measure')).toMatchObject({ fast: true, target: { rate: 0.01, splits: 0, trials: 0 } });
-});
-
-it('does not call the target unreachable when nothing was simulated', async () => {
-  const { lab, field, pass } = await live();
-  lab.simulate = false;
-  await type(field('Target'), '0.5');
-  await pass(500);
-  expect(card()).toContain('No range is suggested, because the simulation has finished no election in time.');
-  expect(card()).not.toContain('No range is predicted');
-});
-
-it('follows the target', async () => {
-  const { field, pass } = await live();
-  await type(field('Target'), '10');
-  await pass(500);
-  expect(card()).toMatch(/Met in simulation.*Use 150–400 ms and measure/);
+  expect(lab.cluster!.settings.electionTimeoutMaxMs).toBe(500);
+  expect(lastCall('measure')).toEqual({
+    kind: 'leader-crash',
+    crash: 'kill',
+    fast: true,
+    trials: 20_000,
+    precision: { halfWidth: 0.01, minTrials: 1000 },
+  });
 });
 
 it.each([
-  [1, 1000, /Measured ?0\.10%.*Met ?Confirmed on real nodes.*Export the trials/],
-  [1, 100, /Measured ?1\.0%.*Not yet decided.*Measure until decided/],
-  [30, 1000, /Measured ?3\.0%.*Missed ?Narrowest range with a margin: 150–1150 ms/],
-])('judges %i split votes in %i trials by their interval', async (splits, trials, expected) => {
-  await live({ electionTimeoutMaxMs: 950 }, [storedRun(950, splits, trials)]);
+  [10, 1000, 460, /Keep 150–500 ms.*Confirmed on real nodes.*Export the trials/],
+  [10, 1000, 700, /Real nodes were slower than the predicted p99 of 45\d ms/],
+  [2, 900, 460, /Keep 150–500 ms.*Confirm on real nodes/],
+  [100, 1000, 460, /Keep 150–500 ms.*Confirm on real nodes/],
+])('Live judges %i split votes in %i trials with a p99 of %i ms', async (splits, trials, p99Ms, expected) => {
+  await live({ electionTimeoutMaxMs: 500 }, [storedRun(500, splits, trials, p99Ms)]);
   expect(card()).toMatch(expected);
-  expect(card()).toMatch(/Settings alone: 0\.2\d%/);
 });
 
-it('counts earlier trials when it measures until the target is decided', async () => {
-  const { button } = await live({ electionTimeoutMaxMs: 500 }, [storedRun(500, 1, 100)]);
+it('a target widens the range, can be cleared, and is measured until decided', async () => {
+  const { field, pass, press, lab } = await live();
+  await type(field('Target'), '1');
+  await pass(500);
+  expect(card()).toMatch(/Use 150–700 ms and measure.*Missed in simulation/);
+  await type(field('Target'), '');
+  await pass(500);
+  expect(card()).toContain('Use 150–500 ms and measure');
+  expect((await lab.preferences()).target).toBeNull();
+  await type(field('Target'), '1');
+  await press('u');
+  await pass(100);
+  expect(lastCall('measure')).toMatchObject({ fast: true, target: { rate: 0.01, splits: 0, trials: 0 } });
+});
+
+async function withTarget(target, settings, runs = []) {
+  const storage = memoryStorage();
+  await storage.update(
+    () => ({ target }),
+    () => undefined,
+  );
+  return live(settings, runs, { storage });
+}
+
+it.each([
+  [1, 1000, /Measured ?0\.10%.*Confirmed on real nodes.*Export the trials.*Met/],
+  [1, 100, /Measured ?1\.0%.*Measure until decided.*Not yet decided/],
+  [30, 1000, /Measured ?3\.0%.*split more votes than predicted.*Missed/],
+])('a stored target judges %i split votes in %i trials', async (splits, trials, expected) => {
+  await withTarget(0.01, { electionTimeoutMaxMs: 700 }, [storedRun(700, splits, trials)]);
+  expect(card()).toMatch(expected);
+});
+
+it('earlier trials count towards a target', async () => {
+  const { button } = await withTarget(0.01, { electionTimeoutMaxMs: 500 }, [storedRun(500, 1, 100)]);
   await click(button('Measure this range until decided'));
   expect(lastCall('measure')).toMatchObject({ target: { splits: 1, trials: 100 } });
   expect(lastCall('retune')).toBeUndefined();
+});
+
+it('a target that costs seconds is priced first, and is not the main action', async () => {
+  const { button, pass, lab } = await withTarget(0.01, { nodes: 3 });
+  expect(card()).toMatch(
+    /below 1% split votes takes 150–7000 ms, which raises the p99 downtime from \d{3} ms to \d{4} ms\. Recommended: 150–450 ms/,
+  );
+  expect(button('Use 150–450 ms and measure').className).toContain('primary');
+  await click(button('Use 150–7000 ms for the target'));
+  await pass(100);
+  expect(lab.cluster!.settings.electionTimeoutMaxMs).toBe(7000);
+});
+
+it('a recommendation that changes the heartbeat says why, and the key applies both', async () => {
+  const { press, pass, lab } = await live({ loss: 0.02 });
+  expect(card()).toMatch(/heartbeat \d+ ms: .*The heartbeat interval is shortened, because/);
+  await press('u');
+  await pass(100);
+  expect(lab.cluster!.settings.heartbeatMs).toBeLessThan(50);
+});
+
+it('Live says why no range is recommended', async () => {
+  await live({ loss: 0.6 });
+  expect(card()).toContain('No range is recommended: timeouts do not compensate for more than 50% loss.');
+});
+
+it('a late answer for earlier settings is not shown, and the key waits for the right one', async () => {
+  const waiting = [];
+  const slow = (request) => new Promise((resolve) => waiting.push(() => resolve(recommend(request))));
+  const { field, press, pass } = await live({}, [], { recommend: slow });
+  await type(field('Target'), '1');
+  waiting.shift()();
+  await pass(100);
+  await press('u');
+  expect(card()).toContain('Looking for the best range');
+  expect(lastCall('measure')).toBeUndefined();
+  waiting.shift()();
+  await pass(100);
+  expect(card()).toContain('Use 150–700 ms and measure');
+});
+
+it.each([
+  ['etcd', {}, /etcd: Keep/, 1000],
+  ['ovsdb', {}, /OVSDB: Keep/, 1000],
+  [
+    'etcd',
+    { electionTimeoutMinMs: 300, electionTimeoutMaxMs: 570, heartbeatMs: 30 },
+    /etcd: Raise the timeouts \(election-timeout 1000 ms/,
+    1000,
+  ],
+])('Live follows the advisor for %s with %o', async (system, changed, expected, timeoutMs) => {
+  const { lab, press, pass } = await live();
+  await lab.startCluster({ ...usualSettings(system), ...changed, system });
+  await pass(1500);
+  expect(card()).toMatch(expected);
+  await press('u');
+  await pass(100);
+  expect(lab.cluster!.settings.electionTimeoutMinMs).toBe(timeoutMs);
+  expect(lastCall('measure')).toMatchObject({ precision: { minTrials: 1000 } });
 });
 
 it.each([1, 2])(
@@ -92,15 +189,11 @@ it('says so too once a crash has used up the majority’s margin', async () => {
   expect(card()).toContain('cannot survive a crash: only 2 of 3 nodes take part. Restart nodes');
 });
 
-it('names the missing nodes as the remedy where only a costly range meets the target', async () => {
+it('a crashed node does not change the recommended range', async () => {
   const { press, pass } = await live();
   await press('k');
   await pass(1000);
-  await eventually(() => {
-    expect(card()).toContain(
-      'more downtime than the split votes cost: restart or reconnect the missing nodes.',
-    );
-  });
+  expect(card()).toContain('Without the faults: 150–500 ms');
 });
 
 it.each(['Advisor', 'Diagnose', 'Runs'])('%s has no toolbar of the live cluster', async (screen) => {

@@ -238,15 +238,16 @@ describe('the tuning curve', () => {
       stop: { trials: 400 },
     });
     await window.pass(3000);
-    expect(points()).toEqual([195, 240, 300, 330, 470, 650, 870].map((maxMs) => `150–${maxMs} ms`));
-    await press('150–240 ms');
-    expect(window.lab.cluster!.settings.electionTimeoutMaxMs).toBe(240);
+    expect(points()).toEqual([180, 210, 270, 300, 360, 480, 630].map((maxMs) => `150–${maxMs} ms`));
+    await press('150–210 ms');
+    expect(window.lab.cluster!.settings.electionTimeoutMaxMs).toBe(210);
     await window.press('e');
     expect(lastCall('exportSweepCell')).toMatchObject({ cell: 1 });
     await press('Export points');
-    expect((await saved.at(-1)!.text()).match(/^\d+,\d+/gm)?.slice(0, 3)).toEqual([
-      '45,400',
-      '90,400',
+    expect((await saved.at(-1)!.text()).match(/^\d+,\d+/gm)?.slice(0, 4)).toEqual([
+      '30,400',
+      '60,400',
+      '120,400',
       '150,2',
     ]);
     await type(window.field('Heartbeat'), '50');

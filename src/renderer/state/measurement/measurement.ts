@@ -73,8 +73,8 @@ export function measurementOf({
     state: done < experiment.trials ? 'stopped' : 'done',
     experiment,
     done,
-    // With a precision, `trials` is only an upper limit.
-    total: experiment.precision === null ? experiment.trials : done,
+    // With a precision or a target, the experiment's `trials` is only an upper limit.
+    total: done,
     elapsedMs: 0,
     remainingMs: null,
     summary,

@@ -4,7 +4,6 @@ import type { RunAgreement } from '../../../shared/predict/agreement';
 import { FAST_FRAME_MS, type MeasurementRequest } from '../../../shared/contract/measurement';
 import type { WindowPreferences } from '../../../shared/contract/preferences';
 import { NOT_IN_SLOW_MOTION } from '../../../shared/cluster/slowMotion';
-import { DEFAULT_TARGET } from '../../../shared/results/target';
 import { ownAmong, ownConditionsOf, type OwnConditions } from '../../../shared/experiment/ownConditions';
 import { useLabStore } from '../cluster/labStore';
 import { drawLoop } from '../../basics/drawLoop';
@@ -23,8 +22,8 @@ export const useMeasurementStore = defineStore('measurement', () => {
   const known = shallowRef<Measurements>(NO_MEASUREMENTS);
   const options = reactive<MeasurementOptions>({ ...DEFAULT_OPTIONS });
   const starting = ref(false);
-  /** The highest acceptable split-vote rate, 0 to 1. */
-  const target = ref(DEFAULT_TARGET);
+  /** The highest acceptable split-vote rate, 0 to 1; null until the user states one. */
+  const target = ref<number | null>(null);
   usePreferencesStore().bind('target', target);
   usePreferencesStore().bind(
     'measurement',

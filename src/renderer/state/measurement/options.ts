@@ -187,3 +187,21 @@ export function requestToDecide(
     ...(fast && { fast }),
   };
 }
+
+/** Without a target, a range is measured to this precision. The trials give a p99 downtime that can be trusted. */
+const TO_CONFIRM = { halfWidth: 0.01, minTrials: 1000 };
+
+/** Leader crashes until `isConfirmed` holds, with a random seed. @param options from `asMeasured` */
+export function requestToConfirm({ crash, fast }: MeasurementOptions): MeasurementRequest {
+  return {
+    kind: 'leader-crash',
+    trials: DEFAULT_MAX_TRIALS,
+    precision: TO_CONFIRM,
+    crash,
+    ...(fast && { fast }),
+  };
+}
+
+export function isConfirmed({ n, low, high }: Proportion): boolean {
+  return n >= TO_CONFIRM.minTrials && (high - low) / 2 <= TO_CONFIRM.halfWidth;
+}

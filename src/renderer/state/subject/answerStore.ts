@@ -1,14 +1,16 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import type { Proportion } from '../../../shared/basics/estimates';
+import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { crashOf } from '../../../shared/experiment/experiment';
 import { addedDelayOf } from '../../../shared/predict/addedDelay';
 import { verdictOn, type TargetVerdict } from '../../../shared/results/target';
 import { experimentOf, sameSetup } from '../cluster/setup';
 import { useMeasurementStore } from '../measurement/measurementStore';
-import { asMeasured, requestToDecide } from '../measurement/options';
+import { asMeasured, isConfirmed, requestToConfirm, requestToDecide } from '../measurement/options';
 import { useTuningStore } from '../tuning/tuningStore';
 import { usePredictionStore } from './predictionStore';
+import { useRecommendationStore } from './recommendationStore';
 import { useSubjectStore } from './subjectStore';
 
 /** The split-vote rate of the settings on Live: measured if there are trials, else predicted. */
@@ -18,15 +20,17 @@ export interface Answer {
   readonly splitVotes: Proportion;
   readonly p50Ms: number | null;
   readonly p99Ms: number | null;
-  readonly verdict: TargetVerdict;
+  /** Null without a target. */
+  readonly verdict: TargetVerdict | null;
 }
 
-/** The Live screen's question: does this range meet the target, and which range does? */
+/** The Live screen's question: how good is this range, and which should replace it? */
 export const useAnswerStore = defineStore('answer', () => {
   const tuning = useTuningStore();
   const measurement = useMeasurementStore();
   const subject = useSubjectStore();
   const prediction = usePredictionStore();
+  const recommendation = useRecommendationStore();
 
   const measured = computed(() => (subject.result?.summary.splitVoteRate.n ? subject.result : null));
 
@@ -34,7 +38,7 @@ export const useAnswerStore = defineStore('answer', () => {
   const answer = computed((): Answer | null => {
     const judged = (splitVotes: Proportion) => ({
       splitVotes,
-      verdict: verdictOn(splitVotes, measurement.target),
+      verdict: measurement.target === null ? null : verdictOn(splitVotes, measurement.target),
     });
     if (measured.value !== null) {
       const { splitVoteRate, downtimeMs } = measured.value.summary;
@@ -52,43 +56,43 @@ export const useAnswerStore = defineStore('answer', () => {
     return addedDelayMs === undefined ? null : addedDelayOf(experimentOf(tuning.setup), { addedDelayMs });
   });
 
-  const suggestion = computed(() =>
-    typeof prediction.suggestion === 'string' ? null : prediction.suggestion,
-  );
-  /** The suggestion, unless the panel already has its range. */
-  const other = computed(() =>
-    suggestion.value === null || sameSetup(suggestion.value.setup, tuning.setup) ? null : suggestion.value,
-  );
-  const isConfirmed = computed(
-    () => answer.value?.source === 'measured' && answer.value.verdict !== 'undecided',
-  );
+  /** The recommended settings, unless the panel already has them. */
+  const other = computed(() => {
+    const settings = recommendation.current?.settings;
+    return settings === undefined || sameSetup({ ...tuning.setup, settings }, tuning.setup) ? null : settings;
+  });
 
-  /** Why the target cannot be measured now, or null. */
+  /** Whether more trials would add nothing: the target is decided, or without one the rate is precise. */
+  const isEnough = (counts: Proportion): boolean =>
+    measurement.target === null ? isConfirmed(counts) : verdictOn(counts, measurement.target) !== 'undecided';
+  const isSettled = computed(() => measured.value !== null && isEnough(measured.value.summary.splitVoteRate));
+
+  /** Why a range cannot be confirmed now, or null. */
   const blocked = computed(
     () =>
       tuning.unmeasurable ??
       (measurement.options.kind === 'leader-crash'
         ? null
-        : 'The target is measured on leader crashes: choose them in the measurement options.'),
+        : 'A range is measured on leader crashes: choose them in the measurement options.'),
   );
 
-  /** Measures the range in the panel until the target is decided, counting earlier trials. */
-  async function decide(): Promise<void> {
+  /** Measures the range in the panel until it is settled, unless earlier trials settle it. */
+  async function settle(): Promise<void> {
+    const { target } = measurement;
     const options = asMeasured(measurement.options, tuning.system);
     const earlier = subject.candidates.find(({ experiment }) => crashOf(experiment) === crashOf(options));
     const counts = earlier?.summary.splitVoteRate;
-    if (
-      earlier !== undefined &&
-      counts !== undefined &&
-      verdictOn(counts, measurement.target) !== 'undecided'
-    )
-      subject.selectedId = earlier.id;
-    else await tuning.measure(requestToDecide(options, measurement.target, counts));
+    if (earlier !== undefined && counts !== undefined && isEnough(counts)) subject.selectedId = earlier.id;
+    else
+      await tuning.measure(
+        target === null ? requestToConfirm(options) : requestToDecide(options, target, counts),
+      );
   }
 
-  async function applyAndDecide(): Promise<void> {
-    if (other.value === null || (await tuning.commit(other.value.setup.settings))) await decide();
+  /** @param settings null: those in the panel */
+  async function applyAndSettle(settings: ClusterSettings | null): Promise<void> {
+    if (settings === null || (await tuning.commit(settings))) await settle();
   }
 
-  return { answer, added, suggestion, other, isConfirmed, blocked, decide, applyAndDecide };
+  return { answer, added, other, isSettled, blocked, applyAndSettle };
 });

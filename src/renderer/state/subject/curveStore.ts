@@ -13,10 +13,10 @@ import { useApplying } from '../tuning/useApplying';
 import { useToastStore } from '../view/toastStore';
 import { curveAxis, isOnAxis } from './curveAxis';
 import type { Pool } from './pool';
+import { useRecommendationStore } from './recommendationStore';
 import { isRepeatable, type Result } from './result';
 import { useResultsStore } from './resultsStore';
 import { useSubjectStore } from './subjectStore';
-import { candidatesFor } from './suggestion';
 
 export interface CurvePoint extends Pool {
   /** On the curve's axis. */
@@ -27,7 +27,7 @@ export interface CurvePoint extends Pool {
 const MEASURED_AT = [0.05, 0.1, 0.2, 0.35, 0.55, 0.8];
 /** Trials per point. 400 without a split vote show a rate below 1%. */
 const TRIALS = { fast: 400, other: 100 };
-/** The axis grows by at most this factor to include the range that meets the target. */
+/** The axis grows by at most this factor to include the recommended range. */
 const MOST_GROWTH = 4;
 
 /** The measured side of the tuning curve: leader crashes that differ from the panel in one setting at most. */
@@ -37,6 +37,7 @@ export const useCurveStore = defineStore('curve', () => {
   const measurement = useMeasurementStore();
   const results = useResultsStore();
   const subject = useSubjectStore();
+  const recommendation = useRecommendationStore();
   const sweeps = useSweepStore();
   const applying = useApplying();
   const toasts = useToastStore();
@@ -58,16 +59,12 @@ export const useCurveStore = defineStore('curve', () => {
       .sort((a, b) => a.ms - b.ms || a.startedAt.localeCompare(b.startedAt));
   });
   results.keepRead(() => points.value);
-  /** Ranges that may meet the target, narrowest first. */
-  const candidates = computed(() =>
-    axis.value === null ? [] : candidatesFor(axis.value, measurement.target),
-  );
   const endMs = computed(() => {
     const along = axis.value;
     if (along === null) return 1;
     const plainMs = along.endFor(Math.max(markerMs.value, points.value.at(-1)?.ms ?? 0));
-    const meetingMs = along.of(candidates.value[0]?.settings ?? tuning.settings);
-    return meetingMs > MOST_GROWTH * plainMs ? plainMs : Math.max(plainMs, along.endFor(meetingMs));
+    const recommendedMs = along.of(recommendation.recent?.settings ?? tuning.settings);
+    return recommendedMs > MOST_GROWTH * plainMs ? plainMs : Math.max(plainMs, along.endFor(recommendedMs));
   });
 
   /** Restores a point's settings and shows its run. */
@@ -119,5 +116,5 @@ export const useCurveStore = defineStore('curve', () => {
     else toasts.problem(asSentence(parsed.error.issues[0]?.message ?? ''));
   }
 
-  return { axis, markerMs, points, candidates, endMs, select, seriesBlocked, series, measureSeries };
+  return { axis, markerMs, points, endMs, select, seriesBlocked, series, measureSeries };
 });

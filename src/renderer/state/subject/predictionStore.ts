@@ -2,7 +2,6 @@ import { defineStore } from 'pinia';
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
 import { unpredicted } from '../../../shared/predict/unpredicted';
-import { verdictOn } from '../../../shared/results/target';
 import { useLabStore } from '../cluster/labStore';
 import { beyondSetup, experimentOf, setupKey } from '../cluster/setup';
 import { useSweepStore } from '../experiments/sweepStore';
@@ -16,7 +15,6 @@ import type { Estimate } from './estimate';
 import { NOTHING_PREDICTED, predictedBy, smoothedShare, type Predicted } from './predicted';
 import { Predictor } from './predictor';
 import { useSubjectStore } from './subjectStore';
-import { narrowest } from './suggestion';
 
 export interface CurveSample extends Predicted {
   /** On the curve's axis. */
@@ -45,16 +43,6 @@ export const usePredictionStore = defineStore('prediction', () => {
   const samples = computed(() =>
     curve.axis === null || !isPredictable.value ? [] : samplesOf(curve.axis, curve.endMs),
   );
-  const suggested = computed(() =>
-    narrowest(isPredictable.value ? curve.candidates : [], measurement.target, (setup) => ({
-      estimate: estimates.value.get(setupKey(setup)),
-      wasMissed: curve.points.some(
-        ({ ms, summary }) =>
-          ms === curve.axis?.of(setup.settings) &&
-          verdictOn(summary.splitVoteRate, measurement.target) === 'missed',
-      ),
-    })),
-  );
 
   /** The most recent batch for any settings in the panel. */
   const recent = shallowRef<Estimate | null>(null);
@@ -62,7 +50,7 @@ export const usePredictionStore = defineStore('prediction', () => {
     ask: (request) => lab.lab().predict(request),
     onEstimates: (fresh) => {
       estimates.value = fresh;
-      const drawn = [...samples.value, ...curve.candidates].map(setupKey);
+      const drawn = samples.value.map(setupKey);
       const [key, newest] = [...fresh].at(-1) ?? [];
       if (key !== undefined && !drawn.includes(key)) recent.value = newest ?? null;
       failure.value = null;
@@ -90,13 +78,9 @@ export const usePredictionStore = defineStore('prediction', () => {
     ].join();
   });
   watch(
-    [isPaused, isShown, () => tuning.setup, samples, suggested],
+    [isPaused, isShown, () => tuning.setup, samples],
     () => {
-      const wanted = {
-        headline: tuning.setup,
-        suggested: suggested.value ?? undefined,
-        curve: samples.value,
-      };
+      const wanted = { headline: tuning.setup, curve: samples.value };
       predictor.want(isShown.value ? { ...wanted, simulate: !isPaused.value } : null);
     },
     { immediate: true },
@@ -154,20 +138,8 @@ export const usePredictionStore = defineStore('prediction', () => {
     return all.slice(all.lastIndexOf(null) + 1).filter((sample) => sample !== null);
   });
 
-  /**
-   * The narrowest range that meets the target with a margin, or null if no range does. `pending` until the range has
-   * been simulated, and `unknown` while its simulation has finished no election.
-   */
-  const suggestion = computed(() => {
-    if (suggested.value === null) return null;
-    const known = estimates.value.get(setupKey(suggested.value));
-    if (known === undefined || known.batches === 0) return 'pending';
-    return known.splitVotes.n === 0 ? 'unknown' : { setup: suggested.value, predicted: predictedBy(known) };
-  });
-
   return {
     shown,
-    suggestion,
     addedDelayMs: computed(() => estimate.value?.addedDelayMs),
     whyNone,
     agreement,

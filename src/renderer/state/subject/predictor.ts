@@ -12,8 +12,6 @@ export interface PredictorOptions {
 export interface Wanted {
   /** Refined until its confidence interval is narrow. */
   readonly headline: Setup;
-  /** The range that may meet the target, refined like the headline. */
-  readonly suggested?: Setup | undefined;
   /** From left to right. */
   readonly curve: readonly Setup[];
   /** False: formulas only, and only where nothing is known. */
@@ -120,8 +118,8 @@ export class Predictor {
     });
     estimates.delete(key);
     estimates.set(key, pooled(known, batch, simulates));
-    const { headline, suggested, curve = [] } = this.#wanted ?? {};
-    const needed = [headline, suggested, ...curve].filter((one) => one !== undefined).map(setupKey);
+    const { headline, curve = [] } = this.#wanted ?? {};
+    const needed = [headline, ...curve].filter((one) => one !== undefined).map(setupKey);
     const others = [...estimates.keys()].filter((other) => !needed.includes(other));
     for (const old of others.slice(0, -KEPT)) {
       estimates.delete(old);
@@ -134,16 +132,14 @@ export class Predictor {
 
   #next(): Setup | null {
     if (this.#wanted === null) return null;
-    const { headline, suggested, curve, simulate } = this.#wanted;
+    const { headline, curve, simulate } = this.#wanted;
     const known = (setup: Setup) => this.#estimates.get(setupKey(setup));
     const first = known(headline);
     if (first === undefined || this.#outdated.has(setupKey(headline))) return headline;
     const missing = curve.findLast((setup) => known(setup) === undefined);
     if (!simulate) return missing ?? null;
     const batchesOf = (setup: Setup) => known(setup)?.batches ?? 0;
-    const prominent = suggested === undefined ? [headline] : [headline, suggested];
-    const unsimulated = prominent.find((setup) => batchesOf(setup) === 0);
-    if (unsimulated !== undefined) return unsimulated;
+    if (batchesOf(headline) === 0) return headline;
     const isSlow = curve
       .slice(missing && curve.indexOf(missing))
       .some((setup) => (known(setup)?.splitVotes.value ?? 0) > SLOW_FROM);
@@ -152,12 +148,11 @@ export class Predictor {
       .filter((setup) => needsMore(known(setup), 'curve'))
       .reverse()
       .sort((a, b) => batchesOf(a) - batchesOf(b));
-    const vague = prominent.find((setup) => needsMore(known(setup), 'headline'));
-    if (vague === undefined) return coarsest ?? null;
+    if (!needsMore(first, 'headline')) return coarsest ?? null;
     // A slow headline must not leave the curve a sketch for long.
-    return coarsest !== undefined && batchesOf(coarsest) < 2 && batchesOf(vague) >= HEAD_START
+    return coarsest !== undefined && batchesOf(coarsest) < 2 && batchesOf(headline) >= HEAD_START
       ? coarsest
-      : vague;
+      : headline;
   }
 }
 

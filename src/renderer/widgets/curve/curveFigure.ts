@@ -32,8 +32,8 @@ interface Curve {
   readonly column: string;
   readonly endMs: number;
   readonly markerMs: number;
-  /** The highest acceptable rate. */
-  readonly target: number;
+  /** The highest acceptable rate; null for none. */
+  readonly target: number | null;
   /** The other settings. */
   readonly about: string;
 }
@@ -94,7 +94,7 @@ function ratePanel(curve: Curve): CurvePanel {
     );
   });
   const { target, endMs } = curve;
-  const min = 10 ** Math.floor(Math.log10(target) - 1 + 1e-9);
+  const min = 10 ** Math.floor(Math.log10(target ?? 0.01) - 1 + 1e-9);
   // A logarithmic axis has no 0, so lower values lie on its lower end.
   const onAxis = dots.map((dot) => ({
     ...dot,
@@ -107,6 +107,7 @@ function ratePanel(curve: Curve): CurvePanel {
     y: Math.max(min / 2, splitShare ?? 0),
   }));
   const y = { label: 'split-vote rate', min, max: 1, tick: percentTick, logarithmic: true };
+  if (target === null) return panelOf(curve, y, predicted, onAxis);
   const points = [0, endMs].map((x) => ({ x, y: target }));
   return panelOf(curve, y, predicted, onAxis, [
     { kind: 'line', name: `target ${percentTick(target)}`, points, colour: 'good', width: 1.6 },

@@ -12,9 +12,9 @@ import { useTuningStore } from '../../state/tuning/tuningStore';
 import UiTip from '../ui/UiTip.vue';
 import { answerWarnings, machineInWords } from './answerWords';
 import PredictionTable from './PredictionTable.vue';
-import TargetLine from './TargetLine.vue';
+import RecommendedRange from './RecommendedRange.vue';
 
-/** The split-vote rate of the chosen range, its cost in downtime, and whether it meets the target. */
+/** The split-vote rate of the chosen range, its cost in downtime, and the range to use. */
 const tuning = useTuningStore();
 const measurement = useMeasurementStore();
 const subject = useSubjectStore();
@@ -73,7 +73,7 @@ const warnings = computed(() =>
       <p v-else class="none soft">
         {{ prediction.whyNone ?? (prediction.lagging ? 'Predicting…' : 'No prediction for these settings.') }}
       </p>
-      <TargetLine />
+      <RecommendedRange />
     </template>
     <p v-for="warning in warnings" :key="warning" class="warning small" role="status">
       <TriangleAlert :size="13" aria-hidden="true" />{{ warning }}

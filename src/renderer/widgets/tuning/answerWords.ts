@@ -1,17 +1,16 @@
-import { participants } from '../../../shared/experiment/participants';
+import { hasClients } from '../../../shared/cluster/load';
 import { narrowRangesWarning, type AddedDelay } from '../../../shared/predict/addedDelay';
 import type { ExpectedSpurious } from '../../../shared/predict/prediction';
+import { WORSE_P99 } from '../../../shared/results/rangeRule';
 import { DEFAULT_THRESHOLDS } from '../../../shared/sweep/thresholds';
-import { count, duration, predictedPerDay, rangeInWords } from '../../basics/format';
-import type { Setup } from '../../state/cluster/setup';
+import { count, duration, predictedPerDay } from '../../basics/format';
+import type { LiveRecommendation } from '../../state/subject/recommendation';
 import type { Pool } from '../../state/subject/pool';
 import { predictedRate, type Predicted } from '../../state/subject/predicted';
 
 /** With more than this share of contaminated trials, a rate may describe the machine. */
 const TOO_CONTAMINATED = 0.25;
 const FEWEST_TRIALS = 20;
-/** A range costs more than the split votes that it avoids when it raises the p99 downtime by this factor. */
-const TOO_COSTLY = 2;
 
 /** The two parts of a rate. @param predicted null where the headline already is the prediction */
 export function machineInWords(predicted: Predicted | null, added: AddedDelay | null): string {
@@ -44,18 +43,13 @@ function contamination({ summary: { trials, clean } }: Pool): string | null {
   return `Late timers or slow writes affected ${count(trials - clean)} of ${count(trials)} trials, which can raise the rate. Close other programs, delete the run under Runs and measure again.`;
 }
 
-/** What a suggested range is predicted to give, and whether that is worth its downtime. */
-export function suggestionInWords(
-  { setup, predicted }: { readonly setup: Setup; readonly predicted: Predicted },
-  current: Pick<Predicted, 'p99Ms'> | null,
-): string {
-  const { p50Ms, p99Ms } = predicted;
-  const { nodes } = setup.settings;
-  const remedy =
-    participants(nodes, setup.own).length < nodes
-      ? 'restart or reconnect the missing nodes'
-      : 'consider a higher target';
-  const isCostly = (p99Ms ?? 0) > TOO_COSTLY * (current?.p99Ms ?? Infinity);
-  const caveat = isCostly ? ` That is more downtime than the split votes cost: ${remedy}.` : '';
-  return `${rangeInWords(setup.settings)}, predicted ${predictedRate(predicted)}, downtime ${duration(p50Ms)} median and ${duration(p99Ms)} at p99.${caveat}`;
+/** Whether real nodes failed over as fast as the recommendation predicts. */
+export function confirmationInWords({ summary }: Pool, { settings, outlook }: LiveRecommendation): string {
+  // Commands reset the followers' timers, which the recommendation leaves out.
+  const loadMs = hasClients(settings) ? settings.heartbeatMs / 2 : 0;
+  const isSlower =
+    (summary.downtimeIntervals?.p99.low ?? 0) > WORSE_P99 * (outlook.p99DowntimeMs ?? Infinity) + loadMs;
+  return isSlower
+    ? `Real nodes were slower than the predicted p99 of ${duration(outlook.p99DowntimeMs)}. Give the Advisor this machine’s delays for a range that allows for them.`
+    : 'Confirmed on real nodes.';
 }

@@ -1,0 +1,71 @@
+import type { ClusterSettings } from '../../../shared/cluster/settings';
+import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
+import type { LabApi } from '../../../shared/contract/calls';
+import { timingAt, type Outlook, type Timeouts } from '../../../shared/predict/advice';
+import { ASSUMED_CONDITIONS, clusterQuestion } from '../../../shared/predict/adviceInputs';
+import { configuredTimeoutMs } from '../../../shared/systems/elections';
+import { asSystemHasThem, systemSetting } from '../../../shared/systems/measured';
+
+/** A recommendation as settings of the live cluster. */
+export interface LiveRecommendation {
+  readonly settings: ClusterSettings;
+  /** What is predicted for `settings`. */
+  readonly outlook: Outlook;
+  /** The settings that the target needs, where they cost too much downtime to be recommended. */
+  readonly forTarget: ClusterSettings | null;
+  readonly warnings: readonly string[];
+  /** The answer in a sentence. */
+  readonly trade: string;
+  /** Why more than the width changes; null if nothing else does. */
+  readonly reason: string | null;
+}
+
+/** @param target the highest acceptable split-vote rate; null for none */
+export async function builtInRecommendation(
+  lab: Pick<LabApi, 'recommend'>,
+  settings: ClusterSettings,
+  target: number | null,
+): Promise<LiveRecommendation> {
+  const { current, recommended, forSplitLimit, warnings, trade, why } = await lab.recommend({
+    settings,
+    target,
+  });
+  const settingsAt = (timeouts: Timeouts) => ({ ...settings, ...timingAt(timeouts, settings) });
+  const changesPace = recommended.minMs !== current.minMs || recommended.heartbeatMs !== current.heartbeatMs;
+  return {
+    settings: settingsAt(recommended),
+    outlook: recommended.outlook,
+    forTarget: forSplitLimit && settingsAt(forSplitLimit),
+    warnings,
+    trade,
+    reason: changesPace ? (why[0] ?? null) : null,
+  };
+}
+
+/** The answer of `advise --for`, with the live cluster's configuration as the present one. */
+export async function systemRecommendation(
+  lab: Pick<LabApi, 'advise'>,
+  system: MeasuredSystem,
+  settings: ClusterSettings,
+  target: number | null,
+): Promise<LiveRecommendation> {
+  const present = systemSetting(system, settings);
+  if ('problem' in present) throw new Error(present.problem);
+  const { goal, statedGoals, environment } = clusterQuestion(settings, target, ASSUMED_CONDITIONS.persist);
+  const advice = await lab.advise({ goal, statedGoals, environment, system, present: present.text, seed: 1 });
+  if (!('verdict' in advice)) throw new Error('The advisor gave no verdict for this system.');
+  const changes = advice.change.length > 0;
+  const { setting, point } = changes ? advice.advised : advice.present;
+  const { heartbeatMs, preVote } = setting.elections;
+  const electionTimeoutMinMs = configuredTimeoutMs(setting.elections);
+  return {
+    settings: changes
+      ? asSystemHasThem(system, { ...settings, electionTimeoutMinMs, heartbeatMs, preVote })
+      : settings,
+    outlook: point.outlook,
+    forTarget: null,
+    warnings: [],
+    trade: `${advice.description.name}: ${advice.headline}${changes ? ` (${setting.inShort})` : ''}.`,
+    reason: advice.verdict === 'keep' ? null : (advice.why.at(-1) ?? null),
+  };
+}
