@@ -48,7 +48,7 @@ export class SteadyObserver {
   #spurious = 0;
   /** The term of the last leader against which an election was counted. */
   #countedTerm = -1;
-  /** Who last stepped down because it did not hear a majority (CheckQuorum); null once its process has ended. */
+  /** Who last stepped down because it did not hear a majority (CheckQuorum); null once it is replaced or has died. */
   #quorumLoss: QuorumLoss | null = null;
 
   constructor(servers: readonly NodeId[], surroundings: ObservedCluster) {
@@ -81,6 +81,9 @@ export class SteadyObserver {
     if (fact.type === 'roleChanged' && fact.reason === 'quorumLost') {
       const cause = this.#surroundings.causeOfQuorumLoss(node, atMs);
       this.#quorumLoss = { leader: node, term: fact.term, cause };
+    }
+    if (fact.type === 'roleChanged' && fact.role === 'leader' && fact.term > (this.#quorumLoss?.term ?? 0)) {
+      this.#quorumLoss = null;
     }
     this.#tracker.observe(stamped);
     if (fact.type === 'roleChanged' || fact.type === 'leaderRecognised' || fact.type === 'termAdvanced') {

@@ -122,6 +122,12 @@ describe('a spurious election: a term above the leader’s that begins while it 
     });
   });
 
+  it('is not counted again for a leader that gave up earlier, when its successor is deposed', () => {
+    see([because(2000, 1, 'quorumLost'), ...stands(2200, 2, 2), ...replaces(2250, 2, 2)]);
+    see([...stands(4000, 4, 3), became(4010, 2, 'follower', 3), ...stands(4200, 5, 4)]);
+    expect(counted()).toBe(2);
+  });
+
   it('after a leader that gave up has no cause where that cannot be told', () => {
     causeOfGivingUp = null;
     see([because(2000, 1, 'quorumLost'), ...stands(2200, 2, 2)]);
