@@ -1,24 +1,23 @@
 import type { AdviceEnvironment, SpuriousRate } from '../../shared/predict/advice';
 import type { Distribution } from '../../shared/delays/distribution';
-import { delayQuantile, longerThan, typicalDelays } from '../../shared/delays/delayTail';
+import { normalTail } from '../../shared/delays/delayTail';
 import { majorityOf } from '../../shared/basics/ids';
-import { waitQuantile, type ElectionRules, type Wait } from '../../shared/systems/elections';
+import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
-import { retransmittedBeyond } from '../basics/retransmission';
+import { oneWay, roundTrip, silenceAfter, silenceIn, silentAt, type Path } from './heartbeatPath';
+import { meanOfFalling, NEGLIGIBLE, quantileOf } from './quadrature';
 import { electionsPerDay, isGuarded, NEW_TERMS_PER_DAY, type Stalls } from './stallModel';
 
-/** Parts of a delay's distribution, of a follower's wait, a voter's, and a heartbeat interval that are averaged over. */
-const DELAYS = 6;
-const TIMEOUTS = 16;
-const VOTERS = 4;
-const PHASES = 6;
-/** Rarer events are not calculated more closely: no goal is that strict. */
-const NEGLIGIBLE = 1e-30;
-/** Delays are followed into their tail up to this probability. */
-const BEYOND = 1e-6;
-/** Earlier heartbeats that may still block a TCP connection. */
-const MOST_BLOCKING = 30;
-const NOTHING_ON_TOP: readonly number[] = [0];
+/** The error that each arrival may add, as a share of the sum so far. */
+const ERROR_PER_ARRIVAL = 0.005;
+
+interface PreVoteRound {
+  /** The probability that enough pre-votes are not lost. */
+  readonly chance: number;
+  /** The time until they have returned, for each arrival of the last heartbeat. */
+  readonly lengthsMs: readonly number[];
+}
+const NO_ROUND: PreVoteRound = { chance: 1, lengthsMs: [] };
 
 export interface SpuriousEnvironment extends Pick<
   AdviceEnvironment,
@@ -38,18 +37,19 @@ export class SpuriousModel {
   readonly #environment: SpuriousEnvironment;
   readonly #followers: number;
   readonly #majority: number;
-  readonly #delaysMs: readonly number[];
-  readonly #medianMs: number;
-  readonly #longestMs: number;
+  readonly #heartbeats: Path;
+  #roundTrip: Path | undefined;
+  #preVoteRound: PreVoteRound | undefined;
 
   constructor(environment: SpuriousEnvironment) {
-    const { nodes, latency } = environment;
     this.#environment = environment;
-    this.#followers = nodes - 1;
-    this.#majority = majorityOf(nodes);
-    this.#delaysMs = typicalDelays(DELAYS, latency);
-    this.#medianMs = delayQuantile(0.5, latency);
-    this.#longestMs = delayQuantile(1 - BEYOND, latency);
+    this.#followers = environment.nodes - 1;
+    this.#majority = majorityOf(environment.nodes);
+    this.#heartbeats = oneWay(environment.latency, environment.loss);
+  }
+
+  get #answers(): Path {
+    return (this.#roundTrip ??= roundTrip(this.#environment.latency, this.#environment.loss));
   }
 
   /**
@@ -58,110 +58,89 @@ export class SpuriousModel {
    * @param newTermsPerDay for other reasons, such as restarts; Infinity: the rate at the start of a term
    */
   rate(rules: ElectionRules, newTermsPerDay = NEW_TERMS_PER_DAY): SpuriousRate {
-    const network = this.#followers * this.#silencesPerDay(rules) + this.#quorumLossesPerDay(rules);
+    const timeouts = this.#followers * this.#timeoutsPerDay(rules);
+    const quorumLosses = this.#quorumLossesPerDay(rules);
+    // A majority that grants pre-votes is not answering the leader either, so both rates count the same silences.
+    const network = !isGuarded(rules)
+      ? timeouts + quorumLosses
+      : Math.max(quorumLosses, timeouts > quorumLosses ? timeouts * this.#winsPreVote(rules) : 0);
     const sources = [this.#environment.stalls, rules.diskStallsLeader ? this.#environment.syncs : undefined];
     const [stalls = 0, disk = 0] = electionsPerDay(rules, this.#followers, sources, newTermsPerDay + network);
     return { perDay: network + stalls + disk, network, stalls, disk };
   }
 
+  /** How often a day one follower times out: the mean over the last heartbeat's delay and the timeout that it starts. */
+  #timeoutsPerDay(rules: ElectionRules): number {
+    const path = this.#heartbeats;
+    // With PreVote but no guard, a built-in node starts a term if it has its pre-votes before the next heartbeat.
+    const asksFirst = rules.preVote && !isGuarded(rules) && !rules.retransmits && this.#followers > 0;
+    const { chance, lengthsMs } = asksFirst ? (this.#preVoteRound ??= this.#timePreVotes()) : NO_ROUND;
+    let perHeartbeat = 0;
+    for (const [i, { ms, weight }] of path.arrivals.entries()) {
+      const roundMs = lengthsMs[i] ?? 0;
+      const timesOut = (u: number): number =>
+        weight * silenceAfter(path, rules, ms, waitQuantile(rules.follower, u) + roundMs);
+      perHeartbeat += meanOfFalling(timesOut, ERROR_PER_ARRIVAL * perHeartbeat + NEGLIGIBLE);
+    }
+    return (chance * perHeartbeat * MS_PER_DAY) / rules.heartbeatMs;
+  }
+
   /**
-   * How often a day one follower times out and, where PreVote guards, gets enough pre-votes all the same. A heartbeat
-   * that arrives d after it was sent starts a timeout t, which runs out unless another heartbeat, sent at ± H, ± 2H, …,
-   * arrives after d and before d + t.
+   * Instead of a third integral, each arrival is paired with the round at half its normal score. For normal delays, that
+   * adds about as much variance as an independent round.
    */
-  #silencesPerDay(rules: ElectionRules): number {
-    const { loss } = this.#environment;
-    const { heartbeatMs } = rules;
-    const timeoutsMs = typicalWaits(rules.follower, TIMEOUTS);
-    const voterWaitsMs = votersWaits(rules);
-    // Over TCP the tail of the next heartbeat decides, and the arrival of this one hardly matters.
-    const arrivalsMs = rules.retransmits ? [this.#medianMs] : this.#delaysMs;
-    let sum = 0;
-    for (const arrivalMs of arrivalsMs) {
-      for (const timeoutMs of timeoutsMs) {
-        const endMs = arrivalMs + timeoutMs;
-        const silent = this.#nothingArrives(rules, { fromMs: arrivalMs, toMs: endMs, but: 0, loss });
-        sum +=
-          voterWaitsMs.length > 0 && silent > NEGLIGIBLE
-            ? silent * this.#preVotes(endMs, voterWaitsMs, rules)
-            : silent;
-      }
-    }
-    const arrivalsPerDay = ((rules.retransmits ? 1 : 1 - loss) * MS_PER_DAY) / heartbeatMs;
-    return (arrivalsPerDay * sum) / (arrivalsMs.length * TIMEOUTS);
-  }
-
-  /** The probability that, the candidate included, a majority has not heard the leader for as long as it refuses votes. */
-  #preVotes(atMs: number, voterWaitsMs: readonly number[], rules: ElectionRules): number {
-    const { loss } = this.#environment;
-    let deaf = 0;
-    for (const waitMs of voterWaitsMs) {
-      deaf += this.#nothingArrives(rules, { fromMs: atMs - waitMs, toMs: atMs, loss });
-    }
-    return atLeast(this.#majority - 1, this.#followers - 1, deaf / voterWaitsMs.length);
+  #timePreVotes(): PreVoteRound {
+    const { loss, longerThan, arrivals } = this.#answers;
+    const wonWithin = (ms: number): number =>
+      atLeast(this.#majority - 1, this.#followers, (1 - loss) * (1 - longerThan(ms)));
+    const longestMs = Math.max(...arrivals.map(({ ms }) => ms));
+    const chance = wonWithin(longestMs);
+    const lengthsMs = this.#heartbeats.arrivals.map(({ ranks }) =>
+      quantileOf(wonWithin, chance * normalTail(-(ranks[0]?.score ?? 0) / 2), longestMs),
+    );
+    return { chance, lengthsMs };
   }
 
   /**
-   * How often a day a leader hears too few answers for as long as it goes on without, and steps down. Counted once a
-   * heartbeat, at the moment of its interval at which the fewest answers are within that time.
+   * The probability that, the candidate included, a majority has not heard the leader for as long as it refuses votes.
+   * An upper estimate: the request comes at the worst moment of the heartbeat interval.
+   */
+  #winsPreVote(rules: ElectionRules): number {
+    const { refuses, follower } = rules;
+    const wait = refuses === 'until-it-stands' || refuses === null ? follower : refuses;
+    const path = this.#heartbeats;
+    let deaf = 0;
+    for (const { ms } of path.arrivals) {
+      const earlyShare = 1 - path.longerThan(ms);
+      const grants = (u: number): number =>
+        silentAt(silenceIn(path, rules, ms, waitQuantile(wait, u)), earlyShare);
+      deaf = Math.max(deaf, meanOfFalling(grants, deaf / 10 + NEGLIGIBLE));
+    }
+    return atLeast(this.#majority - 1, this.#followers - 1, deaf);
+  }
+
+  /**
+   * How often a day a leader steps down for lack of answers: one follower's last answer becomes too old while just
+   * enough others are silent already.
    */
   #quorumLossesPerDay(rules: ElectionRules): number {
     const { heartbeatMs, stepsDown } = rules;
-    if (stepsDown === null) return 0;
-    const patienceMs = waitQuantile(stepsDown, 0);
-    const loss = 1 - (1 - this.#environment.loss) ** 2;
-    let deaf = 0;
-    for (let i = 0; i < PHASES; i++) {
-      const atMs = 2 * this.#medianMs + (heartbeatMs * (i + 0.5)) / PHASES;
-      const window = { fromMs: atMs - patienceMs, toMs: atMs, loss, onTopMs: this.#delaysMs };
-      deaf = Math.max(deaf, this.#nothingArrives(rules, window));
-    }
+    if (stepsDown === null || this.#followers === 0) return 0;
+    const path = this.#answers;
     const tooMany = this.#followers + 2 - this.#majority;
-    // A leader that counts ticks checks its quorum only once per election timeout.
-    const everyMs = stepsDown.kind === 'ticks' ? stepsDown.min * stepsDown.tickMs : heartbeatMs;
-    return (MS_PER_DAY / everyMs) * atLeast(tooMany, this.#followers, deaf);
-  }
-
-  /** The probability that no heartbeat of those sent at 0, ± H, ± 2H, … arrives within the window. */
-  #nothingArrives({ heartbeatMs, retransmits }: ElectionRules, window: Window): number {
-    return retransmits ? this.#isBlocked(heartbeatMs, window) : this.#allMiss(heartbeatMs, window);
-  }
-
-  /** TCP delivers in order: it is enough that the first heartbeat due in the window, or an earlier one, outlasts it. */
-  #isBlocked(heartbeatMs: number, { fromMs, toMs, but, loss, onTopMs }: Window): number {
-    const { latency } = this.#environment;
-    const ways = onTopMs === undefined ? 1 : 2;
-    const usualMs = ways * this.#medianMs;
-    const first = but === undefined ? Math.ceil((fromMs - usualMs) / heartbeatMs) : but + 1;
-    const oldest = but === undefined ? first - MOST_BLOCKING : first;
-    let probability = 0;
-    for (let k = first; k >= oldest; k--) {
-      const lateMs = toMs - k * heartbeatMs - usualMs;
-      const blocks = retransmittedBeyond(lateMs, loss) + ways * longerThan(this.#medianMs + lateMs, latency);
-      if (blocks < NEGLIGIBLE) break;
-      probability += blocks;
-    }
-    return Math.min(1, probability);
-  }
-
-  /** Datagrams are independent: each must be lost, early or late. */
-  #allMiss(heartbeatMs: number, { fromMs, toMs, but, loss, onTopMs = NOTHING_ON_TOP }: Window): number {
-    const { latency } = this.#environment;
-    const longestMs = this.#longestMs + (onTopMs.at(-1) ?? 0);
-    let probability = 1;
-    const oldest = Math.ceil((fromMs - longestMs) / heartbeatMs);
-    for (let k = oldest; k * heartbeatMs <= toMs && probability > NEGLIGIBLE; k++) {
-      if (k === but) continue;
-      // Too early and too late are added up, not taken from 1, so that what is far smaller than 1e-16 is kept.
-      let outside = 0;
-      for (const extraMs of onTopMs) {
-        const sentMs = k * heartbeatMs + extraMs;
-        outside += longerThan(toMs - sentMs, latency);
-        if (sentMs < fromMs) outside += 1 - longerThan(fromMs - sentMs, latency);
+    let [perHeartbeat, mostSilent] = [0, 0];
+    for (const { ms, ranks } of path.arrivals) {
+      const silence = silenceIn(path, rules, ms, waitQuantile(stepsDown, 0));
+      // Answers with equal delays expire in the order of their ranks, so that one loss of quorum counts once.
+      for (const { share, weight } of ranks) {
+        const silent = silentAt(silence, share);
+        perHeartbeat += weight * silence.after * binomial(tooMany - 1, this.#followers - 1, silent);
+        mostSilent = Math.max(mostSilent, silent);
       }
-      probability *= loss + (1 - loss) * (outside / onTopMs.length);
     }
-    return probability;
+    if (stepsDown.kind !== 'ticks') return (this.#followers * perHeartbeat * MS_PER_DAY) / heartbeatMs;
+    // A leader that counts ticks checks only once per election timeout. The worst moment is assumed.
+    return (atLeast(tooMany, this.#followers, mostSilent) * MS_PER_DAY) / (stepsDown.min * stepsDown.tickMs);
   }
 }
 
@@ -179,35 +158,16 @@ export class SpuriousRates {
   }
 }
 
-/** How long voters refuse after a heartbeat; none where nothing guards the leader. */
-function votersWaits(rules: ElectionRules): readonly number[] {
-  const { refuses, follower } = rules;
-  if (!isGuarded(rules) || refuses === null) return [];
-  const wait = refuses === 'until-it-stands' ? follower : refuses;
-  const isExact = waitQuantile(wait, 0) === waitQuantile(wait, 1);
-  return typicalWaits(wait, isExact ? 1 : VOTERS);
-}
-
-const typicalWaits = (wait: Wait, count: number): readonly number[] =>
-  Array.from({ length: count }, (_, i) => waitQuantile(wait, (i + 0.5) / count));
-
-interface Window {
-  readonly fromMs: number;
-  readonly toMs: number;
-  /** The number of a heartbeat that does not count. */
-  readonly but?: number;
-  readonly loss: number;
-  /** Delays on top of each heartbeat's own, equally likely: the way back of the answers. */
-  readonly onTopMs?: readonly number[];
+/** The probability of exactly `k` successes in `n` trials, each with probability `p`. */
+function binomial(k: number, n: number, p: number): number {
+  let ways = 1;
+  for (let i = 0; i < k; i++) ways = (ways * (n - i)) / (i + 1);
+  return ways * p ** k * (1 - p) ** (n - k);
 }
 
 /** The probability of `k` or more successes in `n` trials, each with probability `p`. */
 function atLeast(k: number, n: number, p: number): number {
-  let sum = 0;
-  let ways = 1;
-  for (let i = 0; i <= n; i++) {
-    if (i >= k) sum += ways * p ** i * (1 - p) ** (n - i);
-    ways = (ways * (n - i)) / (i + 1);
-  }
-  return Math.min(1, sum);
+  let total = 0;
+  for (let i = k; i <= n; i++) total += binomial(i, n, p);
+  return Math.min(1, total);
 }

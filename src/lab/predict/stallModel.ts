@@ -4,24 +4,7 @@ import type { Distribution } from '../../shared/delays/distribution';
 import type { MeasuredStalls } from '../../shared/delays/measuredStalls';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
-
-/**
- * Points and weights for an average over 0 to 1, denser near 0. Stalls that barely outlast the shortest timeout still
- * matter when there are thousands per day, and an even grid misses them.
- */
-function gridOf(points: number): readonly { readonly at: number; readonly weight: number }[] {
-  return Array.from({ length: points }, (_, i) => ({
-    at: ((i + 0.5) / points) ** 2,
-    weight: (2 * i + 1) / points ** 2,
-  }));
-}
-const TIMEOUTS = gridOf(24);
-const PHASES = gridOf(8);
-/** Where timeouts are kept, the rare long ones matter too: a term with them lasts longest. */
-const KEPT_TIMEOUTS = [
-  ...gridOf(16).map(({ at, weight }) => ({ at: at / 2, weight: weight / 2 })),
-  ...gridOf(16).map(({ at, weight }) => ({ at: 1 - at / 2, weight: weight / 2 })),
-];
+import { meanOfFalling } from './quadrature';
 
 /** An assumption: restarts and leadership transfers begin a new term this often. Fewer would predict fewer elections. */
 export const NEW_TERMS_PER_DAY = 1;
@@ -59,17 +42,17 @@ export function electionsPerDay(
   otherTermsPerDay: number,
 ): number[] {
   const disturbs = !isGuarded(rules) && rules.follower.kind !== 'ticks';
-  const draws = (rules.keepsTimeout ? KEPT_TIMEOUTS : TIMEOUTS).map(({ at, weight }) => {
-    const firstMs = firstTimeoutMs(rules, followers, at);
-    const rates = sources.map((stalls) => {
-      if (stalls === undefined || stalls.perDay === 0) return 0;
-      const ofFollower = disturbs ? outlasts(rules, stalls.duration, waitQuantile(rules.follower, at)) : 0;
-      return stalls.perDay * (outlasts(rules, stalls.duration, firstMs) + followers * ofFollower);
-    });
-    return { rates, time: rules.keepsTimeout ? weight / (1 + sum(rates) / otherTermsPerDay) : weight };
-  });
-  const total = sum(draws.map(({ time }) => time));
-  return sources.map((_, i) => sum(draws.map(({ rates, time }) => time * (rates[i] ?? 0))) / total);
+  const rateAt = (stalls: Stalls | undefined, u: number): number => {
+    if (stalls === undefined || stalls.perDay === 0) return 0;
+    const ofLeader = outlasts(rules, stalls.duration, firstTimeoutMs(rules, followers, u));
+    const ofFollower = disturbs ? outlasts(rules, stalls.duration, waitQuantile(rules.follower, u)) : 0;
+    return stalls.perDay * (ofLeader + followers * ofFollower);
+  };
+  if (!rules.keepsTimeout) return sources.map((stalls) => meanOfFalling((u) => rateAt(stalls, u)));
+  const termLength = (u: number): number =>
+    1 / (1 + sum(sources.map((stalls) => rateAt(stalls, u))) / otherTermsPerDay);
+  const meanLength = meanOfFalling((u) => termLength(1 - u));
+  return sources.map((stalls) => meanOfFalling((u) => rateAt(stalls, u) * termLength(u)) / meanLength);
 }
 
 /**
@@ -85,19 +68,16 @@ export function measuredElectionsPerDay(
   followers: number,
   { observedMs, lateHeartbeats }: MeasuredStalls,
 ): number {
-  const { heartbeatMs } = rules;
-  const stalledMsBeyond = (toGoMs: number): number =>
-    sum(
-      lateHeartbeats.map(
-        ({ lateMs, intervalMs, count }) =>
-          count * intervalMs * Math.ceil(Math.max(0, lateMs - toGoMs) / intervalMs),
-      ),
-    );
-  const elections = TIMEOUTS.map(({ at, weight }) => {
-    const timeoutMs = firstTimeoutMs(rules, followers, at);
-    return (weight * (stalledMsBeyond(timeoutMs - heartbeatMs) - stalledMsBeyond(timeoutMs))) / heartbeatMs;
-  });
-  return (sum(elections) * MS_PER_DAY) / observedMs;
+  const { heartbeatMs, follower } = rules;
+  const [minMs, maxMs] = [waitQuantile(follower, 0), waitQuantile(follower, 1)];
+  const noTimeoutWithin = (ms: number): number =>
+    ms <= minMs ? 1 : Math.max(0, (maxMs - ms) / (maxMs - minMs)) ** followers;
+  let stalledMs = 0;
+  for (const { lateMs, intervalMs, count } of lateHeartbeats) {
+    for (let toGoMs = lateMs; toGoMs + heartbeatMs > minMs; toGoMs -= intervalMs)
+      stalledMs += count * intervalMs * (noTimeoutWithin(toGoMs) - noTimeoutWithin(toGoMs + heartbeatMs));
+  }
+  return ((stalledMs / heartbeatMs) * MS_PER_DAY) / observedMs;
 }
 
 /** The `p`-quantile of the silence that ends a leader's term, ms. */
@@ -112,8 +92,5 @@ function ownLimitMs({ stepsDown, stepsDownAfterStall = false }: ElectionRules): 
 
 /** The probability that the silence around a stall outlasts a wait. */
 function outlasts({ heartbeatMs }: ElectionRules, duration: Distribution, waitMs: number): number {
-  let probability = 0;
-  for (const { at, weight } of PHASES)
-    probability += weight * longerThan(waitMs - heartbeatMs * (1 - at), duration);
-  return probability;
+  return meanOfFalling((phase) => longerThan(waitMs - heartbeatMs * (1 - phase), duration));
 }

@@ -6,8 +6,10 @@ import { seededRandom } from '../../../src/node/random';
 import { drawDelayMs } from '../../../src/node/transport/delay';
 import { VirtualCluster } from '../../../src/lab/simulation/virtualCluster';
 import type { AdviceEnvironment, SpuriousRate } from '../../../src/shared/predict/advice';
-import { NO_DELAY } from '../../../src/shared/delays/distribution';
+import { NO_DELAY, parseDistribution } from '../../../src/shared/delays/distribution';
 import { serverIds } from '../../../src/shared/basics/ids';
+import { measuredElectionsPerDay } from '../../../src/lab/predict/stallModel';
+import { normalTail } from '../../../src/shared/delays/delayTail';
 import { labElections } from '../../../src/shared/systems/elections';
 
 const QUIET: AdviceEnvironment = {
@@ -20,11 +22,13 @@ const QUIET: AdviceEnvironment = {
   checkQuorum: false,
 };
 const TIMING = { minMs: 150, widthMs: 150, heartbeatMs: 50 };
-function rateIn(given: Partial<AdviceEnvironment>, { minMs, widthMs, heartbeatMs } = TIMING): SpuriousRate {
-  const environment = { ...QUIET, ...given };
-  const { preVote, checkQuorum } = environment;
+function rulesOf({ minMs, widthMs, heartbeatMs }: typeof TIMING, { preVote, checkQuorum } = QUIET) {
   const range = { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: minMs + widthMs };
-  return new SpuriousModel(environment).rate(labElections({ ...range, heartbeatMs, preVote, checkQuorum }));
+  return labElections({ ...range, heartbeatMs, preVote, checkQuorum });
+}
+function rateIn(given: Partial<AdviceEnvironment>, timing = TIMING): SpuriousRate {
+  const environment = { ...QUIET, ...given };
+  return new SpuriousModel(environment).rate(rulesOf(timing, environment));
 }
 const perDay = (environment: Partial<AdviceEnvironment>, timing = TIMING): number =>
   rateIn(environment, timing).perDay;
@@ -107,8 +111,9 @@ describe('spurious elections', () => {
     expect(perDay(lossy, { ...TIMING, minMs: 300 })).toBeLessThan(base / 10);
     expect(perDay(lossy, { ...TIMING, heartbeatMs: 25 })).toBeLessThan(base / 10);
     expect(perDay({ ...lossy, preVote: true, checkQuorum: true })).toBeLessThan(base / 10);
-    // In this lab PreVote alone does not guard: voters must remember their leader as well.
-    expect(perDay({ ...lossy, preVote: true })).toBe(base);
+    // PreVote alone only delays a candidate by a round trip: voters do not remember their leader.
+    expect(perDay({ ...lossy, preVote: true })).toBeLessThan(base);
+    expect(perDay({ ...lossy, preVote: true })).toBeGreaterThan(base / 3);
   });
 
   it('keep their digits far below what could be counted', () => {
@@ -120,9 +125,49 @@ describe('spurious elections', () => {
     expect(rate).toBeLessThan(1e-20);
   });
 
+  // Each rate is exact. For loss p: followers × heartbeats a day × the sum over n of (1 − p) pⁿ × the share of timeouts
+  // that n lost heartbeats exceed. For jitter: the next heartbeat is later by 5 ÷ 6 ms on average, of a width of 700 ms.
+  it.each([
+    [{ latency: parseDistribution('uniform:0:5') }, { minMs: 300, widthMs: 700, heartbeatMs: 300 }, 686],
+    [{ loss: 0.1 }, { minMs: 150, widthMs: 15_000, heartbeatMs: 75 }, 115],
+    [{ loss: 0.1 }, { minMs: 150, widthMs: 59_850, heartbeatMs: 75 }, 28.9],
+    [{ loss: 0.05 }, { minMs: 50, widthMs: 1500, heartbeatMs: 16 }, 12.7],
+  ])('include those of the shortest timeouts of a wide range: %j, %j', (environment, timing, expected) => {
+    expect(perDay({ ...environment, nodes: 3 }, timing) / expected).toBeCloseTo(1, 1);
+  });
+
+  it.each([false, true])('include those that begin with a very early heartbeat, TCP: %s', (retransmits) => {
+    // Two normal delays with a deviation of 5 ms must differ by 40 ms.
+    const model = new SpuriousModel({ ...QUIET, nodes: 2, latency: parseDistribution('normal:50:5') });
+    const { perDay: rate } = model.rate({
+      ...rulesOf({ minMs: 140, widthMs: 0, heartbeatMs: 100 }),
+      retransmits,
+    });
+    expect(rate / (864_000 * normalTail(40 / (5 * Math.SQRT2)))).toBeCloseTo(1, 1);
+  });
+
+  it('include a loss of quorum that is possible only in a short part of the heartbeat interval', () => {
+    // For 1 ms of each interval, the last 149 ms hold two heartbeats instead of three.
+    const unanswered = 1 - 0.99 ** 2;
+    const guarded = { nodes: 3, loss: 0.01, preVote: true, checkQuorum: true };
+    expect(perDay(guarded, { ...TIMING, minMs: 149 }) / (1_728_000 * unanswered ** 4)).toBeCloseTo(1, 1);
+  });
+
+  it.each(['15', 'uniform:0:40', 'lognormal:5:0.7'])(
+    'fall with each step of the minimum, at latency %s',
+    (text) => {
+      const environment = { loss: 0.05, latency: parseDistribution(text) };
+      const rates = Array.from({ length: 60 }, (_, i) =>
+        perDay(environment, { minMs: 100 + 2 * i, widthMs: 5000, heartbeatMs: 50 }),
+      );
+      expect(rates).toEqual(rates.toSorted((a, b) => b - a));
+    },
+  );
+
   it.each([
     ['loss', { loss: 0.2 }],
     ['loss, three nodes', { loss: 0.2, nodes: 3 }],
+    ['PreVote alone', { loss: 0.3, preVote: true, latency: parseDistribution('uniform:10:30') }],
     ['late heartbeats', { latency: { kind: 'lognormal', medianMs: 20, sigma: 1 } as const, loss: 0.02 }],
     [
       'delays that vary by more than a heartbeat',
@@ -166,6 +211,20 @@ describe('stalls', () => {
 
   it('of followers count as well where nothing guards against a single one', () => {
     expect(perDay({ stalls })).toBeGreaterThan(1.5 * perDay({ stalls, preVote: true, checkQuorum: true }));
+  });
+
+  it('that barely outlast the minimum of a wide range count, whether assumed or measured', () => {
+    // A stall of 105 ms exceeds 150 ms in a tenth of all phases, by 2.5 ms on average, and four followers wait.
+    const timing = { ...TIMING, widthMs: 50_000 };
+    const share = (0.1 * 4 * 2.5) / timing.widthMs;
+    const assumed = {
+      stalls: { perDay: 1, duration: parseDistribution('105') },
+      preVote: true,
+      checkQuorum: true,
+    };
+    expect(perDay(assumed, timing) / share).toBeCloseTo(1, 1);
+    const measured = { observedMs: 86_400_000, lateHeartbeats: [{ lateMs: 102.5, intervalMs: 5, count: 1 }] };
+    expect(measuredElectionsPerDay(rulesOf(timing), 4, measured) / share).toBeCloseTo(1, 1);
   });
 
   it('are a cause of their own', () => {
