@@ -15,7 +15,6 @@ const ROUNDING_MS = 1e-9;
 /** The way of heartbeats to a follower, or there and back. */
 export interface Path {
   readonly loss: number;
-  readonly medianMs: number;
   /** Longer delays are negligible beside losses. */
   readonly longestMs: number;
   /** The probability that a message takes longer than `ms`, unless it is lost. */
@@ -59,7 +58,7 @@ function pathOf(loss: number, tail: Path['longerThan'], quantile: (share: number
   });
   const likelyShare = 1 - BEYOND * loss;
   const longestMs = likelyShare < 1 ? quantile(likelyShare) : Infinity;
-  return { loss, medianMs: quantile(0.5), longestMs, longerThan: tail, arrivals };
+  return { loss, longestMs, longerThan: tail, arrivals };
 }
 
 /**
@@ -115,5 +114,5 @@ export const silentAt = ({ after, without }: Silence, earlyShare: number): numbe
 
 /** The probability that a TCP segment takes longer than `ms`, through retransmission or delay. */
 function blocks(path: Path, ms: number): number {
-  return Math.min(1, retransmittedBeyond(ms - path.medianMs, path.loss) + path.longerThan(ms));
+  return Math.min(1, retransmittedBeyond(ms, path.loss) + path.longerThan(ms));
 }

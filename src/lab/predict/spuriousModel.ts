@@ -1,5 +1,6 @@
+import { sumSimple as sum } from 'simple-statistics';
 import type { AdviceEnvironment, SpuriousRate } from '../../shared/predict/advice';
-import type { Distribution } from '../../shared/delays/distribution';
+import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
 import { normalTail } from '../../shared/delays/delayTail';
 import { majorityOf } from '../../shared/basics/ids';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
@@ -37,19 +38,19 @@ export class SpuriousModel {
   readonly #environment: SpuriousEnvironment;
   readonly #followers: number;
   readonly #majority: number;
-  readonly #heartbeats: Path;
-  #roundTrip: Path | undefined;
-  #preVoteRound: PreVoteRound | undefined;
+  /** How many silent followers cost the leader its quorum. */
+  readonly #tooMany: number;
+  readonly #heartbeats: Paths;
+  readonly #answers: Paths;
+  readonly #preVoteRound = once(() => this.#timePreVotes());
 
   constructor(environment: SpuriousEnvironment) {
     this.#environment = environment;
     this.#followers = environment.nodes - 1;
     this.#majority = majorityOf(environment.nodes);
-    this.#heartbeats = oneWay(environment.latency, environment.loss);
-  }
-
-  get #answers(): Path {
-    return (this.#roundTrip ??= roundTrip(this.#environment.latency, this.#environment.loss));
+    this.#tooMany = this.#followers + 2 - this.#majority;
+    this.#heartbeats = pathsOf(oneWay, environment);
+    this.#answers = pathsOf(roundTrip, environment);
   }
 
   /**
@@ -58,31 +59,36 @@ export class SpuriousModel {
    * @param newTermsPerDay for other reasons, such as restarts; Infinity: the rate at the start of a term
    */
   rate(rules: ElectionRules, newTermsPerDay = NEW_TERMS_PER_DAY): SpuriousRate {
-    const timeouts = this.#followers * this.#timeoutsPerDay(rules);
-    const quorumLosses = this.#quorumLossesPerDay(rules);
-    // A majority that grants pre-votes is not answering the leader either, so both rates count the same silences.
-    const network = !isGuarded(rules)
-      ? timeouts + quorumLosses
-      : Math.max(quorumLosses, timeouts > quorumLosses ? timeouts * this.#winsPreVote(rules) : 0);
+    if (this.#followers === 0) return { perDay: 0, network: 0, stalls: 0, disk: 0 };
+    const network = this.#withFailedStarts(rules, this.#networkPerDay(rules));
     const sources = [this.#environment.stalls, rules.diskStallsLeader ? this.#environment.syncs : undefined];
     const [stalls = 0, disk = 0] = electionsPerDay(rules, this.#followers, sources, newTermsPerDay + network);
     return { perDay: network + stalls + disk, network, stalls, disk };
   }
 
+  #networkPerDay(rules: ElectionRules): number {
+    const timeouts = this.#followers * this.#timeoutsPerDay(rules);
+    const quorumLosses = this.#quorumLossesPerDay(rules);
+    if (!isGuarded(rules)) return timeouts + quorumLosses;
+    // A majority that grants pre-votes is not answering the leader either, so both rates count the same silences.
+    return Math.max(quorumLosses, timeouts > quorumLosses ? timeouts * this.#winsPreVote(rules) : 0);
+  }
+
   /** How often a day one follower times out: the mean over the last heartbeat's delay and the timeout that it starts. */
   #timeoutsPerDay(rules: ElectionRules): number {
-    const path = this.#heartbeats;
     // With PreVote but no guard, a built-in node starts a term if it has its pre-votes before the next heartbeat.
-    const asksFirst = rules.preVote && !isGuarded(rules) && !rules.retransmits && this.#followers > 0;
-    const { chance, lengthsMs } = asksFirst ? (this.#preVoteRound ??= this.#timePreVotes()) : NO_ROUND;
-    let perHeartbeat = 0;
-    for (const [i, { ms, weight }] of path.arrivals.entries()) {
-      const roundMs = lengthsMs[i] ?? 0;
-      const timesOut = (u: number): number =>
-        weight * silenceAfter(path, rules, ms, waitQuantile(rules.follower, u) + roundMs);
-      perHeartbeat += meanOfFalling(timesOut, ERROR_PER_ARRIVAL * perHeartbeat + NEGLIGIBLE);
-    }
-    return (chance * perHeartbeat * MS_PER_DAY) / rules.heartbeatMs;
+    const asksFirst = rules.preVote && !isGuarded(rules) && !rules.retransmits;
+    const { chance, lengthsMs } = asksFirst ? this.#preVoteRound() : NO_ROUND;
+    const perHeartbeat = this.#heartbeats.causes(rules).map((path) => {
+      let total = 0;
+      for (const [i, { ms, weight }] of path.arrivals.entries()) {
+        const timesOut = (u: number): number =>
+          weight * silenceAfter(path, rules, ms, waitQuantile(rules.follower, u) + (lengthsMs[i] ?? 0));
+        total += meanOfFalling(timesOut, ERROR_PER_ARRIVAL * total + NEGLIGIBLE);
+      }
+      return total;
+    });
+    return (chance * Math.min(1, sum(perHeartbeat)) * MS_PER_DAY) / rules.heartbeatMs;
   }
 
   /**
@@ -90,15 +96,16 @@ export class SpuriousModel {
    * adds about as much variance as an independent round.
    */
   #timePreVotes(): PreVoteRound {
-    const { loss, longerThan, arrivals } = this.#answers;
+    const { loss, longerThan, arrivals } = this.#answers.datagram();
     const wonWithin = (ms: number): number =>
       atLeast(this.#majority - 1, this.#followers, (1 - loss) * (1 - longerThan(ms)));
     const longestMs = Math.max(...arrivals.map(({ ms }) => ms));
     const chance = wonWithin(longestMs);
-    const lengthsMs = this.#heartbeats.arrivals.map(({ ranks }) =>
-      quantileOf(wonWithin, chance * normalTail(-(ranks[0]?.score ?? 0) / 2), longestMs),
-    );
-    return { chance, lengthsMs };
+    const scores = this.#heartbeats.datagram().arrivals.map(({ ranks }) => ranks[0]?.score ?? 0);
+    return {
+      chance,
+      lengthsMs: scores.map((z) => quantileOf(wonWithin, chance * normalTail(-z / 2), longestMs)),
+    };
   }
 
   /**
@@ -108,15 +115,17 @@ export class SpuriousModel {
   #winsPreVote(rules: ElectionRules): number {
     const { refuses, follower } = rules;
     const wait = refuses === 'until-it-stands' || refuses === null ? follower : refuses;
-    const path = this.#heartbeats;
-    let deaf = 0;
-    for (const { ms } of path.arrivals) {
-      const earlyShare = 1 - path.longerThan(ms);
-      const grants = (u: number): number =>
-        silentAt(silenceIn(path, rules, ms, waitQuantile(wait, u)), earlyShare);
-      deaf = Math.max(deaf, meanOfFalling(grants, deaf / 10 + NEGLIGIBLE));
-    }
-    return atLeast(this.#majority - 1, this.#followers - 1, deaf);
+    const deaf = this.#heartbeats.causes(rules).map((path) => {
+      let most = 0;
+      for (const { ms } of path.arrivals) {
+        const earlyShare = 1 - path.longerThan(ms);
+        const grants = (u: number): number =>
+          silentAt(silenceIn(path, rules, ms, waitQuantile(wait, u)), earlyShare);
+        most = Math.max(most, meanOfFalling(grants, most / 10 + NEGLIGIBLE));
+      }
+      return most;
+    });
+    return atLeast(this.#majority - 1, this.#followers - 1, Math.min(1, sum(deaf)));
   }
 
   /**
@@ -125,23 +134,61 @@ export class SpuriousModel {
    */
   #quorumLossesPerDay(rules: ElectionRules): number {
     const { heartbeatMs, stepsDown } = rules;
-    if (stepsDown === null || this.#followers === 0) return 0;
-    const path = this.#answers;
-    const tooMany = this.#followers + 2 - this.#majority;
-    let [perHeartbeat, mostSilent] = [0, 0];
-    for (const { ms, ranks } of path.arrivals) {
-      const silence = silenceIn(path, rules, ms, waitQuantile(stepsDown, 0));
-      // Answers with equal delays expire in the order of their ranks, so that one loss of quorum counts once.
-      for (const { share, weight } of ranks) {
-        const silent = silentAt(silence, share);
-        perHeartbeat += weight * silence.after * binomial(tooMany - 1, this.#followers - 1, silent);
-        mostSilent = Math.max(mostSilent, silent);
-      }
+    if (stepsDown === null) return 0;
+    const causes = this.#answers.causes(rules).map((path) =>
+      path.arrivals.flatMap(({ ms, ranks }) => {
+        const silence = silenceIn(path, rules, ms, waitQuantile(stepsDown, 0));
+        // Answers with equal delays expire in the order of their ranks, so that one loss of quorum counts once.
+        return ranks.map(({ share, weight }) => ({
+          expires: weight * silence.after,
+          silent: silentAt(silence, share),
+        }));
+      }),
+    );
+    if (rules.retransmits || stepsDown.kind === 'ticks') {
+      // An upper estimate: every check comes at the worst moment. A leader that counts ticks checks once per timeout.
+      const silent = sum(causes.map((moments) => Math.max(...moments.map((moment) => moment.silent))));
+      const everyMs = stepsDown.kind === 'ticks' ? stepsDown.min * stepsDown.tickMs : heartbeatMs;
+      return (atLeast(this.#tooMany, this.#followers, Math.min(1, silent)) * MS_PER_DAY) / everyMs;
     }
-    if (stepsDown.kind !== 'ticks') return (this.#followers * perHeartbeat * MS_PER_DAY) / heartbeatMs;
-    // A leader that counts ticks checks only once per election timeout. The worst moment is assumed.
-    return (atLeast(tooMany, this.#followers, mostSilent) * MS_PER_DAY) / (stepsDown.min * stepsDown.tickMs);
+    const perHeartbeat = causes
+      .flat()
+      .map(({ expires, silent }) => expires * binomial(this.#tooMany - 1, this.#followers - 1, silent));
+    return (this.#followers * sum(perHeartbeat) * MS_PER_DAY) / heartbeatMs;
   }
+
+  /**
+   * Adds the elections against new leaders that fail their first quorum check. That check allows for no answers in
+   * flight, so a built-in leader fails it often where a round trip takes nearly the minimum timeout.
+   */
+  #withFailedStarts({ heartbeatMs, stepsDown, retransmits }: ElectionRules, perDay: number): number {
+    if (stepsDown === null || retransmits) return perDay;
+    const { loss, longerThan } = this.#answers.datagram();
+    const patienceMs = waitQuantile(stepsDown, 0);
+    let unanswered = 1;
+    for (let leftMs = patienceMs; leftMs >= 0 && unanswered > NEGLIGIBLE; leftMs -= heartbeatMs)
+      unanswered *= loss + (1 - loss) * longerThan(leftMs);
+    const fails = atLeast(this.#tooMany, this.#followers, unanswered);
+    const meanTermDays = (fails * patienceMs) / MS_PER_DAY + (fails === 1 ? 0 : (1 - fails) / perDay);
+    return Math.max(perDay, 1 / meanTermDays);
+  }
+}
+
+interface Paths {
+  readonly datagram: () => Path;
+  /** One path for each cause of silence. Over TCP, either a retransmission or a delay is enough, so the two add up. */
+  readonly causes: (rules: ElectionRules) => readonly Path[];
+}
+
+function pathsOf(way: typeof oneWay, { latency, loss }: SpuriousEnvironment): Paths {
+  const datagram = once(() => way(latency, loss));
+  const tcp = once(() => [way(NO_DELAY, loss), way(latency, 0)]);
+  return { datagram, causes: ({ retransmits }) => (retransmits ? tcp() : [datagram()]) };
+}
+
+function once<T>(make: () => T): () => T {
+  let made: T | undefined;
+  return () => (made ??= make());
 }
 
 /** The rate where links differ, or several delays add up: that of the delay which causes the most elections. */

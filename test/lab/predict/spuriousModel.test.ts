@@ -91,6 +91,18 @@ describe('spurious elections', () => {
     expect(perDay({ latency: { kind: 'uniform', minMs: 1, maxMs: 40 } })).toBe(0);
   });
 
+  it('are none of a single node', () => {
+    expect(perDay({ nodes: 1, loss: 0.1, stalls: { perDay: 24, duration: parseDistribution('500') } })).toBe(
+      0,
+    );
+  });
+
+  it('end every term at its first quorum check if a round trip exceeds the minimum timeout', () => {
+    const guarded = { preVote: true, checkQuorum: true };
+    expect(perDay({ ...guarded, latency: parseDistribution('80') })).toBeCloseTo(86_400_000 / TIMING.minMs);
+    expect(perDay({ ...guarded, latency: parseDistribution('70') })).toBe(0);
+  });
+
   it('need as many lost heartbeats in a row as fit into the timeout', () => {
     // Timeouts of exactly 160 ms, heartbeats every 50 ms that take 1 ms: three of them must be lost, p³ of each arrival.
     const loss = 0.01;
