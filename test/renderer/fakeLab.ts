@@ -408,6 +408,10 @@ export class FakeLab implements LabApi {
     });
   }
 
+  adviseRange(request: AdviceRequest) {
+    return Promise.resolve(fakeAdvice(request));
+  }
+
   stopAdvising(): Promise<void> {
     this.#stopAdvice();
     return Promise.resolve();

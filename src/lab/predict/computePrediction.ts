@@ -34,6 +34,8 @@ const MOST_LOAD = 200;
 const NO_THEORY: Prediction['theory'] = { splitProbability: null, meanDowntimeMs: null, floorMs: null };
 /** A simulated election is given up after this many timeouts, and counts as capped. */
 const LONGEST_IN_TIMEOUTS = 40;
+/** A simulation ends once this many elections, and half of all, are capped: more would take minutes and add no quantile. */
+const MOST_CAPPED = 500;
 
 /**
  * What to expect of leader crashes with these settings: theory, simulated elections, and spurious elections. It
@@ -142,7 +144,8 @@ function simulate(experiment: Experiment, budgetMs: number): NonNullable<Predict
     builder.add(trial);
     elections += 1;
     if (trial.downtimeMs !== null) downtimesMs.push(trial.downtimeMs);
-    if (isOutOfTime(startedMs, budgetMs, elections)) break;
+    const capped = elections - downtimesMs.length;
+    if (capped >= Math.max(MOST_CAPPED, elections / 2) || isOutOfTime(startedMs, budgetMs, elections)) break;
   }
   return {
     summary: builder.summary(null),

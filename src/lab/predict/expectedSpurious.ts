@@ -35,7 +35,7 @@ export function expectedSpurious(
   if (own === null) {
     return { rate: null, basis: ['Too few heartbeats have been answered to estimate their delays yet.'] };
   }
-  const rate = spuriousRate(settings, elections, [...distinctLinkDelays(settings), own]);
+  const rate = spuriousRate(settings, elections, own);
   if (rate === null) return { rate, basis: ['No leader can last when every message is lost.'] };
   const machine = running === null ? '' : ' and this cluster’s round trips';
   const stalls = running?.measured.stalls;
@@ -113,11 +113,12 @@ export function expectedSpuriousPerDay({
   const setting =
     system === undefined ? { elections: labElections(cluster) } : systemSetting(system, cluster);
   if ('problem' in setting) return null;
-  const delays = [...distinctLinkDelays(cluster), environment.ownLatency];
   const perDay = syncsPerDay({ writesPerSecond: plainLoad(cluster).clientLoadPerSecond });
   return (
-    spuriousRate(cluster, setting.elections, delays, { perDay, duration: environment.persist })?.perDay ??
-    null
+    spuriousRate(cluster, setting.elections, environment.ownLatency, {
+      perDay,
+      duration: environment.persist,
+    })?.perDay ?? null
   );
 }
 
@@ -126,12 +127,17 @@ export function expectedSpuriousPerDay({
  * the worst counts.
  */
 function spuriousRate(
-  { nodes, loss }: ClusterSettings,
+  settings: ClusterSettings,
   elections: ElectionRules,
-  delays: readonly Distribution[],
+  added: Distribution,
   syncs?: SpuriousEnvironment['syncs'],
 ): SpuriousRate | null {
+  const { nodes, loss } = settings;
   if (loss === 1) return null;
   if (nodes === 1) return { perDay: 0, network: 0, stalls: 0, disk: 0 };
-  return new SpuriousRates({ nodes, loss, stalls: ASSUMED_STALLS, syncs }, delays).rate(elections);
+  return new SpuriousRates(
+    { nodes, loss, stalls: ASSUMED_STALLS, syncs },
+    distinctLinkDelays(settings),
+    added,
+  ).rate(elections);
 }

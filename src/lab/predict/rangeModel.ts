@@ -11,7 +11,7 @@ import {
   type Timeouts,
 } from '../../shared/predict/advice';
 import type { SimulatedSettings } from '../../shared/predict/prediction';
-import { SAME_P99, voteRoundTripMs, type RangeResult } from '../../shared/results/rangeRule';
+import { preferredRange, SAME_P99, voteRoundTripMs, type RangeResult } from '../../shared/results/rangeRule';
 import { labElections, type ElectionRules } from '../../shared/systems/elections';
 import { RangeSample, type RangeEstimate } from './rangeSample';
 import { SpuriousRates } from './spuriousModel';
@@ -25,7 +25,9 @@ export type Pace = Omit<Timeouts, 'maxMs'>;
 /** Sample sizes. Each is used only for the widths that the one before has not ruled out. */
 export const ROUGH = 1000;
 export const FINE = 16_000;
-const STAGES = [250, ROUGH, 4000, FINE];
+const STAGES = [ROUGH, 4000, FINE];
+/** At the last stage, the lowest p99 is sought among this many widths. */
+const FAVOURITES = 3;
 /** In standard errors: how far a p99 must be from the lowest for its width to be ruled out. */
 const RULED_OUT = 1.5;
 /**
@@ -50,14 +52,10 @@ export class RangeModel {
   readonly #samples = new Map<string, RangeSample>();
 
   constructor(environment: RangeEnvironment) {
-    const { timerNoise } = environment;
     this.environment = environment;
     this.shortestMinMs = Math.max(1, voteRoundTripMs(environment, environment.persist));
     this.#contentionMs = medianOf(typicalLink(environment)) + medianOf(environment.persist);
-    this.#spurious = new SpuriousRates(environment, [
-      ...distinctLinkDelays(environment),
-      ...(timerNoise ? [timerNoise] : []),
-    ]);
+    this.#spurious = new SpuriousRates(environment, distinctLinkDelays(environment), environment.timerNoise);
   }
 
   get samples(): number {
@@ -76,23 +74,42 @@ export class RangeModel {
     });
   }
 
-  /** The widths whose p99 may be practically the lowest, with a cautious p99, ascending. */
+  /** The results that decide the preferred range: those of the lowest p99, and of the widest range near it. */
   contenders(pace: Pace, size: number): readonly RangeResult[] {
-    const estimate = (widthMs: number, stage: number) => this.#estimate(withWidth(pace, widthMs), stage);
-    const firstTimeoutShare = 1 - 0.01 ** (1 / (this.environment.nodes - 1));
-    let widths = this.widths(pace);
-    for (const stage of STAGES.filter((each) => each < size)) {
-      let boundMs = Infinity;
-      widths = widths
-        .filter((widthMs) => {
-          // No failover ends before the first follower has timed out.
-          if (pace.minMs - pace.heartbeatMs + firstTimeoutShare * widthMs > boundMs) return false;
-          boundMs = Math.min(boundMs, SAME_P99 * estimate(widthMs, stage).p99AtMs(RULED_OUT));
-          return true;
-        })
-        .filter((widthMs) => estimate(widthMs, stage).p99AtMs(-RULED_OUT) <= boundMs);
+    const resultAt = (stage: number) => (widthMs: number) => ({
+      widthMs,
+      p99Ms: this.cautiousP99Ms(withWidth(pace, widthMs), stage),
+    });
+    const earlier = STAGES.filter((stage) => stage < size || stage === ROUGH);
+    const widths = earlier.reduce((left, stage) => this.#notRuledOut(pace, left, stage), this.widths(pace));
+    const results = widths
+      .map(resultAt(earlier.at(-1) ?? size))
+      .sort((a, b) => a.p99Ms - b.p99Ms)
+      .slice(0, FAVOURITES)
+      .map(({ widthMs }) => resultAt(size)(widthMs));
+    for (const widthMs of widths.toReversed()) {
+      if (widthMs > (preferredRange(results)?.widthMs ?? 0)) results.push(resultAt(size)(widthMs));
     }
-    return widths.map((widthMs) => ({ widthMs, p99Ms: this.cautiousP99Ms(withWidth(pace, widthMs), size) }));
+    return results;
+  }
+
+  #notRuledOut(pace: Pace, widths: readonly number[], size: number): readonly number[] {
+    const p99AtMs = (widthMs: number, errors: number) =>
+      this.#estimate(withWidth(pace, widthMs), size).p99AtMs(errors);
+    const firstTimeoutShare = 1 - 0.01 ** (1 / (this.environment.nodes - 1));
+    let boundMs = Infinity;
+    return widths
+      .filter((widthMs) => {
+        // No failover ends before the first follower has timed out.
+        if (pace.minMs - pace.heartbeatMs + firstTimeoutShare * widthMs > boundMs) return false;
+        boundMs = Math.min(boundMs, SAME_P99 * p99AtMs(widthMs, RULED_OUT));
+        return true;
+      })
+      .filter((widthMs) => p99AtMs(widthMs, -RULED_OUT) <= boundMs);
+  }
+
+  p99Ms(timeouts: Timeouts, size: number): number {
+    return this.#estimate(timeouts, size).p99Ms;
   }
 
   cautiousP99Ms(timeouts: Timeouts, size: number): number {

@@ -9,6 +9,8 @@ import type { FailoverEnvironment } from '../simulation/failoverDelays';
 const SEED = 1;
 /** A sample's size counts crashes of this many events, about that of five nodes, so that samples take a similar time. */
 const USUAL_EVENTS = 12;
+/** Fewer crashes give the p99 no upper bound. */
+const FEWEST_CRASHES = 400;
 /** With this many failovers given up, and more than a twentieth of all, the p99 is beyond the time cap. */
 const HOPELESS = 10;
 
@@ -51,14 +53,18 @@ export class RangeSample {
 
   #crashesFor(size: number): number {
     const downtimesMs = this.#downtimesMs;
-    while ((this.#sizes.at(-1) ?? 0) < size && this.#givenUp < Math.max(HOPELESS, downtimesMs.length / 20)) {
+    const isEnough = (sum = 0, last = -1): boolean => sum >= size && last + 1 >= FEWEST_CRASHES;
+    while (
+      !isEnough(this.#sizes.at(-1), downtimesMs.length - 1) &&
+      this.#givenUp < Math.max(HOPELESS, downtimesMs.length / 20)
+    ) {
       const { downtimeMs, hasSplit, events } = this.#failovers.next(downtimesMs.length);
       downtimesMs.push(downtimeMs);
       this.#sizes.push((this.#sizes.at(-1) ?? 0) + Math.min(this.#mostWork, events / USUAL_EVENTS));
       this.#splits.push((this.#splits.at(-1) ?? 0) + Number(hasSplit));
       if (downtimeMs === Infinity) this.#givenUp += 1;
     }
-    return this.#sizes.findIndex((sum) => sum >= size) + 1 || downtimesMs.length;
+    return this.#sizes.findIndex(isEnough) + 1 || downtimesMs.length;
   }
 
   #summarise(crashes: number): RangeEstimate {

@@ -15,6 +15,7 @@ import { FINE, ROUGH, withWidth, type Pace, type RangeModel } from './rangeModel
 const MARGIN = 1 / 2;
 /** Shorter heartbeat intervals to try, as divisors of the minimum timeout. */
 const HEARTBEATS_IN_MINIMUM = [2, 3, 4, 5, 6, 10];
+const ROUND_HEARTBEATS = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 7.5];
 const SHORTEST_HEARTBEAT_MS = 0.5;
 /** A limit on split votes costs too much if it multiplies the p99 downtime by more than this. */
 const TOO_COSTLY = 2;
@@ -79,7 +80,7 @@ export class RangeSearch {
       SHORTEST_HEARTBEAT_MS,
       model.heartbeatsPerSecond(goal.heartbeatsPerSecond ?? Infinity),
     );
-    const roundDown = (ms: number): number => roundBetween(ms / 2, ms).at(-1) ?? ms;
+    const roundDown = (ms: number): number => roundBetween(ms / 2, ms, ROUND_HEARTBEATS).at(-1) ?? ms;
     const firstMs =
       minMs < current.minMs ? roundDown((current.heartbeatMs * minMs) / current.minMs) : current.heartbeatMs;
     const shorter = HEARTBEATS_IN_MINIMUM.map((n) => roundDown(baseMs / n)).filter((ms) => ms < firstMs);
@@ -142,7 +143,7 @@ export class RangeSearch {
     const at = (widthMs: number): Timeouts => withWidth(pace, widthMs);
     const preferred = this.point(at(best.widthMs), size);
     const lowest = contenders.reduce((a, b) => (b.p99Ms < a.p99Ms ? b : a));
-    const lowestP99Ms = model.outlook(at(lowest.widthMs), size).p99DowntimeMs ?? Infinity;
+    const lowestP99Ms = Math.min(...contenders.map(({ widthMs }) => model.p99Ms(at(widthMs), size)));
     const neededMs = this.#widthForSplitLimit(pace, best.widthMs, size);
     const choice = { preferred, lowestP99Ms, forSplitLimit: null };
     if (goal.p99DowntimeMs < Infinity) {

@@ -136,7 +136,7 @@ function whyPace({ goal, current, recommended, shortestMinMs }: Finding): string
 }
 
 function whyWidth({ goal, current, recommended, point, preferred, lowestP99Ms }: Finding): string {
-  const lowest = `the lowest p99 downtime at this minimum, about ${duration(lowestP99Ms)}`;
+  const lowest = `the lowest p99 downtime at this minimum, about ${duration(Math.min(lowestP99Ms, recommended.outlook.p99DowntimeMs ?? Infinity))}`;
   if (point.maxMs > preferred.maxMs) {
     return `The range is wide enough for the limit of ${percentTick(goal.splitVotes)} split votes. Without that limit, ${rangeInWords(preferred)} would give a p99 downtime of ${duration(preferred.outlook.p99DowntimeMs)}.`;
   }

@@ -10,6 +10,7 @@ import {
   type AdviceRequest,
   type Recommendation,
 } from '../../shared/predict/advice';
+import { SAME_P99 } from '../../shared/results/rangeRule';
 import { FINE, RangeModel, type RangeEnvironment } from './rangeModel';
 import { RangeSearch, type Choice } from './rangeSearch';
 import { NEGLIGIBLE_SPLITS, recommendationInWords } from './rangeWords';
@@ -18,8 +19,8 @@ export interface RangeQuestion extends Pick<AdviceRequest, 'goal' | 'statedGoals
   readonly environment: RangeEnvironment;
 }
 
-/** The current range is kept if its p99 is within this multiple of the lowest. That leaves 2% of `WORSE_P99` for error. */
-const KEPT_P99 = 1.08;
+/** The current range is kept if its p99 is within this multiple of the lowest. The rest of `WORSE_P99` is left for error. */
+const KEPT_P99 = 1.07;
 /** A range with at most this share of the current split votes is worth the change. */
 const FEWER_SPLITS = 2 / 3;
 /** Bounds the memory of the remembered model to some tens of MB. */
@@ -65,7 +66,8 @@ export function recommendRange(question: RangeQuestion): Recommendation {
 
 function isAsGood({ outlook }: AdvicePoint, { point, preferred, lowestP99Ms }: Choice): boolean {
   const isWidened = point.maxMs > preferred.maxMs;
-  const referenceMs = isWidened ? (point.outlook.p99DowntimeMs ?? Infinity) : lowestP99Ms;
+  const chosenMs = point.outlook.p99DowntimeMs ?? Infinity;
+  const referenceMs = isWidened ? chosenMs : Math.max(lowestP99Ms, chosenMs / SAME_P99);
   const splitsLess =
     outlook.splitVotes >= NEGLIGIBLE_SPLITS && point.outlook.splitVotes <= FEWER_SPLITS * outlook.splitVotes;
   return !splitsLess && (outlook.p99DowntimeMs ?? Infinity) <= KEPT_P99 * referenceMs;

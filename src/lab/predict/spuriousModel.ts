@@ -1,7 +1,7 @@
 import { sumSimple as sum } from 'simple-statistics';
 import type { AdviceEnvironment, SpuriousRate } from '../../shared/predict/advice';
-import { NO_DELAY, type Distribution } from '../../shared/delays/distribution';
-import { normalTail } from '../../shared/delays/delayTail';
+import { isNone, NO_DELAY, type Distribution } from '../../shared/delays/distribution';
+import { medianOf, normalTail } from '../../shared/delays/delayTail';
 import { majorityOf } from '../../shared/basics/ids';
 import { waitQuantile, type ElectionRules } from '../../shared/systems/elections';
 import { MS_PER_DAY } from '../../shared/basics/quantity';
@@ -26,6 +26,8 @@ export interface SpuriousEnvironment extends Pick<
 > {
   /** The log syncs of each server; absent: they take no time. */
   readonly syncs?: Stalls | undefined;
+  /** A delay of every message besides `latency`. It makes no heartbeat late, but lengthens a pre-vote round. */
+  readonly constantMs?: number;
 }
 
 /**
@@ -104,7 +106,11 @@ export class SpuriousModel {
     const scores = this.#heartbeats.datagram().arrivals.map(({ ranks }) => ranks[0]?.score ?? 0);
     return {
       chance,
-      lengthsMs: scores.map((z) => quantileOf(wonWithin, chance * normalTail(-z / 2), longestMs)),
+      lengthsMs: scores.map(
+        (z) =>
+          2 * (this.#environment.constantMs ?? 0) +
+          quantileOf(wonWithin, chance * normalTail(-z / 2), longestMs),
+      ),
     };
   }
 
@@ -195,8 +201,17 @@ function once<T>(make: () => T): () => T {
 export class SpuriousRates {
   readonly #models: readonly SpuriousModel[];
 
-  constructor(environment: Omit<SpuriousEnvironment, 'latency'>, delays: readonly Distribution[]) {
-    this.#models = delays.map((latency) => new SpuriousModel({ ...environment, latency }));
+  /** @param added what the machines add to every link's delay */
+  constructor(
+    environment: Omit<SpuriousEnvironment, 'latency'>,
+    links: readonly Distribution[],
+    added: Distribution = NO_DELAY,
+  ) {
+    const constantMs = Math.min(...links.map(medianOf));
+    this.#models = [
+      ...links.map((latency) => new SpuriousModel({ ...environment, latency })),
+      ...(isNone(added) ? [] : [new SpuriousModel({ ...environment, latency: added, constantMs })]),
+    ];
   }
 
   rate(rules: ElectionRules, newTermsPerDay?: number): SpuriousRate {

@@ -179,6 +179,8 @@ export const CALLS = {
   recommend: call(recommendRequestSchema).answers<Recommendation>(),
   /** Takes a few seconds, in a thread of its own. A newer question ends an older one, which then fails. */
   advise: call(adviceRequestSchema).answers<MappedAdvice | SystemAdvice>(),
+  /** The range of `advise` without a system, sooner and without its evidence. */
+  adviseRange: call(adviceRequestSchema).answers<Recommendation>(),
   /** Ends the question under way, if there is one: it fails. */
   stopAdvising: call(),
 

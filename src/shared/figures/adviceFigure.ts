@@ -9,12 +9,10 @@ import {
   type GoalName,
 } from '../predict/advice';
 import { inUnit, settingInWords } from '../predict/adviceFigures';
-import { WORSE_P99 } from '../results/rangeRule';
 import type { CellLook } from './cells';
 import type { Chart, MapPlot } from './plot';
 
 const MET: CellLook = { colour: 'good', opacity: 0.62 };
-const SLOWER: CellLook = { colour: 'good', opacity: 0.22 };
 /** Each missed goal has its own hatching, so that colour is never the only difference. */
 const MISSED: Readonly<Record<GoalName, CellLook & { readonly name: string }>> = {
   p99DowntimeMs: { name: 'downtime too long', hatch: 'upright', colour: 'node5' },
@@ -31,13 +29,10 @@ const MISSED: Readonly<Record<GoalName, CellLook & { readonly name: string }>> =
 export function adviceFigure({ map, recommended, request }: MappedAdvice): Chart<MapPlot> {
   const goal = goalsInForce(request);
   const { minsMs, widthsMs } = map;
-  const p99Of = (point?: AdvicePoint): number => point?.outlook.p99DowntimeMs ?? Infinity;
-  const lowestMs = minsMs.map((_, column) => Math.min(...map.cells.map((points) => p99Of(points[column]))));
   const cells = map.cells.map((points, row) =>
     points.map((point, column) => {
       const miss = missOf(goal, point);
-      const met = p99Of(point) > WORSE_P99 * (lowestMs[column] ?? Infinity) ? SLOWER : MET;
-      const look = miss === null ? met : MISSED[miss === 'time' ? 'heartbeatsPerSecond' : miss];
+      const look = miss === null ? MET : MISSED[miss === 'time' ? 'heartbeatsPerSecond' : miss];
       return { ...look, id: row * minsMs.length + column, words: outlookInWords(point).join(', ') };
     }),
   );
@@ -46,17 +41,13 @@ export function adviceFigure({ map, recommended, request }: MappedAdvice): Chart
     y: along(widthsMs, recommended.maxMs - recommended.minMs),
   };
   return {
-    title: 'All settings',
+    title: 'Nearby settings (rough)',
     about: `Recommended: ${settingInWords(recommended)}`,
     description: `Election timeouts that meet all goals. Recommended: ${settingInWords(recommended)}.`,
     columns: { label: 'minimum timeout, ms', values: minsMs.map(threeDigits) },
     rows: { label: 'range width, ms', values: widthsMs.map(threeDigits) },
     panels: [{ title: null, cells, marker }],
-    key: [
-      { ...MET, name: 'all goals met' },
-      { ...SLOWER, name: 'met, but another width fails over faster' },
-      ...Object.values(MISSED),
-    ],
+    key: [{ ...MET, name: 'all goals met' }, ...Object.values(MISSED)],
     data: () => ({
       columns: {
         minimum_timeout_ms: duration,

@@ -1,6 +1,8 @@
-import type { AdviceRequest, MappedAdvice } from '../../shared/predict/advice';
+import type { AdviceRequest, MappedAdvice, Recommendation } from '../../shared/predict/advice';
 import type { SystemAdvice } from '../../shared/predict/systemAdvice';
 import { LabError } from '../../shared/basics/errors';
+import type { PredictCalls } from '../../lab/predict/predict';
+import { recommendRange } from '../../lab/predict/recommendRange';
 import { builtWorkerEntry, WorkerThread } from '../../lab/threads/workerThread';
 import { advise } from './advise';
 import type { VerifyBudget } from './verify';
@@ -13,12 +15,14 @@ export interface AdviseCalls {
   advise: typeof advise;
 }
 
+type Thread = WorkerThread<AdviseCalls & PredictCalls>;
+
 /** Answers one question at a time, in a thread of its own; a newer one ends the older. */
 export class Advisor {
   readonly #entry: string | null;
-  #current: WorkerThread<AdviseCalls> | null = null;
+  #current: Thread | null = null;
   /** Kept from the last answer: loading and compiling take longer than most advice. */
-  #idle: WorkerThread<AdviseCalls> | null = null;
+  #idle: Thread | null = null;
 
   /** @param entry the built worker.ts; null: everything is computed here */
   constructor(entry: string | null = builtWorkerEntry()) {
@@ -28,7 +32,19 @@ export class Advisor {
   /** @throws LabError `busy` when it is stopped or a newer question takes its place */
   async advise(request: AdviceRequest): Promise<MappedAdvice | SystemAdvice> {
     if (this.#entry === null) return advise(request, WHILE_SOMEBODY_WAITS);
-    const thread = this.#idle ?? new WorkerThread<AdviseCalls>(this.#entry);
+    return this.#ask(this.#entry, (thread) =>
+      thread.ask((calls) => calls.advise(request, WHILE_SOMEBODY_WAITS)),
+    );
+  }
+
+  /** The first part of `advise` without a system. The thread keeps its samples, so `advise` does not repeat them. */
+  async range(request: AdviceRequest): Promise<Recommendation> {
+    if (this.#entry === null) return recommendRange(request);
+    return this.#ask(this.#entry, (thread) => thread.ask((calls) => calls.recommend(request)));
+  }
+
+  async #ask<T>(entry: string, question: (thread: Thread) => Promise<T>): Promise<T> {
+    const thread: Thread = this.#idle ?? new WorkerThread(entry);
     this.#idle = null;
     const older = this.#current;
     this.#current = thread;
@@ -36,7 +52,7 @@ export class Advisor {
     // A still newer question may have come meanwhile: it has closed this one's thread.
     if (this.#current !== thread) throw calledOff();
     try {
-      return await thread.ask((calls) => calls.advise(request, WHILE_SOMEBODY_WAITS));
+      return await question(thread);
     } catch (error) {
       if (this.#current === thread) throw error;
       throw calledOff(error);

@@ -4,5 +4,12 @@ import { Advisor } from './advisor';
 export function startService(): ToolService {
   const advisor = new Advisor();
   const stop = (): Promise<void> => advisor.stop();
-  return { calls: { advise: (request) => advisor.advise(request), stopAdvising: stop }, close: stop };
+  return {
+    calls: {
+      advise: (request) => advisor.advise(request),
+      adviseRange: (request) => advisor.range(request),
+      stopAdvising: stop,
+    },
+    close: stop,
+  };
 }

@@ -54,7 +54,7 @@ describe('five nodes at 15 ms', () => {
 
   it('get heartbeats that keep a leader, if theirs are slower than the timeout', () => {
     const { recommended, trade } = ask({ heartbeatMs: 1000 });
-    expect(recommended).toMatchObject({ minMs: 150, maxMs: 500, heartbeatMs: 70, feasible: true });
+    expect(recommended).toMatchObject({ minMs: 150, maxMs: 500, heartbeatMs: 75, feasible: true });
     expect(trade).toContain('does not reliably keep or elect a leader');
   });
 });

@@ -22,6 +22,33 @@ async function asJson(flags: string): Promise<Predicted> {
 }
 
 describe('predict', () => {
+  it.each([
+    ['--persist 10', 0.1, 0.16],
+    ['--timer-noise exponential:100', 0.01, 0.04],
+  ])('simulates with %s as measure does', async (flags, low, high) => {
+    const { simulated } = await asJson(`--latency 15 --trials 2000 ${flags}`);
+    expect(simulated!.firstTermSplitRate.low).toBeGreaterThan(low);
+    expect(simulated!.firstTermSplitRate.high).toBeLessThan(high);
+  });
+
+  it('takes a range for candidates and a leader, and refuses them for another system', async () => {
+    const out = await asText('--nodes 3 --latency 15 --trials 200 --candidate-timeout 40-90 --leader 2');
+    expect(out).toContain('candidates 40–90 ms · leader B');
+    const { code, err } = await raftLab('predict --system etcd --persist 5');
+    expect([code, err]).toEqual([2, expect.stringContaining('advise --for etcd --persist')]);
+  });
+
+  it('gives one rate of spurious elections for the current range', async () => {
+    const { spurious, recommendation } = await asJson('--latency 40 --loss 5% --pre-vote --trials 100');
+    expect(spurious.perDay).toBe(recommendation.current.outlook.spurious.perDay);
+  });
+
+  it('stops simulating a range that elects no leader, and recommends one that does', async () => {
+    const out = await asText('--nodes 3 --latency 160');
+    expect(out).toContain('500 elections reached the time cap, so no more were simulated');
+    expect(out).toMatch(/Recommended {2}350–\d{4} ms/);
+  });
+
   it('is theory with its assumptions, and simulated elections with their intervals', async () => {
     const out = await asText('--latency 15 --trials 5000');
     expect(out).toMatch(/Split votes per term +5\.2%\n/);

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { summarise } from '../../../src/lab/trial/summary';
-import { sweepAsMap } from '../../../src/main/cli/printed/sweep';
+import { sweepAsJson, sweepAsLines, sweepAsMap } from '../../../src/main/cli/printed/sweep';
 import { sweepIn } from './raftLab';
 
 const SIMULATED = '--engine simulation';
@@ -61,4 +61,24 @@ it('the table of a sweep has a unit only where its values have none of their own
   expect(stripVTControlCharacters(sweepAsMap(data, '', 200))).toContain(
     'rows: Latency, ms · columns: Heartbeat\n',
   );
+});
+
+it('a sweep over ranges marks the recommended one in its table, its lines and its JSON', () => {
+  const sweep = sweepIn(`${SIMULATED} --latency 15 --vary election-timeout=150-300,150-500,150-950`);
+  const empty = summarise([], null);
+  const cells = [460, 455, 729].map((p99, cell) => ({
+    cell,
+    values: [sweep.axes[0].values[cell]],
+    state: 'done',
+    problem: null,
+    summary: { ...empty, trials: 1000, downtimeMs: { ...empty.downtimeMs, p99 } },
+  }));
+  const data = { sweepId: 'id', sweep, cells, trialsDone: 3000 };
+  const table = stripVTControlCharacters(sweepAsMap(data, 'folder', 200));
+  expect(table).toMatch(
+    /Recommended range.*\n *150–500 ms with .* p99 downtime of 455 ms \(more trials could/,
+  );
+  expect(table).not.toContain('1% or less');
+  expect(sweepAsLines(data).match(/^\S+(?=.*Recommended)/gm)).toEqual(['election-timeout=150-500']);
+  expect(JSON.parse(sweepAsJson(data, 'folder')).recommended).toMatchObject([{ cell: 1, maxMs: 500 }]);
 });

@@ -106,10 +106,10 @@ describe('the advisor screen', () => {
     expect(open.text()).not.toContain('too few durable writes');
   });
 
-  it('says that it is at work, and can be stopped', async () => {
+  it('states the range before its check is done, and can be stopped', async () => {
     open.lab.adviceWaits = true;
     await openAdvisor();
-    expect(open.text()).toMatch(/Simulating elections over many ranges/);
+    expect(open.text()).toMatch(/Half the split votes\. Checking…/);
     await click(open.button('Stop'));
     expect(open.text()).toMatch(/press Recalculate/);
     open.lab.adviceWaits = false;

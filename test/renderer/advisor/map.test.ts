@@ -39,11 +39,6 @@ describe('the map of advice', () => {
       expect(svg).toContain(words);
   });
 
-  it('fades the settings that meet the goals but fail over more slowly than another width', () => {
-    const unlimited = adviceFigure(fakeAdvice({ ...advice.request, statedGoals: [] }));
-    expect(unlimited.panels[0]!.cells.map((row) => row[3]!.opacity)).toEqual([0.62, 0.62, 0.22, 0.22]);
-  });
-
   it('names the goal that is missed by the largest factor, or the time for a vote', () => {
     const { recommended } = advice;
     const missOf = (outlook: object) => {

@@ -48,7 +48,7 @@ it('Live states the recommended range as a trade, and one key applies and measur
     /^Split votes at 150–300 ms ?Predicted ?≈?5[.\d]*% ?95% CI [\d.]+–[\d.]+%.*Downtime \d+ ms median/,
   );
   expect(card()).toMatch(
-    /Recommended: 150–500 ms: a fifth of the split votes and the same p99 downtime.*Use 150–500 ms and measure/,
+    /Recommended 150–500 ms: a fifth of the split votes and the same p99 downtime.*Use 150–500 ms and measure/,
   );
   expect(card()).not.toMatch(/Met|Missed|decided/);
   await press('u');
@@ -116,7 +116,7 @@ it('earlier trials count towards a target', async () => {
 it('a target that costs seconds is priced first, and is not the main action', async () => {
   const { button, pass, lab } = await withTarget(0.01, { nodes: 3 });
   expect(card()).toMatch(
-    /below 1% split votes takes 150–7000 ms, which raises the p99 downtime from \d{3} ms to \d{4} ms\. Recommended: 150–450 ms/,
+    /below 1% split votes takes 150–7000 ms, which raises the p99 downtime from \d{3} ms to \d{4} ms\. Recommended 150–450 ms/,
   );
   expect(button('Use 150–450 ms and measure').className).toContain('primary');
   await click(button('Use 150–7000 ms for the target'));
@@ -139,7 +139,7 @@ it('Live says why no range is recommended', async () => {
 
 it('a late answer for earlier settings is not shown, and the key waits for the right one', async () => {
   const waiting = [];
-  const slow = (request) => new Promise((resolve) => waiting.push(() => resolve(recommend(request))));
+  const slow = (request) => new Promise((resolve) => waiting.push(resolve)).then(() => recommend(request));
   const { field, press, pass } = await live({}, [], { recommend: slow });
   await type(field('Target'), '1');
   waiting.shift()();
@@ -154,6 +154,7 @@ it('a late answer for earlier settings is not shown, and the key waits for the r
 
 it.each([
   ['etcd', {}, /etcd: Keep/, 1000],
+  ['nats', {}, /NATS JetStream: Keep/, 4000],
   ['ovsdb', {}, /OVSDB: Keep/, 1000],
   [
     'etcd',

@@ -98,3 +98,9 @@ it('keeps the lesson progress of another window, and resets only what a window s
   });
   expect((await open().read()).lessons).toEqual({ one: at(2, true), two: at(1), four: at(1) });
 });
+
+it('a cleared target leaves the file, which earlier releases can then still read', async () => {
+  await open().remember({ target: 0.025, theme: 'dark' });
+  await open().remember({ target: null });
+  expect(await open().read()).toEqual({ format: 1, theme: 'dark' });
+});

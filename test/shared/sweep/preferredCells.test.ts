@@ -16,7 +16,7 @@ function preferred(
     },
     axes: [{ parameter: 'electionTimeout', values: Object.keys(p99sMs) }],
   });
-  const cells = Object.entries(p99sMs).map(([range, p99], i) => {
+  const cells = Object.entries<number>(p99sMs).map(([range, p99], i) => {
     const downtimeIntervals = { p99: { low: p99 - errorMs, high: p99 + errorMs } };
     return cell(
       i,

@@ -56,7 +56,10 @@ export function predictionAsText(
           ['Split-vote rate', rateCell(summary.splitVoteRate)],
         ]),
         numbers(QUANTILE_HEAD, [quantileRow('', summary.downtimeMs)]),
-        summary.capped > 0 && text(`${summary.capped} elections reached the time cap`),
+        summary.capped > 0 &&
+          text(
+            `${summary.capped} elections reached the time cap${summary.trials < asked.elections ? ', so no more were simulated' : ''}`,
+          ),
       ),
     section(
       'Without a crash',

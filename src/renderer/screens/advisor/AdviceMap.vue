@@ -5,7 +5,7 @@ import type { MappedAdvice } from '../../../shared/predict/advice';
 import ChartMenu from '../../widgets/charts/ChartMenu.vue';
 import MapView from '../../widgets/charts/MapView.vue';
 
-/** All settings that were considered. The pointer or the arrow keys read one. */
+/** The settings around the recommended one. The pointer or the arrow keys read one. */
 const props = defineProps<{ advice: MappedAdvice }>();
 
 const chart = computed(() => adviceFigure(props.advice));

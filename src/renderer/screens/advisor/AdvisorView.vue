@@ -23,7 +23,7 @@ onMounted(() => {
     <AdvisorForm />
     <div class="result" :aria-busy="advisor.busy">
       <p v-if="advisor.busy && advisor.advice !== null" class="floating busy" role="status">
-        <LoaderCircle :size="14" class="turning" aria-hidden="true" />Simulating elections…
+        <LoaderCircle :size="14" class="turning" aria-hidden="true" />{{ advisor.progress }}
       </p>
       <SystemVerdict
         v-if="advisor.advice !== null && 'verdict' in advisor.advice"
@@ -41,11 +41,7 @@ onMounted(() => {
       <section v-else class="card empty">
         <template v-if="advisor.busy">
           <LoaderCircle :size="26" class="turning" aria-hidden="true" />
-          <p role="status">
-            {{
-              advisor.system === 'own' ? 'Simulating elections over many ranges…' : 'Simulating elections…'
-            }}
-          </p>
+          <p role="status">{{ advisor.progress }}</p>
         </template>
         <template v-else-if="advisor.problem">
           <TriangleAlert :size="26" class="problem" aria-hidden="true" />
@@ -119,6 +115,7 @@ onMounted(() => {
   display: flex;
   align-items: center;
   gap: 7px;
+  max-width: 60%;
   padding: 5px 11px;
   font-size: 11.5px;
 }

@@ -15,9 +15,11 @@ function change(part: Partial<Timeouts>): void {
 </script>
 
 <template>
-  <div class="field-grid">
+  <div class="current">
+    <span>Current minimum</span><span>maximum</span><span>heartbeat</span>
     <NumberField
       :model-value="current.minMs"
+      hide-label
       label="Current minimum timeout"
       unit="ms"
       :min="1"
@@ -28,6 +30,7 @@ function change(part: Partial<Timeouts>): void {
     />
     <NumberField
       :model-value="current.maxMs"
+      hide-label
       label="Current maximum timeout"
       unit="ms"
       :min="1"
@@ -38,6 +41,7 @@ function change(part: Partial<Timeouts>): void {
     />
     <NumberField
       :model-value="current.heartbeatMs"
+      hide-label
       label="Current heartbeat"
       unit="ms"
       :min="0.5"
@@ -48,3 +52,17 @@ function change(part: Partial<Timeouts>): void {
     />
   </div>
 </template>
+
+<style scoped>
+.current {
+  display: grid;
+  grid-template-columns: 1.15fr 1fr 1fr;
+  gap: 2px 6px;
+}
+
+.current > span {
+  color: var(--text-soft);
+  font-size: var(--size-small);
+  white-space: nowrap;
+}
+</style>

@@ -94,6 +94,8 @@ export const useAdvisorStore = defineStore('advisor', () => {
   const stopped = ref(false);
   /** The question that waits for its answer; answers to older ones are dropped. */
   const pending = shallowRef<AdviceRequest | null>(null);
+  /** The recommended range for the pending question, while its evidence is simulated. */
+  const early = shallowRef<string | null>(null);
   let timer: ReturnType<typeof setTimeout> | null = null;
 
   const request = computed<AdviceRequest>(() => {
@@ -122,9 +124,15 @@ export const useAdvisorStore = defineStore('advisor', () => {
     if (lab.connection.kind !== 'connected' || system.value === null) return;
     const question = request.value;
     pending.value = question;
+    early.value = null;
     problem.value = null;
     stopped.value = false;
     try {
+      if (question.system === undefined) {
+        const { warnings, trade } = await lab.lab().adviseRange(question);
+        if (pending.value !== question) return;
+        early.value = [...warnings, trade].join(' ');
+      }
       const answer = await lab.lab().advise(question);
       if (pending.value === question) advice.value = answer;
     } catch (error) {
@@ -295,6 +303,7 @@ export const useAdvisorStore = defineStore('advisor', () => {
     problem,
     stopped,
     busy,
+    progress: computed(() => (early.value === null ? 'Simulating elections…' : `${early.value} Checking…`)),
     stale,
     blocked,
     uncheckable,

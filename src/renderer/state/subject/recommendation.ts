@@ -3,6 +3,7 @@ import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import type { LabApi } from '../../../shared/contract/calls';
 import { timingAt, type Outlook, type Timeouts } from '../../../shared/predict/advice';
 import { ASSUMED_CONDITIONS, clusterQuestion } from '../../../shared/predict/adviceInputs';
+import { SYSTEMS } from '../../../shared/systems';
 import { configuredTimeoutMs } from '../../../shared/systems/elections';
 import { asSystemHasThem, systemSetting } from '../../../shared/systems/measured';
 
@@ -52,7 +53,9 @@ export async function systemRecommendation(
   const present = systemSetting(system, settings);
   if ('problem' in present) throw new Error(present.problem);
   const { goal, statedGoals, environment } = clusterQuestion(settings, target, ASSUMED_CONDITIONS.persist);
-  const advice = await lab.advise({ goal, statedGoals, environment, system, present: present.text, seed: 1 });
+  // A system without timeout options has no configuration to read.
+  const text = SYSTEMS[system].needs === null ? undefined : present.text;
+  const advice = await lab.advise({ goal, statedGoals, environment, system, present: text, seed: 1 });
   if (!('verdict' in advice)) throw new Error('The advisor gave no verdict for this system.');
   const changes = advice.change.length > 0;
   const { setting, point } = changes ? advice.advised : advice.present;

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { CircleCheck, CircleHelp, CircleX } from '@lucide/vue';
-import { computed } from 'vue';
+import { computed, ref, useTemplateRef, watch } from 'vue';
 import { TARGET_LIMITS } from '../../../shared/results/target';
 import { useActions } from '../../actions/useActions';
 import { rangeInWords } from '../../basics/format';
@@ -44,7 +44,7 @@ const isDone = computed(() => shown.value !== null && answers.other === null && 
 const hasFaults = computed(() => faultsKey(tuning.setup.own) !== faultsKey(NO_FAULTS));
 const lead = computed(() => {
   if (hasFaults.value) return 'Without the faults:';
-  return answers.other === null || tuning.system !== undefined ? '' : 'Recommended:';
+  return answers.other === null || tuning.system !== undefined ? '' : 'Recommended';
 });
 const remark = computed(() => {
   if (measurement.running) return 'Crashing leaders on real nodes…';
@@ -66,10 +66,19 @@ const alternative = computed(() => {
     ? { label: 'Measure this range until decided', settings: null }
     : null;
 });
+
+/** The slider is below this text, and must not move while it is dragged. */
+const root = useTemplateRef<HTMLElement>('root');
+const heldHeight = ref<string>();
+watch(
+  () => tuning.dragging,
+  (dragging) =>
+    (heldHeight.value = dragging ? `${root.value?.getBoundingClientRect().height ?? 0}px` : undefined),
+);
 </script>
 
 <template>
-  <div class="recommended">
+  <div ref="root" class="recommended" :style="{ minHeight: heldHeight }">
     <p class="advice selectable">
       <template v-if="shown !== null">
         <span v-if="shown.warnings.length > 0" class="costly">{{ `${shown.warnings.join(' ')} ` }}</span>
@@ -151,7 +160,6 @@ const alternative = computed(() => {
   color: var(--bad);
 }
 
-/* The settings below keep their place while a slider moves. */
 .advice {
   min-height: 3lh;
   font-size: 12px;
