@@ -11,7 +11,14 @@ import {
   type Timeouts,
 } from '../../shared/predict/advice';
 import type { SimulatedSettings } from '../../shared/predict/prediction';
-import { preferredRange, SAME_P99, voteRoundTripMs, type RangeResult } from '../../shared/results/rangeRule';
+import {
+  FLAT_FROM_SPLITS,
+  preferredRange,
+  SAME_P99,
+  voteRoundTripMs,
+  WORSE_P99,
+  type RangeResult,
+} from '../../shared/results/rangeRule';
 import { labElections, type ElectionRules } from '../../shared/systems/elections';
 import { RangeSample, type RangeEstimate } from './rangeSample';
 import { SpuriousRates } from './spuriousModel';
@@ -26,7 +33,7 @@ export type Pace = Omit<Timeouts, 'maxMs'>;
 export const ROUGH = 1000;
 export const FINE = 16_000;
 const STAGES = [ROUGH, 4000, FINE];
-/** At the last stage, the lowest p99 is sought among this many widths. */
+/** At the last stage, the lowest p99 is sought among at least this many widths. */
 const FAVOURITES = 3;
 /** In standard errors: how far a p99 must be from the lowest for its width to be ruled out. */
 const RULED_OUT = 1.5;
@@ -76,36 +83,49 @@ export class RangeModel {
 
   /** The results that decide the preferred range: those of the lowest p99, and of the widest range near it. */
   contenders(pace: Pace, size: number): readonly RangeResult[] {
-    const resultAt = (stage: number) => (widthMs: number) => ({
-      widthMs,
-      p99Ms: this.cautiousP99Ms(withWidth(pace, widthMs), stage),
-    });
     const earlier = STAGES.filter((stage) => stage < size || stage === ROUGH);
     const widths = earlier.reduce((left, stage) => this.#notRuledOut(pace, left, stage), this.widths(pace));
-    const results = widths
-      .map(resultAt(earlier.at(-1) ?? size))
-      .sort((a, b) => a.p99Ms - b.p99Ms)
-      .slice(0, FAVOURITES)
-      .map(({ widthMs }) => resultAt(size)(widthMs));
-    for (const widthMs of widths.toReversed()) {
-      if (widthMs > (preferredRange(results)?.widthMs ?? 0)) results.push(resultAt(size)(widthMs));
+    const hopedMs = (widthMs: number): number =>
+      this.#estimate(withWidth(pace, widthMs), earlier.at(-1) ?? size).p99AtMs(-CAUTION);
+    const results: RangeResult[] = [];
+    const add = (widthMs: number, errors = CAUTION): void => {
+      const timeouts = withWidth(pace, widthMs);
+      const p99Ms = this.#estimate(timeouts, size).p99AtMs(errors);
+      results.push({ widthMs, p99Ms, splitVotes: this.#splitShare(timeouts, size) });
+    };
+    const addWider = (): void => {
+      for (const widthMs of widths.toReversed())
+        if (widthMs > (preferredRange(results)?.widthMs ?? 0)) add(widthMs);
+    };
+    for (const widthMs of widths.toSorted((a, b) => hopedMs(a) - hopedMs(b))) {
+      const mayBeFarLower = results.every(({ p99Ms }) => p99Ms > WORSE_P99 * hopedMs(widthMs));
+      if (results.length < FAVOURITES || mayBeFarLower) add(widthMs);
     }
+    addWider();
+    const [lowest] = results.toSorted((a, b) => a.p99Ms - b.p99Ms);
+    // Where split votes are rare, an error can only cost downtime, so the lowest p99 is taken without caution.
+    if (lowest !== undefined && (preferredRange(results)?.splitVotes ?? 1) < FLAT_FROM_SPLITS)
+      add(lowest.widthMs, 0);
+    addWider();
     return results;
   }
 
   #notRuledOut(pace: Pace, widths: readonly number[], size: number): readonly number[] {
     const p99AtMs = (widthMs: number, errors: number) =>
       this.#estimate(withWidth(pace, widthMs), size).p99AtMs(errors);
-    const firstTimeoutShare = 1 - 0.01 ** (1 / (this.environment.nodes - 1));
     let boundMs = Infinity;
     return widths
       .filter((widthMs) => {
-        // No failover ends before the first follower has timed out.
-        if (pace.minMs - pace.heartbeatMs + firstTimeoutShare * widthMs > boundMs) return false;
+        if (this.leastP99Ms(pace, widthMs) > boundMs) return false;
         boundMs = Math.min(boundMs, SAME_P99 * p99AtMs(widthMs, RULED_OUT));
         return true;
       })
       .filter((widthMs) => p99AtMs(widthMs, -RULED_OUT) <= boundMs);
+  }
+
+  /** A lower bound without simulation: no failover ends before the first follower has timed out. */
+  leastP99Ms({ minMs, heartbeatMs }: Pace, widthMs: number): number {
+    return minMs - heartbeatMs + (1 - 0.01 ** (1 / (this.environment.nodes - 1))) * widthMs;
   }
 
   p99Ms(timeouts: Timeouts, size: number): number {

@@ -164,7 +164,9 @@ export class RangeSearch {
   #widthForSplitLimit(pace: Pace, fromMs: number, size: number): number {
     const { model, goal } = this;
     if (goal.splitVotes === Infinity) return fromMs;
-    const widths = model.widths(pace).filter((widthMs) => widthMs >= fromMs);
+    const widths = model
+      .widths(pace)
+      .filter((ms) => ms >= fromMs && model.leastP99Ms(pace, ms) <= goal.p99DowntimeMs);
     for (const share of [MARGIN * goal.splitVotes, goal.splitVotes]) {
       const isEnough = (widthMs: number): boolean =>
         model.splitsAtMost(withWidth(pace, widthMs), share, size);

@@ -20,6 +20,8 @@ import type { Choice } from './rangeSearch';
 
 /** Below this rate, fewer split votes are no reason to change a range. */
 export const NEGLIGIBLE_SPLITS = 0.001;
+/** A range with at most this share of the current split votes is worth the change. */
+export const FEWER_SPLITS = 2 / 3;
 const FRACTIONS = [
   'half',
   'a third of',
@@ -56,10 +58,12 @@ function trade({ current, recommended, point, preferred }: Finding): string {
     return `${setting}: ${percent(to.splitVotes)} split votes and a p99 downtime of ${duration(to.p99DowntimeMs)}; ${rangeInWords(current)} does not reliably keep or elect a leader.`;
   }
   const ratio = (to.p99DowntimeMs ?? Infinity) / from.p99DowntimeMs;
-  const p99 =
-    ratio <= SAME_P99 && ratio >= 1 / SAME_P99
-      ? 'the same p99 downtime'
-      : `a p99 downtime of ${duration(to.p99DowntimeMs)} instead of ${duration(from.p99DowntimeMs)}`;
+  // A small gain in p99 is spelled out where it is the reason for the change.
+  const isSame =
+    ratio <= SAME_P99 && ratio >= (to.splitVotes <= FEWER_SPLITS * from.splitVotes ? 1 / SAME_P99 : 0.995);
+  const p99 = isSame
+    ? 'the same p99 downtime'
+    : `a p99 downtime of ${duration(to.p99DowntimeMs)} instead of ${duration(from.p99DowntimeMs)}`;
   const longerMs = (to.p50DowntimeMs ?? 0) - from.p50DowntimeMs;
   const median =
     Math.abs(longerMs) < 1
@@ -136,11 +140,11 @@ function whyPace({ goal, current, recommended, shortestMinMs }: Finding): string
 }
 
 function whyWidth({ goal, current, recommended, point, preferred, lowestP99Ms }: Finding): string {
-  const lowest = `the lowest p99 downtime at this minimum, about ${duration(Math.min(lowestP99Ms, recommended.outlook.p99DowntimeMs ?? Infinity))}`;
+  const lowest = `the lowest p99 downtime at this minimum (${duration(Math.min(lowestP99Ms, recommended.outlook.p99DowntimeMs ?? Infinity))})`;
   if (point.maxMs > preferred.maxMs) {
     return `The range is wide enough for the limit of ${percentTick(goal.splitVotes)} split votes. Without that limit, ${rangeInWords(preferred)} would give a p99 downtime of ${duration(preferred.outlook.p99DowntimeMs)}.`;
   }
   if (recommended === current) return `The current range is close to ${lowest}.`;
   if (point.maxMs < preferred.maxMs) return `The range is narrowed for the downtime goal, towards ${lowest}.`;
-  return `This is the widest range within ${percentTick(SAME_P99 - 1)} of ${lowest}. A wider range splits fewer votes, but detects a crash later.`;
+  return `This is the widest range within about ${percentTick(SAME_P99 - 1)} of ${lowest}. A wider range splits fewer votes, but detects a crash later.`;
 }

@@ -13,7 +13,7 @@ import {
 import { SAME_P99 } from '../../shared/results/rangeRule';
 import { FINE, RangeModel, type RangeEnvironment } from './rangeModel';
 import { RangeSearch, type Choice } from './rangeSearch';
-import { NEGLIGIBLE_SPLITS, recommendationInWords } from './rangeWords';
+import { FEWER_SPLITS, NEGLIGIBLE_SPLITS, recommendationInWords } from './rangeWords';
 
 export interface RangeQuestion extends Pick<AdviceRequest, 'goal' | 'statedGoals' | 'current'> {
   readonly environment: RangeEnvironment;
@@ -21,10 +21,8 @@ export interface RangeQuestion extends Pick<AdviceRequest, 'goal' | 'statedGoals
 
 /** The current range is kept if its p99 is within this multiple of the lowest. The rest of `WORSE_P99` is left for error. */
 const KEPT_P99 = 1.07;
-/** A range with at most this share of the current split votes is worth the change. */
-const FEWER_SPLITS = 2 / 3;
 /** Bounds the memory of the remembered model to some tens of MB. */
-const MOST_SAMPLES = 200;
+const MOST_SAMPLES = 600;
 
 let remembered: { readonly key: string; readonly model: RangeModel } | null = null;
 

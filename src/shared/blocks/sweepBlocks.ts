@@ -118,7 +118,7 @@ export function recommendedSection({ sweep, cells }: SweepData): Block | null {
   return section(
     {
       text: 'Recommended range',
-      detail: `the widest within ${percentTick(SAME_P99 - 1)} of the lowest p99 downtime`,
+      detail: `the widest within about ${percentTick(SAME_P99 - 1)} of the lowest p99 downtime`,
     },
     text(found.length > 0 ? found : 'None: no cell has a p99 downtime, which needs at least 100 trials.'),
   );

@@ -12,18 +12,32 @@ export const SAME_P99 = 1.05;
 /** A p99 downtime beyond this multiple of the lowest is clearly worse. */
 export const WORSE_P99 = 1.1;
 
+/**
+ * From this split-vote rate on, repeated elections make p99 flat and noisy over many widths. A range with half the split
+ * votes is then preferred if its p99 is within sampling error of the other's, so that chance does not exclude it.
+ */
+export const FLAT_FROM_SPLITS = 0.02;
+const SAMPLING_ERROR = 1.04;
+
 export interface RangeResult {
   readonly widthMs: number;
   /** Infinity where more than 1% of the crashes elect no leader. */
   readonly p99Ms: number;
+  /** Share of crashes. */
+  readonly splitVotes: number;
 }
 
 /** The widest range whose p99 is practically the lowest: the fewest split votes that cost no downtime. */
 export function preferredRange<Range extends RangeResult>(ranges: readonly Range[]): Range | undefined {
   const lowestMs = Math.min(...ranges.map(({ p99Ms }) => p99Ms));
-  return ranges
-    .filter(({ p99Ms }) => p99Ms < Infinity && p99Ms <= SAME_P99 * lowestMs)
-    .sort((a, b) => b.widthMs - a.widthMs || a.p99Ms - b.p99Ms)[0];
+  const widestFirst = ranges
+    .filter(({ p99Ms }) => p99Ms < Infinity)
+    .sort((a, b) => b.widthMs - a.widthMs || a.p99Ms - b.p99Ms);
+  const near = widestFirst.find(({ p99Ms }) => p99Ms <= SAME_P99 * lowestMs);
+  if (near === undefined || near.splitVotes < FLAT_FROM_SPLITS) return near;
+  const isBetter = ({ splitVotes, p99Ms }: Range): boolean =>
+    splitVotes <= near.splitVotes / 2 && p99Ms <= SAMPLING_ERROR * near.p99Ms;
+  return widestFirst.find(isBetter) ?? near;
 }
 
 /**

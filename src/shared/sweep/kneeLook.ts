@@ -81,7 +81,7 @@ function recommendedLook(sweep: Sweep, cells: readonly (SweepCell | null)[], alo
   return {
     cells: new Map(preferred.map(({ cell, isCertain }) => [cell, isCertain])),
     name: 'recommended range',
-    sentence: `${outlined(sweep.axes, along)}: the recommended range, the widest of these whose p99 downtime is within ${percentTick(SAME_P99 - 1)} of the lowest${chance}.${unstable}`,
+    sentence: `${outlined(sweep.axes, along)}: the recommended range, the widest of these whose p99 downtime is within about ${percentTick(SAME_P99 - 1)} of the lowest${chance}.${unstable}`,
   };
 }
 

@@ -86,6 +86,7 @@ function tried({ cell, summary }: SweepCell, { cluster, environment }: Experimen
     maxMs,
     widthMs: maxMs - minMs,
     p99Ms: summary.downtimeMs.p99 ?? Infinity,
+    splitVotes: summary.splitVoteRate.value ?? 1,
     lowMs: low ?? 0,
     highMs: high ?? Infinity,
     isStable:

@@ -77,6 +77,14 @@ it('a range is narrowed where it detects a crash later than it needs to', () => 
   expect(ask({ latencyMs: 1 }).recommended.maxMs).toBeLessThan(250);
 });
 
+it('a flat p99 does not leave a range with three times the split votes', () => {
+  expect(ask({ latencyMs: 30, preVote: true }).recommended.maxMs).toBe(700);
+});
+
+it('a dip in p99 where one election fewer suffices is found', () => {
+  expect(ask({ nodes: 6, latencyMs: 0.5, loss: 0.1 }).recommended.outlook.p99DowntimeMs).toBeLessThan(560);
+});
+
 it('a long minimum is kept', () => {
   expect(ask({ ...range(1000, 2000), heartbeatMs: 100 }).recommended).toMatchObject({
     minMs: 1000,

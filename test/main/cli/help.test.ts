@@ -8,7 +8,12 @@ async function helpOf(command: string): Promise<string> {
 }
 
 /** What commands make of their flags, and without which flags others make no sense. */
-const READ = { up: clusterIn, predict: clusterIn, measure: experimentIn, sweep: sweepIn };
+const READ = {
+  up: clusterIn,
+  predict: (words) => experimentIn(`--engine simulation ${words}`),
+  measure: experimentIn,
+  sweep: sweepIn,
+};
 const NEEDED: Readonly<Record<string, string>> = {
   '--outage': '--kind leader-pause',
   '--observe': '--kind steady',
