@@ -48,8 +48,9 @@ export class RangeSearch {
     const usable = [current.minMs, ...longer].filter(
       (ms) => ms >= model.shortestMinMs && ms < MAX_TIMEOUT_MS,
     );
-    const paces = (usable.length > 0 ? usable : [MAX_TIMEOUT_MS / 2]).flatMap((ms) => this.#paces(ms));
-    const usual = this.#firstStable(paces, FINE) ?? this.#choose(paces.at(-1) ?? current, FINE);
+    const paces = usable.flatMap((ms) => this.#paces(ms));
+    const calmest = paces.at(-1) ?? { minMs: MAX_TIMEOUT_MS / 2, heartbeatMs: MAX_TIMEOUT_MS / 4 };
+    const usual = this.#firstStable(paces, FINE) ?? this.#choose(calmest, FINE);
     const isLimited = goal.p99DowntimeMs < Infinity && usual !== null && !usual.point.feasible;
     return isLimited ? this.#lowered(usual) : usual;
   }

@@ -37,18 +37,31 @@ export function rangeModel(environment: RangeEnvironment): RangeModel {
 /**
  * The range to use for plain Raft. Live, `predict` and the advisor all answer with this function.
  *
- * @throws LabError `bad-argument` if no range can help
+ * @throws LabError `bad-argument` for a loss above `MAX_LOSS`
  */
 export function recommendRange(question: RangeQuestion): Recommendation {
   const { environment, current: timeouts = DEFAULT_TIMEOUTS } = question;
-  if (environment.loss > MAX_LOSS)
-    throw noRange(`timeouts do not compensate for more than ${percentTick(MAX_LOSS)} loss`);
+  if (environment.loss > MAX_LOSS) {
+    const reason = `timeouts do not compensate for more than ${percentTick(MAX_LOSS)} loss`;
+    throw new LabError('bad-argument', noRange(reason));
+  }
   const goal = goalsInForce(question);
   const model = rangeModel(environment);
   const search = new RangeSearch(model, goal, timeouts);
   const choice = search.best();
-  if (choice === null) throw noRange('at every width, more than 1% of simulated crashes elect no leader');
   const current = search.point(timeouts, FINE);
+  if (choice === null) {
+    const trade = noRange('at every width, more than 1% of simulated crashes elect no leader');
+    const recommended = { ...current, feasible: false };
+    return {
+      current,
+      recommended,
+      forSplitLimit: null,
+      trade,
+      warnings: ['No setting meets all goals here.'],
+      why: [],
+    };
+  }
   const isAllowed =
     current.minMs >= model.shortestMinMs &&
     GOAL_NAMES.every(
@@ -71,6 +84,6 @@ function isAsGood({ outlook }: AdvicePoint, { point, preferred, lowestP99Ms }: C
   return !splitsLess && (outlook.p99DowntimeMs ?? Infinity) <= KEPT_P99 * referenceMs;
 }
 
-function noRange(reason: string): LabError {
-  return new LabError('bad-argument', `No range is recommended: ${reason}. Fix the network first.`);
+function noRange(reason: string): string {
+  return `No range is recommended: ${reason}. Fix the network first.`;
 }

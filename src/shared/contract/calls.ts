@@ -175,7 +175,7 @@ export const CALLS = {
 
   /** What follows from the settings alone. While real nodes are measured, only earlier simulations are available. */
   predict: call(predictRequestSchema).answers<Prediction>(),
-  /** The range to use for built-in nodes with these settings. Fails if no range can help. */
+  /** The range to use for built-in nodes with these settings. Fails for a loss above 50%. */
   recommend: call(recommendRequestSchema).answers<Recommendation>(),
   /** Takes a few seconds, in a thread of its own. A newer question ends an older one, which then fails. */
   advise: call(adviceRequestSchema).answers<MappedAdvice | SystemAdvice>(),

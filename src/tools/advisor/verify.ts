@@ -23,6 +23,8 @@ export interface VerifyBudget {
 
 /** With fewer than these the 99th percentile has no upper bound worth showing. */
 const FEWEST_ELECTIONS = 1000;
+/** With this many capped crashes, the 99th percentile of any check is beyond the cap. */
+const MOST_CAPPED = 200;
 
 /** Checks timeouts on the built-in Raft core, a simulator that took no part in choosing them. */
 export function verify(
@@ -35,15 +37,17 @@ export function verify(
   const experiment = crashExperiment(timingAt(timeouts, environment), environment, run);
   const startedMs = performance.now();
   const trials: TrialRecord[] = [];
+  let capped = 0;
   for (const { trial } of simulateTrials({ experiment })) {
     trials.push(trial);
+    if (trial.downtimeMs === null && ++capped >= MOST_CAPPED) break;
     if (trials.length >= FEWEST_ELECTIONS && performance.now() - startedMs > budgetMs) break;
   }
   const downtimesMs = trials.map(({ downtimeMs }) => downtimeMs).filter((ms) => ms !== null);
   const counts = {
     crashes: trials.length,
     split: trials.filter(({ splitTerms }) => splitTerms > 0).length,
-    capped: trials.length - downtimesMs.length,
+    capped,
   };
   return verificationOf(goalsInForce(request), ascending(downtimesMs.sort((a, b) => a - b)), counts);
 }

@@ -113,8 +113,14 @@ it('a limit on split votes that no width reaches is reported as missed', () => {
   expect(warnings).toEqual(['No setting meets all goals here. The nearest misses up to 0.1% split votes.']);
 });
 
+it('a limit on heartbeats that no timeout allows is reported as missed', () => {
+  const { warnings } = ask({ heartbeatMs: 1000 }, { heartbeatsPerSecond: 0.1 });
+  expect(warnings).toEqual([expect.stringMatching(/misses up to 0.1 heartbeats per second/)]);
+});
+
 it('no range is recommended where elections do not end', () => {
-  expect(() => ask({ nodes: 3, loss: 0.5, preVote: true })).toThrow(/^No range is recommended/);
+  const { recommended, trade } = ask({ nodes: 3, loss: 0.5, preVote: true });
+  expect([recommended.feasible, trade]).toEqual([false, expect.stringMatching(/^No range is recommended/)]);
 });
 
 it.each([

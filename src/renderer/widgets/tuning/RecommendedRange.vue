@@ -49,7 +49,8 @@ const lead = computed(() => {
 const remark = computed(() => {
   if (measurement.running) return 'Crashing leaders on real nodes…';
   if (shown.value === null) return recommendation.whyNone ?? 'Looking for the best range…';
-  if (!isDone.value || hasFaults.value || subject.result === null) return shown.value.reason;
+  const isPredicted = shown.value.outlook.p99DowntimeMs !== null && !hasFaults.value;
+  if (!isDone.value || !isPredicted || subject.result === null) return shown.value.reason;
   if (verdict.value !== 'missed') return confirmationInWords(subject.result, shown.value);
   return shown.value.warnings.length > 0
     ? null
