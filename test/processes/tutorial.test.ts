@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { preferredRange } from '../../src/shared/results/rangeRule';
 import { scratchFolder } from './support';
 import { startWith } from './terminal';
 
@@ -86,8 +87,15 @@ it('the sweep finds the range that the page names', () => {
     .trim()
     .split('\r\n')
     .map((row) => row.split(','));
-  const first = cells.find((cell) => Number(cell[header.indexOf('split_vote_rate_high')]) < 0.01);
-  expect(page).toContain(`150–${first?.[header.indexOf('election_timeout_max_ms')]} ms is the narrowest`);
+  const numberIn = (cell: string[], column: string) => Number(cell[header.indexOf(column)]);
+  const preferred = preferredRange(
+    cells.map((cell) => ({
+      widthMs: numberIn(cell, 'election_timeout_max_ms') - 150,
+      p99Ms: numberIn(cell, 'downtime_p99_ms'),
+      splitVotes: numberIn(cell, 'split_vote_rate'),
+    })),
+  );
+  expect(page).toContain(`It recommends 150–${150 + preferred!.widthMs} ms`);
 });
 
 it('the exports that the page names exist', () => {

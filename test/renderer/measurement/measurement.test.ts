@@ -68,7 +68,7 @@ describe('a measurement as it comes in', () => {
     expect(measurementOf({ ...run, summary: { ...run.summary, trials: 0 } })).toBeNull();
     const precise = experimentSchema.parse({ trials: 20_000, precision: { halfWidth: 0.01 } });
     expect(measurementOf({ ...run, experiment: precise })?.total).toBe(4);
-    expect(measurementOf({ ...run, experiment: { ...precise, precision: null } })?.total).toBe(20_000);
+    expect(measurementOf({ ...run, experiment: { ...precise, precision: null } })?.total).toBe(4);
   });
 
   it('sorts downtimes and leaves out the capped', () => {

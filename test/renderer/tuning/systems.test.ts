@@ -32,6 +32,6 @@ it('what is given to the live cluster reaches it while members of another system
   await click(button('My own implementation'));
   await settle();
   await click(button('Try it live'));
-  expect(lastCall('retune')).toMatchObject({ electionTimeoutMinMs: 200, electionTimeoutMaxMs: 400 });
+  expect(lastCall('retune')).toMatchObject({ electionTimeoutMinMs: 400, electionTimeoutMaxMs: 600 });
   expect(text()).not.toContain('requires a new cluster');
 });
