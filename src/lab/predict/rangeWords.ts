@@ -129,7 +129,7 @@ function whyPace({ goal, current, recommended, shortestMinMs }: Finding): string
     ...(meets(goal, 'spuriousPerDay', current.outlook)
       ? []
       : [
-          `the current timeouts depose healthy leaders (${predictedPerDay(spurious.perDay)}, mostly by ${spurious.network > spurious.stalls ? 'late or lost heartbeats' : 'stalls'})`,
+          `the current timeouts are predicted to depose healthy leaders (${predictedPerDay(spurious.perDay)}, mostly by ${spurious.network > spurious.stalls ? 'late or lost heartbeats' : 'stalls'})`,
         ]),
   ];
   return [

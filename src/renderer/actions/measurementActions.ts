@@ -62,7 +62,9 @@ export function measurementActions() {
       id: 'useRecommended',
       get title() {
         if (answers.other !== null) return `Use ${rangeInWords(answers.other)} and measure`;
-        return measurement.target === null ? 'Confirm on real nodes' : 'Measure until decided';
+        if (measurement.target !== null) return 'Measure until decided';
+        const isRecommended = (recommendation.current?.outlook.p99DowntimeMs ?? null) !== null;
+        return isRecommended ? 'Confirm on real nodes' : 'Measure this range';
       },
       about:
         'Applies the recommended range and crashes leaders on real nodes: until the split-vote rate is known to ± 1 point from at least 1,000 trials, or until your target is met or missed.',

@@ -135,6 +135,7 @@ it('a recommendation that changes the heartbeat says why, and the key applies bo
 it('Live says why no range is recommended', async () => {
   await live({ loss: 0.6 });
   expect(card()).toContain('No range is recommended: timeouts do not compensate for more than 50% loss.');
+  expect(card()).toContain('Measure this range');
 });
 
 it('a late answer for earlier settings is not shown, and the key waits for the right one', async () => {

@@ -41,7 +41,7 @@ export const measure = command({
   },
   examples: [
     'measure --fast --latency 15 --precision 1%',
-    'measure --fast --latency 15 --election-timeout 150-950 --target 1%',
+    'measure --fast --latency 15 --election-timeout 150-700 --target 1%',
     'measure --nodes 5 --election-timeout 150-300 --latency 15 --trials 200',
     'measure --engine simulation --latency 15 --trials 100000',
     'measure --engine simulation --kind steady --loss 5% --observe 60000',

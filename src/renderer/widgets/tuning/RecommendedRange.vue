@@ -12,6 +12,7 @@ import { useSubjectStore } from '../../state/subject/subjectStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import ActionButton from '../ui/ActionButton.vue';
 import NumberField from '../ui/NumberField.vue';
+import UiTip from '../ui/UiTip.vue';
 import { confirmationInWords } from './answerWords';
 
 /** The recommended range as a trade, the next step, and the optional target with its verdict. */
@@ -22,6 +23,8 @@ const subject = useSubjectStore();
 const answers = useAnswerStore();
 const actions = useActions();
 
+const ASSUMPTIONS =
+  'A prediction for the cluster without faults or clients. It assumes durable writes of about 1 ms and rare, short stalls. To enter your own figures, use the Advisor.';
 const VERDICTS = {
   met: { icon: CircleCheck, measured: 'Met', predicted: 'Met in simulation' },
   missed: { icon: CircleX, measured: 'Missed', predicted: 'Missed in simulation' },
@@ -80,13 +83,15 @@ watch(
 
 <template>
   <div ref="root" class="recommended" :style="{ minHeight: heldHeight }">
-    <p class="advice selectable">
-      <template v-if="shown !== null">
-        <span v-if="shown.warnings.length > 0" class="costly">{{ `${shown.warnings.join(' ')} ` }}</span>
-        <strong v-if="lead !== ''">{{ `${lead} ` }}</strong>{{ `${shown.trade} ` }}
-      </template>
-      <span class="soft">{{ remark }}</span>
-    </p>
+    <UiTip :text="ASSUMPTIONS" side="right">
+      <p class="advice selectable">
+        <template v-if="shown !== null">
+          <span v-if="shown.warnings.length > 0" class="costly">{{ `${shown.warnings.join(' ')} ` }}</span>
+          <strong v-if="lead !== ''">{{ `${lead} ` }}</strong>{{ `${shown.trade} ` }}
+        </template>
+        <span class="soft">{{ remark }}</span>
+      </p>
+    </UiTip>
     <div class="buttons">
       <template v-if="!measurement.running">
         <ActionButton v-if="isDone" :action="actions.export" label="Export the trials" look="primary" />

@@ -31,7 +31,7 @@ export function answerWarnings(result: Pool | null, spurious: ExpectedSpurious |
   const perDay = spurious?.rate?.perDay ?? 0;
   const deposed =
     perDay > DEFAULT_THRESHOLDS.perDay
-      ? `Healthy leaders are predicted to be deposed (${predictedPerDay(perDay)}, including assumed stalls). Raise the minimum timeout, or shorten the heartbeat.`
+      ? `Healthy leaders are predicted to be deposed (${predictedPerDay(perDay)}, including assumed stalls and any delays measured on this machine, which the recommendation leaves out). Raise the minimum timeout, or shorten the heartbeat.`
       : null;
   return [result && (narrowRangesWarning([result]) ?? contamination(result)), deposed].filter(
     (text) => text !== null,
