@@ -149,10 +149,6 @@ export class RangeModel {
     return this.#spurious.rate(this.#rules(timeouts));
   }
 
-  heartbeatsPerSecond(heartbeatMs: number): number {
-    return ((this.environment.nodes - 1) * 1000) / heartbeatMs;
-  }
-
   outlook(timeouts: Timeouts, size: number): Outlook {
     // With slower heartbeats a leader may not last until its crash.
     const estimate = timeouts.heartbeatMs <= timeouts.minMs ? this.#estimate(timeouts, size) : null;
@@ -163,7 +159,7 @@ export class RangeModel {
       splitVotes: estimate === null ? this.#formula(timeouts) : this.#splitShare(timeouts, size),
       spurious: this.spurious(timeouts),
       survivesPauseMs: survivesPauseMs(this.#rules(timeouts)),
-      heartbeatsPerSecond: this.heartbeatsPerSecond(timeouts.heartbeatMs),
+      heartbeatsPerSecond: ((this.environment.nodes - 1) * 1000) / timeouts.heartbeatMs,
     };
   }
 

@@ -77,10 +77,8 @@ export class RangeSearch {
   #paces(minMs: number): Pace[] {
     const { current, goal, model } = this;
     const baseMs = Math.min(minMs, current.minMs);
-    const floorMs = Math.max(
-      SHORTEST_HEARTBEAT_MS,
-      model.heartbeatsPerSecond(goal.heartbeatsPerSecond ?? Infinity),
-    );
+    const limitMs = (1000 * (model.environment.nodes - 1)) / (goal.heartbeatsPerSecond ?? Infinity);
+    const floorMs = Math.max(SHORTEST_HEARTBEAT_MS, limitMs);
     const roundDown = (ms: number): number => roundBetween(ms / 2, ms, ROUND_HEARTBEATS).at(-1) ?? ms;
     const firstMs =
       minMs < current.minMs ? roundDown((current.heartbeatMs * minMs) / current.minMs) : current.heartbeatMs;

@@ -15,13 +15,9 @@ import {
   type Recommendation,
 } from '../../shared/predict/advice';
 import { goalInWords, rangeInWords, settingInWords } from '../../shared/predict/adviceFigures';
-import { SAME_P99 } from '../../shared/results/rangeRule';
+import { FEWER_SPLITS, NEGLIGIBLE_SPLITS, SAME_P99 } from '../../shared/results/rangeRule';
 import type { Choice } from './rangeSearch';
 
-/** Below this rate, fewer split votes are no reason to change a range. */
-export const NEGLIGIBLE_SPLITS = 0.001;
-/** A range with at most this share of the current split votes is worth the change. */
-export const FEWER_SPLITS = 2 / 3;
 const FRACTIONS = [
   'half',
   'a third of',

@@ -10,17 +10,15 @@ import {
   type AdviceRequest,
   type Recommendation,
 } from '../../shared/predict/advice';
-import { SAME_P99 } from '../../shared/results/rangeRule';
+import { FEWER_SPLITS, KEPT_P99, NEGLIGIBLE_SPLITS, SAME_P99 } from '../../shared/results/rangeRule';
 import { FINE, RangeModel, type RangeEnvironment } from './rangeModel';
 import { RangeSearch, type Choice } from './rangeSearch';
-import { FEWER_SPLITS, NEGLIGIBLE_SPLITS, recommendationInWords } from './rangeWords';
+import { recommendationInWords } from './rangeWords';
 
 export interface RangeQuestion extends Pick<AdviceRequest, 'goal' | 'statedGoals' | 'current'> {
   readonly environment: RangeEnvironment;
 }
 
-/** The current range is kept if its p99 is within this multiple of the lowest. The rest of `WORSE_P99` is left for error. */
-const KEPT_P99 = 1.07;
 /** Bounds the memory of the remembered model to some tens of MB. */
 const MOST_SAMPLES = 600;
 

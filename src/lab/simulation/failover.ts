@@ -68,8 +68,8 @@ export class Failovers {
   #leader: NodeId;
   readonly #fixedLeader: NodeId | undefined;
   readonly #queue = new EventQueue<Message>();
-  /** The votes of the current failover: each one's term, then its candidate's rank. */
-  #ballots: number[] = [];
+  /** The votes cast in the current failover. */
+  #ballots: { readonly term: number; readonly candidate: Server }[] = [];
 
   constructor(rules: ElectionRules, environment: FailoverEnvironment, seed: number) {
     const { nodes, absent = 0 } = environment;
@@ -119,14 +119,16 @@ export class Failovers {
   }
 
   #isSplit(term: number): boolean {
-    const votes = this.#ballots.filter((_, i, all) => i % 2 === 1 && all[i - 1] === term);
-    const most = Math.max(...votes.map((rank) => votes.filter((other) => other === rank).length));
+    const votes = this.#ballots.filter((ballot) => ballot.term === term);
+    const most = Math.max(
+      ...votes.map(({ candidate }) => votes.filter((other) => other.candidate === candidate).length),
+    );
     return this.#servers.length - votes.length + most < this.#majority;
   }
 
   #vote(voter: Server, candidate: Server): void {
     voter.votedFor = candidate;
-    this.#ballots.push(voter.term, candidate.rank);
+    this.#ballots.push({ term: voter.term, candidate });
   }
 
   /** The leader crashes at time 0. */

@@ -11,6 +11,12 @@ import { slowestLink, type LinkedServers } from '../delays/places';
 export const SAME_P99 = 1.05;
 /** A p99 downtime beyond this multiple of the lowest is clearly worse. */
 export const WORSE_P99 = 1.1;
+/** The current range is kept if its p99 is within this multiple of the lowest. The rest of `WORSE_P99` is left for error. */
+export const KEPT_P99 = 1.07;
+/** Below this rate, fewer split votes are no reason to change a range. */
+export const NEGLIGIBLE_SPLITS = 0.001;
+/** A range with at most this share of the current split votes is worth the change. */
+export const FEWER_SPLITS = 2 / 3;
 
 /**
  * From this split-vote rate on, repeated elections make p99 flat and noisy over many widths. A range with half the split
