@@ -33,16 +33,16 @@ export type Pace = Omit<Timeouts, 'maxMs'>;
 export const ROUGH = 1000;
 export const FINE = 16_000;
 const STAGES = [ROUGH, 4000, FINE];
-/** At the last stage, the lowest p99 is sought among at least this many widths. */
+/** The fewest widths that get the largest sample in the search for the lowest p99. */
 const FAVOURITES = 3;
-/** In standard errors: how far a p99 must be from the lowest for its width to be ruled out. */
+/** The distance from the lowest p99 at which a width is ruled out, in standard errors. */
 const RULED_OUT = 1.5;
 /**
- * In standard errors: how far a p99 is moved up before widths are compared. It jumps by a whole timeout where 1% of the
+ * The margin added to a p99 before widths are compared, in standard errors. A p99 jumps by a whole timeout where 1% of the
  * crashes need another term, and a range must not be chosen because its sample fell just short of that.
  */
 const CAUTION = 1;
-/** With fewer simulated split votes, the formula's rate is a lower bound. */
+/** The count of simulated split votes below which the formula's rate serves as a lower bound. */
 const FEW_SPLITS = 20;
 
 export function withWidth({ minMs, heartbeatMs }: Pace, widthMs: number): Timeouts {
@@ -103,7 +103,7 @@ export class RangeModel {
     }
     addWider();
     const [lowest] = results.toSorted((a, b) => a.p99Ms - b.p99Ms);
-    // Where split votes are rare, an error can only cost downtime, so the lowest p99 is taken without caution.
+    // The lowest p99 is not raised by `CAUTION` if split votes are rare: too wide a range is then the only costly error.
     if (lowest !== undefined && (preferredRange(results)?.splitVotes ?? 1) < FLAT_FROM_SPLITS)
       add(lowest.widthMs, 0);
     addWider();
@@ -150,7 +150,7 @@ export class RangeModel {
   }
 
   outlook(timeouts: Timeouts, size: number): Outlook {
-    // With slower heartbeats a leader may not last until its crash.
+    // A leader whose heartbeat interval exceeds the minimum timeout may not last until its crash.
     const estimate = timeouts.heartbeatMs <= timeouts.minMs ? this.#estimate(timeouts, size) : null;
     const known = (ms = Infinity): number | null => (ms < Infinity ? ms : null);
     return {

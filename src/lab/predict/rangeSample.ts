@@ -11,7 +11,7 @@ const SEED = 1;
 const USUAL_EVENTS = 12;
 /** Fewer crashes give the p99 no upper bound. */
 const FEWEST_CRASHES = 400;
-/** With this many failovers given up, and more than a twentieth of all, the p99 is beyond the time cap. */
+/** A sample ends once this many failovers, and a twentieth of all, are given up: its p99 is beyond the time cap. */
 const HOPELESS = 10;
 
 /** The results of the first crashes of a sample. Infinity stands for a downtime beyond the time cap. */
@@ -33,7 +33,7 @@ export class RangeSample {
   readonly #mostWork: number;
   readonly #downtimesMs: number[] = [];
   readonly #estimates = new Map<number, RangeEstimate>();
-  /** After each crash: the size so far, and the crashes with a split vote. */
+  /** Running totals per crash: the sample's size, and the crashes with a split vote. */
   readonly #sizes: number[] = [];
   readonly #splits: number[] = [];
   #givenUp = 0;
@@ -44,7 +44,7 @@ export class RangeSample {
     this.#mostWork = Math.max(3, environment.nodes - 6);
   }
 
-  /** The same for the same size, whatever was asked before. */
+  /** An estimate depends only on `size`, not on earlier calls. */
   estimate(size: number): RangeEstimate {
     const known = this.#estimates.get(size) ?? this.#summarise(this.#crashesFor(size));
     this.#estimates.set(size, known);

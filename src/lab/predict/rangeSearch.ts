@@ -29,7 +29,7 @@ export interface Choice {
   readonly preferred: AdvicePoint;
   /** The range that the limit on split votes needs, where that costs too much. */
   readonly forSplitLimit: AdvicePoint | null;
-  /** Of all widths. */
+  /** The lowest p99 downtime of any width at this minimum and heartbeat. */
   readonly lowestP99Ms: number;
 }
 
@@ -41,7 +41,7 @@ export class RangeSearch {
     private readonly current: Timeouts,
   ) {}
 
-  /** Null if no range elects a leader after 99% of crashes. */
+  /** The preferred timeouts; null if no range elects a leader after 99% of crashes. */
   best(): Choice | null {
     const { model, current, goal } = this;
     const longer = roundBetween(current.minMs, MAX_TIMEOUT_MS / 2).filter((ms) => ms > current.minMs);

@@ -104,7 +104,7 @@ export function recommendationLead(recommendation: Recommendation): Block[] {
   );
 }
 
-/** What the recommended range gains and costs. @param currentName what the range that it is compared with is called */
+/** The recommended range compared with the current one. @param currentName the label of the current range's row */
 export function tradeBlocks(
   { current, recommended, forSplitLimit, trade, why }: Recommendation,
   currentName: string,

@@ -112,7 +112,7 @@ export const windowPreferencesSchema = z
     /** Null: chosen by the window's height. */
     lowerPanelPx: amount.nullable(),
     measurement: measurementSchema,
-    /** Null: none, which the file records by leaving the key out. */
+    /** The limit on the split-vote rate; null for none, which the file records by omitting the key. */
     target: targetSchema.nullable(),
     /** The CSV that Export saves for a run. */
     trialsCsv: trialsCsvSchema,

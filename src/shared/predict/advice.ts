@@ -80,7 +80,7 @@ export function syncsPerDay({
 }
 
 const timeoutMs = z.number().min(1).max(MAX_TIMEOUT_MS);
-/** What the user of plain Raft can change. */
+/** An election timeout range with its heartbeat interval. */
 export const timeoutsSchema = z
   .strictObject({ minMs: timeoutMs, maxMs: timeoutMs, heartbeatMs: z.number().min(0.5).max(MAX_TIMEOUT_MS) })
   .refine(({ minMs, maxMs }) => minMs <= maxMs, 'the minimum election timeout must not exceed the maximum');
@@ -101,7 +101,7 @@ export const adviceRequestSchema = z.strictObject({
   evidence: evidenceSchema.optional(),
   /** Absent: an implementation that takes any range. */
   system: systemIdSchema.optional(),
-  /** Without a system: the timeouts in use; absent: `DEFAULT_TIMEOUTS`. */
+  /** The timeouts in use, for a request without a system; absent: `DEFAULT_TIMEOUTS`. */
   current: timeoutsSchema.optional(),
   /** The system's configuration, as text; absent: its defaults. */
   present: z.string().max(FILE_LIMITS.configuration.bytes).optional(),

@@ -17,7 +17,7 @@ import { thresholdUnit, thresholdWords, type Thresholds } from './thresholds';
 export interface KneeLook {
   /** By its number, whether it is beyond chance: the whole interval lies within, from there on. */
   readonly cells: ReadonlyMap<number, boolean>;
-  /** What the frame is called in the legend. */
+  /** The outline's label in the legend. */
   readonly name: string;
   /** Empty where there is nothing to say. */
   readonly sentence: string;

@@ -36,7 +36,7 @@ export function rangeAxis(sweep: Sweep): number | null {
   return along >= 0 && metricsOf(sweep).some(({ id }) => id === 'p99') ? along : null;
 }
 
-/** One for each combination of the other axes' values that has a p99 downtime. */
+/** The preferred cell for each combination of the other axes' values that has a p99 downtime. */
 export function preferredCells(sweep: Sweep, cells: readonly (SweepCell | null)[]): PreferredCell[] {
   const { axes, base } = sweep;
   const along = rangeAxis(sweep);
@@ -106,7 +106,7 @@ function experimentOf(sweep: Sweep, cell: number): Experiment | null {
   return all[cell] ?? null;
 }
 
-/** What limits a preferred cell as an answer, a clause each. */
+/** Reasons to doubt a preferred cell, one clause each. */
 export function caveatsOf({ isCertain, isWidest, isStable }: PreferredCell): string[] {
   return [
     ...(isCertain ? [] : ['more trials could change this']),

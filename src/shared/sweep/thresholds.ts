@@ -2,7 +2,7 @@ import type { Metric } from '../results/metrics';
 
 /** At most how much of a rate is good enough. */
 export interface Thresholds {
-  /** Null until the user chooses one. */
+  /** The threshold for a share of trials; null until the user chooses one. */
   readonly share: number | null;
   readonly perHour: number;
   readonly perDay: number;

@@ -23,7 +23,7 @@ export interface VerifyBudget {
 
 /** With fewer than these the 99th percentile has no upper bound worth showing. */
 const FEWEST_ELECTIONS = 1000;
-/** With this many capped crashes, the 99th percentile of any check is beyond the cap. */
+/** A check ends at this many capped crashes, because its p99 is then beyond the time cap. */
 const MOST_CAPPED = 200;
 
 /** Checks timeouts on the built-in Raft core, a simulator that took no part in choosing them. */

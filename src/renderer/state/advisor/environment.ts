@@ -27,7 +27,7 @@ export interface EnvironmentForm {
   readonly stallMs: number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
-  /** Of the user's own implementation; absent: the defaults. */
+  /** The timeouts that the user's own implementation has now; absent: the defaults. */
   readonly current?: Timeouts | undefined;
   readonly writesPerSecond?: number | undefined;
   /** The inputs that the user set. The other fields hold assumptions. */

@@ -188,7 +188,7 @@ export function requestToDecide(
   };
 }
 
-/** Without a target, a range is measured to this precision. The trials give a p99 downtime that can be trusted. */
+/** The precision that confirms a range without a target. The minimum of trials bounds the p99 downtime. */
 const TO_CONFIRM = { halfWidth: 0.01, minTrials: 1000 };
 
 /** Leader crashes until `isConfirmed` holds, with a random seed. @param options from `asMeasured` */

@@ -20,7 +20,7 @@ export interface Answer {
   readonly splitVotes: Proportion;
   readonly p50Ms: number | null;
   readonly p99Ms: number | null;
-  /** Null without a target. */
+  /** The verdict on the target; null without a target. */
   readonly verdict: TargetVerdict | null;
 }
 

@@ -10,7 +10,7 @@ import { asSystemHasThem, systemSetting } from '../../../shared/systems/measured
 /** A recommendation as settings of the live cluster. */
 export interface LiveRecommendation {
   readonly settings: ClusterSettings;
-  /** What is predicted for `settings`. */
+  /** Predicted downtime, split votes and spurious elections with `settings`. */
   readonly outlook: Outlook;
   /** The settings that the target needs, where they cost too much downtime to be recommended. */
   readonly forTarget: ClusterSettings | null;

@@ -30,7 +30,7 @@ const VERDICTS = {
   missed: { icon: CircleX, measured: 'Missed', predicted: 'Missed in simulation' },
   undecided: { icon: CircleHelp, measured: 'Not yet decided', predicted: 'Not yet decided' },
 };
-/** Where the arrow keys start in the empty field, %. */
+/** The value from which the arrow keys step an empty Target field, %. */
 const FIRST_PERCENT = 1;
 
 function setTarget(percent: number | null): void {
