@@ -9,6 +9,7 @@ import { requireEnoughNodes } from '../trial/requireQuorum';
 import { expectedSpurious } from './expectedSpurious';
 import {
   addedDelayMs,
+  assumedWrite,
   machineAssumptions,
   machineModel,
   timedCluster,
@@ -49,7 +50,8 @@ export function computePrediction(
   running: RunningCluster | null,
   budgetMs = BUDGET_MS,
 ): Prediction {
-  const { settings, system, elections, persist, timerNoise, candidateTimeout, leader } = request;
+  const { settings, system, elections, timerNoise, candidateTimeout, leader } = request;
+  const persist = request.persist ?? assumedWrite(settings, running);
   if (system !== undefined) return predictSystem(system, request, running, budgetMs);
   const machine = machineModel(settings, timedCluster(running));
   // A cluster with another number of nodes says nothing about absent nodes.

@@ -83,10 +83,12 @@ export class DelayGovernor implements Governor {
       delay: Math.min(MOST_EXCESS_MS, excessMs) / allowedMs,
       lateness: trial.maxTimerLateMs / Math.max(LATENESS_SHARE * this.absorbedMs, harmlessMs),
     });
-    return this.#round.length < Math.max(FEWEST_TRIALS, this.#clusters) ? null : this.#decide();
+    return this.#round.length < Math.max(FEWEST_TRIALS, this.#clusters)
+      ? null
+      : this.#decide(cluster.durability === 'fsync');
   }
 
-  #decide(): string | null {
+  #decide(flushes: boolean): string | null {
     const round = this.#round;
     const delay = round.reduce((sum, trial) => sum + trial.delay, 0) / round.length;
     const latenesses = round.map((trial) => trial.lateness).sort((a, b) => a - b);
@@ -98,7 +100,10 @@ export class DelayGovernor implements Governor {
     this.#slowRounds = this.#clusters < SLOW_CLUSTERS ? this.#slowRounds + 1 : 0;
     if (this.#slowRounds < SLOW_AFTER || this.#hasToldSlow) return null;
     this.#hasToldSlow = true;
-    return `Only ${plural(this.clusters, 'cluster')} can run at once without delaying elections, so trials are slow. Close other programs, or lower the load. A slow disk, a low latency or a narrow range can also be the cause.`;
+    const disk = flushes
+      ? ' So can flushes to a slow disk: leave out --durability fsync, or turn off Flush to disk in the window.'
+      : '';
+    return `Only ${plural(this.clusters, 'cluster')} can run at once without delaying elections, so trials are slow. Close other programs, or lower the load. A low latency or a narrow range can also be the cause.${disk}`;
   }
 }
 

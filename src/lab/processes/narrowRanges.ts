@@ -2,6 +2,7 @@ import { open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { monotonicMs } from '../../shared/basics/time';
+import { medianOf } from '../../shared/delays/delayTail';
 import { COUNTED_ACTION_MS } from '../../shared/cluster/control/hosted';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { narrowRangesWarning } from '../../shared/predict/addedDelay';
@@ -28,7 +29,12 @@ export async function warningBeforeTrials(
   return narrowRangesWarning(
     own.map((experiment) => ({
       experiment,
-      summary: { addedDelayMs: syncs(experiment) ? countedMs(experiment, writeMs) : 0 },
+      summary: {
+        addedDelayMs: syncs(experiment)
+          ? Math.max(0, countedMs(experiment, writeMs) - medianOf(experiment.environment.persist))
+          : 0,
+        machine: { roundTripMs: null, persistMs: writeMs },
+      },
     })),
   );
 }

@@ -58,7 +58,9 @@ function flagWords(id: SettingId, experiment: Experiment): string[] {
   // Another system has one election timeout, and derives the range from it.
   const { read } = SETTINGS[id === 'electionTimeout' && system !== undefined ? 'electionTimeoutMin' : id];
   const value = read(experiment);
-  if (!ALWAYS.includes(id) && value === read(usual)) return [];
+  // Fast mode flushes only when the durability is stated.
+  const isNeeded = ALWAYS.includes(id) || (id === 'durability' && experiment.fast === true);
+  if (!isNeeded && value === read(usual)) return [];
   if (value === 'off') return [`--no-${flagOf(id)}`];
   return value === 'on' ? [`--${flagOf(id)}`] : [`--${flagOf(id)}`, value];
 }

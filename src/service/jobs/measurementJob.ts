@@ -27,6 +27,7 @@ import { labelAt } from '../../shared/settings/describe';
 import { capitalised } from '../../shared/basics/format';
 import { nodeLetter } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
+import { withChargedWrites } from '../../shared/experiment/chargedWrites';
 
 /** A learner that takes longer to catch up is left out of the measurement, ms. */
 const CATCH_UP_MS = 5000;
@@ -178,7 +179,7 @@ function membershipNotes(cluster: ClusterSnapshot, { fast }: Experiment): string
  *
  * @throws LabError `bad-argument` when the request contradicts itself, or no node could lead
  */
-function experimentOn(cluster: ClusterSnapshot, request: MeasurementRequest): Experiment {
+function experimentOn(cluster: ClusterSnapshot, { flush, ...request }: MeasurementRequest): Experiment {
   const parsed = experimentSchema.safeParse({
     ...request,
     system: cluster.system,
@@ -189,7 +190,7 @@ function experimentOn(cluster: ClusterSnapshot, request: MeasurementRequest): Ex
   });
   if (parsed.success) {
     requireLeader(parsed.data);
-    return parsed.data;
+    return flush === true ? parsed.data : withChargedWrites(parsed.data, request.environment !== undefined);
   }
   const reasons = parsed.error.issues.map((issue) => {
     const label = labelAt(issue.path.slice(0, 2).join('.'));

@@ -31,6 +31,8 @@ export const measurementRequestSchema = z
     crash: crashModeSchema,
     /** On many new clusters with the live cluster's settings, while the live cluster keeps running. Absent: false. */
     fast: z.boolean().optional(),
+    /** With `fast`: writes are flushed to disk instead of being charged a write time. Absent: false. */
+    flush: z.boolean().optional(),
     /** Absent: the kind's default, as in an experiment. */
     outageMs: z.number().optional(),
     observeMs: z.number().optional(),

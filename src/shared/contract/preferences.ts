@@ -92,6 +92,7 @@ const measurementSchema = z.object({
   crash: crashModeSchema,
   /** Absent in what version 0.1.0 stored. */
   fast: z.boolean().optional(),
+  flush: z.boolean().optional(),
   outageMs: amount,
   observeMs: amount,
   /** Null: random. */

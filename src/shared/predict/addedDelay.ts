@@ -8,6 +8,7 @@ import { KIND_TRAITS } from '../experiment/experimentKinds';
 import { participants } from '../experiment/participants';
 import type { RunSummary } from '../results/runStatistics';
 import { unpredicted } from './unpredicted';
+import { ASSUMED_WRITE } from '../experiment/chargedWrites';
 
 /** What a machine adds between an election timeout and its vote request acts as latency, and splits more votes. */
 
@@ -41,7 +42,8 @@ export interface AddedDelay {
 }
 
 /** Without `trials`, the delay comes from a probe of the machine. */
-type MeanDelay = Pick<RunSummary, 'addedDelayMs'> & Partial<Pick<RunSummary, 'trials' | 'splitVoteRate'>>;
+type MeanDelay = Pick<RunSummary, 'addedDelayMs'> &
+  Partial<Pick<RunSummary, 'trials' | 'splitVoteRate' | 'machine'>>;
 
 /** In a shorter run, one stall decides the mean, which then says nothing about the range. */
 const FEWEST_TRIALS = 20;
@@ -82,6 +84,13 @@ export interface DelayedExperiment {
   readonly summary: MeanDelay;
 }
 
+/** The median write of a run that flushes, if it explains a quarter or more of the added delay; else 0. */
+function flushMsOf({ experiment: { cluster, environment }, summary }: DelayedExperiment): number {
+  const writeMs = summary.machine?.persistMs ?? 0;
+  const isCause = writeMs - medianOf(environment.persist) >= (summary.addedDelayMs ?? 0) / 4;
+  return cluster.durability === 'fsync' && isCause ? writeMs : 0;
+}
+
 /** A warning that names the ranges which the machine's own delay distorts; null when there are none. */
 export function narrowRangesWarning(all: readonly DelayedExperiment[]): string | null {
   const narrow = all.filter(
@@ -97,11 +106,18 @@ export function narrowRangesWarning(all: readonly DelayedExperiment[]): string |
   const isDisk =
     delayMs > 2 * HARMLESS_LATENESS_MS &&
     narrow.some(({ experiment }) => experiment.cluster.durability === 'fsync');
+  const flushMs = Math.max(...narrow.map(flushMsOf));
   const ifBusy = delayMs > BUSY_FROM_MS ? 'If the machine was busy, measure again. ' : '';
   const where = all.length > 1 ? ` (${narrow.length} of ${all.length} cells)` : '';
+  const named = `${inSeries([...ranges])} ${ranges.size === 1 ? 'is' : 'are'} too narrow for this machine to measure${where}.`;
+  if (flushMs > BUSY_FROM_MS) {
+    const remedy = narrow.some(({ experiment }) => experiment.fast === true)
+      ? 'Leave out --durability fsync, or turn off Flush to disk in the window: fast mode then'
+      : 'Use a simulation, or for leader crashes fast mode (--fast), which';
+    return `${named} The disk is the cause: a flush takes ${duration(flushMs)} or more, and delays every vote request. ${remedy} charges each write ${ASSUMED_WRITE.ms} ms instead of flushing it.`;
+  }
   return (
-    `${inSeries([...ranges])} ${ranges.size === 1 ? 'is' : 'are'} too narrow for this machine to measure${where}. ` +
-    `Its timers and disk delay a vote request by about ${duration(delayMs)}, so the split-vote rate describes the machine ` +
-    `as well as the range. ${ifBusy}For the range alone, ${isDisk ? 'set durability to memory, or ' : ''}use a simulation.`
+    `${named} Its timers and disk delay a vote request by about ${duration(delayMs)}, so the split-vote rate describes the machine ` +
+    `as well as the range. ${ifBusy}For the range alone, ${isDisk ? 'use fast mode without flushing, set durability to memory, or ' : ''}use a simulation.`
   );
 }

@@ -16,6 +16,7 @@ import {
   type AdviceRequest,
 } from './advice';
 import { MAX_ELECTIONS_PER_DAY, type Evidence, type Observation, type Source } from './evidence';
+import { ASSUMED_WRITE } from '../experiment/chargedWrites';
 
 export interface DelayInput {
   readonly delay: Distribution;
@@ -55,9 +56,6 @@ export const ASSUMED_CONDITIONS: Assumed = {
   stalls: ASSUMED_STALLS,
 };
 
-/** The durable write that a range for plain Raft counts on. Without it, any range would do on loopback. */
-export const ASSUMED_WRITE: Distribution = { kind: 'fixed', ms: 1 };
-
 /**
  * A cluster's settings as a question about its range. The client load is left out: it delays every range alike.
  *
@@ -66,7 +64,7 @@ export const ASSUMED_WRITE: Distribution = { kind: 'fixed', ms: 1 };
 export function clusterQuestion(
   settings: ClusterSettings,
   target: number | null,
-  persist = ASSUMED_WRITE,
+  persist: Distribution = ASSUMED_WRITE,
 ): Pick<AdviceRequest, 'goal' | 'statedGoals' | 'environment' | 'current'> {
   const { nodes, latency, places, loss, preVote, checkQuorum } = settings;
   return {

@@ -3,15 +3,27 @@ import type { RunSummary } from '../results/runStatistics';
 import { experimentOfCell } from '../sweep/grid';
 import type { SweepData } from '../sweep/sweepData';
 import { addedDelayInWords, addedDelayOf, narrowRangesWarning, type DelayedExperiment } from './addedDelay';
+import { delayInWords } from '../delays/delayWords';
 
 /** What a result on real nodes says about how its nodes were hosted, and about the machine's part in it. */
 
 const FAST =
   'Fast mode: many clusters shared one process per node, and a crash dropped the leader’s instance instead of killing its process.';
 
+function fastRemark({ cluster, environment }: Experiment, varied: readonly string[] = []): string {
+  if (varied.includes('durability') || cluster.durability === 'memory') return FAST;
+  if (cluster.durability === 'fsync')
+    return `${FAST} Writes were flushed to a disk that all clusters shared.`;
+  const charged = varied.includes('persist') ? 'its cell’s write time' : delayInWords(environment.persist);
+  return `${FAST} Writes were not flushed, and each was charged ${charged}.`;
+}
+
 export function remarksOnRun(experiment: Experiment, summary: Pick<RunSummary, 'addedDelayMs'>): string[] {
   const narrow = narrowRangesWarning([{ experiment, summary }]);
-  return [...(narrow === null ? [] : [narrow]), ...(experiment.fast === true ? [FAST] : [])];
+  return [
+    ...(narrow === null ? [] : [narrow]),
+    ...(experiment.fast === true ? [fastRemark(experiment)] : []),
+  ];
 }
 
 export function remarksOnSweep({ sweep, cells }: Pick<SweepData, 'sweep' | 'cells'>): string[] {
@@ -25,5 +37,9 @@ export function remarksOnSweep({ sweep, cells }: Pick<SweepData, 'sweep' | 'cell
     .sort((a, b) => (b.splitVoteRate ?? 0) - (a.splitVoteRate ?? 0));
   const added =
     most === undefined ? [] : [`In the most affected cell, the machine added ${addedDelayInWords(most)}.`];
-  return [...(narrow === null ? [] : [narrow]), ...(sweep.base.fast === true ? [FAST, ...added] : [])];
+  const varied = sweep.axes.map(({ parameter }) => parameter);
+  return [
+    ...(narrow === null ? [] : [narrow]),
+    ...(sweep.base.fast === true ? [fastRemark(sweep.base, varied), ...added] : []),
+  ];
 }

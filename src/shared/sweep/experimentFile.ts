@@ -12,6 +12,7 @@ import { systemCluster, systemParameter, wholeCluster } from '../files/clusterFi
 import { withFieldsRead } from '../files/fieldForms';
 import { sweepSchema, type Sweep } from './sweep';
 import { parseFile, type FileForm, type Ignored, type Warn } from '../files/parseFile';
+import { withChargedWrites } from '../experiment/chargedWrites';
 
 /** Experiments and sweeps in YAML or JSON. Errors begin with `name`, line and column. */
 
@@ -46,17 +47,21 @@ const SWEEP: FileForm<Sweep> = {
  * @throws LabError `bad-file`: one line for each thing wrong, with its line and column and what is allowed
  */
 export function parseExperiment(text: string, name: string, warn?: Warn, trials?: number): Experiment {
+  let written: unknown;
   const complete = (given: unknown): unknown => {
+    written = given;
     const fields = withDefaults(given);
     return isRecord(fields) ? { trials, ...fields } : fields;
   };
-  return parseFile(text, name, { ...EXPERIMENT, complete }, warn);
+  const experiment = parseFile(text, name, { ...EXPERIMENT, complete }, warn);
+  return withDefaultDisk(experiment, written);
 }
 
 /**
  * A sweep; its `base` is as an experiment's file.
  *
  * @param instead replaces fields of `base` before the defaults that depend on them are filled in
+ * @param later flags that the caller applies to the result, and that decide the default disk
  * @throws LabError `bad-file`, as `parseExperiment`
  */
 export function parseSweep(
@@ -64,14 +69,30 @@ export function parseSweep(
   name: string,
   warn?: Warn,
   instead: Partial<Pick<Experiment, 'engine' | 'system'>> = {},
+  later: { readonly fast?: boolean | undefined; readonly durability?: string | undefined } = {},
 ): Sweep {
+  let base: unknown;
   const complete = (given: unknown): unknown => {
-    const base = isRecord(given) ? (given['base'] ?? {}) : null;
+    base = isRecord(given) ? (given['base'] ?? {}) : null;
     return completeSweep(
       isRecord(given) && isRecord(base) ? { ...given, base: { ...base, ...instead } } : given,
     );
   };
-  return parseFile(text, name, { ...SWEEP, complete }, warn);
+  const sweep = parseFile(text, name, { ...SWEEP, complete }, warn);
+  if (later.durability !== undefined || sweep.axes.some(({ parameter }) => parameter === 'durability'))
+    return sweep;
+  const fast = (later.fast ?? sweep.base.fast) === true && sweep.base.system === undefined;
+  const { cluster, environment } = withDefaultDisk({ ...sweep.base, fast }, base);
+  return { ...sweep, base: { ...sweep.base, cluster, environment } };
+}
+
+/** @param written the experiment's fields as the file has them */
+function withDefaultDisk(experiment: Experiment, written: unknown): Experiment {
+  const states = (group: string, key: string): boolean =>
+    isRecord(written) && isRecord(written[group]) && key in written[group];
+  return states('cluster', 'durability')
+    ? experiment
+    : withChargedWrites(experiment, states('environment', 'persist'));
 }
 
 function completeSweep(given: unknown): unknown {

@@ -34,6 +34,7 @@ import { note } from '../io/output';
 import { CLUSTER_FLAGS } from './cluster';
 import { precision, within } from './precision';
 import { settingFlags, withSettings, type SettingFlag, type SettingTexts } from './settings';
+import { withChargedWrites } from '../../shared/experiment/chargedWrites';
 
 const MOST_CLUSTERS = 16;
 
@@ -98,7 +99,7 @@ export const CELL_FLAGS = {
   }),
   ...grouped('Run', {
     fast: onOff(
-      'Run many clusters at once, in one process per node. A crash drops the node’s instance instead of killing its process',
+      'Run many clusters at once, in one process per node. A crash drops the node’s instance instead of killing its process. Without --durability, writes are not flushed, and each is charged 1 ms or --persist',
     ),
     concurrency,
     seed,
@@ -120,7 +121,10 @@ export const EXPERIMENT_FLAGS = {
 } satisfies Flags;
 
 /** @throws LabError `bad-argument` where flags do not go together */
-export function experimentOf(flags: Partial<Values<typeof EXPERIMENT_FLAGS>>): Experiment {
+export function experimentOf(
+  flags: Partial<Values<typeof EXPERIMENT_FLAGS>>,
+  isDurabilityVaried = false,
+): Experiment {
   const { engine = 'processes', system, name, trials, precision: wanted } = flags;
   const settings = withTimeout(flags);
   const given = { ...withSettings(settings, system), engine, system };
@@ -135,7 +139,8 @@ export function experimentOf(flags: Partial<Values<typeof EXPERIMENT_FLAGS>>): E
   });
   if (!parsed.success) throw refusal(parsed.error.issues, given);
   requireTaken(settings, given, parsed.data);
-  return parsed.data;
+  if (flags.durability !== undefined || isDurabilityVaried) return parsed.data;
+  return withChargedWrites(parsed.data, flags.persist !== undefined);
 }
 
 /** A file's experiment with the settings that flags override. @throws LabError `bad-argument` */

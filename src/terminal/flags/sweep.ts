@@ -40,11 +40,14 @@ type SweepValues = Values<typeof SWEEP_FLAGS>;
  */
 export function sweepOf(flags: SweepValues): Sweep {
   const { vary, name, heartbeat } = flags;
-  const base = experimentOf({ ...flags, trials: undefined, precision: undefined });
   const axes = axesOf(vary).map(({ parameter, values }) => ({
     parameter: flags.system === undefined ? parameter : systemParameter(parameter, values),
     values,
   }));
+  const base = experimentOf(
+    { ...flags, trials: undefined, precision: undefined },
+    axes.some(({ parameter }) => parameter === 'durability'),
+  );
   refuseVaried(flags, axes);
   const given: SweepInput = {
     name: name ?? axes.map(({ parameter }) => flagOf(parameter)).join(' by '),

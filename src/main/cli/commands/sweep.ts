@@ -186,10 +186,16 @@ async function openSweep(
     file === null
       ? sweepOf(flags)
       : withFlags(
-          parseSweep(readTextFile(file, 'experiment'), file, note, {
-            ...(engine && { engine }),
-            ...(system && { system }),
-          }),
+          parseSweep(
+            readTextFile(file, 'experiment'),
+            file,
+            note,
+            {
+              ...(engine && { engine }),
+              ...(system && { system }),
+            },
+            given,
+          ),
           given,
         );
   const folder = flags.out ?? sweepsFolderFor(defaultRunsFolder());

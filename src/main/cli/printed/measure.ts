@@ -20,11 +20,12 @@ import {
 import { nonDefaults } from '../../../shared/settings/describe';
 import { SYSTEMS } from '../../../shared/systems';
 import { blocksAsText } from '../../../terminal/io/blockLines';
+import { distributionLabel } from '../../../shared/delays/distribution';
 
 /**
  * The summary of trials for machines: just these keys, in this order; those of `spurious`, `rejoin`, `clients`
  * if measured, `startedOver` and `skippedFaults` if there are any, and `safety` of real nodes. With the
- * experiment also `addedDelay` if measured, and `fast` and `crash` in fast mode.
+ * experiment also `addedDelay` if measured, and `fast`, `crash`, `durability` and `persist` in fast mode.
  */
 export function summaryAsJson(summary: RunSummary, experiment: Experiment | null = null): object {
   const addedDelay = experiment && addedDelayOf(experiment, summary);
@@ -47,7 +48,12 @@ export function summaryAsJson(summary: RunSummary, experiment: Experiment | null
       calculatedSpuriousPerDay: summary.calculatedSpuriousPerDay,
     }),
     ...(summary.stallsObservedMs !== undefined && { stallsObservedMs: summary.stallsObservedMs }),
-    ...(experiment?.fast === true && { fast: true, crash: crashOf(experiment) }),
+    ...(experiment?.fast === true && {
+      fast: true,
+      crash: crashOf(experiment),
+      durability: experiment.cluster.durability,
+      persist: distributionLabel(experiment.environment.persist),
+    }),
     ...(addedDelay && { addedDelay }),
     ...(startedOver > 0 && { startedOver }),
     ...(summary.skippedFaults && { skippedFaults: summary.skippedFaults }),

@@ -6,7 +6,7 @@ import { nodeLetter } from '../../../shared/basics/ids';
 import { delayInWords } from '../../../shared/delays/delayWords';
 import type { Recommendation } from '../../../shared/predict/advice';
 import { rangeInWords } from '../../../shared/predict/adviceFigures';
-import { ASSUMED_WRITE } from '../../../shared/predict/adviceInputs';
+import { ASSUMED_WRITE } from '../../../shared/experiment/chargedWrites';
 import { isNone } from '../../../shared/delays/distribution';
 import { calculatedPerDay, percent, UNKNOWN } from '../../../shared/basics/format';
 import type { Prediction, PredictRequest, SimulatedSettings } from '../../../shared/predict/prediction';

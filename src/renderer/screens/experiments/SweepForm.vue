@@ -23,6 +23,13 @@ import { useSweepStore } from '../../state/experiments/sweepStore';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
 import WhereFields from './WhereFields.vue';
 import SystemField from '../../widgets/ui/SystemField.vue';
+import FlushSwitch from '../../widgets/measurement/FlushSwitch.vue';
+import {
+  hasChargedWrites,
+  withChargedWrites,
+  withFast,
+  withFlushes,
+} from '../../../shared/experiment/chargedWrites';
 
 /** The form of a sweep: it edits the sweep's file. */
 const form = useDraftStore();
@@ -165,7 +172,12 @@ function rename(event: Event): void {
           :model-value="form.draft.base.fast === true"
           label="Fast"
           tip="Many clusters share one process per node. A crash drops the leader’s instance instead of killing its process."
-          @update:model-value="form.editBase({ fast: $event || undefined })"
+          @update:model-value="form.editBase(withFast(form.draft.base, $event))"
+        />
+        <FlushSwitch
+          v-if="form.draft.base.fast === true && withFlushes(form.draft.base).cluster.durability === 'fsync'"
+          :model-value="!hasChargedWrites(form.draft.base)"
+          @update:model-value="form.editBase(($event ? withFlushes : withChargedWrites)(form.draft.base))"
         />
         <p v-if="form.draft.base.engine === 'processes'" class="note">
           <template v-if="form.draft.base.fast !== true"

@@ -8,6 +8,7 @@ import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import type { Pool } from '../../state/subject/pool';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 import SelectField from '../../widgets/ui/SelectField.vue';
+import { methodOf } from '../../state/measurement/options';
 
 /** Names what the answer, the charts and Export refer to. */
 const lab = useLabStore();
@@ -31,7 +32,7 @@ function details({ summary, startedAt, parts, ids }: Pool): string {
 const choices = computed(() =>
   subject.candidates.map((one) => ({
     value: one.id,
-    name: `${one.experiment.fast === true ? 'fast' : one.experiment.crash}: ${details(one)}`,
+    name: `${methodOf(one.experiment)}: ${details(one)}`,
   })),
 );
 </script>

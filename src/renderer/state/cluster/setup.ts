@@ -5,6 +5,7 @@ import { experimentSchema, type Experiment } from '../../../shared/experiment/ex
 import { ownAmong, type OwnConditions } from '../../../shared/experiment/ownConditions';
 import { nonDefaults } from '../../../shared/settings/describe';
 import { canonical } from '../../basics/same';
+import { withFlushes } from '../../../shared/experiment/chargedWrites';
 
 /** Everything about a live cluster that decides what a measurement on it finds. */
 export interface Setup {
@@ -17,7 +18,8 @@ export interface Setup {
 export const NO_FAULTS = ownAmong(DEFAULT_CONDITIONS);
 const DEFAULT_EXPERIMENT = experimentSchema.parse({});
 
-export function setupOf({ cluster, system, conditions }: Experiment): Setup {
+export function setupOf(experiment: Experiment): Setup {
+  const { cluster, system, conditions } = withFlushes(experiment);
   return { settings: cluster, system, own: ownAmong(conditions) };
 }
 
@@ -28,7 +30,7 @@ export function experimentOf({ settings, system, own }: Setup): Experiment {
 
 /** The settings of an experiment that a setup cannot express, such as a fault schedule; a few words each. */
 export function beyondSetup(experiment: Experiment): string[] {
-  return nonDefaults({ ...experiment, conditions: { ...experiment.conditions, ...NO_FAULTS } });
+  return nonDefaults({ ...withFlushes(experiment), conditions: { ...experiment.conditions, ...NO_FAULTS } });
 }
 
 /** The predictor looks up every setup of the curve before each batch. */

@@ -19,6 +19,7 @@ import { hasClients } from '../../../shared/cluster/load';
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import { usualSettings } from '../../../shared/systems/measured';
 import { exampleFor, supportedKinds, supports } from './systemSupport';
+import { withFast } from '../../../shared/experiment/chargedWrites';
 
 /** One axis in the form. */
 export interface AxisDraft {
@@ -213,7 +214,7 @@ export function withFrame(draft: SweepDraft, frame: Partial<ExperimentFrame>): S
     if (id === 'outage' || id === 'observe' || belongsTo({ kind, engine })) continue;
     base = apply(read(DEFAULTS), base);
   }
-  if (base.fast === true && whyNotFast(base) !== null) base = { ...base, fast: undefined };
+  if (base.fast === true && whyNotFast(base) !== null) base = withFast(base, false);
   if (kind === 'workload' && !hasClients(base.cluster)) {
     base = { ...base, cluster: { ...base.cluster, clientLoadPerSecond: DEFAULT_LOAD } };
   }

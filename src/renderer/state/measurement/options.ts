@@ -48,6 +48,8 @@ export interface MeasurementOptions {
   crash: CrashMode;
   /** Fast mode, wherever it is possible: see `asMeasured`. */
   fast: boolean;
+  /** Whether fast mode flushes the writes of durability `fsync`, instead of charging a write time. */
+  flush: boolean;
   outageMs: number;
   observeMs: number;
   /** Null: random. */
@@ -65,6 +67,7 @@ export const DEFAULT_OPTIONS: Readonly<MeasurementOptions> = {
   halfWidthMs: 5,
   crash: 'kill',
   fast: true,
+  flush: false,
   outageMs: DEFAULT_OUTAGE_MS,
   observeMs: DEFAULT_OBSERVE_MS,
   seed: null,
@@ -73,10 +76,11 @@ export const DEFAULT_OPTIONS: Readonly<MeasurementOptions> = {
 /** Version 0.1.0 had no fast mode, and stored its default seed of 1 as if the user had chosen it. */
 export function restoredOptions({
   fast,
+  flush = false,
   ...stored
 }: NonNullable<WindowPreferences['measurement']>): MeasurementOptions {
-  if (fast !== undefined) return { ...stored, fast };
-  return { ...stored, fast: true, seed: stored.seed === 1 ? null : stored.seed };
+  if (fast !== undefined) return { ...stored, fast, flush };
+  return { ...stored, fast: true, flush, seed: stored.seed === 1 ? null : stored.seed };
 }
 
 /**
@@ -94,20 +98,33 @@ export function asMeasured(
 
 /** What one asks the lab for: only what the kind has. @param options from `asMeasured` */
 export function requestOf(options: MeasurementOptions): MeasurementRequest {
-  const { kind, until, trials, mostTrials, crash, fast, outageMs, observeMs, seed, persist } = options;
+  const { kind, until, trials, mostTrials, crash, outageMs, observeMs, seed, persist } = options;
   const { outage, observes } = KIND_TRAITS[kind];
   const precision = precisionOf(options);
   return {
     kind,
     ...(precision === null ? { trials } : { trials: mostTrials, precision }),
     crash: kind === 'leader-crash' ? crash : 'kill',
-    ...(fast && { fast }),
+    ...modeOf(options),
     ...(until === 'quick' && { trials: DEFAULT_MAX_TRIALS, timeLimitMs: QUICK.timeLimitMs }),
     ...(seed !== null && { seed }),
     ...(persist === undefined ? {} : { environment: { persist } }),
     ...(outage ? { outageMs } : {}),
     ...(observes ? { observeMs } : {}),
   };
+}
+
+function modeOf({ fast, flush }: MeasurementOptions): Pick<MeasurementRequest, 'fast' | 'flush'> {
+  return fast ? { fast, ...(flush && { flush }) } : {};
+}
+
+/** How trials are measured, as the window names it. Trials of different methods are never pooled. */
+export function methodOf(
+  { crash, fast, cluster }: Pick<Experiment, 'crash' | 'fast' | 'cluster'>,
+  flush = true,
+): string {
+  if (fast !== true) return crash;
+  return flush && cluster.durability === 'fsync' ? 'fast, flushed' : 'fast';
 }
 
 /** The options that say what a trial of this experiment does. */
@@ -175,7 +192,7 @@ export function whyNoSurvival(nodes: number, own: OwnConditions): string | null 
  * @param earlier the split votes of the runs that the new one adds to
  */
 export function requestToDecide(
-  { crash, fast }: MeasurementOptions,
+  options: MeasurementOptions,
   rate: number,
   earlier: Proportion | undefined,
 ): MeasurementRequest {
@@ -183,8 +200,8 @@ export function requestToDecide(
     kind: 'leader-crash',
     trials: TRIALS_TO_DECIDE.max,
     target: { rate, splits: earlier?.successes ?? 0, trials: earlier?.n ?? 0 },
-    crash,
-    ...(fast && { fast }),
+    crash: options.crash,
+    ...modeOf(options),
   };
 }
 
@@ -192,13 +209,13 @@ export function requestToDecide(
 const TO_CONFIRM = { halfWidth: 0.01, minTrials: 1000 };
 
 /** Leader crashes until `isConfirmed` holds, with a random seed. @param options from `asMeasured` */
-export function requestToConfirm({ crash, fast }: MeasurementOptions): MeasurementRequest {
+export function requestToConfirm(options: MeasurementOptions): MeasurementRequest {
   return {
     kind: 'leader-crash',
     trials: DEFAULT_MAX_TRIALS,
     precision: TO_CONFIRM,
-    crash,
-    ...(fast && { fast }),
+    crash: options.crash,
+    ...modeOf(options),
   };
 }
 

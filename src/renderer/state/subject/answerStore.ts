@@ -2,7 +2,6 @@ import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import type { Proportion } from '../../../shared/basics/estimates';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
-import { crashOf } from '../../../shared/experiment/experiment';
 import { addedDelayOf } from '../../../shared/predict/addedDelay';
 import { verdictOn, type TargetVerdict } from '../../../shared/results/target';
 import { experimentOf, sameSetup } from '../cluster/setup';
@@ -52,6 +51,9 @@ export const useAnswerStore = defineStore('answer', () => {
   /** What this machine's timers and disk add: during the measured trials, or else on the live cluster. */
   const added = computed(() => {
     if (measured.value !== null) return addedDelayOf(measured.value.experiment, measured.value.summary);
+    const { fast, flush } = asMeasured(measurement.options, tuning.system);
+    // The live cluster's disk plays no part in a measurement that charges its writes.
+    if (fast && !flush) return null;
     const { addedDelayMs } = prediction;
     return addedDelayMs === undefined ? null : addedDelayOf(experimentOf(tuning.setup), { addedDelayMs });
   });
@@ -80,7 +82,7 @@ export const useAnswerStore = defineStore('answer', () => {
   async function settle(): Promise<void> {
     const { target } = measurement;
     const options = asMeasured(measurement.options, tuning.system);
-    const earlier = subject.candidates.find(({ experiment }) => crashOf(experiment) === crashOf(options));
+    const earlier = subject.continued;
     const counts = earlier?.summary.splitVoteRate;
     if (earlier !== undefined && counts !== undefined && isEnough(counts)) subject.selectedId = earlier.id;
     else

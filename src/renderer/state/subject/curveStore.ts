@@ -17,6 +17,7 @@ import { useRecommendationStore } from './recommendationStore';
 import { isRepeatable, type Result } from './result';
 import { useResultsStore } from './resultsStore';
 import { useSubjectStore } from './subjectStore';
+import { withChargedWrites } from '../../../shared/experiment/chargedWrites';
 
 export interface CurvePoint extends Pool {
   /** On the curve's axis. */
@@ -99,15 +100,16 @@ export const useCurveStore = defineStore('curve', () => {
 
   async function measureSeries(): Promise<void> {
     const { crash, fast, values, trials } = series.value;
+    const base = {
+      ...experimentOf(tuning.setup),
+      crash,
+      seed: measurement.options.seed ?? defaultSeed('processes'),
+      // Clusters with a process per node would slow each other down.
+      ...(fast ? { fast } : { concurrency: 1 }),
+    };
     const parsed = sweepSchema.safeParse({
       name: `Tuning curve: ${axis.value?.plural ?? ''} ${values.join(', ')} ms`.slice(0, 80),
-      base: {
-        ...experimentOf(tuning.setup),
-        crash,
-        seed: measurement.options.seed ?? defaultSeed('processes'),
-        // Clusters with a process per node would slow each other down.
-        ...(fast ? { fast } : { concurrency: 1 }),
-      },
+      base: measurement.options.flush ? base : withChargedWrites(base),
       axes: [{ parameter: axis.value?.parameter, values }],
       stop: { trials },
       heartbeat: 'fixed',

@@ -1,13 +1,12 @@
 import { wilson } from '../../../shared/basics/proportion';
-import { crashOf } from '../../../shared/experiment/experiment';
 import type { PooledTrials } from '../../../shared/results/runs/run';
 import { canonical } from '../../basics/same';
 import { beyondSetup, setupKey, setupOf } from '../cluster/setup';
-import { taskOf } from '../measurement/options';
+import { methodOf, taskOf } from '../measurement/options';
 import type { Result } from './result';
 
 /**
- * All results with the same settings and kind of crash, as one sample. `summary` covers every part; the other fields
+ * All results with the same settings and method, as one sample. `summary` covers every part; the other fields
  * are those of the first.
  */
 export interface Pool extends Result {
@@ -51,7 +50,7 @@ export function poolsOf(
 
 function groupOf({ id, experiment }: Result): string {
   if (beyondSetup(experiment).length > 0) return id;
-  return canonical([setupKey(setupOf(experiment)), taskOf(experiment), crashOf(experiment)]);
+  return canonical([setupKey(setupOf(experiment)), taskOf(experiment), methodOf(experiment)]);
 }
 
 /** A cell's seed derives from the sweep's seed and the cell's number. */

@@ -4,7 +4,6 @@ import { messageOf } from '../../../shared/basics/errors';
 import type { ManualElection } from '../../../shared/cluster/manualElection';
 import type { TrialsOf } from '../../../shared/contract/calls';
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
-import { crashOf } from '../../../shared/experiment/experiment';
 import type { ComparisonRequest } from '../../../shared/results/runs/comparison';
 import { titleOfRun } from '../../../shared/results/runs/title';
 import { plural } from '../../basics/format';
@@ -15,7 +14,7 @@ import { useWatchStore } from '../diagnosis/watchStore';
 import { useSweepStore } from '../experiments/sweepStore';
 import { measurementOf, type Measurement } from '../measurement/measurement';
 import { useMeasurementStore } from '../measurement/measurementStore';
-import { asMeasured } from '../measurement/options';
+import { asMeasured, methodOf } from '../measurement/options';
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import { useRunsStore } from '../runs/runsStore';
 import { useTuningStore } from '../tuning/tuningStore';
@@ -63,7 +62,7 @@ export const useSubjectStore = defineStore('subject', () => {
     },
   );
 
-  /** The results with the settings in the panel, one pool per kind of crash, newest first. */
+  /** The results with the settings in the panel, one pool per method, newest first. */
   const candidates = computed(() => {
     if (lab.scenario !== null || !tuning.isKnown) return [];
     const running = measurement.running ? results.latest : null;
@@ -72,15 +71,19 @@ export const useSubjectStore = defineStore('subject', () => {
     const alike = resultsFor(results.all, setupOf(running.experiment), measurement.options, running.id);
     return results.pooled(alike).filter(({ id }) => id === running.id);
   });
-  const result = computed(() => {
-    const crash = crashOf(asMeasured(measurement.options, tuning.system));
-    return (
-      candidates.value.find(({ ids }) => ids.includes(selectedId.value ?? '')) ??
-      candidates.value.find(({ experiment }) => crashOf(experiment) === crash) ??
-      candidates.value[0] ??
-      null
-    );
+  /** The pool that a new measurement would add to. */
+  const continued = computed(() => {
+    const options = asMeasured(measurement.options, tuning.system);
+    const method = methodOf({ ...options, cluster: tuning.settings }, options.flush);
+    return candidates.value.find(({ experiment }) => methodOf(experiment) === method);
   });
+  const result = computed(
+    () =>
+      candidates.value.find(({ ids }) => ids.includes(selectedId.value ?? '')) ??
+      continued.value ??
+      candidates.value[0] ??
+      null,
+  );
   results.keepRead(() => (result.value === null ? [] : [result.value]));
   const resultId = computed(() => result.value?.id);
   const isLatest = computed(() => result.value !== null && result.value.id === measurement.current?.runId);
@@ -204,7 +207,7 @@ export const useSubjectStore = defineStore('subject', () => {
     }
   });
 
-  return { selectedId, candidates, result, run, before, absence, settingsName, manual, onScreen };
+  return { selectedId, candidates, continued, result, run, before, absence, settingsName, manual, onScreen };
 });
 
 const none = (why: string): Subject => ({ type: 'none', why });

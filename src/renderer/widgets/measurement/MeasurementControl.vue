@@ -29,6 +29,7 @@ import {
   type Until,
 } from '../../state/measurement/options';
 import { participationOf } from './participation';
+import FlushSwitch from './FlushSwitch.vue';
 
 /** Measure: the button, its options, and its progress while it runs. */
 const measurement = useMeasurementStore();
@@ -177,6 +178,9 @@ function start(): void {
                 <UiTip :text="HOW" side="left"><span>Crash mode</span></UiTip>
                 <SegmentedField v-model="mode" label="Crash mode" :options="modes" />
               </template>
+              <div v-if="applied.fast && tuning.settings.durability === 'fsync'" class="wide">
+                <FlushSwitch v-model="measurement.options.flush" />
+              </div>
               <NumberField
                 v-if="traits.outage"
                 v-model="measurement.options.outageMs"
@@ -269,6 +273,10 @@ function start(): void {
   align-items: center;
   gap: 8px;
   margin: 12px 0;
+}
+
+.wide {
+  grid-column: 1 / -1;
 }
 
 .why {

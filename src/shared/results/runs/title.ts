@@ -9,6 +9,7 @@ import { nonDefaults } from '../../settings/describe';
 import { isNone } from '../../delays/distribution';
 import { isSameLoad, loadInFull } from '../../cluster/load';
 import { usualHeartbeatMs } from '../../cluster/settings';
+import { hasChargedWrites, withFlushes } from '../../experiment/chargedWrites';
 
 const DEFAULTS = experimentSchema.parse({});
 
@@ -16,7 +17,8 @@ const DEFAULTS = experimentSchema.parse({});
 export function titleOfRun(
   run: Pick<Experiment, 'name' | 'kind' | 'cluster' | 'system'> & Partial<Experiment>,
 ): string {
-  const experiment = { ...DEFAULTS, ...run };
+  const measured = { ...DEFAULTS, ...run };
+  const experiment = withFlushes(measured);
   const { name, kind, system, cluster, crash, outageMs } = experiment;
   if (name !== kind) return name;
   return [
@@ -28,6 +30,7 @@ export function titleOfRun(
     ...clusterDetails(experiment),
     ...(crash === 'pause' ? ['leader paused'] : []),
     ...(experiment.fast === true ? ['fast'] : []),
+    ...(hasChargedWrites(measured) ? ['no flush'] : []),
     ...(outageMs === null || outageMs === DEFAULT_OUTAGE_MS ? [] : [`outage ${outageMs} ms`]),
   ].join(', ');
 }

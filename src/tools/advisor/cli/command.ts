@@ -16,7 +16,6 @@ import {
 import {
   ASSUMED_CONDITIONS,
   ASSUMED_ROUND_TRIP_MS,
-  ASSUMED_WRITE,
   checkMeasuredLoss,
   oneWay,
   resolveInputs,
@@ -54,6 +53,7 @@ import { json } from '../../../terminal/flags/output';
 import { adviceAsJson, systemAdviceAsJson } from './adviceJson';
 import { adviceAsText, systemAdviceAsText } from './printedAdvice';
 import { note, print } from '../../../terminal/io/output';
+import { ASSUMED_WRITE } from '../../../shared/experiment/chargedWrites';
 
 const LONGEST_MS = 60_000;
 const VERIFIED_ELECTIONS = 10_000;
