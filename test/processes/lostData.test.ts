@@ -5,6 +5,8 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { listRuns } from '../../src/lab/runs/library';
+import { deleteRun, restoreRun } from '../../src/lab/runs/trash';
 import { endedPid, leaveLock } from '../lab/locks';
 import { finishIn, startIn, type Started } from './terminal';
 
@@ -60,6 +62,26 @@ describe.skipIf(process.platform === 'win32')('a lab that is stopped or killed',
     await expect.poll(() => pathsWith('.lock')).toEqual([expect.stringContaining(`/${second.child.pid!}-`)]);
     expect(stale).toHaveLength(1);
   });
+
+  it.each(['--engine simulation', '--nodes 3'])(
+    'keeps its run locked while it is stopped, and not after SIGKILL: %s',
+    async (flags) => {
+      const lab = start(`measure ${flags} --concurrency 1 --trials 1000000`);
+      await expect.poll(() => pathsWith('terms.csv')).not.toEqual([]);
+      lab.child.kill('SIGSTOP');
+      const runs = join(folder, 'runs');
+      const { runId } = (await listRuns(runs))[0]!;
+      await expect(deleteRun(runs, runId)).rejects.toMatchObject({
+        code: 'busy',
+        message: `Run ${runId} is being measured in process ${lab.child.pid!}: stop it, or wait until it ends.`,
+      });
+      lab.child.kill('SIGKILL');
+      await lab.ended;
+      await restoreRun(runs, await deleteRun(runs, runId));
+      expect(await listRuns(runs)).toMatchObject([{ runId, damage: null }]);
+      expect(await readdir(join(runs, runId))).not.toContainEqual(expect.stringContaining('.lock'));
+    },
+  );
 
   it.each(['measure', 'sweep --vary latency=1,5'])('leaves no node data: %s', async (command) => {
     const lab = start(`${command} --nodes 3 --concurrency 1 --trials 1000`);

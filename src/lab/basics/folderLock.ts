@@ -14,7 +14,7 @@ import { livenessOf, ownIdentity, type Liveness } from './processIdentity';
 const LOCK_NAME = /^([1-9]\d*)-(\d+)-([\da-f]+)-([\da-f]+)-([\da-f]+)-[\da-f]+\.(lock|edit)$/;
 const MAX_BACKOFF_MS = 50;
 
-/** `lock` is held while a sweep runs, and `edit` while a small file is changed. They do not exclude each other. */
+/** `lock` is held while a folder is in use, and `edit` while a small file is changed. Neither excludes the other. */
 type Purpose = 'lock' | 'edit';
 
 export interface FolderLock {
@@ -65,7 +65,7 @@ export async function lockFolder(folder: string, purpose: Purpose = 'lock'): Pro
     const path = join(folder, `${name}.${purpose}`);
     try {
       await writeFile(path, '', { flag: 'wx' });
-      // A sweep on a full disk must still be deletable.
+      // A run or sweep on a full disk must still be deletable.
       await writeFile(path, [hostname(), ...(await placeOf(folder)), ''].join('\n')).catch(() => undefined);
       const others = (await locksIn(folder, purpose)).filter((lock) => lock.path !== path);
       if (!others.some(isHeld)) {

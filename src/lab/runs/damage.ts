@@ -8,6 +8,7 @@ import type { RunSummary } from '../../shared/results/runStatistics';
 import { digestOfRun } from './digestFile';
 import { RUN_FILES } from './folder';
 import type { OpenRun } from './openRun';
+import { isBeingWritten } from './resultLock';
 import { readSummary, type StoredSummary } from './summaryFile';
 
 export interface RunState {
@@ -27,6 +28,9 @@ export async function stateOfRun(run: OpenRun): Promise<RunState> {
     return { summary, damage: damageOf(settings, summary.trials, null) };
   }
   const { summary, problem } = await summaryOfTrials(folder);
+  // A new run gets its files one after another.
+  if (summary === null && stored === 'missing' && (await isBeingWritten(folder)))
+    return { summary, damage: null };
   const left = summary?.trials ?? 0;
   // Without summary.json the run still goes on, or its lab was killed: the number of trials is unknown.
   const were = known?.summary.trials ?? (stored === 'damaged' && precision === null ? requested : left);

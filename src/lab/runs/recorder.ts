@@ -2,12 +2,14 @@ import { open, writeFile, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { TermRecord, TrialRecord } from '../../shared/results/trialRecord';
+import { unlock } from '../basics/folderLock';
 import type { RunDigest } from '../trial/summary';
 import { encodeTerms, TERMS_HEADER } from './termsCsv';
 import { TRIALS_HEADER } from './trialsCsv';
 import { keepDigest } from './digestFile';
 import { beginRunFolder, cannotWrite, removeRunFolder, RUN_FILES } from './folder';
 import { formatJson } from './jsonFile';
+import { lockResult } from './resultLock';
 import { experimentFileOf, type ExperimentFile } from './runFiles';
 import { writeSummary } from './summaryFile';
 import { writeWhole } from './wholeFile';
@@ -24,11 +26,13 @@ export interface RecordedBy {
 
 /**
  * Writes a run to disk as it goes on. Each trial is written as it finishes, so a crash of the lab loses at most the
- * current one. Trials that finish during a write are written together.
+ * current one. Trials that finish during a write are written together. The run is locked until `finish`, `close` or
+ * `discard`.
  */
 export class RunRecorder {
   readonly runId: string;
   readonly folder: string;
+  readonly #lock: string;
   readonly #trials: FileHandle;
   readonly #terms: FileHandle;
   readonly #writer: TrialWriter;
@@ -39,10 +43,17 @@ export class RunRecorder {
   #lastWrite: Promise<void> = Promise.resolve();
   #closed = false;
 
-  private constructor(file: ExperimentFile, folder: string, trials: FileHandle, terms: FileHandle) {
+  private constructor(
+    file: ExperimentFile,
+    folder: string,
+    lock: string,
+    trials: FileHandle,
+    terms: FileHandle,
+  ) {
     this.runId = file.runId;
     this.#writer = new TrialWriter(rowSettings(file));
     this.folder = folder;
+    this.#lock = lock;
     this.#trials = trials;
     this.#terms = terms;
   }
@@ -55,12 +66,13 @@ export class RunRecorder {
   static async create(runsFolder: string, experiment: Experiment, by: RecordedBy): Promise<RunRecorder> {
     const startedAt = new Date();
     return await beginRunFolder(runsFolder, startedAt, experiment.name, async ({ runId, folder }) => {
+      const lock = await lockResult(folder, 'run');
       const file = experimentFileOf(runId, startedAt, experiment, by.version, by.system);
       await writeWhole(join(folder, RUN_FILES.experiment), formatJson(file));
       const trials = await createCsv(join(folder, RUN_FILES.trials), TRIALS_HEADER);
       try {
         const terms = await createCsv(join(folder, RUN_FILES.terms), TERMS_HEADER);
-        return new RunRecorder(file, folder, trials, terms);
+        return new RunRecorder(file, folder, lock, trials, terms);
       } catch (error) {
         await trials.close();
         throw error;
@@ -85,13 +97,21 @@ export class RunRecorder {
 
   /** Writes summary.json and closes the run. Safe to call when nothing was appended. */
   async finish(digest: RunDigest): Promise<void> {
-    await this.close();
-    await keepDigest(this.folder, digest);
-    await writeSummary(this.folder, digest.summary);
+    try {
+      await this.#closeFiles();
+      await keepDigest(this.folder, digest);
+      await writeSummary(this.folder, digest.summary);
+    } finally {
+      await unlock(this.#lock);
+    }
   }
 
   /** Writes what is waiting and closes the files; without a summary the run is still readable. */
   async close(): Promise<void> {
+    await this.#closeFiles().finally(() => unlock(this.#lock));
+  }
+
+  async #closeFiles(): Promise<void> {
     if (this.#closed) return;
     this.#closed = true;
     try {
@@ -103,8 +123,9 @@ export class RunRecorder {
 
   /** Closes the run and removes it: what has come of it so far is of no use to anybody. */
   async discard(): Promise<void> {
-    await this.close().catch(() => undefined);
+    await this.#closeFiles().catch(() => undefined);
     await removeRunFolder(this.folder);
+    await unlock(this.#lock);
   }
 
   async #write(): Promise<void> {

@@ -1,7 +1,10 @@
 import { mkdir, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { renameFile } from '../../node/storage/busyFiles';
+import { LabError } from '../../shared/basics/errors';
+import { unlock } from '../basics/folderLock';
 import { cannotWrite, isThere, madeFresh, removeRunFolder, runIdOf, type NewRunFolder } from './folder';
+import { lockResult } from './resultLock';
 import { trashTokenOf, TRASH } from './trash';
 
 /** A run's folder that no list shows until it is finished. */
@@ -34,10 +37,12 @@ export async function beginUnfinished(
       const folder = join(trash, trashTokenOf(runId, second));
       const finished = join(runsFolder, runId);
       if ((await isThere(finished)) || !(await madeFresh(folder))) continue;
+      const lock = await lockResult(folder, 'run');
       return {
         runId,
         folder,
         async finish() {
+          await unlock(lock);
           await renameFile(folder, finished).catch((error: unknown) => {
             throw cannotWrite(runsFolder, error);
           });
@@ -50,7 +55,7 @@ export async function beginUnfinished(
       };
     }
   } catch (error) {
-    throw cannotWrite(runsFolder, error);
+    throw error instanceof LabError ? error : cannotWrite(runsFolder, error);
   }
 }
 

@@ -1,5 +1,5 @@
 import { readdir } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import type { RunData } from '../../shared/results/runs/run';
 import { LabError } from '../../shared/basics/errors';
 import type { RunSummary } from '../../shared/results/runStatistics';
@@ -12,7 +12,6 @@ import type {
   SweepInfo,
 } from '../../shared/sweep/sweepData';
 import { cellOf, gridSize, valuesOf } from '../../shared/sweep/grid';
-import { unlock } from '../basics/folderLock';
 import { readAbout, writeAbout } from '../runs/about';
 import { TRIALS_HEADER } from '../runs/trialsCsv';
 import { textFile, type OutgoingFile } from '../runs/outgoingFile';
@@ -21,7 +20,7 @@ import { isSystemError, RUN_FILES } from '../runs/folder';
 import { stateOfRun } from '../runs/damage';
 import { loadRun } from '../runs/library';
 import { openRun } from '../runs/openRun';
-import { moveToTrash, takeFromTrash, TRASH } from '../runs/trash';
+import { moveToTrash, takeFromTrash } from '../runs/trash';
 import { formatJson } from '../runs/jsonFile';
 import { countsOf } from '../../shared/results/stopRule';
 import { summarise } from '../trial/summary';
@@ -39,7 +38,6 @@ import {
   type SweepFile,
   type SweepStand,
 } from './sweepFiles';
-import { lockSweep } from './sweepLock';
 import { upgradedRows } from '../runs/upgradeTrials';
 
 const CSV = 'text/csv;charset=utf-8';
@@ -243,14 +241,7 @@ async function* allTrials(
  */
 export async function deleteSweep(sweepsFolder: string, sweepId: string): Promise<string> {
   await sweepInfo(sweepsFolder, sweepId);
-  const lock = await lockSweep(sweepFolderOf(sweepsFolder, sweepId));
-  try {
-    const undoToken = await moveToTrash(sweepsFolder, sweepId, 'sweep');
-    await unlock(join(sweepsFolder, TRASH, undoToken, basename(lock)));
-    return undoToken;
-  } finally {
-    await unlock(lock);
-  }
+  return moveToTrash(sweepsFolder, sweepId, 'sweep');
 }
 
 /** @throws LabError `no-such-run` when it is not there any more, `io` */

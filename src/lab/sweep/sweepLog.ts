@@ -8,6 +8,7 @@ import type { Sweep } from '../../shared/sweep/sweep';
 import { monotonicMs } from '../../shared/basics/time';
 import { unlock } from '../basics/folderLock';
 import { beginRunFolder } from '../runs/folder';
+import { lockResult } from '../runs/resultLock';
 import { formatJson } from '../runs/jsonFile';
 import { recordedHere } from '../runs/runFiles';
 import { writeWhole } from '../runs/wholeFile';
@@ -28,7 +29,6 @@ import {
   type SweepFile,
   type SweepStand,
 } from './sweepFiles';
-import { lockSweep } from './sweepLock';
 
 /** The stand of a sweep is written down this often while it goes on, ms; its trials are as they come. */
 const CHECKPOINT_MS = 5000;
@@ -106,7 +106,7 @@ export class SweepLog {
     const plan = planNewSweep(sweep);
     const startedAt = new Date();
     return await beginRunFolder(sweepsFolder, startedAt, sweep.name, async ({ runId: sweepId, folder }) => {
-      const lock = await lockSweep(folder);
+      const lock = await lockResult(folder, 'sweep');
       const file: SweepFile = {
         format: 1,
         sweepId,
@@ -130,7 +130,7 @@ export class SweepLog {
   static async resume(sweepsFolder: string, sweepId: string): Promise<SweepLog> {
     const file = await readSweepFile(sweepsFolder, sweepId);
     const path = sweepFolderOf(sweepsFolder, sweepId);
-    const log = new SweepLog(path, file, planCells(file.sweep), await lockSweep(path));
+    const log = new SweepLog(path, file, planCells(file.sweep), await lockResult(path, 'sweep'));
     try {
       log.#savedStalls = (await readStand(path))?.stalls;
       if (log.#savedStalls !== undefined) log.stalls.add(log.#savedStalls);

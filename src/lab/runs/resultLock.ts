@@ -1,0 +1,35 @@
+import { basename } from 'node:path';
+import { LabError } from '../../shared/basics/errors';
+import { capitalised } from '../../shared/basics/format';
+import { plainLine } from '../../shared/basics/plainLine';
+import { lockFolder, locksIn } from '../basics/folderLock';
+import { cannotWrite, isSystemError } from './folder';
+
+export type ResultKind = 'run' | 'sweep';
+
+/**
+ * Keeps others from recording into a run or sweep, or deleting it. Reading and labelling need no lock.
+ *
+ * @returns what `unlock` takes
+ * @throws LabError `busy` if the folder is locked, `no-such-run` if the folder is gone, `io`
+ */
+export async function lockResult(folder: string, kind: ResultKind): Promise<string> {
+  const lock = await lockFolder(folder).catch((error: unknown) => {
+    if (!isSystemError(error, 'ENOENT')) throw cannotWrite(folder, error);
+    throw new LabError('no-such-run', `That ${kind} no longer exists: it has been deleted.`);
+  });
+  if (typeof lock === 'string') return lock;
+  const result = `${capitalised(kind)} ${basename(folder)}`;
+  const activity = kind === 'run' ? 'being measured' : 'already running';
+  throw new LabError(
+    'busy',
+    lock.owner === 'running'
+      ? `${result} is ${activity} in process ${lock.pid}: stop it, or wait until it ends.`
+      : `${result} is locked by process ${lock.pid} on another machine or container (${plainLine(lock.host) || 'name unknown'}). If it is not running there, or this folder is a copy, delete ${lock.path} and try again.`,
+  );
+}
+
+/** A lock from another machine or container does not count, because its owner may have ended long ago. */
+export async function isBeingWritten(folder: string): Promise<boolean> {
+  return (await locksIn(folder).catch(() => [])).some(({ owner }) => owner === 'running');
+}
