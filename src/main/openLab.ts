@@ -11,10 +11,8 @@ export interface HostOptions extends LabOptions {
 /** The lab with all tools, for a host that shows windows. */
 export async function openLab(options: HostOptions): Promise<LabService<Cluster>> {
   const services = await Promise.all(TOOLS.flatMap((tool) => tool.loadService?.() ?? []));
-  const backend = labBackend(options);
-  const { runsUnderWay } = backend;
   return new LabService(
-    backend,
-    services.map((start) => (parts) => start({ ...options, ...parts, runsUnderWay })),
+    labBackend(options),
+    services.map((start) => (parts) => start({ ...options, ...parts })),
   );
 }

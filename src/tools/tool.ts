@@ -8,8 +8,6 @@ export interface ToolContext extends ServiceParts<Cluster> {
   readonly runsFolder: string;
   /** The scenarios that are shipped. */
   readonly scenariosFolder: string;
-  /** The ids of runs that are being measured, and therefore cannot be deleted. */
-  readonly runsUnderWay: Set<string>;
 }
 
 /** What a tool adds to the hosts. Every command imports all definitions, so a definition loads its code on demand. */

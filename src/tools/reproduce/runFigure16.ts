@@ -35,8 +35,6 @@ export interface ReproduceFigure16Options extends ReproduceOptions {
   /** Raft Lab's own, for the record. */
   readonly version: string;
   readonly onProgress: (progress: Figure16Progress) => void;
-  /** Called as each line's run begins. */
-  readonly onRun?: (runId: string) => void;
   /** Called for each line that is done. */
   readonly onLine?: (line: ReproducedLine) => void;
   /** Called with a sentence when a line cannot be finished; the others are still measured. */
@@ -63,8 +61,7 @@ export async function reproduceFigure16(options: ReproduceFigure16Options): Prom
     const samples = new LineSamples(engine);
     const onProgress = (progress: MeasurementProgress): void => {
       samples.add(progress);
-      const { runId, done, total } = progress;
-      if (done === 0) options.onRun?.(runId);
+      const { done, total } = progress;
       const elapsedMs = monotonicMs() - startedMs;
       options.onProgress({
         line,

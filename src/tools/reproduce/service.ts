@@ -13,29 +13,17 @@ export function startService(context: ToolContext): ToolService {
   return { calls: { ...REFERENCES, ...job.calls } };
 }
 
-/** Each line is a run, and one of them is under way at a time. */
-function onRealNodes({ spawner, runsFolder, runsUnderWay }: ToolContext): MeasureFigure16 {
+function onRealNodes({ spawner, runsFolder }: ToolContext): MeasureFigure16 {
   return async ({ lines, trials, seed }, hooks) => {
-    let current: string | null = null;
-    const goOnTo = (runId: string | null): void => {
-      if (current !== null) runsUnderWay.delete(current);
-      if (runId !== null) runsUnderWay.add(runId);
-      current = runId;
-    };
-    try {
-      await reproduceFigure16({
-        ...hooks,
-        lines: lines.flatMap((line) => FIGURE_16_LINES[line] ?? []),
-        engine: 'processes',
-        spawner,
-        trials,
-        seed,
-        folder: runsFolder,
-        version: VERSION,
-        onRun: goOnTo,
-      });
-    } finally {
-      goOnTo(null);
-    }
+    await reproduceFigure16({
+      ...hooks,
+      lines: lines.flatMap((line) => FIGURE_16_LINES[line] ?? []),
+      engine: 'processes',
+      spawner,
+      trials,
+      seed,
+      folder: runsFolder,
+      version: VERSION,
+    });
   };
 }
