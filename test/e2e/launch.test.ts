@@ -151,6 +151,29 @@ describe('--self-test', () => {
     expect(result.error).toContain('ended unexpectedly');
   });
 
+  it('fails when the hosts of fast mode cannot start', async () => {
+    const refuseHosting = 'if (process.argv.includes("--host")) throw new Error("no host on purpose");';
+    const out = await buildWith('main/raftNode.cjs', (text) => refuseHosting + compactSooner(text));
+    const result = await selfTest({ out });
+    expect(result).toMatchObject({ exitCode: 1, passed: false, failedAt: 'measure in fast mode' });
+    expect(result.error).toContain('The measurement did not finish.');
+    expect(result.log).toContain('no host on purpose');
+  });
+
+  it('fails when a fast measurement ends without trials', async () => {
+    const out = await buildWith('main/raftNode.cjs', compactSooner);
+    const chunks = join(out, 'main/chunks');
+    for (const name of await readdir(chunks)) {
+      const text = await readFile(join(chunks, name), 'utf8');
+      await writeFile(join(chunks, name), text.replace('new TrialNumbers(', '$&0 * '));
+    }
+    expect(await selfTest({ out })).toMatchObject({
+      exitCode: 1,
+      failedAt: 'measure in fast mode',
+      error: 'The measurement finished 0 of 2 trials.',
+    });
+  });
+
   it('fails at its time limit when nodes hang', async () => {
     const out = await buildWith('main/node.cjs', () => 'setInterval(() => {}, 1000);');
     const result = await selfTest({ out }, '--self-test-limit', '3');

@@ -7,6 +7,7 @@ import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
 import type { NodeLog } from '../../shared/cluster/logView';
 import { DEFAULT_SETTINGS, type ClusterSettings } from '../../shared/cluster/settings';
 import type { LabApi, LabFrame } from '../../shared/contract/contract';
+import type { MeasurementRequest } from '../../shared/contract/measurement';
 import type { HostedLab } from '../../service/windows/rpc';
 import type { Desktop } from './desktop';
 
@@ -54,6 +55,7 @@ export async function runSteps({ lab, showWindow, nodesStarted }: Desktop, step:
   await step('compact the logs', () => compact(client));
   await step('restart from the snapshots', () => restore(client));
   const findings = await step('measure and export CSV', () => measureAndExport(client, window));
+  await step('measure in fast mode', () => measure(client, { fast: true }));
   await step('simulate in a worker thread', () => api.reproduceFigure16({ line: 1, trials: 100, seed: 1 }));
   await step('read the scenarios', async () => {
     if ((await api.listScenarios()).scenarios.length === 0) throw new Error('No scenarios are installed.');
@@ -85,12 +87,20 @@ async function restore(client: LabClient): Promise<void> {
   if (value !== MARKER.value) throw new Error('A value that was written before the compaction is lost.');
 }
 
-async function measureAndExport(client: LabClient, { webContents }: BrowserWindow): Promise<Findings> {
-  const { runId } = await client.api.measure({ trials: TRIALS, crash: 'kill', seed: 1 });
-  await client.until(() => client.measurement !== null && client.measurement.state !== 'running');
+/** @returns the run's id */
+async function measure(client: LabClient, mode: Pick<MeasurementRequest, 'fast'> = {}): Promise<string> {
+  const { runId } = await client.api.measure({ trials: TRIALS, crash: 'kill', seed: 1, ...mode });
+  await client.until(() => client.measurement?.runId === runId && client.measurement.state !== 'running');
   if (client.measurement?.state !== 'done') {
     throw new Error(`The measurement did not finish. ${client.measurement?.problem ?? ''}`);
   }
+  const { done } = client.measurement;
+  if (done !== TRIALS) throw new Error(`The measurement finished ${done} of ${TRIALS} trials.`);
+  return runId;
+}
+
+async function measureAndExport(client: LabClient, { webContents }: BrowserWindow): Promise<Findings> {
+  const runId = await measure(client);
   const { path } = await client.api.exportRun({ runId, kind: 'trials' });
   const csv: unknown = await webContents.executeJavaScript(
     `fetch(${JSON.stringify(path)}).then((response) => response.text())`,
