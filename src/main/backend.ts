@@ -37,7 +37,6 @@ import { membersFor, systemSpawner } from '../lab/systems/systemSpawner';
 import { sweepsFolderFor } from '../lab/sweep/sweepFiles';
 import { SweepLog } from '../lab/sweep/sweepLog';
 import { traceTrial } from '../lab/replay/trialTrace';
-import { LabError } from '../shared/basics/errors';
 import type { MeasuredSystem } from '../shared/cluster/wantedCluster';
 import { clusterQuestion } from '../shared/predict/adviceInputs';
 import type { Sweep } from '../shared/sweep/sweep';
@@ -84,9 +83,8 @@ export function labBackend({
   runsFolder,
   blockSleep = systemSleepBlocker(),
   programs = programsFile(),
-}: LabOptions): LabBackend<Cluster> & { readonly runsUnderWay: Set<string> } {
+}: LabOptions): LabBackend<Cluster> {
   const files = new FileOffers();
-  const runsUnderWay = new Set<string>();
   /** Runs that are being read, and how much of each is. */
   const reading = new Map<string, number>();
   const sweepsFolder = sweepsFolderFor(runsFolder);
@@ -109,7 +107,6 @@ export function labBackend({
       parts.map((of) => ('runId' in of ? openRun(runsFolder, of.runId) : openCell(sweepsFolder, of))),
     );
   return {
-    runsUnderWay,
     files,
     blockSleep,
     programs,
@@ -141,7 +138,6 @@ export function labBackend({
       return {
         runId: recorder.runId,
         measure: async ({ cluster, signal, onProgress, until }) => {
-          runsUnderWay.add(recorder.runId);
           try {
             await predicting;
             const run = { signal, onProgress, traces, until };
@@ -154,7 +150,6 @@ export function labBackend({
             return await fillRun(recorder, { ...run, experiment, spawner, onEvent });
           } finally {
             if (experiment.fast === true) cluster.yieldMachine(false);
-            runsUnderWay.delete(recorder.runId);
           }
         },
       };
@@ -183,10 +178,7 @@ export function labBackend({
       loadPool: async (parts) => poolTrials(await openParts(parts)),
       readSoFar: (runId) => Promise.resolve(reading.get(runId) ?? null),
       relabelRun: (change) => relabelRun(runsFolder, change),
-      deleteRun: async (runId) => {
-        if (runsUnderWay.has(runId)) throw new LabError('busy', 'This run is being measured: stop it first.');
-        return { undoToken: await deleteRun(runsFolder, runId) };
-      },
+      deleteRun: async (runId) => ({ undoToken: await deleteRun(runsFolder, runId) }),
       restoreRun: (undoToken) => restoreRun(runsFolder, undoToken),
       importRun: async (request) =>
         runInfo(runsFolder, await importRun(runsFolder, request, { version: VERSION })),

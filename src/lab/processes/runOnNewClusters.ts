@@ -90,7 +90,7 @@ export async function fillRun(recorder: RunRecorder, options: FillRunOptions): P
     await onParallelClusters(
       { ...options, dataFolder, experiments: [experiment], maxClusters: experiment.trials },
       runTrials,
-    );
+    ).finally(() => removeDataFolder(dataFolder));
     return await log.end(signal.aborted ? 'stopped' : 'done', null, {
       machine: delays.result,
       safety: safety.result,
@@ -98,7 +98,5 @@ export async function fillRun(recorder: RunRecorder, options: FillRunOptions): P
   } catch (error) {
     await log.fail(error);
     throw error;
-  } finally {
-    await removeDataFolder(dataFolder);
   }
 }
