@@ -47,12 +47,10 @@ function writeOf(
   entries: readonly Entry[],
   afterSnapshot: boolean,
 ): Omit<LogWrite, 'durableMs'> {
-  const terms = new Float64Array(entries.length);
-  const digests = new Uint32Array(entries.length);
-  entries.forEach(({ term, command, configuration }, place) => {
+  const terms = entries.map(({ term }) => term);
+  const digests = entries.map(({ command, configuration }) => {
     const content = configuration === undefined ? command : configurationBytes(configuration);
-    terms[place] = term;
-    digests[place] = content === null ? 0 : crc32(content);
+    return content === null ? 0 : crc32(content);
   });
   return { fromIndex, afterSnapshot, terms, digests };
 }

@@ -78,11 +78,14 @@ export class ClusterMembership {
   ): MembershipEvent[] {
     if (!committed || term < Math.min(this.#term, highestTerm)) return [];
     this.#term = term;
+    const isUnchanged =
+      voters.length === this.#voters.length && voters.every((node) => this.#voters.includes(node));
+    if (isUnchanged && learners.length + this.#learners.length === 0) return [];
     const before = [...this.#voters, ...this.#learners];
     const [hadVote, had] = [new Set(this.#voters), new Set(before)];
     this.#voters = voters.toSorted((a, b) => a - b);
     this.#learners = learners;
-    if (voters.length !== hadVote.size || voters.some((node) => !hadVote.has(node))) this.#revision += 1;
+    if (!isUnchanged) this.#revision += 1;
     const size = `${voters.length} ${voters.length === 1 ? 'voter' : 'voters'}, majority ${majorityOf(voters.length)}`;
     const event = (node: NodeId, what: string): MembershipEvent => ({
       node,

@@ -87,8 +87,8 @@ export class DiskLog {
       ...write,
       afterSnapshot,
       fromIndex: fromIndex + same,
-      terms: terms.subarray(same),
-      digests: digests.subarray(same),
+      terms: terms.slice(same),
+      digests: digests.slice(same),
     });
   }
 

@@ -3,13 +3,16 @@ const GROWTH = Math.log(1.02);
 const SMALLEST_MS = 0.001;
 const BUCKETS = Math.ceil(Math.log(1e8) / GROWTH) + 1;
 
+/** A slice gets its buckets with its first value: most histograms of hosted clusters stay empty. */
+const UNUSED = new Uint32Array(0);
+
 /**
  * A histogram of recent values, with one part for each slice of time. Adding and reading take the same time however
  * many values there are. Values go from 0.001 to 100,000 (ms); smaller ones count as 0, larger ones as the largest.
  */
 export class SlidingHistogram {
   readonly #sliceMs: number;
-  readonly #slices: { slice: number; n: number; readonly counts: Uint32Array }[];
+  readonly #slices: { slice: number; n: number; counts: Uint32Array }[];
 
   /** @param spanMs how long a value counts, accurate to one of `slices` slices */
   constructor(spanMs: number, slices: number) {
@@ -17,7 +20,7 @@ export class SlidingHistogram {
     this.#slices = Array.from({ length: slices }, () => ({
       slice: -1,
       n: 0,
-      counts: new Uint32Array(BUCKETS),
+      counts: UNUSED,
     }));
   }
 
@@ -28,7 +31,7 @@ export class SlidingHistogram {
     if (slice > kept.slice) {
       kept.slice = slice;
       kept.n = 0;
-      kept.counts.fill(0);
+      kept.counts = kept.counts === UNUSED ? new Uint32Array(BUCKETS) : kept.counts.fill(0);
     }
     const bucket = bucketOf(value);
     kept.counts[bucket] = (kept.counts[bucket] ?? 0) + 1;

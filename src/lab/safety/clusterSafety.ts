@@ -71,15 +71,14 @@ export class ClusterSafety {
       this.#checker.forgetVotesAfter(nodeLetter(node), this.#votedUpTo.get(node) ?? 0);
     }
     for (const { fromIndex, afterSnapshot, terms, digests, durableMs } of writes) {
-      const marks = { terms: [...terms], digests: [...digests] };
       if (afterSnapshot && !started)
         this.#note(node, {
           atMs: durableMs ?? -Infinity,
           happening: { type: 'installedSnapshot', index: fromIndex - 1 },
         });
       const happening: RaftHappening = started
-        ? { type: 'started', log: { afterIndex: fromIndex - 1, ...marks } }
-        : { type: 'wrote', fromIndex, ...marks };
+        ? { type: 'started', log: { afterIndex: fromIndex - 1, terms, digests } }
+        : { type: 'wrote', fromIndex, terms, digests };
       this.#note(node, { atMs: durableMs ?? -Infinity, happening });
     }
     if (started) this.#take(node);
@@ -100,12 +99,10 @@ export class ClusterSafety {
     // Its term may have risen since it applied, which makes the check weaker and never wrong.
     const term = this.#terms.get(node) ?? 0;
     for (const { atMs, happening } of reported) {
-      const time = Number.isFinite(atMs) ? { atMs } : {};
-      this.#checker.take(
-        happening.type === 'applied'
-          ? { ...happening, node: name, term }
-          : { ...happening, node: name, ...time },
-      );
+      // V8 is slow to add fields to a copy, so the copied fields come last.
+      if (happening.type === 'applied') this.#checker.take({ node: name, term, ...happening });
+      else if (Number.isFinite(atMs)) this.#checker.take({ node: name, atMs, ...happening });
+      else this.#checker.take({ node: name, ...happening });
     }
   }
 }

@@ -1,4 +1,4 @@
-import { closeSync, readFileSync } from 'node:fs';
+import { closeSync, readFileSync, statSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import { LabError } from '../../shared/basics/errors';
 import type { Durability } from '../../shared/cluster/settings';
@@ -37,14 +37,8 @@ export class SnapshotFile {
 
   /** Null when there is none. @throws LabError `log-corrupt` */
   read(): Snapshot | null {
-    let bytes: Buffer;
-    try {
-      bytes = readFileSync(this.#path);
-    } catch (error) {
-      if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return null;
-      throw error;
-    }
-    const snapshot = decodeSnapshot(bytes);
+    if (statSync(this.#path, { throwIfNoEntry: false }) === undefined) return null;
+    const snapshot = decodeSnapshot(readFileSync(this.#path));
     if (snapshot === null) {
       throw new LabError(
         'log-corrupt',

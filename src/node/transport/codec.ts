@@ -1,4 +1,3 @@
-import { timingSafeEqual } from 'node:crypto';
 import type { DropReason } from '../../shared/cluster/control/toLab';
 import type { NodeId } from '../../shared/basics/ids';
 import { ByteReader, ByteWriter } from '../bytes';
@@ -61,7 +60,8 @@ export class WireCodec {
     writer.uint48(dueUs);
     writer.uint48(message.term);
     writeBody(writer, envelope);
-    writer.bytes(this.tagOf(datagram));
+    const tag = this.hmac.of(datagram, length - TAG_BYTES);
+    for (let at = 0; at < TAG_BYTES; at += 1) datagram[length - TAG_BYTES + at] = tag.charCodeAt(at);
     return datagram;
   }
 
@@ -77,7 +77,7 @@ export class WireCodec {
     if (reader.uint16() !== MAGIC || reader.uint8() !== VERSION) return 'version';
     const code = reader.uint8();
     if (reader.uint32() !== this.clusterId) return 'cluster';
-    if (!timingSafeEqual(this.tagOf(datagram), datagram.subarray(-TAG_BYTES))) return 'unauthenticated';
+    if (!this.isAuthentic(datagram)) return 'unauthenticated';
     const from = reader.uint8();
     const to = reader.uint8();
     const dueUs = reader.uint48();
@@ -88,7 +88,12 @@ export class WireCodec {
     return envelope === null ? 'malformed' : { message: envelope.message, stampUs: envelope.stampUs, dueUs };
   }
 
-  private tagOf(datagram: Buffer): Buffer {
-    return this.hmac.of(datagram.subarray(0, -TAG_BYTES)).subarray(0, TAG_BYTES);
+  /** Compares every byte of the tag, so that the time does not reveal the first difference. */
+  private isAuthentic(datagram: Buffer): boolean {
+    const from = datagram.length - TAG_BYTES;
+    const tag = this.hmac.of(datagram, from);
+    let difference = 0;
+    for (let at = 0; at < TAG_BYTES; at += 1) difference |= tag.charCodeAt(at) ^ (datagram[from + at] ?? 0);
+    return difference === 0;
   }
 }

@@ -3,6 +3,9 @@ import { hash } from 'node:crypto';
 const BLOCK_BYTES = 64;
 const DIGEST_BYTES = 32;
 
+/** Scratch space for the inner pad and a message. */
+let input = new Uint8Array(0);
+
 /**
  * HMAC-SHA256 (RFC 2104) from two one-shot hashes. `createHmac` builds native objects for each message, which costs more
  * than sending a small datagram.
@@ -18,14 +21,14 @@ export class HmacSha256 {
     this.#outer = padded(key, 0x5c, BLOCK_BYTES + DIGEST_BYTES);
   }
 
-  of(message: Uint8Array): Buffer {
-    // Digests as text: a native buffer costs more than the hash.
-    this.#outer.write(
-      hash('sha256', Buffer.concat([this.#innerPad, message]), 'binary'),
-      BLOCK_BYTES,
-      'binary',
-    );
-    return Buffer.from(hash('sha256', this.#outer, 'binary'), 'binary');
+  /** The digest of the first `length` bytes, as binary text: a native buffer costs more than the hash. */
+  of(message: Uint8Array, length = message.length): string {
+    if (input.length < BLOCK_BYTES + message.length) input = new Uint8Array(BLOCK_BYTES + message.length);
+    input.set(this.#innerPad);
+    input.set(message, BLOCK_BYTES);
+    const inner = hash('sha256', input.subarray(0, BLOCK_BYTES + length), 'binary');
+    for (let at = 0; at < DIGEST_BYTES; at += 1) this.#outer[BLOCK_BYTES + at] = inner.charCodeAt(at);
+    return hash('sha256', this.#outer, 'binary');
   }
 }
 

@@ -63,7 +63,7 @@ export async function openUdp({ port, onDatagram, dgram: module }: UdpOptions): 
   return {
     port: bound.port,
     send: (datagram, toPort) => {
-      if (closed === null) socket.send(datagram, toPort, LOOPBACK, ignore);
+      if (closed === null) socket.send(datagram, toPort, LOOPBACK);
     },
     close: () => (closed ??= promised.close()),
   };

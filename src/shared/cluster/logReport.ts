@@ -1,15 +1,18 @@
 import { z } from 'zod';
 import type { NodeId } from '../basics/ids';
 
+/** A typed array costs more to send than a short list, and a check of each number more than a long one. */
+const numbers = z.custom<readonly number[]>(Array.isArray);
+
 /** Entries that a node has on its disk. They replace its log from `fromIndex` on, as one write. */
 export const logWriteSchema = z.object({
   fromIndex: z.int().min(1),
   /** A snapshot has taken the place of all entries before `fromIndex`, whatever they were. */
   afterSnapshot: z.boolean(),
   /** The term of each entry. */
-  terms: z.instanceof(Float64Array),
+  terms: numbers,
   /** CRC-32 of each entry's command; 0 for a new leader's no-op. */
-  digests: z.instanceof(Uint32Array),
+  digests: numbers,
   /** When it was durable, monotonic ms; null for what a node found on its disk when it started. */
   durableMs: z.number().nullable(),
 });
