@@ -1,4 +1,3 @@
-import type * as z from 'zod/mini';
 import { LabError, messageOf } from '../shared/basics/errors';
 import type { FromHost } from '../shared/cluster/control/hosted';
 import type { ToLab } from '../shared/cluster/control/toLab';
@@ -81,17 +80,13 @@ function overIpc(
 }
 
 /** @throws LabError `bad-argument` when the lab's message does not match the schema */
-export function understood<T>(schema: z.ZodMiniType<T>, data: unknown): T {
-  const parsed = schema.safeParse(data);
+export function understoodByNode(data: unknown): ToNode {
+  const parsed = toNodeSchema.safeParse(data);
   if (parsed.success) return parsed.data;
   throw new LabError(
     'bad-argument',
     `The node was sent a message that it does not understand: ${parsed.error.message}`,
   );
-}
-
-export function understoodByNode(data: unknown): ToNode {
-  return understood(toNodeSchema, data);
 }
 
 /** The last message of a node that cannot continue. */

@@ -1,13 +1,15 @@
-import { hostingIn } from '../shared/cluster/control/hosted';
+import { HOST_ARGUMENT, isBatch, type ToHost } from '../shared/cluster/control/hosted';
 import type { ToNode } from '../shared/cluster/control/toNode';
 import { LabError } from '../shared/basics/errors';
-import { EXACT, PreciseClock, SYSTEM_TIME, thrifty } from './clock';
+import { EXACT, PreciseClock, thrifty } from './clock';
 import { failureOf, openControl, understoodByNode } from './controlChannel';
 import { Instances } from './hosting/instances';
+import { SharedSocket } from './hosting/sharedSocket';
 import { RaftNode } from './node';
 import { measureTimerResolution, setTimerResolution } from './timerResolution';
 import { collectGarbage, quietenV8, shortenCollections } from './v8Housekeeping';
 import { warmUpElection, warmUpClock } from './warmUp';
+import { prepareProcess } from './hosting/prepareProcess';
 
 /** The forked process of one node, or the host of that node in many clusters. It lives as long as its lab. */
 
@@ -16,9 +18,10 @@ const PARENT_CHECK_MS = 500;
 
 const THRIFT_SLACK_MS = 2;
 
-const hosting = hostingIn(process.argv);
+const isHost = process.argv.includes(HOST_ARGUMENT);
 
 let node: RaftNode | null = null;
+let instances: Instances | null = null;
 let failing = false;
 
 const control = openControl(receive, () => {
@@ -36,8 +39,8 @@ const { send, sendLast } = control;
 for (const signal of ['SIGINT', 'SIGQUIT'] as const) process.on(signal, () => undefined);
 process.on('uncaughtException', fail);
 
-if (hosting === null) quietenV8();
-else shortenCollections();
+if (isHost) shortenCollections();
+else quietenV8();
 
 const parent = process.ppid;
 setInterval(() => {
@@ -45,8 +48,7 @@ setInterval(() => {
 }, PARENT_CHECK_MS).unref();
 
 // Before it says that it is ready: a process that is forked ahead has then compiled all that an election runs.
-const clock = hosting === null ? new PreciseClock() : new PreciseClock(SYSTEM_TIME, thrifty(hosting.slackMs));
-const instances = hosting && new Instances(clock, hosting.absorbedMs, send);
+const clock = new PreciseClock();
 warmUpElection();
 getReady().catch(fail);
 
@@ -54,14 +56,16 @@ async function getReady(): Promise<void> {
   const timers = await measureTimerResolution();
   setTimerResolution(timers);
   await warmUpClock(clock);
+  if (isHost) instances = new Instances(clock, await SharedSocket.open(clock), send);
+  if (isHost) prepareProcess();
   collectGarbage();
   send({ type: 'ready', timers });
 }
 
 function receive(data: unknown): void {
   try {
-    if (instances === null) handle(understoodByNode(data));
-    else instances.receive(data);
+    if (instances !== null && isBatch<ToHost>(data)) instances.receive(data);
+    else handle(understoodByNode(data));
   } catch (error) {
     fail(error);
   }

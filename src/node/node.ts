@@ -1,4 +1,4 @@
-import type { Answer, Telemetry, ToLab } from '../shared/cluster/control/toLab';
+import type { Answer, Counters, ToLab } from '../shared/cluster/control/toLab';
 import type { ClientRequest, NodeConfig, ToNode } from '../shared/cluster/control/toNode';
 import { LabError, messageOf, unreachable } from '../shared/basics/errors';
 import type { NodeId } from '../shared/basics/ids';
@@ -6,6 +6,7 @@ import { packAnswers, unpackRequests } from './clientMessages';
 import type { HoldableClock } from './clock';
 import { Compaction } from './compaction';
 import { Driver } from './driver';
+import type { SharedSocket } from './hosting/sharedSocket';
 import { KeyValueStore } from './kv/store';
 import { PauseGate } from './pauseGate';
 import { RaftCore } from './raft/core';
@@ -15,7 +16,7 @@ import { readLog } from './readLog';
 import { seededRandom } from './random';
 import { SlowDisk } from './storage/slowDisk';
 import { openMemory, type CompactingStorage } from './storage/storage';
-import { BLOCKING_IO, openWal } from './storage/wal';
+import { blockingIo, openWal } from './storage/wal';
 import { statusOf, TelemetryBatcher } from './telemetry';
 import { WireCodec } from './transport/codec';
 import { LinkConditioner } from './transport/conditioner';
@@ -32,8 +33,8 @@ const DISK_STREAM = 2;
 
 /** What the node needs of its process. */
 export interface NodeHost {
-  /** Whether other nodes run in the same process. */
-  readonly isShared?: boolean;
+  /** Present where other nodes run in the same process. */
+  readonly shared?: SharedSocket;
   readonly send: (message: ToLab) => void;
   /** The node was stopped (null), or cannot go on. */
   readonly exit: (reason: LabError | null) => void;
@@ -91,7 +92,7 @@ export class RaftNode {
         this.receive(arrival);
       },
       () => this.running?.telemetry.touch(),
-      host.isShared,
+      host.shared !== undefined,
     );
     this.disk = new SlowDisk(
       config.persist,
@@ -122,12 +123,16 @@ export class RaftNode {
   /** The port that the node had may be taken by now, or still held by its killed process. */
   private bind(): Promise<UdpSocket> {
     const onDatagram = this.gate.datagrams(this.inbound.receive);
+    if (this.host.shared) return Promise.resolve(this.host.shared.attach(this.config.clusterId, onDatagram));
     return openUdp({ port: this.config.port, onDatagram }).catch(() => openUdp({ port: 0, onDatagram }));
   }
 
   handle(message: Exclude<ToNode, { type: 'start' | 'thrift' }>): void {
-    if (message.type === 'pause') this.gate.pause();
-    else if (message.type === 'resume') this.gate.resume();
+    if (message.type === 'pause') {
+      // A hosted node's reports wait on its clock, which the pause holds.
+      if (this.host.shared) this.running?.telemetry.flush();
+      this.gate.pause();
+    } else if (message.type === 'resume') this.gate.resume();
     else
       this.gate.pass(() => {
         this.perform(message);
@@ -224,7 +229,10 @@ export class RaftNode {
 
   private openStorage(): { storage: CompactingStorage; restored: RestoredState | null; tornBytes: number } {
     const { durability, walPath } = this.config;
-    const { disk } = this;
+    const {
+      disk,
+      host: { shared },
+    } = this;
     if (durability === 'memory') {
       return { storage: disk.over(openMemory(disk.written)), restored: null, tornBytes: 0 };
     }
@@ -235,7 +243,7 @@ export class RaftNode {
       path: walPath,
       durability,
       onDurable: disk.written,
-      ...(this.host.isShared === true && { io: BLOCKING_IO }),
+      ...(shared && { io: blockingIo(durability === 'fsync' ? shared.flush : undefined) }),
       onError: (error) => {
         this.host.exit(error);
       },
@@ -248,7 +256,7 @@ export class RaftNode {
     const { config, clock, codec, conditioner, ports, socket, storage } = this;
     if (this.running !== null || socket === null) return;
     const { id, servers, timing, seed } = config;
-    const { isShared = false } = this.host;
+    const isShared = this.host.shared !== undefined;
     const core = new RaftCore(
       {
         id,
@@ -284,7 +292,7 @@ export class RaftNode {
       nowMs: () => clock.nowMs(),
       status: () => statusOf(core),
       counters: () => this.counters(outbound),
-      rssBytes: () => (isShared ? 0 : process.memoryUsage.rss()),
+      rssBytes: () => process.memoryUsage.rss(),
       logWrites: new LogWrites({
         appliedIndex: snapshot?.index ?? 0,
         compactedIndex: core.compactedIndex,
@@ -344,10 +352,14 @@ export class RaftNode {
   }
 
   private readonly answer = (answers: readonly Answer[]): void => {
-    this.host.send({ type: 'answers', answers: packAnswers(answers) });
+    this.host.send({
+      type: 'answers',
+      answers: packAnswers(answers),
+      ...(this.host.shared && { atMs: this.clock.nowMs() }),
+    });
   };
 
-  private counters({ sent, conditioned }: Outbound): Omit<Telemetry['counters'], 'rssBytes'> {
+  private counters({ sent, conditioned }: Outbound): Counters {
     const { received, dropped } = this.inbound;
     return { sent, received, conditioned, dropped: { ...dropped } };
   }

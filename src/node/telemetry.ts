@@ -1,8 +1,8 @@
-import type { MessageTrace, NodeStatus, Telemetry, Wait } from '../shared/cluster/control/toLab';
+import type { Counters, MessageTrace, NodeStatus, Telemetry, Wait } from '../shared/cluster/control/toLab';
 import type { Reporting } from '../shared/cluster/control/toNode';
 import type { Fact } from '../shared/cluster/facts';
 import type { LogIndex } from '../shared/basics/ids';
-import type { HoldableClock } from './clock';
+import type { HoldableClock, Timer } from './clock';
 import type { Observer } from './driver';
 import { setFineTimeout } from './fineTimeout';
 import type { LogWrites } from './logWrites';
@@ -15,8 +15,8 @@ const PROMPT: ReadonlySet<Fact['type']> = new Set(['roleChanged', 'leaderRecogni
 const PROMPT_MS = 2;
 /** A timer later than this may spoil a trial, ms. */
 const LATE_MS = 0.1;
-/** After a change of leader, a cluster is usually stable within this many commits. */
-const AWAITED_COMMITS = 3;
+/** A hosted node reports a change of leader or log within this time, or with its first commit under a new leader, ms. */
+const HOSTED_CHANGE_MS = 100;
 /** Samples of one kind in a batch. Enough for quantiles, whatever the load. */
 const MAX_SAMPLES = 200;
 /** How long a report of an idle node may wait, ms. */
@@ -26,10 +26,10 @@ const RSS_INTERVAL_MS = 1_000;
 
 export interface TelemetryParts extends Reporting {
   /** Of a node that shares its process with others: see `HoldableClock`. */
-  readonly hosted?: Pick<HoldableClock, 'absorbedMs'>;
+  readonly hosted?: Pick<HoldableClock, 'absorbedMs' | 'timer'>;
   readonly nowMs: () => number;
   readonly status: () => NodeStatus;
-  readonly counters: () => Omit<Telemetry['counters'], 'rssBytes'>;
+  readonly counters: () => Counters;
   readonly rssBytes: () => number;
   readonly logWrites: LogWrites;
   /** How far the log on disk is applied, and compacted. */
@@ -48,7 +48,10 @@ export class TelemetryBatcher implements Observer {
   private votes: Telemetry['samples']['votes'] = [];
   private waits: Wait[] = [];
   private lastStatus = '';
-  private awaitedCommits = 0;
+  private isCommitAwaited = false;
+  /** The next report of a hosted node. A timeout would wake the host between its turns. */
+  private readonly hostedReport: Timer | undefined;
+  private hostedReportMs = Infinity;
   private lastDrops = 0;
   private rss = 0;
   private isIdle = false;
@@ -56,7 +59,9 @@ export class TelemetryBatcher implements Observer {
   private pending: NodeJS.Timeout | null = null;
   private cancelPrompt: (() => void) | null = null;
 
-  constructor(private readonly parts: TelemetryParts) {}
+  constructor(private readonly parts: TelemetryParts) {
+    this.hostedReport = parts.hosted?.timer(this.flush);
+  }
 
   /** An idle node reports rarely, and not the lateness of its heartbeats, which says nothing about the machine then. */
   setIdle(isIdle: boolean): void {
@@ -75,22 +80,31 @@ export class TelemetryBatcher implements Observer {
       fact: isAbsorbed ? { ...fact, lateMs: fact.lateMs + (hosted.absorbedMs ?? 0) } : fact,
     });
     this.touch();
-    if (hosted !== undefined) {
-      if (this.isAwaited(fact)) queueMicrotask(this.flush);
-    } else if (isLateHeartbeat(fact)) this.flush();
+    if (hosted !== undefined) this.reportIfAwaited(fact);
+    else if (isLateHeartbeat(fact)) this.flush();
     else if (cannotWait(fact)) this.reportSoon();
   }
 
   /**
-   * Whether a trial waits for this fact of a hosted node: a change of leader, or the first commits after one. The rest can
-   * wait, because a hosted node still reports when it crashes.
+   * A trial waits for a hosted node's new leader and commits, and clients for the leader itself. The rest can wait, because
+   * a hosted node still reports when it crashes.
    */
-  private isAwaited(fact: Fact): boolean {
-    if (fact.type === 'commitAdvanced') return this.awaitedCommits-- > 0;
-    if (fact.type !== 'leaderRecognised' && (fact.type !== 'roleChanged' || fact.role !== 'leader'))
-      return false;
-    this.awaitedCommits = AWAITED_COMMITS;
-    return true;
+  private reportIfAwaited(fact: Fact): void {
+    const hasWon = fact.type === 'roleChanged' && fact.role === 'leader';
+    if (fact.type === 'commitAdvanced') {
+      this.reportWithin(this.isCommitAwaited ? 0 : HOSTED_CHANGE_MS);
+      this.isCommitAwaited = false;
+    } else if (hasWon || fact.type === 'leaderRecognised') {
+      this.reportWithin(hasWon ? 0 : HOSTED_CHANGE_MS);
+      this.isCommitAwaited = true;
+    } else if (fact.type === 'roleChanged') this.reportWithin(HOSTED_CHANGE_MS);
+  }
+
+  private reportWithin(ms: number): void {
+    const dueMs = this.parts.nowMs() + ms;
+    if (dueMs >= this.hostedReportMs) return;
+    this.hostedReportMs = dueMs;
+    this.hostedReport?.set(dueMs);
   }
 
   trace(trace: MessageTrace): void {
@@ -110,6 +124,7 @@ export class TelemetryBatcher implements Observer {
 
   wrote(persist: Persist, atMs: number): void {
     this.parts.logWrites.add(persist, atMs);
+    if (this.hostedReport !== undefined && persist.log !== null) this.reportWithin(HOSTED_CHANGE_MS);
   }
 
   /** Starts no report, as the candidate is still sending its requests. Its facts start one. */
@@ -136,7 +151,10 @@ export class TelemetryBatcher implements Observer {
 
   /** Something may have changed. If it has, it is reported within the interval. */
   touch(): void {
-    this.pending ??= setTimeout(this.flush, this.isIdle ? IDLE_INTERVAL_MS : this.parts.intervalMs);
+    const { intervalMs } = this.parts;
+    if (this.hostedReport === undefined)
+      this.pending ??= setTimeout(this.flush, this.isIdle ? IDLE_INTERVAL_MS : intervalMs);
+    else if (this.hostedReportMs === Infinity) this.reportWithin(intervalMs);
   }
 
   private reportSoon(): void {
@@ -144,37 +162,24 @@ export class TelemetryBatcher implements Observer {
     this.cancelPrompt = setFineTimeout(this.flush, PROMPT_MS);
   }
 
-  /** Reports now, if there is anything new. */
-  readonly flush = (): void => {
+  /** Reports now, if there is anything new or the lab has requested a report. */
+  readonly flush = (isRequested = false): void => {
     this.cancel();
-    const statusText = this.statusText();
-    const counters = this.parts.counters();
-    const statusChanged = statusText !== this.lastStatus;
-    const drops = Object.values(counters.dropped).reduce((sum, count) => sum + count, 0);
+    const status = this.parts.status();
     const { facts, traces, roundTripMs, persistMs, requestMs, votes, waits } = this;
-    const gathered = [facts, traces, roundTripMs, persistMs, requestMs, votes, waits].some(
-      ({ length }) => length > 0,
-    );
+    const samples = { roundTripMs, persistMs, requestMs, votes };
+    const report: Telemetry = { type: 'telemetry', atMs: this.parts.nowMs(), facts, traces, samples };
     const appliedIndex = this.parts.appliedOnDisk();
     const log = this.parts.logWrites.take(appliedIndex, this.parts.compactedIndex());
+    if (log !== undefined) report.log = log;
+    if (waits.length > 0) report.waits = waits;
     // A log that is applied in slices goes on without a step of the core.
-    if (appliedIndex < this.parts.status().commitIndex) this.touch();
-    if (!statusChanged && !gathered && log === undefined && drops === this.lastDrops) return;
-
-    const atMs = this.parts.nowMs();
-    this.parts.report({
-      type: 'telemetry',
-      atMs,
-      ...(statusChanged ? { status: this.parts.status() } : {}),
-      facts,
-      traces,
-      ...(log === undefined ? {} : { log }),
-      ...(waits.length === 0 ? {} : { waits }),
-      samples: { roundTripMs, persistMs, requestMs, votes },
-      counters: { ...counters, rssBytes: this.rssBytes(atMs) },
-    });
-    this.lastStatus = statusText;
-    this.lastDrops = drops;
+    if (appliedIndex < status.commitIndex) this.touch();
+    if (this.hostedReport !== undefined) report.status = status;
+    else if (!this.addChanges(report, status) && !isRequested && log === undefined) {
+      if ([facts, traces, waits, ...Object.values(samples)].every(({ length }) => length === 0)) return;
+    }
+    this.parts.report(report);
     this.facts = [];
     this.traces = [];
     this.roundTripMs = [];
@@ -184,10 +189,25 @@ export class TelemetryBatcher implements Observer {
     this.waits = [];
   };
 
+  /** Adds the counters, and the status if it has changed. @returns whether either is worth a report */
+  private addChanges(report: Telemetry, status: NodeStatus): boolean {
+    const statusText = this.statusText();
+    const counters = this.parts.counters();
+    const drops = Object.values(counters.dropped).reduce((sum, count) => sum + count, 0);
+    const hasChanged = statusText !== this.lastStatus || drops !== this.lastDrops;
+    if (statusText !== this.lastStatus) report.status = status;
+    report.counters = { ...counters, rssBytes: this.rssBytes(report.atMs) };
+    this.lastStatus = statusText;
+    this.lastDrops = drops;
+    return hasChanged;
+  }
+
   /** Drops the reports that are planned. */
   cancel(): void {
     if (this.pending !== null) clearTimeout(this.pending);
     this.cancelPrompt?.();
+    this.hostedReport?.clear();
+    this.hostedReportMs = Infinity;
     this.pending = null;
     this.cancelPrompt = null;
   }

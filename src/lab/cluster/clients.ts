@@ -119,8 +119,7 @@ export class Clients {
     };
   }
 
-  answered(node: NodeId, answers: readonly Answer[]): void {
-    const nowMs = monotonicMs();
+  answered(node: NodeId, answers: readonly Answer[], nowMs = monotonicMs()): void {
     const redirected: BusyClient[] = [];
     let newLeader: NodeId | null = null;
     for (const { requestId, outcome } of answers) {

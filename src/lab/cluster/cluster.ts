@@ -46,6 +46,9 @@ const WINDOW_REPORTING: Reporting = { intervalMs: 33, deadlines: true };
 /** Messages and writes that a suspension interrupted have been reported this long after it, besides a round trip, ms. */
 const RESUMED_WITHIN_MS = 250;
 
+/** The clients of hosted clusters poll this rarely, and are told of a new leader instead, ms. */
+const HOSTED_TURN_MS = 100;
+
 export interface ClusterOptions {
   readonly settings: ClusterSettings;
   readonly spawner: Spawner;
@@ -122,8 +125,8 @@ export class Cluster {
             this.diskLogs.take(report);
             this.events.log(report);
           },
-          answered: (node, answers) => {
-            this.workload.answered(node.id, answers);
+          answered: (node, answers, atMs) => {
+            this.workload.answered(node.id, answers, atMs);
             this.events.answered(answers);
           },
           logRead: (answer) => {
@@ -178,6 +181,7 @@ export class Cluster {
         },
       },
       seededRandom(options.seed),
+      this.hosting && HOSTED_TURN_MS,
     );
   }
 
@@ -425,11 +429,13 @@ export class Cluster {
     const heartbeatMs = isTimed ? this.settings.heartbeatMs : null;
     // While the cluster yields, no timer counts, as during a pause.
     const timedFromMs = this.#isYielding ? Infinity : resumedMs;
-    this.#monitor.observe(message, { id: node.id, resumedMs: timedFromMs, heartbeatMs });
+    // No window shows the readings or the event log of a hosted cluster.
+    const isShown = this.hosting === undefined;
+    if (isShown) this.#monitor.observe(message, { id: node.id, resumedMs: timedFromMs, heartbeatMs });
     if (node.id === this.members.leader) this.#membershipTold(node.status);
     if (message.atMs >= this.#delaysFromMs) {
       const samples = delaySamplesOf(message, resumedMs);
-      if (this.tuning.slowdown === 1 && !this.#isYielding) this.#monitor.samples(samples);
+      if (isShown && this.tuning.slowdown === 1 && !this.#isYielding) this.#monitor.samples(samples);
       this.events.samples(samples);
     }
     for (const { kind, fromMs, forMs } of message.waits ?? []) {
@@ -440,9 +446,10 @@ export class Cluster {
     for (const { atMs, fact } of message.facts) {
       const stamped = { atMs, node: node.id, fact };
       this.events.fact(stamped);
-      for (const event of this.elections.observe(stamped)) this.events.report(event);
+      if (isShown) for (const event of this.elections.observe(stamped)) this.events.report(event);
     }
-    for (const event of this.elections.failedTerms(message.atMs)) this.events.report(event);
+    if (isShown) for (const event of this.elections.failedTerms(message.atMs)) this.events.report(event);
+    if (this.hosting !== undefined) this.workload.followLeader();
     for (const trace of message.traces) this.events.trace(trace);
     this.events.changed(node.id);
   }

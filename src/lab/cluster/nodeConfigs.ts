@@ -29,6 +29,9 @@ export interface NodeConfigOptions {
   readonly reporting: Reporting;
 }
 
+/** Cluster IDs are consecutive, because a host routes datagrams by them. */
+let lastClusterId = randomBytes(4).readUInt32BE();
+
 /** Makes the configurations with which a cluster's nodes start. */
 export class NodeConfigs {
   readonly #cluster: ConfiguredCluster;
@@ -36,7 +39,7 @@ export class NodeConfigs {
   readonly #key = randomBytes(32).toString('hex');
   /** By node: with whom its log began. */
   readonly #voters = new Map<NodeId, readonly NodeId[]>();
-  readonly #clusterId = randomBytes(4).readUInt32BE();
+  readonly #clusterId = (lastClusterId = (lastClusterId + 1) >>> 0);
 
   constructor(cluster: ConfiguredCluster, options: NodeConfigOptions) {
     this.#cluster = cluster;

@@ -7,6 +7,7 @@ import { nodeLetter, type NodeId } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
 import type { Spawner } from '../spawn/spawner';
 import { NodeProcess } from './nodeProcess';
+import type { Dropped, DropPlan } from '../../shared/cluster/control/hosted';
 
 /** What a node found on its disk when it started. */
 export type Recovered = Extract<ToLab, { type: 'listening' }>['recovered'];
@@ -16,7 +17,7 @@ export interface NodeListener {
   telemetry(node: NodeHandle, message: Telemetry): void;
   /** What the node has written to its log, and applied. */
   logged(report: LogReport): void;
-  answered(node: NodeHandle, answers: readonly Answer[]): void;
+  answered(node: NodeHandle, answers: readonly Answer[], atMs?: number): void;
   /** The node's answer to `readLog`. */
   logRead(answer: LogAnswer): void;
   /** The node's process ended by itself. */
@@ -142,8 +143,8 @@ export class NodeHandle {
       telemetry: (message) => {
         this.#telemetry(life, message);
       },
-      answered: (answers) => {
-        this.#listener.answered(this, answers);
+      answered: (answers, atMs) => {
+        this.#listener.answered(this, answers, atMs);
       },
       logRead: (answer) => {
         if (life === this.#current) this.#listener.logRead(answer);
@@ -180,12 +181,12 @@ export class NodeHandle {
     await this.#current?.kill();
   }
 
-  /** As `NodeProcess.dropAt`. The node counts as crashed once this resolves. */
-  async dropAt(atMs: number): Promise<number | null> {
+  /** As `NodeProcess.drop`. The node counts as crashed once this resolves. */
+  async drop(plan: DropPlan): Promise<Dropped | null> {
     const life = this.#current;
-    const droppedMs = (await life?.dropAt(atMs)) ?? null;
+    const dropped = (await life?.drop(plan)) ?? null;
     if (life === this.#current && this.#process !== 'starting') this.#crashed();
-    return droppedMs;
+    return dropped;
   }
 
   pause(): void {
@@ -221,7 +222,7 @@ export class NodeHandle {
   #telemetry(life: NodeProcess, message: Telemetry): void {
     if (life === this.#current && this.#process !== 'crashed') {
       if (message.status) this.#status = message.status;
-      this.#rssBytes = message.counters.rssBytes;
+      this.#rssBytes = message.counters?.rssBytes ?? null;
     }
     // The next process tells all that is in the log: what an earlier one says after that is old.
     if (message.log !== undefined && life === this.#current)

@@ -11,13 +11,14 @@ import type { NodeConfig, ToNode } from '../../shared/cluster/control/toNode';
 import { LabError } from '../../shared/basics/errors';
 import type { ForkedProcess } from '../spawn/spawner';
 import { asClause } from '../../shared/basics/format';
+import type { Dropped, DropPlan } from '../../shared/cluster/control/hosted';
 
 type Listening = Extract<ToLab, { type: 'listening' }>;
 
 /** Receives what a node reports. */
 export interface NodeProcessListener {
   telemetry(message: Telemetry): void;
-  answered(answers: readonly Answer[]): void;
+  answered(answers: readonly Answer[], atMs?: number): void;
   logRead(answer: LogAnswer): void;
   /** The process has ended; `why` in words, null when `kill` did it. */
   exited(why: string | null): void;
@@ -51,7 +52,8 @@ export class NodeProcess {
       this.#onExit.push(resolve);
     });
     process.onMessage((message) => {
-      this.#receive(message);
+      if (isFromHost(process, message)) this.#handle(message);
+      else this.#receive(message);
     });
     process.onExit((code, signal) => {
       this.#exit(code, signal);
@@ -94,14 +96,13 @@ export class NodeProcess {
   }
 
   /**
-   * Has the host crash this node at a time (monotonic ms). Resolves when the node has ended: to the time of the crash, or
-   * to null if it ended for another reason.
+   * Has the host crash this node. Resolves when the node has ended; to null if it ended for another reason.
    * @throws Error for a node with a process of its own
    */
-  async dropAt(atMs: number): Promise<number | null> {
-    if (this.#process.dropAt === undefined) throw new Error('only a hosted node can be dropped');
+  async drop(plan: DropPlan): Promise<Dropped | null> {
+    if (this.#process.drop === undefined) throw new Error('only a hosted node can be dropped');
     this.#killed = true;
-    return await this.#process.dropAt(atMs);
+    return await this.#process.drop(plan);
   }
 
   #receive(raw: unknown): void {
@@ -111,7 +112,10 @@ export class NodeProcess {
       this.#misunderstood(issue === undefined ? '' : ` (${issue.path.join('.')}: ${issue.message})`);
       return;
     }
-    const message = parsed.data;
+    this.#handle(parsed.data);
+  }
+
+  #handle(message: ToLab): void {
     switch (message.type) {
       case 'ready':
         // A node that has just started has no I/O that would shorten its waits, as the lab has.
@@ -127,7 +131,7 @@ export class NodeProcess {
       case 'answers': {
         const answers = unpackAnswers(message.answers);
         if (answers === null) this.#misunderstood(' (answers)');
-        else this.#listener?.answered(answers);
+        else this.#listener?.answered(answers, message.atMs);
         return;
       }
       case 'log':
@@ -175,6 +179,11 @@ export class NodeProcess {
       });
     });
   }
+}
+
+/** A host's reports are not checked: see control/hosted.ts. */
+function isFromHost(process: ForkedProcess, _message: unknown): _message is ToLab {
+  return process.drop !== undefined;
 }
 
 function exitInWords(code: number | null): string {

@@ -58,7 +58,11 @@ export class Workload {
   #turnMs = 0;
 
   /** @param random for arrivals, keys and reads */
-  constructor(port: WorkloadPort, random: Random) {
+  constructor(
+    port: WorkloadPort,
+    random: Random,
+    private readonly pollMs = TURN_MS,
+  ) {
     this.#port = port;
     this.#random = random;
     this.#clients = new Clients(port);
@@ -109,8 +113,14 @@ export class Workload {
     });
   }
 
-  answered(node: NodeId, answers: readonly Answer[]): void {
-    this.#clients.answered(node, answers);
+  /** Sends waiting commands at once if the leader has changed. */
+  followLeader(): void {
+    if (this.#cancelTurn !== null && this.#port.leader() !== (this.#served?.leader ?? null)) this.#turn();
+  }
+
+  /** @param atMs when the node answered; absent: now */
+  answered(node: NodeId, answers: readonly Answer[], atMs?: number): void {
+    this.#clients.answered(node, answers, atMs);
     this.#issueClosed();
     this.#startWaiting();
     this.#attend();
@@ -136,7 +146,7 @@ export class Workload {
     const isIdle = this.#clients.areIdle && this.#waiting.length === 0 && !this.#asked.clients;
     if (this.#dueMs === Infinity && isIdle) return;
     const nowMs = monotonicMs();
-    const turnMs = isIdle ? this.#dueMs : Math.min(nowMs + TURN_MS, this.#dueMs);
+    const turnMs = isIdle ? this.#dueMs : Math.min(nowMs + this.pollMs, this.#dueMs);
     if (this.#cancelTurn !== null) {
       if (this.#turnMs <= turnMs) return;
       this.#cancelTurn();

@@ -6,6 +6,7 @@ import type { Cluster } from '../cluster/cluster';
 import type { Recovered } from '../cluster/nodeHandle';
 import { requirePausable } from '../cluster/pauseGuard';
 import { asClause, inSeries } from '../../shared/basics/format';
+import type { Dropped, DropPlan } from '../../shared/cluster/control/hosted';
 
 /**
  * Faults of processes. Each takes effect before the function returns; the promise resolves when its consequences are
@@ -23,15 +24,12 @@ export async function crash(cluster: Cluster, id: NodeId): Promise<void> {
   await gone;
 }
 
-/**
- * Crashes the hosted leader at a time (monotonic ms). Its host keeps the time, so a busy lab does not delay the crash.
- * @returns the time of the crash; null when the node ended for another reason
- */
-export async function dropLeaderAt(cluster: Cluster, id: NodeId, dueMs: number): Promise<number | null> {
+/** Crashes the hosted leader. @returns null when the node ended for another reason */
+export async function dropLeader(cluster: Cluster, id: NodeId, plan: DropPlan): Promise<Dropped | null> {
   const title = titleOf(cluster, id);
-  const atMs = await cluster.members.require(id).dropAt(dueMs);
-  reportCrash(cluster, id, { title, wasLeader: true, atMs: atMs ?? monotonicMs() });
-  return atMs;
+  const dropped = await cluster.members.require(id).drop(plan);
+  reportCrash(cluster, id, { title, wasLeader: true, atMs: dropped?.happenedMs ?? monotonicMs() });
+  return dropped;
 }
 
 function reportCrash(

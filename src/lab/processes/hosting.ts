@@ -2,6 +2,7 @@ import type { Hosting } from '../../shared/cluster/control/hosted';
 import { delayQuantile } from '../../shared/delays/delayTail';
 import { linkDelays } from '../../shared/delays/places';
 import type { Experiment } from '../../shared/experiment/experiment';
+import { mostPerSecond } from '../../shared/cluster/load';
 
 /** A link counts as no faster than this quantile of its delay. */
 const FASTEST_SHARE = 0.01;
@@ -10,15 +11,27 @@ const MOST_ABSORBED_MS = 20;
 /** More slack saves little, ms. */
 const MOST_SLACK_MS = 5;
 /** Less slack saves nothing, ms. */
-const LEAST_SLACK_MS = 0.2;
+const LEAST_SLACK_MS = 0.5;
 /** The share of the absorbed lateness that slack may use. The rest is for a busy processor. */
 const SLACK_SHARE = 0.3;
+
+/** A longer wait for reports costs more heartbeats per trial than it saves sends, ms. */
+const BATCH_MS = 50;
 
 /** What the most demanding of these experiments allows the hosts that they share. */
 export function hostingFor(experiments: readonly Experiment[]): Hosting {
   const absorbedMs = Math.min(MOST_ABSORBED_MS, ...experiments.map(fastestLinkMs));
   const slackMs = Math.min(MOST_SLACK_MS, SLACK_SHARE * absorbedMs);
-  return { absorbedMs, slackMs: slackMs < LEAST_SLACK_MS ? 0 : slackMs };
+  return {
+    absorbedMs,
+    slackMs: slackMs < LEAST_SLACK_MS ? 0 : slackMs,
+    batchMs: experiments.some(awaitsReports) ? 0 : BATCH_MS,
+  };
+}
+
+/** Closed-loop clients wait for each answer, and a fault schedule starts with the report of the crash. */
+function awaitsReports({ cluster, conditions }: Experiment): boolean {
+  return mostPerSecond(cluster) === Infinity || conditions.timeline.length > 0;
 }
 
 function fastestLinkMs({ cluster, conditions }: Experiment): number {

@@ -36,6 +36,8 @@ const MAX_SPOILED = 25;
 
 /** A node compacts its log between two trials once it has applied this many entries, so restarts do not get slower. */
 const LONG_LOG_ENTRIES = 200;
+/** A compaction replaces two files, which delays every node of a host. */
+const LONG_HOSTED_LOG_ENTRIES = 400;
 
 /** Its times include a time in which the lab did not run. */
 class SuspendedTrial extends SpoiledTrial {}
@@ -132,10 +134,11 @@ export class TrialRunner {
   }
 
   #shortenLogs(): void {
-    const { servers, diskLogs, members } = this.#options.cluster;
+    const { servers, diskLogs, members, hosting } = this.#options.cluster;
     for (const id of servers) {
       const { appliedIndex, compactedIndex } = diskLogs.of(id);
-      if (appliedIndex - compactedIndex >= LONG_LOG_ENTRIES) members.send(id, { type: 'compact' });
+      if (appliedIndex - compactedIndex >= (hosting ? LONG_HOSTED_LOG_ENTRIES : LONG_LOG_ENTRIES))
+        members.send(id, { type: 'compact' });
     }
   }
 

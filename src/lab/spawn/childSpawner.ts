@@ -1,5 +1,5 @@
 import { fork } from 'node:child_process';
-import { hostArguments } from '../../shared/cluster/control/hosted';
+import { HOST_ARGUMENT } from '../../shared/cluster/control/hosted';
 import type { ForkedProcess, Spawner } from './spawner';
 
 /**
@@ -11,7 +11,7 @@ import type { ForkedProcess, Spawner } from './spawner';
 export function childSpawner(nodeEntry: string): Spawner {
   return {
     fork: (name) => forkChild(nodeEntry, name, []),
-    forkHost: (name, hosting) => forkChild(nodeEntry, name, hostArguments(hosting)),
+    forkHost: (name) => forkChild(nodeEntry, name, [HOST_ARGUMENT]),
   };
 }
 

@@ -1,6 +1,12 @@
 import { LabError } from '../../shared/basics/errors';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
-import { fromHostSchema, type Hosting, type ToHost } from '../../shared/cluster/control/hosted';
+import {
+  isBatch,
+  type Dropped,
+  type FromHost,
+  type Hosting,
+  type ToHost,
+} from '../../shared/cluster/control/hosted';
 import { toLabSchema, type ToLab } from '../../shared/cluster/control/toLab';
 import type { ForkedProcess, Spawner } from './spawner';
 
@@ -12,7 +18,7 @@ type HostProcess = ForkedProcess<readonly ToHost[]>;
  */
 export class NodeHosts implements Spawner {
   readonly hosting: Hosting;
-  readonly #forkHost: (name: string, hosting: Hosting) => HostProcess;
+  readonly #forkHost: (name: string) => HostProcess;
   readonly #onDeath: (node: NodeId) => void;
   readonly #hosts = new Map<NodeId, Host>();
 
@@ -31,7 +37,7 @@ export class NodeHosts implements Spawner {
   fork(_name: string, node: NodeId): ForkedProcess {
     let host = this.#hosts.get(node);
     if (host === undefined) {
-      host = new Host(this.#forkHost(`raft-lab host ${nodeLetter(node)}`, this.hosting), () => {
+      host = new Host(this.#forkHost(`raft-lab host ${nodeLetter(node)}`), this.hosting, () => {
         if (this.#hosts.delete(node)) this.#onDeath(node);
       });
       this.#hosts.set(node, host);
@@ -51,7 +57,7 @@ interface Instance {
   onMessage: (message: unknown) => void;
   onExit: (code: number | null, signal: string | null) => void;
   /** Told when the host has dropped the instance; null for any other end. */
-  onDropped: (atMs: number | null) => void;
+  onDropped: (dropped: Dropped | null) => void;
 }
 
 /** The lab's end of one host process. */
@@ -64,7 +70,8 @@ class Host {
   #outbox: ToHost[] = [];
   #lastId = 0;
 
-  constructor(process: HostProcess, onExit: () => void) {
+  constructor(process: HostProcess, hosting: Hosting, onExit: () => void) {
+    this.#post({ type: 'hosting', hosting });
     this.#process = process;
     process.onMessage((message) => {
       this.#receive(message);
@@ -98,15 +105,13 @@ class Host {
         instance.onExit = listener;
       },
       kill: () => {
-        this.#post({ type: 'drop', instance: id, atMs: 0 });
+        this.#post({ type: 'drop', instance: id });
       },
-      dropAt: (atMs) => {
+      drop: (plan) => {
         if (!this.#instances.has(id)) return Promise.resolve(null);
-        this.#post({ type: 'drop', instance: id, atMs });
+        this.#post({ type: 'drop', instance: id, plan });
         return new Promise((resolve) => {
-          instance.onDropped = (endedMs) => {
-            resolve(endedMs !== null && endedMs >= atMs ? endedMs : null);
-          };
+          instance.onDropped = resolve;
         });
       },
     };
@@ -128,13 +133,12 @@ class Host {
   };
 
   #receive(raw: unknown): void {
-    const batch = fromHostSchema.safeParse(raw);
-    if (!batch.success) {
+    if (!isBatch<FromHost>(raw)) {
       this.#receiveOwn(raw);
       return;
     }
-    for (const report of batch.data) {
-      if (report.type === 'ended') this.#ended(report.instance, report.atMs, 0, null);
+    for (const report of raw) {
+      if (report.type === 'ended') this.#ended(report.instance, report.dropped, 0, null);
       else this.#instances.get(report.instance)?.onMessage(report.message);
     }
   }
@@ -149,10 +153,10 @@ class Host {
     for (const instance of this.#instances.values()) instance.onMessage(raw);
   }
 
-  #ended(id: number, atMs: number | null, code: number | null, signal: string | null): void {
+  #ended(id: number, dropped: Dropped | null, code: number | null, signal: string | null): void {
     const instance = this.#instances.get(id);
     this.#instances.delete(id);
-    instance?.onDropped(atMs);
+    instance?.onDropped(dropped);
     instance?.onExit(code, signal);
   }
 }

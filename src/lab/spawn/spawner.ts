@@ -1,5 +1,5 @@
 import type { NodeId } from '../../shared/basics/ids';
-import type { Hosting, ToHost } from '../../shared/cluster/control/hosted';
+import type { Dropped, DropPlan, Hosting, ToHost } from '../../shared/cluster/control/hosted';
 import type { ToNode } from '../../shared/cluster/control/toNode';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
 
@@ -15,11 +15,8 @@ export interface ForkedProcess<Message = ToNode> {
   onExit(listener: (code: number | null, signal: string | null) => void): void;
   /** Sends a signal. Does nothing when the process has ended. */
   kill(signal: NodeJS.Signals): void;
-  /**
-   * Of a hosted node: crashes it at a time (monotonic ms), by its host's clock. Resolves to the time of the crash; to
-   * null when the node ended for another reason.
-   */
-  dropAt?(atMs: number): Promise<number | null>;
+  /** Crashes a hosted node. Resolves to null when the node ended for another reason. */
+  drop?(plan: DropPlan): Promise<Dropped | null>;
 }
 
 /** Forks nodes. A node ends itself when its channel to the lab closes, so no node outlives its lab. */
@@ -33,5 +30,5 @@ export interface Spawner {
   /** @param name shown in process lists: "raft-lab node A" */
   fork(name: string, node: NodeId): ForkedProcess;
   /** Forks a process that runs many nodes (`NodeHosts`). Absent for other systems. */
-  forkHost?(name: string, hosting: Hosting): ForkedProcess<readonly ToHost[]>;
+  forkHost?(name: string): ForkedProcess<readonly ToHost[]>;
 }

@@ -1,7 +1,7 @@
 import { utilityProcess, type UtilityProcess } from 'electron';
 import type { ForkedProcess, Spawner } from '../../lab/spawn/spawner';
 import { codeCacheArgument } from '../../shared/cluster/control/codeCacheFolder';
-import { hostArguments } from '../../shared/cluster/control/hosted';
+import { HOST_ARGUMENT } from '../../shared/cluster/control/hosted';
 import type { AppLog } from './appLog';
 
 /**
@@ -64,7 +64,7 @@ export function utilitySpawner(
       },
     };
   };
-  return { fork: (name) => fork(name, []), forkHost: (name, hosting) => fork(name, hostArguments(hosting)) };
+  return { fork: (name) => fork(name, []), forkHost: (name) => fork(name, [HOST_ARGUMENT]) };
 }
 
 function reportErrors(child: UtilityProcess, report: (text: string) => void): void {

@@ -1,6 +1,9 @@
 import { COUNTED_ACTION_MS } from '../../shared/cluster/control/hosted';
 import type { Clock, HoldableClock, Timer } from '../clock';
 
+/** A clock that stood still during a step would give a fact and the write that it causes the same time. */
+const UNCOUNTED_SHARE = 0.01;
+
 /**
  * One hosted node's share of its process's clock. Holding or closing it affects no other node.
  *
@@ -17,10 +20,14 @@ export class InstanceClock implements HoldableClock {
   #held: (() => void)[] | null = null;
   #isClosed = false;
 
-  /** @param mostAbsorbedMs see `Hosting` */
+  /**
+   * @param mostAbsorbedMs see `Hosting`
+   * @param flushes false for a node whose writes are charged: the write time then stands for its steps too
+   */
   constructor(
     private readonly shared: Clock,
     private readonly mostAbsorbedMs: number,
+    private readonly flushes = true,
   ) {}
 
   nowMs(): number {
@@ -93,7 +100,8 @@ export class InstanceClock implements HoldableClock {
 
   #at(realMs: number): number {
     if (this.#action === null) return realMs;
-    const countedMs = Math.min(COUNTED_ACTION_MS, realMs - this.#action.realMs);
+    const tookMs = realMs - this.#action.realMs;
+    const countedMs = Math.min(COUNTED_ACTION_MS, this.flushes ? tookMs : UNCOUNTED_SHARE * tookMs);
     return Math.max(this.#action.ownMs + countedMs, realMs - this.mostAbsorbedMs);
   }
 }

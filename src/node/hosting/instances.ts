@@ -1,12 +1,10 @@
-import { toHostSchema, type FromHost } from '../../shared/cluster/control/hosted';
+import type { Dropped, DropPlan, FromHost, Hosting, ToHost } from '../../shared/cluster/control/hosted';
 import type { NodeConfig, ToNode } from '../../shared/cluster/control/toNode';
-import type { Clock, Timer } from '../clock';
-import { failureOf, understood, understoodByNode } from '../controlChannel';
+import { thrifty, type PreciseClock, type Timer } from '../clock';
+import { failureOf } from '../controlChannel';
 import { RaftNode } from '../node';
 import { InstanceClock } from './instanceClock';
-
-/** A report waits this long for others to share its send, ms. */
-const BATCH_MS = 25;
+import type { SharedSocket } from './sharedSocket';
 
 interface Instance {
   readonly node: RaftNode;
@@ -20,38 +18,53 @@ export class Instances {
   readonly #running = new Map<number, Instance>();
   readonly #later: Timer;
   #outbox: FromHost[] = [];
-  /** Clients wait for answers and for news of a leader, so nothing waits for a batch once there are any. */
+  #hosting: Hosting = { absorbedMs: 0, slackMs: 0, batchMs: 0 };
   #hasClients = false;
   #isFlushDue = false;
 
   constructor(
-    private readonly clock: Clock,
-    private readonly absorbedMs: number,
+    private readonly clock: PreciseClock,
+    private readonly socket: SharedSocket,
     private readonly send: (batch: readonly FromHost[]) => void,
   ) {
     this.#later = clock.timer(this.#flush);
   }
 
-  /** @throws LabError `bad-argument` for anything but a batch of the lab's messages */
-  receive(batch: unknown): void {
+  receive(batch: readonly ToHost[]): void {
     const nowMs = this.clock.nowMs();
-    for (const order of understood(toHostSchema, batch)) {
+    for (const order of batch) {
+      if (order.type === 'hosting') {
+        this.#hosting = order.hosting;
+        this.#hasClients = false;
+        this.clock.approach = thrifty(order.hosting.slackMs);
+        continue;
+      }
       const { instance } = order;
       // Through the clock, so that nothing overtakes a crash that is already due.
       if (order.type === 'node') {
-        const message = understoodByNode(order.message);
         this.#actAt(nowMs, instance, () => {
-          this.#handle(instance, message);
+          this.#handle(instance, order.message);
         });
         continue;
       }
-      // A crash takes its place in the clock only after earlier orders have, so a heartbeat for the same moment is sent.
-      this.clock.runAt(nowMs, () => {
-        this.#actAt(Math.max(nowMs, order.atMs), instance, () => {
-          this.#end(instance);
-        });
+      this.#actAt(nowMs, instance, () => {
+        this.#drop(instance, nowMs, order.plan);
       });
     }
+  }
+
+  #drop(id: number, fromMs: number, plan: DropPlan | undefined): void {
+    if (plan === undefined) {
+      this.#end(id);
+      return;
+    }
+    // The heartbeat takes its place in the clock first, so it is sent even if the crash is due at the same moment.
+    if (plan.heartbeat) this.#handle(id, { type: 'heartbeat', atMs: fromMs });
+    const scheduledMs = fromMs + plan.afterMs;
+    this.#actAt(scheduledMs, id, () => {
+      const happenedMs = this.#running.get(id)?.clock.nowMs();
+      if (happenedMs !== undefined) this.#end(id, { scheduledMs, happenedMs });
+    });
   }
 
   #actAt(dueMs: number, id: number, action: () => void): void {
@@ -73,11 +86,11 @@ export class Instances {
   }
 
   #start(id: number, config: NodeConfig): void {
-    const clock = new InstanceClock(this.clock, this.absorbedMs);
+    const clock = new InstanceClock(this.clock, this.#hosting.absorbedMs, config.durability === 'fsync');
     const node = new RaftNode(
       config,
       {
-        isShared: true,
+        shared: this.socket,
         send: (message) => {
           if (this.#running.has(id)) this.#post({ type: 'node', instance: id, message });
         },
@@ -100,9 +113,9 @@ export class Instances {
   }
 
   /** Always answers, also for an instance that never started: the lab waits for the end of each. */
-  #end(id: number): void {
+  #end(id: number, dropped: Dropped | null = null): void {
     const instance = this.#running.get(id);
-    const ended: FromHost = { type: 'ended', instance: id, atMs: (instance?.clock ?? this.clock).nowMs() };
+    const ended: FromHost = { type: 'ended', instance: id, dropped };
     instance?.clock.close();
     const closed = instance?.node.close();
     this.#running.delete(id);
@@ -115,8 +128,9 @@ export class Instances {
   }
 
   #post(message: FromHost): void {
-    if (this.#outbox.push(message) === 1) this.#later.set(this.clock.nowMs() + BATCH_MS);
-    if (!this.#hasClients || this.#isFlushDue) return;
+    if (this.#outbox.push(message) === 1) this.#later.set(this.clock.nowMs() + this.#hosting.batchMs);
+    const isUrgent = this.#hosting.batchMs === 0 || (this.#hasClients && announcesLeader(message));
+    if (!isUrgent || this.#isFlushDue) return;
     this.#isFlushDue = true;
     queueMicrotask(this.#flush);
   }
@@ -128,4 +142,10 @@ export class Instances {
     this.#outbox = [];
     if (batch.length > 0) this.send(batch);
   };
+}
+
+/** Clients send nothing until the lab knows the new leader, so a wait for a batch would count as their downtime. */
+function announcesLeader(report: FromHost): boolean {
+  if (report.type !== 'node' || report.message.type !== 'telemetry') return false;
+  return report.message.facts.some(({ fact }) => fact.type === 'roleChanged' && fact.role === 'leader');
 }

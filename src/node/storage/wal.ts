@@ -50,10 +50,13 @@ const SYSTEM_IO: WalIo = {
 /**
  * Writes on the calling thread. In a process with many nodes, a write that goes to another thread would wait twice more
  * for a processor.
+ *
+ * @param beforeWrite does what must not wait for the disk
  */
-export const BLOCKING_IO: WalIo = {
+export const blockingIo = (beforeWrite?: () => void): WalIo => ({
   ...SYSTEM_IO,
   write: (fd, bytes, position, done) => {
+    beforeWrite?.();
     blocking(() => writeSync(fd, bytes, 0, bytes.length, position), done);
   },
   sync: (fd, done) => {
@@ -62,7 +65,7 @@ export const BLOCKING_IO: WalIo = {
       return 0;
     }, done);
   },
-};
+});
 
 function blocking(call: () => number, done: (error: Error | null, result: number) => void): void {
   let result: number;

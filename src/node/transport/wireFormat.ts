@@ -22,6 +22,10 @@ export const VERSION = 4;
 export const HEADER_BYTES = 22;
 export const TAG_BYTES = 16;
 
+/** Header fields by which a host routes a datagram without authenticating it. */
+export const clusterIdOf = (datagram: Buffer): number => datagram.readUInt32BE(4);
+export const dueMsOf = (datagram: Buffer): number => datagram.readUIntBE(10, 6) / 1000;
+
 /** Under every platform's default limit for one datagram (macOS: 9216 bytes). */
 const PORTABLE_DATAGRAM_BYTES = 8192;
 /** Linux's loopback carries more in one piece: many entries then share a signature, a write and an answer. */
@@ -203,7 +207,7 @@ export function readBody(reader: ByteReader, { code, from, to, term }: Header): 
 function readFields(
   reader: ByteReader,
   type: MessageType,
-  head: { from: number; to: number; term: number },
+  { from, to, term }: { from: number; to: number; term: number },
 ): Envelope {
   switch (type) {
     case 'RequestVote': {
@@ -211,12 +215,12 @@ function readFields(
       const lastLogTerm = reader.uint48();
       const preVote = reader.boolean();
       const leadershipTransfer = reader.boolean();
-      return unstamped({ type, ...head, lastLogIndex, lastLogTerm, preVote, leadershipTransfer });
+      return unstamped({ type, from, to, term, lastLogIndex, lastLogTerm, preVote, leadershipTransfer });
     }
     case 'RequestVoteReply': {
       const voteGranted = reader.boolean();
       const preVote = reader.boolean();
-      return unstamped({ type, ...head, voteGranted, preVote });
+      return unstamped({ type, from, to, term, voteGranted, preVote });
     }
     case 'AppendEntries': {
       const prevLogIndex = reader.uint48();
@@ -226,7 +230,7 @@ function readFields(
       const stampUs = reader.uint48();
       const entries = readEntries(reader);
       if (prevLogIndex + entries.length > MAX_UINT48) reader.fail();
-      const message = { type, ...head, prevLogIndex, prevLogTerm, entries, leaderCommit, round };
+      const message = { type, from, to, term, prevLogIndex, prevLogTerm, entries, leaderCommit, round };
       return { message: withLease(reader, message), stampUs };
     }
     case 'AppendEntriesReply': {
@@ -236,7 +240,7 @@ function readFields(
       const hintTerm = reader.uint48();
       const round = reader.uint48();
       const stampUs = reader.uint48();
-      return { message: { type, ...head, success, index, hintIndex, hintTerm, round }, stampUs };
+      return { message: { type, from, to, term, success, index, hintIndex, hintTerm, round }, stampUs };
     }
     case 'InstallSnapshot': {
       const lastIncludedIndex = reader.uint48();
@@ -248,20 +252,20 @@ function readFields(
       const data = reader.bytes(reader.uint16());
       if (size > MAX_SNAPSHOT_BYTES || offset + data.length > size) reader.fail();
       const last = { lastIncludedIndex, lastIncludedTerm, configuration };
-      return unstamped(withLease(reader, { type, ...head, ...last, size, offset, data, round }));
+      return unstamped(withLease(reader, { type, from, to, term, ...last, size, offset, data, round }));
     }
     case 'InstallSnapshotReply': {
       const lastIncludedIndex = reader.uint48();
       const received = reader.uint48();
       const round = reader.uint48();
-      return unstamped({ type, ...head, lastIncludedIndex, received, round });
+      return unstamped({ type, from, to, term, lastIncludedIndex, received, round });
     }
     case 'TimeoutNow':
-      return unstamped({ type, ...head });
+      return unstamped({ type, from, to, term });
     case 'TransferRequest': {
       const target = reader.uint8();
       if (target < 1 || target > MAX_NODES) reader.fail();
-      return unstamped({ type, ...head, target });
+      return unstamped({ type, from, to, term, target });
     }
     default:
       return unreachable(type);

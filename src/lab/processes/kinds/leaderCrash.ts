@@ -1,12 +1,10 @@
 import { monotonicMs } from '../../../shared/basics/time';
-import { crash, dropLeaderAt, pause } from '../../faults/processActions';
+import { crash, dropLeader, pause } from '../../faults/processActions';
 import type { FinishedTrial } from '../../trial/finishedTrial';
 import { SpoiledTrial, type TrialAttempt } from '../trialAttempt';
 import { unlessAborted } from '../waiting';
 import { makeLogsUnequal } from '../unequalLogs';
-
-/** A host learns this much earlier than a single node when to send the last heartbeat, as the lab is busier, ms. */
-const HOST_NOTICE_MS = 15;
+import { disturbanceOffsetMs } from '../crashSchedule';
 
 /** The leader is killed, paused or dropped. The trial ends when all others follow another leader. */
 export async function leaderCrash(attempt: TrialAttempt): Promise<FinishedTrial> {
@@ -36,16 +34,15 @@ async function killOrPause(attempt: TrialAttempt): Promise<number> {
 
 /** @returns as `killOrPause` */
 async function drop(attempt: TrialAttempt): Promise<number> {
-  const { cluster, leadership, signal } = attempt;
+  const { cluster, experiment, trial, leadership, signal } = attempt;
   attempt.requireLeader('crash');
-  const schedule = attempt.schedule({ noticeMs: HOST_NOTICE_MS });
-  const happenedMs = await unlessAborted(
-    dropLeaderAt(cluster, leadership.leader, schedule.scheduledMs),
-    signal,
-  );
-  if (happenedMs === null) throw new SpoiledTrial('the leader died before the crash');
+  const afterMs = disturbanceOffsetMs(experiment, trial);
+  const plan = { heartbeat: experiment.conditions.synchronisedHeartbeat, afterMs };
+  const dropped = await unlessAborted(dropLeader(cluster, leadership.leader, plan), signal);
+  if (dropped === null) throw new SpoiledTrial('the leader died before the crash');
+  const { scheduledMs, happenedMs } = dropped;
   attempt.requireAlive(attempt.nodes.filter((node) => node !== leadership.leader));
-  attempt.leaderFellSilent(schedule, happenedMs);
+  attempt.leaderFellSilent({ heartbeatMs: scheduledMs - afterMs, scheduledMs }, happenedMs);
   attempt.requireNoElectionBefore('crash');
-  return schedule.scheduledMs;
+  return scheduledMs;
 }

@@ -1,8 +1,10 @@
-import * as z from 'zod/mini';
+import type { ToLab } from './toLab';
+import type { ToNode } from './toNode';
 
 /**
  * The control channel between the lab and a host: a process that runs one node of many clusters. Each start of a node is
- * an instance with a number of its own. Messages travel in arrays, because a send costs more than its content.
+ * an instance with a number of its own. Messages travel in arrays, because a send costs more than its content. Both ends
+ * are the same build, so no schema checks the messages.
  */
 
 /** How punctual a host must be. */
@@ -14,43 +16,45 @@ export interface Hosting {
   readonly absorbedMs: number;
   /** A host may let a deadline wait this long, to handle several in one turn, ms. */
   readonly slackMs: number;
+  /** A report waits this long for others to share its send, ms. */
+  readonly batchMs: number;
 }
 
 /**
- * About the longest that a node with a process of its own takes for one step and its write on a fast disk, ms. A hosted
+ * About the longest that a node with a process of its own takes for one step and its flush on a fast disk, ms. A hosted
  * node that takes longer is taken to be waiting for other nodes.
  */
 export const COUNTED_ACTION_MS = 1;
 
-const HOST_ARGUMENT = '--host';
+/** The argument that makes the node's program a host. */
+export const HOST_ARGUMENT = '--host';
 
-/** The arguments that make the node's program a host. */
-export function hostArguments({ absorbedMs, slackMs }: Hosting): string[] {
-  return [HOST_ARGUMENT, String(absorbedMs), String(slackMs)];
+/** When a host crashes a leader. The host counts from its receipt of the plan, so a late lab cannot make the crash late. */
+export interface DropPlan {
+  /** Whether the leader first sends a heartbeat. */
+  readonly heartbeat: boolean;
+  readonly afterMs: number;
 }
 
-/** Null for the arguments of a single node. */
-export function hostingIn(argv: readonly string[]): Hosting | null {
-  const at = argv.indexOf(HOST_ARGUMENT);
-  return at < 0 ? null : { absorbedMs: Number(argv[at + 1]), slackMs: Number(argv[at + 2]) };
+/** The times of a planned crash, monotonic ms. */
+export interface Dropped {
+  readonly scheduledMs: number;
+  readonly happenedMs: number;
 }
 
-export const toHostSchema = z.array(
-  z.discriminatedUnion('type', [
-    /** `message` is a `ToNode`. A `start` creates the instance. */
-    z.object({ type: z.literal('node'), instance: z.int(), message: z.unknown() }),
-    /** Crashes the instance at that time (monotonic ms), or at once if the time has passed. */
-    z.object({ type: z.literal('drop'), instance: z.int(), atMs: z.number() }),
-  ]),
-);
-export type ToHost = z.infer<typeof toHostSchema>[number];
+export type ToHost =
+  /** Applies to the instances that start from now on. */
+  | { readonly type: 'hosting'; readonly hosting: Hosting }
+  /** A `start` creates the instance. */
+  | { readonly type: 'node'; readonly instance: number; readonly message: ToNode }
+  | { readonly type: 'drop'; readonly instance: number; readonly plan?: DropPlan };
 
-export const fromHostSchema = z.array(
-  z.discriminatedUnion('type', [
-    /** `message` is a `ToLab`. */
-    z.object({ type: z.literal('node'), instance: z.int(), message: z.unknown() }),
-    /** The instance stopped running at `atMs`, and has released its port and log. */
-    z.object({ type: z.literal('ended'), instance: z.int(), atMs: z.number() }),
-  ]),
-);
-export type FromHost = z.infer<typeof fromHostSchema>[number];
+export type FromHost =
+  | { readonly type: 'node'; readonly instance: number; readonly message: ToLab }
+  /** The instance has released its log. `dropped` is null unless a `DropPlan` ended the instance. */
+  | { readonly type: 'ended'; readonly instance: number; readonly dropped: Dropped | null };
+
+/** Tells a batch from a message of the process itself, such as `ready`. */
+export function isBatch<Message extends ToHost | FromHost>(data: unknown): data is readonly Message[] {
+  return Array.isArray(data);
+}

@@ -108,18 +108,22 @@ export const telemetrySchema = z.object({
     /** Requests for votes and their answers: when the link let them arrive, and when the node handled them. */
     votes: z.array(z.object({ dueMs: z.number(), handledMs: z.number() })),
   }),
-  /** Since the start. */
-  counters: z.object({
-    sent: z.int(),
-    received: z.int(),
-    /** By the link conditioner: cut or loss. */
-    conditioned: z.int(),
-    dropped: z.record(dropReasonSchema, z.int()),
-    /** Resident set, bytes. */
-    rssBytes: z.int(),
-  }),
+  /** Since the start. Hosted nodes report none. */
+  counters: z
+    .object({
+      sent: z.int(),
+      received: z.int(),
+      /** By the link conditioner: cut or loss. */
+      conditioned: z.int(),
+      dropped: z.record(dropReasonSchema, z.int()),
+      /** Resident set, bytes. */
+      rssBytes: z.int(),
+    })
+    .optional(),
 });
 export type Telemetry = z.infer<typeof telemetrySchema>;
+
+export type Counters = Omit<NonNullable<Telemetry['counters']>, 'rssBytes'>;
 
 /** What became of a client's command. */
 export type Outcome =
@@ -173,8 +177,8 @@ export const toLabSchema = z.discriminatedUnion('type', [
   }),
   telemetrySchema,
   logAnswerSchema,
-  /** Many `Answer`s, packed (node/clientMessages.ts). */
-  z.object({ type: z.literal('answers'), answers: z.instanceof(Uint8Array) }),
+  /** Many `Answer`s, packed (node/clientMessages.ts). A hosted node adds `atMs`, because its answers wait for a batch. */
+  z.object({ type: z.literal('answers'), answers: z.instanceof(Uint8Array), atMs: z.number().optional() }),
   /** The node cannot continue, and exits after this message. */
   z.object({ type: z.literal('failed'), code: z.string(), message: z.string() }),
 ]);

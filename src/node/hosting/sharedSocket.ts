@@ -1,0 +1,91 @@
+import type { Clock } from '../clock';
+import { openUdp, type UdpOptions, type UdpSocket } from '../transport/udp';
+import { clusterIdOf, dueMsOf, HEADER_BYTES, MAX_DATAGRAM_BYTES } from '../transport/wireFormat';
+
+const LENGTH_BYTES = 2;
+/** A batch leaves in the middle of a turn once one of its datagrams must arrive within this time, ms. */
+const URGENT_MS = 2;
+
+interface Batch {
+  readonly datagrams: Buffer[];
+  bytes: number;
+}
+
+/**
+ * The UDP socket of all nodes in a host. What they send to one other host in a turn of the event loop travels as one
+ * datagram, in which each node's datagram follows its length (u16). The receiving node authenticates its own part.
+ */
+export class SharedSocket {
+  /** By cluster ID. */
+  readonly #listeners = new Map<number, UdpOptions['onDatagram']>();
+  /** By port. */
+  readonly #batches = new Map<number, Batch>();
+  #firstDueMs = Infinity;
+
+  private constructor(
+    private readonly socket: UdpSocket,
+    private readonly clock: Pick<Clock, 'nowMs'>,
+  ) {}
+
+  /** @throws LabError `io` when there is no free port */
+  static async open(clock: Pick<Clock, 'nowMs'>, open = openUdp): Promise<SharedSocket> {
+    let shared: SharedSocket | null = null;
+    const onDatagram: UdpOptions['onDatagram'] = (batch, sourcePort) => {
+      if (shared !== null) shared.#receive(batch, sourcePort);
+    };
+    shared = new SharedSocket(await open({ port: 0, onDatagram }), clock);
+    return shared;
+  }
+
+  /** The socket as one cluster's node sees it. */
+  attach(clusterId: number, onDatagram: UdpOptions['onDatagram']): UdpSocket {
+    this.#listeners.set(clusterId, onDatagram);
+    return {
+      port: this.socket.port,
+      send: this.#send,
+      close: () => {
+        if (this.#listeners.get(clusterId) === onDatagram) this.#listeners.delete(clusterId);
+        return Promise.resolve();
+      },
+    };
+  }
+
+  /** Sends all batches now. Call before the thread blocks. */
+  readonly flush = (): void => {
+    for (const [port, { datagrams, bytes }] of this.#batches) {
+      const packed = Buffer.allocUnsafe(bytes);
+      let at = 0;
+      for (const datagram of datagrams) {
+        at = packed.writeUInt16BE(datagram.length, at);
+        packed.set(datagram, at);
+        at += datagram.length;
+      }
+      this.socket.send(packed, port);
+    }
+    this.#batches.clear();
+    this.#firstDueMs = Infinity;
+  };
+
+  readonly #send = (datagram: Buffer, port: number): void => {
+    const bytes = LENGTH_BYTES + datagram.length;
+    if ((this.#batches.get(port)?.bytes ?? 0) + bytes > MAX_DATAGRAM_BYTES) this.flush();
+    const isFirst = this.#batches.size === 0;
+    const batch = this.#batches.get(port) ?? { datagrams: [], bytes: 0 };
+    batch.datagrams.push(datagram);
+    batch.bytes += bytes;
+    this.#batches.set(port, batch);
+    this.#firstDueMs = Math.min(this.#firstDueMs, dueMsOf(datagram));
+    if (this.#firstDueMs - this.clock.nowMs() < URGENT_MS) this.flush();
+    else if (isFirst) process.nextTick(this.flush);
+  };
+
+  #receive(batch: Buffer, sourcePort: number): void {
+    for (let at = 0; at + LENGTH_BYTES <= batch.length;) {
+      const from = at + LENGTH_BYTES;
+      at = from + batch.readUInt16BE(at);
+      const datagram = batch.subarray(from, at);
+      if (datagram.length < HEADER_BYTES) return;
+      this.#listeners.get(clusterIdOf(datagram))?.(datagram, sourcePort);
+    }
+  }
+}
