@@ -1,3 +1,4 @@
+import { performance } from 'node:perf_hooks';
 import { plural } from '../../shared/basics/format';
 import { contaminationThresholdMs, slowWriteMs } from '../../shared/cluster/contamination';
 import { COUNTED_ACTION_MS } from '../../shared/cluster/control/hosted';
@@ -9,9 +10,13 @@ import type { Governor } from './concurrency';
 
 /** Hosts that have just started are slow, because their code is not optimised yet. */
 const FIRST_CLUSTERS = 12;
+/** With flushes or little latency, clusters that start together delay each other, so only this many do. */
+const FIRST_TOGETHER = 5;
+/** Small clusters without flushes start in this number if their links absorb the cold code's lateness. */
+const QUICK_START = { clusters: 28, mostNodes: 5, leastAbsorbedMs: 10, leastHeartbeatMs: 50 };
 /** The first clusters together get at most this many commands per second. */
-const FIRST_LOAD_PER_SECOND = 100;
-/** Each cluster takes a socket and a file in every host. */
+const FIRST_LOAD_PER_SECOND = 200;
+/** Each cluster takes a file in every host. */
 const MOST_CLUSTERS = 256;
 /** A decision rests on a round of one trial per cluster, and on at least this many. */
 const FEWEST_TRIALS = 10;
@@ -20,6 +25,11 @@ const MOST_EXCESS_MS = 4;
 /** Nine trials in ten may use this share of the lateness that clocks absorb, so that nearly all stay within it. */
 const LATENESS_SHARE = 0.7;
 const LATENESS_QUANTILE = 0.9;
+/**
+ * The number of clusters stops growing, and falls, at these shares of the lab's time. A saturated lab restarts nodes in
+ * bursts, and timers give no warning of that until many trials are late at once.
+ */
+const LAB_BUSY = { holds: 0.62, falls: 0.8 };
 /** The user is told once that the run is slow when so many decisions in a row have allowed fewer than so many clusters. */
 const SLOW_CLUSTERS = 4;
 const SLOW_AFTER = 3;
@@ -43,6 +53,8 @@ export function allowanceMs(experiment: Experiment): number {
 
 /** Runs as many hosted clusters as keep the mean added delay within its allowance, and timers within what clocks absorb. */
 export class DelayGovernor implements Governor {
+  /** How many clusters start together. */
+  readonly firstClusters: number;
   readonly #mostClusters: number;
   #clusters: number;
   /** For each trial of this round, the shares of the allowed delay and of the allowed lateness that it used. */
@@ -55,11 +67,23 @@ export class DelayGovernor implements Governor {
   constructor(
     experiments: readonly Experiment[],
     private readonly absorbedMs: number,
+    private readonly takeBusyShare = busyShareOfLab(),
   ) {
     const perSecond = Math.max(...experiments.map(({ cluster }) => mostPerSecond(cluster)));
     // Closed-loop clients use all the processor time that they can get.
     this.#mostClusters = perSecond === Infinity ? 1 : MOST_CLUSTERS;
-    this.#clusters = Math.max(1, Math.min(FIRST_CLUSTERS, FIRST_LOAD_PER_SECOND / perSecond));
+    const { clusters, mostNodes, leastAbsorbedMs, leastHeartbeatMs } = QUICK_START;
+    const startsQuickly =
+      absorbedMs >= leastAbsorbedMs &&
+      experiments.every(
+        ({ cluster: { durability, nodes, heartbeatMs } }) =>
+          durability !== 'fsync' && nodes <= mostNodes && heartbeatMs >= leastHeartbeatMs,
+      );
+    this.firstClusters = startsQuickly ? clusters : FIRST_TOGETHER;
+    this.#clusters = Math.max(
+      1,
+      Math.min(startsQuickly ? clusters : FIRST_CLUSTERS, FIRST_LOAD_PER_SECOND / perSecond),
+    );
   }
 
   get clusters(): number {
@@ -95,7 +119,9 @@ export class DelayGovernor implements Governor {
     const lateness = latenesses[Math.floor(LATENESS_QUANTILE * (round.length - 1))] ?? 0;
     this.#round = [];
     // Lateness has a floor, the hosts' slack. Its square is closer to proportional to the number of clusters.
-    const factor = growth(Math.max(delay, lateness ** 2));
+    const busy = this.takeBusyShare();
+    const headroom = Math.sqrt(Math.min(LAB_BUSY.falls / busy, Math.max(1, LAB_BUSY.holds / busy)));
+    const factor = Math.min(headroom, growth(Math.max(delay, lateness ** 2)));
     this.#clusters = Math.min(this.#mostClusters, Math.max(1, this.#clusters * factor));
     this.#slowRounds = this.#clusters < SLOW_CLUSTERS ? this.#slowRounds + 1 : 0;
     if (this.#slowRounds < SLOW_AFTER || this.#hasToldSlow) return null;
@@ -110,4 +136,14 @@ export class DelayGovernor implements Governor {
 /** The factor for the number of clusters. Near the allowance the steps are small, because a round's mean is noisy. */
 function growth(usedAllowance: number): number {
   return Math.min(1.5, Math.max(0.7, Math.max(0.01, usedAllowance) ** -0.2));
+}
+
+/** Each call returns the share of the time since the previous call in which the lab's event loop was not idle. */
+function busyShareOfLab(): () => number {
+  let last = performance.eventLoopUtilization();
+  return () => {
+    const { utilization } = performance.eventLoopUtilization(last);
+    last = performance.eventLoopUtilization();
+    return utilization || 0;
+  };
 }

@@ -16,13 +16,10 @@ import { hostingFor } from './hosting';
 
 /** Nodes report quickly, as a trial ends with a report. No window shows their timers. */
 const TRIAL_REPORTING: Reporting = { intervalMs: 4, deadlines: false };
-/** Hosted nodes report less often: more clusters make up for a longer trial, and reports are much of its cost. */
-const HOSTED_REPORTING: Reporting = { intervalMs: 150, deadlines: false };
+/** Reports are much of a trial's cost, so hosted nodes report this rarely unless a trial waits for them. */
+const HOSTED_REPORTING: Reporting = { intervalMs: 1000, deadlines: false };
 /** A hosted cluster is replaced after this many trials, so that the lab's memory of it does not grow. */
-const HOSTED_TRIALS = 100;
-
-/** Each start of a cluster blocks every host for several writes. */
-const FIRST_HOSTED = 5;
+const HOSTED_TRIALS = 50;
 
 /** Something that the user should know while trials run. */
 export type RunEvent = Pick<LabEvent, 'kind' | 'text'>;
@@ -84,9 +81,10 @@ function inHosts(options: PlacementOptions): Placement {
     const text = `The process that hosts node ${nodeLetter(node)} died: it is restarted, and unfinished trials are retried.`;
     options.onEvent?.({ kind: 'warning', text });
   });
+  const governor = new DelayGovernor(options.experiments, hosts.hosting.absorbedMs);
   return {
-    governor: new DelayGovernor(options.experiments, hosts.hosting.absorbedMs),
-    firstWorkers: FIRST_HOSTED,
+    governor,
+    firstWorkers: governor.firstClusters,
     trialsPerWorker: HOSTED_TRIALS,
     setAlarm: setPlainAlarm,
     // Retries and skipped faults would flood the terminal. The summary counts them.

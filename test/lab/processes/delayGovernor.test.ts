@@ -7,7 +7,7 @@ import { rateWithDelay } from '../../../src/shared/predict/addedDelay';
 
 const fast = (cluster: string, more = '') =>
   parseExperiment(`fast: true\ncluster: { ${cluster} }\n${more}`, 'test');
-const EXPERIMENT = fast('latency: 15');
+const EXPERIMENT = fast('latency: 15, durability: fsync');
 
 /** Runs trials on a machine whose added delay is 1 ms, plus 0.1 ms for each cluster beyond its capacity. */
 function run(governor: DelayGovernor, capacity: number, trials = 3000) {
@@ -19,7 +19,7 @@ function run(governor: DelayGovernor, capacity: number, trials = 3000) {
 
 describe('the number of hosted clusters', () => {
   it('follows the capacity of the machine up and down', () => {
-    const governor = new DelayGovernor([EXPERIMENT], 15);
+    const governor = new DelayGovernor([EXPERIMENT], 15, () => 0.1);
     for (const capacity of [60, 10, 100]) {
       expect(run(governor, capacity)).toEqual([]);
       expect(governor.clusters).toBeGreaterThan(0.7 * capacity);
@@ -27,29 +27,45 @@ describe('the number of hosted clusters', () => {
     }
   });
 
+  it('stops growing before the lab is saturated, and falls when it is', () => {
+    let capacity = 100;
+    const governor = new DelayGovernor([EXPERIMENT], 15, () => Math.min(1, governor.clusters / capacity));
+    run(governor, Infinity);
+    expect(governor.clusters).toBe(62);
+    capacity = 50;
+    run(governor, Infinity);
+    expect(governor.clusters).toBe(40);
+  });
+
+  it('starts low with flushes, little latency or large clusters', () => {
+    const first = (cluster: string, absorbedMs = 15) =>
+      new DelayGovernor([fast(cluster)], absorbedMs).firstClusters;
+    expect([first(''), first('durability: fsync'), first('', 1), first('nodes: 9')]).toEqual([28, 5, 5, 5]);
+  });
+
   it('falls to one on a machine that is always late, and the user is told once', () => {
-    const governor = new DelayGovernor([EXPERIMENT], 15);
+    const governor = new DelayGovernor([EXPERIMENT], 15, () => 0.1);
     expect(run(governor, -50)).toEqual([expect.stringMatching(/trials are slow/)]);
     expect(governor.clusters).toBe(1);
   });
 
   it('stays at one with closed-loop clients, and starts at one with a heavy load', () => {
-    const closed = new DelayGovernor([fast('latency: 15, clients: 5')], 15);
+    const closed = new DelayGovernor([fast('latency: 15, clients: 5')], 15, () => 0.1);
     expect(run(closed, 100)).toEqual([expect.stringMatching(/^Only 1 cluster can/)]);
     expect(closed.clusters).toBe(1);
-    expect(new DelayGovernor([fast('clientLoadPerSecond: 500')], 15).clusters).toBe(1);
+    expect(new DelayGovernor([fast('clientLoadPerSecond: 500')], 15, () => 0.1).clusters).toBe(1);
   });
 
   it('falls when one trial in five waits, however quick the writes of the others are', () => {
-    const experiment = fast('nodes: 3, electionTimeout: 50-250, latency: 5');
-    const governor = new DelayGovernor([experiment], 5);
+    const experiment = fast('nodes: 3, electionTimeout: 50-250, latency: 5, durability: fsync');
+    const governor = new DelayGovernor([experiment], 5, () => 0.1);
     for (let trial = 0; trial < 100; trial += 1)
       governor.observe({ addedDelayMs: trial % 5 === 0 ? 7 : 0.5, maxTimerLateMs: 0 }, experiment);
     expect(governor.clusters).toBeLessThan(8);
   });
 
   it('falls when timers approach what the links absorb, before any delay is added', () => {
-    const governor = new DelayGovernor([EXPERIMENT], 15);
+    const governor = new DelayGovernor([EXPERIMENT], 15, () => 0.1);
     for (let trial = 0; trial < 100; trial += 1)
       governor.observe({ addedDelayMs: 1, maxTimerLateMs: 14 }, EXPERIMENT);
     expect(governor.clusters).toBeLessThan(8);
@@ -74,7 +90,7 @@ it('hosts absorb no more lateness than the fastest link of any experiment allows
   expect(
     hostingFor([fast('latency: 15', 'conditions: { links: [{ from: 1, to: 2, delay: 3 }] }')]).absorbedMs,
   ).toBe(3);
-  expect(hostingFor([fast('latency: 0')])).toEqual({ absorbedMs: 0, slackMs: 0 });
+  expect(hostingFor([fast('latency: 0')])).toEqual({ absorbedMs: 0, slackMs: 0, batchMs: 50 });
 });
 
 it('a cluster waits for the trials under way before it decides that a run is precise enough', async () => {
