@@ -53,6 +53,7 @@ import { programsFile, type ProgramStorage } from '../service/preferences/progra
 import { settingsFile } from '../service/preferences/settingsFile';
 import { VERSION } from '../service/version';
 import { openQueue } from './toolList';
+import { withWarmHosts } from '../lab/spawn/warmHosts';
 
 const makeReport: MakeReport = async (folder, runId) =>
   runReportPage(await readRunReport(folder, runId, predict));
@@ -79,11 +80,12 @@ export interface LabOptions {
 /** A laboratory of real processes and of runs on disk. */
 export function labBackend({
   host,
-  spawner,
+  spawner: forking,
   runsFolder,
   blockSleep = systemSleepBlocker(),
   programs = programsFile(),
 }: LabOptions): LabBackend<Cluster> {
+  const spawner = withWarmHosts(forking);
   const files = new FileOffers();
   /** Runs that are being read, and how much of each is. */
   const reading = new Map<string, number>();
@@ -165,7 +167,9 @@ export function labBackend({
       load: (sweepId) => loadSweep(sweepsFolder, sweepId),
       delete: (sweepId) => deleteSweep(sweepsFolder, sweepId),
     },
-    close: () => SIMULATOR_POOL.close(),
+    close: async () => {
+      await Promise.all([spawner.close(), SIMULATOR_POOL.close()]);
+    },
     features: {
       listRuns: () => listRuns(runsFolder),
       loadRun: async (runId) => {

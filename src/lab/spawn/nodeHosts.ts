@@ -45,13 +45,16 @@ export class NodeHosts implements Spawner {
     return host.add();
   }
 
-  /** Ends all hosts. Resolves when they have ended. */
+  /** Ends or releases all hosts. */
   async close(): Promise<void> {
     const hosts = [...this.#hosts.values()];
     this.#hosts.clear();
-    await Promise.all(hosts.map((host) => host.kill()));
+    await Promise.all(hosts.map((host) => host.close()));
   }
 }
+
+/** Numbers are never reused: a warm host may still have the crash of an earlier instance on its clock. */
+let lastInstance = 0;
 
 interface Instance {
   onMessage: (message: unknown) => void;
@@ -68,7 +71,6 @@ class Host {
   /** The host's own `ready`, which each instance repeats. */
   #ready: ToLab | null = null;
   #outbox: ToHost[] = [];
-  #lastId = 0;
 
   constructor(process: HostProcess, hosting: Hosting, onExit: () => void) {
     this.#post({ type: 'hosting', hosting });
@@ -86,7 +88,7 @@ class Host {
   }
 
   add(): ForkedProcess {
-    const id = (this.#lastId += 1);
+    const id = (lastInstance += 1);
     const instance: Instance = { onMessage: nothing, onExit: nothing, onDropped: nothing };
     this.#instances.set(id, instance);
     const process = this.#process;
@@ -117,7 +119,11 @@ class Host {
     };
   }
 
-  async kill(): Promise<void> {
+  async close(): Promise<void> {
+    if (this.#process.release && this.#instances.size === 0) {
+      this.#process.release();
+      return;
+    }
     this.#process.kill('SIGKILL');
     await this.#exited;
   }

@@ -17,6 +17,8 @@ export interface ForkedProcess<Message = ToNode> {
   kill(signal: NodeJS.Signals): void;
   /** Crashes a hosted node. Resolves to null when the node ended for another reason. */
   drop?(plan: DropPlan): Promise<Dropped | null>;
+  /** Keeps a host without instances for later use, in place of `kill`. */
+  release?(): void;
 }
 
 /** Forks nodes. A node ends itself when its channel to the lab closes, so no node outlives its lab. */
