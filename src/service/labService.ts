@@ -77,6 +77,7 @@ export type LabFeatures = Pick<
   | 'importRun'
   | 'compareRuns'
   | 'traceTrial'
+  | 'tracedTrials'
   | 'agreement'
   | 'recommend'
   | 'exportRun'

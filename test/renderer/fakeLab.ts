@@ -546,6 +546,12 @@ export class FakeLab implements LabApi {
     return structuredClone(run);
   }
 
+  traced: number[] = [];
+
+  tracedTrials(): Promise<number[]> {
+    return Promise.resolve(this.traced);
+  }
+
   traceTrial(request: TraceRequest): Promise<TrialTrace> {
     this.calls.push({ name: 'traceTrial', argument: request });
     const trace = threeServers();

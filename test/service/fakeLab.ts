@@ -212,6 +212,10 @@ export class FakeLab implements HostedLab, LabApi {
     return Promise.reject(new Error('not here'));
   }
 
+  tracedTrials(): Promise<number[]> {
+    return Promise.resolve([]);
+  }
+
   async traceTrial(): Promise<never> {
     return Promise.reject(new Error('not here'));
   }

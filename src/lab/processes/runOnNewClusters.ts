@@ -14,7 +14,7 @@ import { clusterSeed } from './crashSchedule';
 import { SafetyOfRun } from './runSafety';
 import { TrialRunner } from './trialRunner';
 import type { RunEvent } from './placement';
-import { TrialTracing } from './trialTracing';
+import { TracedClusters } from './trialTracing';
 import { TrialNumbers } from './trialNumbers';
 
 export interface FillRunOptions {
@@ -25,7 +25,7 @@ export interface FillRunOptions {
   readonly onProgress: (progress: MeasurementProgress) => void;
   /** Reports what went wrong: trials that start over, nodes that died, a cluster that was given up. */
   readonly onEvent?: (event: RunEvent) => void;
-  /** Records each trial's trace; absent: no traces. */
+  /** Records the traces of `TracedClusters`; absent: no traces. */
   readonly traces?: TraceRecorder;
   readonly until?: EarlyEnd | undefined;
 }
@@ -57,6 +57,7 @@ export async function fillRun(recorder: RunRecorder, options: FillRunOptions): P
     throw error;
   });
   const log = new RunLog(experiment, recorder, onProgress, until);
+  const traced = traces && new TracedClusters(traces, log.originMs);
   const delays = new RunDelays();
   const safety = new SafetyOfRun();
   const numbers = new TrialNumbers(experiment.trials, () => log.isEnough);
@@ -65,7 +66,7 @@ export async function fillRun(recorder: RunRecorder, options: FillRunOptions): P
     const cluster = await worker.start(experiment.cluster, clusterSeed(experiment.seed, worker.number));
     const clusterDelays = delays.of(cluster);
     const endChecks = safety.add(cluster);
-    const tracing = traces?.hasRoom === true ? new TrialTracing(cluster, traces, log.originMs) : null;
+    const tracing = traced?.follow(cluster);
     try {
       const { runId, originMs } = log;
       const { setAlarm } = worker;

@@ -6,6 +6,50 @@ import type { TraceRecorder } from '../runs/traces';
 import { TraceCollector } from '../trial/traceCollector';
 import type { RunNumbering } from './runNumbering';
 
+/** One hosted cluster in `oneIn` is traced until the traces have `splits` split votes. `always` clusters stay traced. */
+const HOSTED = { always: 2, oneIn: 5, splits: 10 };
+
+/** Chooses the traced clusters of a run or a sweep's cell. Tracing all hosted clusters would cost a third of their trials. */
+export class TracedClusters {
+  #offered = 0;
+  #followed = 0;
+  #splits = 0;
+
+  /** @param originMs the run's start, monotonic ms */
+  constructor(
+    private readonly recorder: TraceRecorder,
+    private readonly originMs: number,
+  ) {}
+
+  /** Null for a cluster that is not traced. */
+  follow(cluster: Cluster): Tracing | null {
+    const isSpare = (others: number): boolean => cluster.hosting !== undefined && others >= HOSTED.always;
+    const isSampled = this.#offered++ % HOSTED.oneIn === 0 && this.#splits < HOSTED.splits;
+    if (!this.recorder.hasRoom || (isSpare(this.#followed) && !isSampled)) return null;
+    const tracing = new TrialTracing(cluster, this.recorder, this.originMs);
+    this.#followed += 1;
+    let isFollowed = true;
+    const leave = (): void => {
+      if (isFollowed) this.#followed -= 1;
+      isFollowed = false;
+      tracing.stopListening();
+    };
+    return {
+      add: (record) => {
+        if (this.#splits >= HOSTED.splits && isSpare(this.#followed - 1)) leave();
+        if (isFollowed && record.splitTerms > 0) this.#splits += 1;
+        tracing.add(record);
+      },
+      end: () => {
+        leave();
+        return tracing.end();
+      },
+    };
+  }
+}
+
+export type Tracing = Pick<TrialTracing, 'add' | 'end'>;
+
 /**
  * Records the trace of each trial of a run while there is room. Where a window is open, it decides how many messages
  * are traced.
@@ -37,16 +81,16 @@ export class TrialTracing {
   add(record: TrialRecord): void {
     if (this.#collector === null) return;
     this.#append(this.#collector.next(record, this.#originMs));
-    if (!this.#recorder.hasRoom) this.#stopListening();
+    if (!this.#recorder.hasRoom) this.stopListening();
   }
 
   /** @throws LabError `io` when the traces cannot be written down */
   async end(): Promise<void> {
-    this.#stopListening();
+    this.stopListening();
     await this.#recorder.close();
   }
 
-  #stopListening(): void {
+  stopListening(): void {
     this.#append(this.#collector?.end() ?? null);
     this.#collector = null;
     this.#traceRequest.end();

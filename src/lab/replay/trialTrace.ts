@@ -1,14 +1,14 @@
 import { join } from 'node:path';
 import { LabError } from '../../shared/basics/errors';
 import type { TrialTrace } from '../../shared/results/trace';
-import type { TraceRequest } from '../../shared/contract/calls';
+import type { TraceRequest, TrialsOf } from '../../shared/contract/calls';
 import { trialRecordSchema } from '../../shared/results/trialColumns';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { readAbout } from '../runs/about';
 import { openRun } from '../runs/openRun';
 import { findTrial } from '../runs/readTrials';
 import type { ExperimentFile } from '../runs/runFiles';
-import { loadTrace } from '../runs/traces';
+import { listTraces, loadTrace } from '../runs/traces';
 import { asWritten } from '../runs/trialsCsv';
 import { replayTrial } from './replayTrial';
 import { cellRunId, CELLS_FOLDER, sweepFolderOf } from '../sweep/sweepFiles';
@@ -41,6 +41,12 @@ export async function traceTrial(folders: TraceFolders, request: TraceRequest): 
   return trace;
 }
 
+/** The trials on real nodes whose traces were kept. */
+export async function tracedTrials(folders: TraceFolders, of: TrialsOf): Promise<number[]> {
+  const { runsFolder, runId } = runOf(folders, of);
+  return await listTraces(runsFolder, runId);
+}
+
 /** All fields but the run's id: a copied run has another. */
 const COMPARED_FIELDS = trialRecordSchema.omit({ runId: true }).keyof().options;
 
@@ -62,7 +68,7 @@ async function anotherTrial(trial: number, folder: string, file: ExperimentFile)
   );
 }
 
-function runOf({ runs, sweeps }: TraceFolders, request: TraceRequest): { runsFolder: string; runId: string } {
+function runOf({ runs, sweeps }: TraceFolders, request: TrialsOf): { runsFolder: string; runId: string } {
   if ('runId' in request) return { runsFolder: runs, runId: request.runId };
   const { sweepId, cell } = request;
   return { runsFolder: join(sweepFolderOf(sweeps, sweepId), CELLS_FOLDER), runId: cellRunId(cell) };

@@ -18,6 +18,7 @@ import { writeWhole } from './wholeFile';
 const TRACES_FILE = 'traces.jsonl';
 /** What may be written of one run: some 200 bytes a message, and a trial has a few hundred. */
 const MOST_BYTES = 64 * 2 ** 20;
+const LINE_START = /^\{"trial":(\d+),/;
 
 const ms = z.number();
 const traceSchema = z.object({
@@ -131,7 +132,7 @@ export async function cutTraces(folder: string, trials: number): Promise<void> {
   if (bytes === null) return;
   const kept: Uint8Array[] = [];
   for (let from = 0, end = bytes.indexOf('\n'); end !== -1; from = end + 1, end = bytes.indexOf('\n', from)) {
-    const trial = /^\{"trial":(\d+),/.exec(bytes.toString('utf8', from, from + 30))?.[1];
+    const trial = LINE_START.exec(bytes.toString('utf8', from, from + 30))?.[1];
     if (trial !== undefined && Number(trial) < trials) kept.push(bytes.subarray(from, end + 1));
   }
   await writeWhole(path, kept);
@@ -145,20 +146,31 @@ export async function cutTraces(folder: string, trials: number): Promise<void> {
 export async function loadTrace(runsFolder: string, runId: string, trial: number): Promise<TrialTrace> {
   const path = join(runFolderOf(runsFolder, runId), TRACES_FILE);
   const start = `{"trial":${trial},`;
-  try {
-    await storedSize(path);
-    const pieces = createReadStream(path, 'utf8') as AsyncIterable<string>;
-    for await (const { lines } of wholeLines(pieces, MOST_BYTES)) {
-      const line = lines.split('\n').find((each) => each.startsWith(start));
-      if (line !== undefined) return parseTrace(line, path);
-    }
-  } catch (error) {
-    if (!isSystemError(error, 'ENOENT')) throw error;
-  }
+  for await (const line of linesOf(path)) if (line.startsWith(start)) return parseTrace(line, path);
   throw new LabError(
     'no-such-run',
     `No timeline was saved for trial ${trial}. The window saves timelines for its own measurements, up to 64 MB per run and 256 MB per sweep: measure again there to see one.`,
   );
+}
+
+/** The numbers of the trials that have a trace. */
+export async function listTraces(runsFolder: string, runId: string): Promise<number[]> {
+  const trials: number[] = [];
+  for await (const line of linesOf(join(runFolderOf(runsFolder, runId), TRACES_FILE))) {
+    const trial = LINE_START.exec(line)?.[1];
+    if (trial !== undefined) trials.push(Number(trial));
+  }
+  return trials;
+}
+
+async function* linesOf(path: string): AsyncGenerator<string> {
+  try {
+    await storedSize(path);
+    const pieces = createReadStream(path, 'utf8') as AsyncIterable<string>;
+    for await (const { lines } of wholeLines(pieces, MOST_BYTES)) yield* lines.split('\n');
+  } catch (error) {
+    if (!isSystemError(error, 'ENOENT')) throw error;
+  }
 }
 
 function parseTrace(line: string, path: string): TrialTrace {

@@ -1,5 +1,5 @@
 import type { Cluster } from '../cluster/cluster';
-import { TrialTracing } from '../processes/trialTracing';
+import { TracedClusters, type Tracing } from '../processes/trialTracing';
 import { TraceRecorder } from '../runs/traces';
 import type { SweepLog } from './sweepLog';
 
@@ -12,7 +12,7 @@ export class CellTraces {
   readonly #log: SweepLog;
   readonly #mostBytes: number;
   /** Several clusters may be at one cell. */
-  readonly #recorders = new Map<number, Promise<TraceRecorder>>();
+  readonly #recorders = new Map<number, Promise<TracedClusters>>();
 
   constructor(log: SweepLog) {
     this.#log = log;
@@ -20,17 +20,18 @@ export class CellTraces {
   }
 
   /**
-   * Listens to a cluster on its visit to a cell; null where there is no room for more.
+   * Listens to a cluster on its visit to a cell; null if the visit is not traced.
    *
    * @throws LabError `io`
    */
-  async follow(cluster: Cluster, cell: number): Promise<TrialTracing | null> {
+  async follow(cluster: Cluster, cell: number): Promise<Tracing | null> {
     let opened = this.#recorders.get(cell);
     if (opened === undefined) {
-      opened = TraceRecorder.open(this.#log.cellFolder(cell), this.#mostBytes);
+      opened = TraceRecorder.open(this.#log.cellFolder(cell), this.#mostBytes).then(
+        (recorder) => new TracedClusters(recorder, this.#log.originMs),
+      );
       this.#recorders.set(cell, opened);
     }
-    const recorder = await opened;
-    return recorder.hasRoom ? new TrialTracing(cluster, recorder, this.#log.originMs) : null;
+    return (await opened).follow(cluster);
   }
 }

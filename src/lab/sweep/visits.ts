@@ -7,7 +7,7 @@ import { clusterSeed } from '../processes/crashSchedule';
 import { onParallelClusters, type ClusterWorker } from '../processes/parallelClusters';
 import type { ParallelClustersOptions } from '../processes/parallelClusters';
 import { isCausedBySettings, TrialRunner } from '../processes/trialRunner';
-import type { TrialTracing } from '../processes/trialTracing';
+import type { Tracing } from '../processes/trialTracing';
 import type { FinishedTrial } from '../trial/finishedTrial';
 import { loadOf } from '../../shared/cluster/load';
 
@@ -43,8 +43,8 @@ export interface VisitPlan {
   readonly stalls?: StallTally;
   /** Called when a visit is over, whether or not there were trials. */
   readonly onEnd?: (visit: Visit) => Promise<void>;
-  /** Listens to the cluster for timelines of the trials; null: there is no room for more. */
-  readonly trace?: (cluster: Cluster, cell: number) => Promise<TrialTracing | null>;
+  /** Listens to the cluster for timelines of the trials; null: the visit is not traced. */
+  readonly trace?: (cluster: Cluster, cell: number) => Promise<Tracing | null>;
 }
 
 /**

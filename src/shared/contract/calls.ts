@@ -212,6 +212,8 @@ export const CALLS = {
   agreement: call(runIdSchema).answers<RunAgreement | null>(),
   /** One trial of a run or of a sweep's cell, message by message. */
   traceTrial: call(traceRequestSchema).answers<TrialTrace>(),
+  /** The trials on real nodes that have a trace. Fast mode traces only a few clusters. */
+  tracedTrials: call(trialsOfSchema).answers<readonly number[]>(),
   /** Names, tags, annotates or pins a run. */
   relabelRun: call(relabelSchema).answers<RunInfo>(),
   /** Moves a run to the trash, from which it can be taken back for a week. */

@@ -8,6 +8,7 @@ import type { TrialTrace } from '../../../shared/results/trace';
 import { slowestFirst } from '../measurement/downtime';
 import { useLabStore } from '../cluster/labStore';
 import type { Measurement } from '../measurement/measurement';
+import { plural } from '../../basics/format';
 
 /** Trials of one run to look at, one after another. */
 export interface TrialChoice {
@@ -17,6 +18,8 @@ export interface TrialChoice {
   readonly trials: readonly number[];
   /** What these trials have in common, for people: "slowest first". */
   readonly about: string;
+  /** Whether only the trials of a few clusters were traced, as in fast mode. */
+  readonly isSampled?: boolean | undefined;
 }
 
 /** The trial whose timeline is open. */
@@ -47,6 +50,25 @@ export const useTimelineStore = defineStore('timeline', () => {
     choice.value = trials;
     position.value = at;
     trace.value = null;
+    problem.value = null;
+    if (trials.isSampled === true) {
+      // If the list cannot be read, `load` reports the cause.
+      const saved = new Set(
+        await lab
+          .lab()
+          .tracedTrials(trials.of)
+          .catch(() => []),
+      );
+      if (choice.value !== trials) return;
+      const kept = trials.trials.filter((number) => saved.has(number));
+      if (kept.length > 0)
+        choice.value = { ...trials, trials: kept, about: `${trials.about}, from the traced clusters` };
+      else if (saved.size > 0) {
+        problem.value = `Fast mode traces a few clusters, and these trials ran on others. Timelines opens the ${plural(saved.size, 'traced trial')}.`;
+        choice.value = { ...trials, trials: trials.trials.slice(0, 1) };
+        return;
+      }
+    }
     await load();
   }
 
@@ -70,7 +92,13 @@ export const useTimelineStore = defineStore('timeline', () => {
 /** All trials of a run, the slowest first. */
 export function slowestTrials(run: Measurement, of: TrialsOf = { runId: run.runId }): TrialChoice {
   const trials = slowestFirst(traced(run));
-  return { of, runName: titleOfRun(run.experiment), trials, about: 'slowest first' };
+  return {
+    of,
+    runName: titleOfRun(run.experiment),
+    trials,
+    about: 'slowest first',
+    isSampled: run.experiment.fast,
+  };
 }
 
 /** The trials whose traces can be there: of a run under way, that of the last is still coming in. */

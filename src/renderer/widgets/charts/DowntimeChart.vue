@@ -101,7 +101,13 @@ function openTrials(atMs: number): void {
   if (trials.length === 0) return;
   const fromMs = bins.start + Math.floor((atMs - bins.start) / bins.width) * bins.width;
   const about = `downtime ${duration(fromMs)} to ${duration(fromMs + bins.width)}`;
-  void timeline.open({ of, runName: titleOfRun(current.experiment), trials, about });
+  void timeline.open({
+    of,
+    runName: titleOfRun(current.experiment),
+    trials,
+    about,
+    isSampled: current.experiment.fast,
+  });
 }
 </script>
 
