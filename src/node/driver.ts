@@ -11,6 +11,9 @@ import type { Input, Message, Persist } from './raft/types';
 import type { Storage } from './storage/storage';
 import { MAX_COMMAND_BYTES, type Arrival, type Envelope } from './transport/wireFormat';
 
+/** A message that is handled this late shows a stall of its sender or its recipient, ms. */
+const STALL_FROM_MS = 10;
+
 /** Observes the driver. Times are monotonic ms. */
 export interface Observer {
   fact(fact: Fact, atMs: number): void;
@@ -134,6 +137,9 @@ export class Driver {
   /** Reports what the machine has added to a link's delay. */
   private tellDelay({ message, stampUs, dueUs }: Arrival, handledMs: number): void {
     const { observer } = this.parts;
+    const lateMs = handledMs - dueUs / 1000;
+    if (dueUs > 0 && lateMs >= STALL_FROM_MS)
+      observer.waited({ kind: 'stall', fromMs: dueUs / 1000, forMs: lateMs });
     if (message.type === 'AppendEntriesReply') {
       if (stampUs > 0) observer.roundTrip(handledMs - stampUs / 1000);
     } else if (message.type === 'RequestVote' || message.type === 'RequestVoteReply') {

@@ -188,6 +188,9 @@ export class RaftNode {
       case 'requests':
         this.request(unpackRequests(message.requests) ?? notUnderstood());
         return;
+      case 'report':
+        this.running?.telemetry.flush(true);
+        return;
       case 'compact':
         this.running?.compaction.shorten(this.running.driver.appliedIndex);
         return;

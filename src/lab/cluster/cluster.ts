@@ -93,6 +93,7 @@ export class Cluster {
   });
   readonly #slowTrace = this.traces.request(0);
   readonly #reporting: Reporting;
+  readonly #spawner: Spawner;
   readonly #nodeConfigs: NodeConfigs;
   readonly #monitor = new Monitor(monotonicMs());
   /** Delays that are reported before then may include a suspension. */
@@ -104,6 +105,7 @@ export class Cluster {
   private constructor(options: ClusterOptions) {
     this.#reporting = options.reporting ?? WINDOW_REPORTING;
     this.#nodeConfigs = new NodeConfigs(this, { seed: options.seed, reporting: this.#reporting });
+    this.#spawner = options.spawner;
     this.system = options.spawner.system;
     this.whyNoSlowDisk = options.spawner.whyNoSlowDisk;
     this.hosting = options.spawner.hosting;
@@ -171,6 +173,9 @@ export class Cluster {
           this.events.client(event);
         },
         resumedMs: () => this.suspension.resumedMs,
+        stalled: (fromMs, forMs) => {
+          this.events.wait({ node: null, kind: 'stall', fromMs, forMs });
+        },
         heldBack: (perSecond) => {
           this.events.report({
             kind: 'warning',
@@ -206,6 +211,11 @@ export class Cluster {
   /** All that are in the cluster, learners included. */
   get servers(): readonly NodeId[] {
     return this.members.servers;
+  }
+
+  /** See `Spawner`. */
+  get stalledUntilMs(): number {
+    return this.#spawner.stalledUntilMs ?? -Infinity;
   }
 
   get settings(): ClusterSettings {

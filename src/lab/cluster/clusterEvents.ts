@@ -17,7 +17,8 @@ export interface Acknowledgement {
 }
 
 export interface NodeWait extends Wait {
-  readonly node: NodeId;
+  /** Null for a stall of the lab's clients. */
+  readonly node: NodeId | null;
 }
 
 /** The subscribers to one kind of event. */

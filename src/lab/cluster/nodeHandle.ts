@@ -40,6 +40,8 @@ const INITIAL_STATUS: NodeStatus = {
 /** One node of a cluster, through all its processes: starting → running ⇄ paused, and crashed from each of them. */
 export class NodeHandle {
   readonly id: NodeId;
+  /** The time of the node's latest report, monotonic ms. */
+  reportedMs = -Infinity;
   readonly #spawner: Spawner;
   readonly #listener: NodeListener;
   #current: NodeProcess | null = null;
@@ -221,6 +223,7 @@ export class NodeHandle {
   /** A killed process's last report may arrive after its death. Its facts count, its state does not. */
   #telemetry(life: NodeProcess, message: Telemetry): void {
     if (life === this.#current && this.#process !== 'crashed') {
+      this.reportedMs = message.atMs;
       if (message.status) this.#status = message.status;
       this.#rssBytes = message.counters?.rssBytes ?? null;
     }

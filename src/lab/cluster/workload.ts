@@ -18,12 +18,16 @@ const MAX_WAITING = 100_000;
 const MAX_WAIT_MS = 2_000;
 /** How often what waits is tried again while nothing new is due, ms. */
 const TURN_MS = 4;
+/** Longer than the lab's garbage collections, ms. */
+const STALL_FROM_MS = 100;
 /** How long one command of a person is tried, ms. */
 const PERSONAL_TIMEOUT_MS = 10_000;
 
 export interface WorkloadPort extends ClientPort {
   /** The cluster does not keep up with so many commands a second. Told once for each load. */
   heldBack(perSecond: number): void;
+  /** The lab sent a command of an open load this much too late. */
+  stalled?(fromMs: number, forMs: number): void;
   /** What the load's clients do with keys, and hear. */
   client(event: ClientEvent): void;
   /** When the lab last resumed from a suspension, monotonic ms. Commands that were due meanwhile are not sent. */
@@ -167,6 +171,7 @@ export class Workload {
     const leader = this.#port.leader();
     if (leader === null) this.#served = null;
     else if (leader !== this.#served?.leader) this.#served = { leader, sinceMs: nowMs };
+    if (nowMs - this.#dueMs >= STALL_FROM_MS) this.#port.stalled?.(this.#dueMs, nowMs - this.#dueMs);
     this.#issueOpen(nowMs);
     this.#issueClosed();
     this.#dropOverdue(nowMs);

@@ -56,7 +56,11 @@ export class ClusterConditions {
   constructor(cluster: Cluster, experiment: Experiment) {
     const { servers, network, tuning, disks } = cluster;
     const { links, down } = experiment.conditions;
-    const faultState = faultStateOf(ruledCluster(cluster));
+    // No user can crash a hosted node. One that is down has lost its host, and the first trial restarts it.
+    const faultState = {
+      ...faultStateOf(ruledCluster(cluster)),
+      ...(cluster.hosting && { up: new Set(servers) }),
+    };
     this.#cluster = cluster;
     this.#experiment = experiment;
     this.#linksBefore = network.faults;

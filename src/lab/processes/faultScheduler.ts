@@ -17,6 +17,12 @@ import { untilFound } from './waiting';
 
 type Scheduled = FaultSchedule[number];
 
+/** When a fault was due and when it began, monotonic ms. */
+interface FaultTime {
+  readonly dueMs: number;
+  beganMs: number | null;
+}
+
 /** A process that has not started by then does not hold up its later faults any longer, ms. */
 const START_PATIENCE_MS = 60_000;
 
@@ -31,6 +37,7 @@ export class FaultScheduler {
   readonly #cancels: (() => void)[] = [];
   /** By node: the last of the faults that wait for its process to start. */
   readonly #waiting = new Map<NodeId, Promise<unknown>>();
+  readonly #times: FaultTime[] = [];
   readonly #targets = new ScheduleTargets();
   readonly #stop = new AbortController();
 
@@ -49,8 +56,10 @@ export class FaultScheduler {
 
   start({ scheduledMs, oldLeader }: Pick<Disturbance, 'scheduledMs' | 'oldLeader'>): void {
     for (const [scheduled, startMs] of withStartTimes(this.#conditions.timeline)) {
+      const began = this.expect(scheduledMs + Math.max(0, startMs));
       this.#cancels.push(
         this.#setAlarm(Math.max(scheduledMs + startMs, monotonicMs()), () => {
+          began();
           this.#perform(scheduled, oldLeader).catch((error: unknown) => {
             this.#skip(scheduled, error);
           });
@@ -58,6 +67,21 @@ export class FaultScheduler {
       );
     }
   }
+
+  /** Records the lateness of a fault that is due at that time. @returns a function to call when the fault begins */
+  expect(dueMs: number): () => void {
+    const time: FaultTime = { dueMs, beganMs: null };
+    this.#times.push(time);
+    return () => {
+      time.beganMs = monotonicMs();
+    };
+  }
+
+  /** The greatest lateness of a fault that was due by `untilMs`, including one that has not begun yet, ms. */
+  readonly lateMs = (untilMs: number): number => {
+    const due = this.#times.filter(({ dueMs }) => dueMs <= untilMs);
+    return Math.max(0, ...due.map(({ dueMs, beganMs }) => (beganMs ?? monotonicMs()) - dueMs));
+  };
 
   /** Cancels the faults that are still to come. */
   stop(): void {

@@ -11,8 +11,6 @@ import { warningBeforeTrials } from './narrowRanges';
 import { placementOf, type PlacementOptions } from './placement';
 
 export interface ParallelClustersOptions extends PlacementOptions {
-  /** Its abort ends the work. */
-  readonly signal: AbortSignal;
   /** Decides when disturbances happen; absent: one alarm clock for all clusters. */
   readonly setAlarm?: SetAlarm;
 }

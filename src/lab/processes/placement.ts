@@ -1,5 +1,4 @@
 import { availableParallelism } from 'node:os';
-import { nodeLetter } from '../../shared/basics/ids';
 import type { Reporting } from '../../shared/cluster/control/toNode';
 import type { LabEvent } from '../../shared/cluster/labEvent';
 import { mostPerSecond } from '../../shared/cluster/load';
@@ -26,6 +25,8 @@ export type RunEvent = Pick<LabEvent, 'kind' | 'text'>;
 
 export interface PlacementOptions {
   readonly spawner: Spawner;
+  /** Aborting this signal ends the work. */
+  readonly signal: AbortSignal;
   /** Has a folder for each cluster's logs. */
   readonly dataFolder: string;
   /** All whose trials there may be. They agree in `fast` and `concurrency`. */
@@ -77,8 +78,7 @@ function inOwnProcesses(options: PlacementOptions): Placement {
 
 function inHosts(options: PlacementOptions): Placement {
   const warn = onceEach(options);
-  const hosts = new NodeHosts(options.spawner, hostingFor(options.experiments), (node) => {
-    const text = `The process that hosts node ${nodeLetter(node)} died: it is restarted, and unfinished trials are retried.`;
+  const hosts = new NodeHosts(options.spawner, hostingFor(options.experiments), options.signal, (text) => {
     options.onEvent?.({ kind: 'warning', text });
   });
   const governor = new DelayGovernor(options.experiments, hosts.hosting.absorbedMs);

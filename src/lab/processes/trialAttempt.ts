@@ -21,6 +21,11 @@ import { hasClients } from '../../shared/cluster/load';
 /** The leader learns this long ahead when to send its heartbeat, ms. */
 const NOTICE_MS = 2;
 
+/** At the time cap, a node that does not report within this time has stalled, ms. */
+const REPORT_PATIENCE_MS = 1000;
+/** After this many attempts, a trial with a stalled host counts as contaminated instead of starting over. */
+const STALL_RETRIES = 3;
+
 /** The attempt does not count, and the trial starts over. The message is part of a sentence. */
 export class SpoiledTrial extends Error {}
 
@@ -65,6 +70,8 @@ export class TrialAttempt {
   #revision: number;
   /** Earlier facts are ignored. */
   #fromMs = -Infinity;
+  readonly #beganMs = monotonicMs();
+  #hasSilentNode = false;
 
   constructor(options: TrialAttemptOptions) {
     const { cluster, nodes, leadership, context, setAlarm, signal } = options;
@@ -133,7 +140,13 @@ export class TrialAttempt {
 
   /** Runs an action at a time (monotonic ms). @throws the signal's reason when it aborts before */
   async at<T>(atMs: number, action: () => T): Promise<T> {
-    return await runAt(this.#options.setAlarm, atMs, action, this.signal);
+    // After the disturbance, an action ends an outage, and its lateness counts as that of a fault.
+    const began = this.observer.disturbance && this.#faultScheduler.expect(atMs);
+    const timed = (): T => {
+      began?.();
+      return action();
+    };
+    return await runAt(this.#options.setAlarm, atMs, timed, this.signal);
   }
 
   /**
@@ -226,10 +239,27 @@ export class TrialAttempt {
 
   /** Waits until the cluster has recovered and serves its clients. */
   async untilRecovered(capMs: number): Promise<void> {
-    await this.waitFor(() => {
+    await this.untilCap(() => {
       const { recovery } = this.observer;
       return recovery !== null && this.hasServedClients(recovery.sinceMs) ? recovery : null;
     }, capMs);
+  }
+
+  /** As `waitFor`. At the trial's time cap every running node must report, so that a stall cannot pass for an outage. */
+  async untilCap(find: () => object | null, capMs: number): Promise<void> {
+    const { members, system } = this.cluster;
+    this.observer.capMs = capMs;
+    if ((await this.waitFor(find, capMs)) !== null || system !== undefined) return;
+    const askedMs = monotonicMs();
+    const asked = this.nodes.filter((node) => members.runs(node));
+    for (const node of asked) members.send(node, { type: 'report' });
+    const silent = (): NodeId[] =>
+      asked.filter((node) => members.runs(node) && members.require(node).reportedMs < askedMs);
+    await this.waitFor(() => silent().length === 0 || null, askedMs + REPORT_PATIENCE_MS);
+    for (const node of silent()) {
+      this.#hasSilentNode = true;
+      this.observer.waited({ node, kind: 'stall', fromMs: capMs, forMs: monotonicMs() - capMs });
+    }
   }
 
   /** @throws SpoiledTrial when an election had begun before the disturbance, but was reported only after it */
@@ -239,11 +269,16 @@ export class TrialAttempt {
   }
 
   get context(): TrialContext {
-    return { ...this.#options.context, faults: this.faultHistory, skipped: this.#faultScheduler.skipped };
+    const { skipped, lateMs: faultLateMs } = this.#faultScheduler;
+    return { faults: this.faultHistory, skipped, faultLateMs, ...this.#options.context };
   }
 
-  /** The records of a trial that has recovered, or has reached its time cap. */
+  /** The records of a trial that has recovered, or has reached its time cap. @throws SpoiledTrial after a host's stall */
   finish(columns: KindColumns = {}): FinishedTrial {
+    // One stall hits a trial of every cluster, which would decide the p99 of all trials.
+    const hasStalled = this.#hasSilentNode || this.cluster.stalledUntilMs > this.#beganMs;
+    if (this.cluster.hosting && hasStalled && (this.#options.context.startedOver ?? 0) < STALL_RETRIES)
+      throw new SpoiledTrial('a host stalled');
     return finishTrial(this.context, this.observer, monotonicMs(), {
       clientDowntimeMs: this.#clientDowntimeMs(),
       ...columns,

@@ -1,48 +1,41 @@
 import { LabError } from '../../shared/basics/errors';
+import { duration } from '../../shared/basics/format';
 import { nodeLetter, type NodeId } from '../../shared/basics/ids';
-import {
-  isBatch,
-  type Dropped,
-  type FromHost,
-  type Hosting,
-  type ToHost,
-} from '../../shared/cluster/control/hosted';
-import { toLabSchema, type ToLab } from '../../shared/cluster/control/toLab';
-import type { ForkedProcess, Spawner } from './spawner';
+import { monotonicMs } from '../../shared/basics/time';
+import type { Hosting } from '../../shared/cluster/control/hosted';
+import { Host } from './host';
+import type { ForkedProcess, HostProcess, Spawner } from './spawner';
 
-type HostProcess = ForkedProcess<readonly ToHost[]>;
+/** Stalls that end within this time share a warning, because a stalled machine stalls all hosts, ms. */
+const SAME_STALL_MS = 1000;
 
 /**
  * Runs the nodes of many clusters in one process per node ID, so messages still cross between processes. To a cluster, an
- * instance in a host looks like a process. A host that dies takes its instances along, and the next node gets a new host.
+ * instance in a host looks like a process. A host that dies or stops responding takes its instances along, and the next
+ * node gets a new host.
  */
 export class NodeHosts implements Spawner {
-  readonly hosting: Hosting;
+  stalledUntilMs = -Infinity;
   readonly #forkHost: (name: string) => HostProcess;
-  readonly #onDeath: (node: NodeId) => void;
   readonly #hosts = new Map<NodeId, Host>();
 
   /**
-   * @param onDeath called when a host has ended by itself, before its instances are reported
+   * @param signal aborted when the work is being stopped
    * @throws LabError `unsupported` when the spawner starts members of another system
    */
-  constructor(spawner: Spawner, hosting: Hosting, onDeath: (node: NodeId) => void) {
+  constructor(
+    spawner: Spawner,
+    readonly hosting: Hosting,
+    private readonly signal: AbortSignal,
+    private readonly warn: (text: string) => void,
+  ) {
     if (spawner.forkHost === undefined)
       throw new LabError('unsupported', 'Only the built-in nodes can share processes.');
     this.#forkHost = spawner.forkHost.bind(spawner);
-    this.hosting = hosting;
-    this.#onDeath = onDeath;
   }
 
   fork(_name: string, node: NodeId): ForkedProcess {
-    let host = this.#hosts.get(node);
-    if (host === undefined) {
-      host = new Host(this.#forkHost(`raft-lab host ${nodeLetter(node)}`), this.hosting, () => {
-        if (this.#hosts.delete(node)) this.#onDeath(node);
-      });
-      this.#hosts.set(node, host);
-    }
-    return host.add();
+    return (this.#hosts.get(node) ?? this.#start(node)).add();
   }
 
   /** Ends or releases all hosts. */
@@ -51,122 +44,24 @@ export class NodeHosts implements Spawner {
     this.#hosts.clear();
     await Promise.all(hosts.map((host) => host.close()));
   }
-}
 
-/** Numbers are never reused: a warm host may still have the crash of an earlier instance on its clock. */
-let lastInstance = 0;
-
-interface Instance {
-  onMessage: (message: unknown) => void;
-  onExit: (code: number | null, signal: string | null) => void;
-  /** Told when the host has dropped the instance; null for any other end. */
-  onDropped: (dropped: Dropped | null) => void;
-}
-
-/** The lab's end of one host process. */
-class Host {
-  readonly #process: HostProcess;
-  readonly #instances = new Map<number, Instance>();
-  readonly #exited: Promise<void>;
-  /** The host's own `ready`, which each instance repeats. */
-  #ready: ToLab | null = null;
-  #outbox: ToHost[] = [];
-
-  constructor(process: HostProcess, hosting: Hosting, onExit: () => void) {
-    this.#post({ type: 'hosting', hosting });
-    this.#process = process;
-    process.onMessage((message) => {
-      this.#receive(message);
+  #start(node: NodeId): Host {
+    const who = `The process that hosts node ${nodeLetter(node)}`;
+    const host = new Host(this.#forkHost(`raft-lab host ${nodeLetter(node)}`), this.hosting, {
+      signal: this.signal,
+      stalled: (forMs) => {
+        if (monotonicMs() - this.stalledUntilMs > SAME_STALL_MS)
+          this.warn(`${who} stalled for ${duration(forMs)}: unfinished trials are retried.`);
+        this.stalledUntilMs = monotonicMs();
+      },
+      exited: (wasUnresponsive) => {
+        if (!this.#hosts.delete(node) || this.signal.aborted) return;
+        this.warn(
+          `${who} ${wasUnresponsive ? 'stopped responding' : 'died'}: it is restarted, and unfinished trials are retried.`,
+        );
+      },
     });
-    this.#exited = new Promise((resolve) => {
-      process.onExit((code, signal) => {
-        onExit();
-        for (const id of [...this.#instances.keys()]) this.#ended(id, null, code, signal);
-        resolve();
-      });
-    });
+    this.#hosts.set(node, host);
+    return host;
   }
-
-  add(): ForkedProcess {
-    const id = (lastInstance += 1);
-    const instance: Instance = { onMessage: nothing, onExit: nothing, onDropped: nothing };
-    this.#instances.set(id, instance);
-    const process = this.#process;
-    return {
-      get pid() {
-        return process.pid;
-      },
-      send: (message) => {
-        this.#post({ type: 'node', instance: id, message });
-      },
-      onMessage: (listener) => {
-        instance.onMessage = listener;
-        if (this.#ready !== null) listener(this.#ready);
-      },
-      onExit: (listener) => {
-        instance.onExit = listener;
-      },
-      kill: () => {
-        this.#post({ type: 'drop', instance: id });
-      },
-      drop: (plan) => {
-        if (!this.#instances.has(id)) return Promise.resolve(null);
-        this.#post({ type: 'drop', instance: id, plan });
-        return new Promise((resolve) => {
-          instance.onDropped = resolve;
-        });
-      },
-    };
-  }
-
-  async close(): Promise<void> {
-    if (this.#process.release && this.#instances.size === 0) {
-      this.#process.release();
-      return;
-    }
-    this.#process.kill('SIGKILL');
-    await this.#exited;
-  }
-
-  #post(message: ToHost): void {
-    if (this.#outbox.push(message) === 1 && this.#ready !== null) setImmediate(this.#flush);
-  }
-
-  readonly #flush = (): void => {
-    const batch = this.#outbox;
-    this.#outbox = [];
-    if (batch.length > 0) this.#process.send(batch);
-  };
-
-  #receive(raw: unknown): void {
-    if (!isBatch<FromHost>(raw)) {
-      this.#receiveOwn(raw);
-      return;
-    }
-    for (const report of raw) {
-      if (report.type === 'ended') this.#ended(report.instance, report.dropped, 0, null);
-      else this.#instances.get(report.instance)?.onMessage(report.message);
-    }
-  }
-
-  /** A message of the process itself, `ready` or `failed`, holds for all its instances. */
-  #receiveOwn(raw: unknown): void {
-    const { data: message } = toLabSchema.safeParse(raw);
-    if (message?.type === 'ready') {
-      this.#ready = message;
-      this.#flush();
-    }
-    for (const instance of this.#instances.values()) instance.onMessage(raw);
-  }
-
-  #ended(id: number, dropped: Dropped | null, code: number | null, signal: string | null): void {
-    const instance = this.#instances.get(id);
-    this.#instances.delete(id);
-    instance?.onDropped(dropped);
-    instance?.onExit(code, signal);
-  }
-}
-
-function nothing(): void {
-  return;
 }

@@ -21,6 +21,8 @@ export interface ForkedProcess<Message = ToNode> {
   release?(): void;
 }
 
+export type HostProcess = ForkedProcess<readonly ToHost[]>;
+
 /** Forks nodes. A node ends itself when its channel to the lab closes, so no node outlives its lab. */
 export interface Spawner {
   /** Whose members it starts; absent: the lab's own nodes. */
@@ -29,8 +31,10 @@ export interface Spawner {
   readonly whyNoSlowDisk?: string;
   /** Present where its nodes are instances in shared processes. */
   readonly hosting?: Hosting;
+  /** When the lab last learned that a shared process had stalled, monotonic ms. */
+  readonly stalledUntilMs?: number;
   /** @param name shown in process lists: "raft-lab node A" */
   fork(name: string, node: NodeId): ForkedProcess;
   /** Forks a process that runs many nodes (`NodeHosts`). Absent for other systems. */
-  forkHost?(name: string): ForkedProcess<readonly ToHost[]>;
+  forkHost?(name: string): HostProcess;
 }

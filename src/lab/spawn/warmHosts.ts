@@ -1,7 +1,4 @@
-import type { ToHost } from '../../shared/cluster/control/hosted';
-import type { ForkedProcess, Spawner } from './spawner';
-
-type HostProcess = ForkedProcess<readonly ToHost[]>;
+import type { HostProcess, Spawner } from './spawner';
 
 /** An unused host ends after this time, which frees about 70 MB, ms. */
 const IDLE_MS = 5 * 60_000;

@@ -129,6 +129,7 @@ export class Member implements ForkedProcess, RelayedMember {
       case 'heartbeat':
       case 'idle':
       case 'readLog':
+      case 'report':
       case 'setElectionDeadline':
       case 'thrift':
       case 'trace':

@@ -117,8 +117,12 @@ function recordsOf(
 
   const terms = termRecords(context, observer, disturbance, untilMs);
   const outcomes = countOutcomes(terms);
-  const maxTimerLateMs = observer.maxTimerLateMs(untilMs);
-  const hasSlowWrite = setup.measuresDelay && observer.maxWriteMs(untilMs) > setup.slowWriteMs;
+  const timerLateMs = observer.maxTimerLateMs(untilMs);
+  const faultLateMs = context.faultLateMs?.(untilMs) ?? 0;
+  // An observation counts stalls as a cause of elections.
+  const stallMs = setup.measuresDelay && ending.outcome !== 'observed' ? observer.maxStallMs(untilMs) : 0;
+  const hasWaited =
+    setup.measuresDelay && Math.max(stallMs, observer.maxWriteMs(untilMs)) > setup.slowWriteMs;
 
   return {
     terms,
@@ -152,8 +156,8 @@ function recordsOf(
       refusedTerms: outcomes.refused,
       noQuorumTerms: outcomes.noQuorum,
       lostTerms: outcomes.lost,
-      maxTimerLateMs,
-      clean: maxTimerLateMs <= setup.contaminationThresholdMs && !hasSlowWrite,
+      maxTimerLateMs: Math.max(timerLateMs, faultLateMs, stallMs),
+      clean: timerLateMs <= setup.contaminationThresholdMs && faultLateMs <= setup.lateFaultMs && !hasWaited,
       outcome: ending.outcome,
       firstTermSplit: terms[0]?.outcome === 'split',
       engine: experiment.engine,

@@ -19,6 +19,8 @@ export interface TrialContext {
   readonly faults?: FaultHistory;
   /** The entries of `skipped_faults`; absent: none. */
   readonly skipped?: readonly string[];
+  /** The greatest lateness of a scheduled fault that was due by `untilMs`; absent: all were on time. */
+  readonly faultLateMs?: (untilMs: number) => number;
 }
 
 /** What the records of all trials of an experiment share, calculated once. */
@@ -27,6 +29,8 @@ export interface ExperimentSetup {
   readonly latencyLabel: string;
   readonly contaminationThresholdMs: number;
   readonly slowWriteMs: number;
+  /** How late a scheduled fault may be in a clean trial, ms. */
+  readonly lateFaultMs: number;
   /** Whether the nodes report the delays that the machine adds. */
   readonly measuresDelay: boolean;
 }
@@ -47,6 +51,7 @@ export function experimentSetup(experiment: Experiment, absorbedMs = 0): Experim
     contaminationThresholdMs:
       system === undefined ? absorbedMs + contaminationThresholdMs(cluster) : Infinity,
     slowWriteMs: slowWriteMs(cluster),
+    lateFaultMs: absorbedMs + slowWriteMs(cluster),
     measuresDelay: engine === 'processes' && system === undefined,
   };
 }

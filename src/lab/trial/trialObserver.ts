@@ -48,6 +48,8 @@ export class TrialObserver {
   /** The servers for which recovery waits. */
   #live: readonly NodeId[] = [];
   #recovery: Recovery | null = null;
+  /** A later recovery does not count, however soon it is reported. */
+  capMs = Infinity;
 
   observe(stamped: StampedFact): void {
     const { fact, node, atMs } = stamped;
@@ -108,7 +110,7 @@ export class TrialObserver {
 
   /** The first stability of a later term, or the return of the old leader; null until then. */
   get recovery(): Recovery | null {
-    return this.#recovery;
+    return this.#recovery !== null && this.#recovery.sinceMs <= this.capMs ? this.#recovery : null;
   }
 
   /** When the first election timeout fired after the disturbance; null when none did by `untilMs`. */
@@ -142,6 +144,17 @@ export class TrialObserver {
     return Math.max(0, ...delays);
   }
 
+  /** The longest stall of a node or of the clients that reaches into the trial, ms. */
+  maxStallMs(untilMs: number): number {
+    const sinceMs = this.#lastHeartbeat()?.atMs ?? this.#disturbance?.scheduledMs ?? Infinity;
+    let mostMs = 0;
+    for (const { kind, node, fromMs, forMs } of this.#waits ?? []) {
+      const hasBegun = fromMs <= untilMs || node === null;
+      if (kind === 'stall' && hasBegun && fromMs + forMs >= sinceMs) mostMs = Math.max(mostMs, forMs);
+    }
+    return mostMs;
+  }
+
   /**
    * The lateness of the trial's first election timeout plus that node's next write, ms; null without a timeout. Only the
    * first counts, so that the figure does not depend on whether the vote was split. Lateness that a hosted node's clock
@@ -160,7 +173,10 @@ export class TrialObserver {
 
   #waitsOfTrial(kind: NodeWait['kind'], untilMs: number): NodeWait[] {
     return (this.#waits ?? []).filter(
-      (wait) => wait.kind === kind && this.#isOfTrial({ node: wait.node, atMs: wait.fromMs }, untilMs),
+      (wait) =>
+        wait.kind === kind &&
+        wait.node !== null &&
+        this.#isOfTrial({ node: wait.node, atMs: wait.fromMs }, untilMs),
     );
   }
 

@@ -1,10 +1,19 @@
-import type { Dropped, DropPlan, FromHost, Hosting, ToHost } from '../../shared/cluster/control/hosted';
+import {
+  STALLED_FROM_MS,
+  type Dropped,
+  type DropPlan,
+  type FromHost,
+  type Hosting,
+  type ToHost,
+} from '../../shared/cluster/control/hosted';
 import type { NodeConfig, ToNode } from '../../shared/cluster/control/toNode';
 import { thrifty, type PreciseClock, type Timer } from '../clock';
 import { failureOf } from '../controlChannel';
 import { RaftNode } from '../node';
 import { InstanceClock } from './instanceClock';
 import type { SharedSocket } from './sharedSocket';
+
+const ALIVE_EVERY_MS = 100;
 
 interface Instance {
   readonly node: RaftNode;
@@ -17,6 +26,9 @@ interface Instance {
 export class Instances {
   readonly #running = new Map<number, Instance>();
   readonly #later: Timer;
+  readonly #nextAlive: Timer;
+  /** The time of the last sign of life; null while the host is idle. */
+  #aliveMs: number | null = null;
   #outbox: FromHost[] = [];
   #hosting: Hosting = { absorbedMs: 0, slackMs: 0, batchMs: 0 };
   #hasClients = false;
@@ -28,6 +40,9 @@ export class Instances {
     private readonly send: (batch: readonly FromHost[]) => void,
   ) {
     this.#later = clock.timer(this.#flush);
+    this.#nextAlive = clock.timer(() => {
+      this.#post(this.#alive());
+    });
   }
 
   receive(batch: readonly ToHost[]): void {
@@ -105,6 +120,16 @@ export class Instances {
       this.#fail(id, error);
     });
     this.#running.set(id, { node, clock, listening });
+    if (this.#aliveMs === null) this.#post(this.#alive());
+  }
+
+  /** Makes a sign of life, and plans the next. */
+  #alive(): FromHost {
+    const nowMs = this.clock.nowMs();
+    const gapMs = nowMs - (this.#aliveMs ?? nowMs);
+    this.#aliveMs = this.#running.size > 0 ? nowMs : null;
+    this.#nextAlive.set((this.#aliveMs ?? Infinity) + ALIVE_EVERY_MS);
+    return { type: 'alive', gapMs };
   }
 
   #fail(id: number, error: unknown): void {
@@ -140,6 +165,7 @@ export class Instances {
     this.#isFlushDue = false;
     const batch = this.#outbox;
     this.#outbox = [];
+    if (this.clock.nowMs() - (this.#aliveMs ?? Infinity) >= STALLED_FROM_MS) batch.push(this.#alive());
     if (batch.length > 0) this.send(batch);
   };
 }

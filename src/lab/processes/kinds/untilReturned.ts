@@ -29,7 +29,7 @@ export async function untilReturned(
   const capMs = scheduledMs + experiment.trialCapMs;
   const everybodyStoodMs = returnedMs + longestTimeoutMs(attempt) + experiment.cluster.heartbeatMs;
   await attempt.waitUntil(Math.min(capMs, everybodyStoodMs));
-  await attempt.waitFor(() => {
+  await attempt.untilCap(() => {
     const recoveredMs = observer.recovery?.sinceMs ?? returnedMs;
     return attempt.hasServedClients(recoveredMs) ? observer.stability : null;
   }, capMs);

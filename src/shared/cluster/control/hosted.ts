@@ -26,6 +26,9 @@ export interface Hosting {
  */
 export const COUNTED_ACTION_MS = 1;
 
+/** A host whose signs of life are this far apart has stalled: no load delays a timer so much, ms. */
+export const STALLED_FROM_MS = 400;
+
 /** The argument that makes the node's program a host. */
 export const HOST_ARGUMENT = '--host';
 
@@ -50,6 +53,8 @@ export type ToHost =
   | { readonly type: 'drop'; readonly instance: number; readonly plan?: DropPlan };
 
 export type FromHost =
+  /** Sent regularly while the host has instances. `gapMs` is the time since the previous one. A stall is reported in the first batch after it. */
+  | { readonly type: 'alive'; readonly gapMs: number }
   | { readonly type: 'node'; readonly instance: number; readonly message: ToLab }
   /** The instance has released its log. `dropped` is null unless a `DropPlan` ended the instance. */
   | { readonly type: 'ended'; readonly instance: number; readonly dropped: Dropped | null };

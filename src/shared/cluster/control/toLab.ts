@@ -80,8 +80,11 @@ export type MessageTrace = z.infer<typeof messageTraceSchema>;
 
 /** A wait that the machine imposed on an election, and that no fact shows. */
 const waitSchema = z.object({
-  /** `write`: of term and vote. `cancelledTimer`: an election timer was due, and a message reset it before it fired. */
-  kind: z.enum(['write', 'cancelledTimer']),
+  /**
+   * `write`: of term and vote. `cancelledTimer`: an election timer was due, and a message reset it before it fired.
+   * `stall`: a message was handled long after its link had delivered it.
+   */
+  kind: z.enum(['write', 'cancelledTimer', 'stall']),
   fromMs: z.number(),
   forMs: z.number(),
 });

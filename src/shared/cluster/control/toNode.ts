@@ -111,6 +111,8 @@ export const toNodeSchema = z.discriminatedUnion('type', [
   /** Many `ClientRequest`s, packed (node/clientMessages.ts). Each is answered once, unless the node ends before. */
   z.object({ type: z.literal('requests'), requests: z.instanceof(Uint8Array) }),
   readLogSchema,
+  /** Asks for a report now, even if nothing has changed. */
+  z.object({ type: z.literal('report') }),
   /** Replaces the applied entries with a snapshot, unless the snapshot would be larger. */
   z.object({ type: z.literal('compact') }),
   /** An idle node saves power: it reports rarely and, if allowed, sends heartbeats late. Election timers stay exact. */
