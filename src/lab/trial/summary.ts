@@ -10,6 +10,7 @@ import type { TrialCounts } from '../../shared/results/stopRule';
 import { downtimeInterval, downtimeIntervals, downtimeQuantiles } from './downtimeQuantiles';
 import { TrialSample } from './trialSample';
 import { ClientTally, RejoinTally, SpuriousTally } from './kindStatistics';
+import { BoundedMean } from '../statistics/boundedMean';
 
 /** What screens, summary and comparisons need of a run. It stays small, however many trials there are. */
 export interface RunDigest {
@@ -117,17 +118,14 @@ export class SummaryBuilder {
   readonly #sample = new TrialSample();
   /** Undefined while no trial has this column, as in old runs. */
   #startedOver: number | undefined;
-  readonly #addedDelay = { sumMs: 0, trials: 0 };
+  readonly #addedDelay = new BoundedMean();
   readonly #skipped = new SkippedFaultTally();
 
   add(trial: TrialRecord): void {
     this.#all.add(trial);
     if (trial.startedOver !== null) this.#startedOver = (this.#startedOver ?? 0) + trial.startedOver;
     if (trial.skippedFaults !== null) this.#skipped.add(trial.skippedFaults);
-    if (trial.addedDelayMs !== null) {
-      this.#addedDelay.sumMs += trial.addedDelayMs;
-      this.#addedDelay.trials += 1;
-    }
+    if (trial.addedDelayMs !== null) this.#addedDelay.add(trial.addedDelayMs);
     this.#sample.add(trial);
     if (KIND_TRAITS[trial.kind].elects) this.#rates.add(trial.splitTerms > 0);
     if (trial.clean) this.#clean.add(trial);
@@ -142,14 +140,14 @@ export class SummaryBuilder {
   summary(runFolder: string | null): RunSummary {
     const cleanOnly = this.#clean.statistics();
     const { skipped } = this.#skipped;
-    const added = this.#addedDelay;
+    const addedDelayMs = this.#addedDelay.meanMs;
     return {
       ...this.#all.statistics(),
       clean: cleanOnly.trials,
       cleanOnly,
       startedOver: this.#startedOver,
       ...(skipped.length > 0 && { skippedFaults: skipped }),
-      ...(added.trials > 0 && { addedDelayMs: added.sumMs / added.trials }),
+      ...(addedDelayMs !== null && { addedDelayMs }),
       downtimeIntervals: this.#all.intervals(),
       runFolder,
     };

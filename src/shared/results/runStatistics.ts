@@ -79,7 +79,7 @@ export const runSummarySchema = z.object({
     .array(z.object({ type: z.string(), atMs: z.number(), reason: z.string(), trials: z.int() }))
     .readonly()
     .optional(),
-  /** The mean of the trials' `addedDelayMs`; absent where none has one. */
+  /** The mean of the trials' `addedDelayMs`, with outliers bounded; absent where none has one. */
   addedDelayMs: z.number().optional(),
   downtimeIntervals: z.object({ p50: quantileIntervalSchema, p99: quantileIntervalSchema }).optional(),
   /** Null until the run has a folder. */

@@ -1,0 +1,26 @@
+/** A value counts for at most this quantile of all values, rounded up to whole ms, plus the margin. */
+const BOUND = { quantile: 0.9, marginMs: 4 };
+
+/** A winsorised mean of delays: a slow disk counts in full, and a few stalls do not decide the result. */
+export class BoundedMean {
+  /** By the value, rounded up. */
+  readonly #buckets = new Map<number, { count: number; sumMs: number }>();
+  #count = 0;
+
+  add(ms: number): void {
+    const { count = 0, sumMs = 0 } = this.#buckets.get(Math.ceil(ms)) ?? {};
+    this.#buckets.set(Math.ceil(ms), { count: count + 1, sumMs: sumMs + ms });
+    this.#count += 1;
+  }
+
+  /** Null without values. */
+  get meanMs(): number | null {
+    let [seen, totalMs, boundMs] = [0, 0, Infinity];
+    for (const [upToMs, { count, sumMs }] of [...this.#buckets].sort(([a], [b]) => a - b)) {
+      totalMs += Math.min(sumMs, count * boundMs);
+      seen += count;
+      if (seen >= BOUND.quantile * this.#count) boundMs = Math.min(boundMs, upToMs + BOUND.marginMs);
+    }
+    return seen === 0 ? null : totalMs / seen;
+  }
+}
