@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import v8 from 'node:v8';
 import { Script } from 'node:vm';
 import { codeCacheFolderIn } from '../shared/cluster/control/codeCacheFolder';
+import { HOST_ARGUMENT } from '../shared/cluster/control/hosted';
 
 /**
  * A forked node starts here. It loads the node's program with V8's code cache, so that nothing is compiled at the start or
@@ -15,7 +16,11 @@ const CACHE_FOLDER = codeCacheFolderIn(process.argv) ?? __dirname;
 const CODE_CACHE = join(CACHE_FOLDER, `raftNode.${process.versions.v8}-${process.arch}.cache`);
 
 const cached = codeCache();
-const script = cached === undefined && mayWrite() ? compileWithCache() : compile(cached);
+// A host may have other V8 flags, and single nodes would refuse its cache.
+const script =
+  cached === undefined && !process.argv.includes(HOST_ARGUMENT) && mayWrite()
+    ? compileWithCache()
+    : compile(cached);
 const program: unknown = script.runInThisContext();
 if (isProgram(program)) program(require);
 

@@ -1,4 +1,4 @@
-import { HOST_ARGUMENT, isBatch, type ToHost } from '../shared/cluster/control/hosted';
+import { HOST_ARGUMENT, areOrders } from '../shared/cluster/control/hosted';
 import type { ToNode } from '../shared/cluster/control/toNode';
 import { LabError } from '../shared/basics/errors';
 import { EXACT, PreciseClock, thrifty } from './clock';
@@ -64,7 +64,7 @@ async function getReady(): Promise<void> {
 
 function receive(data: unknown): void {
   try {
-    if (instances !== null && isBatch<ToHost>(data)) instances.receive(data);
+    if (instances !== null && areOrders(data)) instances.receive(data);
     else handle(understoodByNode(data));
   } catch (error) {
     fail(error);

@@ -46,9 +46,6 @@ const WINDOW_REPORTING: Reporting = { intervalMs: 33, deadlines: true };
 /** Messages and writes that a suspension interrupted have been reported this long after it, besides a round trip, ms. */
 const RESUMED_WITHIN_MS = 250;
 
-/** The clients of hosted clusters poll this rarely, and are told of a new leader instead, ms. */
-const HOSTED_TURN_MS = 100;
-
 export interface ClusterOptions {
   readonly settings: ClusterSettings;
   readonly spawner: Spawner;
@@ -186,7 +183,7 @@ export class Cluster {
         },
       },
       seededRandom(options.seed),
-      this.hosting && HOSTED_TURN_MS,
+      this.hosting !== undefined,
     );
   }
 

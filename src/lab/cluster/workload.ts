@@ -18,6 +18,8 @@ const MAX_WAITING = 100_000;
 const MAX_WAIT_MS = 2_000;
 /** How often what waits is tried again while nothing new is due, ms. */
 const TURN_MS = 4;
+/** The same for hosted clusters, which call `followLeader` instead of waiting for a turn. */
+const HOSTED_TURN_MS = 100;
 /** Longer than the lab's garbage collections, ms. */
 const STALL_FROM_MS = 100;
 /** How long one command of a person is tried, ms. */
@@ -65,7 +67,7 @@ export class Workload {
   constructor(
     port: WorkloadPort,
     random: Random,
-    private readonly pollMs = TURN_MS,
+    private readonly isHosted = false,
   ) {
     this.#port = port;
     this.#random = random;
@@ -89,6 +91,9 @@ export class Workload {
     this.#loadSinceMs = monotonicMs();
     this.#dueMs = this.#loadSinceMs;
     this.#planNext();
+    // A trial ends with a command, so hosted clusters with the same phase would restart their nodes all at once.
+    if (this.isHosted && this.#dueMs < Infinity)
+      this.#dueMs -= this.#random() * (this.#dueMs - this.#loadSinceMs);
     this.#toldHeldBack = false;
     this.#attend();
   }
@@ -150,7 +155,9 @@ export class Workload {
     const isIdle = this.#clients.areIdle && this.#waiting.length === 0 && !this.#asked.clients;
     if (this.#dueMs === Infinity && isIdle) return;
     const nowMs = monotonicMs();
-    const turnMs = isIdle ? this.#dueMs : Math.min(nowMs + this.pollMs, this.#dueMs);
+    const turnMs = isIdle
+      ? this.#dueMs
+      : Math.min(nowMs + (this.isHosted ? HOSTED_TURN_MS : TURN_MS), this.#dueMs);
     if (this.#cancelTurn !== null) {
       if (this.#turnMs <= turnMs) return;
       this.#cancelTurn();

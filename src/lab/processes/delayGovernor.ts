@@ -10,10 +10,8 @@ import type { Governor } from './concurrency';
 
 /** Hosts that have just started are slow, because their code is not optimised yet. */
 const FIRST_CLUSTERS = 12;
-/** With flushes or little latency, clusters that start together delay each other, so only this many do. */
-const FIRST_TOGETHER = 5;
 /** Small clusters without flushes start in this number if their links absorb the cold code's lateness. */
-const QUICK_START = { clusters: 28, mostNodes: 5, leastAbsorbedMs: 10, leastHeartbeatMs: 50 };
+const QUICK_START = { clusters: 24, mostNodes: 5, leastAbsorbedMs: 10, leastHeartbeatMs: 50 };
 /** The first clusters together get at most this many commands per second. */
 const FIRST_LOAD_PER_SECOND = 200;
 /** Each cluster takes a file in every host. */
@@ -53,8 +51,6 @@ export function allowanceMs(experiment: Experiment): number {
 
 /** Runs as many hosted clusters as keep the mean added delay within its allowance, and timers within what clocks absorb. */
 export class DelayGovernor implements Governor {
-  /** How many clusters start together. */
-  readonly firstClusters: number;
   readonly #mostClusters: number;
   #clusters: number;
   /** For each trial of this round, the shares of the allowed delay and of the allowed lateness that it used. */
@@ -79,7 +75,6 @@ export class DelayGovernor implements Governor {
         ({ cluster: { durability, nodes, heartbeatMs } }) =>
           durability !== 'fsync' && nodes <= mostNodes && heartbeatMs >= leastHeartbeatMs,
       );
-    this.firstClusters = startsQuickly ? clusters : FIRST_TOGETHER;
     this.#clusters = Math.max(
       1,
       Math.min(startsQuickly ? clusters : FIRST_CLUSTERS, FIRST_LOAD_PER_SECOND / perSecond),

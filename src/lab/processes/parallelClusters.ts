@@ -95,7 +95,7 @@ export async function onParallelClusters(
     running.add(ended);
   };
 
-  for (let left = Math.min(placement.firstWorkers, wanted()); left > 0; left -= 1) addWorker();
+  for (let left = wanted(); left > 0; left -= 1) addWorker();
   while (running.size > 0) await Promise.all(running);
   await placement.close();
   if (failures.length > 0) throw failures[0];

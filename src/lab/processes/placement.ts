@@ -1,4 +1,5 @@
 import { availableParallelism } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Reporting } from '../../shared/cluster/control/toNode';
 import type { LabEvent } from '../../shared/cluster/labEvent';
 import { mostPerSecond } from '../../shared/cluster/load';
@@ -20,6 +21,9 @@ const HOSTED_REPORTING: Reporting = { intervalMs: 1000, deadlines: false };
 /** A hosted cluster is replaced after this many trials, so that the lab's memory of it does not grow. */
 const HOSTED_TRIALS = 50;
 
+/** The least time between the starts of two hosted clusters, per node, ms. */
+const START_GAP_MS = 5;
+
 /** Something that the user should know while trials run. */
 export type RunEvent = Pick<LabEvent, 'kind' | 'text'>;
 
@@ -40,8 +44,6 @@ export interface PlacementOptions {
 /** Where the nodes of a run's clusters live, and how many clusters there are. */
 export interface Placement {
   readonly governor: Governor;
-  /** At most this many start together. Each finished trial adds another, as far as the governor allows. */
-  readonly firstWorkers: number;
   readonly trialsPerWorker: number;
   readonly setAlarm: SetAlarm;
   start(settings: ClusterSettings, seed: number, dataFolder: string): Promise<Cluster>;
@@ -65,7 +67,6 @@ function inOwnProcesses(options: PlacementOptions): Placement {
       concurrency === 'auto'
         ? new ConcurrencyGovernor(Math.min(maxClusters, startingClusters(availableParallelism(), heaviest)))
         : { clusters: concurrency, observe: () => null },
-    firstWorkers: Infinity,
     trialsPerWorker: Infinity,
     setAlarm: new AlarmClock().set,
     start: starter(options, { spawner, reporting: TRIAL_REPORTING }, (event) => {
@@ -84,14 +85,34 @@ function inHosts(options: PlacementOptions): Placement {
   const governor = new DelayGovernor(options.experiments, hosts.hosting.absorbedMs);
   return {
     governor,
-    firstWorkers: governor.firstClusters,
     trialsPerWorker: HOSTED_TRIALS,
     setAlarm: setPlainAlarm,
     // Retries and skipped faults would flood the terminal. The summary counts them.
-    start: starter(options, { spawner: hosts, reporting: HOSTED_REPORTING }, ({ kind, text }) => {
-      if (kind === 'warning') warn(text);
-    }),
+    start: staggered(
+      starter(options, { spawner: hosts, reporting: HOSTED_REPORTING }, ({ kind, text }) => {
+        if (kind === 'warning') warn(text);
+      }),
+      options.signal,
+    ),
     close: () => hosts.close(),
+  };
+}
+
+/** Clusters that start together run their trials in step, and delay each other's timers. */
+function staggered(start: Placement['start'], signal: AbortSignal): Placement['start'] {
+  let turn: Promise<unknown> | null = null;
+  return (settings, ...rest) => {
+    const previous = turn;
+    const started = Promise.resolve(previous).then(() => {
+      signal.throwIfAborted();
+      return start(settings, ...rest);
+    });
+    // The first cluster waits for the hosts, and a flush blocks them for an unknown time.
+    const isAwaited = previous === null || settings.durability === 'fsync';
+    turn = isAwaited
+      ? started.catch(() => undefined)
+      : previous.then(() => sleep(START_GAP_MS * settings.nodes));
+    return started;
   };
 }
 

@@ -2,6 +2,9 @@ import { fork } from 'node:child_process';
 import { HOST_ARGUMENT } from '../../shared/cluster/control/hosted';
 import type { ForkedProcess, Spawner } from './spawner';
 
+/** Four helper threads in every host would take the processors from timers. These flags work only at the start. */
+const HOST_FLAGS = ['--v8-pool-size=1', '--single-threaded-gc'];
+
 /**
  * Forks nodes with Node's child_process, from the built node entry (`out/main/node.cjs`).
  *
@@ -20,7 +23,7 @@ function forkChild(nodeEntry: string, name: string, args: readonly string[]): Fo
     serialization: 'advanced',
     detached: process.platform !== 'win32',
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
-    execArgv: [`--title=${name}`],
+    execArgv: [`--title=${name}`, ...(args.includes(HOST_ARGUMENT) ? HOST_FLAGS : [])],
     env: nodeEnvironment(process.env),
   });
   // Writing to a closing channel causes an 'error'. The exit follows, and is handled.

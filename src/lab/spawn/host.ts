@@ -1,8 +1,7 @@
 import {
-  isBatch,
+  areReports,
   STALLED_FROM_MS,
   type Dropped,
-  type FromHost,
   type Hosting,
   type ToHost,
 } from '../../shared/cluster/control/hosted';
@@ -127,7 +126,7 @@ export class Host {
 
   #receive(raw: unknown): void {
     this.#silentMs = 0;
-    if (!isBatch<FromHost>(raw)) {
+    if (!areReports(raw)) {
       this.#receiveOwn(raw);
       return;
     }

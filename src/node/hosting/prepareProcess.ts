@@ -3,7 +3,8 @@ import { devNull, setPriority } from 'node:os';
 
 /** More than the logs of all nodes in a host. */
 const DESCRIPTORS = 300;
-const HELPER_NICENESS = 15;
+/** A garbage collection waits for the helper threads, so they must not starve. */
+const HELPER_NICENESS = 4;
 
 /** Removes two causes of late timers in a host on Linux. A system that refuses either step only runs fewer clusters. */
 export function prepareProcess(): void {

@@ -50,7 +50,7 @@ export const measurementRequestSchema = z
 export type MeasurementRequest = z.infer<typeof measurementRequestSchema>;
 
 /** During a fast measurement, windows are updated and drawn only this often: drawing takes processors from trials, ms. */
-export const FAST_FRAME_MS = 200;
+export const FAST_FRAME_MS = 500;
 
 export interface MeasurementProgress {
   readonly runId: string;

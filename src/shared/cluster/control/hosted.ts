@@ -59,7 +59,6 @@ export type FromHost =
   /** The instance has released its log. `dropped` is null unless a `DropPlan` ended the instance. */
   | { readonly type: 'ended'; readonly instance: number; readonly dropped: Dropped | null };
 
-/** Tells a batch from a message of the process itself, such as `ready`. */
-export function isBatch<Message extends ToHost | FromHost>(data: unknown): data is readonly Message[] {
-  return Array.isArray(data);
-}
+export const areOrders = (data: unknown): data is readonly ToHost[] => Array.isArray(data);
+/** False for a message of the process itself, such as `ready`. */
+export const areReports = (data: unknown): data is readonly FromHost[] => Array.isArray(data);
