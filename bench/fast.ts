@@ -4,48 +4,88 @@ import { join } from 'node:path';
 import { buildBaseline, hasBaseline } from './commandCost';
 import { atLeast, atMost, told, type Figure } from './figure';
 import { ROOT } from './lab';
-import { measureCommand, type Measured } from './measureCommand';
+import { inWords, measureCommand, perSecond, sameRate } from './measureCommand';
+import { measureInWindow } from './measureInWindow';
 
-/** The last commit without fast mode. */
-const RELEASED = 'b950bcd3';
+/** The last commit whose fast mode flushed by default. */
+const RELEASED = '807a6001';
 
 const CASES = [
-  { name: 'no load', flags: '--latency 15', end: '--precision 1%', ratio: 20 },
-  { name: '--load 20', flags: '--latency 15 --load 20', end: '--precision 1.5%', ratio: 10 },
+  { flags: '--latency 15', ratio: 2 },
+  { flags: '--latency 15 --load 20', ratio: 1.5 },
+  { flags: '--latency 1', ratio: 1.5 },
 ];
 
-const perSecond = ({ trials, seconds }: Measured): number => trials / seconds;
+const SLOW_FLUSH = {
+  FLUSH_MS: '20',
+  NODE_OPTIONS: `--require ${JSON.stringify(join(ROOT, 'test/fixtures/slow-flush.cjs'))}`,
+};
 
-/** `measure --fast` beside `measure` of the released version, each from the start of its command to its end. */
-export async function fast(): Promise<Figure[]> {
-  if (!(await hasBaseline(RELEASED))) return [told('fast', `not run: no Git history with ${RELEASED} here`)];
-  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-bench-'));
-  const runs = join(folder, 'runs');
-  const figures: Figure[] = [];
-  try {
-    const released = await buildBaseline(folder, RELEASED);
-    for (const { name, flags, end, ratio } of CASES) {
-      const theirs = await measureCommand(released, `${flags} --trials 100`, runs);
-      const ours = await measureCommand(ROOT, `--fast ${flags} ${end}`, runs);
-      const what = `fast, ${name}`;
+/** `measure --fast` beside that of the released version, each from the start of its command to its end. */
+export function fast(): Promise<Figure[]> {
+  return besideRelease(async (released, runs) => {
+    const figures: Figure[] = [];
+    for (const [at, { flags, ratio }] of CASES.entries()) {
+      const command = `--fast ${flags} --trials 3000`;
+      const theirs = await measureCommand(released, command, runs);
+      const ours = await measureCommand(ROOT, command, runs);
+      const what = `fast ${flags}`;
       figures.push(
-        atLeast(
-          `${what}: trials per second ÷ commit ${RELEASED}`,
-          perSecond(ours) / perSecond(theirs),
-          ratio,
-          '×',
-        ),
-        told(
-          `${what}: ${end}`,
-          `${ours.trials} trials in ${ours.seconds.toFixed(0)} s, ${perSecond(ours).toFixed(1)}/s against ${perSecond(theirs).toFixed(1)}/s`,
-        ),
+        told(what, inWords(ours)),
+        told(`${what}: commit ${RELEASED}`, inWords(theirs)),
+        atLeast(`${what}: trials per second ÷ that commit`, perSecond(ours) / perSecond(theirs), ratio, '×'),
         atLeast(`${what}: clean`, (100 * ours.clean) / ours.trials, 97, '%'),
-        ...(ours.peakMb === null
-          ? []
-          : [atMost(`${what}: memory of all processes`, ours.peakMb, 1500, 'MB')]),
+      );
+      if (ours.peakMb !== null && theirs.peakMb !== null)
+        figures.push(
+          atMost(`${what}: memory of all processes`, ours.peakMb, Math.round(theirs.peakMb), 'MB'),
+        );
+      if (at > 0) continue;
+      const slow = await measureCommand(ROOT, command, runs, SLOW_FLUSH);
+      figures.push(
+        atLeast(`${what}: speed with a 20 ms flush ÷ without`, perSecond(slow) / perSecond(ours), 0.8, '×'),
+        sameRate(`${what}: with that flush − without`, slow, ours),
       );
     }
     return figures;
+  });
+}
+
+/** `M`, `W` and `M` again in Chromium with the default settings, beside the released version. */
+export function fastWindow(): Promise<Figure[]> {
+  return besideRelease(async (released, runs) => {
+    const theirs = await measureInWindow(released, join(runs, 'released'));
+    const ours = await measureInWindow(ROOT, join(runs, 'current'));
+    return [
+      ...(['first', 'second'] as const).flatMap((which) => {
+        const { trials, seconds, clean } = ours[which];
+        return [
+          told(
+            `${which} M`,
+            `${trials} trials in ${seconds.toFixed(1)} s, against ${perSecond(theirs[which]).toFixed(1)}/s`,
+          ),
+          atLeast(
+            `${which} M: trials per second ÷ commit ${RELEASED}`,
+            perSecond(ours[which]) / perSecond(theirs[which]),
+            2.3,
+            '×',
+          ),
+          atLeast(`${which} M: clean`, (100 * clean) / trials, 97, '%'),
+        ];
+      }),
+      told('W', `${ours.curveSeconds.toFixed(1)} s against ${theirs.curveSeconds.toFixed(1)} s`),
+      atMost(`W: time ÷ commit ${RELEASED}`, ours.curveSeconds / theirs.curveSeconds, 0.5, '×'),
+    ];
+  });
+}
+
+async function besideRelease(
+  measure: (released: string, runs: string) => Promise<Figure[]>,
+): Promise<Figure[]> {
+  if (!(await hasBaseline(RELEASED))) return [told('fast', `not run: no Git history with ${RELEASED} here`)];
+  const folder = await mkdtemp(join(tmpdir(), 'raft-lab-bench-'));
+  try {
+    return await measure(await buildBaseline(folder, RELEASED), join(folder, 'runs'));
   } finally {
     await rm(folder, { recursive: true });
   }

@@ -2,14 +2,12 @@ import { spawn } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { proportionDifference } from '../src/lab/statistics/difference';
-import { wilson } from '../src/shared/basics/proportion';
 import { atMost, told, type Figure } from './figure';
 import { ROOT } from './lab';
-import { measureCommand, type Measured } from './measureCommand';
+import { inWords, measureCommand, sameRate, type Measured } from './measureCommand';
 
 /** The numbers of trials make the interval of each difference narrower than ± 1.5 points. */
-const SETTINGS = [
+export const SETTINGS = [
   { flags: '--latency 15', kills: 1800, drops: 4000, alsoBusy: true },
   { flags: '--latency 10 --load 20', kills: 900, drops: 2000, alsoBusy: false },
   { flags: '--nodes 3 --election-timeout 50-250 --latency 5', kills: 1700, drops: 4000, alsoBusy: false },
@@ -46,18 +44,9 @@ async function besideBusyCore<T>(work: () => Promise<T>): Promise<T> {
 }
 
 function compared(what: string, dropped: Measured, killed: Measured): Figure[] {
-  const rateOf = ({ splitVoteRate, trials }: Measured) =>
-    wilson(Math.round(splitVoteRate.value * trials), trials);
-  const { value, low, high } = proportionDifference(rateOf(dropped), rateOf(killed));
-  const points = (share: number | null): string => (100 * (share ?? NaN)).toFixed(2);
   return [
     told(what, inWords(dropped)),
-    {
-      what: `${what} − SIGKILL, split votes`,
-      measured: `${points(value)} points (${points(low)} to ${points(high)})`,
-      target: 'includes 0',
-      reached: low !== null && high !== null && low <= 0 && high >= 0,
-    },
+    sameRate(`${what} − SIGKILL`, dropped, killed),
     atMost(
       `${what}: median downtime off by`,
       100 * Math.abs(dropped.downtimeMs.p50 / killed.downtimeMs.p50 - 1),
@@ -65,14 +54,4 @@ function compared(what: string, dropped: Measured, killed: Measured): Figure[] {
       '%',
     ),
   ];
-}
-
-function inWords({ trials, clean, seconds, splitVoteRate, downtimeMs, addedDelay }: Measured): string {
-  return [
-    `${(100 * splitVoteRate.value).toFixed(2)}% of ${trials}`,
-    `p50 ${downtimeMs.p50.toFixed(1)} ms`,
-    `${((100 * clean) / trials).toFixed(1)}% clean`,
-    `${addedDelay?.meanMs.toFixed(2) ?? 'n/a'} ms added`,
-    `${(trials / seconds).toFixed(1)}/s`,
-  ].join(', ');
 }

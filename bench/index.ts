@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { checker } from './checker';
 import { diagnosis } from './diagnosis';
 import { coarseTimers } from './coarseTimers';
-import { fast } from './fast';
+import { fast, fastWindow } from './fast';
+import { fastBias } from './fastBias';
 import { fastAgainstKill } from './fastAgainstKill';
 import { table, type Figure } from './figure';
 import { hiddenWindow } from './hiddenWindow';
@@ -35,6 +36,8 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   machine,
   trials,
   fast,
+  'fast-window': fastWindow,
+  'fast-bias': fastBias,
   'fast-against-kill': fastAgainstKill,
   replication,
   load: sustainedLoad,
@@ -44,8 +47,8 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   window,
   stability,
 };
-/** These take half an hour, and run only when they are named. */
-const ON_REQUEST = ['stability', 'fast-against-kill'];
+/** Benchmarks that take up to half an hour run only when named. */
+const ON_REQUEST = ['stability', 'fast-bias', 'fast-against-kill'];
 
 const wanted = process.argv.slice(2);
 const unknown = wanted.filter((name) => !Object.hasOwn(BENCHES, name));

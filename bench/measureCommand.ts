@@ -3,6 +3,9 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { z } from 'zod';
+import { proportionDifference } from '../src/lab/statistics/difference';
+import { wilson } from '../src/shared/basics/proportion';
+import type { Figure } from './figure';
 
 const resultSchema = z.object({
   trials: z.number(),
@@ -20,8 +23,41 @@ export type Measured = z.infer<typeof resultSchema> & {
   readonly peakMb: number | null;
 };
 
+export const perSecond = ({ trials, seconds }: Pick<Measured, 'trials' | 'seconds'>): number =>
+  trials / seconds;
+
+export function inWords(measured: Measured): string {
+  const { trials, clean, splitVoteRate, downtimeMs, addedDelay } = measured;
+  return [
+    `${(100 * splitVoteRate.value).toFixed(2)}% of ${trials}`,
+    `p50 ${downtimeMs.p50.toFixed(1)} ms`,
+    `${((100 * clean) / trials).toFixed(1)}% clean`,
+    `${addedDelay?.meanMs.toFixed(2) ?? 'n/a'} ms added`,
+    `${perSecond(measured).toFixed(1)}/s`,
+  ].join(', ');
+}
+
+/** Whether the confidence interval of the difference between two split-vote rates includes 0. */
+export function sameRate(what: string, one: Measured, other: Measured): Figure {
+  const rateOf = ({ splitVoteRate, trials }: Measured) =>
+    wilson(Math.round(splitVoteRate.value * trials), trials);
+  const { value, low, high } = proportionDifference(rateOf(one), rateOf(other));
+  const points = (share: number | null): string => (100 * (share ?? NaN)).toFixed(2);
+  return {
+    what: `${what}, split votes`,
+    measured: `${points(value)} points (${points(low)} to ${points(high)})`,
+    target: 'includes 0',
+    reached: low !== null && high !== null && low <= 0 && high >= 0,
+  };
+}
+
 /** Runs `raft-lab measure` of the project in `root`. @param flags separated by spaces */
-export async function measureCommand(root: string, flags: string, runsFolder: string): Promise<Measured> {
+export async function measureCommand(
+  root: string,
+  flags: string,
+  runsFolder: string,
+  env: NodeJS.ProcessEnv = {},
+): Promise<Measured> {
   const words = [
     join(root, 'out/main/cli.js'),
     'measure',
@@ -31,14 +67,14 @@ export async function measureCommand(root: string, flags: string, runsFolder: st
     runsFolder,
   ];
   const startedMs = performance.now();
-  const running = promisify(execFile)(process.execPath, words);
+  const running = promisify(execFile)(process.execPath, words, { env: { ...process.env, ...env } });
   let peakMb: number | null = null;
   const sampling = setInterval(() => {
     residentMb(running.child.pid ?? 0).then(
       (mb) => (peakMb = Math.max(peakMb ?? 0, mb)),
       () => undefined,
     );
-  }, 5000);
+  }, 2000);
   try {
     const { stdout } = await running;
     return {

@@ -24,13 +24,17 @@ interface TraceEvent {
   readonly tdur?: number;
 }
 
+export function launchChromium(): Promise<Browser> {
+  const executablePath = process.env['CHROMIUM_PATH'];
+  if (executablePath === undefined) throw new Error('npm run bench names a Chromium in CHROMIUM_PATH');
+  return chromium.launch({ executablePath, args: process.getuid?.() === 0 ? ['--no-sandbox'] : [] });
+}
+
 /**
  * The window with five nodes: what its main thread does for each frame it draws, with the charts running, then with the logs
  * of a busy cluster.
  */
 export async function window(): Promise<Figure[]> {
-  const executablePath = process.env['CHROMIUM_PATH'];
-  if (executablePath === undefined) throw new Error('npm run bench names a Chromium in CHROMIUM_PATH');
   const runsFolder = await mkdtemp(join(tmpdir(), 'raft-lab-bench-'));
   const lab = await openLab({
     host: 'browser',
@@ -39,10 +43,7 @@ export async function window(): Promise<Figure[]> {
     runsFolder,
   });
   const host = await startBrowserHost({ lab, rendererFolder: `${ROOT}out/renderer`, port: 0 });
-  const browser = await chromium.launch({
-    executablePath,
-    args: process.getuid?.() === 0 ? ['--no-sandbox'] : [],
-  });
+  const browser = await launchChromium();
   try {
     return await measure(browser, host.url);
   } finally {
