@@ -347,6 +347,9 @@ export class FakeNode implements ForkedProcess {
         this.say({ type: 'answers', answers: packAnswers(answers) });
         return;
       }
+      case 'report':
+        this.report({}, []);
+        return;
       case 'readLog':
         this.say(this.#read(message));
         return;

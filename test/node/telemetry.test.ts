@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import {
   dropReasonSchema,
   telemetrySchema,
+  type Counters,
   type NodeStatus,
   type Telemetry,
 } from '../../src/shared/cluster/control/toLab';
@@ -26,7 +27,7 @@ const STATUS: NodeStatus = {
 };
 
 let status: NodeStatus;
-let counters: Omit<Telemetry['counters'], 'rssBytes'>;
+let counters: Counters;
 let reports: Telemetry[];
 let rssReads: number;
 let appliedIndex: number;
@@ -61,9 +62,7 @@ beforeEach(() => {
     sent: 0,
     received: 0,
     conditioned: 0,
-    dropped: Object.fromEntries(
-      dropReasonSchema.options.map((r) => [r, 0]),
-    ) as Telemetry['counters']['dropped'],
+    dropped: Object.fromEntries(dropReasonSchema.options.map((r) => [r, 0])) as Counters['dropped'],
   };
   telemetry = batcher();
 });

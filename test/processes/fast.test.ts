@@ -1,7 +1,7 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { runOnNewClusters } from '../../src/lab/processes/runOnNewClusters';
 import { loadTrials } from '../../src/lab/runs/library';
 import type { Spawner } from '../../src/lab/spawn/spawner';
@@ -10,6 +10,8 @@ import { verdictOn } from '../../src/shared/results/target';
 import type { TrialRecord } from '../../src/shared/results/trialRecord';
 import { CAN_SIGNAL, isAlive, spawner, scratchFolder, until } from './support';
 import { finishIn, startIn } from './terminal';
+import { withWarmHosts } from '../../src/lab/spawn/warmHosts';
+import { BoundedMean } from '../../src/lab/statistics/boundedMean';
 
 type Row = Record<string, string>;
 
@@ -19,6 +21,7 @@ beforeEach(async () => {
   folder = await scratchFolder();
 });
 afterEach(async () => {
+  vi.unstubAllEnvs();
   await folder.remove();
 });
 
@@ -30,19 +33,19 @@ async function runFast(
   text: string,
   beforeCrash: (trials: TrialRecord[], hostPid: number) => void = () => undefined,
   timeLimitMs?: number,
+  signal = new AbortController().signal,
 ) {
   const pids: number[] = [];
   const hostsOnly: Spawner = {
     fork: () => {
       throw new Error('a fast run forks no process for a single node');
     },
-    forkHost: (name, hosting) => {
-      const host = spawner.forkHost!(name, hosting);
+    forkHost: (name) => {
+      const host = spawner.forkHost!(name);
       pids.push(host.pid);
       const send = host.send.bind(host);
       host.send = (batch) => {
-        if (batch.some((message) => message.type === 'drop' && message.atMs > 0))
-          beforeCrash(trials, host.pid);
+        if (batch.some((message) => message.type === 'drop' && message.plan)) beforeCrash(trials, host.pid);
         send(batch);
       };
       return host;
@@ -56,7 +59,7 @@ async function runFast(
     runsFolder: folder.path,
     version: '0.0.0',
     until: { timeLimitMs },
-    signal: new AbortController().signal,
+    signal,
     onEvent: (event) => events.push(event.text),
     onProgress: ({ newTrials }) => trials.push(...newTrials),
   });
@@ -77,7 +80,13 @@ it('measure --fast stops at its precision, says how it crashed, and its CSV has 
     addedDelay: { meanMs: number };
   };
   const rows = await rowsOf(result.runFolder, 'trials.csv');
-  expect(result).toMatchObject({ fast: true, crash: 'drop', trials: rows.length });
+  expect(result).toMatchObject({
+    fast: true,
+    crash: 'drop',
+    durability: 'os',
+    persist: '1',
+    trials: rows.length,
+  });
   expect(result.splitVoteRate.value).toBeCloseTo(
     rows.filter((row) => row['split_terms'] !== '0').length / rows.length,
     9,
@@ -87,13 +96,15 @@ it('measure --fast stops at its precision, says how it crashed, and its CSV has 
     new Set([`drop ${result.seed}`]),
   );
   const addedMs = rows.map((row) => Number(row['added_delay_ms']));
-  expect(Math.min(...addedMs)).toBeGreaterThan(0);
-  expect(result.addedDelay.meanMs).toBeCloseTo(addedMs.reduce((a, b) => a + b) / rows.length, 2);
-  // A request and a vote take 15 ms each, after the write that the added delay reports.
+  const mean = new BoundedMean();
+  for (const ms of addedMs) mean.add(ms);
+  expect(result.addedDelay.meanMs).toBeCloseTo(mean.meanMs, 1);
+  expect(rows[0]).toMatchObject({ durability: 'os', conditions: 'durable write 1 ms' });
+  // A request and a vote take 15 ms each, and each follows a write of 1 ms.
   const direct = rows.filter((row) => row['terms_used'] === '1' && row['clean'] === 'true');
   expect(direct).not.toEqual([]);
   for (const row of direct)
-    expect(Number(row['elected_ms']) - Number(row['detected_ms'])).toBeGreaterThan(30);
+    expect(Number(row['elected_ms']) - Number(row['detected_ms'])).toBeGreaterThan(31.99);
   expect(await readdir(result.runFolder)).not.toContain('nodes');
 });
 
@@ -150,6 +161,118 @@ it('the death of a host loses no trial', async () => {
   expect(numbers.sort((a, b) => a - b)).toEqual([...Array(80).keys()]);
 });
 
+/** Calls `action` with the pid of a host, once, when ten trials have finished. */
+function midway(action: (pid: number) => void) {
+  let isDone = false;
+  return (trials: TrialRecord[], pid: number) => {
+    if (isDone || trials.length < 10) return;
+    isDone = true;
+    action(pid);
+  };
+}
+
+it.runIf(CAN_SIGNAL).each([30_000, 2500])(
+  'a host that stalls for 3 s decides no trial with a cap of %d ms',
+  async (capMs) => {
+    const { summary, trials, events } = await runFast(
+      `trials: 60\ntrialCapMs: ${capMs}\ncluster: { nodes: 3, electionTimeout: 150-450, latency: 15 }`,
+      midway((pid) => {
+        process.kill(pid, 'SIGSTOP');
+        setTimeout(() => process.kill(pid, 'SIGCONT'), 3000);
+      }),
+    );
+    expect(events).toContainEqual(expect.stringMatching(/hosts node [A-C] stalled for/));
+    expect(summary).toMatchObject({ trials: 60, capped: 0 });
+    expect(summary.startedOver).toBeGreaterThan(0);
+    expect(Math.max(...trials.map(({ downtimeMs }) => downtimeMs))).toBeLessThan(2500);
+  },
+);
+
+it.runIf(CAN_SIGNAL)(
+  'a host that stays stopped is replaced, and every cluster keeps all its nodes',
+  async () => {
+    const { trials, events, pids } = await runFast(
+      'trials: 60\ncluster: { latency: 15 }',
+      midway((pid) => process.kill(pid, 'SIGSTOP')),
+    );
+    expect(events).toContainEqual(expect.stringMatching(/hosts node [A-E] stopped responding/));
+    expect(pids).toHaveLength(6);
+    expect(trials).toMatchObject(Array(60).fill({ alive: 4, outcome: 'recovered' }));
+  },
+);
+
+it.runIf(CAN_SIGNAL)('a run can be interrupted while a host is stopped', async () => {
+  const interrupt = new AbortController();
+  const stopBoth = midway((pid) => {
+    process.kill(pid, 'SIGSTOP');
+    interrupt.abort();
+  });
+  const { summary } = await runFast(
+    'trials: 5000\ncluster: { latency: 15 }',
+    stopBoth,
+    undefined,
+    interrupt.signal,
+  );
+  expect(summary.trials).toBeLessThan(5000);
+});
+
+it('a fault that a stalled lab makes late contaminates its trial', async () => {
+  const block = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 800);
+  const { trials } = await runFast(
+    'trials: 1\ncluster: { latency: 15 }\nconditions: { timeline: [{ atMs: 50, action: { type: isolate, node: 1 } }] }',
+    () => void setImmediate(block),
+  );
+  expect(trials).toMatchObject([{ clean: false }]);
+  expect(trials[0].maxTimerLateMs).toBeGreaterThan(200);
+});
+
+it('a slow flush changes nothing by default, and is named as the cause with --durability fsync', async () => {
+  vi.stubEnv('FLUSH_MS', '40');
+  vi.stubEnv(
+    'NODE_OPTIONS',
+    `--require ${JSON.stringify(join(import.meta.dirname, '../fixtures/slow-flush.cjs'))}`,
+  );
+  const measure = async (...more: string[]) => {
+    const words = ['measure', '--fast', '--latency', '15', '--trials', '2', '--json', '--out', 'runs'];
+    const { out, err } = await finishIn(folder.path, ...words, ...more);
+    const { machine } = JSON.parse(await readFile(join(JSON.parse(out).runFolder, 'summary.json'), 'utf8'));
+    return { err, writeMs: machine.persistMs };
+  };
+  const [charged, flushed] = [await measure(), await measure('--durability', 'fsync')];
+  expect(charged.writeMs).toBeLessThan(20);
+  expect(charged.err).not.toMatch(/too narrow/);
+  expect(flushed.writeMs).toBeGreaterThan(20);
+  expect(flushed.err).toMatch(/The disk is the cause.*Leave out --durability fsync/);
+});
+
+it('warm hosts serve runs with other settings, and one that died meanwhile is replaced', async () => {
+  const forkHost = vi.fn((name: string) => spawner.forkHost!(name));
+  const warm = withWarmHosts({ ...spawner, forkHost });
+  const pids = () => forkHost.mock.results.map(({ value }) => value.pid);
+  const forksAfter = async (cluster: string) => {
+    const summary = await runOnNewClusters({
+      experiment: parseExperiment(`fast: true\ntrials: 6\ncluster: { ${cluster} }`, 'test.yaml'),
+      spawner: warm,
+      runsFolder: folder.path,
+      version: '0.0.0',
+      signal: new AbortController().signal,
+      onProgress: () => undefined,
+    });
+    expect(summary).toMatchObject({ trials: 6, capped: 0, safety: { violations: [] } });
+    return pids().length;
+  };
+  try {
+    expect([await forksAfter('nodes: 3, latency: 15'), await forksAfter('nodes: 4, latency: 2')]).toEqual([
+      3, 4,
+    ]);
+    process.kill(pids()[0], 'SIGKILL');
+    expect(await forksAfter('nodes: 3')).toBe(5);
+  } finally {
+    await warm.close();
+  }
+  expect(pids().filter(isAlive)).toEqual([]);
+});
+
 it('measure --fast --target ends with a verdict that holds for all saved trials', async () => {
   const words = ['measure', '--fast', '--latency', '15', '--target', '50%', '--json', '--out', 'runs'];
   const { code, out, err } = await finishIn(folder.path, ...words);
@@ -200,6 +323,7 @@ it.runIf(CAN_SIGNAL && process.platform === 'linux')(
     expect(cells).toMatchObject(
       [10, 15].map((ms) => ({ latency: `${ms}`, trials: '60', crash_mode: 'drop' })),
     );
-    for (const cell of cells) expect(Number(cell['added_delay_ms'])).toBeGreaterThan(0);
+    for (const cell of cells)
+      expect(cell).toMatchObject({ durability: 'os', added_delay_ms: expect.stringMatching(/^\d/) });
   },
 );

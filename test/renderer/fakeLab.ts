@@ -55,6 +55,7 @@ import { FakeDiagnosis } from './fakeDiagnosis';
 import { FakeScenarios } from './fakeScenarios';
 import { FakeSweeps } from './fakeSweeps';
 import { threeServers } from './timeline/trace';
+import { withChargedWrites } from '../../src/shared/experiment/chargedWrites';
 
 export interface FakeOptions {
   readonly settings?: Partial<ClusterSettings>;
@@ -349,22 +350,25 @@ export class FakeLab implements LabApi {
 
   measure(argument: MeasurementRequest): Promise<{ readonly runId: string }> {
     this.calls.push({ name: 'measure', argument });
-    const { timeLimitMs, target, ...request } = argument;
+    const { timeLimitMs, target, flush, ...request } = argument;
+    const withDisk = (experiment) => (flush === true ? experiment : withChargedWrites(experiment));
     if (this.cluster === null) return Promise.reject(new Error('No cluster is running.'));
     const runId = `2026-11-21T08-00-0${this.runs.length}Z-leader-crash`;
     this.cluster.tell('measure', null, `measuring: ${request.trials} leader crashes`, 'measure');
     this.#measuring = {
       runId,
-      experiment: experimentSchema.parse({
-        ...request,
-        system: this.cluster.snapshot().system,
-        cluster: this.cluster.settings,
-        conditions: ownConditionsOf(this.cluster.snapshot()),
-        // A trial takes about 300 ms here.
-        ...(timeLimitMs !== undefined && { trials: timeLimitMs / 300 }),
-        ...(target !== undefined && { trials: 3, precision: null }),
-        concurrency: request.fast === true ? 'auto' : 1,
-      }),
+      experiment: withDisk(
+        experimentSchema.parse({
+          ...request,
+          system: this.cluster.snapshot().system,
+          cluster: this.cluster.settings,
+          conditions: ownConditionsOf(this.cluster.snapshot()),
+          // A trial takes about 300 ms here.
+          ...(timeLimitMs !== undefined && { trials: timeLimitMs / 300 }),
+          ...(target !== undefined && { trials: 3, precision: null }),
+          concurrency: request.fast === true ? 'auto' : 1,
+        }),
+      ),
       startedMs: this.nowMs,
       trials: [],
       fresh: [],

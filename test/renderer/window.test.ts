@@ -664,6 +664,16 @@ describe('timelines', () => {
     expect(document.querySelector('[role="dialog"]')).toBeNull();
   });
 
+  it('offers only the traced trials of a fast run', async () => {
+    const { pass, press, text, lab } = await start();
+    lab.traced = [1, 3];
+    await pass(1500);
+    await press('m');
+    await pass(8000);
+    await press('t');
+    expect(text()).toContain('slowest first, from the traced clusters, 1 of 2');
+  });
+
   it('says why there is none', async () => {
     const { pass, press, text, lab } = await start();
     lab.traceTrial = () => Promise.reject(new Error('Of trial 3 no timeline was kept.'));

@@ -11,7 +11,13 @@ const predictions = () =>
 it('predicts the same on every machine, and reports the machine’s delay separately', async () => {
   const [fast, slow] = await Promise.all([1, 8].map((ms) => predictions().of(request, onDisk(ms), false)));
   expect(slow.simulated.summary).toEqual(fast.simulated.summary);
-  expect([fast.addedDelayMs, slow.addedDelayMs]).toEqual([1, 8]);
+  expect([fast.addedDelayMs, slow.addedDelayMs]).toEqual([0, 7]);
+});
+
+it('the window predicts with the write time that fast mode charges', async () => {
+  const { simulated } = await predictions().of(request, onDisk(20), false);
+  const charged = computePrediction({ ...request, persist: { kind: 'fixed', ms: 1 } }, null, Infinity);
+  expect(simulated.summary).toEqual(charged.simulated.summary);
 });
 
 it('simulates nothing during a measurement, but repeats what it has simulated', async () => {

@@ -73,3 +73,34 @@ describe('a lab that was suspended', () => {
     expect(live.nodes.log.length - before).toBeLessThan(25);
   });
 });
+
+describe('a stall that is too short for a suspension', () => {
+  const timeline = [
+    { atMs: 20, action: { type: 'pause', node: 5 } },
+    { atMs: 100, action: { type: 'resume', node: 5 } },
+  ];
+
+  it.each([
+    ['a scheduled pause', { kind: 'steady', observeMs: 3000, conditions: { timeline } }],
+    ['the pause of a leader', { kind: 'leader-pause', outageMs: 80 }],
+  ])('contaminates the trial in which it prolongs %s, and its length is recorded', async (_, wanted) => {
+    live = await new LiveRun({ latency: { kind: 'fixed', ms: 5 } }).start();
+    const stop = live.cluster.events.onEvent(({ action }) => {
+      if (action !== 'pause') return;
+      stop();
+      setTimeout(suspend, 10, 1000);
+    });
+    await passing(live.run({ trials: 2, ...wanted }));
+    expect(live.trials.map(({ clean }) => clean)).toEqual([false, true]);
+    expect(live.trials[0].maxTimerLateMs).toBeCloseTo(1000, -1);
+  });
+
+  it('contaminates the trial in which it holds back the clients', async () => {
+    live = await new LiveRun({ latency: { kind: 'fixed', ms: 5 }, clientLoadPerSecond: 20 }).start();
+    live.afterSignal('SIGKILL', 2, () => {
+      suspend(1000);
+    });
+    await passing(live.run({ trialCapMs: 2000 }));
+    expect(live.trials.map(({ clean }) => clean)).toEqual([true, false, true]);
+  });
+});

@@ -62,3 +62,12 @@ it('holding or closing one node’s clock leaves the others running', () => {
   shared.reach(1021);
   expect(ran).toEqual(['other', 'held']);
 });
+
+it('a node with charged writes counts almost nothing for a step, but still shows a stall', () => {
+  clock = new InstanceClock(shared, 15, false);
+  const seen: number[] = [];
+  clock.act(1000, () => {
+    for (shared.now of [1005, 1040]) seen.push(clock.nowMs());
+  });
+  expect(seen).toEqual([1000.05, 1025]);
+});

@@ -11,7 +11,9 @@ it('gives the same tags as Node’s own HMAC, message after message', () => {
       (key, messages) => {
         const hmac = new HmacSha256(key);
         const tags = messages.map((message) => hmac.of(message));
-        expect(tags).toEqual(messages.map((message) => createHmac('sha256', key).update(message).digest()));
+        expect(tags).toEqual(
+          messages.map((message) => createHmac('sha256', key).update(message).digest('binary')),
+        );
       },
     ),
     { seed: 1 },

@@ -9,6 +9,7 @@ import { usualSettings } from '../../../src/shared/systems/measured';
 import { memoryStorage } from '../../service/memoryStorage';
 import { summaryOf } from '../fakeLab';
 import { click, oneWindow, type } from '../support';
+import { withChargedWrites, withFlushes } from '../../../src/shared/experiment/chargedWrites';
 
 const { start, lastCall } = oneWindow();
 const card = () =>
@@ -29,7 +30,7 @@ function storedRun(electionTimeoutMaxMs, splits, trials, p99Ms = 460) {
     runId: `run-${electionTimeoutMaxMs}`,
     name: 'stored',
     startedAt: '2026-11-20T08:00:00.000Z',
-    experiment: experimentSchema.parse({ cluster, trials, fast: true }),
+    experiment: withChargedWrites(experimentSchema.parse({ cluster, trials, fast: true })),
     summary: {
       ...summaryOf([]),
       trials,
@@ -204,4 +205,15 @@ it.each(['Advisor', 'Diagnose', 'Runs'])('%s has no toolbar of the live cluster'
   const top = document.querySelector('header.top')!.textContent;
   expect(top).toContain(screen);
   expect(top).not.toMatch(/Crash leader|Faults|Measure|leads/);
+});
+
+it('trials with charged writes are not pooled with trials that flushed', async () => {
+  const charged = storedRun(300, 60, 1000);
+  const flushed = {
+    ...storedRun(300, 200, 1000),
+    runId: 'flushed',
+    experiment: { ...withFlushes(charged.experiment), seed: 2 },
+  };
+  await live({}, [flushed, charged]);
+  expect(card()).toMatch(/60 of 1000 leader crashes/);
 });

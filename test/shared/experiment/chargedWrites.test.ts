@@ -1,0 +1,72 @@
+import { expect, it } from 'vitest';
+import { measureWords } from '../../../src/lab/report/measureCommand';
+import { formatDistribution } from '../../../src/shared/delays/distribution';
+import { withFast } from '../../../src/shared/experiment/chargedWrites';
+import { experimentSchema } from '../../../src/shared/experiment/experiment';
+import { parseExperiment, parseSweep } from '../../../src/shared/sweep/experimentFile';
+import { experimentOf } from '../../../src/terminal/flags/experiment';
+import { requireUnchanged, sweepOf, withFlags } from '../../../src/terminal/flags/sweep';
+
+const diskOf = ({ cluster, environment }) =>
+  `${cluster.durability} ${formatDistribution(environment.persist)}`;
+
+it.each([
+  [{}, '', 'os 1'],
+  [{ persist: '5' }, 'environment: { persist: 5 }', 'os 5'],
+  [{ persist: '0' }, 'environment: { persist: 0 }', 'os 0'],
+  [{ durability: 'fsync' }, 'cluster: { durability: fsync }', 'fsync 0'],
+  [{ durability: 'os' }, 'cluster: { durability: os }', 'os 0'],
+  [{ durability: 'memory' }, 'cluster: { durability: memory }', 'memory 0'],
+])(
+  'fast mode has the same disk from the flags %j, a file, its stored form and a report',
+  (flags, text, disk) => {
+    const experiment = experimentOf({ fast: true, ...flags });
+    const words = measureWords(experiment);
+    const reported = Object.fromEntries(
+      ['durability', 'persist'].map((key) => [key, words.find((_, at) => words[at - 1] === `--${key}`)]),
+    );
+    const all = [
+      experiment,
+      parseExperiment(`fast: true\n${text}`, 'test'),
+      parseExperiment(JSON.stringify(experiment), 'test'),
+      experimentOf({ fast: true, ...reported }),
+    ];
+    expect(all.map(diskOf)).toEqual(Array(4).fill(disk));
+  },
+);
+
+it('SIGKILL mode flushes', () => {
+  expect([experimentOf({}), parseExperiment('{}', 'test')].map(diskOf)).toEqual(['fsync 0', 'fsync 0']);
+});
+
+const sweepFile = (base) =>
+  `axes: [{ parameter: latency, values: "5,10" }]\nstop: { trials: 10 }\nbase: ${base}`;
+
+it.each([
+  ['{}', { fast: true }, 'os 1'],
+  ['{ fast: true }', { fast: false }, 'fsync 0'],
+  ['{ fast: true }', { durability: 'fsync' }, 'fsync 0'],
+  ['{ fast: true }', { persist: '3' }, 'os 3'],
+  ['{ cluster: { durability: fsync } }', { fast: true }, 'fsync 0'],
+])('a sweep file with the base %s and the flags %j has the disk %s', (base, flags, disk) => {
+  expect(diskOf(withFlags(parseSweep(sweepFile(base), 'test', undefined, {}, flags), flags).base)).toBe(disk);
+});
+
+it('a sweep that varies the durability is charged nothing', () => {
+  expect(diskOf(sweepOf({ fast: true, vary: ['durability=fsync,os'] }).base)).toBe('fsync 0');
+});
+
+it('a stored sweep that flushed resumes with flushes, also with --fast', () => {
+  const stored = { ...parseSweep(sweepFile('{}'), 'test'), base: experimentSchema.parse({ fast: true }) };
+  requireUnchanged(stored, { fast: true });
+  expect(diskOf(withFlags(stored, { fast: true }).base)).toBe('fsync 0');
+});
+
+it.each([
+  ['0', 'os 1'],
+  ['4', 'os 4'],
+])('switching fast mode off again restores a write time of %s ms', (persist, disk) => {
+  const before = experimentOf({ persist });
+  expect(diskOf(withFast(before, true))).toBe(disk);
+  expect(withFast(withFast(before, true), false)).toEqual(before);
+});
