@@ -183,6 +183,7 @@ it.runIf(CAN_SIGNAL).each([30_000, 2500])(
     );
     expect(events).toContainEqual(expect.stringMatching(/hosts node [A-C] stalled for/));
     expect(summary).toMatchObject({ trials: 60, capped: 0 });
+    expect(Math.max(...summary.machine.voteDelaySpreadMs)).toBeLessThan(500);
     expect(summary.startedOver).toBeGreaterThan(0);
     expect(Math.max(...trials.map(({ downtimeMs }) => downtimeMs))).toBeLessThan(2500);
   },

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { MachineDelays } from '../../shared/delays/machineDelays';
 import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
 import { packRequests } from '../../node/clientMessages';
-import type { Hosting } from '../../shared/cluster/control/hosted';
+import { STALLED_FROM_MS, type Hosting } from '../../shared/cluster/control/hosted';
 import type { NodeStatus, Telemetry } from '../../shared/cluster/control/toLab';
 import type { Reporting } from '../../shared/cluster/control/toNode';
 import { longestDelayMs } from '../../shared/delays/delayTail';
@@ -440,7 +440,9 @@ export class Cluster {
     const isShown = this.hosting === undefined;
     if (isShown) this.#monitor.observe(message, { id: node.id, resumedMs: timedFromMs, heartbeatMs });
     if (node.id === this.members.leader) this.#membershipTold(node.status);
-    if (message.atMs >= this.#delaysFromMs) {
+    // The delays of a stalled host belong to trials that start over, and would distort the run's prediction.
+    const hasStalled = !isShown && message.waits?.some(({ forMs }) => forMs >= STALLED_FROM_MS) === true;
+    if (message.atMs >= this.#delaysFromMs && !hasStalled) {
       const samples = delaySamplesOf(message, resumedMs);
       if (isShown && this.tuning.slowdown === 1 && !this.#isYielding) this.#monitor.samples(samples);
       this.events.samples(samples);

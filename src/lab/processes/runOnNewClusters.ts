@@ -73,7 +73,7 @@ export async function fillRun(recorder: RunRecorder, options: FillRunOptions): P
       const runner = new TrialRunner({ cluster, experiment, runId, originMs, setAlarm });
       const runTrial = async (trial: number): Promise<void> => {
         const finished = await runner.run(trial, worker.signal);
-        clusterDelays.trialEnded(finished.trial.clean);
+        clusterDelays.trialEnded(finished.trial.clean && finished.trial.startedOver === 0);
         tracing?.add(finished.trial);
         worker.observe(finished.trial, experiment);
         await log.add([finished]);
