@@ -115,7 +115,7 @@ function recordsOf(
   const { untilMs } = ending;
   const onRunAxis = (ms: number | null): number | null => (ms === null ? null : ms - originMs);
 
-  const terms = termRecords(context, observer, disturbance, untilMs);
+  const terms = termRecords(context, observer, disturbance, Math.min(untilMs, observer.capMs));
   const outcomes = countOutcomes(terms);
   const timerLateMs = observer.maxTimerLateMs(untilMs);
   const faultLateMs = context.faultLateMs?.(untilMs) ?? 0;
