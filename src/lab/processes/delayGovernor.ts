@@ -10,6 +10,7 @@ import type { Governor } from './concurrency';
 
 /** Hosts that have just started are slow, because their code is not optimised yet. */
 const FIRST_CLUSTERS = 12;
+const FIRST_NODES = 60;
 /** Small clusters without flushes start in this number if their links absorb the cold code's lateness. */
 const QUICK_START = { clusters: 24, mostNodes: 5, leastAbsorbedMs: 10, leastHeartbeatMs: 50 };
 /** The first clusters together get at most this many commands per second. */
@@ -68,6 +69,7 @@ export class DelayGovernor implements Governor {
     const perSecond = Math.max(...experiments.map(({ cluster }) => mostPerSecond(cluster)));
     // Closed-loop clients use all the processor time that they can get.
     this.#mostClusters = perSecond === Infinity ? 1 : MOST_CLUSTERS;
+    const largest = Math.max(...experiments.map(({ cluster }) => cluster.nodes));
     const { clusters, mostNodes, leastAbsorbedMs, leastHeartbeatMs } = QUICK_START;
     const startsQuickly =
       absorbedMs >= leastAbsorbedMs &&
@@ -77,7 +79,10 @@ export class DelayGovernor implements Governor {
       );
     this.#clusters = Math.max(
       1,
-      Math.min(startsQuickly ? clusters : FIRST_CLUSTERS, FIRST_LOAD_PER_SECOND / perSecond),
+      Math.min(
+        startsQuickly ? clusters : Math.min(FIRST_CLUSTERS, FIRST_NODES / largest),
+        FIRST_LOAD_PER_SECOND / perSecond,
+      ),
     );
   }
 

@@ -40,9 +40,7 @@ describe('the number of hosted clusters', () => {
   it('starts low with flushes, little latency or large clusters', () => {
     const first = (cluster: string, absorbedMs = 15) =>
       new DelayGovernor([fast(cluster)], absorbedMs).clusters;
-    expect([first(''), first('durability: fsync'), first('', 1), first('nodes: 9')]).toEqual([
-      24, 12, 12, 12,
-    ]);
+    expect([first(''), first('durability: fsync'), first('', 1), first('nodes: 9')]).toEqual([24, 12, 12, 7]);
   });
 
   it('falls to one on a machine that is always late, and the user is told once', () => {
