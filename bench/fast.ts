@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { buildBaseline, hasBaseline } from './commandCost';
 import { atLeast, atMost, told, type Figure } from './figure';
 import { ROOT } from './lab';
@@ -18,7 +19,7 @@ const CASES = [
 
 const SLOW_FLUSH = {
   FLUSH_MS: '20',
-  NODE_OPTIONS: `--require ${JSON.stringify(join(ROOT, 'test/fixtures/slow-flush.cjs'))}`,
+  NODE_OPTIONS: `--import ${pathToFileURL(join(ROOT, 'test/fixtures/slow-flush.mjs')).href}`,
 };
 
 /** `measure --fast` beside that of the released version, each from the start of its command to its end. */
