@@ -229,10 +229,7 @@ it('a fault that a stalled lab makes late contaminates its trial', async () => {
 
 it('a slow flush changes nothing by default, and is named as the cause with --durability fsync', async () => {
   vi.stubEnv('FLUSH_MS', '40');
-  vi.stubEnv(
-    'NODE_OPTIONS',
-    `--require ${JSON.stringify(join(import.meta.dirname, '../fixtures/slow-flush.cjs'))}`,
-  );
+  vi.stubEnv('NODE_OPTIONS', `--import ${new URL('../fixtures/slow-flush.mjs', import.meta.url).href}`);
   const measure = async (...more: string[]) => {
     const words = ['measure', '--fast', '--latency', '15', '--trials', '2', '--json', '--out', 'runs'];
     const { out, err } = await finishIn(folder.path, ...words, ...more);
@@ -326,5 +323,38 @@ it.runIf(CAN_SIGNAL && process.platform === 'linux')(
     );
     for (const cell of cells)
       expect(cell).toMatchObject({ durability: 'os', added_delay_ms: expect.stringMatching(/^\d/) });
+  },
+);
+
+it.runIf(CAN_SIGNAL)(
+  'without fast mode, a trial that a stopped node takes to its cap is not clean',
+  async () => {
+    const nodes = new Map<number, number>();
+    const stopping: Spawner = {
+      fork: (name, id) => {
+        const node = spawner.fork(name, id);
+        if (!nodes.has(id)) nodes.set(id, node.pid);
+        const kill = node.kill.bind(node);
+        node.kill = (signal) => {
+          const follower = nodes.get((id % 3) + 1);
+          if (follower !== undefined) process.kill(follower, 'SIGSTOP');
+          nodes.clear();
+          kill(signal);
+        };
+        return node;
+      },
+    };
+    const summary = await runOnNewClusters({
+      experiment: parseExperiment(
+        'trials: 1\ntrialCapMs: 500\ncluster: { nodes: 3, latency: 15, electionTimeout: 1200-1600, heartbeatMs: 75 }',
+        'test.yaml',
+      ),
+      spawner: stopping,
+      runsFolder: folder.path,
+      version: '0.0.0',
+      signal: new AbortController().signal,
+      onProgress: () => undefined,
+    });
+    expect(summary).toMatchObject({ trials: 1, capped: 1, clean: 0 });
   },
 );

@@ -441,7 +441,9 @@ export class Cluster {
     if (isShown) this.#monitor.observe(message, { id: node.id, resumedMs: timedFromMs, heartbeatMs });
     if (node.id === this.members.leader) this.#membershipTold(node.status);
     // The delays of a stalled host belong to trials that start over, and would distort the run's prediction.
-    const hasStalled = !isShown && message.waits?.some(({ forMs }) => forMs >= STALLED_FROM_MS) === true;
+    const hasStalled =
+      !isShown &&
+      message.waits?.some(({ kind, forMs }) => kind === 'stall' && forMs >= STALLED_FROM_MS) === true;
     if (message.atMs >= this.#delaysFromMs && !hasStalled) {
       const samples = delaySamplesOf(message, resumedMs);
       if (isShown && this.tuning.slowdown === 1 && !this.#isYielding) this.#monitor.samples(samples);
