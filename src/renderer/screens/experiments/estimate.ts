@@ -5,7 +5,7 @@ import { timeLeft } from '../../basics/format';
 import type { SweepView } from '../../state/experiments/sweepView';
 
 /** An election with its recovery, ms, where nothing better is known: of real nodes, in fast mode, and of five simulated ones. */
-const TYPICAL_TRIAL_MS = { processes: 900, fast: 20, simulation: 0.06 } as const;
+const TYPICAL_TRIAL_MS = { processes: 900, fast: 12, simulation: 0.06 } as const;
 
 /**
  * An estimate of how long the trials take, ms: at the pace of this window's last sweep with that engine, else at a
