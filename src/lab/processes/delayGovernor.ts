@@ -29,6 +29,8 @@ const LATENESS_QUANTILE = 0.9;
  * bursts, and timers give no warning of that until many trials are late at once.
  */
 const LAB_BUSY = { holds: 0.62, falls: 0.8 };
+/** The lab's share varies by a third between rounds, so only this many calm rounds in a row allow more clusters. */
+const BUSY_ROUNDS = 3;
 /** The user is told once that the run is slow when so many decisions in a row have allowed fewer than so many clusters. */
 const SLOW_CLUSTERS = 4;
 const SLOW_AFTER = 3;
@@ -57,6 +59,7 @@ export class DelayGovernor implements Governor {
   /** For each trial of this round, the shares of the allowed delay and of the allowed lateness that it used. */
   #round: { readonly delay: number; readonly lateness: number }[] = [];
   readonly #allowancesMs = new WeakMap<Experiment, number>();
+  #busyShares: number[] = [];
   #slowRounds = 0;
   #hasToldSlow = false;
 
@@ -118,9 +121,11 @@ export class DelayGovernor implements Governor {
     const latenesses = round.map((trial) => trial.lateness).sort((a, b) => a - b);
     const lateness = latenesses[Math.floor(LATENESS_QUANTILE * (round.length - 1))] ?? 0;
     this.#round = [];
-    // Lateness has a floor, the hosts' slack. Its square is closer to proportional to the number of clusters.
     const busy = this.takeBusyShare();
-    const headroom = Math.sqrt(Math.min(LAB_BUSY.falls / busy, Math.max(1, LAB_BUSY.holds / busy)));
+    this.#busyShares = [busy, ...this.#busyShares].slice(0, BUSY_ROUNDS);
+    const spare = Math.max(1, LAB_BUSY.holds / Math.max(...this.#busyShares));
+    const headroom = Math.sqrt(Math.min(LAB_BUSY.falls / busy, spare));
+    // Lateness has a floor, the hosts' slack. Its square is closer to proportional to the number of clusters.
     const factor = Math.min(headroom, growth(Math.max(delay, lateness ** 2)));
     this.#clusters = Math.min(this.#mostClusters, Math.max(1, this.#clusters * factor));
     this.#slowRounds = this.#clusters < SLOW_CLUSTERS ? this.#slowRounds + 1 : 0;

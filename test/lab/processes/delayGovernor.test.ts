@@ -37,6 +37,14 @@ describe('the number of hosted clusters', () => {
     expect(governor.clusters).toBe(40);
   });
 
+  it('does not grow after one calm round of a busy lab', () => {
+    let rounds = 0;
+    const governor = new DelayGovernor([EXPERIMENT], 15, () => (++rounds % 3 === 0 ? 0.4 : 0.7));
+    run(governor, Infinity);
+    expect(rounds).toBeGreaterThan(3);
+    expect(governor.clusters).toBe(12);
+  });
+
   it('starts low with flushes, little latency or large clusters', () => {
     const first = (cluster: string, absorbedMs = 15) =>
       new DelayGovernor([fast(cluster)], absorbedMs).clusters;
