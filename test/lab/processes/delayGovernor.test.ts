@@ -91,13 +91,20 @@ it.each(['latency: 15', 'latency: 15, nodes: 3', 'latency: 15, electionTimeout: 
   },
 );
 
-it('hosts absorb no more lateness than the fastest link of any experiment allows', () => {
-  expect(hostingFor([EXPERIMENT]).absorbedMs).toBe(15);
-  expect(hostingFor([EXPERIMENT, fast('latency: 4')]).absorbedMs).toBe(4);
-  expect(hostingFor([fast('latency: "uniform:2:30"')]).absorbedMs).toBeCloseTo(2.28);
-  expect(
-    hostingFor([fast('latency: 15', 'conditions: { links: [{ from: 1, to: 2, delay: 3 }] }')]).absorbedMs,
-  ).toBe(3);
+it.each([
+  ['latency: 15', '', 16],
+  ['latency: 15, durability: fsync', '', 15],
+  ['latency: 15, preVote: true', '', 15],
+  ['latency: 1', 'environment: { persist: 10 }', 2],
+  ['latency: 15', 'conditions: { slowDisks: [{ node: 1, delay: 0 }] }', 15],
+  ['latency: "uniform:2:30"', '', 3.28],
+  ['latency: 15', 'conditions: { links: [{ from: 1, to: 2, delay: 3 }] }', 4],
+])('hosts absorb the fastest link and the write before a vote: %s %s', (cluster, more, absorbedMs) => {
+  expect(hostingFor([fast(cluster, more)]).absorbedMs).toBeCloseTo(absorbedMs);
+});
+
+it('the most demanding experiment decides what shared hosts absorb', () => {
+  expect(hostingFor([EXPERIMENT, fast('latency: 4')]).absorbedMs).toBe(5);
   expect(hostingFor([fast('latency: 0')])).toEqual({ absorbedMs: 0, slackMs: 0, batchMs: 50 });
 });
 

@@ -11,7 +11,7 @@ import type { ToNode } from './toNode';
 export interface Hosting {
   /**
    * A node may wait this long for the processor and the disk without effect, ms: its clock counts from the deadline,
-   * and what it sends still arrives on time, because no link is faster than this.
+   * and its vote requests and votes still arrive on time, because a write and a link take at least this long.
    */
   readonly absorbedMs: number;
   /** A host may let a deadline wait this long, to handle several in one turn, ms. */
