@@ -83,7 +83,7 @@ describe('the Electron app', () => {
     await expect.poll(blockers).toEqual(['prevent-app-suspension']);
     await expect
       .poll(() => page.getByRole('group', { name: 'Shown run' }).innerText())
-      .toMatch(/fast\s+[1-9]\d* trials/);
+      .toMatch(/fast, no flush\s+[1-9]\d* trials/);
     expect(await page.getByLabel('Measuring', { exact: true }).isVisible()).toBe(true);
     await page.getByRole('button', { name: /^Stop/ }).first().click();
     await expect.poll(blockers).toEqual([]);

@@ -50,7 +50,7 @@ export function comparisonReportPage({ comparison, trials, madeAt, version }: Co
     title:
       runs.length > 4 ? `${plural(runs.length, 'run')} compared` : inSeries(runs.map(({ name }) => name)),
     about: [
-      `${plural(runs.length, 'run')} with ${plural(total, 'trial')}${trials === 'clean' ? ', excluding those with a late timer' : ''}, compared with ${baselineName}.`,
+      `${plural(runs.length, 'run')} with ${plural(total, 'trial')}${trials === 'clean' ? ', excluding contaminated ones' : ''}, compared with ${baselineName}.`,
     ],
     blocks: [
       section('Summary', differenceBlocks(comparison)),

@@ -63,7 +63,7 @@ const added = computed(() => {
     </UiTip>
     <UiTip
       v-if="contaminated"
-      text="Trials in which a late timer or a slow write may have changed the result. They are flagged, not dropped."
+      text="Trials in which a late timer, write, message or fault may have changed the result. They are flagged, not dropped."
       side="left"
     >
       <div>

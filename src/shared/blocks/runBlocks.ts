@@ -53,7 +53,9 @@ export function runBlocks(run: RunResult): Block[] {
     downtimeTable(run),
     agreement === null ? text(whyNotCompared(experiment)) : agreementSection(agreement),
     text([
-      clean === trials ? null : `${of(trials - clean)} were contaminated by a late timer or a slow write.`,
+      clean === trials
+        ? null
+        : `${of(trials - clean)} were contaminated by a late timer, write, message or fault.`,
       startedOverInWords(summary),
       capped === 0 ? null : `${of(capped)} reached the time cap and have no downtime value.`,
       safety === undefined ? null : `Safety checks: ${runSafetyInWords(safety)}.`,

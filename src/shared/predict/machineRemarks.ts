@@ -4,6 +4,7 @@ import { experimentOfCell } from '../sweep/grid';
 import type { SweepData } from '../sweep/sweepData';
 import { addedDelayInWords, addedDelayOf, narrowRangesWarning, type DelayedExperiment } from './addedDelay';
 import { delayInWords } from '../delays/delayWords';
+import { isNone } from '../delays/distribution';
 
 /** What a result on real nodes says about how its nodes were hosted, and about the machine's part in it. */
 
@@ -14,6 +15,7 @@ function fastRemark({ cluster, environment }: Experiment, varied: readonly strin
   if (varied.includes('durability') || cluster.durability === 'memory') return FAST;
   if (cluster.durability === 'fsync')
     return `${FAST} Writes were flushed to a disk that all clusters shared.`;
+  if (!varied.includes('persist') && isNone(environment.persist)) return `${FAST} Writes were not flushed.`;
   const charged = varied.includes('persist') ? 'its cell’s write time' : delayInWords(environment.persist);
   return `${FAST} Writes were not flushed, and each was charged ${charged}.`;
 }

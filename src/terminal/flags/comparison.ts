@@ -7,7 +7,7 @@ import { checked } from './checked';
 /** How runs are compared. */
 export const COMPARISON_FLAGS = {
   baseline: describeDefault('the first run', text('<run>', 'Run to compare the others with')),
-  clean: onOff('Exclude trials with a late timer'),
+  clean: onOff('Exclude contaminated trials'),
 } satisfies Flags;
 
 /**

@@ -108,7 +108,7 @@ describe('the summary', () => {
     const text = stripVTControlCharacters(summaryAsText(SUMMARY, EXPERIMENT));
     expect(text).toMatch(/Split-vote rate +10\.0% +95% CI 1\.8–40\.4% · 1 of 10/);
     expect(text).toMatch(/First-term split rate +0% +95% CI 0–27\.8% · 0 of 10/);
-    expect(text).toContain('1 of 10 trials were contaminated by a late timer or a slow write.');
+    expect(text).toContain('1 of 10 trials were contaminated by a late timer, write, message or fault.');
     expect(text).toContain('Saved to /runs/one');
   });
 

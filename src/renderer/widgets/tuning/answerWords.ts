@@ -40,7 +40,7 @@ export function answerWarnings(result: Pool | null, spurious: ExpectedSpurious |
 
 function contamination({ summary: { trials, clean } }: Pool): string | null {
   if (trials < FEWEST_TRIALS || trials - clean <= TOO_CONTAMINATED * trials) return null;
-  return `Late timers or slow writes affected ${count(trials - clean)} of ${count(trials)} trials, which can raise the rate. Close other programs, delete the run under Runs and measure again.`;
+  return `Late timers, writes or messages affected ${count(trials - clean)} of ${count(trials)} trials, which can raise the rate. Close other programs, delete the run under Runs and measure again.`;
 }
 
 /** Whether real nodes failed over as fast as the recommendation predicts. */
