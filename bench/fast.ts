@@ -7,6 +7,7 @@ import { atLeast, atMost, told, type Figure } from './figure';
 import { ROOT } from './lab';
 import { inWords, measureCommand, perSecond, sameRate } from './measureCommand';
 import { measureInWindow } from './measureInWindow';
+import { whileWatchingTheHost } from './stolen';
 
 /** The last commit whose fast mode flushed by default. */
 const RELEASED = '807a6001';
@@ -86,7 +87,11 @@ async function besideRelease(
   if (!(await hasBaseline(RELEASED))) return [told('fast', `not run: no Git history with ${RELEASED} here`)];
   const folder = await mkdtemp(join(tmpdir(), 'raft-lab-bench-'));
   try {
-    return await measure(await buildBaseline(folder, RELEASED), join(folder, 'runs'));
+    const released = await buildBaseline(folder, RELEASED);
+    const { result, figures } = await whileWatchingTheHost('fast mode', () =>
+      measure(released, join(folder, 'runs')),
+    );
+    return [...result, ...figures];
   } finally {
     await rm(folder, { recursive: true });
   }
