@@ -36,6 +36,8 @@ export interface SweepListener {
   /** A sweep begins; these cells have trials already. */
   readonly onBegin: (cells: readonly number[]) => void;
   readonly onChange: (cell: number) => void;
+  /** A fast sweep on this machine begins or ends. */
+  readonly onFast: (isRunning: boolean) => void;
   /** Called with a sentence when a sweep fails, cannot begin after its wait, or lacks machines that share it. */
   readonly onProblem: (problem: string) => void;
 }
@@ -142,7 +144,8 @@ export class SweepJobs {
 
   private jobOf(opened: OpenedSweep): Job & { readonly sweepId: string } {
     const { log } = opened;
-    const { onBegin, onChange, onProblem } = this.listener;
+    const { onBegin, onChange, onFast, onProblem } = this.listener;
+    const isFast = log.sweep.base.fast === true && !opened.isElsewhere;
     this.currentId = log.sweepId;
     this.starting = log;
     return {
@@ -153,9 +156,11 @@ export class SweepJobs {
         this.shown = log;
         onBegin(cellsBegun(log));
         log.onChange(onChange);
+        if (isFast) onFast(true);
         await opened.run(signal, onProblem).catch((error: unknown) => {
           onProblem(`The sweep “${log.sweep.name}” failed: ${messageOf(error)}`);
         });
+        if (isFast) onFast(false);
         await log.close();
       },
     };

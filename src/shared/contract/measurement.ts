@@ -49,7 +49,7 @@ export const measurementRequestSchema = z
 /** An experiment on the live cluster with its present settings. */
 export type MeasurementRequest = z.infer<typeof measurementRequestSchema>;
 
-/** During a fast measurement, windows are updated and drawn only this often: drawing takes processors from trials, ms. */
+/** During a fast measurement or sweep, windows are updated and drawn only this often: drawing takes processors from trials, ms. */
 export const FAST_FRAME_MS = 500;
 
 export interface MeasurementProgress {

@@ -24,6 +24,7 @@ beforeEach(() => {
   sweeps = new SweepJobs(jobs, storage, {
     onBegin: (begun) => told.push(`cells ${begun.join(' ')}`),
     onChange: () => undefined,
+    onFast: (isRunning) => told.push(`fast ${isRunning}`),
     onProblem: (problem) => told.push(problem),
   });
 });
@@ -43,6 +44,13 @@ describe('a sweep', () => {
     expect(told).toEqual(['room', 'cells 0']);
     await sweeps.calls.stopSweep();
     expect(told.at(-1)).toBe('room back');
+  });
+
+  it('in fast mode slows the frames of windows until it ends', async () => {
+    const sweep = sweepOf('processes');
+    await sweeps.calls.startSweep({ ...sweep, base: { ...sweep.base, fast: true } });
+    await sweeps.calls.stopSweep();
+    expect(told).toEqual(['room', 'cells 0', 'fast true', 'fast false', 'room back']);
   });
 
   it('is locked while it runs, but not while it waits or after it failed', async () => {

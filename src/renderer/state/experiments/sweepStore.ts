@@ -1,13 +1,15 @@
 import { defineStore } from 'pinia';
-import { computed, ref, shallowRef } from 'vue';
+import { computed, ref, shallowRef, watchEffect } from 'vue';
 import type { LabApi } from '../../../shared/contract/calls';
 import type { RunData } from '../../../shared/results/runs/run';
+import { FAST_FRAME_MS } from '../../../shared/contract/measurement';
 import { messageOf } from '../../../shared/basics/errors';
 import type { RelabelSweep, SweepExportKind, SweepInfo } from '../../../shared/sweep/sweepData';
 import type { Sweep } from '../../../shared/sweep/sweep';
 import { useSaving } from '../export/saving';
 import { useLabStore } from '../cluster/labStore';
 import { useReplacementStore } from '../cluster/replacementStore';
+import { drawLoop } from '../../basics/drawLoop';
 import { share } from '../../basics/share';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { useDeletions } from '../view/deletions';
@@ -41,6 +43,11 @@ export const useSweepStore = defineStore('sweep', () => {
   const measuring = computed(
     () => running.value && latest.value?.sweep.base.engine === 'processes' && latest.value.machines === null,
   );
+  watchEffect(() => {
+    const experiment = measurement.running ? measurement.current?.experiment : null;
+    const isFast = (measuring.value ? latest.value?.sweep.base : experiment)?.fast === true;
+    drawLoop.restMs = isFast ? FAST_FRAME_MS : 0;
+  });
   const open = computed(() =>
     openId.value === null
       ? null

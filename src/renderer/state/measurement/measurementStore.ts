@@ -1,12 +1,11 @@
 import { defineStore } from 'pinia';
 import { computed, reactive, ref, shallowRef } from 'vue';
 import type { RunAgreement } from '../../../shared/predict/agreement';
-import { FAST_FRAME_MS, type MeasurementRequest } from '../../../shared/contract/measurement';
+import type { MeasurementRequest } from '../../../shared/contract/measurement';
 import type { WindowPreferences } from '../../../shared/contract/preferences';
 import { NOT_IN_SLOW_MOTION } from '../../../shared/cluster/slowMotion';
 import { ownAmong, ownConditionsOf, type OwnConditions } from '../../../shared/experiment/ownConditions';
 import { useLabStore } from '../cluster/labStore';
-import { drawLoop } from '../../basics/drawLoop';
 import { share } from '../../basics/share';
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import { useScenarioStore } from '../scenario/scenarioStore';
@@ -41,7 +40,6 @@ export const useMeasurementStore = defineStore('measurement', () => {
     const last = known.value.current;
     known.value = reduceMeasurements(known.value, frame.measure);
     const { current } = known.value;
-    drawLoop.restMs = isRunning(current) && current?.experiment.fast === true ? FAST_FRAME_MS : 0;
     // The advisor or another window may have started it.
     if (current?.state === 'running') Object.assign(options, taskOf(current.experiment));
     const isNews = isRunning(last) || (hasRequested && current?.runId !== last?.runId);
