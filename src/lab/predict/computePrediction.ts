@@ -5,11 +5,11 @@ import { IDEAL, type Environment } from '../../shared/experiment/environment';
 import { LabError } from '../../shared/basics/errors';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { serverIds } from '../../shared/basics/ids';
+import { assumedWrite } from '../../shared/experiment/chargedWrites';
 import { requireEnoughNodes } from '../trial/requireQuorum';
 import { expectedSpurious } from './expectedSpurious';
 import {
   addedDelayMs,
-  assumedWrite,
   machineAssumptions,
   machineModel,
   timedCluster,
@@ -51,7 +51,8 @@ export function computePrediction(
   budgetMs = BUDGET_MS,
 ): Prediction {
   const { settings, system, elections, timerNoise, candidateTimeout, leader } = request;
-  const persist = request.persist ?? assumedWrite(settings, running);
+  const persist =
+    request.persist ?? (running?.separatesMachine === true ? assumedWrite(settings) : undefined);
   if (system !== undefined) return predictSystem(system, request, running, budgetMs);
   const machine = machineModel(settings, timedCluster(running));
   // A cluster with another number of nodes says nothing about absent nodes.

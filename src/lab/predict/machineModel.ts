@@ -10,7 +10,7 @@ import type { ClusterSettings } from '../../shared/cluster/settings';
 import { nonParticipants } from '../../shared/experiment/participants';
 import { unpredicted } from '../../shared/predict/unpredicted';
 import { LOOPBACK_ONE_WAY_MS } from '../../shared/cluster/remarks';
-import { ASSUMED_WRITE } from '../../shared/experiment/chargedWrites';
+import { assumedWrite } from '../../shared/experiment/chargedWrites';
 
 /** A cluster on whose machine a prediction is based. It runs now, or was measured before. */
 export interface RunningCluster {
@@ -51,18 +51,10 @@ export function timedCluster(running: RunningCluster | null): RunningCluster | n
   return running?.separatesMachine === true ? null : running;
 }
 
-/** The write time of a prediction that separates the machine: the time that fast mode charges in place of a flush. */
-export function assumedWrite(
-  { durability }: ClusterSettings,
-  running: RunningCluster | null,
-): Distribution | undefined {
-  return running?.separatesMachine === true && durability === 'fsync' ? ASSUMED_WRITE : undefined;
-}
-
 /** The median delay between a timeout and its vote request on this machine, beyond `assumedWrite`, ms. */
 export function addedDelayMs(settings: ClusterSettings, running: RunningCluster): number {
   const { ownLatency, persist } = machineModel(settings, running);
-  const assumedMs = medianOf(assumedWrite(settings, running) ?? NO_DELAY);
+  const assumedMs = medianOf(assumedWrite(settings) ?? NO_DELAY);
   return medianOf(ownLatency) + Math.max(0, medianOf(persist) - assumedMs);
 }
 

@@ -10,6 +10,11 @@ import type { Experiment } from './experiment';
 /** The time of a durable write where the user states none. A recommendation without it would accept any range on loopback. */
 export const ASSUMED_WRITE = { kind: 'fixed', ms: 1 } as const satisfies Distribution;
 
+/** The write time with which predictions stand in for a flush, as fast mode does. Undefined for nodes that do not flush. */
+export function assumedWrite({ durability }: Experiment['cluster']): Distribution | undefined {
+  return durability === 'fsync' ? ASSUMED_WRITE : undefined;
+}
+
 /** Replaces the flushes of a fast experiment with its stated write time, or else `ASSUMED_WRITE`. */
 export function withChargedWrites(
   experiment: Experiment,

@@ -31,6 +31,15 @@ describe('predict', () => {
     expect(simulated!.firstTermSplitRate.high).toBeLessThan(high);
   });
 
+  it.each([
+    ['', '--persist 1'],
+    ['--durability memory', '--persist 0'],
+  ])('assumes the write time of fast mode and the window: "%s" simulates as %s', async (flags, write) => {
+    const simulate = async (more) =>
+      (await asJson(`--nodes 3 --latency 1 --trials 500 ${more}`.trim())).simulated;
+    expect(await simulate(flags)).toEqual(await simulate(write));
+  });
+
   it('takes a range for candidates and a leader, and refuses them for another system', async () => {
     const out = await asText('--nodes 3 --latency 15 --trials 200 --candidate-timeout 40-90 --leader 2');
     expect(out).toContain('candidates 40–90 ms · leader B');
@@ -50,7 +59,7 @@ describe('predict', () => {
   });
 
   it('is theory with its assumptions, and simulated elections with their intervals', async () => {
-    const out = await asText('--latency 15 --trials 5000');
+    const out = await asText('--latency 15 --trials 5000 --persist 0');
     expect(out).toMatch(/Split votes per term +5\.2%\n/);
     expect(out).toMatch(/Downtime, ms +mean 213\.3 · at least 135\.0\n/);
     expect(out).toMatch(/Assumes +equal logs\n +the same latency for every message\n +no loss\n/);
@@ -60,7 +69,7 @@ describe('predict', () => {
   });
 
   it('for machines has both side by side, and the simulation agrees with the theory', async () => {
-    const { theory, simulated } = await asJson('--latency 15 --trials 5000');
+    const { theory, simulated } = await asJson('--latency 15 --trials 5000 --persist 0');
     expect(theory.assumptions).toContain('equal logs');
     expect(simulated!.trials).toBe(5000);
     expect(simulated!.firstTermSplitRate.low).toBeLessThan(theory.splitProbability!);

@@ -4,6 +4,7 @@ import { expectedSpurious } from '../../../lab/predict/expectedSpurious';
 import { predictSetting } from '../../../lab/predict/predictSystem';
 import { recommendRange } from '../../../lab/predict/recommendRange';
 import { LabError } from '../../../shared/basics/errors';
+import { ASSUMED_WRITE, assumedWrite } from '../../../shared/experiment/chargedWrites';
 import { clusterQuestion } from '../../../shared/predict/adviceInputs';
 import type { Recommendation } from '../../../shared/predict/advice';
 import type { SimulatedSettings } from '../../../shared/predict/prediction';
@@ -14,7 +15,14 @@ import { systemIdSchema } from '../../../shared/systems';
 import { modelledCluster } from '../../../terminal/flags/modelledSystem';
 import { remarksOn } from '../../../shared/cluster/remarks';
 import { command, nothing } from '../../../terminal/commandLine/command';
-import { choice, grouped, integer, withDefault, type Values } from '../../../terminal/commandLine/flag';
+import {
+  choice,
+  describeDefault,
+  grouped,
+  integer,
+  withDefault,
+  type Values,
+} from '../../../terminal/commandLine/flag';
 import { CLUSTER_FLAGS } from '../../../terminal/flags/cluster';
 import { CELL_FLAGS, clusterOf, experimentOf, noteDefaults, seed } from '../../../terminal/flags/experiment';
 import { json } from '../../../terminal/flags/output';
@@ -23,7 +31,8 @@ import { note, print } from '../../../terminal/io/output';
 
 const MOST_ELECTIONS = 100_000;
 
-const { persist, timerNoise, candidateTimeout, leader } = CELL_FLAGS;
+const { timerNoise, candidateTimeout, leader } = CELL_FLAGS;
+const persist = describeDefault(`${ASSUMED_WRITE.ms} with durability fsync, else 0`, CELL_FLAGS.persist);
 const SIMULATED_FLAGS = { persist, timerNoise, ...grouped('Cluster', { candidateTimeout, leader }) };
 
 export const predict = command({
@@ -70,7 +79,7 @@ export const predict = command({
     const modelled = id === undefined || system !== undefined ? null : modelledCluster(id, flags, typed);
     const settings = modelled?.settings ?? clusterOf({ ...flags, system });
     requireEnoughNodes('leader-crash', settings.nodes, settings.nodes);
-    const given = id === undefined ? simulatedSettings(flags) : {};
+    const given = id === undefined ? simulatedSettings(flags, settings) : {};
     const request = { settings, system, elections: trials, seed: flags.seed, ...given };
     noteDefaults({ ...flags, system });
     if (id === undefined) {
@@ -102,8 +111,12 @@ export const predict = command({
   },
 });
 
-/** The values of the flags that were given, checked as those of a simulated experiment. */
-function simulatedSettings(flags: Values<typeof SIMULATED_FLAGS & typeof CLUSTER_FLAGS>): SimulatedSettings {
+/** The given flags, checked as those of a simulated experiment. The write time defaults to that of fast mode. */
+function simulatedSettings(
+  flags: Values<typeof SIMULATED_FLAGS & typeof CLUSTER_FLAGS>,
+  settings: ClusterSettings,
+): SimulatedSettings {
+  const assumed = assumedWrite(settings);
   const { nodes, places, persist, timerNoise, candidateTimeout, leader } = flags;
   const { environment, conditions } = experimentOf({
     engine: 'simulation',
@@ -115,7 +128,7 @@ function simulatedSettings(flags: Values<typeof SIMULATED_FLAGS & typeof CLUSTER
     leader,
   });
   return {
-    ...(persist !== undefined && { persist: environment.persist }),
+    ...(persist === undefined ? assumed && { persist: assumed } : { persist: environment.persist }),
     ...(timerNoise !== undefined && { timerNoise: environment.timerNoise }),
     ...(conditions.candidateTimeout && { candidateTimeout: conditions.candidateTimeout }),
     ...(conditions.leader !== undefined && { leader: conditions.leader }),

@@ -24,7 +24,7 @@ export function predictionAsText(
   recommendation: Recommendation | null,
 ): string {
   const { settings, system, seed, persist, timerNoise } = asked;
-  const machine = (persist ?? timerNoise) ? [] : ['ideal machine'];
+  const machine = [persist, timerNoise].some((delay) => delay && !isNone(delay)) ? [] : ['ideal machine'];
   const { splitProbability, meanDowntimeMs, floorMs } = theory;
   const notes = (title: string, sentences: readonly string[]) =>
     sentences.map((sentence, i) => [i === 0 ? title : '', { text: sentence, tone: 'soft' }] as const);
