@@ -12,7 +12,7 @@ import type { Storage } from './storage/storage';
 import { MAX_COMMAND_BYTES, type Arrival, type Envelope } from './transport/wireFormat';
 
 /** A message that is handled this late shows a stall of its sender or its recipient, ms. */
-const STALL_FROM_MS = 10;
+const LATE_MESSAGE_MS = 10;
 
 /** Observes the driver. Times are monotonic ms. */
 export interface Observer {
@@ -138,7 +138,7 @@ export class Driver {
   private tellDelay({ message, stampUs, dueUs }: Arrival, handledMs: number): void {
     const { observer } = this.parts;
     const lateMs = handledMs - dueUs / 1000;
-    if (dueUs > 0 && lateMs >= STALL_FROM_MS)
+    if (dueUs > 0 && lateMs >= LATE_MESSAGE_MS)
       observer.waited({ kind: 'stall', fromMs: dueUs / 1000, forMs: lateMs });
     if (message.type === 'AppendEntriesReply') {
       if (stampUs > 0) observer.roundTrip(handledMs - stampUs / 1000);

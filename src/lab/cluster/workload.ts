@@ -20,8 +20,8 @@ const MAX_WAIT_MS = 2_000;
 const TURN_MS = 4;
 /** The same for hosted clusters, which call `followLeader` instead of waiting for a turn. */
 const HOSTED_TURN_MS = 100;
-/** Longer than the lab's garbage collections, ms. */
-const STALL_FROM_MS = 100;
+/** A command that is sent this late shows a stall of the lab: garbage collections are shorter, ms. */
+const LATE_COMMAND_MS = 100;
 /** How long one command of a person is tried, ms. */
 const PERSONAL_TIMEOUT_MS = 10_000;
 
@@ -178,7 +178,7 @@ export class Workload {
     const leader = this.#port.leader();
     if (leader === null) this.#served = null;
     else if (leader !== this.#served?.leader) this.#served = { leader, sinceMs: nowMs };
-    if (nowMs - this.#dueMs >= STALL_FROM_MS) this.#port.stalled?.(this.#dueMs, nowMs - this.#dueMs);
+    if (nowMs - this.#dueMs >= LATE_COMMAND_MS) this.#port.stalled?.(this.#dueMs, nowMs - this.#dueMs);
     this.#issueOpen(nowMs);
     this.#issueClosed();
     this.#dropOverdue(nowMs);
