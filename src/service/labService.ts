@@ -3,7 +3,6 @@ import type { Action } from '../shared/cluster/action';
 import type { ClientCommand, CommandOutcome } from '../shared/cluster/clientCommand';
 import type { EntryHolders } from '../shared/cluster/logView';
 import type { Hello, LabApi, WindowApi } from '../shared/contract/contract';
-import { FAST_FRAME_MS } from '../shared/contract/measurement';
 import type { Prediction, PredictRequest } from '../shared/predict/prediction';
 import type { Experiment } from '../shared/experiment/experiment';
 import { DEFAULT_CONDITIONS } from '../shared/experiment/conditions';
@@ -163,8 +162,8 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
           feed.addCell(cell);
         });
       },
-      onFast: (isRunning) => {
-        this.windows.setFrameInterval(isRunning ? FAST_FRAME_MS : null);
+      onFastMode: (isRunning) => {
+        this.windows.setFastMode(isRunning);
       },
       onProblem: (problem) => {
         this.windows.note(problem, 'warning');

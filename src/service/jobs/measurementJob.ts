@@ -8,7 +8,6 @@ import { connectivityOf } from '../../shared/cluster/reachability';
 import { NOT_IN_SLOW_MOTION } from '../../shared/cluster/slowMotion';
 import type { LabApi } from '../../shared/contract/contract';
 import {
-  FAST_FRAME_MS,
   type EarlyEnd,
   type MeasurementProgress,
   type MeasurementRequest,
@@ -83,11 +82,11 @@ export class MeasurementJob<C extends LiveCluster> {
         needs: 'cluster',
         run: async (signal) => {
           const measurement = this.show(run.runId, experiment);
-          if (experiment.fast === true) this.windows.setFrameInterval(FAST_FRAME_MS);
+          this.windows.setFastMode(experiment.fast === true);
           await measurement.run(signal, (onProgress) =>
             run.measure({ cluster, experiment, until: { timeLimitMs, target }, signal, onProgress }),
           );
-          this.windows.setFrameInterval(null);
+          this.windows.setFastMode(false);
         },
       } as const;
     });

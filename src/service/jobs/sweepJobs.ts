@@ -37,7 +37,7 @@ export interface SweepListener {
   readonly onBegin: (cells: readonly number[]) => void;
   readonly onChange: (cell: number) => void;
   /** A fast sweep on this machine begins or ends. */
-  readonly onFast: (isRunning: boolean) => void;
+  readonly onFastMode: (isRunning: boolean) => void;
   /** Called with a sentence when a sweep fails, cannot begin after its wait, or lacks machines that share it. */
   readonly onProblem: (problem: string) => void;
 }
@@ -144,7 +144,7 @@ export class SweepJobs {
 
   private jobOf(opened: OpenedSweep): Job & { readonly sweepId: string } {
     const { log } = opened;
-    const { onBegin, onChange, onFast, onProblem } = this.listener;
+    const { onBegin, onChange, onFastMode, onProblem } = this.listener;
     const isFast = log.sweep.base.fast === true && !opened.isElsewhere;
     this.currentId = log.sweepId;
     this.starting = log;
@@ -156,11 +156,11 @@ export class SweepJobs {
         this.shown = log;
         onBegin(cellsBegun(log));
         log.onChange(onChange);
-        if (isFast) onFast(true);
+        if (isFast) onFastMode(true);
         await opened.run(signal, onProblem).catch((error: unknown) => {
           onProblem(`The sweep “${log.sweep.name}” failed: ${messageOf(error)}`);
         });
-        if (isFast) onFast(false);
+        if (isFast) onFastMode(false);
         await log.close();
       },
     };

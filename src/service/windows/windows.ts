@@ -1,4 +1,5 @@
 import type { WindowApi } from '../../shared/contract/contract';
+import { FAST_FRAME_MS } from '../../shared/contract/measurement';
 import type { LabEvent } from '../../shared/cluster/labEvent';
 import type { LogRange } from '../../shared/cluster/logView';
 import type { TrialRecord } from '../../shared/results/trialRecord';
@@ -65,9 +66,9 @@ export class Windows {
     };
   }
 
-  /** @param intervalMs between the frames of visible windows; null: the default */
-  setFrameInterval(intervalMs: number | null): void {
-    this.visibleIntervalMs = intervalMs ?? FRAME_INTERVAL_MS;
+  /** Visible windows get frames rarely while a fast measurement or sweep needs the processors. */
+  setFastMode(isRunning: boolean): void {
+    this.visibleIntervalMs = isRunning ? FAST_FRAME_MS : FRAME_INTERVAL_MS;
     this.schedule();
   }
 

@@ -24,7 +24,7 @@ beforeEach(() => {
   sweeps = new SweepJobs(jobs, storage, {
     onBegin: (begun) => told.push(`cells ${begun.join(' ')}`),
     onChange: () => undefined,
-    onFast: (isRunning) => told.push(`fast ${isRunning}`),
+    onFastMode: (isRunning) => told.push(`fast ${isRunning}`),
     onProblem: (problem) => told.push(problem),
   });
 });
