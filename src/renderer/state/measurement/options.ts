@@ -124,7 +124,7 @@ export function methodOf(
   flush = true,
 ): string {
   if (fast !== true) return crash;
-  return flush && cluster.durability === 'fsync' ? 'fast, flushed' : 'fast';
+  return flush && cluster.durability === 'fsync' ? 'fast, flushed' : 'fast, no flush';
 }
 
 /** The options that say what a trial of this experiment does. */
