@@ -36,7 +36,7 @@ import {
 import { membersFor, systemSpawner } from '../lab/systems/systemSpawner';
 import { sweepsFolderFor } from '../lab/sweep/sweepFiles';
 import { SweepLog } from '../lab/sweep/sweepLog';
-import { tracedTrials, traceTrial } from '../lab/replay/trialTrace';
+import { splitVoteTrials, tracedTrials, traceTrial } from '../lab/replay/trialTrace';
 import type { MeasuredSystem } from '../shared/cluster/wantedCluster';
 import { clusterQuestion } from '../shared/predict/adviceInputs';
 import type { Sweep } from '../shared/sweep/sweep';
@@ -189,6 +189,7 @@ export function labBackend({
       compareRuns: (request) => compareRuns(runsFolder, request),
       traceTrial: (request) => traceTrial({ runs: runsFolder, sweeps: sweepsFolder }, request),
       tracedTrials: (of) => tracedTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
+      splitVoteTrials: (of) => splitVoteTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       recommend: ({ settings, target }) => tracked(recommend(clusterQuestion(settings, target))),
       agreement: (runId) => tracked(agreementOnDisk(runsFolder, runId, predict)),
       exportRun: async (request) => files.offer(await exportRun(runsFolder, request, makeReport)),

@@ -78,6 +78,7 @@ export type LabFeatures = Pick<
   | 'compareRuns'
   | 'traceTrial'
   | 'tracedTrials'
+  | 'splitVoteTrials'
   | 'agreement'
   | 'recommend'
   | 'exportRun'

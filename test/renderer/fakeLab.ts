@@ -63,6 +63,7 @@ export interface FakeOptions {
   readonly startMs?: number;
   /** Those that are on its disk already. */
   readonly runs?: FakeLab['runs'];
+  readonly splitVotes?: FakeLab['splitVotes'];
   readonly storage?: PreferenceStorage;
   /** In place of `fakeRecommendation`. */
   readonly recommend?: LabApi['recommend'];
@@ -123,6 +124,8 @@ export class FakeLab implements LabApi {
   readonly #seed: number;
   readonly #stored: StoredPreferences;
   readonly recommend: LabApi['recommend'];
+  /** By run ID. */
+  readonly splitVotes: Map<string, number[]>;
   readonly manual: ManualElection[] = [];
 
   constructor(options: FakeOptions = {}) {
@@ -132,6 +135,7 @@ export class FakeLab implements LabApi {
     this.#stored = new StoredPreferences(options.storage ?? memoryStorage(), (message) => {
       throw new Error(message);
     });
+    this.splitVotes = options.splitVotes ?? new Map<string, number[]>();
     this.runs.push(...(options.runs ?? []));
     this.cluster = new FakeCluster({ ...DEFAULT_SETTINGS, ...options.settings }, this.#seed, this.#startMs);
   }
@@ -555,6 +559,10 @@ export class FakeLab implements LabApi {
   tracedTrials(): Promise<number[]> {
     return Promise.resolve(this.traced);
   }
+
+  readonly splitVoteTrials: LabApi['splitVoteTrials'] = (of) => {
+    return Promise.resolve(('runId' in of ? this.splitVotes.get(of.runId) : undefined) ?? []);
+  };
 
   traceTrial(request: TraceRequest): Promise<TrialTrace> {
     this.calls.push({ name: 'traceTrial', argument: request });

@@ -278,6 +278,7 @@ export class FakeBackend implements LabBackend<FakeCluster> {
     compareRuns: () => Promise.reject(new Error('not here')),
     exportComparison: () => Promise.reject(new Error('no run')),
     exportRun: () => Promise.reject(new Error('no run')),
+    splitVoteTrials: () => Promise.resolve([]),
     tracedTrials: () => Promise.resolve([]),
     traceTrial: () => Promise.reject(new Error('no run')),
     agreement: () => Promise.resolve(null),

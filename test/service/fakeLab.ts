@@ -216,6 +216,10 @@ export class FakeLab implements HostedLab, LabApi {
     return Promise.resolve([]);
   }
 
+  splitVoteTrials(): Promise<number[]> {
+    return Promise.resolve([]);
+  }
+
   async traceTrial(): Promise<never> {
     return Promise.reject(new Error('not here'));
   }

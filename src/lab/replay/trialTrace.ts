@@ -5,8 +5,9 @@ import type { TraceRequest, TrialsOf } from '../../shared/contract/calls';
 import { trialRecordSchema } from '../../shared/results/trialColumns';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { readAbout } from '../runs/about';
+import { RUN_FILES } from '../runs/folder';
 import { openRun } from '../runs/openRun';
-import { findTrial } from '../runs/readTrials';
+import { findTrial, readTrials } from '../runs/readTrials';
 import type { ExperimentFile } from '../runs/runFiles';
 import { listTraces, loadTrace } from '../runs/traces';
 import { asWritten } from '../runs/trialsCsv';
@@ -45,6 +46,25 @@ export async function traceTrial(folders: TraceFolders, request: TraceRequest): 
 export async function tracedTrials(folders: TraceFolders, of: TrialsOf): Promise<number[]> {
   const { runsFolder, runId } = runOf(folders, of);
   return await listTraces(runsFolder, runId);
+}
+
+/** Reading stops at this many split votes, because a simulated run may have a million trials. */
+const MAX_SPLIT_VOTES = 100;
+
+/** The first trials that have both a split vote and a timeline. Every simulated trial has a timeline. */
+export async function splitVoteTrials(folders: TraceFolders, of: TrialsOf): Promise<number[]> {
+  const { runsFolder, runId } = runOf(folders, of);
+  const { folder, file } = await openRun(runsFolder, runId);
+  const traced =
+    file.experiment.engine === 'simulation' ? null : new Set(await listTraces(runsFolder, runId));
+  if (traced?.size === 0) return [];
+  const found: number[] = [];
+  for await (const trials of readTrials(join(folder, RUN_FILES.trials))) {
+    for (const { trial, splitTerms } of trials)
+      if (splitTerms > 0 && (traced?.has(trial) ?? true)) found.push(trial);
+    if (found.length >= MAX_SPLIT_VOTES) break;
+  }
+  return found.slice(0, MAX_SPLIT_VOTES);
 }
 
 /** All fields but the run's id: a copied run has another. */

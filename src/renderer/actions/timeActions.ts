@@ -1,16 +1,30 @@
-import { ChevronLeft, ChevronRight, ChevronsLeft, ChevronsRight, History, Pause, Snail } from '@lucide/vue';
+import {
+  ChevronLeft,
+  ChevronRight,
+  ChevronsLeft,
+  ChevronsRight,
+  History,
+  Pause,
+  Snail,
+  Split,
+} from '@lucide/vue';
 import { SLOW_MOTIONS } from '../../shared/cluster/slowMotion';
 import { whyNotDone } from '../../shared/systems/support';
 import { useLabStore } from '../state/cluster/labStore';
 import { useMomentStore } from '../state/cluster/momentStore';
 import { useMeasurementStore } from '../state/measurement/measurementStore';
+import { useSubjectStore } from '../state/subject/subjectStore';
+import { useTimelineStore } from '../state/timeline/timelineStore';
 import type { LabAction } from './action';
+import { useSplitVoteStore } from './splitVoteStore';
 
 /** How fast the cluster runs, and which moment of it is looked at. */
 export function timeActions() {
   const lab = useLabStore();
   const moment = useMomentStore();
   const measurement = useMeasurementStore();
+  const subject = useSubjectStore();
+  const splitVotes = useSplitVoteStore();
 
   const nothingBefore = (): string | null =>
     noCluster() ?? (lab.viewPaused && moment.isFirst ? 'There is no earlier history.' : null);
@@ -101,6 +115,22 @@ export function timeActions() {
       run: () => {
         moment.replay();
       },
+    },
+    splitVoteTimeline: {
+      id: 'splitVoteTimeline',
+      title: 'Show a split vote',
+      about: 'Opens the timeline of a trial on screen that had a split vote.',
+      group: 'Measure',
+      keys: [],
+      icon: Split,
+      blocked: () => {
+        const shown = subject.onScreen;
+        if (shown.type !== 'run')
+          return shown.type === 'none' ? shown.why : 'Open a single run or cell first.';
+        if (shown.run.state === 'running') return 'A measurement is running.';
+        return splitVotes.choice === null ? 'No trial with a saved timeline had a split vote.' : null;
+      },
+      run: () => void (splitVotes.choice && useTimelineStore().open(splitVotes.choice)),
     },
     slowMotion: {
       id: 'slowMotion',

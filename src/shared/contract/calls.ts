@@ -214,6 +214,8 @@ export const CALLS = {
   traceTrial: call(traceRequestSchema).answers<TrialTrace>(),
   /** The trials on real nodes that have a trace. Fast mode traces only a few clusters. */
   tracedTrials: call(trialsOfSchema).answers<readonly number[]>(),
+  /** The first trials that have both a split vote and a timeline. */
+  splitVoteTrials: call(trialsOfSchema).answers<readonly number[]>(),
   /** Names, tags, annotates or pins a run. */
   relabelRun: call(relabelSchema).answers<RunInfo>(),
   /** Moves a run to the trash, from which it can be taken back for a week. */

@@ -4,12 +4,13 @@ import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { importRun } from '../../../src/lab/runs/importRun';
 import { loadTrials } from '../../../src/lab/runs/library';
+import { TraceRecorder } from '../../../src/lab/runs/traces';
 import { asWritten, RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { runSimulation } from '../../../src/lab/simulation/runSimulation';
 import { SimulatorPool } from '../../../src/lab/simulation/simulatorPool';
 import { simulateSweep } from '../../../src/lab/sweep/simulateSweep';
 import { SweepLog } from '../../../src/lab/sweep/sweepLog';
-import { traceTrial } from '../../../src/lab/replay/trialTrace';
+import { splitVoteTrials, traceTrial } from '../../../src/lab/replay/trialTrace';
 import type { Experiment } from '../../../src/shared/experiment/experiment';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import type { TrialTrace } from '../../../src/shared/results/trace';
@@ -107,4 +108,35 @@ it('there is no timeline of a trial that a run was stopped before', async () => 
   const some = (await loadTrials(runsFolder, runId)).slice(0, 2);
   await writeFile(join(runsFolder, runId, 'trials.csv'), RECORDS_HEADER + formatTrials(some));
   await expect(traced(runId, 3)).rejects.toThrow('There is no trial 3 in this run: the run ended earlier.');
+});
+
+describe('the split votes that have a timeline', () => {
+  const found = (runId: string) => splitVoteTrials({ runs: runsFolder, sweeps: runsFolder }, { runId });
+
+  async function runWithSplits() {
+    const runId = await run(
+      simulated({ trials: 40 }, { electionTimeoutMaxMs: 170, latency: { kind: 'fixed', ms: 10 } }),
+    );
+    const trials = await loadTrials(runsFolder, runId);
+    const numbers = (isSplit: boolean) =>
+      trials.filter(({ splitTerms }) => splitTerms > 0 === isSplit).map(({ trial }) => trial);
+    return { runId, split: numbers(true), others: numbers(false) };
+  }
+
+  it('are all those of a simulated run', async () => {
+    const { runId, split } = await runWithSplits();
+    expect(split.length).toBeGreaterThan(1);
+    expect(await found(runId)).toEqual(split);
+  });
+
+  it('are the traced ones of a run on real nodes', async () => {
+    const { runId, split, others } = await runWithSplits();
+    const traces = [await traced(runId, split[1]!), await traced(runId, others[0]!)];
+    const file = join(runsFolder, runId, 'experiment.json');
+    await writeFile(file, (await readFile(file, 'utf8')).replace('"simulation"', '"processes"'));
+    expect(await found(runId)).toEqual([]);
+    const recorder = await TraceRecorder.open(join(runsFolder, runId));
+    for (const trace of traces) await recorder.append(trace);
+    expect(await found(runId)).toEqual([split[1]]);
+  });
 });

@@ -3,6 +3,8 @@ import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
 import { percent } from '../../../src/shared/basics/format';
 import { sweepSchema } from '../../../src/shared/sweep/sweep';
 import { usualSettings } from '../../../src/shared/systems/measured';
+import { perform } from '../../../src/renderer/actions/action';
+import { useActions } from '../../../src/renderer/actions/useActions';
 import { useSweepStore } from '../../../src/renderer/state/experiments/sweepStore';
 import { memoryStorage } from '../../service/memoryStorage';
 import type { FakeOptions } from '../fakeLab';
@@ -310,5 +312,49 @@ describe('after a restart', () => {
     await press('Presets');
     await press('Reset to defaults');
     expect(lab.cluster!.settings).toEqual(FIRST_SETTINGS);
+  });
+});
+
+describe('Show a split vote', () => {
+  const blocked = () => useActions().splitVoteTimeline.blocked();
+
+  it('says why there is no split vote to show', async () => {
+    const { press, pass } = await live();
+    expect(blocked()).toBe('These settings have not been measured: press M.');
+    await measure(2);
+    expect(blocked()).toBe('No trial with a saved timeline had a split vote.');
+    await press('m');
+    await pass(3000);
+    expect(blocked()).toBe('A measurement is running.');
+  });
+
+  it('finds the split votes of an older run in the pool', async () => {
+    const { lab, pass, text } = await live();
+    const { runId } = await measure(3);
+    lab.splitVotes.set(runId, [1, 2]);
+    await measure(2, { seed: 2 });
+    perform(useActions().splitVoteTimeline);
+    await pass(100);
+    expect(lastCall('traceTrial')).toEqual({ runId, trial: 1 });
+    expect(text()).toContain('split votes, 1 of 2');
+  });
+
+  it('finds the split votes of a run from disk, and forgets them with other settings', async () => {
+    const { lab, window } = await live();
+    const { runId } = await measure(3);
+    window.unmount();
+    const next = await start({
+      settings: FIRST_SETTINGS,
+      runs: lab.runs,
+      splitVotes: new Map([[runId, [2]]]),
+    });
+    await next.pass(1500);
+    perform(useActions().splitVoteTimeline);
+    await next.pass(100);
+    expect(lastCall('traceTrial')).toEqual({ runId, trial: 2 });
+    await click(next.button('Close'));
+    await retune(400);
+    await measure(2);
+    expect(blocked()).toBe('No trial with a saved timeline had a split vote.');
   });
 });

@@ -1,0 +1,32 @@
+import { defineStore } from 'pinia';
+import { computed, shallowRef, watch } from 'vue';
+import { useLabStore } from '../state/cluster/labStore';
+import { useSubjectStore } from '../state/subject/subjectStore';
+import type { TrialChoice } from '../state/timeline/timelineStore';
+
+/** The split votes of the run on screen that have a timeline. Of pooled runs, the first that has any. */
+export const useSplitVoteStore = defineStore('splitVotes', () => {
+  const lab = useLabStore();
+  const subject = useSubjectStore();
+  const choice = shallowRef<TrialChoice | null>(null);
+  const shown = computed(() => (subject.onScreen.type === 'run' ? subject.onScreen : null));
+  const key = computed(
+    () => shown.value?.run.state !== 'running' && JSON.stringify([shown.value?.of, shown.value?.run.done]),
+  );
+
+  async function find(wanted: string | false): Promise<void> {
+    choice.value = null;
+    if (wanted === false || shown.value === null) return;
+    const { name: runName, of: first, parts = [first] } = shown.value;
+    for (const of of parts) {
+      const trials = await lab
+        .lab()
+        .splitVoteTrials(of)
+        .catch(() => []);
+      if (key.value !== wanted || choice.value !== null) return;
+      if (trials.length > 0) choice.value = { of, runName, trials, about: 'split votes' };
+    }
+  }
+  watch(key, find, { immediate: true });
+  return { choice };
+});
