@@ -29,11 +29,11 @@ const hasFocus = (locator: Locator) => locator.evaluate((element) => element ===
 const boxOf = async (locator: Locator) => (await locator.boundingBox())!;
 
 it('a tooltip opens beside its element, and closes when the pointer has left', async () => {
-  const button = page.getByRole('button', { name: 'Manual', exact: true });
-  const tip = page.locator('.tip', { hasText: 'F1' });
+  const button = page.getByRole('button', { name: 'Crash leader', exact: true });
+  const tip = page.locator('.tip', { hasText: 'SIGKILL' });
   await button.hover();
-  const { x, width } = await boxOf(button);
-  await expect.poll(async () => (await boxOf(tip)).x - x - width).toSatisfy((px) => px > 0 && px < 12);
+  const { y, height } = await boxOf(button);
+  await expect.poll(async () => (await boxOf(tip)).y - y - height).toSatisfy((px) => px > 0 && px < 12);
   await page.mouse.move(500, 0, { steps: 5 });
   await tip.waitFor({ state: 'detached' });
 });

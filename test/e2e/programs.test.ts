@@ -34,6 +34,7 @@ exec '${(await findProgram(etcd)).path}' "$@"
     const { page } = await LabWindow.open(browser, lab.url);
     const restart = page.getByRole('button', { name: 'Restart', exact: true });
 
+    await page.getByText('More settings').click();
     await page.getByLabel('System', { exact: true }).selectOption('etcd');
     await restart.click();
     await page.getByRole('button', { name: 'Choose program…' }).click();

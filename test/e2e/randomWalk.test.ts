@@ -48,7 +48,10 @@ class Walk {
       const fault = this.setup.fault === null ? this.pick(['down', 'isolated'] as const) : null;
       if (fault !== null) await this.onNode(0, fault === 'down' ? /^Crash/ : /^Isolate/);
       else if (this.setup.fault === 'down') await this.onNode(0, /^Restart/);
-      else await this.window.button('Heal').click();
+      else {
+        await this.window.button('Faults').click();
+        await this.window.choose(/^Heal/);
+      }
       this.setup = { ...this.setup, fault };
     },
     membership: async () => {

@@ -79,7 +79,8 @@ it('settings, points, theme, panel height and presets survive a restart', async 
     Number(await window.field('Height of the lower panel').getAttribute('aria-valuenow'));
   const taller = (await height()) + 24;
   await window.field('Height of the lower panel').press('ArrowUp');
-  await window.button('Theme: system').click();
+  await window.button('Help').click();
+  await window.page.getByRole('menuitemradio', { name: 'light' }).click();
   await window.button('Presets').click();
   await window.choose('Save as a preset');
   await window.set('Name', 'Staging');
@@ -87,7 +88,7 @@ it('settings, points, theme, panel height and presets survive a restart', async 
   await stop();
   await start();
   expect(await window.field('to').inputValue()).toBe('220');
-  await window.button('Theme: light').waitFor();
+  await window.page.locator('html[data-theme="light"]').waitFor();
   await expect.poll(height).toBe(taller);
   await expectRanges();
   await window.set('to', 400);

@@ -3,7 +3,7 @@ import { createApp, nextTick } from 'vue';
 import { afterEach, beforeEach, vi } from 'vitest';
 import App from '../../src/renderer/App.vue';
 import { useLabStore } from '../../src/renderer/state/cluster/labStore';
-import type { Screen } from '../../src/renderer/state/view/viewStore';
+import { useViewStore, type Screen } from '../../src/renderer/state/view/viewStore';
 import { FakeLab, type FakeOptions } from './fakeLab';
 
 /**
@@ -187,6 +187,12 @@ export async function click(element: Element): Promise<void> {
   element.dispatchEvent(new PointerEvent('pointerdown', { bubbles: true, button: 0, pointerType: 'mouse' }));
   element.dispatchEvent(new PointerEvent('pointerup', { bubbles: true, button: 0 }));
   element.dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true }));
+  await settle();
+}
+
+/** Opens More settings on Live. */
+export async function showMoreSettings(): Promise<void> {
+  useViewStore().moreSettingsOpen = true;
   await settle();
 }
 

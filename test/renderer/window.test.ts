@@ -720,11 +720,15 @@ describe('finding one’s way', () => {
 
   it('remembers the theme that was chosen', async () => {
     const { button } = await start();
-    await click(button('Theme: system'));
+    const chooseTheme = async (theme: string) => {
+      await click(button('Help'));
+      await click(button(theme));
+    };
+    await chooseTheme('light');
     expect(document.documentElement.dataset['theme']).toBe('light');
-    await click(button('Theme: light'));
+    await chooseTheme('dark');
     expect(localStorage.getItem('raft-lab.theme')).toBe('dark');
-    await click(button('Theme: dark'));
+    await chooseTheme('system');
     expect(document.documentElement.dataset['theme']).toBeUndefined();
   });
 

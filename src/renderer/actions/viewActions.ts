@@ -1,5 +1,6 @@
 import {
   BookOpenCheck,
+  ChartLine,
   CircleHelp,
   Command,
   Compass,
@@ -10,23 +11,28 @@ import {
   History,
   Keyboard,
   Radio,
+  Shapes,
+  SlidersHorizontal,
+  SunMoon,
 } from '@lucide/vue';
 import type { Component } from 'vue';
-import { MANUAL_PAGES, useViewStore, type Screen } from '../state/view/viewStore';
+import { COMMIT_MODE_NAMES, MANUAL_PAGES, THEMES, useViewStore, type Screen } from '../state/view/viewStore';
 import type { LabAction } from './action';
 
-/** What is looked at. None of it touches the cluster. */
+const always = { group: 'View', keys: [], blocked: () => null } as const;
+
+const after = <T>(current: T, all: readonly [T, ...T[]]): T => all[all.indexOf(current) + 1] ?? all[0];
+
+/** Actions that change what the window shows, and never the cluster. */
 export function viewActions() {
   const view = useViewStore();
 
   const goTo = (screen: Screen, name: string, about: string, icon: Component) => ({
+    ...always,
     id: `show${name}`,
     title: `Go to ${name}`,
     about,
-    group: 'View' as const,
-    keys: [],
     icon,
-    blocked: () => null,
     run: () => {
       view.screen = screen;
     },
@@ -65,49 +71,85 @@ export function viewActions() {
     },
     showRuns: goTo('runs', 'Runs', 'All saved measurements.', History),
     showPrograms: {
+      ...always,
       id: 'showPrograms',
       title: 'Choose programs',
       about: 'The etcd, NATS and OVSDB binaries that the lab runs.',
-      group: 'View',
-      keys: [],
       icon: FileCog,
-      blocked: () => null,
       run: () => {
         view.programsOpen = true;
       },
     },
+    showMoreSettings: {
+      ...always,
+      id: 'showMoreSettings',
+      title: 'More settings',
+      about: 'System, sites, latency from a file, heartbeat, loss, load and durability.',
+      icon: SlidersHorizontal,
+      run: () => {
+        view.screen = 'live';
+        view.moreSettingsOpen = true;
+      },
+    },
+    toggleLegend: {
+      ...always,
+      id: 'toggleLegend',
+      title: 'Message legend',
+      about: 'Shows or hides what each shape means.',
+      icon: Shapes,
+      run: () => {
+        view.legendShown = !view.legendShown;
+      },
+    },
+    nextCommitMode: {
+      ...always,
+      id: 'nextCommitMode',
+      title: 'Switch commit chart',
+      about: 'Plots the commit index, rate, lag or latency, in turn.',
+      icon: ChartLine,
+      run: () => {
+        view.commitMode = after(view.commitMode, COMMIT_MODE_NAMES);
+      },
+    },
+    nextTheme: {
+      ...always,
+      id: 'nextTheme',
+      title: 'Switch theme',
+      about: 'Uses the system’s theme, light or dark, in turn.',
+      icon: SunMoon,
+      run: () => {
+        view.theme = after(view.theme, THEMES);
+      },
+    },
     showManual: {
+      ...always,
       id: 'showManual',
       title: 'Manual',
       about: 'Opens the manual at the page for this screen. It works offline.',
-      group: 'View',
       keys: ['f1'],
       icon: CircleHelp,
-      blocked: () => null,
       run: () => {
         view.manualPage = MANUAL_PAGES[view.screen];
       },
     },
     showKeys: {
+      ...always,
       id: 'showKeys',
       title: 'Keyboard shortcuts',
       about: 'Lists all keyboard shortcuts.',
-      group: 'View',
       keys: ['?'],
       icon: Keyboard,
-      blocked: () => null,
       run: () => {
         view.keysOpen = true;
       },
     },
     commandPalette: {
+      ...always,
       id: 'commandPalette',
       title: 'Find an action',
       about: 'Searches all actions by name.',
-      group: 'View',
       keys: ['mod+k'],
       icon: Command,
-      blocked: () => null,
       run: () => {
         view.paletteOpen = true;
       },

@@ -1,23 +1,18 @@
 <script setup lang="ts">
-import { CircleHelp, Keyboard, Monitor, Moon, Sun } from '@lucide/vue';
-import { computed } from 'vue';
+import { CircleHelp } from '@lucide/vue';
 import { useActions } from '../actions/useActions';
-import UiTip from '../widgets/ui/UiTip.vue';
+import ActionItem from '../widgets/ui/ActionItem.vue';
+import MenuChoices from '../widgets/ui/MenuChoices.vue';
+import UiMenu from '../widgets/ui/UiMenu.vue';
 import { SCREENS } from './screens';
-import { SCREEN_NAMES, useViewStore, type Theme } from '../state/view/viewStore';
+import { SCREEN_NAMES, THEMES, useViewStore } from '../state/view/viewStore';
 
-/** The screens there are, and the window's own settings. */
+/** The screens, and a menu with the theme and help. */
 const view = useViewStore();
-const { showManual, showKeys } = useActions();
+const actions = useActions();
 
 const IN_RAIL = SCREEN_NAMES.filter((screen) => SCREENS[screen].partOf === undefined);
-const NEXT: Readonly<Record<Theme, Theme>> = { system: 'light', light: 'dark', dark: 'system' };
-const THEMES = {
-  system: { name: 'Theme', icon: Monitor, tip: 'Follows the system. Click for light.' },
-  light: { name: 'Light', icon: Sun, tip: 'Light. Click for dark.' },
-  dark: { name: 'Dark', icon: Moon, tip: 'Dark. Click to follow the system.' },
-};
-const theme = computed(() => THEMES[view.theme]);
+const themes = THEMES.map((value) => ({ value, name: value }));
 </script>
 
 <template>
@@ -41,26 +36,17 @@ const theme = computed(() => THEMES[view.theme]);
       }}
     </button>
     <span class="space"></span>
-    <UiTip :text="`The manual’s page on ${SCREENS[view.screen].name}.`" keys="F1" side="right">
-      <button type="button" class="item" @click="showManual.run()">
-        <CircleHelp :size="17" :stroke-width="1.8" aria-hidden="true" />Manual
-      </button>
-    </UiTip>
-    <UiTip :text="theme.tip" side="right">
-      <button
-        type="button"
-        class="item"
-        :aria-label="`Theme: ${view.theme}`"
-        @click="view.theme = NEXT[view.theme]"
-      >
-        <component :is="theme.icon" :size="17" :stroke-width="1.8" aria-hidden="true" />{{ theme.name }}
-      </button>
-    </UiTip>
-    <UiTip :text="showKeys.about" keys="?" side="right">
-      <button type="button" class="item" @click="view.keysOpen = true">
-        <Keyboard :size="17" :stroke-width="1.8" aria-hidden="true" />Keys
-      </button>
-    </UiTip>
+    <UiMenu side="right" width="280px">
+      <template #trigger>
+        <button type="button" class="item">
+          <CircleHelp :size="17" :stroke-width="1.8" aria-hidden="true" />Help
+        </button>
+      </template>
+      <ActionItem :action="actions.showManual" />
+      <ActionItem :action="actions.showKeys" />
+      <ActionItem :action="actions.commandPalette" />
+      <MenuChoices v-model="view.theme" label="Theme" :options="themes" />
+    </UiMenu>
   </nav>
 </template>
 

@@ -4,6 +4,7 @@ import { SYSTEMS } from '../../shared/systems';
 import { useActions } from '../actions/useActions';
 import { useLabStore } from '../state/cluster/labStore';
 import { useMeasurementStore } from '../state/measurement/measurementStore';
+import { useSubjectStore } from '../state/subject/subjectStore';
 import { useViewStore } from '../state/view/viewStore';
 import ExportControl from '../widgets/measurement/ExportControl.vue';
 import MeasurementControl from '../widgets/measurement/MeasurementControl.vue';
@@ -17,9 +18,11 @@ import { SCREENS } from './screens';
 const lab = useLabStore();
 const view = useViewStore();
 const measurement = useMeasurementStore();
+const subject = useSubjectStore();
 const actions = useActions();
 
-const screen = computed(() => SCREENS[view.screen]);
+const inLesson = computed(() => view.screen === 'learn' && lab.scenario !== null);
+const showsCluster = computed(() => view.screen === 'live' || inLesson.value);
 
 const NUMBERS = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine', 'Ten'];
 const title = computed(() => {
@@ -40,10 +43,10 @@ const about = computed(() => {
 </script>
 
 <template>
-  <header v-if="screen.withoutCluster" class="top">
-    <h1>{{ screen.name }}</h1>
+  <header v-if="!showsCluster" class="top">
+    <h1>{{ SCREENS[view.screen].name }}</h1>
     <span class="space"></span>
-    <ExportControl v-if="view.screen !== 'advisor'" />
+    <ExportControl v-if="subject.onScreen.type !== 'none'" />
     <MeasurementControl v-if="measurement.running" />
   </header>
   <header v-else class="top">
@@ -55,7 +58,7 @@ const about = computed(() => {
     <span class="space"></span>
     <FaultsMenu />
     <ActionButton :action="actions.crashLeader" bare />
-    <template v-if="view.screen !== 'learn' || lab.scenario === null">
+    <template v-if="!inLesson">
       <ExportControl />
       <MeasurementControl />
     </template>

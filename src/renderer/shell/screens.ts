@@ -14,8 +14,6 @@ export interface ScreenEntry {
   readonly name: string;
   readonly icon: Component;
   readonly view: Component;
-  /** The top bar does not show the live cluster. */
-  readonly withoutCluster?: boolean;
   /** The screen that leads to this one, which has no place in the rail. */
   readonly partOf?: Screen;
 }
@@ -25,13 +23,13 @@ export const SCREENS: Readonly<Record<Screen, ScreenEntry>> = {
   live: { name: 'Live', icon: Radio, view: LiveView },
   learn: { name: 'Learn', icon: GraduationCap, view: LearnView },
   experiments: { name: 'Experiments', icon: Grid3x3, view: ExperimentsView },
-  advisor: { name: 'Advisor', icon: Compass, view: AdvisorView, withoutCluster: true },
-  diagnose: { name: 'Diagnose', icon: FileSearch, view: DiagnoseView, withoutCluster: true },
+  advisor: { name: 'Advisor', icon: Compass, view: AdvisorView },
+  diagnose: { name: 'Diagnose', icon: FileSearch, view: DiagnoseView },
   reference: {
     name: 'Published experiments',
     icon: BookOpenCheck,
     view: ReferenceView,
     partOf: 'experiments',
   },
-  runs: { name: 'Runs', icon: History, view: RunsView, withoutCluster: true },
+  runs: { name: 'Runs', icon: History, view: RunsView },
 };

@@ -11,6 +11,7 @@ const { start } = oneWindow();
 const title = () => document.querySelector('[role="dialog"] article h3')?.textContent;
 
 async function openManual(open: OpenWindow): Promise<void> {
+  await click(open.button('Help'));
   await click(open.button('Manual'));
   await vi.dynamicImportSettled();
   await settle();

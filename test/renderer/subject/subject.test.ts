@@ -8,7 +8,7 @@ import { useActions } from '../../../src/renderer/actions/useActions';
 import { useSweepStore } from '../../../src/renderer/state/experiments/sweepStore';
 import { memoryStorage } from '../../service/memoryStorage';
 import type { FakeOptions } from '../fakeLab';
-import { choose, click, oneWindow, type, type OpenWindow } from '../support';
+import { choose, click, oneWindow, type, type OpenWindow, showMoreSettings } from '../support';
 
 const { start, opened, lastCall } = oneWindow();
 
@@ -132,7 +132,7 @@ describe('table, charts and Export', () => {
     const { runId } = await measure(2);
     await measure(3);
     await press('Runs');
-    expect(window.button('Export CSV').getAttribute('aria-disabled')).toBe('true');
+    expect(window.text()).not.toContain('Export CSV');
     await click(document.querySelector('tbody tr:last-child .name')!);
     await press('Export CSV');
     expect(lastCall('exportRun')).toEqual({ runId, kind: 'trials' });
@@ -168,6 +168,7 @@ describe('table, charts and Export', () => {
 describe('the live cluster', () => {
   it('is restarted before another system is measured', async () => {
     const { lab } = await live();
+    await showMoreSettings();
     await choose('System', 'etcd');
     await press('Restart and measure');
     expect(lab.frame().measure?.experiment).toMatchObject({ system: 'etcd', cluster: { nodes: 3 } });

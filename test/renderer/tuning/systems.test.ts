@@ -1,11 +1,12 @@
 import { expect, it } from 'vitest';
-import { choose, click, oneWindow, selectOf, settle } from '../support';
+import { choose, click, oneWindow, selectOf, settle, showMoreSettings } from '../support';
 
 const { start, lastCall } = oneWindow();
 
 it('members of etcd take the place of the lab’s own nodes, and what they cannot do is disabled with the reason', async () => {
   const { pass, text, button, field } = await start();
   await pass(1500);
+  await showMoreSettings();
   await choose('System', 'etcd');
   expect(text()).toContain('3 members of etcd: requires a new cluster.');
   expect(field('from').value).toBe('1000');
@@ -19,14 +20,16 @@ it('members of etcd take the place of the lab’s own nodes, and what they canno
   expect(text()).toMatch(/Three members of etcd ?3 processes on loopback TCP/);
   expect(text()).toContain('etcd: election-timeout 1000 ms, heartbeat-interval 100 ms, no pre-vote.');
   expect(field('to').disabled).toBe(true);
-  expect(button('index').hasAttribute('disabled')).toBe(true);
-  expect(button('rate').getAttribute('aria-pressed')).toBe('true');
+  await click(button('Options for Committed'));
+  expect(button('commit index').getAttribute('aria-disabled')).toBe('true');
+  expect(button('commits per second').getAttribute('aria-checked')).toBe('true');
   expect(field('to').getAttribute('aria-description')).toContain('etcd derives the maximum timeout');
 });
 
 it('what is given to the live cluster reaches it while members of another system are planned', async () => {
   const { pass, text, button } = await start();
   await pass(1500);
+  await showMoreSettings();
   await choose('System', 'etcd');
   await click(button('Advisor'));
   await click(button('My own implementation'));

@@ -1,12 +1,13 @@
 import { expect, it } from 'vitest';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
-import { click, oneWindow, type } from '../support';
+import { click, oneWindow, showMoreSettings, type } from '../support';
 
 const { start } = oneWindow();
 
 it('nodes are put into several sites, and the ring says where each is', async () => {
   const { pass, button, field, lab } = await start();
   await pass(1000);
+  await showMoreSettings();
   await click(button('Sites'));
   await click(button('Two regions'));
   expect(field('us-east – london').value).toBe('80');

@@ -64,7 +64,7 @@ const style = computed(() =>
       @resize="view.lowerPanelPx = $event"
     />
     <div ref="lower" class="lower">
-      <LowerRowSwitch v-model="view.lowerRow" />
+      <LowerRowSwitch />
       <div class="content">
         <SubjectLine v-if="lab.scenario === null" />
         <LogsCard v-if="view.lowerRow === 'logs'" />

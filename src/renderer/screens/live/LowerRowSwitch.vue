@@ -1,32 +1,24 @@
 <script setup lang="ts">
-import type { LowerRow } from '../../state/view/viewStore';
-import SegmentedField from '../../widgets/ui/SegmentedField.vue';
+import { useActions } from '../../actions/useActions';
+import { useViewStore } from '../../state/view/viewStore';
 
-/** Charts or logs: upright beside them, so that it stays in its place and takes no height. */
-const row = defineModel<LowerRow>({ required: true });
-
-const ROWS = [
-  { value: 'charts', name: 'Charts' },
-  { value: 'logs', name: 'Logs' },
-] as const;
+/** Switches between charts and logs. The button is upright, so that it takes no height from either. */
+const view = useViewStore();
+const { toggleLogs } = useActions();
 </script>
 
 <template>
-  <SegmentedField v-model="row" class="switch-row on-ground" label="Below the cluster (L)" :options="ROWS" />
+  <button type="button" class="button small-button" :title="toggleLogs.about" @click="toggleLogs.run()">
+    {{ view.lowerRow === 'logs' ? 'Show charts' : 'Show logs' }} <kbd aria-hidden="true">L</kbd>
+  </button>
 </template>
 
 <style scoped>
-.switch-row {
-  flex-direction: column;
+.button {
   flex: none;
   width: 24px;
-  margin-left: -4px;
-  background: var(--inset-strong);
-}
-
-.switch-row :deep(.segment) {
-  width: 100%;
   height: auto;
+  margin-left: -4px;
   padding: 0;
   writing-mode: vertical-rl;
   transform: rotate(180deg);

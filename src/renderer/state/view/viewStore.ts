@@ -24,7 +24,12 @@ export const MANUAL_PAGES: Readonly<Record<Screen, string>> = {
   runs: 'runs',
 };
 
-export type Theme = 'system' | 'light' | 'dark';
+export const THEMES = ['system', 'light', 'dark'] as const;
+export type Theme = (typeof THEMES)[number];
+
+/** What the commit chart plots; `lag` is each node's distance from the highest commit index. */
+export const COMMIT_MODE_NAMES = ['index', 'rate', 'lag', 'latency'] as const;
+export type CommitMode = (typeof COMMIT_MODE_NAMES)[number];
 
 /** What stands below the cluster on the Live screen. */
 export type LowerRow = 'charts' | 'logs';
@@ -44,10 +49,12 @@ export const useViewStore = defineStore('view', () => {
   const eventsOpen = ref(false);
   const partitionOpen = ref(false);
   const programsOpen = ref(false);
+  const legendShown = ref(false);
+  const commitMode = ref<CommitMode>('index');
   /** Null: chosen by the window's height. */
   const lowerPanelPx = ref<number | null>(null);
   /** The browser's copy colours the first paint; the lab's preferences then replace it. */
-  const theme = ref<Theme>(rememberedTheme());
+  const theme = ref<Theme>(THEMES.find((name) => name === remembered(THEME_KEY)) ?? 'system');
   const lowerRow = ref<LowerRow>(remembered(LOWER_ROW_KEY) === 'logs' ? 'logs' : 'charts');
   const moreSettingsOpen = ref(remembered(MORE_SETTINGS_KEY) === 'true');
 
@@ -76,17 +83,14 @@ export const useViewStore = defineStore('view', () => {
     partitionOpen,
     moreSettingsOpen,
     programsOpen,
+    legendShown,
+    commitMode,
     lowerPanelPx,
     theme,
     lowerRow,
     selectNode,
   };
 });
-
-function rememberedTheme(): Theme {
-  const word = remembered(THEME_KEY);
-  return word === 'light' || word === 'dark' ? word : 'system';
-}
 
 /** Storage may be refused (private windows); a choice then lasts as long as the window. */
 function remembered(key: string): string | null {

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ChartLine, Table2 } from '@lucide/vue';
-import { DropdownMenuItem } from 'reka-ui';
 import { computed, ref, shallowRef, toValue, watch } from 'vue';
 import { tableOf, type ChartTable } from '../../../shared/figures/chartTable';
 import type { Chart } from '../../../shared/figures/plot';
+import MenuItem from '../ui/MenuItem.vue';
 import ChartMenu from './ChartMenu.vue';
 import PlotCanvas from './PlotCanvas.vue';
 import PlotKey from './PlotKey.vue';
@@ -49,10 +49,10 @@ watch(asTable, (isShown, _, onCleanup) => {
       <div class="reading"><slot name="reading">{{ shown.about }}</slot></div>
       <slot name="tools" />
       <ChartMenu v-model:enlarged="enlarged" :title="heading" :chart="chart" :file-name="fileName">
-        <DropdownMenuItem class="menu-item" @select="asTable = !asTable">
-          <component :is="asTable ? ChartLine : Table2" :size="15" aria-hidden="true" />
+        <slot name="menu" />
+        <MenuItem :icon="asTable ? ChartLine : Table2" @select="asTable = !asTable">
           {{ asTable ? 'Show chart' : 'Show data' }}
-        </DropdownMenuItem>
+        </MenuItem>
       </ChartMenu>
     </header>
     <div v-show="!asTable" class="key">

@@ -1,20 +1,15 @@
 <script setup lang="ts">
 import { Ellipsis, FileImage, FileSpreadsheet, ImageDown, Maximize2, Minimize2 } from '@lucide/vue';
-import {
-  DropdownMenuContent,
-  DropdownMenuItem,
-  DropdownMenuPortal,
-  DropdownMenuRoot,
-  DropdownMenuTrigger,
-} from 'reka-ui';
 import { toValue, watch } from 'vue';
 import type { Chart, Figure } from '../../../shared/figures/plot';
 import type { ChartFormat } from '../../state/export/chartFile';
 import { pressOf } from '../../actions/shortcuts';
 import { useSaving } from '../../state/export/saving';
+import MenuItem from '../ui/MenuItem.vue';
+import UiMenu from '../ui/UiMenu.vue';
 
 /** Enlarges a chart, or saves it as a picture or as numbers. The slot adds items. */
-defineProps<{ title: string; chart: Chart<Figure> | (() => Chart); fileName: string }>();
+const props = defineProps<{ title: string; chart: Chart<Figure> | (() => Chart); fileName: string }>();
 
 /** The chart's card has the class `enlarged` meanwhile. */
 const enlarged = defineModel<boolean>('enlarged', { required: true });
@@ -31,15 +26,7 @@ watch(enlarged, (isEnlarged, _, onCleanup) => {
 });
 
 const { saveChart } = useSaving();
-const FORMATS: readonly {
-  readonly format: ChartFormat;
-  readonly name: string;
-  readonly icon: typeof FileImage;
-}[] = [
-  { format: 'png', name: 'Save as PNG', icon: ImageDown },
-  { format: 'svg', name: 'Save as SVG, for print', icon: FileImage },
-  { format: 'csv', name: 'Save data as CSV', icon: FileSpreadsheet },
-];
+const save = (format: ChartFormat) => saveChart(toValue(props.chart), props.fileName, format);
 </script>
 
 <template>
@@ -47,27 +34,18 @@ const FORMATS: readonly {
     <button v-if="enlarged" type="button" class="button quiet small-button" @click="enlarged = false">
       <Minimize2 :size="13" aria-hidden="true" />Restore size <kbd aria-hidden="true">Esc</kbd>
     </button>
-    <DropdownMenuRoot>
-      <DropdownMenuTrigger class="button quiet icon-only" :aria-label="`Options for ${title}`">
-        <Ellipsis :size="15" aria-hidden="true" />
-      </DropdownMenuTrigger>
-      <DropdownMenuPortal>
-        <DropdownMenuContent class="floating menu" align="end" :side-offset="4" :collision-padding="8">
-          <DropdownMenuItem v-if="!enlarged" class="menu-item" @select="enlarged = true">
-            <Maximize2 :size="15" aria-hidden="true" />Enlarge
-          </DropdownMenuItem>
-          <slot />
-          <DropdownMenuItem
-            v-for="{ format, name, icon } in FORMATS"
-            :key="format"
-            class="menu-item"
-            @select="saveChart(toValue(chart), fileName, format)"
-          >
-            <component :is="icon" :size="15" aria-hidden="true" />{{ name }}
-          </DropdownMenuItem>
-        </DropdownMenuContent>
-      </DropdownMenuPortal>
-    </DropdownMenuRoot>
+    <UiMenu>
+      <template #trigger>
+        <button type="button" class="button quiet icon-only" :aria-label="`Options for ${title}`">
+          <Ellipsis :size="15" aria-hidden="true" />
+        </button>
+      </template>
+      <slot />
+      <MenuItem v-if="!enlarged" :icon="Maximize2" @select="enlarged = true">Enlarge</MenuItem>
+      <MenuItem :icon="ImageDown" @select="save('png')">Save as PNG</MenuItem>
+      <MenuItem :icon="FileImage" @select="save('svg')">Save as SVG, for print</MenuItem>
+      <MenuItem :icon="FileSpreadsheet" @select="save('csv')">Save data as CSV</MenuItem>
+    </UiMenu>
   </div>
 </template>
 

@@ -1,35 +1,36 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue';
+import { computed } from 'vue';
 import type { Chart } from '../../../shared/figures/plot';
 import { SYSTEMS } from '../../../shared/systems';
 import { count, duration, threeDigits } from '../../basics/format';
 import { useLabStore } from '../../state/cluster/labStore';
 import { SHOWN_MS } from '../../state/cluster/liveBuffers';
-import SegmentedField from '../ui/SegmentedField.vue';
+import { COMMIT_MODE_NAMES, useViewStore } from '../../state/view/viewStore';
+import MenuChoices from '../ui/MenuChoices.vue';
 import ChartCard from './ChartCard.vue';
-import { COMMIT_MODES, commitLines, type CommitMode } from './commitLines';
+import { COMMIT_MODES, commitLines } from './commitLines';
 import { LAST_MINUTE, marksOf, timeData, timeFigure, valuesAt } from './timeFigure';
 import { timeCursor } from './timePlot';
 import TimePlot from './TimePlot.vue';
 
 /** Clients' commands: the commit index, the rate, and the latency. */
 const lab = useLabStore();
-const chosen = ref<CommitMode>('index');
+const view = useViewStore();
 /** Why commit indexes cannot be shown: null where they can. */
 const blocked = computed(() => {
   const system = lab.cluster?.system;
   return system === undefined ? null : `${SYSTEMS[system].name} does not report its members’ commit indexes.`;
 });
 const modes = computed(() =>
-  (['index', 'rate', 'lag', 'latency'] as const).map((value) => ({
+  COMMIT_MODE_NAMES.map((value) => ({
     value,
-    name: value,
+    name: COMMIT_MODES[value].label,
     blocked: COMMIT_MODES[value].ofNodes ? blocked.value : null,
   })),
 );
 const mode = computed({
-  get: () => (COMMIT_MODES[chosen.value].ofNodes && blocked.value !== null ? 'rate' : chosen.value),
-  set: (value) => (chosen.value = value),
+  get: () => (COMMIT_MODES[view.commitMode].ofNodes && blocked.value !== null ? 'rate' : view.commitMode),
+  set: (value) => (view.commitMode = value),
 });
 
 function chart(): Chart {
@@ -77,10 +78,8 @@ const label = computed(() =>
     :empty="lab.cluster === null ? 'Commits appear once a cluster is running.' : ''"
     :file-name="`committed-${mode}`"
   >
-    <template #reading><span></span></template>
-    <template #tools>
-      <SegmentedField v-model="mode" class="modes" label="Values to show" :options="modes" />
-    </template>
+    <template #reading>{{ COMMIT_MODES[mode].label }}</template>
+    <template #menu><MenuChoices v-model="mode" label="Values to show" :options="modes" /></template>
     <template #key>
       <p class="now">{{ hovered ?? now }}</p>
     </template>
@@ -96,17 +95,5 @@ const label = computed(() =>
   font-size: 10.5px;
   text-overflow: ellipsis;
   white-space: nowrap;
-}
-
-.modes :deep(.segment) {
-  height: 19px;
-  padding: 0 6px;
-  font-size: 10.5px;
-}
-
-@container chart (width < 262px) {
-  .modes {
-    order: 1;
-  }
 }
 </style>

@@ -3,11 +3,9 @@ import { seriesLook } from '../../../shared/figures/look';
 import type { Point } from '../../../shared/figures/svg';
 import type { LiveSamples, NodeSeries } from '../../state/cluster/liveBuffers';
 import type { Series } from '../../state/cluster/series';
+import type { CommitMode } from '../../state/view/viewStore';
 import { minMaxBuckets } from './bucket';
 import type { TimeLine } from './timeFigure';
-
-/** How far each node has committed, how fast, how far behind the foremost it is, or how long a command waits. */
-export type CommitMode = 'index' | 'rate' | 'lag' | 'latency';
 
 /** `ofNodes` has a line per node, `label` is for the axis and `column` for the CSV. */
 export const COMMIT_MODES = {

@@ -49,6 +49,8 @@ const UNTIL = [
 const kinds = EXPERIMENT_KINDS.map((value) => ({ value, name: KIND_WORDS[value].title }));
 const kind = computed(() => KIND_WORDS[measurement.options.kind]);
 const traits = computed(() => KIND_TRAITS[measurement.options.kind]);
+/** The answer card has the primary button, but only kinds with elections have that card. */
+const look = computed(() => (traits.value.elects ? 'plain' : 'primary'));
 
 const share = computed(() => {
   const run = measurement.current;
@@ -125,9 +127,9 @@ function start(): void {
     <span class="participation" tabindex="0">{{ participation.inShort }}</span>
   </UiTip>
   <div v-if="!measurement.running" class="split">
-    <ActionButton :action="actions.measure" look="primary" />
+    <ActionButton :action="actions.measure" :look="look" />
     <PopoverRoot v-model:open="open">
-      <PopoverTrigger class="button primary" aria-label="Measurement options">
+      <PopoverTrigger class="button" :class="look" aria-label="Measurement options">
         <ChevronDown :size="14" aria-hidden="true" />
       </PopoverTrigger>
       <PopoverPortal>

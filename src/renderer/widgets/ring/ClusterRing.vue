@@ -27,6 +27,7 @@ import { dragAction } from './ringMenu';
 import RingMenus from './RingMenus.vue';
 import RingNode from './RingNode.vue';
 import { ringNodes } from './ringNodes';
+import SpeedMenu from './SpeedMenu.vue';
 import TimeBar from './TimeBar.vue';
 import { useLinkDrag } from './useLinkDrag';
 import { useRingMenu } from './useRingMenu';
@@ -83,13 +84,10 @@ const { drag, press, move, release, cancel, swallowClick } = useLinkDrag({
   },
 });
 const inspectorInMiddle = computed(() => crowded.value && view.selectedNode !== null);
-/**
- * Of the messages that are sent; the lab samples, and so does this window when there are many. With reduced motion none
- * is drawn, which the legend says.
- */
+/** One in this many messages is drawn. The lab samples them, and so does this window when there are many. */
 const drawnEvery = computed(() => {
-  // Of the past nothing is left out that is known; the time bar says what is not.
-  if (prefersReducedMotion() || moment.step !== null) return 1;
+  // A past moment shows every recorded message; the time bar says if some were not recorded.
+  if (moment.step !== null) return 1;
   return lab.view.traceEvery * (lab.view.frames > 0 ? lab.buffers.messages.every : 1);
 });
 const dragStart = computed(() => layout.value.places.find((place) => place.id === drag.value?.from));
@@ -103,15 +101,10 @@ function click(node: NodeId, event: MouseEvent): void {
   <section class="card ring" aria-label="The cluster">
     <header>
       <ActionButton :action="actions.partitionLeader" label="Partition" small />
-      <ActionButton :action="actions.partition" label="Groups…" small />
-      <ActionButton :action="actions.heal" small />
-      <ActionButton :action="actions.alignTimers" label="Align" small />
-      <span class="space"></span>
-      <div class="caption">
-        <p v-if="cuts !== null && lab.scenario === null" class="cuts">{{ cuts }}</p>
-        <div class="shapes"><RingLegend :cross="lab.scenario !== null" /></div>
-      </div>
+      <p v-if="cuts !== null" class="cuts" :title="cuts">{{ cuts }}</p>
+      <SpeedMenu />
     </header>
+    <RingLegend v-if="view.legendShown || lab.scenario !== null" />
 
     <div
       ref="stage"
@@ -173,8 +166,7 @@ function click(node: NodeId, event: MouseEvent): void {
       <p v-if="view.selectedNode === null && cluster.nodes.length > 1" class="corner arcs">
         {{ cluster.timersHeld ? 'election timers are off' : 'arc: time to election timeout' }}
       </p>
-      <!-- A lesson refers to the legend, so the cuts do not take its place. -->
-      <p v-if="cuts !== null && lab.scenario !== null" class="corner sampled cuts">{{ cuts }}</p>
+      <p v-if="prefersReducedMotion()" class="corner sampled">messages not animated</p>
       <p v-else-if="drawnEvery > 1" class="corner sampled">every {{ ordinal(drawnEvery) }} message drawn</p>
       <LeaderlessTime
         v-if="cluster.leader === null && cluster.nodes.length > 1 && !inspectorInMiddle"
@@ -212,29 +204,14 @@ function click(node: NodeId, event: MouseEvent): void {
 
 header {
   display: flex;
-  flex-wrap: wrap;
   align-items: center;
+  justify-content: space-between;
   gap: 6px;
   padding: 10px 12px 0;
 }
 
-/* The cuts take the legend's place until it is hovered: they cover no node, and the ring keeps its size. */
-.caption {
-  display: grid;
-  place-items: center;
-  min-height: 19px;
-}
-
-.caption > * {
-  grid-area: 1 / 1;
-}
-
-.caption:hover .cuts,
-.caption:not(:hover) .cuts + .shapes {
-  visibility: hidden;
-}
-
 .cuts {
+  overflow: hidden;
   padding: 0 11px;
   line-height: 19px;
   border-radius: 12px;
@@ -242,6 +219,8 @@ header {
   color: var(--warn);
   font-weight: 520;
   font-size: 11.5px;
+  text-overflow: ellipsis;
+  white-space: nowrap;
 }
 
 .stage {
@@ -262,10 +241,6 @@ svg {
   display: block;
 }
 
-.space {
-  flex: 1;
-}
-
 svg.above {
   will-change: transform;
   pointer-events: none;
@@ -283,11 +258,6 @@ svg.above {
 
 .arcs {
   left: 12px;
-}
-
-.corner.cuts {
-  max-width: 50%;
-  color: var(--warn);
 }
 
 .sampled {

@@ -1,13 +1,5 @@
 <script setup lang="ts">
-import { prefersReducedMotion } from '../../basics/motion';
 import UiTip from '../ui/UiTip.vue';
-
-/** What the small shapes mean. */
-defineProps<{
-  /** Also names the cross, which takes more room. */
-  cross?: boolean;
-}>();
-const still = prefersReducedMotion();
 </script>
 
 <template>
@@ -40,11 +32,10 @@ const still = prefersReducedMotion();
         <svg viewBox="-6 -6 12 12" aria-hidden="true"><path class="line" d="M0-4.5 4.5 0 0 4.5-4.5 0Z" /></svg
         >granted
       </li>
-      <li v-if="cross">
+      <li>
         <svg viewBox="-6 -6 12 12" aria-hidden="true"><path class="line" d="M-4-4 4 4M4-4-4 4" /></svg
         >refused, or lost (red)
       </li>
-      <li v-if="still">not animated</li>
     </ul>
   </UiTip>
 </template>
@@ -54,6 +45,7 @@ const still = prefersReducedMotion();
   display: flex;
   flex-wrap: wrap;
   gap: 1px 10px;
+  padding: 6px 12px 0;
   color: var(--text-faint);
   font-size: var(--size-small);
 }

@@ -1,43 +1,18 @@
 <script setup lang="ts">
 import { Play } from '@lucide/vue';
 import { computed } from 'vue';
-import { SLOW_MOTIONS } from '../../../shared/cluster/slowMotion';
 import { useActions } from '../../actions/useActions';
 import { ordinal } from '../../basics/format';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMomentStore } from '../../state/cluster/momentStore';
 import ActionButton from '../ui/ActionButton.vue';
-import SegmentedField from '../ui/SegmentedField.vue';
 
-/** How fast the cluster runs; in a paused view, which moment of the last minute is shown. */
+/** Pauses the view, and selects the moment of the last minute that a paused view shows. */
 const lab = useLabStore();
 const moment = useMomentStore();
 const actions = useActions();
 
 const resumes = computed(() => lab.viewPaused && !moment.playing);
-
-const FULL = 'full';
-/** Computed apart from `speeds`, which would otherwise be a new array, and render again, with every frame. */
-const speedBlocked = computed(() => actions.slowMotion.blocked());
-const speeds = computed(() => {
-  const blocked = speedBlocked.value;
-  return [
-    { value: FULL, name: 'full speed', blocked },
-    ...SLOW_MOTIONS.map((times) => ({ value: String(times), name: `${times} × slower`, blocked })),
-  ];
-});
-/** Where the timeouts leave no room for what was chosen, it is the nearest above. */
-const speed = computed({
-  get: () => {
-    const slowdown = lab.running?.slowdown ?? 1;
-    return slowdown === 1 ? FULL : String(SLOW_MOTIONS.find((times) => times >= slowdown) ?? FULL);
-  },
-  set: (value) =>
-    void lab.act({
-      type: 'slowMotion',
-      times: SLOW_MOTIONS.find((times) => String(times) === value) ?? null,
-    }),
-});
 
 const agoMs = computed(() => (moment.walk === null ? 0 : moment.walk.toMs - moment.atMs));
 const ago = computed(() => (agoMs.value < 1 ? 'now' : `−${(agoMs.value / 1000).toFixed(3)} s`));
@@ -91,9 +66,6 @@ function step(event: KeyboardEvent): void {
         />
         <output>{{ ago }}</output>
       </template>
-      <span v-else class="space"></span>
-      <ActionButton :action="actions.replayElection" label="Replay election" small />
-      <SegmentedField v-if="!lab.viewPaused" v-model="speed" label="Cluster speed" :options="speeds" />
     </div>
   </footer>
 </template>
@@ -105,7 +77,6 @@ function step(event: KeyboardEvent): void {
 
 .row {
   display: flex;
-  flex-wrap: wrap;
   align-items: center;
   gap: 6px;
 }
@@ -120,10 +91,6 @@ function step(event: KeyboardEvent): void {
 
 .told .faint {
   font-weight: 400;
-}
-
-.space {
-  flex: 1;
 }
 
 input[type='range'] {

@@ -118,28 +118,21 @@ function onToggle({ target }: Event): void {
     </header>
 
     <TimeoutRange :disabled="locked" />
-    <div class="grid wide links">
+    <div class="grid wide">
       <DistributionField
         v-model="latency"
         :label="places === null ? 'Latency, one way' : 'Delay within a site'"
         one-way
+        :hide-file="!view.moreSettingsOpen"
         :disabled="locked"
         :tip="SETTINGS.latency.about"
       />
-      <PlacesButton v-model="places" :nodes="tuning.running?.nodes ?? nodes" :disabled="locked" />
-    </div>
-    <div class="grid">
       <NumberField
         v-model="nodes"
         v-bind="numberLimits('nodes')"
         label="Nodes"
         :disabled="locked"
         tip="Cluster size, one process per node. Changing it replaces the running cluster."
-      />
-      <SystemField
-        v-model="system"
-        :disabled="measurement.running || lab.connection.kind !== 'connected'"
-        tip="The Raft implementation to run: the built-in one, or another system. Its binary must be installed, or set with “Choose programs” in the command palette. Changing this requires a new cluster."
       />
     </div>
     <SettingsRemark />
@@ -180,7 +173,7 @@ function onToggle({ target }: Event): void {
             />
           </div>
         </div>
-        <div class="grid wide links">
+        <div class="grid links">
           <NumberField
             v-model="load"
             v-bind="numberLimits('load')"
@@ -201,6 +194,15 @@ function onToggle({ target }: Event): void {
         </div>
       </div>
     </details>
+    <!-- Outside the fold, so that another system or sites stay in view when the fold is closed. -->
+    <div v-if="view.moreSettingsOpen || system !== undefined || places !== null" class="grid links">
+      <SystemField
+        v-model="system"
+        :disabled="measurement.running || lab.connection.kind !== 'connected'"
+        tip="The Raft implementation to run: the built-in one, or another system. Its binary must be installed, or set with “Choose programs” in the command palette. Changing this requires a new cluster."
+      />
+      <PlacesButton v-model="places" :nodes="tuning.running?.nodes ?? nodes" :disabled="locked" />
+    </div>
   </section>
 </template>
 
@@ -217,7 +219,7 @@ function onToggle({ target }: Event): void {
 }
 
 .more {
-  padding: 4px 0 8px;
+  padding-top: 4px;
 }
 
 header {

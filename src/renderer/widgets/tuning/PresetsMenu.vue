@@ -1,19 +1,13 @@
 <script setup lang="ts">
 import { Check, ChevronDown, RotateCcw, Save, Trash2 } from '@lucide/vue';
-import {
-  DropdownMenuContent,
-  DropdownMenuGroup,
-  DropdownMenuItem,
-  DropdownMenuLabel,
-  DropdownMenuPortal,
-  DropdownMenuRoot,
-  DropdownMenuTrigger,
-} from 'reka-ui';
+import { DropdownMenuGroup, DropdownMenuItem, DropdownMenuLabel } from 'reka-ui';
 import { ref } from 'vue';
 import type { SavedPreset } from '../../../shared/contract/preferences';
 import { sameSetup } from '../../state/cluster/setup';
 import { usePreferencesStore } from '../../state/preferences/preferencesStore';
 import { useApplying } from '../../state/tuning/useApplying';
+import MenuItem from '../ui/MenuItem.vue';
+import UiMenu from '../ui/UiMenu.vue';
 import SavePresetDialog from './SavePresetDialog.vue';
 import { medianOf } from '../../../shared/delays/delayTail';
 import { delayInWords } from '../../../shared/delays/delayWords';
@@ -64,70 +58,57 @@ async function apply(preset: Preset): Promise<void> {
 </script>
 
 <template>
-  <DropdownMenuRoot @update:open="$event && preferences.load()">
-    <DropdownMenuTrigger class="button quiet small-button" :disabled="disabled">
-      Presets <ChevronDown :size="13" aria-hidden="true" />
-    </DropdownMenuTrigger>
-    <DropdownMenuPortal>
-      <DropdownMenuContent class="floating menu presets" align="end" :side-offset="4" :collision-padding="8">
-        <DropdownMenuItem class="menu-item" @select="saving = true"
-          ><Save :size="15" aria-hidden="true" />Save as a preset…</DropdownMenuItem
-        >
-        <DropdownMenuItem class="menu-item" @select="applying.reset()"
-          ><RotateCcw :size="15" aria-hidden="true" />Reset to defaults</DropdownMenuItem
-        >
-        <DropdownMenuGroup v-if="preferences.presets.length > 0">
-          <DropdownMenuLabel class="menu-label">Your presets</DropdownMenuLabel>
-          <div v-for="preset in preferences.presets" :key="preset.name" class="saved">
-            <DropdownMenuItem class="menu-item" @select="applySaved(preset)">
-              <span class="grow">
-                <strong>{{ preset.name }}</strong>
-                <span class="range faint"
-                  >{{ preset.cluster.electionTimeoutMinMs }}–{{ preset.cluster.electionTimeoutMaxMs }}
-                  ms</span
-                >
-              </span>
-              <Check v-if="isInUse(preset)" :size="15" aria-label="in use" />
-            </DropdownMenuItem>
-            <DropdownMenuItem
-              class="menu-item"
-              :aria-label="`Delete ${preset.name}`"
-              @select="preferences.deletePreset(preset)"
+  <UiMenu width="330px" @open="preferences.load()">
+    <template #trigger>
+      <button type="button" class="button quiet small-button" :disabled="disabled">
+        Presets <ChevronDown :size="13" aria-hidden="true" />
+      </button>
+    </template>
+    <MenuItem :icon="Save" @select="saving = true">Save as a preset…</MenuItem>
+    <MenuItem :icon="RotateCcw" @select="applying.reset()">Reset to defaults</MenuItem>
+    <DropdownMenuGroup v-if="preferences.presets.length > 0">
+      <DropdownMenuLabel class="menu-label">Your presets</DropdownMenuLabel>
+      <div v-for="preset in preferences.presets" :key="preset.name" class="saved">
+        <DropdownMenuItem class="menu-item" @select="applySaved(preset)">
+          <span class="grow">
+            <strong>{{ preset.name }}</strong>
+            <span class="range faint"
+              >{{ preset.cluster.electionTimeoutMinMs }}–{{ preset.cluster.electionTimeoutMaxMs }} ms</span
             >
-              <Trash2 :size="14" aria-hidden="true" />
-            </DropdownMenuItem>
-          </div>
-        </DropdownMenuGroup>
-        <DropdownMenuGroup v-for="group in GROUPS" :key="group.name">
-          <DropdownMenuLabel class="menu-label">{{ group.name }}</DropdownMenuLabel>
-          <DropdownMenuItem
-            v-for="preset in group.presets"
-            :key="preset.id"
-            class="menu-item preset"
-            :disabled="tuning.running === null || tuning.system !== undefined"
-            @select="apply(preset)"
+          </span>
+          <Check v-if="isInUse(preset)" :size="15" aria-label="in use" />
+        </DropdownMenuItem>
+        <MenuItem
+          :icon="Trash2"
+          :aria-label="`Delete ${preset.name}`"
+          @select="preferences.deletePreset(preset)"
+        />
+      </div>
+    </DropdownMenuGroup>
+    <DropdownMenuGroup v-for="group in GROUPS" :key="group.name">
+      <DropdownMenuLabel class="menu-label">{{ group.name }}</DropdownMenuLabel>
+      <DropdownMenuItem
+        v-for="preset in group.presets"
+        :key="preset.id"
+        class="menu-item preset"
+        :disabled="tuning.running === null || tuning.system !== undefined"
+        @select="apply(preset)"
+      >
+        <span class="grow">
+          <strong>{{ preset.name }}</strong>
+          <span class="range faint"
+            >{{ preset.change.electionTimeoutMinMs }}–{{ preset.change.electionTimeoutMaxMs }} ms</span
           >
-            <span class="grow">
-              <strong>{{ preset.name }}</strong>
-              <span class="range faint"
-                >{{ preset.change.electionTimeoutMinMs }}–{{ preset.change.electionTimeoutMaxMs }} ms</span
-              >
-              <span class="about soft">{{ preset.about }}</span>
-            </span>
-            <Check v-if="holds(preset)" :size="15" aria-label="in use" />
-          </DropdownMenuItem>
-        </DropdownMenuGroup>
-      </DropdownMenuContent>
-    </DropdownMenuPortal>
-  </DropdownMenuRoot>
+          <span class="menu-about">{{ preset.about }}</span>
+        </span>
+        <Check v-if="holds(preset)" :size="15" aria-label="in use" />
+      </DropdownMenuItem>
+    </DropdownMenuGroup>
+  </UiMenu>
   <SavePresetDialog v-model:open="saving" />
 </template>
 
 <style scoped>
-.presets {
-  width: 330px;
-}
-
 .preset {
   align-items: flex-start;
   padding: 6px 8px;
@@ -146,11 +127,5 @@ strong {
 .range {
   margin-left: 7px;
   font-size: 11.5px;
-}
-
-.about {
-  display: block;
-  font-size: 11.5px;
-  line-height: 1.4;
 }
 </style>

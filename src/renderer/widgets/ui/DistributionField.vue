@@ -21,6 +21,7 @@ const props = defineProps<{
   disabled?: boolean;
   /** Is it of a message on its way? Then round trips in a file are halved. */
   oneWay?: boolean;
+  hideFile?: boolean;
 }>();
 const model = defineModel<Distribution>({ required: true });
 
@@ -104,6 +105,7 @@ async function takeFile(): Promise<void> {
   >
     <span v-if="summary" class="summary" aria-hidden="true">{{ summary }}</span>
     <label
+      v-if="!hideFile"
       class="from-file"
       title="Load measured delays from a CSV file, ping output or a Prometheus histogram"
     >

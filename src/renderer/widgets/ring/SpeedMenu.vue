@@ -1,0 +1,43 @@
+<script setup lang="ts">
+import { ChevronDown } from '@lucide/vue';
+import { computed } from 'vue';
+import { SLOW_MOTIONS } from '../../../shared/cluster/slowMotion';
+import { useActions } from '../../actions/useActions';
+import { useLabStore } from '../../state/cluster/labStore';
+import ActionItem from '../ui/ActionItem.vue';
+import MenuChoices from '../ui/MenuChoices.vue';
+import UiMenu from '../ui/UiMenu.vue';
+
+/** The cluster's speed, and the other aids to following its messages. */
+const lab = useLabStore();
+const actions = useActions();
+
+const nameOf = (times: number | undefined) => (times === undefined ? 'Full speed' : `${times} × slower`);
+const speeds = computed(() =>
+  [undefined, ...SLOW_MOTIONS]
+    .map(nameOf)
+    .map((name) => ({ value: name, name, blocked: actions.slowMotion.blocked() })),
+);
+/** Long timeouts can limit the slowdown, which is then shown as the next option above. */
+const speed = computed({
+  get: () => {
+    const slowdown = lab.running?.slowdown ?? 1;
+    return nameOf(SLOW_MOTIONS.find((times) => slowdown > 1 && times >= slowdown));
+  },
+  set: (name) =>
+    void lab.act({ type: 'slowMotion', times: SLOW_MOTIONS.find((times) => nameOf(times) === name) ?? null }),
+});
+</script>
+
+<template>
+  <UiMenu width="300px">
+    <template #trigger>
+      <button type="button" class="button quiet small-button">
+        {{ speed }} <ChevronDown :size="13" aria-hidden="true" />
+      </button>
+    </template>
+    <MenuChoices v-model="speed" label="Cluster speed" :options="speeds" />
+    <ActionItem :action="actions.replayElection" />
+    <ActionItem v-if="lab.scenario === null" :action="actions.toggleLegend" />
+  </UiMenu>
+</template>

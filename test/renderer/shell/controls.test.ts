@@ -1,0 +1,86 @@
+import { describe, expect, it } from 'vitest';
+import { useActions } from '../../../src/renderer/actions/useActions';
+import { useMeasurementStore } from '../../../src/renderer/state/measurement/measurementStore';
+import { useViewStore } from '../../../src/renderer/state/view/viewStore';
+import { choose, click, oneWindow, selectOf, settle, showMoreSettings } from '../support';
+
+const { start, lastCall } = oneWindow();
+
+const textOf = (selector: string) => document.querySelector(selector)?.textContent;
+const topButtons = (selector = 'button') =>
+  [...document.querySelectorAll(`header.top ${selector}`)].map((button) => button.textContent.trim());
+
+async function live() {
+  const window = await start();
+  await window.pass(1000);
+  return window;
+}
+
+describe('the top bar', () => {
+  it.each(['Experiments', 'Learn'])('has no controls of the live cluster on %s', async (screen) => {
+    const { button } = await live();
+    await click(button(screen));
+    expect([textOf('header.top h1'), topButtons()]).toEqual([screen, []]);
+  });
+
+  it('can stop a measurement from Experiments', async () => {
+    const { button, press, pass } = await live();
+    await press('m');
+    await pass(100);
+    await click(button('Experiments'));
+    expect(topButtons()).toEqual(['Stop']);
+  });
+
+  it('makes Measure the primary button only where there is no answer card', async () => {
+    await live();
+    expect(topButtons('.primary')).toEqual([]);
+    useMeasurementStore().options.kind = 'steady';
+    await settle();
+    expect(topButtons('.primary')).toContain('MeasureM');
+  });
+});
+
+describe('the ring’s menu', () => {
+  it('sets the cluster’s speed', async () => {
+    const { button } = await live();
+    await click(button('Full speed'));
+    await click(button('30 × slower'));
+    expect(lastCall('act')).toEqual({ type: 'slowMotion', times: 30 });
+  });
+
+  it('shows the message legend', async () => {
+    const { button } = await live();
+    expect(textOf('[aria-label="Message legend"]')).toBeUndefined();
+    await click(button('Full speed'));
+    await click(button('Message legend'));
+    expect(textOf('[aria-label="Message legend"]')).toContain('heartbeat');
+  });
+});
+
+it('the commit chart names the values chosen in its menu or the palette', async () => {
+  const { button } = await live();
+  await click(button('Options for Committed'));
+  await click(button('commit latency'));
+  expect(textOf('[aria-label="Committed"] header')).toContain('commit latency, ms');
+  useActions().nextCommitMode.run();
+  await settle();
+  expect(textOf('[aria-label="Committed"] header')).toContain('commit index');
+});
+
+it('one button switches between the charts and the logs', async () => {
+  const { button } = await live();
+  await click(button('Show logs'));
+  expect(textOf('[aria-label="Committed"]')).toBeUndefined();
+  await click(button('Show charts'));
+  expect(textOf('[aria-label="Committed"]')).toBeDefined();
+});
+
+it('System is folded away with More settings, unless another system is chosen', async () => {
+  await live();
+  expect(textOf('[aria-label="Cluster settings"]')).not.toContain('System');
+  await showMoreSettings();
+  await choose('System', 'etcd');
+  useViewStore().moreSettingsOpen = false;
+  await settle();
+  expect(selectOf('System').value).toBe('etcd');
+});
