@@ -1,5 +1,7 @@
 import type { Recommendation } from '../../shared/predict/advice';
 import type { PredictRequest, Prediction } from '../../shared/predict/prediction';
+import type { CurveLines, CurveRequest } from '../../shared/predict/curve';
+import { predictCurve } from './predictCurve';
 import type { RunningCluster } from './machineModel';
 import { computePrediction } from './computePrediction';
 import { recommendRange, type RangeQuestion } from './recommendRange';
@@ -9,6 +11,7 @@ import { builtWorkerEntry, WorkerThread } from '../threads/workerThread';
 export interface PredictCalls {
   predict: typeof computePrediction;
   recommend: typeof recommendRange;
+  curve: typeof predictCurve;
 }
 
 const entry = builtWorkerEntry();
@@ -34,4 +37,9 @@ export async function predict(
 /** `recommendRange` in the thread of `predict`, so that the two never take more than one processor. */
 export async function recommend(question: RangeQuestion): Promise<Recommendation> {
   return thread === null ? recommendRange(question) : thread.ask((calls) => calls.recommend(question));
+}
+
+/** `predictCurve` in the same thread, which remembers the samples of the recommendation. */
+export async function curve(request: CurveRequest): Promise<CurveLines> {
+  return thread === null ? predictCurve(request) : thread.ask((calls) => calls.curve(request));
 }

@@ -86,12 +86,12 @@ export class RangeModel {
     const earlier = STAGES.filter((stage) => stage < size || stage === ROUGH);
     const widths = earlier.reduce((left, stage) => this.#notRuledOut(pace, left, stage), this.widths(pace));
     const hopedMs = (widthMs: number): number =>
-      this.#estimate(withWidth(pace, widthMs), earlier.at(-1) ?? size).p99AtMs(-CAUTION);
+      this.estimate(withWidth(pace, widthMs), earlier.at(-1) ?? size).p99AtMs(-CAUTION);
     const results: RangeResult[] = [];
     const add = (widthMs: number, errors = CAUTION): void => {
       const timeouts = withWidth(pace, widthMs);
-      const p99Ms = this.#estimate(timeouts, size).p99AtMs(errors);
-      results.push({ widthMs, p99Ms, splitVotes: this.#splitShare(timeouts, size) });
+      const p99Ms = this.estimate(timeouts, size).p99AtMs(errors);
+      results.push({ widthMs, p99Ms, splitVotes: this.splitShare(timeouts, size) });
     };
     const addWider = (): void => {
       for (const widthMs of widths.toReversed())
@@ -112,7 +112,7 @@ export class RangeModel {
 
   #notRuledOut(pace: Pace, widths: readonly number[], size: number): readonly number[] {
     const p99AtMs = (widthMs: number, errors: number) =>
-      this.#estimate(withWidth(pace, widthMs), size).p99AtMs(errors);
+      this.estimate(withWidth(pace, widthMs), size).p99AtMs(errors);
     let boundMs = Infinity;
     return widths
       .filter((widthMs) => {
@@ -129,19 +129,19 @@ export class RangeModel {
   }
 
   p99Ms(timeouts: Timeouts, size: number): number {
-    return this.#estimate(timeouts, size).p99Ms;
+    return this.estimate(timeouts, size).p99Ms;
   }
 
   cautiousP99Ms(timeouts: Timeouts, size: number): number {
-    return this.#estimate(timeouts, size).p99AtMs(CAUTION);
+    return this.estimate(timeouts, size).p99AtMs(CAUTION);
   }
 
   /** Whether at most this share of crashes has a split vote. Stops simulating once it is clearly more. */
   splitsAtMost(timeouts: Timeouts, share: number, size: number): boolean {
     const stages = STAGES.filter((stage) => stage < size);
     return (
-      stages.every((stage) => this.#estimate(timeouts, stage).splitVotes.low <= share) &&
-      this.#splitShare(timeouts, size) <= share
+      stages.every((stage) => this.estimate(timeouts, stage).splitVotes.low <= share) &&
+      this.splitShare(timeouts, size) <= share
     );
   }
 
@@ -151,20 +151,20 @@ export class RangeModel {
 
   outlook(timeouts: Timeouts, size: number): Outlook {
     // A leader whose heartbeat interval exceeds the minimum timeout may not last until its crash.
-    const estimate = timeouts.heartbeatMs <= timeouts.minMs ? this.#estimate(timeouts, size) : null;
+    const estimate = timeouts.heartbeatMs <= timeouts.minMs ? this.estimate(timeouts, size) : null;
     const known = (ms = Infinity): number | null => (ms < Infinity ? ms : null);
     return {
       p50DowntimeMs: known(estimate?.p50Ms),
       p99DowntimeMs: known(estimate?.p99Ms),
-      splitVotes: estimate === null ? this.#formula(timeouts) : this.#splitShare(timeouts, size),
+      splitVotes: estimate === null ? this.#formula(timeouts) : this.splitShare(timeouts, size),
       spurious: this.spurious(timeouts),
       survivesPauseMs: survivesPauseMs(this.#rules(timeouts)),
       heartbeatsPerSecond: ((this.environment.nodes - 1) * 1000) / timeouts.heartbeatMs,
     };
   }
 
-  #splitShare(timeouts: Timeouts, size: number): number {
-    const { successes, n } = this.#estimate(timeouts, size).splitVotes;
+  splitShare(timeouts: Timeouts, size: number): number {
+    const { successes, n } = this.estimate(timeouts, size).splitVotes;
     return Math.max(
       successes / n,
       successes < FEW_SPLITS ? Math.min(FEW_SPLITS / n, this.#formula(timeouts)) : 0,
@@ -177,7 +177,7 @@ export class RangeModel {
     return splitProbability(model) ?? 1;
   }
 
-  #estimate(timeouts: Timeouts, size: number): RangeEstimate {
+  estimate(timeouts: Timeouts, size: number): RangeEstimate {
     const key = [timeouts.minMs, timeouts.maxMs, timeouts.heartbeatMs].join();
     const sample = this.#samples.get(key) ?? new RangeSample(this.#rules(timeouts), this.environment);
     this.#samples.set(key, sample);
