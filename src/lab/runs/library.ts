@@ -11,6 +11,7 @@ import { digestOfRun } from './digestFile';
 import { fewAtOnce } from './fewAtOnce';
 import { isSystemError, RUN_FILES } from './folder';
 import { openRun, type OpenRun } from './openRun';
+import { originOf } from './runFiles';
 import { readTrials } from './readTrials';
 
 /** All runs in the folder, the newest first. Other folders are skipped; no folder means no runs. */
@@ -102,7 +103,8 @@ export async function relabelRun(runsFolder: string, { runId, ...labels }: Relab
   return runInfo(runsFolder, runId);
 }
 
-async function infoOf({ runId, folder, file }: OpenRun, { summary, damage }: RunState): Promise<RunInfo> {
+async function infoOf(run: OpenRun, { summary, damage }: RunState): Promise<RunInfo> {
+  const { runId, folder, file, settings } = run;
   const { startedAt, experiment, unknownSettings = [] } = file;
   const begunAs = titleOfRun({ ...experiment, name: file.name === '' ? experiment.kind : file.name });
   const { name = begunAs, tags, note, pinned, imported } = await readAbout(folder);
@@ -113,6 +115,7 @@ async function infoOf({ runId, folder, file }: OpenRun, { summary, damage }: Run
     experiment,
     unknownSettings,
     summary,
+    origin: imported === null && settings === 'whole' ? originOf(file) : undefined,
     tags,
     note,
     pinned,

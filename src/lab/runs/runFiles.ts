@@ -1,6 +1,8 @@
 import { arch, cpus, platform, release, totalmem } from 'node:os';
 import { z } from 'zod';
 import { plainLine } from '../../shared/basics/plainLine';
+import type { Origin } from '../../shared/results/runs/run';
+import { plural } from '../../shared/basics/format';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 
 /** On what something was recorded. */
@@ -72,5 +74,12 @@ export function recordedHere(version: string, system?: string): RecordedOn {
       cores: processors.length,
       memoryBytes: totalmem(),
     },
+  };
+}
+
+export function originOf({ versions, host: { cpu, cores, platform, arch } }: RecordedOn): Origin {
+  return {
+    machine: plainLine(`${cpu}, ${plural(cores, 'core')}, ${platform} ${arch}`),
+    system: versions.system,
   };
 }

@@ -12,6 +12,7 @@ import type {
   SweepInfo,
 } from '../../shared/sweep/sweepData';
 import { cellOf, gridSize, valuesOf } from '../../shared/sweep/grid';
+import { originOf } from '../runs/runFiles';
 import { readAbout, writeAbout } from '../runs/about';
 import { TRIALS_HEADER } from '../runs/trialsCsv';
 import { textFile, type OutgoingFile } from '../runs/outgoingFile';
@@ -84,7 +85,8 @@ async function stateOfSweep(
   sweepsFolder: string,
   sweepId: string,
 ): Promise<Omit<SweepInfo, 'tags' | 'note' | 'pinned'>> {
-  const { name, startedAt, sweep } = await readSweepFile(sweepsFolder, sweepId);
+  const file = await readSweepFile(sweepsFolder, sweepId);
+  const { name, startedAt, sweep } = file;
   const folder = sweepFolderOf(sweepsFolder, sweepId);
   const stand = await readStand(folder);
   const bytes = stand?.trialsBytes;
@@ -96,6 +98,7 @@ async function stateOfSweep(
     name,
     startedAt,
     sweep,
+    origin: originOf(file),
     complete,
     cells: gridSize(sweep.axes),
     cellsDone,

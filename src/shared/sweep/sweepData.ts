@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { RunSummary } from '../results/runStatistics';
 import { labelChangeSchema, type Labelled } from '../results/labels';
+import type { Origin } from '../results/runs/run';
 import type { SweepMachine } from './machines';
 import type { Sweep } from './sweep';
 
@@ -34,6 +35,8 @@ interface SweepExtent {
 }
 
 export interface SweepInfo extends SweepExtent, Labelled {
+  /** Of the lab that started the sweep. Absent: unknown. */
+  readonly origin?: Origin;
   readonly cells: number;
   /** Of those that are done: what cannot have trials. */
   readonly cellsFailed: number;

@@ -17,6 +17,14 @@ export interface Damage {
   readonly settings: 'whole' | 'rebuilt' | 'lost';
 }
 
+/** Where trials were recorded. */
+export interface Origin {
+  /** The processor model, core count and platform. No file has a host name, so machines of one model are alike. */
+  readonly machine: string;
+  /** "etcd 3.4.23"; absent: the built-in nodes. */
+  readonly system?: string | undefined;
+}
+
 export interface RunInfo extends Labelled {
   readonly runId: string;
   /** UTC, ISO 8601. */
@@ -28,6 +36,8 @@ export interface RunInfo extends Labelled {
    */
   readonly unknownSettings?: readonly string[] | undefined;
   readonly summary: RunSummary | null;
+  /** Absent: unknown, as for an imported run. */
+  readonly origin?: Origin | undefined;
   /** From which file it came, and as which run that was exported; null for a run of this lab. */
   readonly imported: { readonly fileName: string; readonly runId: string } | null;
   /** Null where all of its files are whole. */
