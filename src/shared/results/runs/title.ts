@@ -13,14 +13,17 @@ import { hasChargedWrites, withFlushes } from '../../experiment/chargedWrites';
 
 const DEFAULTS = experimentSchema.parse({});
 
+type Titled = Pick<Experiment, 'name' | 'kind' | 'cluster' | 'system'> & Partial<Experiment>;
+
 /** A run's title: its name, or else its kind, its system, and the settings and conditions that are not the defaults. */
-export function titleOfRun(
-  run: Pick<Experiment, 'name' | 'kind' | 'cluster' | 'system'> & Partial<Experiment>,
-): string {
+export function titleOfRun(run: Titled): string {
+  return run.name === run.kind ? titleParts(run).join(', ') : run.name;
+}
+
+export function titleParts(run: Titled): string[] {
   const measured = { ...DEFAULTS, ...run };
   const experiment = withFlushes(measured);
-  const { name, kind, system, cluster, crash, outageMs } = experiment;
-  if (name !== kind) return name;
+  const { kind, system, cluster, crash, outageMs } = experiment;
   return [
     KIND_WORDS[kind].title,
     ...(system === undefined ? [] : [SYSTEMS[system].name]),
@@ -32,7 +35,7 @@ export function titleOfRun(
     ...(experiment.fast === true ? ['fast'] : []),
     ...(hasChargedWrites(measured) ? ['no flush'] : []),
     ...(outageMs === null || outageMs === DEFAULT_OUTAGE_MS ? [] : [`outage ${outageMs} ms`]),
-  ].join(', ');
+  ];
 }
 
 function clusterDetails({ system, cluster }: Experiment): string[] {

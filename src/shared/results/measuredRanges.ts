@@ -1,0 +1,72 @@
+import { inSeries, plural } from '../basics/format';
+import type { Timing } from '../cluster/settings';
+import { SAME_P99 } from './rangeRule';
+import type { RunSummary } from './runStatistics';
+
+export interface MeasuredRange {
+  readonly id: string;
+  readonly experiment: { readonly cluster: Timing };
+  readonly summary: Pick<RunSummary, 'splitVoteRate' | 'downtimeMs' | 'downtimeIntervals'>;
+  readonly isRecommended: boolean;
+}
+
+export interface RangesVerdict {
+  /** Null if no range is clearly better than another. */
+  readonly best: { readonly id: string; readonly name: string } | null;
+  /** Sentences. */
+  readonly why: string;
+}
+
+/** More ranges than this with the same finding are counted, not named. */
+const MOST_NAMED = 2;
+
+/**
+ * The best of several measured ranges, and why: the fewest split votes among those whose p99 downtime is practically the
+ * lowest. Only differences beyond the 95% confidence intervals count, and a tie goes to the recommended range. Null with
+ * fewer than two ranges that have a p99.
+ *
+ * @param currentMinMs the minimum timeout in use, which the recommendation does not lower
+ */
+export function bestMeasured(measured: readonly MeasuredRange[], currentMinMs: number): RangesVerdict | null {
+  const ranges = measured.flatMap(({ id, experiment: { cluster }, summary, isRecommended }) => {
+    const { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs } = cluster;
+    const { splitVoteRate: splits, downtimeMs, downtimeIntervals } = summary;
+    if (downtimeMs.p99 === null) return [];
+    const { low, high } = downtimeIntervals?.p99 ?? {};
+    const p99 = { value: downtimeMs.p99, low: low ?? 0, high: high ?? Infinity };
+    return { id, name: `${minMs}–${maxMs} ms`, minMs, splits, p99, isRecommended };
+  });
+  type Range = (typeof ranges)[number];
+  const isSlower = (a: Range, b: Range) => a.p99.low > SAME_P99 * b.p99.value && a.p99.low > b.p99.high;
+  const splitsMore = (a: Range, b: Range) => a.splits.low > b.splits.high;
+  // The upper bound keeps a range with few trials from winning by luck.
+  const fast = ranges
+    .filter((range) => !ranges.some((other) => isSlower(range, other)))
+    .sort((a, b) => a.splits.high - b.splits.high);
+  const [fewest] = fast;
+  if (fewest === undefined || ranges.length < 2) return null;
+  const best = fast.find((range) => range.isRecommended && !splitsMore(range, fewest)) ?? fewest;
+  const others = ranges.filter((range) => range !== best);
+  const slower = others.filter((range) => !fast.includes(range) && !splitsMore(range, best));
+  const splitting = others.filter((range) => splitsMore(range, best));
+  const alike = others.filter((range) => !slower.includes(range) && !splitting.includes(range));
+  const findings = [
+    finding(splitting, 'splits more votes', 'split more votes'),
+    finding(slower, 'has a longer p99 downtime', 'have a longer p99 downtime'),
+    finding(alike, 'is not clearly different', 'are not clearly different'),
+  ].flat();
+  if (alike.length === others.length)
+    return { best: null, why: 'No measured range is clearly better than another.' };
+  const caveat =
+    best.minMs < currentMinMs
+      ? ' The recommendation keeps your minimum, which tolerates longer pauses of the leader.'
+      : '';
+  return { best: { id: best.id, name: best.name }, why: `${findings.join('; ')}.${caveat}` };
+}
+
+function finding(ranges: readonly { readonly name: string }[], ofOne: string, ofMany: string): string[] {
+  if (ranges.length === 0) return [];
+  const subject =
+    ranges.length > MOST_NAMED ? plural(ranges.length, 'range') : inSeries(ranges.map(({ name }) => name));
+  return [`${subject} ${ranges.length === 1 ? ofOne : ofMany}`];
+}
