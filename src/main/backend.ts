@@ -6,7 +6,7 @@ import { fillRun } from '../lab/processes/runOnNewClusters';
 import type { RunEvent } from '../lab/processes/placement';
 import { compareRuns } from '../lab/compare/compareRuns';
 import { perform } from '../lab/faults/actions';
-import { predict, recommend } from '../lab/predict/predict';
+import { curve, predict, recommend } from '../lab/predict/predict';
 import { agreementOnDisk } from '../lab/predict/runAgreement';
 import { runReportPage } from '../lab/report/runPage';
 import { exportComparison } from '../lab/report/comparisonReport';
@@ -18,6 +18,7 @@ import { listRuns, loadRun, relabelRun, runInfo } from '../lab/runs/library';
 import { openRun } from '../lab/runs/openRun';
 import { poolTrials } from '../lab/runs/pool';
 import { RunRecorder } from '../lab/runs/recorder';
+import { originOf, recordedHere } from '../lab/runs/runFiles';
 import { TraceRecorder } from '../lab/runs/traces';
 import { deleteRun, restoreRun } from '../lab/runs/trash';
 import { SIMULATOR_POOL } from '../lab/simulation/simulatorPool';
@@ -117,6 +118,7 @@ export function labBackend({
       version: VERSION,
       host,
       platform: process.platform,
+      machine: originOf(recordedHere(VERSION)).machine,
       pauseUnavailable: pauseUnavailable(),
       runsFolder,
     },
@@ -191,6 +193,7 @@ export function labBackend({
       tracedTrials: (of) => tracedTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       splitVoteTrials: (of) => splitVoteTrials({ runs: runsFolder, sweeps: sweepsFolder }, of),
       recommend: ({ settings, target }) => tracked(recommend(clusterQuestion(settings, target))),
+      predictCurve: (request) => tracked(curve(request)),
       agreement: (runId) => tracked(agreementOnDisk(runsFolder, runId, predict)),
       exportRun: async (request) => files.offer(await exportRun(runsFolder, request, makeReport)),
       exportPool: async ({ parts, kind }) => {

@@ -6,13 +6,11 @@ import type { Hello, LabApi, WindowApi } from '../shared/contract/contract';
 import type { Prediction, PredictRequest } from '../shared/predict/prediction';
 import type { Experiment } from '../shared/experiment/experiment';
 import { DEFAULT_CONDITIONS } from '../shared/experiment/conditions';
-import { ownConditionsOf } from '../shared/experiment/ownConditions';
 import { FIRST_SETTINGS, type Retune } from '../shared/cluster/settings';
 import type { WantedCluster } from '../shared/cluster/wantedCluster';
 import type { SafetyReport } from '../shared/safety/safetyReport';
 import { monotonicMs } from '../shared/basics/time';
 import { ClusterHost, type ClusterBackend } from './cluster/clusterHost';
-import { LivePredictions } from './cluster/livePredictions';
 import { ManualElections } from './cluster/manualElections';
 import { ChosenPrograms } from './preferences/chosenPrograms';
 import type { ProgramStorage } from './preferences/programsFile';
@@ -81,6 +79,7 @@ export type LabFeatures = Pick<
   | 'splitVoteTrials'
   | 'agreement'
   | 'recommend'
+  | 'predictCurve'
   | 'exportRun'
   | 'exportPool'
   | 'exportComparison'
@@ -116,9 +115,6 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   private readonly preferences: StoredPreferences;
   private readonly elections = new ManualElections(() =>
     this.jobs.isMeasuring || this.scenarioState !== null ? null : (this.live.cluster?.snapshot() ?? null),
-  );
-  private readonly predictions = new LivePredictions((request, running) =>
-    this.backend.predict(request, running),
   );
   private firstStart: Promise<void> | null = null;
   private started = false;
@@ -190,6 +186,8 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
       command: (command) => this.command(command),
       entryHolders: (index) => this.entryHolders(index),
       predict: (request) => this.predict(request),
+      recommend: (request) => this.unlessMeasuring(() => backend.features.recommend(request)),
+      predictCurve: (request) => this.unlessMeasuring(() => backend.features.predictCurve(request)),
     };
   }
 
@@ -303,22 +301,21 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   }
 
   predict(request: PredictRequest): Promise<Prediction> {
-    return this.predictions.of(request, this.runningFor(request), this.jobs.isMeasuring);
+    const elections = this.jobs.isMeasuring ? 0 : request.elections;
+    return this.backend.predict({ ...request, elections }, this.runningFor(request));
   }
 
-  private runningFor(request: PredictRequest): RunningCluster | null {
+  /** A window learns of a measurement only with its next frame, and may ask for a simulation until then. */
+  private async unlessMeasuring<T>(simulate: () => Promise<T>): Promise<T> {
+    if (this.jobs.isMeasuring) throw new LabError('busy', 'Nothing is simulated during a measurement.');
+    return await simulate();
+  }
+
+  private runningFor({ system, faults = DEFAULT_CONDITIONS }: PredictRequest): RunningCluster | null {
     const { cluster } = this.live;
     // The delays of one system's members say nothing about another's.
-    if (cluster === null || cluster.system !== request.system) return null;
-    // What a measurement does to the cluster is not of its conditions.
-    const conditions =
-      this.measurement.latest?.running === true
-        ? this.measurement.latest.progress.experiment.conditions
-        : ownConditionsOf(cluster.snapshot());
-    // Another durability takes a new cluster, which starts without faults.
-    const kept =
-      request.settings.durability === cluster.settings.durability ? conditions : DEFAULT_CONDITIONS;
-    return runningCluster(cluster.settings, cluster.machine, kept);
+    if (cluster === null || cluster.system !== system) return null;
+    return { ...runningCluster(cluster.settings, cluster.machine, faults), separatesMachine: true };
   }
 
   /** Ends all that is measured (what is done is kept), the cluster and all frames. */

@@ -40,8 +40,9 @@ export class LabWindow {
     return this.page.getByRole('group', { name: 'Shown run' });
   }
 
-  get points(): Locator {
-    return this.page.getByRole('group', { name: 'split-vote rate', exact: true }).getByRole('button');
+  /** The measured rows of the table of ranges. */
+  get ranges(): Locator {
+    return this.field('Ranges').locator('tbody').getByRole('button');
   }
 
   /** The large figure of the answer, if it is measured. */
@@ -81,9 +82,18 @@ export class LabWindow {
   }
 
   /** The rows of the CSV that a button saves. */
-  async export(button: string): Promise<Row[]> {
+  export(button: string): Promise<Row[]> {
+    return this.saved(() => this.button(button).click());
+  }
+
+  /** The same for an item of the open menu. */
+  exportItem(item: RegExp): Promise<Row[]> {
+    return this.saved(() => this.choose(item));
+  }
+
+  private async saved(click: () => Promise<void>): Promise<Row[]> {
     const download = this.page.waitForEvent('download');
-    await this.button(button).click();
+    await click();
     return parse<Row>(await readFile(await (await download).path(), 'utf8'), { columns: true });
   }
 }

@@ -26,6 +26,9 @@ class Walk {
   /** Oldest first. */
   readonly runs: (Setup & { readonly runId: string })[] = [];
 
+  /** The run that was measured, applied or clicked last. */
+  selected: Setup | null = null;
+
   constructor(
     private readonly window: LabWindow,
     private readonly random: () => number,
@@ -43,6 +46,7 @@ class Walk {
       const fresh = exported.filter((id) => !this.runs.some(({ runId }) => runId === id));
       expect(fresh).toHaveLength(1);
       this.runs.push({ ...this.setup, runId: fresh[0]! });
+      this.selected = this.setup;
     },
     fault: async () => {
       const fault = this.setup.fault === null ? this.pick(['down', 'isolated'] as const) : null;
@@ -84,26 +88,31 @@ class Walk {
       if (this.random() < 0.7) {
         await this.window.button('Apply to the live cluster').click();
         await this.window.page.getByText('now uses the settings of this run').waitFor();
-        this.setup = run;
+        this.selected = this.setup = run;
       }
       await this.window.button('Live').click();
     },
-    point: async () => {
-      if (this.onCurve.length === 0) return;
-      const run = this.pick(this.onCurve);
-      const point = this.window.points.nth(this.ranges.indexOf(run.maxMs));
-      await point.press('Enter');
-      await expect.poll(() => point.getAttribute('aria-pressed')).toBe('true');
+    row: async () => {
+      if (this.listed.length === 0) return;
+      const run = this.pick(this.listed);
+      await this.rowOf(run).getByRole('button').press('Enter');
+      await expect.poll(() => this.rowOf(run).getByRole('button').getAttribute('aria-pressed')).toBe('true');
       expect(runIdsOf(await this.window.export('Export CSV'))).toContain(run.runId);
-      this.setup = run;
+      this.selected = run;
+      this.setup = { ...this.setup, maxMs: run.maxMs };
     },
     reload: () => this.window.page.reload(),
   };
 
   async check(): Promise<void> {
     const { window, setup } = this;
-    const matching = this.onCurve.filter(({ maxMs }) => maxMs === setup.maxMs).map(({ runId }) => runId);
-    const fault = setup.fault === null ? '' : `A ${setup.fault}, `;
+    const healthy = { ...setup, fault: null };
+    const shown = this.selected !== null && keyOf(this.selected) === keyOf(setup) ? setup : healthy;
+    const idsOf = (of: Setup) =>
+      this.runs.filter((run) => keyOf(run) === keyOf(of)).map(({ runId }) => runId);
+    const matching = idsOf(shown);
+    const { fault: named } = matching.length === 0 ? setup : shown;
+    const fault = named === null ? '' : `A ${named}, `;
     const state =
       matching.length === 0 ? 'Not measured' : matching.length === 1 ? 'Run' : `${matching.length} runs`;
     await expect.poll(() => window.page.locator('[data-node]').count()).toBe(setup.nodes);
@@ -111,27 +120,29 @@ class Walk {
       .poll(() => window.subject.innerText())
       .toContain(`${state}\nLeader crash, ${setup.nodes} nodes, 150–${setup.maxMs} ms, ${fault}latency`);
     expect(await window.field('to').inputValue()).toBe(`${setup.maxMs}`);
-    await expect.poll(() => window.points.count()).toBe(this.ranges.length);
+    await expect.poll(() => window.ranges.count()).toBe(new Set(this.listed.map(keyOf)).size);
+    expect(await window.measuredRate.count()).toBe(Math.min(1, idsOf(healthy).length));
+    expect(await window.field('With the faults').allInnerTexts()).toEqual(
+      setup.fault === null ? [] : [expect.stringContaining(`while A is ${setup.fault}`)],
+    );
 
     const measured = window.field('Predicted and measured').locator('td:nth-of-type(2)');
     if (matching.length === 0) {
       expect(new Set((await measured.allTextContents()).map((text) => text.trim()))).toEqual(
         new Set(['n/a']),
       );
-      expect(await window.measuredRate.count()).toBe(0);
     } else {
-      const rows = await this.exportAsShown(setup, window.measuredRate);
+      const figure =
+        shown.fault === null ? window.measuredRate : window.field('With the faults').locator('strong');
+      const rows = await this.exportAsShown(shown, figure);
       expect(runIdsOf(rows)).toEqual(matching.toSorted());
       const [rate, , p50] = (await measured.allTextContents()).map((text) => text.trim());
       expect(rate).toBe(rateOf(rows));
       expect(await window.field('Downtime').innerText()).toContain(`p50 ${p50}`);
-      const selected = window.points.and(window.page.locator('[aria-pressed="true"]'));
-      expect(await selected.getAttribute('aria-label')).toContain(
-        `150–${setup.maxMs} ms: split votes ${rate} `,
-      );
-      const points = await window.export('Export points');
-      expect(points.map((row) => Number(row['election_timeout_max_ms']))).toEqual(this.ranges);
-      const own = points[this.ranges.indexOf(setup.maxMs)]!;
+      expect(await this.rowOf(shown).innerText()).toContain(`${rate} (`);
+      const table = await window.export('Export table');
+      expect(table).toHaveLength(await window.ranges.count());
+      const own = table.find((row) => row['pooled_runs']!.includes(matching[0]!))!;
       expect(own['pooled_runs']!.split(' ').sort()).toEqual(matching.toSorted());
       expect(percent(Number(own['split_vote_rate']))).toBe(rate);
     }
@@ -144,14 +155,14 @@ class Walk {
     });
   }
 
-  private get onCurve(): Walk['runs'] {
-    return this.runs
-      .filter(({ nodes, fault }) => nodes === this.setup.nodes && fault === this.setup.fault)
-      .sort((a, b) => a.maxMs - b.maxMs);
+  private get listed(): Walk['runs'] {
+    const { nodes, fault } = this.setup;
+    return this.runs.filter((run) => run.nodes === nodes && [null, fault].includes(run.fault));
   }
 
-  private get ranges(): number[] {
-    return [...new Set(this.onCurve.map(({ maxMs }) => maxMs))];
+  private rowOf({ maxMs, fault }: Setup): Locator {
+    const rows = this.window.field('Ranges').getByRole('row', { name: `150–${maxMs} ms` });
+    return rows.filter(fault === null ? { hasNotText: /down|isolated/ } : { hasText: fault });
   }
 
   /** Exports, and compares the file with the setup and with the charts. */
@@ -179,6 +190,7 @@ class Walk {
   }
 }
 
+const keyOf = ({ maxMs, nodes, fault }: Setup) => [maxMs, nodes, fault].join();
 const runIdsOf = (rows: readonly Row[]) => [...new Set(rows.map((row) => row['run_id']!))].sort();
 const rateOf = (rows: readonly Row[]): string =>
   percent(rows.filter((row) => row['split_vote'] === '1').length / rows.length);

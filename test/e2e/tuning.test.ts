@@ -44,18 +44,18 @@ const RANGES = [
 ] as const;
 
 async function expectRanges(): Promise<void> {
-  await expect.poll(() => window.points.count()).toBe(RANGES.length);
+  await expect.poll(() => window.ranges.count()).toBe(RANGES.length);
   for (const [i, [maxMs, trials]] of [...RANGES.entries()].reverse()) {
-    await window.points.nth(i).click();
+    await window.ranges.nth(i).click();
     await expect.poll(() => window.field('to').inputValue()).toBe(`${maxMs}`);
     const rows = await window.export('Export CSV');
     expect(rows.map((row) => Number(row['election_timeout_max_ms']))).toEqual(Array(trials).fill(maxMs));
   }
-  const all = await window.export('Export points');
+  const all = await window.export('Export table');
   expect(all.map((row) => [Number(row['election_timeout_max_ms']), Number(row['trials'])])).toEqual(RANGES);
 }
 
-it('three measured ranges are three points, which export one by one and together', async () => {
+it('three measured ranges are three rows, which export one by one and together', async () => {
   for (const [maxMs, trials] of RANGES) {
     await window.set('to', maxMs);
     await window.measure(trials);
@@ -74,7 +74,7 @@ it('a chart can be enlarged, and Escape restores it', async () => {
   await expect.poll(width).toBe(before);
 });
 
-it('settings, points, theme, panel height and presets survive a restart', async () => {
+it('settings, ranges, theme, panel height and presets survive a restart', async () => {
   const height = async () =>
     Number(await window.field('Height of the lower panel').getAttribute('aria-valuenow'));
   const taller = (await height()) + 24;
@@ -97,16 +97,20 @@ it('settings, points, theme, panel height and presets survive a restart', async 
   await expect.poll(() => window.field('to').inputValue()).toBe('220');
 });
 
-it('a partition is a manual election; widths measured with it have their own curve, and it stays', async () => {
+it('a partition is a manual election; ranges measured with it have rows of their own, and it stays', async () => {
   await window.button('Partition').click();
   await window.page.getByText('1 manual').waitFor();
-  expect(await window.points.count()).toBe(0);
-  expect(await window.export('Export CSV')).toMatchObject([{ cause: 'partition', reachable: '4' }]);
+  await expectRanges();
+  await window.button('More export options').click();
+  expect(await window.exportItem(/^Manual elections/)).toMatchObject([
+    { cause: 'partition', reachable: '4' },
+  ]);
   await window.button('Measure the curve').click();
-  await expect.poll(() => window.points.count()).toBeGreaterThan(0);
+  const isolated = window.field('Ranges').getByRole('row', { name: /isolated/ });
+  await isolated.first().waitFor();
   await window.button('Stop').click();
   await window.page.getByText(/2 partitions/).waitFor();
-  await window.points.first().click();
+  await isolated.first().click();
   await expect.poll(() => window.subject.innerText()).toMatch(/^Sweep cell\s.*150–\d+ ms, [A-E] isolated/);
   const rows = await window.export('Export CSV');
   expect(rows[0]).toMatchObject({
@@ -128,16 +132,17 @@ it('a damaged settings file is set aside with a message, and the runs are still 
   await window.set('Latency, one way', 0);
   await window.page.getByText('More settings').click();
   await window.set('Load', 0);
-  await expect.poll(() => window.points.count()).toBe(3);
+  await expect.poll(() => window.ranges.count()).toBe(3);
 });
 
 it('one key applies the recommended range and decides the target, and the export has the trials that count', async () => {
   await window.set('Latency, one way', 15);
+  await window.page.getByText('Target and prediction').click();
   await window.set('Target', 40);
   const answer = window.field('Split-vote rate');
   await answer.getByRole('button', { name: /^Use 150–500 ms and measure/ }).waitFor();
   await window.page.keyboard.press('u');
-  await answer.getByText(/^\s*(Met|Missed)\s*$/).waitFor();
+  await answer.getByText(/Target 40%:\s*(Met|Missed)\s*$/).waitFor();
   const rows = await window.export('Export CSV');
   const splits = rows.filter((row) => row['split_vote'] === '1').length;
   expect(rows.length).toBeGreaterThanOrEqual(100);

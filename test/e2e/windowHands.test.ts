@@ -138,7 +138,7 @@ describe('sizes', () => {
       );
     // Charts take a frame or two to follow their cards.
     await expect.poll(overflowing).toEqual([]);
-    expect(await page.getByLabel('Target', { exact: true }).isVisible()).toBe(true);
+    expect(await page.getByRole('table', { name: 'Split votes and downtime' }).isVisible()).toBe(true);
   });
 });
 

@@ -24,6 +24,7 @@ import { countsOf, type SafetyReport } from '../../src/shared/safety/safetyRepor
 import type { TraceFile, TraceView } from '../../src/shared/safety/traceView';
 import { wilson } from '../../src/shared/basics/proportion';
 import { RateLine } from '../../src/lab/trial/rateLine';
+import { comparedLabels } from '../../src/shared/results/runs/comparedLabels';
 import { spreadOf } from '../../src/shared/results/spread';
 import type { Comparison, ComparisonRequest } from '../../src/shared/results/runs/comparison';
 import { seededRandom } from '../../src/node/random';
@@ -404,6 +405,27 @@ export class FakeLab implements LabApi {
     );
   }
 
+  readonly predictCurve: LabApi['predictCurve'] = (request) => {
+    this.calls.push({ name: 'predictCurve', argument: request });
+    const { settings, system } = request;
+    const { electionTimeoutMinMs: ms, heartbeatMs } = settings;
+    const line = [1.2, 1.4, 1.8, 2.4, 3.2, 4.2].map((times) => {
+      const [minMs, maxMs] =
+        system === undefined ? [ms, Math.round(times * ms)] : [times * ms, 2 * times * ms];
+      const value = 0.4 / times ** 3;
+      const splitVotes = { value, low: 0.9 * value, high: 1.1 * value };
+      return {
+        minMs,
+        maxMs,
+        heartbeatMs,
+        crashes: 16_000,
+        splitVotes,
+        p99Ms: maxMs / 2 + 2000 * value + 150,
+      };
+    });
+    return Promise.resolve([line]);
+  };
+
   advise(request: AdviceRequest): Promise<MappedAdvice | SystemAdvice> {
     this.calls.push({ name: 'advise', argument: request });
     return new Promise((resolve, reject) => {
@@ -448,7 +470,7 @@ export class FakeLab implements LabApi {
       ...underWay,
       ...this.runs
         .toReversed()
-        .map(({ runId, name, startedAt, experiment, summary, tags, note, pinned, imported }) => ({
+        .map(({ runId, name, startedAt, experiment, summary, tags, note, pinned, imported, origin }) => ({
           runId,
           name,
           startedAt,
@@ -458,6 +480,7 @@ export class FakeLab implements LabApi {
           note,
           pinned,
           imported,
+          origin,
           damage: null,
         })),
     ]);
@@ -501,13 +524,16 @@ export class FakeLab implements LabApi {
 
   compareRuns(request: ComparisonRequest): Promise<Comparison> {
     this.calls.push({ name: 'compareRuns', argument: request });
-    const runs = request.runIds.map((runId) => {
-      const { name, summary, spread, experiment, damage } = this.runs.find((run) => run.runId === runId)!;
+    const infos = request.runIds.map((runId) => this.runs.find((run) => run.runId === runId)!);
+    const runs = infos.map(({ runId, name, summary, spread, experiment, damage }, i) => {
       const at = (value: number | null) => ({ value, low: null, high: null });
       const { p50, p90, p95, p99 } = summary.downtimeMs;
       return {
         runId,
+        runIds: request.pooled?.find(([first]) => first === runId) ?? [runId],
         name,
+        label: comparedLabels(infos)[i],
+        clean: summary.clean,
         kind: experiment.kind,
         damage,
         trials: summary.trials,
@@ -534,6 +560,7 @@ export class FakeLab implements LabApi {
           spuriousRatio: nothing,
           ks: null,
           words: ['The medians cannot be told apart.'],
+          ksWords: null,
         })),
     });
   }

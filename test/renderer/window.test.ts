@@ -489,7 +489,7 @@ describe('measuring', () => {
     lab.cluster!.act({ type: 'crash', node: lab.cluster!.leader!.id });
     await pass(1500);
     expect(text()).toContain('4 of 5 take part');
-    expect(text()).toContain('3 of 5 left to vote');
+    expect(text()).toMatch(/If the leader also fails while [A-E] is down/);
     await eventually(() => {
       expect(asked()).toBeGreaterThan(before);
     });

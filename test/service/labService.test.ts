@@ -262,13 +262,14 @@ describe('a measurement', () => {
       links: [{ from: 2, to: 3, cut: false, delay }],
       down: [5],
     });
-    // A trial's own crash is not of the conditions.
-    cluster.nodes = [as({ id: 1, process: 'crashed' }), as({ id: 5, process: 'crashed' })];
-    await lab.predict({ settings: FIRST_SETTINGS, elections: 0, seed: 1 });
-    expect(backend.predictedFor.at(-1)).toMatchObject({
-      absent: 1,
-      leftOut: ['C 50–60 ms', 'B→C delay 40 ms'],
-    });
+    const request = { settings: FIRST_SETTINGS, elections: 0, seed: 1 };
+    await lab.predict({ ...request, faults: backend.task!.experiment.conditions });
+    await lab.predict(request);
+    // A prediction has the faults of its request, whatever happens to the cluster meanwhile.
+    expect(backend.predictedFor.slice(-2)).toMatchObject([
+      { absent: 1, leftOut: ['C 50–60 ms', 'B→C delay 40 ms'], separatesMachine: true },
+      { absent: 0, leftOut: [] },
+    ]);
   });
 
   it('is refused where too few nodes run to elect another leader, before there is a run', async () => {
@@ -541,6 +542,9 @@ it('no window can have elections simulated during a measurement', async () => {
   await lab.api.measure(REQUEST);
   await lab.predict(request);
   expect(backend.simulatedElections).toBe(100);
+  const question = { settings: DEFAULT_SETTINGS, target: null };
+  await expect(lab.api.recommend(question)).rejects.toMatchObject({ code: 'busy' });
+  await expect(lab.api.predictCurve({ ...question, untilMs: 300 })).rejects.toMatchObject({ code: 'busy' });
 });
 
 describe('hidden windows', () => {

@@ -10,9 +10,11 @@ import {
   type Estimate,
   type RunDifference,
 } from '../../shared/results/runs/comparison';
+import { comparedLabels } from '../../shared/results/runs/comparedLabels';
 import { differingSettings } from '../../shared/results/runs/differingSettings';
 import { digestOfRun } from '../runs/digestFile';
 import { runInfo } from '../runs/library';
+import { pooledDigest } from '../runs/pool';
 import { runFolderOf } from '../runs/folder';
 import { medianDifference, proportionDifference, type CensoredSamples } from '../statistics/difference';
 import { dkwHalfWidth } from '../statistics/ecdf';
@@ -38,12 +40,14 @@ interface Loaded {
  * @throws LabError `no-such-run`, `bad-file`
  */
 export async function compareRuns(runsFolder: string, request: ComparisonRequest): Promise<Comparison> {
-  const { runIds, baseline, trials } = request;
-  const infos = await Promise.all(runIds.map((runId) => runInfo(runsFolder, runId)));
+  const { baseline, trials, pooled = [] } = request;
+  const infos = await Promise.all(request.runIds.map((runId) => runInfo(runsFolder, runId)));
+  const labels = comparedLabels(infos);
   const loaded = await Promise.all(
-    infos.map(({ runId, name, damage, experiment: { kind } }) =>
-      load(runFolderOf(runsFolder, runId), { runId, name, kind, damage }, trials),
-    ),
+    infos.map(({ runId, name, damage, experiment: { kind } }, i) => {
+      const runIds = pooled.find(([first]) => first === runId) ?? [runId];
+      return load(runsFolder, { runId, runIds, name, label: labels[i] ?? name, kind, damage }, trials);
+    }),
   );
   const base = loaded.find(({ compared }) => compared.runId === baseline);
   return {
@@ -56,11 +60,14 @@ export async function compareRuns(runsFolder: string, request: ComparisonRequest
 }
 
 async function load(
-  folder: string,
-  run: Pick<ComparedRun, 'runId' | 'name' | 'kind' | 'damage'>,
+  runsFolder: string,
+  run: Pick<ComparedRun, 'runId' | 'runIds' | 'name' | 'label' | 'kind' | 'damage'>,
   wanted: ComparisonRequest['trials'],
 ): Promise<Loaded> {
-  const digest = await digestOfRun(folder).catch((error: unknown) => {
+  const folders = run.runIds.map((runId) => runFolderOf(runsFolder, runId));
+  const reading =
+    folders.length > 1 ? pooledDigest(folders) : digestOfRun(runFolderOf(runsFolder, run.runId));
+  const digest = await reading.catch((error: unknown) => {
     // Say which of the runs cannot be read.
     const [damage] = damageInWords([run]);
     if (damage === undefined || !(error instanceof LabError) || error.message.includes(run.runId))
@@ -82,6 +89,7 @@ async function load(
     compared: {
       ...run,
       trials,
+      clean: digest.summary.clean,
       capped,
       splitVoteRate,
       firstTermSplitRate,
@@ -104,7 +112,7 @@ function differenceOf(run: Loaded, base: Loaded): RunDifference {
     spuriousRatio: spuriousRatio(run.compared, base.compared),
     ks: alike ? kolmogorovSmirnov(a.sorted, b.sorted, { a: a.censored, b: b.censored }) : null,
   };
-  return { ...difference, words: differenceInWords(difference, run.compared, base.compared) };
+  return { ...difference, ...differenceInWords(difference, run.compared, base.compared) };
 }
 
 function spuriousRatio({ spurious: a }: ComparedRun, { spurious: b }: ComparedRun): Estimate {

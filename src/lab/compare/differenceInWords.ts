@@ -5,21 +5,23 @@ import { countedElections } from '../../shared/results/metrics';
 
 /** How a run differs from the baseline, one sentence for each thing compared. Its name is above them. */
 export function differenceInWords(
-  { medianMs, splitVoteRate, spuriousRatio, ks }: Omit<RunDifference, 'words'>,
+  { medianMs, splitVoteRate, spuriousRatio, ks }: Omit<RunDifference, 'words' | 'ksWords'>,
   run: ComparedRun,
   base: ComparedRun,
-): string[] {
+): Pick<RunDifference, 'words' | 'ksWords'> {
   const n = run.trials === base.trials ? count(run.trials) : `${count(run.trials)} and ${count(base.trials)}`;
   const alike = (what: string) => `${what} cannot be distinguished at n = ${n}`;
   const downtime = whyDowntimeIsNotCompared(run, base);
-  return [
+  const ksWords = downtime === null ? distributionsInWords(ks, run.capped + base.capped, n) : null;
+  const words = [
     downtime ?? inWords('The median', alike('The medians'), medianMs, 'longer', 'shorter', duration),
     whyNoSplitRate(base.kind) ??
       whyNoSplitRate(run.kind) ??
       inWords('The split-vote rate', alike('The split-vote rates'), splitVoteRate, 'higher', 'lower', points),
-    ...(downtime === null ? [distributionsInWords(ks, run.capped + base.capped, n)] : []),
+    ...(ksWords === null ? [] : [ksWords]),
     ...spuriousInWords(spuriousRatio, run, base),
   ];
+  return { words, ksWords };
 }
 
 /** @param capped capped trials of both runs, whose exact downtimes are unknown */

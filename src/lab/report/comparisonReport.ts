@@ -43,14 +43,17 @@ export async function exportComparison(
 export function comparisonReportPage({ comparison, trials, madeAt, version }: ComparisonReport): string {
   const { runs, baseline } = comparison;
   const total = runs.reduce((sum, run) => sum + run.trials, 0);
+  const runIds = runs.flatMap((run) => run.runIds);
+  const pooled = runs.filter((run) => run.runIds.length > 1);
   const baselineName = runs.find(({ runId }) => runId === baseline)?.name ?? baseline;
-  const command = ['raft-lab', 'compare', ...runs.map(({ runId }) => runId), '--baseline', baseline];
+  const command = ['raft-lab', 'compare', ...runIds, '--baseline', baseline];
   return reportPage({
     kicker: ['comparison', dayInWords(madeAt)],
     title:
       runs.length > 4 ? `${plural(runs.length, 'run')} compared` : inSeries(runs.map(({ name }) => name)),
     about: [
-      `${plural(runs.length, 'run')} with ${plural(total, 'trial')}${trials === 'clean' ? ', excluding contaminated ones' : ''}, compared with ${baselineName}.`,
+      `${plural(runIds.length, 'run')} with ${plural(total, 'trial')}${trials === 'clean' ? ', excluding contaminated ones' : ''}, compared with ${baselineName}.`,
+      ...pooled.map(({ label, runIds: { length } }) => `${label} pools ${length} equal runs.`),
     ],
     blocks: [
       section('Summary', differenceBlocks(comparison)),
@@ -68,6 +71,7 @@ export function comparisonReportPage({ comparison, trials, madeAt, version }: Co
       section('Results', comparedNumbers(comparison), differenceTable(comparison)),
       section(
         'How to reproduce',
+        text(pooled.length > 0 ? 'The command lists equal runs separately.' : null),
         text('On the machine that stores these runs:'),
         code(shellLine([...command, ...(trials === 'clean' ? ['--clean'] : [])])),
       ),

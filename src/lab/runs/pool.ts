@@ -8,12 +8,19 @@ import { readTrials } from './readTrials';
 
 /** The statistics of several runs' trials as one sample. @throws LabError `bad-file` */
 export async function poolTrials(runs: readonly OpenRun[]): Promise<PooledTrials> {
+  const { summary, downtimesMs } = await pooledDigest(runs.map(({ folder }) => folder));
+  return { summary, spread: spreadOf(downtimesMs, summary.trials) };
+}
+
+/** @throws LabError `bad-file` */
+export async function pooledDigest(
+  folders: readonly string[],
+): Promise<ReturnType<SummaryBuilder['digest']>> {
   const builder = new SummaryBuilder();
-  for (const { folder } of runs) {
+  for (const folder of folders) {
     for await (const trials of readTrials(join(folder, RUN_FILES.trials))) {
       for (const trial of trials) builder.add(trial);
     }
   }
-  const { summary, downtimesMs } = builder.digest(null);
-  return { summary, spread: spreadOf(downtimesMs, summary.trials) };
+  return builder.digest(null);
 }

@@ -39,6 +39,14 @@ export function measurementActions() {
   const sweeps = useSweepStore();
   const form = useDraftStore();
 
+  const ofRanges = (nth: number): Omit<LabAction, 'id' | 'title' | 'about'> => ({
+    group: 'Measure',
+    keys: [],
+    icon: Download,
+    blocked: () => (exports.ofLiveRanges.length === 0 ? 'No measured ranges are on screen.' : null),
+    run: () => void exports.ofLiveRanges[nth]?.save(),
+  });
+
   return {
     measure: {
       id: 'measure',
@@ -85,7 +93,7 @@ export function measurementActions() {
       title: 'Measure the curve',
       get about() {
         const { values, trials } = curve.series;
-        return `Crashes ${trials} leaders on real nodes at each of the ${curve.axis?.plural ?? 'widths'} ${values.join(', ')} ms. The live cluster stops meanwhile, and the sweep is saved under Experiments.`;
+        return `Crashes ${trials} leaders on real nodes at each ${curve.axis?.label ?? 'timeout'} of ${values.join(', ')} ms. The live cluster stops meanwhile, and the sweep is saved under Experiments.`;
       },
       group: 'Measure',
       keys: ['w'],
@@ -96,15 +104,17 @@ export function measurementActions() {
         void curve.measureSeries();
       },
     },
-    exportPoints: {
-      id: 'exportPoints',
-      title: 'Export points',
-      about: 'Saves all measured points of the tuning curve as CSV, one row per point.',
-      group: 'Measure',
-      keys: [],
-      icon: Download,
-      blocked: () => (exports.points === null ? 'No measured points are on screen.' : null),
-      run: () => void exports.points?.save(),
+    exportRanges: {
+      id: 'exportRanges',
+      title: 'Export the table of ranges',
+      about: 'Saves the measured ranges as CSV, one row per range.',
+      ...ofRanges(0),
+    },
+    exportRangeTrials: {
+      id: 'exportRangeTrials',
+      title: 'Export the trials of all ranges',
+      about: 'Saves the trials of all measured ranges as one CSV, one row per trial.',
+      ...ofRanges(1),
     },
     stopMeasure: {
       id: 'stopMeasure',

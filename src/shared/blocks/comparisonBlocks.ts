@@ -1,6 +1,5 @@
-import { capitalised, count, UNKNOWN } from '../basics/format';
+import { asClause, capitalised, count, UNKNOWN } from '../basics/format';
 import { whyNoSplitRate } from '../experiment/experimentKinds';
-import { runLetter } from '../figures/comparedFigure';
 import { countedElections } from '../results/metrics';
 import {
   damageInWords,
@@ -8,7 +7,7 @@ import {
   type Comparison,
   type RunDifference,
 } from '../results/runs/comparison';
-import { blocksOf, section, table, text, type Block, type Cell } from './blocks';
+import { blocksOf, folded, section, table, text, type Block, type Cell } from './blocks';
 import { decimal, estimateCell, NOT_KNOWN, rateCell, readingCell, signed } from './cells';
 
 /** More runs than this continue in another table. */
@@ -17,21 +16,28 @@ const QUANTILES = ['p50', 'p90', 'p95', 'p99'] as const;
 
 /** How each run differs from the baseline, in words. */
 export function differenceBlocks({ runs, baseline, differences }: Comparison): Block[] {
-  const placeOf = (id: string) => runs.findIndex(({ runId }) => runId === id);
+  const titleOf = (runId: string) => `${labelOf(runs, runId)} vs ${labelOf(runs, baseline)}`;
   return blocksOf(
     text(damageInWords(runs), 'warn'),
-    differences.map(({ runId, words }) => {
-      const title = `${runLetter(placeOf(runId))} vs ${runLetter(placeOf(baseline))}`;
-      return section({ text: title, detail: runs[placeOf(runId)]?.name ?? runId }, text(words));
-    }),
+    differences.map(({ runId, words, ksWords }) =>
+      section(titleOf(runId), text(words.filter((sentence) => sentence !== ksWords))),
+    ),
+    folded(
+      'Kolmogorov–Smirnov tests',
+      text(differences.map(({ runId, ksWords }) => ksWords && `${titleOf(runId)}: ${asClause(ksWords)}.`)),
+    ),
   );
+}
+
+function labelOf(runs: readonly ComparedRun[], id: string): string {
+  return runs.find(({ runId }) => runId === id)?.label ?? id;
 }
 
 /** The runs side by side: the results, then the settings that differ. */
 export function comparedNumbers({ runs, settings }: Comparison): Block[] {
   const row = (name: string, cellOf: (run: ComparedRun) => Cell) => [name, ...runs.map(cellOf)];
   const rows = [
-    ['', ...runs.map(({ name }, i) => ({ text: runLetter(i), detail: name }))],
+    ['', ...runs.map(({ label }) => label)],
     row(
       'Trials',
       ({ trials, capped }) => `${count(trials)}${capped === 0 ? '' : `, ${count(capped)} capped`}`,
@@ -60,7 +66,7 @@ export function comparedNumbers({ runs, settings }: Comparison): Block[] {
 /** The numbers behind `differenceBlocks`. */
 export function differenceTable({ runs, differences }: Comparison): Block {
   const rowOf = ({ runId, medianMs, splitVoteRate, ks }: RunDifference) => [
-    runLetter(runs.findIndex((run) => run.runId === runId)),
+    labelOf(runs, runId),
     estimateCell(medianMs, signed),
     estimateCell(splitVoteRate, (share) => signed(100 * share, 2)),
     ks === null ? NOT_KNOWN : { text: decimal(ks.distance, 3), detail: `5% limit ${decimal(ks.limit, 3)}` },

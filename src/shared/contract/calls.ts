@@ -7,6 +7,7 @@ import { retuneSchema } from '../cluster/settings';
 import { wantedClusterSchema } from '../cluster/wantedCluster';
 import type { Diagnosis } from '../diagnosis/diagnosis';
 import { adviceRequestSchema, type MappedAdvice, type Recommendation } from '../predict/advice';
+import { curveRequestSchema, type CurveLines } from '../predict/curve';
 import type { SystemAdvice } from '../predict/systemAdvice';
 import type { RunAgreement } from '../predict/agreement';
 import { predictRequestSchema, recommendRequestSchema, type Prediction } from '../predict/prediction';
@@ -63,6 +64,8 @@ export interface Hello {
   readonly version: string;
   readonly host: 'electron' | 'browser';
   readonly platform: string;
+  /** As in `Origin`. */
+  readonly machine: string;
   /** Why members of other systems cannot be paused on this platform, for the disabled control; null where it can. */
   readonly pauseUnavailable: string | null;
   readonly runsFolder: string;
@@ -173,10 +176,11 @@ export const CALLS = {
   /** Ends it, and starts a cluster like the one before. */
   leaveScenario: call(),
 
-  /** What follows from the settings alone. While real nodes are measured, only earlier simulations are available. */
+  /** What follows from the settings alone. Nothing is simulated while real nodes are measured. */
   predict: call(predictRequestSchema).answers<Prediction>(),
   /** The range to use for built-in nodes with these settings. Fails for a loss above 50%. */
   recommend: call(recommendRequestSchema).answers<Recommendation>(),
+  predictCurve: call(curveRequestSchema).answers<CurveLines>(),
   /** Takes a few seconds, in a thread of its own. A newer question ends an older one, which then fails. */
   advise: call(adviceRequestSchema).answers<MappedAdvice | SystemAdvice>(),
   /** The range of `advise` without a system, sooner and without its evidence. */

@@ -6,22 +6,15 @@ import { seriesColour, seriesLook } from './look';
 import type { Chart } from './plot';
 import { rowsFigure } from './rowsFigure';
 
-/** The letter that stands for the i-th compared run, from 0. */
-export function runLetter(i: number): string {
-  return String.fromCharCode(65 + i);
-}
-
 /** The distribution functions of several runs over one axis, each in its 95% band. */
 export function comparedFigure(
-  runs: readonly Pick<ComparedRun, 'runId' | 'name' | 'trials' | 'steps' | 'bandHalfWidth'>[],
+  runs: readonly Pick<ComparedRun, 'runId' | 'name' | 'label' | 'trials' | 'steps' | 'bandHalfWidth'>[],
 ): Chart {
   const x = timeAxis(
     'downtime',
     runs.flatMap(({ steps }) => bulkOf(steps)),
   );
-  const lines = runs.map(({ name, steps }, i) =>
-    curve(steps, x, { name: `${runLetter(i)} ${name}`, ...seriesLook(i) }),
-  );
+  const lines = runs.map(({ label, steps }, i) => curve(steps, x, { name: label, ...seriesLook(i) }));
   return {
     title: 'Downtime',
     about: 'cumulative distribution, with 95% bands',
@@ -48,7 +41,7 @@ export function comparedFigure(
 
 /** The split-vote rates of several runs on one scale, each with its interval. */
 export function splitRatesFigure(
-  runs: readonly Pick<ComparedRun, 'runId' | 'name' | 'splitVoteRate'>[],
+  runs: readonly Pick<ComparedRun, 'runId' | 'name' | 'label' | 'splitVoteRate'>[],
 ): Chart {
   const rates = runs.map(({ splitVoteRate, ...run }) => ({
     ...run,
@@ -64,7 +57,6 @@ export function splitRatesFigure(
     ...rowsFigure(
       rates.map((run, i) => ({
         ...run,
-        label: `${runLetter(i)} ${run.name}`,
         look: { colour: seriesColour(i) },
       })),
     ),

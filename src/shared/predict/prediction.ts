@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { SpuriousRate } from './advice';
+import { conditionsSchema } from '../experiment/conditions';
 import { seedSchema } from '../experiment/experiment';
 import type { RunSummary } from '../results/runStatistics';
 import { targetSchema } from '../results/target';
@@ -13,6 +14,8 @@ export const predictRequestSchema = z.strictObject({
   settings: clusterSettingsSchema,
   /** By whose rules members elect; absent: the lab's own nodes'. */
   system: z.optional(measuredSystemSchema),
+  /** Conditions of single nodes and links of the live cluster; absent: none. */
+  faults: z.optional(conditionsSchema.pick({ nodeTimeouts: true, slowDisks: true, links: true, down: true })),
   /** Simulated elections; 0 asks for theory alone. */
   elections: z.int().min(0).max(100_000),
   seed: seedSchema,

@@ -7,6 +7,7 @@ import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
 import { importRun } from '../../../src/lab/runs/importRun';
 import { listRuns, loadTrials, relabelRun, runInfo } from '../../../src/lab/runs/library';
 import { deleteRun, emptyTrash, restoreRun } from '../../../src/lab/runs/trash';
+import { differenceBlocks } from '../../../src/shared/blocks/comparisonBlocks';
 import { parsePlaces } from '../../../src/shared/delays/placesText';
 import type { LabError } from '../../../src/shared/basics/errors';
 import type { TrialRecord } from '../../../src/shared/results/trialRecord';
@@ -212,6 +213,23 @@ describe('runs beside each other', () => {
     expect(difference?.words[2]).toMatch(
       /^The downtime distributions differ \(KS 1\.000, 5% limit 0\.136\)\.$/,
     );
+  });
+
+  it('count the trials of pooled runs as those of the first, and fold the KS test away', async () => {
+    const one = await bring(csvOf(rows(100, { downtimeMs: 100 })), 'one.csv');
+    const two = await bring(csvOf(rows(300, { downtimeMs: 200 })), 'two.csv');
+    const other = await bring(csvOf(rows(50, { downtimeMs: 400 })), 'other.csv');
+    const request = { runIds: [one, other], baseline: one, trials: 'all', pooled: [[one, two]] };
+    const compared = await compareRuns(runsFolder, request);
+    const apart = await compareRuns(runsFolder, { ...request, pooled: [] });
+    expect(compared.runs).toMatchObject([
+      { runIds: [one, two], trials: 400 },
+      { runIds: [other], trials: 50 },
+    ]);
+    expect(compared.runs[0].downtimeMs.p50.value).toBeGreaterThan(apart.runs[0].downtimeMs.p50.value + 100);
+    const withKs = differenceBlocks(compared).filter((block) => JSON.stringify(block).includes('(KS '));
+    expect(withKs).toMatchObject([{ isFolded: true }]);
+    expect((await runInfo(runsFolder, one)).origin).toBeUndefined();
   });
 
   it.each([

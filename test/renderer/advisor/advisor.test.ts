@@ -44,7 +44,7 @@ async function openAdvisor(): Promise<void> {
 }
 
 /** Live asks for predictions in the background. */
-const commands = ({ lab }: OpenWindow) => lab.calls.filter(({ name }) => name !== 'predict');
+const commands = ({ lab }: OpenWindow) => lab.calls.filter(({ name }) => !name.startsWith('predict'));
 
 describe('the advisor screen', () => {
   it('has a recommendation at once, each goal beside its limit and its check in words', async () => {

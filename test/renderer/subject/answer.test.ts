@@ -1,19 +1,18 @@
 import { expect, it } from 'vitest';
 import { FIRST_SETTINGS } from '../../../src/shared/cluster/settings';
-import { wilson } from '../../../src/shared/basics/proportion';
-import { experimentSchema } from '../../../src/shared/experiment/experiment';
-import { NO_SPREAD } from '../../../src/shared/results/spread';
 import { recommendRange } from '../../../src/lab/predict/recommendRange';
 import { clusterQuestion } from '../../../src/shared/predict/adviceInputs';
 import { usualSettings } from '../../../src/shared/systems/measured';
+import { faultsInWords, NO_FAULTS } from '../../../src/renderer/state/cluster/setup';
+import { whileInWords } from '../../../src/renderer/widgets/tuning/answerWords';
 import { memoryStorage } from '../../service/memoryStorage';
-import { summaryOf } from '../fakeLab';
+import { storedRun } from './storedRun';
 import { click, oneWindow, type } from '../support';
-import { withChargedWrites, withFlushes } from '../../../src/shared/experiment/chargedWrites';
+import { withFlushes } from '../../../src/shared/experiment/chargedWrites';
 
 const { start, lastCall } = oneWindow();
 const card = () =>
-  document.querySelector('[aria-label="Split-vote rate"]')!.textContent.replaceAll(/\s+/g, ' ');
+  document.querySelector('[aria-label="Split-vote rate"]')!.textContent.replaceAll(/\s+/g, ' ').trim();
 
 const recommend = ({ settings, target }) =>
   Promise.resolve().then(() => recommendRange(clusterQuestion(settings, target)));
@@ -22,25 +21,6 @@ async function live(settings = {}, runs = [], options = {}) {
   const open = await start({ settings: { ...FIRST_SETTINGS, ...settings }, runs, recommend, ...options });
   await open.pass(1500);
   return open;
-}
-
-function storedRun(electionTimeoutMaxMs, splits, trials, p99Ms = 460) {
-  const cluster = { ...FIRST_SETTINGS, electionTimeoutMaxMs };
-  return {
-    runId: `run-${electionTimeoutMaxMs}`,
-    name: 'stored',
-    startedAt: '2026-11-20T08:00:00.000Z',
-    experiment: withChargedWrites(experimentSchema.parse({ cluster, trials, fast: true })),
-    summary: {
-      ...summaryOf([]),
-      trials,
-      clean: trials,
-      splitVoteRate: wilson(splits, trials),
-      downtimeIntervals: { p50: { low: 230, high: 235 }, p99: { low: p99Ms - 20, high: p99Ms + 20 } },
-    },
-    ...{ tags: [], note: '', pinned: false, imported: null, damage: null },
-    ...{ spread: NO_SPREAD, rates: [], trials: [] },
-  };
 }
 
 it('Live states the recommended range as a trade, and one key applies and measures it', async () => {
@@ -65,7 +45,7 @@ it('Live states the recommended range as a trade, and one key applies and measur
 });
 
 it.each([
-  [10, 1000, 460, /Keep 150–500 ms.*Confirmed on real nodes.*Export the trials/],
+  [10, 1000, 460, /Keep 150–500 ms.*Confirmed on real nodes/],
   [10, 1000, 700, /Real nodes were slower than the predicted p99 of 45\d ms/],
   [2, 900, 460, /Keep 150–500 ms.*Confirm on real nodes/],
   [100, 1000, 460, /Keep 150–500 ms.*Confirm on real nodes/],
@@ -99,7 +79,7 @@ async function withTarget(target, settings, runs = []) {
 }
 
 it.each([
-  [1, 1000, /Measured ?0\.10%.*Confirmed on real nodes.*Export the trials.*Met/],
+  [1, 1000, /Measured ?0\.10%.*Confirmed on real nodes.*Target 1%: Met/],
   [1, 100, /Measured ?1\.0%.*Measure until decided.*Not yet decided/],
   [30, 1000, /Measured ?3\.0%.*split more votes than predicted.*Missed/],
 ])('a stored target judges %i split votes in %i trials', async (splits, trials, expected) => {
@@ -185,18 +165,85 @@ it.each([1, 2])(
   },
 );
 
+const primaries = () => [...document.querySelectorAll('.primary')].map((one) => one.textContent.trim());
+const degraded = () => document.querySelector('[aria-label="With the faults"]')?.textContent;
+
 it('says so too once a crash has used up the majority’s margin', async () => {
   const { press, pass } = await live({ nodes: 3 });
   await press('k');
   await pass(1000);
-  expect(card()).toContain('cannot survive a crash: only 2 of 3 nodes take part. Restart nodes');
+  expect(degraded()).toContain('cannot survive a crash: only 2 of 3 nodes take part. Restart nodes');
+  expect(card()).toMatch(/healthy ?Predicted ?≈?1\d[.\d]*%/);
 });
 
-it('a crashed node does not change the recommended range', async () => {
-  const { press, pass } = await live();
+it.each([
+  ['k', 'down', 'Restart crashedR', 'r'],
+  ['p', 'isolated', 'HealH', 'h'],
+])(
+  'the fault of key %s leaves the healthy answer, and has a figure of its own',
+  async (key, state, main, undo) => {
+    const { press, pass } = await live({}, [storedRun(300, 51, 1000)]);
+    await press(key);
+    await pass(1000);
+    expect(card()).toMatch(/^Split votes at 150–300 ms, healthy ?Measured ?5\.1%.*Recommended 150–500 ms/);
+    expect(degraded()).toMatch(
+      RegExp(`^If the leader also fails while [A-E] is ${state}.*% split votes.*predicted`),
+    );
+    expect(lastCall('predict').faults).not.toEqual(NO_FAULTS);
+    expect(primaries()).toEqual([main]);
+    await press('e');
+    expect(lastCall('exportRun')).toEqual({ runId: 'run-300', kind: 'trials' });
+    await press(undo);
+    await pass(1000);
+    expect([degraded(), primaries()]).toEqual([undefined, ['Use 150–500 ms and measureU']]);
+  },
+);
+
+it('a measurement under a fault changes only the degraded figure', async () => {
+  const { press, pass, lab } = await live({}, [storedRun(300, 51, 1000)]);
   await press('k');
   await pass(1000);
-  expect(card()).toContain('Without the faults: 150–500 ms');
+  await lab.measure({ trials: 100, crash: 'kill', seed: 1 });
+  await pass(3000);
+  expect(card()).toMatch(/healthy ?Measured ?5\.1%/);
+  expect(degraded()).toContain(`in ${lab.frame().measure.done} trials`);
+});
+
+it('the export is the main action once the recommended range is confirmed', async () => {
+  await live({ electionTimeoutMaxMs: 500 }, [storedRun(500, 10, 1000)]);
+  expect(primaries()).toEqual(['Export table']);
+});
+
+it.each([
+  ['E down', 'while E is down'],
+  ['A isolated, B, C down', 'while A is isolated and B and C are down'],
+  ['partition AB / CDE', 'with partition AB / CDE'],
+  ['C 50–60 ms, E down', 'with C 50–60 ms, E down'],
+])('the faults "%s" read "%s"', (faults, words) => {
+  expect(whileInWords(faults)).toBe(words);
+});
+
+it('faults have the letters of the live cluster after a node was removed', () => {
+  const setup = {
+    settings: { ...FIRST_SETTINGS, nodes: 4 },
+    system: undefined,
+    own: { ...NO_FAULTS, down: [4] },
+  };
+  expect(faultsInWords(setup, [1, 3, 4, 5])).toBe('E down');
+});
+
+it('a prediction from few simulations is withdrawn during a measurement', async () => {
+  const { lab, pass, field } = await live();
+  const predict = lab.predict.bind(lab);
+  lab.predict = (request) =>
+    request.seed === 1 ? predict({ ...request, elections: 100 }) : new Promise(() => undefined);
+  await type(field('to'), '310');
+  await pass(200);
+  expect(card()).toContain('100 simulated');
+  await lab.measure({ trials: 100, crash: 'kill', seed: 1 });
+  await pass(3000);
+  expect(card()).toMatch(/Measuring.*The prediction follows when the measurement ends/);
+  expect(card()).not.toContain('Settings alone');
 });
 
 it.each(['Advisor', 'Diagnose', 'Runs'])('%s has no toolbar of the live cluster', async (screen) => {

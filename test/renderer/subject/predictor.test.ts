@@ -32,8 +32,8 @@ function setUp(perBatch: number, tookMs = 1) {
     },
     onError: (error) => lab.errors.push(error),
   });
-  const want = (maxMs: number, curve: number[] = [], simulate = true) => {
-    predictor.want({ headline: upTo(maxMs), curve: curve.map(upTo), simulate });
+  const want = (maxMs: number, others: number[] = [], simulate = true) => {
+    predictor.want({ setups: [maxMs, ...others].map(upTo), simulate });
   };
   return { lab, predictor, reports, want, at: (maxMs: number) => estimates.get(setupKey(upTo(maxMs))) };
 }
@@ -51,13 +51,12 @@ it.each([101, 2500])(
   },
 );
 
-it('skips the settings that the slider passed, sketches the curve, and refines it after the headline', async () => {
+it('skips the settings that the slider passed, and refines the wanted ones in turns', async () => {
   const { lab, want } = setUp(2500);
-  for (const maxMs of [270, 280, 290, 300]) want(maxMs, [160, 170, 400]);
+  for (const maxMs of [270, 280, 290, 300]) want(maxMs, [310]);
   await idle();
-  expect(lab.asked.map(({ settings }) => settings.electionTimeoutMaxMs)).toEqual([
-    270, 300, 400, 170, 300, 300, 300, 160, 400, 170, 160,
-  ]);
+  const asked = lab.asked.map(({ settings }) => settings.electionTimeoutMaxMs);
+  expect(asked.slice(0, 5)).toEqual([270, 300, 310, 300, 310]);
 });
 
 it('asks only for formulas during a measurement', async () => {

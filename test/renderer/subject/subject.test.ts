@@ -50,10 +50,8 @@ const rates = () => [
   textOf('[aria-label="Predicted and measured"] td:nth-of-type(2)'),
   textOf('[aria-label="Split-vote rate"]:has(.measured) .figure strong'),
 ];
-const points = () =>
-  [...document.querySelectorAll('[aria-label="split-vote rate"] button')].map(
-    (dot) => dot.getAttribute('aria-label')!.split(':')[0],
-  );
+const rows = () => [...document.querySelectorAll<HTMLElement>('[aria-label="Ranges"] tbody button')];
+const points = () => rows().map((row) => row.textContent.trim());
 
 async function openSweep(base: object, cell?: number): Promise<string> {
   const { lab, pass } = opened();
@@ -95,6 +93,17 @@ describe('table, charts and Export', () => {
     });
   });
 
+  it('describe the same trials in rate and downtime during a second measurement', async () => {
+    const { lab, pass, text } = await live();
+    await measure(5);
+    await lab.measure({ trials: 50, crash: 'kill', seed: 2 });
+    await pass(3000);
+    const [, n] = /\d+ of (\d+) leader crash/.exec(textOf('[aria-label="Split-vote rate"]')!)!;
+    expect(Number(n)).toBe(lab.frame().measure!.done);
+    expect(document.querySelector(`[aria-label^="Downtime after ${n} leader crash"]`)).not.toBeNull();
+    expect(text()).toContain('5 earlier trials are added at the end');
+  });
+
   it('do not count a run that repeats the seed of a longer one', async () => {
     const window = await live();
     await measure(3);
@@ -117,7 +126,7 @@ describe('table, charts and Export', () => {
   it('follow the choice among kinds of crash, and forget a deleted run', async () => {
     const window = await live();
     const [older, newer] = [await measure(2), await measure(3, { fast: true })];
-    await choose('Runs with these settings', 'kill: 2 trials');
+    await click(rows().find((row) => row.closest('th')!.textContent.includes('kill'))!);
     await window.pass(100);
     await window.press('e');
     expect(lastCall('exportRun')).toMatchObject({ runId: older.runId });
@@ -159,9 +168,7 @@ describe('table, charts and Export', () => {
     const { lab, pass, text } = await live();
     await lab.act({ type: 'nodeTimeout', node: 3, range: { minMs: 500, maxMs: 600 } });
     await pass(500);
-    expect(textOf('[aria-label="Predicted and measured"] td')).toBe('n/a');
-    expect(document.querySelector('.key .predicted')).toBeNull();
-    expect(text()).toContain('No prediction with');
+    expect(text()).toMatch(/If the leader also fails with C 500–600 ms ?No prediction with C 500–600 ms/);
   });
 });
 
@@ -241,19 +248,19 @@ describe('the tuning curve', () => {
       stop: { trials: 400 },
     });
     await window.pass(3000);
-    expect(points()).toEqual([180, 210, 270, 300, 360, 480, 630].map((maxMs) => `150–${maxMs} ms`));
+    expect(points()).toEqual([210, 270, 300, 360, 480, 630].map((maxMs) => `150–${maxMs} ms`));
     await press('150–210 ms');
     expect(window.lab.cluster!.settings.electionTimeoutMaxMs).toBe(210);
     await window.press('e');
-    expect(lastCall('exportSweepCell')).toMatchObject({ cell: 1 });
-    await press('Export points');
+    expect(lastCall('exportSweepCell')).toMatchObject({ cell: 0 });
+    await press('Export table');
     expect((await saved.at(-1)!.text()).match(/^\d+,\d+/gm)?.slice(0, 4)).toEqual([
-      '30,400',
       '60,400',
       '120,400',
       '150,2',
+      '210,400',
     ]);
-    await type(window.field('Heartbeat'), '50');
+    await type(window.field('Loss'), '1');
     expect(points()).toEqual([]);
   });
 

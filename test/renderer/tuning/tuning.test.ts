@@ -100,11 +100,6 @@ describe('prediction beside measurement', () => {
     expect(by(ask(0)).source).toContain('Assumes equal logs');
   });
 
-  it('says of what is not simulated beside a measurement when it will be', () => {
-    expect(by(ask(0), true).source).toMatch(/^Not simulated until the measurement finishes/);
-    expect(by(ask(0)).source).toMatch(/^Not simulated\. /);
-  });
-
   it('prints a decimal only once the confidence interval is within half a point', () => {
     const shown = (elections: number) =>
       predictionRows(by(ask(elections)), null)

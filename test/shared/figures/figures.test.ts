@@ -212,6 +212,7 @@ describe('figures of what is compared', () => {
   const run = (name: string) => ({
     runId: name,
     name,
+    label: name,
     trials: 2,
     steps: spreadOf([150, 300], 2).steps,
     bandHalfWidth: 0.2,
@@ -219,7 +220,7 @@ describe('figures of what is compared', () => {
 
   it('a curve, a band and a name for each run, in looks of their own', () => {
     const svg = svgOf(comparedFigure([run('Narrow'), run('Wide')]));
-    for (const text of ['A Narrow', 'B Wide', ink('node1'), ink('node2')]) expect(svg).toContain(text);
+    for (const text of ['>Narrow<', '>Wide<', ink('node1'), ink('node2')]) expect(svg).toContain(text);
     // Two of the bands are in the legend.
     expect(count(svg, 'fill-opacity="0.16"')).toBe(4);
     svgOf(comparedFigure([]));
@@ -243,10 +244,10 @@ describe('figures of what is compared', () => {
 
   it('a rate on each row with its interval; an unknown one has just its name', () => {
     const chart = splitRatesFigure([
-      { runId: 'a', name: 'Narrow', splitVoteRate: wilson(10, 100) },
-      { runId: 'b', name: 'Empty', splitVoteRate: wilson(0, 0) },
+      { runId: 'a', name: 'Narrow', label: 'Narrow', splitVoteRate: wilson(10, 100) },
+      { runId: 'b', name: 'Empty', label: 'Empty', splitVoteRate: wilson(0, 0) },
     ]);
-    expect(svgOf(chart)).toContain('B Empty');
+    expect(svgOf(chart)).toContain('>Empty<');
     expect(count(svgOf(chart), '<circle')).toBe(1);
     expect(tableOf(chart).rows.map((row) => row.join())).toEqual([
       'Narrow,a,100,10,10.0%,5.5%,17.4%',

@@ -1,7 +1,6 @@
 import { compareRuns } from '../../../lab/compare/compareRuns';
 import { lead } from '../../../shared/blocks/blocks';
 import { comparedNumbers, differenceBlocks } from '../../../shared/blocks/comparisonBlocks';
-import { runLetter } from '../../../shared/figures/comparedFigure';
 import type { Comparison } from '../../../shared/results/runs/comparison';
 import { command, several } from '../../../terminal/commandLine/command';
 import { COMPARISON_FLAGS, comparisonOf, requireSeveral } from '../../../terminal/flags/comparison';
@@ -25,9 +24,9 @@ export const compare = command({
 });
 
 function comparisonAsText(comparison: Comparison): string {
-  const names = comparison.runs.map(({ name, runId }, i) =>
+  const names = comparison.runs.map(({ name, label, runId }) =>
     lead({
-      text: `${runLetter(i)}  ${name}${runId === comparison.baseline ? ' (baseline)' : ''}`,
+      text: `${label.endsWith(name) ? label : `${label}: ${name}`}${runId === comparison.baseline ? ' (baseline)' : ''}`,
       detail: runId,
     }),
   );

@@ -8,6 +8,7 @@ import AnswerCard from '../../widgets/tuning/AnswerCard.vue';
 import LogsCard from '../../widgets/logs/LogsCard.vue';
 import ClusterRing from '../../widgets/ring/ClusterRing.vue';
 import TuningCurve from '../../widgets/curve/TuningCurve.vue';
+import RangesCard from '../../widgets/tuning/RangesCard.vue';
 import ControlPanel from '../../widgets/tuning/ControlPanel.vue';
 import { useSize } from '../../widgets/ui/useSize';
 import { useViewStore } from '../../state/view/viewStore';
@@ -19,7 +20,7 @@ import PanelResizer from './PanelResizer.vue';
 import ScenarioNotice from './ScenarioNotice.vue';
 import SubjectLine from './SubjectLine.vue';
 
-/** The answer and the settings, the tuning curve, the ring, and charts or logs. */
+/** The answer and the settings, the ranges and the tuning curve, the ring, and charts or logs. */
 const lab = useLabStore();
 const view = useViewStore();
 const measurement = useMeasurementStore();
@@ -27,9 +28,12 @@ const subject = useSubjectStore();
 
 const MIN_LOWER_PX = 176;
 const MIN_UPPER_PX = 280;
+/** As in the media queries below. */
+const WIDE_FROM_PX = 1180;
 const size = useSize(useTemplateRef<HTMLElement>('root'));
 const lowerSize = useSize(useTemplateRef<HTMLElement>('lower'));
 const maxLowerPx = computed(() => Math.max(MIN_LOWER_PX, size.value.height - MIN_UPPER_PX));
+const isNarrow = computed(() => size.value.width > 0 && window.innerWidth < WIDE_FROM_PX);
 const nodes = computed(() => lab.cluster?.nodes.length ?? 0);
 const style = computed(() =>
   view.lowerPanelPx === null
@@ -51,8 +55,12 @@ const style = computed(() =>
         <AnswerCard v-if="KIND_TRAITS[measurement.options.kind].elects" />
         <KindCard v-else-if="subject.run !== null" class="kind" :run="subject.run" />
         <ControlPanel />
+        <RangesCard v-if="isNarrow" class="kind" />
       </div>
-      <TuningCurve class="curve" />
+      <div class="curve column">
+        <RangesCard v-if="!isNarrow" class="ranges" />
+        <TuningCurve class="rest" />
+      </div>
     </template>
     <ClusterRing v-if="lab.cluster !== null" class="cluster" :cluster="lab.cluster" />
     <NoCluster v-else class="cluster" />
@@ -111,6 +119,15 @@ const style = computed(() =>
   flex: none;
 }
 
+.ranges {
+  flex: none;
+  max-height: 55%;
+}
+
+.rest {
+  flex: 1;
+}
+
 .cluster {
   grid-area: 1 / -2;
 }
@@ -140,7 +157,7 @@ const style = computed(() =>
 
 @media (width >= 1180px) {
   .tuning {
-    grid-template-columns: var(--side) clamp(270px, 40vw - 204px, 560px) minmax(0, 1fr);
+    grid-template-columns: var(--side) clamp(400px, 40vw - 104px, 600px) minmax(0, 1fr);
   }
 }
 

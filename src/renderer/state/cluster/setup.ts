@@ -1,10 +1,12 @@
+import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import type { MeasuredSystem } from '../../../shared/cluster/wantedCluster';
 import { DEFAULT_CONDITIONS } from '../../../shared/experiment/conditions';
 import { experimentSchema, type Experiment } from '../../../shared/experiment/experiment';
 import { ownAmong, type OwnConditions } from '../../../shared/experiment/ownConditions';
-import { nonDefaults } from '../../../shared/settings/describe';
-import { canonical } from '../../basics/same';
+import { timeoutsOf, timingAt } from '../../../shared/predict/advice';
+import { nonDefaultConditions, nonDefaults } from '../../../shared/settings/describe';
+import { canonical, same } from '../../basics/same';
 import { withFlushes } from '../../../shared/experiment/chargedWrites';
 
 /** Everything about a live cluster that decides what a measurement on it finds. */
@@ -33,7 +35,6 @@ export function beyondSetup(experiment: Experiment): string[] {
   return nonDefaults({ ...withFlushes(experiment), conditions: { ...experiment.conditions, ...NO_FAULTS } });
 }
 
-/** The predictor looks up every setup of the curve before each batch. */
 const keys = new WeakMap<Setup, string>();
 
 /** Equal for equal setups, however they spell "off" (absent, null, 0, false) and order their lists. */
@@ -52,4 +53,24 @@ export function faultsKey({ nodeTimeouts, slowDisks, links, down }: OwnCondition
 
 export function sameSetup(a: Setup, b: Setup): boolean {
   return setupKey(a) === setupKey(b);
+}
+
+export function hasFaults({ own }: Setup): boolean {
+  return faultsKey(own) !== faultsKey(NO_FAULTS);
+}
+
+export function sameTimeouts(a: ClusterSettings, b: ClusterSettings): boolean {
+  return same(timeoutsOf(a), timeoutsOf(b));
+}
+
+/** Whether two setups differ in the timeout range and the heartbeat interval at most. */
+export function sameButTimeouts(a: Setup, b: Setup): boolean {
+  return sameSetup({ ...a, settings: { ...a.settings, ...timingAt(timeoutsOf(b.settings), a.settings) } }, b);
+}
+
+/** "E down, A isolated"; null without faults. @param voters the live cluster's, which `own` numbers without gaps */
+export function faultsInWords({ own, settings }: Setup, voters: readonly NodeId[]): string | null {
+  const liveLetter = (letter: string) =>
+    nodeLetter(voters[letter.charCodeAt(0) - 65] ?? letter.charCodeAt(0) - 64);
+  return nonDefaultConditions(own, settings.nodes).join(', ').replaceAll(/[A-Z]/g, liveLetter) || null;
 }

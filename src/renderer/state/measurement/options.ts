@@ -120,10 +120,10 @@ function modeOf({ fast, flush }: MeasurementOptions): Pick<MeasurementRequest, '
 
 /** How trials are measured, as the window names it. Trials of different methods are never pooled. */
 export function methodOf(
-  { crash, fast, cluster }: Pick<Experiment, 'crash' | 'fast' | 'cluster'>,
+  { crash, fast, cluster, concurrency }: Pick<Experiment, 'crash' | 'fast' | 'cluster' | 'concurrency'>,
   flush = true,
 ): string {
-  if (fast !== true) return crash;
+  if (fast !== true) return concurrency === 1 ? crash : `${crash}, parallel clusters`;
   return flush && cluster.durability === 'fsync' ? 'fast, flushed' : 'fast, no flush';
 }
 

@@ -1,8 +1,8 @@
 import { defineStore } from 'pinia';
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, ref, shallowRef } from 'vue';
 import type { Relabel, RunInfo } from '../../../shared/results/runs/run';
 import { messageOf } from '../../../shared/basics/errors';
-import { MOST_COMPARED, type ComparisonRequest } from '../../../shared/results/runs/comparison';
+import { MOST_COMPARED } from '../../../shared/results/runs/comparison';
 import { searchRuns } from '../../../shared/results/runs/search';
 import { textOfFile } from '../../../shared/basics/decodeText';
 import { useLabStore } from '../cluster/labStore';
@@ -35,24 +35,6 @@ export const useRunsStore = defineStore('runs', () => {
   const opened = shallowRef<{ readonly info: RunInfo; readonly run: Measurement } | null>(null);
   /** The runs that lie beside each other, the baseline first. */
   const compared = ref<readonly string[] | null>(null);
-  const baseline = ref('');
-  const comparedTrials = ref<ComparisonRequest['trials']>('all');
-  watch(
-    compared,
-    (runIds) => {
-      baseline.value = runIds?.[0] ?? '';
-      comparedTrials.value = 'all';
-    },
-    { flush: 'sync' },
-  );
-  const comparison = computed(
-    (): ComparisonRequest | null =>
-      compared.value && {
-        runIds: [...compared.value],
-        baseline: baseline.value,
-        trials: comparedTrials.value,
-      },
-  );
   /** What is open, for the window's address. */
   const shown = computed<readonly string[]>(() => {
     if (opened.value !== null) return [opened.value.info.runId];
@@ -177,9 +159,6 @@ export const useRunsStore = defineStore('runs', () => {
     opening,
     opened,
     compared,
-    baseline,
-    comparedTrials,
-    comparison,
     shown,
     found,
     tags,

@@ -4,17 +4,22 @@ import type { Proportion } from '../../../shared/basics/estimates';
 import type { ClusterSettings } from '../../../shared/cluster/settings';
 import { addedDelayOf } from '../../../shared/predict/addedDelay';
 import { verdictOn, type TargetVerdict } from '../../../shared/results/target';
+import { percent } from '../../basics/format';
 import { experimentOf, sameSetup } from '../cluster/setup';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { asMeasured, isConfirmed, requestToConfirm, requestToDecide } from '../measurement/options';
 import { useTuningStore } from '../tuning/tuningStore';
+import type { Pool } from './pool';
+import { predictedRate, type Predicted } from './predicted';
 import { usePredictionStore } from './predictionStore';
 import { useRecommendationStore } from './recommendationStore';
 import { useSubjectStore } from './subjectStore';
 
 /** The split-vote rate of the settings on Live: measured if there are trials, else predicted. */
 export interface Answer {
-  readonly source: 'measured' | 'predicted';
+  readonly source: 'measured' | 'measuring' | 'predicted';
+  /** As it is printed. */
+  readonly rate: string;
   /** `n` is 0 for a prediction from the formula alone. */
   readonly splitVotes: Proportion;
   readonly p50Ms: number | null;
@@ -31,22 +36,28 @@ export const useAnswerStore = defineStore('answer', () => {
   const prediction = usePredictionStore();
   const recommendation = useRecommendationStore();
 
-  const measured = computed(() => (subject.result?.summary.splitVoteRate.n ? subject.result : null));
+  const withTrials = (pool: Pool | null | undefined) => (pool?.summary.splitVoteRate.n ? pool : null);
+  const measured = computed(() => withTrials(subject.healthy));
 
-  /** Null if neither is known. */
-  const answer = computed((): Answer | null => {
+  function answerOf(pool: Pool | null, predicted: Predicted): Answer | null {
     const judged = (splitVotes: Proportion) => ({
       splitVotes,
       verdict: measurement.target === null ? null : verdictOn(splitVotes, measurement.target),
     });
-    if (measured.value !== null) {
-      const { splitVoteRate, downtimeMs } = measured.value.summary;
-      return { source: 'measured', ...judged(splitVoteRate), p50Ms: downtimeMs.p50, p99Ms: downtimeMs.p99 };
+    if (pool !== null) {
+      const { splitVoteRate, downtimeMs } = pool.summary;
+      const source = measurement.running && pool.id === measurement.current?.runId ? 'measuring' : 'measured';
+      const rate = percent(splitVoteRate.value);
+      return { source, rate, ...judged(splitVoteRate), p50Ms: downtimeMs.p50, p99Ms: downtimeMs.p99 };
     }
-    const { splitShare, splitVotes, p50Ms, p99Ms } = prediction.shown;
+    const { splitShare, splitVotes, p50Ms, p99Ms } = predicted;
     if (splitShare === null && splitVotes.n === 0) return null;
-    return { source: 'predicted', ...judged(splitVotes), p50Ms, p99Ms };
-  });
+    return { source: 'predicted', rate: predictedRate(predicted), ...judged(splitVotes), p50Ms, p99Ms };
+  }
+  /** For the healthy cluster, whatever faults are in force. Null if it is neither measured nor predicted. */
+  const answer = computed(() => answerOf(measured.value, prediction.healthy));
+  /** The same with the current faults. */
+  const degraded = computed(() => answerOf(withTrials(subject.degraded), prediction.degraded));
 
   /** What this machine's timers and disk add: during the measured trials, or else on the live cluster. */
   const added = computed(() => {
@@ -55,7 +66,7 @@ export const useAnswerStore = defineStore('answer', () => {
     // The live cluster's disk plays no part in a measurement that charges its writes.
     if (fast && !flush) return null;
     const { addedDelayMs } = prediction;
-    return addedDelayMs === undefined ? null : addedDelayOf(experimentOf(tuning.setup), { addedDelayMs });
+    return addedDelayMs === undefined ? null : addedDelayOf(experimentOf(tuning.healthy), { addedDelayMs });
   });
 
   /** The recommended settings, unless the panel already has them. */
@@ -67,7 +78,19 @@ export const useAnswerStore = defineStore('answer', () => {
   /** Whether more trials would add nothing: the target is decided, or without one the rate is precise. */
   const isEnough = (counts: Proportion): boolean =>
     measurement.target === null ? isConfirmed(counts) : verdictOn(counts, measurement.target) !== 'undecided';
-  const isSettled = computed(() => measured.value !== null && isEnough(measured.value.summary.splitVoteRate));
+  const isSettled = computed(() => {
+    const pool = withTrials(tuning.faults === null ? subject.healthy : subject.degraded);
+    return pool !== null && isEnough(pool.summary.splitVoteRate);
+  });
+  /** Whether the recommended range is in use on the healthy cluster, and has enough trials. */
+  const isDone = computed(
+    () =>
+      !measurement.running &&
+      tuning.faults === null &&
+      recommendation.current !== null &&
+      other.value === null &&
+      isSettled.value,
+  );
 
   /** Why a range cannot be confirmed now, or null. */
   const blocked = computed(
@@ -96,5 +119,5 @@ export const useAnswerStore = defineStore('answer', () => {
     if (settings === null || (await tuning.commit(settings))) await settle();
   }
 
-  return { answer, added, other, isSettled, blocked, applyAndSettle };
+  return { answer, degraded, added, other, isSettled, isDone, blocked, applyAndSettle };
 });

@@ -1,101 +1,106 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
+import { withChargedWrites } from '../../../shared/experiment/chargedWrites';
 import { defaultSeed } from '../../../shared/experiment/seed';
+import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
 import { sweepSchema } from '../../../shared/sweep/sweep';
+import { whyNotSet } from '../../../shared/systems/support';
 import { asSentence } from '../../basics/format';
 import { useLabStore } from '../cluster/labStore';
-import { experimentOf, setupOf } from '../cluster/setup';
+import { experimentOf, setupKey } from '../cluster/setup';
 import { useSweepStore } from '../experiments/sweepStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
-import { asMeasured, taskOf, unfit, whyNoSurvival } from '../measurement/options';
+import { asMeasured, unfit, whyNoSurvival } from '../measurement/options';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useApplying } from '../tuning/useApplying';
 import { useToastStore } from '../view/toastStore';
-import { curveAxis, isOnAxis } from './curveAxis';
-import type { Pool } from './pool';
+import { useRangesStore } from './rangesStore';
 import { useRecommendationStore } from './recommendationStore';
-import { isRepeatable, type Result } from './result';
-import { useResultsStore } from './resultsStore';
-import { useSubjectStore } from './subjectStore';
-import { withChargedWrites } from '../../../shared/experiment/chargedWrites';
+import { useLabAnswer } from './useLabAnswer';
 
-export interface CurvePoint extends Pool {
-  /** On the curve's axis. */
-  readonly ms: number;
+/** The setting that the tuning curve varies. */
+export interface CurveAxis {
+  readonly label: string;
+  /** False for a system that derives its range from one timeout. */
+  readonly hasOwnMaximum: boolean;
+  readonly of: (timeouts: Timeouts) => number;
 }
 
-/** The points of a measured curve, as fractions of the axis. */
-const MEASURED_AT = [0.05, 0.1, 0.2, 0.35, 0.55, 0.8];
+export const MAXIMUM: CurveAxis = { label: 'maximum timeout', hasOwnMaximum: true, of: ({ maxMs }) => maxMs };
+const TIMEOUT: CurveAxis = { label: 'election timeout', hasOwnMaximum: false, of: ({ minMs }) => minMs };
+
+/** The points of a measured curve, as fractions of the predicted samples. */
+const MEASURED_AT = [0.2, 0.36, 0.52, 0.68, 0.84, 1];
 /** Trials per point. 400 without a split vote show a rate below 1%. */
 const TRIALS = { fast: 400, other: 100 };
-/** The axis grows by at most this factor to include the recommended range. */
-const MOST_GROWTH = 4;
 
-/** The measured side of the tuning curve: leader crashes that differ from the panel in one setting at most. */
+/** The tuning curve: the predicted lines, the measured ranges on them, and the sweep that measures more. */
 export const useCurveStore = defineStore('curve', () => {
   const lab = useLabStore();
   const tuning = useTuningStore();
   const measurement = useMeasurementStore();
-  const results = useResultsStore();
-  const subject = useSubjectStore();
+  const ranges = useRangesStore();
   const recommendation = useRecommendationStore();
   const sweeps = useSweepStore();
   const applying = useApplying();
   const toasts = useToastStore();
 
-  const axis = computed(() => (lab.scenario === null ? curveAxis(tuning.setup) : null));
-  const markerMs = computed(() => axis.value?.of(tuning.settings) ?? 0);
-  /** From left to right. */
-  const points = computed((): CurvePoint[] => {
-    const along = axis.value;
-    if (along === null) return [];
-    const options = { ...measurement.options, kind: 'leader-crash' } as const;
-    const onAxis = results.all.filter(
-      ({ experiment, summary }) =>
-        summary.trials > 0 && isOnAxis(along, setupOf(experiment)) && isRepeatable(experiment, options),
-    );
-    return results
-      .pooled(onAxis)
-      .map((result) => ({ ...result, ms: along.of(result.experiment.cluster) }))
-      .sort((a, b) => a.ms - b.ms || a.startedAt.localeCompare(b.startedAt));
+  /** Null for a system without a timeout to vary. */
+  const axis = computed(() => {
+    if (tuning.system === undefined) return MAXIMUM;
+    return whyNotSet('electionTimeoutMinMs', tuning.system) === null ? TIMEOUT : null;
   });
-  results.keepRead(() => points.value);
-  const endMs = computed(() => {
-    const along = axis.value;
-    if (along === null) return 1;
-    const plainMs = along.endFor(Math.max(markerMs.value, points.value.at(-1)?.ms ?? 0));
-    const recommendedMs = along.of(recommendation.recent?.settings ?? tuning.settings);
-    return recommendedMs > MOST_GROWTH * plainMs ? plainMs : Math.max(plainMs, along.endFor(recommendedMs));
-  });
+  const current = computed(() => timeoutsOf(tuning.settings));
+  const recommended = computed(() => recommendation.recent && timeoutsOf(recommendation.recent.settings));
+  const sharesLine = (a: Timeouts, b: Timeouts | null): boolean =>
+    a.heartbeatMs === b?.heartbeatMs && (tuning.system !== undefined || a.minMs === b.minMs);
+  const pointsOn = (line: Timeouts | null) =>
+    ranges.leaderCrashes.filter(({ experiment }) => sharesLine(timeoutsOf(experiment.cluster), line));
+  const points = computed(() => [...new Set([current.value, recommended.value].flatMap(pointsOn))]);
 
-  /** Restores a point's settings and shows its run. */
-  async function select({ id, experiment }: Result): Promise<void> {
-    const { settings, system, own } = setupOf(experiment);
-    if (!(await applying.apply({ ...settings, system }, own))) return;
-    Object.assign(measurement.options, taskOf(experiment));
-    subject.selectedId = id;
-  }
+  const untilMs = computed(() => {
+    const measured = pointsOn(current.value).map(({ experiment }) => timeoutsOf(experiment.cluster));
+    return Math.max(...[current.value, ...measured].map((axis.value ?? MAXIMUM).of));
+  });
+  const predicted = useLabAnswer(
+    computed(() => [setupKey(tuning.healthy), measurement.target, untilMs.value].join()),
+    async () => {
+      const { settings, system } = tuning.healthy;
+      const request = { settings, system, target: measurement.target, untilMs: untilMs.value };
+      return axis.value === null ? [] : await lab.lab().predictCurve(request);
+    },
+  );
+  const lines = computed(() =>
+    (predicted.recent.value ?? []).filter(
+      ([first]) => first && (sharesLine(first, current.value) || sharesLine(first, recommended.value)),
+    ),
+  );
+
+  /** What `measureSeries` measures. */
+  const series = computed(() => {
+    const { crash, fast } = asMeasured({ ...measurement.options, kind: 'leader-crash' }, tuning.system);
+    const line = lines.value.find(([first]) => first && sharesLine(first, current.value)) ?? [];
+    const chosen = MEASURED_AT.flatMap((share) => line[Math.round(share * (line.length - 1))] ?? []);
+    const values = [...new Set(chosen.map((axis.value ?? MAXIMUM).of))];
+    return { crash, fast, values, trials: fast ? TRIALS.fast : TRIALS.other };
+  });
 
   /** Why the curve cannot be measured now, or null. */
   const seriesBlocked = computed(() => {
     if (lab.scenario !== null) return 'A scenario is open: leave it to measure.';
     if (axis.value === null) return 'This system has no election timeout to vary.';
     if (sweeps.running) return 'A sweep is running. Wait for it to finish, or stop it.';
+    const unpredicted =
+      predicted.current.value === null
+        ? (predicted.whyNone.value ?? 'The curve is not predicted yet: open Live and wait for it.')
+        : 'These settings have no curve: shorten the heartbeat.';
     return (
       applying.blocked() ??
       sweeps.blocked ??
       whyNoSurvival(tuning.settings.nodes, tuning.setup.own) ??
-      unfit({ kind: 'leader-crash' }, tuning.settings)
+      unfit({ kind: 'leader-crash' }, tuning.settings) ??
+      (series.value.values.length === 0 ? unpredicted : null)
     );
-  });
-
-  /** What `measureSeries` measures. */
-  const series = computed(() => {
-    const { crash, fast } = asMeasured({ ...measurement.options, kind: 'leader-crash' }, tuning.system);
-    const values = MEASURED_AT.map((fraction) => Number((fraction * endMs.value).toPrecision(2))).filter(
-      (ms) => axis.value?.at(ms),
-    );
-    return { crash, fast, values, trials: fast ? TRIALS.fast : TRIALS.other };
   });
 
   async function measureSeries(): Promise<void> {
@@ -107,10 +112,15 @@ export const useCurveStore = defineStore('curve', () => {
       // Clusters with a process per node would slow each other down.
       ...(fast ? { fast } : { concurrency: 1 }),
     };
+    const widths = values.map((maxMs) => Number((maxMs - current.value.minMs).toPrecision(12)));
+    const varied =
+      axis.value?.hasOwnMaximum === true
+        ? { parameter: 'timeoutWidth', values: widths }
+        : { parameter: 'electionTimeoutMin', values };
     const parsed = sweepSchema.safeParse({
-      name: `Tuning curve: ${axis.value?.plural ?? ''} ${values.join(', ')} ms`.slice(0, 80),
+      name: `Tuning curve: ${axis.value?.label ?? ''} ${values.join(', ')} ms`.slice(0, 80),
       base: measurement.options.flush ? base : withChargedWrites(base),
-      axes: [{ parameter: axis.value?.parameter, values }],
+      axes: [varied],
       stop: { trials },
       heartbeat: 'fixed',
     });
@@ -118,5 +128,5 @@ export const useCurveStore = defineStore('curve', () => {
     else toasts.problem(asSentence(parsed.error.issues[0]?.message ?? ''));
   }
 
-  return { axis, markerMs, points, endMs, select, seriesBlocked, series, measureSeries };
+  return { axis, current, recommended, lines, points, seriesBlocked, series, measureSeries };
 });

@@ -12,6 +12,9 @@ export interface Estimate extends Omit<Prediction, 'simulated'> {
   readonly downtimesMs: readonly number[];
 }
 
+/** With fewer simulated elections, a prediction is a first guess and its p99 is unreliable. */
+export const MIN_ELECTIONS = 2000;
+
 /** Half the width of the 95% confidence interval at which a rate is printed to a decimal. */
 const NARROW = 0.005;
 

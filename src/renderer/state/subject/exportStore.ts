@@ -17,10 +17,12 @@ import { useWatchStore } from '../diagnosis/watchStore';
 import { useSweepStore } from '../experiments/sweepStore';
 import { useSaving } from '../export/saving';
 import { usePreferencesStore } from '../preferences/preferencesStore';
+import { useComparisonStore } from '../runs/comparisonStore';
 import { useViewStore } from '../view/viewStore';
-import { useCurveStore } from './curveStore';
+import type { RangeRow } from './rangeRows';
+import { useRangesStore } from './rangesStore';
 import { useSubjectStore } from './subjectStore';
-import { manualTable, pointsTable } from './tables';
+import { manualTable, rangesTable } from './tables';
 
 interface Described {
   readonly title: string;
@@ -57,7 +59,8 @@ export const useExportStore = defineStore('export', () => {
   const lab = useLabStore();
   const view = useViewStore();
   const subject = useSubjectStore();
-  const curve = useCurveStore();
+  const ranges = useRangesStore();
+  const comparison = useComparisonStore();
   const sweeps = useSweepStore();
   const watched = useWatchStore();
   const saving = useSaving();
@@ -87,6 +90,20 @@ export const useExportStore = defineStore('export', () => {
     });
   }
 
+  /** A table of ranges, and the trials behind it; nothing without a measured row. */
+  function ofRanges(fileName: string, rows: readonly RangeRow[], bestId?: string): Export[] {
+    const parts = rows.flatMap(({ measured }) => measured?.parts.map(({ of }) => of) ?? []);
+    if (parts.length === 0) return [];
+    const saveTable = () => {
+      saving.saveTable(fileName, rangesTable(rows, bestId));
+    };
+    const saveTrials = () => saveOffer((api) => api.exportPool({ parts, kind: 'trials' }));
+    return [
+      { title: 'Table', format: 'CSV', about: 'rate and downtime of each row', save: saveTable },
+      { title: 'All trials', format: 'CSV', about: 'one row per trial of the table', save: saveTrials },
+    ];
+  }
+
   function saveElections(diagnosis: Diagnosis): void {
     const content = new Blob([electionsCsv(diagnosis)], { type: 'text/csv;charset=utf-8' });
     saving.saveFile('elections.csv', content, diagnosis.elections.length);
@@ -100,7 +117,10 @@ export const useExportStore = defineStore('export', () => {
       case 'sweep':
         return OF_SWEEP.map((one) => ({ ...one, save: () => sweeps.exportAs(one.kind) }));
       case 'comparison':
-        return [{ ...REPORT, save: () => saveOffer((api) => api.exportComparison(shown.request)) }];
+        return [
+          ...ofRanges('comparison', comparison.rows),
+          { ...REPORT, save: () => saveOffer((api) => api.exportComparison(shown.request)) },
+        ];
       case 'diagnosis':
         return [
           {
@@ -129,17 +149,8 @@ export const useExportStore = defineStore('export', () => {
     }
   });
 
-  const points = computed((): Export | null =>
-    view.screen !== 'live' || curve.points.length === 0
-      ? null
-      : {
-          title: 'Tuning curve',
-          format: 'CSV',
-          about: plural(curve.points.length, 'measured point'),
-          save: () => {
-            saving.saveTable('tuning-curve', pointsTable(curve.points));
-          },
-        },
+  const ofLiveRanges = computed(() =>
+    view.screen === 'live' ? ofRanges('ranges', ranges.rows, ranges.verdict?.best?.id) : [],
   );
   const manual = computed((): Export | null =>
     view.screen !== 'live' || subject.manual.length === 0
@@ -169,5 +180,5 @@ export const useExportStore = defineStore('export', () => {
     primary.value === null && subject.onScreen.type === 'none' ? subject.onScreen.why : null,
   );
 
-  return { ofSubject, points, manual, primary, name, blocked };
+  return { ofSubject, ofLiveRanges, manual, primary, name, blocked };
 });

@@ -1,4 +1,3 @@
-import { wilson } from '../../../shared/basics/proportion';
 import type { PooledTrials } from '../../../shared/results/runs/run';
 import { canonical } from '../../basics/same';
 import { beyondSetup, setupKey, setupOf } from '../cluster/setup';
@@ -6,25 +5,27 @@ import { methodOf, taskOf } from '../measurement/options';
 import type { Result } from './result';
 
 /**
- * All results with the same settings and method, as one sample. `summary` covers every part; the other fields
- * are those of the first.
+ * All finished results with the same settings, method and machine, as one sample. `summary` covers exactly the trials of
+ * `parts`; the other fields are those of the first part.
  */
 export interface Pool extends Result {
-  /** The running one first, then the largest. */
+  /** Largest first. Only the largest until the lab has read the trials of all `independent` results. */
   readonly parts: readonly Result[];
-  /** Also of results that are not counted, because they repeat a part's seed. */
+  /** The results that do not repeat a larger one's seed. */
+  readonly independent: readonly Result[];
+  /** Of all results, counted or not. */
   readonly ids: readonly string[];
-  /** Null for a single part, and until the lab has read the trials. Until then `summary` has the first part's downtime. */
+  /** Null for a single part. */
   readonly spread: PooledTrials['spread'] | null;
 }
 
-/** Changes whenever the pool's trials change. */
-export const contentKey = ({ parts }: Pick<Pool, 'parts'>): string =>
-  parts.map(({ id, summary }) => `${id}:${summary.trials}`).join();
+/** Changes whenever the trials of these results change. */
+export const contentKey = (results: readonly Result[]): string =>
+  results.map(({ id, summary }) => `${id}:${summary.trials}`).join();
 
 /**
  * @param results newest first, which is also the order of the pools
- * @param runningId the result that is being measured
+ * @param runningId the result that is being measured, which stays apart until it ends
  * @param read by `contentKey`
  */
 export function poolsOf(
@@ -33,40 +34,37 @@ export function poolsOf(
   read: ReadonlyMap<string, PooledTrials | null>,
 ): Pool[] {
   const groups = new Map<string, Result[]>();
-  for (const result of results) groups.set(groupOf(result), [...(groups.get(groupOf(result)) ?? []), result]);
-  const rank = ({ id, summary }: Result) => (id === runningId ? Number.MAX_SAFE_INTEGER : summary.trials);
+  for (const result of results) {
+    const key = result.id === runningId ? result.id : groupOf(result);
+    groups.set(key, [...(groups.get(key) ?? []), result]);
+  }
   return [...groups.values()].flatMap((group) => {
     // Runs with one seed draw the same timeouts, so they are not independent samples.
-    const parts = group
-      .toSorted((a, b) => rank(b) - rank(a))
+    const independent = group
+      .toSorted((a, b) => b.summary.trials - a.summary.trials)
       .filter((one, at, all) => all.findIndex((other) => seedOf(other) === seedOf(one)) === at);
-    const [first] = parts;
+    const [first] = independent;
     if (first === undefined) return [];
-    const pool = { ...first, parts, ids: group.map(({ id }) => id), spread: null };
-    if (parts.length === 1) return [pool];
-    return [{ ...pool, ...(read.get(contentKey(pool)) ?? { summary: addedUp(first, parts) }) }];
+    const pool = { ...first, parts: [first], independent, ids: group.map(({ id }) => id), spread: null };
+    const together = read.get(contentKey(independent));
+    return [together ? { ...pool, ...together, parts: independent } : pool];
   });
 }
 
-function groupOf({ id, experiment }: Result): string {
+/** How and where a result was measured, in a few words. */
+export function wayOf({ experiment, elsewhere, systemVersion }: Result): string {
+  const where = elsewhere && `on ${elsewhere}`;
+  return [methodOf(experiment), ...beyondSetup(experiment), systemVersion, where].filter(Boolean).join(', ');
+}
+
+/** Whether the trials of two results belong in one pool. */
+export const isAlike = (a: Result, b: Result): boolean => groupOf(a) === groupOf(b);
+
+function groupOf(result: Result): string {
+  const { id, experiment } = result;
   if (beyondSetup(experiment).length > 0) return id;
-  return canonical([setupKey(setupOf(experiment)), taskOf(experiment), methodOf(experiment)]);
+  return canonical([setupKey(setupOf(experiment)), taskOf(experiment), wayOf(result)]);
 }
 
 /** A cell's seed derives from the sweep's seed and the cell's number. */
 const seedOf = ({ of, experiment }: Result): string => `${experiment.seed}/${'cell' in of ? of.cell : ''}`;
-
-function addedUp(first: Result, parts: readonly Result[]): Result['summary'] {
-  const sum = (of: (summary: Result['summary']) => number) =>
-    parts.reduce((total, { summary }) => total + of(summary), 0);
-  return {
-    ...first.summary,
-    trials: sum(({ trials }) => trials),
-    clean: sum(({ clean }) => clean),
-    capped: sum(({ capped }) => capped),
-    splitVoteRate: wilson(
-      sum(({ splitVoteRate }) => splitVoteRate.successes),
-      sum(({ splitVoteRate }) => splitVoteRate.n),
-    ),
-  };
-}

@@ -16,6 +16,8 @@ export interface Predicted {
   readonly downtimesMs: readonly number[];
   /** What it rests on, in sentences. */
   readonly source: string;
+  /** Why there is no prediction; null if there is one, or will be. */
+  readonly whyNone: string | null;
 }
 
 export const NOTHING_PREDICTED: Predicted = {
@@ -25,11 +27,11 @@ export const NOTHING_PREDICTED: Predicted = {
   p99Ms: null,
   downtimesMs: [],
   source: '',
+  whyNone: null,
 };
 
-export function predictedBy(estimate: Estimate, measuring = false): Predicted {
+export function predictedBy(estimate: Estimate): Predicted {
   const { splitVotes, downtimesMs, theory, assumptions } = estimate;
-  const unsimulated = measuring ? 'Not simulated until the measurement finishes.' : 'Not simulated.';
   const simulated = `${count(splitVotes.n)} simulated elections without this machine’s delays. The interval covers their sampling error only.`;
   const formulas = `Theory: ${percent(theory.splitProbability)} split votes, mean downtime ${duration(theory.meanDowntimeMs)}, floor ${duration(theory.floorMs)}.`;
   return {
@@ -38,23 +40,9 @@ export function predictedBy(estimate: Estimate, measuring = false): Predicted {
     p50Ms: downtimeAt(estimate, 0.5),
     p99Ms: downtimeAt(estimate, 0.99),
     downtimesMs,
-    source: `${splitVotes.n === 0 ? unsimulated : simulated} ${formulas} Assumes ${assumptions.join(', ')}.`,
+    source: `${splitVotes.n === 0 ? 'Not simulated.' : simulated} ${formulas} Assumes ${assumptions.join(', ')}.`,
+    whyNone: null,
   };
-}
-
-/** With fewer simulated split votes, a point of the curve is visibly noisy. */
-const SMOOTH_FROM = 100;
-/** In standard deviations. */
-const PLAUSIBLE = 3.3;
-
-/** The rate on the curve: the formula's where the simulation is noisy and does not contradict it. */
-export function smoothedShare({ splitVotes, theory: { splitProbability } }: Estimate): number | null {
-  const { successes, n } = splitVotes;
-  const expected = n * (splitProbability ?? Number.NaN);
-  const isPlausible = Math.abs(successes - expected) <= PLAUSIBLE * Math.sqrt(expected) + 1;
-  return successes < SMOOTH_FROM && isPlausible
-    ? splitProbability
-    : likelySplitShare(splitVotes, splitProbability);
 }
 
 /** "5.2%" once the confidence interval is narrow, "≈5%" until then; an upper bound if no split vote was seen. */

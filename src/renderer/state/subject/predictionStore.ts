@@ -3,25 +3,19 @@ import { computed, onScopeDispose, shallowRef, watch } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
 import { unpredicted } from '../../../shared/predict/unpredicted';
 import { useLabStore } from '../cluster/labStore';
-import { beyondSetup, experimentOf, setupKey } from '../cluster/setup';
+import { beyondSetup, experimentOf, hasFaults, setupKey, setupOf, type Setup } from '../cluster/setup';
 import { useSweepStore } from '../experiments/sweepStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { whyNoSurvival } from '../measurement/options';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useViewStore } from '../view/viewStore';
-import { samplesOf } from './curveAxis';
-import { useCurveStore } from './curveStore';
-import type { Estimate } from './estimate';
-import { NOTHING_PREDICTED, predictedBy, smoothedShare, type Predicted } from './predicted';
+import { MIN_ELECTIONS, type Estimate } from './estimate';
+import type { Pool } from './pool';
+import { NOTHING_PREDICTED, predictedBy, type Predicted } from './predicted';
 import { Predictor } from './predictor';
 import { useSubjectStore } from './subjectStore';
 
-export interface CurveSample extends Predicted {
-  /** On the curve's axis. */
-  readonly ms: number;
-}
-
-/** The prediction for the subject on Live, and the predicted side of the tuning curve. */
+/** The predictions for the settings on Live: of the healthy cluster, and with the current faults. */
 export const usePredictionStore = defineStore('prediction', () => {
   const lab = useLabStore();
   const view = useViewStore();
@@ -29,30 +23,14 @@ export const usePredictionStore = defineStore('prediction', () => {
   const measurement = useMeasurementStore();
   const sweeps = useSweepStore();
   const subject = useSubjectStore();
-  const curve = useCurveStore();
 
   const estimates = shallowRef<ReadonlyMap<string, Estimate>>(new Map());
   const failure = shallowRef<string | null>(null);
   const measuring = computed(() => measurement.running || sweeps.measuring);
-  /** Faults that the model does not cover, a few words each. */
-  const unmodelled = computed(() =>
-    unpredicted(experimentOf(tuning.setup).conditions, tuning.settings.nodes),
-  );
-  const unsurvivable = computed(() => whyNoSurvival(tuning.settings.nodes, tuning.setup.own));
-  const isPredictable = computed(() => unmodelled.value.length === 0 && unsurvivable.value === null);
-  const samples = computed(() =>
-    curve.axis === null || !isPredictable.value ? [] : samplesOf(curve.axis, curve.endMs),
-  );
-
-  /** The most recent batch for any settings in the panel. */
-  const recent = shallowRef<Estimate | null>(null);
   const predictor = new Predictor({
     ask: (request) => lab.lab().predict(request),
     onEstimates: (fresh) => {
       estimates.value = fresh;
-      const drawn = samples.value.map(setupKey);
-      const [key, newest] = [...fresh].at(-1) ?? [];
-      if (key !== undefined && !drawn.includes(key)) recent.value = newest ?? null;
       failure.value = null;
     },
     onError: (error) => (failure.value = messageOf(error)),
@@ -78,10 +56,11 @@ export const usePredictionStore = defineStore('prediction', () => {
     ].join();
   });
   watch(
-    [isPaused, isShown, () => tuning.setup, samples],
+    [isPaused, isShown, () => tuning.setup],
     () => {
-      const wanted = { headline: tuning.setup, curve: samples.value };
-      predictor.want(isShown.value ? { ...wanted, simulate: !isPaused.value } : null);
+      const isWanted = hasFaults(tuning.setup) && whyNone(tuning.setup, null) === null;
+      const setups = isWanted ? [tuning.healthy, tuning.setup] : [tuning.healthy];
+      predictor.want(isShown.value ? { setups, simulate: !isPaused.value } : null);
     },
     { immediate: true },
   );
@@ -93,10 +72,13 @@ export const usePredictionStore = defineStore('prediction', () => {
     predictor.want(null);
   });
 
-  const exact = computed(() => estimates.value.get(setupKey(tuning.setup)) ?? null);
-  /** While the slider moves, it may be that of a moment ago. */
-  const estimate = computed(() => exact.value ?? (tuning.dragging ? recent.value : null));
-  watch(exact, (known) => (recent.value = known ?? recent.value));
+  const exact = computed(() => estimates.value.get(setupKey(tuning.healthy)));
+  /** While the slider moves, the most recent estimate stands in. */
+  const estimate = computed(
+    () =>
+      exact.value ??
+      (tuning.dragging && tuning.faults === null ? [...estimates.value.values()].at(-1) : undefined),
+  );
 
   const comparableId = computed(() => {
     const of = subject.result?.of;
@@ -111,40 +93,44 @@ export const usePredictionStore = defineStore('prediction', () => {
   );
   const agreement = computed(() => measurement.agreementOf(comparableId.value));
 
-  /** Why there is no prediction; null if there is one, or will be. */
-  const whyNone = computed(() => {
-    const experiment = subject.result?.experiment;
-    if (lab.scenario !== null) return 'A scenario is open.';
-    if (experiment !== undefined && experiment.kind !== 'leader-crash')
-      return 'Only leader crashes are predicted.';
-    if (unsurvivable.value !== null) return unsurvivable.value;
-    const left = [...unmodelled.value, ...(experiment === undefined ? [] : beyondSetup(experiment))];
-    return left.length > 0 ? `No prediction with ${left.join(', ')}.` : failure.value;
-  });
-
-  /** What follows from the settings alone. */
-  const shown = computed(() => {
-    if (whyNone.value !== null || estimate.value === null) return NOTHING_PREDICTED;
-    return predictedBy(estimate.value, measuring.value);
-  });
-
-  /** Grows from the right. A line across a missing sample would show a shape that nothing has computed. */
-  const line = computed(() => {
-    const all = samples.value.map((setup): CurveSample | null => {
-      const known = estimates.value.get(setupKey(setup));
-      if (known === undefined || known.splitVotes.n === 0 || curve.axis === null) return null;
-      return { ...predictedBy(known), splitShare: smoothedShare(known), ms: curve.axis.of(setup.settings) };
-    });
-    return all.slice(all.lastIndexOf(null) + 1).filter((sample) => sample !== null);
-  });
+  function predictionOf(setup: Setup, measured: Pool | null, known: Estimate | undefined): Predicted {
+    const why = lab.scenario === null ? (whyNone(setup, measured) ?? failure.value) : 'A scenario is open.';
+    if (why !== null || known === undefined) return { ...NOTHING_PREDICTED, whyNone: why };
+    // Nothing is simulated during a measurement, so a first guess would stand until its end.
+    if (measuring.value && known.splitVotes.n < MIN_ELECTIONS)
+      return { ...NOTHING_PREDICTED, whyNone: 'The prediction follows when the measurement ends.' };
+    return predictedBy(known);
+  }
+  const healthy = computed(() => predictionOf(tuning.healthy, subject.healthy, estimate.value));
+  const degraded = computed(() =>
+    predictionOf(tuning.setup, subject.degraded, estimates.value.get(setupKey(tuning.setup))),
+  );
+  /** For the run in the charts. */
+  const shown = computed(() =>
+    subject.result !== null && hasFaults(setupOf(subject.result.experiment)) ? degraded.value : healthy.value,
+  );
 
   return {
+    healthy,
+    degraded,
     shown,
-    addedDelayMs: computed(() => estimate.value?.addedDelayMs),
-    whyNone,
     agreement,
-    line,
+    addedDelayMs: computed(() => estimate.value?.addedDelayMs),
     spurious: computed(() => estimate.value?.spurious ?? null),
-    lagging: computed(() => exact.value === null),
+    lagging: computed(() => exact.value === undefined),
   };
 });
+
+/** Why the model does not cover a setup, or the trials that were measured with it; null if it does. */
+function whyNone(setup: Setup, measured: Pool | null): string | null {
+  const { nodes } = setup.settings;
+  if (measured !== null && measured.experiment.kind !== 'leader-crash')
+    return 'Only leader crashes are predicted.';
+  const left = [
+    ...unpredicted(experimentOf(setup).conditions, nodes),
+    ...(measured === null ? [] : beyondSetup(measured.experiment)),
+  ];
+  return (
+    whyNoSurvival(nodes, setup.own) ?? (left.length > 0 ? `No prediction with ${left.join(', ')}.` : null)
+  );
+}

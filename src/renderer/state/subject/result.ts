@@ -13,18 +13,25 @@ export interface Result {
   readonly startedAt: string;
   readonly experiment: Experiment;
   readonly summary: RunSummary;
+  /** The machine that measured the trials; null: this one. */
+  readonly elsewhere: string | null;
+  readonly systemVersion: string | undefined;
 }
 
 export function idOf(of: TrialsOf): string {
   return 'runId' in of ? of.runId : `${of.sweepId}/${of.cell}`;
 }
 
-/** Whether Measure with these options would repeat this experiment, given its setup. */
-export function isRepeatable(experiment: Experiment, options: MeasurementOptions): boolean {
-  return isTask(experiment, options) && beyondSetup(experiment).length === 0;
+/** Whether Measure with these options would repeat a result, given its setup. The selected one need only do the same task. */
+export function isShown(
+  { id, experiment }: Result,
+  options: MeasurementOptions,
+  selectedId: string | null,
+): boolean {
+  return isTask(experiment, options) && (id === selectedId || beyondSetup(experiment).length === 0);
 }
 
-/** The results that Live may show for a setup. The selected one need not be what Measure would repeat. */
+/** The results that Live may show for a setup. */
 export function resultsFor(
   results: readonly Result[],
   setup: Setup,
@@ -33,8 +40,6 @@ export function resultsFor(
 ): Result[] {
   const key = setupKey(setup);
   return results.filter(
-    ({ id, experiment }) =>
-      setupKey(setupOf(experiment)) === key &&
-      (id === selectedId ? isTask(experiment, options) : isRepeatable(experiment, options)),
+    (result) => setupKey(setupOf(result.experiment)) === key && isShown(result, options, selectedId),
   );
 }

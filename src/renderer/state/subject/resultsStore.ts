@@ -1,10 +1,10 @@
 import { defineStore } from 'pinia';
 import { computed, shallowReactive, shallowRef, watch, watchEffect } from 'vue';
 import type { Experiment } from '../../../shared/experiment/experiment';
-import { hasUnknownSettings, type PooledTrials } from '../../../shared/results/runs/run';
+import { hasUnknownSettings, type Origin, type PooledTrials } from '../../../shared/results/runs/run';
 import { titleOfRun } from '../../../shared/results/runs/title';
 import { cellOf } from '../../../shared/sweep/grid';
-import type { SweepCell, SweepInfo } from '../../../shared/sweep/sweepData';
+import type { SweepCell, SweepData, SweepInfo } from '../../../shared/sweep/sweepData';
 import { share } from '../../basics/share';
 import { useLabStore } from '../cluster/labStore';
 import { useSweepStore } from '../experiments/sweepStore';
@@ -13,7 +13,7 @@ import { useRunsStore } from '../runs/runsStore';
 import { contentKey, poolsOf, type Pool } from './pool';
 import { idOf, type Result } from './result';
 
-/** Everything that this lab has measured on real nodes. Imported runs are from an unknown machine and are left out. */
+/** Everything in the library that was measured on real nodes. Imported runs are from an unknown machine and are left out. */
 export const useResultsStore = defineStore('results', () => {
   const lab = useLabStore();
   const measurement = useMeasurementStore();
@@ -21,6 +21,13 @@ export const useResultsStore = defineStore('results', () => {
   const sweeps = useSweepStore();
 
   lab.onConnected(() => Promise.all([runs.list(), sweeps.readList()]));
+
+  /** @param machines of a sweep that was shared among workers */
+  function whereOf(origin: Origin | undefined, machines: SweepData['machines'] = []): Where {
+    const own = origin?.machine === lab.hello?.machine ? null : (origin?.machine ?? 'an unknown machine');
+    const workers = machines.flatMap(({ name, trials }) => (trials > 0 ? name : [])).sort();
+    return { elsewhere: workers.join(' and ') || own, systemVersion: origin?.system };
+  }
 
   /** The last measurement after whose end the runs were listed. If it is missing there, it was deleted. */
   const listedAfter = shallowRef<string | null>(null);
@@ -41,7 +48,8 @@ export const useResultsStore = defineStore('results', () => {
       return null;
     const startedAt = info?.startedAt ?? (last?.id === runId ? last.startedAt : new Date().toISOString());
     const name = info?.name ?? titleOfRun(experiment);
-    return share(last, { id: runId, of: { runId }, name, startedAt, experiment, summary });
+    const where = { elsewhere: null, systemVersion: info?.origin?.system };
+    return share(last, { id: runId, of: { runId }, name, startedAt, experiment, summary, ...where });
   });
 
   const stored = computed(() =>
@@ -56,12 +64,12 @@ export const useResultsStore = defineStore('results', () => {
         summary.trials === 0
       )
         return [];
-      return [{ id: runId, of: { runId }, name, startedAt, experiment, summary }];
+      return [{ id: runId, of: { runId }, name, startedAt, experiment, summary, ...whereOf(info.origin) }];
     }),
   );
 
   const realSweeps = computed(() => (sweeps.list ?? []).filter(({ sweep }) => isReal(sweep.base)));
-  const storedCells = shallowReactive(new Map<string, readonly SweepCell[]>());
+  const storedCells = shallowReactive(new Map<string, SweepData | null>());
   watch(realSweeps, async (infos, before) => {
     for (const { sweepId, trialsDone } of infos) {
       if (before.some((info) => info.sweepId === sweepId && info.trialsDone === trialsDone)) continue;
@@ -70,19 +78,25 @@ export const useResultsStore = defineStore('results', () => {
         .lab()
         .loadSweep(sweepId)
         .catch(() => null);
-      storedCells.set(sweepId, data?.cells ?? []);
+      storedCells.set(sweepId, data);
     }
   });
   const latestSweepId = computed(() => sweeps.latest?.sweepId);
   const latestCells = computed(() => sweeps.latest?.cells ?? []);
+  const latestMachines = computed(() => sweeps.latest?.machines ?? undefined);
   const earlierCells = computed(() =>
     realSweeps.value
       .filter(({ sweepId }) => sweepId !== latestSweepId.value)
-      .flatMap((info) => cellResults(info, storedCells.get(info.sweepId) ?? [])),
+      .flatMap((info) => {
+        const { cells = [], machines } = storedCells.get(info.sweepId) ?? {};
+        return cellResults(info, cells, whereOf(info.origin, machines));
+      }),
   );
   const freshCells = computed(() => {
     const info = realSweeps.value.find(({ sweepId }) => sweepId === latestSweepId.value);
-    return info === undefined ? [] : cellResults(info, latestCells.value);
+    return info === undefined
+      ? []
+      : cellResults(info, latestCells.value, whereOf(info.origin, latestMachines.value));
   });
 
   /** Newest first. */
@@ -103,11 +117,11 @@ export const useResultsStore = defineStore('results', () => {
   function keepRead(pools: () => readonly Pool[]): void {
     watchEffect(() => {
       if (measurement.running || sweeps.measuring) return;
-      for (const pool of pools()) {
-        const key = contentKey(pool);
-        if (pool.parts.length === 1 || read.has(key)) continue;
+      for (const { independent } of pools()) {
+        const key = contentKey(independent);
+        if (independent.length === 1 || read.has(key)) continue;
         read.set(key, null);
-        void lab.attempt(async (api) => read.set(key, await api.loadPool(pool.parts.map(({ of }) => of))));
+        void lab.attempt(async (api) => read.set(key, await api.loadPool(independent.map(({ of }) => of))));
       }
     });
   }
@@ -115,11 +129,14 @@ export const useResultsStore = defineStore('results', () => {
   return { latest, all, pooled, keepRead };
 });
 
+type Where = Pick<Result, 'elsewhere' | 'systemVersion'>;
+
 const isReal = ({ engine }: Experiment): boolean => engine === 'processes';
 
 function cellResults(
   { sweepId, sweep, startedAt }: SweepInfo,
   cells: readonly (SweepCell | null)[],
+  where: Where,
 ): Result[] {
   return cells.flatMap((known) => {
     if (known === null || known.summary.trials === 0) return [];
@@ -128,6 +145,6 @@ function cellResults(
     const { experiment } = resolved;
     const of = { sweepId, cell: known.cell };
     const name = titleOfRun({ ...experiment, name: experiment.kind });
-    return [{ id: idOf(of), of, name, startedAt, experiment, summary: known.summary }];
+    return [{ id: idOf(of), of, name, startedAt, experiment, summary: known.summary, ...where }];
   });
 }

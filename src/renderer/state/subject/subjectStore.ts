@@ -8,7 +8,7 @@ import type { ComparisonRequest } from '../../../shared/results/runs/comparison'
 import { titleOfRun } from '../../../shared/results/runs/title';
 import { plural } from '../../basics/format';
 import { useLabStore } from '../cluster/labStore';
-import { experimentOf, sameSetup, setupOf } from '../cluster/setup';
+import { experimentOf, sameSetup, type Setup } from '../cluster/setup';
 import { useDiagnosisStore } from '../diagnosis/diagnosisStore';
 import { useWatchStore } from '../diagnosis/watchStore';
 import { useSweepStore } from '../experiments/sweepStore';
@@ -16,9 +16,11 @@ import { measurementOf, type Measurement } from '../measurement/measurement';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { asMeasured, methodOf } from '../measurement/options';
 import { usePreferencesStore } from '../preferences/preferencesStore';
+import { useComparisonStore } from '../runs/comparisonStore';
 import { useRunsStore } from '../runs/runsStore';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useViewStore } from '../view/viewStore';
+import type { Pool } from './pool';
 import { resultsFor } from './result';
 import { useResultsStore } from './resultsStore';
 
@@ -49,6 +51,7 @@ export const useSubjectStore = defineStore('subject', () => {
   const measurement = useMeasurementStore();
   const results = useResultsStore();
   const runs = useRunsStore();
+  const comparison = useComparisonStore();
   const sweeps = useSweepStore();
   const logs = useDiagnosisStore();
   const watched = useWatchStore();
@@ -62,29 +65,37 @@ export const useSubjectStore = defineStore('subject', () => {
     },
   );
 
-  /** The results with the settings in the panel, one pool per method, newest first. */
-  const candidates = computed(() => {
-    if (lab.scenario !== null || !tuning.isKnown) return [];
-    const running = measurement.running ? results.latest : null;
-    if (running === null)
-      return results.pooled(resultsFor(results.all, tuning.setup, measurement.options, selectedId.value));
-    const alike = resultsFor(results.all, setupOf(running.experiment), measurement.options, running.id);
-    return results.pooled(alike).filter(({ id }) => id === running.id);
-  });
-  /** The pool that a new measurement would add to. */
-  const continued = computed(() => {
+  /** The results with a setup, one pool per way of measuring, newest first. */
+  const poolsFor = (setup: Setup): Pool[] =>
+    lab.scenario === null && tuning.isKnown
+      ? results.pooled(resultsFor(results.all, setup, measurement.options, selectedId.value))
+      : [];
+  const healthyPools = computed(() => poolsFor(tuning.healthy));
+  const degradedPools = computed(() => (tuning.faults === null ? [] : poolsFor(tuning.setup)));
+  const candidates = computed(() => [...healthyPools.value, ...degradedPools.value]);
+  results.keepRead(() => candidates.value);
+
+  const selectedAmong = (pools: readonly Pool[]) =>
+    pools.find(({ ids }) => ids.includes(selectedId.value ?? ''));
+  function continuedAmong(pools: readonly Pool[]): Pool | undefined {
     const options = asMeasured(measurement.options, tuning.system);
-    const method = methodOf({ ...options, cluster: tuning.settings }, options.flush);
-    return candidates.value.find(({ experiment }) => methodOf(experiment) === method);
-  });
-  const result = computed(
-    () =>
-      candidates.value.find(({ ids }) => ids.includes(selectedId.value ?? '')) ??
-      continued.value ??
-      candidates.value[0] ??
-      null,
+    const method = methodOf({ ...options, cluster: tuning.settings, concurrency: 1 }, options.flush);
+    return pools.find(({ experiment, elsewhere }) => elsewhere === null && methodOf(experiment) === method);
+  }
+  /** Another machine's trials answer only when the user selects them. */
+  const answerAmong = (pools: readonly Pool[]): Pool | null =>
+    selectedAmong(pools) ??
+    continuedAmong(pools) ??
+    pools.find(({ elsewhere }) => elsewhere === null) ??
+    null;
+  const healthy = computed(() => answerAmong(healthyPools.value));
+  const degraded = computed(() => answerAmong(degradedPools.value));
+  /** The pool that a new measurement would add to. */
+  const continued = computed(() =>
+    continuedAmong(tuning.faults === null ? healthyPools.value : degradedPools.value),
   );
-  results.keepRead(() => (result.value === null ? [] : [result.value]));
+  /** In the charts and in Export: the healthy cluster's trials, unless the user measured or selected those with faults. */
+  const result = computed(() => selectedAmong(candidates.value) ?? healthy.value);
   const resultId = computed(() => result.value?.id);
   const isLatest = computed(() => result.value !== null && result.value.id === measurement.current?.runId);
 
@@ -163,9 +174,13 @@ export const useSubjectStore = defineStore('subject', () => {
       const { name } = runs.all?.find((info) => info.runId === runId) ?? runs.opened.info;
       return { type: 'run', name, of: { runId }, run: runs.opened.run };
     }
-    const request = runs.comparison;
+    const { request } = comparison;
     if (request === null) return none('Open a run first.');
-    return { type: 'comparison', name: `Comparison of ${plural(request.runIds.length, 'run')}`, request };
+    return {
+      type: 'comparison',
+      name: `Comparison of ${plural(runs.compared?.length ?? 0, 'run')}`,
+      request,
+    };
   }
 
   function onExperiments(): Subject {
@@ -207,7 +222,20 @@ export const useSubjectStore = defineStore('subject', () => {
     }
   });
 
-  return { selectedId, candidates, continued, result, run, before, absence, settingsName, manual, onScreen };
+  return {
+    selectedId,
+    candidates,
+    healthy,
+    degraded,
+    continued,
+    result,
+    run,
+    before,
+    absence,
+    settingsName,
+    manual,
+    onScreen,
+  };
 });
 
 const none = (why: string): Subject => ({ type: 'none', why });

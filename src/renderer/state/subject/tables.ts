@@ -8,14 +8,16 @@ import { formatPlaces } from '../../../shared/delays/placesText';
 import { crashOf } from '../../../shared/experiment/experiment';
 import { nonDefaults } from '../../../shared/settings/describe';
 import type { CsvTable } from '../export/chartFile';
-import type { Pool } from './pool';
+import type { RangeRow } from './rangeRows';
 
 type Row = Readonly<Record<string, CsvValue>>;
 
-/** One row per measured point of the tuning curve. */
-export function pointsTable(points: readonly Pool[]): CsvTable {
+/** One row per measured range. The columns up to `pooled_runs` are released, so new ones come last. */
+export function rangesTable(rows: readonly RangeRow[], bestId: string | undefined): CsvTable {
   return tableOf(
-    points.map(({ of, parts, name, startedAt, experiment, summary }) => {
+    rows.flatMap(({ id, label, detail, isCurrent, isRecommended, measured }) => {
+      if (measured === null) return [];
+      const { of, parts, name, startedAt, experiment, summary } = measured;
       const { cluster, system } = experiment;
       const { splitVoteRate, downtimeMs, downtimeIntervals } = summary;
       return {
@@ -39,7 +41,12 @@ export function pointsTable(points: readonly Pool[]): CsvTable {
         cell: 'runId' in of ? null : of.cell,
         name,
         started_at: startedAt,
-        pooled_runs: parts.map(({ id }) => id).join(' '),
+        pooled_runs: parts.map((part) => part.id).join(' '),
+        label,
+        detail,
+        current: isCurrent ?? null,
+        recommended: isRecommended ?? null,
+        best_measured: bestId === undefined ? null : id === bestId,
       };
     }),
   );

@@ -6,6 +6,7 @@ import {
   type ClusterSettings,
   type Retune,
 } from '../../../shared/cluster/settings';
+import { votersOf } from '../../../shared/cluster/clusterSnapshot';
 import { placesFor } from '../../../shared/delays/places';
 import { latenessRemark, remarksOn, type Remark } from '../../../shared/cluster/remarks';
 import type { MeasuredSystem, WantedCluster } from '../../../shared/cluster/wantedCluster';
@@ -15,7 +16,7 @@ import { asSystemHasThem, systemSetting, usualSettings } from '../../../shared/s
 import { useLabStore } from '../cluster/labStore';
 import { useMeasurementStore } from '../measurement/measurementStore';
 import { followCluster, retuneBetween, type Draft } from '../cluster/draft';
-import { NO_FAULTS, type Setup } from '../cluster/setup';
+import { faultsInWords, NO_FAULTS, setupOf, type Setup } from '../cluster/setup';
 import { asMeasured, requestOf, unfit, whyNoSurvival } from '../measurement/options';
 import { usePreferencesStore } from '../preferences/preferencesStore';
 import { share } from '../../basics/share';
@@ -80,6 +81,11 @@ export const useTuningStore = defineStore('tuning', () => {
       own: needsRestart.value || planned.value !== null ? NO_FAULTS : followedFaults.value,
     }),
   );
+  const healthy = computed<Setup>((last) => share(last, { ...setup.value, own: NO_FAULTS }));
+  /** The faults of `setup` in words; null without any. */
+  const faults = computed(() =>
+    faultsInWords(setup.value, lab.running === null ? [] : votersOf(lab.running)),
+  );
   /** False before the first frame. */
   const isKnown = computed(() => lab.view.frames > 0);
 
@@ -100,7 +106,7 @@ export const useTuningStore = defineStore('tuning', () => {
     followedSystem.value = cluster.system;
     followedFaults.value = measurement.own ?? NO_FAULTS;
     // A trial may remove a node for a moment; and whatever was planned is not what is being measured.
-    const measured = measure?.state === 'running' ? measure.experiment.cluster : null;
+    const measured = measure?.state === 'running' ? setupOf(measure.experiment).settings : null;
     if (measured !== null || (planned.value !== null && cluster.system === planned.value.system)) {
       planned.value = null;
       followed = null;
@@ -228,6 +234,8 @@ export const useTuningStore = defineStore('tuning', () => {
     remarks,
     needsRestart,
     setup,
+    healthy,
+    faults,
     isKnown,
     unsurvivable,
     unmeasurable,

@@ -20,8 +20,6 @@ const props = defineProps<{
   empty?: string;
   /** Where `empty` does not cover what is drawn. */
   emptyAt?: 'top' | 'middle' | 'bottom' | 'corner';
-  /** The plot contains controls. */
-  interactive?: boolean;
 }>();
 
 const REFRESH_MS = 1000;
@@ -58,12 +56,7 @@ watch(asTable, (isShown, _, onCleanup) => {
     <div v-show="!asTable" class="key">
       <slot name="key"><PlotKey :plot="shown" /></slot>
     </div>
-    <div
-      v-show="!asTable"
-      class="plot"
-      :role="interactive ? 'group' : 'img'"
-      :aria-label="label ?? shown.description"
-    >
+    <div v-show="!asTable" class="plot" role="img" :aria-label="label ?? shown.description">
       <slot><PlotCanvas :plot="shown" titled /></slot>
       <p v-if="empty" class="empty" :class="emptyAt">{{ empty }}</p>
     </div>

@@ -1,40 +1,29 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { columnOf } from '../../../shared/basics/csv';
 import { useActions } from '../../actions/useActions';
 import { count, timeLeft } from '../../basics/format';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
-import { useCurveStore } from '../../state/subject/curveStore';
-import { usePredictionStore } from '../../state/subject/predictionStore';
+import { MAXIMUM, useCurveStore } from '../../state/subject/curveStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 import ChartCard from '../charts/ChartCard.vue';
+import PlotCanvas from '../charts/PlotCanvas.vue';
 import ActionButton from '../ui/ActionButton.vue';
 import ProgressLine from '../ui/ProgressLine.vue';
-import CurvePlot from './CurvePlot.vue';
 import { curveFigure } from './curveFigure';
 
 /** How the split-vote rate and p99 downtime change with the timeout range: predicted, and wherever it was measured. */
 const curve = useCurveStore();
-const prediction = usePredictionStore();
 const subject = useSubjectStore();
 const measurement = useMeasurementStore();
 const sweeps = useSweepStore();
 const actions = useActions();
 
-const label = computed(() => curve.axis?.label ?? 'range width');
-const chart = computed(() =>
-  curveFigure({
-    samples: prediction.line,
-    points: curve.points,
-    label: label.value,
-    column: `${columnOf(curve.axis?.parameter ?? '')}_ms`,
-    endMs: curve.endMs,
-    markerMs: curve.markerMs,
-    target: measurement.target,
-    about: subject.settingsName,
-  }),
-);
+const chart = computed(() => {
+  const { axis, lines, points, current, recommended } = curve;
+  const marks = { current, recommended, target: measurement.target };
+  return curveFigure({ axis: axis ?? MAXIMUM, lines, points, ...marks, about: subject.settingsName });
+});
 
 const progress = computed(() => {
   if (!sweeps.measuring || sweeps.latest === null) return null;
@@ -50,29 +39,26 @@ const progress = computed(() => {
     :chart="chart"
     :empty="curve.axis === null ? (curve.seriesBlocked ?? '') : ''"
     file-name="tuning-curve-chart"
-    interactive
   >
-    <template #reading><span v-show="curve.axis !== null">by {{ label }}, ms</span></template>
+    <template #reading
+      ><span v-if="curve.axis !== null">by {{ curve.axis.hasOwnMaximum ? 'maximum' : 'timeout' }}, ms</span
+      ><span v-else></span
+    ></template>
+    <template #tools>
+      <ActionButton v-if="progress === null" :action="actions.measureSeries" small bare />
+    </template>
     <template v-if="curve.axis === null" #key><span></span></template>
     <div v-show="curve.axis !== null" class="frame">
       <div class="plots">
-        <CurvePlot
-          v-for="panel in [chart, chart.beneath]"
-          :key="panel.y.label"
-          :panel="panel"
-          :selected-id="subject.result?.id ?? null"
-          @select="curve.select"
-        />
+        <PlotCanvas v-for="panel in [chart, chart.beneath]" :key="panel.y.label" :plot="panel">
+          <span class="name" aria-hidden="true">{{ panel.y.label }}</span>
+        </PlotCanvas>
       </div>
     </div>
     <template #footer>
       <footer v-if="progress !== null">
         <ProgressLine class="grow" label="Sweep" v-bind="progress" />
         <ActionButton :action="actions.stopSweep" label="Stop" small />
-      </footer>
-      <footer v-else>
-        <ActionButton :action="actions.measureSeries" small bare />
-        <ActionButton v-if="curve.points.length > 0" :action="actions.exportPoints" small bare />
       </footer>
     </template>
   </ChartCard>
@@ -87,14 +73,36 @@ const progress = computed(() => {
 
 .plots {
   display: grid;
-  grid-template: 3fr 2fr / 1fr;
+  grid-template: 1fr 1fr / 1fr;
   height: 100%;
 }
 
-@container curve (aspect-ratio > 3 / 2) {
+@container curve (aspect-ratio > 2) {
   .plots {
     grid-template: 1fr / 1fr 1fr;
   }
+}
+
+.name {
+  position: absolute;
+  top: 2px;
+  right: 0;
+  padding-left: 3px;
+  background: var(--surface);
+  color: var(--text-soft);
+  font-size: 10.5px;
+  font-weight: 540;
+  white-space: nowrap;
+}
+
+/* Downtime rises to the right, where its name would cover the line. */
+.plots > :last-child .name {
+  inset: auto 0 2px auto;
+}
+
+/* The legend fits one row: only the line's swatch needs its whole width. */
+.chart :deep(li + li svg) {
+  margin: 0 -5px;
 }
 
 footer {

@@ -1,176 +1,191 @@
-import { roundTop, type Axis } from '../../../shared/figures/axis';
-import type { Bounds, Chart, Layer, Plot } from '../../../shared/figures/plot';
-import type { Point } from '../../../shared/figures/svg';
-import {
-  count,
-  dayAndTime,
-  duration,
-  percent,
-  percentTick,
-  plural,
-  rangeInWords,
-  rate,
-} from '../../basics/format';
-import type { CurvePoint } from '../../state/subject/curveStore';
-import type { CurveSample } from '../../state/subject/predictionStore';
-
-/** A measured point with its 95% confidence interval. */
-interface Dot extends Point, Bounds {
-  readonly point: CurvePoint;
-  readonly label: string;
-}
-
-export interface CurvePanel extends Plot {
-  readonly dots: readonly Dot[];
-}
+import { roundBetween } from '../../../shared/basics/roundNumbers';
+import { niceStep } from '../../../shared/basics/histogram';
+import type { Axis } from '../../../shared/figures/axis';
+import type { Chart, Layer, Plot } from '../../../shared/figures/plot';
+import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
+import type { CurveLines, CurveSample } from '../../../shared/predict/curve';
+import { count, duration, percent, percentTick, plural } from '../../basics/format';
+import { hasFaults, setupOf } from '../../state/cluster/setup';
+import type { CurveAxis } from '../../state/subject/curveStore';
+import type { Pool } from '../../state/subject/pool';
 
 interface Curve {
-  readonly samples: readonly CurveSample[];
-  readonly points: readonly CurvePoint[];
-  /** The varied setting: its name, its CSV column, the end of its axis and its current value. */
-  readonly label: string;
-  readonly column: string;
-  readonly endMs: number;
-  readonly markerMs: number;
+  readonly axis: CurveAxis;
+  readonly lines: CurveLines;
+  readonly points: readonly Pick<Pool, 'experiment' | 'summary'>[];
+  readonly current: Timeouts;
+  readonly recommended: Timeouts | null;
   /** The highest acceptable rate; null for none. */
   readonly target: number | null;
   /** The other settings. */
   readonly about: string;
 }
 
-/** Narrow ranges take many terms. The axis ends at this multiple of the best p99, so that the minimum is visible. */
-const P99_HEADROOM = 4;
+/** A measured value with its 95% confidence interval. */
+type Reading = (summary: Pool['summary']) => { y: number; low: number; high: number } | null;
+
+/** The downtime axis reaches this multiple of the lowest p99, and further only for the marked and measured ranges. */
+const P99_HEADROOM = 1.5;
+/** An axis whose ends differ by more than this factor is logarithmic. */
+const LOGARITHMIC_FROM = 8;
 
 /** The split-vote rate and the p99 downtime by the timeout range: predicted, and wherever they were measured. */
-export function curveFigure(curve: Curve): Chart<CurvePanel & { readonly beneath: CurvePanel }> {
-  const { samples, points, label, column, about } = curve;
+export function curveFigure(curve: Curve): Chart<Plot & { readonly beneath: Plot }> {
+  const { axis, lines, points, about } = curve;
   return {
     ...ratePanel(curve),
     beneath: p99Panel(curve),
     title: 'Tuning curve',
     about,
-    description: `Split-vote rate and p99 downtime by ${label}: ${plural(points.length, 'measured point')}.`,
-    data: () => ({
-      columns: {
-        source: String,
-        [column]: String,
-        trials: count,
-        split_vote_rate: percent,
-        low_95: percent,
-        high_95: percent,
-        downtime_p99_ms: duration,
-      },
-      rows: [
-        ...points.map(
-          ({
-            ms,
-            summary: {
-              splitVoteRate: { n, value, low, high },
-              downtimeMs,
-            },
-          }) => ['measured', ms, n, value, low, high, downtimeMs.p99],
-        ),
-        ...samples.map(({ ms, splitVotes: { n, low, high }, splitShare, p99Ms }) => [
-          'predicted',
-          ms,
-          n,
-          splitShare,
-          low,
-          high,
-          p99Ms,
-        ]),
-      ],
-    }),
+    description: `Split-vote rate and p99 downtime by ${axis.label}: ${plural(points.length, 'measured point')}.`,
+    data: () => {
+      const rowOf = (source: string, sample: Omit<CurveSample, 'splitVotes'>, rate: (number | null)[]) => {
+        const { minMs, maxMs, crashes, p99Ms } = sample;
+        const varied = axis.hasOwnMaximum ? maxMs - minMs : minMs;
+        return [source, Number(varied.toPrecision(12)), crashes, ...rate, p99Ms, `${minMs}–${maxMs} ms`];
+      };
+      return {
+        columns: {
+          source: String,
+          [axis.hasOwnMaximum ? 'timeout_width_ms' : 'election_timeout_min_ms']: String,
+          trials: count,
+          split_vote_rate: percent,
+          low_95: percent,
+          high_95: percent,
+          downtime_p99_ms: duration,
+          range: String,
+        },
+        rows: [
+          ...points.map(({ experiment, summary: { splitVoteRate: rate, downtimeMs } }) => {
+            const sample = { ...timeoutsOf(experiment.cluster), crashes: rate.n, p99Ms: downtimeMs.p99 };
+            return rowOf(sourceOf(experiment), sample, [rate.value, rate.low, rate.high]);
+          }),
+          ...lines
+            .flat()
+            .map(({ splitVotes: { value, low, high }, ...one }) =>
+              rowOf('predicted', one, [value, low, high]),
+            ),
+        ],
+      };
+    },
   };
 }
 
-function ratePanel(curve: Curve): CurvePanel {
-  const dots = curve.points.map((point) => {
-    const { splitVoteRate } = point.summary;
-    return dotOf(
-      point,
-      { ...splitVoteRate, y: splitVoteRate.value ?? 0 },
-      `split votes ${rate(splitVoteRate)}`,
-    );
-  });
-  const { target, endMs } = curve;
+const sourceOf = (experiment: Pool['experiment']): string =>
+  hasFaults(setupOf(experiment)) ? 'measured with faults' : 'measured';
+
+function ratePanel(curve: Curve): Plot {
+  const { target } = curve;
   const min = 10 ** Math.floor(Math.log10(target ?? 0.01) - 1 + 1e-9);
   // A logarithmic axis has no 0, so lower values lie on its lower end.
-  const onAxis = dots.map((dot) => ({
-    ...dot,
-    y: Math.max(min, dot.y),
-    low: Math.max(min, dot.low),
-    high: Math.max(min, dot.high),
-  }));
-  const predicted = curve.samples.map(({ ms, splitShare }) => ({
-    x: ms,
-    y: Math.max(min / 2, splitShare ?? 0),
-  }));
-  const y = { label: 'split-vote rate', min, max: 1, tick: percentTick, logarithmic: true };
-  if (target === null) return panelOf(curve, y, predicted, onAxis);
-  const points = [0, endMs].map((x) => ({ x, y: target }));
-  return panelOf(curve, y, predicted, onAxis, [
-    { kind: 'line', name: `target ${percentTick(target)}`, points, colour: 'good', width: 1.6 },
-  ]);
-}
-
-function p99Panel(curve: Curve): CurvePanel {
-  const predicted = curve.samples.flatMap(({ ms, p99Ms }) => (p99Ms === null ? [] : [{ x: ms, y: p99Ms }]));
-  const values = predicted.map(({ y }) => y);
-  const measured = curve.points.map(({ summary }) => 1.05 * (summary.downtimeMs.p99 ?? 0));
-  const highest = Math.max(Math.min(Math.max(0, ...values), P99_HEADROOM * Math.min(...values)), ...measured);
-  const max = roundTop(highest || 1000, 4);
-  const dots = curve.points.flatMap((point) => {
-    const y = point.summary.downtimeMs.p99;
-    const { low, high } = point.summary.downtimeIntervals?.p99 ?? {};
-    // An interval without an upper bound runs off the top of the plot.
-    return y === null
-      ? []
-      : dotOf(point, { y, low: low ?? 0, high: high ?? 2 * max }, `downtime p99 ${duration(y)}`);
+  const reading: Reading = ({ splitVoteRate: { value, low, high } }) => ({
+    y: Math.max(min, value ?? 0),
+    low: Math.max(min, low),
+    high: Math.max(min, high),
   });
-  return panelOf(curve, { label: 'downtime p99, ms', min: 0, max, tick: count }, predicted, dots);
+  const y = { label: 'split-vote rate', min, max: 1, tick: percentTick, logarithmic: true };
+  const panel = panelOf(curve, y, ({ splitVotes }) => Math.max(min / 2, splitVotes.value), reading);
+  const points = target === null ? [] : [panel.x.min, panel.x.max].map((x) => ({ x, y: target }));
+  const limit: Layer = {
+    kind: 'line',
+    name: `target ${percentTick(target ?? 0)}`,
+    points,
+    colour: 'bad',
+    width: 1.2,
+  };
+  // The legend is that of this panel, so it names the mark of the other one, too.
+  const lowest = lowestOf(curve, (sample) => Math.max(min, sample.splitVotes.value));
+  return { ...panel, layers: [limit, ...panel.layers, lowest] };
 }
 
-function panelOf(
-  curve: Curve,
-  y: Axis,
-  predicted: readonly Point[],
-  dots: readonly Dot[],
-  behind: readonly Layer[] = [],
-): CurvePanel {
-  const { label, endMs, markerMs } = curve;
+function p99Panel(curve: Curve): Plot {
+  const { axis, lines, points, current, recommended } = curve;
+  const samples = lines.flat();
+  const known = (values: readonly (number | null)[]) => values.filter((ms) => ms !== null);
+  const predicted = known(samples.map(({ p99Ms }) => p99Ms));
+  const measured = known(points.map(({ summary }) => summary.downtimeMs.p99));
+  const marked = [current, recommended ?? current].map(
+    (timeouts) => samples.find((sample) => axis.of(sample) >= axis.of(timeouts))?.p99Ms ?? null,
+  );
+  const lowestMs = Math.min(...predicted, ...measured);
+  const values =
+    lowestMs < Infinity ? [lowestMs, P99_HEADROOM * lowestMs, ...measured, ...known(marked)] : [0, 1000];
+  const y = axisOver('downtime p99, ms', 0.93 * Math.min(...values), 1.03 * Math.max(...values));
+  // An interval without a bound runs off the plot.
+  const reading: Reading = ({ downtimeMs: { p99 }, downtimeIntervals }) =>
+    p99 === null
+      ? null
+      : { y: p99, low: downtimeIntervals?.p99.low ?? y.min, high: downtimeIntervals?.p99.high ?? 2 * y.max };
+  const panel = panelOf(curve, y, ({ p99Ms }) => p99Ms ?? Number.NaN, reading);
+  return { ...panel, layers: [...panel.layers, lowestOf(curve, ({ p99Ms }) => p99Ms ?? 0)] };
+}
+
+/** Marks the lowest p99 at the recommended minimum. For a single timeout it would merely be the shortest one. */
+function lowestOf({ axis, lines }: Curve, yOf: (sample: CurveSample) => number): Layer {
+  const points = (axis.hasOwnMaximum ? (lines.at(-1) ?? []) : [])
+    .filter(({ p99Ms }) => p99Ms !== null)
+    .sort((a, b) => (a.p99Ms ?? 0) - (b.p99Ms ?? 0))
+    .slice(0, 1)
+    .map((sample) => ({ x: axis.of(sample), y: yOf(sample) }));
+  return { kind: 'dots', name: 'lowest p99', points, shape: 'diamond', size: 4, colour: 'ink' };
+}
+
+function axisOver(label: string, from: number, to: number): Axis {
+  if (from > 0 && to > LOGARITHMIC_FROM * from)
+    return {
+      label,
+      min: from,
+      max: to,
+      tick: count,
+      logarithmic: true,
+      at: roundBetween(from, to, [1, 2, 5]),
+    };
+  const step = niceStep((to - from) / 8);
+  return {
+    label,
+    min: Math.floor(from / step) * step,
+    max: Math.ceil(to / step) * step,
+    tick: String,
+    ticks: 8,
+  };
+}
+
+function panelOf(curve: Curve, y: Axis, predictedY: (sample: CurveSample) => number, reading: Reading): Plot {
+  const { axis, lines, points, current, recommended } = curve;
+  const xOf = ({ experiment }: Curve['points'][number]) => axis.of(timeoutsOf(experiment.cluster));
+  const xs = [...[current, recommended ?? current, ...lines.flat()].map(axis.of), ...points.map(xOf)];
+  const mark = (name: string, at: Timeouts | null, colour: 'good' | 'warm'): Layer => {
+    return { kind: 'marks', name, points: at === null ? [] : [{ x: axis.of(at), label: '' }], colour };
+  };
+  const predicted = lines.map((samples, i): Layer => {
+    const { minMs, heartbeatMs } = samples[0] ?? current;
+    const own = minMs === current.minMs ? `heartbeat ${heartbeatMs} ms` : `minimum ${minMs} ms`;
+    const name = i === 0 ? 'predicted' : `with ${own}`;
+    const line = samples.map((sample) => ({ x: axis.of(sample), y: predictedY(sample) }));
+    return { kind: 'line', name, points: line, colour: i === 0 ? 'soft' : 'good', dash: [4, 3], width: 1.6 };
+  });
+  const measured = ['measured', 'measured with faults'].flatMap((name, i): Layer[] => {
+    const colour = i === 0 ? 'accent' : 'bad';
+    const dots = points
+      .filter(({ experiment }) => sourceOf(experiment) === name)
+      .flatMap((point) => [reading(point.summary) ?? []].flat().map((dot) => ({ ...dot, x: xOf(point) })))
+      .sort((a, b) => a.x - b.x);
+    return [
+      { kind: 'whiskers', points: dots, colour },
+      { kind: 'dots', name, points: dots, shape: 'dot', hollow: true, size: 4, colour },
+    ];
+  });
+  const isKept = recommended !== null && axis.of(recommended) === axis.of(current);
   return {
     description: y.label,
     height: 240,
-    x: { label: `${label}, ms`, min: 0, max: endMs, tick: String, ticks: 8 },
+    x: axisOver(`${axis.label}, ms`, 0.97 * Math.min(...xs), 1.03 * Math.max(...xs)),
     y,
-    dots,
     layers: [
-      ...behind,
-      { kind: 'line', name: 'predicted', points: predicted, colour: 'soft', dash: [4, 3], width: 1.6 },
-      { kind: 'marks', name: `now ${markerMs} ms`, points: [{ x: markerMs, label: '' }], colour: 'warm' },
-      { kind: 'whiskers', points: dots, colour: 'accent' },
-      {
-        kind: 'dots',
-        name: 'measured, 95% CI',
-        points: dots,
-        shape: 'dot',
-        hollow: true,
-        size: 4,
-        colour: 'accent',
-      },
+      ...predicted,
+      mark('current', isKept ? null : current, 'warm'),
+      mark('recommended', recommended, 'good'),
+      ...measured,
     ],
-  };
-}
-
-function dotOf(point: CurvePoint, { y, low, high }: Pick<Dot, 'y' | 'low' | 'high'>, value: string): Dot {
-  const { experiment, summary, startedAt, ms } = point;
-  return {
-    point,
-    x: ms,
-    y,
-    low,
-    high,
-    label: `${rangeInWords(experiment.cluster)}: ${value}, ${plural(summary.trials, 'trial')}, ${dayAndTime(startedAt)}`,
   };
 }

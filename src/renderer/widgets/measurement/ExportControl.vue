@@ -21,7 +21,8 @@ const ICONS = { CSV: FileSpreadsheet, JSON: FileJson, HTML: FileText };
 const groups = computed(() =>
   [
     { name: exports.name, files: exports.ofSubject },
-    { name: 'From the charts', files: [exports.points, exports.manual].filter((one) => one !== null) },
+    { name: 'Ranges', files: exports.ofLiveRanges },
+    { name: 'From the charts', files: exports.manual === null ? [] : [exports.manual] },
   ].filter(({ files }) => files.length > 0),
 );
 </script>

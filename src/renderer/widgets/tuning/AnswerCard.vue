@@ -1,14 +1,19 @@
 <script setup lang="ts">
 import { TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
-import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
-import { count, duration, interval, percent, plural, rangeInWords } from '../../basics/format';
+import { KIND_TRAITS, KIND_WORDS } from '../../../shared/experiment/experimentKinds';
+import { TARGET_LIMITS } from '../../../shared/results/target';
+import { capitalised, count, duration, interval, plural, rangeInWords } from '../../basics/format';
+import { useActions } from '../../actions/useActions';
+import { NO_FAULTS } from '../../state/cluster/setup';
+import { whyNoSurvival } from '../../state/measurement/options';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useAnswerStore } from '../../state/subject/answerStore';
-import { predictedRate } from '../../state/subject/predicted';
 import { usePredictionStore } from '../../state/subject/predictionStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
+import ActionButton from '../ui/ActionButton.vue';
+import NumberField from '../ui/NumberField.vue';
 import UiTip from '../ui/UiTip.vue';
 import { answerWarnings, machineInWords } from './answerWords';
 import PredictionTable from './PredictionTable.vue';
@@ -20,25 +25,35 @@ const measurement = useMeasurementStore();
 const subject = useSubjectStore();
 const prediction = usePredictionStore();
 const answers = useAnswerStore();
+const actions = useActions();
+
+/** The value from which the arrow keys step an empty Target field, %. */
+const FIRST_PERCENT = 1;
+
+function setTarget(percent: number | null): void {
+  measurement.target = percent === null ? null : Number((percent / 100).toPrecision(12));
+}
 
 const answer = computed(() => answers.answer);
-const isMeasured = computed(() => answer.value?.source === 'measured');
-const trial = computed(() => KIND_WORDS[measurement.options.kind].trial);
-const rate = computed(() =>
-  isMeasured.value ? percent(answer.value?.splitVotes.value ?? null) : predictedRate(prediction.shown),
+const isMeasured = computed(() => answer.value !== null && answer.value.source !== 'predicted');
+const tooSmall = computed(() =>
+  KIND_TRAITS[measurement.options.kind].struck ? whyNoSurvival(tuning.settings.nodes, NO_FAULTS) : null,
 );
-const source = computed(() => {
-  if (!isMeasured.value) return 'Predicted';
-  return measurement.running ? 'Measuring' : 'Measured';
-});
+const showsSplitVote = computed(
+  () =>
+    !measurement.running &&
+    subject.result === subject.healthy &&
+    actions.splitVoteTimeline.blocked() === null,
+);
+const trial = computed(() => KIND_WORDS[measurement.options.kind].trial);
 const sample = computed(() => {
   const { successes = 0, n = 0 } = answer.value?.splitVotes ?? {};
   if (isMeasured.value) return `${count(successes)} of ${plural(n, ...trial.value)}`;
   return n === 0 ? 'by formula' : `${count(n)} simulated`;
 });
-const parts = computed(() => machineInWords(isMeasured.value ? prediction.shown : null, answers.added));
+const parts = computed(() => machineInWords(isMeasured.value ? prediction.healthy : null, answers.added));
 const warnings = computed(() =>
-  answerWarnings(measurement.running ? null : subject.result, prediction.spurious),
+  answerWarnings(measurement.running ? null : subject.healthy, prediction.spurious),
 );
 </script>
 
@@ -49,15 +64,19 @@ const warnings = computed(() =>
         text="A split vote is an election in which no candidate gets a majority, so the cluster must wait for another timeout."
         side="right"
       >
-        <h2>Split votes at {{ rangeInWords(tuning.settings) }}</h2>
+        <h2>
+          Split votes at {{ rangeInWords(tuning.settings) }}{{ tuning.faults === null ? '' : ', healthy' }}
+        </h2>
       </UiTip>
-      <span v-if="answer && !tuning.unsurvivable" class="source" :class="answer.source">{{ source }}</span>
+      <span v-if="answer && !tooSmall" class="source" :class="{ measured: isMeasured }">{{
+        capitalised(answer.source)
+      }}</span>
     </header>
-    <p v-if="tuning.unsurvivable" class="none warn" role="status">{{ tuning.unsurvivable }}</p>
+    <p v-if="tooSmall" class="none warn" role="status">{{ tooSmall }}</p>
     <template v-else>
       <template v-if="answer">
         <p class="figure selectable" :class="{ waiting: !isMeasured && prediction.lagging }">
-          <strong>{{ rate }}</strong>
+          <strong>{{ answer.rate }}</strong>
           <span class="soft">
             <span v-if="answer.splitVotes.n > 0">95% CI {{ interval(answer.splitVotes) }}</span>
             <span>{{ sample }}</span>
@@ -68,18 +87,39 @@ const warnings = computed(() =>
             >, <strong>{{ duration(answer.p99Ms) }}</strong> at p99</template
           >
         </p>
-        <p class="parts faint small">{{ parts }}</p>
+        <p v-if="tuning.faults === null" class="parts faint small">{{ parts }}</p>
       </template>
       <p v-else class="none soft">
-        {{ prediction.whyNone ?? (prediction.lagging ? 'Predicting…' : 'No prediction for these settings.') }}
+        {{
+          prediction.healthy.whyNone ??
+          (prediction.lagging ? 'Predicting…' : 'No prediction for these settings.')
+        }}
       </p>
       <RecommendedRange />
     </template>
     <p v-for="warning in warnings" :key="warning" class="warning small" role="status">
       <TriangleAlert :size="13" aria-hidden="true" />{{ warning }}
     </p>
-    <details v-if="!tuning.unsurvivable" class="fold">
-      <summary>Compare with the prediction</summary>
+    <div v-if="!tooSmall" class="last">
+      <ActionButton v-if="showsSplitVote" :action="actions.splitVoteTimeline" look="quiet" small />
+    </div>
+    <details v-if="!tooSmall" class="fold">
+      <summary>Target and prediction</summary>
+      <div class="target">
+        <NumberField
+          :model-value="measurement.target === null ? FIRST_PERCENT : 100 * measurement.target"
+          label="Target"
+          unit="%"
+          optional="none"
+          :empty="measurement.target === null"
+          :min="100 * TARGET_LIMITS.min"
+          :max="100 * TARGET_LIMITS.max"
+          :step="0.5"
+          :disabled="measurement.running"
+          tip="An optional limit on the split-vote rate. The range is then widened until half of this rate is predicted, which costs downtime. A verdict is wrong in at most 5% of measurements."
+          @enter="setTarget"
+        />
+      </div>
       <PredictionTable />
     </details>
   </section>
@@ -147,6 +187,24 @@ header {
 
 .parts {
   min-height: 1lh;
+}
+
+.last {
+  height: 0;
+  text-align: right;
+}
+
+.last :deep(.button) {
+  position: relative;
+  color: var(--accent);
+}
+
+.target {
+  display: grid;
+  grid-template-columns: auto 68px 1fr;
+  align-items: center;
+  gap: 8px;
+  margin: 4px 0;
 }
 
 .none {

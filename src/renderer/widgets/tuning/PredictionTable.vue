@@ -16,7 +16,7 @@ const prediction = usePredictionStore();
 const kind = computed(() => subject.result?.experiment.kind ?? 'leader-crash');
 const heading = computed(() =>
   kind.value === 'leader-crash'
-    ? occasion(tuning.setup.own, tuning.settings.nodes)
+    ? occasion(subject.result?.experiment.conditions ?? tuning.healthy.own, tuning.settings.nodes)
     : KIND_WORDS[kind.value].title,
 );
 const summary = computed(() => (KIND_TRAITS[kind.value].elects ? (subject.result?.summary ?? null) : null));
@@ -71,7 +71,7 @@ const spurious = computed(() => spuriousRow(prediction.spurious));
         </tr>
       </tbody>
     </table>
-    <p v-if="prediction.whyNone" class="note">{{ prediction.whyNone }}</p>
+    <p v-if="prediction.shown.whyNone" class="note">{{ prediction.shown.whyNone }}</p>
     <div v-if="prediction.agreement" class="agreement">
       <AgreementNote :agreement="prediction.agreement" />
     </div>

@@ -1,21 +1,19 @@
 <script setup lang="ts">
 import { CircleCheck, CircleHelp, CircleX } from '@lucide/vue';
 import { computed, ref, useTemplateRef, watch } from 'vue';
-import { TARGET_LIMITS } from '../../../shared/results/target';
 import { useActions } from '../../actions/useActions';
-import { rangeInWords } from '../../basics/format';
-import { faultsKey, NO_FAULTS } from '../../state/cluster/setup';
+import { percentTick, rangeInWords } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useAnswerStore } from '../../state/subject/answerStore';
 import { useRecommendationStore } from '../../state/subject/recommendationStore';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import ActionButton from '../ui/ActionButton.vue';
-import NumberField from '../ui/NumberField.vue';
 import UiTip from '../ui/UiTip.vue';
 import { confirmationInWords } from './answerWords';
+import DegradedAnswer from './DegradedAnswer.vue';
 
-/** The recommended range as a trade, the next step, and the optional target with its verdict. */
+/** The recommended range as a trade, the next step, and the verdict on a target. */
 const measurement = useMeasurementStore();
 const recommendation = useRecommendationStore();
 const tuning = useTuningStore();
@@ -30,31 +28,20 @@ const VERDICTS = {
   missed: { icon: CircleX, measured: 'Missed', predicted: 'Missed in simulation' },
   undecided: { icon: CircleHelp, measured: 'Not yet decided', predicted: 'Not yet decided' },
 };
-/** The value from which the arrow keys step an empty Target field, %. */
-const FIRST_PERCENT = 1;
-
-function setTarget(percent: number | null): void {
-  measurement.target = percent === null ? null : Number((percent / 100).toPrecision(12));
-}
 
 const verdict = computed(() => {
   if (measurement.target === null) return null;
   return measurement.running ? 'undecided' : (answers.answer?.verdict ?? 'undecided');
 });
-const source = computed(() => answers.answer?.source ?? 'predicted');
+const source = computed(() => (answers.answer?.source === 'measured' ? 'measured' : 'predicted'));
 const shown = computed(() => (measurement.running ? null : recommendation.current));
-const isDone = computed(() => shown.value !== null && answers.other === null && answers.isSettled);
-const hasFaults = computed(() => faultsKey(tuning.setup.own) !== faultsKey(NO_FAULTS));
-const lead = computed(() => {
-  if (hasFaults.value) return 'Without the faults:';
-  return answers.other === null || tuning.system !== undefined ? '' : 'Recommended';
-});
+const lead = computed(() => (answers.other === null || tuning.system !== undefined ? '' : 'Recommended'));
 const remark = computed(() => {
   if (measurement.running) return 'Crashing leaders on real nodes…';
   if (shown.value === null) return recommendation.whyNone ?? 'Looking for the best range…';
-  const isPredicted = shown.value.outlook.p99DowntimeMs !== null && !hasFaults.value;
-  if (!isDone.value || !isPredicted || subject.result === null) return shown.value.reason;
-  if (verdict.value !== 'missed') return confirmationInWords(subject.result, shown.value);
+  const isPredicted = shown.value.outlook.p99DowntimeMs !== null;
+  if (!answers.isDone || !isPredicted || subject.healthy === null) return shown.value.reason;
+  if (verdict.value !== 'missed') return confirmationInWords(subject.healthy, shown.value);
   return shown.value.warnings.length > 0
     ? null
     : 'Real nodes split more votes than predicted: widen the range.';
@@ -84,7 +71,7 @@ watch(
 <template>
   <div ref="root" class="recommended" :style="{ minHeight: heldHeight }">
     <UiTip :text="ASSUMPTIONS" side="right">
-      <p class="advice selectable">
+      <p class="advice selectable" :class="{ short: tuning.faults !== null }">
         <template v-if="shown !== null">
           <span v-if="shown.warnings.length > 0" class="costly">{{ `${shown.warnings.join(' ')} ` }}</span>
           <strong v-if="lead !== ''">{{ `${lead} ` }}</strong>{{ `${shown.trade} ` }}
@@ -92,40 +79,23 @@ watch(
         <span class="soft">{{ remark }}</span>
       </p>
     </UiTip>
-    <div class="buttons">
-      <template v-if="!measurement.running">
-        <ActionButton v-if="isDone" :action="actions.export" label="Export the trials" look="primary" />
-        <ActionButton v-else :action="actions.useRecommended" look="primary" />
-        <button
-          v-if="alternative !== null"
-          type="button"
-          class="button"
-          @click="answers.applyAndSettle(alternative.settings)"
-        >
-          {{ alternative.label }}
-        </button>
-      </template>
-    </div>
-    <div class="line">
-      <NumberField
-        :model-value="measurement.target === null ? FIRST_PERCENT : 100 * measurement.target"
-        label="Target"
-        unit="%"
-        optional="none"
-        :empty="measurement.target === null"
-        :min="100 * TARGET_LIMITS.min"
-        :max="100 * TARGET_LIMITS.max"
-        :step="0.5"
-        :disabled="measurement.running"
-        tip="An optional limit on the split-vote rate. The range is then widened until half of this rate is predicted, which costs downtime. A verdict is wrong in at most 5% of measurements."
-        @enter="setTarget"
-      />
-      <strong v-if="verdict !== null" class="verdict" :class="[verdict, source]" role="status">
-        <component :is="VERDICTS[verdict].icon" :size="16" aria-hidden="true" />{{
-          VERDICTS[verdict][source]
-        }}
-      </strong>
-    </div>
+    <DegradedAnswer v-if="tuning.faults !== null" :faults="tuning.faults" />
+    <template v-else-if="!measurement.running && !answers.isDone">
+      <ActionButton :action="actions.useRecommended" look="primary" />
+      <button
+        v-if="alternative !== null"
+        type="button"
+        class="button"
+        @click="answers.applyAndSettle(alternative.settings)"
+      >
+        {{ alternative.label }}
+      </button>
+    </template>
+    <strong v-if="verdict !== null" class="verdict" :class="[verdict, source]" role="status">
+      <component :is="VERDICTS[verdict].icon" :size="16" aria-hidden="true" />Target
+      {{ percentTick(measurement.target ?? 0) }}:
+      {{ VERDICTS[verdict][source] }}
+    </strong>
   </div>
 </template>
 
@@ -136,13 +106,6 @@ watch(
   margin-top: 2px;
   padding-top: 8px;
   border-top: 1px solid var(--line);
-}
-
-.line {
-  display: grid;
-  grid-template-columns: auto 68px minmax(0, 1fr);
-  align-items: center;
-  gap: 8px;
 }
 
 .verdict {
@@ -172,13 +135,11 @@ watch(
   line-height: 1.35;
 }
 
-.advice .costly {
-  color: var(--warn);
+.advice.short {
+  min-height: 0;
 }
 
-.buttons {
-  display: grid;
-  gap: 5px;
-  min-height: 30px;
+.advice .costly {
+  color: var(--warn);
 }
 </style>

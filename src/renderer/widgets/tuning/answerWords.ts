@@ -3,7 +3,7 @@ import { narrowRangesWarning, type AddedDelay } from '../../../shared/predict/ad
 import type { ExpectedSpurious } from '../../../shared/predict/prediction';
 import { WORSE_P99 } from '../../../shared/results/rangeRule';
 import { DEFAULT_THRESHOLDS } from '../../../shared/sweep/thresholds';
-import { count, duration, predictedPerDay } from '../../basics/format';
+import { count, duration, inSeries, predictedPerDay } from '../../basics/format';
 import type { LiveRecommendation } from '../../state/subject/recommendation';
 import type { Pool } from '../../state/subject/pool';
 import { predictedRate, type Predicted } from '../../state/subject/predicted';
@@ -52,4 +52,15 @@ export function confirmationInWords({ summary }: Pool, { settings, outlook }: Li
   return isSlower
     ? `Real nodes were slower than the predicted p99 of ${duration(outlook.p99DowntimeMs)}. Give the Advisor this machine’s delays for a range that allows for them.`
     : 'Confirmed on real nodes.';
+}
+
+/** "while E is down and A is isolated", "with partition AB / CDE". @param faults from `faultsInWords` */
+export function whileInWords(faults: string): string {
+  const states = [...faults.matchAll(/\b([A-Z](?:, [A-Z])*) (down|isolated)(?:, |$)/g)];
+  if (states.map(([whole]) => whole).join('') !== faults) return `with ${faults}`;
+  const clauses = states.map(([, letters = '', state = '']) => {
+    const nodes = letters.split(', ');
+    return `${inSeries(nodes)} ${nodes.length === 1 ? 'is' : 'are'} ${state}`;
+  });
+  return `while ${inSeries(clauses)}`;
 }

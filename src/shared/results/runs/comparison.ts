@@ -19,6 +19,8 @@ export const comparisonRequestSchema = z
     baseline: runIdSchema,
     /** `clean`: without trials that had a timer too late. */
     trials: z.enum(['all', 'clean']),
+    /** Groups of equal runs. All trials of a group count for its first run, which is one of `runIds`. */
+    pooled: z.array(z.array(runIdSchema).max(MOST_COMPARED)).max(MOST_COMPARED).optional(),
   })
   .refine(({ runIds }) => new Set(runIds).size === runIds.length, { error: 'each run may appear only once' })
   .refine(({ runIds, baseline }) => runIds.includes(baseline), {
@@ -39,9 +41,14 @@ export type ComparedQuantile = keyof typeof COMPARED_QUANTILES;
 export interface ComparedRun {
   readonly runId: string;
   readonly name: string;
+  /** What sets the run apart from the others, such as "150–200 ms". */
+  readonly label: string;
+  /** The run itself, then the runs that are pooled with it. */
+  readonly runIds: readonly string[];
   readonly kind: ExperimentKind;
   readonly damage: Damage | null;
   readonly trials: number;
+  readonly clean: number;
   /** Of them, how many hit the time cap: known to be longer than it, and counted as longer than everything. */
   readonly capped: number;
   /** Of a kind that needs no election both rates are of no trials, and not known. */
@@ -79,6 +86,8 @@ export interface RunDifference {
   readonly ks: { readonly distance: number; readonly limit: number } | null;
   /** The same for people, one sentence each. */
   readonly words: readonly string[];
+  /** The sentence of `words` that reports `ks`; null without one. */
+  readonly ksWords: string | null;
 }
 
 export interface Comparison {

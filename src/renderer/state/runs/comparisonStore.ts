@@ -1,0 +1,86 @@
+import { defineStore } from 'pinia';
+import { computed, ref, shallowRef, watch } from 'vue';
+import { messageOf } from '../../../shared/basics/errors';
+import type { Comparison, ComparisonRequest } from '../../../shared/results/runs/comparison';
+import { titleParts } from '../../../shared/results/runs/title';
+import { plural } from '../../basics/format';
+import { share } from '../../basics/share';
+import { useLabStore } from '../cluster/labStore';
+import type { RangeRow } from '../subject/rangeRows';
+import { useResultsStore } from '../subject/resultsStore';
+import { useRunsStore } from './runsStore';
+
+/** The comparison that is open under Runs. */
+export const useComparisonStore = defineStore('comparison', () => {
+  const lab = useLabStore();
+  const runs = useRunsStore();
+  const results = useResultsStore();
+  const baseline = ref('');
+  const trials = ref<ComparisonRequest['trials']>('all');
+  const comparison = shallowRef<Comparison | null>(null);
+  const problem = shallowRef<string | null>(null);
+
+  /** Runs that are all equal stay apart: the question is then whether they agree. */
+  const pools = computed(() => {
+    const chosen = runs.compared ?? [];
+    const found = results.pooled(results.all.filter(({ id }) => chosen.includes(id)));
+    return found.filter(({ ids }) => ids.length > 1 && ids.length < chosen.length);
+  });
+  const request = computed<ComparisonRequest | null>((last) => {
+    if (runs.compared === null || runs.all === null) return null;
+    const firstOf = (runId: string) => pools.value.find(({ ids }) => ids.includes(runId))?.id ?? runId;
+    const runIds = [...new Set(runs.compared.map(firstOf))];
+    const pooled = pools.value.map(({ independent }) => independent.map(({ id }) => id));
+    const chosen = runIds.includes(baseline.value) ? baseline.value : (runIds[0] ?? '');
+    return share(last, { runIds, baseline: chosen, trials: trials.value, pooled });
+  });
+
+  watch(
+    () => runs.compared,
+    () => {
+      baseline.value = '';
+      trials.value = 'all';
+      comparison.value = null;
+    },
+    { flush: 'sync' },
+  );
+  watch(
+    [request, () => runs.compared],
+    async ([wanted]) => {
+      if (wanted === null) return;
+      problem.value = null;
+      try {
+        const answer = await lab.lab().compareRuns(wanted);
+        if (wanted === request.value) comparison.value = answer;
+      } catch (error) {
+        if (wanted === request.value) problem.value = messageOf(error);
+      }
+    },
+    { immediate: true },
+  );
+
+  const rows = computed(() =>
+    (comparison.value?.runs ?? []).flatMap(({ runId, label, runIds, downtimeMs, ...counts }): RangeRow[] => {
+      const info = runs.all?.find((run) => run.runId === runId);
+      if (info === undefined) return [];
+      const repeats = (pools.value.find(({ id }) => id === runId)?.ids.length ?? 1) - runIds.length;
+      const isNamed = info.name !== titleParts(info.experiment).join(', ') && !label.endsWith(info.name);
+      const detail = [
+        isNamed && info.name,
+        runIds.length > 1 && `${runIds.length} equal runs pooled`,
+        repeats > 0 && `${plural(repeats, 'run')} with a repeated seed not counted`,
+      ];
+      const { p50, p99 } = downtimeMs;
+      const summary = {
+        ...counts,
+        downtimeMs: { p50: p50.value, p99: p99.value },
+        downtimeIntervals: downtimeMs,
+      };
+      const parts = runIds.map((id) => ({ id, of: { runId: id } }));
+      const measured = { ...info, of: { runId }, summary, parts };
+      return [{ id: runId, label, detail: detail.filter(Boolean).join('; '), measured }];
+    }),
+  );
+
+  return { baseline, trials, request, comparison, problem, rows };
+});

@@ -1,0 +1,107 @@
+import { defineStore } from 'pinia';
+import { computed } from 'vue';
+import type { ClusterSettings } from '../../../shared/cluster/settings';
+import { KIND_TRAITS, type ExperimentKind } from '../../../shared/experiment/experimentKinds';
+import { bestMeasured } from '../../../shared/results/measuredRanges';
+import { rangeInWords } from '../../basics/format';
+import { useLabStore } from '../cluster/labStore';
+import { hasFaults, sameButTimeouts, sameTimeouts, setupOf } from '../cluster/setup';
+import { useMeasurementStore } from '../measurement/measurementStore';
+import { taskOf } from '../measurement/options';
+import { useTuningStore } from '../tuning/tuningStore';
+import { useApplying } from '../tuning/useApplying';
+import { wayOf, type Pool } from './pool';
+import type { RangeRow } from './rangeRows';
+import { useRecommendationStore } from './recommendationStore';
+import { isShown } from './result';
+import { useResultsStore } from './resultsStore';
+import { useSubjectStore } from './subjectStore';
+
+const isDegraded = ({ experiment }: Pool): boolean => hasFaults(setupOf(experiment));
+
+/** The ranges that were measured with the panel's other settings: on the healthy cluster, and with the current faults. */
+export const useRangesStore = defineStore('ranges', () => {
+  const lab = useLabStore();
+  const tuning = useTuningStore();
+  const measurement = useMeasurementStore();
+  const results = useResultsStore();
+  const subject = useSubjectStore();
+  const recommendation = useRecommendationStore();
+  const applying = useApplying();
+
+  function poolsOf(kind: ExperimentKind): Pool[] {
+    if (lab.scenario !== null) return [];
+    const alike = results.all.filter(
+      (result) =>
+        result.summary.trials > 0 &&
+        [tuning.healthy, tuning.setup].some((setup) => sameButTimeouts(setupOf(result.experiment), setup)) &&
+        isShown(result, { ...measurement.options, kind }, subject.selectedId),
+    );
+    return results.pooled(alike);
+  }
+  const leaderCrashes = computed(() => poolsOf('leader-crash'));
+  const pools = computed(() => {
+    const { kind } = measurement.options;
+    return kind === 'leader-crash' || !KIND_TRAITS[kind].elects ? leaderCrashes.value : poolsOf(kind);
+  });
+  results.keepRead(() => [...pools.value, ...leaderCrashes.value]);
+
+  const rows = computed((): RangeRow[] => {
+    if (lab.scenario !== null || !tuning.isKnown) return [];
+    const recommended = recommendation.recent?.settings;
+    const healthy = pools.value.filter((pool) => !isDegraded(pool));
+    const unmeasured = [tuning.settings, recommended ?? tuning.settings]
+      .filter((settings, at, [current = settings]) => at === 0 || !sameTimeouts(settings, current))
+      .filter((settings) => !healthy.some(({ experiment }) => sameTimeouts(experiment.cluster, settings)));
+    const all = [
+      ...pools.value.map((pool) => ({ settings: pool.experiment.cluster, pool })),
+      ...unmeasured.map((settings) => ({ settings, pool: null })),
+    ].sort((a, b) => byTimeouts(a.settings, b.settings));
+    const hasOneHeartbeat = new Set(all.map(({ settings }) => settings.heartbeatMs)).size === 1;
+    const hasOneWay = new Set(pools.value.map(wayOf)).size === 1 && pools.value[0]?.elsewhere === null;
+    return all.map(({ settings, pool }, at) => ({
+      id: pool?.id ?? String(at),
+      label: rangeInWords(settings),
+      detail: [
+        pool && isDegraded(pool) && tuning.faults,
+        !hasOneHeartbeat && `heartbeat ${settings.heartbeatMs} ms`,
+        pool && !hasOneWay && wayOf(pool),
+        isRunning(pool) && 'measuring',
+      ]
+        .filter(Boolean)
+        .join(', '),
+      isCurrent: sameTimeouts(settings, tuning.settings),
+      isRecommended: !(pool && isDegraded(pool)) && recommended && sameTimeouts(settings, recommended),
+      measured: pool,
+    }));
+  });
+  const isRunning = (pool: Pool | null): boolean => measurement.running && pool?.id === results.latest?.id;
+
+  /** Compares the healthy cluster's finished rows that were measured in the most common way; null with fewer than two. */
+  const verdict = computed(() => {
+    const finished = pools.value.filter((pool) => !isDegraded(pool) && !isRunning(pool));
+    const [alike = []] = finished
+      .map((pool) => finished.filter((other) => wayOf(other) === wayOf(pool)))
+      .sort((a, b) => b.length - a.length);
+    const ranges = rows.value.flatMap(({ id, isRecommended = false }) =>
+      alike.flatMap((pool) => (pool.id === id ? { ...pool, isRecommended } : [])),
+    );
+    return bestMeasured(ranges, tuning.settings.electionTimeoutMinMs);
+  });
+
+  /** Restores a row's timeouts and shows its trials. Faults stay as they are. */
+  async function select(id: string): Promise<void> {
+    const pool = pools.value.find((one) => one.id === id);
+    if (pool === undefined) return;
+    const { settings, system } = setupOf(pool.experiment);
+    if (!(await applying.apply({ ...settings, system }))) return;
+    Object.assign(measurement.options, taskOf(pool.experiment));
+    subject.selectedId = id;
+  }
+
+  return { rows, leaderCrashes, verdict, select };
+});
+
+function byTimeouts(a: ClusterSettings, b: ClusterSettings): number {
+  return a.electionTimeoutMinMs - b.electionTimeoutMinMs || a.electionTimeoutMaxMs - b.electionTimeoutMaxMs;
+}

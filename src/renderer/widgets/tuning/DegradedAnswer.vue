@@ -1,0 +1,60 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
+import { useActions } from '../../actions/useActions';
+import { duration, interval, plural } from '../../basics/format';
+import { useMeasurementStore } from '../../state/measurement/measurementStore';
+import { useAnswerStore, type Answer } from '../../state/subject/answerStore';
+import { usePredictionStore } from '../../state/subject/predictionStore';
+import { useTuningStore } from '../../state/tuning/tuningStore';
+import ActionButton from '../ui/ActionButton.vue';
+import { whileInWords } from './answerWords';
+
+/** The figures with the current faults, and the way back to the healthy cluster. */
+const props = defineProps<{ faults: string }>();
+const tuning = useTuningStore();
+const measurement = useMeasurementStore();
+const prediction = usePredictionStore();
+const answers = useAnswerStore();
+const { restartAll, heal, measure } = useActions();
+
+const heading = computed(() => {
+  const { kind } = measurement.options;
+  return `${kind === 'leader-crash' ? 'If the leader also fails' : KIND_WORDS[kind].title} ${whileInWords(props.faults)}`;
+});
+function figures({ source, splitVotes, p99Ms }: Answer): string {
+  const p99 = p99Ms === null ? '' : `, p99 ${duration(p99Ms)}`;
+  if (source === 'predicted') return `${p99} (predicted)`;
+  return ` (${interval(splitVotes)})${p99}, in ${plural(splitVotes.n, 'trial')}`;
+}
+/** A pause, a slow disk and a node's own timeouts are undone in the node's menu. */
+const main = computed(() => [restartAll, heal].find((action) => action.blocked() === null) ?? measure);
+</script>
+
+<template>
+  <section class="degraded selectable" aria-label="With the faults">
+    <h3>{{ heading }}</h3>
+    <p v-if="tuning.unsurvivable || answers.degraded === null">
+      {{ tuning.unsurvivable ?? prediction.degraded.whyNone ?? 'Predicting…' }}
+    </p>
+    <p v-else><strong>{{ answers.degraded.rate }}</strong> split votes{{ figures(answers.degraded) }}</p>
+    <ActionButton v-if="!measurement.running" :action="main" look="primary" />
+  </section>
+</template>
+
+<style scoped>
+.degraded {
+  display: grid;
+  gap: 4px;
+  padding: 7px 9px 9px;
+  border-radius: var(--radius);
+  background: var(--warn-soft);
+  font-size: 12px;
+}
+
+h3 {
+  margin: 0;
+  color: var(--warn);
+  font-size: inherit;
+}
+</style>

@@ -1,0 +1,137 @@
+<script setup lang="ts">
+import { count, duration, interval, percent } from '../../basics/format';
+import type { RangeRow } from '../../state/subject/rangeRows';
+
+/** Ranges, or compared runs, side by side. With `onSelect`, each measured row is a button. */
+defineProps<{
+  rows: readonly RangeRow[];
+  heading: string;
+  selectedId?: string | undefined;
+  onSelect?: (id: string) => unknown;
+}>();
+</script>
+
+<template>
+  <table class="ranges" aria-label="Split votes and downtime">
+    <thead>
+      <tr>
+        <th scope="col">{{ heading }}</th>
+        <th scope="col">split votes (95% CI)</th>
+        <th scope="col" title="Median downtime">p50</th>
+        <th scope="col" title="99th percentile of downtime">p99</th>
+        <th scope="col">trials</th>
+      </tr>
+    </thead>
+    <tbody>
+      <tr
+        v-for="{ id, label, detail, isCurrent, isRecommended, measured } in rows"
+        :key="id"
+        :class="{ current: isCurrent }"
+      >
+        <th scope="row">
+          <span v-if="isCurrent" class="mark" role="img" aria-label="current">▸</span>
+          <span v-else-if="onSelect" class="mark"></span>
+          <button
+            v-if="onSelect && measured"
+            type="button"
+            :aria-pressed="id === selectedId"
+            @click="onSelect(id)"
+          >
+            {{ label }}
+          </button>
+          <template v-else>{{ label }}</template>
+          <span v-if="isRecommended" class="star" role="img" aria-label="recommended">★</span>
+          <small v-if="detail" class="faint">{{ detail }}</small>
+        </th>
+        <template v-if="measured">
+          <td>
+            <strong>{{ percent(measured.summary.splitVoteRate.value) }}</strong>
+            <span v-if="measured.summary.splitVoteRate.n > 0" class="faint">{{
+              ` (${interval(measured.summary.splitVoteRate)})`
+            }}</span>
+          </td>
+          <td>{{ duration(measured.summary.downtimeMs.p50) }}</td>
+          <td><strong>{{ duration(measured.summary.downtimeMs.p99) }}</strong></td>
+          <td>{{ count(measured.summary.trials) }}</td>
+        </template>
+        <td v-else colspan="4" class="faint">not measured</td>
+      </tr>
+    </tbody>
+  </table>
+</template>
+
+<style scoped>
+.ranges {
+  width: 100%;
+  font-variant-numeric: tabular-nums;
+}
+
+tbody tr {
+  position: relative;
+}
+
+th,
+td {
+  padding: 3px 4px;
+  font-weight: 450;
+  text-align: right;
+  vertical-align: baseline;
+  white-space: nowrap;
+}
+
+th:first-child {
+  text-align: left;
+}
+
+thead th {
+  position: sticky;
+  top: 0;
+  z-index: 1;
+  background: var(--surface);
+  box-shadow: inset 0 -1px var(--line);
+  color: var(--text-faint);
+  font-size: var(--size-small);
+}
+
+small {
+  display: block;
+  white-space: normal;
+}
+
+.current {
+  background: var(--accent-soft);
+}
+
+tr:has(button):not(.current):hover {
+  background: var(--inset);
+}
+
+.mark {
+  display: inline-block;
+  width: 9px;
+  color: var(--accent);
+}
+
+.star {
+  margin-left: 3px;
+  color: var(--good);
+}
+
+button {
+  padding: 0;
+  border: 0;
+  background: none;
+  cursor: pointer;
+}
+
+button[aria-pressed='true'] {
+  font-weight: 620;
+}
+
+/* The whole row is the button's target. */
+button::after {
+  content: '';
+  position: absolute;
+  inset: 0;
+}
+</style>
