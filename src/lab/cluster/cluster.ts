@@ -3,13 +3,12 @@ import { isDeepStrictEqual } from 'node:util';
 import type { MachineDelays } from '../../shared/delays/machineDelays';
 import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
 import { packRequests } from '../../node/clientMessages';
-import { STALLED_FROM_MS, type Hosting } from '../../shared/cluster/control/hosted';
-import type { NodeStatus, Telemetry } from '../../shared/cluster/control/toLab';
+import type { Hosting } from '../../shared/cluster/control/hosted';
 import type { Reporting } from '../../shared/cluster/control/toNode';
 import { longestDelayMs } from '../../shared/delays/delayTail';
 import type { Distribution } from '../../shared/delays/distribution';
 import { LabError } from '../../shared/basics/errors';
-import { nodeLetter, serverIds, type NodeId } from '../../shared/basics/ids';
+import { serverIds, type NodeId } from '../../shared/basics/ids';
 import type { ClusterSettings, Retune } from '../../shared/cluster/settings';
 import type { SlowMotion } from '../../shared/cluster/slowMotion';
 import type { MeasuredSystem } from '../../shared/cluster/wantedCluster';
@@ -25,18 +24,18 @@ import { DiskLogs } from './diskLogs';
 import { Idleness, pausesWhenIdle } from './idleness';
 import { isCut, withNewcomer } from './linkFaults';
 import { LogReader } from './logReader';
-import { delaySamplesOf } from './machineDelayLog';
 import { Members } from './members';
 import { ClusterMembership } from './clusterMembership';
 import { Monitor } from './monitor';
 import { Network } from './network';
 import { ClusterEvents } from './clusterEvents';
 import { NodeHandle, type Recovered } from './nodeHandle';
+import { NodeReports } from './nodeReports';
 import { ElectionReporter } from './electionReporter';
 import { TraceRequests } from './traceRequests';
 import type { Change } from './settingsChange';
 import { Tuning } from './tuning';
-import { asClause, capitalised } from '../../shared/basics/format';
+import { capitalised } from '../../shared/basics/format';
 import { Workload } from './workload';
 import { loadOf, NO_LOAD } from '../../shared/cluster/load';
 import { seededRandom } from '../../node/random';
@@ -93,10 +92,8 @@ export class Cluster {
   readonly #spawner: Spawner;
   readonly #nodeConfigs: NodeConfigs;
   readonly #monitor = new Monitor(monotonicMs());
-  /** Delays that are reported before then may include a suspension. */
-  #delaysFromMs = -Infinity;
+  readonly #reports = new NodeReports(this, this.#monitor);
   #isLoadPaused = false;
-  #isYielding = false;
   #stopped = false;
 
   private constructor(options: ClusterOptions) {
@@ -115,26 +112,7 @@ export class Cluster {
     );
     this.members = new Members(
       options.settings.nodes,
-      (id) =>
-        new NodeHandle(id, options.spawner, {
-          telemetry: (node, message) => {
-            this.#telemetry(node, message);
-          },
-          logged: (report) => {
-            this.diskLogs.take(report);
-            this.events.log(report);
-          },
-          answered: (node, answers, atMs) => {
-            this.workload.answered(node.id, answers, atMs);
-            this.events.answered(answers);
-          },
-          logRead: (answer) => {
-            this.logs.answered(answer);
-          },
-          died: (node, why) => {
-            this.#died(node, why);
-          },
-        }),
+      (id) => new NodeHandle(id, options.spawner, this.#reports),
     );
     const { members } = this;
     this.logs = new LogReader({
@@ -224,6 +202,10 @@ export class Cluster {
     return this.traces.every;
   }
 
+  get isStopped(): boolean {
+    return this.#stopped;
+  }
+
   /** @throws LabError `not-running` once it has been stopped */
   requireOpen(): void {
     if (this.#stopped) throw new LabError('not-running', 'The cluster has been stopped: start a new one.');
@@ -288,7 +270,7 @@ export class Cluster {
    * delays of that time do not count as the machine's.
    */
   yieldMachine(isYielding: boolean): void {
-    this.#isYielding = isYielding;
+    this.#reports.isYielding = isYielding;
     const isThrifty = isYielding && this.#nodeConfigs.toleratesLateTimers;
     for (const id of this.servers) this.members.send(id, { type: 'thrift', isThrifty });
   }
@@ -362,7 +344,7 @@ export class Cluster {
   }
 
   #labResumed(suspendedMs: number): void {
-    this.#delaysFromMs = monotonicMs() + longestRoundTripMs(this.network.delays) + RESUMED_WITHIN_MS;
+    this.#reports.delaysFromMs = monotonicMs() + longestRoundTripMs(this.network.delays) + RESUMED_WITHIN_MS;
     this.elections.forgetLoss();
     const text = capitalised(suspensionInWords(suspendedMs));
     this.events.report({ kind: 'warning', node: null, text, marker: 'suspended', suspendedMs });
@@ -426,64 +408,6 @@ export class Cluster {
     this.logs.stop();
     await Promise.all(this.members.all.map((node) => node.stop()));
     for (const id of this.servers) this.events.changed(id);
-  }
-
-  #telemetry(node: NodeHandle, message: Telemetry): void {
-    if (this.#stopped) return;
-    const resumedMs = Math.max(node.resumedMs, this.suspension.resumedMs);
-    const isTimed =
-      !this.idleness.isIdle && !this.#isYielding && this.tuning.slowdown === 1 && !this.tuning.timersHeld;
-    const heartbeatMs = isTimed ? this.settings.heartbeatMs : null;
-    // While the cluster yields, no timer counts, as during a pause.
-    const timedFromMs = this.#isYielding ? Infinity : resumedMs;
-    // No window shows the readings or the event log of a hosted cluster.
-    const isShown = this.hosting === undefined;
-    if (isShown) this.#monitor.observe(message, { id: node.id, resumedMs: timedFromMs, heartbeatMs });
-    if (node.id === this.members.leader) this.#membershipTold(node.status);
-    // The delays of a stalled host belong to trials that start over, and would distort the run's prediction.
-    const hasStalled =
-      !isShown &&
-      message.waits?.some(({ kind, forMs }) => kind === 'stall' && forMs >= STALLED_FROM_MS) === true;
-    if (message.atMs >= this.#delaysFromMs && !hasStalled) {
-      const samples = delaySamplesOf(message, resumedMs);
-      if (isShown && this.tuning.slowdown === 1 && !this.#isYielding) this.#monitor.samples(samples);
-      this.events.samples(samples);
-    }
-    for (const { kind, fromMs, forMs } of message.waits ?? []) {
-      if (fromMs < resumedMs) continue;
-      const intendedMs = kind === 'write' ? longestDelayMs(this.disks.delayOf(node.id)) : 0;
-      this.events.wait({ node: node.id, kind, fromMs, forMs: Math.max(0, forMs - intendedMs) });
-    }
-    for (const { atMs, fact } of message.facts) {
-      const stamped = { atMs, node: node.id, fact };
-      this.events.fact(stamped);
-      if (isShown) for (const event of this.elections.observe(stamped)) this.events.report(event);
-    }
-    if (isShown) for (const event of this.elections.failedTerms(message.atMs)) this.events.report(event);
-    if (this.hosting !== undefined) this.workload.followLeader();
-    for (const trace of message.traces) this.events.trace(trace);
-    this.events.changed(node.id);
-  }
-
-  #membershipTold({ membership: told, currentTerm }: NodeStatus): void {
-    if (told === undefined) return;
-    const terms = this.members.present.map(({ status }) => status.currentTerm);
-    for (const event of this.membership.take(told, currentTerm, Math.max(...terms)))
-      this.events.report({ kind: 'info', marker: null, ...event });
-    this.tuning.setVoters(this.membership.voters);
-  }
-
-  #died(node: NodeHandle, why: string): void {
-    if (this.#stopped) return;
-    this.workload.nodeGone(node.id);
-    const who = nodeLetter(node.id);
-    this.events.report({
-      kind: 'warning',
-      node: node.id,
-      text: `${who} died: ${asClause(why)}`,
-      marker: `${who} died`,
-    });
-    this.events.changed(node.id);
   }
 }
 
