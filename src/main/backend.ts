@@ -142,19 +142,13 @@ export function labBackend({
       return {
         runId: recorder.runId,
         measure: async ({ cluster, signal, onProgress, until }) => {
-          try {
-            await predicting;
-            const run = { signal, onProgress, traces, until };
-            if (experiment.fast !== true)
-              return await runOnLiveCluster(cluster, experiment, { ...run, recorder });
-            const onEvent = (event: RunEvent): void => {
-              cluster.events.report({ ...event, node: null, marker: null, alert: true });
-            };
-            cluster.yieldMachine(true);
-            return await fillRun(recorder, { ...run, experiment, spawner, onEvent });
-          } finally {
-            if (experiment.fast === true) cluster.yieldMachine(false);
-          }
+          await predicting;
+          const run = { signal, onProgress, traces, until };
+          if (experiment.fast !== true) return runOnLiveCluster(cluster, experiment, { ...run, recorder });
+          const onEvent = (event: RunEvent): void => {
+            cluster.events.report({ ...event, node: null, marker: null, alert: true });
+          };
+          return cluster.frozenDuring(() => fillRun(recorder, { ...run, experiment, spawner, onEvent }));
         },
       };
     },

@@ -99,7 +99,7 @@ export interface Approach {
   readonly slackMs: number;
 }
 
-export const EXACT: Approach = { pollMs: POLL_WINDOW_MS, napMs: NAP_MS, watchMs: WATCH_MS, slackMs: 0 };
+const EXACT: Approach = { pollMs: POLL_WINDOW_MS, napMs: NAP_MS, watchMs: WATCH_MS, slackMs: 0 };
 
 /**
  * For a process with thousands of deadlines per second, where waking costs more than the work. The clock never spins, and

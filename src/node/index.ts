@@ -1,7 +1,7 @@
 import { HOST_ARGUMENT, areOrders } from '../shared/cluster/control/hosted';
 import type { ToNode } from '../shared/cluster/control/toNode';
 import { LabError } from '../shared/basics/errors';
-import { EXACT, PreciseClock, thrifty } from './clock';
+import { PreciseClock } from './clock';
 import { failureOf, openControl, understoodByNode } from './controlChannel';
 import { Instances } from './hosting/instances';
 import { SharedSocket } from './hosting/sharedSocket';
@@ -15,8 +15,6 @@ import { prepareProcess } from './hosting/prepareProcess';
 
 /** How often it checks that its parent lives, in case the channel's end goes unnoticed. */
 const PARENT_CHECK_MS = 500;
-
-const THRIFT_SLACK_MS = 2;
 
 const isHost = process.argv.includes(HOST_ARGUMENT);
 
@@ -78,8 +76,7 @@ function handle(message: ToNode): void {
     node.listen().catch(fail);
     return;
   }
-  if (message.type === 'thrift') clock.approach = message.isThrifty ? thrifty(THRIFT_SLACK_MS) : EXACT;
-  else if (node !== null) node.handle(message);
+  if (node !== null) node.handle(message);
   else if (message.type === 'stop') exit(null);
   else throw new LabError('bad-argument', `The node was sent "${message.type}" before it was started.`);
 }

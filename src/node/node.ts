@@ -13,6 +13,7 @@ import { RaftCore } from './raft/core';
 import type { RestoredState } from './raft/types';
 import { foundLog, LogWrites } from './logWrites';
 import { readLog } from './readLog';
+import { restartTimers } from './restartTimers';
 import { seededRandom } from './random';
 import { SlowDisk } from './storage/slowDisk';
 import { openMemory, type CompactingStorage } from './storage/storage';
@@ -127,7 +128,7 @@ export class RaftNode {
     return openUdp({ port: this.config.port, onDatagram }).catch(() => openUdp({ port: 0, onDatagram }));
   }
 
-  handle(message: Exclude<ToNode, { type: 'start' | 'thrift' }>): void {
+  handle(message: Exclude<ToNode, { type: 'start' }>): void {
     if (message.type === 'pause') {
       // A hosted node's reports wait on its clock, which the pause holds.
       if (this.host.shared) this.running?.telemetry.flush();
@@ -139,7 +140,7 @@ export class RaftNode {
       });
   }
 
-  private perform(message: Exclude<ToNode, { type: 'start' | 'thrift' | 'pause' | 'resume' }>): void {
+  private perform(message: Exclude<ToNode, { type: 'start' | 'pause' | 'resume' }>): void {
     switch (message.type) {
       case 'peers':
         for (const [server, port] of message.ports) this.ports.set(server, port);
@@ -184,6 +185,13 @@ export class RaftNode {
         this.isIdle = message.isIdle;
         this.running?.telemetry.setIdle(message.isIdle);
         this.running?.driver.allowLateHeartbeats(message.mayDelayHeartbeats);
+        return;
+      case 'freeze':
+        this.clock.hold();
+        return;
+      case 'thaw':
+        if (this.running !== null) restartTimers(this.running, this.clock, message);
+        this.clock.release();
         return;
       case 'requests':
         this.request(unpackRequests(message.requests) ?? notUnderstood());

@@ -368,7 +368,8 @@ export class FakeNode implements ForkedProcess {
       case 'setElectionDeadline':
       case 'trace':
       case 'idle':
-      case 'thrift':
+      case 'freeze':
+      case 'thaw':
       case 'compact':
       case 'pause':
       case 'resume':

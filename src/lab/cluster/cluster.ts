@@ -93,6 +93,7 @@ export class Cluster {
   readonly #nodeConfigs: NodeConfigs;
   readonly #monitor = new Monitor(monotonicMs());
   readonly #reports = new NodeReports(this, this.#monitor);
+  #thawedMs = -Infinity;
   #isLoadPaused = false;
   #stopped = false;
 
@@ -141,13 +142,13 @@ export class Cluster {
         },
         acknowledged: (acknowledged) => {
           const { atMs, latencyMs } = acknowledged;
-          if (atMs - latencyMs >= this.suspension.resumedMs) this.#monitor.acknowledged(atMs, latencyMs);
+          if (atMs - latencyMs >= this.resumedMs) this.#monitor.acknowledged(atMs, latencyMs);
           this.events.acknowledged(acknowledged);
         },
         client: (event) => {
           this.events.client(event);
         },
-        resumedMs: () => this.suspension.resumedMs,
+        resumedMs: () => this.resumedMs,
         stalled: (fromMs, forMs) => {
           this.events.wait({ node: null, kind: 'stall', fromMs, forMs });
         },
@@ -200,6 +201,11 @@ export class Cluster {
   /** One in this many messages is traced; 0: none. */
   get traceEvery(): number {
     return this.traces.every;
+  }
+
+  /** The end of the last suspension or freeze, monotonic ms. */
+  get resumedMs(): number {
+    return Math.max(this.suspension.resumedMs, this.#thawedMs);
   }
 
   get isStopped(): boolean {
@@ -266,13 +272,22 @@ export class Cluster {
   }
 
   /**
-   * Call while other clusters are measured on this machine. The nodes stop polling where their timeouts allow it, and the
-   * delays of that time do not count as the machine's.
+   * Stops the timers of built-in nodes and the clients during `work`, so that the cluster takes no processor time. It then
+   * continues with the same leader, term and faults. Nothing may change the cluster meanwhile.
    */
-  yieldMachine(isYielding: boolean): void {
-    this.#reports.isYielding = isYielding;
-    const isThrifty = isYielding && this.#nodeConfigs.toleratesLateTimers;
-    for (const id of this.servers) this.members.send(id, { type: 'thrift', isThrifty });
+  async frozenDuring<T>(work: () => Promise<T>): Promise<T> {
+    const running = this.servers.filter((id) => this.members.runs(id));
+    this.workload.freeze();
+    for (const id of running) this.members.send(id, { type: 'freeze' });
+    try {
+      return await work();
+    } finally {
+      this.#thawedMs = monotonicMs();
+      const graceMs = this.#forgetInterrupted();
+      for (const id of running)
+        this.members.send(id, { type: 'thaw', timing: this.tuning.timing(id), graceMs });
+      this.workload.thaw();
+    }
   }
 
   async setTimersHeld(held: boolean): Promise<void> {
@@ -343,9 +358,16 @@ export class Cluster {
     this.#monitor.forgetRoundTrips(fromMs + longestRoundTripMs(delays) + this.#reporting.intervalMs);
   }
 
-  #labResumed(suspendedMs: number): void {
-    this.#reports.delaysFromMs = monotonicMs() + longestRoundTripMs(this.network.delays) + RESUMED_WITHIN_MS;
+  /** Nothing that a suspension or a freeze interrupted is timed. @returns how long such messages may still arrive, ms */
+  #forgetInterrupted(): number {
+    const forMs = longestRoundTripMs(this.network.delays) + RESUMED_WITHIN_MS;
+    this.#reports.delaysFromMs = monotonicMs() + forMs;
     this.elections.forgetLoss();
+    return forMs;
+  }
+
+  #labResumed(suspendedMs: number): void {
+    this.#forgetInterrupted();
     const text = capitalised(suspensionInWords(suspendedMs));
     this.events.report({ kind: 'warning', node: null, text, marker: 'suspended', suspendedMs });
   }

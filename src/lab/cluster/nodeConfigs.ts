@@ -96,10 +96,10 @@ export class NodeConfigs {
 
   idleMessage(): ToNode {
     const { isIdle } = this.#cluster.idleness;
-    return { type: 'idle', isIdle, mayDelayHeartbeats: isIdle && this.toleratesLateTimers };
+    return { type: 'idle', isIdle, mayDelayHeartbeats: isIdle && this.#toleratesLateTimers };
   }
 
-  get toleratesLateTimers(): boolean {
+  get #toleratesLateTimers(): boolean {
     const { servers, tuning, network } = this.#cluster;
     const timings = servers.map((id) => tuning.timing(id));
     const links = servers.flatMap((id) => network.rules(id));

@@ -4,7 +4,6 @@ import { STALLED_FROM_MS, type Hosting } from '../../shared/cluster/control/host
 import type { Answer, LogAnswer, NodeStatus, Telemetry } from '../../shared/cluster/control/toLab';
 import type { LogReport } from '../../shared/cluster/logReport';
 import { longestDelayMs } from '../../shared/delays/delayTail';
-import type { SuspensionWatch } from '../basics/suspension';
 import type { ClusterEvents } from './clusterEvents';
 import type { ClusterMembership } from './clusterMembership';
 import type { DiskLogs } from './diskLogs';
@@ -22,7 +21,7 @@ import type { Workload } from './workload';
 interface ReportingCluster {
   readonly isStopped: boolean;
   readonly hosting: Hosting | undefined;
-  readonly suspension: SuspensionWatch;
+  readonly resumedMs: number;
   readonly events: ClusterEvents;
   readonly elections: ElectionReporter;
   readonly members: Members;
@@ -37,9 +36,8 @@ interface ReportingCluster {
 
 /** Routes the nodes' reports to the parts of their cluster. */
 export class NodeReports implements NodeListener {
-  /** Delays that are reported before this time may include a suspension, monotonic ms. */
+  /** Delays that are reported before this time may include a suspension or a freeze, monotonic ms. */
   delaysFromMs = -Infinity;
-  isYielding = false;
 
   constructor(
     private readonly cluster: ReportingCluster,
@@ -50,15 +48,12 @@ export class NodeReports implements NodeListener {
     const { cluster, monitor } = this;
     if (cluster.isStopped) return;
     const { events, elections, tuning } = cluster;
-    const resumedMs = Math.max(node.resumedMs, cluster.suspension.resumedMs);
-    const isTimed =
-      !cluster.idleness.isIdle && !this.isYielding && tuning.slowdown === 1 && !tuning.timersHeld;
+    const resumedMs = Math.max(node.resumedMs, cluster.resumedMs);
+    const isTimed = !cluster.idleness.isIdle && tuning.slowdown === 1 && !tuning.timersHeld;
     const heartbeatMs = isTimed ? tuning.settings.heartbeatMs : null;
-    // While the cluster yields, no timer counts, as during a pause.
-    const timedFromMs = this.isYielding ? Infinity : resumedMs;
     // No window shows the readings or the event log of a hosted cluster.
     const isShown = cluster.hosting === undefined;
-    if (isShown) monitor.observe(message, { id: node.id, resumedMs: timedFromMs, heartbeatMs });
+    if (isShown) monitor.observe(message, { id: node.id, resumedMs, heartbeatMs });
     if (node.id === cluster.members.leader) this.#membership(node.status);
     // The delays of a stalled host belong to trials that start over, and would distort the run's prediction.
     const hasStalled =
@@ -66,7 +61,7 @@ export class NodeReports implements NodeListener {
       message.waits?.some(({ kind, forMs }) => kind === 'stall' && forMs >= STALLED_FROM_MS) === true;
     if (message.atMs >= this.delaysFromMs && !hasStalled) {
       const samples = delaySamplesOf(message, resumedMs);
-      if (isShown && tuning.slowdown === 1 && !this.isYielding) monitor.samples(samples);
+      if (isShown && tuning.slowdown === 1) monitor.samples(samples);
       events.samples(samples);
     }
     for (const { kind, fromMs, forMs } of message.waits ?? []) {

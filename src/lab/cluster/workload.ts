@@ -32,7 +32,7 @@ export interface WorkloadPort extends ClientPort {
   stalled?(fromMs: number, forMs: number): void;
   /** What the load's clients do with keys, and hear. */
   client(event: ClientEvent): void;
-  /** When the lab last resumed from a suspension, monotonic ms. Commands that were due meanwhile are not sent. */
+  /** The end of the last suspension or freeze, monotonic ms. Commands that were due meanwhile are not sent. */
   resumedMs(): number;
 }
 
@@ -59,6 +59,7 @@ export class Workload {
   /** Of an open load: when its next command is due; Infinity when none is. */
   #dueMs = Infinity;
   #toldHeldBack = false;
+  #isFrozen = false;
   #cancelTurn: (() => void) | null = null;
   /** When the timer is to fire. */
   #turnMs = 0;
@@ -141,6 +142,20 @@ export class Workload {
     this.#attend();
   }
 
+  /** No command is sent until `thaw`. */
+  freeze(): void {
+    this.#isFrozen = true;
+    this.#cancelTurn?.();
+    this.#cancelTurn = null;
+  }
+
+  thaw(): void {
+    this.#isFrozen = false;
+    // Commands that waited through the freeze do not show that the cluster is too slow.
+    this.#loadSinceMs = monotonicMs();
+    this.#attend();
+  }
+
   stop(): void {
     this.#asked = NO_LOAD;
     this.#dueMs = Infinity;
@@ -153,7 +168,7 @@ export class Workload {
   /** Takes the next turn in time, while there is anything to do. */
   #attend(): void {
     const isIdle = this.#clients.areIdle && this.#waiting.length === 0 && !this.#asked.clients;
-    if (this.#dueMs === Infinity && isIdle) return;
+    if (this.#isFrozen || (this.#dueMs === Infinity && isIdle)) return;
     const nowMs = monotonicMs();
     const turnMs = isIdle
       ? this.#dueMs
@@ -226,6 +241,7 @@ export class Workload {
   }
 
   #startWaiting(): void {
+    if (this.#isFrozen) return;
     const leader = this.#port.leader();
     const count = Math.min(this.#waiting.length, this.#clients.free);
     if (leader !== null && count > 0) this.#clients.start(this.#waiting.splice(0, count), leader);

@@ -126,12 +126,13 @@ export class Member implements ForkedProcess, RelayedMember {
       case 'campaign':
       case 'changeServers':
       case 'compact':
+      case 'freeze':
       case 'heartbeat':
       case 'idle':
       case 'readLog':
       case 'report':
       case 'setElectionDeadline':
-      case 'thrift':
+      case 'thaw':
       case 'trace':
       case 'transfer':
         return;

@@ -94,7 +94,7 @@ export class Instances {
     this.#hasClients ||= message.type === 'requests';
     try {
       if (message.type === 'start') this.#start(id, message.config);
-      else if (message.type !== 'thrift') this.#running.get(id)?.node.handle(message);
+      else this.#running.get(id)?.node.handle(message);
     } catch (error) {
       this.#fail(id, error);
     }

@@ -49,6 +49,35 @@ afterEach(async () => {
   vi.useRealTimers();
 });
 
+describe('a frozen cluster', () => {
+  const receivers = (type: string) =>
+    nodes.sent.filter(({ message }) => message.type === type).map(({ to }) => to);
+
+  it('sends no commands, and afterwards neither catches up nor reports an event', async () => {
+    await startWithLeader({ clientLoadPerSecond: 100 });
+    await cluster.frozenDuring(() => vi.advanceTimersByTimeAsync(10_000));
+    expect(receivers('requests')).toEqual([]);
+    await vi.advanceTimersByTimeAsync(100);
+    const commands = nodes.sent.flatMap(({ message }) =>
+      message.type === 'requests' ? unpackRequests(message.requests)! : [],
+    );
+    expect(commands.length).toBeGreaterThan(5);
+    expect(commands.length).toBeLessThan(20);
+    expect(texts()).toEqual([]);
+  });
+
+  it('leaves paused and crashed nodes alone, and thaws when the work fails', async () => {
+    await startWithLeader();
+    await act({ type: 'pause', node: 2 });
+    await act({ type: 'crash', node: 3 });
+    await expect(cluster.frozenDuring(() => Promise.reject(new Error('disk full')))).rejects.toThrow(
+      'disk full',
+    );
+    expect(receivers('freeze')).toEqual([1, 4, 5]);
+    expect(receivers('thaw')).toEqual([1, 4, 5]);
+  });
+});
+
 describe('starting', () => {
   it('gives every node the same key and cluster, its own seed, and everyone’s port', async () => {
     await start();

@@ -117,8 +117,10 @@ export const toNodeSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('compact') }),
   /** An idle node saves power: it reports rarely and, if allowed, sends heartbeats late. Election timers stay exact. */
   z.object({ type: z.literal('idle'), isIdle: z.boolean(), mayDelayHeartbeats: z.boolean() }),
-  /** Whether the node leaves the processor to a measurement, and lets its timers be a few ms late. */
-  z.object({ type: z.literal('thrift'), isThrifty: z.boolean() }),
+  /** No timer fires until `thaw`. Unlike a pause, a freeze is no fault: all nodes stop together, and answer the lab. */
+  z.object({ type: z.literal('freeze') }),
+  /** Timers start again. Election timers get `graceMs` more, in which the leader's first heartbeat arrives. */
+  z.object({ type: z.literal('thaw'), timing: timingSchema, graceMs: z.number() }),
   /** The node does nothing until `resume`. Datagrams and other messages wait meanwhile. */
   z.object({ type: z.literal('pause') }),
   z.object({ type: z.literal('resume') }),
