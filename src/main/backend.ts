@@ -141,14 +141,16 @@ export function labBackend({
       const traces = await tracesBeside(recorder);
       return {
         runId: recorder.runId,
-        measure: async ({ cluster, signal, onProgress, until }) => {
+        measure: async ({ cluster, signal, onProgress, onCluster, until }) => {
           await predicting;
           const run = { signal, onProgress, traces, until };
           if (experiment.fast !== true) return runOnLiveCluster(cluster, experiment, { ...run, recorder });
           const onEvent = (event: RunEvent): void => {
             cluster.events.report({ ...event, node: null, marker: null, alert: true });
           };
-          return cluster.frozenDuring(() => fillRun(recorder, { ...run, experiment, spawner, onEvent }));
+          return cluster.frozenDuring(() =>
+            fillRun(recorder, { ...run, experiment, spawner, onEvent, onCluster }),
+          );
         },
       };
     },

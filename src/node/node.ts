@@ -199,6 +199,9 @@ export class RaftNode {
       case 'report':
         this.running?.telemetry.flush(true);
         return;
+      case 'reportEvery':
+        this.running?.telemetry.reportEvery(message.intervalMs);
+        return;
       case 'compact':
         this.running?.compaction.shorten(this.running.driver.appliedIndex);
         return;

@@ -55,12 +55,20 @@ export class TelemetryBatcher implements Observer {
   private lastDrops = 0;
   private rss = 0;
   private isIdle = false;
+  private intervalMs: number;
   private rssAtMs = -Infinity;
   private pending: NodeJS.Timeout | null = null;
   private cancelPrompt: (() => void) | null = null;
 
   constructor(private readonly parts: TelemetryParts) {
+    this.intervalMs = parts.intervalMs;
     this.hostedReport = parts.hosted?.timer(this.flush);
+  }
+
+  reportEvery(intervalMs: number): void {
+    if (intervalMs === this.intervalMs) return;
+    this.intervalMs = intervalMs;
+    this.flush();
   }
 
   /** An idle node reports rarely, and not the lateness of its heartbeats, which says nothing about the machine then. */
@@ -151,7 +159,7 @@ export class TelemetryBatcher implements Observer {
 
   /** Something may have changed. If it has, it is reported within the interval. */
   touch(): void {
-    const { intervalMs } = this.parts;
+    const { intervalMs } = this;
     if (this.hostedReport === undefined)
       this.pending ??= setTimeout(this.flush, this.isIdle ? IDLE_INTERVAL_MS : intervalMs);
     else if (this.hostedReportMs === Infinity) this.reportWithin(intervalMs);

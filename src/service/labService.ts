@@ -160,8 +160,9 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
         });
       },
       onFastMode: (isRunning) => {
-        this.windows.setFastMode(isRunning);
+        this.live.setFastMode(isRunning);
       },
+      onCluster: this.live.measured.add,
       onProblem: (problem) => {
         this.windows.note(problem, 'warning');
       },
@@ -335,14 +336,17 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   }
 
   private frameSource(): FrameSource {
-    const { cluster } = this.live;
+    const { cluster, measured } = this.live;
+    const nowMs = monotonicMs();
+    const followed = measured.followed(nowMs);
     return {
-      nowMs: monotonicMs(),
+      nowMs,
       wallMs: Date.now(),
       cluster: cluster?.snapshot() ?? null,
+      ...(followed && { followed }),
       safety: cluster?.safety.counts ?? null,
       logReader: cluster?.logs ?? null,
-      traceEvery: cluster?.traceEvery ?? 1,
+      traceEvery: followed === null ? (cluster?.traceEvery ?? 1) : 1,
       scenario: this.scenarioState,
       measure: this.measurement.latest?.progress ?? null,
       sweep: this.sweeps.sweep,

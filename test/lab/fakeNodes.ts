@@ -368,6 +368,7 @@ export class FakeNode implements ForkedProcess {
       case 'setElectionDeadline':
       case 'trace':
       case 'idle':
+      case 'reportEvery':
       case 'freeze':
       case 'thaw':
       case 'compact':

@@ -277,3 +277,12 @@ describe('telemetry', () => {
     expect(rssReads).toBe(4);
   });
 });
+
+it('a node reports at the interval that the lab has set last', () => {
+  telemetry = batcher({ intervalMs: 1000 });
+  telemetry.reportEvery(50);
+  reports.length = 0;
+  telemetry.roundTrip(1);
+  vi.advanceTimersByTime(50);
+  expect(reports).toHaveLength(1);
+});

@@ -2,6 +2,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { perform } from '../../src/lab/faults/actions';
 import type { Cluster } from '../../src/lab/cluster/cluster';
 import { openUdp } from '../../src/node/transport/udp';
+import { monotonicMs } from '../../src/shared/basics/time';
 import type { NodeSnapshot } from '../../src/shared/cluster/clusterSnapshot';
 import type { LabEvent } from '../../src/shared/cluster/labEvent';
 import type { ClusterSettings } from '../../src/shared/cluster/settings';
@@ -54,6 +55,36 @@ function stepsDown(c: Cluster, id: number, term: number): Promise<true> {
 }
 
 describe('a cluster of real processes', () => {
+  it('keeps its leader, its term and its faults through a freeze that outlasts another cluster’s election', async () => {
+    const c = await start({ checkQuorum: true, clientLoadPerSecond: 20 });
+    const leader = await agreement(c);
+    const [down, paused] = c.servers.filter((id) => id !== leader) as [number, number];
+    await perform(c, { type: 'crash', node: down });
+    await perform(c, { type: 'pause', node: paused });
+    const state = () => nodesOf(c).map(({ role, currentTerm, process }) => [role, currentTerm, process]);
+    const before = state();
+    const firedMs: number[] = [];
+    c.events.onFact(({ atMs, fact }) => {
+      if (fact.type === 'timerFired') firedMs.push(atMs);
+    });
+    const seen = events.length;
+    const [fromMs, toMs] = await c.frozenDuring(async () => {
+      const { cluster: other } = await startCluster({
+        nodes: 3,
+        electionTimeoutMinMs: 1100,
+        electionTimeoutMaxMs: 1500,
+      });
+      const startedMs = monotonicMs();
+      await until('the other cluster’s leader', () => other.members.leader);
+      return [startedMs, monotonicMs()] as const;
+    });
+    const { commitIndex } = nodeOf(c, leader);
+    await until('more commits', () => nodeOf(c, leader).commitIndex > commitIndex + 5);
+    expect(firedMs.filter((ms) => ms > fromMs && ms < toMs)).toEqual([]);
+    expect(state()).toEqual(before);
+    expect(events.slice(seen)).toEqual([]);
+  });
+
   it('starts, elects and replicates', async () => {
     const c = await start();
     await agreement(c);

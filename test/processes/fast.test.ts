@@ -2,6 +2,7 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { Cluster } from '../../src/lab/cluster/cluster';
 import { runOnNewClusters } from '../../src/lab/processes/runOnNewClusters';
 import { loadTrials } from '../../src/lab/runs/library';
 import type { Spawner } from '../../src/lab/spawn/spawner';
@@ -53,6 +54,7 @@ async function runFast(
   };
   const trials: TrialRecord[] = [];
   const events: string[] = [];
+  const clusters: Cluster[] = [];
   const summary = await runOnNewClusters({
     experiment: parseExperiment(`fast: true\n${text}`, 'test.yaml'),
     spawner: hostsOnly,
@@ -62,10 +64,12 @@ async function runFast(
     signal,
     onEvent: (event) => events.push(event.text),
     onProgress: ({ newTrials }) => trials.push(...newTrials),
+    onCluster: (cluster) => clusters.push(cluster),
   });
+  expect(clusters.every(({ isStopped }) => isStopped)).toBe(true);
   expect(summary.safety?.violations).toEqual([]);
   expect(pids.filter(isAlive)).toEqual([]);
-  return { summary, trials, events, pids };
+  return { summary, trials, events, pids, clusters };
 }
 
 it('measure --fast stops at its precision, says how it crashed, and its CSV has the same count', async () => {
@@ -143,6 +147,11 @@ it('a crash at the very moment of the synchronised heartbeat follows the heartbe
   expect(trials).toHaveLength(30);
   // The heartbeat, the shortest timeout, a request, a vote and the new leader's heartbeat.
   for (const { downtimeMs } of trials) expect(downtimeMs).toBeGreaterThan(150 + 4 * 15);
+});
+
+it('hands each of its clusters to a window that may follow it', async () => {
+  const { clusters } = await runFast('trials: 2');
+  expect(Math.max(...clusters.map((cluster) => cluster.snapshot().term))).toBeGreaterThan(1);
 });
 
 it('the death of a host loses no trial', async () => {

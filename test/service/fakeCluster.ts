@@ -44,6 +44,15 @@ export class FakeCluster implements LiveCluster {
   /** Actions take effect when it resolves. */
   effect: Promise<void> = Promise.resolve();
   stopped = false;
+  reportsEveryMs: number | null = null;
+
+  get isStopped(): boolean {
+    return this.stopped;
+  }
+
+  reportEvery(intervalMs: number): void {
+    this.reportsEveryMs = intervalMs;
+  }
 
   constructor(
     public settings: ClusterSettings,

@@ -1,4 +1,5 @@
 import { summarise } from '../../src/lab/trial/summary';
+import type { OnCluster } from '../../src/service/cluster/measuredClusters';
 import type { OpenedSweep, SweepStorage } from '../../src/service/jobs/sweepJobs';
 import type { Engine } from '../../src/shared/experiment/experiment';
 import type { SweepCell, SweepData } from '../../src/shared/sweep/sweepData';
@@ -31,6 +32,7 @@ export class FakeSweepStorage implements SweepStorage {
   isElsewhere = false;
   /** Of the one that runs. */
   end: () => void = () => undefined;
+  onCluster: OnCluster = () => undefined;
   fail: (error: Error) => void = () => undefined;
 
   constructor() {
@@ -73,11 +75,12 @@ export class FakeSweepStorage implements SweepStorage {
       onChange: () => undefined,
       close,
     };
-    const run = (signal: AbortSignal) =>
+    const run: OpenedSweep['run'] = (signal, _say, onCluster) =>
       new Promise<void>((resolve, reject) => {
         this.begun.push(sweepId);
         this.#tellAnother();
         this.#awaitAnother();
+        this.onCluster = onCluster;
         this.end = resolve;
         this.fail = reject;
         signal.addEventListener('abort', () => {

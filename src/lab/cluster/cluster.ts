@@ -290,6 +290,12 @@ export class Cluster {
     }
   }
 
+  /** Changes how long the nodes' reports may wait, also after a restart. */
+  reportEvery(intervalMs: number): void {
+    this.#nodeConfigs.reportEveryMs = intervalMs;
+    for (const id of this.servers) this.members.send(id, { type: 'reportEvery', intervalMs });
+  }
+
   async setTimersHeld(held: boolean): Promise<void> {
     this.requireOpen();
     await this.#retuned(() => this.tuning.setTimersHeld(held));

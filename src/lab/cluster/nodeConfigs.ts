@@ -34,6 +34,8 @@ let lastClusterId = randomBytes(4).readUInt32BE();
 
 /** Makes the configurations with which a cluster's nodes start. */
 export class NodeConfigs {
+  /** Replaces the interval of `NodeConfigOptions.reporting`, ms; null: that one holds. */
+  reportEveryMs: number | null = null;
   readonly #cluster: ConfiguredCluster;
   readonly #options: NodeConfigOptions;
   readonly #key = randomBytes(32).toString('hex');
@@ -90,6 +92,9 @@ export class NodeConfigs {
       { type: 'links', applyAtMs, links: network.rules(id) },
       { type: 'persist', delay: disks.delayOf(id) },
       { type: 'trace', every: traceEvery },
+      ...(this.reportEveryMs === null
+        ? []
+        : [{ type: 'reportEvery', intervalMs: this.reportEveryMs } as const]),
       ...(this.#cluster.idleness.isIdle ? [this.idleMessage()] : []),
     ];
   }

@@ -39,6 +39,8 @@ export interface PlacementOptions {
   readonly maxClusters: number;
   /** Reports what went wrong: trials that start over, nodes that died, a cluster that was given up. */
   readonly onEvent?: (event: RunEvent) => void;
+  /** Called with each hosted cluster that has started. */
+  readonly onCluster?: (cluster: Cluster) => void;
 }
 
 /** Where the nodes of a run's clusters live, and how many clusters there are. */
@@ -127,6 +129,7 @@ function starter(
     cluster.events.onEvent((event) => {
       if (event.kind === 'measure' || event.kind === 'warning') onProblem(event);
     });
+    if (cluster.hosting !== undefined) options.onCluster?.(cluster);
     const inMemory = await memoryFolderWarning(options.dataFolder, settings.durability);
     if (inMemory !== null) warn(inMemory);
     return cluster;

@@ -13,11 +13,11 @@ import { RunDelays } from './runDelays';
 import { clusterSeed } from './crashSchedule';
 import { SafetyOfRun } from './runSafety';
 import { TrialRunner } from './trialRunner';
-import type { RunEvent } from './placement';
+import type { PlacementOptions, RunEvent } from './placement';
 import { TracedClusters } from './trialTracing';
 import { TrialNumbers } from './trialNumbers';
 
-export interface FillRunOptions {
+export interface FillRunOptions extends Pick<PlacementOptions, 'onCluster'> {
   readonly experiment: Experiment;
   readonly spawner: Spawner;
   /** Its abort ends the run. Finished trials are kept. */

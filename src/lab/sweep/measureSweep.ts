@@ -1,7 +1,7 @@
 import { derivedSeed } from '../basics/seeds';
 import { removeDataFolder } from '../cluster/dataFolder';
 import type { SetAlarm } from '../processes/alarmClock';
-import type { RunEvent } from '../processes/placement';
+import type { PlacementOptions, RunEvent } from '../processes/placement';
 import { makeNodeData } from '../runs/nodeData';
 import type { Spawner } from '../spawn/spawner';
 import { CellTraces } from './cellTraces';
@@ -9,7 +9,7 @@ import type { SweepLog } from './sweepLog';
 import { Turns } from './turns';
 import { measureVisits, processesOf, VISIT_TRIALS, type VisitPlan } from './visits';
 
-export interface MeasureSweepOptions {
+export interface MeasureSweepOptions extends Pick<PlacementOptions, 'onCluster'> {
   readonly spawner: Spawner;
   /** Its abort ends the sweep; what is done is kept. */
   readonly signal: AbortSignal;

@@ -131,6 +131,7 @@ export class Member implements ForkedProcess, RelayedMember {
       case 'idle':
       case 'readLog':
       case 'report':
+      case 'reportEvery':
       case 'setElectionDeadline':
       case 'thaw':
       case 'trace':

@@ -13,12 +13,12 @@ import UiTip from '../widgets/ui/UiTip.vue';
 const lab = useLabStore();
 const subject = useSubjectStore();
 
-const lateness = computed(() => duration(lab.cluster?.timerLateP99Ms ?? null));
+const lateness = computed(() => duration(lab.running?.timerLateP99Ms ?? null));
 /** How late is too late, ms; null while timers are not. */
 const lateFromMs = computed(() => {
-  if (lab.cluster === null) return null;
-  const fromMs = contaminationThresholdMs(lab.cluster.settings);
-  return (lab.cluster.timerLateP99Ms ?? 0) > fromMs ? fromMs : null;
+  if (lab.running === null) return null;
+  const fromMs = contaminationThresholdMs(lab.running.settings);
+  return (lab.running.timerLateP99Ms ?? 0) > fromMs ? fromMs : null;
 });
 const LATENESS = '99% of election timers fire within this time of their deadline.';
 const latenessTold = computed(() =>

@@ -36,6 +36,7 @@ const title = computed(() => {
 const about = computed(() => {
   const nodes = lab.cluster?.nodes;
   if (nodes === undefined) return '';
+  if (lab.following) return 'in shared processes';
   const alive = nodes.filter((node) => node.pid !== null).length;
   const protocol = lab.cluster?.system === undefined ? 'UDP' : 'TCP';
   return `${alive} ${alive === 1 ? 'process' : 'processes'} on loopback ${protocol}`;

@@ -4,6 +4,7 @@ import type { WantedCluster } from '../../shared/cluster/wantedCluster';
 import { actionsFor } from '../../shared/experiment/conditionActions';
 import { ownConditionsOf } from '../../shared/experiment/ownConditions';
 import type { ManualElections } from './manualElections';
+import { MeasuredClusters } from './measuredClusters';
 import { WatchedCluster, type LiveCluster, type StartedCluster } from './liveCluster';
 import type { Windows } from '../windows/windows';
 
@@ -21,6 +22,7 @@ const nothingToGiveBack = (): Promise<void> => Promise.resolve();
 
 /** Has the one live cluster. Starts and ends that are requested at once happen one after another. */
 export class ClusterHost<C extends LiveCluster> {
+  readonly measured: MeasuredClusters;
   private current: WatchedCluster<C> | null = null;
   /** While a scenario has the place of the live cluster: what the one before it was; null where none ran. */
   private before: { readonly wanted: WantedCluster | null } | null = null;
@@ -32,7 +34,9 @@ export class ClusterHost<C extends LiveCluster> {
     private readonly backend: ClusterBackend<C>,
     private readonly windows: Windows,
     private readonly elections: ManualElections,
-  ) {}
+  ) {
+    this.measured = new MeasuredClusters(windows);
+  }
 
   /** Null when none runs. */
   get cluster(): C | null {
@@ -108,16 +112,10 @@ export class ClusterHost<C extends LiveCluster> {
             this.windows.tell(event);
             this.elections.event(event);
           },
-          message: (message) => {
-            this.windows.each((feed) => {
-              feed.addMessage(message);
-            });
-          },
+          message: this.windows.addMessage,
           fact: (fact) => {
             this.elections.fact(fact);
-            this.windows.each((feed) => {
-              feed.addFact(fact);
-            });
+            this.windows.addFact(fact);
           },
         });
       } catch (error) {
@@ -140,6 +138,14 @@ export class ClusterHost<C extends LiveCluster> {
   /** To be called when a window opens, closes, hides or shows: a cluster that nobody sees traces nothing, and idles. */
   watch(): void {
     this.current?.setWatched(this.windows.anyVisible);
+  }
+
+  /** Call when a fast measurement or sweep on this machine begins and ends. */
+  setFastMode(isRunning: boolean): void {
+    this.windows.setFastMode(isRunning);
+    this.measured.clear();
+    // An election that the freeze interrupts has no meaningful downtime.
+    this.elections.reset();
   }
 
   /**

@@ -44,6 +44,13 @@ const SHOWN_FACTS: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
   'snapshotInstalled',
 ]);
 
+/** @returns a function that unsubscribes */
+export function onShownFact(events: LiveCluster['events'], listener: ClusterWatcher['fact']): () => void {
+  return events.onFact((stamped) => {
+    if (SHOWN_FACTS.has(stamped.fact.type)) listener(stamped);
+  });
+}
+
 const SAMPLE_INTERVAL_MS = 1000;
 /**
  * More traced messages a second than this no eye can follow, and telling of each takes the processors from the nodes;
@@ -77,9 +84,7 @@ export class WatchedCluster<C extends LiveCluster> {
         this.messages += 1;
         watcher.message(message);
       }),
-      cluster.events.onFact((stamped) => {
-        if (SHOWN_FACTS.has(stamped.fact.type)) watcher.fact(stamped);
-      }),
+      onShownFact(cluster.events, watcher.fact),
     ];
     this.timer = setInterval(() => {
       this.adjustTracing();

@@ -18,6 +18,7 @@ import { ownConditionsOf, renumberingInWords } from '../../shared/experiment/own
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { ClusterHost } from '../cluster/clusterHost';
 import type { LiveCluster } from '../cluster/liveCluster';
+import type { OnCluster } from '../cluster/measuredClusters';
 import type { Windows } from '../windows/windows';
 import type { JobQueue } from './jobQueue';
 import { Measurement } from './measurement';
@@ -38,6 +39,7 @@ export interface MeasureTask<C> {
   readonly until?: EarlyEnd;
   readonly signal: AbortSignal;
   readonly onProgress: (progress: MeasurementProgress) => void;
+  readonly onCluster: OnCluster;
 }
 
 /** A run that has its folder, and what fills it. */
@@ -82,11 +84,19 @@ export class MeasurementJob<C extends LiveCluster> {
         needs: 'cluster',
         run: async (signal) => {
           const measurement = this.show(run.runId, experiment);
-          this.windows.setFastMode(experiment.fast === true);
+          const onCluster = this.live.measured.add;
+          if (experiment.fast === true) this.live.setFastMode(true);
           await measurement.run(signal, (onProgress) =>
-            run.measure({ cluster, experiment, until: { timeLimitMs, target }, signal, onProgress }),
+            run.measure({
+              cluster,
+              experiment,
+              until: { timeLimitMs, target },
+              signal,
+              onProgress,
+              onCluster,
+            }),
           );
-          this.windows.setFastMode(false);
+          if (experiment.fast === true) this.live.setFastMode(false);
         },
       } as const;
     });

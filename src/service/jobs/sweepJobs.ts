@@ -3,6 +3,7 @@ import { LabError, messageOf } from '../../shared/basics/errors';
 import type { LabApi } from '../../shared/contract/calls';
 import type { SweepData } from '../../shared/sweep/sweepData';
 import type { Sweep } from '../../shared/sweep/sweep';
+import type { OnCluster } from '../cluster/measuredClusters';
 import type { Job, JobQueue } from './jobQueue';
 
 /** What windows show of a running sweep. */
@@ -20,7 +21,7 @@ export interface OpenedSweep {
    * Does what is left of it, until `signal` says stop; what is done is kept. `say` is told in sentences what goes on
    * among the machines that share it.
    */
-  run(signal: AbortSignal, say: (text: string) => void): Promise<void>;
+  run(signal: AbortSignal, say: (text: string) => void, onCluster: OnCluster): Promise<void>;
 }
 
 /** Sweeps on disk. */
@@ -38,6 +39,7 @@ export interface SweepListener {
   readonly onChange: (cell: number) => void;
   /** A fast sweep on this machine begins or ends. */
   readonly onFastMode: (isRunning: boolean) => void;
+  readonly onCluster: OnCluster;
   /** Called with a sentence when a sweep fails, cannot begin after its wait, or lacks machines that share it. */
   readonly onProblem: (problem: string) => void;
 }
@@ -144,7 +146,7 @@ export class SweepJobs {
 
   private jobOf(opened: OpenedSweep): Job & { readonly sweepId: string } {
     const { log } = opened;
-    const { onBegin, onChange, onFastMode, onProblem } = this.listener;
+    const { onBegin, onChange, onFastMode, onCluster, onProblem } = this.listener;
     const isFast = log.sweep.base.fast === true && !opened.isElsewhere;
     this.currentId = log.sweepId;
     this.starting = log;
@@ -157,7 +159,7 @@ export class SweepJobs {
         onBegin(cellsBegun(log));
         log.onChange(onChange);
         if (isFast) onFastMode(true);
-        await opened.run(signal, onProblem).catch((error: unknown) => {
+        await opened.run(signal, onProblem, onCluster).catch((error: unknown) => {
           onProblem(`The sweep “${log.sweep.name}” failed: ${messageOf(error)}`);
         });
         if (isFast) onFastMode(false);

@@ -3,6 +3,7 @@ import type { SweepLog } from '../../lab/sweep/sweepLog';
 import type { Members } from '../../lab/systems/systemSpawner';
 import type { QueueChoice } from '../../shared/contract/calls';
 import { queueInWords, type QueueAddress } from '../../shared/sweep/queueAddress';
+import type { OnCluster } from '../cluster/measuredClusters';
 import { absolutePathOf } from '../preferences/typedPath';
 import { queueAddressOf } from './queuePassword';
 import type { OpenedSweep } from './sweepJobs';
@@ -58,9 +59,9 @@ export class SweepMachines {
     return {
       log,
       isElsewhere: queue !== null,
-      run: async (signal, say) => {
+      run: async (signal, say, onCluster) => {
         for (const repair of log.repairs) say(repair);
-        if (queue === null) return runHere(log, members, signal, say);
+        if (queue === null) return runHere(log, members, { signal, say }, onCluster);
         return (await this.openQueue(queue.address, queue.caFile)).run(log, { signal, say });
       },
     };
@@ -70,12 +71,13 @@ export class SweepMachines {
 async function runHere(
   log: SweepLog,
   members: () => Promise<Members>,
-  signal: AbortSignal,
-  say: (text: string) => void,
+  { signal, say }: SweepHooks,
+  onCluster: OnCluster,
 ): Promise<void> {
   await runSweep(log, {
     ...(await members()),
     signal,
+    onCluster,
     keepTraces: true,
     onEvent: ({ text }) => {
       say(text);

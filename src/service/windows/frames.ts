@@ -1,6 +1,6 @@
 import type { LogReader } from '../../lab/cluster/logReader';
 import type { ClusterSnapshot } from '../../shared/cluster/clusterSnapshot';
-import type { LabFrame, WindowApi } from '../../shared/contract/contract';
+import type { FollowedCluster, LabFrame, WindowApi } from '../../shared/contract/contract';
 import type { LabEvent } from '../../shared/cluster/labEvent';
 import type { LogRange } from '../../shared/cluster/logView';
 import type { MeasurementProgress } from '../../shared/contract/measurement';
@@ -27,6 +27,7 @@ export interface FrameSource {
   readonly nowMs: number;
   readonly wallMs: number;
   readonly cluster: ClusterSnapshot | null;
+  readonly followed?: FollowedCluster;
   readonly safety: SafetyCounts | null;
   /** Reads the cluster's logs; null without a cluster. */
   readonly logReader: Pick<LogReader, 'watch'> | null;

@@ -1,5 +1,7 @@
 import type { WindowApi } from '../../shared/contract/contract';
 import { FAST_FRAME_MS } from '../../shared/contract/measurement';
+import type { MessageTrace } from '../../shared/cluster/control/toLab';
+import type { StampedFact } from '../../shared/cluster/facts';
 import type { LabEvent } from '../../shared/cluster/labEvent';
 import type { LogRange } from '../../shared/cluster/logView';
 import type { TrialRecord } from '../../shared/results/trialRecord';
@@ -95,6 +97,14 @@ export class Windows {
   each(visit: (feed: FrameFeed) => void): void {
     for (const feed of this.feeds) visit(feed);
   }
+
+  readonly addMessage = (message: MessageTrace): void => {
+    for (const feed of this.feeds) feed.addMessage(message);
+  };
+
+  readonly addFact = (fact: StampedFact): void => {
+    for (const feed of this.feeds) feed.addFact(fact);
+  };
 
   tell(event: Omit<LabEvent, 'sequence'>): void {
     this.eventCount += 1;

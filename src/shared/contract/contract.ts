@@ -12,6 +12,13 @@ export type { Hello, LabApi } from './calls';
 
 /** What a lab sends to its windows; calls.ts has what they may ask. Both hosts use this code. */
 
+/** One of the clusters of a fast measurement or sweep. */
+export interface FollowedCluster {
+  /** Differs for each cluster that the lab has followed. */
+  readonly serial: number;
+  readonly cluster: ClusterSnapshot;
+}
+
 /** One frame: at most 30 a second, at most 2 unacknowledged. */
 export interface LabFrame {
   readonly sequence: number;
@@ -19,7 +26,10 @@ export interface LabFrame {
   readonly nowMs: number;
   /** The same moment by the lab's clock on the wall, ms since 1970. */
   readonly wallMs: number;
+  /** The live cluster. */
   readonly cluster: ClusterSnapshot | null;
+  /** The cluster to draw instead of the live one. `messages`, `facts` and `traceEvery` then describe this cluster. */
+  readonly followed?: FollowedCluster;
   /** What was checked of the cluster since it started; null without one. */
   readonly safety: SafetyCounts | null;
   readonly events: readonly LabEvent[];

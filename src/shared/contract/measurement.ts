@@ -49,8 +49,11 @@ export const measurementRequestSchema = z
 /** An experiment on the live cluster with its present settings. */
 export type MeasurementRequest = z.infer<typeof measurementRequestSchema>;
 
-/** During a fast measurement or sweep, windows are updated and drawn only this often: drawing takes processors from trials, ms. */
-export const FAST_FRAME_MS = 500;
+/**
+ * During a fast measurement or sweep, windows are updated and drawn this often, ms. Drawing takes processors from trials,
+ * but an election after the default timeout of at least 150 ms must fall on a frame.
+ */
+export const FAST_FRAME_MS = 125;
 
 export interface MeasurementProgress {
   readonly runId: string;

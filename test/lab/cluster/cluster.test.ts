@@ -49,6 +49,15 @@ afterEach(async () => {
   vi.useRealTimers();
 });
 
+it('a restarted node keeps the cluster’s changed report interval', async () => {
+  await startWithLeader();
+  cluster.reportEvery(50);
+  await act({ type: 'crash', node: 2 });
+  await act({ type: 'restart', node: 2 });
+  const receivers = nodes.sent.filter(({ message }) => message.type === 'reportEvery').map(({ to }) => to);
+  expect(receivers).toEqual([1, 2, 3, 4, 5, 2]);
+});
+
 describe('a frozen cluster', () => {
   const receivers = (type: string) =>
     nodes.sent.filter(({ message }) => message.type === type).map(({ to }) => to);

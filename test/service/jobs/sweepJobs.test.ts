@@ -25,6 +25,7 @@ beforeEach(() => {
     onBegin: (begun) => told.push(`cells ${begun.join(' ')}`),
     onChange: () => undefined,
     onFastMode: (isRunning) => told.push(`fast ${isRunning}`),
+    onCluster: () => undefined,
     onProblem: (problem) => told.push(problem),
   });
 });

@@ -16,6 +16,8 @@ export interface LabView {
   readonly cluster: ClusterSnapshot | null;
   /** As in the last frame: for what is drawn in every frame. */
   readonly latest: ClusterSnapshot | null;
+  /** The serial number of the measured cluster that is shown; absent for the live cluster. */
+  readonly followed?: number | undefined;
   /** Lab time since which the figures of `cluster` are what they are. */
   readonly figuresAtMs: number;
   /** The part of the logs that the window asked for; null until it does. */
@@ -48,6 +50,7 @@ export function reduceFrame(view: LabView, frame: LabFrame): LabView {
   return {
     cluster: share(view.cluster, due ? frame.cluster : withOldFigures(view.cluster, frame.cluster)),
     latest: frame.cluster,
+    followed: frame.followed?.serial,
     figuresAtMs: due ? frame.nowMs : view.figuresAtMs,
     // A frame has them only where they have changed.
     logs: frame.cluster === null ? null : (frame.logs ?? view.logs),

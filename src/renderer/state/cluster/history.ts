@@ -37,9 +37,7 @@ export class History {
   /** @param view what the window shows with this frame */
   add(frame: LabFrame, view: LabView): void {
     if (frame.cluster === null) {
-      this.#frames = [];
-      this.#messages = [];
-      this.#candidacyMs = -Infinity;
+      this.forget();
       return;
     }
     this.#frames.push({ atMs: frame.nowMs, view, facts: frame.facts });
@@ -57,6 +55,12 @@ export class History {
     const tooMany = this.#messages.length - MOST_MESSAGES;
     if (drop(this.#messages, Math.max(isOld, tooMany)) && tooMany > isOld)
       this.#knownFromMs = this.#messages[0]?.sentMs ?? frame.nowMs;
+  }
+
+  forget(): void {
+    this.#frames = [];
+    this.#messages = [];
+    this.#candidacyMs = -Infinity;
   }
 
   /** Has an election started in this time? */

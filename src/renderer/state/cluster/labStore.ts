@@ -7,6 +7,7 @@ import { messageOf } from '../../../shared/basics/errors';
 import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
 import type { OpenScenarioState } from '../../../shared/scenario/progress';
 import type { Connect, ConnectionState } from './connection';
+import { share } from '../../basics/share';
 import { useToastStore } from '../view/toastStore';
 import { useViewStore } from '../view/viewStore';
 import { NOTHING_YET, reduceFrame, type LabView } from './frame';
@@ -49,8 +50,9 @@ export const useLabStore = defineStore('lab', () => {
   const buffers = computed((): LiveSamples => held.value?.buffers ?? newestBuffers);
   const cluster = computed(() => view.value.cluster);
   const events = computed(() => view.value.events);
-  /** What runs now, whether the view is paused or not. */
-  const running = computed(() => newest.value.cluster);
+  /** The live cluster now, also while the view is paused or follows a measured cluster. */
+  const running = shallowRef<LabView['cluster']>(null);
+  const following = computed(() => view.value.followed !== undefined);
   /** The newest logs of the cluster that is shown. */
   const presentLogs = computed(() => (pausedClusterEnded.value ? null : newest.value.logs));
   const viewPaused = computed(() => held.value !== null);
@@ -83,11 +85,23 @@ export const useLabStore = defineStore('lab', () => {
   }
 
   function receive(frame: LabFrame, localMs: number): void {
-    newestBuffers.take(frame, localMs);
-    const next = reduceFrame(newest.value, frame);
+    const isSame = frame.followed?.serial === newest.value.followed;
+    if (!isSame) for (const kept of [newestBuffers, history]) kept.forget();
+    // The messages and facts in a cluster's first frame may be those of the previous cluster.
+    const shown = {
+      ...frame,
+      cluster: frame.followed?.cluster ?? frame.cluster,
+      ...(!isSame && { messages: [], facts: [] }),
+    };
+    newestBuffers.take(shown, localMs);
+    const next = reduceFrame(
+      isSame ? newest.value : { ...newest.value, cluster: null, leaderlessSinceMs: null },
+      shown,
+    );
+    running.value = frame.followed ? share(running.value, frame.cluster) : next.cluster;
     newest.value = keepsLogs || next.logs === null ? next : { ...next, logs: null };
     if (frame.cluster === null) pausedClusterEnded.value = viewPaused.value;
-    history.add(frame, newest.value);
+    history.add(shown, newest.value);
     if (frame.scenario !== undefined) scenario.value = frame.scenario;
     for (const { alert, atMs, text } of frame.events) {
       if (alert && frame.nowMs - atMs < ALERT_AGE_MS) toasts.problem(text);
@@ -165,6 +179,7 @@ export const useLabStore = defineStore('lab', () => {
     hello,
     view,
     running,
+    following,
     scenario,
     cluster,
     events,

@@ -42,7 +42,7 @@ export class LiveBuffers {
       this.#ended = true;
       return;
     }
-    if (this.#ended) this.#forget();
+    if (this.#ended) this.forget();
     this.#ended = false;
     const ids = new Set(cluster.nodes.map(({ id }) => id));
     for (const id of this.nodes.keys()) if (!ids.has(id)) this.nodes.delete(id);
@@ -85,7 +85,7 @@ export class LiveBuffers {
   }
 
   /** Another cluster begins: the old one's samples, shown until now, are not its own. */
-  #forget(): void {
+  forget(): void {
     this.nodes.clear();
     this.messages.clear();
     this.commitsPerSecond.clear();

@@ -40,7 +40,7 @@ function chart(): Chart {
   const y = { label, leastSpan, whole, tick: whole ? count : threeDigits, fromZero: mode.value !== 'index' };
   const lines = commitLines(mode.value, lab.buffers, nowMs - SHOWN_MS, nowMs);
   return {
-    ...timeFigure(LAST_MINUTE, y, lines, marksOf(lab.events, nowMs)),
+    ...timeFigure(LAST_MINUTE, y, lines, marksOf(lab.following ? [] : lab.events, nowMs)),
     title: 'Committed',
     about: `${label}, the last minute`,
     description: `${label} over the last minute.`,
@@ -61,7 +61,7 @@ const now = computed(() => {
     commitLatencyMs === null
       ? ''
       : ` · p50 ${duration(commitLatencyMs.p50)}, p99 ${duration(commitLatencyMs.p99)}`;
-  return `${count(commitsPerSecond)}/s${latency}`;
+  return `${lab.following ? 'measured cluster: ' : ''}${count(commitsPerSecond)}/s${latency}`;
 });
 const label = computed(() =>
   lab.cluster === null

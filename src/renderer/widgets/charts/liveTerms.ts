@@ -46,7 +46,7 @@ export function useLiveTerms(): ComputedRef<TermsSource> {
     const nowMs = nowOnAxis();
     const lines = lab.buffers.nodes.size > MOST_APART ? sharedLines(nowMs) : ownLines(nowMs);
     return {
-      ...timeFigure(LAST_MINUTE, TERM_AXIS, lines, marksOf(lab.events, nowMs)),
+      ...timeFigure(LAST_MINUTE, TERM_AXIS, lines, marksOf(lab.following ? [] : lab.events, nowMs)),
       title: 'Terms',
       about: 'the last minute',
       description: 'The term of each node over the last minute.',
@@ -61,11 +61,14 @@ export function useLiveTerms(): ComputedRef<TermsSource> {
   // The term and the size change far less often than the snapshot, which would render the screen on every frame.
   const term = computed(() => lab.cluster?.term ?? 0);
   const nodeCount = computed(() => lab.cluster?.nodes.length ?? null);
+  const explanation = computed(() =>
+    (nodeCount.value ?? 0) > MOST_APART ? 'one line if equal' : 'per node',
+  );
   return computed(() => ({
     chart,
     reading,
     label: `Term of each node over the last minute; the highest is ${term.value}.`,
-    explanation: (nodeCount.value ?? 0) > MOST_APART ? 'one line if equal' : 'per node',
+    explanation: lab.following ? 'measured cluster' : explanation.value,
     empty: nodeCount.value === null ? 'Terms appear once a cluster is running.' : '',
     hasKey: false,
   }));

@@ -23,9 +23,10 @@ useLogWatch();
       {{ SYSTEMS[lab.cluster.system].name }} does not expose its log. Only the logs of built-in nodes are
       shown here.
     </p>
+    <p v-else-if="lab.following" class="none soft">The live cluster’s logs return after the measurement.</p>
     <LogRows v-else-if="lab.cluster !== null" :whole="whole" />
     <p v-else class="none soft">Logs appear when a cluster is running.</p>
-    <LogsFoot :whole="whole" />
+    <LogsFoot v-if="!lab.following" :whole="whole" />
   </section>
 </template>
 

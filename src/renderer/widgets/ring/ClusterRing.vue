@@ -67,7 +67,7 @@ const groups = computed(() => groupsOf(props.cluster.nodes, props.cluster.links)
 const lines = computed(() => linkLines(layout.value, props.cluster.links, isolated.value));
 const cuts = computed(() => cutSummary(groups.value, lines.value));
 const faultsBlocked = computed(() =>
-  measurement.running ? 'A measurement is running: faults would spoil it.' : null,
+  measurement.running || lab.following ? 'A measurement is running: faults would spoil it.' : null,
 );
 const nodes = computed(() => ringNodes(props.cluster, layout.value.places, isolated.value));
 
@@ -100,7 +100,8 @@ function click(node: NodeId, event: MouseEvent): void {
 <template>
   <section class="card ring" aria-label="The cluster">
     <header>
-      <ActionButton :action="actions.partitionLeader" label="Partition" small />
+      <h2 v-if="lab.following">One of the measured clusters</h2>
+      <ActionButton v-else :action="actions.partitionLeader" label="Partition" small />
       <p v-if="cuts !== null" class="cuts" :title="cuts">{{ cuts }}</p>
       <SpeedMenu />
     </header>
@@ -109,7 +110,7 @@ function click(node: NodeId, event: MouseEvent): void {
     <div
       ref="stage"
       class="stage"
-      :class="{ dragging: drag !== null }"
+      :class="{ dragging: drag !== null, followed: lab.following }"
       @pointermove="move"
       @pointerup="release"
       @pointerleave="cancel"
@@ -228,6 +229,12 @@ header {
   flex: 1;
   min-height: 0;
   touch-action: none;
+}
+
+/* Transitions would repaint the ring at the display's rate, with the trials' processors. */
+.followed {
+  --calm: 0s;
+  --quick: 0s;
 }
 
 .stage.dragging,

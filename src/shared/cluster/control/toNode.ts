@@ -108,6 +108,7 @@ export const toNodeSchema = z.discriminatedUnion('type', [
     restart: z.optional(z.boolean()),
   }),
   z.object({ type: z.literal('trace'), every: z.int().check(z.minimum(0)) }),
+  z.object({ type: z.literal('reportEvery'), intervalMs: reportingSchema.shape.intervalMs }),
   /** Many `ClientRequest`s, packed (node/clientMessages.ts). Each is answered once, unless the node ends before. */
   z.object({ type: z.literal('requests'), requests: z.instanceof(Uint8Array) }),
   readLogSchema,

@@ -1,0 +1,80 @@
+import type { Cluster } from '../../lab/cluster/cluster';
+import type { FollowedCluster } from '../../shared/contract/contract';
+import type { Windows } from '../windows/windows';
+import { onShownFact, type LiveCluster } from './liveCluster';
+
+export type MeasuredCluster = Pick<LiveCluster, 'snapshot' | 'traces' | 'events'> &
+  Pick<Cluster, 'isStopped' | 'reportEvery'>;
+
+/** Called with each cluster that a fast measurement or sweep has started. */
+export type OnCluster = (cluster: MeasuredCluster) => void;
+
+/** The followed cluster reports this often, so that its election timers can be drawn, ms. */
+const REPORT_EVERY_MS = 50;
+/** A stopped cluster stays on screen this long. At the end of a run all stop in turn, and the charts would flicker, ms. */
+const LINGER_MS = 500;
+
+interface Following {
+  readonly source: MeasuredCluster;
+  /** The last state before the cluster stopped. */
+  shown: FollowedCluster;
+  seenMs: number;
+  readonly subscriptions: readonly (() => void)[];
+}
+
+/** The clusters of a fast measurement or sweep. Windows follow one of them until it stops. */
+export class MeasuredClusters {
+  /** Oldest first. */
+  #clusters: MeasuredCluster[] = [];
+  #following: Following | null = null;
+  #serial = 0;
+
+  constructor(private readonly windows: Pick<Windows, 'addMessage' | 'addFact'>) {}
+
+  readonly add: OnCluster = (cluster) => {
+    this.#clusters = [...this.#clusters.filter(({ isStopped }) => !isStopped), cluster];
+  };
+
+  /** What a frame shows at this monotonic time; null before the first cluster has started. */
+  followed(nowMs: number): FollowedCluster | null {
+    if (
+      this.#following === null ||
+      (this.#following.source.isStopped && nowMs >= this.#following.seenMs + LINGER_MS)
+    ) {
+      // The newest cluster has the most trials ahead of it.
+      const newest = this.#clusters.findLast(({ isStopped }) => !isStopped);
+      if (newest !== undefined) this.#follow(newest, nowMs);
+    } else if (!this.#following.source.isStopped) {
+      this.#following.shown = { serial: this.#serial, cluster: this.#following.source.snapshot() };
+      this.#following.seenMs = nowMs;
+    }
+    return this.#following?.shown ?? null;
+  }
+
+  /** Call when all clusters have stopped. */
+  clear(): void {
+    this.#leave();
+    this.#clusters = [];
+  }
+
+  #follow(source: MeasuredCluster, nowMs: number): void {
+    this.#leave();
+    this.#serial += 1;
+    source.reportEvery(REPORT_EVERY_MS);
+    source.traces.request(1);
+    this.#following = {
+      source,
+      shown: { serial: this.#serial, cluster: source.snapshot() },
+      seenMs: nowMs,
+      subscriptions: [
+        source.events.onTrace(this.windows.addMessage),
+        onShownFact(source.events, this.windows.addFact),
+      ],
+    };
+  }
+
+  #leave(): void {
+    for (const unsubscribe of this.#following?.subscriptions ?? []) unsubscribe();
+    this.#following = null;
+  }
+}
