@@ -170,6 +170,7 @@ describe('a simulated sweep', () => {
         pinned: false,
         startedAt: log.data.startedAt,
         sweep: log.sweep,
+        origin: { machine: expect.stringContaining(`${process.platform} ${process.arch}`) },
         complete: true,
         cells: 6,
         cellsDone: 6,

@@ -21,11 +21,11 @@ it('says which run each sentence is about, even of runs that have the same name'
     }
     const names = [runIds[0]!, runIds[1]!, join(folder, runIds[2]!)];
     const { out } = await raftLab('compare', ...names, '--runs', folder, '--baseline', runIds[1]!);
-    expect(out).toMatch(/\nA vs B .*\n {2}The median is 100 ms shorter .*\n/);
+    expect(out).toMatch(/\nA trials vs B trials\n {2}The median is 100 ms shorter .*\n/);
     expect(out).toMatch(
       /split-vote rates cannot be distinguished .*\(95% CI −[\d.]+ to \+[\d.]+ percentage points\)/,
     );
-    expect(out).toMatch(/\nC vs B .*\n {2}The median is 100 ms longer .*\n/);
+    expect(out).toMatch(/\nC trials vs B trials\n {2}The median is 100 ms longer .*\n/);
   } finally {
     await rm(folder, { recursive: true });
   }
