@@ -5,13 +5,11 @@ import type { RunSummary } from '../../shared/results/runStatistics';
 import { TRIALS_TO_DECIDE, trialsToSettle, verdictOn } from '../../shared/results/target';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import { monotonicMs } from '../../shared/basics/time';
+import { Pace } from './pace';
 import type { RunRecorder } from './recorder';
 import type { FinishedTrial } from '../trial/finishedTrial';
 import { expectedTrials, isEnough, stopRuleOf } from '../../shared/results/stopRule';
 import { SummaryBuilder } from '../trial/summary';
-
-/** How many recent additions the remaining time is estimated from. */
-const RATE_WINDOW = 50;
 
 /** The part of a run's recorder that is needed here. */
 export type Recorder = Pick<RunRecorder, 'runId' | 'folder' | 'append' | 'finish' | 'discard'>;
@@ -24,10 +22,11 @@ export class RunLog {
   readonly #recorder: Recorder;
   readonly #onProgress: (progress: MeasurementProgress) => void;
   readonly #builder = new SummaryBuilder();
-  readonly #recentAdditions: { readonly atMs: number; readonly done: number }[] = [];
   readonly #timeLimitMs: number;
   readonly #target: EarlyEnd['target'];
   #done = 0;
+  /** Starts with the first trial, so that starting the nodes does not count. */
+  #pace: Pace | null = null;
 
   constructor(
     experiment: Experiment,
@@ -97,8 +96,8 @@ export class RunLog {
       written = this.#recorder.append(trial, terms);
     }
     this.#done += newTrials.length;
-    this.#recentAdditions.push({ atMs: monotonicMs(), done: this.#done });
-    if (this.#recentAdditions.length > RATE_WINDOW) this.#recentAdditions.shift();
+    if (this.#pace === null) this.#pace = new Pace(monotonicMs(), this.#done);
+    else this.#pace.mark(monotonicMs(), this.#done);
     this.#report('running', newTrials, null);
     await written;
   }
@@ -153,7 +152,7 @@ export class RunLog {
       done: this.#done,
       total: this.#total,
       elapsedMs: monotonicMs() - this.originMs,
-      remainingMs: state === 'running' ? this.#remainingMs() : null,
+      remainingMs: state === 'running' ? this.#msFor(this.#total - this.#done) : null,
       summary: this.summary,
       newTrials,
       problem,
@@ -164,7 +163,7 @@ export class RunLog {
   get #total(): number {
     if (this.isEnough) return this.#done;
     const expected = this.#expectedTrials;
-    const perTrialMs = this.#perTrialMs();
+    const perTrialMs = this.#msFor(1);
     return perTrialMs === null
       ? expected
       : Math.min(expected, this.#done + Math.ceil(this.#timeLeftMs / perTrialMs));
@@ -179,15 +178,9 @@ export class RunLog {
     return Math.min(trials, Math.max(inAll - target.trials, precision === null ? 0 : withoutTarget));
   }
 
-  #remainingMs(): number | null {
-    const perTrialMs = this.#perTrialMs();
-    return perTrialMs === null ? null : perTrialMs * (this.#total - this.#done);
-  }
-
-  #perTrialMs(): number | null {
-    const first = this.#recentAdditions[0];
-    const last = this.#recentAdditions.at(-1);
-    if (first === undefined || last === undefined || this.#recentAdditions.length < 2) return null;
-    return (last.atMs - first.atMs) / (last.done - first.done);
+  /** Null while the rate is unknown, or a fast run is still adding clusters. */
+  #msFor(trials: number): number | null {
+    if (this.#pace === null || (this.#experiment.fast === true && !this.#pace.isSteady)) return null;
+    return this.#pace.msFor(trials);
   }
 }

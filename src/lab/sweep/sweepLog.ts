@@ -10,6 +10,7 @@ import { unlock } from '../basics/folderLock';
 import { beginRunFolder } from '../runs/folder';
 import { lockResult } from '../runs/resultLock';
 import { formatJson } from '../runs/jsonFile';
+import { Pace } from '../runs/pace';
 import { recordedHere } from '../runs/runFiles';
 import { writeWhole } from '../runs/wholeFile';
 import type { FinishedTrial } from '../trial/finishedTrial';
@@ -17,7 +18,6 @@ import { bytesOfTrials } from './damage';
 import { CellFolder } from './cellFolder';
 import { CellLog, type Batch, withCalculated } from './cellLog';
 import { formatCells } from './cellsCsv';
-import { Pace } from './pace';
 import { planCells, planNewSweep, type PlannedCell } from './plan';
 import {
   cellRunId,
@@ -305,7 +305,7 @@ export class SweepLog {
   }
 
   get progress(): Omit<SweepProgress, 'changed'> {
-    const { perSecond } = this.#pace;
+    const { perSecond, isSteady } = this.#pace;
     const left = this.#expected - this.#trials;
     return {
       sweepId: this.sweepId,
@@ -317,8 +317,7 @@ export class SweepLog {
       trialsTotal: this.#expected,
       elapsedMs: (this.#endedMs ?? monotonicMs()) - this.originMs,
       trialsPerSecond: perSecond,
-      remainingMs:
-        this.#state !== 'running' || perSecond === null || perSecond === 0 ? null : (left / perSecond) * 1000,
+      remainingMs: this.#state === 'running' && isSteady ? this.#pace.msFor(left) : null,
       problem: this.#problem,
       ...(this.machines !== null && { machines: this.machines }),
     };

@@ -21,6 +21,16 @@ function logOf(target: object, experiment: object = {}) {
   return { log, progress };
 }
 
+it.each([
+  ['a fast run gives no time left while it adds clusters', true, null],
+  ['other runs give the time left from their second trial on', false, expect.any(Number)],
+])('%s', async (_, fast, remainingMs) => {
+  const { log, progress } = logOf({}, { fast });
+  await log.add([finished(false)]);
+  await log.add([finished(false)]);
+  expect(progress.at(-1)).toMatchObject({ done: 2, remainingMs });
+});
+
 describe('a run with a target', () => {
   it.each([
     ['at its verdict', {}, {}, 473],

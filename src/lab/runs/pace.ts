@@ -1,0 +1,70 @@
+interface Mark {
+  readonly atMs: number;
+  readonly trials: number;
+}
+
+const MAX_WINDOW_MS = 20_000;
+const MARK_INTERVAL_MS = 100;
+/** Processes start and warm up for about this long, with plateaus that look like a steady rate. */
+const MIN_RAMP_MS = 8000;
+/** A rate that grows by less than this factor between the halves of the window is steady. */
+const STEADY_GROWTH = 1.15;
+
+/** The rate of trials over the later half of the time so far, and at most 20 s. A slow start soon leaves that window. */
+export class Pace {
+  readonly #startMs: number;
+  readonly #marks: Mark[];
+  #latest: Mark;
+  #isSteady = false;
+
+  /** @param trials the number finished at `atMs` */
+  constructor(atMs: number, trials = 0) {
+    this.#startMs = atMs;
+    this.#latest = { atMs, trials };
+    this.#marks = [this.#latest];
+  }
+
+  /** @param trials the number finished at `atMs` */
+  mark(atMs: number, trials: number): void {
+    const previous = this.#latest;
+    if (previous.atMs - (this.#marks.at(-1)?.atMs ?? 0) >= MARK_INTERVAL_MS) this.#marks.push(previous);
+    this.#latest = { atMs, trials };
+    while ((this.#marks[1]?.atMs ?? atMs) < atMs - MAX_WINDOW_MS) this.#marks.shift();
+    this.#isSteady ||= atMs - this.#startMs >= MIN_RAMP_MS && !this.#isGrowing;
+  }
+
+  /** Null before the first mark. */
+  get perSecond(): number | null {
+    const windowMs = this.#windowMs;
+    return windowMs === 0 ? null : (this.#trialsInLast(windowMs) * 1000) / windowMs;
+  }
+
+  /** Whether the initial ramp is over. Until then, `perSecond` can be a small fraction of the eventual rate. */
+  get isSteady(): boolean {
+    return this.#isSteady;
+  }
+
+  /** The time for so many more trials at the present rate; null without a rate. */
+  msFor(trials: number): number | null {
+    const { perSecond } = this;
+    return perSecond === null || perSecond === 0 ? null : (trials * 1000) / perSecond;
+  }
+
+  get #windowMs(): number {
+    return Math.min(MAX_WINDOW_MS, (this.#latest.atMs - this.#startMs) / 2);
+  }
+
+  get #isGrowing(): boolean {
+    const later = this.#trialsInLast(this.#windowMs / 2);
+    return later >= STEADY_GROWTH * (this.#trialsInLast(this.#windowMs) - later);
+  }
+
+  /** Interpolates between marks, which can be minutes apart. */
+  #trialsInLast(ms: number): number {
+    const fromMs = this.#latest.atMs - ms;
+    const before = this.#marks.findLast(({ atMs }) => atMs <= fromMs) ?? this.#latest;
+    const after = this.#marks.find(({ atMs }) => atMs > fromMs) ?? this.#latest;
+    const share = (fromMs - before.atMs) / (after.atMs - before.atMs);
+    return this.#latest.trials - before.trials - share * (after.trials - before.trials);
+  }
+}
