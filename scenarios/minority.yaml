@@ -31,8 +31,7 @@ steps:
       answer: 1
     say: >-
       C, D and E are a majority, so C wins term 2 and commits x←3. A still considers itself the leader of
-      term 1, but it cannot commit anything. The logs strike out x←2 because C has committed another entry in its
-      place, which A and B do not know yet.
+      term 1, but it cannot commit anything.
     do:
       - { type: campaign, node: C }
       - { type: await, leader: C }

@@ -41,11 +41,20 @@ export const useLogsStore = defineStore('logs', () => {
       : latest;
   });
   const history = computed(() => moment.walk?.frames.map(({ view }) => view.latest) ?? []);
-  const logs = computed((): ShownLogs | null =>
-    unrecorded.value === null
-      ? lab.view.logs
-      : reconstructLogs(unrecorded.value, lab.presentLogs, history.value),
+  /** The mark "will be replaced" foretells later steps, so it would give away a question that is still to come. */
+  const hidesFate = computed(
+    () =>
+      lab.scenario?.takenOver === false &&
+      lab.scenario.steps.some(({ state, predict }) => state === 'ahead' && predict !== undefined),
   );
+  const logs = computed((): ShownLogs | null => {
+    const all =
+      unrecorded.value === null
+        ? lab.view.logs
+        : reconstructLogs(unrecorded.value, lab.presentLogs, history.value);
+    if (all === null || !hidesFate.value) return all;
+    return { ...all, nodes: all.nodes.map((log) => ({ ...log, replacedFrom: null })) };
+  });
   /** The first entry that the lab is asked for; null: the newest. */
   const watchedFrom = computed(() =>
     unrecorded.value === null
