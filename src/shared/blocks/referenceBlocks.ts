@@ -1,6 +1,6 @@
 import { count } from '../basics/format';
 import { FAILED } from '../figures/thesisWanFigure';
-import { lineName, type DowntimeStatistics, type Figure16Line } from '../reference/figure16';
+import { FIGURE_16_LINES, lineName, type DowntimeStatistics, type Figure16Line } from '../reference/figure16';
 import {
   figure16Tolerance,
   THESIS_WAN_SETTINGS,
@@ -32,6 +32,15 @@ export function figure16Verdict({ line, medianDifference, distance, within }: Fi
     distance > tolerance.distance && `gap ${distance.toFixed(2)}, ${tolerance.distance} allowed`,
   ];
   return { text: reasons.filter(Boolean).join('; '), tone: 'warn' };
+}
+
+/** The paper's downtimes alone, for as long as no line is reproduced. */
+export function publishedFigure16Table(statistics: readonly (keyof DowntimeStatistics)[]): Table {
+  const rows = FIGURE_16_LINES.map((line) => [
+    lineName(line),
+    ...statistics.map((name) => milliseconds(line.published[name])),
+  ]);
+  return numbers(['timeouts', ...statistics], rows, 'Published downtime, ms. Reproduce adds ours.');
 }
 
 /** Our downtimes beside the published ones. `ours` is null until a line is reproduced. */
@@ -71,6 +80,14 @@ export function thesisWanVerdict({ meanDifference, within }: ThesisWanComparison
   };
 }
 
+const THESIS_WAN_HEAD = ['of five servers', 'published mean, ms'];
+
+/** The thesis' means alone, for as long as no setting is simulated. */
+export function publishedThesisWanTable(): Table {
+  const rows = THESIS_WAN_SETTINGS.map(({ publishedMeanMs }, i) => [FAILED[i] ?? '', count(publishedMeanMs)]);
+  return numbers(THESIS_WAN_HEAD, rows, 'Published time to elect a leader. Reproduce adds ours.');
+}
+
 /** @param all in the order of `THESIS_WAN_SETTINGS`; null or missing until simulated */
 export function thesisWanTable(all: readonly (ThesisWanComparison | null)[]): Table {
   const rows = THESIS_WAN_SETTINGS.map(({ publishedMeanMs }, i) => {
@@ -86,8 +103,5 @@ export function thesisWanTable(all: readonly (ThesisWanComparison | null)[]): Ta
           ];
     return [FAILED[i] ?? '', count(publishedMeanMs), ...results];
   });
-  return numbers(
-    ['of five servers', 'published mean, ms', 'our mean, ms', 'elections', 'difference', 'verdict'],
-    rows,
-  );
+  return numbers([...THESIS_WAN_HEAD, 'our mean, ms', 'elections', 'difference', 'verdict'], rows);
 }

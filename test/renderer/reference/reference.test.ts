@@ -23,11 +23,15 @@ async function finished(calls: string, n: number): Promise<void> {
 }
 
 describe('the Reference screen', () => {
-  it('has the published numbers before anything is simulated, and n/a for ours', async () => {
+  it('has only the published numbers before anything is simulated', async () => {
     const { text, button } = await openReference();
-    expect(text()).toContain('150–151 msn/an/a (434.4)n/a');
+    expect(text()).toContain('150–151 ms434.4');
+    expect(text()).not.toContain('n/a');
     expect(text()).toContain('two of the four survivors cannot win');
     expect(button('CSV').getAttribute('aria-disabled')).toBe('true');
+    await click(button('Wide area'));
+    expect(text()).toContain('published mean');
+    expect(text()).not.toContain('n/a');
   });
 
   it('simulates Figure 16 line by line, and gives a verdict on each and on all', async () => {

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
-import { figure16Table } from '../../../shared/blocks/referenceBlocks';
+import { figure16Table, publishedFigure16Table } from '../../../shared/blocks/referenceBlocks';
 import { FIGURE_16_PANELS, figure16Figure, figure16Layers } from '../../../shared/figures/figure16Figure';
 import { SWATCH, swatchOf } from '../../../shared/figures/key';
 import { FIGURE_16_LINES, lineName } from '../../../shared/reference/figure16';
@@ -13,6 +13,7 @@ import { SvgView } from '../../widgets/charts/svgView';
 
 /** The Raft paper's Figure 16 beside our results: two panels and a table, which highlight the same line. */
 const reference = useReferenceStore();
+const SHOWN = ['p10', 'p50', 'p90', 'p99'] as const;
 const NAMES = FIGURE_16_LINES.map(lineName);
 const SWATCHES = FIGURE_16_LINES.map((line, i) => ({ ...SWATCH, body: swatchOf(figure16Layers(line, i)) }));
 
@@ -27,7 +28,9 @@ const charts = computed(() =>
 const lines = computed(() =>
   FIGURE_16_LINES.map((line, i) => ({ line, ours: reference.figure16[i]?.comparison ?? null })),
 );
-const table = computed(() => figure16Table(lines.value, ['p10', 'p50', 'p90', 'p99']));
+const table = computed(() =>
+  reference.done === 0 ? publishedFigure16Table(SHOWN) : figure16Table(lines.value, SHOWN),
+);
 const row = computed(() => NAMES.indexOf(highlighted.value ?? ''));
 
 function readingOf({ has }: (typeof FIGURE_16_PANELS)[number]): string | null {

@@ -2,7 +2,12 @@
 import { ArrowLeft, Download, FlaskConical, Square } from '@lucide/vue';
 import { computed, onMounted } from 'vue';
 import { csvRows } from '../../../shared/basics/csv';
-import { figure16Verdict, thesisWanTable, thesisWanVerdict } from '../../../shared/blocks/referenceBlocks';
+import {
+  figure16Verdict,
+  publishedThesisWanTable,
+  thesisWanTable,
+  thesisWanVerdict,
+} from '../../../shared/blocks/referenceBlocks';
 import { thesisWanFigure } from '../../../shared/figures/thesisWanFigure';
 import type { Engine } from '../../../shared/experiment/experiment';
 import { FIGURE_16_RANDOMISED } from '../../../shared/reference/reference';
@@ -105,7 +110,6 @@ function saveCsv(): void {
       >
         <ArrowLeft :size="15" aria-hidden="true" />
       </button>
-      <h2>Published</h2>
       <SegmentedField v-model="reference.open" class="which" label="Published experiment" :options="WHICH" />
       <SegmentedField
         v-if="reference.open === 'figure-16'"
@@ -163,7 +167,9 @@ function saveCsv(): void {
     <template v-else>
       <ChartCard class="means" :chart="thesisWanFigure(reference.thesisWan)" file-name="thesis-wan" />
       <section class="card sheet selectable" aria-label="Thesis, setting by setting">
-        <BlockTable :table="thesisWanTable(reference.thesisWan)" />
+        <BlockTable
+          :table="reference.done === 0 ? publishedThesisWanTable() : thesisWanTable(reference.thesisWan)"
+        />
       </section>
     </template>
   </div>
@@ -203,10 +209,6 @@ header > .stand {
 
 .stand .small {
   white-space: normal;
-}
-
-h2 {
-  font-size: 15px;
 }
 
 .small {
