@@ -48,9 +48,9 @@ async function drop(...files: string[]): Promise<void> {
   await session.detach();
 }
 
-async function saved(button: string): Promise<string> {
+async function saved(control: Locator): Promise<string> {
   const download = page.waitForEvent('download');
-  await window.button(button).click();
+  await control.click();
   return readFile(await (await download).path(), 'utf8');
 }
 
@@ -68,12 +68,15 @@ it('diagnoses a folder that is dropped on Live', async () => {
 });
 
 it('saves the elections, the report and the replay', async () => {
-  expect(await window.export('Save CSV')).toMatchObject([
+  expect(await window.export('Export CSV')).toMatchObject([
     { term: '2', leader: 'm1', cause: 'startup' },
     { term: '3', leader: 'm3', cause: 'leader-stall' },
   ]);
-  expect(await saved('Save report')).toMatch(/^<!doctype html>[^]*fsync of 3\ss/);
-  expect(await saved('Save file')).toContain('engine: simulation');
+  await window.button('More export options').click();
+  expect(await saved(page.getByRole('menuitem', { name: /^Report/ }))).toMatch(
+    /^<!doctype html>[^]*fsync of 3\ss/,
+  );
+  expect(await saved(window.button('Save file'))).toContain('engine: simulation');
 });
 
 it('replays the stall: elections with the current settings, and none with the advised', async () => {

@@ -319,7 +319,7 @@ describe('faults', () => {
     await pass(1500);
     const openDialog = async (): Promise<Element> => {
       await click(document.querySelector('[data-link="2-4"]')!);
-      await click(button('Loss, delay, duplication…'));
+      await click(button('Loss, latency, duplication…'));
       return document.querySelector('[role="dialog"]')!;
     };
     const lossIn = (dialog: Element): HTMLInputElement => {
@@ -328,7 +328,7 @@ describe('faults', () => {
     };
     const inDialog = await openDialog();
     await type(lossIn(inDialog), '20');
-    expect(field('Delay').value).toBe('15');
+    expect(field('Latency').value).toBe('15');
     inDialog.querySelector('form')!.dispatchEvent(new Event('submit', { cancelable: true }));
     await settle();
     const own = { type: 'condition', loss: 0.2, delay: null, duplicate: null };

@@ -94,7 +94,7 @@ export function faultActions() {
     heal: {
       id: 'heal',
       title: 'Heal',
-      about: 'Restores all cut links and resets every link to the cluster-wide delay and loss.',
+      about: 'Restores all cut links and resets every link to the cluster-wide latency and loss.',
       group: 'Faults',
       keys: ['h'],
       icon: HeartPulse,

@@ -31,7 +31,7 @@ export const PRESETS: readonly Preset[] = [
     id: 'narrow',
     name: 'Narrow range',
     about:
-      'A range only 5 ms wide, at 0.5 ms delay: the split-vote rate of the paper’s range at 15 ms, with less waiting.',
+      'A range only 5 ms wide, at 0.5 ms latency: the split-vote rate of the paper’s range at 15 ms, with less waiting.',
     change: {
       electionTimeoutMinMs: 150,
       electionTimeoutMaxMs: 155,
@@ -61,7 +61,7 @@ export const PRESETS: readonly Preset[] = [
     id: 'wan',
     name: 'Across regions',
     about:
-      'The wide-area setting of Ongaro’s thesis: 30–40 ms one way and timeouts of 300–600 ms, a range about nine times the delay.',
+      'The wide-area setting of Ongaro’s thesis: 30–40 ms one way and timeouts of 300–600 ms, a range about nine times the latency.',
     change: {
       electionTimeoutMinMs: 300,
       electionTimeoutMaxMs: 600,
@@ -76,7 +76,7 @@ export const PRESETS: readonly Preset[] = [
     id: 'localhost',
     name: 'Plain localhost',
     about:
-      'No added delay. Loopback takes about 0.05 ms, for which theory predicts a few split votes per million; any more come from this machine’s disk and CPU.',
+      'No added latency. Loopback takes about 0.05 ms, for which theory predicts a few split votes per million; any more come from this machine’s disk and CPU.',
     change: {
       electionTimeoutMinMs: 150,
       electionTimeoutMaxMs: 300,

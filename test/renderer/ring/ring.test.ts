@@ -330,7 +330,7 @@ describe('the menu of a node', () => {
       'Cut both ways',
       'Cut A → B only',
       'Cut B → A only',
-      'Loss, delay, duplication…',
+      'Loss, latency, duplication…',
     ]);
     const oneWay = dragAction(snapshot(), 1, 2, true);
     expect(oneWay).toEqual({ type: 'cut', from: 1, to: 2, both: false });

@@ -5,12 +5,10 @@ import { list } from '../../../shared/blocks/blocks';
 import { unresolvedBlocks } from '../../../shared/blocks/diagnosisBlocks';
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import { coverageInWords, headlineOf, systemInWords, timeInWords } from '../../../shared/diagnosis/words';
-import { useExportStore } from '../../state/subject/exportStore';
 import BlockList from '../../widgets/blocks/BlockList.vue';
 
 /** What happened, and what limits that answer. */
 const props = defineProps<{ diagnosis: Diagnosis }>();
-const exports = useExportStore();
 
 const basis = computed(() => {
   const { span } = props.diagnosis;
@@ -28,19 +26,7 @@ const basis = computed(() => {
     <div role="status">
       <h2 class="headline">{{ headlineOf(diagnosis) }}</h2>
     </div>
-    <header>
-      <p class="soft">{{ plainLine(basis) }}</p>
-      <button
-        v-for="{ title, format, about, save } in exports.ofSubject"
-        :key="title"
-        type="button"
-        class="button small-button"
-        :title="about"
-        @click="save()"
-      >
-        Save {{ format === 'HTML' ? 'report' : format }}
-      </button>
-    </header>
+    <p class="soft">{{ plainLine(basis) }}</p>
     <BlockList :blocks="[unresolvedBlocks(diagnosis), list(diagnosis.notes)]" />
   </section>
 </template>

@@ -3,26 +3,20 @@ import {
   ChevronDown,
   FileCode,
   FileSpreadsheet,
-  FileText,
   ImageDown,
   PencilLine,
   StepForward,
   Tag,
   X,
 } from '@lucide/vue';
-import {
-  DropdownMenuContent,
-  DropdownMenuItem,
-  DropdownMenuPortal,
-  DropdownMenuRoot,
-  DropdownMenuTrigger,
-} from 'reka-ui';
 import { computed, ref } from 'vue';
 import { useActions } from '../../actions/useActions';
 import type { Chart, Figure } from '../../../shared/figures/plot';
 import { useSaving } from '../../state/export/saving';
 import { count, plural } from '../../basics/format';
 import ActionButton from '../../widgets/ui/ActionButton.vue';
+import MenuItem from '../../widgets/ui/MenuItem.vue';
+import UiMenu from '../../widgets/ui/UiMenu.vue';
 import UiTip from '../../widgets/ui/UiTip.vue';
 import { useDraftStore } from '../../state/experiments/draftStore';
 import SweepFileDialog from './SweepFileDialog.vue';
@@ -110,36 +104,19 @@ function change(): void {
         <PencilLine :size="13" aria-hidden="true" />Edit
       </button>
     </UiTip>
-    <DropdownMenuRoot>
-      <DropdownMenuTrigger class="button small-button">
-        Save <ChevronDown :size="13" aria-hidden="true" />
-      </DropdownMenuTrigger>
-      <DropdownMenuPortal>
-        <DropdownMenuContent class="floating menu" align="end" :side-offset="4" :collision-padding="8">
-          <DropdownMenuItem class="menu-item" @select="sweeps.exportAs('cells')">
-            <FileSpreadsheet :size="15" aria-hidden="true" />Cells, CSV
-          </DropdownMenuItem>
-          <DropdownMenuItem class="menu-item" @select="sweeps.exportAs('trials')">
-            <FileSpreadsheet :size="15" aria-hidden="true" />All trials, CSV
-          </DropdownMenuItem>
-          <DropdownMenuItem class="menu-item" @select="saveChart(chart, chart.title, 'csv')">
-            <FileSpreadsheet :size="15" aria-hidden="true" />Chart data, CSV
-          </DropdownMenuItem>
-          <DropdownMenuItem class="menu-item" @select="saveChart(chart, chart.title, 'png')">
-            <ImageDown :size="15" aria-hidden="true" />Image, PNG
-          </DropdownMenuItem>
-          <DropdownMenuItem class="menu-item" @select="saveChart(chart, chart.title, 'svg')">
-            <ImageDown :size="15" aria-hidden="true" />Image, SVG
-          </DropdownMenuItem>
-          <DropdownMenuItem class="menu-item" @select="sweeps.exportAs('report')">
-            <FileText :size="15" aria-hidden="true" />Report, HTML
-          </DropdownMenuItem>
-          <DropdownMenuItem class="menu-item" @select="fileOpen = true">
-            <FileCode :size="15" aria-hidden="true" />Sweep file…
-          </DropdownMenuItem>
-        </DropdownMenuContent>
-      </DropdownMenuPortal>
-    </DropdownMenuRoot>
+    <UiMenu>
+      <template #trigger>
+        <button type="button" class="button small-button">
+          Save <ChevronDown :size="13" aria-hidden="true" />
+        </button>
+      </template>
+      <MenuItem :icon="FileSpreadsheet" @select="saveChart(chart, chart.title, 'csv')"
+        >Chart data, CSV</MenuItem
+      >
+      <MenuItem :icon="ImageDown" @select="saveChart(chart, chart.title, 'png')">Image, PNG</MenuItem>
+      <MenuItem :icon="ImageDown" @select="saveChart(chart, chart.title, 'svg')">Image, SVG</MenuItem>
+      <MenuItem :icon="FileCode" @select="fileOpen = true">Sweep file…</MenuItem>
+    </UiMenu>
     <SweepLabelsDialog v-if="info !== null" v-model:open="labelsOpen" :info="info" />
     <SweepFileDialog v-model:open="fileOpen" :sweep="view.sweep" />
   </SweepHeader>

@@ -28,6 +28,7 @@ const words = computed(() => {
 
 <style scoped>
 .sweep {
+  flex: none;
   min-width: 240px;
 }
 </style>

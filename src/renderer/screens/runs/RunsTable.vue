@@ -22,7 +22,7 @@ const HEAD: readonly { readonly title: string; readonly sort?: SortKey; readonly
   { title: 'run', sort: 'name', tip: '' },
   { title: 'started', sort: 'started', tip: '' },
   { title: 'timeouts, ms', tip: 'The range from which election timeouts are drawn.' },
-  { title: 'delay', tip: 'One way, on every link.' },
+  { title: 'latency', tip: 'One way, on every link.' },
   { title: 'trials', sort: 'trials', tip: '' },
   { title: 'split votes', sort: 'split', tip: 'With the 95% Wilson interval.' },
   { title: 'downtime p50', sort: 'p50', tip: '' },
@@ -49,7 +49,7 @@ function trialsOf(run: RunInfo): string {
 }
 
 /** Which of a row's cells is in words, and which may have no meaning. */
-const DELAY = 2;
+const LATENCY = 2;
 const SPLITS = 4;
 
 function cellsOf(run: RunInfo): readonly string[] {
@@ -125,14 +125,14 @@ function directionOf(by: SortKey | undefined): 'ascending' | 'descending' | unde
             <LabelMarks :marks="marksOf(run)" :tags="run.tags" />
           </div>
         </th>
-        <td v-for="(cell, i) in cellsOf(run)" :key="i" :class="{ delay: i === DELAY }">
+        <td v-for="(cell, i) in cellsOf(run)" :key="i" :class="{ latency: i === LATENCY }">
           <UiTip
             v-if="i === SPLITS && !KIND_TRAITS[run.experiment.kind].elects"
             :text="whyNoSplitRate(run.experiment.kind) ?? ''"
           >
             <span class="cell" tabindex="0">{{ cell }}</span>
           </UiTip>
-          <span v-else class="cell" :title="i === DELAY ? linksInWords(run.experiment.cluster) : cell">{{
+          <span v-else class="cell" :title="i === LATENCY ? linksInWords(run.experiment.cluster) : cell">{{
             cell
           }}</span>
         </td>
@@ -220,8 +220,8 @@ tbody th {
   text-overflow: ellipsis;
 }
 
-/* Of the columns after the name only the delay's words may be cut short: numbers stay whole. */
-.delay .cell {
+/* After the name, only the latency may be truncated: numbers stay whole. */
+.latency .cell {
   display: inline-block;
   max-width: 130px;
   overflow: hidden;
@@ -239,7 +239,7 @@ tbody th {
     padding: 6px;
   }
 
-  .delay .cell {
+  .latency .cell {
     max-width: 84px;
   }
 }

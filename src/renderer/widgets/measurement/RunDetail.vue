@@ -1,11 +1,10 @@
 <script setup lang="ts">
-import { ChartGantt, Download } from '@lucide/vue';
+import { ChartGantt } from '@lucide/vue';
 import { computed, watch } from 'vue';
 import { hasUnknownSettings, type RunInfo } from '../../../shared/results/runs/run';
 import DowntimeChart from '../charts/DowntimeChart.vue';
 import SplitVoteChart from '../charts/SplitVoteChart.vue';
 import { count, UNKNOWN } from '../../basics/format';
-import { useExportStore } from '../../state/subject/exportStore';
 import BlockList from '../blocks/BlockList.vue';
 import KindCard from './KindCard.vue';
 import type { Measurement } from '../../state/measurement/measurement';
@@ -21,7 +20,7 @@ import { slowestTrials, useTimelineStore } from '../../state/timeline/timelineSt
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import { useRunsStore } from '../../state/runs/runsStore';
 
-/** One run from disk: what it was, what came out, and the way to take it along. */
+/** A saved run: its labels, settings and results. */
 const props = defineProps<{
   info: RunInfo;
   run: Measurement;
@@ -33,7 +32,6 @@ const sweeps = useSweepStore();
 const runs = useRunsStore();
 /** The present labels: the list has every change. */
 const labels = computed(() => runs.all?.find(({ runId }) => runId === props.info.runId) ?? props.info);
-const exports = useExportStore();
 const measurement = useMeasurementStore();
 const agreement = computed(() => measurement.agreementOf(props.run.runId));
 watch(
@@ -95,15 +93,6 @@ const blocks = computed(() => {
           @click="timeline.open(slowestTrials(run, traces))"
         >
           <ChartGantt :size="13" aria-hidden="true" />Timelines
-        </button>
-        <button
-          v-for="one in exports.ofSubject"
-          :key="one.title"
-          type="button"
-          class="button small-button"
-          @click="one.save()"
-        >
-          <Download :size="13" aria-hidden="true" />{{ one.title }}
         </button>
       </footer>
     </section>

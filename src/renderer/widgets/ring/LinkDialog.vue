@@ -107,7 +107,7 @@ async function apply(own: boolean): Promise<void> {
     />
     <DistributionField
       v-model="values.delay"
-      label="Delay"
+      label="Latency"
       one-way
       tip="Added to every datagram on this link."
     />

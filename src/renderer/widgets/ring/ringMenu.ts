@@ -211,7 +211,7 @@ export function linkMenu(cluster: ClusterSnapshot, a: NodeId, b: NodeId): readon
     oneWay(a, b, false),
     oneWay(b, a, false),
     item(
-      'Loss, delay, duplication…',
+      'Loss, latency, duplication…',
       SlidersHorizontal,
       { kind: 'linkConditions', from: a, to: b },
       { apart: true },

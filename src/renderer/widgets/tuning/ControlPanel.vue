@@ -121,7 +121,7 @@ function onToggle({ target }: Event): void {
     <div class="grid wide">
       <DistributionField
         v-model="latency"
-        :label="places === null ? 'Latency, one way' : 'Delay within a site'"
+        :label="places === null ? 'Latency, one way' : 'Latency within a site'"
         one-way
         :hide-file="!view.moreSettingsOpen"
         :disabled="locked"
