@@ -3,9 +3,6 @@ import { Search } from '@lucide/vue';
 import {
   DialogContent,
   DialogDescription,
-  DialogOverlay,
-  DialogPortal,
-  DialogRoot,
   DialogTitle,
   ListboxContent,
   ListboxFilter,
@@ -17,6 +14,7 @@ import { keyCap, type LabAction } from '../actions/action';
 import { useActions } from '../actions/useActions';
 import { matching } from './matching';
 import { useViewStore } from '../state/view/viewStore';
+import DialogFrame from '../widgets/ui/DialogFrame.vue';
 
 /** Every action by its name. */
 const view = useViewStore();
@@ -39,42 +37,39 @@ function choose(action: LabAction): void {
 </script>
 
 <template>
-  <DialogRoot v-model:open="view.paletteOpen">
-    <DialogPortal>
-      <DialogOverlay class="veil" />
-      <DialogContent class="floating palette">
-        <DialogTitle class="unseen">Find an action</DialogTitle>
-        <DialogDescription class="unseen">Type part of its name.</DialogDescription>
-        <ListboxRoot highlight-on-hover>
-          <div class="search">
-            <Search :size="16" aria-hidden="true" />
-            <ListboxFilter
-              v-model="wanted"
-              auto-focus
-              placeholder="Crash, heal, measure, export…"
-              aria-label="Find an action"
-            />
-          </div>
-          <ListboxContent class="found">
-            <ListboxItem
-              v-for="action in found"
-              :key="action.id"
-              :value="action.id"
-              class="menu-item"
-              :disabled="action.blocked() !== null"
-              @select="choose(action)"
-            >
-              <component :is="action.icon" :size="15" :stroke-width="1.9" aria-hidden="true" />
-              <span class="title">{{ action.title }}</span>
-              <span class="grow about">{{ action.blocked() ?? action.about }}</span>
-              <kbd v-if="action.keys[0]">{{ keyCap(action.keys[0]) }}</kbd>
-            </ListboxItem>
-            <p v-if="found.length === 0" class="none soft">No matching actions.</p>
-          </ListboxContent>
-        </ListboxRoot>
-      </DialogContent>
-    </DialogPortal>
-  </DialogRoot>
+  <DialogFrame v-model:open="view.paletteOpen">
+    <DialogContent class="floating palette">
+      <DialogTitle class="unseen">Find an action</DialogTitle>
+      <DialogDescription class="unseen">Type part of its name.</DialogDescription>
+      <ListboxRoot highlight-on-hover>
+        <div class="search">
+          <Search :size="16" aria-hidden="true" />
+          <ListboxFilter
+            v-model="wanted"
+            auto-focus
+            placeholder="Crash, heal, measure, export…"
+            aria-label="Find an action"
+          />
+        </div>
+        <ListboxContent class="found">
+          <ListboxItem
+            v-for="action in found"
+            :key="action.id"
+            :value="action.id"
+            class="menu-item"
+            :disabled="action.blocked() !== null"
+            @select="choose(action)"
+          >
+            <component :is="action.icon" :size="15" :stroke-width="1.9" aria-hidden="true" />
+            <span class="title">{{ action.title }}</span>
+            <span class="grow about">{{ action.blocked() ?? action.about }}</span>
+            <kbd v-if="action.keys[0]">{{ keyCap(action.keys[0]) }}</kbd>
+          </ListboxItem>
+          <p v-if="found.length === 0" class="none soft">No matching actions.</p>
+        </ListboxContent>
+      </ListboxRoot>
+    </DialogContent>
+  </DialogFrame>
 </template>
 
 <style scoped>

@@ -8,6 +8,7 @@ import { plural } from '../basics/format';
 import { useLabStore } from '../state/cluster/labStore';
 import EventTime from './EventTime.vue';
 import { useViewStore } from '../state/view/viewStore';
+import UiButton from '../widgets/ui/UiButton.vue';
 
 /** All events, oldest first. */
 const lab = useLabStore();
@@ -40,14 +41,7 @@ watch([() => events.value.at(-1)?.sequence, () => view.eventsOpen], async ([, op
       <h2>Events</h2>
       <span class="faint small">{{ plural(lab.events.length, 'event') }}</span>
       <span class="space"></span>
-      <button
-        type="button"
-        class="button quiet icon-only"
-        aria-label="Close"
-        @click="view.eventsOpen = false"
-      >
-        <X :size="15" aria-hidden="true" />
-      </button>
+      <UiButton :icon="X" look="quiet" aria-label="Close" @click="view.eventsOpen = false" />
     </header>
     <ol ref="list" class="selectable" tabindex="0">
       <li v-for="event in events" :key="event.sequence" :class="event.kind">
@@ -80,10 +74,6 @@ header {
   gap: 8px;
   padding: 8px 8px 8px 14px;
   border-bottom: 1px solid var(--line);
-}
-
-.space {
-  flex: 1;
 }
 
 ol {

@@ -113,10 +113,6 @@ const themes = THEMES.map((value) => ({ value, name: value }));
   font-weight: 560;
 }
 
-.space {
-  flex: 1;
-}
-
 @media (forced-colors: active) {
   .item[aria-current] {
     forced-color-adjust: none;

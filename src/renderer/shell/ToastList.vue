@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { CircleAlert, CircleCheck, X } from '@lucide/vue';
 import { useToastStore } from '../state/view/toastStore';
+import UiButton from '../widgets/ui/UiButton.vue';
 
 const store = useToastStore();
 </script>
@@ -21,14 +22,7 @@ const store = useToastStore();
       >
         {{ toast.action.label }}
       </button>
-      <button
-        type="button"
-        class="button quiet icon-only"
-        aria-label="Dismiss"
-        @click="store.dismiss(toast.id)"
-      >
-        <X :size="13" aria-hidden="true" />
-      </button>
+      <UiButton :icon="X" look="quiet" aria-label="Dismiss" @click="store.dismiss(toast.id)" />
     </li>
   </ol>
 </template>
@@ -72,7 +66,7 @@ li > span {
   color: var(--bad);
 }
 
-li > .icon-only {
+li > :deep(.icon-only) {
   width: 22px;
   height: 22px;
 }

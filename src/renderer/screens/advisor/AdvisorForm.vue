@@ -52,8 +52,7 @@ footer {
   gap: 6px;
 }
 
-footer > :first-child,
-.space {
+footer > :first-child {
   flex: 1;
 }
 </style>

@@ -9,7 +9,7 @@ import { useLabStore } from '../../state/cluster/labStore';
 import NumberField from '../../widgets/ui/NumberField.vue';
 import PlacesButton from '../../widgets/ui/PlacesButton.vue';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
-import UiTip from '../../widgets/ui/UiTip.vue';
+import UiButton from '../../widgets/ui/UiButton.vue';
 import {
   ENVIRONMENTS,
   environmentOfCluster,
@@ -92,29 +92,30 @@ function takeCluster(): void {
 <template>
   <header>
     <h2>Environment</h2>
-    <UiTip
-      :text="
+    <UiButton
+      :icon="Radio"
+      small
+      :tip="
         noCluster ||
         'Copies the node count, timeouts, loss, PreVote and CheckQuorum from the running cluster, with its latest measured round-trip and durable write times (median and p99).'
       "
+      :aria-disabled="noCluster !== ''"
+      @click="takeCluster"
     >
-      <button
-        type="button"
-        class="button small-button"
-        :aria-disabled="noCluster !== ''"
-        @click="takeCluster"
-      >
-        <Radio :size="13" aria-hidden="true" />From the live cluster
-      </button>
-    </UiTip>
+      From the live cluster
+    </UiButton>
   </header>
   <p v-for="remark in remarks" :key="remark" class="remark" role="status">{{ remark }}</p>
   <div class="presets" role="group" aria-label="Environment presets">
-    <UiTip v-for="preset in ENVIRONMENTS" :key="preset.id" :text="preset.about">
-      <button type="button" class="button small-button" @click="form = withPreset(form, preset)">
-        {{ preset.name }}
-      </button>
-    </UiTip>
+    <UiButton
+      v-for="preset in ENVIRONMENTS"
+      :key="preset.id"
+      small
+      :tip="preset.about"
+      @click="form = withPreset(form, preset)"
+    >
+      {{ preset.name }}
+    </UiButton>
     <PlacesButton v-model="places" :nodes="form.nodes" />
   </div>
   <MeasurementFiles v-model="form" />
@@ -263,7 +264,7 @@ header {
   gap: 5px;
 }
 
-.presets .small-button {
+.presets :deep(.button) {
   flex: 1;
   padding: 0 4px;
 }

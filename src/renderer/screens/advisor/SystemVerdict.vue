@@ -34,7 +34,7 @@ const about = computed(() => {
 
 <template>
   <div class="page">
-    <section class="card sheet whole" aria-label="Verdict" aria-live="polite">
+    <section class="card sheet full-row" aria-label="Verdict" aria-live="polite">
       <BlockList :blocks="verdictBlocks(advice)" />
     </section>
     <section
@@ -52,10 +52,10 @@ const about = computed(() => {
       <LiveCheck :of="advisor.liveCheck(setting.timing)" :request="advice.request" />
       <LiveCheck :of="advisor.membersCheck(advice.system, setting)" :request="advice.request" />
     </section>
-    <section v-if="advice.change.length > 0" class="card sheet whole" aria-label="Rollout">
+    <section v-if="advice.change.length > 0" class="card sheet full-row" aria-label="Rollout">
       <BlockList :blocks="[changeSection(advice)]" :stale="advisor.stale" />
     </section>
-    <section v-if="advice.leaders.length > 0" class="card sheet whole" aria-label="Leader placement">
+    <section v-if="advice.leaders.length > 0" class="card sheet full-row" aria-label="Leader placement">
       <BlockList :blocks="[leaderSection(advice.leaders)]" />
     </section>
     <section class="card sheet" aria-label="Assumptions">
@@ -74,10 +74,6 @@ const about = computed(() => {
   gap: var(--gap);
   min-width: 0;
   overflow-y: auto;
-}
-
-.whole {
-  grid-column: 1 / -1;
 }
 
 .buttons {

@@ -8,6 +8,7 @@ import { plural } from '../../basics/format';
 import { useDiagnosisStore } from '../../state/diagnosis/diagnosisStore';
 import { chosenFiles } from '../../state/diagnosis/logFiles';
 import PasteDialog from './PasteDialog.vue';
+import UiButton from '../../widgets/ui/UiButton.vue';
 
 /** The files of the diagnosis, what became of each, and the ways to add more. */
 const store = useDiagnosisStore();
@@ -69,14 +70,7 @@ function remove(name: string | null): void {
           <p class="name">{{ plainLine(name) }}</p>
           <p class="small" :class="isUnused ? 'unused' : 'faint'">{{ plainLine(words) }}</p>
         </div>
-        <button
-          type="button"
-          class="button quiet icon-only"
-          :aria-label="`Remove ${name}`"
-          @click="remove(name)"
-        >
-          <X :size="14" aria-hidden="true" />
-        </button>
+        <UiButton :icon="X" look="quiet" :aria-label="`Remove ${name}`" @click="remove(name)" />
       </li>
     </ul>
   </template>
@@ -112,10 +106,6 @@ li {
   padding: 5px 0;
   border-top: 1px solid var(--line);
   overflow-wrap: anywhere;
-}
-
-li button {
-  flex: none;
 }
 
 .name {

@@ -6,7 +6,7 @@ import { quotedLines, remedyBlocks } from '../../../shared/blocks/diagnosisBlock
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
 import BlockList from '../../widgets/blocks/BlockList.vue';
-import UiTip from '../../widgets/ui/UiTip.vue';
+import UiButton from '../../widgets/ui/UiButton.vue';
 
 const props = defineProps<{ diagnosis: Diagnosis }>();
 const advisor = useAdvisorStore();
@@ -23,14 +23,15 @@ const blocks = computed(() => [
   <section class="card sheet" aria-label="What to do">
     <header>
       <h2>What to do</h2>
-      <UiTip
+      <UiButton
         v-if="remedy.advice !== null"
-        text="Fills the Advisor’s form with your current configuration, and the stalls and measurements found."
+        :icon="Compass"
+        small
+        tip="Fills the Advisor’s form with your current configuration, and the stalls and measurements found."
+        @click="advisor.adopt(diagnosis)"
       >
-        <button type="button" class="button small-button" @click="advisor.adopt(diagnosis)">
-          <Compass :size="13" aria-hidden="true" />Open in Advisor
-        </button>
-      </UiTip>
+        Open in Advisor
+      </UiButton>
     </header>
     <BlockList :blocks="blocks" />
   </section>

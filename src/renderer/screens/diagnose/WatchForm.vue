@@ -137,8 +137,4 @@ summary {
 .field {
   width: 100%;
 }
-
-.field input {
-  text-align: left;
-}
 </style>

@@ -4,6 +4,7 @@ import { computed, useId } from 'vue';
 import { SETTINGS, type SettingId } from '../../../shared/settings/settings';
 import { plural } from '../../basics/format';
 import SelectField from '../../widgets/ui/SelectField.vue';
+import UiButton from '../../widgets/ui/UiButton.vue';
 import UiTip from '../../widgets/ui/UiTip.vue';
 import type { AxisDraft, AxisReading } from '../../state/experiments/draft';
 
@@ -45,16 +46,13 @@ function type(event: Event): void {
       :options="options"
       @update:model-value="emit('parameter', $event)"
     />
-    <UiTip text="Stops varying this parameter.">
-      <button
-        type="button"
-        class="button quiet icon-only"
-        :aria-label="`Do not vary ${parameter.label}`"
-        @click="emit('remove')"
-      >
-        <X :size="14" aria-hidden="true" />
-      </button>
-    </UiTip>
+    <UiButton
+      :icon="X"
+      look="quiet"
+      tip="Stops varying this parameter."
+      :aria-label="`Do not vary ${parameter.label}`"
+      @click="emit('remove')"
+    />
     <label :for="id" class="unseen">Values of {{ parameter.label }}</label>
     <UiTip :text="tip" side="left">
       <span class="field values" :class="{ wrong: reading.problem !== null }">
@@ -90,10 +88,6 @@ function type(event: Event): void {
 .values,
 .note {
   grid-column: 1 / -1;
-}
-
-.values input {
-  text-align: left;
 }
 
 .note {

@@ -128,14 +128,14 @@ const environment = (part: Partial<Environment>) => {
       :empty="drawsSeed === true"
       @enter="emit('seed', $event)"
     />
-    <div v-if="!hidden.has('preVote')" class="row">
+    <div v-if="!hidden.has('preVote')" class="full-row">
       <SwitchRow
         :model-value="cluster.preVote"
         v-bind="settingField('preVote')"
         @update:model-value="emit('cluster', { preVote: $event })"
       />
     </div>
-    <div v-if="!hidden.has('checkQuorum')" class="row">
+    <div v-if="!hidden.has('checkQuorum')" class="full-row">
       <SwitchRow
         :model-value="cluster.checkQuorum"
         v-bind="settingField('checkQuorum')"
@@ -144,9 +144,3 @@ const environment = (part: Partial<Environment>) => {
     </div>
   </div>
 </template>
-
-<style scoped>
-.row {
-  grid-column: 1 / -1;
-}
-</style>

@@ -14,7 +14,7 @@ watch(() => lab.connection.kind, sweeps.readList, { immediate: true });
 </script>
 
 <template>
-  <div class="experiments">
+  <div class="screen experiments">
     <SweepCellView
       v-if="sweeps.open !== null && sweeps.openCell !== null"
       :view="sweeps.open"
@@ -30,14 +30,3 @@ watch(() => lab.connection.kind, sweeps.readList, { immediate: true });
     <ExperimentsHome v-else />
   </div>
 </template>
-
-<style scoped>
-.experiments {
-  display: flex;
-  flex: 1;
-  flex-direction: column;
-  gap: var(--gap);
-  min-height: 0;
-  padding: var(--gap);
-}
-</style>

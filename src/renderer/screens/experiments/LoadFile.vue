@@ -4,7 +4,7 @@ import { useTemplateRef } from 'vue';
 import { messageOf } from '../../../shared/basics/errors';
 import { textOfFile } from '../../../shared/basics/decodeText';
 import { useToastStore } from '../../state/view/toastStore';
-import UiTip from '../../widgets/ui/UiTip.vue';
+import UiButton from '../../widgets/ui/UiButton.vue';
 import { useDraftStore } from '../../state/experiments/draftStore';
 
 /** A sweep's or an experiment's file, put into the form. */
@@ -28,13 +28,13 @@ async function load(): Promise<void> {
 </script>
 
 <template>
-  <UiTip
-    text="Loads a sweep file into the form, or an experiment file into the base settings (YAML or JSON)."
+  <UiButton
+    :icon="FolderOpen"
+    tip="Loads a sweep file into the form, or an experiment file into the base settings (YAML or JSON)."
+    @click="input?.click()"
   >
-    <button type="button" class="button" @click="input?.click()">
-      <FolderOpen :size="15" aria-hidden="true" />Load
-    </button>
-  </UiTip>
+    Load
+  </UiButton>
   <input
     ref="input"
     class="unseen"

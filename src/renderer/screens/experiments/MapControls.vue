@@ -3,6 +3,7 @@ import { ArrowLeftRight } from '@lucide/vue';
 import { computed } from 'vue';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
 import SelectField from '../../widgets/ui/SelectField.vue';
+import UiButton from '../../widgets/ui/UiButton.vue';
 import UiTip from '../../widgets/ui/UiTip.vue';
 import { axisIn, putAxis, type Arrangement, type Place } from '../../../shared/sweep/arrangement';
 import type { Metric, MetricId } from '../../../shared/results/metrics';
@@ -102,11 +103,16 @@ function hold(value: string): void {
       :options="held.options"
       @update:model-value="hold"
     />
-    <UiTip v-if="axes.length === 2" text="Swaps the two axes.">
-      <button type="button" class="button small-button" aria-label="Swap axes" @click="swap">
-        <ArrowLeftRight :size="13" aria-hidden="true" />Swap
-      </button>
-    </UiTip>
+    <UiButton
+      v-if="axes.length === 2"
+      :icon="ArrowLeftRight"
+      small
+      tip="Swaps the two axes."
+      aria-label="Swap axes"
+      @click="swap"
+    >
+      Swap
+    </UiButton>
     <SelectField
       v-if="kneeUnit !== null"
       :model-value="String(thresholds[kneeUnit])"
@@ -125,10 +131,6 @@ function hold(value: string): void {
   flex-wrap: wrap;
   align-items: center;
   gap: 6px 8px;
-}
-
-.space {
-  flex: 1;
 }
 
 .faint {

@@ -41,7 +41,7 @@ function take(written = text.value): void {
 </script>
 
 <template>
-  <div v-if="isSwitch" class="row">
+  <div v-if="isSwitch" class="full-row">
     <SwitchRow
       :model-value="value === 'on'"
       :label="parameter.label"
@@ -68,9 +68,3 @@ function take(written = text.value): void {
     @give-up="giveUp"
   />
 </template>
-
-<style scoped>
-.row {
-  grid-column: 1 / -1;
-}
-</style>

@@ -3,6 +3,7 @@ import { BookOpenCheck, PencilLine, Play } from '@lucide/vue';
 import { gridSize } from '../../../shared/sweep/grid';
 import { sweepSchema } from '../../../shared/sweep/sweep';
 import { plural } from '../../basics/format';
+import UiButton from '../../widgets/ui/UiButton.vue';
 import UiTip from '../../widgets/ui/UiTip.vue';
 import { useDraftStore } from '../../state/experiments/draftStore';
 import { SWEEP_PRESETS } from '../../state/experiments/sweepPresets';
@@ -50,16 +51,13 @@ const presets = SWEEP_PRESETS.map((preset) => {
           >
         </button>
       </UiTip>
-      <UiTip text="Loads this sweep into the form for editing.">
-        <button
-          type="button"
-          class="button quiet icon-only"
-          :aria-label="`Edit “${preset.question}”`"
-          @click="form.write(preset.sweep)"
-        >
-          <PencilLine :size="14" aria-hidden="true" />
-        </button>
-      </UiTip>
+      <UiButton
+        :icon="PencilLine"
+        look="quiet"
+        tip="Loads this sweep into the form for editing."
+        :aria-label="`Edit “${preset.question}”`"
+        @click="form.write(preset.sweep)"
+      />
     </article>
     <article class="card preset">
       <button type="button" class="run" @click="view.screen = 'reference'">
@@ -145,7 +143,7 @@ strong {
   color: var(--accent);
 }
 
-.icon-only {
+:deep(.icon-only) {
   position: absolute;
   top: 7px;
   right: 7px;

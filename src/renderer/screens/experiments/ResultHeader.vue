@@ -17,7 +17,7 @@ import { count, plural } from '../../basics/format';
 import ActionButton from '../../widgets/ui/ActionButton.vue';
 import MenuItem from '../../widgets/ui/MenuItem.vue';
 import UiMenu from '../../widgets/ui/UiMenu.vue';
-import UiTip from '../../widgets/ui/UiTip.vue';
+import UiButton from '../../widgets/ui/UiButton.vue';
 import { useDraftStore } from '../../state/experiments/draftStore';
 import SweepFileDialog from './SweepFileDialog.vue';
 import SweepLabelsDialog from './SweepLabelsDialog.vue';
@@ -73,37 +73,43 @@ function change(): void {
       }}</span>
     </template>
     <ActionButton v-if="running" :action="actions.stopSweep" label="Stop" small />
-    <UiTip
+    <UiButton
       v-else-if="waits"
-      text="Removes the sweep from the queue. Finished trials are kept, so you can resume it."
+      :icon="X"
+      small
+      tip="Removes the sweep from the queue. Finished trials are kept, so you can resume it."
+      @click="sweeps.unqueue(view.sweepId)"
     >
-      <button type="button" class="button small-button" @click="sweeps.unqueue(view.sweepId)">
-        <X :size="13" aria-hidden="true" />Remove from queue
-      </button>
-    </UiTip>
-    <UiTip
+      Remove from queue
+    </UiButton>
+    <UiButton
       v-else-if="view.state !== 'done'"
-      :text="sweeps.blocked ?? sweeps.waitsFor ?? 'Continues where it stopped; finished trials are kept.'"
+      :icon="StepForward"
+      small
+      look="primary"
+      :blocked="sweeps.blocked"
+      :tip="sweeps.waitsFor ?? 'Continues where it stopped; finished trials are kept.'"
+      @click="sweeps.resume(view.sweepId)"
     >
-      <button
-        type="button"
-        class="button small-button primary"
-        :aria-disabled="sweeps.blocked !== null"
-        @click="sweeps.resume(view.sweepId)"
-      >
-        <StepForward :size="13" aria-hidden="true" />Resume
-      </button>
-    </UiTip>
-    <UiTip v-if="info !== null" text="Changes the sweep’s name, tags and note.">
-      <button type="button" class="button small-button" @click="labelsOpen = true">
-        <Tag :size="13" aria-hidden="true" />Label
-      </button>
-    </UiTip>
-    <UiTip text="Loads this sweep into the form, so you can edit it and run it again.">
-      <button type="button" class="button small-button" @click="change">
-        <PencilLine :size="13" aria-hidden="true" />Edit
-      </button>
-    </UiTip>
+      Resume
+    </UiButton>
+    <UiButton
+      v-if="info !== null"
+      :icon="Tag"
+      small
+      tip="Changes the sweep’s name, tags and note."
+      @click="labelsOpen = true"
+    >
+      Label
+    </UiButton>
+    <UiButton
+      :icon="PencilLine"
+      small
+      tip="Loads this sweep into the form, so you can edit it and run it again."
+      @click="change"
+    >
+      Edit
+    </UiButton>
     <UiMenu>
       <template #trigger>
         <button type="button" class="button small-button">

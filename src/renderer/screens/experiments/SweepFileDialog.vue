@@ -62,10 +62,4 @@ pre {
   font-size: 11.5px;
   line-height: 1.5;
 }
-
-footer {
-  display: flex;
-  justify-content: flex-end;
-  gap: 8px;
-}
 </style>

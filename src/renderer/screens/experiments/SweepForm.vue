@@ -10,7 +10,7 @@ import { MAX_AXES } from '../../../shared/sweep/sweep';
 import { useLabStore } from '../../state/cluster/labStore';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
 import ResetButton from '../../widgets/ui/ResetButton.vue';
-import UiTip from '../../widgets/ui/UiTip.vue';
+import UiButton from '../../widgets/ui/UiButton.vue';
 import AxisFields from './AxisFields.vue';
 import BaseFields from './BaseFields.vue';
 import { drawsSeed, freeParameters, kindsIn, variedBy, withSystem } from '../../state/experiments/draft';
@@ -99,16 +99,16 @@ function rename(event: Event): void {
       <section aria-label="Vary">
         <h3>
           Vary
-          <UiTip text="Varies another parameter. Each combination of values is one cell.">
-            <button
-              type="button"
-              class="button quiet small-button"
-              :disabled="form.draft.axes.length >= MAX_AXES"
-              @click="form.addAxis()"
-            >
-              <Plus :size="13" aria-hidden="true" />Add a parameter
-            </button>
-          </UiTip>
+          <UiButton
+            :icon="Plus"
+            look="quiet"
+            small
+            tip="Varies another parameter. Each combination of values is one cell."
+            :disabled="form.draft.axes.length >= MAX_AXES"
+            @click="form.addAxis()"
+          >
+            Add a parameter
+          </UiButton>
         </h3>
         <ul>
           <AxisFields
@@ -141,18 +141,16 @@ function rename(event: Event): void {
       <section aria-label="Base settings">
         <h3>
           Base settings
-          <UiTip
-            :text="form.live === null ? 'No cluster is running.' : 'Copies the settings of the live cluster.'"
+          <UiButton
+            :icon="Radio"
+            look="quiet"
+            small
+            :tip="form.live === null ? 'No cluster is running.' : 'Copies the settings of the live cluster.'"
+            :aria-disabled="form.live === null"
+            @click="form.takeLive()"
           >
-            <button
-              type="button"
-              class="button quiet small-button"
-              :aria-disabled="form.live === null"
-              @click="form.takeLive()"
-            >
-              <Radio :size="13" aria-hidden="true" />From the live cluster
-            </button>
-          </UiTip>
+            From the live cluster
+          </UiButton>
         </h3>
         <div class="field-grid">
           <SystemField
@@ -240,10 +238,6 @@ h2 {
 
 .name {
   flex: 1;
-}
-
-.name input {
-  text-align: left;
 }
 
 .fields {

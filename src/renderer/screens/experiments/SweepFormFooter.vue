@@ -2,6 +2,7 @@
 import { FileCode, Play } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { count, plural, UNKNOWN } from '../../basics/format';
+import UiButton from '../../widgets/ui/UiButton.vue';
 import UiTip from '../../widgets/ui/UiTip.vue';
 import { inputOf } from '../../state/experiments/draft';
 import { useDraftStore } from '../../state/experiments/draftStore';
@@ -36,16 +37,14 @@ const time = computed(() => {
   <footer>
     <p class="size"><strong>{{ size }}</strong> <span class="faint">{{ time }}</span></p>
     <LoadFile />
-    <UiTip text="Shows this sweep as a file that you can save or run in a terminal.">
-      <button
-        type="button"
-        class="button"
-        :aria-disabled="form.reading.sweep === null"
-        @click="fileOpen = true"
-      >
-        <FileCode :size="15" aria-hidden="true" />File
-      </button>
-    </UiTip>
+    <UiButton
+      :icon="FileCode"
+      tip="Shows this sweep as a file that you can save or run in a terminal."
+      :aria-disabled="form.reading.sweep === null"
+      @click="fileOpen = true"
+    >
+      File
+    </UiButton>
     <UiTip
       :text="
         blocked ??

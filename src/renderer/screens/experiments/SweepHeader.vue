@@ -32,8 +32,4 @@ h2 {
   text-overflow: ellipsis;
   white-space: nowrap;
 }
-
-.space {
-  flex: 1;
-}
 </style>

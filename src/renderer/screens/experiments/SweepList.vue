@@ -50,7 +50,7 @@ const rows = computed(() =>
       None yet. Click a question above, or define a custom sweep. Every sweep is saved here with all its
       trials.
     </p>
-    <table v-else>
+    <table class="item-table" v-else>
       <thead>
         <tr>
           <th scope="col">sweep</th>
@@ -118,18 +118,10 @@ header {
   width: 220px;
 }
 
-.search input {
-  text-align: left;
-}
-
 .message {
   padding: 34px 24px;
   text-align: center;
   text-wrap: balance;
-}
-
-table {
-  width: 100%;
 }
 
 th,
@@ -137,16 +129,6 @@ td {
   padding: 6px 8px;
   text-align: left;
   white-space: nowrap;
-}
-
-thead th {
-  position: sticky;
-  top: 0;
-  background: var(--surface);
-  color: var(--text-faint);
-  font-size: var(--size-small);
-  font-weight: 450;
-  box-shadow: inset 0 -1px var(--line);
 }
 
 th:first-child {
@@ -175,11 +157,6 @@ tbody th,
   width: 40%;
 }
 
-.called {
-  display: flex;
-  align-items: center;
-}
-
 /* The map says it, too. */
 @container sweeps (width < 640px) {
   .engine {
@@ -189,14 +166,6 @@ tbody th,
 
 .axes {
   color: var(--text-soft);
-}
-
-tbody tr {
-  cursor: pointer;
-}
-
-tbody tr:hover {
-  background: var(--inset);
 }
 
 .name {

@@ -3,7 +3,7 @@ import { ArrowUpToLine, X } from '@lucide/vue';
 import { computed } from 'vue';
 import { count, plural } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
-import UiTip from '../../widgets/ui/UiTip.vue';
+import UiButton from '../../widgets/ui/UiButton.vue';
 import { estimateInWords, trialsLeft } from './estimate';
 import SweepName from './SweepName.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
@@ -38,26 +38,22 @@ const rows = computed(() =>
         <SweepName :sweep-id="row.sweepId" :name="row.name" />
         <span class="soft">{{ row.size }}</span>
         <span class="time faint">{{ row.time }}</span>
-        <UiTip v-if="i > 0" text="Run it next">
-          <button
-            type="button"
-            class="button quiet icon-only"
-            :aria-label="`Run ${row.name} next`"
-            @click="sweeps.queueFirst(row.sweepId)"
-          >
-            <ArrowUpToLine :size="13" aria-hidden="true" />
-          </button>
-        </UiTip>
-        <UiTip text="Remove from the queue; it stays in the list below">
-          <button
-            type="button"
-            class="button quiet icon-only out"
-            :aria-label="`Remove ${row.name} from the queue`"
-            @click="sweeps.unqueue(row.sweepId)"
-          >
-            <X :size="13" aria-hidden="true" />
-          </button>
-        </UiTip>
+        <UiButton
+          v-if="i > 0"
+          :icon="ArrowUpToLine"
+          look="quiet"
+          tip="Run it next"
+          :aria-label="`Run ${row.name} next`"
+          @click="sweeps.queueFirst(row.sweepId)"
+        />
+        <UiButton
+          :icon="X"
+          look="quiet"
+          class="out"
+          tip="Remove from the queue; it stays in the list below"
+          :aria-label="`Remove ${row.name} from the queue`"
+          @click="sweeps.unqueue(row.sweepId)"
+        />
       </li>
     </ol>
   </section>
@@ -93,7 +89,7 @@ li {
   align-items: center;
 }
 
-.out {
+li :deep(.out) {
   grid-column: -2;
 }
 

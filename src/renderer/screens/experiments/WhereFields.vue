@@ -122,10 +122,6 @@ h3 {
   flex: 1;
 }
 
-.field input {
-  text-align: left;
-}
-
 .note {
   color: var(--text-faint);
   font-size: var(--size-small);

@@ -6,7 +6,7 @@ import { useActions } from '../../actions/useActions';
 import { useCourseStore } from '../../state/scenario/courseStore';
 import { useScenarioStore } from '../../state/scenario/scenarioStore';
 import ActionButton from '../../widgets/ui/ActionButton.vue';
-import UiTip from '../../widgets/ui/UiTip.vue';
+import UiButton from '../../widgets/ui/UiButton.vue';
 import ClientCommands from './ClientCommands.vue';
 import StepQuestion from './StepQuestion.vue';
 import StepText from './StepText.vue';
@@ -62,11 +62,15 @@ function releaseButton({ target, detail }: MouseEvent): void {
         </p>
         <h2 ref="heading" tabindex="-1" :title="scenario.name">{{ scenario.name }}</h2>
       </div>
-      <UiTip text="Ends this cluster and restores the one on the Live screen. Your progress is saved.">
-        <button type="button" class="button quiet small-button" @click="scenarios.leave()">
-          <ArrowLeft :size="13" aria-hidden="true" />Leave
-        </button>
-      </UiTip>
+      <UiButton
+        :icon="ArrowLeft"
+        look="quiet"
+        small
+        tip="Ends this cluster and restores the one on the Live screen. Your progress is saved."
+        @click="scenarios.leave()"
+      >
+        Leave
+      </UiButton>
     </header>
     <StepTrack :steps="scenario.steps" :current="question ? scenarios.completed : at" />
     <div ref="body" class="body" tabindex="0" role="group" aria-label="Current step">
@@ -92,12 +96,13 @@ function releaseButton({ target, detail }: MouseEvent): void {
         <ActionButton :action="actions.playScenario" :pressed="scenarios.playing" look="quiet" />
         <ActionButton :action="actions.takeOver" />
       </template>
-      <UiTip
+      <UiButton
         v-else-if="!scenario.interrupted"
-        text="Runs the remaining steps on the cluster as you left it. They may not go as described."
+        tip="Runs the remaining steps on the cluster as you left it. They may not go as described."
+        @click="scenarios.handBack()"
       >
-        <button type="button" class="button" @click="scenarios.handBack()">Keep my changes</button>
-      </UiTip>
+        Keep my changes
+      </UiButton>
     </footer>
   </section>
 </template>
@@ -150,9 +155,5 @@ footer {
 footer :deep([aria-pressed='true']) {
   background: var(--accent-soft);
   color: var(--accent);
-}
-
-.space {
-  flex: 1;
 }
 </style>

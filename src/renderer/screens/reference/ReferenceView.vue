@@ -18,7 +18,7 @@ import BlockTable from '../../widgets/blocks/BlockTable.vue';
 import BlockValue from '../../widgets/blocks/BlockValue.vue';
 import ChartCard from '../../widgets/charts/ChartCard.vue';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
-import UiTip from '../../widgets/ui/UiTip.vue';
+import UiButton from '../../widgets/ui/UiButton.vue';
 import Figure16Panels from './Figure16Panels.vue';
 import { useMeasuredStore } from '../../state/reference/measuredStore';
 import { useReferenceStore, type ReferenceName } from '../../state/reference/referenceStore';
@@ -100,16 +100,14 @@ function saveCsv(): void {
 </script>
 
 <template>
-  <div class="reference">
+  <div class="screen reference">
     <header class="on-ground">
-      <button
-        type="button"
-        class="button quiet icon-only"
+      <UiButton
+        :icon="ArrowLeft"
+        look="quiet"
         aria-label="Back to Experiments"
         @click="view.screen = 'experiments'"
-      >
-        <ArrowLeft :size="15" aria-hidden="true" />
-      </button>
+      />
       <SegmentedField v-model="reference.open" class="which" label="Published experiment" :options="WHICH" />
       <SegmentedField
         v-if="reference.open === 'figure-16'"
@@ -141,26 +139,24 @@ function saveCsv(): void {
       >
         <Square :size="12" fill="currentColor" aria-hidden="true" />Stop
       </button>
-      <UiTip v-else :text="tip">
-        <button
-          type="button"
-          class="button primary"
-          :aria-disabled="reference.blocked !== null || reference.running !== null"
-          @click="reference.reproduce()"
-        >
-          <FlaskConical :size="15" aria-hidden="true" />{{ action }}
-        </button>
-      </UiTip>
-      <UiTip text="Saves the published results and ours as CSV.">
-        <button
-          type="button"
-          class="button"
-          :aria-disabled="reference.done === 0"
-          @click="reference.done > 0 && saveCsv()"
-        >
-          <Download :size="15" aria-hidden="true" />CSV
-        </button>
-      </UiTip>
+      <UiButton
+        v-else
+        :icon="FlaskConical"
+        look="primary"
+        :tip="tip"
+        :aria-disabled="reference.blocked !== null || reference.running !== null"
+        @click="reference.reproduce()"
+      >
+        {{ action }}
+      </UiButton>
+      <UiButton
+        :icon="Download"
+        tip="Saves the published results and ours as CSV."
+        :aria-disabled="reference.done === 0"
+        @click="reference.done > 0 && saveCsv()"
+      >
+        CSV
+      </UiButton>
     </header>
     <p class="about soft small selectable">{{ ABOUT[reference.open] }}</p>
     <Figure16Panels v-if="reference.open === 'figure-16'" />
@@ -177,12 +173,6 @@ function saveCsv(): void {
 
 <style scoped>
 .reference {
-  display: flex;
-  flex: 1;
-  flex-direction: column;
-  gap: var(--gap);
-  min-height: 0;
-  padding: var(--gap);
   overflow-y: auto;
 }
 
@@ -193,7 +183,7 @@ header {
   padding: 0 4px;
 }
 
-header > * {
+header > :deep(*) {
   flex: none;
 }
 

@@ -89,7 +89,7 @@ function directionOf(by: SortKey | undefined): 'ascending' | 'descending' | unde
 </script>
 
 <template>
-  <table>
+  <table class="item-table">
     <thead>
       <tr>
         <th scope="col"><span class="unseen">compare</span></th>
@@ -150,10 +150,6 @@ function directionOf(by: SortKey | undefined): 'ascending' | 'descending' | unde
 </template>
 
 <style scoped>
-table {
-  width: 100%;
-}
-
 th,
 td {
   padding: 6px 10px;
@@ -172,25 +168,6 @@ td:first-child {
   padding-right: 0;
 }
 
-thead th {
-  position: sticky;
-  top: 0;
-  z-index: 1;
-  background: var(--surface);
-  color: var(--text-faint);
-  font-size: var(--size-small);
-  font-weight: 450;
-  box-shadow: inset 0 -1px var(--line);
-}
-
-tbody tr {
-  cursor: pointer;
-}
-
-tbody tr:hover {
-  background: var(--inset);
-}
-
 .plain {
   padding: 0;
   border: 0;
@@ -204,12 +181,6 @@ tbody tr:hover {
 tbody th {
   width: 100%;
   max-width: 0;
-}
-
-.called {
-  display: flex;
-  align-items: center;
-  overflow: hidden;
 }
 
 .name {

@@ -3,7 +3,7 @@ import { ArrowLeft, GitCompareArrows, RefreshCw, Search, Upload } from '@lucide/
 import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef, watch } from 'vue';
 import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
-import UiTip from '../../widgets/ui/UiTip.vue';
+import UiButton from '../../widgets/ui/UiButton.vue';
 import { hasUnknownSettings } from '../../../shared/results/runs/run';
 import { useSubjectStore } from '../../state/subject/subjectStore';
 import ApplyButton from '../../widgets/measurement/ApplyButton.vue';
@@ -56,7 +56,7 @@ onBeforeUnmount(store.close);
 
 <template>
   <div
-    class="runs"
+    class="screen runs"
     :class="{ dropping }"
     @dragover.prevent="dropping = true"
     @dragleave="left"
@@ -98,35 +98,32 @@ onBeforeUnmount(store.close);
         </span>
         <TagsMenu />
         <span class="space"></span>
-        <UiTip :text="compareBlocked">
-          <button
-            type="button"
-            class="button small-button"
-            :class="{ primary: compareBlocked === '' }"
-            :aria-disabled="compareBlocked !== ''"
-            @click="compare"
-          >
-            <GitCompareArrows :size="13" aria-hidden="true" />Compare{{
-              store.chosen.length === 0 ? '' : ` ${store.chosen.length}`
-            }}
-          </button>
-        </UiTip>
-        <UiTip text="Imports a trials CSV as a run. You can also drop the file here.">
-          <button type="button" class="button small-button" @click="picker?.click()">
-            <Upload :size="13" aria-hidden="true" />Import
-          </button>
-        </UiTip>
+        <UiButton
+          :icon="GitCompareArrows"
+          small
+          :tip="compareBlocked"
+          :class="{ primary: compareBlocked === '' }"
+          :aria-disabled="compareBlocked !== ''"
+          @click="compare"
+        >
+          Compare{{ store.chosen.length === 0 ? '' : ` ${store.chosen.length}` }}
+        </UiButton>
+        <UiButton
+          :icon="Upload"
+          small
+          tip="Imports a trials CSV as a run. You can also drop the file here."
+          @click="picker?.click()"
+        >
+          Import
+        </UiButton>
         <input ref="picker" type="file" accept=".csv,text/csv" multiple hidden @change="picked" />
-        <UiTip :text="`Reload runs from ${lab.hello?.runsFolder ?? 'the folder'}`">
-          <button
-            type="button"
-            class="button small-button icon-only"
-            aria-label="Refresh"
-            @click="store.list"
-          >
-            <RefreshCw :size="13" aria-hidden="true" />
-          </button>
-        </UiTip>
+        <UiButton
+          :icon="RefreshCw"
+          small
+          :tip="`Reload runs from ${lab.hello?.runsFolder ?? 'the folder'}`"
+          aria-label="Refresh"
+          @click="store.list"
+        />
       </header>
       <section class="card list">
         <p v-if="store.problem" class="message" role="alert">{{ store.problem }}</p>
@@ -144,15 +141,6 @@ onBeforeUnmount(store.close);
 </template>
 
 <style scoped>
-.runs {
-  display: flex;
-  flex: 1;
-  flex-direction: column;
-  gap: var(--gap);
-  min-height: 0;
-  padding: var(--gap);
-}
-
 header {
   display: flex;
   align-items: center;
@@ -175,23 +163,9 @@ h2 {
   color: var(--text-faint);
 }
 
-.search input {
-  width: 100%;
-  text-align: left;
-}
-
-.space {
-  flex: 1;
-}
-
 .list {
   flex: 1;
   overflow: auto;
-}
-
-.dropping {
-  outline: 2px dashed var(--accent);
-  outline-offset: -6px;
 }
 
 .message {

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { Pin, Trash2 } from '@lucide/vue';
+import UiButton from '../ui/UiButton.vue';
 import UiTip from '../ui/UiTip.vue';
 
 /** Pin and delete, at the end of a run's or a sweep's row. */
@@ -24,15 +25,12 @@ function remove(event: MouseEvent): void {
       <Pin :size="13" :fill="pinned ? 'currentColor' : 'none'" aria-hidden="true" />
     </button>
   </UiTip>
-  <UiTip text="Delete (can be undone)">
-    <button
-      type="button"
-      class="button quiet icon-only"
-      :aria-label="`Delete ${name}`"
-      :disabled="undeletable"
-      @click="remove"
-    >
-      <Trash2 :size="13" aria-hidden="true" />
-    </button>
-  </UiTip>
+  <UiButton
+    :icon="Trash2"
+    look="quiet"
+    tip="Delete (can be undone)"
+    :aria-label="`Delete ${name}`"
+    :disabled="undeletable"
+    @click="remove"
+  />
 </template>

@@ -5,6 +5,7 @@ import { nodeLetter } from '../../../shared/basics/ids';
 import type { SentCommand } from '../../state/logs/clientStore';
 import { useLogsStore } from '../../state/logs/logsStore';
 import { outcomeInWords } from '../../../shared/cluster/outcomeWords';
+import UiButton from '../ui/UiButton.vue';
 
 /** What became of a command: one word that counts, then its parts. */
 const props = defineProps<{ sent: SentCommand }>();
@@ -45,16 +46,14 @@ const index = computed(() => {
         aria-hidden="true"
       />
       <span class="rest"> <strong :class="words.word">{{ words.word }}</strong> {{ words.rest }} </span>
-      <button
+      <UiButton
         v-if="index !== null"
-        type="button"
-        class="button quiet icon-only"
+        :icon="LocateFixed"
+        look="quiet"
         :aria-label="`Go to entry ${index}`"
         :title="`Go to entry ${index}`"
         @click="logs.goTo(index)"
-      >
-        <LocateFixed :size="13" aria-hidden="true" />
-      </button>
+      />
     </template>
   </p>
 </template>
@@ -96,7 +95,7 @@ svg {
   color: var(--warn);
 }
 
-.button {
+.answer :deep(.button) {
   width: 20px;
   height: 20px;
 }

@@ -141,10 +141,6 @@ form :deep(.field) {
   width: 72px;
 }
 
-form .field input {
-  text-align: left;
-}
-
 .answer {
   flex: 1;
   min-width: 0;

@@ -3,7 +3,7 @@ import { computed, onBeforeUnmount, onMounted, ref, useId, useTemplateRef } from
 import { drawLoop } from '../../basics/drawLoop';
 import { count } from '../../basics/format';
 import { useLabStore } from '../../state/cluster/labStore';
-import UiTip from '../ui/UiTip.vue';
+import UiButton from '../ui/UiButton.vue';
 import { useLogsStore } from '../../state/logs/logsStore';
 import { useFocus } from './useFocus';
 
@@ -94,16 +94,14 @@ function goTo(): void {
           />
         </span>
       </form>
-      <UiTip text="Keeps the newest entries in view (End).">
-        <button
-          type="button"
-          class="button small-button"
-          :aria-pressed="store.following"
-          @click="store.following ? store.stay() : store.follow()"
-        >
-          Follow newest
-        </button>
-      </UiTip>
+      <UiButton
+        small
+        tip="Keeps the newest entries in view (End)."
+        :aria-pressed="store.following"
+        @click="store.following ? store.stay() : store.follow()"
+      >
+        Follow newest
+      </UiButton>
     </template>
   </div>
 </template>
@@ -190,16 +188,12 @@ i {
   height: 22px;
 }
 
-.field input {
-  text-align: left;
-}
-
-.button {
+:deep(.button.small-button) {
   height: 22px;
   font-size: 10.5px;
 }
 
-.button[aria-pressed='true'] {
+:deep(.button.small-button[aria-pressed='true']) {
   border-color: var(--accent);
   background: var(--accent-soft);
   color: var(--accent);

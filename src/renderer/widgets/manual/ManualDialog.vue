@@ -1,8 +1,10 @@
 <script setup lang="ts">
-import { ArrowLeft, X } from '@lucide/vue';
-import { DialogClose, DialogContent, DialogOverlay, DialogPortal, DialogRoot, DialogTitle } from 'reka-ui';
+import { ArrowLeft } from '@lucide/vue';
+import { DialogContent } from 'reka-ui';
 import { computed, nextTick, ref, shallowRef, useTemplateRef } from 'vue';
 import { plural } from '../../basics/format';
+import DialogFrame from '../ui/DialogFrame.vue';
+import DialogHeader from '../ui/DialogHeader.vue';
 import ManualPage from './ManualPage.vue';
 import { GROUPS, PAGES } from './pages';
 import { search } from './search';
@@ -64,67 +66,60 @@ function openFirstHit(): void {
 </script>
 
 <template>
-  <DialogRoot open @update:open="emit('close')">
-    <DialogPortal>
-      <DialogOverlay class="veil" />
-      <DialogContent class="floating manual" :aria-describedby="undefined" @open-auto-focus="begin">
-        <header>
-          <DialogTitle as="h2">Manual</DialogTitle>
-          <button
-            type="button"
-            class="button quiet small-button"
-            :aria-disabled="earlier.length === 0"
-            @click="back"
-          >
-            <ArrowLeft :size="13" aria-hidden="true" />Back
-          </button>
-          <form class="field" role="search" @submit.prevent="openFirstHit">
-            <input
-              v-model="query"
-              aria-label="Search the manual"
-              placeholder="Search"
-              maxlength="200"
-              autocomplete="off"
-              @input="reader?.scrollTo({ top: 0 })"
-            />
-          </form>
-          <DialogClose class="button quiet icon-only" aria-label="Close">
-            <X :size="16" aria-hidden="true" />
-          </DialogClose>
-        </header>
-        <div
-          ref="reader"
-          class="reader"
-          tabindex="0"
-          role="region"
-          :aria-label="hits ? 'Search results' : page?.title"
+  <DialogFrame open @update:open="emit('close')">
+    <DialogContent class="floating manual" :aria-describedby="undefined" @open-auto-focus="begin">
+      <DialogHeader class="top" title="Manual">
+        <button
+          type="button"
+          class="button quiet small-button"
+          :aria-disabled="earlier.length === 0"
+          @click="back"
         >
-          <template v-if="hits !== null">
-            <p class="soft" role="status">{{ plural(hits.length, 'section') }} found</p>
-            <button v-for="hit in hits" :key="hit.place" type="button" class="hit" @click="go(hit.place)">
-              <strong>{{ hit.title }}</strong><span class="soft">{{ hit.excerpt }}</span>
-            </button>
-          </template>
-          <ManualPage v-else-if="page" :key="page.name" :page="page" @go="go" />
-          <p v-else class="soft">The manual has no page “{{ name }}”.</p>
-        </div>
-        <nav aria-label="Pages">
-          <template v-for="{ group, pages } in GROUPS" :key="group">
-            <h3 class="faint small">{{ group }}</h3>
-            <button
-              v-for="one in pages"
-              :key="one.name"
-              type="button"
-              :aria-current="hits === null && one.name === name ? 'page' : undefined"
-              @click="go(one.name)"
-            >
-              {{ one.title }}
-            </button>
-          </template>
-        </nav>
-      </DialogContent>
-    </DialogPortal>
-  </DialogRoot>
+          <ArrowLeft :size="13" aria-hidden="true" />Back
+        </button>
+        <form class="field" role="search" @submit.prevent="openFirstHit">
+          <input
+            v-model="query"
+            aria-label="Search the manual"
+            placeholder="Search"
+            maxlength="200"
+            autocomplete="off"
+            @input="reader?.scrollTo({ top: 0 })"
+          />
+        </form>
+      </DialogHeader>
+      <div
+        ref="reader"
+        class="reader"
+        tabindex="0"
+        role="region"
+        :aria-label="hits ? 'Search results' : page?.title"
+      >
+        <template v-if="hits !== null">
+          <p class="soft" role="status">{{ plural(hits.length, 'section') }} found</p>
+          <button v-for="hit in hits" :key="hit.place" type="button" class="hit" @click="go(hit.place)">
+            <strong>{{ hit.title }}</strong><span class="soft">{{ hit.excerpt }}</span>
+          </button>
+        </template>
+        <ManualPage v-else-if="page" :key="page.name" :page="page" @go="go" />
+        <p v-else class="soft">The manual has no page “{{ name }}”.</p>
+      </div>
+      <nav aria-label="Pages">
+        <template v-for="{ group, pages } in GROUPS" :key="group">
+          <h3 class="faint small">{{ group }}</h3>
+          <button
+            v-for="one in pages"
+            :key="one.name"
+            type="button"
+            :aria-current="hits === null && one.name === name ? 'page' : undefined"
+            @click="go(one.name)"
+          >
+            {{ one.title }}
+          </button>
+        </template>
+      </nav>
+    </DialogContent>
+  </DialogFrame>
 </template>
 
 <style scoped>
@@ -138,27 +133,14 @@ function openFirstHit(): void {
   overflow: hidden;
 }
 
-header {
-  display: flex;
+.top {
   grid-area: top;
-  align-items: center;
-  gap: 10px;
   padding: 9px 12px 9px 18px;
   border-bottom: 1px solid var(--line);
 }
 
-h2 {
-  width: 206px;
-  font-size: 15px;
-}
-
 .field {
   width: 260px;
-  margin-left: auto;
-}
-
-.field input {
-  text-align: left;
 }
 
 .field input::placeholder {

@@ -2,7 +2,7 @@
 import { Radio } from '@lucide/vue';
 import type { Experiment } from '../../../shared/experiment/experiment';
 import { useApplying } from '../../state/tuning/useApplying';
-import UiTip from '../ui/UiTip.vue';
+import UiButton from '../ui/UiButton.vue';
 
 /** Gives the live cluster the settings of a run or a cell. */
 const props = defineProps<{
@@ -20,19 +20,13 @@ async function apply(): Promise<void> {
 </script>
 
 <template>
-  <UiTip
-    :text="
-      applying.blocked() ??
-      'Applies timeouts, network, load and faults. A different node count, durability, system or set of faults starts a new cluster.'
-    "
+  <UiButton
+    :icon="Radio"
+    small
+    :blocked="applying.blocked()"
+    tip="Applies timeouts, network, load and faults. A different node count, durability, system or set of faults starts a new cluster."
+    @click="apply"
   >
-    <button
-      type="button"
-      class="button small-button"
-      :aria-disabled="applying.blocked() !== null"
-      @click="apply"
-    >
-      <Radio :size="13" aria-hidden="true" />Apply to the live cluster
-    </button>
-  </UiTip>
+    Apply to the live cluster
+  </UiButton>
 </template>

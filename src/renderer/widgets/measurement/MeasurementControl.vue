@@ -180,7 +180,7 @@ function start(): void {
                 <UiTip :text="HOW" side="left"><span>Crash mode</span></UiTip>
                 <SegmentedField v-model="mode" label="Crash mode" :options="modes" />
               </template>
-              <div v-if="applied.fast && tuning.settings.durability === 'fsync'" class="wide">
+              <div v-if="applied.fast && tuning.settings.durability === 'fsync'" class="full-row">
                 <FlushSwitch v-model="measurement.options.flush" />
               </div>
               <NumberField
@@ -275,10 +275,6 @@ function start(): void {
   align-items: center;
   gap: 8px;
   margin: 12px 0;
-}
-
-.wide {
-  grid-column: 1 / -1;
 }
 
 .why {

@@ -90,7 +90,7 @@ async function apply(own: boolean): Promise<void> {
     @usual="apply(false)"
   >
     <SegmentedField
-      class="full"
+      class="full-row"
       label="Direction"
       :model-value="direction"
       :options="directions"
@@ -122,9 +122,3 @@ async function apply(own: boolean): Promise<void> {
     />
   </OwnConditionsDialog>
 </template>
-
-<style scoped>
-.full {
-  grid-column: 1 / -1;
-}
-</style>

@@ -9,6 +9,7 @@ import { colourToken } from '../ui/colours';
 import { count, megabytes, UNKNOWN } from '../../basics/format';
 import type { InspectorPlace } from './inspectorPlace';
 import { hasLostElection, learnt, nodeState, percent, stateName, votesOf } from './nodeLook';
+import UiButton from '../ui/UiButton.vue';
 
 /** Everything that is known of the selected node. */
 const props = defineProps<{
@@ -76,9 +77,7 @@ const rows = computed<readonly (readonly [string, string])[]>(() => {
       <span class="state"
         >{{ stateName(nodeState(snapshot, cluster.leader)) }}{{ isolated ? ', isolated' : '' }}</span
       >
-      <button type="button" class="button quiet icon-only" aria-label="Deselect node" @click="emit('close')">
-        <X :size="14" aria-hidden="true" />
-      </button>
+      <UiButton :icon="X" look="quiet" aria-label="Deselect node" @click="emit('close')" />
     </header>
     <dl>
       <template v-for="[name, value] in rows" :key="name">

@@ -26,12 +26,4 @@ form {
   gap: 10px;
   margin-top: 14px;
 }
-
-footer {
-  grid-column: 1 / -1;
-  display: flex;
-  justify-content: flex-end;
-  gap: 8px;
-  margin-top: 6px;
-}
 </style>

@@ -124,7 +124,7 @@ function apply(): void {
   display: grid;
   grid-template-columns: repeat(3, 1fr);
   gap: 10px;
-  margin-top: 14px;
+  margin: 14px 0;
 }
 
 .side {
@@ -175,13 +175,6 @@ h3 {
 .faint {
   color: var(--text-faint);
   font-size: var(--size-small);
-}
-
-footer {
-  display: flex;
-  align-items: center;
-  gap: 8px;
-  margin-top: 14px;
 }
 
 .words {

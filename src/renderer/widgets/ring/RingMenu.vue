@@ -2,7 +2,6 @@
 import { ChevronRight, Link2Off } from '@lucide/vue';
 import {
   DropdownMenuContent,
-  DropdownMenuItem,
   DropdownMenuLabel,
   DropdownMenuPortal,
   DropdownMenuRoot,
@@ -14,6 +13,7 @@ import {
 import { computed } from 'vue';
 import type { ClusterSnapshot } from '../../../shared/cluster/clusterSnapshot';
 import { nodeLetter } from '../../../shared/basics/ids';
+import MenuItem from '../ui/MenuItem.vue';
 import { linkMenu, nodeLinksMenu, nodeMenu, type MenuChoice, type MenuSubject } from './ringMenu';
 
 /** The menu of a node or a link, where it was opened (`x`, `y`: window pixels). */
@@ -64,16 +64,15 @@ const links = computed(() =>
         <DropdownMenuLabel v-if="blocked" class="menu-label why">{{ blocked }}</DropdownMenuLabel>
         <template v-for="item in items" :key="item.title">
           <DropdownMenuSeparator v-if="item.apart" class="menu-line" />
-          <DropdownMenuItem
-            class="menu-item"
+          <MenuItem
+            :icon="item.icon"
             :class="{ danger: item.danger && !(blocked ?? item.blocked) }"
             :disabled="(blocked ?? item.blocked) !== null"
             @select="emit('choose', item.choice)"
           >
-            <component :is="item.icon" :size="15" :stroke-width="1.9" aria-hidden="true" />
             <span class="grow">{{ item.title }}</span>
             <span class="faint small">{{ item.blocked ?? item.hint }}</span>
-          </DropdownMenuItem>
+          </MenuItem>
         </template>
         <DropdownMenuSub v-if="links.length > 0">
           <DropdownMenuSubTrigger class="menu-item" :disabled="blocked !== null">
@@ -83,15 +82,14 @@ const links = computed(() =>
           </DropdownMenuSubTrigger>
           <DropdownMenuPortal>
             <DropdownMenuSubContent class="floating menu" :side-offset="4" :collision-padding="8">
-              <DropdownMenuItem
+              <MenuItem
                 v-for="link in links"
                 :key="link.title"
-                class="menu-item"
+                :icon="link.icon"
                 @select="emit('choose', link.choice)"
               >
-                <component :is="link.icon" :size="15" :stroke-width="1.9" aria-hidden="true" />
                 <span class="grow">{{ link.title }}</span>
-              </DropdownMenuItem>
+              </MenuItem>
             </DropdownMenuSubContent>
           </DropdownMenuPortal>
         </DropdownMenuSub>

@@ -26,19 +26,16 @@ function wipe(): void {
     :about="`${letter} is killed and restarted with an empty disk. It loses its term, vote and log, which breaks Raft’s durability assumption (§5.1): it may vote twice in a term, and committed entries may be lost. This cannot be undone. Its log is replicated again with the next commands, or by the next leader.`"
     @update:open="(open) => !open && emit('close')"
   >
-    <form @submit.prevent="wipe()">
+    <footer>
       <button type="button" class="button" @click="emit('close')">Cancel</button>
-      <button type="submit" class="button wipe">Wipe disk</button>
-    </form>
+      <button type="button" class="button wipe" @click="wipe()">Wipe disk</button>
+    </footer>
   </UiDialog>
 </template>
 
 <style scoped>
-form {
-  display: flex;
-  justify-content: flex-end;
-  gap: 8px;
-  margin-top: 14px;
+footer {
+  padding-top: 10px;
 }
 
 .wipe {

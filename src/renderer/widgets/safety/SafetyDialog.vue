@@ -1,14 +1,6 @@
 <script setup lang="ts">
-import { FolderOpen, TriangleAlert, X } from '@lucide/vue';
-import {
-  DialogClose,
-  DialogContent,
-  DialogDescription,
-  DialogOverlay,
-  DialogPortal,
-  DialogRoot,
-  DialogTitle,
-} from 'reka-ui';
+import { FolderOpen, TriangleAlert } from '@lucide/vue';
+import { DialogContent } from 'reka-ui';
 import { computed, onBeforeUnmount, ref, useTemplateRef, watch } from 'vue';
 import { inSeries } from '../../../shared/basics/format';
 import { MAX_NODES, nodeLetter, serverIds } from '../../../shared/basics/ids';
@@ -23,6 +15,8 @@ import { nodesIn } from './eventLanes';
 import BlockTable from '../blocks/BlockTable.vue';
 import { useSafetyStore } from '../../state/safety/safetyStore';
 import ViolationCard from './ViolationCard.vue';
+import DialogFrame from '../ui/DialogFrame.vue';
+import DialogHeader from '../ui/DialogHeader.vue';
 
 /** What was checked: of the running cluster, or of a trace that was written elsewhere. */
 const safety = useSafetyStore();
@@ -104,78 +98,68 @@ function dropped(event: DragEvent): void {
 </script>
 
 <template>
-  <DialogRoot v-model:open="safety.open">
-    <DialogPortal>
-      <DialogOverlay class="veil" />
-      <DialogContent
-        class="floating checks"
-        :class="{ dropping }"
-        @dragover.prevent="dropping = true"
-        @dragleave="dropping = false"
-        @drop.prevent="dropped"
-      >
-        <header>
-          <div class="grow">
-            <DialogTitle as="h2">Safety checks</DialogTitle>
-            <DialogDescription class="soft">{{ about }}</DialogDescription>
+  <DialogFrame v-model:open="safety.open">
+    <DialogContent
+      class="floating checks"
+      :class="{ dropping }"
+      @dragover.prevent="dropping = true"
+      @dragleave="dropping = false"
+      @drop.prevent="dropped"
+    >
+      <DialogHeader title="Safety checks" :about="about">
+        <button
+          v-if="safety.trace !== null || safety.problem !== null"
+          type="button"
+          class="button"
+          @click="safety.closeTrace"
+        >
+          The running cluster
+        </button>
+        <button type="button" class="button" :disabled="safety.isReading" @click="picker?.click()">
+          <FolderOpen :size="15" aria-hidden="true" />{{ safety.isReading ? 'Checking…' : 'Check a trace' }}
+        </button>
+        <input
+          ref="picker"
+          type="file"
+          hidden
+          multiple
+          accept=".jsonl,.ndjson,.json,.edn,.log,.txt"
+          aria-label="Trace"
+          @change="picked"
+        />
+      </DialogHeader>
+      <p v-if="problem !== null" class="notice problem selectable" role="alert">{{ problem }}</p>
+      <div class="parts">
+        <p v-if="safety.report === null" class="soft">
+          No cluster is running. Drop the files of a Raft trace or a Jepsen history here to check them.
+        </p>
+        <template v-else-if="safety.problem === null">
+          <div v-if="warnings.length > 0" class="notice warnings selectable" role="status">
+            <p v-for="warning in warnings" :key="warning">
+              <TriangleAlert :size="14" aria-hidden="true" />{{ warning }}
+            </p>
           </div>
-          <button
-            v-if="safety.trace !== null || safety.problem !== null"
-            type="button"
-            class="button"
-            @click="safety.closeTrace"
-          >
-            The running cluster
-          </button>
-          <button type="button" class="button" :disabled="safety.isReading" @click="picker?.click()">
-            <FolderOpen :size="15" aria-hidden="true" />{{ safety.isReading ? 'Checking…' : 'Check a trace' }}
-          </button>
-          <input
-            ref="picker"
-            type="file"
-            hidden
-            multiple
-            accept=".jsonl,.ndjson,.json,.edn,.log,.txt"
-            aria-label="Trace"
-            @change="picked"
+          <BlockTable :table="propertyTable(results, true)" />
+          <ViolationCard
+            v-for="(violation, at) in safety.report.violations"
+            :key="`${at} ${violation.property} ${violation.text}`"
+            :violation="violation"
+            :nodes="nodes"
+            :is-live="safety.trace === null"
           />
-          <DialogClose class="button quiet icon-only" aria-label="Close">
-            <X :size="16" aria-hidden="true" />
-          </DialogClose>
-        </header>
-        <p v-if="problem !== null" class="notice problem selectable" role="alert">{{ problem }}</p>
-        <div class="parts">
-          <p v-if="safety.report === null" class="soft">
-            No cluster is running. Drop the files of a Raft trace or a Jepsen history here to check them.
-          </p>
-          <template v-else-if="safety.problem === null">
-            <div v-if="warnings.length > 0" class="notice warnings selectable" role="status">
-              <p v-for="warning in warnings" :key="warning">
-                <TriangleAlert :size="14" aria-hidden="true" />{{ warning }}
-              </p>
-            </div>
-            <BlockTable :table="propertyTable(results, true)" />
-            <ViolationCard
-              v-for="(violation, at) in safety.report.violations"
-              :key="`${at} ${violation.property} ${violation.text}`"
-              :violation="violation"
+          <section v-if="safety.trace !== null && safety.trace.drawn.length > 0" class="whole">
+            <h3>Full trace</h3>
+            <EventDiagram
+              v-model:chosen="chosen"
+              :events="safety.trace.drawn"
               :nodes="nodes"
-              :is-live="safety.trace === null"
+              :marked="marked"
             />
-            <section v-if="safety.trace !== null && safety.trace.drawn.length > 0" class="whole">
-              <h3>Full trace</h3>
-              <EventDiagram
-                v-model:chosen="chosen"
-                :events="safety.trace.drawn"
-                :nodes="nodes"
-                :marked="marked"
-              />
-            </section>
-          </template>
-        </div>
-      </DialogContent>
-    </DialogPortal>
-  </DialogRoot>
+          </section>
+        </template>
+      </div>
+    </DialogContent>
+  </DialogFrame>
 </template>
 
 <style scoped>
@@ -190,27 +174,6 @@ function dropped(event: DragEvent): void {
   max-height: calc(100vh - 60px);
   padding: 14px 16px 16px;
   transform: translate(-50%, -50%);
-}
-
-.dropping {
-  outline: 2px dashed var(--accent);
-  outline-offset: -6px;
-}
-
-header {
-  display: flex;
-  gap: 8px;
-  align-items: center;
-}
-
-.grow {
-  flex: 1;
-  min-width: 0;
-  overflow-wrap: anywhere;
-}
-
-h2 {
-  font-size: 15px;
 }
 
 .parts {

@@ -2,7 +2,7 @@
 import { Crosshair, Download } from '@lucide/vue';
 import { ref } from 'vue';
 import { PROPERTIES, type Violation } from '../../../shared/safety/violation';
-import UiTip from '../ui/UiTip.vue';
+import UiButton from '../ui/UiButton.vue';
 import EventDiagram from './EventDiagram.vue';
 import OperationDiagram from './OperationDiagram.vue';
 import { useSafetyStore } from '../../state/safety/safetyStore';
@@ -26,16 +26,23 @@ const chosen = ref(props.violation.events.length - 1);
     <header>
       <h3>{{ PROPERTIES[violation.property].name }}</h3>
       <p class="selectable">{{ violation.text }}.</p>
-      <UiTip v-if="isLive && safety.momentOf(violation) !== null" text="Shows the cluster at that moment.">
-        <button type="button" class="button small-button" @click="safety.showMoment(violation)">
-          <Crosshair :size="13" aria-hidden="true" />Show
-        </button>
-      </UiTip>
-      <UiTip text="Saves these events as a trace that reproduces the violation when checked.">
-        <button type="button" class="button small-button" @click="safety.save(violation)">
-          <Download :size="13" aria-hidden="true" />Save
-        </button>
-      </UiTip>
+      <UiButton
+        v-if="isLive && safety.momentOf(violation) !== null"
+        :icon="Crosshair"
+        small
+        tip="Shows the cluster at that moment."
+        @click="safety.showMoment(violation)"
+      >
+        Show
+      </UiButton>
+      <UiButton
+        :icon="Download"
+        small
+        tip="Saves these events as a trace that reproduces the violation when checked."
+        @click="safety.save(violation)"
+      >
+        Save
+      </UiButton>
     </header>
     <OperationDiagram v-if="violation.property === 'linearizability'" :events="violation.events" />
     <EventDiagram v-else v-model:chosen="chosen" :events="violation.events" :nodes="nodes" />

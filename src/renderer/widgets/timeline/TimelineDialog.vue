@@ -1,17 +1,11 @@
 <script setup lang="ts">
-import { ChevronLeft, ChevronRight, Maximize2, X } from '@lucide/vue';
-import {
-  DialogClose,
-  DialogContent,
-  DialogDescription,
-  DialogOverlay,
-  DialogPortal,
-  DialogRoot,
-  DialogTitle,
-} from 'reka-ui';
+import { ChevronLeft, ChevronRight, Maximize2 } from '@lucide/vue';
+import { DialogContent } from 'reka-ui';
 import { shallowRef } from 'vue';
 import { count } from '../../basics/format';
-import UiTip from '../ui/UiTip.vue';
+import DialogFrame from '../ui/DialogFrame.vue';
+import DialogHeader from '../ui/DialogHeader.vue';
+import UiButton from '../ui/UiButton.vue';
 import TimelineLegend from './TimelineLegend.vue';
 import TimelinePlot from './TimelinePlot.vue';
 import type { Timeline } from './timeline';
@@ -77,73 +71,54 @@ function key(press: KeyboardEvent): void {
 </script>
 
 <template>
-  <DialogRoot open @update:open="emit('close')">
-    <DialogPortal>
-      <DialogOverlay class="veil" />
-      <DialogContent class="floating timeline" @keydown="key" @open-auto-focus="focusAll">
-        <header>
-          <div class="grow">
-            <DialogTitle as="h2">{{ title }}</DialogTitle>
-            <DialogDescription class="soft">{{ story }}</DialogDescription>
-          </div>
-          <span class="faint">{{ order }}, {{ count(position + 1) }} of {{ count(total) }}</span>
-          <UiTip :text="`The previous ${of}.`" keys="PageUp">
-            <button
-              type="button"
-              class="button icon-only"
-              :aria-label="`Previous ${of}`"
-              :disabled="position === 0"
-              @click="emit('leaf', -1)"
-            >
-              <ChevronLeft :size="16" aria-hidden="true" />
-            </button>
-          </UiTip>
-          <UiTip :text="`The next ${of}.`" keys="PageDown">
-            <button
-              type="button"
-              class="button icon-only"
-              :aria-label="`Next ${of}`"
-              :disabled="position === total - 1"
-              @click="emit('leaf', 1)"
-            >
-              <ChevronRight :size="16" aria-hidden="true" />
-            </button>
-          </UiTip>
-          <UiTip :text="`The whole ${of}.`" keys="0">
-            <button type="button" class="button icon-only" :aria-label="`Whole ${of}`" @click="whole">
-              <Maximize2 :size="14" aria-hidden="true" />
-            </button>
-          </UiTip>
-          <DialogClose class="button quiet icon-only" aria-label="Close">
-            <X :size="16" aria-hidden="true" />
-          </DialogClose>
-        </header>
-        <p v-if="trace === null" class="empty soft">{{ absence }}</p>
-        <template v-else>
-          <div class="told">
-            <p role="status">{{ words }}</p>
-            <button
-              v-if="failedTerms.length > 1"
-              type="button"
-              class="button small-button"
-              @click="nextFailed"
-            >
-              Failed term {{ failed === null ? '' : failedTerms.indexOf(failed) + 1 }} of
-              {{ failedTerms.length }} <kbd aria-hidden="true">F</kbd>
-            </button>
-            <button type="button" class="button small-button" @click="move(-1)">
-              Previous event <kbd aria-hidden="true">,</kbd>
-            </button>
-            <button type="button" class="button small-button" @click="move(1)">
-              Next event <kbd aria-hidden="true">.</kbd>
-            </button>
-          </div>
-          <TimelinePlot v-model:view="view" :trace="trace" :event="event" />
-          <TimelineLegend :of="of" with-keys />
-        </template>
-      </DialogContent>
-    </DialogPortal>
-  </DialogRoot>
+  <DialogFrame open @update:open="emit('close')">
+    <DialogContent class="floating timeline" @keydown="key" @open-auto-focus="focusAll">
+      <DialogHeader :title="title" :about="story">
+        <span class="faint">{{ order }}, {{ count(position + 1) }} of {{ count(total) }}</span>
+        <UiButton
+          :icon="ChevronLeft"
+          :tip="`The previous ${of}.`"
+          keys="PageUp"
+          :aria-label="`Previous ${of}`"
+          :disabled="position === 0"
+          @click="emit('leaf', -1)"
+        />
+        <UiButton
+          :icon="ChevronRight"
+          :tip="`The next ${of}.`"
+          keys="PageDown"
+          :aria-label="`Next ${of}`"
+          :disabled="position === total - 1"
+          @click="emit('leaf', 1)"
+        />
+        <UiButton
+          :icon="Maximize2"
+          :tip="`The whole ${of}.`"
+          keys="0"
+          :aria-label="`Whole ${of}`"
+          @click="whole"
+        />
+      </DialogHeader>
+      <p v-if="trace === null" class="empty soft">{{ absence }}</p>
+      <template v-else>
+        <div class="told">
+          <p role="status">{{ words }}</p>
+          <button v-if="failedTerms.length > 1" type="button" class="button small-button" @click="nextFailed">
+            Failed term {{ failed === null ? '' : failedTerms.indexOf(failed) + 1 }} of
+            {{ failedTerms.length }} <kbd aria-hidden="true">F</kbd>
+          </button>
+          <button type="button" class="button small-button" @click="move(-1)">
+            Previous event <kbd aria-hidden="true">,</kbd>
+          </button>
+          <button type="button" class="button small-button" @click="move(1)">
+            Next event <kbd aria-hidden="true">.</kbd>
+          </button>
+        </div>
+        <TimelinePlot v-model:view="view" :trace="trace" :event="event" />
+        <TimelineLegend :of="of" with-keys />
+      </template>
+    </DialogContent>
+  </DialogFrame>
 </template>
 
 <style scoped>
@@ -156,17 +131,6 @@ function key(press: KeyboardEvent): void {
   padding: 14px 16px 12px;
 }
 
-header {
-  display: flex;
-  align-items: center;
-  gap: 8px;
-}
-
-.grow {
-  flex: 1;
-  min-width: 0;
-}
-
 .told {
   display: flex;
   align-items: center;
@@ -176,10 +140,6 @@ header {
 .told p {
   flex: 1;
   font-weight: 520;
-}
-
-h2 {
-  font-size: 15px;
 }
 
 .empty {

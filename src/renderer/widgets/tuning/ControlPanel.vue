@@ -16,6 +16,7 @@ import SegmentedField from '../ui/SegmentedField.vue';
 import SystemField from '../ui/SystemField.vue';
 import { numberLimits, settingNumberField } from '../ui/settingField';
 import SwitchRow from '../ui/SwitchRow.vue';
+import UiButton from '../ui/UiButton.vue';
 import UiTip from '../ui/UiTip.vue';
 import LoadDetails from './LoadDetails.vue';
 import PresetsMenu from './PresetsMenu.vue';
@@ -99,21 +100,15 @@ function onToggle({ target }: Event): void {
         <h2>Election timeout</h2>
       </UiTip>
       <span class="space"></span>
-      <UiTip
+      <UiButton
         v-if="tuning.canUndo"
-        :text="actions.undoRetune.blocked() ?? actions.undoRetune.about"
-        side="bottom"
-      >
-        <button
-          type="button"
-          class="button quiet icon-only"
-          aria-label="Undo settings change"
-          :aria-disabled="actions.undoRetune.blocked() !== null"
-          @click="actions.undoRetune.blocked() === null && tuning.undo()"
-        >
-          <Undo2 :size="14" aria-hidden="true" />
-        </button>
-      </UiTip>
+        :icon="Undo2"
+        look="quiet"
+        :blocked="actions.undoRetune.blocked()"
+        :tip="actions.undoRetune.about"
+        aria-label="Undo settings change"
+        @click="actions.undoRetune.blocked() === null && tuning.undo()"
+      />
       <PresetsMenu :disabled="measurement.running || lab.connection.kind !== 'connected'" />
     </header>
 
@@ -227,10 +222,6 @@ header {
   align-items: center;
   gap: 2px;
   margin-bottom: -5px;
-}
-
-.space {
-  flex: 1;
 }
 
 header :deep(.button:not(:disabled)) {

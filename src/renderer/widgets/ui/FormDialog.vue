@@ -42,12 +42,4 @@ p {
   grid-column: 1 / -1;
   color: var(--warn);
 }
-
-footer {
-  display: flex;
-  grid-column: 1 / -1;
-  justify-content: flex-end;
-  gap: 8px;
-  margin-top: 4px;
-}
 </style>

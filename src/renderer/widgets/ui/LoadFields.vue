@@ -43,7 +43,7 @@ const emit = defineEmits<{ change: [part: Partial<Load>] }>();
     :disabled="disabled"
     @update:model-value="emit('change', { keySkew: $event || null })"
   />
-  <div v-if="!without?.has('leaseReads')" class="wide">
+  <div v-if="!without?.has('leaseReads')" class="full-row">
     <SwitchRow
       :model-value="load.leaseReads ?? false"
       v-bind="settingField('leaseReads')"
@@ -52,9 +52,3 @@ const emit = defineEmits<{ change: [part: Partial<Load>] }>();
     />
   </div>
 </template>
-
-<style scoped>
-.wide {
-  grid-column: 1 / -1;
-}
-</style>

@@ -54,8 +54,4 @@ function picked(): void {
   flex: 1;
   min-width: 0;
 }
-
-.field input {
-  text-align: left;
-}
 </style>

@@ -171,10 +171,6 @@ form {
   min-width: 0;
 }
 
-.sites input {
-  text-align: left;
-}
-
 .trips {
   display: grid;
   grid-template-columns: 1fr 150px;
@@ -185,11 +181,5 @@ form {
 .problem {
   color: var(--bad);
   font-size: var(--size-small);
-}
-
-footer {
-  display: flex;
-  justify-content: flex-end;
-  gap: 8px;
 }
 </style>

@@ -43,9 +43,3 @@ defineProps<{
     </PopoverPortal>
   </PopoverRoot>
 </template>
-
-<style scoped>
-.marked {
-  color: var(--accent);
-}
-</style>

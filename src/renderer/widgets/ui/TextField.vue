@@ -99,4 +99,8 @@ function leave(): void {
 .field {
   width: 100%;
 }
+
+input {
+  text-align: right;
+}
 </style>

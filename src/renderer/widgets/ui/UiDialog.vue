@@ -1,14 +1,7 @@
 <script setup lang="ts">
-import { X } from '@lucide/vue';
-import {
-  DialogClose,
-  DialogContent,
-  DialogDescription,
-  DialogOverlay,
-  DialogPortal,
-  DialogRoot,
-  DialogTitle,
-} from 'reka-ui';
+import { DialogContent } from 'reka-ui';
+import DialogFrame from './DialogFrame.vue';
+import DialogHeader from './DialogHeader.vue';
 
 /** A dialog with a title and a sentence. Escape, the cross and a click outside close it. */
 defineProps<{ title: string; about: string; wide?: boolean }>();
@@ -29,21 +22,12 @@ function focusFirst(event: Event): void {
 </script>
 
 <template>
-  <DialogRoot v-if="open" v-model:open="open">
-    <DialogPortal>
-      <DialogOverlay class="veil" />
-      <DialogContent class="floating dialog" :class="{ wide }" @open-auto-focus="focusFirst">
-        <header>
-          <DialogTitle as="h2">{{ title }}</DialogTitle>
-          <DialogClose class="button quiet icon-only" aria-label="Close">
-            <X :size="16" aria-hidden="true" />
-          </DialogClose>
-        </header>
-        <DialogDescription class="soft">{{ about }}</DialogDescription>
-        <slot />
-      </DialogContent>
-    </DialogPortal>
-  </DialogRoot>
+  <DialogFrame v-if="open" v-model:open="open">
+    <DialogContent class="floating dialog" :class="{ wide }" @open-auto-focus="focusFirst">
+      <DialogHeader :title="title" :about="about" />
+      <slot />
+    </DialogContent>
+  </DialogFrame>
 </template>
 
 <style scoped>
@@ -63,14 +47,12 @@ function focusFirst(event: Event): void {
   width: min(640px, calc(100vw - 40px));
 }
 
-header {
+.dialog :deep(footer) {
   display: flex;
+  grid-column: 1 / -1;
   align-items: center;
-  justify-content: space-between;
-  margin-bottom: 2px;
-}
-
-h2 {
-  font-size: 15px;
+  justify-content: flex-end;
+  gap: 8px;
+  margin-top: 4px;
 }
 </style>
