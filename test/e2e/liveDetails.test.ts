@@ -3,7 +3,7 @@ import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { ARTIFACTS, ENDED_WELL, launchChromium, newPage, QUIET, serveLab, type ServedLab } from './support';
 
-/** Focus and layout of the live screen, which only a real browser can show. */
+/** Focus and layout of the window, which only a real browser can show. */
 let lab: ServedLab;
 let browser: Browser;
 let page: Page;
@@ -87,4 +87,16 @@ it('the status bar shows an event of any length whole', async () => {
     );
   });
   expect(fits).toBe(true);
+});
+
+it('a long sweep name leaves room for the progress', async () => {
+  await page.getByRole('button', { name: 'Experiments', exact: true }).click();
+  await page.locator('.field.name input').fill('A long name '.repeat(6));
+  await page.getByLabel('Trials per cell').fill('100000');
+  await page.getByRole('button', { name: 'Start sweep' }).click();
+  const words = page.locator('.sweep .words', { hasText: 'left' });
+  await words.waitFor();
+  const overflowPx = await words.evaluate((text) => text.scrollWidth - text.parentElement!.clientWidth);
+  await page.getByRole('button', { name: 'Stop', exact: true }).click();
+  expect(overflowPx).toBeLessThanOrEqual(0);
 });

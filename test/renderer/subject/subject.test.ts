@@ -142,7 +142,9 @@ describe('table, charts and Export', () => {
     await measure(3);
     await press('Runs');
     expect(window.text()).not.toContain('Export CSV');
+    expect(textOf('thead')).toContain('latency');
     await click(document.querySelector('tbody tr:last-child .name')!);
+    expect(textOf('[aria-label="Run details"] footer')).toBe('Timelines');
     await press('Export CSV');
     expect(lastCall('exportRun')).toEqual({ runId, kind: 'trials' });
     await press('More export options');

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { experimentSchema } from '../../../../src/shared/experiment/experiment';
-import { titleOfRun } from '../../../../src/shared/results/runs/title';
+import { parseDistribution } from '../../../../src/shared/delays/distribution';
+import { runForJson, titleOfRun } from '../../../../src/shared/results/runs/title';
 import { usualSettings } from '../../../../src/shared/systems/measured';
 import { DEFAULT_SETTINGS } from '../../../../src/shared/cluster/settings';
 
@@ -31,4 +32,15 @@ it.each([
   ],
 ])('%j is called "%s"', (experiment, title) => {
   expect(titleOfRun(experimentSchema.parse(experiment))).toBe(title);
+});
+
+it('a title says "latency", and keeps the released "delay" in JSON', () => {
+  const links = [{ from: 1, to: 2, delay: parseDistribution('40') }];
+  const experiment = experimentSchema.parse({
+    cluster: { ...DEFAULT_SETTINGS, latency: parseDistribution('15') },
+    conditions: { links },
+  });
+  const name = titleOfRun(experiment);
+  expect(name).toContain('A→B latency 40 ms, latency 15 ms');
+  expect(runForJson({ name, experiment }).name).toContain('A→B delay 40 ms, delay 15 ms');
 });
