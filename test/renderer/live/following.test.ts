@@ -44,9 +44,9 @@ async function open() {
 it('the window shows the followed cluster under its own name, and then the live cluster again', async () => {
   const { follow, pass, text } = await open();
   await follow(1, 40);
-  for (const words of ['Three nodes', 'One of the measured clusters', 'term 40'])
+  for (const words of ['Three nodes', 'One of the measured clusters', 'term 40', 'dropped'])
     expect(text()).toContain(words);
-  expect(text()).not.toContain('on loopback');
+  expect(text()).not.toMatch(/on loopback|SIGKILL/);
   await pass(100);
   expect(text()).toContain('5 processes on loopback UDP');
   expect(text()).not.toContain('measured cluster');

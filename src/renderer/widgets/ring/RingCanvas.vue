@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { onBeforeUnmount, onMounted, useTemplateRef } from 'vue';
+import { FAST_FRAME_MS } from '../../../shared/contract/measurement';
 import { useColours } from '../ui/colours';
 import { drawLoop } from '../../basics/drawLoop';
 import { useLabStore } from '../../state/cluster/labStore';
@@ -25,7 +26,8 @@ const canvas = useTemplateRef<HTMLCanvasElement>('canvas');
 function draw(localMs: number): void {
   const element = canvas.value;
   const context = element?.getContext('2d') ?? null;
-  const nowMs = lab.buffers.clock.at(localMs);
+  // A followed cluster's snapshot is about a frame old. At the present time, its timers would all look expired.
+  const nowMs = lab.buffers.clock.at(localMs - (lab.following ? FAST_FRAME_MS : 0));
   const cluster = lab.view.latest;
   if (element === null || context === null || nowMs === null || cluster === null) return;
   const width = Math.round(props.layout.width * window.devicePixelRatio);

@@ -2,6 +2,7 @@
 import { computed } from 'vue';
 import { inRoom } from '../../../shared/basics/characters';
 import { count } from '../../basics/format';
+import { useLabStore } from '../../state/cluster/labStore';
 import { TOP_WORDS_UP_PX, WORDS_GAP_PX } from './layout';
 import { stateName, type NodeState } from './nodeLook';
 
@@ -23,6 +24,7 @@ const props = defineProps<{
 
 const MOST_SITE_CHARACTERS = 18;
 
+const lab = useLabStore();
 const x = computed(() => (props.side === 'right' ? 1 : -1) * (props.radius + WORDS_GAP_PX));
 const y = computed(() => (props.top ? -TOP_WORDS_UP_PX : 0));
 const gone = computed(() => props.state === 'crashed' || props.state === 'starting');
@@ -36,7 +38,9 @@ const gone = computed(() => props.state === 'crashed' || props.state === 'starti
       <tspan v-else-if="isolated && !gone" class="strong warn">isolated</tspan>
       <tspan v-else-if="state === 'learner'" class="strong">non-voting</tspan>
       <tspan v-else-if="state === 'paused'" class="strong warn">not responding</tspan>
-      <tspan v-else-if="state === 'crashed'" class="strong bad">SIGKILL</tspan>
+      <tspan v-else-if="state === 'crashed'" class="strong bad">{{
+        lab.following ? 'dropped' : 'SIGKILL'
+      }}</tspan>
       <!-- There is room for one of them; the inspector has both. -->
       <tspan v-else>{{ inRoom(site, MOST_SITE_CHARACTERS) }}</tspan>
     </text>
