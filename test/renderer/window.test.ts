@@ -477,8 +477,9 @@ describe('measuring', () => {
     expect(lab.calls.some(({ name }) => name === 'agreement')).toBe(false);
     await pass(60_000);
     expect(lab.calls.filter(({ name }) => name === 'agreement')).toHaveLength(1);
-    expect(text()).toMatch(/Downtime (agrees|differs)/);
-    expect(text()).toMatch(/Split votes (agree|differ)/);
+    expect(text()).toMatch(
+      /Compared with the model.*Downtime ?(agrees|differs).*Split votes ?(agree|differ)/,
+    );
   });
 
   it('with a node down says who takes part, is predicted for those, and is told from one with all up', async () => {

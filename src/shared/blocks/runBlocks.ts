@@ -131,7 +131,7 @@ function downtimeTable({
   ]);
 }
 
-function agreementSection(agreement: RunAgreement): Block | null {
+export function agreementSection(agreement: RunAgreement): Block | null {
   const { all, clean, machine, predicted } = agreement;
   const measured = machineFacts(machine).map(([what, ms]) => `${what} ${decimal(ms, 2)} ms`);
   const rows = (which: string, { verdict, downtimeInWords, splitVoteRate, splitVotesInWords }: Agreement) =>

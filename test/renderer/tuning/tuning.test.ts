@@ -87,7 +87,7 @@ describe('following the cluster', () => {
 describe('prediction beside measurement', () => {
   const paper: ClusterSettings = { ...base, latency: { kind: 'fixed', ms: 15 } };
   const ask = (elections: number, settings = paper) => fakePrediction({ settings, elections, seed: 1 }, true);
-  const by = (prediction: Prediction, measuring = false) => predictedBy(pooled(null, prediction), measuring);
+  const by = (prediction: Prediction) => predictedBy(pooled(null, prediction));
 
   it('reads n/a where nothing is known', () => {
     for (const row of predictionRows(NOTHING_PREDICTED, null))

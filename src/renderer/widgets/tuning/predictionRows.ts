@@ -12,8 +12,6 @@ export interface PredictionRow {
   readonly about: string;
   readonly predicted: string;
   readonly measured: string;
-  /** It qualifies the row above. */
-  readonly minor?: true;
 }
 
 /** What the same settings cost while no leader crashes. */
@@ -57,7 +55,6 @@ export function predictionRows(predicted: Predicted, measured: RunSummary | null
       about: 'The 95% confidence interval of the rate (Wilson). It narrows with more trials.',
       predicted: interval(predicted.splitVotes),
       measured: measured === null ? UNKNOWN : interval(measured.splitVoteRate),
-      minor: true,
     },
     {
       name: 'downtime p50',
