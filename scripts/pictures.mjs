@@ -20,14 +20,20 @@ const PATIENCE_MS = 240_000;
 const PICTURES = {
   live: async (page) => {
     await page.getByText(/leads term \d+/).waitFor();
-    for (const key of ['m', 'u']) {
-      await page.getByRole('button', { name: /^Use 150/ }).waitFor();
-      // The predicted curve is simulated only between measurements.
-      await page.waitForTimeout(8000);
+    /** @param {string} key */
+    const measure = async (key) => {
       await page.keyboard.press(key);
       await page.getByLabel('Measuring').waitFor();
       await page.getByLabel('Measuring').waitFor({ state: 'detached', timeout: 300_000 });
-    }
+    };
+    const recommended = page.getByRole('button', { name: /^Use 150/ });
+    await recommended.waitFor();
+    await measure('m');
+    await page.getByLabel('to', { exact: true }).fill('900');
+    await page.keyboard.press('Enter');
+    await measure('m');
+    await recommended.waitFor();
+    await measure('u');
     await page.waitForTimeout(8000);
     await page.getByText('5 processes on loopback UDP').waitFor();
   },
