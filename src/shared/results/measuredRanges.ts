@@ -17,8 +17,8 @@ export interface RangesVerdict {
   readonly why: string;
 }
 
-/** More ranges than this with the same finding are counted, not named. */
-const MOST_NAMED = 2;
+/** With more ranges than this beside the best, those with the same finding are counted, not named. */
+const MOST_NAMED = 3;
 
 /**
  * The best of several measured ranges, and why: the fewest split votes among those whose p99 downtime is practically the
@@ -50,6 +50,11 @@ export function bestMeasured(measured: readonly MeasuredRange[], currentMinMs: n
   const slower = others.filter((range) => !fast.includes(range) && !splitsMore(range, best));
   const splitting = others.filter((range) => splitsMore(range, best));
   const alike = others.filter((range) => !slower.includes(range) && !splitting.includes(range));
+  const finding = (some: readonly Range[], ofOne: string, ofMany: string): string[] => {
+    const names = inSeries(some.map(({ name }) => name));
+    if (some.length <= 1) return some.length === 0 ? [] : [`${names} ${ofOne}`];
+    return [`${others.length > MOST_NAMED ? plural(some.length, 'range') : names} ${ofMany}`];
+  };
   const findings = [
     finding(splitting, 'splits more votes', 'split more votes'),
     finding(slower, 'has a longer p99 downtime', 'have a longer p99 downtime'),
@@ -62,11 +67,4 @@ export function bestMeasured(measured: readonly MeasuredRange[], currentMinMs: n
       ? ' The recommendation keeps your minimum, which tolerates longer pauses of the leader.'
       : '';
   return { best: { id: best.id, name: best.name }, why: `${findings.join('; ')}.${caveat}` };
-}
-
-function finding(ranges: readonly { readonly name: string }[], ofOne: string, ofMany: string): string[] {
-  if (ranges.length === 0) return [];
-  const subject =
-    ranges.length > MOST_NAMED ? plural(ranges.length, 'range') : inSeries(ranges.map(({ name }) => name));
-  return [`${subject} ${ranges.length === 1 ? ofOne : ofMany}`];
 }

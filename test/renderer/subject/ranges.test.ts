@@ -47,9 +47,9 @@ describe('the table on Live', () => {
   it('lists ranges of every minimum, but not of other settings, and says which is best', async () => {
     const { text } = await live([...three(), storedRun(400, 1, 1000, 460, { nodes: 3 })]);
     expect(table()).toEqual([
-      '▸150–300 ms | 5.8% (4.5–7.4%) | 232 ms | 460 ms | 1000',
-      '150–500 ms★ | 1.2% (0.69–2.1%) | 232 ms | 455 ms | 1000',
-      '300–700 ms | 0.80% (0.41–1.6%) | 232 ms | 760 ms | 1000',
+      '▸150–300 ms | 5.8% (4.5–7.4%) | 232 | 460 | 1000',
+      '150–500 ms★ | 1.2% (0.69–2.1%) | 232 | 455 | 1000',
+      '300–700 ms | 0.80% (0.41–1.6%) | 232 | 760 | 1000',
     ]);
     expect(text()).toContain(
       'Best measured: 150–500 ms. 150–300 ms splits more votes; 300–700 ms has a longer p99 downtime.',

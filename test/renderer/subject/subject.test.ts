@@ -101,7 +101,7 @@ describe('table, charts and Export', () => {
     const [, n] = /\d+ of (\d+) leader crash/.exec(textOf('[aria-label="Split-vote rate"]')!)!;
     expect(Number(n)).toBe(lab.frame().measure!.done);
     expect(document.querySelector(`[aria-label^="Downtime after ${n} leader crash"]`)).not.toBeNull();
-    expect(text()).toContain('5 earlier trials are added at the end');
+    expect(text()).toContain('5 earlier ones join at the end');
   });
 
   it('do not count a run that repeats the seed of a longer one', async () => {

@@ -28,12 +28,16 @@ const subject = useSubjectStore();
 
 const MIN_LOWER_PX = 176;
 const MIN_UPPER_PX = 280;
-/** As in the media queries below. */
-const WIDE_FROM_PX = 1180;
+/** From this size on, three columns fit, and the ranges fit below the settings. */
+const ROOMY_PX = { width: 1088, height: 670 };
 const size = useSize(useTemplateRef<HTMLElement>('root'));
 const lowerSize = useSize(useTemplateRef<HTMLElement>('lower'));
 const maxLowerPx = computed(() => Math.max(MIN_LOWER_PX, size.value.height - MIN_UPPER_PX));
-const isNarrow = computed(() => size.value.width > 0 && window.innerWidth < WIDE_FROM_PX);
+const layout = computed(() => {
+  const { width, height } = size.value;
+  if (width > 0 && width < ROOMY_PX.width) return 'narrow';
+  return height > 0 && height < ROOMY_PX.height ? 'low' : 'roomy';
+});
 const nodes = computed(() => lab.cluster?.nodes.length ?? 0);
 const style = computed(() =>
   view.lowerPanelPx === null
@@ -46,7 +50,7 @@ const style = computed(() =>
   <div
     ref="root"
     class="live"
-    :class="[view.lowerRow === 'logs' && 'with-logs', { tuning: lab.scenario === null }]"
+    :class="[view.lowerRow === 'logs' && 'with-logs', lab.scenario === null && layout]"
     :style="style"
   >
     <ScenarioNotice v-if="lab.scenario !== null" class="side" :name="lab.scenario.name" />
@@ -54,12 +58,13 @@ const style = computed(() =>
       <div class="side column">
         <AnswerCard v-if="KIND_TRAITS[measurement.options.kind].elects" />
         <KindCard v-else-if="subject.run !== null" class="kind" :run="subject.run" />
-        <ControlPanel />
-        <RangesCard v-if="isNarrow" class="kind" />
+        <ControlPanel class="settings" />
+        <RangesCard v-if="layout === 'roomy'" class="rest" />
+        <TuningCurve v-if="layout === 'narrow'" class="rest" />
       </div>
       <div class="curve column">
-        <RangesCard v-if="!isNarrow" class="ranges" />
-        <TuningCurve class="rest" />
+        <RangesCard v-if="layout !== 'roomy'" class="ranges" />
+        <TuningCurve v-if="layout !== 'narrow'" class="rest" />
       </div>
     </template>
     <ClusterRing v-if="lab.cluster !== null" class="cluster" :cluster="lab.cluster" />
@@ -86,7 +91,7 @@ const style = computed(() =>
 .live {
   --usual: clamp(190px, 27.5vh, 340px);
   --lower: var(--usual);
-  --side: clamp(318px, 27vw, 420px);
+  --side: clamp(345px, 28vw, 420px);
 
   container: live / size;
   display: grid;
@@ -119,13 +124,22 @@ const style = computed(() =>
   flex: none;
 }
 
-.ranges {
-  flex: none;
-  max-height: 55%;
+.rest,
+.narrow .ranges {
+  flex: 1;
 }
 
-.rest {
-  flex: 1;
+.side .rest {
+  min-height: 150px;
+}
+
+.roomy .settings,
+.low .ranges {
+  flex: none;
+}
+
+.low .ranges {
+  max-height: 55%;
 }
 
 .cluster {
@@ -155,21 +169,20 @@ const style = computed(() =>
   flex: 1;
 }
 
-@media (width >= 1180px) {
-  .tuning {
-    grid-template-columns: var(--side) clamp(400px, 40vw - 104px, 600px) minmax(0, 1fr);
-  }
+.roomy {
+  grid-template-columns: var(--side) clamp(290px, 40vw - 184px, 560px) minmax(0, 1fr);
 }
 
-/* Without room beside the ring, the curve is below the settings. */
-@media (width < 1180px) {
-  .tuning .side {
-    grid-row-end: 2;
-  }
+.low {
+  grid-template-columns: var(--side) clamp(380px, 40vw - 84px, 600px) minmax(0, 1fr);
+}
 
-  .curve {
-    grid-area: 3 / 1;
-  }
+.narrow .side {
+  grid-row-end: 2;
+}
+
+.narrow .curve {
+  grid-area: 3 / 1;
 }
 
 /* In a low window the ring needs the height more. */

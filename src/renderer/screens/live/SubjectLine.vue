@@ -28,9 +28,9 @@ function details(pool: Pool): string {
     ? subject.candidates.find((other) => other !== pool && isAlike(other, pool))
     : undefined;
   return [
-    `${plural(summary.trials, 'trial')}${parts.length === 1 ? `, ${dayAndTime(startedAt)}` : ''}`,
+    `${plural(summary.trials, 'trial')}${parts.length === 1 && !measurement.running ? `, ${dayAndTime(startedAt)}` : ''}`,
     elsewhere && `on ${elsewhere}`,
-    earlier && `${count(earlier.summary.trials)} earlier trials are added at the end`,
+    earlier && `${count(earlier.summary.trials)} earlier ones join at the end`,
     repeats > 0 && `${plural(repeats, 'run')} with a repeated seed not counted`,
   ]
     .filter(Boolean)

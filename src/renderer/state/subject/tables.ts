@@ -5,6 +5,7 @@ import type { ManualElection } from '../../../shared/cluster/manualElection';
 import type { WantedCluster } from '../../../shared/cluster/wantedCluster';
 import { formatDistribution } from '../../../shared/delays/distribution';
 import { formatPlaces } from '../../../shared/delays/placesText';
+import { withFlushes } from '../../../shared/experiment/chargedWrites';
 import { crashOf } from '../../../shared/experiment/experiment';
 import { nonDefaults } from '../../../shared/settings/describe';
 import type { CsvTable } from '../export/chartFile';
@@ -35,7 +36,7 @@ export function rangesTable(rows: readonly RangeRow[], bestId: string | undefine
         downtime_p99_high_95_ms: rounded(downtimeIntervals?.p99.high ?? null),
         ...settingsRow({ ...cluster, system }),
         crash_mode: crashOf(experiment),
-        faults: nonDefaults(experiment).join(', '),
+        faults: nonDefaults(withFlushes(experiment)).join(', '),
         run_id: 'runId' in of ? of.runId : null,
         sweep_id: 'runId' in of ? null : of.sweepId,
         cell: 'runId' in of ? null : of.cell,

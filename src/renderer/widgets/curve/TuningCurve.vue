@@ -40,19 +40,17 @@ const progress = computed(() => {
     :empty="curve.axis === null ? (curve.seriesBlocked ?? '') : ''"
     file-name="tuning-curve-chart"
   >
-    <template #reading
-      ><span v-if="curve.axis !== null">by {{ curve.axis.hasOwnMaximum ? 'maximum' : 'timeout' }}, ms</span
-      ><span v-else></span
-    ></template>
+    <template #reading><span></span></template>
     <template #tools>
       <ActionButton v-if="progress === null" :action="actions.measureSeries" small bare />
     </template>
     <template v-if="curve.axis === null" #key><span></span></template>
     <div v-show="curve.axis !== null" class="frame">
       <div class="plots">
-        <PlotCanvas v-for="panel in [chart, chart.beneath]" :key="panel.y.label" :plot="panel">
-          <span class="name" aria-hidden="true">{{ panel.y.label }}</span>
-        </PlotCanvas>
+        <div v-for="panel in [chart, chart.beneath]" :key="panel.y.label" class="one">
+          <span class="name">{{ panel.y.label }}{{ panel === chart ? ` by ${curve.axis?.label}` : '' }}</span>
+          <PlotCanvas :plot="panel" />
+        </div>
       </div>
     </div>
     <template #footer>
@@ -77,27 +75,24 @@ const progress = computed(() => {
   height: 100%;
 }
 
-@container curve (aspect-ratio > 2) {
+@container curve (height < 200px) {
   .plots {
     grid-template: 1fr / 1fr 1fr;
   }
 }
 
+.one {
+  display: flex;
+  flex-direction: column;
+  min-width: 0;
+}
+
 .name {
-  position: absolute;
-  top: 2px;
-  right: 0;
-  padding-left: 3px;
-  background: var(--surface);
+  overflow: hidden;
   color: var(--text-soft);
   font-size: 10.5px;
   font-weight: 540;
   white-space: nowrap;
-}
-
-/* Downtime rises to the right, where its name would cover the line. */
-.plots > :last-child .name {
-  inset: auto 0 2px auto;
 }
 
 /* The legend fits one row: only the line's swatch needs its whole width. */

@@ -9,6 +9,8 @@ defineProps<{
   selectedId?: string | undefined;
   onSelect?: (id: string) => unknown;
 }>();
+
+const inMs = (ms: number | null): string => duration(ms).replace(/ ms$/, '');
 </script>
 
 <template>
@@ -17,8 +19,8 @@ defineProps<{
       <tr>
         <th scope="col">{{ heading }}</th>
         <th scope="col">split votes (95% CI)</th>
-        <th scope="col" title="Median downtime">p50</th>
-        <th scope="col" title="99th percentile of downtime">p99</th>
+        <th scope="col" title="Median downtime">p50 ms</th>
+        <th scope="col" title="99th percentile of downtime">p99 ms</th>
         <th scope="col">trials</th>
       </tr>
     </thead>
@@ -46,12 +48,12 @@ defineProps<{
         <template v-if="measured">
           <td>
             <strong>{{ percent(measured.summary.splitVoteRate.value) }}</strong>
-            <span v-if="measured.summary.splitVoteRate.n > 0" class="faint">{{
+            <span v-if="measured.summary.splitVoteRate.n > 0" class="faint small">{{
               ` (${interval(measured.summary.splitVoteRate)})`
             }}</span>
           </td>
-          <td>{{ duration(measured.summary.downtimeMs.p50) }}</td>
-          <td><strong>{{ duration(measured.summary.downtimeMs.p99) }}</strong></td>
+          <td>{{ inMs(measured.summary.downtimeMs.p50) }}</td>
+          <td><strong>{{ inMs(measured.summary.downtimeMs.p99) }}</strong></td>
           <td>{{ count(measured.summary.trials) }}</td>
         </template>
         <td v-else colspan="4" class="faint">not measured</td>
@@ -72,7 +74,7 @@ tbody tr {
 
 th,
 td {
-  padding: 3px 4px;
+  padding: 3px;
   font-weight: 450;
   text-align: right;
   vertical-align: baseline;

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { useTemplateRef, watch } from 'vue';
 import { useActions } from '../../actions/useActions';
 import { useAnswerStore } from '../../state/subject/answerStore';
 import { useRangesStore } from '../../state/subject/rangesStore';
@@ -11,6 +12,17 @@ const ranges = useRangesStore();
 const subject = useSubjectStore();
 const answers = useAnswerStore();
 const { exportRanges } = useActions();
+
+/** Keeps the current range in view. `scrollIntoView` would also move the slider above the table. */
+const box = useTemplateRef<HTMLElement>('box');
+watch(
+  [box, () => ranges.rows.length, () => ranges.rows.findIndex(({ isCurrent }) => isCurrent)],
+  () => {
+    const row = box.value?.querySelector<HTMLElement>('.current');
+    if (box.value && row) box.value.scrollTop = row.offsetTop - box.value.clientHeight / 2;
+  },
+  { flush: 'post' },
+);
 </script>
 
 <template>
@@ -25,7 +37,7 @@ const { exportRanges } = useActions();
         small
       />
     </header>
-    <div class="rows selectable">
+    <div ref="box" class="rows selectable">
       <RangeTable
         :rows="ranges.rows"
         heading="timeout"
@@ -62,6 +74,7 @@ h2 span {
 }
 
 .rows {
+  position: relative;
   overflow: auto;
   scrollbar-width: thin;
 }
