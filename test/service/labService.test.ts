@@ -267,7 +267,7 @@ describe('a measurement', () => {
     await lab.predict(request);
     // A prediction has the faults of its request, whatever happens to the cluster meanwhile.
     expect(backend.predictedFor.slice(-2)).toMatchObject([
-      { absent: 1, leftOut: ['C 50–60 ms', 'B→C latency 40 ms'], separatesMachine: true },
+      { absent: 1, leftOut: ['C 50–60 ms', 'B→C delay 40 ms'], separatesMachine: true },
       { absent: 0, leftOut: [] },
     ]);
   });

@@ -11,11 +11,11 @@ export interface LinkConditions {
   readonly duplicate?: number;
 }
 
-/** "loss 10%, latency 40 ms, duplicates 5%". */
-export function conditionsInWords(own: LinkConditions): string {
+/** "loss 10%, latency 40 ms, duplicates 5%". @param delayWord "delay" in CSV and JSON, which were released with it */
+export function conditionsInWords(own: LinkConditions, delayWord = 'latency'): string {
   const parts: string[] = [];
   if (own.loss !== undefined) parts.push(`loss ${percentTick(own.loss)}`);
-  if (own.delay) parts.push(`latency ${delayInWords(own.delay)}`);
+  if (own.delay) parts.push(`${delayWord} ${delayInWords(own.delay)}`);
   if (own.duplicate !== undefined) parts.push(`duplicates ${percentTick(own.duplicate)}`);
   return parts.join(', ');
 }

@@ -69,10 +69,10 @@ describe('the elections for nothing that settings let one expect', () => {
   });
 
   it('are not known where links differ: a slow one, whose delay is constant, would look like late heartbeats', () => {
-    const leftOut = ['A→B latency 40 ms'];
+    const leftOut = ['A→B delay 40 ms'];
     expect(expectedSpurious(DEFAULT_SETTINGS, { ...running(2), leftOut })).toEqual({
       rate: null,
-      basis: ['Known only when all nodes and links are identical. Here: A→B latency 40 ms.'],
+      basis: ['Known only when all nodes and links are identical. Here: A→B delay 40 ms.'],
     });
   });
 

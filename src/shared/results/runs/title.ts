@@ -60,5 +60,5 @@ export function runForJson<Run extends { readonly name: string; readonly experim
   run: Run,
 ): Run {
   const isUnnamed = run.name !== run.experiment.name && run.name === titleOfRun(run.experiment);
-  return isUnnamed ? { ...run, name: run.name.replaceAll(/(,|→[A-Z]|links) latency /g, '$1 delay ') } : run;
+  return isUnnamed ? { ...run, name: run.name.replace(', latency ', ', delay ') } : run;
 }

@@ -41,6 +41,6 @@ it('a title says "latency", and keeps the released "delay" in JSON', () => {
     conditions: { links },
   });
   const name = titleOfRun(experiment);
-  expect(name).toContain('A→B latency 40 ms, latency 15 ms');
+  expect(name).toContain('A→B delay 40 ms, latency 15 ms');
   expect(runForJson({ name, experiment }).name).toContain('A→B delay 40 ms, delay 15 ms');
 });
