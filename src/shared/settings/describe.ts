@@ -195,7 +195,9 @@ function linksInWords(links: Conditions['links'], nodes: number): string[] {
   const alike = new Map<string, string[]>();
   for (const { from, to, cut, ...own } of links) {
     if (!sides.some((side) => side.includes(from) && side.includes(to))) continue;
-    const words = [cut ? 'cut' : '', conditionsInWords(own, 'delay')].filter((part) => part !== '').join(', ');
+    const words = [cut ? 'cut' : '', conditionsInWords(own, 'delay')]
+      .filter((part) => part !== '')
+      .join(', ');
     alike.set(words, [...(alike.get(words) ?? []), `${nodeLetter(from)}→${nodeLetter(to)}`]);
   }
   return [

@@ -78,7 +78,7 @@ function recall(event: KeyboardEvent, direction: 1 | -1): void {
       </template>
       <SelectField v-model="through" class="through" label="via" :options="ways" />
       <UiTip :text="client.problem ?? 'Enter sends. The Up arrow recalls earlier commands.'">
-        <button type="submit" class="button primary small-button" :aria-disabled="client.problem !== null">
+        <button type="submit" class="button small-button" :aria-disabled="client.problem !== null">
           Send<CornerDownLeft :size="12" aria-hidden="true" />
         </button>
       </UiTip>

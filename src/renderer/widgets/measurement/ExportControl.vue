@@ -1,17 +1,11 @@
 <script setup lang="ts">
 import { ChevronDown, FileJson, FileText, FileSpreadsheet } from '@lucide/vue';
-import {
-  DropdownMenuContent,
-  DropdownMenuGroup,
-  DropdownMenuItem,
-  DropdownMenuLabel,
-  DropdownMenuPortal,
-  DropdownMenuRoot,
-  DropdownMenuTrigger,
-} from 'reka-ui';
+import { DropdownMenuGroup, DropdownMenuLabel } from 'reka-ui';
 import { computed } from 'vue';
 import { useActions } from '../../actions/useActions';
 import ActionButton from '../ui/ActionButton.vue';
+import MenuItem from '../ui/MenuItem.vue';
+import UiMenu from '../ui/UiMenu.vue';
 import { useExportStore } from '../../state/subject/exportStore';
 
 /** Exports what is on screen: its main file at one click, the rest in the menu. */
@@ -30,29 +24,21 @@ const groups = computed(() =>
 <template>
   <div class="split">
     <ActionButton :action="actions.export" bare />
-    <DropdownMenuRoot>
-      <DropdownMenuTrigger class="button" aria-label="More export options" :disabled="groups.length === 0">
-        <ChevronDown :size="14" aria-hidden="true" />
-      </DropdownMenuTrigger>
-      <DropdownMenuPortal>
-        <DropdownMenuContent class="floating menu" align="end" :side-offset="5" :collision-padding="8">
-          <DropdownMenuGroup v-for="(group, i) in groups" :key="i">
-            <DropdownMenuLabel class="menu-label">{{ group.name }}</DropdownMenuLabel>
-            <DropdownMenuItem
-              v-for="one in group.files"
-              :key="one.title"
-              class="menu-item"
-              @select="one.save()"
-            >
-              <component :is="ICONS[one.format]" :size="15" :stroke-width="1.9" aria-hidden="true" />
-              <span class="grow"
-                >{{ one.title }} <span class="faint small">{{ one.format }} · {{ one.about }}</span></span
-              >
-              <kbd v-if="one.isPrimary" aria-hidden="true">E</kbd>
-            </DropdownMenuItem>
-          </DropdownMenuGroup>
-        </DropdownMenuContent>
-      </DropdownMenuPortal>
-    </DropdownMenuRoot>
+    <UiMenu>
+      <template #trigger>
+        <button type="button" class="button" aria-label="More export options" :disabled="groups.length === 0">
+          <ChevronDown :size="14" aria-hidden="true" />
+        </button>
+      </template>
+      <DropdownMenuGroup v-for="(group, i) in groups" :key="i">
+        <DropdownMenuLabel class="menu-label">{{ group.name }}</DropdownMenuLabel>
+        <MenuItem v-for="one in group.files" :key="one.title" :icon="ICONS[one.format]" @select="one.save()">
+          <span class="grow"
+            >{{ one.title }} <span class="faint small">{{ one.format }} · {{ one.about }}</span></span
+          >
+          <kbd v-if="one.isPrimary" aria-hidden="true">E</kbd>
+        </MenuItem>
+      </DropdownMenuGroup>
+    </UiMenu>
   </div>
 </template>

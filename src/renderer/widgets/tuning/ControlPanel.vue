@@ -2,7 +2,7 @@
 import { Undo2 } from '@lucide/vue';
 import { computed } from 'vue';
 import { openLoad } from '../../../shared/cluster/load';
-import type { ClusterSettings, Durability } from '../../../shared/cluster/settings';
+import type { ClusterSettings, Durability, Retune } from '../../../shared/cluster/settings';
 import { SETTINGS } from '../../../shared/settings/settings';
 import { whyNotSet } from '../../../shared/systems/support';
 import { useActions } from '../../actions/useActions';
@@ -34,14 +34,10 @@ const actions = useActions();
 const locked = computed(
   () => measurement.running || lab.running === null || lab.connection.kind !== 'connected',
 );
-const heartbeat = computed({
-  get: () => tuning.settings.heartbeatMs,
-  set: (heartbeatMs) => void tuning.change({ heartbeatMs }),
-});
-const latency = computed({
-  get: () => tuning.settings.latency,
-  set: (value) => void tuning.change({ latency: value }),
-});
+const tunable = <Key extends keyof Retune>(key: Key) =>
+  computed({ get: () => tuning.settings[key], set: (value) => void tuning.change({ [key]: value }) });
+const heartbeat = tunable('heartbeatMs');
+const latency = tunable('latency');
 const places = computed({
   get: () => tuning.settings.places ?? null,
   set: (value) => void tuning.change({ places: value }),
@@ -50,14 +46,8 @@ const lossPercent = computed({
   get: () => tuning.settings.loss * 100,
   set: (value) => void tuning.change({ loss: value / 100 }),
 });
-const preVote = computed({
-  get: () => tuning.settings.preVote,
-  set: (value) => void tuning.change({ preVote: value }),
-});
-const checkQuorum = computed({
-  get: () => tuning.settings.checkQuorum,
-  set: (value) => void tuning.change({ checkQuorum: value }),
-});
+const preVote = tunable('preVote');
+const checkQuorum = tunable('checkQuorum');
 const load = computed({
   get: () => tuning.settings.clientLoadPerSecond,
   set: (value) => void tuning.change(openLoad(value)),
@@ -84,6 +74,9 @@ const durability = computed({
     tuning.plan({ durability: value });
   },
 });
+
+/** A fixed latency leaves room for the number of nodes in its row. */
+const isSimple = computed(() => latency.value.kind === 'fixed' && !view.moreSettingsOpen && !places.value);
 
 function onToggle({ target }: Event): void {
   if (target instanceof HTMLDetailsElement) view.moreSettingsOpen = target.open;
@@ -113,7 +106,7 @@ function onToggle({ target }: Event): void {
     </header>
 
     <TimeoutRange :disabled="locked" />
-    <div class="grid wide">
+    <div class="grid" :class="isSimple ? 'pair' : 'wide'">
       <DistributionField
         v-model="latency"
         :label="places === null ? 'Latency, one way' : 'Latency within a site'"
@@ -237,6 +230,10 @@ header :deep(.button:not(:disabled)) {
 
 .grid.wide {
   grid-template-columns: auto minmax(0, 1fr);
+}
+
+.grid.pair {
+  grid-template-columns: auto minmax(0, 1fr) auto 48px;
 }
 
 .grid.links {

@@ -25,12 +25,7 @@ const wanted = computed(() => {
 <template>
   <div v-if="tuning.needsRestart" class="foot restart">
     <span>{{ wanted }}: requires a new cluster.</span>
-    <button
-      type="button"
-      class="button small-button primary"
-      :disabled="lab.restarting"
-      @click="tuning.restart()"
-    >
+    <button type="button" class="button small-button" :disabled="lab.restarting" @click="tuning.restart()">
       Restart
     </button>
     <button type="button" class="button small-button quiet" @click="tuning.keep()">Keep</button>
