@@ -42,7 +42,7 @@ describe('what is measured', () => {
       crash: 'kill',
       fast: true,
       trials: 20_000,
-      precision: { halfWidth: 0.01, minTrials: 100 },
+      precision: { halfWidth: 0.01, minTrials: 1000 },
       timeLimitMs: 30_000,
     });
     const persist = { kind: 'fixed', ms: 8 } as const;

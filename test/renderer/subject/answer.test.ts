@@ -206,7 +206,7 @@ it('a measurement under a fault changes only the degraded figure', async () => {
   await lab.measure({ trials: 100, crash: 'kill', seed: 1 });
   await pass(3000);
   expect(card()).toMatch(/healthy ?Measured ?5\.1%/);
-  expect(degraded()).toContain(`in ${lab.frame().measure.done} trials`);
+  expect(degraded()).toMatch(/% split votes \(.*%\), measuring/);
 });
 
 it('the export is the main action once the recommended range is confirmed', async () => {

@@ -126,20 +126,16 @@ const style = computed(() =>
 
 .rest,
 .narrow .ranges {
-  flex: 1;
+  flex: 1 0 auto;
 }
 
-.side .rest {
-  min-height: 150px;
+.rest.chart {
+  min-height: 185px;
 }
 
 .roomy .settings,
 .low .ranges {
   flex: none;
-}
-
-.low .ranges {
-  max-height: 55%;
 }
 
 .cluster {

@@ -27,11 +27,13 @@ import { hasClients } from '../../../shared/cluster/load';
 import { TRIALS_TO_DECIDE } from '../../../shared/results/target';
 import { same } from '../../basics/same';
 
-/** When a measurement ends: after a number of trials, once a result is precise enough, or as `QUICK` says. */
+/** When a measurement ends: after a number of trials, once a result is precise enough, or as `QUICK_MS` says. */
 export type Until = 'quick' | 'trials' | PrecisionOf;
 
-/** A fast measurement ends by default at this precision of the split-vote rate, or after this time. */
-const QUICK = { halfWidth: 0.01, timeLimitMs: 30_000 };
+/** The precision that confirms a range without a target. The minimum of trials bounds the p99 downtime. */
+const TO_CONFIRM = { halfWidth: 0.01, minTrials: 1000 };
+/** A fast measurement ends by default at that precision, or after this time, ms. */
+const QUICK_MS = 30_000;
 export const QUICK_IN_WORDS = '± 1 point or 30 s';
 
 /** What to measure. The numbers of the other kinds are kept for changing back. */
@@ -106,7 +108,7 @@ export function requestOf(options: MeasurementOptions): MeasurementRequest {
     ...(precision === null ? { trials } : { trials: mostTrials, precision }),
     crash: kind === 'leader-crash' ? crash : 'kill',
     ...modeOf(options),
-    ...(until === 'quick' && { trials: DEFAULT_MAX_TRIALS, timeLimitMs: QUICK.timeLimitMs }),
+    ...(until === 'quick' && { trials: DEFAULT_MAX_TRIALS, timeLimitMs: QUICK_MS }),
     ...(seed !== null && { seed }),
     ...(persist === undefined ? {} : { environment: { persist } }),
     ...(outage ? { outageMs } : {}),
@@ -146,7 +148,7 @@ export function isTask(experiment: Experiment, options: MeasurementOptions): boo
 export function precisionOf({ kind, until, halfWidth, halfWidthMs }: MeasurementOptions): Precision | null {
   if (until === 'trials' || !KIND_TRAITS[kind].elects) return null;
   const minTrials = DEFAULT_MIN_TRIALS;
-  if (until === 'quick') return { halfWidth: QUICK.halfWidth, minTrials };
+  if (until === 'quick') return TO_CONFIRM;
   return until === 'split' ? { halfWidth, minTrials } : { downtime: until, halfWidthMs, minTrials };
 }
 
@@ -204,9 +206,6 @@ export function requestToDecide(
     ...modeOf(options),
   };
 }
-
-/** The precision that confirms a range without a target. The minimum of trials bounds the p99 downtime. */
-const TO_CONFIRM = { halfWidth: 0.01, minTrials: 1000 };
 
 /** Leader crashes until `isConfirmed` holds, with a random seed. @param options from `asMeasured` */
 export function requestToConfirm(options: MeasurementOptions): MeasurementRequest {

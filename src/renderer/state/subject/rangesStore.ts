@@ -54,8 +54,11 @@ export const useRangesStore = defineStore('ranges', () => {
       .filter((settings, at, [current = settings]) => at === 0 || !sameTimeouts(settings, current))
       .filter((settings) => !healthy.some(({ experiment }) => sameTimeouts(experiment.cluster, settings)));
     const all = [
-      ...pools.value.map((pool) => ({ settings: pool.experiment.cluster, pool })),
       ...unmeasured.map((settings) => ({ settings, pool: null })),
+      ...[...healthy, ...pools.value.filter(isDegraded)].map((pool) => ({
+        settings: pool.experiment.cluster,
+        pool,
+      })),
     ].sort((a, b) => byTimeouts(a.settings, b.settings));
     const hasOneHeartbeat = new Set(all.map(({ settings }) => settings.heartbeatMs)).size === 1;
     const hasOneWay = new Set(pools.value.map(wayOf)).size === 1 && pools.value[0]?.elsewhere === null;

@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { KIND_WORDS } from '../../../shared/experiment/experimentKinds';
 import { useActions } from '../../actions/useActions';
-import { duration, interval, plural } from '../../basics/format';
+import { duration, interval } from '../../basics/format';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useAnswerStore, type Answer } from '../../state/subject/answerStore';
 import { usePredictionStore } from '../../state/subject/predictionStore';
@@ -24,8 +24,7 @@ const heading = computed(() => {
 });
 function figures({ source, splitVotes, p99Ms }: Answer): string {
   const p99 = p99Ms === null ? '' : `, p99 ${duration(p99Ms)}`;
-  if (source === 'predicted') return `${p99} (predicted)`;
-  return ` (${interval(splitVotes)})${p99}, in ${plural(splitVotes.n, 'trial')}`;
+  return `${source === 'predicted' ? '' : ` (${interval(splitVotes)})`}${p99}, ${source}`;
 }
 /** A pause, a slow disk and a node's own timeouts are undone in the node's menu. */
 const main = computed(() => [restartAll, heal].find((action) => action.blocked() === null) ?? measure);

@@ -86,10 +86,6 @@ th:first-child {
 }
 
 thead th {
-  position: sticky;
-  top: 0;
-  z-index: 1;
-  background: var(--surface);
   box-shadow: inset 0 -1px var(--line);
   color: var(--text-faint);
   font-size: var(--size-small);

@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { useTemplateRef, watch } from 'vue';
 import { useActions } from '../../actions/useActions';
 import { useAnswerStore } from '../../state/subject/answerStore';
 import { useRangesStore } from '../../state/subject/rangesStore';
@@ -12,17 +11,6 @@ const ranges = useRangesStore();
 const subject = useSubjectStore();
 const answers = useAnswerStore();
 const { exportRanges } = useActions();
-
-/** Keeps the current range in view. `scrollIntoView` would also move the slider above the table. */
-const box = useTemplateRef<HTMLElement>('box');
-watch(
-  [box, () => ranges.rows.length, () => ranges.rows.findIndex(({ isCurrent }) => isCurrent)],
-  () => {
-    const row = box.value?.querySelector<HTMLElement>('.current');
-    if (box.value && row) box.value.scrollTop = row.offsetTop - box.value.clientHeight / 2;
-  },
-  { flush: 'post' },
-);
 </script>
 
 <template>
@@ -37,18 +25,17 @@ watch(
         small
       />
     </header>
-    <div ref="box" class="rows selectable">
-      <RangeTable
-        :rows="ranges.rows"
-        heading="timeout"
-        :selected-id="subject.result?.id"
-        @select="ranges.select"
-      />
-    </div>
     <p v-if="ranges.verdict" class="selectable" role="status">
       <strong v-if="ranges.verdict.best">{{ `Best measured: ${ranges.verdict.best.name}. ` }}</strong
       >{{ ranges.verdict.why }}
     </p>
+    <RangeTable
+      class="selectable"
+      :rows="ranges.rows"
+      heading="timeout"
+      :selected-id="subject.result?.id"
+      @select="ranges.select"
+    />
   </section>
 </template>
 
@@ -71,11 +58,5 @@ p {
 h2 span {
   margin-left: 5px;
   font-weight: 400;
-}
-
-.rows {
-  position: relative;
-  overflow: auto;
-  scrollbar-width: thin;
 }
 </style>
