@@ -2,6 +2,8 @@
 export interface Drawing {
   /** Least time between two draws, ms; 0 for every frame. Asked before each frame: it may change. */
   readonly intervalMs: number;
+  /** A chart is costly, and is drawn rarely while the loop rests. */
+  readonly isChart?: boolean;
   draw(localMs: number): void;
 }
 
@@ -14,6 +16,7 @@ export interface LoopReadings {
 
 /** Slow drawings share what is left of this per frame, so that they never fall on the same frame all at once, ms. */
 const BUDGET_MS = 4;
+const RESTING_CHART_MS = 750;
 const READINGS_KEPT = 240;
 /** No display is faster; where frames follow each other without one, there is no end of them. */
 const MOST_FPS = 1000;
@@ -69,7 +72,10 @@ export class DrawLoop {
         this.request(this.#frame);
       }, this.restMs);
     const begun = this.nowMs();
-    const due = [...this.#drawings].filter(([drawing, last]) => localMs - last >= drawing.intervalMs);
+    const due = [...this.#drawings].filter(
+      ([{ intervalMs, isChart }, last]) =>
+        localMs - last >= (isChart === true && this.restMs > 0 ? RESTING_CHART_MS : intervalMs),
+    );
     const slow = due.filter(([{ intervalMs }]) => intervalMs > 0).sort((a, b) => a[1] - b[1]);
     for (const [drawing] of due) if (drawing.intervalMs === 0) this.#draw(drawing, localMs);
     for (const [i, [drawing]] of slow.entries()) {

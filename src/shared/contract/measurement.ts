@@ -51,9 +51,9 @@ export type MeasurementRequest = z.infer<typeof measurementRequestSchema>;
 
 /**
  * During a fast measurement or sweep, windows are updated and drawn this often, ms. Drawing takes processors from trials,
- * but an election after the default timeout of at least 150 ms must fall on a frame.
+ * but most failovers with the default timeouts, about 200 ms long, should fall on a frame.
  */
-export const FAST_FRAME_MS = 125;
+export const FAST_FRAME_MS = 200;
 
 export interface MeasurementProgress {
   readonly runId: string;

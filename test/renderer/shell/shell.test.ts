@@ -1,5 +1,5 @@
 import { createPinia, setActivePinia } from 'pinia';
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { menuActions } from '../../../src/shared/contract/bridge';
 import { keyCap } from '../../../src/renderer/actions/action';
 import { useActions } from '../../../src/renderer/actions/useActions';
@@ -232,6 +232,20 @@ describe('the draw loop', () => {
     };
     return { loop, drawing, next, running: () => frame !== null };
   };
+
+  it('draws charts rarely while it rests', () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const { loop, drawing, next } = setUp();
+    loop.restMs = 200;
+    loop.add(drawing('ring', 0, 0));
+    loop.add({ ...drawing('chart', 80, 0), isChart: true });
+    const drawn = [0, 200, 400, 600, 800].map((ms) => {
+      vi.advanceTimersByTime(200);
+      return next(ms).join('+');
+    });
+    expect(drawn).toEqual(['ring+chart', 'ring', 'ring', 'ring', 'ring+chart']);
+  });
 
   it('counts the frames of the last second, and no more than a display could show', () => {
     const { loop, drawing, next } = setUp();

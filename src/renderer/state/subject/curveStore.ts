@@ -6,6 +6,7 @@ import { timeoutsOf, type Timeouts } from '../../../shared/predict/advice';
 import { sweepSchema } from '../../../shared/sweep/sweep';
 import { whyNotSet } from '../../../shared/systems/support';
 import { asSentence } from '../../basics/format';
+import { share } from '../../basics/share';
 import { useLabStore } from '../cluster/labStore';
 import { experimentOf, setupKey } from '../cluster/setup';
 import { useSweepStore } from '../experiments/sweepStore';
@@ -14,6 +15,7 @@ import { asMeasured, unfit, whyNoSurvival } from '../measurement/options';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useApplying } from '../tuning/useApplying';
 import { useToastStore } from '../view/toastStore';
+import type { Pool } from './pool';
 import { useRangesStore } from './rangesStore';
 import { useRecommendationStore } from './recommendationStore';
 import { useLabAnswer } from './useLabAnswer';
@@ -55,8 +57,10 @@ export const useCurveStore = defineStore('curve', () => {
   const sharesLine = (a: Timeouts, b: Timeouts | null): boolean =>
     a.heartbeatMs === b?.heartbeatMs && (tuning.system !== undefined || a.minMs === b.minMs);
   const pointsOn = (line: Timeouts | null) =>
-    ranges.leaderCrashes.filter(({ experiment }) => sharesLine(timeoutsOf(experiment.cluster), line));
-  const points = computed(() => [...new Set([current.value, recommended.value].flatMap(pointsOn))]);
+    ranges.points.filter(({ experiment }) => sharesLine(timeoutsOf(experiment.cluster), line));
+  const points = computed<Pool[]>((last) =>
+    share(last, [...new Set([current.value, recommended.value].flatMap(pointsOn))]),
+  );
 
   const untilMs = computed(() => {
     const measured = pointsOn(current.value).map(({ experiment }) => timeoutsOf(experiment.cluster));
@@ -80,7 +84,7 @@ export const useCurveStore = defineStore('curve', () => {
   const series = computed(() => {
     const { crash, fast } = asMeasured({ ...measurement.options, kind: 'leader-crash' }, tuning.system);
     const line = lines.value.find(([first]) => first && sharesLine(first, current.value)) ?? [];
-    const chosen = MEASURED_AT.flatMap((share) => line[Math.round(share * (line.length - 1))] ?? []);
+    const chosen = MEASURED_AT.flatMap((part) => line[Math.round(part * (line.length - 1))] ?? []);
     const values = [...new Set(chosen.map((axis.value ?? MAXIMUM).of))];
     return { crash, fast, values, trials: fast ? TRIALS.fast : TRIALS.other };
   });

@@ -102,7 +102,10 @@ export const useRangesStore = defineStore('ranges', () => {
     subject.selectedId = id;
   }
 
-  return { rows, leaderCrashes, verdict, select };
+  /** Finished ones only, so that the curve's axes hold still during a measurement. */
+  const points = computed(() => leaderCrashes.value.filter((pool) => !isRunning(pool)));
+
+  return { rows, points, verdict, select };
 });
 
 function byTimeouts(a: ClusterSettings, b: ClusterSettings): number {

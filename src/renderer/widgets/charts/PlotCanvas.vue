@@ -71,7 +71,7 @@ onMounted(() => {
     plugins,
   });
 });
-const stop = drawLoop.add({ intervalMs: INTERVAL_MS, draw });
+const stop = drawLoop.add({ intervalMs: INTERVAL_MS, isChart: true, draw });
 onBeforeUnmount(() => {
   stop();
   chart?.destroy();

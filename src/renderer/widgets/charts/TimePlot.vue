@@ -41,7 +41,7 @@ function hover(event: PointerEvent): void {
   timeCursor.value = Math.min(1, Math.max(0, (right - event.offsetX) / (right - left))) * drawn.fromSeconds;
 }
 
-const stop = drawLoop.add({ intervalMs: INTERVAL_MS, draw });
+const stop = drawLoop.add({ intervalMs: INTERVAL_MS, isChart: true, draw });
 onBeforeUnmount(() => {
   stop();
   timeCursor.value = null;
