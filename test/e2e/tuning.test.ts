@@ -105,7 +105,8 @@ it('a partition is a manual election; ranges measured with it have rows of their
   expect(await window.exportItem(/^Manual elections/)).toMatchObject([
     { cause: 'partition', reachable: '4' },
   ]);
-  await window.button('Measure the curve').click();
+  await window.button('Options for Tuning curve').click();
+  await window.choose(/^Measure the curve/);
   const isolated = window.field('Ranges').getByRole('row', { name: /isolated/ });
   await isolated.first().waitFor();
   await window.button('Stop').click();

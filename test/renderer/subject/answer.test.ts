@@ -161,6 +161,7 @@ it.each([1, 2])(
     const { text, button } = await live({ nodes });
     expect(card()).toMatch(/cannot survive a crash.*at least 3 nodes\.$/);
     expect(text()).not.toMatch(/press M/i);
+    await click(button('Options for Tuning curve'));
     expect(button('Measure the curve').getAttribute('aria-disabled')).toBe('true');
   },
 );

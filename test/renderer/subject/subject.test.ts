@@ -226,7 +226,7 @@ describe('the live cluster', () => {
 
   it.each([
     ['Advisor', ['etcd', 'Try it live']],
-    ['Measure the curve', []],
+    ['Options for Tuning curve', ['Measure the curve']],
   ])('of etcd is not ended without a question by %s', async (first, then) => {
     const { lab, pass, text } = await live();
     await lab.startCluster({ ...usualSettings('etcd'), system: 'etcd' });

@@ -28,7 +28,7 @@ const subject = useSubjectStore();
 
 const MIN_LOWER_PX = 176;
 const MIN_UPPER_PX = 280;
-/** From this size on, three columns fit, and the ranges fit below the settings. */
+/** From this size on, three columns fit, and the first one has room for the settings. */
 const ROOMY_PX = { width: 1088, height: 670 };
 const size = useSize(useTemplateRef<HTMLElement>('root'));
 const lowerSize = useSize(useTemplateRef<HTMLElement>('lower'));
@@ -57,14 +57,13 @@ const style = computed(() =>
     <template v-else>
       <div class="side column">
         <AnswerCard v-if="KIND_TRAITS[measurement.options.kind].elects" />
-        <KindCard v-else-if="subject.run !== null" class="kind" :run="subject.run" />
-        <ControlPanel class="settings" />
-        <RangesCard v-if="layout === 'roomy'" class="rest" />
-        <TuningCurve v-if="layout === 'narrow'" class="rest" />
+        <KindCard v-else-if="subject.run !== null" class="fixed" :run="subject.run" />
+        <ControlPanel v-if="layout !== 'low'" class="fixed" />
+        <component :is="layout === 'narrow' ? TuningCurve : RangesCard" class="rest" />
       </div>
       <div class="curve column">
-        <RangesCard v-if="layout !== 'roomy'" class="ranges" />
-        <TuningCurve v-if="layout !== 'narrow'" class="rest" />
+        <ControlPanel v-if="layout === 'low'" class="fixed" />
+        <component :is="layout === 'narrow' ? RangesCard : TuningCurve" class="rest" />
       </div>
     </template>
     <ClusterRing v-if="lab.cluster !== null" class="cluster" :cluster="lab.cluster" />
@@ -120,22 +119,16 @@ const style = computed(() =>
   scrollbar-width: thin;
 }
 
-.kind {
+.column > .fixed {
   flex: none;
 }
 
-.rest,
-.narrow .ranges {
+.rest {
   flex: 1 0 auto;
 }
 
 .rest.chart {
-  min-height: 185px;
-}
-
-.roomy .settings,
-.low .ranges {
-  flex: none;
+  min-height: 175px;
 }
 
 .cluster {

@@ -9,6 +9,7 @@ import { useSubjectStore } from '../../state/subject/subjectStore';
 import ChartCard from '../charts/ChartCard.vue';
 import PlotCanvas from '../charts/PlotCanvas.vue';
 import ActionButton from '../ui/ActionButton.vue';
+import ActionItem from '../ui/ActionItem.vue';
 import ProgressLine from '../ui/ProgressLine.vue';
 import { curveFigure } from './curveFigure';
 
@@ -40,15 +41,13 @@ const progress = computed(() => {
     :empty="curve.axis === null ? (curve.seriesBlocked ?? '') : ''"
     file-name="tuning-curve-chart"
   >
-    <template #reading><span></span></template>
-    <template #tools>
-      <ActionButton v-if="progress === null" :action="actions.measureSeries" small bare />
-    </template>
+    <template #reading>{{ curve.axis && `by ${curve.axis.label}, ms` }}</template>
+    <template #menu><ActionItem :action="actions.measureSeries" /></template>
     <template v-if="curve.axis === null" #key><span></span></template>
     <div v-show="curve.axis !== null" class="frame">
       <div class="plots">
         <div v-for="panel in [chart, chart.beneath]" :key="panel.y.label" class="one">
-          <span class="name">{{ panel.y.label }}{{ panel === chart ? ` by ${curve.axis?.label}` : '' }}</span>
+          <span class="name">{{ panel.y.label }}</span>
           <PlotCanvas :plot="panel" />
         </div>
       </div>
