@@ -82,7 +82,7 @@ export class LabWindow {
   }
 
   /** The rows of the CSV that a button saves. */
-  export(button: string): Promise<Row[]> {
+  export(button: string | RegExp): Promise<Row[]> {
     return this.saved(() => this.button(button).click());
   }
 

@@ -42,7 +42,7 @@ class Walk {
     },
     measure: async () => {
       await this.window.measure(this.pick([2, 3, 4]));
-      const exported = runIdsOf(await this.window.export('Export CSV'));
+      const exported = runIdsOf(await this.window.export('Export trials'));
       const fresh = exported.filter((id) => !this.runs.some(({ runId }) => runId === id));
       expect(fresh).toHaveLength(1);
       this.runs.push({ ...this.setup, runId: fresh[0]! });
@@ -97,7 +97,7 @@ class Walk {
       const run = this.pick(this.listed);
       await this.rowOf(run).getByRole('button').press('Enter');
       await expect.poll(() => this.rowOf(run).getByRole('button').getAttribute('aria-pressed')).toBe('true');
-      expect(runIdsOf(await this.window.export('Export CSV'))).toContain(run.runId);
+      expect(runIdsOf(await this.window.export('Export trials'))).toContain(run.runId);
       this.selected = run;
       this.setup = { ...this.setup, maxMs: run.maxMs };
     },
@@ -139,7 +139,7 @@ class Walk {
       const [rate, , p50] = (await measured.allTextContents()).map((text) => text.trim());
       expect(rate).toBe(rateOf(rows));
       expect(await window.field('Downtime').innerText()).toContain(`p50 ${p50}`);
-      expect(await this.rowOf(shown).innerText()).toContain(`${rate} (`);
+      expect(await this.rowOf(shown).locator('strong').first().innerText()).toBe(rate);
       const table = await window.export('Export table');
       expect(table).toHaveLength(await window.ranges.count());
       const own = table.find((row) => row['pooled_runs']!.includes(matching[0]!))!;
@@ -167,7 +167,7 @@ class Walk {
 
   /** Exports, and compares the file with the setup and with the charts. */
   private async exportAsShown({ maxMs, nodes, fault }: Setup, rate: Locator): Promise<Row[]> {
-    const rows = await this.window.export('Export CSV');
+    const rows = await this.window.export(/^Export (CSV|trials)/);
     const conditions = fault === null ? 'default' : `A ${fault}`;
     for (const row of rows) {
       expect(row).toMatchObject({ election_timeout_max_ms: `${maxMs}`, nodes: `${nodes}`, conditions });

@@ -48,7 +48,7 @@ async function expectRanges(): Promise<void> {
   for (const [i, [maxMs, trials]] of [...RANGES.entries()].reverse()) {
     await window.ranges.nth(i).click();
     await expect.poll(() => window.field('to').inputValue()).toBe(`${maxMs}`);
-    const rows = await window.export('Export CSV');
+    const rows = await window.export('Export trials');
     expect(rows.map((row) => Number(row['election_timeout_max_ms']))).toEqual(Array(trials).fill(maxMs));
   }
   const all = await window.export('Export table');
@@ -113,7 +113,7 @@ it('a partition is a manual election; ranges measured with it have rows of their
   await window.page.getByText(/2 partitions/).waitFor();
   await isolated.first().click();
   await expect.poll(() => window.subject.innerText()).toMatch(/^Sweep cell\s.*150–\d+ ms, [A-E] isolated/);
-  const rows = await window.export('Export CSV');
+  const rows = await window.export('Export trials');
   expect(rows[0]).toMatchObject({
     election_timeout_max_ms: await window.field('to').inputValue(),
     alive: '3',
@@ -144,7 +144,7 @@ it('one key applies the recommended range and decides the target, and the export
   await answer.getByRole('button', { name: /^Use 150–500 ms and measure/ }).waitFor();
   await window.page.keyboard.press('u');
   await answer.getByText(/Target 40%:\s*(Met|Missed)\s*$/).waitFor();
-  const rows = await window.export('Export CSV');
+  const rows = await window.export('Export trials');
   const splits = rows.filter((row) => row['split_vote'] === '1').length;
   expect(rows.length).toBeGreaterThanOrEqual(100);
   expect(await answer.innerText()).toContain(`${splits} of ${rows.length} leader crashes`);

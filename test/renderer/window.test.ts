@@ -491,6 +491,7 @@ describe('measuring', () => {
     await pass(1500);
     expect(text()).toContain('4 of 5 take part');
     expect(text()).toMatch(/If the leader also fails while [A-E] is down/);
+    expect(text()).toContain('3 of 5 left to vote');
     await eventually(() => {
       expect(asked()).toBeGreaterThan(before);
     });

@@ -11,7 +11,7 @@ import { FINE, ROUGH, withWidth, type Pace } from './rangeModel';
 import { RangeSample, type RangeEstimate } from './rangeSample';
 import { rangeModel, recommendRange } from './recommendRange';
 
-/** A line starts where at most this share of crashes has a split vote. Narrower ranges are no choice. */
+/** A line starts at the current range, or earlier where about this share of crashes has a split vote. */
 const MOST_SPLITS = 0.5;
 /** A line reaches this multiple of the recommended width, or of a system's timeout, to show what a longer one costs. */
 const BEYOND = 2;
@@ -37,7 +37,9 @@ function rangeLines({ settings, target, untilMs }: CurveRequest): CurveLines {
     const pace = { minMs, heartbeatMs };
     const all = model.widths(pace).map((widthMs) => withWidth(pace, widthMs));
     const shown = all.slice(0, all.findIndex(({ maxMs }) => maxMs >= endMs) + 1 || all.length);
-    const from = shown.findLastIndex((one) => model.estimate(one, ROUGH).splitVotes.low > MOST_SPLITS);
+    const from = shown.findLastIndex(
+      (one) => one.maxMs <= current.maxMs && model.estimate(one, ROUGH).splitVotes.low > MOST_SPLITS,
+    );
     return thinned(shown.slice(Math.max(0, from)), recommended).map((timeouts) =>
       sampleOf(timeouts, model.estimate(timeouts, FINE), model.splitShare(timeouts, FINE)),
     );

@@ -168,6 +168,8 @@ export function measurementActions() {
     export: {
       id: 'export',
       get title() {
+        // Live also has a button that exports the table of ranges.
+        if (view.screen === 'live' && exports.ofSubject.length > 0) return 'Export trials';
         return `Export ${exports.primary?.format ?? 'CSV'}`;
       },
       get about() {

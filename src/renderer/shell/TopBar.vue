@@ -116,10 +116,6 @@ h1 {
   color: var(--accent);
 }
 
-.space {
-  flex: 1;
-}
-
 /* The bar below the ring says the same. */
 @media (max-width: 1120px) {
   .about,

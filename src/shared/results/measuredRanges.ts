@@ -64,7 +64,7 @@ export function bestMeasured(measured: readonly MeasuredRange[], currentMinMs: n
     return { best: null, why: 'No measured range is clearly better than another.' };
   const caveat =
     best.minMs < currentMinMs
-      ? ' The recommendation keeps your minimum, which tolerates longer pauses of the leader.'
+      ? ` ★ is for the current minimum of ${currentMinMs} ms, which tolerates longer pauses of the leader.`
       : '';
   return { best: { id: best.id, name: best.name }, why: `${findings.join('; ')}.${caveat}` };
 }

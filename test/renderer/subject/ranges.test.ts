@@ -26,9 +26,17 @@ async function live(runs) {
   await open.pass(1500);
   return open;
 }
+const textOf = (cell) =>
+  [...cell.childNodes]
+    .map((node) =>
+      node.nodeType === Node.COMMENT_NODE ? '' : `${node.nodeName === 'SMALL' ? ' ' : ''}${node.textContent}`,
+    )
+    .join('')
+    .replaceAll(/\s+/g, ' ')
+    .trim();
 const table = () =>
   [...document.querySelectorAll('table.ranges tbody tr')].map((row) =>
-    [...row.children].map((cell) => cell.textContent.replaceAll(/\s+/g, ' ').trim()).join(' | '),
+    [...row.children].map((cell) => textOf(cell)).join(' | '),
   );
 const lastCsv = async () => parse(await saved.at(-1).text(), { columns: true, bom: true });
 const three = () => [
@@ -39,17 +47,17 @@ const three = () => [
 
 describe('the table on Live', () => {
   it('starts with the current and the recommended range, and nothing to export', async () => {
-    const { text } = await live([]);
-    expect(table()).toEqual(['▸150–300 ms | not measured', '150–500 ms★ | not measured']);
-    expect(text()).not.toContain('Export table');
+    const { button } = await live([]);
+    expect(table()).toEqual(['▸150–300 ms | not measured: press M', '150–500 ms★ | not measured: press U']);
+    expect(button('Export table').getAttribute('aria-disabled')).toBe('true');
   });
 
   it('lists ranges of every minimum, but not of other settings, and says which is best', async () => {
     const { text } = await live([...three(), storedRun(400, 1, 1000, 460, { nodes: 3 })]);
     expect(table()).toEqual([
-      '▸150–300 ms | 5.8% (4.5–7.4%) | 232 | 460 | 1000',
-      '150–500 ms★ | 1.2% (0.69–2.1%) | 232 | 455 | 1000',
-      '300–700 ms | 0.80% (0.41–1.6%) | 232 | 760 | 1000',
+      '▸150–300 ms | 5.8% 4.5–7.4% | 232 | 460 440–480 | 1000',
+      '150–500 ms★✓ | 1.2% 0.69–2.1% | 232 | 455 435–475 | 1000',
+      '300–700 ms | 0.80% 0.41–1.6% | 232 | 760 740–780 | 1000',
     ]);
     expect(text()).toContain(
       'Best measured: 150–500 ms. 150–300 ms splits more votes; 300–700 ms has a longer p99 downtime.',
@@ -60,15 +68,15 @@ describe('the table on Live', () => {
     const { button } = await live(three());
     await click(button('Export table'));
     expect(await lastCsv()).toMatchObject([
-      { label: '150–300 ms', split: '58', current: 'true', recommended: 'false', best_measured: 'false' },
+      { label: '150-300 ms', split: '58', current: 'true', recommended: 'false', best_measured: 'false' },
       {
-        label: '150–500 ms',
+        label: '150-500 ms',
         downtime_p99_ms: '455',
         current: 'false',
         recommended: 'true',
         best_measured: 'true',
       },
-      { label: '300–700 ms', election_timeout_min_ms: '300', run_id: 'run-700' },
+      { label: '300-700 ms', election_timeout_min_ms: '300', run_id: 'run-700' },
     ]);
     await click(button('More export options'));
     await click(button('All trials CSV'));

@@ -256,7 +256,7 @@ describe('the tuning curve', () => {
     await window.press('e');
     expect(lastCall('exportSweepCell')).toMatchObject({ cell: 0 });
     await press('Export table');
-    expect((await saved.at(-1)!.text()).match(/^\d+,\d+/gm)?.slice(0, 4)).toEqual([
+    expect((await saved.at(-1)!.text()).match(/(?<=(true|false),)\d+,\d+/g)?.slice(0, 4)).toEqual([
       '60,400',
       '120,400',
       '150,2',

@@ -105,9 +105,11 @@ export const usePredictionStore = defineStore('prediction', () => {
   const degraded = computed(() =>
     predictionOf(tuning.setup, subject.degraded, estimates.value.get(setupKey(tuning.setup))),
   );
-  /** For the run in the charts. */
+  /** For the run in the charts; without one, for what Measure would measure. */
   const shown = computed(() =>
-    subject.result !== null && hasFaults(setupOf(subject.result.experiment)) ? degraded.value : healthy.value,
+    hasFaults(subject.result ? setupOf(subject.result.experiment) : tuning.setup)
+      ? degraded.value
+      : healthy.value,
   );
 
   return {

@@ -13,6 +13,8 @@ export interface RangeRow {
   readonly detail: string;
   readonly isCurrent?: boolean;
   readonly isRecommended?: boolean;
+  /** The key that would measure an unmeasured row now. */
+  readonly key?: string;
   /** Null for a current or recommended range without trials. */
   readonly measured:
     | (Pick<Result, 'of' | 'name' | 'startedAt' | 'experiment'> & {

@@ -62,6 +62,7 @@ export const useRangesStore = defineStore('ranges', () => {
     ].sort((a, b) => byTimeouts(a.settings, b.settings));
     const hasOneHeartbeat = new Set(all.map(({ settings }) => settings.heartbeatMs)).size === 1;
     const hasOneWay = new Set(pools.value.map(wayOf)).size === 1 && pools.value[0]?.elsewhere === null;
+    const canMeasure = tuning.unmeasurable === null && tuning.faults === null;
     return all.map(({ settings, pool }, at) => ({
       id: pool?.id ?? String(at),
       label: rangeInWords(settings),
@@ -75,6 +76,7 @@ export const useRangesStore = defineStore('ranges', () => {
         .join(', '),
       isCurrent: sameTimeouts(settings, tuning.settings),
       isRecommended: !(pool && isDegraded(pool)) && recommended && sameTimeouts(settings, recommended),
+      ...(canMeasure && { key: sameTimeouts(settings, tuning.settings) ? 'M' : 'U' }),
       measured: pool,
     }));
   });

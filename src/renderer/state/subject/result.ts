@@ -1,7 +1,7 @@
 import type { TrialsOf } from '../../../shared/contract/calls';
 import type { Experiment } from '../../../shared/experiment/experiment';
 import type { RunSummary } from '../../../shared/results/runStatistics';
-import { beyondSetup, setupKey, setupOf, type Setup } from '../cluster/setup';
+import { beyondSetup } from '../cluster/setup';
 import { isTask, type MeasurementOptions } from '../measurement/options';
 
 /** Trials on real nodes: a run, or a cell of a sweep. `Pool` combines several. */
@@ -29,17 +29,4 @@ export function isShown(
   selectedId: string | null,
 ): boolean {
   return isTask(experiment, options) && (id === selectedId || beyondSetup(experiment).length === 0);
-}
-
-/** The results that Live may show for a setup. */
-export function resultsFor(
-  results: readonly Result[],
-  setup: Setup,
-  options: MeasurementOptions,
-  selectedId: string | null,
-): Result[] {
-  const key = setupKey(setup);
-  return results.filter(
-    (result) => setupKey(setupOf(result.experiment)) === key && isShown(result, options, selectedId),
-  );
 }

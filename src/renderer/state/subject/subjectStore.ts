@@ -8,7 +8,7 @@ import type { ComparisonRequest } from '../../../shared/results/runs/comparison'
 import { titleOfRun } from '../../../shared/results/runs/title';
 import { plural } from '../../basics/format';
 import { useLabStore } from '../cluster/labStore';
-import { experimentOf, sameSetup, type Setup } from '../cluster/setup';
+import { experimentOf, sameSetup, setupOf, type Setup } from '../cluster/setup';
 import { useDiagnosisStore } from '../diagnosis/diagnosisStore';
 import { useWatchStore } from '../diagnosis/watchStore';
 import { useSweepStore } from '../experiments/sweepStore';
@@ -21,7 +21,7 @@ import { useRunsStore } from '../runs/runsStore';
 import { useTuningStore } from '../tuning/tuningStore';
 import { useViewStore } from '../view/viewStore';
 import type { Pool } from './pool';
-import { resultsFor } from './result';
+import { isShown } from './result';
 import { useResultsStore } from './resultsStore';
 
 /** What the current screen shows, and so what Export, Report and Timelines act on. */
@@ -66,10 +66,11 @@ export const useSubjectStore = defineStore('subject', () => {
   );
 
   /** The results with a setup, one pool per way of measuring, newest first. */
-  const poolsFor = (setup: Setup): Pool[] =>
-    lab.scenario === null && tuning.isKnown
-      ? results.pooled(resultsFor(results.all, setup, measurement.options, selectedId.value))
-      : [];
+  function poolsFor(setup: Setup): Pool[] {
+    if (lab.scenario !== null || !tuning.isKnown) return [];
+    const alike = results.all.filter(({ experiment }) => sameSetup(setupOf(experiment), setup));
+    return results.pooled(alike.filter((one) => isShown(one, measurement.options, selectedId.value)));
+  }
   const healthyPools = computed(() => poolsFor(tuning.healthy));
   const degradedPools = computed(() => (tuning.faults === null ? [] : poolsFor(tuning.setup)));
   const candidates = computed(() => [...healthyPools.value, ...degradedPools.value]);

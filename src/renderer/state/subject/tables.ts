@@ -13,7 +13,7 @@ import type { RangeRow } from './rangeRows';
 
 type Row = Readonly<Record<string, CsvValue>>;
 
-/** One row per measured range. The columns up to `pooled_runs` are released, so new ones come last. */
+/** One row per measured range. */
 export function rangesTable(rows: readonly RangeRow[], bestId: string | undefined): CsvTable {
   return tableOf(
     rows.flatMap(({ id, label, detail, isCurrent, isRecommended, measured }) => {
@@ -22,6 +22,12 @@ export function rangesTable(rows: readonly RangeRow[], bestId: string | undefine
       const { cluster, system } = experiment;
       const { splitVoteRate, downtimeMs, downtimeIntervals } = summary;
       return {
+        // A spreadsheet may not read the file as UTF-8.
+        label: label.replaceAll('–', '-'),
+        detail,
+        best_measured: bestId === undefined ? null : id === bestId,
+        recommended: isRecommended ?? null,
+        current: isCurrent ?? null,
         timeout_width_ms: rounded(cluster.electionTimeoutMaxMs - cluster.electionTimeoutMinMs),
         trials: summary.trials,
         clean: summary.clean,
@@ -43,11 +49,6 @@ export function rangesTable(rows: readonly RangeRow[], bestId: string | undefine
         name,
         started_at: startedAt,
         pooled_runs: parts.map((part) => part.id).join(' '),
-        label,
-        detail,
-        current: isCurrent ?? null,
-        recommended: isRecommended ?? null,
-        best_measured: bestId === undefined ? null : id === bestId,
       };
     }),
   );

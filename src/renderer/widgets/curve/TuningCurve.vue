@@ -54,7 +54,7 @@ const progress = computed(() => {
     </div>
     <template #footer>
       <footer v-if="progress !== null">
-        <ProgressLine class="grow" label="Sweep" v-bind="progress" />
+        <ProgressLine class="space" label="Sweep" v-bind="progress" />
         <ActionButton :action="actions.stopSweep" label="Stop" small />
       </footer>
     </template>
@@ -94,9 +94,9 @@ const progress = computed(() => {
   white-space: nowrap;
 }
 
-/* The legend fits one row: only the line's swatch needs its whole width. */
+/* The legend fits one row: only a line's swatch needs its whole width. */
 .chart :deep(li + li svg) {
-  margin: 0 -5px;
+  margin: 0 -3px;
 }
 
 footer {
@@ -104,9 +104,5 @@ footer {
   align-items: center;
   gap: 6px;
   padding: 2px 4px 3px 0;
-}
-
-.grow {
-  flex: 1;
 }
 </style>

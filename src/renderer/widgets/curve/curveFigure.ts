@@ -122,12 +122,13 @@ function p99Panel(curve: Curve): Plot {
 
 /** Marks the lowest p99 at the recommended minimum. For a single timeout it would merely be the shortest one. */
 function lowestOf({ axis, lines }: Curve, yOf: (sample: CurveSample) => number): Layer {
+  const name = lines.length > 1 ? 'lowest usable p99' : 'lowest p99';
   const points = (axis.hasOwnMaximum ? (lines.at(-1) ?? []) : [])
     .filter(({ p99Ms }) => p99Ms !== null)
     .sort((a, b) => (a.p99Ms ?? 0) - (b.p99Ms ?? 0))
     .slice(0, 1)
     .map((sample) => ({ x: axis.of(sample), y: yOf(sample) }));
-  return { kind: 'dots', name: 'lowest p99', points, shape: 'diamond', size: 4, colour: 'ink' };
+  return { kind: 'dots', name, points, shape: 'diamond', size: 4, colour: 'ink' };
 }
 
 function axisOver(label: string, from: number, to: number): Axis {

@@ -202,7 +202,6 @@ function onToggle({ target }: Event): void {
 }
 
 .panel {
-  flex: 1 0 auto;
   padding: 6px 14px;
 }
 

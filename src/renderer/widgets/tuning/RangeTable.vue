@@ -7,10 +7,16 @@ defineProps<{
   rows: readonly RangeRow[];
   heading: string;
   selectedId?: string | undefined;
+  bestId?: string | undefined;
   onSelect?: (id: string) => unknown;
 }>();
 
 const inMs = (ms: number | null): string => duration(ms).replace(/ ms$/, '');
+function bounds({ downtimeMs, downtimeIntervals }: NonNullable<RangeRow['measured']>['summary']): string {
+  const { low = null, high = null } = downtimeIntervals?.p99 ?? {};
+  if (low === null || downtimeMs.p99 === null) return '';
+  return high === null ? `≥${inMs(low)}` : `${inMs(low)}–${inMs(high)}`;
+}
 </script>
 
 <template>
@@ -18,15 +24,15 @@ const inMs = (ms: number | null): string => duration(ms).replace(/ ms$/, '');
     <thead>
       <tr>
         <th scope="col">{{ heading }}</th>
-        <th scope="col">split votes (95% CI)</th>
-        <th scope="col" title="Median downtime">p50 ms</th>
-        <th scope="col" title="99th percentile of downtime">p99 ms</th>
+        <th scope="col">split votes<small>95% CI</small></th>
+        <th scope="col">downtime<small>p50, ms</small></th>
+        <th scope="col">downtime<small>p99, ms</small></th>
         <th scope="col">trials</th>
       </tr>
     </thead>
     <tbody>
       <tr
-        v-for="{ id, label, detail, isCurrent, isRecommended, measured } in rows"
+        v-for="{ id, label, detail, isCurrent, isRecommended, key, measured } in rows"
         :key="id"
         :class="{ current: isCurrent }"
       >
@@ -43,20 +49,24 @@ const inMs = (ms: number | null): string => duration(ms).replace(/ ms$/, '');
           </button>
           <template v-else>{{ label }}</template>
           <span v-if="isRecommended" class="star" role="img" aria-label="recommended">★</span>
+          <span v-if="id === bestId" class="star" role="img" aria-label="best measured">✓</span>
           <small v-if="detail" class="faint">{{ detail }}</small>
         </th>
         <template v-if="measured">
           <td>
             <strong>{{ percent(measured.summary.splitVoteRate.value) }}</strong>
-            <span v-if="measured.summary.splitVoteRate.n > 0" class="faint small">{{
-              ` (${interval(measured.summary.splitVoteRate)})`
-            }}</span>
+            <small v-if="measured.summary.splitVoteRate.n > 0" class="faint">{{
+              interval(measured.summary.splitVoteRate)
+            }}</small>
           </td>
           <td>{{ inMs(measured.summary.downtimeMs.p50) }}</td>
-          <td><strong>{{ inMs(measured.summary.downtimeMs.p99) }}</strong></td>
+          <td>
+            <strong>{{ inMs(measured.summary.downtimeMs.p99) }}</strong>
+            <small class="faint">{{ bounds(measured.summary) }}</small>
+          </td>
           <td>{{ count(measured.summary.trials) }}</td>
         </template>
-        <td v-else colspan="4" class="faint">not measured</td>
+        <td v-else colspan="4" class="faint">not measured{{ key && `: press ${key}` }}</td>
       </tr>
     </tbody>
   </table>
@@ -93,6 +103,10 @@ thead th {
 
 small {
   display: block;
+  line-height: 1.1;
+}
+
+th small {
   white-space: normal;
 }
 
@@ -111,7 +125,7 @@ tr:has(button):not(.current):hover {
 }
 
 .star {
-  margin-left: 3px;
+  margin-left: 2px;
   color: var(--good);
 }
 

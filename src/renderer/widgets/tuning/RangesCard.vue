@@ -18,21 +18,26 @@ const { exportRanges } = useActions();
     <header>
       <h2>Ranges <span class="faint small">▸ current ★ recommended</span></h2>
       <ActionButton
-        v-if="exportRanges.blocked() === null"
         :action="exportRanges"
         label="Export table"
         :look="answers.isDone ? 'primary' : 'plain'"
         small
       />
     </header>
-    <p v-if="ranges.verdict" class="selectable" role="status">
-      <strong v-if="ranges.verdict.best">{{ `Best measured: ${ranges.verdict.best.name}. ` }}</strong
+    <p
+      v-if="ranges.verdict"
+      class="selectable"
+      role="status"
+      title="The fewest split votes among ranges whose p99 downtime is not clearly longer than the lowest."
+    >
+      <strong v-if="ranges.verdict.best">{{ `✓ Best measured: ${ranges.verdict.best.name}. ` }}</strong
       >{{ ranges.verdict.why }}
     </p>
     <RangeTable
       class="selectable"
       :rows="ranges.rows"
       heading="timeout"
+      :best-id="ranges.verdict?.best?.id"
       :selected-id="subject.result?.id"
       @select="ranges.select"
     />

@@ -39,6 +39,8 @@ const lead = computed(() => (answers.other === null || tuning.system !== undefin
 const remark = computed(() => {
   if (measurement.running) return 'Crashing leaders on real nodes…';
   if (shown.value === null) return recommendation.whyNone ?? 'Looking for the best range…';
+  if (answers.other !== null && source.value === 'measured')
+    return `${shown.value.reason ?? ''} (Predicted.)`;
   const isPredicted = shown.value.outlook.p99DowntimeMs !== null;
   if (!answers.isDone || !isPredicted || subject.healthy === null) return shown.value.reason;
   if (verdict.value !== 'missed') return confirmationInWords(subject.healthy, shown.value);
