@@ -6,8 +6,13 @@ import type { TraceRecorder } from '../runs/traces';
 import { TraceCollector } from '../trial/traceCollector';
 import type { RunNumbering } from './runNumbering';
 
-/** One hosted cluster in `oneIn` is traced until the traces have `splits` split votes. `always` clusters stay traced. */
-const HOSTED = { always: 2, oneIn: 5, splits: 10 };
+/** Hosted clusters that stay traced. */
+const ALWAYS_TRACED = 2;
+
+/** The number of traced split votes at which the n-th hosted cluster's tracing ends. Over half search for the first one. */
+function splitsWanted(nth: number): number {
+  return nth % 5 === 0 ? 10 : Number(nth % 2 === 0);
+}
 
 /** Chooses the traced clusters of a run or a sweep's cell. Tracing all hosted clusters would cost a third of their trials. */
 export class TracedClusters {
@@ -23,9 +28,9 @@ export class TracedClusters {
 
   /** Null for a cluster that is not traced. */
   follow(cluster: Cluster): Tracing | null {
-    const isSpare = (others: number): boolean => cluster.hosting !== undefined && others >= HOSTED.always;
-    const isSampled = this.#offered++ % HOSTED.oneIn === 0 && this.#splits < HOSTED.splits;
-    if (!this.recorder.hasRoom || (isSpare(this.#followed) && !isSampled)) return null;
+    const isSpare = (others: number): boolean => cluster.hosting !== undefined && others >= ALWAYS_TRACED;
+    const wanted = splitsWanted(this.#offered++);
+    if (!this.recorder.hasRoom || (isSpare(this.#followed) && this.#splits >= wanted)) return null;
     const tracing = new TrialTracing(cluster, this.recorder, this.originMs);
     this.#followed += 1;
     let isFollowed = true;
@@ -36,7 +41,7 @@ export class TracedClusters {
     };
     return {
       add: (record) => {
-        if (this.#splits >= HOSTED.splits && isSpare(this.#followed - 1)) leave();
+        if (this.#splits >= wanted && isSpare(this.#followed - 1)) leave();
         if (isFollowed && record.splitTerms > 0) this.#splits += 1;
         tracing.add(record);
       },

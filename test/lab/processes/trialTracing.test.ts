@@ -4,9 +4,9 @@ import { TraceRequests } from '../../../src/lab/cluster/traceRequests';
 import { TracedClusters } from '../../../src/lab/processes/trialTracing';
 
 it.each([
-  ['all clusters with processes of their own', undefined, 20, 20, 100],
-  ['a fifth of the hosted clusters, and two after ten split votes,', {}, 5, 2, 19],
-])('%s are traced', async (_, hosting, atFirst, atLast, traces) => {
+  ['all clusters with processes of their own', undefined, [20, 20, 20], 100],
+  ['most hosted clusters until a split vote, a fifth until ten, and then two', {}, [12, 4, 2], 24],
+])('%s are traced', async (_, hosting, counts, traces) => {
   const saved = [];
   const recorder = {
     hasRoom: true,
@@ -21,9 +21,11 @@ it.each([
   }));
   const tracings = clusters.flatMap((cluster) => traced.follow(cluster) ?? []);
   const tracing = () => clusters.filter((cluster) => cluster.traces.every === 1).length;
-  expect(tracing()).toBe(atFirst);
-  for (const splitTerms of [0, 1, 1, 0, 0]) for (const each of tracings) each.add({ splitTerms });
-  expect(tracing()).toBe(atLast);
+  const after = (trials) => {
+    for (const splitTerms of trials) for (const each of tracings) each.add({ splitTerms });
+    return tracing();
+  };
+  expect([after([0]), after([1]), after([1, 1, 0])]).toEqual(counts);
   await Promise.all(tracings.map((each) => each.end()));
   expect([tracing(), saved.length]).toEqual([0, traces]);
 });
