@@ -1,6 +1,6 @@
 import { inSeries, plural } from '../basics/format';
 import type { Timing } from '../cluster/settings';
-import { SAME_P99 } from './rangeRule';
+import { SAME_P99, WORSE_P99 } from './rangeRule';
 import type { RunSummary } from './runStatistics';
 
 export interface MeasuredRange {
@@ -22,7 +22,7 @@ const MOST_NAMED = 3;
 
 /**
  * The best of several measured ranges, and why: the fewest split votes among those whose p99 downtime is practically the
- * lowest. Only differences beyond the 95% confidence intervals count, and a tie goes to the recommended range. Null with
+ * lowest. The recommended range loses only to a difference beyond the 95% confidence intervals. Null with
  * fewer than two ranges that have a p99.
  *
  * @param currentMinMs the minimum timeout in use, which the recommendation does not lower
@@ -39,11 +39,12 @@ export function bestMeasured(measured: readonly MeasuredRange[], currentMinMs: n
   type Range = (typeof ranges)[number];
   const isSlower = (a: Range, b: Range) => a.p99.low > SAME_P99 * b.p99.value && a.p99.low > b.p99.high;
   const splitsMore = (a: Range, b: Range) => a.splits.low > b.splits.high;
-  // The upper bound keeps a range with few trials from winning by luck.
-  const fast = ranges
-    .filter((range) => !ranges.some((other) => isSlower(range, other)))
+  const fast = ranges.filter((range) => !ranges.some((other) => isSlower(range, other)));
+  // Upper bounds keep a range with few trials from winning, or from setting the standard, by luck.
+  const [quickest] = fast.toSorted((a, b) => a.p99.high - b.p99.high || a.p99.value - b.p99.value);
+  const [fewest] = fast
+    .filter(({ p99 }) => p99.value <= WORSE_P99 * (quickest?.p99.value ?? 0))
     .sort((a, b) => a.splits.high - b.splits.high);
-  const [fewest] = fast;
   if (fewest === undefined || ranges.length < 2) return null;
   const best = fast.find((range) => range.isRecommended && !splitsMore(range, fewest)) ?? fewest;
   const others = ranges.filter((range) => range !== best);
@@ -58,7 +59,7 @@ export function bestMeasured(measured: readonly MeasuredRange[], currentMinMs: n
   const findings = [
     finding(splitting, 'splits more votes', 'split more votes'),
     finding(slower, 'has a longer p99 downtime', 'have a longer p99 downtime'),
-    finding(alike, 'is not clearly different', 'are not clearly different'),
+    finding(alike, 'is not clearly better', 'are not clearly better'),
   ].flat();
   if (alike.length === others.length)
     return { best: null, why: 'No measured range is clearly better than another.' };

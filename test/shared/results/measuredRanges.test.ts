@@ -25,6 +25,11 @@ const recommended = range(150, 500, 0.012, 455, { isRecommended: true });
 it.each([
   ['fewer split votes at the same p99', [usual, recommended], '150-500'],
   ['a lower p99 than fewer split votes would cost', [usual, range(150, 950, 0.002, 729)], '150-300'],
+  [
+    'a p99 near the lowest, although few trials do not prove a longer one',
+    [range(150, 300, 0.2, 750), range(150, 450, 0.11, 780), range(150, 600, 0.05, 900, { trials: 200 })],
+    '150-450',
+  ],
   ['the recommendation in a tie', [usual, recommended, range(150, 600, 0.007, 500)], '150-500'],
   [
     'more trials than a lucky range',
