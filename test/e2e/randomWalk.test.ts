@@ -115,6 +115,9 @@ class Walk {
     const fault = named === null ? '' : `A ${named}, `;
     const state =
       matching.length === 0 ? 'Not measured' : matching.length === 1 ? 'Run' : `${matching.length} runs`;
+    await expect
+      .poll(() => window.field('With the faults').allInnerTexts())
+      .toEqual(setup.fault === null ? [] : [expect.stringContaining(`while A is ${setup.fault}`)]);
     await expect.poll(() => window.page.locator('[data-node]').count()).toBe(setup.nodes);
     await expect
       .poll(() => window.subject.innerText())
@@ -122,9 +125,6 @@ class Walk {
     expect(await window.field('to').inputValue()).toBe(`${setup.maxMs}`);
     await expect.poll(() => window.ranges.count()).toBe(new Set(this.listed.map(keyOf)).size);
     expect(await window.measuredRate.count()).toBe(Math.min(1, idsOf(healthy).length));
-    expect(await window.field('With the faults').allInnerTexts()).toEqual(
-      setup.fault === null ? [] : [expect.stringContaining(`while A is ${setup.fault}`)],
-    );
 
     const measured = window.field('Predicted and measured').locator('td:nth-of-type(2)');
     if (matching.length === 0) {

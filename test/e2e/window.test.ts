@@ -161,7 +161,7 @@ describe('tune the election timeout, see the split-vote rate', () => {
 describe('export', () => {
   it('one click: a CSV of ten trials, as real as the run on disk', async () => {
     const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: /export csv/i }).click();
+    await page.getByRole('button', { name: 'Export trials' }).click();
     const file = await download;
     expect(file.suggestedFilename()).toMatch(/trials\.csv$/);
     const text = await readFile(await file.path(), 'utf8');

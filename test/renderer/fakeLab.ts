@@ -369,7 +369,10 @@ export class FakeLab implements LabApi {
           cluster: this.cluster.settings,
           conditions: ownConditionsOf(this.cluster.snapshot()),
           // A trial takes about 300 ms here.
-          ...(timeLimitMs !== undefined && { trials: timeLimitMs / 300 }),
+          ...(timeLimitMs !== undefined && {
+            trials: timeLimitMs / 300,
+            precision: { ...request.precision, minTrials: timeLimitMs / 300 },
+          }),
           ...(target !== undefined && { trials: 3, precision: null }),
           concurrency: request.fast === true ? 'auto' : 1,
         }),

@@ -50,23 +50,23 @@ function bounds({ downtimeMs, downtimeIntervals }: NonNullable<RangeRow['measure
           <template v-else>{{ label }}</template>
           <span v-if="isRecommended" class="star" role="img" aria-label="recommended">★</span>
           <span v-if="id === bestId" class="star" role="img" aria-label="best measured">✓</span>
-          <small v-if="detail" class="faint">{{ detail }}</small>
+          <small v-if="detail" class="soft">{{ detail }}</small>
         </th>
         <template v-if="measured">
           <td>
             <strong>{{ percent(measured.summary.splitVoteRate.value) }}</strong>
-            <small v-if="measured.summary.splitVoteRate.n > 0" class="faint">{{
+            <small v-if="measured.summary.splitVoteRate.n > 0" class="soft">{{
               interval(measured.summary.splitVoteRate)
             }}</small>
           </td>
           <td>{{ inMs(measured.summary.downtimeMs.p50) }}</td>
           <td>
             <strong>{{ inMs(measured.summary.downtimeMs.p99) }}</strong>
-            <small class="faint">{{ bounds(measured.summary) }}</small>
+            <small class="soft">{{ bounds(measured.summary) }}</small>
           </td>
           <td>{{ count(measured.summary.trials) }}</td>
         </template>
-        <td v-else colspan="4" class="faint">not measured{{ key && `: press ${key}` }}</td>
+        <td v-else colspan="4" class="soft">not measured{{ key && `: press ${key}` }}</td>
       </tr>
     </tbody>
   </table>
