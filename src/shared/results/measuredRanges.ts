@@ -63,9 +63,10 @@ export function bestMeasured(measured: readonly MeasuredRange[], currentMinMs: n
   ].flat();
   if (alike.length === others.length)
     return { best: null, why: 'No measured range is clearly better than another.' };
+  const unconfirmed = ranges.some(({ isRecommended }) => isRecommended) ? '' : ' ★ is not compared yet.';
   const caveat =
     best.minMs < currentMinMs
       ? ` ★ is for the current minimum of ${currentMinMs} ms, which tolerates longer pauses of the leader.`
-      : '';
+      : unconfirmed;
   return { best: { id: best.id, name: best.name }, why: `${findings.join('; ')}.${caveat}` };
 }

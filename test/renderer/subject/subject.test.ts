@@ -250,7 +250,7 @@ describe('the tuning curve', () => {
       stop: { trials: 400 },
     });
     await window.pass(3000);
-    expect(points()).toEqual([210, 270, 300, 360, 480, 630].map((maxMs) => `150–${maxMs} ms`));
+    expect(points()).toEqual([210, 270, 300, 360, 480, 500, 630].map((maxMs) => `150–${maxMs} ms`));
     await press('150–210 ms');
     expect(window.lab.cluster!.settings.electionTimeoutMaxMs).toBe(210);
     await window.press('e');

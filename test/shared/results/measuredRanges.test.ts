@@ -46,6 +46,10 @@ it('a best range with a shorter minimum than the current one comes with its pric
   expect(bestMeasured([usual, recommended], 150).why).toBe('150–300 ms splits more votes.');
 });
 
+it('a verdict says that it does not cover the recommended range', () => {
+  expect(bestMeasured([usual, range(150, 600, 0.007, 500)], 150).why).toMatch(/★ is not compared yet\.$/);
+});
+
 it('no range is best without a clear difference, or without two that have a p99', () => {
   expect(bestMeasured([recommended, range(150, 450, 0.015, 450)], 150).best).toBeNull();
   expect(bestMeasured([recommended, range(150, 300, 0.05, null)], 150)).toBeNull();

@@ -31,8 +31,8 @@ export interface CurveAxis {
 export const MAXIMUM: CurveAxis = { label: 'maximum timeout', hasOwnMaximum: true, of: ({ maxMs }) => maxMs };
 const TIMEOUT: CurveAxis = { label: 'election timeout', hasOwnMaximum: false, of: ({ minMs }) => minMs };
 
-/** The points of a measured curve, as fractions of the predicted samples. */
-const MEASURED_AT = [0.2, 0.36, 0.52, 0.68, 0.84, 1];
+/** The points of a measured curve besides the recommended one, as fractions of the predicted samples. */
+const MEASURED_AT = [0.2, 0.4, 0.6, 0.85, 1];
 /** Trials per point. 400 without a split vote show a rate below 1%. */
 const TRIALS = { fast: 400, other: 100 };
 
@@ -84,8 +84,12 @@ export const useCurveStore = defineStore('curve', () => {
   const series = computed(() => {
     const { crash, fast } = asMeasured({ ...measurement.options, kind: 'leader-crash' }, tuning.system);
     const line = lines.value.find(([first]) => first && sharesLine(first, current.value)) ?? [];
-    const chosen = MEASURED_AT.flatMap((part) => line[Math.round(part * (line.length - 1))] ?? []);
-    const values = [...new Set(chosen.map((axis.value ?? MAXIMUM).of))];
+    const chosen: Timeouts[] = MEASURED_AT.flatMap(
+      (part) => line[Math.round(part * (line.length - 1))] ?? [],
+    );
+    if (recommended.value && sharesLine(current.value, recommended.value) && line.length > 0)
+      chosen.push(recommended.value);
+    const values = [...new Set(chosen.map((axis.value ?? MAXIMUM).of))].sort((a, b) => a - b);
     return { crash, fast, values, trials: fast ? TRIALS.fast : TRIALS.other };
   });
 
@@ -117,14 +121,11 @@ export const useCurveStore = defineStore('curve', () => {
       ...(fast ? { fast } : { concurrency: 1 }),
     };
     const widths = values.map((maxMs) => Number((maxMs - current.value.minMs).toPrecision(12)));
-    const varied =
-      axis.value?.hasOwnMaximum === true
-        ? { parameter: 'timeoutWidth', values: widths }
-        : { parameter: 'electionTimeoutMin', values };
+    const parameter = axis.value === MAXIMUM ? 'timeoutWidth' : 'electionTimeoutMin';
     const parsed = sweepSchema.safeParse({
       name: `Tuning curve: ${axis.value?.label ?? ''} ${values.join(', ')} ms`.slice(0, 80),
       base: measurement.options.flush ? base : withChargedWrites(base),
-      axes: [varied],
+      axes: [{ parameter, values: axis.value === MAXIMUM ? widths : values }],
       stop: { trials },
       heartbeat: 'fixed',
     });
