@@ -35,7 +35,7 @@ export class MeasuredClusters {
     this.#clusters = [...this.#clusters.filter(({ isStopped }) => !isStopped), cluster];
   };
 
-  /** What a frame shows at this monotonic time; null before the first cluster has started. */
+  /** The followed cluster's state at this monotonic time; null before the first cluster has started. */
   followed(nowMs: number): FollowedCluster | null {
     if (
       this.#following === null ||

@@ -64,7 +64,7 @@ export interface Hello {
   readonly version: string;
   readonly host: 'electron' | 'browser';
   readonly platform: string;
-  /** As in `Origin`. */
+  /** This machine, in the form of `Origin.machine`. */
   readonly machine: string;
   /** Why members of other systems cannot be paused on this platform, for the disabled control; null where it can. */
   readonly pauseUnavailable: string | null;
@@ -176,7 +176,7 @@ export const CALLS = {
   /** Ends it, and starts a cluster like the one before. */
   leaveScenario: call(),
 
-  /** What follows from the settings alone. Nothing is simulated while real nodes are measured. */
+  /** Predicts leader crashes from the settings alone. Nothing is simulated while real nodes are measured. */
   predict: call(predictRequestSchema).answers<Prediction>(),
   /** The range to use for built-in nodes with these settings. Fails for a loss above 50%. */
   recommend: call(recommendRequestSchema).answers<Recommendation>(),

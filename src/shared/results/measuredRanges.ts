@@ -13,7 +13,7 @@ export interface MeasuredRange {
 export interface RangesVerdict {
   /** Null if no range is clearly better than another. */
   readonly best: { readonly id: string; readonly name: string } | null;
-  /** Sentences. */
+  /** The findings on the other ranges, in sentences. */
   readonly why: string;
 }
 

@@ -35,7 +35,7 @@ interface SweepExtent {
 }
 
 export interface SweepInfo extends SweepExtent, Labelled {
-  /** Of the lab that started the sweep. Absent: unknown. */
+  /** The origin of the lab that started the sweep. Absent: unknown. */
   readonly origin?: Origin;
   readonly cells: number;
   /** Of those that are done: what cannot have trials. */

@@ -18,7 +18,7 @@ import { useSubjectStore } from './subjectStore';
 /** The split-vote rate of the settings on Live: measured if there are trials, else predicted. */
 export interface Answer {
   readonly source: 'measured' | 'measuring' | 'predicted';
-  /** As it is printed. */
+  /** The split-vote rate as it is printed. */
   readonly rate: string;
   /** `n` is 0 for a prediction from the formula alone. */
   readonly splitVotes: Proportion;
@@ -54,9 +54,9 @@ export const useAnswerStore = defineStore('answer', () => {
     if (splitShare === null && splitVotes.n === 0) return null;
     return { source: 'predicted', rate: predictedRate(predicted), ...judged(splitVotes), p50Ms, p99Ms };
   }
-  /** For the healthy cluster, whatever faults are in force. Null if it is neither measured nor predicted. */
+  /** The healthy cluster's answer, whatever faults are in force; null if neither measured nor predicted. */
   const answer = computed(() => answerOf(measured.value, prediction.healthy));
-  /** The same with the current faults. */
+  /** The answer with the current faults. */
   const degraded = computed(() => answerOf(withTrials(subject.degraded), prediction.degraded));
 
   /** What this machine's timers and disk add: during the measured trials, or else on the live cluster. */

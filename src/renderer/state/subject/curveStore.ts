@@ -80,7 +80,7 @@ export const useCurveStore = defineStore('curve', () => {
     ),
   );
 
-  /** What `measureSeries` measures. */
+  /** The timeouts, crash mode and trials per point of the curve's sweep. */
   const series = computed(() => {
     const { crash, fast } = asMeasured({ ...measurement.options, kind: 'leader-crash' }, tuning.system);
     const line = lines.value.find(([first]) => first && sharesLine(first, current.value)) ?? [];

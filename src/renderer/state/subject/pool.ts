@@ -9,11 +9,11 @@ import type { Result } from './result';
  * `parts`; the other fields are those of the first part.
  */
 export interface Pool extends Result {
-  /** Largest first. Only the largest until the lab has read the trials of all `independent` results. */
+  /** The counted results, largest first: only the largest until the lab has read all `independent` ones. */
   readonly parts: readonly Result[];
   /** The results that do not repeat a larger one's seed. */
   readonly independent: readonly Result[];
-  /** Of all results, counted or not. */
+  /** The ids of all results in the pool, also of those that are not counted. */
   readonly ids: readonly string[];
   /** Null for a single part. */
   readonly spread: PooledTrials['spread'] | null;

@@ -105,7 +105,7 @@ export const usePredictionStore = defineStore('prediction', () => {
   const degraded = computed(() =>
     predictionOf(tuning.setup, subject.degraded, estimates.value.get(setupKey(tuning.setup))),
   );
-  /** For the run in the charts; without one, for what Measure would measure. */
+  /** The prediction for the run in the charts, or without a run for the current setup. */
   const shown = computed(() =>
     hasFaults(subject.result ? setupOf(subject.result.experiment) : tuning.setup)
       ? degraded.value

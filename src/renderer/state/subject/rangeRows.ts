@@ -9,7 +9,7 @@ type Figures = Pick<RunSummary, 'trials' | 'clean' | 'capped' | 'splitVoteRate' 
 export interface RangeRow {
   readonly id: string;
   readonly label: string;
-  /** What else sets the row apart; may be empty. */
+  /** Differences that the label omits, such as faults or the heartbeat; may be empty. */
   readonly detail: string;
   readonly isCurrent?: boolean;
   readonly isRecommended?: boolean;

@@ -104,7 +104,7 @@ export const useRangesStore = defineStore('ranges', () => {
     subject.selectedId = id;
   }
 
-  /** Finished ones only, so that the curve's axes hold still during a measurement. */
+  /** The curve's points leave out a running measurement, so that the axes hold still. */
   const points = computed(() => leaderCrashes.value.filter((pool) => !isRunning(pool)));
 
   return { rows, points, verdict, select };

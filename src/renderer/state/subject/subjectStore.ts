@@ -95,7 +95,7 @@ export const useSubjectStore = defineStore('subject', () => {
   const continued = computed(() =>
     continuedAmong(tuning.faults === null ? healthyPools.value : degradedPools.value),
   );
-  /** In the charts and in Export: the healthy cluster's trials, unless the user measured or selected those with faults. */
+  /** The pool in the charts and in Export: the healthy one, unless the user measured or selected one with faults. */
   const result = computed(() => selectedAmong(candidates.value) ?? healthy.value);
   const resultId = computed(() => result.value?.id);
   const isLatest = computed(() => result.value !== null && result.value.id === measurement.current?.runId);

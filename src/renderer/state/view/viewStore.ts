@@ -27,7 +27,7 @@ export const MANUAL_PAGES: Readonly<Record<Screen, string>> = {
 export const THEMES = ['system', 'light', 'dark'] as const;
 export type Theme = (typeof THEMES)[number];
 
-/** What the commit chart plots; `lag` is each node's distance from the highest commit index. */
+/** The quantity that the commit chart plots; `lag` is each node's distance from the highest commit index. */
 export const COMMIT_MODE_NAMES = ['index', 'rate', 'lag', 'latency'] as const;
 export type CommitMode = (typeof COMMIT_MODE_NAMES)[number];
 

@@ -41,7 +41,7 @@ export type ComparedQuantile = keyof typeof COMPARED_QUANTILES;
 export interface ComparedRun {
   readonly runId: string;
   readonly name: string;
-  /** What sets the run apart from the others, such as "150–200 ms". */
+  /** The settings in which the run differs from the others, such as "150–200 ms". */
   readonly label: string;
   /** The run itself, then the runs that are pooled with it. */
   readonly runIds: readonly string[];

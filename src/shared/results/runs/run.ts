@@ -17,7 +17,7 @@ export interface Damage {
   readonly settings: 'whole' | 'rebuilt' | 'lost';
 }
 
-/** Where trials were recorded. */
+/** The machine and system version that recorded a run or sweep. */
 export interface Origin {
   /** The processor model, core count and platform. No file has a host name, so machines of one model are alike. */
   readonly machine: string;
