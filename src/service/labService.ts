@@ -5,12 +5,12 @@ import type { EntryHolders } from '../shared/cluster/logView';
 import type { Hello, LabApi, WindowApi } from '../shared/contract/contract';
 import type { Prediction, PredictRequest } from '../shared/predict/prediction';
 import type { Experiment } from '../shared/experiment/experiment';
-import { DEFAULT_CONDITIONS } from '../shared/experiment/conditions';
 import { FIRST_SETTINGS, type Retune } from '../shared/cluster/settings';
 import type { WantedCluster } from '../shared/cluster/wantedCluster';
 import type { SafetyReport } from '../shared/safety/safetyReport';
 import { monotonicMs } from '../shared/basics/time';
 import { ClusterHost, type ClusterBackend } from './cluster/clusterHost';
+import { livePredictions, type LivePredictions } from './cluster/livePredictions';
 import { ManualElections } from './cluster/manualElections';
 import { ChosenPrograms } from './preferences/chosenPrograms';
 import type { ProgramStorage } from './preferences/programsFile';
@@ -18,7 +18,7 @@ import type { PreferenceStorage } from './preferences/settingsFile';
 import { StoredPreferences } from './preferences/storedPreferences';
 import type { FileOffers } from './windows/fileOffers';
 import type { FrameSource } from './windows/frames';
-import { runningCluster, type RunningCluster } from '../lab/predict/machineModel';
+import type { RunningCluster } from '../lab/predict/machineModel';
 import type { LiveCluster } from './cluster/liveCluster';
 import { MeasurementJob, type OpenedRun } from './jobs/measurementJob';
 import { JobQueue } from './jobs/jobQueue';
@@ -113,6 +113,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   private readonly measurement: MeasurementJob<C>;
   private readonly sweeps: SweepJobs;
   private readonly preferences: StoredPreferences;
+  private readonly predictions: LivePredictions;
   private readonly elections = new ManualElections(() =>
     this.jobs.isMeasuring || this.scenarioState !== null ? null : (this.live.cluster?.snapshot() ?? null),
   );
@@ -137,6 +138,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
       return this.live.makeRoom(processes);
     }, backend.blockSleep);
     const { live, jobs, windows, files } = this;
+    this.predictions = livePredictions(backend, live, jobs);
     this.tools = tools.map((start) => start({ live, jobs, windows, files }));
     this.scenario = this.tools.find((tool) => tool.scenario !== undefined)?.scenario;
     this.measurement = new MeasurementJob(
@@ -186,9 +188,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
       safetyReport: () => this.safetyReport(),
       command: (command) => this.command(command),
       entryHolders: (index) => this.entryHolders(index),
-      predict: (request) => this.predict(request),
-      recommend: (request) => this.unlessMeasuring(() => backend.features.recommend(request)),
-      predictCurve: (request) => this.unlessMeasuring(() => backend.features.predictCurve(request)),
+      ...this.predictions,
     };
   }
 
@@ -302,21 +302,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   }
 
   predict(request: PredictRequest): Promise<Prediction> {
-    const elections = this.jobs.isMeasuring ? 0 : request.elections;
-    return this.backend.predict({ ...request, elections }, this.runningFor(request));
-  }
-
-  /** A window learns of a measurement only with its next frame, and may ask for a simulation until then. */
-  private async unlessMeasuring<T>(simulate: () => Promise<T>): Promise<T> {
-    if (this.jobs.isMeasuring) throw new LabError('busy', 'Nothing is simulated during a measurement.');
-    return await simulate();
-  }
-
-  private runningFor({ system, faults = DEFAULT_CONDITIONS }: PredictRequest): RunningCluster | null {
-    const { cluster } = this.live;
-    // The delays of one system's members say nothing about another's.
-    if (cluster === null || cluster.system !== system) return null;
-    return { ...runningCluster(cluster.settings, cluster.machine, faults), separatesMachine: true };
+    return this.predictions.predict(request);
   }
 
   /** Ends all that is measured (what is done is kept), the cluster and all frames. */
