@@ -68,7 +68,7 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
         text:
           addedMs === 0
             ? `Loopback takes about ${ms(oneWayMs)}: the network alone causes almost no split votes. Add latency or narrow the range.`
-            : 'The range is over 200 × the latency: split votes will be too rare to measure.',
+            : 'The range is over 200 × the latency: latency alone causes few split votes.',
       });
   } else
     remarks.push({
