@@ -1,6 +1,6 @@
 import { inSeries, plural } from '../basics/format';
 import type { Timing } from '../cluster/settings';
-import { SAME_P99, WORSE_P99 } from './rangeRule';
+import { KEPT_P99, SAME_P99 } from './rangeRule';
 import type { RunSummary } from './runStatistics';
 
 export interface MeasuredRange {
@@ -43,7 +43,7 @@ export function bestMeasured(measured: readonly MeasuredRange[], currentMinMs: n
   // Upper bounds keep a range with few trials from winning, or from setting the standard, by luck.
   const [quickest] = fast.toSorted((a, b) => a.p99.high - b.p99.high || a.p99.value - b.p99.value);
   const [fewest] = fast
-    .filter(({ p99 }) => p99.value <= WORSE_P99 * (quickest?.p99.value ?? 0))
+    .filter(({ p99 }) => p99.value <= KEPT_P99 * (quickest?.p99.value ?? 0))
     .sort((a, b) => a.splits.high - b.splits.high);
   if (fewest === undefined || ranges.length < 2) return null;
   const best = fast.find((range) => range.isRecommended && !splitsMore(range, fewest)) ?? fewest;
@@ -61,8 +61,13 @@ export function bestMeasured(measured: readonly MeasuredRange[], currentMinMs: n
     finding(slower, 'has a longer p99 downtime', 'have a longer p99 downtime'),
     finding(alike, 'is not clearly better', 'are not clearly better'),
   ].flat();
-  if (alike.length === others.length)
-    return { best: null, why: 'No measured range is clearly better than another.' };
+  if (alike.length === others.length) {
+    const fewer = alike.filter((range) => splitsMore(best, range));
+    const trade = finding(fewer, 'splits fewer votes', 'split fewer votes').map(
+      (clause) => ` ${clause} than ${best.name}, but may have a longer p99 downtime.`,
+    );
+    return { best: null, why: `No measured range is clearly best.${trade.join('')}` };
+  }
   const unconfirmed = ranges.some(({ isRecommended }) => isRecommended) ? '' : ' ★ is not compared yet.';
   const caveat =
     best.minMs < currentMinMs

@@ -46,8 +46,16 @@ it('a best range with a shorter minimum than the current one comes with its pric
   expect(bestMeasured([usual, recommended], 150).why).toBe('150–300 ms splits more votes.');
 });
 
+it('a range that the recommendation would not keep is not called best', () => {
+  const narrow = range(150, 220, 0.055, 366, { isRecommended: true });
+  expect(bestMeasured([narrow, range(150, 300, 0.026, 400)], 150)).toEqual({
+    best: null,
+    why: 'No measured range is clearly best. 150–300 ms splits fewer votes than 150–220 ms, but may have a longer p99 downtime.',
+  });
+});
+
 it('a verdict says that it does not cover the recommended range', () => {
-  expect(bestMeasured([usual, range(150, 600, 0.007, 500)], 150).why).toMatch(/★ is not compared yet\.$/);
+  expect(bestMeasured([usual, range(150, 600, 0.007, 480)], 150).why).toMatch(/★ is not compared yet\.$/);
 });
 
 it('no range is best without a clear difference, or without two that have a p99', () => {
