@@ -97,7 +97,7 @@ async function closeDialog(): Promise<void> {
 }
 
 it.each([
-  ['Live', 'Election timeout'],
+  ['Live', /^Use .* and measure$/],
   ['Experiments', 'Saved sweeps'],
   ['Advisor', 'Which system'],
   ['Diagnose', 'Why did my cluster'],

@@ -13,11 +13,12 @@ interface Violation {
   readonly nodes: readonly { readonly html: string }[];
 }
 
-/** Checks the page as it is now in both themes, and leaves it in the light one. */
+/** Checks the page as it is now in both themes, and leaves it in the light one with reduced motion. */
 export async function expectAccessible(page: Page): Promise<void> {
   for (const colorScheme of ['dark', 'light'] as const) {
-    await page.emulateMedia({ colorScheme });
-    expect(await findings(page), `in the ${colorScheme} theme`).toEqual([]);
+    // Reduced motion turns transitions off. A live page can start one while axe is reading its colours.
+    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+    expect((await findings(page)).join('\n'), `in the ${colorScheme} theme`).toBe('');
   }
 }
 
