@@ -27,44 +27,320 @@ export interface StatedCause {
   readonly remedy?: (parties: Parties) => string;
 }
 
+const anyOf = (...wordings: RegExp[]): RegExp =>
+  new RegExp(wordings.map(({ source }) => source).join('|'), 'i');
+/** The gap is bounded, so that the time for a line is linear in its length. */
+const within = (message: RegExp, error: RegExp): RegExp =>
+  new RegExp(`(?:${message.source}).{0,500}?(?:${error.source})`, 'i');
+const outside = (message: RegExp, error: RegExp): RegExp =>
+  new RegExp(`(?:${error.source})(?<!(?:${message.source}).{0,500})`, 'i');
+
+/** Failures of a connection that a member made to another member. OVSDB's clients use ports 6640 to 6642. */
+const TO_PEER = anyOf(
+  /remote-(?:peer|member)-id|health check for peer|reach the peer ?URL|get the version of member|get cluster response/,
+  /failed to (?:dial|read|write) [0-9a-f]{1,16} on |failed to (?:heartbeat|appendEntries|send snapshot) to/,
+  /make requestVote RPC|pipeline (?:appendEntries|replication)|error getting server health|trying to connect to route/,
+  /(?:tcp|ssl):\S{1,260}(?<!:664[0-2]): connection attempt failed|SSL_(?:connect|read): /,
+);
+/** A scanner can reach the peer port too, so only errors about a certificate count for an incoming connection. */
+const PEER_TLS = anyOf(TO_PEER, /rejected connection on peer endpoint|TLS route handshake error/);
+/** Failures to write the Raft log, the vote or the database, after which a member stops or steps down. */
+const STORAGE = anyOf(
+  /failed to (?:commit logs|append to logs|persist vote|save current term|start Raft|commit tx)|cannot commit tx/,
+  /(?:save|sync) (?:Raft )?(?:hard state|state and entries)|(?:save|sync) Raft snapshot|\bwal\b|raft\.db|member\/snap/,
+  /Critical write error|term and vote|entering failure mode|cannot access data directory/,
+);
+/** Requests for the leader and gossip, which fail whenever a member is down. */
+const RELAYED = anyOf(
+  /failed to dequeue evaluation|forward(?:ed|ing)? (?:RPC )?request|RPC failed to server|rpc error (?:making call|getting client)/,
+  /Push\/Pull with|fallback (?:TCP )?ping|failed to send (?:gossip|ack|(?:UDP |indirect ){0,2}ping)|failed to get conn/,
+);
+const NO_ROUTE = /no route to host|network is unreachable|host is down/;
+const NO_NAME =
+  /no such host|server misbehaving|failure in name resolution|lookup \S{1,260}(?: on |: i\/o timeout)/;
+const BROKEN =
+  /timeout|timed out|deadline|\bEOF\b|reset by peer|broken pipe|cancel|closed|shutdown|find local node|internal error/;
+const NO_SPACE = /no space left on device|disk quota exceeded/;
+const OVSDB_ATTEMPT = String.raw`(?:tcp|ssl):\S+ connection attempt failed`;
+const ETCD_REJECTION = 'rejected connection from ';
+
+const COMMANDS: Readonly<Partial<Record<LoggedSystem, { readonly list: string; readonly remove: string }>>> =
+  {
+    etcd: { list: 'etcdctl member list', remove: 'etcdctl member remove' },
+    k3s: { list: 'kubectl get nodes', remove: 'kubectl delete node' },
+    consul: { list: 'consul operator raft list-peers', remove: 'consul operator raft remove-peer' },
+    nomad: { list: 'nomad operator raft list-peers', remove: 'nomad operator raft remove-peer' },
+    vault: { list: 'vault operator raft list-peers', remove: 'vault operator raft remove-peer' },
+    ovsdb: { list: 'ovs-appctl cluster/status', remove: 'ovs-appctl cluster/kick' },
+  };
+const JOINING: Readonly<Partial<Record<LoggedSystem, string>>> = {
+  etcd: ' with etcdctl member add and --initial-cluster-state=existing',
+  vault: ' with vault operator raft join',
+  ovsdb: ' with ovsdb-tool join-cluster',
+};
+const memberList = (system: LoggedSystem): string => COMMANDS[system]?.list ?? 'the cluster’s member list';
+const rejoin = (system: LoggedSystem): string =>
+  `move its Raft data aside and join it again${JOINING[system] ?? ''}`;
+const replace = (system: LoggedSystem): string =>
+  `If a healthy majority remains without that member, stop it, remove it with ${COMMANDS[system]?.remove ?? 'the cluster’s own tools'}, ${rejoin(system)}.`;
+
+type Entry = (
+  id: string,
+  what: string,
+  rest: Pick<StatedCause, 'words' | 'notice' | 'remedy'>,
+) => StatedCause;
+function entries(harms: StatedCause['harms']): Entry {
+  return (id, what, rest) => ({ id, what, harms, ...rest });
+}
+const [fault, serviceFault, symptom] = [entries('elections'), entries('service'), entries('none')];
+
 /** The first match counts. */
 export const STATED_CAUSES: readonly StatedCause[] = [
-  {
-    id: 'cluster-id',
-    what: 'a cluster ID mismatch',
-    harms: 'elections',
-    words: /cluster ID mismatch/i,
+  fault('cluster-id', 'a cluster ID mismatch', {
+    words: /cluster ID mismatch|RPC failed: wrong cluster /i,
+    notice: String.raw`\S+ syntax `,
+    remedy: ({ system, members, peers }) =>
+      `Compare the cluster IDs of ${members} and ${peers} to find the member that was bootstrapped as another cluster. ${replace(system)}`,
+  }),
+  fault('member-id', 'another member at a member’s address', {
+    words: /(?:streaming request; |request ignored \()ID mismatch|to mismatch member|misrouted message/,
+    notice: String.raw`\S+ syntax `,
+    remedy: ({ system, members }) =>
+      `Compare the addresses in ${memberList(system)} with those of the running members. Messages reach ${members} that are meant for another member, whose address was reused or whose data was replaced.`,
+  }),
+  fault('cluster-name', 'a cluster name mismatch', {
+    words: within(/rid:\d+ - /, /cluster name "[^"]{0,99}" does not match|cluster name from remote server/),
     remedy: ({ members, peers }) =>
-      `Find out whether ${members} or ${peers} was bootstrapped as another cluster. Remove that member, move its data directory away, and add it again with --initial-cluster-state=existing.`,
-  },
-  {
-    id: 'certificate',
-    what: 'a rejected certificate',
-    harms: 'elections',
-    words: /x509: |tls: bad certificate/,
-    remedy: ({ members, peers }) => `Check the peer certificates of ${members} and ${peers}.`,
-  },
-  {
-    id: 'removed',
-    what: 'a member that is not in the configuration',
-    harms: 'elections',
-    words: /node is not in configuration/,
-    remedy: ({ peers }) => `Stop ${peers}, which was removed, or clear its data and join it again.`,
-  },
-  {
-    id: 'refused',
-    what: 'refused connections',
-    harms: 'elections',
-    words: /connection refused/i,
+      `Set the same cluster.name on ${members} and ${peers}, and restart the server that you changed.`,
+  }),
+  fault('version', 'incompatible versions', {
+    words:
+      /(?:server|request) version incompatib|member is not compatible|cannot be downgraded|invalid downgrade;/,
+    remedy: ({ members, peers }) =>
+      `Compare the versions of ${members} and ${peers}, and run the cluster’s version on the member that differs. Upgrade one minor version at a time.`,
+  }),
+  fault('bootstrap', 'bootstrap settings that conflict with the cluster', {
+    words:
+      /already been bootstrapped|error validating peerURLs|conflicting expect value|(?:has|be in) bootstrap mode/,
+    remedy: ({ system, members }) =>
+      `Compare ${system === 'consul' || system === 'nomad' ? 'bootstrap_expect' : '--initial-cluster and --initial-cluster-state'} on ${members} with the other members and with ${memberList(system)}. A member that has lost its data must be removed and added again, while a majority remains.`,
+  }),
+  fault('removed-self', 'removal from the cluster', {
+    words: anyOf(
+      /permanently removed from the cluster|data-dir used by this member must be removed|removed ourself, /,
+      /server was removed from the cluster|server has left the cluster|finished leaving cluster|does not belong to cluster/,
+    ),
+    notice: String.raw`removed ourself, |\w+: finished leaving cluster`,
+    remedy: ({ system, members }) =>
+      `Check with ${memberList(system)} on another member that the cluster no longer includes ${members}. Leave a removed member stopped or, if the others have a leader, ${rejoin(system)}.`,
+  }),
+  fault('removed', 'a member that is not in the configuration', {
+    words: /node is not in configuration|(?:because|since) it was removed|message from removed member/,
+    remedy: ({ system, peers }) =>
+      `Check with ${memberList(system)} on the leader whether ${peers} should be in the cluster. Stop a removed member; to bring it back while the others have a leader, ${rejoin(system)}.`,
+  }),
+  fault('leaving', 'a member that is leaving the cluster', {
+    words:
+      /starting to leave cluster|leaving=true\)|while leaving cluster|server starting leave|failed to (?:leave raft|remove ourself)/,
+    notice: String.raw`\w+: starting to leave cluster|sending remove request|server starting leave`,
+    remedy: ({ system, members }) =>
+      `Find out what told ${members} to leave: ${system === 'ovsdb' ? 'ovs-appctl cluster/leave, often in a stop script' : 'a leave command, or a signal with leave_on_terminate'}. A member that leaves gives up its vote, so only stop the process for a restart.`,
+  }),
+  fault('duplicate', 'two members with the same name, ID or address', {
+    words:
+      /Remote server has a duplicate name|found duplicate (?:ID|address) in configuration|minority in name conflict/,
+    remedy: ({ system }) =>
+      `Give each member its own ${system === 'nats' ? 'server_name' : 'name, node ID and address'}, and restart the one that you changed. Look for a copied configuration or data directory.`,
+  }),
+  fault('route-credentials', 'rejected route credentials', {
+    words: /rid:\d+ - (?:authentication error|Route Error 'Authorization Violation)/,
+    remedy: ({ members, peers }) =>
+      `Make the user and password in the route URLs match cluster.authorization on ${members} and ${peers}.`,
+  }),
+  fault('sealed', 'a sealed server', {
+    words:
+      /failed to unseal core(?!.{0,200}none were found)|\{Voter [^}]{1,300}:8201\}.{0,99}tls: internal error/,
+    remedy: ({ members, peers }) =>
+      `Run vault status on ${members} and ${peers}. Unseal a sealed server with vault operator unseal, or restore its access to the auto-unseal key.`,
+  }),
+  fault('certificate-expired', 'an expired peer certificate', {
+    words: within(PEER_TLS, /certificate has expired|certificate expired|expired certificate/),
+    remedy: ({ members, peers }) =>
+      `Check the dates of the peer and CA certificates of ${members} and ${peers} with openssl x509 -noout -dates, and renew those that have expired. If the dates are right, correct the clocks.`,
+  }),
+  fault('certificate-authority', 'a peer certificate from an unknown authority', {
+    words: within(PEER_TLS, /signed by unknown authority|unknown certificate authority|alert unknown ca/),
+    remedy: ({ system, members, peers }) =>
+      `${system === 'vault' ? `Check that ${members} and ${peers} were not initialized separately: Vault issues its own certificates for the cluster port` : `Check with openssl verify -CAfile that ${members} and ${peers} trust the CA that signed each other’s peer certificates`}.`,
+  }),
+  fault('certificate-name', 'a peer certificate for another name or address', {
+    words: anyOf(
+      within(PEER_TLS, /certificate is (?:not )?valid for|contain any IP SANs|legacy Common Name/),
+      /does not match any of DNSNames/,
+    ),
+    notice: ETCD_REJECTION,
+    remedy: ({ members, peers }) =>
+      `Compare the peer addresses of ${members} and ${peers} with openssl x509 -noout -ext subjectAltName, and reissue the certificate that lacks the name or address in the message.`,
+  }),
+  fault('certificate', 'a rejected peer certificate', {
+    words: within(PEER_TLS, /x509: |(?:tls:|alert) bad certificate|certificate verify failed/),
+    remedy: ({ members, peers }) =>
+      `Check the peer certificates of ${members} and ${peers} with openssl verify -CAfile: their dates, CA and names, and that they allow both server and client use.`,
+  }),
+  fault('tls-mismatch', 'TLS on only one end of a peer connection', {
+    words: within(
+      TO_PEER,
+      /HTTP response to HTTPS|not look like a TLS handshake|malformed HTTP response|wrong version number/,
+    ),
+    remedy: ({ system, peers }) =>
+      `Enable TLS for peer traffic on all members or on none, and compare the peer addresses in ${memberList(system)} with the settings of ${peers}.`,
+  }),
+  fault('name-resolution', 'a peer’s name that does not resolve', {
+    words: anyOf(within(TO_PEER, NO_NAME), /failed to resolve URL Host|failed resolving host/),
+    remedy: ({ members, peers }) =>
+      `Check first that nothing has stopped ${peers}: in Kubernetes, a pod’s name disappears while the pod is down. Otherwise look up the name from ${members}, and check DNS and the Service’s publishNotReadyAddresses.`,
+  }),
+  fault('refused', 'refused connections', {
+    words: within(TO_PEER, /connection refused|actively refused/),
+    notice: OVSDB_ATTEMPT,
     remedy: ({ peers }) =>
-      `Start ${peers}, and find out from the end of the log why it stopped: nothing listens on the peer port.`,
-  },
-  {
-    id: 'slow-route',
-    what: 'a route that was closed as a slow consumer',
-    harms: 'elections',
-    words: /rid:\d+ - .*Slow Consumer/,
-    notice: String.raw`\S+ - rid:\d+ - Slow Consumer`,
-    remedy: ({ members, peers }) => `Check the bandwidth from ${members} to ${peers}.`,
-  },
+      `Start ${peers}, and read the end of the log there for the cause of the stop: nothing listens on the peer port. If the process is running, check its listen address and the firewall.`,
+  }),
+  fault('no-route', 'no route to a peer', {
+    words: within(TO_PEER, NO_ROUTE),
+    notice: OVSDB_ATTEMPT,
+    remedy: ({ system, members, peers }) =>
+      `Check the hosts of ${peers}: one may be down, or have another address than in ${memberList(system)}. Then check the routes and firewall rules from ${members}.`,
+  }),
+  fault('slow-route', 'a slow consumer on a route', {
+    words: within(/rid:\d+ - /, /Slow Consumer (?!Recovered)/),
+    notice: String.raw`\S+ - rid:\d+ - (?:Router connection closed: )?Slow Consumer`,
+    remedy: ({ members, peers }) =>
+      `Check the bandwidth from ${members} to ${peers}, and the CPU load at the receiving end. Raft messages share the routes with all other traffic.`,
+  }),
+  fault('disk-full', 'a lack of disk space', {
+    words: anyOf(within(STORAGE, NO_SPACE), /JetStream out of (?:space|(?:File )?resources)/),
+    remedy: ({ system, members }) =>
+      `Free space on the data volume of ${members} or enlarge it${system === 'nats' ? ', check max_file_store' : ''}, and restart any member that has stopped. Delete nothing in the data directory.`,
+  }),
+  fault('disk-failure', 'storage that cannot be written', {
+    words: within(STORAGE, /read-only file system|input\/output error|permission denied/),
+    remedy: ({ members }) =>
+      `Check the data volume of ${members}: its owner, its mount options, and dmesg for device errors. Repair or replace the volume, then restart the member.`,
+  }),
+  fault('corrupt', 'a damaged or lost Raft log or database', {
+    words: anyOf(
+      /Was the raft log corrupted|wal(?:pb)?: crc mismatch|cannot be repaired|found data inconsistency with peers/,
+      /recover(?:ing| v3) backend from snapshot|failed to get all reachable pages|load any existing snapshots/,
+      /error reading record \d+ from \S+ log/,
+    ),
+    remedy: ({ system, members }) =>
+      `Back up the data of ${members}, and check that the volume is sound and survives restarts. ${replace(system)}`,
+  }),
+  fault('open-files', 'too many open files', {
+    words: within(
+      anyOf(TO_PEER, STORAGE, /failed to accept RPC conn|Route Accept Error/),
+      /too many open files/,
+    ),
+    remedy: ({ members }) =>
+      `Raise the limit on open files of ${members} (LimitNOFILE under systemd), and look for a client that leaks connections.`,
+  }),
+  fault('address-in-use', 'a listen address that is not available', {
+    words: within(
+      /^listen tcp|peer listener failed|discovery failed|start RPC layer|Error (?:listening on|starting agent)|: listen failed/,
+      /address already in use|cannot assign requested address/,
+    ),
+    remedy: ({ members }) =>
+      `Check with ss -ltnp on ${members} whether another process holds the port, and with ip address that the host has the listen address.`,
+  }),
+  serviceFault('unjoined', 'a Vault server that has not finished joining', {
+    words: /ALPN.{0,150}raft_storage|waiting for unseal keys|unseal keys are supported, but none were found/,
+    remedy: ({ members }) =>
+      `Run vault status on ${members} if the message persists. A new server must join an initialized cluster and then be unsealed with that cluster’s keys.`,
+  }),
+  serviceFault('quota', 'an exhausted storage quota', {
+    words:
+      /NOSPACE|database space exceeded|exceeded backend quota|etcdserver: no space|(?:resource|account) limits exceeded/,
+    remedy: ({ system, members }) =>
+      `${system === 'nats' ? `Raise max_file_store, max_memory_store or the account’s limits on ${members}, or limit the streams` : 'Run etcdctl compaction, then etcdctl defrag on one member at a time, or raise --quota-backend-bytes. Then run etcdctl alarm disarm'}.`,
+  }),
+  serviceFault('inconsistent', 'damaged or inconsistent data', {
+    words:
+      /alarm.{0,20}CORRUPT|corrupt cluster|(?:found|compaction) hash mismatch|Corrupt WAL|Snapshot corrupt|CRC checksum failed/,
+    remedy: ({ system }) =>
+      `Take a backup, and find the member with the damaged data${system === 'etcd' ? ' with etcdctl endpoint hashkv --cluster' : ''}. Check its disk, and replace that member only while a healthy majority remains.`,
+  }),
+  serviceFault('clock', 'clocks that differ', {
+    words: /high clock drift|clock difference against peer/,
+    remedy: ({ members, peers }) =>
+      `Check time synchronization on ${members} and ${peers}, for example with chronyc tracking. If the clocks agree, the probe was delayed by the network or by load.`,
+  }),
+  serviceFault('gossip-key', 'a gossip key mismatch', {
+    words: /no installed keys could decrypt|encryption is not configured|remote state is not encrypted/i,
+    remedy: ({ system, members, peers }) =>
+      `Give ${members} and ${peers} the same gossip key; ${system === 'nomad' ? 'nomad operator gossip keyring list' : 'consul keyring -list'} shows the cluster’s keys. A keyring file in the data directory overrides the encrypt option.`,
+  }),
+  serviceFault('gossip-identity', 'agents with conflicting names, IDs or datacenters', {
+    words:
+      /Conflicting address for|Name conflict for|Node name conflicts|conflicting node ID|part of wrong datacenter/,
+    remedy: () =>
+      'Give each agent in the message its own name and node ID, and the datacenter of the cluster that it joins. Look for a cloned data directory.',
+  }),
+  serviceFault('slow-consumer', 'a slow client, leaf node or gateway', {
+    words: within(/\b[cglw]id(?:_ws)?:\d+ - /, /Slow Consumer (?!Recovered)/),
+    notice: String.raw`\S+ - [cglw]id(?:_ws)?:\d+ - .{0,200}Slow Consumer`,
+    remedy: ({ members }) =>
+      `Find the connection in /connz, /leafz or /gatewayz on ${members}, and make it read faster or subscribe to less.`,
+  }),
+  serviceFault('other-tls', 'failed TLS handshakes', {
+    words: /x509: |\btls: (?!internal error)|TLS connection attempted|SSL_accept: error/,
+    notice: ETCD_REJECTION,
+    remedy: ({ members }) =>
+      `Identify the other end from its address in the log of ${members}: it may be a client, a scanner or a member. Unless it is a scanner, check the certificates and TLS settings at both ends.`,
+  }),
+  serviceFault('other-connection', 'failed connections to another service or agent', {
+    words: outside(RELAYED, anyOf(/connection refused/, NO_ROUTE, NO_NAME)),
+    remedy: ({ members }) =>
+      `Check that the address in the message is right, and that ${members} can reach the service there.`,
+  }),
+  serviceFault('other-resource', 'a lack of disk space or file descriptors', {
+    words: anyOf(
+      outside(/inotify|cgroup/, NO_SPACE),
+      /too many open files|file descriptor(?:s are| limit is) used/,
+    ),
+    remedy: ({ members }) =>
+      `Check df -h, df -i and the limit on open files on ${members}, before the shortage reaches the Raft log.`,
+  }),
+  symptom('slow', 'slow requests and disk writes', {
+    words: anyOf(
+      /took too long|slow fdatasync|sync duration of|^request stats|send out heartbeat on time|likely overloaded/,
+      /Unreasonably long|^(?:faults|context switches|disk): \d|Readloop processing time|A tick missed|falling behind/,
+    ),
+  }),
+  symptom('no-leader', 'the loss of a leader', {
+    words: anyOf(
+      /(?:heartbeat|election) timeout (?:reached|from)|no (?:cluster |known )?leader|not the leader|leadership lost|stepp(?:ed|ing) down/,
+      /(?:rejecting|ignoring) (?:pre-)?vote |aborting election|has newer term|NO quorum|contact with a meta leader|clearing leader adv/,
+      /request timed out|leader changed|read ?index|sending read state|failed to publish local member|publish error|eval broker disabled/,
+    ),
+  }),
+  symptom('lost-contact', 'lost contact with a peer', {
+    words: anyOf(
+      within(
+        anyOf(TO_PEER, RELAYED, /computing next state/),
+        anyOf(BROKEN, /connection refused/, NO_ROUTE, NO_NAME),
+      ),
+      /failed to contact|TCP streaming connection|unhealthy status(?!.{0,300}error)|buffer is full|failed to find (?:member|remote peer)/,
+      /inactivity probe|connection dropped|(?:send|receive) error: |SSL_write: |Error flushing|retrieving server health|Refuting a/,
+      /failed to (?:flush response|decode incoming command)|unable to get address for se|Waiting for routing|ALPN.{0,150}req_fw|forward request error/,
+    ),
+  }),
+  symptom('routine', 'routine notices of members that start, catch up or stop', {
+    words: anyOf(
+      /deprecat|not cryptographically signed|grpc server on single port|Plaintext passwords|NOT support TLSSkipVerify|bootstrap(?:_expect)? [=>] /,
+      /listener is already started|already part of the cluster|get previous log|appendEntries rejected|clearing log suffix|application of old log/,
+      /terminating with signal|received signal|Shutdown without a Leave|closed network connection|RPC layer closed|stopped publish/,
+      within(/rejected connection(?! from)|TLS handshake error/, /\bEOF\b/),
+    ),
+  }),
 ];
