@@ -39,7 +39,8 @@ export function timeIn(text: string): LogTime | null {
   for (const format of FORMATS) {
     const fields = format.exec(text)?.groups;
     if (fields === undefined) continue;
-    const { year, epoch, second } = fields;
+    const { year, month, day, hour, epoch, second } = fields;
+    if (Number(month) > 12 || Number(day) > 31 || Number(hour) > 24) continue;
     const hasYear = year?.length === 4 || epoch !== undefined;
     return { ms: timeOf(fields), hasYear, isWholeSecond: second?.length === 2 };
   }

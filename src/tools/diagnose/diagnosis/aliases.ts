@@ -1,5 +1,11 @@
+import { groupBy } from './groupBy';
+
 /** Masked in a paste, or the same on every host. */
 const NOT_UNIQUE = /xx|x\.x|\*|<|0\.0\.0\.0|\[::\]|redacted/i;
+const ADDRESS = /^(?:\w+:\/\/|tcp:|ssl:)?(.*?)(?::(\d+))?$/;
+
+const hostOf = (alias: string): string => ADDRESS.exec(alias)?.[1] ?? alias;
+const shortHostOf = (alias: string): string => hostOf(alias).replace(/(?<=^[a-z][^.]*)\..*/i, '');
 
 /** The IDs, names and addresses that stand for one member. */
 export interface AliasGroup {
@@ -21,6 +27,19 @@ export class Aliases {
     return group;
   }
 
+  /** The group of an alias, or else that of the only member on the host with this name. */
+  findOnHost(name: string): AliasGroup | undefined {
+    const same = [...this.#groups.keys()].filter((alias) => shortHostOf(alias) === shortHostOf(name));
+    return this.find(name) ?? (isOneEndpoint([name, ...same]) ? this.find(same[0] ?? name) : undefined);
+  }
+
+  /** Joins `db1`, `db1.example.net` and `db1.example.net:8201`, unless another domain or port makes them ambiguous. */
+  joinHosts(): void {
+    for (const keyOf of [hostOf, shortHostOf])
+      for (const same of groupBy(this.#groups.keys(), keyOf).values())
+        if (isOneEndpoint(same)) this.join(same);
+  }
+
   /** Members with different names stay apart, because addresses are reused. */
   join(aliases: readonly string[], name?: string): AliasGroup | undefined {
     let joined: AliasGroup | undefined;
@@ -38,4 +57,10 @@ export class Aliases {
     }
     return joined;
   }
+}
+
+function isOneEndpoint(aliases: readonly string[]): boolean {
+  const ports = aliases.flatMap((alias) => ADDRESS.exec(alias)?.[2] ?? []);
+  const domains = aliases.map(hostOf).filter((host) => host.includes('.'));
+  return new Set(ports).size <= 1 && new Set(domains).size <= 1;
 }

@@ -1,5 +1,6 @@
 import type { Sign } from '../logs/dialect';
-import type { Aliases } from './aliases';
+import type { AliasGroup, Aliases } from './aliases';
+import { NEARBY_MS } from './episode';
 import { DISORDER_MS } from './streamLines';
 import { namesOfStream } from './streamNames';
 import type { Part } from './writers';
@@ -9,7 +10,9 @@ const ROTATION = /(?:[.-]\d[\d-]*)?(?:\.gz)?$/;
 /** Connects logs that do not say who wrote them with the members that other logs name. */
 export function nameAnonymous(all: readonly Part[], aliases: Aliases): void {
   const leaders = new Map(
-    all.flatMap(leadsIn).flatMap(({ term, alias }) => (alias === undefined ? [] : [[term, alias]])),
+    all
+      .flatMap((part) => signsIn(part, 'leads'))
+      .flatMap(({ term, alias }) => (alias === undefined ? [] : [[term, alias]])),
   );
   const parts = all.filter(({ isShared }) => !isShared);
   for (const part of parts.filter(({ isAnonymous }) => isAnonymous)) {
@@ -17,23 +20,46 @@ export function nameAnonymous(all: readonly Part[], aliases: Aliases): void {
     const isSequel = siblings.every((other) => !overlap(part, other));
     const [sibling] = siblings.sort((a, b) => Number(a.isAnonymous) - Number(b.isAnonymous));
     if (isSequel && sibling !== undefined) aliases.join([sibling.writer, part.writer]);
-    const [leader] = leadsIn(part).flatMap(({ term, alias }) =>
+    const [leader] = signsIn(part, 'leads').flatMap(({ term, alias }) =>
       alias === undefined ? (leaders.get(term) ?? []) : [],
     );
     if (leader !== undefined) aliases.join([leader, part.writer]);
   }
   const taken = new Set(parts.map(({ writer }) => aliases.of(writer)));
-  for (const { stream, writer, isAnonymous } of parts) {
-    const name = namesOfStream(stream).find((one) => {
-      const group = aliases.find(one);
-      return group !== undefined && (!taken.has(group) || (isAnonymous && group.name === one));
+  const claim = (part: Part, group: AliasGroup | undefined): void => {
+    if (group !== undefined) taken.add(aliases.join([part.writer, ...group.aliases]) ?? group);
+  };
+  const isFree = (part: Part, group: AliasGroup | undefined): boolean =>
+    group !== undefined &&
+    !taken.has(group) &&
+    !signsIn(part, 'peerLost').some(({ peer }) => peer !== undefined && aliases.of(peer) === group);
+  for (const part of parts) {
+    const named = namesOfStream(part.stream).flatMap((name) => {
+      const group = aliases.findOnHost(name);
+      return isFree(part, group) || (part.isAnonymous && group?.name === name) ? [group] : [];
     });
-    if (name !== undefined) aliases.join([writer, name]);
+    claim(part, named[0]);
+  }
+  const unmatched = parts.filter(({ writer }) =>
+    aliases.of(writer).aliases.every((one) => one.startsWith('\0')),
+  );
+  const losses = unmatched.length === 0 ? [] : all.flatMap((part) => signsIn(part, 'leaderLost'));
+  for (const part of unmatched) {
+    // A leader that steps down is the one that its followers lose at that time.
+    const [exit] = signsIn(part, 'quorumLost', 'deposed');
+    const lost = losses.filter(({ atMs }) => exit !== undefined && Math.abs(atMs - exit.atMs) < NEARBY_MS);
+    const [leader, other] = new Set(lost.flatMap(({ peer }) => (peer === undefined ? [] : aliases.of(peer))));
+    if (part.span !== null && other === undefined && isFree(part, leader)) claim(part, leader);
   }
 }
 
-function leadsIn({ lines }: Part): Extract<Sign, { type: 'leads' }>[] {
-  return lines.flatMap(({ signs }) => signs.filter((sign) => sign.type === 'leads'));
+function signsIn<T extends Sign['type']>(
+  { lines }: Part,
+  ...types: T[]
+): (Extract<Sign, { type: T }> & { atMs: number })[] {
+  const isWanted = (sign: Sign): sign is Extract<Sign, { type: T }> =>
+    types.some((type) => type === sign.type);
+  return lines.flatMap(({ signs, atMs }) => signs.filter(isWanted).map((sign) => ({ ...sign, atMs })));
 }
 
 /** The same for rotated files, and for excerpts of one pod. */

@@ -5,34 +5,29 @@ import type { Dialect, Sign } from '../logs/dialect';
 import type { LogStream } from '../logs/logStream';
 import { Aliases, type AliasGroup } from './aliases';
 import { nameAnonymous, overlap } from './anonymousLogs';
+import { groupBy } from './groupBy';
 import type { LogEvent, Member, MemberLog } from './member';
 import { namesOf } from './memberNames';
+import { refuseSeveralDatabases } from './ovnDatabases';
 import { DISORDER_MS, linesOf, type ReadLine } from './streamLines';
 import { partsOf, type Part } from './writers';
 
 /** The members that streams of one dialect tell of, each with the events of its own log. */
 export function membersIn(streams: readonly LogStream[], dialect: Dialect, nearMs: number): Member[] {
+  if (dialect.system === 'ovsdb') refuseSeveralDatabases(streams);
   const aliases = new Aliases();
   const read = streams.map((stream) => linesOf(stream, nearMs));
-  const named = new Set<string>();
-  for (const { signs } of read.flatMap(({ lines }) => lines)) {
-    for (const sign of signs) {
-      if (sign.type !== 'aliases') continue;
-      aliases.join(sign.aliases, sign.name);
-      for (const alias of sign.aliases) named.add(alias);
-    }
+  for (const sign of read.flatMap(({ lines }) => lines.flatMap(({ signs }) => signs))) {
+    if (sign.type === 'aliases') aliases.join(sign.aliases, sign.name);
+    else if (sign.type === 'self') aliases.of(sign.alias);
+    else if ('peer' in sign && sign.peer !== undefined) aliases.of(sign.peer);
   }
+  aliases.joinHosts();
   for (const { lines } of read) joinAnnounced(lines, aliases);
   const parts = read.flatMap((stream) => partsOf(stream, aliases));
   nameAnonymous(parts, aliases);
-  const partsByGroup = new Map<AliasGroup, Part[]>();
-  for (const part of parts) {
-    const group = aliases.of(part.writer);
-    partsByGroup.set(group, [...(partsByGroup.get(group) ?? []), part]);
-  }
+  const partsByGroup = groupBy(parts, ({ writer }) => aliases.of(writer));
   for (const [group, own] of partsByGroup) refuseNamesakes(group, own);
-  for (const [group, own] of partsByGroup)
-    if (own.every(({ lines }) => lines.length === 0)) partsByGroup.delete(group);
 
   const byGroup = new Map<AliasGroup, Member>();
   const all: Member[] = [];
@@ -49,8 +44,8 @@ export function membersIn(streams: readonly LogStream[], dialect: Dialect, nearM
     all,
     required: (alias) => memberOf(aliases.of(alias)),
     known: (alias) => {
-      const group = aliases.find(alias);
-      return group !== undefined && (byGroup.has(group) || named.has(alias)) ? memberOf(group) : null;
+      const group = aliases.of(alias);
+      return byGroup.has(group) || group.name !== null || group.aliases.length > 1 ? memberOf(group) : null;
     },
   };
   // A peer may be reported as unreachable before another line shows that it is a member.

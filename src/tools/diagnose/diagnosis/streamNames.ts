@@ -14,7 +14,7 @@ export function namesInSource(source: string): string[] {
 /** The file without its extensions, then its folders from the innermost. */
 export function namesInPath(path: string): string[] {
   const [file = '', ...folders] = path.split(/[/\\]/).reverse();
-  return [file.replace(/(?:\.(?:log|txt|json|jsonl|out|gz|\d))+$/, ''), ...folders]
+  return [file.replace(/(?:\.(?:log|txt|jsonl?|out|gz)|(?<!\.\d+)\.\d\d?)+$/, ''), ...folders]
     .map((name) => name.trim())
     .filter((name) => name !== '');
 }

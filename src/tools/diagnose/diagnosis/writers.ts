@@ -1,5 +1,6 @@
 import type { Sign } from '../logs/dialect';
 import type { AliasGroup, Aliases } from './aliases';
+import { groupBy } from './groupBy';
 import { DISORDER_MS, type ReadLine, type StreamLines } from './streamLines';
 
 /** Lines of one stream that one member wrote. */
@@ -32,7 +33,8 @@ export function partsOf(whole: StreamLines, aliases: Aliases): Part[] {
   for (const [place, run] of runsOf(lines).entries()) {
     const last = parts.at(-1);
     if (hasSeveralWriters(run, aliases)) {
-      for (const [group, own] of byWriter(run, aliases)) parts.push(part(own, group.aliases[0] ?? '', true));
+      const byWriter = groupBy(run, (line) => selvesIn(line).map(({ alias }) => aliases.of(alias))[0]);
+      for (const [group, own] of byWriter) if (group) parts.push(part(own, group.aliases[0] ?? '', true));
     } else {
       const goesOn = last?.isMixed === false && (last.span?.toMs ?? 0) <= (run[0]?.atMs ?? 0);
       const writer = joinWriters(run, aliases) ?? (goesOn ? last.writer : `${streamName}, part ${place + 1}`);
@@ -79,17 +81,4 @@ function runsOf(lines: readonly ReadLine[]): ReadLine[][] {
     run.push(line);
   }
   return runs;
-}
-
-function byWriter(lines: readonly ReadLine[], aliases: Aliases): Map<AliasGroup, ReadLine[]> {
-  const own = new Map<AliasGroup, ReadLine[]>();
-  for (const line of lines) {
-    const [self] = selvesIn(line);
-    if (self === undefined) continue;
-    const group = aliases.of(self.alias);
-    const list = own.get(group) ?? [];
-    own.set(group, list);
-    list.push(line);
-  }
-  return own;
 }

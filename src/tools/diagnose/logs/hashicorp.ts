@@ -27,13 +27,13 @@ const RAFT: readonly Message[] = [
       { type: 'started' },
       ...(/index(?:=|":)0\b/.test(line) ? [{ type: 'bootstrapping' } as const] : []),
       // A server that joins is made a voter later, and does not log that.
-      ...servers(line, !line.includes('Nonvoter')),
+      ...(line.includes('Nonvoter') ? [] : voters(line)),
     ],
   },
   {
     words: 'updating configuration',
     read: (_, line) => [
-      ...servers(line),
+      ...voters(line),
       ...ifKnown(
         /RemoveServer/.test(line)
           ? (fieldOf(line, 'server-id') ?? /RemoveServer \(([^,\s]+)/.exec(line)?.[1])
@@ -101,10 +101,11 @@ const RAFT: readonly Message[] = [
     kept: KEPT_OF_ERRORS,
     read: (_, line) => ifKnown(peerIn(line), (peer) => ({ type: 'peerLost', peer, how: failureIn(line) })),
   })),
+  // Kept for the ID and address of the peer that they name.
   {
-    words: '(?:pipelining|aborting pipeline) replication',
+    words:
+      '(?:pipelining|aborting pipeline) replication|appendEntries |failed to (?:\\w+ )?(?:snapshot|pipeline)',
     kept: KEPT_OF_ERRORS,
-    read: (_, line) => servers(line, false),
   },
 ];
 
@@ -198,9 +199,15 @@ export const hashicorp: Dialect = {
     ['vault', /\bstorage\.raft\b|==> Vault |\] +core: |"@module":"core"/],
     ['nomad', /(?:\] +|"@module":")nomad[.:"]|\bnomad\.raft\b|Starting Nomad agent|\bnomad\[\d+\]: /],
     ['consul', /\bagent\.server\b|\] +consul[.:]|Starting Consul agent|\bconsul\[\d+\]: /],
-    ['hashicorp-raft', /\braft: |"@module":"[\w.]*raft"/],
+    [
+      'hashicorp-raft',
+      /\braft: |"@module":"[\w.]*raft"|contact(?: quorum|: server-id)|reached, (?:re)?starting election|entering \w+ state: /,
+    ],
   ],
-  messages: [...RAFT, ...PRODUCTS],
+  messages: [...RAFT, ...PRODUCTS].map((message) => ({
+    ...message,
+    read: (found, line) => [...aliasesIn(line), ...(message.read?.(found, line) ?? [])],
+  })),
   readerFor(_self, _nodeOf, messages) {
     const hasPreVote = messages.some((message) => /^pre-vote |PreVoteDisabled:false/.test(message));
     return () => roleReader(hasPreVote);
@@ -235,16 +242,21 @@ function nomadServer(line: string): Sign[] {
 const SERVER = /\{(?:Suffrage:)?(Voter|Nonvoter|Staging) (?:ID:)?(\S+) (?:Address:)?([^\s}]+)\}/g;
 const PEER = new RegExp(String.raw`(?:"Address":"|"peer":"|peer=|\{\w+ \S+ |(?:to|peer) )(${ADDRESS})`);
 
-/** @param isAll the line lists the whole configuration */
-function servers(line: string, isAll = true): Sign[] {
-  const found = [...line.matchAll(SERVER)];
-  const [, jsonId, jsonAddress = ''] = /"ID":"([^"]+)","Address":"([^"]+)"/.exec(line) ?? [];
-  if (jsonId !== undefined) return [{ type: 'aliases', aliases: [jsonId, jsonAddress] }];
-  const count = found.filter(([, suffrage]) => suffrage === 'Voter').length;
+/** A server's ID and address, in any message that has both. */
+function aliasesIn(line: string): Sign[] {
   return [
-    ...found.map(([, , id = '', address = '']): Sign => ({ type: 'aliases', aliases: [id, address] })),
-    ...(isAll && count > 0 && line.includes('}]') ? [{ type: 'voters', count } as const] : []),
-  ];
+    ...[...line.matchAll(SERVER)].map((found) => found.slice(2)),
+    /"ID":"([^"]+)","Address":"([^"]+)"/.exec(line)?.slice(1) ?? [],
+    ...['leader', 'last-leader', 'server'].map((role) =>
+      [`${role}-id`, `${role}(?:-addr(?:ess)?)?`].flatMap((name) => fieldOf(line, name) ?? []),
+    ),
+  ].flatMap((aliases) => (aliases.length === 2 ? { type: 'aliases', aliases } : []));
+}
+
+/** For a line that lists the whole configuration. */
+function voters(line: string): Sign[] {
+  const count = [...line.matchAll(SERVER)].filter(([, suffrage]) => suffrage === 'Voter').length;
+  return count > 0 && line.includes('}]') ? [{ type: 'voters', count }] : [];
 }
 
 function peerIn(line: string): string | undefined {

@@ -1,6 +1,6 @@
 import { isRecord } from '../../../shared/basics/isRecord';
 import { COLOR_CODE } from '../../../shared/basics/plainLine';
-import { withoutTimestamps } from '../../../shared/delays/logTime';
+import { hasTimestamp, withoutTimestamps } from '../../../shared/delays/logTime';
 import type { Dialect, Message } from './dialect';
 import { etcd } from './etcd';
 import { hashicorp } from './hashicorp';
@@ -27,6 +27,28 @@ const HINTS = new RegExp([...new Set(DIALECTS.map(({ hint }) => hint))].join('|'
 const BARE_ETCD =
   /\betcd2?(?:\[\d+\])?: |(?<=^|\s)(?=(?:raft\.node: )?[0-9a-f]{14,16} (?:became|elected|changed|lost|is starting) )/;
 const BARE_HINT = /etcd2?[[:]| (?:became|elected|changed|lost|is starting) /;
+/** Messages that only one system writes, pasted without time and level. Each matches up to the start of the message. */
+const BARE_MESSAGES: readonly (readonly [Dialect, string])[] = [
+  [
+    etcd,
+    String.raw`(?:[IWEC] \| )?(?:etcdserver|rafthttp|wal): |(?:msg":")?(?=slow fdatasync|sync duration of |(?:leader )?failed to send out heartbeat)`,
+  ],
+  [
+    hashicorp,
+    String.raw`(?:raft: )?(?=[Ff]ailed to contact(?: quorum|: server-id| \S+ in \d)|[Hh]eartbeat timeout .*reached|[Ee]lection timeout reached|[Ff]ailed to (?:heartbeat|[Aa]ppendEntries) to|entering \w+ state: |election won: )`,
+  ],
+  [
+    nats,
+    String.raw`(?:\[(?:INF|WRN)\] )?(?=(?:Self is new )?JetStream cluster |(?:\S+ - [a-z]id:\d+ - .*)?Readloop processing)`,
+  ],
+  [
+    ovsdb,
+    String.raw`(?:raft\|[A-Z]+\|)?(?=term \d+: (?:\d+ ms timeout expired|elected leader by)|server \w{4} is leader for term)`,
+  ],
+];
+const BARE_MESSAGE = new RegExp(
+  String.raw`^[\s>*"\x60\dTZ:.+/-]{0,40}?(?:${BARE_MESSAGES.map(([, words]) => `(${words})`).join('|')})`,
+);
 /** Docker Swarm logs the messages of etcd's Raft library too. */
 const OTHER_USERS = /\bdockerd\b|\blevel=\w+ msg="(?:raft\.node: )?[0-9a-f]{14,16} /;
 /** Wrappers are short. A header further on is quoted in another message. */
@@ -65,14 +87,37 @@ function lineAt(text: string, found: RegExpExecArray | null): LogLine | null {
 
 function bareLine(text: string): LogLine | null {
   const found = BARE_HINT.test(text) ? BARE_ETCD.exec(text) : null;
-  if (found === null || found.index > MAX_PREFIX || OTHER_USERS.test(text)) return null;
+  if (found === null) return bareMessage(text);
+  if (found.index > MAX_PREFIX || OTHER_USERS.test(text)) return null;
   const start = found.index + found[0].length;
   return { dialect: etcd, text, start, messageStart: start, source: sourceOf(text, start) };
 }
 
+function bareMessage(text: string): LogLine | null {
+  const [header, ...groups]: (string | undefined)[] = BARE_MESSAGE.exec(text) ?? [];
+  const dialect = BARE_MESSAGES[groups.findIndex((group) => group !== undefined)]?.[0];
+  if (header === undefined || dialect === undefined) return null;
+  return { dialect, text, start: 0, messageStart: header.length, source: '' };
+}
+
+const AFTER_SECONDS = /(?<=:\d\d:\d\d)[\d.+-]*\S?[\d.:+-]*Z?(?=\s)/g;
+const BEFORE_SYSLOG_HOST = /^(?:\S+ +){1,3}(?=\S+ [\w.@-]+\[\d+\]: )/;
+
+/** The prefix without timestamps, also those that are cut, mistyped or in another language. */
+function withoutDates(prefix: string): string {
+  const rest = withoutTimestamps(prefix.replaceAll(AFTER_SECONDS, ''));
+  return (hasTimestamp(prefix) ? rest : rest.replace(BEFORE_SYSLOG_HOST, '')).replaceAll(/\S+/g, (word) => {
+    const strays = word.replace(/^raft/, '').replaceAll(/[\dTZ:./+-]/g, '').length;
+    const isTime =
+      strays === 0 ||
+      (strays === 1 && /\d\d.?[-/:]|[-/:].?\d\d|\dZ/.test(word) && !/^[a-z]-\d+$/i.test(word));
+    return isTime && !/^\d{1,3}(?:[.-]\d+){3}|::/.test(word) ? '' : word;
+  });
+}
+
 /** Process names, the streams of CRI, line numbers, times of day and punctuation. */
 const NOISE =
-  /[\w.@-]+\[\d+\]:|\b(?:etcd2?|k3s|rke2|consul|vault|nomad|raft): |(?<![\w.-])(?:INFO|WARN(?:ING)?|ERROR|DEBUG|info|warn|raft(?=\s))(?![\w.-])|\bstd(?:err|out)(?: [FP])?\b|\bLine \d+:|(?<=\.log):\d+:?|\d\d:\d\d:\d\d\S*|(?<=^|[\s:])\d+[:-]?(?=\s|$)|(?<=\[)pod\/|[|>[\]"'`]|:(?=\s|$)/g;
+  /[\w.@-]+\[\d+\]:|(?<=^|\s)[IWECND] \| (?:\w+: )?|\b(?:etcd2?|k3s|rke2|consul|vault|nomad|raft): |(?<![\w.-])(?:INFO|WARN(?:ING)?|ERROR|DEBUG|info|warn|raft(?=\s))(?![\w.-])|\bstd(?:err|out)(?: [FP])?\b|\bLine \d+:|(?<=\.log):\d+:?|\d\d:\d\d:\d\d\S*|(?<=^|[\s:])\d+[:-]?(?=\s|$)|(?<=\[)pod\/|[|>[\]"'`]|:(?=\s|$)/g;
 /** The end of another line, where a paste begins in its middle or has lost a line break. */
 const CUT_LINE = /^[^{]*\}\s*$|^[^(]*\)|"\}$/;
 /** In a table copied from Kibana, the host follows the message. */
@@ -85,7 +130,9 @@ export function sourceOf(text: string, start: number): string {
   let source = sources.get(rest);
   if (source === undefined) {
     if (sources.size >= MAX_CACHED_SOURCES) sources.clear();
-    source = CUT_LINE.test(rest) ? '' : copyOf(rest.replaceAll(NOISE, ' ').trim().replaceAll(/\s+/g, ' '));
+    source = CUT_LINE.test(rest)
+      ? ''
+      : copyOf(withoutDates(prefix).replaceAll(NOISE, ' ').trim().replaceAll(/\s+/g, ' '));
     sources.set(copyOf(rest), source);
   }
   return source === '' && prefix.includes('\t') ? (LAST_CELL.exec(text)?.[1] ?? '') : source;

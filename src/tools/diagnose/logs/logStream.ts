@@ -74,7 +74,13 @@ export class LogStream {
       this.#searches = this.#searches.filter((search) => search.test(text.slice(parsed.start)));
     if (this.firstTime === null || this.#undated.length > 0) this.#date(timeOf(parsed));
     const message = messageAt(this.dialect, text, messageStart)?.message;
-    if (message === undefined) return;
+    if (message === undefined) {
+      // A log with only warnings needs one line that tells whose it is.
+      const isWanted = this.kept.length === 0 && this.understood <= 1000;
+      if (isWanted && this.dialect.writerOf?.(text.slice(messageStart)) !== undefined)
+        this.#keep(parsed, line);
+      return;
+    }
     if (message.kept === undefined) this.#flush();
     else if (this.#isHeldBack(message, message.kept, parsed, line)) return;
     const kept = this.#keep(parsed, line);

@@ -17,6 +17,11 @@ const MESSAGES: readonly Message[] = [
     read: ([id = '', address = '']) => [{ type: 'aliases', aliases: [id, address] }],
   },
   {
+    words: String.raw`(${REMOTE}): learned (?:server ID|remote address) (\S+)`,
+    kept: KEPT_OF_ERRORS,
+    read: ([connection = '', alias = '']) => [{ type: 'aliases', aliases: [alias, connection] }],
+  },
+  {
     words: String.raw`terminating with signal (\d+)`,
     read: ([signal = '']) => [{ type: ['1', '2', '15'].includes(signal) ? 'stopping' : 'died' }],
   },
@@ -69,7 +74,12 @@ export const ovsdb: Dialect = {
   ],
   hint: String.raw`\|\d+\|`,
   // OVN's other daemons have the same format.
-  marks: [['ovsdb', /\|(?:raft|raft_rpc|ovsdb_server)\||\bovsdb-server\b/]],
+  marks: [
+    [
+      'ovsdb',
+      /\b(?:raft|raft_rpc|ovsdb_server)\||\bovsdb-server\b|ms timeout expired, |elected leader by |is leader for term /,
+    ],
+  ],
   messages: [
     ...MESSAGES,
     { words: String.raw`(?<=\|00001\|vlog\|INFO\|)(?!.*(?:northd|controller|vswitchd))` },
