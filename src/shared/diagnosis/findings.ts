@@ -147,6 +147,9 @@ export interface Findings {
     readonly changedAtMs?: number;
     /** The shortest wait for a timeout that the logs show, where they do not state the timeout. */
     readonly shortestWaitMs?: number;
+    /** The limits that the logs put on the timeout, where they do not state it. */
+    readonly timeoutAtLeastMs?: number;
+    readonly timeoutAtMostMs?: number;
     readonly evidence: readonly QuotedLine[];
   };
   /** The etcd is the one embedded in PD, which has its own options and defaults. */

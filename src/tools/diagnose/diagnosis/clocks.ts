@@ -1,4 +1,4 @@
-import { leaderIn, type Member } from './member';
+import { leaderIn, type Member, type Span } from './member';
 import type { Sighting } from './sightings';
 
 /** Differences up to this are delays and rounding. */
@@ -105,5 +105,6 @@ function isEarliest({ isFirst, isFirstWin, event, place }: Sighting): boolean {
 function shift({ log }: Member, byMs: number): void {
   if (log === null || log.span === null) return;
   for (const event of log.events) event.atMs += byMs;
-  log.span = { fromMs: log.span.fromMs + byMs, toMs: log.span.toMs + byMs };
+  const moved = (span: Span): Span => ({ ...span, fromMs: span.fromMs + byMs, toMs: span.toMs + byMs });
+  [log.span, log.gaps] = [moved(log.span), log.gaps.map(moved)];
 }

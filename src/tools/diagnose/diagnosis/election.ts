@@ -6,7 +6,7 @@ import { TermLedger, type Candidacy, type TermEntry } from '../../../lab/trial/t
 import { verdictOn } from './cause';
 import type { Episode } from './episode';
 import { is, leaderIn, quoted, timeOf, type LogEvent } from './member';
-import { outageBefore } from './outage';
+import { isWithoutLeaderSince, outageBefore } from './outage';
 import type { Verdict } from './verdict';
 
 const MAX_FAILED_TERMS = 100;
@@ -47,7 +47,7 @@ export function electionIn(episode: Episode, hasTimeline: boolean): Election {
 function leaderlessIn(episode: Episode, { cause, lostAtMs }: Verdict): Election['leaderless'] {
   const { won, atMs, firstTimeout, waits, oldLeader } = episode;
   if (cause === 'startup' || !won.first.isPrompt) return null;
-  const sinceLossMs = lostAtMs !== undefined && lostAtMs <= atMs ? Math.round(atMs - lostAtMs) : null;
+  const sinceLossMs = isWithoutLeaderSince(episode, lostAtMs) ? Math.round(atMs - lostAtMs) : null;
   const isRounded = won.first.event.line.time?.isWholeSecond === true;
   if (sinceLossMs !== null && !isRounded) return { ms: sinceLossMs, isLowerBound: false };
   // A single follower's timeout does not show that the others had lost the leader too.

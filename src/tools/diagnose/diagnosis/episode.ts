@@ -22,7 +22,7 @@ export const SLACK_MS = 1500;
 /** Clocks that agreed this recently still do. */
 const CLOCK_CHECK_MS = 3_600_000;
 /** Timeouts further apart are of different incidents. */
-const CAMPAIGN_GAP_MS = 60_000;
+export const CAMPAIGN_GAP_MS = 60_000;
 
 /** What the logs say, for all elections. */
 export interface Cluster {
@@ -134,8 +134,7 @@ export class Episode {
 
   /** From shortly before the trouble began until shortly after the win, within the neighboring elections. */
   around(member: Member): readonly LogEvent[] {
-    const startMs = Math.min(this.firstTimeout?.atMs ?? Infinity, this.atMs) - NEARBY_MS;
-    const fromMs = Math.max(startMs, this.previous?.first.event.atMs ?? -Infinity);
+    const fromMs = Math.max(this.troubleMs - NEARBY_MS, this.previous?.first.event.atMs ?? -Infinity);
     return eventsBetween(member, fromMs, Math.min(this.atMs + NEARBY_MS, this.untilMs));
   }
 
@@ -159,10 +158,15 @@ export class Episode {
     return isRounded ? SLACK_MS : Math.min(SLACK_MS, Math.abs(a.event.atMs - b.event.atMs) + 200);
   }
 
-  /** Does the member's log begin before the trouble did? */
+  get troubleMs(): number {
+    return Math.min(this.firstTimeout?.atMs ?? Infinity, this.atMs);
+  }
+
+  /** Does the member's log begin before the trouble did, and have no gap until the win? */
   hasLogOf({ log }: Member): boolean {
-    const troubleMs = Math.min(this.firstTimeout?.atMs ?? Infinity, this.atMs);
-    return log !== null && log.span !== null && log.span.fromMs <= troubleMs;
+    const { troubleMs, atMs } = this;
+    const hasGap = log?.gaps.some(({ fromMs, toMs }) => fromMs < atMs && toMs > troubleMs);
+    return hasGap === false && (log?.span?.fromMs ?? Infinity) <= troubleMs;
   }
 
   #eventsBefore(member: Member): readonly LogEvent[] {

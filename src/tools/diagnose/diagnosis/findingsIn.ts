@@ -13,9 +13,9 @@ import { is, placeAfter, timeOf, type LogEvent } from './member';
 import { membersIn } from './memberLogs';
 import { hasRaftLines, notesOn, refuseSeveralClusters } from './notes';
 import { otherGroupsIn } from './otherGroups';
-import { shortestWaitIn } from './shortestWait';
 import { sightingsOf } from './sightings';
 import { asLogged, stallsOf } from './stalls';
+import { timeoutBoundsIn } from './timeoutBounds';
 import { hasUnequalTimeouts, TimingHistory } from './timing';
 import { unreachableIn } from './unreachable';
 import { unresolvedIn } from './unresolved';
@@ -67,7 +67,7 @@ export function findingsIn(system: LoggedSystem, streams: readonly LogStream[]):
       ...(isRemoved === true && { isRemoved }),
     })),
     span: times.length === 0 ? null : { fromMs: Math.min(...times), toMs: Math.max(...times) },
-    settings: { ...cluster.timing.latest, ...shortestWaitIn(cluster) },
+    settings: { ...cluster.timing.latest, ...timeoutBoundsIn(cluster) },
     ...(streams.some(({ kept }) => /^\[\d{4}\/.*\.go:\d+\]/.test(kept[0]?.text ?? '')) && { isPd: true }),
     ...(!hasRaftLines(members) && { lacksRaftLines: true }),
     elections,

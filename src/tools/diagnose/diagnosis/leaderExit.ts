@@ -1,5 +1,14 @@
 import { NEARBY_MS, SLACK_MS, type Episode } from './episode';
-import { is, leaderIn, placeAfter, showsLeading, termOf, type LogEvent, type Member } from './member';
+import {
+  is,
+  leaderIn,
+  placeAfter,
+  showsLeading,
+  stretchAt,
+  termOf,
+  type LogEvent,
+  type Member,
+} from './member';
 
 /** How the old leader's own log shows the end of its term. */
 export interface Exit {
@@ -22,12 +31,11 @@ export interface Exit {
 /** Null without a log of the old leader that begins in time. */
 export function exitOf(episode: Episode): Exit | null {
   const { oldLeader: leader, previous } = episode;
-  const span = leader?.log?.span ?? null;
-  if (leader === null || span === null) return null;
+  if (leader === null) return null;
   const events = leader.log?.events ?? [];
-  const win = previous?.leader === leader ? previous.sightings.get(leader) : undefined;
+  const won = previous?.leader === leader ? previous.sightings.get(leader) : undefined;
   const from =
-    win === undefined ? placeAfter(events, previous?.first.event.atMs ?? -Infinity) : win.place + 1;
+    won === undefined ? placeAfter(events, previous?.first.event.atMs ?? -Infinity) : won.place + 1;
   let place = from;
   while (
     place < events.length &&
@@ -35,8 +43,12 @@ export function exitOf(episode: Episode): Exit | null {
   )
     place += 1;
   const event = events[place];
+  // The term may have ended in a gap, so the log counts as beginning after it.
+  const span = stretchAt(leader, event?.atMs ?? episode.atMs);
+  if (span === null) return null;
+  const win = (won?.event.atMs ?? -Infinity) >= span.fromMs ? won : undefined;
   // A log that begins after the trouble can still begin with the report of a stall, but not with a restart.
-  const hasBegunInTime = win !== undefined || episode.hasLogOf(leader);
+  const hasBegunInTime = win !== undefined || span.fromMs <= episode.troubleMs;
   if (
     !hasBegunInTime &&
     (event === undefined || event.sign.type === 'started' || span.fromMs > episode.atMs + 10 * NEARBY_MS)
@@ -48,7 +60,7 @@ export function exitOf(episode: Episode): Exit | null {
   let end = place;
   while (end < events.length && !endsSearch(events[end]) && (events[end]?.atMs ?? 0) < episode.untilMs)
     end += 1;
-  const after = events.slice(place, end + 1);
+  const after = events.slice(place, end + 1).filter(({ atMs }) => atMs <= span.toMs);
   // Lines that only a leader writes show that the term ended here, wherever the log begins.
   const atExit = after.filter(({ atMs }) => atMs <= Math.min(endMs + SLACK_MS, episode.untilMs));
   const ledTerm =

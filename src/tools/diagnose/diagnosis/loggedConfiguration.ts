@@ -60,12 +60,10 @@ export function loggedTimeoutMs({ settings: { multiplier, electionTimeoutMs } }:
 }
 
 /** Does the setting have the timeout and the heartbeat interval that the logs state? @param logged the setting of `loggedConfiguration` */
-export function agreesWithLogs(
-  { elections }: SystemSetting,
-  logged: SystemSetting,
-  findings: Findings,
-): boolean {
+export function agreesWithLogs(setting: SystemSetting, logged: SystemSetting, findings: Findings): boolean {
+  const { elections } = setting;
   return (
+    contradiction(setting, findings.settings) === null &&
     (loggedTimeoutMs(findings) === undefined ||
       configuredTimeoutMs(elections) === configuredTimeoutMs(logged.elections)) &&
     (findings.settings.heartbeatMs === undefined || elections.heartbeatMs === logged.elections.heartbeatMs)
@@ -87,32 +85,39 @@ export function impliedTiming(
   defaults: SystemSetting,
 ): { readonly settings: Logged['settings']; readonly why: string } | null {
   const { system, settings } = findings;
-  const { heartbeatMs, shortestWaitMs = 0 } = settings;
-  if (loggedTimeoutMs(findings) !== undefined || TRAITS[system].hasFixedTimeouts) return null;
-  if (heartbeatMs !== undefined) {
-    if (heartbeatMs === defaults.elections.heartbeatMs && fits(defaults, shortestWaitMs)) return null;
-    const electionTimeoutMs = Math.min(
-      LONGEST_ASSUMED_MS,
-      Math.max(USUAL_TICKS * heartbeatMs, roundTimeoutMs(shortestWaitMs)),
-    );
-    return { settings: { ...settings, electionTimeoutMs }, why: `heartbeats every ${heartbeatMs} ms` };
-  }
-  if (fits(defaults, shortestWaitMs)) return null;
-  const electionTimeoutMs = Math.min(
-    TRAITS[system].hasLease ? 10 * TIMEOUT_MS : LONGEST_ASSUMED_MS,
-    roundTimeoutMs(shortestWaitMs),
+  const { heartbeatMs, shortestWaitMs = 0, timeoutAtLeastMs = 0, timeoutAtMostMs = Infinity } = settings;
+  const { hasFixedTimeouts, hasLease, runsEtcd } = TRAITS[system];
+  if (loggedTimeoutMs(findings) !== undefined || hasFixedTimeouts) return null;
+  const isRetimed = heartbeatMs !== undefined && heartbeatMs !== defaults.elections.heartbeatMs;
+  const why = isRetimed
+    ? `heartbeats every ${heartbeatMs} ms`
+    : (contradiction(defaults, settings) ??
+      (shortestWaitMs > WAIT_ERROR * waitQuantile(defaults.elections.follower, 1)
+        ? `no election timeout sooner than after ${Math.round(shortestWaitMs)} ms`
+        : null));
+  if (why === null) return null;
+  const waitMs = 1000 * Math.floor((WAIT_ERROR * shortestWaitMs) / 1000);
+  const likelyMs = Math.max(
+    USUAL_TICKS * (heartbeatMs ?? 0),
+    waitMs,
+    1000 * Math.ceil(timeoutAtLeastMs / 1000),
   );
-  return {
-    settings: {
-      ...settings,
-      electionTimeoutMs,
-      ...(TRAITS[system].runsEtcd && { heartbeatMs: electionTimeoutMs / USUAL_TICKS }),
-    },
-    why: `no election timeout sooner than after ${Math.round(shortestWaitMs)} ms`,
-  };
+  const isBounded = !isRetimed && timeoutAtMostMs < Infinity;
+  const ms = Math.min(
+    hasLease ? 10 * TIMEOUT_MS : LONGEST_ASSUMED_MS,
+    timeoutAtMostMs,
+    isBounded ? Infinity : likelyMs,
+  );
+  const stepMs = heartbeatMs ?? (ms < 1000 ? 100 : 1000);
+  const electionTimeoutMs = stepMs * Math.floor(ms / stepMs);
+  const heartbeat = runsEtcd && { heartbeatMs: heartbeatMs ?? electionTimeoutMs / USUAL_TICKS };
+  return { settings: { ...settings, electionTimeoutMs, ...heartbeat }, why };
 }
 
-const fits = ({ elections }: SystemSetting, waitMs: number): boolean =>
-  waitMs <= WAIT_ERROR * waitQuantile(elections.follower, 1);
-
-const roundTimeoutMs = (waitMs: number): number => 1000 * Math.floor((WAIT_ERROR * waitMs) / 1000);
+/** The limit in the logs that a setting's timeout violates, in words; null if there is none. */
+export function contradiction({ elections }: SystemSetting, settings: Logged['settings']): string | null {
+  const { timeoutAtLeastMs = 0, timeoutAtMostMs = Infinity } = settings;
+  const timeoutMs = configuredTimeoutMs(elections);
+  if (timeoutMs > timeoutAtMostMs) return `a timeout of at most ${timeoutAtMostMs} ms`;
+  return timeoutMs < timeoutAtLeastMs ? `a timeout of at least ${timeoutAtLeastMs} ms` : null;
+}

@@ -16,11 +16,24 @@ export interface Member {
   isRemoved?: boolean;
 }
 
+export interface Span {
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+/** A period whose lines may be missing from a log. */
+export interface Gap extends Span {
+  /** The files on both sides, if their numbers show that a rotated file is missing. */
+  readonly missingBetween?: readonly string[];
+}
+
 export interface MemberLog {
   /** In order of time. */
   readonly events: readonly LogEvent[];
   /** Null without timestamps: only the order of its events is known then. */
-  span: { readonly fromMs: number; readonly toMs: number } | null;
+  span: Span | null;
+  /** In order of time. */
+  gaps: readonly Gap[];
   /** Lines may have been left out, so the absence of a message proves nothing. */
   readonly isPartial: boolean;
   readonly isMixed: boolean;
@@ -83,6 +96,21 @@ export function placeAfter(events: readonly { readonly atMs: number }[], ms: num
 /** After `fromMs`, up to `toMs`. */
 export function eventsBetween({ log }: Member, fromMs: number, toMs: number): readonly LogEvent[] {
   return log?.events.slice(placeAfter(log.events, fromMs), placeAfter(log.events, toMs)) ?? [];
+}
+
+/** The stretch of the log without gaps that contains `ms`, or else the nearest one before it. */
+export function stretchAt({ log }: Member, ms: number): Span | null {
+  if (log === null || log.span === null) return null;
+  const next = log.gaps.findLastIndex(({ toMs }) => toMs <= ms) + 1;
+  return {
+    fromMs: log.gaps[next - 1]?.toMs ?? log.span.fromMs,
+    toMs: log.gaps[next]?.fromMs ?? log.span.toMs,
+  };
+}
+
+/** Is the log unfiltered and without gaps from `fromMs` up to the event? Only then is its silence evidence. */
+export function isCompleteSince({ member, atMs }: LogEvent, fromMs: number): boolean {
+  return member.log?.isPartial === false && (stretchAt(member, atMs)?.fromMs ?? Infinity) <= fromMs;
 }
 
 export function timeOf({ member, atMs }: LogEvent): number | null {

@@ -5,6 +5,7 @@ import type { Dialect, Sign } from '../logs/dialect';
 import type { LogStream } from '../logs/logStream';
 import { Aliases, type AliasGroup } from './aliases';
 import { nameAnonymous, overlap } from './anonymousLogs';
+import { gapsIn } from './gaps';
 import { groupBy } from './groupBy';
 import type { LogEvent, Member, MemberLog } from './member';
 import { namesOf } from './memberNames';
@@ -113,10 +114,13 @@ function logOf(member: Member, parts: readonly Part[], dialect: Dialect, lookup:
   const lines = withoutCopies(timed.length > 0 ? timed : parts);
   const messages = lines.map(({ message }) => message);
   const newReader = dialect.readerFor(member.node, (alias) => lookup.required(alias).node, messages);
+  const gaps = gapsIn(parts);
   let read = newReader();
   const events: LogEvent[] = [];
   for (const { kept, message, signs, atMs } of lines) {
-    if (signs.some(({ type }) => type === 'started')) read = newReader();
+    const lastMs = events.at(-1)?.atMs ?? atMs;
+    const isAfterGap = gaps.some(({ toMs }) => lastMs < toMs && toMs <= atMs);
+    if (isAfterGap || signs.some(({ type }) => type === 'started')) read = newReader();
     const facts = kept.signs === undefined ? (read(message)?.facts ?? []) : [];
     for (const sign of [...signs, ...facts.map((fact): Sign => ({ type: 'fact', fact }))]) {
       if (sign.type === 'self' || sign.type === 'aliases' || sign.type === 'leads') continue;
@@ -136,6 +140,7 @@ function logOf(member: Member, parts: readonly Part[], dialect: Dialect, lookup:
             fromMs: Math.min(...spans.map(({ fromMs }) => fromMs)),
             toMs: Math.max(...spans.map(({ toMs }) => toMs)),
           },
+    gaps,
     isPartial: isMixed || parts.every(({ stream }) => stream.isFiltered),
     isMixed,
   };

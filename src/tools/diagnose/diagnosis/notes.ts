@@ -27,6 +27,7 @@ export function notesOn(reading: Reading): string[] {
     inSeries(members.filter(isWanted).map(({ name }) => name));
   const mixed = names(({ log }) => log?.isMixed === true);
   const filtered = names(({ log }) => log?.isPartial === true && !log.isMixed);
+  const excerpted = names(({ log }) => log?.gaps.some((gap) => gap.missingBetween === undefined) === true);
   const untimed = names(({ log }) => log?.span === null);
   const hasRaft = hasRaftLines(members);
   const isCoarse = streams.some(({ kept }) => kept.some(({ time }) => time?.isWholeSecond === true));
@@ -42,6 +43,10 @@ export function notesOn(reading: Reading): string[] {
     [
       filtered !== '' && hasRaft,
       `The lines of ${filtered} look like grep output, so a missing message is not treated as evidence.`,
+    ],
+    [
+      excerpted !== '',
+      `The files or excerpts of ${excerpted} may not be consecutive, so silence between them is not treated as evidence.`,
     ],
     [untimed !== '', `The log of ${untimed} has no timestamps.`],
     [
@@ -67,6 +72,13 @@ export function notesOn(reading: Reading): string[] {
   ];
   return [
     ...missingLogs(reading),
+    ...members
+      .flatMap(({ log }) => log?.gaps ?? [])
+      .flatMap(({ missingBetween: files }) =>
+        files === undefined
+          ? []
+          : `A rotated file is missing between ${inSeries(files)}. Add it to cover that time.`,
+      ),
     ...offsets.map(offsetNote),
     ...notes.flatMap(([applies, note]) => (applies ? [note] : [])),
   ];

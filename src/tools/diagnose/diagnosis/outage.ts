@@ -1,6 +1,7 @@
 import { inSeries } from '../../../shared/basics/format';
 import { lengthInWords } from '../../../shared/diagnosis/words';
-import { SLACK_MS, type Episode } from './episode';
+import { KEPT_OF_CAMPAIGNS } from '../logs/dialect';
+import { CAMPAIGN_GAP_MS, NEARBY_MS, SLACK_MS, type Episode } from './episode';
 import { eventsBetween, is, isTimeout, leaderIn, type LogEvent, type Member } from './member';
 import { isRefused } from './unreachable';
 
@@ -21,7 +22,7 @@ export function outageBefore(episode: Episode): Outage | null {
     const alone = before.slice(
       before.findLastIndex((event) => is('started')(event) || leaderIn(event) !== null) + 1,
     );
-    const timeouts = alone.filter(isTimeout);
+    const timeouts = lastRunOf(alone.filter(isTimeout), episode.atMs);
     const [since] = timeouts;
     if (since === undefined || timeouts.length < FEWEST_TIMEOUTS) continue;
     const wasDown = (member: Member): boolean =>
@@ -37,4 +38,33 @@ export function outageBefore(episode: Episode): Outage | null {
     };
   }
   return null;
+}
+
+/** Do the logs rule out another leader from `ms` until the win, by consecutive terms or by timeouts throughout? */
+export function isWithoutLeaderSince(episode: Episode, ms: number | undefined): ms is number {
+  const { won, previous, cluster, atMs, waits } = episode;
+  if (ms === undefined || ms > atMs) return false;
+  if (won.term !== null && previous?.term === won.term - 1) return true;
+  const startsMs = cluster.members.flatMap(
+    (member) => lastRunOf(episode.before(member).filter(isTimeout), atMs)[0]?.atMs ?? [],
+  );
+  return Math.min(atMs, ...startsMs) - ms <= (waits === null ? CAMPAIGN_GAP_MS : waits.longestMs + NEARBY_MS);
+}
+
+/**
+ * The events that lead up to `endMs` without a long silence. Members without a leader keep timing out, so such a silence
+ * lies between two excerpts or two incidents.
+ *
+ * @param events in order of time
+ */
+export function lastRunOf(events: readonly LogEvent[], endMs: number): readonly LogEvent[] {
+  const before = events.findLastIndex(({ atMs, line }, place) => {
+    const next = events[place + 1];
+    const silences = ((next?.atMs ?? endMs) - atMs) / CAMPAIGN_GAP_MS;
+    // The reader drops the middle of a long series of timeouts, which leaves a jump in the line numbers.
+    const isThinned =
+      place >= KEPT_OF_CAMPAIGNS / 2 && Math.abs((next?.line ?? line).line - line.line) > silences;
+    return silences > 1 && !isThinned;
+  });
+  return events.slice(before + 1);
 }

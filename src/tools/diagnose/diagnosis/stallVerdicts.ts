@@ -1,9 +1,9 @@
 import { duration } from '../../../shared/basics/format';
 import { LEASE_MS } from '../../../shared/systems/multiplier';
 import { TRAITS } from '../systemTraits';
-import { SLACK_MS, type Episode } from './episode';
+import { NEARBY_MS, SLACK_MS, type Episode } from './episode';
 import type { Exit } from './leaderExit';
-import { is, isTimeout, placeAfter, type LogEvent, type Member } from './member';
+import { is, isCompleteSince, isTimeout, placeAfter, type LogEvent, type Member } from './member';
 import { asLogged, type ReportedStall } from './stalls';
 import type { Verdict } from './verdict';
 
@@ -54,10 +54,8 @@ function lateLeaseCheck(episode: Episode, exit: LogEvent, before: readonly LogEv
   const { multiplier = 10 } = episode.cluster.timing.at(exit.atMs);
   const reports = before.filter(is('peerLost')).filter(({ sign }) => sign.forMs !== undefined);
   const ms = Math.min(...reports.map(({ sign }) => sign.forMs ?? Infinity));
-  if (reports.length === 0 || member.log?.isPartial !== false || ms < multiplier * LEASE_MS + LEASE_MS)
-    return null;
   // The earlier reports of a running leader may have been cut off.
-  if ((member.log.span?.fromMs ?? Infinity) > exit.atMs - ms) return null;
+  if (ms < multiplier * LEASE_MS + LEASE_MS || !isCompleteSince(exit, exit.atMs - ms)) return null;
   return {
     cause: 'leader-stall',
     member,
@@ -101,13 +99,9 @@ export function silentStallVerdict(
   { leader, event, before, after, coversLoss, wasLeading }: Exit,
 ): Verdict | null {
   const { won, waits, firstTimeout } = episode;
-  if (
-    event === undefined ||
-    !(coversLoss || wasLeading) ||
-    won.leader === leader ||
-    leader.log?.isPartial !== false
-  )
-    return null;
+  if (event === undefined || won.leader === leader || leader.log?.isPartial !== false) return null;
+  // After a long silence, a line that any member could write may begin another excerpt.
+  if (!wasLeading && (!coversLoss || event.atMs - episode.atMs > 4 * NEARBY_MS)) return null;
   if (event.sign.type === 'quorumLost' || isTimeout(event)) return null;
   const { hasLease } = TRAITS[episode.cluster.system];
   const overlapMs = hasLease ? 0 : (waits?.overlapMs ?? Infinity);

@@ -2,7 +2,7 @@ import { TRAITS } from '../systemTraits';
 import { SLACK_MS, type Episode } from './episode';
 import { handoverIn } from './handover';
 import type { Exit } from './leaderExit';
-import { is, type EventOf, type LogEvent, type Member } from './member';
+import { is, isCompleteSince, type EventOf, type LogEvent, type Member } from './member';
 import { logOf, unknown, wholeLogOf, type Verdict } from './verdict';
 
 /** A leader that hands over to stop closes its connections within this time. */
@@ -51,11 +51,8 @@ function transfer(
 ): Verdict {
   const evidence = [handingOver, handover];
   const startMs = (handingOver ?? handover)?.atMs ?? episode.atMs;
-  const isComplete =
-    leader.log?.isPartial === false &&
-    event !== undefined &&
-    (leader.log.span?.fromMs ?? Infinity) < startMs - 1000;
-  if (!isComplete) return handedOverUnseen(episode, leader, evidence, wholeLogOf(leader));
+  if (event === undefined || !isCompleteSince(event, startMs - 1000))
+    return handedOverUnseen(episode, leader, evidence, wholeLogOf(leader));
   const reason = handingOver?.line.text.includes('snapshot') === true ? ' to write a snapshot' : '';
   return {
     cause: 'transfer',

@@ -2,6 +2,7 @@ import type { LogTime } from '../../../shared/delays/logTime';
 import type { Sign } from '../logs/dialect';
 import { messageAt } from '../logs/lineFormats';
 import type { KeptLine, LogStream } from '../logs/logStream';
+import type { Span } from './member';
 
 /** Threads write their lines slightly out of order, and some lines have whole seconds. */
 export const DISORDER_MS = 1500;
@@ -19,7 +20,9 @@ export interface StreamLines {
   /** The oldest first. */
   readonly lines: readonly ReadLine[];
   /** Null without timestamps. */
-  readonly span: { readonly fromMs: number; readonly toMs: number } | null;
+  readonly span: Span | null;
+  /** Where the author of a paste left lines out. */
+  readonly cuts: readonly Span[];
 }
 
 /** @param nearMs times without a year get the one that brings them closest to this, at most a day after it */
@@ -41,7 +44,10 @@ export function linesOf(stream: LogStream, nearMs: number): StreamLines {
     const message = line.text.slice(line.messageStart);
     return { kept: line, message, signs: line.signs ?? signsOf(stream, line, message), atMs: latestMs };
   });
-  return { stream, lines, span };
+  const cuts = stream.cuts
+    .map((ends) => ends.flatMap((time) => msOf(time) ?? []))
+    .flatMap(([a = 0, b = a]) => (b - a > DISORDER_MS ? { fromMs: a, toMs: b } : []));
+  return { stream, lines, span, cuts };
 }
 
 function signsOf({ dialect }: LogStream, { text, messageStart }: KeptLine, message: string): readonly Sign[] {

@@ -5,7 +5,16 @@ import type { LoggedTiming } from '../logs/dialect';
 import { LEASE_MS } from '../../../shared/systems/multiplier';
 import { TRAITS } from '../systemTraits';
 import { loggedConfiguration, loggedTimeoutMs } from './loggedConfiguration';
-import { is, isTimeout, placeAfter, quoted, timeOf, type LogEvent, type Member } from './member';
+import {
+  is,
+  isCompleteSince,
+  isTimeout,
+  placeAfter,
+  quoted,
+  timeOf,
+  type LogEvent,
+  type Member,
+} from './member';
 
 /** A leader checks its lease at most this late, unless it stalls. */
 const LEASE_SLACK_MS = 100;
@@ -140,16 +149,15 @@ function multiplierIn(members: readonly Member[]): Stated[] {
     .flatMap(({ log }) => log?.events.filter(is('peerLost')) ?? [])
     .flatMap((event) => {
       const { forMs } = event.sign;
-      const { log } = event.member;
       if (forMs === undefined) return [];
-      const hasEarlierReports =
-        log?.isPartial === false && event.atMs - forMs >= (log.span?.fromMs ?? Infinity);
-      return hasEarlierReports || forMs < LEASE_MS + LEASE_SLACK_MS ? [{ event, forMs }] : [];
+      // No lease but the shortest has passed before 1 s.
+      return forMs < 2 * LEASE_MS || isCompleteSince(event, event.atMs - forMs) ? [{ event, forMs }] : [];
     });
   const statementOf = (some: typeof reports): Stated[] => {
     const [shortest] = some.toSorted((a, b) => a.forMs - b.forMs);
-    if (shortest === undefined || shortest.forMs % LEASE_MS > LEASE_SLACK_MS) return [];
+    if (shortest === undefined) return [];
     const multiplier = Math.floor(shortest.forMs / LEASE_MS);
+    if (multiplier > 1 && shortest.forMs % LEASE_MS > LEASE_SLACK_MS) return [];
     return multiplier >= 1 && multiplier <= 10 ? [[shortest.event, { multiplier }]] : [];
   };
   // The process that reported last may have a longer lease. Its second report, a lease later, rules out a stall.

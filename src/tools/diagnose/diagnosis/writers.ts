@@ -27,7 +27,10 @@ export function partsOf(whole: StreamLines, aliases: Aliases): Part[] {
   }
   const part = (own: readonly ReadLine[], writer: string, isMixed: boolean): Part => {
     const span = whole.span === null ? null : { fromMs: own[0]?.atMs ?? 0, toMs: own.at(-1)?.atMs ?? 0 };
-    return { stream, lines: own, span, writer, isAnonymous: false, isShared: true, isMixed };
+    const cuts = whole.cuts.filter(
+      ({ fromMs, toMs }) => span !== null && span.fromMs < toMs && fromMs < span.toMs,
+    );
+    return { stream, lines: own, span, cuts, writer, isAnonymous: false, isShared: true, isMixed };
   };
   const parts: Part[] = [];
   for (const [place, run] of runsOf(lines).entries()) {

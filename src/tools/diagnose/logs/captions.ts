@@ -15,7 +15,7 @@ const FILLER = /\b(?:the|logs?|of|from|on|for)\b|\(.*\)|[`:]/gi;
 
 /** The member that a line in no log format introduces; null for any other line. */
 export function captionIn(line: string): string | null {
-  if (line.length > MAX_CAPTION) return null;
+  if (line.length > MAX_CAPTION || isOmission(line)) return null;
   for (const [place, pattern] of CAPTIONS.entries()) {
     const caption = pattern.exec(line)?.[1];
     if (caption === undefined) continue;
@@ -29,4 +29,9 @@ export function captionIn(line: string): string | null {
           .replaceAll(/\s+/g, '-') || null;
   }
   return null;
+}
+
+/** Does a line in no log format say that lines were left out, as "[...]", "<snip>" or "4 hours later" do? */
+export function isOmission(line: string): boolean {
+  return line.length < 80 && /^\W*(?:\.\.\.|…)|^```|\b(?:snip(?:ped)?|omitted|later)\W*$/i.test(line);
 }

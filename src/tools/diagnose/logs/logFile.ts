@@ -13,7 +13,7 @@ import { LineSplitter } from '../../check/lineSplitter';
 import { textChunks } from '../../check/textChunks';
 import { TRAITS } from '../systemTraits';
 import { UnreadableFile, type PlainFile } from './bundles';
-import { captionIn } from './captions';
+import { captionIn, isOmission } from './captions';
 import type { Dialect } from './dialect';
 import { hasSpreadRecords, RecordSplitter } from './jsonRecords';
 import { parseLine, sourceOf } from './lineFormats';
@@ -118,7 +118,11 @@ class Streams {
     if (parsed !== null) {
       this.#streamOf(parsed.source === '' ? this.#caption : parsed.source, parsed.dialect).add(parsed, line);
     } else if (text.includes('systemd[1]: ')) this.#addSystemd(text, line);
-    else this.#caption = captionIn(text) ?? this.#caption;
+    else {
+      const caption = captionIn(text);
+      this.#caption = caption ?? this.#caption;
+      if (caption !== null || isOmission(text)) for (const stream of this.#all) stream.isCut = true;
+    }
   }
 
   checkLimit(): void {

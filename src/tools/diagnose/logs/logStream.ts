@@ -37,6 +37,10 @@ export class LogStream {
   readonly dialect: Dialect;
   /** In the order of the file, after `end`. */
   readonly kept: KeptLine[] = [];
+  /** The times before and after each place where lines were left out. */
+  readonly cuts: (LogTime | null)[][] = [];
+  /** Lines were left out after the last one. */
+  isCut = false;
   understood = 0;
   firstTime: LogTime | null = null;
   lastTime: LogTime | null = null;
@@ -68,6 +72,8 @@ export class LogStream {
   add(parsed: LogLine, line: number): void {
     const { text, messageStart } = parsed;
     this.understood += 1;
+    if (this.isCut && this.#last !== null) this.cuts.push([this.#last, parsed].map(timeOf));
+    this.isCut = false;
     this.#last = parsed;
     if (this.#mark > 0 && (this.understood <= 1000 || this.system === null)) this.#identify(text);
     if (this.isFiltered)

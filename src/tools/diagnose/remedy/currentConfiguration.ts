@@ -9,6 +9,7 @@ import { TRAITS } from '../systemTraits';
 import type { Problem } from '../../../shared/systems/system';
 import {
   agreesWithLogs,
+  contradiction,
   impliedTiming,
   loggedConfiguration,
   loggedTimeoutMs,
@@ -52,7 +53,7 @@ export function currentConfiguration(
   const { logged, hasTimeout, notes, assumption } = fromLogs(findings);
   const agrees = ({ setting }: Read): boolean => agreesWithLogs(setting, logged.setting, findings);
   const conflict = (name: string, { setting }: Read): string =>
-    `${name} sets ${setting.inShort}, but the logs show ${logged.setting.inShort}.`;
+    `${name} sets ${setting.inShort}, but the logs show ${contradiction(setting, findings.settings) ?? logged.setting.inShort}.`;
   const candidates = files.map(({ name, text }) => ({ name, read: readFile(findings, text) }));
   const usable = candidates.flatMap(({ name, read }) => ('problem' in read ? [] : [{ name, read }]));
   const uses = (chosen: Read | null): OtherFileUse[] =>

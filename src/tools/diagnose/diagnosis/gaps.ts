@@ -1,0 +1,33 @@
+import type { Gap } from './member';
+import { DISORDER_MS } from './streamLines';
+import type { Part } from './writers';
+
+/** `etcd.log.2.gz`, `etcd.2.log`, and the kubelet's `2.log`. */
+const FILE_NUMBER = /\.(\d{1,3})(?:\.gz)?$|(?:\.|(?<=^|[/\\]))(\d{1,3})(?=\.log(?:\.gz)?$)|\.gz$/;
+
+/** The periods between one member's files and excerpts. Only their names can show that two files are consecutive. */
+export function gapsIn(parts: readonly Part[]): Gap[] {
+  const timed = parts
+    .flatMap(({ stream, span }) => (span === null ? [] : { file: stream.file, ...span }))
+    .sort((a, b) => a.fromMs - b.fromMs);
+  const gaps: Gap[] = parts.flatMap(({ cuts }) => cuts);
+  let last = timed[0];
+  for (const next of timed) {
+    if (last === undefined || next.toMs <= last.toMs) continue;
+    const gap = { fromMs: last.toMs, toMs: next.fromMs };
+    const steps = stepsBetween(last.file, next.file);
+    if (steps === null) gaps.push(...(gap.toMs - gap.fromMs > DISORDER_MS ? [gap] : []));
+    else if (steps > 1 && gap.toMs >= gap.fromMs)
+      gaps.push({ ...gap, missingBetween: [last.file, next.file] });
+    last = next;
+  }
+  return gaps.sort((a, b) => a.fromMs - b.fromMs);
+}
+
+/** Null for files that are not of one numbered series. */
+function stepsBetween(earlier: string, later: string): number | null {
+  if (/prev(?:ious)?(?![a-z])[^/\\]*$/i.test(earlier)) return 1;
+  if (earlier.replace(FILE_NUMBER, '') !== later.replace(FILE_NUMBER, '')) return null;
+  const numberOf = (file: string): number => Number(FILE_NUMBER.exec(file)?.slice(1).join('') ?? 0);
+  return Math.abs(numberOf(earlier) - numberOf(later));
+}
