@@ -1,19 +1,11 @@
 // @module-tag slow
 import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { headlineOf } from '../../../src/shared/diagnosis/words';
 import { currentConfiguration } from '../../../src/tools/diagnose/remedy/currentConfiguration';
 import { fixturePath } from '../../testData';
-import {
-  ALL_INCIDENTS,
-  asFiles,
-  findingsOf,
-  incident,
-  linesOf,
-  timesOf,
-  type Incident,
-  type Logs,
-} from './incidents';
+import { ALL_INCIDENTS, asFiles, findingsOf, incident, linesOf, timesOf, type Incident } from './incidents';
 
 const sample = (name: string): string => readFileSync(fixturePath(`causes/${name}`), 'utf8');
 const timeAt = (seconds: number): string => new Date(Date.UTC(2026, 0, 5, 8) + 1000 * seconds).toISOString();
@@ -25,13 +17,38 @@ const etcd = (seconds: number, message: string): string =>
 const campaign = (seconds: number): string => etcd(seconds, `${ID} is starting a new election at term 4`);
 
 describe('a gap in a log', () => {
+  const rotated = (name: string): Buffer => readFileSync(fixturePath(`causes/missing-rotation/${name}`));
+  const others = { 'm1.log': rotated('m1.log'), 'm3.log': rotated('m3.log') };
+  const [older, newer] = [String(gunzipSync(rotated('m2.log.2.gz'))), String(rotated('m2.log'))];
+
+  it.each([
+    [/rotated file is missing between m2.log.2.gz and m2.log\./, { 'm2.log.2.gz': older, 'm2.log': newer }],
+    [/rotated file is missing between m2\/0.log and m2\/2.log/, { 'm2/0.log': older, 'm2/2.log': newer }],
+    [/excerpts of m2 may not be consecutive/, { 'early.txt': older, 'late.txt': newer }],
+    [/excerpts of m2 may not be consecutive/, { 'm2.log': `${older}[...]\n${newer}` }],
+    [/excerpts of m2 may not be consecutive/, { 'm2.log': `${older}A bit later:\n${newer}` }],
+  ])('does not turn a crash into a stall, and is noted: %s', async (note, own) => {
+    const { elections, notes } = await findingsOf({ ...others, ...own });
+    expect(elections.map(({ cause }) => cause)).toEqual(['startup', 'crash']);
+    expect(notes.join()).toMatch(note);
+  });
+
+  it.each([
+    ['m2.log.1', 'm2.log'],
+    ['m2/0.log', 'm2/1.log'],
+    ['m2-previous.log', 'm2.log'],
+  ])('is not assumed between %s and %s', async (first, second) => {
+    const { notes } = await findingsOf({ ...others, [first]: older, [second]: newer });
+    expect(notes.join()).not.toMatch(/rotated|consecutive/);
+  });
+
   /** The incident with one member's lines from one second up to another left out, for a sample of such periods. */
   function* withGaps({ logs }: Incident): Generator<readonly [string, string, string, string]> {
     for (const [member, text] of Object.entries(logs)) {
       const lines = linesOf(text);
       const times = timesOf(lines);
       const all = [...new Set(times)].sort().slice(1);
-      const seconds = all.filter((_, place) => place % Math.ceil(all.length / 6) === 0);
+      const seconds = all.filter((_, place) => place % Math.ceil(all.length / 8) === 0);
       for (const [place, from] of seconds.entries())
         for (const to of seconds.slice(place + 1)) {
           const between = (a: string, b: string): string =>

@@ -7,6 +7,7 @@ import {
   leaderIn,
   placeAfter,
   showsLeading,
+  stretchAt,
   type EventOf,
   type LogEvent,
   type Member,
@@ -175,7 +176,11 @@ export class Episode {
     const seen = previous?.sightings.get(member);
     const from =
       seen === undefined ? placeAfter(events, previous?.first.event.atMs ?? -Infinity) : seen.place + 1;
-    return events.slice(from, won.sightings.get(member)?.place ?? placeAfter(events, this.atMs));
+    const sighting = won.sightings.get(member);
+    // Lines before a gap may belong to an election that the gap hides.
+    const resumedMs = stretchAt(member, sighting?.event.atMs ?? this.atMs)?.fromMs ?? -Infinity;
+    const start = Math.max(from, placeAfter(events, resumedMs - 1));
+    return events.slice(start, sighting?.place ?? placeAfter(events, this.atMs));
   }
 }
 

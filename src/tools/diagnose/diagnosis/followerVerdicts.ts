@@ -4,7 +4,15 @@ import { TRAITS } from '../systemTraits';
 import { NEARBY_MS, SLACK_MS, type Episode } from './episode';
 import { preVoteCheck } from './checks';
 import type { Exit } from './leaderExit';
-import { eventsBetween, is, isTimeout, type EventOf, type LogEvent, type Member } from './member';
+import {
+  eventsBetween,
+  is,
+  isCompleteSince,
+  isTimeout,
+  type EventOf,
+  type LogEvent,
+  type Member,
+} from './member';
 import { asLogged } from './stalls';
 import { stallAt } from './stallVerdicts';
 import { ANY_FAULT, hostMetricsOf, logOf, unknown, type Verdict } from './verdict';
@@ -103,7 +111,7 @@ function faultOf(episode: Episode, member: Member, atMs: number): Verdict | null
     log?.isPartial === false &&
     TRAITS[episode.cluster.system].logsSignals
   ) {
-    const hasEarlierLife = (log.span?.fromMs ?? Infinity) < start.atMs - NEARBY_MS / 5;
+    const hasEarlierLife = isCompleteSince(start, start.atMs - NEARBY_MS / 5);
     const explanation = `The follower ${name} restarted without logging a signal.`;
     if (hasEarlierLife) return { cause: 'crash', member, explanation, evidence: [start], lostAtMs: atMs };
   }
@@ -177,7 +185,7 @@ function disruptorVerdict(
     first !== undefined &&
     waits !== null &&
     missedMs - (event.atMs - first.atMs) > waits.longestMs + SLACK_MS;
-  const hasWholeTime = (member.log?.span?.fromMs ?? Infinity) < event.atMs - missedMs;
+  const hasWholeTime = first !== undefined && isCompleteSince(first, event.atMs - missedMs);
   if (isComplete && hasWholeTime && isLate && start === undefined) {
     const explanation = `The leader could not reach ${name} for ${duration(missedMs)}. ${name} timed out only at the end of that time, so it was not running.`;
     const stall = {

@@ -1,5 +1,4 @@
 import type { Gap } from './member';
-import { DISORDER_MS } from './streamLines';
 import type { Part } from './writers';
 
 /** `etcd.log.2.gz`, `etcd.2.log`, and the kubelet's `2.log`. */
@@ -16,9 +15,8 @@ export function gapsIn(parts: readonly Part[]): Gap[] {
     if (last === undefined || next.toMs <= last.toMs) continue;
     const gap = { fromMs: last.toMs, toMs: next.fromMs };
     const steps = stepsBetween(last.file, next.file);
-    if (steps === null) gaps.push(...(gap.toMs - gap.fromMs > DISORDER_MS ? [gap] : []));
-    else if (steps > 1 && gap.toMs >= gap.fromMs)
-      gaps.push({ ...gap, missingBetween: [last.file, next.file] });
+    if (gap.toMs > gap.fromMs && (steps ?? Infinity) > 1)
+      gaps.push(steps === null ? gap : { ...gap, missingBetween: [last.file, next.file] });
     last = next;
   }
   return gaps.sort((a, b) => a.fromMs - b.fromMs);

@@ -5,6 +5,7 @@ import { lengthInWords, periodInWords } from '../../../shared/diagnosis/words';
 import { diskRemedy, pauseRemedy, preVoteCheck, unreachableRemedy } from './checks';
 import { NEARBY_MS, SLACK_MS, type Cluster } from './episode';
 import { eventsBetween, is, isTimeout, termOf, type LogEvent, type Member } from './member';
+import { unbrokenMs } from './outage';
 import { byPeer, isRefused } from './unreachable';
 import { ANY_FAULT } from './verdict';
 
@@ -61,7 +62,8 @@ function lostQuorum(
   if (voters - reports.length >= majorityOf(voters)) return null;
   const names = inSeries(reports.map(([name]) => name).sort());
   const areDown = reports.every(([, own]) => isRefused(own));
-  const ms = Math.max(lastMs, ...reports.flatMap(([, own]) => own.at(-1)?.atMs ?? [])) - first.atMs;
+  const signs = [first, ...witness.timeouts, ...reports.flatMap(([, own]) => own)];
+  const ms = unbrokenMs(signs.filter(({ atMs }) => atMs >= first.atMs));
   const length = ms < 1000 ? '' : ` for at least ${lengthInWords(ms)}`;
   const them = `${names} ${areDown ? 'refused connections' : 'did not respond'}`;
   return {

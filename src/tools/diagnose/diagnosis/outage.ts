@@ -51,13 +51,20 @@ export function isWithoutLeaderSince(episode: Episode, ms: number | undefined): 
   return Math.min(atMs, ...startsMs) - ms <= (waits === null ? CAMPAIGN_GAP_MS : waits.longestMs + NEARBY_MS);
 }
 
+/** How long the events went on at their end without a long silence. */
+export function unbrokenMs(events: readonly LogEvent[]): number {
+  const sorted = events.toSorted((a, b) => a.atMs - b.atMs);
+  const endMs = sorted.at(-1)?.atMs ?? 0;
+  return endMs - (lastRunOf(sorted, endMs)[0]?.atMs ?? endMs);
+}
+
 /**
  * The events that lead up to `endMs` without a long silence. Members without a leader keep timing out, so such a silence
  * lies between two excerpts or two incidents.
  *
  * @param events in order of time
  */
-export function lastRunOf(events: readonly LogEvent[], endMs: number): readonly LogEvent[] {
+function lastRunOf(events: readonly LogEvent[], endMs: number): readonly LogEvent[] {
   const before = events.findLastIndex(({ atMs, line }, place) => {
     const next = events[place + 1];
     const silences = ((next?.atMs ?? endMs) - atMs) / CAMPAIGN_GAP_MS;

@@ -46,7 +46,7 @@ export function linesOf(stream: LogStream, nearMs: number): StreamLines {
   });
   const cuts = stream.cuts
     .map((ends) => ends.flatMap((time) => msOf(time) ?? []))
-    .flatMap(([a = 0, b = a]) => (b - a > DISORDER_MS ? { fromMs: a, toMs: b } : []));
+    .flatMap(([a = 0, b = a]) => (b > a ? { fromMs: a, toMs: b } : []));
   return { stream, lines, span, cuts };
 }
 
