@@ -4,6 +4,7 @@ import { readPieces } from '../basics/inputFile';
 import { columnOf } from '../../shared/basics/csv';
 import { decoderFor } from '../../shared/basics/decodeText';
 import { LabError } from '../../shared/basics/errors';
+import { COMPACT_HEADER } from './compactCsv';
 import { foreignCsv } from './foreignCsv';
 import { nameSchema } from '../../shared/results/labels';
 import type { ImportRequest } from '../../shared/results/runs/run';
@@ -192,6 +193,12 @@ function requireColumns(lines: string): void {
   const [header = ''] = lines.trimStart().split('\n', 1);
   const missing = missingColumns(header);
   if (missing.length === 0) return;
+  if (missing.join() === missingColumns(COMPACT_HEADER).join()) {
+    throw new LabError(
+      'bad-file',
+      'This is a compact CSV, which has too few columns to import. Use the full trials CSV: export "Trials" in the window, or run raft-lab report RUN --csv full.',
+    );
+  }
   const more = missing.length > 3 ? ` and ${missing.length - 3} more` : '';
   throw new LabError(
     'bad-file',

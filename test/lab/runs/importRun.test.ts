@@ -5,6 +5,7 @@ import { text } from 'node:stream/consumers';
 import { Readable } from 'node:stream';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { exportRun } from '../../../src/lab/runs/exportRun';
+import { COMPACT_HEADER } from '../../../src/lab/runs/compactCsv';
 import { importFile, importRun } from '../../../src/lab/runs/importRun';
 import { loadRun, loadTrials, runInfo } from '../../../src/lab/runs/library';
 import { RECORDS_HEADER } from '../../../src/lab/runs/trialsCsv';
@@ -184,6 +185,8 @@ describe('nothing is left of an import', () => {
 
   it.each([
     ['another file', 'a,b\n1,2\n', /Line 1: there is no column run_id/],
+    ['a compact CSV', COMPACT_HEADER, /compact CSV.*--csv full/],
+    ['a compact CSV from a spreadsheet', COMPACT_HEADER.replaceAll(',', ';'), /compact CSV/],
     ['an empty file', '', /is empty/],
     ['a file without trials', RECORDS_HEADER, /no trials/],
     [
