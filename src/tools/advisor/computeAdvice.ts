@@ -11,6 +11,7 @@ import { goalInWords } from '../../shared/predict/adviceFigures';
 import { recommendRange } from '../../lab/predict/recommendRange';
 import { binding, otherGoals } from './goals';
 import { leadersAdvice } from './leaders';
+import { slowDiskWarning } from './slowDisk';
 import { verify, type VerifyBudget } from './verify';
 import { assumptionsOf } from './words';
 
@@ -39,7 +40,8 @@ export function computeAdvice(request: AdviceRequest, budget: VerifyBudget): Adv
       ...warnings,
       ...refuted.map((name) => `The check does not confirm the prediction of ${goalInWords(name, goal)}.`),
       ...(forSplitLimit === null ? [] : ['If that is acceptable, state a downtime goal that allows it.']),
-    ],
+      slowDiskWarning(request),
+    ].filter((warning) => warning !== null),
     why: feasible || forSplitLimit !== null ? why : [...why, wayOut(alternatives)],
     alternatives,
     verified,

@@ -10,6 +10,7 @@ import { DEFAULT_GOAL, GOAL_NAMES, meets } from '../../shared/predict/advice';
 import { goalInWords, periodOf } from '../../shared/predict/adviceFigures';
 import type { SystemAdvice, Verdict } from '../../shared/predict/systemAdvice';
 import { candidatesFor, DEFAULT_SHAPE, timeoutOf } from './candidates';
+import { slowDiskWarning } from './slowDisk';
 import { hasUnmodeledSlowDisk, type Finding } from './warnings';
 
 type Explained = Pick<SystemAdvice, 'verdict' | 'headline' | 'why'>;
@@ -71,7 +72,9 @@ function kept(finding: Finding): Explained {
       why: ['Keep the timeouts: the model gives no reason to change them, but the disk is slow.'],
     };
   }
-  const headline = finding.isAssumed ? 'Keep the defaults' : 'Keep your settings';
+  const keep = finding.isAssumed ? 'Keep the defaults' : 'Keep your settings';
+  const headline =
+    slowDiskWarning(judge.request) === null ? keep : `Fix the slow disk, and ${keep.toLowerCase()}`;
   const { observed, stallsAreSyncs } = judge.request.evidence ?? {};
   const seenPerDay = observed?.perDay ?? 0;
   const isOurGoal =

@@ -9,6 +9,7 @@ import type { RaftSystem } from '../../shared/systems/system';
 import { poissonInterval } from '../../lab/statistics/poisson';
 import { timeoutOf } from './candidates';
 import { RARER_PER_TIMEOUT } from './observation';
+import { slowDiskWarning } from './slowDisk';
 import type { SystemJudge } from './systemJudge';
 
 /** What the advisor found for one system, before it is put into words. */
@@ -30,6 +31,7 @@ export function warningsOf(found: Finding): readonly string[] {
   return [
     assumedTimeouts,
     belowDefault,
+    ({ judge }: Finding) => slowDiskWarning(judge.request),
     unmodeledDisk,
     bursts,
     observation,
@@ -125,7 +127,11 @@ function thinEvidence(finding: Finding): string | null {
   }
   const knowsStalls = sourceOf(evidence, 'stalls') === 'measured' || judge.pauseMs > 0;
   if (evidence?.observed !== undefined || knowsStalls) return null;
-  return `${usesDisk ? 'Stalls and slow disk syncs' : 'Stalls'} are a common cause of elections, and none were measured, so this does not show that the cluster is stable. If it changes leaders, enter the elections that you see per day.`;
+  const unknown =
+    usesDisk && sourceOf(evidence, 'persist') === 'assumed'
+      ? 'Stalls and slow disk syncs are a common cause of elections, and none were measured'
+      : 'Stalls are a common cause of elections, and their length was not measured';
+  return `${unknown}, so this does not show that the cluster is stable. If it changes leaders, enter the elections that you see per day.`;
 }
 
 function lostTerms({ advised: { setting, point }, judge }: Finding): string | null {

@@ -20,6 +20,12 @@ describe('advise', () => {
     expect(out).toMatch(/Leader pause survived +up to \d+ ms/);
   });
 
+  it('calls a slow disk slow without a system too', async () => {
+    expect((await raftLab('advise --nodes 3 --persist 200')).out).toMatch(
+      /disk is slow: its syncs take 200 ms/,
+    );
+  });
+
   it.each([
     ['5 --latency 15', '150–500'],
     ['3 --latency 15', '150–450'],

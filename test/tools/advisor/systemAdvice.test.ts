@@ -128,6 +128,22 @@ describe('a slow disk', () => {
     });
   });
 
+  it.each(systemIdSchema.options)('is called slow for %s, even if it causes no elections', (system) => {
+    const { headline, warnings } = adviceFor(system, { persist: delay('40') });
+    expect(headline).toBe('Fix the slow disk, and keep the defaults');
+    expect(warnings[0]).toMatch(/^The disk is slow: its syncs take 40 ms at p99.*faster or dedicated disk/);
+    expect(warnings.join()).not.toContain('none were measured');
+  });
+
+  it.each([
+    ['9', false],
+    ['2+0.5%:60', false],
+    ['2+2%:60', true],
+  ])('is judged by its p99: %s', (persist, isSlow) => {
+    const { warnings } = adviceFor('etcd', { persist: delay(persist) });
+    expect(warnings.join().includes('The disk is slow')).toBe(isSlow);
+  });
+
   it('is reported even where heartbeats do not wait for it', () => {
     expect(spuriousOf('nomad', SLOW_DISK).disk).toBe(0);
     expect(adviceFor('nomad', SLOW_DISK)).toMatchObject({ verdict: 'fix-disk', change: [] });
