@@ -66,14 +66,16 @@ export async function readFindings(
       ...findings,
       files: logs.map((file) => ({ name: file.name, lines: file.lines, understood: understoodIn(file) })),
       notes: [
-        ...files.flatMap(({ name, damage }) => (damage === null ? [] : [`${name} ${damage}.`])),
+        ...files.flatMap(({ name, damage, damageKind }) =>
+          damage === null || damageKind === 'special' ? [] : [`${name} ${damage}.`],
+        ),
         ...(ignored === '' ? [] : [`The lines of ${ignored} were skipped. Diagnose one system at a time.`]),
         ...findings.notes,
       ],
     },
     otherFiles: [
       ...files
-        .filter((file) => !logs.includes(file))
+        .filter((file) => !logs.includes(file) && file.damageKind !== 'archive')
         .map(({ name, text, damage }) => ({
           name,
           text,

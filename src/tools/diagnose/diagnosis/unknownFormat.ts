@@ -6,6 +6,7 @@ import { DIALECTS } from '../logs/lineFormats';
 import type { LogFile } from '../logs/logFile';
 
 const HEAD_LENGTH = 200_000;
+const DAMAGED_NAMED = 10;
 
 const adviseFor = (system: SystemId): string =>
   `This looks like ${SYSTEMS[system].name}, whose logs are not diagnosed. To check its timeouts, run: raft-lab advise --for ${system} --elections-per-day N.`;
@@ -42,16 +43,21 @@ export function unknownFormat(files: readonly LogFile[]): LabError {
   const [first] = files;
   const lines = files.reduce((sum, file) => sum + file.lines, 0);
   const subject = files.length === 1 && first !== undefined ? plainLine(first.name) : 'The input';
-  const damaged = files.find((file) => file.damage !== null);
+  const damaged = files.flatMap(({ name, damage }) =>
+    damage === null ? [] : [plainLine(`${name} ${damage}.`)],
+  );
   const lookalike = files.find((file) => file.lookalike !== undefined)?.lookalike;
   const pointer = POINTERS.find(([sign]) =>
     files.some(({ text }) => sign.test(text?.slice(0, HEAD_LENGTH) ?? '')),
   );
   const sentences = [
-    lines === 0 && damaged === undefined
-      ? `${subject} is empty.`
-      : `${subject} has no log in a known format.`,
-    damaged && `${plainLine(damaged.name)} ${damaged.damage ?? ''}.`,
+    lines > 0
+      ? `${subject} has no log in a known format.`
+      : damaged.length > 0
+        ? 'No log could be read.'
+        : `${subject} is empty.`,
+    ...damaged.slice(0, DAMAGED_NAMED),
+    damaged.length > DAMAGED_NAMED ? `In all, ${damaged.length} files could not be read.` : undefined,
     pointer?.[1],
     lookalike &&
       `Some lines look like those of ${lookalike.name}, but other programs write similar lines: include more of the log, with its Raft lines.`,

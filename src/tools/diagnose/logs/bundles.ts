@@ -1,8 +1,9 @@
-import { pipeline, Readable } from 'node:stream';
-import { buffer } from 'node:stream/consumers';
-import { createGunzip } from 'node:zlib';
-import { LabError, messageOf } from '../../../shared/basics/errors';
-import { checkSize } from '../../../shared/basics/limits';
+import { LabError } from '../../../shared/basics/errors';
+import { plainLine } from '../../../shared/basics/plainLine';
+import { inflated } from './inflated';
+import { tarEntries } from './tarEntries';
+import { unreadable, UnreadableFile, type Chunks } from './unreadableFile';
+import { zipEntries } from './zipEntries';
 
 export interface LogSource {
   readonly name: string;
@@ -20,11 +21,6 @@ export interface PlainFile {
   /** Includes the head. Throws `UnreadableFile` where the rest cannot be read. */
   readonly chunks: AsyncIterable<Uint8Array>;
 }
-
-/** The message completes "NAME was only partly read:" or "NAME was not read:". */
-export class UnreadableFile extends Error {}
-
-type Chunks = AsyncIterable<Uint8Array>;
 
 const HEAD_BYTES = 2048;
 /** Enough for a compressed log in a compressed archive in an archive. */
@@ -52,29 +48,32 @@ export async function* plainFiles(
   const isTar = head.toString('latin1', TAR_MAGIC_AT, TAR_MAGIC_AT + 5) === 'ustar';
   const isZip = /^504b(?:0304|0506)/.test(magic);
   const other = OTHER_COMPRESSIONS.find(([, start]) => magic.startsWith(start))?.[0];
+  const refused = (why: string): PlainFile => ({ ...unreadable(name, why), head: Buffer.alloc(0) });
   try {
-    if (other !== undefined) yield unreadable(name, `it is compressed with ${other}, so unpack it first`);
-    else if (layers > MOST_LAYERS)
-      yield unreadable(name, 'its archives are nested too deeply, so unpack it first');
-    else if (magic.startsWith('1f8b')) yield* plainFiles({ name, chunks: gunzipped(whole) }, layers + 1);
+    if (other !== undefined) yield refused(`it is compressed with ${other}, so unpack it first`);
+    else if (layers > MOST_LAYERS) yield refused('its archives are nested too deeply, so unpack it first');
+    else if (magic.startsWith('1f8b'))
+      yield* plainFiles({ name, chunks: inflated(whole, 'gzip') }, layers + 1);
     else if (!isTar && !isZip) yield { name, head, chunks: whole };
     else {
       for await (const entry of isTar ? tarEntries(whole) : zipEntries(name, whole, path)) {
-        if (!RESOURCE_FORK.test(entry.name))
-          yield* plainFiles({ name: `${name}/${entry.name}`, chunks: guarded(entry.chunks) }, layers + 1);
+        const inner = entry.name === '' ? name : `${name}/${entry.name.replace(/^(?:\.{0,2}\/)+/, '')}`;
+        if (!RESOURCE_FORK.test(entry.name)) yield* plainFiles({ ...entry, name: inner }, layers + 1);
       }
     }
   } catch (error) {
-    if (error instanceof LabError || (error instanceof Error && error.name === 'AbortError')) throw error;
-    yield unreadable(name, `the archive is damaged or encrypted (${messageOf(error)})`);
+    if (!(error instanceof UnreadableFile)) throw error;
+    // A tar has one checksum, at the end of its packaging, so its files have been used by now.
+    if (isTar) {
+      throw new LabError(
+        'bad-file',
+        `${plainLine(name)} is damaged and fails its checksum, so none of its files can be trusted. Copy or create it again, or leave it out.`,
+      );
+    }
+    yield refused(error.message);
   } finally {
     await whole.return();
   }
-}
-
-function unreadable(name: string, why: string): PlainFile {
-  const chunks = { [Symbol.asyncIterator]: () => ({ next: () => Promise.reject(new UnreadableFile(why)) }) };
-  return { name, head: Buffer.alloc(0), chunks };
 }
 
 /** An error within the head is thrown when `whole` reaches it. */
@@ -106,60 +105,4 @@ async function peek(chunks: Chunks): Promise<{ head: Buffer; whole: AsyncGenerat
   const whole = all();
   await whole.next();
   return { head, whole };
-}
-
-/** Turns the errors of a decompressor into `UnreadableFile`. */
-async function* guarded(chunks: Chunks): AsyncGenerator<Uint8Array, void> {
-  try {
-    yield* chunks;
-  } catch (error) {
-    const isOwn = error instanceof LabError || error instanceof UnreadableFile;
-    if (isOwn || (error instanceof Error && error.name === 'AbortError')) throw error;
-    throw new UnreadableFile(`its compressed data is damaged (${messageOf(error)})`);
-  }
-}
-
-function gunzipped(chunks: Chunks): Chunks {
-  // Errors reach the reader through the last stream.
-  return guarded(pipeline(Readable.from(chunks), createGunzip({ chunkSize: 1 << 16 }), () => undefined));
-}
-
-async function* tarEntries(chunks: Chunks): AsyncGenerator<LogSource, void> {
-  const archive = (await import('tar-stream')).extract();
-  Readable.from(chunks)
-    .on('error', (error) => {
-      archive.destroy(error);
-    })
-    .pipe(archive);
-  for await (const entry of archive) {
-    const pieces = (entry as AsyncIterable<Uint8Array>)[Symbol.asyncIterator]();
-    // Closing an entry early would close the archive, so its rest is skipped instead.
-    const kept = { [Symbol.asyncIterator]: () => ({ next: () => pieces.next() }) };
-    if (entry.header.type === 'file') yield { name: entry.header.name.replace(/^\.\//, ''), chunks: kept };
-    while ((await pieces.next()).done !== true);
-  }
-}
-
-async function* zipEntries(
-  name: string,
-  chunks: Chunks,
-  path: string | undefined,
-): AsyncGenerator<LogSource, void> {
-  const { default: yauzl } = await import('yauzl');
-  const archive = await (path === undefined
-    ? yauzl.fromBufferPromise(await buffer(limited(name, chunks)))
-    : yauzl.openPromise(path));
-  for await (const entry of archive.eachEntry()) {
-    if (!entry.fileName.endsWith('/'))
-      yield { name: entry.fileName, chunks: await archive.openReadStreamPromise(entry) };
-  }
-}
-
-async function* limited(name: string, chunks: Chunks): AsyncGenerator<Uint8Array, void> {
-  let bytes = 0;
-  for await (const chunk of chunks) {
-    bytes += chunk.length;
-    checkSize(name, bytes, 'zipInMemory');
-    yield chunk;
-  }
 }

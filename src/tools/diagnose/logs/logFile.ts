@@ -12,12 +12,13 @@ import { plainLine } from '../../../shared/basics/plainLine';
 import { LineSplitter } from '../../check/lineSplitter';
 import { textChunks } from '../../check/textChunks';
 import { TRAITS } from '../systemTraits';
-import { UnreadableFile, type PlainFile } from './bundles';
+import type { PlainFile } from './bundles';
 import { captionIn, isOmission } from './captions';
 import type { Dialect } from './dialect';
 import { hasSpreadRecords, RecordSplitter } from './jsonRecords';
 import { parseLine, sourceOf } from './lineFormats';
 import { LogStream } from './logStream';
+import { UnreadableFile, type Chunks, type DamageKind } from './unreadableFile';
 
 export interface LogFile {
   readonly name: string;
@@ -31,6 +32,7 @@ export interface LogFile {
   readonly text: string | null;
   /** What was not read of it, as the rest of a sentence that begins with its name. */
   readonly damage: string | null;
+  readonly damageKind: DamageKind | undefined;
 }
 
 /** What is left of the limits for all files together. */
@@ -52,29 +54,41 @@ export async function readLogFile({ name, chunks }: PlainFile, allowance: Allowa
   const longLines: number[] = [];
   let splitter: LineSplitter | RecordSplitter | undefined;
   let text: string | null = '';
-  let damage: string | null = null;
-  try {
-    for await (const chunk of textChunks(withoutHole(chunks))) {
-      splitter ??= hasSpreadRecords(chunk)
-        ? new RecordSplitter(add)
-        : new LineSplitter(add, (line) => longLines.push(line));
-      const hasNuls = chunk.includes('\0');
-      splitter.push(hasNuls ? chunk.replaceAll(/\0+/g, '') : chunk);
-      streams.checkLimit();
-      if (text !== null)
-        text = streams.isLog || hasNuls || text.length > allowance.otherText ? null : text + chunk;
-    }
-    splitter?.end();
-  } catch (error) {
-    if (!(error instanceof UnreadableFile)) throw error;
-    damage = `${streams.lines === 0 ? 'was not read' : 'was only partly read'}: ${error.message}`;
+  const failures: UnreadableFile[] = [];
+  for await (const chunk of textChunks(withoutHole(untilFailure(chunks, failures)))) {
+    splitter ??= hasSpreadRecords(chunk)
+      ? new RecordSplitter(add)
+      : new LineSplitter(add, (line) => longLines.push(line));
+    const hasNuls = chunk.includes('\0');
+    splitter.push(hasNuls ? chunk.replaceAll(/\0+/g, '') : chunk);
+    streams.checkLimit();
+    if (text !== null)
+      text = streams.isLog || hasNuls || text.length > allowance.otherText ? null : text + chunk;
   }
+  const [failure] = failures;
+  const damageKind = failure?.kind;
+  const lines = (): number => (damageKind === 'corrupt' ? 0 : streams.lines);
+  let damage: string | null = null;
+  // The last line of a truncated file is left out, because it may end within a number.
+  if (failure === undefined) splitter?.end();
+  else if (damageKind === 'archive') damage = failure.message;
+  else damage = `${lines() === 0 ? 'was not read' : 'was only partly read'}: ${failure.message}`;
   if (longLines[0] !== undefined)
     damage ??= `has ${plural(longLines.length, 'line')} of more than ${sizeInWords(MAX_TRACE_LINE)}, which were skipped; the first is line ${longLines[0]}`;
-  const known = streams.end();
+  const known = damageKind === 'corrupt' ? [] : streams.end();
   if (known.length > 0 || damage !== null) text = null;
   allowance.otherText -= text?.length ?? 0;
-  return { name, lines: streams.lines, streams: known, lookalike: streams.lookalike, text, damage };
+  return { name, lines: lines(), streams: known, lookalike: streams.lookalike, text, damage, damageKind };
+}
+
+/** Ends instead of throwing `UnreadableFile`, so that the decoder gives up the text that it holds. */
+async function* untilFailure(chunks: Chunks, failures: UnreadableFile[]): Chunks {
+  try {
+    yield* chunks;
+  } catch (error) {
+    if (!(error instanceof UnreadableFile)) throw error;
+    failures.push(error);
+  }
 }
 
 /** After `copytruncate`, a log begins with NUL bytes, which would pass for UTF-16. */

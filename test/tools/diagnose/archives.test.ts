@@ -1,0 +1,179 @@
+import { readFileSync } from 'node:fs';
+import { buffer } from 'node:stream/consumers';
+import { gzipSync } from 'node:zlib';
+import { pack, type Header } from 'tar-stream';
+import { describe, expect, it } from 'vitest';
+import { fixturePath } from '../../testData';
+import { findingsOf, inShort, readLogs } from './incidents';
+
+const ELECTIONS = ['2:m1 startup', '3:m3 leader-stall'];
+const archive = (name: string) => readFileSync(fixturePath(`archives/${name}`));
+const log = (name: string) => readFileSync(fixturePath(`incidents/etcd-17/${name}.log`));
+const LOGS = ['m1', 'm2', 'm3'].map((name) => [{ name: `${name}.log` }, log(name)] as const);
+const FILLER = [{ name: 'filler.txt' }, Buffer.from('x\n'.repeat(200_000))] as const;
+
+function tarOf(...entries: (readonly [Partial<Header> & { name: string }, Buffer?])[]) {
+  const tar = pack();
+  for (const [header, content] of entries) tar.entry({ ...header }, content ?? '');
+  tar.finalize();
+  return buffer(tar as AsyncIterable<Buffer>);
+}
+
+function replaced(bytes: Buffer, from: string, to: string): Buffer {
+  expect(bytes.includes(from, 0, 'latin1')).toBe(true);
+  return Buffer.from(bytes.toString('latin1').replace(from, to), 'latin1');
+}
+
+/** Uncompressed, so that the change reaches the reader before the checksum does. */
+const changedGzip = (bytes: Buffer) => replaced(gzipSync(bytes, { level: 0 }), '"took":"3.', '"took":"9.');
+
+async function read(name: string, bytes: Buffer) {
+  const { findings, otherFiles } = await readLogs({ [name]: bytes });
+  return {
+    elections: inShort(findings),
+    files: findings.files.map((file) => file.name),
+    lines: findings.files.reduce((sum, file) => sum + file.lines, 0),
+    notes: findings.notes.filter((note) => note.startsWith(name)),
+    unread: otherFiles.flatMap((file) =>
+      file.whyUnread === undefined ? [] : [`${file.name}: ${file.whyUnread}`],
+    ),
+  };
+}
+
+const WHOLE = { elections: ELECTIONS, lines: 232, notes: [], unread: [] };
+
+describe('a tar', () => {
+  it.each(['sparse', 'sparse-gnu', 'sparse-pax-0.0', 'sparse-pax-0.1', 'sparse-pax-1.0'])(
+    'with a sparse log is read in full: %s',
+    async (name) => {
+      expect(await read('a', archive(`${name}.tgz`))).toEqual({
+        ...WHOLE,
+        files: ['a/m1.log', 'a/m2.log', 'a/m3.log'],
+      });
+    },
+  );
+
+  it('keeps long and non-ASCII names', async () => {
+    const names = [`${'folder/'.repeat(20)}m1.log`, `${'x'.repeat(200)}.log`, 'büro/m3.log'];
+    const tar = await tarOf(...LOGS.map(([, content], i) => [{ name: names[i]! }, content] as const));
+    expect((await read('a', tar)).files).toEqual(names.map((name) => `a/${name}`));
+  });
+
+  it('names its links and devices, but not its folders', async () => {
+    const tar = await tarOf(
+      [{ name: 'logs/', type: 'directory' }],
+      [{ name: 'soft.log', type: 'symlink', linkname: '/var/log/0.log' }],
+      [{ name: 'hard.log', type: 'link', linkname: 'm1.log' }],
+      [{ name: 'pipe', type: 'fifo' }],
+      ...LOGS,
+    );
+    expect(await read('a', tar)).toMatchObject({
+      ...WHOLE,
+      unread: [
+        'a/soft.log: It was not read: it is a link to /var/log/0.log.',
+        'a/hard.log: It was not read: it is a link to m1.log.',
+        'a/pipe: It was not read: it is not a regular file.',
+      ],
+    });
+  });
+
+  it('of links alone is refused with their names', async () => {
+    const tar = await tarOf(...['x', 'y'].map((name) => [{ name, type: 'symlink', linkname: 'z' }] as const));
+    await expect(findingsOf({ a: tar })).rejects.toThrow(/^No log could be read\. a\/x was.*link.* a\/y was/);
+  });
+
+  it('is read on after a damaged header', async () => {
+    const tar = replaced(await tarOf(LOGS[0]!, FILLER, ...LOGS.slice(1)), 'filler', 'fuller');
+    expect(await read('a', tar)).toMatchObject({
+      ...WHOLE,
+      notes: ['a is damaged after m1.log, so files may be missing.'],
+    });
+  });
+
+  it('that is cut between two files says so', async () => {
+    expect(await read('a', (await tarOf(...LOGS)).subarray(0, -1024))).toMatchObject({
+      ...WHOLE,
+      notes: [expect.stringContaining('cut short after m3.log')],
+    });
+  });
+
+  it('that is cut in a log keeps the whole lines before the cut', async () => {
+    const tar = await tarOf(...LOGS);
+    const { lines, notes } = await read('a', tar.subarray(0, tar.lastIndexOf('}\n') - 5));
+    expect(lines).toBe(231);
+    expect(notes).toEqual([
+      'a/m3.log was only partly read: it is cut short.',
+      expect.stringContaining('cut short at m3.log'),
+    ]);
+  });
+});
+
+describe('gzip', () => {
+  it.each([1, 4, 8])('that lacks the last %i bytes of a tar loses no line', async (missing) => {
+    expect(await read('a', gzipSync(await tarOf(...LOGS)).subarray(0, -missing))).toMatchObject({
+      ...WHOLE,
+      notes: ['a is cut short after its last file, so its checksum could not be verified.'],
+    });
+  });
+
+  it('with a wrong checksum drops the log', async () => {
+    const changed = changedGzip(Buffer.concat([log('m1'), FILLER[1]]));
+    const tar = await tarOf([{ name: 'm1.log.gz' }, changed], ...LOGS.slice(1));
+    expect(await read('a', tar)).toMatchObject({
+      files: ['a/m2.log', 'a/m3.log'],
+      notes: ['a/m1.log.gz was not read: it is damaged and fails its checksum.'],
+    });
+  });
+
+  it.each([
+    ['intact headers', (tar: Buffer) => tar],
+    ['a damaged header', (tar: Buffer) => replaced(tar, 'filler', 'fuller')],
+  ])('with a wrong checksum refuses a tar with %s', async (_, change) => {
+    const changed = changedGzip(change(await tarOf(...LOGS, FILLER)));
+    await expect(findingsOf({ 'a.tgz': changed })).rejects.toThrow(
+      /^a\.tgz is damaged and fails its checksum/,
+    );
+  });
+});
+
+describe('a zip', () => {
+  it('drops an entry with a wrong checksum', async () => {
+    expect(await read('a', archive('flipped-digit.zip'))).toMatchObject({
+      files: ['a/m2.log', 'a/m3.log'],
+      notes: ['a/m1.log was not read: it is damaged and fails its checksum.'],
+    });
+  });
+
+  it('is read on after a damaged entry header', async () => {
+    const zip = archive('absolute.zip');
+    zip.writeUInt32LE(0, zip.indexOf('PK\x03\x04', 4));
+    expect(await read('a', zip)).toMatchObject({
+      files: ['a/var/log/m1.log', 'a/var/log/m3.log'],
+      notes: [expect.stringMatching(/m2\.log was not read: it is damaged/)],
+    });
+  });
+
+  it('may have any names, and an entry in another compression', async () => {
+    expect(await read('a', archive('bzip2-odd-names.zip'))).toMatchObject({
+      elections: ELECTIONS,
+      files: ['a/m1.log', 'a/C:/logs/m2.log', 'a/logs/m3.log'],
+      notes: ['a/notes.txt was not read: it is compressed with bzip2, so unpack it first.'],
+    });
+  });
+
+  it('names an encrypted entry and a link, and reads the rest', async () => {
+    expect(await read('a', archive('one-encrypted.zip'))).toMatchObject({
+      lines: 232,
+      unread: [
+        expect.stringMatching(/notes\.txt: .*encrypted/),
+        expect.stringMatching(/current\.log: .*link/),
+      ],
+    });
+  });
+
+  it('without its index is refused with a remedy', async () => {
+    await expect(findingsOf({ a: archive('absolute.zip').subarray(0, -30) })).rejects.toThrow(
+      /a was not read: it is cut short or damaged, so copy it again/,
+    );
+  });
+});
