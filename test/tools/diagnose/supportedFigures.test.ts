@@ -33,6 +33,11 @@ describe('a gap in a log', () => {
     expect(notes.join()).toMatch(note);
   });
 
+  it('is no stall where two files were joined without a mark', async () => {
+    const { elections } = await findingsOf({ ...others, 'm2.log': older + newer });
+    expect(elections.at(-1)?.stall).toBeNull();
+  });
+
   it.each([
     ['m2.log.1', 'm2.log'],
     ['m2/0.log', 'm2/1.log'],

@@ -151,6 +151,8 @@ describe('messages without time and level', () => {
     ['etcd', sample('three-warnings.log'), [2219]],
     ['etcd', '> sync duration of 3.5s, expected less than 1s', [3500]],
     ['etcd', '"msg":"slow fdatasync","took":"1.5s","expected-duration":"1s"', [1500]],
+    ['etcd', 'wal:\u00A0sync\u00A0duration of 2s, expected less than 1s', [2000]],
+    ['nats', '192.0.2.1:6222 - rid:7 - Readloop processing time: 3s', [3000]],
     ['nats', '[WRN] 192.0.2.1:6222 - rid:7 - Readloop processing time: 4s', [4000]],
     ['hashicorp-raft', 'raft: Failed to contact quorum of nodes, stepping down', []],
     ['ovsdb', 'term 12: 1203 ms timeout expired, starting election', []],

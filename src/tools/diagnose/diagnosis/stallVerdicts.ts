@@ -100,10 +100,11 @@ export function silentStallVerdict(
 ): Verdict | null {
   const { won, waits, firstTimeout } = episode;
   if (event === undefined || won.leader === leader || leader.log?.isPartial !== false) return null;
-  // After a long silence, a line that any member could write may begin another excerpt.
-  if (!wasLeading && (!coversLoss || event.atMs - episode.atMs > 4 * NEARBY_MS)) return null;
+  const { hasLease, runsEtcd } = TRAITS[episode.cluster.system];
+  // etcd and hashicorp/raft log the end of their own leadership. Without that line, the silence may be a cut in the log.
+  if (!wasLeading && (runsEtcd || hasLease || !coversLoss || event.atMs - episode.atMs > 4 * NEARBY_MS))
+    return null;
   if (event.sign.type === 'quorumLost' || isTimeout(event)) return null;
-  const { hasLease } = TRAITS[episode.cluster.system];
   const overlapMs = hasLease ? 0 : (waits?.overlapMs ?? Infinity);
   const lateMs = event.atMs - episode.atMs;
   const missed = [...before, ...after].find(is('missed'));

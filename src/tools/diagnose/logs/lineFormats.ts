@@ -39,15 +39,17 @@ const BARE_MESSAGES: readonly (readonly [Dialect, string])[] = [
   ],
   [
     nats,
-    String.raw`(?:\[(?:INF|WRN)\] )?(?=(?:Self is new )?JetStream cluster |(?:\S+ - [a-z]id:\d+ - .*)?Readloop processing)`,
+    String.raw`(?:\[(?:INF|WRN)\] (?:\S+ - )?)?(?=(?:Self is new )?JetStream cluster |(?:[a-z]id:\d+ - .*)?Readloop processing)`,
   ],
   [
     ovsdb,
     String.raw`(?:raft\|[A-Z]+\|)?(?=term \d+: (?:\d+ ms timeout expired|elected leader by)|server \w{4} is leader for term)`,
   ],
 ];
+/** Quotation marks, list bullets and timestamps. */
+const BARE_PREFIX = String.raw`[\s>*"\x60\dTZ:.+/-]`;
 const BARE_MESSAGE = new RegExp(
-  String.raw`^[\s>*"\x60\dTZ:.+/-]{0,40}?(?:${BARE_MESSAGES.map(([, words]) => `(${words})`).join('|')})`,
+  String.raw`^${BARE_PREFIX}*(?!${BARE_PREFIX})(?:${BARE_MESSAGES.map(([, words]) => `(${words})`).join('|')})`,
 );
 /** Docker Swarm logs the messages of etcd's Raft library too. */
 const OTHER_USERS = /\bdockerd\b|\blevel=\w+ msg="(?:raft\.node: )?[0-9a-f]{14,16} /;
@@ -56,7 +58,8 @@ const MAX_PREFIX = 300;
 
 /** Null for a line in no known format. */
 export function parseLine(written: string): LogLine | null {
-  const text = written.includes('\x1b') ? written.replaceAll(COLOR_CODE, '') : written;
+  const plain = written.includes('\x1b') ? written.replaceAll(COLOR_CODE, '') : written;
+  const text = plain.includes('\u00A0') ? plain.replaceAll('\u00A0', ' ') : plain;
   if (!isJsonRecord(text)) return lineAt(text, headerIn(text));
   const found = headerAt(text, 0);
   return found === null ? (fromJson(text) ?? lineAt(text, headerIn(text))) : lineAt(text, found);

@@ -1,7 +1,7 @@
 import { natsMessageReader } from '../../../lab/systems/natsLog';
 import { ifKnown, KEPT_OF_CAMPAIGNS, KEPT_OF_ERRORS, type Dialect } from './dialect';
 
-const CONNECTION = String.raw`\S+ - [a-z]id:\d+ - (?:"[^"]*" - )*`;
+const CONNECTION = String.raw`(?:\S+ - )?[a-z]id:\d+ - (?:"[^"]*" - )*`;
 
 /** JetStream's metadata group. Only a debug log (`-D`) has terms and votes. */
 export const nats: Dialect = {
