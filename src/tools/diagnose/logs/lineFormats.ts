@@ -97,10 +97,12 @@ function bareLine(text: string): LogLine | null {
 }
 
 function bareMessage(text: string): LogLine | null {
-  const [header, ...groups]: (string | undefined)[] = BARE_MESSAGE.exec(text) ?? [];
-  const dialect = BARE_MESSAGES[groups.findIndex((group) => group !== undefined)]?.[0];
-  if (header === undefined || dialect === undefined) return null;
-  return { dialect, text, start: 0, messageStart: header.length, source: '' };
+  const found = BARE_MESSAGE.exec(text);
+  if (found === null) return null;
+  const [dialect] = BARE_MESSAGES.find((_, place) => found[place + 1] !== undefined) ?? [];
+  return dialect === undefined
+    ? null
+    : { dialect, text, start: 0, messageStart: found[0].length, source: '' };
 }
 
 const AFTER_SECONDS = /(?<=:\d\d:\d\d)[\d.+-]*\S?[\d.:+-]*Z?(?=\s)/g;
