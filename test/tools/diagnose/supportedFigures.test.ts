@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { headlineOf } from '../../../src/shared/diagnosis/words';
 import { currentConfiguration } from '../../../src/tools/diagnose/remedy/currentConfiguration';
 import { fixturePath } from '../../testData';
-import { ALL_INCIDENTS, asFiles, findingsOf, incident, linesOf, timesOf, type Incident } from './incidents';
+import { ALL_INCIDENTS, asFiles, findingsOf, linesOf, timesOf, type Incident } from './incidents';
 
 const sample = (name: string): string => readFileSync(fixturePath(`causes/${name}`), 'utf8');
 const timeAt = (seconds: number): string => new Date(Date.UTC(2026, 0, 5, 8) + 1000 * seconds).toISOString();
