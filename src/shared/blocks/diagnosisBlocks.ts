@@ -6,6 +6,7 @@ import {
   actionTitle,
   candidatesInWords,
   causeInWords,
+  complaintInWords,
   coverageInWords,
   failedTermsInWords,
   fileUseInWords,
@@ -22,17 +23,34 @@ export function quotedLines(lines: readonly QuotedLine[]): Block | null {
   return quote(lines.map(({ file, line, text: logged }) => ({ text: logged, detail: `${file}:${line}` })));
 }
 
+/** The warnings and errors that matter most, each with an example, and with its remedy unless the advice has it. */
+export function complaintBlocks({ complaints, remedy }: Diagnosis): Block[] {
+  return complaints.flatMap((complaint) => {
+    const { cause, role, example } = complaint;
+    const step =
+      role === 'lasts' && cause?.remedy && !remedy.headline.includes(cause.remedy) ? cause.remedy : null;
+    return blocksOf(text([complaintInWords(complaint), step]), quotedLines([example]));
+  });
+}
+
 /** A loss of the leader that no election ended, and members that cannot be reached. */
-export function unresolvedBlocks({ unresolved, unreachable }: Diagnosis): Block[] {
+export function unresolvedBlocks({ unresolved, unreachable, remedy }: Diagnosis): Block[] {
   if (unresolved === null) return blocksOf(quotedLines(unreachable.flatMap(({ evidence }) => evidence)));
-  const { explanation, candidates, evidence } = unresolved;
-  const causes = `${candidates.length > 1 ? 'Possible causes' : 'Cause'}: ${candidatesInWords(unresolved)}.`;
-  return blocksOf(text(`${explanation} ${causes}`, 'warn'), quotedLines(evidence));
+  const { explanation, candidates, evidence, account, wouldDecide } = unresolved;
+  const causes = account?.statedCause
+    ? `Stated cause: ${account.what}.`
+    : `${candidates.length > 1 ? 'Possible causes' : 'Cause'}: ${candidatesInWords(unresolved)}.`;
+  return blocksOf(
+    text(`${explanation} ${causes}`, 'warn'),
+    text(remedy.headline.includes(wouldDecide) ? null : wouldDecide),
+    quotedLines(evidence),
+  );
 }
 
 /** Why an election happened, without the lines that show it. */
 export function explanationBlocks(election: Election): Block[] {
-  const { explanation, candidates, wouldDecide } = election;
+  const { explanation, candidates, wouldDecide, account } = election;
+  if (account?.statedCause) return text([explanation, `Stated cause: ${account.what}.`]);
   return text([
     explanation,
     candidates.length === 0 ? null : `Possible causes: ${candidatesInWords(election)}.`,
@@ -58,7 +76,7 @@ export function electionSection(election: Election, hasEvidence: boolean): Block
 }
 
 /** The change of settings, and what else to do about each cause. */
-export function remedyBlocks({ current, change, actions }: Remedy): Block[] {
+export function remedyBlocks({ headline, current, change, actions }: Remedy): Block[] {
   return blocksOf(
     current &&
       change &&
@@ -69,7 +87,9 @@ export function remedyBlocks({ current, change, actions }: Remedy): Block[] {
         ['', { text: ratingInWords(change), tone: 'soft' }],
       ]),
     change && rolloutSection(change.place, change.steps, [change.rollout]),
-    actions.map((action) => section(actionTitle(action), text(action.text))),
+    actions
+      .filter((action) => !headline.includes(action.text))
+      .map((action) => section(actionTitle(action), text(action.text))),
   );
 }
 
@@ -101,7 +121,7 @@ export function fileUses({ files, remedy }: Diagnosis): {
   return [
     ...files.map(({ name, lines, understood }) => ({
       name,
-      words: `${count(understood)} of ${plural(lines, 'line')} understood`,
+      words: `${count(understood)} of ${plural(lines, 'line')} read`,
       share: understood / lines,
       isUnused: understood === 0,
     })),

@@ -52,6 +52,9 @@ export interface SettingChange extends RatedSetting {
 
 export interface RemedyAction {
   readonly cause: Cause;
+  /** `what` and `statedCause` are those of the elections' `account`, where the action follows from it. */
+  readonly what: string | null;
+  readonly statedCause: string | null;
   readonly elections: number;
   readonly text: string;
 }

@@ -58,6 +58,49 @@ export interface ElectionTimeline {
   readonly disturbances: readonly TracedDisturbance[];
 }
 
+/**
+ * `elections`: the fault can cost a leader or keep a member out of the cluster. `service`: the fault needs fixing, but
+ * explains no election. `none`: the message is harmless, or only a symptom of what other lines show.
+ */
+export type Harm = 'elections' | 'service' | 'none';
+
+/** Warnings and errors of one pattern, or of one stated cause. */
+export interface Complaint {
+  /** The most frequent message, with `*` for addresses, IDs and numbers. */
+  readonly pattern: string;
+  /** Null where Raft Lab has no rule for the message. `remedy` is null for a symptom or a harmless message. */
+  readonly cause: {
+    readonly id: string;
+    readonly what: string;
+    readonly harms: Harm;
+    readonly remedy: string | null;
+  } | null;
+  readonly count: number;
+  /** The most frequent first. */
+  readonly members: readonly { readonly name: string; readonly count: number }[];
+  readonly span: { readonly fromMs: number; readonly toMs: number } | null;
+  readonly example: QuotedLine;
+  /**
+   * Why the complaint is listed. `explains`: the stated cause of a lost leader. `lasts`: a stated cause, or a dominant
+   * message without a rule, that goes on when the logs end or accompanies a lost leader. `precedes`: first logged just before a
+   * leader was lost. `frequent`: none of these.
+   */
+  readonly role: 'explains' | 'lasts' | 'precedes' | 'frequent';
+}
+
+/** How a leader was lost, as far as the lines before the next leader show. */
+export interface Account {
+  /** A clause that does not begin with a name. */
+  readonly summary: string;
+  /** Completes "3 elections followed …". */
+  readonly what: string;
+  readonly nextStep: string;
+  /** The `id` of the cause that a log states, if one does. */
+  readonly statedCause: string | null;
+  /** The stall, or the gap in contact, that a timeout would have had to outlast. Null if no timeout could help. */
+  readonly pauseMs: number | null;
+}
+
 /** A term that was won. */
 export interface Election {
   /** Null where the log has no terms. */
@@ -87,6 +130,8 @@ export interface Election {
   readonly candidates: readonly Cause[];
   /** For `unknown`: which log or metric would decide, in a sentence. */
   readonly wouldDecide: string | null;
+  /** Null where `cause` says it all, and where the lines show only that a leader was lost. */
+  readonly account: Account | null;
   readonly evidence: readonly QuotedLine[];
   /** Null without timestamps, and for all but the last `MAX_TIMELINES` elections. */
   readonly timeline: ElectionTimeline | null;
@@ -123,7 +168,7 @@ export interface FileSummary {
   readonly name: string;
   /** Not counting empty lines. */
   readonly lines: number;
-  /** Lines in the log format of the system, whether or not they concern elections. */
+  /** The lines read: those in the log format of the system, whether or not a rule knows their message. */
   readonly understood: number;
 }
 
@@ -167,12 +212,16 @@ export interface Findings {
     readonly candidates: readonly Cause[];
     /** What to do or check next. */
     readonly wouldDecide: string;
+    /** Null where the lines show only that a leader was lost. */
+    readonly account: Account | null;
     readonly evidence: readonly QuotedLine[];
     /** Other members still had a leader. */
     readonly isCutOff?: boolean;
     /** Logs are missing or filtered, so they may lack an election. */
     readonly isPartial?: boolean;
   } | null;
+  /** The few that matter most, in the order of their roles. */
+  readonly complaints: readonly Complaint[];
   readonly unreachable: readonly UnreachableMember[];
   /** The most frequent first. */
   readonly otherGroups: readonly GroupElections[];

@@ -2,7 +2,7 @@ import { capitalised, count, inSeries, plural, timeLeft, UNKNOWN } from '../basi
 import { plainLine } from '../basics/plainLine';
 import { SYSTEMS } from '../systems';
 import type { CurrentSetting, OtherFileUse, RatedSetting, RemedyAction } from './diagnosis';
-import { CAUSES, type Cause, type Election, type Findings } from './findings';
+import { CAUSES, type Account, type Cause, type Complaint, type Election, type Findings } from './findings';
 
 /** The wording that the terminal, the report and the window share. */
 
@@ -40,10 +40,14 @@ export function headlineOf(findings: Findings): string {
   const incidents = incidentsOf(findings);
   const period = span === null ? 'in these logs' : `in ${periodInWords(span.toMs - span.fromMs)}`;
   const ending = [...(unresolved === null ? [] : [unresolved.summary]), ...otherTroubleInWords(findings)];
+  const complaint = complaintInHeadline(findings);
   if (incidents.length === 0) {
-    const stalls = otherStallsInWords(findings);
+    // An account of a stall names the stall already.
+    const isNamed = findings.stalls.length === 1 && unresolved?.candidates.join() === 'leader-stall';
+    const stalls = isNamed ? null : otherStallsInWords(findings);
     const shown = stalls === null ? [] : [`the logs show ${stalls}`];
-    if (ending.length > 0) return capitalised([...ending, ...shown].join('; '));
+    if (ending.length + complaint.length > 0)
+      return capitalised([...complaint, ...ending, ...shown].join('; '));
     if (findings.lacksRaftLines === true)
       return capitalised(
         [...shown, 'without lines about roles or votes, these logs cannot show elections'].join('; '),
@@ -54,9 +58,67 @@ export function headlineOf(findings: Findings): string {
     const none = `No ${what} found ${period}${elections.length > 0 ? `, apart from ${startups}` : ''}`;
     return [none, ...shown, ...caveat].join('; ');
   }
-  const groups = groupsOf(incidents);
-  const causes = groups.map((group) => groupInWords(group, groups.length === 1));
-  return [`${plural(incidents.length, 'election')} ${period}`, ...causes, ...ending].join('; ');
+  const groups = incidentGroups(findings);
+  const causes = groups.slice(0, MOST_CAUSES_NAMED).map((group) => groupInWords(group, groups.length === 1));
+  const rest = groups.slice(MOST_CAUSES_NAMED).flat().length;
+  const others = rest === 0 ? [] : [`${count(rest)} had other causes`];
+  return [
+    `${plural(incidents.length, 'election')} ${period}`,
+    ...causes,
+    ...others,
+    ...complaint,
+    ...ending,
+  ].join('; ');
+}
+
+const MOST_CAUSES_NAMED = 6;
+
+/** The most important complaint that explains no election, but goes on or accompanies one. */
+export function lastingComplaint({ complaints }: Findings): Complaint | undefined {
+  return complaints.find(({ role }) => role === 'lasts');
+}
+
+/** A clause, unless other clauses already say which members refused connections or which cause the logs state. */
+function complaintInHeadline(findings: Findings): string[] {
+  const complaint = lastingComplaint(findings);
+  const { unresolved, unreachable } = findings;
+  const isSaid = unresolved !== null || unreachable.length + incidentsOf(findings).length > 0;
+  if (
+    complaint === undefined ||
+    unresolved?.account?.statedCause ||
+    (complaint.cause?.id === 'refused' && isSaid)
+  )
+    return [];
+  const { members, cause, pattern } = complaint;
+  const says = cause === null ? `repeats “${shortened(pattern)}”` : `reports ${cause.what}`;
+  return [
+    `the log of ${inSeries(members.map(({ name }) => name).sort())} ${says} (${plural(complaint.count, 'line')})`,
+  ];
+}
+
+const MAX_PATTERN = 160;
+
+function shortened(pattern: string): string {
+  return pattern.length > MAX_PATTERN ? `${pattern.slice(0, MAX_PATTERN)}…` : pattern;
+}
+
+/** "A cluster ID mismatch · 1,058 lines (m1: 1,000, m2: 58), since 2026-12-20 14:03:07" */
+export function complaintInWords({ count: lines, members, cause, pattern, span, role }: Complaint): string {
+  const each = members.map((member) =>
+    members.length > 1 ? `${member.name}: ${count(member.count)}` : member.name,
+  );
+  const since =
+    role === 'precedes'
+      ? ', first just before a leader was lost'
+      : span === null
+        ? ''
+        : `, since ${timeInWords(span.fromMs).slice(0, -4)}`;
+  return `${cause === null ? `No rule for “${shortened(pattern)}”` : capitalised(cause.what)} · ${plural(lines, 'line')} (${each.join(', ')})${since}`;
+}
+
+/** The account that stands in for an election's cause: one that a log states, or any where the cause is unknown. */
+export function accountShown({ cause, account }: Election): Account | null {
+  return cause === 'unknown' || account?.statedCause ? account : null;
 }
 
 const MOST_GROUPS_NAMED = 3;
@@ -113,23 +175,31 @@ export function lacksLogs({ members, clusterSize }: Findings): boolean {
   return present.filter(({ hasLog }) => hasLog).length < (clusterSize ?? Math.max(2, present.length));
 }
 
-/** By cause, with slow disks and handovers apart; the largest first, and `unknown` last. */
-function groupsOf(incidents: readonly Election[]): Election[][] {
-  const size = (group: readonly Election[]): number =>
-    group[0]?.cause === 'unknown' && !isHandover(group[0]) ? 0 : group.length;
-  return CAUSES.flatMap((cause) => {
-    const all = incidents.filter((election) => election.cause === cause);
-    const isApart = (election: Election): boolean => followsSlowSync(election) || isHandover(election);
-    return [all.filter(isApart), all.filter((election) => !isApart(election))];
-  })
-    .filter(({ length }) => length > 0)
-    .sort((a, b) => size(b) - size(a));
+/** By cause or account, with slow disks and handovers apart; the largest first, and the unexplained last. */
+export function incidentGroups(findings: Pick<Findings, 'elections'>): Election[][] {
+  const groups = new Map<string, Election[]>();
+  const incidents = incidentsOf(findings);
+  for (const election of CAUSES.flatMap((cause) => incidents.filter((one) => one.cause === cause))) {
+    const key = accountShown(election)?.what ?? causeInWords(election);
+    groups
+      .set(key, groups.get(key) ?? [])
+      .get(key)
+      ?.push(election);
+  }
+  const size = ([key, group]: [string, Election[]]): number =>
+    key === CAUSE_LABELS.unknown ? 0 : group.length;
+  return [...groups].sort((a, b) => size(b) - size(a)).map(([, group]) => group);
 }
 
 function groupInWords(group: readonly Election[], isAll: boolean): string {
   const { 0: first, length } = group;
   const subject = isAll ? (['it', 'both'][length - 1] ?? 'all') : count(length);
   if (first !== undefined && isHandover(first)) return `${subject} followed a planned handover`;
+  const account = first === undefined ? null : accountShown(first);
+  if (account !== null) {
+    const isAlike = group.every((election) => election.account?.summary === account.summary);
+    return isAlike ? `before ${subject}, ${account.summary}` : `${subject} followed ${account.what}`;
+  }
   if (first === undefined || first.cause === 'unknown' || first.cause === 'startup')
     return `the logs do not show ${!isAll ? `the cause of ${count(length)}` : length === 1 ? 'its cause' : 'their causes'}`;
   const lengthsMs = group.flatMap(({ stall }) => stall?.ms ?? []);
@@ -147,7 +217,8 @@ function followsSlowSync({ cause, stall }: Election): boolean {
 }
 
 /** "leader stall (disk)" */
-export function causeInWords({ cause, stall, candidates }: Election): string {
+export function causeInWords({ cause, stall, candidates, account }: Election): string {
+  if (account?.statedCause) return account.what.replace(/^an? /, '');
   if (isHandover({ candidates })) return 'handover';
   return `${CAUSE_LABELS[cause]}${stall?.kind === 'disk' ? ' (disk)' : ''}`;
 }
@@ -203,8 +274,8 @@ export function ratingInWords({ survivesPauseMs, crashDowntimeMs: { p50, p99 } }
 }
 
 /** "Leader stall, 8 elections" */
-export function actionTitle({ cause, elections }: RemedyAction): string {
-  return `${cause === 'unknown' ? 'Unknown cause' : capitalised(CAUSE_LABELS[cause])}, ${plural(elections, 'election')}`;
+export function actionTitle({ cause, what, elections }: RemedyAction): string {
+  return `${capitalised(what ?? (cause === 'unknown' ? 'unknown cause' : CAUSE_LABELS[cause]))}, ${plural(elections, 'election')}`;
 }
 
 /** "Used for the disk. 1200 values in …" */
@@ -244,9 +315,9 @@ export function systemInWords({ system, version }: Findings): string {
   return version === null ? SYSTEMS[system].name : `${SYSTEMS[system].name} ${version}`;
 }
 
-/** "Understood 1180 of 1204 lines in 3 files" */
+/** "Read 1180 of 1204 lines in 3 files" */
 export function coverageInWords({ files }: Findings): string {
   const understood = files.reduce((sum, file) => sum + file.understood, 0);
   const lines = files.reduce((sum, file) => sum + file.lines, 0);
-  return `Understood ${count(understood)} of ${plural(lines, 'line')} in ${plural(files.length, 'file')}`;
+  return `Read ${count(understood)} of ${plural(lines, 'line')} in ${plural(files.length, 'file')}`;
 }

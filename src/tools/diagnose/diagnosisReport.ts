@@ -3,6 +3,7 @@ import { count } from '../../shared/basics/format';
 import { plainLine } from '../../shared/basics/plainLine';
 import { figure, lead, list, section, table, text, type Block, type Parts } from '../../shared/blocks/blocks';
 import {
+  complaintBlocks,
   electionSection,
   fileUses,
   inputBlocks,
@@ -44,6 +45,7 @@ export function diagnosisReportPage(diagnosis: Diagnosis, version: string): stri
     blocks: [
       lead({ text: `${headlineOf(diagnosis)}.`, tone: 'strong' }),
       lead(remedy.headline),
+      section('Warnings and errors', complaintBlocks(diagnosis)),
       section(
         'Elections',
         plot &&

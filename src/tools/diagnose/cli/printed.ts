@@ -1,6 +1,7 @@
 import { count, plural } from '../../../shared/basics/format';
 import { lead, list, section, text } from '../../../shared/blocks/blocks';
 import {
+  complaintBlocks,
   electionSection,
   fileUses,
   inputBlocks,
@@ -29,12 +30,13 @@ export function diagnosisAsText(diagnosis: Diagnosis, { all, columns, offersRepl
   const engines = remedy.replay?.engines.includes('etcd')
     ? ' Add --replay-on etcd to run it on real etcd.'
     : '';
-  // A log is named only if it is one of several, and most of it was not understood.
+  // A log is named only if it is one of several, and most of it was not read.
   const uses = fileUses(diagnosis).filter(({ share }) => share === null || (files.length > 1 && share < 0.5));
   const unlisted = all ? 0 : uses.length - FILES_SHOWN;
   const blocks = [
     lead(`${headlineOf(diagnosis)}.`),
     text(remedy.headline),
+    section('Warnings and errors', complaintBlocks(diagnosis)),
     section('Unresolved', unresolvedBlocks(diagnosis)),
     section(
       'What to do',

@@ -1,4 +1,6 @@
+import type { LoggedSystem } from '../../../shared/diagnosis/findings';
 import { rangeInWords } from '../../../shared/diagnosis/words';
+import { STATED_CAUSES } from '../logs/statedCauses';
 import { howToGetPreVote, offersPreVote } from '../systemTraits';
 import type { Cluster } from './episode';
 
@@ -12,10 +14,22 @@ export function pauseRemedy(members: string): string {
   return `Find out why ${members} stalled: look for CPU throttling, swapping, a paused or migrated VM, and blocked I/O.`;
 }
 
-export function unreachableRemedy(members: string, isRefused: boolean): string {
-  return isRefused
-    ? `Start ${members}, and find out from the end of the log why it stopped: nothing listens on the peer port.`
-    : `Check that ${members} is running, and check the network to it: routes, DNS, TLS and firewalls.`;
+export function crashRemedy(members: string): string {
+  return `Find out why ${members} ended: check the end of the log, the service manager's log, the kernel log for the OOM killer (journalctl -k), and failed liveness probes.`;
+}
+
+/** For members that refused connections. @param isOver a later election shows that the cluster recovered */
+export function downRemedy(system: LoggedSystem, peers: string, isOver: boolean): string {
+  const refused = STATED_CAUSES.find(({ id }) => id === 'refused');
+  return (
+    (isOver ? undefined : refused?.remedy?.({ system, members: 'the other members', peers })) ??
+    crashRemedy(peers)
+  );
+}
+
+/** For a member that came back with a newer term. */
+export function awayRemedy(cluster: Cluster, member: string, atMs: number): string {
+  return `Find out from the log of ${member} why it lost contact: a restart, a stall or the network.${preVoteCheck(cluster, atMs)}`;
 }
 
 /** A sentence after a space; empty where PreVote is known to be on, or cannot be had. */

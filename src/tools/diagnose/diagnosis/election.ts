@@ -3,7 +3,9 @@ import type { Election, ElectionTimeline, FailedTerm } from '../../../shared/dia
 import type { TracedDisturbance } from '../../../shared/results/trace';
 import { classifyFailedTerm } from '../../../lab/trial/classifyTerm';
 import { TermLedger, type Candidacy, type TermEntry } from '../../../lab/trial/termLedger';
+import { accountBefore } from './account';
 import { verdictOn } from './cause';
+import type { Complaints } from './complaints';
 import type { Episode } from './episode';
 import { is, leaderIn, quoted, timeOf, type LogEvent } from './member';
 import { isWithoutLeaderSince, outageBefore } from './outage';
@@ -13,7 +15,7 @@ const MAX_FAILED_TERMS = 100;
 const MAX_TIMELINE_FACTS = 200;
 const MAX_TIMELINE_MS = 120_000;
 
-export function electionIn(episode: Episode, hasTimeline: boolean): Election {
+export function electionIn(episode: Episode, complaints: Complaints, hasTimeline: boolean): Election {
   const { won, oldLeader } = episode;
   const verdict = verdictOn(episode);
   const atMs = timeOf(won.first.event);
@@ -39,6 +41,7 @@ export function electionIn(episode: Episode, hasTimeline: boolean): Election {
     explanation: outage === null ? verdict.explanation : `${verdict.explanation} ${outage.sentence}`,
     candidates: verdict.candidates ?? [],
     wouldDecide: verdict.wouldDecide ?? null,
+    account: accountBefore(episode, verdict, complaints),
     evidence: quoted([...verdict.evidence, outage?.since, won.first.event]),
     timeline: hasTimeline && atMs !== null ? timelineOf(episode, verdict) : null,
   };

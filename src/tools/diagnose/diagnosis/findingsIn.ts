@@ -5,8 +5,11 @@ import {
   type LoggedStall,
   type LoggedSystem,
 } from '../../../shared/diagnosis/findings';
+import { isHandover } from '../../../shared/diagnosis/words';
 import type { LogStream } from '../logs/logStream';
+import { periodBefore } from './account';
 import { alignClocks } from './clocks';
+import { Complaints, type Period } from './complaints';
 import { electionIn } from './election';
 import { Episode, type Cluster } from './episode';
 import { is, placeAfter, timeOf, type LogEvent } from './member';
@@ -42,12 +45,29 @@ export function findingsIn(system: LoggedSystem, streams: readonly LogStream[]):
     stalls: new Map(members.map((member) => [member, stallsOf(member)])),
     sizes: all(is('voters')).filter(isSettled),
   };
+  const complaints = new Complaints(system, streams, members, { offsets, nearMs });
+  const troubles: Period[] = [];
   const elections = terms.flatMap((won, place) => {
     const wasInOffice = place === 0 && ![...won.sightings.values()].some(({ isWitnessed }) => isWitnessed);
     if (wasInOffice) return [];
     const episode = new Episode(cluster, won, terms[place - 1], terms[place + 1]);
-    return [electionIn(episode, place >= terms.length - MAX_TIMELINES)];
+    const election = electionIn(episode, complaints, place >= terms.length - MAX_TIMELINES);
+    if (['unknown', 'partition', 'crash'].includes(election.cause) && !isHandover(election))
+      troubles.push(periodBefore(episode));
+    return [election];
   });
+  const { unresolved = null, period } = unresolvedIn(cluster, complaints, terms.at(-1)) ?? {};
+  const otherGroups = otherGroupsIn(cluster);
+  const groupWins = otherGroups.length === 0 ? [] : all(is('leadsGroup')).slice(-MAX_TIMELINES);
+  const listed = complaints.listed(
+    [
+      ...troubles,
+      ...(period ? [period] : []),
+      ...groupWins.map(({ atMs }) => ({ fromMs: atMs, toMs: atMs })),
+    ],
+    [unresolved, ...elections].flatMap((loss) => loss?.account?.statedCause ?? []),
+    terms.at(-1)?.first.event.atMs ?? -Infinity,
+  );
   const times = [
     ...members.flatMap(({ log }) => (log?.span ? [log.span.fromMs, log.span.toMs] : [])),
     ...(members.length > 0
@@ -71,9 +91,10 @@ export function findingsIn(system: LoggedSystem, streams: readonly LogStream[]):
     ...(streams.some(({ kept }) => /^\[\d{4}\/.*\.go:\d+\]/.test(kept[0]?.text ?? '')) && { isPd: true }),
     ...(!hasRaftLines(members) && { lacksRaftLines: true }),
     elections,
-    unresolved: unresolvedIn(cluster, terms.at(-1)),
+    unresolved,
+    complaints: listed,
     unreachable: unreachableIn(members),
-    otherGroups: otherGroupsIn(cluster),
+    otherGroups,
     stalls: stallsIn(cluster, terms, elections),
     notes: notesOn({
       system,

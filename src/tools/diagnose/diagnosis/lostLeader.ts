@@ -2,9 +2,9 @@ import { inSeries } from '../../../shared/basics/format';
 import { majorityOf } from '../../../shared/basics/ids';
 import type { Cause } from '../../../shared/diagnosis/findings';
 import { lengthInWords, periodInWords } from '../../../shared/diagnosis/words';
-import { diskRemedy, pauseRemedy, preVoteCheck, unreachableRemedy } from './checks';
+import { awayRemedy, crashRemedy, diskRemedy, downRemedy, pauseRemedy, preVoteCheck } from './checks';
 import { NEARBY_MS, SLACK_MS, type Cluster } from './episode';
-import { eventsBetween, is, isTimeout, termOf, type LogEvent, type Member } from './member';
+import { eventsBetween, is, isTimeout, leaderIn, termOf, type LogEvent, type Member } from './member';
 import { unbrokenMs } from './outage';
 import { byPeer, isRefused } from './unreachable';
 import { ANY_FAULT } from './verdict';
@@ -21,12 +21,18 @@ export interface Trouble {
   readonly events: readonly LogEvent[];
 }
 
-/** Why a leader was lost, where the logs name no successor. */
+/** Why a leader was lost, by the lines before the next leader. */
 export interface Loss {
   /** A clause that does not begin with a name. */
   readonly summary: string;
+  /** Completes "3 elections followed …". Null if the lines show only that a leader was lost. */
+  readonly what: string | null;
   readonly candidates: readonly Cause[];
   readonly wouldDecide: string;
+  /** The member's own log names the reason, so no complaint of another member outranks it. */
+  readonly reportedBy?: Member;
+  /** A stall or a gap in contact that a longer timeout might have outlasted. */
+  readonly pauseMs?: number;
   readonly evidence?: readonly (LogEvent | undefined)[];
 }
 
@@ -35,82 +41,117 @@ const CHURN_TERMS = 3;
 /** Shorter stalls depose no leader with any default timeout. */
 const LEAST_STALL_MS = 800;
 const NETWORK_OR_STALL: readonly Cause[] = ['partition', 'leader-stall', 'follower-stall'];
+const SILENT_LEADER = 'followers stopped hearing from their leader';
 
-/** The most specific account that the lines support. @param troubles at least one */
-export function lossIn(cluster: Cluster, troubles: readonly Trouble[]): Loss {
-  const exit = troubles.find((trouble) => trouble.exit !== undefined)?.exit;
-  const loss = lostQuorum(cluster, troubles, exit) ?? (exit && byExit(cluster, exit)) ?? byTimeouts(troubles);
+/**
+ * The most specific account that the lines support.
+ *
+ * @param troubles at least one
+ * @param untilMs when the next leader won; infinite if the logs name none
+ */
+export function lossIn(cluster: Cluster, troubles: readonly Trouble[], untilMs: number): Loss {
+  const leader = troubles.find(({ exit }) => exit !== undefined);
+  const loss =
+    lostQuorum(cluster, troubles, leader?.exit, untilMs) ??
+    (leader?.exit && byExit(cluster, leader, leader.exit, untilMs)) ??
+    byTimeouts(cluster, troubles, untilMs);
   const churn = churnIn(troubles);
-  if (churn === null) return loss;
+  if (churn === null || untilMs < Infinity) return loss;
   return { ...loss, summary: loss.summary === SILENT_LEADER ? churn : `${loss.summary}; ${churn}` };
 }
 
 /** For peers that stay unreachable, so that no majority is left; null otherwise. */
 function lostQuorum(
-  { members, sizes }: Cluster,
+  { members, sizes, system }: Cluster,
   troubles: readonly Trouble[],
   exit: LogEvent | undefined,
+  untilMs: number,
 ): Loss | null {
   const [witness] = troubles.toSorted((a, b) => b.timeouts.length - a.timeouts.length);
   const first = exit?.member === witness?.member ? exit : witness?.timeouts[0];
   const lastMs = witness?.timeouts.at(-1)?.atMs;
   if (witness === undefined || first === undefined || lastMs === undefined) return null;
-  const reports = [...byPeer(eventsBetween(witness.member, first.atMs - NEARBY_MS, Infinity))].filter(
+  const reports = [...byPeer(eventsBetween(witness.member, first.atMs - NEARBY_MS, untilMs))].filter(
     ([, own]) => (own[0]?.peer?.log?.span?.toMs ?? -Infinity) < lastMs,
   );
   const voters = sizes.at(-1)?.sign.count ?? Math.max(3, members.length, reports.length + 1);
-  if (voters - reports.length >= majorityOf(voters)) return null;
-  const names = inSeries(reports.map(([name]) => name).sort());
   const areDown = reports.every(([, own]) => isRefused(own));
+  // The first election after a gap in contact may well succeed.
+  const isLasting = witness.timeouts.length > 1 || (areDown && untilMs === Infinity);
+  if (!isLasting || voters - reports.length >= majorityOf(voters)) return null;
+  const names = inSeries(reports.map(([name]) => name).sort());
   const signs = [first, ...witness.timeouts, ...reports.flatMap(([, own]) => own)];
   const ms = unbrokenMs(signs.filter(({ atMs }) => atMs >= first.atMs));
   const length = ms < 1000 ? '' : ` for at least ${lengthInWords(ms)}`;
   const them = `${names} ${areDown ? 'refused connections' : 'did not respond'}`;
+  const step = areDown
+    ? downRemedy(system, names, untilMs < Infinity)
+    : `Check that ${names} ${untilMs < Infinity ? 'were' : 'are'} running, and check the network between them and ${witness.member.name}.`;
   return {
     summary: `the ${areDown ? 'cluster' : `member ${witness.member.name}`} had no quorum${length}: ${them}`,
+    what: `a loss of quorum in which members ${areDown ? 'refused connections' : 'did not respond'}`,
     candidates: areDown ? ['crash', 'shutdown', 'partition'] : ANY_FAULT,
-    wouldDecide: areDown
-      ? `Start ${names}: no timeout helps while a majority is missing. The ends of their logs show why they stopped.`
-      : `Check that ${names} are running, and check the network between them and ${witness.member.name}. No timeout helps while a majority is missing.`,
+    wouldDecide: `${step} No timeout helps while a majority is missing.`,
     evidence: reports.map(([, own]) => own[0]),
   };
 }
 
-function byExit(cluster: Cluster, exit: LogEvent): Loss {
+function byExit(cluster: Cluster, trouble: Trouble, exit: LogEvent, untilMs: number): Loss {
   const { member, sign, atMs } = exit;
-  const leader = `the leader ${member.name}`;
   const before = eventsBetween(member, atMs - 4 * NEARBY_MS, atMs);
+  const ending = (deed: string, what: string, candidates: Cause[], wouldDecide: string): Loss => ({
+    summary: `the leader ${member.name} ${deed}`,
+    what,
+    candidates,
+    wouldDecide,
+    reportedBy: member,
+  });
   if (sign.type === 'stopping') {
-    const wouldDecide = `No change is needed if you meant to stop ${member.name}. Otherwise its service manager's log shows what did.`;
-    return { summary: `${leader} was told to stop`, candidates: ['shutdown'], wouldDecide };
+    const step = `No change is needed if you meant to stop ${member.name}. Otherwise its service manager's log shows what did.`;
+    return ending('was told to stop', 'a stop signal to the leader', ['shutdown'], step);
   }
-  if (before.some((event) => is('handingOver')(event) && event.atMs > atMs - NEARBY_MS)) {
-    const wouldDecide = 'No change is needed: a handover is planned.';
-    return { summary: `${leader} handed over`, candidates: ['shutdown', 'transfer'], wouldDecide };
-  }
-  if (sign.type === 'died' || sign.type === 'started') {
-    return {
-      summary: `${leader} ${sign.type === 'died' ? 'died' : 'was restarted'}`,
-      candidates: sign.type === 'died' ? ['crash', 'leader-stall'] : ['crash', 'shutdown', 'leader-stall'],
-      wouldDecide: `Find out why ${member.name} ended: check its service manager's log, the kernel log for the OOM killer (journalctl -k), and failed liveness probes.`,
-    };
-  }
+  if (before.some((event) => is('handingOver')(event) && event.atMs > atMs - NEARBY_MS))
+    return ending(
+      'handed over',
+      'a handover',
+      ['shutdown', 'transfer'],
+      'No change is needed: a handover is planned.',
+    );
+  if (sign.type === 'died')
+    return ending('died', 'the death of the leader', ['crash', 'leader-stall'], crashRemedy(member.name));
+  if (sign.type === 'started')
+    return ending(
+      'was restarted',
+      'a restart of the leader',
+      ['crash', 'shutdown', 'leader-stall'],
+      crashRemedy(member.name),
+    );
   return (
-    afterStall(cluster, exit) ??
-    (is('higherTerm')(exit) ? deposed(cluster, exit, before) : cutOff(exit, before))
+    afterStall(cluster, exit, 'leader') ??
+    (is('higherTerm')(exit) ? deposed(cluster, exit, before) : cutOff(cluster, trouble, exit, untilMs))
   );
 }
 
-function afterStall({ stalls }: Cluster, { member, atMs }: LogEvent): Loss | null {
+/** For a member that logged a stall as it lost its term or its leader; null otherwise. */
+function afterStall(
+  { stalls }: Cluster,
+  { member, atMs }: LogEvent,
+  role: 'leader' | 'follower',
+): Loss | null {
+  // etcd checks for a majority once per timeout, so it can step down two timeouts after a stall.
   const stall = stalls
     .get(member)
-    ?.find((one) => one.ms >= LEAST_STALL_MS && one.atMs - one.ms <= atMs && one.atMs >= atMs - SLACK_MS);
+    ?.find((one) => one.ms >= LEAST_STALL_MS && one.atMs - one.ms <= atMs && one.atMs >= atMs - 2 * SLACK_MS);
   if (stall === undefined) return null;
-  const isDisk = stall.kind === 'disk';
+  const kind = stall.kind === 'disk' ? 'an fsync' : 'a stall';
+  const deed = role === 'leader' ? 'was lost' : 'timed out';
   return {
-    summary: `the leader ${member.name} was lost during ${isDisk ? 'an fsync' : 'a stall'} of ${lengthInWords(stall.ms)}`,
-    candidates: ['leader-stall'],
-    wouldDecide: isDisk ? diskRemedy(member.name, [stall.ms]) : pauseRemedy(member.name),
+    summary: `the ${role} ${member.name} ${deed} after ${kind} of ${lengthInWords(stall.ms)}`,
+    what: `${kind} on ${role === 'leader' ? 'the leader' : 'a follower'}`,
+    candidates: role === 'leader' ? ['leader-stall'] : ['follower-stall', 'leader-stall', 'partition'],
+    wouldDecide: stall.kind === 'disk' ? diskRemedy(member.name, [stall.ms]) : pauseRemedy(member.name),
+    reportedBy: member,
+    ...(role === 'leader' && { pauseMs: stall.ms }),
     evidence: [stall.event],
   };
 }
@@ -119,83 +160,143 @@ function deposed(cluster: Cluster, exit: LogEvent, before: readonly LogEvent[]):
   const { member, peer, atMs } = exit;
   const name = peer?.name ?? 'a follower';
   const missed = byPeer(before).get(name) ?? [];
-  const preVote = preVoteCheck(cluster, atMs);
-  if (missed.length > 0) {
+  const refusal = before.find(isRefusalForLeader);
+  const what = `a newer term from ${name}, which deposed the leader`;
+  if (missed.length > 0 || refusal !== undefined || isJump(exit)) {
+    const wasSilent = missed.length > 0 && missed.every(({ sign }) => sign.how === 'silent');
     return {
-      summary: `a follower that had been unreachable, ${name}, returned with a newer term and deposed the leader ${member.name}`,
-      candidates: [
-        'partition',
-        'follower-stall',
-        ...(missed.some(({ sign }) => sign.how !== 'silent') ? (['crash', 'shutdown'] as const) : []),
-      ],
-      wouldDecide: `The log of ${name} shows why it was away.${preVote}`,
-      evidence: [missed[0]],
+      summary: `a follower that had ${missed.length > 0 ? 'been unreachable' : 'lost contact'}, ${name}, returned with a newer term and deposed the leader ${member.name}`,
+      what,
+      candidates: ['partition', 'follower-stall', ...(wasSilent ? [] : (['crash', 'shutdown'] as const))],
+      wouldDecide: awayRemedy(cluster, name, atMs),
+      evidence: [missed[0] ?? refusal],
     };
   }
   return {
     summary: `the leader ${member.name} learned of a newer term from ${name} and stepped down`,
+    what,
     candidates: [...NETWORK_OR_STALL, ...(member.log?.isPartial === false ? [] : (['transfer'] as const))],
-    wouldDecide: `Look for a stall of ${member.name} (CPU, memory, disk latency) and for packet loss. If only ${name} timed out, it is the one at fault.${preVote}`,
+    wouldDecide: `Look for a stall of ${member.name} (CPU, memory, disk latency) and for packet loss. If only ${name} timed out, it is the one at fault.${preVoteCheck(cluster, atMs)}`,
   };
 }
 
-function cutOff(exit: LogEvent, before: readonly LogEvent[]): Loss {
+function cutOff({ system }: Cluster, { timeouts }: Trouble, exit: LogEvent, untilMs: number): Loss {
   const { member, atMs, sign } = exit;
-  const reports = [...byPeer(before.filter((event) => event.atMs > atMs - NEARBY_MS))];
+  const reports = [...byPeer(eventsBetween(member, atMs - NEARBY_MS, atMs))];
+  const evidence = reports.map(([, own]) => own.at(-1));
+  const check = `Check the network of ${member.name} for packet loss, and its host for a stall (CPU, memory, disk latency).`;
+  const stepped = `the leader ${member.name} stepped down`;
+  if (sign.type !== 'quorumLost' && !isTimeout(exit))
+    return {
+      summary: stepped,
+      what: null,
+      candidates: [...NETWORK_OR_STALL, 'transfer'],
+      wouldDecide: check,
+      evidence,
+    };
+  const down = inSeries(reports.flatMap(([name, own]) => (isRefused(own) ? name : [])));
   const names = inSeries(reports.map(([name]) => name));
-  const silencesMs = reports.flatMap(([, own]) => own.at(-1)?.sign.forMs ?? []);
-  const length = silencesMs.length === 0 ? '' : ` for ${lengthInWords(Math.min(...silencesMs))}`;
-  const lostMajority = sign.type === 'quorumLost' || isTimeout(exit);
+  const silencesMs = reports.flatMap(
+    ([, own]) => own.findLast((one) => one.sign.forMs !== undefined)?.sign.forMs ?? [],
+  );
+  const silenceMs = Math.min(...silencesMs);
   const mayBeDown =
-    lostMajority &&
-    (reports.length === 0 || reports.some(([, own]) => own.some((one) => one.sign.how !== 'silent')));
-  const what = !lostMajority
-    ? ''
-    : reports.length === 0
-      ? ' because no majority responded'
-      : ` because ${names} did not respond${length}`;
+    reports.length === 0 || reports.some(([, own]) => own.some((one) => one.sign.how !== 'silent'));
+  const candidates = [...NETWORK_OR_STALL, ...(mayBeDown ? (['crash', 'shutdown'] as const) : [])];
+  if (down !== '' && down === names) {
+    const wouldDecide = downRemedy(system, down, untilMs < Infinity);
+    return {
+      summary: `${stepped} because ${down} refused connections`,
+      what: 'refused connections to followers',
+      candidates,
+      wouldDecide,
+      evidence,
+    };
+  }
+  // The gap had ended when the leader won again. Otherwise its length is open, and it is assumed to be as long again.
+  const regained = eventsBetween(member, atMs, untilMs + SLACK_MS).find((event) => leaderIn(event) !== null);
+  const sinceMs = (regained ?? timeouts[0] ?? exit).atMs - atMs;
+  const isBrief = silencesMs.length > 0 && !mayBeDown && timeouts.length <= 1;
+  const length = silencesMs.length === 0 ? '' : ` for ${lengthInWords(silenceMs)}`;
   return {
-    summary: `the leader ${member.name} stepped down${what}`,
-    candidates: [
-      ...NETWORK_OR_STALL,
-      ...(mayBeDown ? (['crash', 'shutdown'] as const) : []),
-      ...(lostMajority ? [] : (['transfer'] as const)),
-    ],
-    wouldDecide: `Check the network of ${member.name} for packet loss, and its host for a stall (CPU, memory, disk latency).${mayBeDown ? ' Check too that the other members were running.' : ''}${silencesMs.length > 0 ? ' If such gaps are brief and frequent, longer timeouts ride them out.' : ''}`,
-    evidence: reports.map(([, own]) => own.at(-1)),
+    summary: `${stepped} because ${names === '' ? 'no majority responded' : `${names} did not respond${length}`}`,
+    what: 'a gap in which no majority responded to the leader',
+    candidates,
+    wouldDecide: `${check}${down === '' ? '' : ` ${downRemedy(system, down, untilMs < Infinity)}`}${mayBeDown && down === '' ? ' Check too that the other members were running.' : ''}`,
+    ...(isBrief && {
+      pauseMs: Math.round(silenceMs + Math.max(regained === undefined ? silenceMs : 0, sinceMs)),
+    }),
+    evidence,
   };
 }
 
-const SILENT_LEADER = 'followers stopped hearing from their leader';
-
-function byTimeouts(troubles: readonly Trouble[]): Loss {
+function byTimeouts(cluster: Cluster, troubles: readonly Trouble[], untilMs: number): Loss {
   const events = troubles.flatMap((trouble) => trouble.events);
   const leader = events.find((event) => is('leaderLost')(event) && event.peer !== null)?.peer ?? null;
   const reports = leader === null ? [] : (byPeer(events).get(leader.name) ?? []);
   if (leader !== null && isRefused(reports)) {
     return {
       summary: `the leader ${leader.name} refused connections`,
+      what: 'refused connections to the leader',
       candidates: ['crash', 'shutdown', 'partition'],
-      wouldDecide: unreachableRemedy(leader.name, true),
+      wouldDecide: downRemedy(cluster.system, leader.name, untilMs < Infinity),
       evidence: [reports[0]],
+    };
+  }
+  const [stalled] = troubles.flatMap(
+    ({ timeouts }) => (timeouts[0] && afterStall(cluster, timeouts[0], 'follower')) ?? [],
+  );
+  if (stalled !== undefined) return stalled;
+  const jump = events.find(
+    (event) => is('higherTerm')(event) && event.sign.isLeader !== true && isJump(event),
+  );
+  if (jump?.peer) {
+    return {
+      summary: `the member ${jump.peer.name} returned with a term that was ${jumpIn(jump)} ahead, after it had campaigned on its own`,
+      what: `the return of ${jump.peer.name} with a far newer term`,
+      candidates: ANY_FAULT,
+      wouldDecide: awayRemedy(cluster, jump.peer.name, jump.atMs),
+      evidence: [jump],
     };
   }
   const hasTimedOut = troubles.some(({ timeouts }) => timeouts.length > 0);
   return {
     summary: SILENT_LEADER,
+    what: null,
     candidates: [...ANY_FAULT, ...(hasTimedOut ? [] : (['transfer'] as const))],
-    wouldDecide: `Read the log of ${leader === null ? 'the leader' : leader.name} at that time: a slow fsync or a gap means a stall, a restart means a crash, and errors about its peers mean the network. Recurring stalls call for a faster disk or longer timeouts.`,
+    wouldDecide: `Add the log of ${leader === null ? 'the leader' : `the leader ${leader.name}`} from a minute before that time: it shows whether the leader stalled, restarted or lost its peers.`,
   };
 }
 
-/** "terms rose by 13 in 2 min, from 410 to 423" */
+export function isRefusalForLeader({ sign }: LogEvent): boolean {
+  if (sign.type !== 'fact') return sign.type === 'hasLeader';
+  return sign.fact.type === 'voteAnswered' && sign.fact.reason === 'leaderAlive';
+}
+
+/** How many terms one message moved its receiver ahead. */
+function jumpIn({ sign, line }: LogEvent): number {
+  const own = /\[term: (\d+)\] received /.exec(line.text)?.[1];
+  return sign.type === 'higherTerm' && sign.term !== undefined && own !== undefined
+    ? sign.term - Number(own)
+    : 0;
+}
+
+const isJump = (event: LogEvent): boolean => jumpIn(event) >= CHURN_TERMS;
+
+/** "terms rose by 13 in 2 min, from 410 to 423". Terms that passed elsewhere took an unknown time, and do not count. */
 function churnIn(troubles: readonly Trouble[]): string | null {
   const termed = troubles
     .flatMap(({ events }) => events)
-    .flatMap((event) => ((termOf(event) ?? 0) > 0 ? [{ term: termOf(event) ?? 0, atMs: event.atMs }] : []))
-    .sort((a, b) => a.term - b.term || a.atMs - b.atMs);
+    .flatMap((event) => ((termOf(event) ?? 0) > 0 ? [{ term: termOf(event) ?? 0, event }] : []))
+    .sort((a, b) => a.term - b.term || a.event.atMs - b.event.atMs);
   const [first, last] = [termed[0], termed.at(-1)];
-  if (first === undefined || last === undefined || last.term - first.term < CHURN_TERMS) return null;
-  const period = last.atMs > first.atMs ? ` in ${periodInWords(last.atMs - first.atMs)}` : '';
+  if (first === undefined || last === undefined) return null;
+  const jumped = termed.reduce(
+    (terms, { term, event }, place) => terms + (isJump(event) ? term - (termed[place - 1]?.term ?? term) : 0),
+    0,
+  );
+  if (last.term - first.term - jumped < CHURN_TERMS) return null;
+  const ms = last.event.atMs - first.event.atMs;
+  const period = ms > 0 && jumped === 0 ? ` in ${periodInWords(ms)}` : '';
   return `terms rose by ${last.term - first.term}${period}, from ${first.term} to ${last.term}, so there were repeated elections`;
 }

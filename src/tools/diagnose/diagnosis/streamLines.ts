@@ -28,7 +28,7 @@ export interface StreamLines {
 /** @param nearMs times without a year get the one that brings them closest to this, at most a day after it */
 export function linesOf(stream: LogStream, nearMs: number): StreamLines {
   const msOf = (time: LogTime | null): number | null =>
-    time === null ? null : time.hasYear ? time.ms : inYearBefore(time.ms, nearMs + 86_400_000);
+    time === null ? null : time.hasYear ? time.ms : inYearNear(time.ms, nearMs);
   const times = [stream.firstTime, ...stream.kept.map(({ time }) => time), stream.lastTime]
     .map(msOf)
     .filter((ms) => ms !== null);
@@ -67,7 +67,8 @@ function isNewestFirst(times: readonly number[]): boolean {
   return forward < -DISORDER_MS || (forward < 0 && times.every((ms, at) => ms <= (times[at - 1] ?? ms)));
 }
 
-function inYearBefore(ms: number, latestMs: number): number {
+export function inYearNear(ms: number, nearMs: number): number {
+  const latestMs = nearMs + 86_400_000;
   const time = new Date(ms);
   const year = new Date(latestMs).getUTCFullYear();
   return time.setUTCFullYear(year) <= latestMs ? time.getTime() : time.setUTCFullYear(year - 1);

@@ -1,12 +1,11 @@
 import type { UnreachableMember } from '../../../shared/diagnosis/findings';
-import { is, quoted, type EventOf, type LogEvent, type Member } from './member';
+import { RETRY_MS } from './complaints';
+import { is, leaderIn, quoted, type EventOf, type LogEvent, type Member } from './member';
 
 type Report = EventOf<'peerLost'>;
 
 /** Members that start together cannot reach each other for a moment. */
 const STARTING_MS = 30_000;
-/** A member retries a peer more often than this, so older reports are of an outage that has ended. */
-const RETRY_MS = 15_000;
 const ADDRESS = /dial tcp (\S+:\d+)/;
 
 /** The reports for each peer, by the peer's name or else by what the log calls it. */
@@ -36,6 +35,9 @@ export function unreachableIn(members: readonly Member[]): UnreachableMember[] {
     const { peer, sign, line } = last;
     const isBack =
       (peer?.log?.span?.toMs ?? -Infinity) >= last.atMs ||
+      // A leader that won again would have reported the peer again.
+      (sign.forMs !== undefined &&
+        recent.some((event) => event.atMs > last.atMs && leaderIn(event) === last.member)) ||
       recent.some((event) => event.atMs >= last.atMs && !is('peerLost')(event) && event.peer?.name === name);
     // A connection that closes once, or a silent client, does not show that a member is missing.
     const isLasting =

@@ -1,9 +1,11 @@
 import { inSeries, plural } from '../../../shared/basics/format';
 import type { Findings } from '../../../shared/diagnosis/findings';
 import type { Sign } from '../logs/dialect';
+import { accountOf, openPeriodOf } from './account';
+import type { Complaints, Period } from './complaints';
 import type { Cluster } from './episode';
 import { endsTerm } from './leaderExit';
-import { lossIn, type Loss, type Trouble } from './lostLeader';
+import { isRefusalForLeader, lossIn, type Loss, type Trouble } from './lostLeader';
 import { is, isTimeout, leaderIn, quoted, showsLeading, termOf, type LogEvent, type Member } from './member';
 import type { WonTerm } from './wonTerms';
 
@@ -15,8 +17,12 @@ const EXITS: Partial<Record<Sign['type'], string>> = {
   handingOver: 'began a leadership transfer',
 };
 
-/** Signs that the last known leader was lost. */
-export function unresolvedIn(cluster: Cluster, last: WonTerm | undefined): Findings['unresolved'] {
+/** Signs that the last known leader was lost, and since when. */
+export function unresolvedIn(
+  cluster: Cluster,
+  complaints: Complaints,
+  last: WonTerm | undefined,
+): { readonly unresolved: NonNullable<Findings['unresolved']>; readonly period: Period } | null {
   const { members } = cluster;
   const isPartial = members.length < 2 || members.some(({ log }) => log?.isPartial !== false);
   const troubles = members
@@ -30,9 +36,15 @@ export function unresolvedIn(cluster: Cluster, last: WonTerm | undefined): Findi
     .find(({ atMs }) => standing.some((second) => atMs >= second.atMs));
   const isCutOff = refusal !== undefined && troubles.every(({ exit }) => exit === undefined);
   const happened = inSeries(troubles.map(inWords));
-  const { evidence = [], ...loss } = isCutOff ? isolation(troubles) : lossIn(cluster, troubles);
-  return {
-    ...loss,
+  const loss = isCutOff ? isolation(troubles) : lossIn(cluster, troubles, Infinity);
+  const { summary, candidates, wouldDecide, evidence = [] } = loss;
+  const period = openPeriodOf(troubles);
+  const account = accountOf(loss, complaints.statedFor(period, Infinity, loss.reportedBy?.name));
+  const unresolved = {
+    summary: account?.summary ?? summary,
+    candidates,
+    wouldDecide: account?.nextStep ?? wouldDecide,
+    account,
     explanation: isCutOff
       ? `${happened}, while ${refusal.member.name} still had a leader.`
       : `The logs name no leader after ${happened}.`,
@@ -50,12 +62,14 @@ export function unresolvedIn(cluster: Cluster, last: WonTerm | undefined): Findi
     isCutOff,
     isPartial,
   };
+  return { unresolved, period };
 }
 
 function isolation(troubles: readonly Trouble[]): Loss {
   const names = inSeries(troubles.map(({ member }) => member.name));
   return {
     summary: `the member ${names} starts elections while others have a leader`,
+    what: 'the isolation of a member',
     candidates: ['partition'],
     wouldDecide: `Check the connections of ${names}, which keeps starting elections: DNS, TLS and firewalls.`,
   };
@@ -90,11 +104,6 @@ function showsElection({ sign }: LogEvent): boolean {
   return (
     sign.fact.type === 'termAdvanced' || (sign.fact.type === 'roleChanged' && sign.fact.role !== 'follower')
   );
-}
-
-function isRefusalForLeader({ sign }: LogEvent): boolean {
-  if (sign.type !== 'fact') return sign.type === 'hasLeader';
-  return sign.fact.type === 'voteAnswered' && sign.fact.reason === 'leaderAlive';
 }
 
 function inWords({ member, exit, timeouts, other }: Trouble): string {

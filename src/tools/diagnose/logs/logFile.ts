@@ -61,7 +61,7 @@ export async function readLogFile({ name, chunks }: PlainFile, allowance: Allowa
       : new LineSplitter(add, (line) => longLines.push(line));
     const hasNuls = chunk.includes('\0');
     splitter.push(hasNuls ? chunk.replaceAll(/\0+/g, '') : chunk);
-    streams.checkLimit();
+    streams.endChunk();
     if (text !== null)
       text = streams.isLog || hasNuls || text.length > allowance.otherText ? null : text + chunk;
   }
@@ -139,7 +139,8 @@ class Streams {
     }
   }
 
-  checkLimit(): void {
+  endChunk(): void {
+    for (const { complaints } of this.#all) complaints.settle();
     if (this.#events <= this.#allowance.events) return;
     throw new LimitError(
       `The logs have more than ${MAX_LOG_EVENTS.toLocaleString('en-US')} lines about elections and stalls, which is the limit. Use a shorter period.`,

@@ -1,8 +1,10 @@
 import { basename } from 'node:path';
 import { timeIn, type LogTime } from '../../../shared/delays/logTime';
 import type { LoggedSystem } from '../../../shared/diagnosis/findings';
+import { ComplaintTally } from './complaintTally';
 import type { Dialect, Message, Sign } from './dialect';
 import { copyOf, messageAt, type LogLine } from './lineFormats';
+import { timeOfLine } from './lineTime';
 
 const MAX_BANNER_LINES = 40;
 const MAX_KEPT_LENGTH = 4000;
@@ -41,6 +43,7 @@ export class LogStream {
   readonly cuts: (LogTime | null)[][] = [];
   /** Lines were left out after the last one. */
   isCut = false;
+  readonly complaints = new ComplaintTally();
   understood = 0;
   firstTime: LogTime | null = null;
   lastTime: LogTime | null = null;
@@ -78,7 +81,8 @@ export class LogStream {
     if (this.#mark > 0 && (this.understood <= 1000 || this.system === null)) this.#identify(text);
     if (this.isFiltered)
       this.#searches = this.#searches.filter((search) => search.test(text.slice(parsed.start)));
-    if (this.firstTime === null || this.#undated.length > 0) this.#date(timeOf(parsed));
+    if (this.firstTime === null || this.#undated.length > 0) this.#date(timeOfLine(parsed));
+    this.complaints.add(parsed, line);
     const message = messageAt(this.dialect, text, messageStart)?.message;
     if (message === undefined) {
       // A log with only warnings needs one line that tells whose it is.
@@ -101,9 +105,10 @@ export class LogStream {
   }
 
   end(): void {
+    this.complaints.settle();
     this.#flush();
     this.kept.sort((a, b) => a.line - b.line);
-    this.lastTime = (this.#last === null ? null : timeOf(this.#last)) ?? this.kept.at(-1)?.time ?? null;
+    this.lastTime = (this.#last === null ? null : timeOfLine(this.#last)) ?? this.kept.at(-1)?.time ?? null;
     this.#last = null;
   }
 
@@ -141,18 +146,11 @@ export class LogStream {
       line,
       text: copyOf(withoutSuffix(text.slice(start, start + MAX_KEPT_LENGTH))),
       messageStart: messageStart - start,
-      time: timeOf(parsed),
+      time: timeOfLine(parsed),
     };
     this.kept.push(kept);
     return kept;
   }
-}
-
-/** The system's own time if it has one: that of a wrapper may be in another zone, or lack the year. */
-function timeOf({ text, start, messageStart }: LogLine): LogTime | null {
-  const field = text.startsWith('{"@', start) ? text.indexOf('"@timestamp"', messageStart) : -1;
-  const own = timeIn(field < 0 ? text.slice(start, messageStart) : text.slice(field, field + 60));
-  return own ?? timeIn(text.slice(0, start));
 }
 
 /** A pager marks where it cut a line, and a cut number would pass for a smaller one. A table may end with the host. */

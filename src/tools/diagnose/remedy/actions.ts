@@ -1,10 +1,10 @@
 import { unreachable } from '../../../shared/basics/errors';
 import { inSeries } from '../../../shared/basics/format';
 import type { RemedyAction } from '../../../shared/diagnosis/diagnosis';
-import { CAUSES, type Cause, type Election, type Findings } from '../../../shared/diagnosis/findings';
-import { isHandover } from '../../../shared/diagnosis/words';
+import type { Cause, Election, Findings } from '../../../shared/diagnosis/findings';
+import { accountShown, incidentGroups, isHandover } from '../../../shared/diagnosis/words';
 import type { SystemSetting } from '../../../shared/systems/system';
-import { diskRemedy, pauseRemedy } from '../diagnosis/checks';
+import { crashRemedy, diskRemedy, pauseRemedy } from '../diagnosis/checks';
 import { howToGetPreVote, TRAITS } from '../systemTraits';
 
 const MOST_NAMED = 5;
@@ -13,20 +13,24 @@ const HANDOVER_MS = 500;
 
 /** What helps against each cause, apart from timeouts. @param setting null if it is not known */
 export function actionsFor(findings: Findings, setting: SystemSetting | null): RemedyAction[] {
-  return CAUSES.flatMap((cause) => {
-    if (cause === 'startup') return [];
-    const all = findings.elections.filter((election) => election.cause === cause && !isHandover(election));
-    const isDisk = ({ stall }: Election): boolean => stall?.kind === 'disk';
-    return [all.filter(isDisk), all.filter((election) => !isDisk(election))]
-      .filter(({ length }) => length > 0)
-      .map((group) => ({
+  const preVote = preVoteRemedy(findings, setting);
+  return incidentGroups(findings).flatMap((group) => {
+    const last = group.at(-1);
+    if (last === undefined || last.cause === 'startup' || isHandover(last)) return [];
+    const { cause } = last;
+    const account = accountShown(last);
+    const sentences = account === null ? sentencesFor(cause, group, preVote) : [account.nextStep];
+    const text = sentences.filter((sentence) => sentence !== null).join(' ');
+    return [
+      {
         cause,
+        what: account?.what ?? null,
+        statedCause: account?.statedCause ?? null,
         elections: group.length,
-        text: sentencesFor(cause, group, preVoteRemedy(findings, setting))
-          .filter((sentence) => sentence !== null)
-          .join(' '),
-      }));
-  }).sort((a, b) => b.elections - a.elections);
+        text,
+      },
+    ];
+  });
 }
 
 function sentencesFor(
@@ -41,10 +45,7 @@ function sentencesFor(
     case 'follower-stall':
       return [stallRemedy(group, members ?? 'the follower'), preVote];
     case 'crash':
-      return [
-        `Find out why ${members ?? 'the leader'} died: check the end of the log, the kernel log for the OOM killer (journalctl -k), and failed liveness probes.`,
-        'A longer timeout only prolongs such an outage.',
-      ];
+      return [crashRemedy(members ?? 'the leader')];
     case 'shutdown':
       return [
         `If you did not plan to stop ${members ?? 'the leader'}, find out what did: a package upgrade, a node drain or a failed liveness probe.`,
@@ -65,7 +66,7 @@ function sentencesFor(
     case 'unknown': {
       const [first, ...others] = new Set(group.flatMap(({ wouldDecide }) => wouldDecide ?? []));
       const listed = 'Each of these elections lists the log or metric that would identify its cause.';
-      return ['Find the cause before you change anything.', others.length > 0 ? listed : (first ?? null)];
+      return [others.length > 0 ? listed : (first ?? null)];
     }
     default:
       return unreachable(cause);

@@ -13,7 +13,7 @@ import { observedRange } from '../../advisor/observation';
 import { systemAdvice } from '../../advisor/systemAdvice';
 import type { CurrentConfiguration } from './currentConfiguration';
 import type { MeasuredFiles } from './measuredFiles';
-import { isEarlier, ofKind, type StallElections } from './stallElections';
+import { isEarlier, ofKind, pauseToSurviveMs, type StallElections } from './stallElections';
 
 export interface Situation {
   readonly findings: Findings;
@@ -53,7 +53,7 @@ function adviceFor(
   inputs: AdviceInputs,
 ): SystemAdvice {
   const { conditions, evidence } = resolveInputs(inputs, ASSUMED_CONDITIONS);
-  const pauseMs = ofKind(stalls, 'timeout').reduce((longest, one) => Math.max(longest, one.pauseMs ?? 0), 0);
+  const pauseMs = pauseToSurviveMs(stalls);
   return systemAdvice({
     system: findings.system,
     ...(configuration.text !== '' && { present: configuration.text }),
@@ -98,7 +98,12 @@ function observationIn({ findings, nodes, stalls }: Situation): AdviceInputs['ob
     ({ election }) => !isEarlier(election, findings),
   );
   // An election of unknown cause, or one in a missing log, may have followed a stall.
-  if (length === 0 && (lacksLogs(findings) || elections.some(({ cause }) => cause === 'unknown')))
+  if (
+    length === 0 &&
+    (lacksLogs(findings) ||
+      stalls.otherPausesMs.length > 0 ||
+      elections.some(({ cause }) => cause === 'unknown'))
+  )
     return undefined;
   const observed = { perDay: Math.min(MAX_ELECTIONS_PER_DAY, (length * MS_PER_DAY) / forMs), forMs };
   return observedRange(observed, nodes).least < observed.perDay ? undefined : observed;

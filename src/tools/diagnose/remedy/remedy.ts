@@ -19,14 +19,9 @@ import { actionsFor } from './actions';
 import { askAdvisor, type Answer, type Situation } from './askAdvisor';
 import { currentConfiguration } from './currentConfiguration';
 import { measuredFiles } from './measuredFiles';
-import {
-  adviceNotes,
-  headlineWithChange,
-  headlineWithoutChange,
-  stallNotes,
-  stallsHeadline,
-} from './remedyWords';
-import { ofKind, stallElections } from './stallElections';
+import { nextStep, stepForOne } from './nextStep';
+import { adviceNotes, stallNotes } from './remedyWords';
+import { ofKind, pauseToSurviveMs, stallElections } from './stallElections';
 
 /** The advisor models no smaller cluster. */
 const MIN_NODES = 3;
@@ -76,9 +71,8 @@ export function remedyFor(
 }
 
 function remedyForOne(findings: Findings, otherFiles: Remedy['otherFiles']): Remedy {
-  const stalls = stallsHeadline(findings);
   return {
-    headline: `A single server cannot lose an election, so its timeouts do not matter.${stalls === null ? '' : ` ${stalls}`}`,
+    headline: stepForOne(findings),
     current: null,
     change: null,
     actions: [],
@@ -94,6 +88,7 @@ function remedyOf(situation: Situation, answer: Answer, isSizeKnown: boolean): R
   const { name, needs } = SYSTEMS[findings.system];
   const current = { ...rated(answer.advice.present), source: configuration.source };
   const change = changeOf(situation, answer);
+  const actions = actionsFor(findings, configuration.setting);
   // With measurements, the notes have the advisor's own warning about assumed timeouts.
   const namesDefaults = change === null ? stalls.all.length > 0 : !answer.hasMeasurements;
   const assumptions = [
@@ -106,11 +101,10 @@ function remedyOf(situation: Situation, answer: Answer, isSizeKnown: boolean): R
     ...(change !== null && !isSizeKnown ? [`The advice assumes ${plural(nodes, 'voting member')}.`] : []),
   ];
   return {
-    headline:
-      change === null ? headlineWithoutChange(situation) : headlineWithChange(findings, current, change),
+    headline: nextStep(situation, current, change, actions),
     current,
     change,
-    actions: actionsFor(findings, configuration.setting),
+    actions,
     advice: change !== null || answer.hasMeasurements ? answer.advice : answer.overruled,
     otherFiles: [...configuration.uses, ...measured.uses],
     notes: [
@@ -139,7 +133,7 @@ function changeOf({ stalls }: Situation, { advice, hasMeasurements }: Answer): S
     .map(({ place }) => place);
   const { goal } = advice.request;
   const isUnstable = hasMeasurements && advice.present.point.outlook.spurious.perDay > goal.spuriousPerDay;
-  if (advice.change.length === 0 || !(isUnstable || ofKind(stalls, 'timeout').length > 0)) return null;
+  if (advice.change.length === 0 || !(isUnstable || pauseToSurviveMs(stalls) > 0)) return null;
   const { place, rollout } = advice.description;
   return { ...advised, prevented, place, rollout, steps: advice.change.map(({ setting }) => setting.text) };
 }

@@ -25,6 +25,8 @@ export interface StallElection {
 
 export interface StallElections {
   readonly all: readonly StallElection[];
+  /** The stalls and gaps in contact behind other lost leaders that a longer timeout outlasts. */
+  readonly otherPausesMs: readonly number[];
   /** The longest reasonable timeout. The advisor's headroom comes on top of it. */
   readonly longestTimeoutMs: number;
   /** The pause that it survives. */
@@ -53,12 +55,24 @@ export function stallElections(findings: Findings, { system, setting }: Configur
     return stall.kind === 'inferred' ? 'unknown-length' : 'too-long';
   };
   const all = findings.elections.flatMap((election, place): StallElection[] => {
-    const { cause, stall } = election;
-    if (cause !== 'leader-stall' && cause !== 'follower-stall') return [];
+    const { cause, stall, account } = election;
+    if ((cause !== 'leader-stall' && cause !== 'follower-stall') || account?.statedCause) return [];
     if (stall === null) return [{ place, election, pauseMs: null, kind: 'unknown-length' }];
     return [{ place, election, pauseMs: stall.ms, kind: kindOf(election, stall) }];
   });
-  return { all, longestTimeoutMs, longestPauseMs };
+  const otherPausesMs = [
+    ...findings.elections.filter((election) => !isEarlier(election, findings)),
+    findings.unresolved,
+  ]
+    .flatMap((loss) => loss?.account?.pauseMs ?? [])
+    .filter((ms) => !isRaised && ms > currentPauseMs && ms <= longestPauseMs);
+  return { all, otherPausesMs, longestTimeoutMs, longestPauseMs };
+}
+
+/** The longest pause that the advised setting has to survive; 0 if no lost leader calls for a longer timeout. */
+export function pauseToSurviveMs(stalls: StallElections): number {
+  const pausesMs = [...ofKind(stalls, 'timeout').map(({ pauseMs }) => pauseMs ?? 0), ...stalls.otherPausesMs];
+  return pausesMs.reduce((a, b) => Math.max(a, b), 0);
 }
 
 /** Did it happen before the settings last changed? */

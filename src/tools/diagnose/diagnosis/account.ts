@@ -1,0 +1,74 @@
+import type { Account } from '../../../shared/diagnosis/findings';
+import { isHandover } from '../../../shared/diagnosis/words';
+import type { Complaints, Period, Stated } from './complaints';
+import { NEARBY_MS, type Episode } from './episode';
+import { exitOf } from './leaderExit';
+import { lossIn, type Loss, type Trouble } from './lostLeader';
+import type { Verdict } from './verdict';
+
+/** A stated cause outranks an inferred one, and leaves nothing for a timeout to outlast. */
+export function accountOf(loss: Loss | null, stated: Stated | null): Account | null {
+  if (stated !== null) {
+    const { cause, members, remedy } = stated;
+    const summary = `the log of ${members} reports ${cause.what}${loss?.what ? `; ${loss.summary}` : ''}`;
+    return { summary, what: cause.what, nextStep: remedy, statedCause: cause.id, pauseMs: null };
+  }
+  if (loss === null || loss.what === null) return null;
+  const { summary, what, wouldDecide, pauseMs = null } = loss;
+  return { summary, what, nextStep: wouldDecide, statedCause: null, pauseMs };
+}
+
+export function openPeriodOf(troubles: readonly Trouble[]): Period {
+  const signs = troubles.flatMap(({ exit, timeouts, other }) => [exit, timeouts[0], other]);
+  const fromMs = Math.min(...signs.flatMap((event) => event?.atMs ?? []));
+  return { fromMs, toMs: Infinity, isLasting: isLasting(troubles) };
+}
+
+const isLasting = (troubles: readonly Trouble[]): boolean =>
+  troubles.some(({ timeouts }) => timeouts.length > 2);
+
+/** The time without a leader before an election. */
+export function periodBefore(episode: Episode, lostAtMs = Infinity): Period {
+  return {
+    fromMs: Math.min(lostAtMs, episode.firstTimeout?.atMs ?? Infinity, episode.atMs),
+    toMs: episode.atMs,
+  };
+}
+
+/**
+ * For an election whose cause is unknown or only inferred. The loss is judged as if the logs ended before the winner, so
+ * that more log never gives less help.
+ */
+export function accountBefore(episode: Episode, verdict: Verdict, complaints: Complaints): Account | null {
+  const { cause, member, stall, lostAtMs, candidates = [] } = verdict;
+  const period = periodBefore(episode, lostAtMs);
+  if (cause === 'crash' && member !== null)
+    return accountOf(null, complaints.statedFor(period, period.fromMs, member.name));
+  if (stall?.kind === 'inferred') return accountOf(null, complaints.statedFor(period, period.fromMs));
+  if ((cause !== 'unknown' && cause !== 'partition') || isHandover({ candidates })) return null;
+  const troubles = troublesIn(episode);
+  const loss = troubles.length === 0 ? null : lossIn(episode.cluster, troubles, episode.atMs);
+  const fits = loss?.candidates.some((one) => one === cause || candidates.includes(one)) === true;
+  const stated = complaints.statedFor(
+    { ...period, isLasting: isLasting(troubles) },
+    period.toMs,
+    fits ? loss.reportedBy?.name : undefined,
+  );
+  return accountOf(fits && (cause === 'unknown' || loss.pauseMs !== undefined) ? loss : null, stated);
+}
+
+function troublesIn(episode: Episode): Trouble[] {
+  const exit = exitOf(episode);
+  const lostMs = (episode.firstTimeout?.atMs ?? episode.atMs) - 4 * NEARBY_MS;
+  // An exit long before the first timeout ended another term, whose successor the logs leave out.
+  const ended = exit?.isOfThisTerm === true && (exit.event?.atMs ?? 0) >= lostMs ? exit.event : undefined;
+  return episode.cluster.members
+    .map((member) => ({
+      member,
+      exit: ended?.member === member ? ended : undefined,
+      timeouts: episode.timeouts(member),
+      other: undefined,
+      events: episode.campaign(member),
+    }))
+    .filter(({ events, exit: own }) => own !== undefined || events.length > 0);
+}

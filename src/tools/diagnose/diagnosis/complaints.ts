@@ -1,0 +1,202 @@
+import { inSeries } from '../../../shared/basics/format';
+import type { Complaint, LoggedSystem, QuotedLine } from '../../../shared/diagnosis/findings';
+import type { PatternCount } from '../logs/complaintTally';
+import type { KeptLine, LogStream } from '../logs/logStream';
+import type { StatedCause } from '../logs/statedCauses';
+import type { ClockOffset } from './clocks';
+import type { Member } from './member';
+import { inYearNear } from './streamLines';
+import { namesOfStream } from './streamNames';
+
+/** A complaint that began longer before the trouble has not stopped the cluster from working. */
+const LEAD_MS = 120_000;
+/** Members retry a peer more often than this, so a fault that is not reported for longer has ended. */
+export const RETRY_MS = 15_000;
+const MOST_LISTED = 5;
+/** A message dominates with this share of the warnings and errors, and at least `FEWEST_REPEATS` lines. */
+const DOMINANT_SHARE = 0.3;
+const FEWEST_REPEATS = 3;
+const ROLES: readonly Complaint['role'][] = ['explains', 'lasts', 'precedes', 'frequent'];
+
+/** From the first sign that a leader was lost until the next one won. */
+export interface Period {
+  readonly fromMs: number;
+  readonly toMs: number;
+  /** Several elections in a row failed, which an old fault can explain too. */
+  readonly isLasting?: boolean;
+}
+
+interface MemberBurst extends Period {
+  readonly member: string;
+  readonly peers: readonly string[];
+}
+
+interface Group {
+  readonly cause: StatedCause | undefined;
+  readonly parts: { readonly member: string; readonly counted: PatternCount; readonly example: QuotedLine }[];
+  readonly bursts: MemberBurst[];
+}
+
+export interface Stated {
+  readonly cause: StatedCause;
+  readonly members: string;
+  readonly remedy: string;
+}
+
+/** The warnings and errors of all members, by stated cause or else by pattern, on the cluster's clock. */
+export class Complaints {
+  readonly #system: LoggedSystem;
+  readonly #groups = new Map<string, Group>();
+  readonly #names = new Map<string, string>();
+  /** When each member's log ends. */
+  readonly #endsMs = new Map<string, number>();
+
+  constructor(
+    system: LoggedSystem,
+    streams: readonly LogStream[],
+    members: readonly Member[],
+    clocks: { readonly offsets: readonly ClockOffset[]; readonly nearMs: number },
+  ) {
+    this.#system = system;
+    const writers = new Map<KeptLine, Member>();
+    for (const { member, line, sign, peer } of members.flatMap(({ log }) => log?.events ?? [])) {
+      writers.set(line, member);
+      if (peer !== null && 'peer' in sign && sign.peer !== undefined) this.#names.set(sign.peer, peer.name);
+    }
+    for (const stream of streams) {
+      const own = [...new Set(stream.kept.flatMap((line) => writers.get(line) ?? []))];
+      const aheadMs = clocks.offsets.find(({ member }) => member === own[0])?.aheadMs ?? 0;
+      const msOf = (ms: number): number =>
+        (stream.lastTime?.hasYear === false ? inYearNear(ms, clocks.nearMs) : ms) - aheadMs;
+      const name =
+        inSeries(
+          own.map((member) => member.name),
+          'or',
+        ) ||
+        (namesOfStream(stream)[0] ?? stream.file);
+      const endsMs = [stream.firstTime, stream.lastTime].map((time) => msOf(time?.ms ?? 0));
+      this.#endsMs.set(name, Math.max(this.#endsMs.get(name) ?? 0, ...endsMs));
+      for (const counted of stream.complaints.patterns) this.#add(counted, name, stream.file, msOf);
+    }
+  }
+
+  /**
+   * The fault that a log states for a lost leader. Refused connections only show that a member is down, and the rules
+   * for a lost leader say more about that.
+   *
+   * @param latestMs a fault that was first logged later is taken for a consequence
+   * @param member only this member's own complaints count
+   */
+  statedFor({ fromMs, isLasting }: Period, latestMs: number, member?: string): Stated | null {
+    const isTimely = (burst: MemberBurst): boolean =>
+      (isLasting === true || burst.fromMs >= fromMs - LEAD_MS) &&
+      burst.fromMs <= latestMs &&
+      burst.toMs >= fromMs - RETRY_MS &&
+      burst.member === (member ?? burst.member);
+    const [best] = [...this.#groups.values()]
+      .filter(
+        ({ cause, bursts }) =>
+          cause?.harms === 'elections' && cause.id !== 'refused' && bursts.some(isTimely),
+      )
+      .sort((a, b) => countOf(b) - countOf(a));
+    return best?.cause === undefined ? null : this.#stated(best.cause, best.bursts.filter(isTimely));
+  }
+
+  /**
+   * @param troubles the losses of a leader that no stall and no plan explains
+   * @param explaining the IDs of the stated causes that explain a loss
+   * @param lastWinMs a fault that ended before the last election has been cured
+   */
+  listed(troubles: readonly Period[], explaining: readonly string[], lastWinMs: number): Complaint[] {
+    const groups = [...this.#groups.values()];
+    const isNoise = ({ cause }: Group): boolean => cause?.harms === 'none';
+    const sum = (some: readonly Group[]): number => some.reduce((lines, group) => lines + countOf(group), 0);
+    const [total, unusual] = [sum(groups), sum(groups.filter((group) => !isNoise(group)))];
+    const isCurrent = ({ member, fromMs, toMs }: MemberBurst): boolean =>
+      (toMs >= (this.#endsMs.get(member) ?? 0) - RETRY_MS && toMs > lastWinMs + RETRY_MS / 5) ||
+      troubles.some((trouble) => fromMs <= trouble.toMs && toMs >= trouble.fromMs - RETRY_MS);
+    const roleOf = (group: Group): Complaint['role'] | null => {
+      const { cause, bursts } = group;
+      if (cause !== undefined && explaining.includes(cause.id)) return 'explains';
+      const dominates = (lines: number): boolean =>
+        countOf(group) >= Math.max(FEWEST_REPEATS, DOMINANT_SHARE * lines);
+      if (isNoise(group)) return dominates(total) ? 'frequent' : null;
+      if ((cause !== undefined || dominates(unusual)) && bursts.some(isCurrent)) return 'lasts';
+      const beganMs = bursts.reduce((first, { fromMs }) => Math.min(first, fromMs), Infinity);
+      if (troubles.some(({ fromMs }) => beganMs <= fromMs && beganMs >= fromMs - LEAD_MS)) return 'precedes';
+      return dominates(total) || (cause !== undefined && cause.id !== 'refused') ? 'frequent' : null;
+    };
+    const rankOf = ({ cause }: Group): number =>
+      cause === undefined
+        ? 3
+        : cause.id === 'refused'
+          ? 1
+          : { elections: 0, service: 2, none: 4 }[cause.harms];
+    return groups
+      .flatMap((group) => {
+        const role = roleOf(group);
+        return role === null ? [] : [{ group, role }];
+      })
+      .sort(
+        (a, b) =>
+          ROLES.indexOf(a.role) - ROLES.indexOf(b.role) ||
+          rankOf(a.group) - rankOf(b.group) ||
+          countOf(b.group) - countOf(a.group),
+      )
+      .slice(0, MOST_LISTED)
+      .flatMap(({ group, role }) => this.#complaint(group, role, group.bursts.filter(isCurrent)));
+  }
+
+  #add(counted: PatternCount, member: string, file: string, msOf: (ms: number) => number): void {
+    const { cause, pattern, example, bursts, isModelled } = counted;
+    if (isModelled && cause?.remedy === undefined) return;
+    const key = cause?.remedy === undefined ? pattern : cause.id;
+    const group = this.#groups.get(key) ?? { cause, parts: [], bursts: [] };
+    this.#groups.set(key, group);
+    const { line, text, time } = example;
+    group.parts.push({ member, counted, example: { file, line, member, atMs: time && msOf(time.ms), text } });
+    for (const { fromMs, toMs, peers } of bursts)
+      group.bursts.push({ member, peers, fromMs: msOf(fromMs), toMs: msOf(toMs) });
+  }
+
+  #stated(cause: StatedCause, bursts: readonly MemberBurst[]): Stated {
+    const members = inSeries([...new Set(bursts.map(({ member }) => member))].sort());
+    const named = new Set(bursts.flatMap(({ peers }) => peers).map((peer) => this.#names.get(peer) ?? peer));
+    const peers = inSeries([...named].sort().slice(0, MOST_LISTED)) || 'its peers';
+    return { cause, members, remedy: cause.remedy?.({ system: this.#system, members, peers }) ?? '' };
+  }
+
+  #complaint(group: Group, role: Complaint['role'], current: readonly MemberBurst[]): Complaint[] {
+    const { cause, parts, bursts } = group;
+    const [top] = parts.toSorted((a, b) => b.counted.count - a.counted.count);
+    if (top === undefined) return [];
+    const counts = new Map<string, number>();
+    for (const { member, counted } of parts) counts.set(member, (counts.get(member) ?? 0) + counted.count);
+    const remedy = cause && this.#stated(cause, current.length > 0 ? current : bursts).remedy;
+    const span = bursts.reduce<Period>(
+      (whole, { fromMs, toMs }) => ({
+        fromMs: Math.min(whole.fromMs, fromMs),
+        toMs: Math.max(whole.toMs, toMs),
+      }),
+      { fromMs: Infinity, toMs: -Infinity },
+    );
+    return [
+      {
+        pattern: top.counted.pattern,
+        cause:
+          cause === undefined
+            ? null
+            : { id: cause.id, what: cause.what, harms: cause.harms, remedy: remedy || null },
+        count: countOf(group),
+        members: [...counts].map(([name, count]) => ({ name, count })).sort((a, b) => b.count - a.count),
+        span: top.example.atMs === null ? null : span,
+        example: top.example,
+        role,
+      },
+    ];
+  }
+}
+
+function countOf({ parts }: Group): number {
+  return parts.reduce((lines, { counted }) => lines + counted.count, 0);
+}

@@ -1,0 +1,150 @@
+import type { LogTime } from '../../../shared/delays/logTime';
+import { copyOf, messageAt, type LogLine } from './lineFormats';
+import { timeOfLine } from './lineTime';
+import { patternKey, patternOf } from './messagePattern';
+import { STATED_CAUSES, type StatedCause } from './statedCauses';
+
+/** Past this many patterns in a stream, the rarer half of those without a stated cause is forgotten. */
+const MAX_PATTERNS = 200;
+/** Past this many, the two oldest bursts of a pattern become one. */
+const MAX_BURSTS = 200;
+const BURST_GAP_MS = 60_000;
+/** Parsing a time costs as much as reading a line, so a dense batch is dated by its last line. */
+const BATCH = 32;
+const MAX_PEERS = 6;
+const MAX_EXAMPLE = 400;
+
+const LEVEL =
+  /"(?:warn|error|fatal|panic)"| [WEC] \| |[[|\s](?:WARN|WRN|ERR|FTL|FATAL|EMER|warn\s|error\s|fatal\s|panic\s)/;
+/** For journald and collectors, which leave the level out of the line. */
+const ANY_LEVEL = /\d\d:\d\d|level"|[A-Z]{3}/;
+const COMPLAINING =
+  /fail|error|cannot|could not|unable|mismatch|reject(?:ing|ed) (?!Msg)|too (?:long|high)|exceed|removed/i;
+const NOTICE = new RegExp(STATED_CAUSES.flatMap(({ notice }) => notice ?? []).join('|'), 'iy');
+/** The other end that a line names. The first match counts. */
+const PEERS = [
+  /(?:remote-peer-id|remote-member-id|[",]peer-id)": ?"(\w+)"/,
+  /\b(?:peer|member|dial|read|write|remote) ([0-9a-f]{14,16})\b/,
+  /\b(?:from|peer)(?:=|":")(?:"?\{\w+ \S+ )?([\w.[\]:-]+:\d+)/,
+  /\blookup ([\w.-]+)/,
+  /\bdial tcp (\S+:\d+)/,
+  /^(\S+:\d+) - rid:/,
+  /^((?:tcp|ssl):\S+): /,
+];
+
+/** Lines of one pattern that are at most a minute apart. */
+export interface Burst {
+  fromMs: number;
+  toMs: number;
+  /** For a stated cause. */
+  readonly peers: string[];
+}
+
+/** The warnings and errors of one pattern in one stream. */
+export interface PatternCount {
+  readonly pattern: string;
+  readonly cause: StatedCause | undefined;
+  /** The dialect has a rule for the message, so the findings account for it. */
+  readonly isModelled: boolean;
+  readonly example: { readonly line: number; readonly text: string; readonly time: LogTime | null };
+  count: number;
+  /** Lines without a time make one burst at time 0. */
+  readonly bursts: Burst[];
+  readonly undated: LogLine[];
+}
+
+/** Counts a stream's warnings and errors by pattern, in bounded memory. */
+export class ComplaintTally {
+  readonly #byKey = new Map<number, PatternCount>();
+  readonly #unsettled = new Set<PatternCount>();
+
+  /** Complete after `settle`. */
+  get patterns(): PatternCount[] {
+    return [...this.#byKey.values()];
+  }
+
+  add(parsed: LogLine, line: number): void {
+    if (!isComplaint(parsed)) return;
+    const key = patternKey(parsed.text, parsed.messageStart);
+    const counted = this.#byKey.get(key) ?? this.#begin(key, parsed, line);
+    counted.count += 1;
+    const waiting = counted.undated.push(parsed);
+    if (waiting === 1) this.#unsettled.add(counted);
+    else if (waiting === BATCH) date(counted);
+  }
+
+  /** Lets go of the lines read so far, each of which keeps its chunk of the file in memory. */
+  settle(): void {
+    for (const counted of this.#unsettled) date(counted);
+    this.#unsettled.clear();
+  }
+
+  #begin(key: number, parsed: LogLine, line: number): PatternCount {
+    if (this.#byKey.size >= MAX_PATTERNS) this.#forgetRarest();
+    const { dialect, text, start, messageStart } = parsed;
+    const message = text.slice(messageStart, messageStart + 10 * MAX_EXAMPLE);
+    const example =
+      copyOf(text.slice(start, start + MAX_EXAMPLE)) + (text.length > start + MAX_EXAMPLE ? '…' : '');
+    const counted = {
+      pattern: copyOf(patternOf(text, messageStart)),
+      cause: STATED_CAUSES.find(({ words }) => words.test(message)),
+      isModelled: messageAt(dialect, text, messageStart) !== null,
+      example: { line, text: example, time: timeOfLine(parsed) },
+      count: 0,
+      bursts: [],
+      undated: [],
+    };
+    this.#byKey.set(key, counted);
+    return counted;
+  }
+
+  #forgetRarest(): void {
+    const isStated = ({ cause }: PatternCount): number => Number(cause?.remedy !== undefined);
+    const ranked = [...this.#byKey].sort(([, a], [, b]) => isStated(b) - isStated(a) || b.count - a.count);
+    for (const [key, counted] of ranked.slice(MAX_PATTERNS / 2)) {
+      this.#byKey.delete(key);
+      this.#unsettled.delete(counted);
+    }
+  }
+}
+
+function isComplaint({ text, start, messageStart }: LogLine): boolean {
+  const header = text.slice(start, messageStart);
+  if (LEVEL.test(header)) return true;
+  NOTICE.lastIndex = messageStart;
+  return NOTICE.test(text) || (!ANY_LEVEL.test(header) && COMPLAINING.test(text));
+}
+
+function date(counted: PatternCount): void {
+  const { undated, bursts } = counted;
+  const last = undated.at(-1);
+  const isDense = last !== undefined && undated.length > MAX_PEERS && extendBurst(counted, last);
+  for (const parsed of isDense ? [] : undated) {
+    if (extendBurst(counted, parsed)) continue;
+    const ms = timeOfLine(parsed)?.ms ?? 0;
+    bursts.push({ fromMs: ms, toMs: ms, peers: [] });
+    extendBurst(counted, parsed);
+  }
+  undated.length = 0;
+  const [oldest] = bursts;
+  if (oldest === undefined || bursts.length <= MAX_BURSTS) return;
+  for (const { fromMs, toMs } of bursts.splice(1, bursts.length - MAX_BURSTS)) {
+    oldest.fromMs = Math.min(oldest.fromMs, fromMs);
+    oldest.toMs = Math.max(oldest.toMs, toMs);
+  }
+}
+
+/** False if the line does not belong to the latest burst. */
+function extendBurst({ bursts, cause }: PatternCount, parsed: LogLine): boolean {
+  const burst = bursts.at(-1);
+  if (burst === undefined) return false;
+  const ms = timeOfLine(parsed)?.ms ?? burst.toMs;
+  if (ms < burst.fromMs - BURST_GAP_MS || ms > burst.toMs + BURST_GAP_MS) return false;
+  burst.fromMs = Math.min(burst.fromMs, ms);
+  burst.toMs = Math.max(burst.toMs, ms);
+  if (cause?.remedy === undefined || burst.peers.length >= MAX_PEERS) return true;
+  const message = parsed.text.slice(parsed.messageStart);
+  const peer = PEERS.find((words) => words.test(message))?.exec(message)?.[1];
+  if (peer !== undefined && !burst.peers.includes(peer)) burst.peers.push(copyOf(peer));
+  return true;
+}

@@ -1,0 +1,178 @@
+import { count, inSeries } from '../../../shared/basics/format';
+import type {
+  CurrentSetting,
+  RatedSetting,
+  RemedyAction,
+  SettingChange,
+} from '../../../shared/diagnosis/diagnosis';
+import { CAUSES, type Cause, type Election, type Findings } from '../../../shared/diagnosis/findings';
+import {
+  candidatesInWords,
+  incidentsOf,
+  isHandover,
+  lastingComplaint,
+  lengthInWords,
+} from '../../../shared/diagnosis/words';
+import { SYSTEMS } from '../../../shared/systems';
+import { diskRemedy, downRemedy, pauseRemedy } from '../diagnosis/checks';
+import { ANY_FAULT } from '../diagnosis/verdict';
+import { offersPreVote, TRAITS } from '../systemTraits';
+import type { Situation } from './askAdvisor';
+import { ofKind, type StallElection } from './stallElections';
+
+/** No timeout has any effect on these. */
+const UNAVOIDABLE: readonly Cause[] = ['crash', 'shutdown', 'transfer'];
+
+/**
+ * The one thing to do first: the remedy for a stated cause, else a change of settings, else the step for the latest or
+ * the most frequent loss of a leader. A request for more logs comes last.
+ */
+export function nextStep(
+  situation: Situation,
+  current: CurrentSetting,
+  change: SettingChange | null,
+  actions: readonly RemedyAction[],
+): string {
+  const { findings, stalls } = situation;
+  const { unresolved } = findings;
+  if (unresolved?.account?.statedCause) return unresolved.wouldDecide;
+  const stated = actions.find(({ statedCause }) => statedCause !== null);
+  if (stated !== undefined && stated.elections >= stalls.all.length + stalls.otherPausesMs.length)
+    return stated.text;
+  if (change !== null) return changeStep(situation, current, change);
+  const forStalls = stallStep(situation);
+  if (forStalls !== null) return forStalls;
+  if (unresolved === null) return electionStep(findings, actions);
+  if (unresolved.account === null) return faultStep(findings) ?? unresolved.wouldDecide;
+  return (
+    (unresolved.candidates.length >= ANY_FAULT.length ? complaintStep(findings) : null) ??
+    unresolved.wouldDecide
+  );
+}
+
+export function stepForOne(findings: Findings): string {
+  return `A single server cannot lose an election, so its timeouts do not matter. ${faultStep(findings) ?? ''}`.trim();
+}
+
+function changeStep({ findings, stalls }: Situation, current: CurrentSetting, change: SettingChange): string {
+  const total = incidentsOf(findings).length;
+  const prevented = change.prevented.length;
+  const cost = costOf(current, change);
+  const settings = changeInWords(current, change);
+  if (prevented > 0) return `With ${settings}, ${shareOf(prevented, total)} would not have happened${cost}.`;
+  const pause = `the leader then survives a stall of ${lengthInWords(change.survivesPauseMs)}`;
+  if (stalls.otherPausesMs.length > 0)
+    return `Raise the timeouts to ${settings}: ${pause} instead of ${lengthInWords(current.survivesPauseMs)}${cost}.`;
+  const caveat =
+    total === 0 ? '' : ' The logs do not show that this would have prevented any of these elections.';
+  return `The advisor recommends ${settings}: ${pause}${cost}.${caveat}`;
+}
+
+/** For elections that stalls or a returning follower caused, and that no longer timeout prevents. */
+function stallStep({ findings, stalls, configuration }: Situation): string | null {
+  const incidents = incidentsOf(findings);
+  const { name, needs } = SYSTEMS[findings.system];
+  const has = (kind: StallElection['kind']): boolean => ofKind(stalls, kind).length > 0;
+  if (stalls.all.length > 0 && needs === null) return `Fix the stalls: ${name} has no timeout settings.`;
+  if (has('too-long') || has('timeout'))
+    return 'Fix the stalls: no reasonable timeout would have outlasted them.';
+  const disruptions = incidents.filter(isDisruption).length;
+  if (disruptions > 0 && lacksPreVote(findings, configuration))
+    return `${TRAITS[findings.system].preVoteBy === 'flag' ? 'Enable PreVote' : 'Run a version with PreVote enabled'}: in ${shareOf(disruptions, incidents.length)}, a follower that had lost contact deposed a working leader.`;
+  if (has('unexplained') || has('unknown-length'))
+    return 'Find out why members stall: the logs do not show which timeout would have been long enough.';
+  if (!has('earlier') || findings.unresolved !== null) return null;
+  return `Keep the current settings: with them, ${shareOf(stalls.all.length, incidents.length)} would not have happened.`;
+}
+
+function electionStep(findings: Findings, actions: readonly RemedyAction[]): string {
+  const incidents = incidentsOf(findings);
+  const unplanned = incidents.filter((election) => election.cause !== 'transfer' && !isHandover(election));
+  const fault = faultStep(findings);
+  if (unplanned.length === 0) {
+    if (fault !== null) return fault;
+    if (incidents.length > 0)
+      return 'No change is needed: a handover is planned, and costs almost no downtime.';
+    if (findings.otherGroups.length > 0)
+      return 'Unless these streams and consumers were just created or moved, look for restarts, stalls and lost routes on their previous leaders.';
+    return findings.lacksRaftLines === true
+      ? 'Provide the unfiltered logs, at log level info.'
+      : 'These logs give no reason to change the timeouts.';
+  }
+  const known = actions.find(
+    ({ cause, what }) => cause !== 'transfer' && (cause !== 'unknown' || what !== null),
+  );
+  if (known !== undefined && unplanned.every(({ cause }) => UNAVOIDABLE.includes(cause)))
+    return `No timeout would have prevented ${shareOf(incidents.length, incidents.length, 'any')}. ${known.text}`;
+  const candidates = CAUSES.filter((cause) =>
+    unplanned.some((election) => election.candidates.includes(cause)),
+  );
+  return (
+    known?.text ?? fault ?? `Find the cause first: the logs allow for ${candidatesInWords({ candidates })}.`
+  );
+}
+
+/** For a fault that the logs show, whether or not it cost a leader. */
+function faultStep(findings: Findings): string | null {
+  const { stalls, system } = findings;
+  const [unreachable] = findings.unreachable;
+  const cause = lastingComplaint(findings)?.cause;
+  if (cause?.harms === 'elections' && cause.id !== 'refused') return cause.remedy;
+  if (unreachable?.isRefused === true) return downRemedy(system, unreachable.member, false);
+  const syncs = stalls.filter(({ kind }) => kind === 'disk');
+  const members = inSeries(
+    [...new Set((syncs.length > 0 ? syncs : stalls).map(({ member }) => member))].sort(),
+  );
+  if (syncs.length > 0)
+    return diskRemedy(
+      members,
+      syncs.map(({ ms }) => ms),
+    );
+  if (stalls.length > 0) return pauseRemedy(members);
+  return (
+    complaintStep(findings) ??
+    (unreachable === undefined
+      ? null
+      : `Check that ${unreachable.member} is running, and check the network to it: routes and firewalls.`)
+  );
+}
+
+function complaintStep(findings: Findings): string | null {
+  const complaint = lastingComplaint(findings);
+  if (complaint === undefined) return null;
+  const members = inSeries(complaint.members.map(({ name }) => name));
+  return (
+    complaint.cause?.remedy ??
+    `Start with that message, for which Raft Lab has no rule: look it up in the documentation and issues of ${SYSTEMS[findings.system].name}, and check what changed on ${members} before it began.`
+  );
+}
+
+function isDisruption({ cause, member, previousLeader, account }: Election): boolean {
+  if (account?.statedCause) return false;
+  if (cause === 'follower-stall') return true;
+  return cause === 'partition' && member !== null && previousLeader !== null && member !== previousLeader;
+}
+
+function lacksPreVote({ system }: Findings, { setting }: Situation['configuration']): boolean {
+  return offersPreVote(system) && !setting.elections.preVote;
+}
+
+/** "8 of these 9 elections" */
+function shareOf(part: number, total: number, all?: 'any'): string {
+  if (total === 1) return 'this election';
+  if (part < total) return `${count(part)} of these ${count(total)} elections`;
+  return `${all === undefined ? '' : 'any of '}these ${count(total)} elections`;
+}
+
+function changeInWords(current: RatedSetting, { setting }: RatedSetting): string {
+  const parts = setting.inShort.split(', ').filter((part) => !part.startsWith('no pre-vote'));
+  if (setting.elections.preVote && !current.setting.elections.preVote) parts.push('PreVote');
+  return inSeries(parts);
+}
+
+function costOf(current: CurrentSetting, change: RatedSetting): string {
+  const [from, to] = [current.crashDowntimeMs.p50, change.crashDowntimeMs.p50];
+  if (from === null || to === null) return '';
+  const than = current.source === 'assumed' ? ' than with the assumed settings' : '';
+  return `; a real crash would cost about ${lengthInWords(Math.abs(to - from))} ${to < from ? 'less' : 'more'}${than}`;
+}
