@@ -126,7 +126,7 @@ it('reads every line of a log of several chunks, and of a compressed one', async
   await region('What happened').waitFor();
   const files = await region('Source').innerText();
   for (const text of [long, m2!])
-    expect(files).toContain(`of ${text.trimEnd().split('\n').length} lines understood`);
+    expect(files).toContain(`of ${text.trimEnd().split('\n').length} lines read`);
 });
 
 it('watches a cluster, at an address that a reload comes back to', async () => {

@@ -88,12 +88,12 @@ describe('the files', () => {
     expect(useDiagnosisStore().files).toEqual([]);
   });
 
-  it('say how many lines were understood, or why they were not used', async () => {
+  it('say how many lines were read, or why they were not used', async () => {
     const otherFiles = [{ name: 'cat.png', usedAs: null, detail: 'It is binary.' }];
     await diagnosed({ ...CRASH, remedy: { ...CRASH.remedy, otherFiles } });
     drop({ 'cat.png': 'x' });
     await shows('Not used. It is binary.');
-    await shows('98 of 100 lines understood');
+    await shows('98 of 100 lines read');
   });
 
   it('leave no earlier result after an error', async () => {

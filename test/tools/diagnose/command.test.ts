@@ -59,7 +59,7 @@ it('the answer comes first, then what to do, then the log lines with their place
     /^\n1 election in \d+ s; it followed an fsync of 3 s on the leader\.\nWith election-timeout 5000 ms/,
   );
   expect(out).toMatch(
-    /What to do.*term 3: m3 won · leader stall \(disk\).*m1\.log:\d+ .*slow fdatasync.*Understood \d+/s,
+    /What to do.*term 3: m3 won · leader stall \(disk\).*m1\.log:\d+ .*slow fdatasync.*Read \d+/s,
   );
   expect(out).toMatch(/truth\.json: Not used/);
 });

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { seededRandom } from '../../../src/node/random';
 import { LabError } from '../../../src/shared/basics/errors';
+import { headlineOf } from '../../../src/shared/diagnosis/words';
 import { ALL_INCIDENTS, asFiles, findingsOf, HARD_INCIDENTS, linesOf, timesOf } from './incidents';
 
 /** `RAFT_LAB_SEEDS=1000` tries more excerpts of each incident. */
@@ -63,5 +64,46 @@ it.each([...ALL_INCIDENTS, ...HARD_INCIDENTS].map((one) => [one.name, one]))(
       }
     }
     expect(wrong).toEqual([]);
+  },
+);
+
+/** How a headline names each cause. */
+const NAMES = {
+  crash: /crash|died|restart|refused|no quorum/,
+  shutdown: /shutdown|told to stop|stop signal|hand(ed )?over/,
+  transfer: /transfer|hand(ed )?over/,
+  'leader-stall': /stall|fsync/,
+  'follower-stall': /stall|fsync|returned|deposed/,
+  partition: /partition|returned|deposed|respond|others have a leader|could not be reached/,
+};
+const STEPS = 40;
+
+it.each(ALL_INCIDENTS.filter(({ cause }) => cause in NAMES).map((one) => [one.name, one]))(
+  'extending an excerpt of %s never loses the right cause from the headline',
+  async (_, { logs, cause }) => {
+    const timed = Object.entries(logs).map(timedLines);
+    const seconds = [...new Set(timed.flatMap((log) => log.seconds))].sort((a, b) => a - b);
+    const stride = Math.ceil(seconds.length / STEPS);
+    const endings = seconds.filter((_second, at) => (seconds.length - 1 - at) % stride === 0);
+    const lost = [];
+    let named = 0;
+    for (const members of [timed, ...timed.map((log) => [log])]) {
+      let earlier = null;
+      for (const end of endings) {
+        const files = members
+          .map(({ member, lines, seconds: own }) => [`${member}.log`, lines.filter((_line, at) => own[at] <= end).join('\n')])
+          .filter(([, text]) => text !== '');
+        const headline = await findingsOf(Object.fromEntries(files)).then(headlineOf, (error: unknown) => {
+          if (error instanceof LabError && /known format|is empty/.test(error.message)) return '';
+          throw error;
+        });
+        const isNamed = NAMES[cause].test(headline);
+        if (earlier !== null && !isNamed) lost.push(`${members.map(({ member }) => member).join()}: "${earlier}" became "${headline}"`);
+        earlier = isNamed ? headline : null;
+        named += Number(isNamed);
+      }
+    }
+    expect(lost).toEqual([]);
+    expect(named).toBeGreaterThan(0);
   },
 );

@@ -203,7 +203,7 @@ it('a paste that ends within a term’s number has no extra election', async () 
     ).toEqual([120]);
 });
 
-it('says how many lines were understood, and hands on the other files', async () => {
+it('says how many lines were read, and hands on the other files', async () => {
   const { findings, otherFiles } = await readLogs({
     'm1.log': `$ kubectl logs etcd-0\n\n${incident('etcd-17').logs['m1']!}`,
     'etcd.yaml': 'election-timeout: 1000\n',

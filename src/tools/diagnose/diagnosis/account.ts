@@ -4,6 +4,7 @@ import type { Complaints, Period, Stated } from './complaints';
 import { NEARBY_MS, type Episode } from './episode';
 import { exitOf } from './leaderExit';
 import { lossIn, type Loss, type Trouble } from './lostLeader';
+import { isTimeout } from './member';
 import type { Verdict } from './verdict';
 
 /** A stated cause outranks an inferred one, and leaves nothing for a timeout to outlast. */
@@ -66,7 +67,7 @@ function troublesIn(episode: Episode): Trouble[] {
     .map((member) => ({
       member,
       exit: ended?.member === member ? ended : undefined,
-      timeouts: episode.timeouts(member),
+      timeouts: episode.campaign(member).filter(isTimeout),
       other: undefined,
       events: episode.campaign(member),
     }))

@@ -4,7 +4,7 @@ import type { Cause } from '../../../shared/diagnosis/findings';
 import { lengthInWords, periodInWords } from '../../../shared/diagnosis/words';
 import { awayRemedy, crashRemedy, diskRemedy, downRemedy, pauseRemedy, preVoteCheck } from './checks';
 import { NEARBY_MS, SLACK_MS, type Cluster } from './episode';
-import { eventsBetween, is, isTimeout, leaderIn, termOf, type LogEvent, type Member } from './member';
+import { eventsBetween, is, isTimeout, termOf, type LogEvent, type Member } from './member';
 import { unbrokenMs } from './outage';
 import { byPeer, isRefused } from './unreachable';
 import { ANY_FAULT } from './verdict';
@@ -40,6 +40,8 @@ export interface Loss {
 const CHURN_TERMS = 3;
 /** Shorter stalls depose no leader with any default timeout. */
 const LEAST_STALL_MS = 800;
+/** A leader stops reporting a gap in contact when it steps down, so the gap was longer than logged. */
+const ASSUMED_GAP_FACTOR = 2;
 const NETWORK_OR_STALL: readonly Cause[] = ['partition', 'leader-stall', 'follower-stall'];
 const SILENT_LEADER = 'followers stopped hearing from their leader';
 
@@ -213,9 +215,6 @@ function cutOff({ system }: Cluster, { timeouts }: Trouble, exit: LogEvent, unti
       evidence,
     };
   }
-  // The gap had ended when the leader won again. Otherwise its length is open, and it is assumed to be as long again.
-  const regained = eventsBetween(member, atMs, untilMs + SLACK_MS).find((event) => leaderIn(event) !== null);
-  const sinceMs = (regained ?? timeouts[0] ?? exit).atMs - atMs;
   const isBrief = silencesMs.length > 0 && !mayBeDown && timeouts.length <= 1;
   const length = silencesMs.length === 0 ? '' : ` for ${lengthInWords(silenceMs)}`;
   return {
@@ -223,9 +222,7 @@ function cutOff({ system }: Cluster, { timeouts }: Trouble, exit: LogEvent, unti
     what: 'a gap in which no majority responded to the leader',
     candidates,
     wouldDecide: `${check}${down === '' ? '' : ` ${downRemedy(system, down, untilMs < Infinity)}`}${mayBeDown && down === '' ? ' Check too that the other members were running.' : ''}`,
-    ...(isBrief && {
-      pauseMs: Math.round(silenceMs + Math.max(regained === undefined ? silenceMs : 0, sinceMs)),
-    }),
+    ...(isBrief && { pauseMs: Math.round(ASSUMED_GAP_FACTOR * silenceMs) }),
     evidence,
   };
 }
