@@ -223,6 +223,8 @@ export interface Findings {
   /** The few that matter most, in the order of their roles. */
   readonly complaints: readonly Complaint[];
   readonly unreachable: readonly UnreachableMember[];
+  /** Members that kept starting elections, and then found their leader still in office. */
+  readonly cutOff: readonly string[];
   /** The most frequent first. */
   readonly otherGroups: readonly GroupElections[];
   /** Those that caused an election, and all others of 500 ms or more, in order of time. */

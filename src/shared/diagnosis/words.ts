@@ -90,10 +90,15 @@ function complaintInHeadline(findings: Findings): string[] {
   )
     return [];
   const { members, cause, pattern } = complaint;
-  const says = cause === null ? `repeats “${shortened(pattern)}”` : `reports ${cause.what}`;
-  return [
-    `the log of ${inSeries(members.map(({ name }) => name).sort())} ${says} (${plural(complaint.count, 'line')})`,
-  ];
+  const says = `${logsReport(members.map(({ name }) => name).sort())} ${cause?.what ?? `“${shortened(pattern)}”`}`;
+  return [`${says} (${plural(complaint.count, 'line')})`];
+}
+
+/** "the logs of m1 and m2 report" */
+export function logsReport(members: readonly string[]): string {
+  return members.length > 1
+    ? `the logs of ${inSeries(members)} report`
+    : `the log of ${inSeries(members)} reports`;
 }
 
 const MAX_PATTERN = 160;
@@ -124,7 +129,7 @@ export function accountShown({ cause, account }: Election): Account | null {
 const MOST_GROUPS_NAMED = 3;
 
 /** Clauses on unreachable members and on other Raft groups. None begins with a name, which must keep its case. */
-function otherTroubleInWords({ unreachable, unresolved, otherGroups }: Findings): string[] {
+function otherTroubleInWords({ unreachable, unresolved, otherGroups, cutOff }: Findings): string[] {
   const names = unreachable.map(({ member }) => member);
   const total = otherGroups.reduce((sum, { elections }) => sum + elections, 0);
   const afterStall = otherGroups.reduce((sum, group) => sum + group.afterStall, 0);
@@ -139,6 +144,9 @@ function otherTroubleInWords({ unreachable, unresolved, otherGroups }: Findings)
     ...(names.length === 0 || unresolved !== null
       ? []
       : [`the ${names.length === 1 ? 'member' : 'members'} ${inSeries(names)} could not be reached`]),
+    ...(cutOff.length === 0
+      ? []
+      : [`for a while, ${inSeries(cutOff)} lost contact while the others kept their leader`]),
     ...(total === 0
       ? []
       : [`${plural(total, 'election')} of a stream or consumer leader (${groups})${stalled}`]),

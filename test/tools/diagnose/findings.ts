@@ -59,6 +59,7 @@ export function findingsOf(incidents: readonly Election[], changed: Partial<Find
     elections: elections.map((one, place) => ({ ...one, term: place + 2 })),
     unresolved: null,
     complaints: [],
+    cutOff: [],
     unreachable: [],
     otherGroups: [],
     stalls: incidents.flatMap(({ stall }) => stall ?? []),

@@ -19,7 +19,11 @@ const diagnosisOf = (files, given = {}) =>
 
 it.each([
   ['vault-deposed.log', /returned with a newer term and deposed the leader/, /PreVote/],
-  ['nomad-lost-quorum.log', /192.0.2.2:4647 and 192.0.2.3:4647 did not respond for 641 ms/, /network.*stall/],
+  [
+    'nomad-lost-quorum.log',
+    /192.0.2.2:4647 and 192.0.2.3:4647 did not respond for 641 ms/,
+    /^Raise the timeouts to raft_multiplier 5/,
+  ],
   ['ovn-grep.log', /^Terms rose by 13 in 2 min/, /log of the leader/],
   ['k3s-fsync-only.log', /1 fsync of 8.1 s on box1/, /^Fix the disk of box1/],
   ['k3s-peer-down.log', /b2c3d4e5f6071822 \(192.0.2.2:2380\) could not be reached/, /network/],

@@ -108,12 +108,12 @@ describe('no change is advised', () => {
       'after a crash',
       findingsOf([election('crash')]),
       /^No timeout would have prevented this/,
-      /why m1 died/,
+      /why m1 ended/,
     ],
     [
       'after a partition',
       findingsOf([election('partition')]),
-      /^These logs give no reason/,
+      /^Check the network between m1/,
       /network between m1/,
     ],
     [
@@ -178,7 +178,7 @@ describe('no change is advised', () => {
         [],
       ).headline;
     expect(headline('m3')).toMatch(/^Enable PreVote: in this election/);
-    expect(headline('m1')).not.toContain('PreVote');
+    expect(headline('m1')).toMatch(/^Check the network/);
   });
 
   it('but PreVote is, after a partition without it', () => {

@@ -358,7 +358,7 @@ describe('the entries of stated causes', () => {
     'gives %s short remedies that advise no timeout and keep a majority',
     (system) => {
       const remedies = STATED_CAUSES.flatMap(
-        ({ remedy }) => remedy?.({ system, members: 'm1 and m2', peers: 'its peers' }) ?? [],
+        ({ remedy }) => remedy?.({ system, members: 'm1 and m2', peers: 'm3', all: 'm1, m2 and m3' }) ?? [],
       );
       expect(remedies.filter((text) => !/^[A-Z].*\.$/.test(text) || text.split('. ').length > 2)).toEqual([]);
       expect(remedies.filter((text) => /timeout|undefined/i.test(text))).toEqual([]);

@@ -1,5 +1,6 @@
 import type { Account } from '../../../shared/diagnosis/findings';
-import { isHandover } from '../../../shared/diagnosis/words';
+import { isHandover, logsReport } from '../../../shared/diagnosis/words';
+import { crashRemedy } from './checks';
 import type { Complaints, Period, Stated } from './complaints';
 import { NEARBY_MS, type Episode } from './episode';
 import { exitOf } from './leaderExit';
@@ -11,7 +12,7 @@ import type { Verdict } from './verdict';
 export function accountOf(loss: Loss | null, stated: Stated | null): Account | null {
   if (stated !== null) {
     const { cause, members, remedy } = stated;
-    const summary = `the log of ${members} reports ${cause.what}${loss?.what ? `; ${loss.summary}` : ''}`;
+    const summary = `${logsReport(members)} ${cause.what}${loss?.what ? `; ${loss.summary}` : ''}`;
     return { summary, what: cause.what, nextStep: remedy, statedCause: cause.id, pauseMs: null };
   }
   if (loss === null || loss.what === null) return null;
@@ -55,7 +56,23 @@ export function accountBefore(episode: Episode, verdict: Verdict, complaints: Co
     period.toMs,
     fits ? loss.reportedBy?.name : undefined,
   );
-  return accountOf(fits && (cause === 'unknown' || loss.pauseMs !== undefined) ? loss : null, stated);
+  const account = accountOf(
+    fits && (cause === 'unknown' || loss.pauseMs !== undefined) ? loss : null,
+    stated,
+  );
+  const refusals = account === null && candidates.includes('crash') ? complaints.refusalsIn(period) : null;
+  if (refusals === null) return account;
+  const {
+    peers,
+    cause: { what },
+  } = refusals;
+  return {
+    summary: `connections to ${peers} were refused`,
+    what,
+    nextStep: crashRemedy(peers),
+    statedCause: null,
+    pauseMs: null,
+  };
 }
 
 function troublesIn(episode: Episode): Trouble[] {

@@ -22,7 +22,7 @@ export function crashRemedy(members: string): string {
 export function downRemedy(system: LoggedSystem, peers: string, isOver: boolean): string {
   const refused = STATED_CAUSES.find(({ id }) => id === 'refused');
   return (
-    (isOver ? undefined : refused?.remedy?.({ system, members: 'the other members', peers })) ??
+    (isOver ? undefined : refused?.remedy?.({ system, members: 'the other members', peers, all: peers })) ??
     crashRemedy(peers)
   );
 }

@@ -2,7 +2,7 @@ import { inSeries } from '../../../shared/basics/format';
 import type { Complaint, LoggedSystem, QuotedLine } from '../../../shared/diagnosis/findings';
 import type { PatternCount } from '../logs/complaintTally';
 import type { KeptLine, LogStream } from '../logs/logStream';
-import type { StatedCause } from '../logs/statedCauses';
+import { STATED_CAUSES, type StatedCause } from '../logs/statedCauses';
 import type { ClockOffset } from './clocks';
 import type { Member } from './member';
 import { inYearNear } from './streamLines';
@@ -12,6 +12,8 @@ import { namesOfStream } from './streamNames';
 const LEAD_MS = 120_000;
 /** Members retry a peer more often than this, so a fault that is not reported for longer has ended. */
 export const RETRY_MS = 15_000;
+/** Complaints about a fault can go on for this long after an election has shown it to be over. */
+const NEARBY_WIN_MS = 3000;
 const MOST_LISTED = 5;
 /** A message dominates with this share of the warnings and errors, and at least `FEWEST_REPEATS` lines. */
 const DOMINANT_SHARE = 0.3;
@@ -39,7 +41,8 @@ interface Group {
 
 export interface Stated {
   readonly cause: StatedCause;
-  readonly members: string;
+  readonly members: readonly string[];
+  readonly peers: string;
   readonly remedy: string;
 }
 
@@ -81,24 +84,44 @@ export class Complaints {
   }
 
   /**
-   * The fault that a log states for a lost leader. Refused connections only show that a member is down, and the rules
-   * for a lost leader say more about that.
+   * The fault that a log states for a lost leader. Refused connections show only that a member is down, so they do not
+   * count.
    *
    * @param latestMs a fault that was first logged later is taken for a consequence
    * @param member only this member's own complaints count
    */
-  statedFor({ fromMs, isLasting }: Period, latestMs: number, member?: string): Stated | null {
+  statedFor(period: Period, latestMs: number, member?: string): Stated | null {
+    return this.#during(
+      period,
+      latestMs,
+      (cause) => cause?.harms === 'elections' && cause.id !== 'refused',
+      member,
+    );
+  }
+
+  refusalsIn(period: Period): Stated | null {
+    return this.#during(period, period.toMs, (cause) => cause?.id === 'refused');
+  }
+
+  #during(
+    { fromMs, isLasting }: Period,
+    latestMs: number,
+    isWanted: (cause: Group['cause']) => boolean,
+    member?: string,
+  ): Stated | null {
     const isTimely = (burst: MemberBurst): boolean =>
       (isLasting === true || burst.fromMs >= fromMs - LEAD_MS) &&
       burst.fromMs <= latestMs &&
       burst.toMs >= fromMs - RETRY_MS &&
       burst.member === (member ?? burst.member);
-    const [best] = [...this.#groups.values()]
-      .filter(
-        ({ cause, bursts }) =>
-          cause?.harms === 'elections' && cause.id !== 'refused' && bursts.some(isTimely),
-      )
-      .sort((a, b) => countOf(b) - countOf(a));
+    const timely = [...this.#groups.values()].filter(
+      ({ cause, bursts }) => isWanted(cause) && bursts.some(isTimely),
+    );
+    const most = Math.max(...timely.map(countOf));
+    // One fault can have a specific and a general wording, and the table has the specific one first.
+    const [best] = timely
+      .filter((group) => 10 * countOf(group) >= most)
+      .sort((a, b) => placeOf(a) - placeOf(b));
     return best?.cause === undefined ? null : this.#stated(best.cause, best.bursts.filter(isTimely));
   }
 
@@ -112,19 +135,29 @@ export class Complaints {
     const isNoise = ({ cause }: Group): boolean => cause?.harms === 'none';
     const sum = (some: readonly Group[]): number => some.reduce((lines, group) => lines + countOf(group), 0);
     const [total, unusual] = [sum(groups), sum(groups.filter((group) => !isNoise(group)))];
-    const isCurrent = ({ member, fromMs, toMs }: MemberBurst): boolean =>
-      (toMs >= (this.#endsMs.get(member) ?? 0) - RETRY_MS && toMs > lastWinMs + RETRY_MS / 5) ||
-      troubles.some((trouble) => fromMs <= trouble.toMs && toMs >= trouble.fromMs - RETRY_MS);
+    const isCurrent = ({ member, fromMs, toMs }: MemberBurst): boolean => {
+      const endMs = this.#endsMs.get(member) ?? 0;
+      return (
+        (toMs >= endMs - RETRY_MS && toMs >= Math.min(endMs, lastWinMs + NEARBY_WIN_MS)) ||
+        troubles.some((trouble) => fromMs <= trouble.toMs && toMs >= trouble.fromMs - RETRY_MS)
+      );
+    };
     const roleOf = (group: Group): Complaint['role'] | null => {
       const { cause, bursts } = group;
       if (cause !== undefined && explaining.includes(cause.id)) return 'explains';
       const dominates = (lines: number): boolean =>
         countOf(group) >= Math.max(FEWEST_REPEATS, DOMINANT_SHARE * lines);
       if (isNoise(group)) return dominates(total) ? 'frequent' : null;
-      if ((cause !== undefined || dominates(unusual)) && bursts.some(isCurrent)) return 'lasts';
+      const isNotable =
+        cause === undefined
+          ? dominates(unusual)
+          : cause.harms === 'elections' || countOf(group) >= Math.min(FEWEST_REPEATS, total);
+      if (isNotable && bursts.some(isCurrent)) return 'lasts';
       const beganMs = bursts.reduce((first, { fromMs }) => Math.min(first, fromMs), Infinity);
       if (troubles.some(({ fromMs }) => beganMs <= fromMs && beganMs >= fromMs - LEAD_MS)) return 'precedes';
-      return dominates(total) || (cause !== undefined && cause.id !== 'refused') ? 'frequent' : null;
+      return dominates(total) || (cause !== undefined && isNotable && cause.id !== 'refused')
+        ? 'frequent'
+        : null;
     };
     const rankOf = ({ cause }: Group): number =>
       cause === undefined
@@ -160,10 +193,15 @@ export class Complaints {
   }
 
   #stated(cause: StatedCause, bursts: readonly MemberBurst[]): Stated {
-    const members = inSeries([...new Set(bursts.map(({ member }) => member))].sort());
-    const named = new Set(bursts.flatMap(({ peers }) => peers).map((peer) => this.#names.get(peer) ?? peer));
-    const peers = inSeries([...named].sort().slice(0, MOST_LISTED)) || 'its peers';
-    return { cause, members, remedy: cause.remedy?.({ system: this.#system, members, peers }) ?? '' };
+    const members = [...new Set(bursts.map(({ member }) => member))].sort();
+    const aliases = new Set(bursts.flatMap((burst) => burst.peers));
+    const named = [...new Set([...aliases].map((peer) => this.#names.get(peer) ?? peer))]
+      .sort()
+      .slice(0, MOST_LISTED);
+    const others = named.length > 0 ? named : ['the peer in the message'];
+    const [peers, all] = [inSeries(others), inSeries([...new Set([...members, ...others])])];
+    const remedy = cause.remedy?.({ system: this.#system, members: inSeries(members), peers, all }) ?? '';
+    return { cause, members, peers, remedy };
   }
 
   #complaint(group: Group, role: Complaint['role'], current: readonly MemberBurst[]): Complaint[] {
@@ -199,4 +237,8 @@ export class Complaints {
 
 function countOf({ parts }: Group): number {
   return parts.reduce((lines, { counted }) => lines + counted.count, 0);
+}
+
+function placeOf({ cause }: Group): number {
+  return STATED_CAUSES.findIndex((one) => one === cause);
 }

@@ -1,3 +1,4 @@
+import { LabError } from '../../../shared/basics/errors';
 import {
   MAX_TIMELINES,
   type Election,
@@ -12,7 +13,7 @@ import { alignClocks } from './clocks';
 import { Complaints, type Period } from './complaints';
 import { electionIn } from './election';
 import { Episode, type Cluster } from './episode';
-import { is, placeAfter, timeOf, type LogEvent } from './member';
+import { is, placeAfter, timeOf, type LogEvent, type Member } from './member';
 import { membersIn } from './memberLogs';
 import { hasRaftLines, notesOn, refuseSeveralClusters } from './notes';
 import { otherGroupsIn } from './otherGroups';
@@ -20,18 +21,48 @@ import { sightingsOf } from './sightings';
 import { asLogged, stallsOf } from './stalls';
 import { timeoutBoundsIn } from './timeoutBounds';
 import { hasUnequalTimeouts, TimingHistory } from './timing';
-import { unreachableIn } from './unreachable';
+import { cutOffIn, unreachableIn } from './unreachable';
 import { unresolvedIn } from './unresolved';
 import { wonTermsOf, type WonTerm } from './wonTerms';
 
 /** Shorter ones fill the logs of busy clusters, and are thinned out when those are read. */
 const MIN_LISTED_STALL_MS = 500;
 
-/** @param streams at least one, all of this system */
+/** Causes that make the logs of one cluster look like those of several. */
+const CONFUSING = ['cluster-id', 'member-id', 'duplicate'];
+
+/**
+ * @param streams at least one, all of this system
+ * @throws LabError `bad-file` for the logs of several clusters, unless they complain of just that
+ */
 export function findingsIn(system: LoggedSystem, streams: readonly LogStream[]): Omit<Findings, 'files'> {
   const dated = streams.flatMap(({ lastTime }) => (lastTime?.hasYear === true ? [lastTime.ms] : []));
   const nearMs = dated.length > 0 ? Math.max(...dated) : Date.now();
-  const members = streams[0] === undefined ? [] : membersIn(streams, streams[0].dialect, nearMs);
+  try {
+    return findingsOf(
+      system,
+      streams,
+      streams[0] ? membersIn(streams, streams[0].dialect, nearMs) : [],
+      nearMs,
+    );
+  } catch (error) {
+    const isStated = streams.some(({ complaints }) =>
+      complaints.patterns.some(({ cause }) => CONFUSING.includes(cause?.id ?? '')),
+    );
+    if (!(error instanceof LabError) || !isStated) throw error;
+    const notes = [
+      'The elections were not analyzed, because the members contradict each other. Diagnose each log on its own to see them.',
+    ];
+    return { ...findingsOf(system, streams, [], nearMs), notes };
+  }
+}
+
+function findingsOf(
+  system: LoggedSystem,
+  streams: readonly LogStream[],
+  members: readonly Member[],
+  nearMs: number,
+): Omit<Findings, 'files'> {
   const sightings = new Map(members.map((member) => [member, sightingsOf(member)]));
   refuseSeveralClusters(system, sightings);
   const offsets = alignClocks(sightings);
@@ -94,6 +125,7 @@ export function findingsIn(system: LoggedSystem, streams: readonly LogStream[]):
     unresolved,
     complaints: listed,
     unreachable: unreachableIn(members),
+    cutOff: cutOffIn(members),
     otherGroups,
     stalls: stallsIn(cluster, terms, elections),
     notes: notesOn({

@@ -73,8 +73,12 @@ function lostQuorum(
   const first = exit?.member === witness?.member ? exit : witness?.timeouts[0];
   const lastMs = witness?.timeouts.at(-1)?.atMs;
   if (witness === undefined || first === undefined || lastMs === undefined) return null;
+  const wasAway = (peer: Member | null | undefined): boolean =>
+    !peer ||
+    (peer.log?.span?.toMs ?? -Infinity) < lastMs ||
+    eventsBetween(peer, first.atMs + SLACK_MS, untilMs)[0]?.sign.type === 'started';
   const reports = [...byPeer(eventsBetween(witness.member, first.atMs - NEARBY_MS, untilMs))].filter(
-    ([, own]) => (own[0]?.peer?.log?.span?.toMs ?? -Infinity) < lastMs,
+    ([, own]) => wasAway(own[0]?.peer),
   );
   const voters = sizes.at(-1)?.sign.count ?? Math.max(3, members.length, reports.length + 1);
   const areDown = reports.every(([, own]) => isRefused(own));

@@ -1,6 +1,6 @@
 import type { UnreachableMember } from '../../../shared/diagnosis/findings';
 import { RETRY_MS } from './complaints';
-import { is, leaderIn, quoted, type EventOf, type LogEvent, type Member } from './member';
+import { is, isTimeout, leaderIn, quoted, termOf, type EventOf, type LogEvent, type Member } from './member';
 
 type Report = EventOf<'peerLost'>;
 
@@ -47,4 +47,21 @@ export function unreachableIn(members: readonly Member[]): UnreachableMember[] {
     const member = address === undefined || address === name ? name : `${name} (${address})`;
     return [{ member, isRefused: isRefused(reports), evidence: quoted([last]) }];
   });
+}
+
+/** The members that timed out repeatedly, and then followed the same leader in the same term. */
+export function cutOffIn(members: readonly Member[]): string[] {
+  const foundAgain = ({ log }: Member): boolean => {
+    let [known, timeouts]: [LogEvent | undefined, number] = [undefined, 0];
+    for (const event of log?.events ?? []) {
+      if (isTimeout(event)) timeouts += 1;
+      else if (is('started')(event)) known = undefined;
+      else if (leaderIn(event) !== null) {
+        if (timeouts > 1 && known && termOf(event) !== null && termOf(event) === termOf(known)) return true;
+        [known, timeouts] = [event, 0];
+      }
+    }
+    return false;
+  };
+  return members.filter(foundAgain).map(({ name }) => name);
 }

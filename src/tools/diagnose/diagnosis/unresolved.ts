@@ -30,11 +30,17 @@ export function unresolvedIn(
     .filter(({ exit, timeouts, other }) => exit !== undefined || timeouts.length > 0 || other !== undefined);
   if (troubles.length === 0) return null;
   const standing = troubles.flatMap(({ timeouts }) => timeouts.slice(1, 2));
-  const refusal = members
-    .filter((member) => !troubles.some((trouble) => trouble.member === member))
+  const calm = members.filter((member) => !troubles.some((trouble) => trouble.member === member));
+  const isAfterStanding = (ms: number): boolean => standing.some((second) => ms >= second.atMs);
+  const refusal = calm
     .flatMap(({ log }) => log?.events.findLast(isRefusalForLeader) ?? [])
-    .find(({ atMs }) => standing.some((second) => atMs >= second.atMs));
-  const isCutOff = refusal !== undefined && troubles.every(({ exit }) => exit === undefined);
+    .find(({ atMs }) => isAfterStanding(atMs));
+  // Without a leader, these members would have timed out too.
+  const witnesses = calm.filter(
+    ({ log }) => log?.isPartial === false && isAfterStanding(log.span?.toMs ?? 0),
+  );
+  const content = refusal?.member ?? (witnesses.length > troubles.length ? witnesses[0] : undefined);
+  const isCutOff = content !== undefined && troubles.every(({ exit }) => exit === undefined);
   const happened = inSeries(troubles.map(inWords));
   const loss = isCutOff ? isolation(troubles) : lossIn(cluster, troubles, Infinity);
   const { summary, candidates, wouldDecide, evidence = [] } = loss;
@@ -46,7 +52,7 @@ export function unresolvedIn(
     wouldDecide: account?.nextStep ?? wouldDecide,
     account,
     explanation: isCutOff
-      ? `${happened}, while ${refusal.member.name} still had a leader.`
+      ? `${happened}, while ${content.name} still had a leader.`
       : `The logs name no leader after ${happened}.`,
     evidence: quoted([
       ...troubles.flatMap(({ member, exit, timeouts, other }) => [

@@ -19,16 +19,16 @@ const LEVEL =
 /** For journald and collectors, which leave the level out of the line. */
 const ANY_LEVEL = /\d\d:\d\d|level"|[A-Z]{3}/;
 const COMPLAINING =
-  /fail|error|cannot|could not|unable|mismatch|reject(?:ing|ed) (?!Msg)|too (?:long|high)|exceed|removed/i;
+  /fail|error|panic|corrupt|cannot|could not|unable|mismatch|reject(?:ing|ed) (?!Msg)|too (?:long|high)|exceed|removed/i;
 const NOTICE = new RegExp(STATED_CAUSES.flatMap(({ notice }) => notice ?? []).join('|'), 'iy');
 /** The other end that a line names. The first match counts. */
 const PEERS = [
-  /(?:remote-peer-id|remote-member-id|[",]peer-id)": ?"(\w+)"/,
+  /(?:remote-peer-id(?:-from)?|remote-member-id|removed-\w+-id|[",]peer-id)": ?"(\w+)"/,
   /\b(?:peer|member|dial|read|write|remote) ([0-9a-f]{14,16})\b/,
   /\b(?:from|peer)(?:=|":")(?:"?\{\w+ \S+ )?([\w.[\]:-]+:\d+)/,
   /\blookup ([\w.-]+)/,
   /\bdial tcp (\S+:\d+)/,
-  /^(\S+:\d+) - rid:/,
+  /^(\S+):\d+ - rid:/,
   /^((?:tcp|ssl):\S+): /,
 ];
 
@@ -63,12 +63,13 @@ export class ComplaintTally {
     return [...this.#byKey.values()];
   }
 
-  add(parsed: LogLine, line: number): void {
+  /** @param dated the line whose time stands for that of `parsed` */
+  add(parsed: LogLine, line: number, dated = parsed): void {
     if (!isComplaint(parsed)) return;
     const key = patternKey(parsed.text, parsed.messageStart);
-    const counted = this.#byKey.get(key) ?? this.#begin(key, parsed, line);
+    const counted = this.#byKey.get(key) ?? this.#begin(key, parsed, line, dated);
     counted.count += 1;
-    const waiting = counted.undated.push(parsed);
+    const waiting = counted.undated.push(dated);
     if (waiting === 1) this.#unsettled.add(counted);
     else if (waiting === BATCH) date(counted);
   }
@@ -79,7 +80,7 @@ export class ComplaintTally {
     this.#unsettled.clear();
   }
 
-  #begin(key: number, parsed: LogLine, line: number): PatternCount {
+  #begin(key: number, parsed: LogLine, line: number, dated: LogLine): PatternCount {
     if (this.#byKey.size >= MAX_PATTERNS) this.#forgetRarest();
     const { dialect, text, start, messageStart } = parsed;
     const message = text.slice(messageStart, messageStart + 10 * MAX_EXAMPLE);
@@ -89,7 +90,7 @@ export class ComplaintTally {
       pattern: copyOf(patternOf(text, messageStart)),
       cause: STATED_CAUSES.find(({ words }) => words.test(message)),
       isModelled: messageAt(dialect, text, messageStart) !== null,
-      example: { line, text: example, time: timeOfLine(parsed) },
+      example: { line, text: example, time: timeOfLine(dated) },
       count: 0,
       bursts: [],
       undated: [],

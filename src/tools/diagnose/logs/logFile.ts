@@ -45,6 +45,8 @@ export class Allowance {
 const SYSTEMD =
   /\bsystemd\[1\]: (?:(Stopping) .*\b(?:etcd|k3s|rke2|Lightweight Kubernetes|consul|vault|nomad|nats|ovsdb)|(?:etcd|k3s|rke2|consul|vault|nomad|nats|ovn-ovsdb|ovsdb)[\w@.-]*: Main process exited, code=(?:killed, status=(?!15\/)|dumped|exited, status=[1-9]))/i;
 
+const LAST_WORDS = /^(?:panic: |fatal error: |ovsdb-server: |==> Error|Error (?:initializing|starting) )/;
+
 /** @throws LabError `bad-file` past a limit */
 export async function readLogFile({ name, chunks }: PlainFile, allowance: Allowance): Promise<LogFile> {
   const streams = new Streams(name, allowance);
@@ -132,6 +134,7 @@ class Streams {
     if (parsed !== null) {
       this.#streamOf(parsed.source === '' ? this.#caption : parsed.source, parsed.dialect).add(parsed, line);
     } else if (text.includes('systemd[1]: ')) this.#addSystemd(text, line);
+    else if (LAST_WORDS.test(text)) this.#current?.addLastWords(text, line);
     else {
       const caption = captionIn(text);
       this.#caption = caption ?? this.#caption;

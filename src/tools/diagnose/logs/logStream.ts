@@ -97,6 +97,12 @@ export class LogStream {
     if (kept.time === null && this.#undated.length < MAX_BANNER_LINES) this.#undated.push(kept);
   }
 
+  /** A process that dies or cannot start writes its last words without a header. */
+  addLastWords(text: string, line: number): void {
+    const last = this.#last;
+    if (last !== null) this.complaints.add({ ...last, text, start: 0, messageStart: 0 }, line, last);
+  }
+
   /** A line of the service manager about this member. */
   addSign(text: string, line: number, sign: Sign): void {
     this.#flush();

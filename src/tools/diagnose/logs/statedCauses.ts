@@ -1,12 +1,14 @@
-import type { LoggedSystem } from '../../../shared/diagnosis/findings';
+import type { Harm, LoggedSystem } from '../../../shared/diagnosis/findings';
 
 /** The parties to a complaint, as a remedy names them. */
 export interface Parties {
   readonly system: LoggedSystem;
   /** The members that logged the complaint, such as "m1 and m2". */
   readonly members: string;
-  /** The other ends that the lines name, or "its peers". */
+  /** The other ends that the lines name, or words for unnamed ones. */
   readonly peers: string;
+  /** Members and peers in one list. */
+  readonly all: string;
 }
 
 /** A fault that a log states outright. No timeout cures one. */
@@ -14,11 +16,7 @@ export interface StatedCause {
   readonly id: string;
   /** Completes "m1 reports …" and "the election followed …". */
   readonly what: string;
-  /**
-   * `elections`: the fault can cost a leader or keep a member out of the cluster. `service`: the fault needs fixing, but
-   * explains no election. `none`: the message is harmless, or only a symptom of what other lines show.
-   */
-  readonly harms: 'elections' | 'service' | 'none';
+  readonly harms: Harm;
   /** Searched for in a warning or an error, from the start of its message. */
   readonly words: RegExp;
   /** A regular expression without groups for the start of such a message at level info. `words` must match too. */
@@ -89,7 +87,7 @@ type Entry = (
   what: string,
   rest: Pick<StatedCause, 'words' | 'notice' | 'remedy'>,
 ) => StatedCause;
-function entries(harms: StatedCause['harms']): Entry {
+function entries(harms: Harm): Entry {
   return (id, what, rest) => ({ id, what, harms, ...rest });
 }
 const [fault, serviceFault, symptom] = [entries('elections'), entries('service'), entries('none')];
@@ -99,8 +97,8 @@ export const STATED_CAUSES: readonly StatedCause[] = [
   fault('cluster-id', 'a cluster ID mismatch', {
     words: /cluster ID mismatch|RPC failed: wrong cluster /i,
     notice: String.raw`\S+ syntax `,
-    remedy: ({ system, members, peers }) =>
-      `Compare the cluster IDs of ${members} and ${peers} to find the member that was bootstrapped as another cluster. ${replace(system)}`,
+    remedy: ({ system, all }) =>
+      `Compare the cluster IDs of ${all} to find the member that was bootstrapped as another cluster. ${replace(system)}`,
   }),
   fault('member-id', 'another member at a member’s address', {
     words: /(?:streaming request; |request ignored \()ID mismatch|to mismatch member|misrouted message/,
@@ -110,14 +108,13 @@ export const STATED_CAUSES: readonly StatedCause[] = [
   }),
   fault('cluster-name', 'a cluster name mismatch', {
     words: within(/rid:\d+ - /, /cluster name "[^"]{0,99}" does not match|cluster name from remote server/),
-    remedy: ({ members, peers }) =>
-      `Set the same cluster.name on ${members} and ${peers}, and restart the server that you changed.`,
+    remedy: ({ all }) => `Set the same cluster.name on ${all}, and restart the server that you changed.`,
   }),
   fault('version', 'incompatible versions', {
     words:
       /(?:server|request) version incompatib|member is not compatible|cannot be downgraded|invalid downgrade;/,
-    remedy: ({ members, peers }) =>
-      `Compare the versions of ${members} and ${peers}, and run the cluster’s version on the member that differs. Upgrade one minor version at a time.`,
+    remedy: ({ all }) =>
+      `Compare the versions of ${all}, and run the cluster’s version on the member that differs. Upgrade one minor version at a time.`,
   }),
   fault('bootstrap', 'bootstrap settings that conflict with the cluster', {
     words:
@@ -154,24 +151,24 @@ export const STATED_CAUSES: readonly StatedCause[] = [
   }),
   fault('route-credentials', 'rejected route credentials', {
     words: /rid:\d+ - (?:authentication error|Route Error 'Authorization Violation)/,
-    remedy: ({ members, peers }) =>
-      `Make the user and password in the route URLs match cluster.authorization on ${members} and ${peers}.`,
+    remedy: ({ all }) =>
+      `Make the user and password in the route URLs match cluster.authorization on ${all}.`,
   }),
   fault('sealed', 'a sealed server', {
     words:
       /failed to unseal core(?!.{0,200}none were found)|\{Voter [^}]{1,300}:8201\}.{0,99}tls: internal error/,
-    remedy: ({ members, peers }) =>
-      `Run vault status on ${members} and ${peers}. Unseal a sealed server with vault operator unseal, or restore its access to the auto-unseal key.`,
+    remedy: ({ all }) =>
+      `Run vault status on ${all}. Unseal a sealed server with vault operator unseal, or restore its access to the auto-unseal key.`,
   }),
   fault('certificate-expired', 'an expired peer certificate', {
     words: within(PEER_TLS, /certificate has expired|certificate expired|expired certificate/),
-    remedy: ({ members, peers }) =>
-      `Check the dates of the peer and CA certificates of ${members} and ${peers} with openssl x509 -noout -dates, and renew those that have expired. If the dates are right, correct the clocks.`,
+    remedy: ({ all }) =>
+      `Check the dates of the peer and CA certificates of ${all} with openssl x509 -noout -dates, and renew those that have expired. If the dates are right, correct the clocks.`,
   }),
   fault('certificate-authority', 'a peer certificate from an unknown authority', {
     words: within(PEER_TLS, /signed by unknown authority|unknown certificate authority|alert unknown ca/),
-    remedy: ({ system, members, peers }) =>
-      `${system === 'vault' ? `Check that ${members} and ${peers} were not initialized separately: Vault issues its own certificates for the cluster port` : `Check with openssl verify -CAfile that ${members} and ${peers} trust the CA that signed each other’s peer certificates`}.`,
+    remedy: ({ system, all }) =>
+      `${system === 'vault' ? `Check that ${all} were not initialized separately: Vault issues its own certificates for the cluster port` : `Check with openssl verify -CAfile that ${all} trust the CA that signed each other’s peer certificates`}.`,
   }),
   fault('certificate-name', 'a peer certificate for another name or address', {
     words: anyOf(
@@ -179,13 +176,13 @@ export const STATED_CAUSES: readonly StatedCause[] = [
       /does not match any of DNSNames/,
     ),
     notice: ETCD_REJECTION,
-    remedy: ({ members, peers }) =>
-      `Compare the peer addresses of ${members} and ${peers} with openssl x509 -noout -ext subjectAltName, and reissue the certificate that lacks the name or address in the message.`,
+    remedy: ({ all }) =>
+      `Compare the peer addresses of ${all} with openssl x509 -noout -ext subjectAltName, and reissue the certificate that lacks the name or address in the message.`,
   }),
   fault('certificate', 'a rejected peer certificate', {
     words: within(PEER_TLS, /x509: |(?:tls:|alert) bad certificate|certificate verify failed/),
-    remedy: ({ members, peers }) =>
-      `Check the peer certificates of ${members} and ${peers} with openssl verify -CAfile: their dates, CA and names, and that they allow both server and client use.`,
+    remedy: ({ all }) =>
+      `Check the peer certificates of ${all} with openssl verify -CAfile: their dates, CA and names, and that they allow both server and client use.`,
   }),
   fault('tls-mismatch', 'TLS on only one end of a peer connection', {
     words: within(
@@ -272,13 +269,13 @@ export const STATED_CAUSES: readonly StatedCause[] = [
   }),
   serviceFault('clock', 'clocks that differ', {
     words: /high clock drift|clock difference against peer/,
-    remedy: ({ members, peers }) =>
-      `Check time synchronization on ${members} and ${peers}, for example with chronyc tracking. If the clocks agree, the probe was delayed by the network or by load.`,
+    remedy: ({ all }) =>
+      `Check time synchronization on ${all}, for example with chronyc tracking. If the clocks agree, the probe was delayed by the network or by load.`,
   }),
   serviceFault('gossip-key', 'a gossip key mismatch', {
     words: /no installed keys could decrypt|encryption is not configured|remote state is not encrypted/i,
-    remedy: ({ system, members, peers }) =>
-      `Give ${members} and ${peers} the same gossip key; ${system === 'nomad' ? 'nomad operator gossip keyring list' : 'consul keyring -list'} shows the cluster’s keys. A keyring file in the data directory overrides the encrypt option.`,
+    remedy: ({ system, all }) =>
+      `Give ${all} the same gossip key; ${system === 'nomad' ? 'nomad operator gossip keyring list' : 'consul keyring -list'} shows the cluster’s keys. A keyring file in the data directory overrides the encrypt option.`,
   }),
   serviceFault('gossip-identity', 'agents with conflicting names, IDs or datacenters', {
     words:

@@ -39,6 +39,10 @@ export function nextStep(
   const stated = actions.find(({ statedCause }) => statedCause !== null);
   if (stated !== undefined && stated.elections >= stalls.all.length + stalls.otherPausesMs.length)
     return stated.text;
+  const lasting = lastingComplaint(findings)?.cause;
+  const isBroken = lasting?.harms === 'elections' && lasting.id !== 'refused';
+  if (isBroken && lasting.remedy !== null && !change?.prevented.length && !unresolved?.account)
+    return lasting.remedy;
   if (change !== null) return changeStep(situation, current, change);
   const forStalls = stallStep(situation);
   if (forStalls !== null) return forStalls;
@@ -91,6 +95,8 @@ function electionStep(findings: Findings, actions: readonly RemedyAction[]): str
   const fault = faultStep(findings);
   if (unplanned.length === 0) {
     if (fault !== null) return fault;
+    if (findings.cutOff.length > 0)
+      return `Check the network between ${inSeries(findings.cutOff)} and the other members. The timeouts need no change.`;
     if (incidents.length > 0)
       return 'No change is needed: a handover is planned, and costs almost no downtime.';
     if (findings.otherGroups.length > 0)
@@ -116,8 +122,6 @@ function electionStep(findings: Findings, actions: readonly RemedyAction[]): str
 function faultStep(findings: Findings): string | null {
   const { stalls, system } = findings;
   const [unreachable] = findings.unreachable;
-  const cause = lastingComplaint(findings)?.cause;
-  if (cause?.harms === 'elections' && cause.id !== 'refused') return cause.remedy;
   if (unreachable?.isRefused === true) return downRemedy(system, unreachable.member, false);
   const syncs = stalls.filter(({ kind }) => kind === 'disk');
   const members = inSeries(

@@ -46,7 +46,9 @@ export function stallNotes(
       () => 'followed a stall whose exact length the logs do not show, so no timeout is certain to help.',
     ),
     ...(stalls.otherPausesMs.length > 0 && findings.stalls.length === 0
-      ? ['A leader stops timing a gap in contact when it steps down. The advice covers twice the logged length, and no timeout outlasts a long outage.']
+      ? [
+          'A leader stops timing a gap in contact when it steps down. The advice covers twice the logged length, and no timeout outlasts a long outage.',
+        ]
       : []),
     ...said('earlier', () => 'happened under shorter timeouts. The current ones survive such a stall.'),
     ...(changedAtMs === undefined
