@@ -27,8 +27,11 @@ export function quotedLines(lines: readonly QuotedLine[]): Block | null {
 export function complaintBlocks({ complaints, remedy }: Diagnosis): Block[] {
   return complaints.flatMap((complaint) => {
     const { cause, role, example } = complaint;
+    // Whether a member that refused connections is still down is for the advice to say.
     const step =
-      role === 'lasts' && cause?.remedy && !remedy.headline.includes(cause.remedy) ? cause.remedy : null;
+      role === 'lasts' && cause?.id !== 'refused' && cause?.remedy !== remedy.headline
+        ? (cause?.remedy ?? null)
+        : null;
     return blocksOf(text([complaintInWords(complaint), step]), quotedLines([example]));
   });
 }

@@ -18,6 +18,7 @@ const MOST_LISTED = 5;
 /** A message dominates with this share of the warnings and errors, and at least `FEWEST_REPEATS` lines. */
 const DOMINANT_SHARE = 0.3;
 const FEWEST_REPEATS = 3;
+const FEWEST_SYMPTOMS = 25;
 const ROLES: readonly Complaint['role'][] = ['explains', 'lasts', 'precedes', 'frequent'];
 
 /** From the first sign that a leader was lost until the next one won. */
@@ -30,7 +31,7 @@ export interface Period {
 
 interface MemberBurst extends Period {
   readonly member: string;
-  readonly peers: readonly string[];
+  readonly peers: readonly (readonly [name: string, lastMs: number])[];
 }
 
 interface Group {
@@ -147,14 +148,18 @@ export class Complaints {
       if (cause !== undefined && explaining.includes(cause.id)) return 'explains';
       const dominates = (lines: number): boolean =>
         countOf(group) >= Math.max(FEWEST_REPEATS, DOMINANT_SHARE * lines);
-      if (isNoise(group)) return dominates(total) ? 'frequent' : null;
+      if (isNoise(group)) return dominates(total) && countOf(group) >= FEWEST_SYMPTOMS ? 'frequent' : null;
       const isNotable =
         cause === undefined
           ? dominates(unusual)
           : cause.harms === 'elections' || countOf(group) >= Math.min(FEWEST_REPEATS, total);
       if (isNotable && bursts.some(isCurrent)) return 'lasts';
       const beganMs = bursts.reduce((first, { fromMs }) => Math.min(first, fromMs), Infinity);
-      if (troubles.some(({ fromMs }) => beganMs <= fromMs && beganMs >= fromMs - LEAD_MS)) return 'precedes';
+      if (
+        cause?.harms !== 'service' &&
+        troubles.some(({ fromMs }) => beganMs <= fromMs && beganMs >= fromMs - LEAD_MS)
+      )
+        return 'precedes';
       return dominates(total) || (cause !== undefined && isNotable && cause.id !== 'refused')
         ? 'frequent'
         : null;
@@ -182,19 +187,30 @@ export class Complaints {
 
   #add(counted: PatternCount, member: string, file: string, msOf: (ms: number) => number): void {
     const { cause, pattern, example, bursts, isModelled } = counted;
-    if (isModelled && cause?.remedy === undefined) return;
-    const key = cause?.remedy === undefined ? pattern : cause.id;
+    if ((isModelled && cause?.remedy === undefined) || cause?.id === 'routine') return;
+    const key = cause?.id ?? pattern;
     const group = this.#groups.get(key) ?? { cause, parts: [], bursts: [] };
     this.#groups.set(key, group);
     const { line, text, time } = example;
     group.parts.push({ member, counted, example: { file, line, member, atMs: time && msOf(time.ms), text } });
     for (const { fromMs, toMs, peers } of bursts)
-      group.bursts.push({ member, peers, fromMs: msOf(fromMs), toMs: msOf(toMs) });
+      group.bursts.push({
+        member,
+        peers: [...(peers ?? [])].map(([name, ms]) => [name, msOf(ms)]),
+        fromMs: msOf(fromMs),
+        toMs: msOf(toMs),
+      });
   }
 
   #stated(cause: StatedCause, bursts: readonly MemberBurst[]): Stated {
     const members = [...new Set(bursts.map(({ member }) => member))].sort();
-    const aliases = new Set(bursts.flatMap((burst) => burst.peers));
+    const mentions = bursts.flatMap((burst) => burst.peers);
+    // Members that start together refuse each other for a moment, so only the last refusals count.
+    const sinceMs =
+      cause.id === 'refused'
+        ? mentions.reduce((last, [, ms]) => Math.max(last, ms), 0) - RETRY_MS / 3
+        : -Infinity;
+    const aliases = new Set(mentions.flatMap(([name, ms]) => (ms >= sinceMs ? name : [])));
     const named = [...new Set([...aliases].map((peer) => this.#names.get(peer) ?? peer))]
       .sort()
       .slice(0, MOST_LISTED);

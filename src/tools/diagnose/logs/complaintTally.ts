@@ -27,7 +27,7 @@ const PEERS = [
   /\b(?:peer|member|dial|read|write|remote) ([0-9a-f]{14,16})\b/,
   /\b(?:from|peer)(?:=|":")(?:"?\{\w+ \S+ )?([\w.[\]:-]+:\d+)/,
   /\blookup ([\w.-]+)/,
-  /\bdial tcp (\S+:\d+)/,
+  /\bdial tcp (?:\S+->)?(\S+:\d+)/,
   /^(\S+):\d+ - rid:/,
   /^((?:tcp|ssl):\S+): /,
 ];
@@ -36,8 +36,8 @@ const PEERS = [
 export interface Burst {
   fromMs: number;
   toMs: number;
-  /** For a stated cause. */
-  readonly peers: string[];
+  /** For a stated cause: when each peer was last named. */
+  readonly peers: Map<string, number> | null;
 }
 
 /** The warnings and errors of one pattern in one stream. */
@@ -123,7 +123,7 @@ function date(counted: PatternCount): void {
   for (const parsed of isDense ? [] : undated) {
     if (extendBurst(counted, parsed)) continue;
     const ms = timeOfLine(parsed)?.ms ?? 0;
-    bursts.push({ fromMs: ms, toMs: ms, peers: [] });
+    bursts.push({ fromMs: ms, toMs: ms, peers: counted.cause?.remedy === undefined ? null : new Map() });
     extendBurst(counted, parsed);
   }
   undated.length = 0;
@@ -136,16 +136,17 @@ function date(counted: PatternCount): void {
 }
 
 /** False if the line does not belong to the latest burst. */
-function extendBurst({ bursts, cause }: PatternCount, parsed: LogLine): boolean {
+function extendBurst({ bursts }: PatternCount, parsed: LogLine): boolean {
   const burst = bursts.at(-1);
   if (burst === undefined) return false;
   const ms = timeOfLine(parsed)?.ms ?? burst.toMs;
   if (ms < burst.fromMs - BURST_GAP_MS || ms > burst.toMs + BURST_GAP_MS) return false;
   burst.fromMs = Math.min(burst.fromMs, ms);
   burst.toMs = Math.max(burst.toMs, ms);
-  if (cause?.remedy === undefined || burst.peers.length >= MAX_PEERS) return true;
+  const { peers } = burst;
+  if (peers === null) return true;
   const message = parsed.text.slice(parsed.messageStart);
   const peer = PEERS.find((words) => words.test(message))?.exec(message)?.[1];
-  if (peer !== undefined && !burst.peers.includes(peer)) burst.peers.push(copyOf(peer));
+  if (peer !== undefined && (peers.size < MAX_PEERS || peers.has(peer))) peers.set(copyOf(peer), ms);
   return true;
 }
