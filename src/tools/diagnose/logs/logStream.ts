@@ -75,7 +75,7 @@ export class LogStream {
   add(parsed: LogLine, line: number): void {
     const { text, messageStart } = parsed;
     this.understood += 1;
-    if (this.isCut && this.#last !== null) this.cuts.push([this.#last, parsed].map(timeOf));
+    if (this.isCut && this.#last !== null) this.cuts.push([this.#last, parsed].map(timeOfLine));
     this.isCut = false;
     this.#last = parsed;
     if (this.#mark > 0 && (this.understood <= 1000 || this.system === null)) this.#identify(text);
