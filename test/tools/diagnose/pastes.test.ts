@@ -26,7 +26,7 @@ it.each([
   ],
   ['ovn-grep.log', /^Terms rose by 13 in 2 min/, /log of the leader/],
   ['k3s-fsync-only.log', /1 fsync of 8.1 s on box1/, /^Fix the disk of box1/],
-  ['k3s-peer-down.log', /b2c3d4e5f6071822 \(192.0.2.2:2380\) could not be reached/, /network/],
+  ['k3s-peer-down.log', /b2c3d4e5f6071822 \(192.0.2.2:2380\) could not be reached/, /routes and firewall/],
   ['nats-streams-paste.log', /^4 elections of a stream .*orders.*4 just after a stall/, /why mq-1 stalled/],
   ['handover.log', /followed a planned handover/, /^No change is needed/],
   ['ovn-one-server.log', /3 stalls/, /^A single server/],
