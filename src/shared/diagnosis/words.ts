@@ -141,7 +141,7 @@ function otherTroubleInWords({ unreachable, unresolved, otherGroups, cutOff }: F
   );
   const stalled = afterStall === 0 ? '' : `, ${count(afterStall)} just after a stall`;
   return [
-    ...(names.length === 0 || unresolved !== null
+    ...(names.length === 0 || unresolved?.account
       ? []
       : [`the ${names.length === 1 ? 'member' : 'members'} ${inSeries(names)} could not be reached`]),
     ...(cutOff.length === 0
@@ -206,7 +206,9 @@ function groupInWords(group: readonly Election[], isAll: boolean): string {
   const account = first === undefined ? null : accountShown(first);
   if (account !== null) {
     const isAlike = group.every((election) => election.account?.summary === account.summary);
-    return isAlike ? `before ${subject}, ${account.summary}` : `${subject} followed ${account.what}`;
+    return isAlike
+      ? `before ${subject === 'all' ? 'each' : subject}, ${account.summary}`
+      : `${subject} followed ${account.what}`;
   }
   if (first === undefined || first.cause === 'unknown' || first.cause === 'startup')
     return `the logs do not show ${!isAll ? `the cause of ${count(length)}` : length === 1 ? 'its cause' : 'their causes'}`;

@@ -5,7 +5,7 @@ import { headlineOf } from '../../../src/shared/diagnosis/words';
 import { diagnosisAsText } from '../../../src/tools/diagnose/cli/printed';
 import { ComplaintTally } from '../../../src/tools/diagnose/logs/complaintTally';
 import { parseLine } from '../../../src/tools/diagnose/logs/lineFormats';
-import { patternKey, patternOf } from '../../../src/tools/diagnose/logs/messagePattern';
+import { patternOf, testFor } from '../../../src/tools/diagnose/logs/messagePattern';
 import { fixturePath } from '../../testData';
 import { diagnosisOf } from './findings';
 import { ALL_INCIDENTS, asFiles, findingsOf, HARD_INCIDENTS, incident } from './incidents';
@@ -45,13 +45,15 @@ describe('the pattern of a message', () => {
     [zap('oops 1'), zap('oops 22'), 'probe failed: oops *'],
   ])('masks what varies in %s', (a, b, pattern) => {
     expect([patternOf(...parts(a)), patternOf(...parts(b))]).toEqual([pattern, pattern]);
-    expect(patternKey(...parts(a))).toBe(patternKey(...parts(b)));
+    expect(testFor(...parts(a))(...parts(b))).toBe(true);
   });
 
   it.each([(error) => json(`"error":"${error}"`), (error) => text(`probe failed: error="${error}"`), zap])(
     'tells the errors of one message apart, in form %#',
     (line) => {
-      expect(patternKey(...parts(line('no such host')))).not.toBe(patternKey(...parts(line('timeout'))));
+      const [a, b] = [parts(line('no such host')), parts(line('timeout'))];
+      expect(patternOf(...a)).not.toBe(patternOf(...b));
+      expect([testFor(...a)(...a), testFor(...a)(...b)]).toEqual([true, false]);
     },
   );
 });
@@ -172,4 +174,31 @@ it('a stall gets the same timeout with and without the successor', async () => {
     '2024-11-12 02:10:10.300000 I | raft: raft.node: a1b2c3d4e5f60718 elected leader b2c3d4e5f6071829 at term 45\n';
   const [open, ended] = [await diagnosed({ paste }), await diagnosed({ paste: paste + winner })];
   expect(open.remedy.change.steps).toEqual(ended.remedy.change.steps);
+});
+
+it.each([
+  [
+    '2015/03/02 07:00:01 rafthttp: streaming request ignored (cluster ID mismatch got 1a want 2b)',
+    'cluster-id',
+  ],
+  [
+    '[7] 2025/05/06 09:14:02.104511 [ERR] Error trying to connect to route (attempt 1): lookup bus-1.bus on 192.0.2.53:53: no such host',
+    'name-resolution',
+  ],
+  [
+    '2016/03/02 07:00:01 [ERR] raft: Failed to make RequestVote RPC to 192.0.2.2:8300: remote error: bad certificate',
+    'certificate',
+  ],
+  ["[WRN] JetStream cluster stream '$G > parcels' has NO quorum, stalled.", 'stalled-group'],
+])('the single line %j gets its remedy', async (line, id) => {
+  const { complaints, remedy } = await diagnosed({ log: line });
+  expect([complaints[0].cause.id, remedy.headline]).toEqual([id, complaints[0].cause.remedy]);
+});
+
+it('a winner hours and many terms later is not explained by the earlier loss', async () => {
+  const { elections } = await findingsOf({ log: sample('etcd-two-excerpts.log') });
+  expect(elections.at(-1)).toMatchObject({
+    explanation: expect.stringContaining('leave out the 23 terms'),
+    account: null,
+  });
 });

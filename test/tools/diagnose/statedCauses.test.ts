@@ -211,6 +211,7 @@ const MESSAGES: Readonly<Record<string, readonly string[]>> = {
     "Failed push/pull merge: Member 'web' has conflicting node ID '4f1c' with member 'db' from=192.0.2.9:40112",
     "ignoring alive message for 'web': Member 'web' part of wrong datacenter 'dc2'",
   ],
+  'stalled-group': ["JetStream cluster stream '$G > parcels' has NO quorum, stalled."],
   'other-tls': [
     rejected('', EXPIRED),
     rejected(' on client endpoint', 'remote error: tls: bad certificate'),

@@ -2,7 +2,7 @@ import type { Account } from '../../../shared/diagnosis/findings';
 import { isHandover, logsReport } from '../../../shared/diagnosis/words';
 import { crashRemedy } from './checks';
 import type { Complaints, Period, Stated } from './complaints';
-import { NEARBY_MS, type Episode } from './episode';
+import { CAMPAIGN_GAP_MS, type Episode } from './episode';
 import { exitOf } from './leaderExit';
 import { lossIn, type Loss, type Trouble } from './lostLeader';
 import { isTimeout } from './member';
@@ -77,7 +77,7 @@ export function accountBefore(episode: Episode, verdict: Verdict, complaints: Co
 
 function troublesIn(episode: Episode): Trouble[] {
   const exit = exitOf(episode);
-  const lostMs = (episode.firstTimeout?.atMs ?? episode.atMs) - 4 * NEARBY_MS;
+  const lostMs = (episode.firstTimeout?.atMs ?? episode.atMs) - CAMPAIGN_GAP_MS;
   // An exit long before the first timeout ended another term, whose successor the logs leave out.
   const ended = exit?.isOfThisTerm === true && (exit.event?.atMs ?? 0) >= lostMs ? exit.event : undefined;
   return episode.cluster.members

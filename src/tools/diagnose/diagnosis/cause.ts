@@ -1,7 +1,7 @@
 import { duration } from '../../../shared/basics/format';
 import { CAUSES, type Cause } from '../../../shared/diagnosis/findings';
 import { TRAITS } from '../systemTraits';
-import { SLACK_MS, type Episode } from './episode';
+import { CAMPAIGN_GAP_MS, SLACK_MS, type Episode } from './episode';
 import { disruptionVerdict, isolationVerdict, quorumVerdict } from './followerVerdicts';
 import { handoverIn } from './handover';
 import { exitOf, type Exit } from './leaderExit';
@@ -23,7 +23,19 @@ export function verdictOn(episode: Episode): Verdict {
   const exit = exitOf(episode);
   const verdict =
     startupVerdict(episode) ?? (exit === null ? byFollowers(episode) : byOldLeader(episode, exit));
-  return verdict.cause === 'unknown' ? withStall(widened(verdict, episode, exit), episode) : verdict;
+  if (verdict.cause !== 'unknown') return verdict;
+  return afterOmission(episode, exit) ?? withStall(widened(verdict, episode, exit), episode);
+}
+
+/** For a winner many terms and a long time after the last known leader was lost; null for any other. */
+function afterOmission({ won, previous, firstTimeout, atMs }: Episode, exit: Exit | null): Verdict | null {
+  const skipped = (won.term ?? 0) - (previous?.term ?? Infinity) - 1;
+  const sinceExitMs = (firstTimeout?.atMs ?? atMs) - (exit?.event?.atMs ?? Infinity);
+  if (skipped < 2 || sinceExitMs < CAMPAIGN_GAP_MS) return null;
+  const explanation = `The logs leave out the ${skipped} terms before this one.`;
+  return unknown(ANY_CAUSE, explanation, 'The unfiltered logs of the minutes before would settle this.', [
+    firstTimeout,
+  ]);
 }
 
 /** Mentions the longest stall that ended as the leader changed. */

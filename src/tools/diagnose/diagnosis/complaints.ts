@@ -152,7 +152,7 @@ export class Complaints {
       const isNotable =
         cause === undefined
           ? dominates(unusual)
-          : cause.harms === 'elections' || countOf(group) >= Math.min(FEWEST_REPEATS, total);
+          : cause.harms === 'elections' || countOf(group) >= Math.min(FEWEST_REPEATS, DOMINANT_SHARE * total);
       if (isNotable && bursts.some(isCurrent)) return 'lasts';
       const beganMs = bursts.reduce((first, { fromMs }) => Math.min(first, fromMs), Infinity);
       if (

@@ -43,7 +43,6 @@ const LEAST_STALL_MS = 800;
 /** A leader stops reporting a gap in contact when it steps down, so the gap was longer than logged. */
 const ASSUMED_GAP_FACTOR = 2;
 const NETWORK_OR_STALL: readonly Cause[] = ['partition', 'leader-stall', 'follower-stall'];
-const SILENT_LEADER = 'followers stopped hearing from their leader';
 
 /**
  * The most specific account that the lines support.
@@ -59,7 +58,10 @@ export function lossIn(cluster: Cluster, troubles: readonly Trouble[], untilMs: 
     byTimeouts(cluster, troubles, untilMs);
   const churn = churnIn(troubles);
   if (churn === null || untilMs < Infinity) return loss;
-  return { ...loss, summary: loss.summary === SILENT_LEADER ? churn : `${loss.summary}; ${churn}` };
+  return {
+    ...loss,
+    summary: loss.what === null && leader === undefined ? churn : `${loss.summary}; ${churn}`,
+  };
 }
 
 /** For peers that stay unreachable, so that no majority is left; null otherwise. */
@@ -261,11 +263,13 @@ function byTimeouts(cluster: Cluster, troubles: readonly Trouble[], untilMs: num
     };
   }
   const hasTimedOut = troubles.some(({ timeouts }) => timeouts.length > 0);
+  const names = inSeries(troubles.map(({ member }) => member.name));
+  const alone = troubles.length === 1 ? ` If the leader kept running, check the network of ${names}.` : '';
   return {
-    summary: SILENT_LEADER,
+    summary: `the ${troubles.length === 1 ? 'member' : 'members'} ${names} stopped hearing from the leader`,
     what: null,
     candidates: [...ANY_FAULT, ...(hasTimedOut ? [] : (['transfer'] as const))],
-    wouldDecide: `Add the log of ${leader === null ? 'the leader' : `the leader ${leader.name}`} from a minute before that time: it shows whether the leader stalled, restarted or lost its peers.`,
+    wouldDecide: `Add the log of ${leader === null ? 'the leader' : `the leader ${leader.name}`} from a minute before that time: it shows whether the leader stalled, restarted or lost its peers.${alone}`,
   };
 }
 

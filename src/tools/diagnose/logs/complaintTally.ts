@@ -1,7 +1,7 @@
 import type { LogTime } from '../../../shared/delays/logTime';
 import { copyOf, messageAt, type LogLine } from './lineFormats';
 import { timeOfLine } from './lineTime';
-import { patternKey, patternOf } from './messagePattern';
+import { patternOf, testFor, type PatternTest } from './messagePattern';
 import { STATED_CAUSES, type StatedCause } from './statedCauses';
 
 /** Past this many patterns in a stream, the rarer half of those without a stated cause is forgotten. */
@@ -11,13 +11,16 @@ const MAX_BURSTS = 200;
 const BURST_GAP_MS = 60_000;
 /** Parsing a time costs as much as reading a line, so a dense batch is dated by its last line. */
 const BATCH = 32;
+/** Each time a pattern has been worked out for this many lines, it gets a test, which replaces the least used one. */
+const LINES_PER_TEST = 200;
+const MAX_TESTS = 12;
 const MAX_PEERS = 6;
 const MAX_EXAMPLE = 400;
 
 const LEVEL =
   /"(?:warn|error|fatal|panic)"| [WEC] \| |[[|\s](?:WARN|WRN|ERR|FTL|FATAL|EMER|warn\s|error\s|fatal\s|panic\s)/;
 /** For journald and collectors, which leave the level out of the line. */
-const ANY_LEVEL = /\d\d:\d\d|level"|[A-Z]{3}/;
+const ANY_LEVEL = /level"|[A-Z]{3}| [A-Z] \| |\s(?:info|debug)\s/;
 const COMPLAINING =
   /fail|error|panic|corrupt|cannot|could not|unable|mismatch|reject(?:ing|ed) (?!Msg)|too (?:long|high)|exceed|removed/i;
 const NOTICE = new RegExp(STATED_CAUSES.flatMap(({ notice }) => notice ?? []).join('|'), 'iy');
@@ -26,7 +29,7 @@ const PEERS = [
   /(?:remote-peer-id(?:-from)?|remote-member-id|removed-\w+-id|[",]peer-id)": ?"(\w+)"/,
   /\b(?:peer|member|dial|read|write|remote) ([0-9a-f]{14,16})\b/,
   /\b(?:from|peer)(?:=|":")(?:"?\{\w+ \S+ )?([\w.[\]:-]+:\d+)/,
-  /\blookup ([\w.-]+)/,
+  /\blookup (?!for )([\w.-]+)/,
   /\bdial tcp (?:\S+->)?(\S+:\d+)/,
   /^(\S+):\d+ - rid:/,
   /^((?:tcp|ssl):\S+): /,
@@ -45,9 +48,11 @@ export interface PatternCount {
   readonly pattern: string;
   readonly cause: StatedCause | undefined;
   /** The dialect has a rule for the message, so the findings account for it. */
-  readonly isModelled: boolean;
+  isModelled: boolean;
   readonly example: { readonly line: number; readonly text: string; readonly time: LogTime | null };
   count: number;
+  /** The lines that no test recognized. */
+  misses: number;
   /** Lines without a time make one burst at time 0. */
   readonly bursts: Burst[];
   readonly undated: LogLine[];
@@ -55,23 +60,28 @@ export interface PatternCount {
 
 /** Counts a stream's warnings and errors by pattern, in bounded memory. */
 export class ComplaintTally {
-  readonly #byKey = new Map<number, PatternCount>();
+  readonly #byPattern = new Map<string, PatternCount>();
+  /** The most used first. */
+  #tests: { readonly has: PatternTest; readonly counted: PatternCount }[] = [];
   readonly #unsettled = new Set<PatternCount>();
 
   /** Complete after `settle`. */
   get patterns(): PatternCount[] {
-    return [...this.#byKey.values()];
+    return [...this.#byPattern.values()];
   }
 
-  /** @param dated the line whose time stands for that of `parsed` */
-  add(parsed: LogLine, line: number, dated = parsed): void {
-    if (!isComplaint(parsed)) return;
-    const key = patternKey(parsed.text, parsed.messageStart);
-    const counted = this.#byKey.get(key) ?? this.#begin(key, parsed, line, dated);
+  /**
+   * @param dated the line whose time stands for that of `parsed`
+   * @returns the line's pattern, if the line is a warning or an error
+   */
+  add(parsed: LogLine, line: number, dated = parsed): PatternCount | undefined {
+    if (!isComplaint(parsed)) return undefined;
+    const counted = this.#byTest(parsed) ?? this.#byWords(parsed, line, dated);
     counted.count += 1;
     const waiting = counted.undated.push(dated);
     if (waiting === 1) this.#unsettled.add(counted);
     else if (waiting === BATCH) date(counted);
+    return counted;
   }
 
   /** Lets go of the lines read so far, each of which keeps its chunk of the file in memory. */
@@ -80,32 +90,56 @@ export class ComplaintTally {
     this.#unsettled.clear();
   }
 
-  #begin(key: number, parsed: LogLine, line: number, dated: LogLine): PatternCount {
-    if (this.#byKey.size >= MAX_PATTERNS) this.#forgetRarest();
-    const { dialect, text, start, messageStart } = parsed;
+  #byTest({ text, messageStart }: LogLine): PatternCount | undefined {
+    for (const { has, counted } of this.#tests) if (has(text, messageStart)) return counted;
+    return undefined;
+  }
+
+  #byWords(parsed: LogLine, line: number, dated: LogLine): PatternCount {
+    const pattern = patternOf(parsed.text, parsed.messageStart);
+    const counted = this.#byPattern.get(pattern) ?? this.#begin(copyOf(pattern), parsed, line, dated);
+    counted.misses += 1;
+    counted.isModelled ||= messageAt(parsed.dialect, parsed.text, parsed.messageStart) !== null;
+    if (counted.misses % LINES_PER_TEST === 0) {
+      const tests = [
+        ...this.#tests.slice(0, MAX_TESTS - 1),
+        { has: testFor(parsed.text, parsed.messageStart), counted },
+      ];
+      this.#tests = tests.sort((a, b) => b.counted.count - a.counted.count);
+    }
+    return counted;
+  }
+
+  #begin(pattern: string, parsed: LogLine, line: number, dated: LogLine): PatternCount {
+    if (this.#byPattern.size >= MAX_PATTERNS) this.#forgetRarest();
+    const { text, start, messageStart } = parsed;
     const message = text.slice(messageStart, messageStart + 10 * MAX_EXAMPLE);
     const example =
       copyOf(text.slice(start, start + MAX_EXAMPLE)) + (text.length > start + MAX_EXAMPLE ? '…' : '');
     const counted = {
-      pattern: copyOf(patternOf(text, messageStart)),
+      pattern,
       cause: STATED_CAUSES.find(({ words }) => words.test(message)),
-      isModelled: messageAt(dialect, text, messageStart) !== null,
+      isModelled: false,
       example: { line, text: example, time: timeOfLine(dated) },
       count: 0,
+      misses: 0,
       bursts: [],
       undated: [],
     };
-    this.#byKey.set(key, counted);
+    this.#byPattern.set(pattern, counted);
     return counted;
   }
 
   #forgetRarest(): void {
     const isStated = ({ cause }: PatternCount): number => Number(cause?.remedy !== undefined);
-    const ranked = [...this.#byKey].sort(([, a], [, b]) => isStated(b) - isStated(a) || b.count - a.count);
+    const ranked = [...this.#byPattern].sort(
+      ([, a], [, b]) => isStated(b) - isStated(a) || b.count - a.count,
+    );
     for (const [key, counted] of ranked.slice(MAX_PATTERNS / 2)) {
-      this.#byKey.delete(key);
+      this.#byPattern.delete(key);
       this.#unsettled.delete(counted);
     }
+    this.#tests = this.#tests.filter(({ counted }) => this.#byPattern.has(counted.pattern));
   }
 }
 

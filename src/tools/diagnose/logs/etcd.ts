@@ -149,6 +149,8 @@ export const etcd: Dialect = {
     String.raw`\{"level": ?"\w+",(?: ?"ts": ?[^,]+,)?(?: ?"(?:logger|caller)": ?"[^"]*",)* ?"msg": ?"`,
     String.raw`${DATE_TIME}\.\d+ [IWECND] \| (?:[\w/]+: )?`,
     String.raw`raft${DATE_TIME} [A-Z]+: `,
+    // Before etcd 2.2, without a level.
+    String.raw`${DATE_TIME} (?:rafthttp|etcdserver): `,
     // zap's console format.
     String.raw`${DATE_TIME}\S*\s+(?:debug|info|warn|error|fatal|panic)\s+(?:\S+\s+)?\S+\.go:\d+\s+`,
     // PD, which embeds etcd.
@@ -159,7 +161,7 @@ export const etcd: Dialect = {
     ['k3s', /\b(?:k3s|rke2)\b/],
     [
       'etcd',
-      /"caller": ?"(?:etcdserver|etcdmain|rafthttp|embed|mvcc|wal|v3rpc|traceutil|txn|membership)\/|\| (?:etcd\w+|rafthttp|embed|mvcc|wal)[:/]|\setcdserver\/\w+\.go|\betcd2?(?:\[\d+\])?: |[\s"][0-9a-f]{14,16} (?:became|elected|changed|lost|is starting) |slow fdatasync|sync duration of |failed to send out heartbeat|^rafthttp: /,
+      /"caller": ?"(?:etcdserver|etcdmain|rafthttp|embed|mvcc|wal|v3rpc|traceutil|txn|membership)\/|\| (?:etcd\w+|rafthttp|embed|mvcc|wal)[:/]|\setcdserver\/\w+\.go|\betcd2?(?:\[\d+\])?: |[\s"][0-9a-f]{14,16} (?:became|elected|changed|lost|is starting) | rafthttp: |slow fdatasync|sync duration of |failed to send out heartbeat|^rafthttp: /,
     ],
   ],
   messages: [...RAFT, ...STARTUP, ...MEMBERSHIP, ...TROUBLE],

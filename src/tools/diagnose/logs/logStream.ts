@@ -82,8 +82,9 @@ export class LogStream {
     if (this.isFiltered)
       this.#searches = this.#searches.filter((search) => search.test(text.slice(parsed.start)));
     if (this.firstTime === null || this.#undated.length > 0) this.#date(timeOfLine(parsed));
-    this.complaints.add(parsed, line);
-    const message = messageAt(this.dialect, text, messageStart)?.message;
+    // Skipping the dialect's rules for a known pattern pays for counting it.
+    const hasNoRule = this.complaints.add(parsed, line)?.isModelled === false;
+    const message = hasNoRule ? undefined : messageAt(this.dialect, text, messageStart)?.message;
     if (message === undefined) {
       // A log with only warnings needs one line that tells whose it is.
       const isWanted = this.kept.length === 0 && this.understood <= 1000;

@@ -1,67 +1,71 @@
 /** The pattern of a message: its words without addresses, IDs, numbers and quoted values. */
 
 const MAX_LENGTH = 400;
-const [QUOTE, BACKSLASH, LETTER_R, EQUALS] = [34, 92, 114, 61];
+const STRING = String.raw`[^"\\]*(?:\\.[^"\\]*)*`;
+const JSON_STRING = new RegExp(`^${STRING}`);
+const ERROR_FIELD = /rror(?:": ?|=)"/g;
+const FIELD = String.raw`\s(?!err(?:or)?=)[\w.-]+=(?:"${STRING}"|\S*)|\s\{".*`;
+const QUOTED = String.raw`(?<![=\w\\])"${STRING}"|(?<!\w)'[^']*'`;
+const VARYING = String.raw`[\w./@:µ-]*[\w/]`;
+/** Splits a message into literal text, each followed by a field, a quoted value or a word with a digit. */
+const MASKS = new RegExp(
+  String.raw`(${FIELD})|(${QUOTED})|((?<![\w./@-])(?!x509\b)(?=[\w./@-]*\d)${VARYING})`,
+);
 
-const JSON_STRING = /^(?:[^"\\]|\\.)*/;
-const FIELD = /\s(?!err(?:or)?=)[\w.-]+=(?:"(?:[^"\\]|\\.)*"|\S*)|\s\{".*/g;
-const QUOTED = /(?<![=\w\\])"(?:[^"\\]|\\.)*"|(?<!\w)'[^']*'/g;
-const VARYING = /(?<![\w./@-])(?!x509\b)[\w./@-]*\d[\w./:@µ-]*/g;
+/** Whether a line's message, which begins at `start`, has a certain pattern. */
+export type PatternTest = (line: string, start: number) => boolean;
 
-/** For people to read. @param start of the message in the line */
+/** @param start of the message in the line */
 export function patternOf(line: string, start: number): string {
-  const stringAt = (place: number): string =>
-    JSON_STRING.exec(line.slice(place, place + MAX_LENGTH))?.[0] ?? '';
-  const message = isInString(line, start)
-    ? stringAt(start)
-    : line.slice(start, start + MAX_LENGTH).replaceAll(FIELD, '');
   const error = errorStart(line, start);
-  return `${message}${error < 0 ? '' : `: ${stringAt(error)}`}`
-    .replaceAll(QUOTED, '*')
-    .replaceAll(VARYING, (word) => (word.endsWith(':') ? '*:' : '*'))
-    .replace(/[\s:]+$/, '');
+  const parts = [textAt(line, start), ...(error < 0 ? [] : [textAt(line, error)])];
+  return parts
+    .map((text) => masked(text, (words) => words, ['', '*', '*']).replace(/[\s:]+$/, ''))
+    .join(': ');
 }
 
-/** A hash that stands in for `patternOf` on every line of a log, because it allocates nothing. */
-export function patternKey(line: string, start: number): number {
-  const key = hashOfWords(line, start, 0, isInString(line, start));
-  const error = errorStart(line, start);
-  return error < 0 ? key : hashOfWords(line, error, key, true);
+/** Several times faster than `patternOf`, for a pattern that fills a log. */
+export function testFor(model: string, modelStart: number): PatternTest {
+  const modelError = errorStart(model, modelStart);
+  const [message, error] = [modelStart, modelError].map((start) => {
+    if (start < 0) return null;
+    const text = textAt(model, start);
+    const end = text.length === MAX_LENGTH ? '' : isInString(model, start) ? '"' : '$';
+    const escaped = (words: string): string => words.replaceAll(/[^\w ]/g, String.raw`\$&`);
+    return new RegExp(masked(text, escaped, [`(?:${FIELD})`, `(?:${QUOTED})`, VARYING]) + end, 'y');
+  });
+  return (line, start) => {
+    if (!matchesAt(message, line, start)) return false;
+    const place = errorStart(line, start);
+    return place < 0 ? modelError < 0 : matchesAt(error, line, place);
+  };
+}
+
+function matchesAt(words: RegExp | null | undefined, line: string, start: number): boolean {
+  if (!words) return false;
+  words.lastIndex = start;
+  return words.test(line);
+}
+
+function masked(text: string, literal: (words: string) => string, masks: readonly string[]): string {
+  const pieces: readonly (string | undefined)[] = text.split(MASKS);
+  return pieces
+    .map((piece, place) => (piece === undefined ? '' : (masks[(place % 4) - 1] ?? literal(piece))))
+    .join('');
+}
+
+function textAt(line: string, start: number): string {
+  const text = line.slice(start, start + MAX_LENGTH);
+  return isInString(line, start) ? (JSON_STRING.exec(text)?.[0] ?? '') : text;
 }
 
 function isInString(line: string, start: number): boolean {
-  return line.charCodeAt(start - 1) === QUOTE || line.startsWith('"memberlist: ', start - 13);
+  return line[start - 1] === '"' || line.startsWith('"memberlist: ', start - 13);
 }
 
 /** Where the value of an error field in JSON or in PD's brackets begins; -1 without one. */
 function errorStart(line: string, start: number): number {
-  const name = line.endsWith(']')
-    ? '[error='
-    : isInString(line, start) || line.endsWith('}')
-      ? 'rror":'
-      : null;
-  const field = name === null ? -1 : line.indexOf(name, start);
-  return field < 0 ? -1 : line.indexOf('"', field + 6) + 1 || -1;
-}
-
-/** Skips words with a digit, and quoted text other than an `error="…"`. */
-function hashOfWords(line: string, start: number, seed: number, endsAtQuote: boolean): number {
-  const end = Math.min(line.length, start + MAX_LENGTH);
-  let [hash, word] = [seed, 0];
-  let [hasDigit, isQuoted] = [false, false];
-  for (let at = start; at < end; at += 1) {
-    const code = line.charCodeAt(at);
-    if (code === BACKSLASH) at += 1;
-    else if (code === QUOTE) {
-      if (endsAtQuote) break;
-      isQuoted = !isQuoted && !(line.charCodeAt(at - 1) === EQUALS && line.charCodeAt(at - 2) === LETTER_R);
-    } else if (isQuoted) continue;
-    else if (code === 32 || code === EQUALS) {
-      if (!hasDigit) hash = (Math.imul(hash, 33) + word) | 0;
-      word = 0;
-      hasDigit = false;
-    } else if (code >= 48 && code <= 57) hasDigit = true;
-    else word = (Math.imul(word, 31) + code) | 0;
-  }
-  return (hasDigit ? hash : Math.imul(hash, 33) + word) & 0x3fffffff;
+  if (!isInString(line, start) && !line.endsWith('}')) return -1;
+  ERROR_FIELD.lastIndex = start;
+  return ERROR_FIELD.test(line) ? ERROR_FIELD.lastIndex : -1;
 }

@@ -11,7 +11,7 @@ export const nats: Dialect = {
     String.raw`(?:\[\d+\] )?\d{4}/\d\d/\d\d \d\d:\d\d:\d\d\S* \[(?:INF|WRN|DBG|TRC|FTL|ERR(?=\] (?![a-z]+[.:])))\] +(?:RAFT \[\w+ - _meta_\] )?`,
   ],
   hint: String.raw`\[[A-Z]{3,5}\] `,
-  marks: [['nats', /JetStream|nats-server|_meta_|Readloop processing| - [rc]id:\d+ - /]],
+  marks: [['nats', /JetStream|nats-server|_meta_|Readloop processing|connect to route| - [rc]id:\d+ - /]],
   messages: [
     { words: 'Starting nats-server', read: () => [{ type: 'started' }] },
     { words: String.raw`Version: +(\d\S*)`, read: ([version = '']) => [{ type: 'version', version }] },

@@ -180,7 +180,7 @@ export const STATED_CAUSES: readonly StatedCause[] = [
       `Compare the peer addresses of ${all} with openssl x509 -noout -ext subjectAltName, and reissue the certificate that lacks the name or address in the message.`,
   }),
   fault('certificate', 'a rejected peer certificate', {
-    words: within(PEER_TLS, /x509: |(?:tls:|alert) bad certificate|certificate verify failed/),
+    words: within(PEER_TLS, /x509: |(?:tls:|alert|error:) bad certificate|certificate verify failed/),
     remedy: ({ all }) =>
       `Check the peer certificates of ${all} with openssl verify -CAfile: their dates, CA and names, and that they allow both server and client use.`,
   }),
@@ -289,6 +289,11 @@ export const STATED_CAUSES: readonly StatedCause[] = [
     remedy: ({ members }) =>
       `Find the connection in /connz, /leafz or /gatewayz on ${members}, and make it read faster or subscribe to less.`,
   }),
+  serviceFault('stalled-group', 'a stream or consumer without a quorum', {
+    words: /has NO quorum/,
+    remedy: () =>
+      'Find the replicas that are offline or behind with nats stream info, and check the disks and routes of their servers.',
+  }),
   serviceFault('other-tls', 'failed TLS handshakes', {
     words: /x509: |\btls: (?!internal error)|TLS connection attempted|SSL_accept: error/,
     notice: ETCD_REJECTION,
@@ -317,7 +322,7 @@ export const STATED_CAUSES: readonly StatedCause[] = [
   symptom('no-leader', 'the loss of a leader', {
     words: anyOf(
       /(?:heartbeat|election) timeout (?:reached|from)|no (?:cluster |known )?leader|not the leader|leadership lost|stepp(?:ed|ing) down/,
-      /(?:rejecting|ignoring) (?:pre-)?vote |aborting election|has newer term|NO quorum|contact with a meta leader|clearing leader adv/,
+      /(?:rejecting|ignoring) (?:pre-)?vote |aborting election|has newer term|contact with a meta leader|clearing leader adv/,
       /request timed out|leader changed|read ?index|sending read state|failed to publish local member|publish error|eval broker disabled/,
     ),
   }),

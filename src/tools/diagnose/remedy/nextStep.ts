@@ -5,14 +5,8 @@ import type {
   RemedyAction,
   SettingChange,
 } from '../../../shared/diagnosis/diagnosis';
-import { CAUSES, type Cause, type Election, type Findings } from '../../../shared/diagnosis/findings';
-import {
-  candidatesInWords,
-  incidentsOf,
-  isHandover,
-  lastingComplaint,
-  lengthInWords,
-} from '../../../shared/diagnosis/words';
+import type { Cause, Election, Findings } from '../../../shared/diagnosis/findings';
+import { incidentsOf, isHandover, lastingComplaint, lengthInWords } from '../../../shared/diagnosis/words';
 import { SYSTEMS } from '../../../shared/systems';
 import { diskRemedy, downRemedy, pauseRemedy } from '../diagnosis/checks';
 import { ANY_FAULT } from '../diagnosis/verdict';
@@ -110,12 +104,8 @@ function electionStep(findings: Findings, actions: readonly RemedyAction[]): str
   );
   if (known !== undefined && unplanned.every(({ cause }) => UNAVOIDABLE.includes(cause)))
     return `No timeout would have prevented ${shareOf(incidents.length, incidents.length, 'any')}. ${known.text}`;
-  const candidates = CAUSES.filter((cause) =>
-    unplanned.some((election) => election.candidates.includes(cause)),
-  );
-  return (
-    known?.text ?? fault ?? `Find the cause first: the logs allow for ${candidatesInWords({ candidates })}.`
-  );
+  if (known !== undefined || fault !== null) return known?.text ?? fault ?? '';
+  return `Find the cause first. ${unplanned.at(-1)?.wouldDecide ?? ''}`.trim();
 }
 
 /** For a fault that the logs show, whether or not it cost a leader. */
