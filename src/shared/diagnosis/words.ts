@@ -36,16 +36,17 @@ export function incidentsOf({ elections }: Pick<Findings, 'elections'>): readonl
 
 /** "9 elections in 3 h; 8 followed an fsync of 1.2–3.4 s on the leader; 1 followed a crash" */
 export function headlineOf(findings: Findings): string {
-  const { span, elections, unresolved } = findings;
+  const { span, elections, unresolved, cutOff } = findings;
   const incidents = incidentsOf(findings);
   const period = span === null ? 'in these logs' : `in ${periodInWords(span.toMs - span.fromMs)}`;
   const ending = [...(unresolved === null ? [] : [unresolved.summary]), ...otherTroubleInWords(findings)];
   const complaint = complaintInHeadline(findings);
+  const away = cutOff.length === 0 ? [] : [`${inSeries(cutOff)} lost contact for a while`];
   if (incidents.length === 0) {
     // An account of a stall names the stall already.
     const isNamed = findings.stalls.length === 1 && unresolved?.candidates.join() === 'leader-stall';
     const stalls = isNamed ? null : otherStallsInWords(findings);
-    const shown = stalls === null ? [] : [`the logs show ${stalls}`];
+    const shown = [...(stalls === null ? [] : [`the logs show ${stalls}`]), ...away];
     if (ending.length + complaint.length > 0)
       return capitalised([...complaint, ...ending, ...shown].join('; '));
     if (findings.lacksRaftLines === true)
@@ -68,6 +69,7 @@ export function headlineOf(findings: Findings): string {
     ...others,
     ...complaint,
     ...ending,
+    ...away,
   ].join('; ');
 }
 
@@ -129,7 +131,7 @@ export function accountShown({ cause, account }: Election): Account | null {
 const MOST_GROUPS_NAMED = 3;
 
 /** Clauses on unreachable members and on other Raft groups. None begins with a name, which must keep its case. */
-function otherTroubleInWords({ unreachable, unresolved, otherGroups, cutOff }: Findings): string[] {
+function otherTroubleInWords({ unreachable, unresolved, otherGroups }: Findings): string[] {
   const names = unreachable.map(({ member }) => member);
   const total = otherGroups.reduce((sum, { elections }) => sum + elections, 0);
   const afterStall = otherGroups.reduce((sum, group) => sum + group.afterStall, 0);
@@ -144,9 +146,6 @@ function otherTroubleInWords({ unreachable, unresolved, otherGroups, cutOff }: F
     ...(names.length === 0 || unresolved?.account
       ? []
       : [`the ${names.length === 1 ? 'member' : 'members'} ${inSeries(names)} could not be reached`]),
-    ...(cutOff.length === 0
-      ? []
-      : [`for a while, ${inSeries(cutOff)} lost contact while the others kept their leader`]),
     ...(total === 0
       ? []
       : [`${plural(total, 'election')} of a stream or consumer leader (${groups})${stalled}`]),
@@ -207,7 +206,7 @@ function groupInWords(group: readonly Election[], isAll: boolean): string {
   if (account !== null) {
     const isAlike = group.every((election) => election.account?.summary === account.summary);
     return isAlike
-      ? `before ${subject === 'all' ? 'each' : subject}, ${account.summary}`
+      ? `before ${subject === 'all' ? 'each' : subject}${isAll ? '' : ' of them'}, ${account.summary}`
       : `${subject} followed ${account.what}`;
   }
   if (first === undefined || first.cause === 'unknown' || first.cause === 'startup')

@@ -132,7 +132,7 @@ describe('a stated cause', () => {
     const drift = last
       .replace(/"msg".*/, '"msg":"prober found high clock drift","remote-peer-id":"a1b2c3d4e5f60718"}\n')
       .replace('"info"', '"warn"');
-    const diagnosis = await diagnosed(asFiles({ ...logs, m2: logs.m2 + drift.repeat(5) }));
+    const diagnosis = await diagnosed(asFiles({ ...logs, m2: `${logs.m2}${drift.repeat(5)}` }));
     expect(diagnosis.remedy.headline).toMatch(/would not have happened/);
     expect(diagnosis.complaints).toMatchObject([
       { cause: { id: 'clock' }, members: [{ name: 'm2', count: 5 }] },
