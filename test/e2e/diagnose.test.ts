@@ -129,6 +129,18 @@ it('reads every line of a log of several chunks, and of a compressed one', async
     expect(files).toContain(`of ${text.trimEnd().split('\n').length} lines read`);
 });
 
+it('gives the remedy for a stated cause, and then the lines that state it', async () => {
+  await window.button('Remove all').click();
+  await drop(fileURLToPath(new URL('../fixtures/stated/etcd-expired', import.meta.url)));
+  await region('What to do')
+    .getByText(/^Check the dates of the peer/)
+    .waitFor();
+  expect(await region('Warnings and errors').innerText()).toMatch(
+    /An expired peer certificate · 8 lines[^]*x509/,
+  );
+  await expectAccessible(page);
+});
+
 it('watches a cluster, at an address that a reload comes back to', async () => {
   let raftTerm = '3';
   const { address } = await fakeEtcd({

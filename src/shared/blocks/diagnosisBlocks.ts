@@ -23,22 +23,26 @@ export function quotedLines(lines: readonly QuotedLine[]): Block | null {
   return quote(lines.map(({ file, line, text: logged }) => ({ text: logged, detail: `${file}:${line}` })));
 }
 
-/** The warnings and errors that matter most, each with an example, and with its remedy unless the advice has it. */
+/** The warnings and errors that matter most, each with an example. Only the first can add a remedy to the advice. */
 export function complaintBlocks({ complaints, remedy }: Diagnosis): Block[] {
-  return complaints.flatMap((complaint) => {
+  return complaints.flatMap((complaint, place) => {
     const { cause, role, example } = complaint;
     // Whether a member that refused connections is still down is for the advice to say.
-    const step =
-      role === 'lasts' && cause?.id !== 'refused' && cause?.remedy !== remedy.headline
-        ? (cause?.remedy ?? null)
-        : null;
-    return blocksOf(text([complaintInWords(complaint), step]), quotedLines([example]));
+    const step = place === 0 && role === 'lasts' && cause?.id !== 'refused' ? (cause?.remedy ?? '') : '';
+    return blocksOf(
+      text([complaintInWords(complaint), remedy.headline.includes(step) ? null : step]),
+      quotedLines([example]),
+    );
   });
 }
 
 /** A loss of the leader that no election ended, and members that cannot be reached. */
 export function unresolvedBlocks({ unresolved, unreachable, remedy }: Diagnosis): Block[] {
-  if (unresolved === null) return blocksOf(quotedLines(unreachable.flatMap(({ evidence }) => evidence)));
+  if (unresolved === null) {
+    return unreachable.flatMap(({ member, evidence }) =>
+      blocksOf(text(`The logs end while ${member} cannot be reached.`), quotedLines(evidence)),
+    );
+  }
   const { explanation, candidates, evidence, account, wouldDecide } = unresolved;
   const causes = account?.statedCause
     ? `Stated cause: ${account.what}.`

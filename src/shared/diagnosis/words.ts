@@ -75,25 +75,30 @@ export function headlineOf(findings: Findings): string {
 
 const MOST_CAUSES_NAMED = 6;
 
-/** The most important complaint that explains no election, but goes on or accompanies one. */
-export function lastingComplaint({ complaints }: Findings): Complaint | undefined {
-  return complaints.find(({ role }) => role === 'lasts');
+/**
+ * The most important complaint that explains no election, but goes on or accompanies one. Refused connections count only
+ * where no lost leader and no unreachable member accounts for them.
+ */
+export function lastingComplaint(findings: Findings): Complaint | undefined {
+  const { complaints, unresolved, unreachable } = findings;
+  const isSaid = unresolved !== null || unreachable.length + incidentsOf(findings).length > 0;
+  return complaints.find(({ role, cause }) => role === 'lasts' && !(isSaid && cause?.id === 'refused'));
 }
 
-/** A clause, unless other clauses already say which members refused connections or which cause the logs state. */
+/** A clause on the lasting complaint or, in logs that show nothing else, on a fault that has ended. */
 function complaintInHeadline(findings: Findings): string[] {
-  const complaint = lastingComplaint(findings);
-  const { unresolved, unreachable } = findings;
-  const isSaid = unresolved !== null || unreachable.length + incidentsOf(findings).length > 0;
-  if (
-    complaint === undefined ||
-    unresolved?.account?.statedCause ||
-    (complaint.cause?.id === 'refused' && isSaid)
-  )
-    return [];
+  const { complaints, unresolved, lacksRaftLines } = findings;
+  const complaint =
+    lastingComplaint(findings) ??
+    (lacksRaftLines ? complaints.find(({ cause }) => cause?.remedy) : undefined);
+  if (complaint === undefined || unresolved?.account?.statedCause) return [];
+  const ending =
+    complaint.role === 'lasts' || complaint.span === null
+      ? ''
+      : `, the last at ${timeInWords(complaint.span.toMs).slice(0, -4)}`;
   const { members, cause, pattern } = complaint;
   const says = `${logsReport(members.map(({ name }) => name).sort())} ${cause?.what ?? `“${shortened(pattern)}”`}`;
-  return [`${says} (${plural(complaint.count, 'line')})`];
+  return [`${says} (${plural(complaint.count, 'line')}${ending})`];
 }
 
 /** "the logs of m1 and m2 report" */
@@ -210,7 +215,7 @@ function groupInWords(group: readonly Election[], isAll: boolean): string {
       : `${subject} followed ${account.what}`;
   }
   if (first === undefined || first.cause === 'unknown' || first.cause === 'startup')
-    return `the logs do not show ${!isAll ? `the cause of ${count(length)}` : length === 1 ? 'its cause' : 'their causes'}`;
+    return `the logs do not show ${!isAll ? `the cause of ${plural(length, 'other')}` : length === 1 ? 'its cause' : 'their causes'}`;
   const lengthsMs = group.flatMap(({ stall }) => stall?.ms ?? []);
   if (first.cause !== 'leader-stall' || lengthsMs.length < group.length)
     return `${subject} followed ${FOLLOWED[first.cause]}`;

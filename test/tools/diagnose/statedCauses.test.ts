@@ -230,8 +230,8 @@ const MESSAGES: Readonly<Record<string, readonly string[]>> = {
     'tcp:192.0.2.9:6641: connection attempt failed (Connection refused)',
     'unix:/run/ovn/ovnnb_db.sock: connection attempt failed (Connection refused)',
   ],
-  'other-resource': [
-    'failed to audit request: error="write /var/log/audit.log: no space left on device"',
+  'other-disk': ['failed to audit request: error="write /var/log/audit.log: no space left on device"'],
+  'other-files': [
     'http: Accept error: accept tcp 192.0.2.1:8500: accept4: too many open files; retrying in 1s',
     '80% of file descriptors are used","used":900,"limit":1024}',
   ],

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { plainLine } from '../../../shared/basics/plainLine';
-import { list, section } from '../../../shared/blocks/blocks';
-import { complaintBlocks, unresolvedBlocks } from '../../../shared/blocks/diagnosisBlocks';
+import { list } from '../../../shared/blocks/blocks';
+import { unresolvedBlocks } from '../../../shared/blocks/diagnosisBlocks';
 import type { Diagnosis } from '../../../shared/diagnosis/diagnosis';
 import { coverageInWords, headlineOf, systemInWords, timeInWords } from '../../../shared/diagnosis/words';
 import BlockList from '../../widgets/blocks/BlockList.vue';
@@ -27,12 +27,6 @@ const basis = computed(() => {
       <h2 class="headline">{{ headlineOf(diagnosis) }}</h2>
     </div>
     <p class="soft">{{ plainLine(basis) }}</p>
-    <BlockList
-      :blocks="[
-        section('Warnings and errors', complaintBlocks(diagnosis)),
-        unresolvedBlocks(diagnosis),
-        list(diagnosis.notes),
-      ]"
-    />
+    <BlockList :blocks="[unresolvedBlocks(diagnosis), list(diagnosis.notes)]" />
   </section>
 </template>

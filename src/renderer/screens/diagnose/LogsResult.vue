@@ -1,9 +1,11 @@
 <script setup lang="ts">
 import { TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
+import { complaintBlocks } from '../../../shared/blocks/diagnosisBlocks';
 import { megabytes } from '../../basics/format';
 import { useDiagnosisStore } from '../../state/diagnosis/diagnosisStore';
 import { historyOfLogs } from '../../state/diagnosis/electionHistory';
+import BlockList from '../../widgets/blocks/BlockList.vue';
 import ProgressLine from '../../widgets/ui/ProgressLine.vue';
 import AnswerCard from './AnswerCard.vue';
 import ElectionList from './ElectionList.vue';
@@ -29,6 +31,14 @@ const progress = computed(() => {
   <template v-else-if="store.diagnosis !== null && history !== null">
     <AnswerCard :diagnosis="store.diagnosis" />
     <RemedyCard :diagnosis="store.diagnosis" />
+    <section
+      v-if="store.diagnosis.complaints.length > 0"
+      class="card sheet selectable"
+      aria-label="Warnings and errors"
+    >
+      <h2>Warnings and errors</h2>
+      <BlockList :blocks="complaintBlocks(store.diagnosis)" />
+    </section>
     <ReplayPanel v-if="store.diagnosis.remedy.replay !== null" :replay="store.diagnosis.remedy.replay" />
     <template v-if="store.diagnosis.elections.length > 0">
       <HistoryCharts

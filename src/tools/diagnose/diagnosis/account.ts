@@ -8,6 +8,10 @@ import { lossIn, type Loss, type Trouble } from './lostLeader';
 import { isTimeout } from './member';
 import type { Verdict } from './verdict';
 
+export const AFTER_START = 'the start of a member';
+/** The member that starts first reports these causes, until its peers run. */
+const ABSENT_PEER = ['name-resolution', 'no-route'];
+
 /** A stated cause outranks an inferred one, and leaves nothing for a timeout to outlast. */
 export function accountOf(loss: Loss | null, stated: Stated | null): Account | null {
   if (stated !== null) {
@@ -56,20 +60,30 @@ export function accountBefore(episode: Episode, verdict: Verdict, complaints: Co
     period.toMs,
     fits ? loss.reportedBy?.name : undefined,
   );
+  const start =
+    episode.oldLeader === null ? verdict.evidence.find((event) => event?.sign.type === 'started') : undefined;
+  if (start !== undefined && (stated === null || ABSENT_PEER.includes(stated.cause.id))) {
+    const { name } = start.member;
+    const nextStep = `No change is needed if you were starting the cluster. Otherwise add the logs of the other members, and that of ${name} from before its restart.`;
+    return {
+      summary: `the member ${name} had just started`,
+      what: AFTER_START,
+      nextStep,
+      statedCause: null,
+      pauseMs: null,
+    };
+  }
   const account = accountOf(
     fits && (cause === 'unknown' || loss.pauseMs !== undefined) ? loss : null,
     stated,
   );
   const refusals = account === null && candidates.includes('crash') ? complaints.refusalsIn(period) : null;
   if (refusals === null) return account;
-  const {
-    peers,
-    cause: { what },
-  } = refusals;
+  const summary = `connections to ${refusals.peers} were refused`;
   return {
-    summary: `connections to ${peers} were refused`,
-    what,
-    nextStep: crashRemedy(peers),
+    summary,
+    what: refusals.cause.what,
+    nextStep: crashRemedy(refusals.peers),
     statedCause: null,
     pauseMs: null,
   };

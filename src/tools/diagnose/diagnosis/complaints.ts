@@ -19,6 +19,7 @@ const MOST_LISTED = 5;
 const DOMINANT_SHARE = 0.3;
 const FEWEST_REPEATS = 3;
 const FEWEST_SYMPTOMS = 25;
+const FAILED_CALL = /^failed to (?!contact)|rror|could not connect/i;
 const ROLES: readonly Complaint['role'][] = ['explains', 'lasts', 'precedes', 'frequent'];
 
 /** From the first sign that a leader was lost until the next one won. */
@@ -148,28 +149,36 @@ export class Complaints {
       if (cause !== undefined && explaining.includes(cause.id)) return 'explains';
       const dominates = (lines: number): boolean =>
         countOf(group) >= Math.max(FEWEST_REPEATS, DOMINANT_SHARE * lines);
-      if (isNoise(group)) return dominates(total) && countOf(group) >= FEWEST_SYMPTOMS ? 'frequent' : null;
+      const beganMs = bursts.reduce((first, { fromMs }) => Math.min(first, fromMs), Infinity);
+      const precedes = troubles.some(({ fromMs }) => beganMs <= fromMs && beganMs >= fromMs - LEAD_MS);
+      if (isNoise(group)) {
+        if (cause?.id === 'slow' && precedes) return 'precedes';
+        return dominates(total) && countOf(group) >= FEWEST_SYMPTOMS ? 'frequent' : null;
+      }
       const isNotable =
         cause === undefined
           ? dominates(unusual)
           : cause.harms === 'elections' || countOf(group) >= Math.min(FEWEST_REPEATS, DOMINANT_SHARE * total);
-      if (isNotable && bursts.some(isCurrent)) return 'lasts';
-      const beganMs = bursts.reduce((first, { fromMs }) => Math.min(first, fromMs), Infinity);
-      if (
-        cause?.harms !== 'service' &&
-        troubles.some(({ fromMs }) => beganMs <= fromMs && beganMs >= fromMs - LEAD_MS)
-      )
-        return 'precedes';
+      // The cluster kept its leader despite a message that began long before any loss.
+      const isChronic =
+        troubles.length > 0 &&
+        troubles.every(({ fromMs, isLasting }) => isLasting !== true && beganMs < fromMs - LEAD_MS);
+      // A member says only once that it is leaving.
+      const goesOn = bursts.some(
+        (burst) => isCurrent(burst) || (cause?.id === 'leaving' && burst.toMs > lastWinMs),
+      );
+      if (isNotable && goesOn && (cause?.harms === 'elections' || !isChronic)) return 'lasts';
+      if (cause?.harms !== 'service' && precedes) return 'precedes';
       return dominates(total) || (cause !== undefined && isNotable && cause.id !== 'refused')
         ? 'frequent'
         : null;
     };
-    const rankOf = ({ cause }: Group): number =>
-      cause === undefined
-        ? 3
-        : cause.id === 'refused'
-          ? 1
-          : { elections: 0, service: 2, none: 4 }[cause.harms];
+    const rankOf = (group: Group): number => {
+      const { cause } = group;
+      if (cause?.harms === 'elections' && cause.id !== 'refused')
+        return placeOf(group) - STATED_CAUSES.length;
+      return cause === undefined ? 2 : { elections: 0, service: 1, none: 3 }[cause.harms];
+    };
     return groups
       .flatMap((group) => {
         const role = roleOf(group);
@@ -187,7 +196,10 @@ export class Complaints {
 
   #add(counted: PatternCount, member: string, file: string, msOf: (ms: number) => number): void {
     const { cause, pattern, example, bursts, isModelled } = counted;
-    if ((isModelled && cause?.remedy === undefined) || cause?.id === 'routine') return;
+    // A rule knows that a call failed, but not every error that it can fail with.
+    const isAccountedFor =
+      isModelled && (cause === undefined ? !FAILED_CALL.test(pattern) : cause.remedy === undefined);
+    if (isAccountedFor || cause?.id === 'routine') return;
     const key = cause?.id ?? pattern;
     const group = this.#groups.get(key) ?? { cause, parts: [], bursts: [] };
     this.#groups.set(key, group);

@@ -8,7 +8,7 @@ import {
 } from '../../../shared/diagnosis/findings';
 import { isHandover } from '../../../shared/diagnosis/words';
 import type { LogStream } from '../logs/logStream';
-import { periodBefore } from './account';
+import { AFTER_START, periodBefore } from './account';
 import { alignClocks } from './clocks';
 import { Complaints, type Period } from './complaints';
 import { electionIn } from './election';
@@ -83,7 +83,11 @@ function findingsOf(
     if (wasInOffice) return [];
     const episode = new Episode(cluster, won, terms[place - 1], terms[place + 1]);
     const election = electionIn(episode, complaints, place >= terms.length - MAX_TIMELINES);
-    if (['unknown', 'partition', 'crash'].includes(election.cause) && !isHandover(election))
+    if (
+      ['unknown', 'partition', 'crash'].includes(election.cause) &&
+      !isHandover(election) &&
+      election.account?.what !== AFTER_START
+    )
       troubles.push(periodBefore(episode));
     return [election];
   });

@@ -85,7 +85,9 @@ function lostQuorum(
   const voters = sizes.at(-1)?.sign.count ?? Math.max(3, members.length, reports.length + 1);
   const areDown = reports.every(([, own]) => isRefused(own));
   // The first election after a gap in contact may well succeed.
-  const isLasting = witness.timeouts.length > 1 || (areDown && untilMs === Infinity);
+  const isLasting =
+    witness.timeouts.filter((one) => one === first || one.atMs > first.atMs).length > 1 ||
+    (areDown && untilMs === Infinity);
   if (!isLasting || voters - reports.length >= majorityOf(voters)) return null;
   const names = inSeries(reports.map(([name]) => name).sort());
   const signs = [first, ...witness.timeouts, ...reports.flatMap(([, own]) => own)];

@@ -166,7 +166,9 @@ function withoutCopies(parts: readonly Part[]): ReadLine[] {
 function peerOf(sign: Sign, lookup: Lookup): Member | null {
   if (sign.type === 'fact') return lookup.all[(otherNodeIn(sign.fact) ?? 0) - 1] ?? null;
   if (!('peer' in sign) || sign.peer === undefined) return null;
-  return sign.type === 'peerLost' ? lookup.known(sign.peer) : lookup.required(sign.peer);
+  return sign.type === 'peerLost' || sign.type === 'peerBack'
+    ? lookup.known(sign.peer)
+    : lookup.required(sign.peer);
 }
 
 function otherNodeIn(fact: Fact): number | null {

@@ -6,7 +6,7 @@ type Report = EventOf<'peerLost'>;
 
 /** Members that start together cannot reach each other for a moment. */
 const STARTING_MS = 30_000;
-const ADDRESS = /dial tcp (\S+:\d+)/;
+const ADDRESS = /dial tcp (?:\S+->)?(\S+:\d+)/;
 
 /** The reports for each peer, by the peer's name or else by what the log calls it. */
 export function byPeer(events: readonly LogEvent[]): Map<string, Report[]> {
@@ -38,7 +38,12 @@ export function unreachableIn(members: readonly Member[]): UnreachableMember[] {
       // A leader that won again would have reported the peer again.
       (sign.forMs !== undefined &&
         recent.some((event) => event.atMs > last.atMs && leaderIn(event) === last.member)) ||
-      recent.some((event) => event.atMs >= last.atMs && !is('peerLost')(event) && event.peer?.name === name);
+      recent.some(
+        (event) =>
+          event.atMs >= last.atMs &&
+          !is('peerLost')(event) &&
+          (event.peer?.name ?? (is('peerBack')(event) ? event.sign.peer : null)) === name,
+      );
     // A connection that closes once, or a silent client, does not show that a member is missing.
     const isLasting =
       isRefused(reports) || (sign.how === 'silent' && !line.text.includes('inactivity probe'));

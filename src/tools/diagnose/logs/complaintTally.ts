@@ -28,7 +28,7 @@ const NOTICE = new RegExp(STATED_CAUSES.flatMap(({ notice }) => notice ?? []).jo
 const PEERS = [
   /(?:remote-peer-id(?:-from)?|remote-member-id|removed-\w+-id|[",]peer-id)": ?"(\w+)"/,
   /\b(?:peer|member|dial|read|write|remote) ([0-9a-f]{14,16})\b/,
-  /\b(?:from|peer)(?:=|":")(?:"?\{\w+ \S+ )?([\w.[\]:-]+:\d+)/,
+  /\b(?:from|peer|target)(?:=|":")(?:"?\{\w+ \S+ )?([\w.[\]:-]+:\d+)/,
   /\blookup (?!for )([\w.-]+)/,
   /\bdial tcp (?:\S+->)?(\S+:\d+)/,
   /^(\S+):\d+ - rid:/,

@@ -53,6 +53,7 @@ export type Sign =
       readonly how: 'closed' | 'refused' | 'silent';
       readonly forMs?: number;
     }
+  | { readonly type: 'peerBack'; readonly peer: string }
   /** It learns that its peers had missed it. */
   | { readonly type: 'missed' }
   /** It refused a vote because it had given it to another candidate. */

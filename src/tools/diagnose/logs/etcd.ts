@@ -131,6 +131,11 @@ const TROUBLE: readonly Message[] = [
     read: ([peer, error]) => peerLost(peer, error),
   },
   {
+    words: `peer (?:(${ID}) )?became active`,
+    kept: KEPT_OF_ERRORS,
+    read: ([id], line) => ifKnown(id ?? fieldOf(line, 'peer-id'), (peer) => ({ type: 'peerBack', peer })),
+  },
+  {
     words: 'peer became inactive',
     kept: KEPT_OF_ERRORS,
     read: (_, line) => peerLost(fieldOf(line, 'peer-id'), fieldOf(line, 'error')),

@@ -39,7 +39,10 @@ export const nats: Dialect = {
       read: ([group = '']) => [{ type: 'leadsGroup', group }],
     },
     { words: 'JetStream cluster no metadata leader', read: () => [{ type: 'leaderLost' }] },
-    { words: 'Selected .* for new leader|Being asked to stepdown', read: () => [{ type: 'handingOver' }] },
+    {
+      words: 'Selected .* for new leader|Being asked to stepdown|JetStream initiating meta leader transfer',
+      read: () => [{ type: 'handingOver' }],
+    },
     { words: 'Received transfer request', read: () => [{ type: 'handedOver' }] },
     { words: `(?:${CONNECTION})?Readloop processing time`, read: () => [{ type: 'stall' }] },
     {

@@ -1,4 +1,19 @@
 import type { Harm, LoggedSystem } from '../../../shared/diagnosis/findings';
+import {
+  anyOf,
+  BROKEN,
+  ETCD_REJECTION,
+  NO_NAME,
+  NO_ROUTE,
+  NO_SPACE,
+  outside,
+  OVSDB_ATTEMPT,
+  PEER_TLS,
+  RELAYED,
+  STORAGE,
+  TO_PEER,
+  within,
+} from './errorWordings';
 
 /** The parties to a complaint, as a remedy names them. */
 export interface Parties {
@@ -24,43 +39,6 @@ export interface StatedCause {
   /** One or two sentences that begin with the step to take. Absent if `harms` is `none`. */
   readonly remedy?: (parties: Parties) => string;
 }
-
-const anyOf = (...wordings: RegExp[]): RegExp =>
-  new RegExp(wordings.map(({ source }) => source).join('|'), 'i');
-/** The gap is bounded, so that the time for a line is linear in its length. */
-const within = (message: RegExp, error: RegExp): RegExp =>
-  new RegExp(`(?:${message.source}).{0,500}?(?:${error.source})`, 'i');
-const outside = (message: RegExp, error: RegExp): RegExp =>
-  new RegExp(`(?:${error.source})(?<!(?:${message.source}).{0,500})`, 'i');
-
-/** Failures of a connection that a member made to another member. OVSDB's clients use ports 6640 to 6642. */
-const TO_PEER = anyOf(
-  /remote-(?:peer|member)-id|health check for peer|reach the peer ?URL|get the version of member|get cluster response/,
-  /failed to (?:dial|read|write) [0-9a-f]{1,16} on |failed to (?:heartbeat|appendEntries|send snapshot) to/,
-  /make requestVote RPC|pipeline (?:appendEntries|replication)|error getting server health|trying to connect to route/,
-  /(?:tcp|ssl):\S{1,260}(?<!:664[0-2]): connection attempt failed|SSL_(?:connect|read): /,
-);
-/** A scanner can reach the peer port too, so only errors about a certificate count for an incoming connection. */
-const PEER_TLS = anyOf(TO_PEER, /rejected connection on peer endpoint|TLS route handshake error/);
-/** Failures to write the Raft log, the vote or the database, after which a member stops or steps down. */
-const STORAGE = anyOf(
-  /failed to (?:commit logs|append to logs|persist vote|save current term|start Raft|commit tx)|cannot commit tx/,
-  /(?:save|sync) (?:Raft )?(?:hard state|state and entries)|(?:save|sync) Raft snapshot|\bwal\b|raft\.db|member\/snap/,
-  /Critical write error|term and vote|entering failure mode|cannot access data directory/,
-);
-/** Requests for the leader and gossip, which fail whenever a member is down. */
-const RELAYED = anyOf(
-  /failed to dequeue evaluation|forward(?:ed|ing)? (?:RPC )?request|RPC failed to server|rpc error (?:making call|getting client)/,
-  /Push\/Pull with|fallback (?:TCP )?ping|failed to send (?:gossip|ack|(?:UDP |indirect ){0,2}ping)|failed to get conn/,
-);
-const NO_ROUTE = /no route to host|network is unreachable|host is down/;
-const NO_NAME =
-  /no such host|server misbehaving|failure in name resolution|lookup \S{1,260}(?: on |: i\/o timeout)/;
-const BROKEN =
-  /timeout|timed out|deadline|\bEOF\b|reset by peer|broken pipe|cancel|closed|shutdown|find local node|internal error/;
-const NO_SPACE = /no space left on device|disk quota exceeded/;
-const OVSDB_ATTEMPT = String.raw`(?:tcp|ssl):\S+ connection attempt failed`;
-const ETCD_REJECTION = 'rejected connection from ';
 
 const COMMANDS: Readonly<Partial<Record<LoggedSystem, { readonly list: string; readonly remove: string }>>> =
   {
@@ -122,6 +100,13 @@ export const STATED_CAUSES: readonly StatedCause[] = [
     remedy: ({ system, members }) =>
       `Compare ${system === 'consul' || system === 'nomad' ? 'bootstrap_expect' : '--initial-cluster and --initial-cluster-state'} on ${members} with the other members and with ${memberList(system)}. A member that has lost its data must be removed and added again, while a majority remains.`,
   }),
+  fault('leaving', 'a member that is leaving the cluster', {
+    words:
+      /starting to leave cluster|leaving=true\)|while leaving cluster|server starting leave|failed to (?:leave raft|remove ourself)/,
+    notice: String.raw`\w+: starting to leave cluster|sending remove request|server starting leave`,
+    remedy: ({ system, members }) =>
+      `Find out what told ${members} to leave: ${system === 'ovsdb' ? 'ovs-appctl cluster/leave, often in a stop script' : 'a leave command, or a signal with leave_on_terminate'}. A member that leaves gives up its vote, so only stop the process for a restart.`,
+  }),
   fault('removed-self', 'removal from the cluster', {
     words: anyOf(
       /permanently removed from the cluster|data-dir used by this member must be removed|removed ourself, /,
@@ -136,13 +121,6 @@ export const STATED_CAUSES: readonly StatedCause[] = [
     remedy: ({ system, peers }) =>
       `Check with ${memberList(system)} on the leader whether ${peers} should be in the cluster. Stop a removed member; to bring it back while the others have a leader, ${rejoin(system)}.`,
   }),
-  fault('leaving', 'a member that is leaving the cluster', {
-    words:
-      /starting to leave cluster|leaving=true\)|while leaving cluster|server starting leave|failed to (?:leave raft|remove ourself)/,
-    notice: String.raw`\w+: starting to leave cluster|sending remove request|server starting leave`,
-    remedy: ({ system, members }) =>
-      `Find out what told ${members} to leave: ${system === 'ovsdb' ? 'ovs-appctl cluster/leave, often in a stop script' : 'a leave command, or a signal with leave_on_terminate'}. A member that leaves gives up its vote, so only stop the process for a restart.`,
-  }),
   fault('duplicate', 'two members with the same name, ID or address', {
     words:
       /Remote server has a duplicate name|found duplicate (?:ID|address) in configuration|minority in name conflict/,
@@ -154,7 +132,7 @@ export const STATED_CAUSES: readonly StatedCause[] = [
     remedy: ({ all }) =>
       `Make the user and password in the route URLs match cluster.authorization on ${all}.`,
   }),
-  fault('sealed', 'a sealed server', {
+  fault('sealed', 'signs of a sealed server', {
     words:
       /failed to unseal core(?!.{0,200}none were found)|\{Voter [^}]{1,300}:8201\}.{0,99}tls: internal error/,
     remedy: ({ all }) =>
@@ -201,13 +179,13 @@ export const STATED_CAUSES: readonly StatedCause[] = [
     words: within(TO_PEER, /connection refused|actively refused/),
     notice: OVSDB_ATTEMPT,
     remedy: ({ peers }) =>
-      `Start ${peers}, and read the end of the log there for the cause of the stop: nothing listens on the peer port. If the process is running, check its listen address and the firewall.`,
+      `Start ${peers}, and read the end of the log there for the cause of the stop: nothing listens on the peer port. Where the process is running, check its listen address and the firewall.`,
   }),
   fault('no-route', 'no route to a peer', {
     words: within(TO_PEER, NO_ROUTE),
     notice: OVSDB_ATTEMPT,
     remedy: ({ system, members, peers }) =>
-      `Check the hosts of ${peers}: one may be down, or have another address than in ${memberList(system)}. Then check the routes and firewall rules from ${members}.`,
+      `Check whether a host is down (${peers}), or has another address than in ${memberList(system)}. Then check the routes and firewall rules from ${members}.`,
   }),
   fault('slow-route', 'a slow consumer on a route', {
     words: within(/rid:\d+ - /, /Slow Consumer (?!Recovered)/),
@@ -251,7 +229,8 @@ export const STATED_CAUSES: readonly StatedCause[] = [
       `Check with ss -ltnp on ${members} whether another process holds the port, and with ip address that the host has the listen address.`,
   }),
   serviceFault('unjoined', 'a Vault server that has not finished joining', {
-    words: /ALPN.{0,150}raft_storage|waiting for unseal keys|unseal keys are supported, but none were found/,
+    words:
+      /ALPN.{0,150}raft_storage|waiting for unseal keys|failed to (?:get raft challenge|retry join raft)|unseal keys are supported, but none were found/,
     remedy: ({ members }) =>
       `Run vault status on ${members} if the message persists. A new server must join an initialized cluster and then be unsealed with that cluster’s keys.`,
   }),
@@ -305,13 +284,14 @@ export const STATED_CAUSES: readonly StatedCause[] = [
     remedy: ({ members }) =>
       `Check that the address in the message is right, and that ${members} can reach the service there.`,
   }),
-  serviceFault('other-resource', 'a lack of disk space or file descriptors', {
-    words: anyOf(
-      outside(/inotify|cgroup/, NO_SPACE),
-      /too many open files|file descriptor(?:s are| limit is) used/,
-    ),
+  serviceFault('other-disk', 'a full disk', {
+    words: outside(/inotify|cgroup/, NO_SPACE),
     remedy: ({ members }) =>
-      `Check df -h, df -i and the limit on open files on ${members}, before the shortage reaches the Raft log.`,
+      `Check df -h and df -i on ${members}, and free space before the shortage reaches the Raft log.`,
+  }),
+  serviceFault('other-files', 'a lack of file descriptors', {
+    words: /too many open files|file descriptor(?:s are| limit is) used/i,
+    remedy: ({ members }) => `Raise the limit on open files of ${members} (LimitNOFILE under systemd).`,
   }),
   symptom('slow', 'slow requests and disk writes', {
     words: anyOf(
