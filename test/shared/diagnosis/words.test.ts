@@ -25,7 +25,7 @@ it.each([
   ],
   [
     findingsOf([election('unknown'), election('unknown'), election('transfer')]),
-    '3 elections in 40 s; 1 followed a leadership transfer; the logs do not show the cause of 2',
+    '3 elections in 40 s; 1 followed a leadership transfer; the logs do not show the cause of 2 others',
   ],
   [findingsOf([election('unknown')]), '1 election in 40 s; the logs do not show its cause'],
   [

@@ -2,10 +2,11 @@ import type { Account } from '../../../shared/diagnosis/findings';
 import { isHandover, logsReport } from '../../../shared/diagnosis/words';
 import { crashRemedy } from './checks';
 import type { Complaints, Period, Stated } from './complaints';
-import { CAMPAIGN_GAP_MS, type Episode } from './episode';
+import type { Episode } from './episode';
 import { exitOf } from './leaderExit';
 import { lossIn, type Loss, type Trouble } from './lostLeader';
 import { isTimeout } from './member';
+import { isWithoutLeaderSince } from './outage';
 import type { Verdict } from './verdict';
 
 export const AFTER_START = 'the start of a member';
@@ -91,9 +92,9 @@ export function accountBefore(episode: Episode, verdict: Verdict, complaints: Co
 
 function troublesIn(episode: Episode): Trouble[] {
   const exit = exitOf(episode);
-  const lostMs = (episode.firstTimeout?.atMs ?? episode.atMs) - CAMPAIGN_GAP_MS;
-  // An exit long before the first timeout ended another term, whose successor the logs leave out.
-  const ended = exit?.isOfThisTerm === true && (exit.event?.atMs ?? 0) >= lostMs ? exit.event : undefined;
+  const lostMs = Math.min(episode.atMs, exit?.event?.atMs ?? Infinity);
+  // An earlier exit ended another term, whose successor the logs leave out.
+  const ended = exit?.isOfThisTerm === true && isWithoutLeaderSince(episode, lostMs) ? exit.event : undefined;
   return episode.cluster.members
     .map((member) => ({
       member,

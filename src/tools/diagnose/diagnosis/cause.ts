@@ -1,11 +1,12 @@
 import { duration } from '../../../shared/basics/format';
 import { CAUSES, type Cause } from '../../../shared/diagnosis/findings';
 import { TRAITS } from '../systemTraits';
-import { CAMPAIGN_GAP_MS, SLACK_MS, type Episode } from './episode';
+import { SLACK_MS, type Episode } from './episode';
 import { disruptionVerdict, isolationVerdict, quorumVerdict } from './followerVerdicts';
 import { handoverIn } from './handover';
 import { exitOf, type Exit } from './leaderExit';
 import { placeAfter, timeOf } from './member';
+import { isWithoutLeaderSince } from './outage';
 import { lateStepDown, reportedStallVerdict, silentStallVerdict } from './stallVerdicts';
 import { startupVerdict } from './startup';
 import { goneVerdict, handedOverUnseen, stopVerdict } from './stopVerdicts';
@@ -28,10 +29,10 @@ export function verdictOn(episode: Episode): Verdict {
 }
 
 /** For a winner many terms and a long time after the last known leader was lost; null for any other. */
-function afterOmission({ won, previous, firstTimeout, atMs }: Episode, exit: Exit | null): Verdict | null {
+function afterOmission(episode: Episode, exit: Exit | null): Verdict | null {
+  const { won, previous, firstTimeout, atMs } = episode;
   const skipped = (won.term ?? 0) - (previous?.term ?? Infinity) - 1;
-  const sinceExitMs = (firstTimeout?.atMs ?? atMs) - (exit?.event?.atMs ?? Infinity);
-  if (skipped < 2 || sinceExitMs < CAMPAIGN_GAP_MS) return null;
+  if (skipped < 2 || isWithoutLeaderSince(episode, Math.min(atMs, exit?.event?.atMs ?? atMs))) return null;
   const explanation = `The logs leave out the ${skipped} terms before this one.`;
   return unknown(ANY_CAUSE, explanation, 'The unfiltered logs of the minutes before would settle this.', [
     firstTimeout,

@@ -101,10 +101,14 @@ const RAFT: readonly Message[] = [
     kept: KEPT_OF_ERRORS,
     read: (_, line) => ifKnown(peerIn(line), (peer) => ({ type: 'peerLost', peer, how: failureIn(line) })),
   })),
+  {
+    words: 'pipelining replication',
+    kept: KEPT_OF_ERRORS,
+    read: (_, line) => ifKnown(peerIn(line), (peer) => ({ type: 'peerBack', peer })),
+  },
   // Kept for the ID and address of the peer that they name.
   {
-    words:
-      '(?:pipelining|aborting pipeline) replication|appendEntries |failed to (?:\\w+ )?(?:snapshot|pipeline)',
+    words: 'aborting pipeline replication|appendEntries |failed to (?:\\w+ )?(?:snapshot|pipeline)',
     kept: KEPT_OF_ERRORS,
   },
 ];

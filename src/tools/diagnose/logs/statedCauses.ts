@@ -103,7 +103,7 @@ export const STATED_CAUSES: readonly StatedCause[] = [
   fault('leaving', 'a member that is leaving the cluster', {
     words:
       /starting to leave cluster|leaving=true\)|while leaving cluster|server starting leave|failed to (?:leave raft|remove ourself)/,
-    notice: String.raw`\w+: starting to leave cluster|sending remove request|server starting leave`,
+    notice: String.raw`(?:\w+: )?starting to leave cluster|sending remove request|server starting leave`,
     remedy: ({ system, members }) =>
       `Find out what told ${members} to leave: ${system === 'ovsdb' ? 'ovs-appctl cluster/leave, often in a stop script' : 'a leave command, or a signal with leave_on_terminate'}. A member that leaves gives up its vote, so only stop the process for a restart.`,
   }),
