@@ -128,8 +128,8 @@ function thinEvidence(finding: Finding): string | null {
   const knowsStalls = sourceOf(evidence, 'stalls') === 'measured' || judge.pauseMs > 0;
   if (evidence?.observed !== undefined || knowsStalls) return null;
   const unknown =
-    usesDisk && sourceOf(evidence, 'persist') === 'assumed'
-      ? 'Stalls and slow disk syncs are a common cause of elections, and none were measured'
+    slowDiskWarning(judge.request) === null
+      ? `${usesDisk ? 'Stalls and slow disk syncs' : 'Stalls'} are a common cause of elections, and none were measured`
       : 'Stalls are a common cause of elections, and their length was not measured';
   return `${unknown}, so this does not show that the cluster is stable. If it changes leaders, enter the elections that you see per day.`;
 }
