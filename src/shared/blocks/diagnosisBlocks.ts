@@ -57,7 +57,7 @@ export function unresolvedBlocks({ unresolved, unreachable, remedy }: Diagnosis)
 /** Why an election happened, without the lines that show it. */
 export function explanationBlocks(election: Election): Block[] {
   const { explanation, candidates, wouldDecide, account } = election;
-  if (account?.statedCause) return text([explanation, `Stated cause: ${account.what}.`]);
+  if (account?.statedCause) return text(explanation);
   return text([
     explanation,
     candidates.length === 0 ? null : `Possible causes: ${candidatesInWords(election)}.`,

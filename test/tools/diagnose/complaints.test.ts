@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { electionsCsv } from '../../../src/shared/diagnosis/electionsCsv';
 import { headlineOf } from '../../../src/shared/diagnosis/words';
 import { diagnosisAsText } from '../../../src/tools/diagnose/cli/printed';
 import { ComplaintTally } from '../../../src/tools/diagnose/logs/complaintTally';
@@ -108,6 +109,7 @@ describe('a stated cause', () => {
     expect((await diagnosed({ log: gap })).remedy.change).not.toBeNull();
     const diagnosis = await diagnosed({ log: nomad(-1, 'ERROR', NO_HOST) + gap });
     expect(headlineOf(diagnosis)).toMatch(/^1 election .* name that does not resolve/);
+    expect(electionsCsv(diagnosis)).toContain('Stated cause: a peer’s name');
     expect(diagnosis.remedy).toMatchObject({ change: null, headline: expect.stringContaining('DNS') });
   });
 

@@ -22,6 +22,7 @@ export function electionIn(episode: Episode, complaints: Complaints, hasTimeline
   const failed = failedTermsIn(episode, verdict);
   const outage = atMs === null || verdict.cause === 'startup' ? null : outageBefore(episode);
   const leaderless = atMs === null ? null : leaderlessIn(episode, verdict);
+  const account = accountBefore(episode, verdict, complaints);
   const outageMs = Math.round(episode.atMs - (outage?.since.atMs ?? episode.atMs));
   return {
     term: won.term,
@@ -38,10 +39,16 @@ export function electionIn(episode: Episode, complaints: Complaints, hasTimeline
     cause: verdict.cause,
     member: verdict.member?.name ?? null,
     stall: verdict.stall ?? null,
-    explanation: outage === null ? verdict.explanation : `${verdict.explanation} ${outage.sentence}`,
+    explanation: [
+      verdict.explanation,
+      outage?.sentence,
+      account?.statedCause && `Stated cause: ${account.what}.`,
+    ]
+      .filter(Boolean)
+      .join(' '),
     candidates: verdict.candidates ?? [],
     wouldDecide: verdict.wouldDecide ?? null,
-    account: accountBefore(episode, verdict, complaints),
+    account,
     evidence: quoted([...verdict.evidence, outage?.since, won.first.event]),
     timeline: hasTimeline && atMs !== null ? timelineOf(episode, verdict) : null,
   };

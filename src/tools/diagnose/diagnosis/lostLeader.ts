@@ -29,7 +29,7 @@ export interface Loss {
   readonly what: string | null;
   readonly candidates: readonly Cause[];
   readonly wouldDecide: string;
-  /** The member's own log names the reason, so no complaint of another member outranks it. */
+  /** The member's own log names the reason, so no complaint of another member outranks the reason. */
   readonly reportedBy?: Member;
   /** A stall or a gap in contact that a longer timeout might have outlasted. */
   readonly pauseMs?: number;

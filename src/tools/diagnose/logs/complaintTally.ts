@@ -6,7 +6,7 @@ import { STATED_CAUSES, type StatedCause } from './statedCauses';
 
 /** Past this many patterns in a stream, the rarer half of those without a stated cause is forgotten. */
 const MAX_PATTERNS = 200;
-/** Past this many, the two oldest bursts of a pattern become one. */
+/** Past this many bursts of a pattern, the oldest are merged. */
 const MAX_BURSTS = 200;
 const BURST_GAP_MS = 60_000;
 /** Parsing a time costs as much as reading a line, so a dense batch is dated by its last line. */
@@ -19,7 +19,7 @@ const MAX_EXAMPLE = 400;
 
 const LEVEL =
   /"(?:warn|error|fatal|panic)"| [WEC] \| |[[|\s](?:WARN|WRN|ERR|FTL|FATAL|EMER|warn\s|error\s|fatal\s|panic\s)/;
-/** For journald and collectors, which leave the level out of the line. */
+/** journald and collectors leave the level out of the line, and then only its words show a complaint. */
 const ANY_LEVEL = /level"|[A-Z]{3}| [A-Z] \| |\s(?:info|debug)\s/;
 const COMPLAINING =
   /fail|error|panic|corrupt|cannot|could not|unable|mismatch|reject(?:ing|ed) (?!Msg)|too (?:long|high)|exceed|removed/i;

@@ -14,7 +14,7 @@ import { offersPreVote, TRAITS } from '../systemTraits';
 import type { Situation } from './askAdvisor';
 import { ofKind, type StallElection } from './stallElections';
 
-/** No timeout has any effect on these. */
+/** The causes on which no timeout has any effect. */
 const UNAVOIDABLE: readonly Cause[] = ['crash', 'shutdown', 'transfer'];
 
 /**
