@@ -1,14 +1,17 @@
 import { duration } from '../../shared/basics/format';
-import { p99Of } from '../../shared/delays/delayTail';
+import { medianOf, p99Of } from '../../shared/delays/delayTail';
 import type { AdviceRequest } from '../../shared/predict/advice';
 import { sourceOf } from '../../shared/predict/evidence';
 
 /** etcd's FAQ asks for a p99 of `wal_fsync_duration_seconds` below 10 ms. The same limit is used for every system. */
-const SLOW_SYNC_P99_MS = 10;
+const GUIDELINE_MS = 10;
+/** Healthy clusters exceed the guideline up to threefold, so a disk is slow only if its median does, or its p99 by more. */
+const SLOW_P99_MS = 50;
 
 /** Null unless the user entered or measured sync times, and they are slow. */
 export function slowDiskWarning({ evidence, environment }: AdviceRequest): string | null {
   const p99Ms = p99Of(environment.persist);
-  if (sourceOf(evidence, 'persist') === 'assumed' || p99Ms <= SLOW_SYNC_P99_MS) return null;
-  return `The disk is slow: its syncs take ${duration(p99Ms)} at p99, and etcd’s guideline for a Raft log is under ${SLOW_SYNC_P99_MS} ms. No timeout makes writes faster: put the log on a faster or dedicated disk.`;
+  const isSlow = p99Ms > SLOW_P99_MS || medianOf(environment.persist) > GUIDELINE_MS;
+  if (sourceOf(evidence, 'persist') === 'assumed' || !isSlow) return null;
+  return `The disk is slow: its syncs take ${duration(p99Ms)} at p99, and etcd’s guideline for a Raft log is under ${GUIDELINE_MS} ms. No timeout makes writes faster: put the log on a faster or dedicated disk.`;
 }

@@ -138,8 +138,10 @@ describe('a slow disk', () => {
   it.each([
     ['9', false],
     ['2+0.5%:60', false],
+    ['2+2%:30', false],
     ['2+2%:60', true],
-  ])('is judged by its p99: %s', (persist, isSlow) => {
+    ['12', true],
+  ])('is judged by its median and p99: %s', (persist, isSlow) => {
     const { warnings } = adviceFor('etcd', { persist: delay(persist) });
     expect(warnings.join().includes('The disk is slow')).toBe(isSlow);
   });

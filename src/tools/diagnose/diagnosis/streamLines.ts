@@ -21,7 +21,7 @@ export interface StreamLines {
   readonly lines: readonly ReadLine[];
   /** Null without timestamps. */
   readonly span: Span | null;
-  /** Where the author of a paste left lines out. */
+  /** The places where the author of a paste left lines out. */
   readonly cuts: readonly Span[];
 }
 

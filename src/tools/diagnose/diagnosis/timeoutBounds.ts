@@ -15,7 +15,7 @@ const WARNED_LEASES = 3;
 
 type Bounds = Pick<Findings['settings'], 'shortestWaitMs' | 'timeoutAtLeastMs' | 'timeoutAtMostMs'>;
 
-/** What each member's last process shows about the timeout, where the logs do not state it. */
+/** The bounds on the timeout that each member's last process shows, where the logs do not state it. */
 export function timeoutBoundsIn({ system, members, timing }: Cluster): Bounds {
   if (timing.waitsAt(Infinity) !== null) return {};
   const processes = members.map(

@@ -63,7 +63,7 @@ function isInString(line: string, start: number): boolean {
   return line[start - 1] === '"' || line.startsWith('"memberlist: ', start - 13);
 }
 
-/** Where the value of an error field in JSON or in PD's brackets begins; -1 without one. */
+/** The start of the value of an error field in JSON or in PD's brackets; -1 without one. */
 function errorStart(line: string, start: number): number {
   if (!isInString(line, start) && !line.endsWith('}')) return -1;
   ERROR_FIELD.lastIndex = start;

@@ -6,7 +6,7 @@ import { checkSize } from '../../../shared/basics/limits';
 import { inflated } from './inflated';
 import { unreadable, UnreadableFile, WRONG_CHECKSUM, type ArchiveEntry, type Chunks } from './unreadableFile';
 
-/** These checks of yauzl reject a whole archive for one entry. Nothing is unpacked, and the CRC covers the size. */
+/** The name and size checks of yauzl reject a whole archive for one entry. Nothing is unpacked, and the CRC covers the size. */
 const OPTIONS = { decodeStrings: false, validateEntrySizes: false };
 const METHODS: Readonly<Record<number, string>> = {
   9: 'Deflate64',
