@@ -85,6 +85,7 @@ export default defineConfig({
           name: 'window',
           include: ['test/renderer/**/*.test.ts'],
           environment: 'happy-dom',
+          setupFiles: ['test/renderer/withoutDevtools.ts'],
           isolate: false,
           ...COMPUTING,
         },
