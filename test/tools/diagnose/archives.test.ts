@@ -148,7 +148,7 @@ describe('a zip', () => {
     const zip = archive('absolute.zip');
     zip.writeUInt32LE(0, zip.indexOf('PK\x03\x04', 4));
     expect(await read('a', zip)).toMatchObject({
-      files: ['a/var/log/m1.log', 'a/var/log/m3.log'],
+      files: ['a/var/log/etcd/m1.log', 'a/var/log/etcd/m3.log'],
       notes: [expect.stringMatching(/m2\.log was not read: it is damaged/)],
     });
   });

@@ -29,13 +29,13 @@ describe('a gap in a log', () => {
     [/excerpts of m2 may not be consecutive/, { 'm2.log': `${older}A bit later:\n${newer}` }],
   ])('does not turn a crash into a stall, and is noted: %s', async (note, own) => {
     const { elections, notes } = await findingsOf({ ...others, ...own });
-    expect(elections.map(({ cause }) => cause)).toEqual(['startup', 'crash']);
+    expect(elections.map(({ cause }) => cause)).toEqual(['startup', 'crash', 'shutdown']);
     expect(notes.join()).toMatch(note);
   });
 
   it('is no stall where two files were joined without a mark', async () => {
     const { elections } = await findingsOf({ ...others, 'm2.log': older + newer });
-    expect(elections.at(-1)?.stall).toBeNull();
+    expect(elections.map(({ stall }) => stall)).toEqual([null, null, null]);
   });
 
   it.each([
