@@ -5,7 +5,7 @@ import { settingsMap } from './settingsMap';
 import { systemAdvice } from './systemAdvice';
 import type { VerifyBudget } from './verify';
 
-/** A verdict for the request's system; without one, a range for an implementation that takes any. */
+/** Returns a verdict for the request's system or, if it names none, a timeout range for a custom implementation. */
 export function advise(request: AdviceRequest, budget: VerifyBudget): MappedAdvice | SystemAdvice {
   const { system } = request;
   if (system !== undefined) return systemAdvice({ ...request, system });

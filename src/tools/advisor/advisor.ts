@@ -7,29 +7,29 @@ import { builtWorkerEntry, WorkerThread } from '../../lab/threads/workerThread';
 import { advise } from './advise';
 import type { VerifyBudget } from './verify';
 
-/** A person waits: the check of the recommendation ends after this, with what it has. */
+/** Budget for verifying a recommendation in the UI. Verification ends early so that the user does not wait long. */
 const WHILE_SOMEBODY_WAITS: VerifyBudget = { elections: 10_000, budgetMs: 400 };
 
-/** What worker.ts answers for advice. */
+/** The advisor's calls into the worker thread (worker.ts). */
 export interface AdviseCalls {
   advise: typeof advise;
 }
 
 type Thread = WorkerThread<AdviseCalls & PredictCalls>;
 
-/** Answers one question at a time, in a thread of its own; a newer one ends the older. */
+/** Computes advice in a worker thread, one request at a time. A new request cancels the one in flight. */
 export class Advisor {
   readonly #entry: string | null;
   #current: Thread | null = null;
-  /** Kept from the last answer: loading and compiling take longer than most advice. */
+  /** The previous request's thread, reused because loading and compiling take longer than most requests. */
   #idle: Thread | null = null;
 
-  /** @param entry the built worker.ts; null: everything is computed here */
+  /** @param entry path of the built worker.ts, or null to compute on the calling thread */
   constructor(entry: string | null = builtWorkerEntry()) {
     this.#entry = entry;
   }
 
-  /** @throws LabError `busy` when it is stopped or a newer question takes its place */
+  /** @throws LabError `busy` if the advisor is stopped or a newer request cancels this one */
   async advise(request: AdviceRequest): Promise<MappedAdvice | SystemAdvice> {
     if (this.#entry === null) return advise(request, WHILE_SOMEBODY_WAITS);
     return this.#ask(this.#entry, (thread) =>
@@ -37,7 +37,7 @@ export class Advisor {
     );
   }
 
-  /** The first part of `advise` without a system. The thread keeps its samples, so `advise` does not repeat them. */
+  /** Computes only the recommended range. The worker caches its samples, which a later `advise` call reuses. */
   async range(request: AdviceRequest): Promise<Recommendation> {
     if (this.#entry === null) return recommendRange(request);
     return this.#ask(this.#entry, (thread) => thread.ask((calls) => calls.recommend(request)));
@@ -49,7 +49,7 @@ export class Advisor {
     const older = this.#current;
     this.#current = thread;
     await older?.close();
-    // A still newer question may have come meanwhile: it has closed this one's thread.
+    // A newer request may have arrived during the await and closed this request's thread.
     if (this.#current !== thread) throw calledOff();
     try {
       return await question(thread);

@@ -4,17 +4,18 @@ import type { RaftSystem, SystemSetting } from '../../shared/systems/system';
 import { candidatesFor, DEFAULT_SHAPE, OTHER_SHAPES, timeoutOf } from './candidates';
 import type { SystemJudge } from './systemJudge';
 
-/** The stability model is trusted to within this factor. */
+/** Factor by which the model may misestimate the rate of spurious elections. */
 const MODEL_ERROR = 2;
-/** The next stall may be longer than any that was measured. */
+/** Safety factor on a stable timeout, because a future stall may be longer than any measured one. */
 export const HEADROOM = 1.2;
-/** No supported system has a shorter default. */
+/** The shortest default election timeout among the supported systems. */
 const SHORTEST_USUAL_TIMEOUT_MS = 1000;
 
 /**
- * The present setting if it meets the goals. Otherwise the shortest that is stable with headroom and not below the
- * default or the present timeout; a shorter one only as far as a stated downtime goal requires. If no setting meets the
- * goals, the longest that the downtime goal allows, or the present one.
+ * Chooses the setting to recommend. Keeps the current setting if it meets the goals, unless its timeout is under a
+ * second and unproven. Otherwise returns the shortest timeout that is stable with headroom and not below the default or
+ * current one, going lower only as far as a stated downtime goal requires. If no setting meets the goals, returns the
+ * longest timeout that the downtime goal allows, or the current setting.
  */
 export function bestSetting(system: RaftSystem, present: SystemSetting, judge: SystemJudge): SystemSetting {
   const candidates = candidatesFor(system, present, DEFAULT_SHAPE);
@@ -40,12 +41,12 @@ export function bestSetting(system: RaftSystem, present: SystemSetting, judge: S
   return longer.findLast((setting) => isFastEnough(setting, judge)) ?? present;
 }
 
-/** A timeout under a second looks stable under assumed stalls alone: only an observation shows that it is. */
+/** Whether the timeout is under a second and no observed election rate confirms that it is stable. */
 export function isUnproven(setting: SystemSetting, { observed, goal }: SystemJudge): boolean {
   return timeoutOf(setting) < SHORTEST_USUAL_TIMEOUT_MS && (observed?.most ?? Infinity) > goal.spuriousPerDay;
 }
 
-/** Infinity if no candidate is. */
+/** Returns the shortest stable candidate's timeout times `HEADROOM`, or Infinity if no candidate is stable. */
 function stableWithHeadroomMs(
   candidates: readonly SystemSetting[],
   floorMs: number,
@@ -60,7 +61,7 @@ function stableWithHeadroomMs(
   return stable === undefined ? Infinity : HEADROOM * timeoutOf(stable);
 }
 
-/** Upward from the target, then downward. */
+/** Returns the first candidate that meets the goals, searching up from `targetMs` and then down, or null. */
 function nearestFeasible(
   candidates: readonly SystemSetting[],
   targetMs: number,
@@ -86,12 +87,12 @@ function nearestFeasible(
 
 function isFastEnough(setting: SystemSetting, judge: SystemJudge): boolean {
   if (startsTooLate(setting, judge)) return false;
-  // Screening may also stop for split votes, which leaves the downtime undecided.
+  // With a split-vote goal, screening may stop before the downtime is known, so run the full simulation.
   const { outlook } = judge.goal.splitVotes === Infinity ? judge.screen(setting) : judge.judge(setting).point;
   return meets(judge.goal, 'p99DowntimeMs', outlook);
 }
 
-/** In more than 1 of 100 crashes no follower has even timed out within the goal, so no simulation is needed. */
+/** Whether, in over 1% of crashes, no follower even times out within the downtime goal. Needs no simulation. */
 function startsTooLate(
   { elections: { follower, heartbeatMs } }: SystemSetting,
   { goal, request }: SystemJudge,

@@ -3,20 +3,20 @@ import { configuredTimeoutMs, waitQuantile } from '../../shared/systems/election
 import type { RaftSystem, SystemSetting, WantedTiming } from '../../shared/systems/system';
 import { roundBetween } from '../../shared/basics/roundNumbers';
 
-/** Multiples of a system's defaults, about 10% apart. */
+/** Factors that scale a system's default timing into candidate settings, about 10% apart. */
 const FACTORS = roundBetween(
   0.002,
   60,
   [1, 1.1, 1.2, 1.3, 1.4, 1.5, 1.6, 1.8, 2, 2.2, 2.5, 2.8, 3, 3.2, 3.5, 4, 4.5, 5, 5.5, 6, 6.5, 7, 7.5, 8, 9],
 );
 
-/** The heartbeat interval and the width of the range, relative to their proportions in the defaults. */
+/** Multipliers for a setting's heartbeat interval and timeout range width; 1 keeps the default proportion. */
 export interface Shape {
   readonly heartbeat: number;
   readonly width: number;
 }
 export const DEFAULT_SHAPE: Shape = { heartbeat: 1, width: 1 };
-/** For goals that the default proportions cannot meet. */
+/** Heartbeat and range-width multipliers to try when the default proportions cannot meet the goals. */
 export const OTHER_SHAPES: readonly Shape[] = [
   { heartbeat: 0.5, width: 1 },
   { heartbeat: 1, width: 2 },
@@ -34,7 +34,7 @@ export function wantedFor({
   return { timeoutMs, widthMs: Math.max(1, waitQuantile(follower, 1) - timeoutMs), heartbeatMs, readLeaseMs };
 }
 
-/** Settings that the system accepts, one per election timeout, ascending. The present timeout is among them. */
+/** Returns settings that the system accepts, one per election timeout (including the current one), ascending. */
 export function candidatesFor(
   system: RaftSystem,
   present: SystemSetting,
@@ -42,7 +42,7 @@ export function candidatesFor(
 ): readonly SystemSetting[] {
   const scaled = (setting: SystemSetting, factor: number): SystemSetting => {
     const { timeoutMs, widthMs, heartbeatMs } = wantedFor(setting);
-    // Systems round up, and 1.1 × 900 is slightly more than 990.
+    // Remove floating-point error, which systems would round up: 1.1 × 900 is slightly more than 990.
     const times = (ms: number): number => Number((factor * ms).toPrecision(9));
     return system.nearest({
       timeoutMs: times(timeoutMs),

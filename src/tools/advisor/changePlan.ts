@@ -6,15 +6,15 @@ import { timeoutOf, wantedFor } from './candidates';
 import type { SystemJudge } from './systemJudge';
 
 const HOURS_A_DAY = 24;
-/** The most steps between, if one is not enough. */
+/** Maximum number of steps in a gradual configuration change. */
 const MOST_STEPS = 8;
-/** A mixed cluster may be this much less stable than one with either setting. */
+/** Factor by which a cluster with mixed old and new settings may be less stable than with either alone. */
 const TOLERANCE = 2;
 
 /**
- * From the keys that a system has to others. Servers get them one after the other, so for a while old and new timings
- * mix: a leader whose heartbeats are further apart than others wait deposes itself again and again, and one that answers
- * reads alone for longer than others wait may answer them wrongly. Where that could happen, there are steps between.
+ * Plans a rolling change from one setting to another, adding intermediate steps where mixed timings are unsafe. A
+ * leader whose heartbeat interval exceeds the followers' timeout is deposed repeatedly, and a leader whose read lease
+ * outlasts that timeout may serve stale reads.
  */
 export function changePlan(
   system: RaftSystem,
@@ -52,7 +52,7 @@ export function changePlan(
   }));
 }
 
-/** For a system whose leader changes all servers at once, by at most a factor per step. */
+/** Returns the steps to `to` for a system that limits timeout growth to `factor` per cluster-wide change. */
 function growingSteps(
   system: RaftSystem,
   from: SystemSetting,
@@ -66,7 +66,7 @@ function growingSteps(
   return [...steps, to];
 }
 
-/** Does this hold for all consecutive settings, whichever of the two the leader has? */
+/** Whether `holds` is true for every pair of consecutive settings, with either one on the leader. */
 function everyMix(
   way: readonly SystemSetting[],
   holds: (leader: ElectionRules, followers: ElectionRules) => boolean,
@@ -77,7 +77,10 @@ function everyMix(
   });
 }
 
-/** Steps between: none; one that is as patient as either and beats as often; then more and more even ones. */
+/**
+ * Returns candidate lists of intermediate settings, in order of preference: none; one setting with the longer timeout
+ * and the shorter heartbeat interval; then increasing numbers of geometrically spaced settings.
+ */
 function waysBetween(
   system: RaftSystem,
   from: SystemSetting,
@@ -90,7 +93,7 @@ function waysBetween(
     heartbeatMs: Math.min(a.heartbeatMs, b.heartbeatMs),
     readLeaseMs: Math.min(a.readLeaseMs ?? Infinity, b.readLeaseMs ?? Infinity),
   };
-  // With shorter ticks the same wait needs a smaller value. Keep the configured one, so that it changes only once.
+  // With shorter ticks, the same wait needs a smaller timeout value. Keep the configured value so it changes only once.
   const missingMs = Math.max(timeoutOf(from), timeoutOf(to)) - timeoutOf(system.nearest(patient));
   const between = system.nearest({ ...patient, timeoutMs: patient.timeoutMs + Math.max(0, missingMs) });
   const even = Array.from({ length: MOST_STEPS - 1 }, (_, i) => {
@@ -112,12 +115,12 @@ function mixed({ heartbeatMs, stepsDown }: ElectionRules, followers: ElectionRul
   return { ...followers, heartbeatMs, stepsDown };
 }
 
-/** Spurious elections a day while servers with these rules and with those are in one cluster: the worse of both ways. */
+/** Spurious elections per day in a cluster that mixes rules `a` and `b`, with the worse choice of leader. */
 function mixedPerDay(a: ElectionRules, b: ElectionRules, judge: SystemJudge): number {
   return Math.max(judge.spurious(mixed(a, b)).perDay, judge.spurious(mixed(b, a)).perDay);
 }
 
-/** May a leader of these rules answer reads alone, while servers of those may elect another? */
+/** Whether the leader's read lease expires before any follower can start an election. */
 function keepsReadLease({ readLeaseMs = 0 }: ElectionRules, { follower }: ElectionRules): boolean {
   return readLeaseMs <= waitQuantile(follower, 0);
 }

@@ -15,7 +15,7 @@ import { slowDiskWarning } from './slowDisk';
 import { verify, type VerifyBudget } from './verify';
 import { assumptionsOf } from './words';
 
-/** The recommended range and heartbeat for these goals in this environment, with its evidence. */
+/** Recommends a timeout range and heartbeat interval for the request's goals, and verifies them by simulation. */
 export function computeAdvice(request: AdviceRequest, budget: VerifyBudget): Advice {
   const goal = goalsInForce(request);
   const recommendation = recommendRange(request);

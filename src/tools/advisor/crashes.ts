@@ -3,7 +3,7 @@ import type { NodeId } from '../../shared/basics/ids';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 import { DEFAULT_SETTINGS, type Timing } from '../../shared/cluster/settings';
 
-/** A simulated election that takes as many timeouts as this is given up. */
+/** Time limit of a simulated failover, in multiples of the maximum election timeout. */
 const LONGEST_IN_TIMEOUTS = 60;
 
 interface CrashRun {
@@ -11,7 +11,7 @@ interface CrashRun {
   readonly seed: number;
 }
 
-/** Leader crashes of this timing in this environment, in virtual time. @param leader absent: any */
+/** Builds a simulated leader-crash experiment. `leader` is the node that leads before each crash; default: any. */
 export function crashExperiment(
   timing: Pick<Timing, 'electionTimeoutMinMs' | 'electionTimeoutMaxMs' | 'heartbeatMs'>,
   { nodes, latency, places, persist, loss, preVote, checkQuorum }: AdviceEnvironment,

@@ -7,7 +7,7 @@ import {
 } from '../../shared/predict/advice';
 import { goalInWords } from '../../shared/predict/adviceFigures';
 
-/** The share of each limit from which a goal counts as tight. The less certain a figure is, the lower the share. */
+/** Fraction of each goal's limit at which the goal counts as tight. Lower for less certain predictions. */
 const TIGHT: Readonly<Record<GoalName, number>> = {
   p99DowntimeMs: 0.8,
   spuriousPerDay: 0.1,
@@ -15,7 +15,7 @@ const TIGHT: Readonly<Record<GoalName, number>> = {
   heartbeatsPerSecond: 1,
 };
 
-/** The goal with the least room. */
+/** Returns the binding goal: the one whose limit leaves the least margin at this setting. */
 export function binding(goal: AdviceGoal, { outlook }: AdvicePoint): GoalName {
   const left = (name: GoalName): number => room(goal, name, outlook) + Math.log(TIGHT[name]);
   return GOAL_NAMES.filter((name) => goal[name] !== Infinity).reduce((tightest, name) =>
@@ -23,7 +23,7 @@ export function binding(goal: AdviceGoal, { outlook }: AdvicePoint): GoalName {
   );
 }
 
-/** The goals with one of them relaxed, or with a stricter downtime, each with the change in words. */
+/** Returns variants of `goal` with one limit relaxed, or the downtime limit halved, each with a description. */
 export function otherGoals(goal: AdviceGoal): readonly (readonly [string, AdviceGoal])[] {
   const { p99DowntimeMs, spuriousPerDay, splitVotes, heartbeatsPerSecond } = goal;
   const others: (readonly [GoalName, AdviceGoal])[] = [

@@ -8,9 +8,9 @@ import { SummaryBuilder } from '../../lab/trial/summary';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import { crashExperiment } from './crashes';
 
-/** Writes of one client after the other, so that none waits for another. */
+/** Workload for measuring commit latency, light enough that no write queues behind another. */
 const WRITES = { clientLoadPerSecond: 5, observeMs: 60_000 };
-/** Commits that take no more than this much longer are as good: then the downtime decides. */
+/** Sites whose commit latency is within this factor of the best count as equal, and are ranked by downtime. */
 const AS_QUICK = 1.1;
 const AS_QUICK_MS = 1;
 
@@ -19,9 +19,9 @@ const CRASHES_A_SITE = 2000;
 type AfterCrash = Pick<LeaderOutlook, 'p50DowntimeMs' | 'p99DowntimeMs' | 'splitVotes'>;
 
 /**
- * What to expect while each site has the leader, the best first; none where all links are alike.
+ * Predicts commit latency and failover downtime with the leader at each site, best first. Empty without sites.
  *
- * @param afterCrashOf by a system's own rules; absent: by the lab's core
+ * @param afterCrashOf predicts a failover by a system's own election rules; defaults to the built-in Raft core
  */
 export function leadersAdvice(
   { environment, seed }: AdviceRequest,
@@ -79,7 +79,7 @@ function summaryOf(experiment: Experiment): RunSummary {
   return builder.summary(null);
 }
 
-/** What is not known comes last. */
+/** Compares in ascending order, with null last. */
 function compared(a: number | null, b: number | null): number {
   return a === b ? 0 : a === null ? 1 : b === null ? -1 : a - b;
 }

@@ -3,13 +3,13 @@ import type { SpuriousRate } from '../../shared/predict/advice';
 import type { Observation } from '../../shared/predict/evidence';
 import { poissonInterval } from '../../lab/statistics/poisson';
 
-/** An assumption: adding the current timeout once more makes observed elections this many times rarer. */
+/** Assumed factor by which observed elections become rarer for each extra multiple of the current timeout. */
 export const RARER_PER_TIMEOUT = 10;
 
-/** The elections per day that an observation leaves possible for the current setting. */
+/** Range of elections per day that is consistent with the user's observation of the current setting. */
 export interface ObservedRange {
   readonly least: number;
-  /** The upper end of the 95% confidence interval. */
+  /** Upper bound of the 95% confidence interval, in elections per day. */
   readonly most: number;
 }
 
@@ -17,16 +17,16 @@ export function observedRange({ perDay, forMs }: Observation, nodes: number): Ob
   if (forMs === undefined) return { least: perDay, most: perDay };
   const days = forMs / MS_PER_DAY;
   const elections = Math.round(perDay * days);
-  // One rolling restart causes up to one election per node: so few are not scaled up to a whole day.
+  // One rolling restart causes up to one election per node, so do not extrapolate so few to a daily rate.
   const least = days < 1 && elections <= nodes ? 0 : perDay;
   return { least, most: poissonInterval(elections).high / days };
 }
 
 /**
- * The model's rate, overridden by an observation. It is bounded rather than rescaled: with a fitted scale, a worse disk
- * would explain more of the observed elections and could lead to a shorter timeout.
+ * Bounds the modeled rate of spurious elections by an observed rate. The model is not rescaled to fit, because a worse
+ * disk would then explain more of the observed elections and could lead to a shorter timeout.
  *
- * @param patience the pause that this setting survives ÷ the pause that the observed setting survives
+ * @param patience the leader pause that this setting survives, divided by that of the observed setting
  */
 export function withObservation(
   modeled: SpuriousRate,

@@ -7,7 +7,7 @@ import { rangeModel } from '../../lab/predict/recommendRange';
 
 const COARSE = [1, 2, 3, 5];
 
-/** Rough predictions for the settings around the recommended one. */
+/** Computes rough predictions for a grid of minimum timeouts and range widths around the recommended ones. */
 export function settingsMap({ request, current, recommended }: Advice): AdviceMap {
   const search = new RangeSearch(rangeModel(request.environment), goalsInForce(request), current);
   const chosenWidthMs = Number((recommended.maxMs - recommended.minMs).toPrecision(9));
@@ -23,7 +23,7 @@ export function settingsMap({ request, current, recommended }: Advice): AdviceMa
   return { minsMs, widthsMs, cells };
 }
 
-/** A value and the round ones from a factor below it to a factor above, ascending. */
+/** Returns `ms` and the round values from `ms / below` to `ms * above`, ascending. */
 function around(ms: number, below: number, above: number): number[] {
   const round = roundBetween(Math.max(1, ms / below), Math.min(MAX_TIMEOUT_MS / 2, ms * above), COARSE);
   return [...new Set([ms, ...round])].sort((a, b) => a - b);

@@ -5,10 +5,10 @@ import { sourceOf } from '../../shared/predict/evidence';
 
 /** etcd's FAQ asks for a p99 of `wal_fsync_duration_seconds` below 10 ms. The same limit is used for every system. */
 const GUIDELINE_MS = 10;
-/** Healthy clusters exceed the guideline up to threefold, so a disk is slow only if its median does, or its p99 by more. */
+/** p99 sync latency above which a disk counts as slow. Healthy clusters exceed etcd's 10 ms up to threefold. */
 const SLOW_P99_MS = 50;
 
-/** Null unless the user entered or measured sync times, and they are slow. */
+/** Returns a warning if the entered or measured sync latency is slow, or null otherwise. */
 export function slowDiskWarning({ evidence, environment }: AdviceRequest): string | null {
   const p99Ms = p99Of(environment.persist);
   const isSlow = p99Ms > SLOW_P99_MS || medianOf(environment.persist) > GUIDELINE_MS;

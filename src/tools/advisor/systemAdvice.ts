@@ -39,7 +39,7 @@ export function systemAdvice(request: SystemRequest): SystemAdvice {
   };
 }
 
-/** What the advice would be with one of the goals in force changed. */
+/** Recomputes the recommended setting once per variant of the goals, each with one goal changed. */
 export function systemAlternatives(request: SystemRequest): readonly Alternative[] {
   return otherGoals(goalsInForce(request)).map(([instead, goal]) => {
     const { point } = findingFor({ ...request, goal }).advised;

@@ -22,30 +22,30 @@ import { survivesPauseMs } from '../../lab/predict/stallModel';
 import { observedRange, withObservation, type ObservedRange } from './observation';
 import { verificationOf } from './verify';
 
-/** Crashes that a verdict rests on: its 99th percentile on the slowest forty. The rarer split votes must be, the more. */
+/** Minimum simulated crashes per verdict, so that the p99 rests on 40 samples. A strict split-vote goal needs more. */
 const FEWEST_CRASHES = 4000;
 const MOST_CRASHES = 20_000;
 const SPLITS_EXPECTED = 4;
 const SLOWEST_SHARE = 0.01;
-/** Once this many failovers never ended, neither the 99th percentile nor the verdict can change. */
+/** Simulation stops after this many capped failovers, because neither the p99 nor the verdict can then change. */
 const MOST_GIVEN_UP = 200;
-/** A search drops a setting early only after this many bad crashes, so that an unlucky start does not. */
+/** Minimum number of crashes that miss a goal before a setting is rejected early, to rule out an unlucky start. */
 const FEWEST_MISSES = 10;
 
-/** Predicts a system's settings in one environment, by the system's own rules of election. */
+/** Evaluates a system's settings against the goals in one environment, using the system's own election rules. */
 export class SystemJudge {
   readonly request: AdviceRequest;
   readonly goal: AdviceGoal;
   readonly observed: ObservedRange | null;
-  /** A pause of the leader that a setting must survive, however rare it is; 0 for none. */
+  /** Duration of a leader pause that a setting must survive, however rare the pause is; 0 for none. */
   readonly pauseMs: number;
   readonly #presentPauseMs: number;
   readonly #spurious: SpuriousRates;
   readonly #crashes: number;
-  /** Complete simulations only. */
+  /** Cache of evaluated settings. Simulations that stopped early are not cached. */
   readonly #known = new Map<SystemSetting, JudgedSetting>();
 
-  /** @param present the setting with which elections were observed */
+  /** @param present the setting in use when the user observed elections */
   constructor(request: AdviceRequest, present: SystemSetting) {
     const { environment, evidence, pauseMs = 0 } = request;
     const syncs = { perDay: syncsPerDay(environment), duration: environment.persist };
@@ -59,12 +59,16 @@ export class SystemJudge {
     this.#crashes = Math.min(MOST_CRASHES, Math.max(FEWEST_CRASHES, telling));
   }
 
-  /** Elections against a healthy leader, from the environment alone. @param newTermsPerDay see `SpuriousModel` */
+  /**
+   * Predicts the rate of spurious elections from the environment alone, ignoring any observed rate.
+   *
+   * @param newTermsPerDay see `SpuriousModel`
+   */
   modeled(rules: ElectionRules, newTermsPerDay?: number): SpuriousRate {
     return this.#spurious.rate(rules, newTermsPerDay);
   }
 
-  /** The same, overridden by what was observed. */
+  /** Predicts the rate of spurious elections, bounded by the observed rate if there is one. */
   spurious(rules: ElectionRules, newTermsPerDay?: number): SpuriousRate {
     const modeled = this.modeled(rules, newTermsPerDay);
     if (this.observed === null) return modeled;
@@ -72,7 +76,7 @@ export class SystemJudge {
     return withObservation(modeled, this.observed, patience);
   }
 
-  /** Elections per day at the start of a term, before any have led to timeouts that outlast the stalls. */
+  /** Spurious elections per day with freshly drawn timeouts, before elections select ones that outlast the stalls. */
   initialPerDay(rules: ElectionRules): number {
     return this.spurious(rules, Infinity).perDay;
   }
@@ -93,7 +97,7 @@ export class SystemJudge {
     return this.#known.get(setting) ?? this.#judged(setting, this.crash(setting.elections));
   }
 
-  /** Like `judge`, but it stops once a goal is clearly missed: then the figures are rough. */
+  /** Evaluates a setting like `judge`, but stops early, with rough figures, once a goal is clearly missed. */
   screen(setting: SystemSetting): AdvicePoint {
     return (
       this.#known.get(setting) ?? this.#judged(setting, this.crash(setting.elections, { screens: true }))

@@ -15,9 +15,9 @@ import { hasUnmodeledSlowDisk, type Finding } from './warnings';
 
 type Explained = Pick<SystemAdvice, 'verdict' | 'headline' | 'why'>;
 
-/** Beyond this multiple of the default, a longer timeout is only a stopgap. */
+/** Multiple of the default timeout beyond which raising the timeout is recommended only as a stopgap. */
 export const STOPGAP_FACTOR = 10;
-/** A smaller gap between model and observation is within the errors of both. */
+/** Fraction of the elections that the model must leave unexplained before their cause is reported as unknown. */
 const MOSTLY_UNEXPLAINED = 0.8;
 
 const CAUSES = {
@@ -148,7 +148,7 @@ function infeasible(finding: Finding): Explained {
   return { verdict, headline: `${headline}: no setting meets the goals`, why };
 }
 
-/** What stability costs at least. */
+/** Describes the downtime at the shortest stable timeout, or reports that no timeout is stable. */
 function limitOf({ system, present, judge }: Finding): string {
   const candidates = candidatesFor(system, present.setting, DEFAULT_SHAPE);
   const stable = candidates.slice(candidates.findLastIndex((setting) => !judge.isStable(setting)) + 1);
@@ -161,7 +161,7 @@ function limitOf({ system, present, judge }: Finding): string {
   return `The shortest timeout ${which} gives a p99 downtime of ${duration(p99DowntimeMs)}${splits}.`;
 }
 
-/** Why the present setting is not kept. */
+/** Returns sentences that explain why the current setting should change. */
 function problemsOf(finding: Finding): readonly string[] {
   const { present, isAssumed, judge } = finding;
   const { goal, request } = judge;

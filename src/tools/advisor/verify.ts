@@ -15,18 +15,18 @@ import { ascending, quantile, quantileInterval } from '../../shared/basics/quant
 import { crashExperiment } from './crashes';
 
 export interface VerifyBudget {
-  /** The most crashes of a check. */
+  /** Maximum number of leader crashes to simulate. */
   readonly elections: number;
-  /** No new crash after this long, ms, once there are enough to say something. */
+  /** Wall-clock limit, ms. Applies only after the minimum number of crashes has been simulated. */
   readonly budgetMs: number;
 }
 
-/** With fewer than these the 99th percentile has no upper bound worth showing. */
+/** Minimum sample size: with fewer elections, the p99 has no useful upper confidence bound. */
 const FEWEST_ELECTIONS = 1000;
-/** A check ends at this many capped crashes, because its p99 is then beyond the time cap. */
+/** Verification stops after this many crashes reach the time cap, because the p99 is then beyond the cap. */
 const MOST_CAPPED = 200;
 
-/** Checks timeouts on the built-in Raft core, a simulator that took no part in choosing them. */
+/** Verifies timeouts by simulating crashes on the built-in Raft core, which took no part in choosing them. */
 export function verify(
   request: AdviceRequest,
   timeouts: Timeouts,
@@ -52,7 +52,11 @@ export function verify(
   return verificationOf(goalsInForce(request), ascending(downtimesMs.sort((a, b) => a - b)), counts);
 }
 
-/** @param samples the downtimes of the crashes that were not capped */
+/**
+ * Summarizes simulated crashes and checks the downtime and split-vote goals.
+ *
+ * @param samples downtimes of the crashes that were not capped, ms, ascending
+ */
 export function verificationOf(
   goal: AdviceGoal,
   samples: Parameters<typeof quantile>[0],

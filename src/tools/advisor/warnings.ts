@@ -12,20 +12,20 @@ import { RARER_PER_TIMEOUT } from './observation';
 import { slowDiskWarning } from './slowDisk';
 import type { SystemJudge } from './systemJudge';
 
-/** What the advisor found for one system, before it is put into words. */
+/** The advisor's result for one system, from which the verdict and warnings are written. */
 export interface Finding {
   readonly system: RaftSystem;
   readonly judge: SystemJudge;
   readonly present: JudgedSetting;
-  /** The present timeouts are the defaults, because the user gave none. */
+  /** True if the user gave no timeouts, so the system's defaults are assumed. */
   readonly isAssumed: boolean;
   readonly advised: JudgedSetting;
 }
 
-/** More lost terms than this are mentioned even without a goal. */
+/** Fraction of failovers with a split vote above which a warning is shown even without a split-vote goal. */
 const NOTABLE_SPLITS = 0.05;
 
-/** What the evidence does not show, and risks that no goal covers. */
+/** Returns warnings about gaps in the evidence and about risks that no goal covers. */
 export function warningsOf(found: Finding): readonly string[] {
   const finding = found.advised.point.feasible ? found : { ...found, advised: found.present };
   return [
@@ -56,7 +56,7 @@ function slowSyncsPerDay({ judge, present, advised }: Finding): number {
   );
 }
 
-/** Syncs outlast the election timeout in a system whose model does not turn them into elections. */
+/** Whether disk syncs outlast the election timeout too often, in a system whose model ignores slow syncs. */
 export function hasUnmodeledSlowDisk(finding: Finding): boolean {
   return (
     !finding.advised.setting.elections.diskStallsLeader &&
@@ -75,7 +75,7 @@ function bursts({ judge, advised: { setting, point } }: Finding): string | null 
   return `Some stalls outlast the ${duration(point.outlook.survivesPauseMs)} that the leader always survives. Followers keep their random timeouts for a whole term, so such stalls can cause an election after a restart, and none once the followers have picked longer timeouts.`;
 }
 
-/** Elections were counted for long enough to show that the advised setting meets the goal. */
+/** Whether the observed election count shows that the recommended setting meets the spurious-election goal. */
 function isProven({ judge: { observed, goal }, advised, present }: Finding): boolean {
   return (
     (observed?.most ?? Infinity) <= goal.spuriousPerDay &&

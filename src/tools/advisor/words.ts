@@ -6,7 +6,7 @@ import type { ElectionRules } from '../../shared/systems/elections';
 import type { RaftSystem } from '../../shared/systems/system';
 import { NEW_TERMS_PER_DAY } from '../../lab/predict/stallModel';
 
-/** Each input with its source. */
+/** Describes each environment input and its source, such as measured or assumed. */
 function inputsOf({ environment, evidence }: AdviceRequest): readonly string[] {
   const { nodes, latency, places, persist, loss, stalls } = environment;
   const source = (input: InputName): string => `(${sourceOf(evidence, input)})`;
@@ -43,7 +43,7 @@ export function systemAssumptions(
   ];
 }
 
-/** What the figures of a range assume. */
+/** Lists the assumptions behind the predictions for a recommended timeout range. */
 export function assumptionsOf(request: AdviceRequest): readonly string[] {
   const { preVote, checkQuorum } = request.environment;
   return [

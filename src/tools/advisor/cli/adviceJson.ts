@@ -7,7 +7,7 @@ export function adviceAsJson(advice: Advice, systems: readonly SystemAdvice[]): 
   return JSON.stringify({ ...keys, current, forSplitLimit }, null, 2);
 }
 
-/** The same keys. They describe the system's advised setting, so that none holds a range that it cannot take. */
+/** Formats a system's advice as JSON with the keys of `adviceAsJson`, using only values that the system accepts. */
 export function systemAdviceAsJson(advice: SystemAdvice, alternatives: readonly Alternative[]): string {
   const { point: recommended, setting, verified } = advice.advised;
   const keys = keysOf({ ...advice, recommended, timing: setting.timing, verified, alternatives }, [advice]);

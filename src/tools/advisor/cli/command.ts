@@ -165,7 +165,7 @@ const FLAGS = {
   json,
 };
 
-/** The exit code is 1 when the advised setting misses a goal. */
+/** The `advise` command. Exits with code 1 if the recommended setting misses a goal. */
 export const advise = command({
   takes: nothing,
   flags: FLAGS,
@@ -235,7 +235,11 @@ function printVerdict(flags: Values<typeof FLAGS>, system: SystemId): boolean {
   return advice.advised.point.feasible;
 }
 
-/** @throws LabError `bad-argument` for a single server */
+/**
+ * Returns the number of voters in the `--present` configuration; undefined if unstated or `--places` is set.
+ *
+ * @throws LabError `bad-argument` for fewer than 3 voters
+ */
 function votersIn(present: string | undefined, { places }: Values<typeof FLAGS>): number | undefined {
   const voters = places === undefined ? clusterSizeIn(present ?? '') : null;
   if (voters === null || voters >= 3) return voters ?? undefined;

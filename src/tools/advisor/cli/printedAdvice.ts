@@ -14,7 +14,7 @@ import type { Advice } from '../../../shared/predict/advice';
 import type { SystemAdvice } from '../../../shared/predict/systemAdvice';
 import { blocksAsText } from '../../../terminal/io/blockLines';
 
-/** A range for an implementation that takes any. */
+/** Formats the recommended timeout range for a custom Raft implementation as terminal text. */
 export function adviceAsText(advice: Advice): string {
   return blocksAsText([
     recommendationLead(advice),
@@ -27,7 +27,7 @@ export function adviceAsText(advice: Advice): string {
   ]);
 }
 
-/** The verdict, then the configuration to paste, then the evidence. */
+/** Formats a system's advice as terminal text: the verdict, the configuration to paste, then the evidence. */
 export function systemAdviceAsText(advice: SystemAdvice): string {
   const { present, evidence } = advice.request;
   const missing = [

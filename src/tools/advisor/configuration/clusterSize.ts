@@ -3,12 +3,12 @@ import { withoutComments } from '../../../shared/systems/withoutComments';
 const EXPECTED = /bootstrap[-_]expect["']?\s*[=: ]\s*["']?(\d+)/i;
 const LISTED = /(?:initial[-_]cluster|controller[._]quorum[._]voters)["']?\s*[=: ]\s*["']?([^\s"']+)/i;
 
-/** The number of voters that a configuration states; null if it states none. */
+/** Returns the number of voters stated in a configuration, or null if it states none. */
 export function clusterSizeIn(configuration: string): number | null {
   const text = withoutComments(configuration);
   const expected = Number(EXPECTED.exec(text)?.[1] ?? 0);
   if (expected > 0) return expected;
-  // The first members of a cluster that grew list only themselves and their predecessors.
+  // Ignore lists of fewer than 3: in a cluster that grew, early members list only themselves and their predecessors.
   const listed = LISTED.exec(text)?.[1]?.split(',').length ?? 0;
   return listed >= 3 ? listed : null;
 }

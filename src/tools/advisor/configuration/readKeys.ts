@@ -6,8 +6,8 @@ import type { Configuration, Problem, SystemSetting } from '../../../shared/syst
 export type { Configuration };
 
 /**
- * What the keys come to that people paste: flags, environments, code, or whole files in YAML, TOML, JSON, HCL or as
- * properties. Loads the parsers of these formats. An empty text gives the defaults.
+ * Parses a pasted configuration: flags, environment variables, code, or a YAML, TOML, JSON, HCL or properties file.
+ * Empty text yields the system's defaults. Importing this function loads the parsers for these formats.
  */
 export function readConfiguration(id: SystemId, pasted: string): Configuration | Problem {
   try {
@@ -20,16 +20,16 @@ export function readConfiguration(id: SystemId, pasted: string): Configuration |
   }
 }
 
-/** The setting of that configuration. */
+/** Parses a pasted configuration and returns only its election setting, or the problem found. */
 export function readKeys(id: SystemId, pasted: string): SystemSetting | Problem {
   const read = readConfiguration(id, pasted);
   return 'problem' in read ? read : read.setting;
 }
 
-/** `{{ .Values.timeout | default 5000 }}` of Helm, `{{ timeout | default(5000) }}` of Ansible. */
+/** Matches a Helm or Ansible placeholder, such as `{{ .Values.timeout | default 5000 }}`; captures the default. */
 const TEMPLATE = /\{\{(?=[^{}]*\}\})(?:[^{}]*?\bdefault[ (]*["']?(\d\w*))?[^{}]*\}\}/g;
 
-/** Without what word processors and chats make of quotes, dashes and blanks, and with what a template leaves open. */
+/** Normalizes typographic quotes, dashes and spaces, and rewrites template placeholders as shell variables. */
 function asTyped(text: string): string {
   return (
     text
@@ -38,7 +38,7 @@ function asTyped(text: string): string {
       .replaceAll(/[“”„]/g, '"')
       .replaceAll(/[‘’]/g, "'")
       .replaceAll(/(?<=^|\s)[–—](?=\w)/gm, '--')
-      // Lines that only steer a template say nothing; its values are as a shell's.
+      // Drop lines that hold only a template directive; rewrite other placeholders as `${template:-default}`.
       .replaceAll(/^[ \t]*\{\{[^{}]*\}\}[ \t]*$/gm, '')
       .replaceAll(TEMPLATE, (_all, otherwise: string | undefined) =>
         otherwise === undefined ? '${template}' : `\${template:-${otherwise}}`,

@@ -6,15 +6,15 @@ import { tableSections } from './tableRows';
 import { withoutComments } from '../../../shared/systems/withoutComments';
 
 const NAME = 'This text';
-/** A path is repeated for each key below it, and only its end identifies a setting. */
+/** Key paths are truncated to this many trailing characters: only the end of a path identifies a setting. */
 const MAX_PATH_LENGTH = 200;
 
 /**
- * A configuration as lines that `KeysInText` reads: `path.to.key = value`. JSON, TOML and YAML go through their own
- * parsers; anything else stays as it is. Each group of settings is a section of its own, as is what a value holds that
- * is a configuration itself: a file in a ConfigMap, a command with its flags.
+ * Splits a configuration into sections of `path.to.key = value` lines for `KeysInText`. JSON, TOML and YAML are parsed;
+ * other text is returned unchanged. Each group of settings becomes a section, and so does each embedded configuration,
+ * such as a file in a ConfigMap or a command with flags.
  *
- * @throws LimitError
+ * @throws LimitError if the text exceeds a parsing limit, such as the nesting depth
  */
 export function sectionsIn(text: string, depth = 0): readonly string[] {
   const rows = tableSections(text);
@@ -29,7 +29,7 @@ function isGroup(value: unknown): value is Group {
   return typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Date);
 }
 
-/** With comments and commas too many, as in the files of editors. */
+/** Parses JSON, allowing comments and trailing commas. Returns null if the text is not JSON. */
 function readJson(text: string): readonly unknown[] | null {
   if (!/^\s*(?:[{[]|\/[/*])/.test(text)) return null;
   const tree = jsonOrNull(withoutComments(text).replaceAll(/,(?=\s*[}\]])/g, ''), NAME);
@@ -44,7 +44,7 @@ function readToml(text: string): readonly unknown[] | null {
   }
 }
 
-/** Null also for text that is YAML only by accident, as any sentence is. */
+/** Parses YAML documents. Returns null for invalid YAML and for unstructured text that happens to be valid. */
 function readYaml(text: string): readonly unknown[] | null {
   const documents = yamlDocuments(text, { name: NAME, isLenient: true });
   if (documents.some(({ errors }) => errors.length > 0)) return null;
@@ -52,7 +52,7 @@ function readYaml(text: string): readonly unknown[] | null {
     const trees = documents.map((document) => document.toJS({ maxAliasCount: -1 }) as unknown);
     return trees.every(isStructured) ? trees : null;
   } catch {
-    // An alias of what is not there.
+    // The document has an alias to an undefined anchor.
     return null;
   }
 }
@@ -63,7 +63,7 @@ function isStructured(tree: unknown): boolean {
 }
 
 function sectionsOf(tree: unknown, path: string, depth: number): readonly string[] {
-  // Dotted keys of TOML and files within values nest without brackets.
+  // Check the depth here too: dotted TOML keys and files embedded in values nest without brackets.
   if (depth > MAX_DEPTH) throw tooDeep(NAME);
   if (Array.isArray(tree)) return sectionsOfList(tree, path, depth + 1);
   if (!isGroup(tree)) return isScalar(tree) ? sectionsIn(String(tree), depth + 1) : [];
@@ -72,7 +72,7 @@ function sectionsOf(tree: unknown, path: string, depth: number): readonly string
   const others: (readonly string[])[] = [];
   for (const [key, value] of Object.entries(tree)) {
     const name = path === '' ? key : `${path}.${key}`;
-    // Some tools print each key with where its value is from: `{ value: "2000", source: "Default" }`.
+    // Some tools print each value with its source: `{ value: "2000", source: "Default" }`.
     const single = isGroup(value) ? value['value'] : value;
     if (isScalar(single) && !holdsSettings(single)) lines.push(`${name} = ${written(single)}`);
     else others.push(sectionsOf(value, name.slice(-MAX_PATH_LENGTH), depth + 1));
@@ -80,7 +80,7 @@ function sectionsOf(tree: unknown, path: string, depth: number): readonly string
   return [lines.join('\n'), ...others.flat()];
 }
 
-/** A command's words, variables as `NAME=value`, or pairs of a name and a value: they belong together. */
+/** Joins a list's command arguments, `NAME=value` strings or name/value pairs into one configuration section. */
 function sectionsOfList(items: readonly unknown[], path: string, depth: number): string[] {
   let own = '';
   let isAfterFlag = false;
@@ -88,7 +88,7 @@ function sectionsOfList(items: readonly unknown[], path: string, depth: number):
   for (const item of items) {
     if (isPair(item)) own += `\n${lineOf(item)}`;
     else if (typeof item === 'string' && item.includes('\n')) others.push(sectionsIn(item, depth + 1));
-    // A flag's value may be the next item.
+    // Keep a flag's value on the same line as the flag that precedes it.
     else if (isScalar(item)) own += `${isAfterFlag ? ' ' : '\n'}${item}`;
     else others.push(sectionsOf(item, path, depth));
     isAfterFlag = typeof item === 'string' && /(?:^|\s)-[\w-]+$/.test(item) && !item.includes('\n');
@@ -96,7 +96,7 @@ function sectionsOfList(items: readonly unknown[], path: string, depth: number):
   return [own, ...others.flat()];
 }
 
-/** `{ name: election-timeout, value: "5000" }` */
+/** Whether `item` is a name/value pair such as `{ name: election-timeout, value: "5000" }`. */
 function isPair(item: unknown): item is Group {
   return isGroup(item) && isScalar(item['value']) && isScalar(item['name'] ?? item['key']);
 }
@@ -109,12 +109,12 @@ function isScalar(value: unknown): value is string | number | boolean {
   return ['string', 'number', 'boolean'].includes(typeof value);
 }
 
-/** In quotes, so that nothing in a text is taken for a comment. */
+/** Formats a value, quoting strings so that no part of them is parsed as a comment. */
 function written(value: unknown): string {
   return typeof value === 'string' ? JSON.stringify(value) : String(value);
 }
 
-/** Is a value a file or a command itself? */
+/** Whether the value looks like an embedded configuration file or command line. */
 function holdsSettings(value: string | number | boolean): boolean {
   return typeof value === 'string' && /[=\n]|^\s*[{[]|(?:^|\s)--?\w/.test(value);
 }

@@ -1,11 +1,11 @@
-/** A row with borders, or one of TiDB's SHOW CONFIG in batch mode or as CSV. */
+/** Matches a table row with borders, or a row of TiDB's SHOW CONFIG in batch or CSV format. */
 const ROW = /^[ \t]*(?:[|│].*[|│]|"?(?:tikv|pd|tidb|tiflash)"?[ \t,;|]+"?[\w.-]+:\d+)/;
 /** A row that the mysql client prints vertically (`\G`). */
 const VERTICAL_ROW = /^[ \t]*Name: (\S+)[ \t]*\n[ \t]*Value: (.*)$/gm;
 
 /**
- * A table whose last two columns are a name and a value, as one section per row, so that servers that differ are noticed.
- * The remaining lines are one more section. Null if the text has no such rows.
+ * Splits a table whose last two columns are name and value into one section per row, so that servers with different
+ * values are detected. The remaining lines form a final section. Returns null if there are no such rows.
  */
 export function tableSections(text: string): readonly string[] | null {
   const rows: string[] = [];
