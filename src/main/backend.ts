@@ -59,7 +59,7 @@ import { withWarmHosts } from '../lab/spawn/warmHosts';
 const makeReport: MakeReport = async (folder, runId) =>
   runReportPage(await readRunReport(folder, runId, predict));
 
-/** A cell has no record of its machine's delays, so it is not compared with a simulation. */
+/** Renders the report of a sweep cell without a simulated comparison: cells do not record the machine's delays. */
 const makeCellReport: MakeReport = async (folder, runId) =>
   runReportPage(
     await readRunReport(folder, runId, (request, running) => predict({ ...request, elections: 0 }, running)),
@@ -72,13 +72,13 @@ export interface LabOptions {
   readonly host: Hello['host'];
   readonly spawner: Spawner;
   readonly runsFolder: string;
-  /** Absent: the operating system's command. */
+  /** Prevents system sleep. Defaults to running the operating system's command for that. */
   readonly blockSleep?: BlockSleep;
-  /** Absent: the user's own file. */
+  /** Storage for the paths of other systems' programs. Defaults to the user's own file. */
   readonly programs?: ProgramStorage;
 }
 
-/** A laboratory of real processes and of runs on disk. */
+/** Creates the lab backend that runs nodes as real processes and stores runs on disk. */
 export function labBackend({
   host,
   spawner: forking,
@@ -88,11 +88,11 @@ export function labBackend({
 }: LabOptions): LabBackend<Cluster> {
   const spawner = withWarmHosts(forking);
   const files = new FileOffers();
-  /** Runs that are being read, and how much of each is. */
+  /** Fraction loaded so far (0 to 1) of each run that is being read, by run ID. */
   const reading = new Map<string, number>();
   const sweepsFolder = sweepsFolderFor(runsFolder);
   const machines = new SweepMachines(openQueue);
-  /** Settles when the predictions that were requested so far have ended. Real nodes are not timed before that. */
+  /** Resolves when all predictions requested so far have ended. Measurements of real nodes wait for it. */
   let predicting: Promise<unknown> = Promise.resolve();
   const tracked = <T>(prediction: Promise<T>): Promise<T> => {
     predicting = Promise.allSettled([predicting, prediction]).then(() => undefined);
@@ -102,7 +102,7 @@ export function labBackend({
     (await requireProgram(system, (await programs.read())[system])).path;
   const membersOf = async (sweep: Sweep) =>
     membersFor(sweep, spawner, sweep.base.system && (await binaryOf(sweep.base.system)));
-  /** The program of the last cluster of another system. Choosing another does not change a running cluster. */
+  /** Binary of the latest cluster of another system, kept because the user may choose another while it runs. */
   let liveBinary: string | undefined;
   const openSweep = (log: SweepLog) => machines.open(log, () => membersOf(log.sweep));
   const openParts = (parts: readonly TrialsOf[]) =>
@@ -212,7 +212,7 @@ export function labBackend({
   };
 }
 
-/** A run whose traces cannot be written is removed: it would look as if it never ended. */
+/** Opens a run's trace recorder. On failure, discards the run, which would otherwise look unfinished forever. */
 async function tracesBeside(recorder: RunRecorder): Promise<TraceRecorder> {
   try {
     return await TraceRecorder.open(recorder.folder);

@@ -7,7 +7,7 @@ const words = process.argv.slice(2);
 
 setupStreams();
 
-// Scripts and people ask for the version often, so it loads nothing else.
+// `--version` is called often, also by scripts, so it is answered without loading the rest of the CLI.
 if (words[0] === '--version' || words[0] === '-v') {
   const machine = `${process.platform}-${process.arch} node-${process.version}`;
   const from = BUILT_FROM_COMMIT === null ? '' : ` built from ${BUILT_FROM_COMMIT}`;

@@ -4,11 +4,11 @@ import { labBackend, type LabOptions } from './backend';
 import { TOOLS } from './toolList';
 
 export interface HostOptions extends LabOptions {
-  /** The scenarios that are shipped. */
+  /** Folder of the bundled scenarios. */
   readonly scenariosFolder: string;
 }
 
-/** The lab with all tools, for a host that shows windows. */
+/** Creates the lab service with all tools, for the desktop app and the browser server. */
 export async function openLab(options: HostOptions): Promise<LabService<Cluster>> {
   const services = await Promise.all(TOOLS.flatMap((tool) => tool.loadService?.() ?? []));
   return new LabService(

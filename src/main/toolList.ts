@@ -7,7 +7,7 @@ import type { Tool } from '../tools/tool';
 import { watch } from '../tools/watch';
 import { workers } from '../tools/workers';
 
-/** In the order of help. No other file outside src/tools imports a tool. */
+/** All tools, in the order in which `help` lists them. No other file outside src/tools imports a tool. */
 export const TOOLS: readonly Tool[] = [advisor, diagnose, watch, check, scenarios, reproduce, workers];
 
 export const { openQueue } = workers;

@@ -5,11 +5,11 @@ import { simulatePacked, type SimulateCalls } from '../lab/simulation/simulatorP
 import type { ThreadAnswers } from '../lab/threads/workerThread';
 import { TOOLS } from './toolList';
 
-/** Runs in a thread of its own and answers the calls of a `WorkerThread`. */
+/** Port on which this worker thread answers the calls of a `WorkerThread`. */
 const port = parentPort;
 if (port === null) throw new Error('worker.js is started by the lab, as a worker thread.');
 
-// A simulation starts a thread on each processor, so the code of the other calls is loaded on demand.
+// Prediction code is imported on demand, because a simulation starts one worker thread per processor.
 const answers: ThreadAnswers<PredictCalls & SimulateCalls> = {
   predict: async (...args) => (await import('../lab/predict/computePrediction')).computePrediction(...args),
   recommend: async (question) => (await import('../lab/predict/recommendRange')).recommendRange(question),

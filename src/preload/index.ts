@@ -1,7 +1,7 @@
 import { contextBridge, ipcRenderer, webUtils, type IpcRendererEvent } from 'electron';
 import { ipcChannel, menuActions, PORT_MESSAGE, type Bridge } from '../shared/contract/bridge';
 
-// The port cannot cross the context bridge itself; a message to the page can carry it.
+// A MessagePort cannot cross the context bridge, so it is transferred to the page with postMessage.
 ipcRenderer.on(ipcChannel.port, ({ ports }) => {
   window.postMessage(PORT_MESSAGE, window.location.origin, ports);
 });

@@ -5,13 +5,13 @@ import { print } from '../../terminal/io/output';
 import type { Command } from '../../terminal/commandLine/command';
 import { findFlag, typedName } from '../../terminal/commandLine/words';
 
-/** A possible next word, and what it means. */
+/** A shell completion candidate and its description. */
 type Candidate = readonly [word: string, about: string];
 
 /**
- * For each shell, what has it ask `raft-lab complete` at the Tab key. The last word given is the one under the cursor.
- * Where there is no answer, the shell proposes files. The file for zsh can also stand in a folder of its `fpath`: then
- * its first run is a completion already.
+ * Completion script for each shell. On Tab, a script calls `raft-lab complete` with the words up to and including the
+ * one under the cursor, and falls back to file names if there are no candidates. The zsh script can also be autoloaded
+ * from `fpath`, in which case its first run must already complete.
  */
 const SCRIPTS: Readonly<Record<string, string>> = {
   bash: `_raft_lab() {
@@ -35,7 +35,7 @@ end
 complete -c raft-lab -f -a '(__raft_lab)'`,
 };
 
-/** `raft-lab help completion`. */
+/** Text printed by `raft-lab help completion`. */
 export const COMPLETION_HELP = `Enables tab completion of commands and flags.
 
 Add this to your shell's startup file:
@@ -43,7 +43,11 @@ Add this to your shell's startup file:
   ~/.zshrc                    source <(raft-lab completion zsh)
   ~/.config/fish/config.fish  raft-lab completion fish | source`;
 
-/** `raft-lab completion bash` prints what a shell's start-up file evaluates. @throws LabError `bad-argument` */
+/**
+ * Prints the completion script for a shell, to be sourced from the shell's startup file.
+ *
+ * @throws LabError `bad-argument` if the shell is not supported
+ */
 export function printScript([shell = '']: readonly string[]): number {
   const script = SCRIPTS[shell];
   if (script === undefined) {
@@ -56,7 +60,7 @@ export function printScript([shell = '']: readonly string[]): number {
   return 0;
 }
 
-/** Prints what the last word could become, one candidate a line, with what it means behind a tab. */
+/** Prints the completions of the last word, one per line, each followed by a tab and its description. */
 export async function complete(words: readonly string[]): Promise<number> {
   const typed = words.at(-1) ?? '';
   const candidates = await candidatesFor(words.slice(0, -1), typed);

@@ -9,7 +9,7 @@ import { EXIT_FAILED, note, print, type CliContext } from '../../terminal/io/out
 const EXIT_WRONG_ARGUMENT = 2;
 const WRONG: ReadonlySet<LabError['code']> = new Set(['bad-argument', 'bad-file', 'no-such-run']);
 
-/** Runs a command line. Resolves to the exit code; errors are printed in a sentence. */
+/** Runs a command line and resolves to its exit code. Lab and system errors are printed without a stack trace. */
 export async function runCli(words: readonly string[], context: CliContext): Promise<number> {
   try {
     return await start(words, context);
@@ -19,7 +19,7 @@ export async function runCli(words: readonly string[], context: CliContext): Pro
       note(plainLine(`The system refused an operation (${messageOf(error)}).`));
       return EXIT_FAILED;
     }
-    // It may quote what came from someone else.
+    // The message may quote untrusted input, so unprintable characters are replaced with spaces.
     note(messageOf(error).split('\n').map(plainLine).join('\n'));
     return WRONG.has(error.code) ? EXIT_WRONG_ARGUMENT : EXIT_FAILED;
   }
@@ -65,7 +65,7 @@ function isHelp(word: string): boolean {
   return word === '--help' || word === '-h';
 }
 
-/** @throws LabError `bad-argument` */
+/** @throws LabError `bad-argument` if there is no command with this name */
 function findCommand(name: string): { name: string } & (typeof COMMANDS)[string] {
   const found = Object.entries(COMMANDS).find(([each]) => each === name);
   if (found !== undefined) return { name, ...found[1] };

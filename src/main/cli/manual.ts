@@ -3,7 +3,7 @@ import { COMMANDS } from './commands';
 import { print } from '../../terminal/io/output';
 import { ENVIRONMENT, EXIT_CODES, flagSections, usageOf } from '../../terminal/commandLine/help';
 
-/** `raft-lab manual`: the man page, in the form of man(7). The release puts it beside the program. */
+/** Prints the man page in man(7) format (`raft-lab manual`). Releases include this output. */
 export async function printManual(): Promise<number> {
   const commands = await Promise.all(
     Object.entries(COMMANDS).map(async ([name, { about, load }]) => {
@@ -50,7 +50,7 @@ function entry([term, meaning]: readonly [term: string, meaning: string]): strin
   return ['.TP', `.B ${text(term)}`, text(meaning)];
 }
 
-/** Characters that man(7) would take for its own; a line may begin with none of its requests. */
+/** Escapes text for man(7): backslashes, hyphens, and a leading `.` or `'`, which would start a request. */
 function text(words: string): string {
   return words
     .replaceAll('\\', '\\e')

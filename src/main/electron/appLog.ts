@@ -17,7 +17,7 @@ export class AppLog {
     this.#path = path;
   }
 
-  /** In a temporary folder if the requested path is not writable; null if that is not writable either. */
+  /** Path of the log file. Falls back to a temporary folder if unwritable, and is null if that fails too. */
   get path(): string | null {
     return this.#path;
   }
@@ -25,7 +25,7 @@ export class AppLog {
   write(text: string): void {
     const entry = `${new Date().toISOString()} ${text.trimEnd()}\n`;
     this.#append(entry);
-    // Not process.stderr: it reports a closed pipe as an uncaught error, which would be logged in turn.
+    // Avoid process.stderr: it reports a closed pipe as an uncaught error, which would be logged in turn.
     succeeds(() => writeSync(STDERR, entry));
   }
 

@@ -7,14 +7,14 @@ import { headersOf, type FileOffers } from '../../service/windows/fileOffers';
 import type { StaticFile } from '../../service/windows/staticFiles';
 import { SECURITY_HEADERS } from '../../service/windows/webPolicy';
 
-/** Makes app:// a scheme with an origin of its own, like https. Must come before the app is ready. */
+/** Registers app:// as a secure scheme with its own origin, like https. Call before the app is ready. */
 export function registerAppScheme(): void {
   protocol.registerSchemesAsPrivileged([
     { scheme: APP_SCHEME, privileges: { standard: true, secure: true, supportFetchAPI: true } },
   ]);
 }
 
-/** Answers app://lab/… with the built window's files and those on offer, and everything else with 404. */
+/** Serves the built renderer files and offered downloads at app://lab/…, and answers other requests with 404. */
 export function setupAppScheme(files: ReadonlyMap<string, StaticFile>, offers: FileOffers): void {
   protocol.handle(APP_SCHEME, async ({ url, method }) => {
     const path = method === 'GET' ? pathOf(url, APP_ORIGIN) : null;
@@ -27,7 +27,7 @@ export function setupAppScheme(files: ReadonlyMap<string, StaticFile>, offers: F
   });
 }
 
-/** The page fetches files on offer from its own origin, so these requests must not reach the development server. */
+/** Intercepts http requests in development: serves offered downloads and passes the rest of `origin` to its server. */
 export function setupDevServer(origin: string, offers: FileOffers): void {
   protocol.handle('http', async (request) => {
     const path = request.method === 'GET' ? pathOf(request.url, origin) : null;
@@ -47,7 +47,7 @@ function notFound(): Response {
   return new Response('Not found.', { status: 404 });
 }
 
-/** The file's bytes, read on demand. */
+/** Returns a stream that reads the file's bytes on demand. */
 function bodyOf(file: OutgoingFile): ReadableStream<Uint8Array> {
   const pieces = file.open()[Symbol.asyncIterator]();
   const encoder = new TextEncoder();
@@ -63,7 +63,7 @@ function bodyOf(file: OutgoingFile): ReadableStream<Uint8Array> {
   });
 }
 
-/** The path on our own origin, or null. */
+/** Returns the URL's path without query or fragment, or null if the URL is not under `origin`. */
 function pathOf(url: string, origin: string): string | null {
   const [address = ''] = url.split(/[?#]/);
   return address.startsWith(`${origin}/`) ? address.slice(origin.length) : null;

@@ -2,7 +2,7 @@ import { ipcMain, MessageChannelMain, type IpcMainEvent, type MessagePortMain } 
 import { ipcChannel } from '../../shared/contract/bridge';
 import { serveLab, type Channel, type HostedLab } from '../../service/windows/rpc';
 
-/** Gives each page of `origin` that asks its own port to the lab, and ignores others. Resolves at the first one. */
+/** Gives each page from `origin` its own message port to the lab on request. Resolves on the first connection. */
 export function setupConnections(lab: HostedLab, origin: string): Promise<void> {
   let onConnected: () => void;
   const connected = new Promise<void>((resolve) => (onConnected = resolve));
@@ -23,7 +23,7 @@ export function setupConnections(lab: HostedLab, origin: string): Promise<void> 
   return connected;
 }
 
-/** Whether the page of a window that we made sent this: the main frame, showing our own origin. */
+/** Whether the IPC message came from a main frame that shows the app's own origin. */
 function isOurWindow({ senderFrame }: IpcMainEvent, origin: string): boolean {
   return senderFrame !== null && senderFrame.parent === null && senderFrame.origin === origin;
 }

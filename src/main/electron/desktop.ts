@@ -20,13 +20,13 @@ import { unpacked } from './unpacked';
 import { utilitySpawner } from './utilitySpawner';
 import { openWindow } from './window';
 
-/** A working page connects before it has finished loading; this only covers a delayed message. */
+/** Time limit for a loaded page to connect to the lab, ms. A working page connects before it finishes loading. */
 const CONNECT_MS = 10_000;
-/** Electron reports neither an error nor an exit for a process that it fails to launch. */
+/** Time limit for the first nodes to start, ms. Electron reports no error or exit if a process fails to launch. */
 const NODES_START_MS = 60_000;
 
 export interface DesktopOptions {
-  /** The folder of the build. */
+  /** Path of the build output folder. */
   readonly out: string;
   readonly runsFolder: string;
   readonly log: AppLog;
@@ -40,7 +40,7 @@ export interface Desktop {
   readonly nodesStarted: () => Promise<void>;
 }
 
-/** The power assertion behind this also exempts the app from App Nap on macOS. */
+/** Prevents system sleep until the returned function is called. On macOS this also disables App Nap. */
 const blockSleep: BlockSleep = () => {
   const id = powerSaveBlocker.start('prevent-app-suspension');
   return () => {

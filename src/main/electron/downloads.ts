@@ -2,7 +2,7 @@ import { session } from 'electron';
 import { ipcChannel } from '../../shared/contract/bridge';
 import type { SavedFile } from '../../shared/results/export';
 
-/** Tells each window whether its files were saved: Electron asks for a place, and people may cancel. */
+/** Notifies the window of each download's outcome, because the user can cancel Electron's save dialog. */
 export function setupDownloads(): void {
   session.defaultSession.on('will-download', (_event, item, contents) => {
     item.once('done', (_done, state) => {

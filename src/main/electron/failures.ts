@@ -21,7 +21,7 @@ export function onUnhandledFailure(listener: (error: unknown) => void): void {
 /** Logs failures of the desktop app and shows them in a dialog. */
 export class FailureReporter {
   #phase: 'launching' | 'running' | 'exiting' = 'launching';
-  /** A dialog would hold up a logout, which also ends the window's process and the nodes. */
+  /** Suppresses error dialogs on quit: a logout kills the renderer and the nodes, and a dialog would block it. */
   #isQuitting = false;
   readonly #shownTitles = new Set<string>();
 
@@ -31,12 +31,12 @@ export class FailureReporter {
     });
   }
 
-  /** From now on a failure does not end the app, which may be in the middle of a sweep. */
+  /** Marks the launch as complete. Later failures do not exit the app, which may be running a sweep. */
   launched(): void {
     if (this.#phase === 'launching') this.#phase = 'running';
   }
 
-  /** Exits with code 1 if the app is still launching. */
+  /** Logs and shows a failure, then exits with code 1 if the app is still launching. */
   async fail(error: unknown): Promise<void> {
     switch (this.#phase) {
       case 'launching':
@@ -52,7 +52,9 @@ export class FailureReporter {
     }
   }
 
-  /** Each title is shown once: the dialog blocks the main process, and an error may repeat. */
+  /**
+   * Logs an error and shows it in a dialog, once per title: the dialog blocks the main process, and errors may repeat.
+   */
   async report(title: string, error: unknown): Promise<void> {
     this.log.write(`${title}: ${inspect(error)}`);
     if (this.#isQuitting || this.#shownTitles.has(title)) return;

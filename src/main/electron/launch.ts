@@ -5,7 +5,11 @@ import { AppLog } from './appLog';
 import { FailureReporter, onUnhandledFailure } from './failures';
 import { setupLifecycle } from './lifecycle';
 
-/** Starts the desktop app. Never rejects: failures are logged and shown. @param out the folder of the build */
+/**
+ * Starts the desktop app. Never rejects: failures are logged and shown.
+ *
+ * @param out path of the build output folder
+ */
 export async function launch(out: string): Promise<void> {
   const userData = app.getPath('userData');
   const log = new AppLog(join(userData, 'raft-lab.log'));
@@ -13,14 +17,14 @@ export async function launch(out: string): Promise<void> {
   onUnhandledFailure((error) => void failures.fail(error));
   log.write(`Raft Lab ${VERSION} is starting on ${process.platform}-${process.arch}`);
   try {
-    // Loaded here so that a damaged installation is reported like any other failure.
+    // Imported inside the try block so that a damaged installation is reported like any other failure.
     const { setupDesktop } = await import('./desktop');
     const runsFolder = process.env['RAFT_LAB_RUNS'] ?? join(userData, 'runs');
     const { lab, showWindow, nodesStarted } = await setupDesktop({ out, runsFolder, log });
     setupLifecycle(() => lab.close());
     await showWindow();
     failures.launched();
-    // Simulations and saved runs need no nodes, so the window stays open.
+    // The window stays open if the nodes fail to start, because simulations and saved runs need no nodes.
     await nodesStarted().catch((error: unknown) => failures.report('Raft Lab cannot start its nodes', error));
   } catch (error) {
     await failures.fail(error);

@@ -1,6 +1,6 @@
 import { app, BrowserWindow } from 'electron';
 
-/** A second start shows the window that is there; the last window closed or a signal ends the lab, then the app. */
+/** Focuses the window on a second launch, and quits on a signal or when the last window closes, after `endLab`. */
 export function setupLifecycle(endLab: () => Promise<void>): void {
   app.on('second-instance', () => {
     const [window] = BrowserWindow.getAllWindows();

@@ -1,6 +1,6 @@
 import { app, session, shell, type WebContents } from 'electron';
 
-/** Where links of the window may lead, in the person's own browser. */
+/** Hosts whose links the window may open in the user's browser. */
 const EXTERNAL_HOSTS: ReadonlySet<string> = new Set([
   'raft.github.io',
   'github.com',
@@ -9,10 +9,10 @@ const EXTERNAL_HOSTS: ReadonlySet<string> = new Set([
   'www.usenix.org',
 ]);
 
-/** For copy buttons: a page may write text to the clipboard after a click, and read nothing. */
+/** The only permission granted to pages: writing text to the clipboard, for copy buttons. Reading is denied. */
 const ALLOWED = 'clipboard-sanitized-write';
 
-/** No page gets another permission, a further window, a frame of another kind, or anywhere else to go. */
+/** Denies pages new windows, webviews, navigation away from `origin`, and all permissions but clipboard writes. */
 export function setupLockdown(origin: string): void {
   session.defaultSession.setPermissionRequestHandler((_contents, permission, answer) => {
     answer(permission === ALLOWED);

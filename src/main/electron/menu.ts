@@ -1,7 +1,7 @@
 import { app, BrowserWindow, Menu, type MenuItemConstructorOptions, type NavigationHistory } from 'electron';
 import { ipcChannel, type MenuAction } from '../../shared/contract/bridge';
 
-/** The window's actions in the application menu; the window does what they ask. */
+/** Installs the application menu. Its lab actions are sent to the window, which performs them. */
 export function setupMenu(): void {
   const isMac = process.platform === 'darwin';
   const template: MenuItemConstructorOptions[] = [
@@ -65,8 +65,9 @@ export function setupMenu(): void {
 }
 
 /**
- * The accelerator is shown, not registered: the window handles these keys, except in text fields. macOS can only show
- * registered ones, so there the menu has none.
+ * Creates a menu item that sends an action to the window. The accelerator is displayed but not registered, because the
+ * window handles these keys itself, except in text fields. macOS displays only registered accelerators, so it gets
+ * none.
  */
 function action(label: string, name: MenuAction, accelerator?: string): MenuItemConstructorOptions {
   return {
@@ -81,7 +82,7 @@ function action(label: string, name: MenuAction, accelerator?: string): MenuItem
 
 const windowInFront = () => BrowserWindow.getFocusedWindow() ?? BrowserWindow.getAllWindows()[0];
 
-/** The screens that were looked at. */
+/** Returns the navigation history of the focused (or first) window, or undefined if there is no window. */
 function historyInFront(): NavigationHistory | undefined {
   return windowInFront()?.webContents.navigationHistory;
 }

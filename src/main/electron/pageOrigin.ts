@@ -4,10 +4,10 @@ import { APP_ORIGIN } from '../../shared/contract/bridge';
 const LOOPBACK_HOSTS: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '[::1]']);
 
 /**
- * The origin of the window's page: the development server if electron-vite names one, else the built page.
+ * Returns the origin of the window's page: the development server in ELECTRON_RENDERER_URL if set, else the built page.
  * A page from this origin controls the lab, so a packaged app ignores the variable.
  *
- * @throws LabError `bad-argument` for a server that is not on loopback
+ * @throws LabError `bad-argument` if the development server is not an http address on loopback
  */
 export function pageOrigin(isPackaged: boolean, env: NodeJS.ProcessEnv): string {
   const address = env['ELECTRON_RENDERER_URL'] ?? '';

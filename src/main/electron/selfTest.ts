@@ -14,7 +14,7 @@ const DEFAULT_LIMIT_S = 180;
 const MAX_LIMIT_S = 3600;
 const CLOSE_MS = 5000;
 
-/** The content of the result file. It is rewritten at every step, so it also tells where a crash happened. */
+/** Content of the self-test's result file, which is rewritten at every step so that it shows where a crash occurred. */
 export interface SelfTestResult {
   passed: boolean;
   readonly version: string;
@@ -32,7 +32,7 @@ export function wantsSelfTest(argv: readonly string[]): boolean {
 /**
  * Tests the app in a temporary profile and exits with code 0 or 1. Shows no dialog. Call it before the app is ready.
  *
- * @param out the folder of the build
+ * @param out path of the build output folder
  */
 export async function selfTest(out: string, argv: readonly string[]): Promise<void> {
   const { file = join(app.getPath('userData'), 'self-test.json'), limit } = readArguments(argv);
@@ -51,7 +51,7 @@ export async function selfTest(out: string, argv: readonly string[]): Promise<vo
   };
   const cleanups: (() => unknown)[] = [];
   const interrupted = interruption();
-  // An interruption during the cleanup has nothing left to interrupt.
+  // Avoid an unhandled rejection if an interruption arrives during cleanup, when nothing awaits it.
   interrupted.catch(() => undefined);
 
   async function step<T>(name: string, work: () => Promise<T>): Promise<T> {
@@ -68,7 +68,7 @@ export async function selfTest(out: string, argv: readonly string[]): Promise<vo
   }
 
   async function run(): Promise<Findings> {
-    // Chromium locks its profile, and the user's app may be running.
+    // Use a temporary profile: Chromium locks its profile, and the user's app may be running.
     const profile = mkdtempSync(join(tmpdir(), `raft-lab-${process.pid}-`));
     app.setPath('userData', profile);
     cleanups.push(() => {
@@ -112,7 +112,7 @@ export async function selfTest(out: string, argv: readonly string[]): Promise<vo
   app.exit(exitCode);
 }
 
-/** Rejects at an unhandled error, or at a request to quit, which would otherwise exit with code 0. */
+/** Returns a promise that rejects on an unhandled error or a quit request, which would otherwise exit with code 0. */
 function interruption(): Promise<never> {
   return new Promise((_resolve, reject) => {
     onUnhandledFailure(reject);
@@ -126,7 +126,7 @@ function interruption(): Promise<never> {
   });
 }
 
-/** Chromium's switches are among the arguments. */
+/** Parses `--self-test` and `--self-test-limit`, ignoring other arguments such as Chromium's switches. */
 function readArguments(argv: readonly string[]): { file?: string; limit: string | boolean | undefined } {
   const { values, tokens } = parseArgs({ args: argv.slice(1), strict: false, tokens: true });
   const valueOf = (name: string): string | boolean | undefined => {

@@ -11,7 +11,7 @@ import type { MeasurementRequest } from '../../shared/contract/measurement';
 import type { HostedLab } from '../../service/windows/rpc';
 import type { Desktop } from './desktop';
 
-/** Long timeouts, because build machines are slow. */
+/** Cluster settings for the self-test, with long timeouts because build machines are slow. */
 const SETTINGS: ClusterSettings = {
   ...DEFAULT_SETTINGS,
   nodes: 3,
@@ -22,18 +22,18 @@ const SETTINGS: ClusterSettings = {
 const POLL_MS = 20;
 const TRIALS = 2;
 const WRITES_AT_ONCE = 100;
-/** Three bytes a character: nodes compact after 8 MiB. */
+/** A 6 kB write (3 bytes per character), repeated to reach the nodes' compaction threshold of 8 MiB. */
 const FILLER: Operation = { type: 'set', key: 'filler', value: '€'.repeat(2000) };
 const MARKER = { key: 'marker', value: 'written before the compaction' };
 
 type Step = <T>(name: string, work: () => Promise<T>) => Promise<T>;
 
 export interface Findings {
-  /** Reported without a limit, because a busy build machine is late too. */
+  /** Greatest timer lateness in the trials, ms. Not checked against a limit, because build machines may be busy. */
   readonly maxTimerLateMs: number;
 }
 
-/** What the self-test checks, through the calls that a window makes. The caller limits the time. */
+/** Runs the self-test's steps through the API that a window uses. The caller enforces the time limit. */
 export async function runSteps({ lab, showWindow, nodesStarted }: Desktop, step: Step): Promise<Findings> {
   const window = await step('load the window', async () => {
     const loaded = await showWindow();
@@ -87,7 +87,7 @@ async function restore(client: LabClient): Promise<void> {
   if (value !== MARKER.value) throw new Error('A value that was written before the compaction is lost.');
 }
 
-/** @returns the run's id */
+/** Runs a short measurement to completion and returns its run ID. */
 async function measure(client: LabClient, mode: Pick<MeasurementRequest, 'fast'> = {}): Promise<string> {
   const { runId } = await client.api.measure({ trials: TRIALS, crash: 'kill', seed: 1, ...mode });
   await client.until(() => client.measurement?.runId === runId && client.measurement.state !== 'running');
@@ -153,7 +153,7 @@ class LabClient {
     if (crashed !== undefined) throw new Error(`Node ${nodeLetter(crashed.id)} ended unexpectedly.`);
   }
 
-  /** Retries across changes of the leader. */
+  /** Sends an operation until it is committed, retrying across leader changes. Throws if a node has crashed. */
   async commit(operation: Operation): Promise<Extract<CommandOutcome, { status: 'committed' }>> {
     for (;;) {
       const outcome = await this.api.command({ operation, through: null });

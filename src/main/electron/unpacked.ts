@@ -1,6 +1,6 @@
 /**
- * Where a file of the app is that other processes start. An installed app is one archive, `app.asar`, which only Electron
- * itself reads; such files lie beside it. Anywhere else the path stays as it is.
+ * Maps a path inside `app.asar` to `app.asar.unpacked`, where an installed app keeps the files that other processes
+ * start, because only Electron can read the archive. Other paths are returned unchanged.
  */
 export function unpacked(path: string): string {
   return path.replace(/([\\/]app\.asar)(?=[\\/])/, '$1.unpacked');

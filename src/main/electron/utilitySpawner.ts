@@ -22,7 +22,7 @@ export function utilitySpawner(
     reportErrors(child, (text) => {
       log.write(`${name}: ${text}`);
     });
-    // Electron forgets the pid when the process ends.
+    // Remember the pid, because Electron clears `child.pid` when the process exits.
     let lastPid = 0;
     const pidOf = (): number => (lastPid = child.pid ?? lastPid);
     let gone = false;
@@ -35,7 +35,7 @@ export function utilitySpawner(
       try {
         process.kill(pidOf(), name);
       } catch {
-        // It went before we knew; its exit is on its way.
+        // The process has already ended, and its exit event is pending.
       }
     };
     child.once('spawn', () => {
@@ -58,7 +58,7 @@ export function utilitySpawner(
         });
       },
       kill(name) {
-        // One that has no pid yet can only be killed once it has.
+        // A process without a pid cannot be signalled yet, so the kill is repeated on 'spawn'.
         if (name === 'SIGKILL') doomed = true;
         signal(name);
       },
@@ -68,7 +68,7 @@ export function utilitySpawner(
 }
 
 function reportErrors(child: UtilityProcess, report: (text: string) => void): void {
-  // An exit follows. The event's third argument, a diagnostic report, contains the environment variables.
+  // An 'exit' event follows. The third argument, a diagnostic report, is not logged: it contains the environment.
   child.on('error', (type, location) => {
     report(`${type} at ${location}`);
   });

@@ -1,10 +1,10 @@
 import { BrowserWindow, nativeTheme, screen } from 'electron';
 import type { AppLog } from './appLog';
 
-/** The window's own ground colours (src/renderer/styles/tokens.css), so that it does not flash before it is drawn. */
+/** Page background colours (src/renderer/styles/tokens.css), so that the window does not flash before first paint. */
 const GROUND = { light: '#f3f4f7', dark: '#0d0f13' };
 
-/** Sizes include the frame. A 1080p display at 150% scaling has a work area of about 1280×670. */
+/** Initial window size including the frame, px. Clamped to the work area (about 1280×670 on 1080p at 150%). */
 const FIRST_SIZE = { width: 1440, height: 900 };
 const MIN_SIZE = { width: 1024, height: 600 };
 
@@ -36,7 +36,7 @@ export async function openWindow(
       spellcheck: false,
     },
   });
-  // The buttons on the side of a mouse, which a browser minds by itself.
+  // Handle the mouse's back and forward buttons, which Electron, unlike a browser, ignores by default.
   window.on('app-command', (_event, command) => {
     if (command === 'browser-backward') window.webContents.navigationHistory.goBack();
     if (command === 'browser-forward') window.webContents.navigationHistory.goForward();
@@ -45,7 +45,7 @@ export async function openWindow(
     if (level === 'error') log.write(`window: ${message} (${sourceId}:${lineNumber})`);
   });
   await window.loadURL(`${origin}/`).catch((error: unknown) => {
-    // Closed before it was loaded: no error to show.
+    // Ignore the load error if the user closed the window before the page loaded.
     if (!window.isDestroyed()) throw error;
   });
   return window;

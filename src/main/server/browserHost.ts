@@ -14,7 +14,7 @@ import { listStaticFiles, type StaticFile } from '../../service/windows/staticFi
 import { SECURITY_HEADERS } from '../../service/windows/webPolicy';
 
 export interface BrowserHost {
-  /** The address for a person, secret included: http://127.0.0.1:PORT/?token=… */
+  /** URL for the user to open, including the access token: http://127.0.0.1:PORT/?token=… */
   readonly url: string;
   readonly port: number;
   close(): Promise<void>;
@@ -22,9 +22,9 @@ export interface BrowserHost {
 
 export interface BrowserHostOptions {
   readonly lab: HostedLab;
-  /** The built window (out/renderer). */
+  /** Folder of the built renderer (out/renderer). */
   readonly rendererFolder: string;
-  /** 0 takes any free port. */
+  /** TCP port to listen on; 0 selects any free port. */
   readonly port: number;
 }
 

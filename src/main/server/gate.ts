@@ -1,15 +1,15 @@
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 
-/** The part of a request that decides whether it is let in. */
+/** The parts of an HTTP request that access control examines. */
 export type GuardedRequest = Pick<IncomingMessage, 'url' | 'headers'>;
 
 const HTTP_PORT = 80;
 
 /**
- * Who may come in, on a server that every program and every web page of this machine can reach. A request must name
- * this server as its Host (no DNS rebinding), come from this server's pages if it says where it comes from, and carry
- * the secret: in the address that the terminal printed, or in the cookie that this address was exchanged for.
+ * Access control for the HTTP server, which every program and web page on this machine can reach. A request must have
+ * this server as its Host (against DNS rebinding) and as its Origin if it sends one, and must carry the access token,
+ * either in the URL or in the cookie that the URL was exchanged for.
  */
 export class Gate {
   readonly token = randomBytes(32).toString('base64url');
@@ -17,13 +17,13 @@ export class Gate {
   private readonly hosts: readonly string[];
 
   constructor(port: number) {
-    // Cookies ignore ports, and several labs may run.
+    // The cookie name includes the port, because cookies are shared across ports and several labs may be running.
     this.cookieName = `raft_lab_${port}`;
-    // Browsers leave the port out of Host and Origin where it is http's own.
+    // Browsers omit the default port 80 from the Host and Origin headers.
     this.hosts = ['127.0.0.1', 'localhost'].map((name) => (port === HTTP_PORT ? name : `${name}:${port}`));
   }
 
-  /** `exchange`: the secret is in the address and should become a cookie. */
+  /** Decides whether to admit a request. `exchange` means a valid token is in the URL and should become a cookie. */
   admits(request: GuardedRequest): 'pass' | 'exchange' | 'refuse' {
     const { host, origin, cookie } = request.headers;
     if (host === undefined || !this.hosts.includes(host)) return 'refuse';
@@ -34,14 +34,17 @@ export class Gate {
     return kept !== null && isSame(kept, this.token) ? 'pass' : 'refuse';
   }
 
-  /** As `admits`, for a WebSocket: every browser says where it comes from, so it must. */
+  /**
+   * Whether to admit a WebSocket upgrade. Like `admits`, but requires the Origin header, which browsers always send.
+   */
   admitsSocket(request: GuardedRequest): boolean {
     return request.headers.origin !== undefined && this.admits(request) !== 'refuse';
   }
 
   /**
-   * Lax, not Strict: the printed address may be a link in another web page, such as a terminal in the browser, and the
-   * request that it is exchanged for counts as that page's. Other pages can still only open this one, not load from it.
+   * Set-Cookie header value for the access token. SameSite is Lax, not Strict, because the printed URL may be a link in
+   * another site, such as a web terminal, which makes the redirect cross-site. Lax still lets other sites only navigate
+   * here, not load resources.
    */
   get setCookie(): string {
     return `${this.cookieName}=${this.token}; HttpOnly; SameSite=Lax; Path=/`;
@@ -52,7 +55,7 @@ export class Gate {
   }
 }
 
-/** The address that a request asks for, or null when it is not a path of this server. */
+/** Parses the request's URL, or returns null if its target is not a valid absolute path. */
 export function urlOf(request: GuardedRequest): URL | null {
   const path = request.url ?? '';
   const text = `http://127.0.0.1${path}`;
@@ -64,7 +67,7 @@ function cookieValue(header: string, name: string): string | null {
   return pairs.find((pair) => pair.startsWith(`${name}=`))?.slice(name.length + 1) ?? null;
 }
 
-/** In constant time, so that it does not show how much was right. */
+/** Compares two strings in constant time, so that timing does not reveal how much of a secret matched. */
 function isSame(a: string, b: string): boolean {
   return timingSafeEqual(digest(a), digest(b));
 }

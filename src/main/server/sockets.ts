@@ -5,12 +5,12 @@ import { SOCKET_PATH } from '../../shared/contract/bridge';
 import type { Channel } from '../../service/windows/rpc';
 import { urlOf, type Gate } from './gate';
 
-/** The largest request is a CSV to import. */
+/** Size limit of a WebSocket message: the largest CSV import plus 1 MiB. */
 const MAX_REQUEST_BYTES = FILE_LIMITS.windowImport.bytes + (1 << 20);
-/** A window that has not answered one ping by the next is gone. */
+/** Interval between WebSocket pings, ms. A client that has not answered by the next ping is disconnected. */
 const PING_EVERY_MS = 15_000;
 
-/** Takes WebSocket upgrades that the gate admits and hands each on as a channel. Returns what ends them all. */
+/** Passes each WebSocket upgrade that the gate admits to `onChannel`. Returns a function that closes all sockets. */
 export function acceptSockets(server: Server, gate: Gate, onChannel: (channel: Channel) => void): () => void {
   const sockets = new WebSocketServer({ noServer: true, maxPayload: MAX_REQUEST_BYTES });
   server.on('upgrade', (request, socket, head) => {
@@ -47,7 +47,7 @@ function channelOf(socket: WebSocket): Channel {
   };
 }
 
-/** Ends a connection whose other end has gone without saying so, or has sent what no window sends. */
+/** Pings a socket periodically and terminates it on a missed pong or a protocol error. */
 function watch(socket: WebSocket): void {
   let answered = true;
   const timer = setInterval(() => {

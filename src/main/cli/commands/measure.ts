@@ -28,7 +28,7 @@ import { EXIT_FAILED, note, print, type CliContext } from '../../../terminal/io/
 import { ProgressDisplay } from '../../../terminal/io/progress';
 import { hasClients, mostPerSecond } from '../../../shared/cluster/load';
 
-/** Flags of what is measured and kept. */
+/** Flags shared by the commands that measure one experiment: binary, pass criteria and output. */
 export const RESULT_FLAGS = { binary, target, failIf, out: out(), json };
 
 export const measure = command({
@@ -53,12 +53,12 @@ export const measure = command({
   },
 });
 
-/** The trials of a run that states no number; undefined leaves the experiment's own default. */
+/** Returns the default trial count for a run with a target rate, or undefined (the experiment's default) without. */
 export function defaultTrialsFor(rate: number | undefined): number | undefined {
   return rate === undefined ? undefined : TRIALS_TO_DECIDE.max;
 }
 
-/** Measures an experiment, keeps it and prints its summary. Resolves to the exit code. */
+/** Measures an experiment, saves the run and prints its summary. Resolves to the exit code. */
 export async function measureAndPrint(
   experiment: Experiment,
   { json: asJson, out: folder, binary: program, failIf: limits, target: rate }: Values<typeof RESULT_FLAGS>,
@@ -91,7 +91,7 @@ export async function measureAndPrint(
       until: rate === undefined ? undefined : { target: { rate, splits: 0, trials: 0 } },
       onProgress: (progress: MeasurementProgress) => {
         display.show(progress);
-        // Only real trials are compared with a prediction.
+        // Only trials of real nodes are compared with a prediction.
         if (experiment.engine === 'processes') trials.push(...progress.newTrials.map(comparedPart));
       },
     };
@@ -150,7 +150,7 @@ export async function measureAndPrint(
   }
 }
 
-/** @throws LabError `bad-argument` for limits on what this experiment will not tell */
+/** @throws LabError `bad-argument` if a `--fail-if` limit needs more trials, or clients that the experiment lacks */
 function requireCheckable(limits: readonly Limit[], { trials, cluster }: Experiment): void {
   for (const { text, fewestTrials, ofClients } of limits) {
     if (trials < fewestTrials) {

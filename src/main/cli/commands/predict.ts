@@ -85,7 +85,7 @@ export const predict = command({
     if (id === undefined) {
       for (const { level, text } of remarksOn(settings)) if (level === 'warning') note(text);
     }
-    // No slider waits for the result, so all elections are simulated however long they take.
+    // The CLI sets no time budget: all requested elections are simulated, however long that takes.
     const prediction =
       id === undefined || modelled === null
         ? computePrediction(request, null, Infinity)
@@ -111,7 +111,7 @@ export const predict = command({
   },
 });
 
-/** The given flags, checked as those of a simulated experiment. The write time defaults to that of fast mode. */
+/** Validates the flags as a simulated experiment and returns their settings. `persist` defaults as in fast mode. */
 function simulatedSettings(
   flags: Values<typeof SIMULATED_FLAGS & typeof CLUSTER_FLAGS>,
   settings: ClusterSettings,

@@ -21,9 +21,9 @@ import { note, print } from '../../../terminal/io/output';
 
 interface Report {
   readonly content: string;
-  /** Where it is written by default. */
+  /** Default output path of the report. */
   readonly path: string;
-  /** A sentence for each damaged run or sweep. */
+  /** Warnings to print, one per damaged run or sweep. */
   readonly damage: readonly string[];
 }
 

@@ -17,7 +17,7 @@ export const schema = command({
   },
 });
 
-/** The JSON Schema of an experiment file, for editors; it knows the short forms that files may use. */
+/** Returns the JSON Schema of experiment files, for editors, including the short forms that files may use. */
 export function experimentJsonSchema(): object {
   const schema = z.toJSONSchema(experimentSchema, {
     io: 'input',
@@ -25,7 +25,7 @@ export function experimentJsonSchema(): object {
       if (zodSchema === distributionSchema) allowShortForm(jsonSchema);
       else if (zodSchema === placesSchema) allowShortPlaces(jsonSchema);
       else if (jsonSchema.type !== undefined && mayBeText(String(path.at(-1)))) allowText(jsonSchema);
-      // Fields that are left out of a cluster have their defaults.
+      // Every cluster setting has a default, so none is required.
       if (zodSchema === clusterSettingsSchema) {
         delete jsonSchema.required;
         jsonSchema.properties = {
@@ -38,14 +38,14 @@ export function experimentJsonSchema(): object {
   return { ...schema, title: 'Raft Lab experiment' };
 }
 
-/** `15ms`, `5%`, `150-300` */
+/** Extends a schema in place to also accept a string, such as `15ms`, `5%` or `150-300`. */
 function allowText(jsonSchema: z.core.JSONSchema.BaseSchema): void {
   const asValue = { ...jsonSchema };
   for (const key of Object.keys(jsonSchema)) Reflect.deleteProperty(jsonSchema, key);
   jsonSchema.anyOf = [asValue, { type: 'string' }];
 }
 
-/** `us-east+us-east+london`; `roundTrips: 1`, or none where they are known. */
+/** Extends the `places` schema to accept a string (`us-east+us-east+london`) and a scalar or omitted `roundTrips`. */
 function allowShortPlaces(jsonSchema: z.core.JSONSchema.BaseSchema): void {
   const { roundTrips = {}, ...others } = jsonSchema.properties ?? {};
   const table = typeof roundTrips === 'object' ? roundTrips : {};

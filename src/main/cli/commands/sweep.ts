@@ -56,7 +56,6 @@ export const sweep = command({
     if (flags.on !== undefined && flags.binary !== undefined) {
       note('--binary applies only to this machine. Each worker has its own --binary.');
     }
-    // Without its queue there is no reason to begin.
     const membersOf = (wanted: Sweep): Promise<Members> => {
       requireSystemFor(flags.binary, wanted.base);
       return membersFor(wanted, childSpawner(context.nodeEntry), flags.binary);
@@ -126,7 +125,7 @@ async function runAndPrint(log: SweepLog, asJson: boolean, run: RunSweep): Promi
   }
 }
 
-/** Counts the finished cells that missed their precision, and describes the least precise one. */
+/** Prints how many finished cells missed the requested precision, and describes the least precise one. */
 function noteMissedPrecision({ sweep: { stop }, cells }: SweepData): void {
   if ('trials' in stop) return;
   const missed = cells
@@ -140,7 +139,7 @@ function noteMissedPrecision({ sweep: { stop }, cells }: SweepData): void {
   );
 }
 
-/** Failed cells are a result, as long as some cell has not failed. */
+/** Reports any failed cells and returns the sweep's exit code, which is non-zero only if every cell failed. */
 function exitCodeOf({ data: { cells } }: SweepLog): number {
   const failed = cells.filter(({ state }) => state === 'failed');
   const [first] = failed;
@@ -151,7 +150,7 @@ function exitCodeOf({ data: { cells } }: SweepLog): number {
   return failed.length === cells.length ? EXIT_FAILED : 0;
 }
 
-/** What the flags describe, a file with the flags that override it, or what is left of an earlier sweep. */
+/** Resumes a sweep (`--resume`), or creates one from the flags or from a file that the flags override. */
 async function openSweep(
   file: string | null,
   flags: Values<typeof FLAGS>,

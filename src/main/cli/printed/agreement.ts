@@ -5,7 +5,7 @@ import {
   type RunAgreement,
 } from '../../../shared/predict/agreement';
 
-/** The `agreement` key of the summary's JSON. */
+/** Returns the value of the `agreement` key in a run's JSON summary. */
 export function agreementAsJson(agreement: RunAgreement): object {
   const { all, clean, machine, predicted } = agreement;
   const { elections, splitVoteRate, downtimeMs } = predicted;

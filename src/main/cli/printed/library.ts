@@ -11,13 +11,13 @@ import { decimal } from '../../../shared/blocks/cells';
 import type { Labelled } from '../../../shared/results/labels';
 import { unknownSettingsInWords } from '../../../shared/settings/describe';
 
-/** The name of a run or a sweep, followed by its marks and tags. */
+/** Formats the name of a run or sweep, followed by its status marks and tags. */
 export function headLine({ name, pinned, tags }: Labelled, marks: readonly string[]): string {
   const all = [...(pinned ? ['pinned'] : []), ...marks, ...tags.map(plainLine)];
   return `${colors.bold(plainLine(name))}${all.length === 0 ? '' : `  ${colors.dim(all.join(' · '))}`}`;
 }
 
-/** A run in three lines. */
+/** Formats a run for a listing: three lines, plus one each for damage and unknown settings. */
 export function runLine(info: RunInfo): string {
   const { runId, imported, summary, damage } = info;
   const experiment = withoutPlaceholders(info);
@@ -39,7 +39,7 @@ export function runLine(info: RunInfo): string {
   ].join('\n');
 }
 
-/** Leaves out the unknown settings that `settingsLine` would print. */
+/** Returns a run's experiment without the placeholders for unknown settings that `settingsLine` would print. */
 function withoutPlaceholders({ experiment, unknownSettings = [] }: RunInfo): RunInfo['experiment'] {
   return {
     ...experiment,
@@ -50,7 +50,7 @@ function withoutPlaceholders({ experiment, unknownSettings = [] }: RunInfo): Run
   };
 }
 
-/** `300 trials`; of a run that was stopped early `22 of 300 trials`. */
+/** Formats a run's trial count: `300 trials`, or `22 of 300 trials` if the run was stopped early. */
 function trialsInRun({ summary, experiment, damage }: RunInfo): string {
   if (summary === null) return `${UNKNOWN} trials`;
   const { trials: requested, precision } = experiment;
@@ -58,7 +58,7 @@ function trialsInRun({ summary, experiment, damage }: RunInfo): string {
   return `${summary.trials}${isWhole ? '' : ` of ${requested}`} trials`;
 }
 
-/** A sweep in three lines. */
+/** Formats a sweep for a listing: three lines, plus one if the sweep is damaged. */
 export function sweepLine(info: SweepInfo): string {
   const { sweepId, sweep, trialsDone, damage } = info;
   const axes = sweep.axes.map((axis) => `${axisLook(axis).label} (${axis.values.length})`).join(' × ');

@@ -5,17 +5,17 @@ import { shortCommand } from '../../../shared/cluster/commandWords';
 import type { EntryView, LogsView, NodeLog } from '../../../shared/cluster/logView';
 import { inNodeColour } from '../../../terminal/io/nodeColours';
 
-/** One entry: its command and term, a mark, and the space after it. */
+/** Width of one printed log entry in characters: command, term, status mark and trailing space. */
 const CELL_WIDTH = 14;
 const NAME_WIDTH = 11;
 const MAX_COMMAND = 8;
 
-/** How many entries fit beside each other. */
+/** Returns how many log entries fit on one line of a terminal with this many columns; at least 1. */
 export function entriesAbreast(columns: number): number {
   return Math.max(1, Math.floor((columns - NAME_WIDTH) / CELL_WIDTH));
 }
 
-/** The logs below each other, entry by entry, and what their marks mean. */
+/** Formats the nodes' logs as a table, with a row per node, a column per index, and a legend. */
 export function printedLogs(logs: LogsView, processes: ReadonlyMap<NodeId, ProcessState>): string {
   const length = Math.max(0, ...logs.nodes.map(({ entries }) => entries.length));
   if (length === 0)

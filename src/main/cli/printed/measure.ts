@@ -23,9 +23,9 @@ import { blocksAsText } from '../../../terminal/io/blockLines';
 import { distributionLabel } from '../../../shared/delays/distribution';
 
 /**
- * The summary of trials for machines: just these keys, in this order; those of `spurious`, `rejoin`, `clients`
- * if measured, `startedOver` and `skippedFaults` if there are any, and `safety` of real nodes. With the
- * experiment also `addedDelay` if measured, and `fast`, `crash`, `durability` and `persist` in fast mode.
+ * Returns a run summary as the object that `--json` prints, with a fixed set and order of keys. `spurious`, `rejoin`
+ * and `clients` appear if measured, `startedOver` and `skippedFaults` if there are any, and `safety` for real nodes.
+ * Passing the experiment adds `addedDelay` if measured, and `fast`, `crash`, `durability` and `persist` in fast mode.
  */
 export function summaryAsJson(summary: RunSummary, experiment: Experiment | null = null): object {
   const addedDelay = experiment && addedDelayOf(experiment, summary);
@@ -90,7 +90,7 @@ function howToDecide(splitVotes: Proportion, rate: number): string {
     : `At this rate, a verdict takes about ${count(needed)} trials.`;
 }
 
-/** The summary for people, beside what was predicted. */
+/** Formats a run summary for the terminal, with the comparison to the prediction and the target verdict if given. */
 export function summaryAsText(
   summary: RunSummary,
   experiment: Experiment,
@@ -105,7 +105,7 @@ export function summaryAsText(
   ]);
 }
 
-/** The settings in a line: `simulated · 5 nodes · 150–300 ms · …`. */
+/** Formats an experiment's settings as one line: `simulated · 5 nodes · 150–300 ms · …`. */
 export function settingsLine(experiment: Experiment): string {
   const { engine, system, cluster, kind, outageMs, observeMs, seed } = experiment;
   return [

@@ -89,7 +89,7 @@ function simulatedInWords({ persist, timerNoise, candidateTimeout, leader }: Sim
   ];
 }
 
-/** What an ideal machine does not have, where the numbers depend on it. */
+/** Returns caveats for settings under which the simulation's ideal machine differs notably from a real one. */
 function ideals({ electionTimeoutMinMs, electionTimeoutMaxMs, latency }: ClusterSettings): string[] {
   if (electionTimeoutMinMs === electionTimeoutMaxMs) {
     return ['equal timeouts tie forever in a simulation; on a real machine, timer jitter breaks the tie'];
@@ -100,7 +100,7 @@ function ideals({ electionTimeoutMinMs, electionTimeoutMaxMs, latency }: Cluster
   ];
 }
 
-/** The same for machines, with the keys of a measurement's summary. */
+/** Formats a prediction as JSON. The `simulated` part has the same keys as the summary of a measurement. */
 export function predictionAsJson(
   { theory, assumptions, simulated, spurious }: Prediction,
   { settings, system, seed, persist, timerNoise, candidateTimeout, leader }: Asked,

@@ -35,7 +35,7 @@ export function progressInWords(progress: Omit<SweepProgress, 'changed'>): strin
 
 const MOST_MACHINES_NAMED = 8;
 
-/** `2 machines, by cell: rack-1 on 3, 7; rack-2 on 5` */
+/** Formats which machines are running which cells: `2 machines, by cell: rack-1 on 3, 7; rack-2 on 5`. */
 function workInWords(machines: readonly SweepMachine[]): string {
   const busy = machines.filter(({ cells }) => cells.length > 0);
   if (busy.length === 0) return 'no active workers';
@@ -69,7 +69,7 @@ export function sweepAsJson(
   return JSON.stringify(machines === undefined ? whole : { ...whole, machines }, null, 2);
 }
 
-/** One plain line a cell, for a pipe. */
+/** Formats a sweep as one plain line per cell, for piped output. */
 export function sweepAsLines({ sweep, cells, machines = [] }: SweepData): string {
   const marks = new Map(
     preferredCells(sweep, cells).map((preferred) => [
@@ -96,7 +96,7 @@ function lineOf(sweep: Sweep, cell: SweepCell): string {
   return [`${where}  trials ${summary.trials}`, ...counted, ...readings].join('  ');
 }
 
-/** Tables for people. */
+/** Formats a sweep's results as tables for a terminal that is `columns` wide. */
 export function sweepAsMap(data: SweepData, folder: string, columns: number): string {
   const { sweep, cells, trialsDone, machines = [] } = data;
   const [rows, ...others] = sweep.axes;

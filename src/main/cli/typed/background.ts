@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
-/** Was this process started with `&`? Then the terminal stops it as soon as it reads from there. */
+/** Whether this process is a background job (started with `&`), which is stopped if it reads from the terminal. */
 export function isInBackground(): boolean {
   if (process.platform === 'linux') {
-    // After the name in brackets: state, parent, process group, session, terminal, and the terminal's process group.
+    // Fields after the parenthesised name: state, parent, process group, session, terminal, foreground group.
     const fields = readFileSync('/proc/self/stat', 'utf8').split(') ').at(-1)?.split(' ') ?? [];
     return fields[2] !== fields[5];
   }

@@ -14,23 +14,23 @@ import { readTyped, TYPED_FORMS, TYPED_NAMES, type TypedCommand } from './typedC
 
 const FORM_WIDTH = 16;
 const DEFAULT_COLUMNS = 100;
-/** So long a piped command waits for a leader, ms. */
+/** Longest time that a command from piped input waits for a leader, ms. */
 const LEADER_TIMEOUT_MS = 10_000;
 
-/** Does what people type while a cluster runs. */
+/** Reads commands from standard input and executes them on a running cluster. */
 export class ClusterCommands {
   readonly #cluster: Cluster;
   readonly #input: InputLine;
-  /** For Tab. */
+  /** Keys used in commands so far, for tab completion. */
   readonly #keys = new Set<string>();
-  /** Commands of a pipe come one after another. */
+  /** Tail of the promise chain that runs piped commands one at a time. */
   #last: Promise<void> = Promise.resolve();
   #exit: () => void = () => undefined;
 
-  /** Why the input was refused, if that ended the cluster. */
+  /** The input error (a line that is too long) that ended the session, or null if there was none. */
   refusal: Error | null = null;
 
-  /** Someone wants all nodes to end. */
+  /** Resolves when the cluster should stop: on the `exit` command, Ctrl+D or refused input. */
   readonly exit = new Promise<void>((resolve) => {
     this.#exit = resolve;
   });
@@ -42,7 +42,7 @@ export class ClusterCommands {
         this.#take(text);
       },
       ended: () => {
-        // A pipe may end, or never have been there, and the cluster goes on.
+        // Only Ctrl+D in a terminal stops the cluster; the end of piped or absent input does not.
         if (this.#input.isInteractive) this.#exit();
       },
       refused: (error) => {
@@ -136,7 +136,7 @@ export class ClusterCommands {
     this.print(`${commandInWords(operation)}: ${answer[word]}`);
   }
 
-  /** Resolves as soon as somebody leads. */
+  /** Resolves as soon as the cluster has a leader, or after `LEADER_TIMEOUT_MS` without one. */
   async #leader(): Promise<void> {
     const { events, members } = this.#cluster;
     if (members.leader !== null) return;

@@ -5,24 +5,24 @@ import { takeKeysFromNpm } from '../../../terminal/io/keys';
 import { isInBackground } from './background';
 
 export interface InputLine {
-  /** Someone types, and reads the answers. Else lines come from a pipe, or nobody can type. */
+  /** True if a user is typing at a terminal; false if input is piped or the terminal cannot be used. */
   readonly isInteractive: boolean;
-  /** Prints a line; what is being typed stays below it. */
+  /** Prints a line above the prompt, preserving any partly typed input. */
   readonly print: (text: string) => void;
   readonly close: () => void;
 }
 
 export interface LineListener {
   line(text: string): void;
-  /** Ctrl+D, or the end of a pipe. */
+  /** Called on Ctrl+D or at the end of piped input. */
   ended(): void;
-  /** A line in a pipe is too long. Nothing more is read. */
+  /** Called when a piped line exceeds the size limit. No more input is read. */
   refused(error: Error): void;
-  /** The words that can stand at the end of a line, whatever its last one begins with. */
+  /** Returns the completion candidates for the line's last word. The caller filters them by the typed prefix. */
   complete(line: string): readonly string[];
 }
 
-/** Reads commands from standard input while the program prints. In a terminal there are history and Tab. */
+/** Reads lines from standard input while the program prints. A terminal also gets history and tab completion. */
 export function openInputLine(listener: LineListener): InputLine {
   const { stdin, stdout } = process;
   if (!stdin.isTTY) {
@@ -68,7 +68,7 @@ export function openInputLine(listener: LineListener): InputLine {
     close: () => {
       stopKeys();
       reader.close();
-      // What was being typed, or an empty prompt.
+      // Move past the prompt and any partly typed input.
       print('');
     },
   };
@@ -84,11 +84,14 @@ function listen(reader: Interface, listener: LineListener): Interface {
     });
 }
 
-/** Keys are read one by one, so the terminal makes no signals of Ctrl+C and Ctrl+\, and npm sees neither. */
+/**
+ * Raises SIGINT on Ctrl+C and SIGQUIT on Ctrl+\ in this process only, because a terminal in raw mode sends no signals
+ * (not to npm either). Returns a function that removes the key listener.
+ */
 function makeSignals(reader: Interface): () => void {
   const onKey = (_: unknown, { sequence }: { readonly sequence?: string }): void => {
     if (sequence !== '\x1c') return;
-    // The reader takes it for a character.
+    // Readline inserts Ctrl+\ into the line as a character, so erase it.
     reader.write(null, { name: 'backspace' });
     process.kill(process.pid, 'SIGQUIT');
   };

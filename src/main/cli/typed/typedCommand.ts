@@ -3,21 +3,21 @@ import { LabError } from '../../../shared/basics/errors';
 import { MAX_NODES, nodeLetter, serverIds, type NodeId } from '../../../shared/basics/ids';
 import { didYouMean } from '../../../terminal/commandLine/nearest';
 
-/** What a person types while a cluster runs. */
+/** A parsed command that the user typed while a cluster is running. */
 export type TypedCommand =
   | { readonly type: 'client'; readonly command: ClientCommand }
   | { readonly type: 'logs'; readonly fromIndex: number | null }
-  /** Null: the leader. */
+  /** Kills a node, or the leader if `node` is null. */
   | { readonly type: 'kill'; readonly node: NodeId | null }
-  /** Null: all that were killed. */
+  /** Restarts a node, or all killed nodes if `node` is null. */
   | { readonly type: 'restart'; readonly node: NodeId | null }
-  /** Null: the next free letter. */
+  /** Adds a node to the cluster. If `node` is null, the next free ID is used. */
   | { readonly type: 'add'; readonly node: NodeId | null }
-  /** Null: the leader. */
+  /** Removes a node from the cluster, or the leader if `node` is null. */
   | { readonly type: 'remove'; readonly node: NodeId | null }
   | { readonly type: 'help' | 'exit' };
 
-/** Each with what it does, as `help` lists them. */
+/** Syntax and description of each interactive command, as listed by `help`. */
 export const TYPED_FORMS = [
   ['set KEY VALUE', 'write a value'],
   ['get KEY', 'read a value'],
@@ -35,11 +35,11 @@ export const TYPED_FORMS = [
 export const TYPED_NAMES: readonly string[] = TYPED_FORMS.map(([form]) => form.split(' ')[0] ?? '');
 
 /**
- * A key with spaces stands in double quotes; a value is the rest of the line.
+ * Parses an interactive command. A key with spaces needs double quotes; a value is the rest of the line.
  *
- * @param nodes the cluster's last node
+ * @param nodes the highest node ID in the cluster
  * @returns null for an empty line
- * @throws LabError `bad-argument`
+ * @throws LabError `bad-argument` if the command is unknown or malformed
  */
 export function readTyped(line: string, nodes: number): TypedCommand | null {
   const [name, rest] = firstWord(line);
@@ -91,7 +91,7 @@ function operationOf(text: string): ClientCommand['operation'] {
   throw wrong('A key must have 1 to 200 characters, and a value at most 2000.');
 }
 
-/** The first word, or what stands in quotes there, and what follows it. */
+/** Splits text into its first word (or leading double-quoted string, without the quotes) and the rest. */
 function firstWord(text: string): readonly [word: string, rest: string] {
   const [, quoted, word = '', rest = ''] = /^\s*(?:"([^"]*)"(?=\s|$)|(\S*))\s*(.*)$/s.exec(text) ?? [];
   return [quoted ?? word, rest.trimEnd()];
