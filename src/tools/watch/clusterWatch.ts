@@ -10,7 +10,7 @@ import { absolutePathOf } from '../../service/preferences/typedPath';
 
 const KEPT_NOTES = 50;
 
-/** One window's watch of an etcd cluster. */
+/** Watches an etcd cluster on behalf of one app window. */
 export class ClusterWatch {
   #stop = new AbortController();
   #watch: RunningWatch | null = null;
@@ -81,7 +81,11 @@ class RunningWatch {
       });
   }
 
-  /** @throws what ended the watch, if it failed */
+  /**
+   * Returns the watch's state and the entries after the first `knownEntries`.
+   *
+   * @throws the error that ended the watch, if it failed
+   */
   progress(knownEntries: number): WatchProgress {
     if (this.#end !== null && 'error' in this.#end) throw this.#end.error;
     return {

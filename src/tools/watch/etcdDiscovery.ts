@@ -11,9 +11,9 @@ export interface EtcdTarget {
 }
 
 export interface EtcdCluster {
-  /** Each has been polled once. */
+  /** The endpoints to watch, each already polled once. */
   readonly endpoints: readonly EtcdEndpoint[];
-  /** Null if no member serves the member list. */
+  /** Number of voting members, or null if no endpoint serves the member list. */
   readonly voters: number | null;
 }
 

@@ -13,31 +13,31 @@ export interface EndpointOptions extends ConnectionOptions {
 
 export interface Scrape {
   readonly metrics: Metrics;
-  /** Null if the member does not report when it started. */
+  /** Time since the member started, or null if it does not report its start time. */
   readonly uptimeMs: number | null;
 }
 
-/** What the polls have shown about an endpoint. */
+/** The state of an etcd endpoint, as learned from polling it. */
 export interface EndpointState {
-  /** Of the last answer; null: there has been none. */
+  /** Source of the last successful poll, or null if no poll has succeeded. */
   readonly source: 'status' | 'metrics' | null;
-  /** Why the source is not the status. */
+  /** Reason why the member's status could not be read, or null if it could. */
   readonly problem: string | null;
-  /** In decimal, as in the status. */
+  /** The etcd member ID in decimal, or null if unknown. */
   readonly id: string | null;
   readonly clusterId: string | null;
-  /** Digits and dots only. */
+  /** The etcd release, such as 3.5.21, without any suffix; null if unknown. */
   readonly version: string | null;
 }
 
-/** A status that was refused is tried again after a time that doubles between these limits. */
+/** Initial delay before retrying a refused status request. The delay doubles up to `LAST_RETRY_MS`. */
 const FIRST_RETRY_MS = 1000;
 const LAST_RETRY_MS = 60_000;
 const MIN_SCRAPE_TIMEOUT_MS = 5000;
 
-/** A client URL or metrics URL of an etcd member. */
+/** Polls one etcd member through its client URL or metrics URL. */
 export class EtcdEndpoint {
-  /** Host and port. The URL is private, because it may hold a password. */
+  /** The endpoint's host and port. The full URL is not exposed because it may contain a password. */
   readonly name: string;
   readonly protocol: string;
   readonly #url: URL;
@@ -66,7 +66,7 @@ export class EtcdEndpoint {
     return this.#isResponding;
   }
 
-  /** The member's view of the leader: from its status or, where that is refused, from its metrics. */
+  /** Returns the member's view of the leader from its status, or from its metrics if the status is refused. */
   async poll(): Promise<MemberAnswer> {
     try {
       const answer = await (monotonicMs() < this.#retry.atMs
@@ -76,7 +76,7 @@ export class EtcdEndpoint {
       return answer;
     } catch (error) {
       this.#isResponding = false;
-      // It may come back with another configuration.
+      // Reset the backoff: an unreachable member may come back with a different configuration.
       if (!(error instanceof Refusal)) this.#retry = { atMs: 0, afterMs: FIRST_RETRY_MS };
       if (this.#state.source === null) this.#state = { ...this.#state, problem: plainLine(messageOf(error)) };
       return null;
@@ -88,12 +88,12 @@ export class EtcdEndpoint {
     return this.#scrape(Math.max(MIN_SCRAPE_TIMEOUT_MS, this.#options.requestTimeoutMs));
   }
 
-  /** @throws Error if the gateway does not serve the list */
+  /** @throws Error if the JSON gateway does not serve the member list */
   members(): Promise<ListedMember[]> {
     return this.#gateway.members();
   }
 
-  /** Another connection to the same member, for requests that must not queue behind polls. */
+  /** Opens another connection to the member, for requests that must not queue behind polls. */
   connect(): HttpConnection {
     return new HttpConnection(this.#url, this.#options);
   }
@@ -138,7 +138,7 @@ export class EtcdEndpoint {
     if (response.status !== 200) throw refusalOf(response);
     const metrics = parseMetrics(response.text);
     const startedAtMs = startTimeMsIn(metrics);
-    // The member's own clock, in the middle of the second that its header names.
+    // Use the member's own clock. The Date header is in whole seconds, so add half a second.
     const nowMs = response.dateMs === null ? Date.now() : response.dateMs + 500;
     return { metrics, uptimeMs: startedAtMs !== null && startedAtMs < nowMs ? nowMs - startedAtMs : null };
   }

@@ -25,29 +25,29 @@ export interface MemberScrapes {
   readonly last: Scrape | null;
 }
 
-/** What the members have measured since they started. Null where none reports it. */
+/** Latencies and counters that etcd members have measured since startup. A field is null if no member reports it. */
 export interface EtcdEnvironment {
   readonly members: number;
-  /** Quantiles of a smoothed average, not of single round trips. */
+  /** Median peer round trip. etcd samples a smoothed average, not individual round trips. */
   readonly roundTripMs: number | null;
   readonly roundTripP99Ms: number | null;
   readonly fsyncMs: number | null;
   readonly fsyncP99Ms: number | null;
-  /** The WAL syncs of all members, as a histogram. */
+  /** Histogram of the WAL sync latency of all members. */
   readonly persist: Distribution | null;
-  /** Per member. */
+  /** Average WAL syncs per second on each member. */
   readonly syncsPerSecond: number | null;
-  /** As counted by the member that has run longest. */
+  /** Leader changes as counted by the member with the longest uptime, preferring members that are still up. */
   readonly leaderChanges: {
     readonly sinceStartup: number;
     readonly uptimeMs: number;
     readonly whileWatching: number | null;
   } | null;
-  /** What had to be assumed or left out. */
+  /** Messages for the user about data that was assumed or skipped. */
   readonly notes: readonly string[];
 }
 
-/** @param voters from the member list; null: counted from the peers in the metrics */
+/** @param voters number of voters in the member list, or null to count the peers in the metrics */
 export function environmentIn(members: readonly MemberScrapes[], voters: number | null): EtcdEnvironment {
   const latest = members.flatMap(({ first, last }) => last ?? first ?? []);
   const merged = mergeMetrics(latest.map(({ metrics }) => metrics));
@@ -76,7 +76,7 @@ export function syncsOf(member: MemberScrapes): MemberPauses['syncs'] {
   return { before: isOneProcess(member) ? bucketsIn(first) : [], after: bucketsIn(last) };
 }
 
-/** A malformed histogram must not cost the results of a long watch. */
+/** Returns null for a malformed histogram instead of throwing, so that a long watch keeps its other results. */
 function histogramIn(metrics: Metrics, name: string, onMalformed?: () => void): DurationHistogram | null {
   try {
     return durationHistogram(metrics, name);
@@ -91,7 +91,7 @@ function quantileOf(histogram: DurationHistogram | null, p: number): number | nu
   return histogram && Number(threeDigits(histogramQuantile(p, histogram.buckets)));
 }
 
-/** Over the same time as the histogram, so that the two together give the rate of slow syncs. */
+/** WAL syncs per second per member since startup, the same period that the latency histogram covers. */
 function syncRateIn(scrapes: readonly Scrape[]): number | null {
   let [syncs, totalMs] = [0, 0];
   for (const { metrics, uptimeMs } of scrapes) {

@@ -14,18 +14,18 @@ export interface ListedMember {
   readonly clientUrls: readonly string[];
 }
 
-/** The server is up, but did not give what was requested. */
+/** Thrown when the server responds but refuses the request or returns something unexpected. */
 export class Refusal extends Error {}
 
 const MAX_ERROR_LENGTH = 200;
-/** A login hashes the password and waits for a commit. */
+/** Longer than a poll's timeout, because an etcd login hashes the password and waits for a commit. */
 const LOGIN_TIMEOUT_MS = 5000;
-/** api/v3rpc/rpctypes/error.go: the errors that a new token resolves. */
+/** Matches the etcd errors that logging in again resolves (api/v3rpc/rpctypes/error.go). */
 const NEEDS_TOKEN = /user name is empty|invalid auth token|revision of auth store is old/;
 const WRONG_PASSWORD = /authentication failed/;
 
 const uint64 = z.string().regex(/^\d{1,20}$/);
-/** The gateway omits fields that are zero or empty. */
+/** etcd's status response. The JSON gateway omits zero and empty fields, hence the defaults. */
 const statusSchema = z.object({
   header: z.object({ member_id: uint64, cluster_id: uint64.optional() }),
   leader: uint64.default('0'),
@@ -41,9 +41,9 @@ const tokenSchema = z.object({ token: z.string().regex(/^[!-~]+$/) });
 const errorSchema = z.object({ message: z.string() });
 
 /**
- * A member's JSON gateway. Its methods throw `Refusal`, or another error if the member does not respond.
+ * Client for an etcd member's JSON gateway. Methods throw `Refusal`, or another error if the member does not respond.
  *
- * It logs in only when etcd asks for a token, because etcd appends each login to its Raft log.
+ * Logs in only when etcd requires a token, because etcd appends each login to its Raft log.
  */
 export class EtcdGateway {
   readonly #connection: HttpConnection;
@@ -92,7 +92,7 @@ export class EtcdGateway {
       const inJson = JSON.stringify(login.password).slice(1, -1);
       return resultOf(response, tokenSchema, [inJson, login.password]).token;
     } catch (error) {
-      // A login that times out is a refusal too: it needs a leader, and the member has just responded.
+      // A login timeout also counts as a refusal: the member has just responded, but a login needs a leader.
       const refusal = new Refusal(`login failed: ${messageOf(error)}`);
       if (WRONG_PASSWORD.test(refusal.message)) this.#rejectedLogin = refusal;
       throw refusal;
@@ -100,7 +100,11 @@ export class EtcdGateway {
   }
 }
 
-/** The server's own error, safe to print. @param secrets of the request, in case a proxy echoes them */
+/**
+ * Converts an HTTP error response into a `Refusal` whose message is safe to print.
+ *
+ * @param secrets passwords and tokens to redact, in case a proxy echoes them
+ */
 export function refusalOf(
   { status, text }: HttpResponse,
   secrets: readonly (string | undefined)[] = [],

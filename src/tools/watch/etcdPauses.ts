@@ -3,21 +3,21 @@ import { LONGEST_DELAY_MS } from '../../shared/delays/distribution';
 import type { Bucket } from '../../shared/delays/histogram';
 import type { HttpConnection } from './httpConnection';
 
-/** Longer than one TCP retransmission on the way to the member. */
+/** Shortest delay reported as a pause. Exceeds one TCP retransmission, so a lost packet does not count. */
 export const MIN_PAUSE_MS = 300;
 const TICK_MS = 25;
 const LONGEST_TICK_MS = 100;
 
 export interface Pause {
-  /** Unix time. */
+  /** Start of the pause, in Unix ms. */
   readonly startMs: number;
   readonly ms: number;
 }
 
 /**
- * Finds the times in which a member's whole process does not respond. It requests /version, which needs neither a token
- * nor the disk; a status waits for backend commits, during which Raft keeps running. On a metrics URL, the 404 serves as
- * well.
+ * Detects periods in which an etcd member's whole process is unresponsive. Requests /version, which needs neither a
+ * token nor the disk; a status request would wait for backend commits, during which Raft keeps running. The 404 from a
+ * metrics URL works equally well.
  */
 export class PauseProbe {
   readonly pauses: Pause[] = [];
@@ -37,18 +37,18 @@ export class PauseProbe {
       .send('/version', { timeoutMs: LONGEST_DELAY_MS, signal })
       .catch(() => null);
     const tookMs = stop();
-    // Errors from 500 on are a proxy's, for a member that is down.
+    // A 5xx status comes from a proxy in front of a member that is down.
     if (response === null || response.status >= 500) return;
     this.#fastestMs = Math.min(this.#fastestMs, tookMs);
     const ms = Math.round(tookMs - this.#fastestMs);
-    // No connection survives a crash or restart, so a late response on an old one comes from the same process.
+    // Only a reused connection proves a pause: no connection survives a crash or restart of the member.
     if (!response.isReused || ms < MIN_PAUSE_MS) return;
     this.pauses.push({ startMs, ms });
     this.#onPause?.({ startMs, ms });
   }
 }
 
-/** Returns a function that stops it and gives the elapsed ms, without the time in which this process did not run. */
+/** Starts a stopwatch. The returned function stops it and returns the elapsed ms, excluding this process's stalls. */
 function startStopwatch(): () => number {
   let lastMs = monotonicMs();
   let elapsedMs = 0;
@@ -68,7 +68,7 @@ function startStopwatch(): () => number {
 export interface MemberPauses {
   readonly name: string;
   readonly pauses: readonly Pause[];
-  /** Its WAL syncs since startup, at the start and at the end of the watch. */
+  /** The member's cumulative WAL sync histogram at the start and at the end of the watch. */
   readonly syncs: { readonly before: readonly Bucket[]; readonly after: readonly Bucket[] };
 }
 
@@ -77,13 +77,14 @@ export interface MemberPause {
   readonly at: string;
   readonly ms: number;
   /**
-   * Why the advisor does not get it. `all-members`: the cause is more likely the watcher's own network. `slow-sync`: it
-   * may be the same event as a slow WAL sync, which the advisor counts already.
+   * Reason why the pause is not passed to the advisor, or null if it is. `all-members`: every member paused, so the
+   * watcher's own network is the likely cause. `slow-sync`: the pause may be a slow WAL sync, which the advisor already
+   * counts.
    */
   readonly excluded: 'all-members' | 'slow-sync' | null;
 }
 
-/** In order of time. */
+/** Lists all members' pauses in time order, marking those that the advisor should ignore. */
 export function classifyPauses(members: readonly MemberPauses[]): MemberPause[] {
   const isShared = (pause: Pause): boolean =>
     members.length > 1 && members.every(({ pauses }) => pauses.some((other) => overlap(pause, other)));
@@ -109,7 +110,7 @@ function overlap(a: Pause, b: Pause): boolean {
   return a.startMs < b.startMs + b.ms && b.startMs < a.startMs + a.ms;
 }
 
-/** How many values may have been as long as `ms`. */
+/** Counts the samples in the histogram buckets whose upper bound is at least `ms`. */
 function countFrom(ms: number, buckets: readonly Bucket[]): number {
   return buckets.reduce((sum, { toMs, count }) => (toMs >= ms ? sum + count : sum), 0);
 }

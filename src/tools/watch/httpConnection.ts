@@ -8,12 +8,12 @@ export interface ConnectionOptions {
   readonly secureContext?: SecureContext | undefined;
   readonly skipTlsVerify?: boolean;
   readonly dialTimeoutMs: number;
-  /** Counted from when the connection is established. */
+  /** Response timeout, measured from when the connection is established. */
   readonly requestTimeoutMs: number;
 }
 
 interface RequestOptions {
-  /** Sent as JSON with POST; without it the request is a GET. */
+  /** Request body, sent as JSON with POST. Without a body, the request is a GET. */
   readonly body?: object;
   readonly authorization?: string | undefined;
   readonly timeoutMs?: number;
@@ -23,15 +23,15 @@ interface RequestOptions {
 export interface HttpResponse {
   readonly status: number;
   readonly text: string;
-  /** The server's clock in whole seconds, as Unix time; null without a Date header. */
+  /** The response's Date header in Unix ms (one-second resolution), or null if there is none. */
   readonly dateMs: number | null;
-  /** Whether it came over a connection that had carried an earlier response. */
+  /** Whether the response arrived on a connection that had carried an earlier response. */
   readonly isReused: boolean;
 }
 
 const MAX_RESPONSE_LENGTH = 8_000_000;
 
-/** What to check, by Node's error code and message. */
+/** Troubleshooting hints for TLS errors, matched against Node's error code and message. */
 const HINTS: readonly (readonly [RegExp, string])[] = [
   [/SELF_SIGNED|UNABLE_TO_(?:VERIFY|GET_ISSUER)/, 'check --cacert'],
   [/alert (?:bad certificate|certificate required|unknown ca)/, 'check --cert and --key'],
@@ -67,7 +67,7 @@ export class HttpConnection {
     try {
       return await responseTo(sent, body === undefined ? '' : JSON.stringify(body));
     } catch (cause) {
-      // The server or a proxy may close an idle connection just as it is reused.
+      // Retry, because the server or a proxy may close an idle connection just as it is reused.
       if (sent.reusedSocket && codeOf(cause) === 'ECONNRESET') return await this.send(path, options);
       throw new Error(this.#explain(cause), { cause });
     }

@@ -1,24 +1,24 @@
 /** A member's view of the leader, from its status. */
 export interface StatusAnswer {
   readonly id: string;
-  /** Null: it knows of none. */
+  /** ID of the leader, or null if the member knows of no leader. */
   readonly leader: string | null;
-  /** Of the last entry that it applied, so it may lag behind `leader`. */
+  /** Term of the member's last applied entry, which may lag behind the term of its current leader. */
   readonly term: number;
 }
 
-/** The same from its metrics, which have no term and do not name a follower's leader. */
+/** A member's view of the leader, from its metrics, which include neither the term nor the ID of a remote leader. */
 export interface MetricsAnswer {
   readonly id: string;
-  /** Its own id, `UNKNOWN_LEADER` or null. */
+  /** The member's own ID if it leads, `UNKNOWN_LEADER` if it follows a leader, or null if it has no leader. */
   readonly leader: string | null;
   readonly term: null;
   readonly leaderChanges: number;
-  /** Unix time; null where the platform does not report it. */
+  /** Start time of the member's process in Unix ms, or null if the platform does not report it. */
   readonly startedAtMs: number | null;
 }
 
-/** Null: the member does not respond. */
+/** Result of polling a member, or null if it did not respond. */
 export type MemberAnswer = StatusAnswer | MetricsAnswer | null;
 
 export const UNKNOWN_LEADER = 'unknown';
@@ -28,11 +28,11 @@ interface Leader {
   readonly term: number | null;
 }
 
-/** `waitedMs` is the time since a leader was last seen. */
+/** A change in the observed leadership. `waitedMs` is the time since a leader was last seen. */
 export type WatchEvent =
-  /** The first leader that was seen, or an unknown one that is now identified. */
+  /** The first leader was seen, or a previously unknown leader was identified. */
   | ({ readonly type: 'leads' } & Leader)
-  /** The leader stepped down or does not respond. In the second case it may still be leading. */
+  /** The leader stepped down or stopped responding. An unresponsive leader may still be leading. */
   | { readonly type: 'lost'; readonly leader: string }
   | ({ readonly type: 'elected'; readonly waitedMs: number } & Leader)
   /** The same leader is seen again, with no sign of an election. */
@@ -41,9 +41,9 @@ export type WatchEvent =
 /** Derives leader changes from the members' answers, which arrive in any order and may be out of date. */
 export class LeadershipWatch {
   readonly #answers = new Map<string, MemberAnswer>();
-  /** The last answer from each endpoint, also while it does not respond. */
+  /** The last successful answer per endpoint, kept while the endpoint is unresponsive. */
   readonly #lastAnswers = new Map<string, NonNullable<MemberAnswer>>();
-  /** By member id: the last leader change in its metrics that was handled, and `#leadersSeen` after it. */
+  /** Per member ID, the last leader change handled from its metrics, with the value of `#leadersSeen` afterwards. */
   readonly #handled = new Map<string, MetricsAnswer & { readonly leadersSeen: number }>();
   #current: Leader | null = null;
   #leadersSeen = 0;
@@ -51,7 +51,11 @@ export class LeadershipWatch {
   #seenMs = -Infinity;
   #isLost = false;
 
-  /** @param atMs when the answer arrived, or the request failed */
+  /**
+   * Records a poll result and returns the leadership change it reveals, or null.
+   *
+   * @param atMs time when the answer arrived or the request failed
+   */
   observe(endpoint: string, answer: MemberAnswer, atMs: number): WatchEvent | null {
     const previous = this.#lastAnswers.get(endpoint);
     if (answer !== null) this.#lastAnswers.set(endpoint, answer);
@@ -68,14 +72,14 @@ export class LeadershipWatch {
     if (this.#isLost) return wasLost ? null : { type: 'lost', leader: current.leader };
 
     const waitedMs = atMs - this.#seenMs;
-    // The last answer of a leader that hangs stands until a request times out, but is no new sighting.
+    // A hung leader's last answer stays cached until a request times out, so only a fresh answer updates the time.
     if (isElected || wasLost || this.#confirms(answer, current)) this.#seenMs = atMs;
     if (isElected && leaderBefore !== undefined) return { type: 'elected', ...current, waitedMs };
     if (wasLost) return { type: 'back', leader: current.leader, waitedMs };
     return current.leader === leaderBefore ? null : { type: 'leads', ...current };
   }
 
-  /** Since when no leader is seen, on the clock of `observe`; -Infinity: none ever was; null: one is seen. */
+  /** Time when a leader was last seen; null if one is visible now, -Infinity if none has ever been seen. */
   get leaderlessSinceMs(): number | null {
     if (this.#current !== null) return this.#isLost ? this.#seenMs : null;
     return [...this.#lastAnswers.values()].some(({ leader }) => leader === UNKNOWN_LEADER) ? null : -Infinity;
@@ -92,7 +96,10 @@ export class LeadershipWatch {
     return !isKnown;
   }
 
-  /** Each value of a member's counter is handled once, so a deposed leader that has not noticed is ignored. */
+  /**
+   * Returns whether a member's metrics reveal a new election. Each leader-change count is handled once, so a deposed
+   * leader that still claims to lead is ignored.
+   */
   #electByMetrics(answer: MetricsAnswer): boolean {
     const { id, leader } = answer;
     const handled = this.#handled.get(id);
@@ -122,7 +129,10 @@ export class LeadershipWatch {
     this.#leadersSeen++;
   }
 
-  /** Highest first. A member that is cut off counts terms without a leader, which changes nothing. */
+  /**
+   * Returns the leader claims from terms above the highest confirmed one, highest first. Answers without a leader are
+   * ignored, because an isolated member's term rises without any election succeeding.
+   */
   #ofNewerTerms(): { readonly leader: string; readonly term: number }[] {
     return [...this.#answers.values()]
       .flatMap((answer) =>
@@ -141,7 +151,10 @@ export class LeadershipWatch {
     return [...this.#answers.values()].some((answer) => this.#confirms(answer, claim));
   }
 
-  /** A watched leader must confirm it itself: its followers believe in it for an election timeout longer. */
+  /**
+   * Whether `answer` confirms the leader. A watched leader must confirm itself, because its followers keep reporting it
+   * for an election timeout after it fails.
+   */
   #confirms(answer: MemberAnswer, { leader, term }: Leader): boolean {
     if (answer?.leader !== leader) return false;
     const isWatched = [...this.#lastAnswers.values()].some(({ id }) => id === leader);
@@ -150,8 +163,9 @@ export class LeadershipWatch {
 }
 
 /**
- * Whether a leader change counts only from the next poll on. If a follower reports it, a watched leader has identified
- * itself by then. If a leader does, it may be stepping down: the values of one scrape are not read at the same instant.
+ * Whether a leader change in the metrics must be confirmed by the next poll. If a follower reports it, the delay lets a
+ * watched leader identify itself. If the leader reports it, the leader may be stepping down, because the values of one
+ * scrape are not read atomically.
  */
 function needsRepeating(answer: MetricsAnswer, previous: MemberAnswer | undefined): boolean {
   if (answer.leader === null || isSameChange(answer, previous)) return false;

@@ -15,7 +15,7 @@ interface Part {
 }
 
 const MIN_NODES = 3;
-/** etcd's average starts at 0, and takes about two minutes to approach the round trip. */
+/** Uptime after which etcd's round-trip average is trusted. It starts at 0 and takes about two minutes to converge. */
 const ROUND_TRIP_SETTLED_MS = 5 * 60_000;
 
 const EXCLUSIONS: Readonly<Record<NonNullable<MemberPause['excluded']>, string>> = {
@@ -102,8 +102,9 @@ function stalls(watched: Watched): Part {
 }
 
 /**
- * The count since startup covers more time, but a long quiet uptime would hide trouble that has just begun. The watch
- * replaces it if it saw a higher rate, and more elections than a rolling restart causes.
+ * Builds the election-rate flags of the `advise` command. Uses the count since startup, which covers more time, unless
+ * the watch saw a higher rate and more elections than a rolling restart causes: a long quiet uptime would hide recent
+ * trouble.
  */
 function elections(watched: Watched): Part {
   const { members, leaderChanges } = watched.environment;

@@ -11,7 +11,7 @@ import { environmentIn, syncsOf, type EtcdEnvironment } from './etcdEnvironment'
 import { classifyPauses, PauseProbe, type MemberPause, type Pause } from './etcdPauses';
 import { LeadershipWatch, type WatchEvent } from './leadershipWatch';
 
-/** Its leader is a host and port, or the id of a member that is not watched. */
+/** A leadership event with its ISO timestamp. `leader` is `host:port`, or the member ID if it is not watched. */
 export type TimedEvent = WatchEvent & { readonly at: string };
 
 export type WatchedEndpoint = { readonly endpoint: string } & EndpointState;
@@ -24,13 +24,15 @@ export interface WatchOptions {
   readonly everyMs: number;
   /** Polling interval of a member that is read through /metrics. */
   readonly metricsEveryMs: number;
-  /** Absent: until the signal aborts. */
+  /** Duration of the watch. Defaults to running until the signal aborts. */
   readonly forMs?: number | undefined;
   readonly signal: AbortSignal;
   readonly onEvent: (event: TimedEvent) => void;
   /** Called when a pause is over, before it is classified. */
   readonly onPause?: (member: string, pause: Pause) => void;
-  /** Called at the start for each endpoint that does not serve its status, and whenever a source changes. */
+  /**
+   * Called at the start for each endpoint whose status is unreadable, and when one switches between status and metrics.
+   */
   readonly onSource: (endpoint: WatchedEndpoint) => void;
   readonly onNote: (note: string) => void;
 }
@@ -40,14 +42,14 @@ export interface Watched {
   readonly everyMs: number;
   readonly metricsEveryMs: number;
   readonly events: readonly TimedEvent[];
-  /** For how long no leader had been seen at the end; null: one was seen. */
+  /** Time for which no leader had been visible when the watch ended, or null if a leader was visible. */
   readonly stillWaitingMs: number | null;
   readonly endpoints: readonly WatchedEndpoint[];
   readonly pauses: readonly MemberPause[];
   readonly environment: EtcdEnvironment;
 }
 
-/** Polls all endpoints until the time is up, and reads their metrics before and after. */
+/** Polls all endpoints until the duration elapses or the signal aborts, and scrapes their metrics before and after. */
 export async function watchEtcd({ endpoints, voters }: EtcdCluster, options: WatchOptions): Promise<Watched> {
   const { everyMs, metricsEveryMs, onNote } = options;
   const firstScrapes = endpoints.map((endpoint) => endpoint.scrape().catch(() => null));
@@ -110,7 +112,7 @@ async function followLeader(
         async () => {
           const askedMs = monotonicMs();
           const answer = await endpoint.poll();
-          // It may have timed out only because the lab did not run.
+          // Discard a poll that spans a suspension of this process, which may be the only reason it timed out.
           if (suspension.resumedMs > askedMs) return 0;
           if (endpoint.state.source !== source) onSource(describe(endpoint));
           source = endpoint.state.source;
@@ -146,7 +148,9 @@ async function findPauses(
   return probe.pauses;
 }
 
-/** Runs `step` at least once. It resolves to the time from its own start to the next. */
+/**
+ * Runs `step` at least once, and again until abort or no time is left. `step` returns the start-to-start interval, ms.
+ */
 async function repeat(signal: AbortSignal, leftMs: () => number, step: () => Promise<number>): Promise<void> {
   do {
     const startMs = monotonicMs();

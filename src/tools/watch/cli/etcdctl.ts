@@ -37,7 +37,11 @@ export const ETCDCTL_FLAGS = {
 
 type Given = Values<typeof ETCDCTL_FLAGS>;
 
-/** A flag overrides its variable. No error quotes an endpoint, user or password. @throws LabError */
+/**
+ * Builds the connection settings from flags and ETCDCTL_* variables. A flag overrides its variable.
+ *
+ * @throws LabError for an invalid setting; the message never quotes an endpoint, user or password
+ */
 export function etcdTargetOf(flags: Given, env: NodeJS.ProcessEnv = process.env): EtcdTarget {
   const used: string[] = [];
   const variable = <Value>(key: keyof Given, flag: Flag<Value>): Value => {
@@ -89,7 +93,7 @@ function urlsIn(given: readonly string[], scheme: string): URL[] {
     const whole = each.includes('://') ? each : `${scheme}://${each}`;
     const url = URL.canParse(whole) ? new URL(whole) : null;
     const isHttp = url?.protocol === 'http:' || url?.protocol === 'https:';
-    // With a slash in a password, its first part would be taken for the port.
+    // Reject an `@` after the host: with a slash in a password, the part before it would be parsed as the port.
     if (isHttp && !`${url.pathname}${url.search}${url.hash}`.includes('@')) return url;
     throw new LabError(
       'bad-argument',
@@ -98,7 +102,7 @@ function urlsIn(given: readonly string[], scheme: string): URL[] {
   });
 }
 
-/** As in etcdctl, a name may contain a colon if the password is given separately. */
+/** Parses the credentials. As in etcdctl, the name may contain a colon if the password is given separately. */
 function loginOf(user: string | undefined, password: string | undefined): Login | undefined {
   if (user === undefined) {
     if (password === undefined) return undefined;
@@ -145,7 +149,7 @@ function booleanSwitch(about: string): Flag<boolean | undefined> {
   };
 }
 
-/** Text that keeps its leading and trailing spaces. */
+/** Defines a text flag whose value keeps its leading and trailing spaces. */
 function secret(placeholder: string, about: string): Flag<string | undefined> {
   const once = text(placeholder, about);
   return { ...once, read: (given, name) => (once.read(given, name) === undefined ? undefined : given[0]) };
