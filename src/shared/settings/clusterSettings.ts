@@ -31,14 +31,14 @@ import {
   type Load,
 } from '../cluster/load';
 
-/** The settings of a cluster: `cluster` in an experiment's file. */
+/** Definitions of the settings under `cluster` in an experiment file. */
 
 const inCluster = (experiment: Experiment, change: Partial<ClusterSettings>): Experiment => ({
   ...experiment,
   cluster: { ...experiment.cluster, ...change },
 });
 
-/** Parts of a load that are none are left out, as in files that say nothing of them. */
+/** Updates an experiment's client load. Optional parts that are 0, false or null are omitted, as in a file. */
 const inLoad = (experiment: Experiment, { clientLoadPerSecond, ...parts }: Partial<Load>): Experiment =>
   inCluster(experiment, {
     ...(clientLoadPerSecond !== undefined && { clientLoadPerSecond }),
@@ -48,7 +48,7 @@ const inLoad = (experiment: Experiment, { clientLoadPerSecond, ...parts }: Parti
 const TIMEOUT: NumberField = { unit: 'ms', min: 1, max: MAX_TIMEOUT_MS, step: 10 };
 const HEARTBEAT: NumberField = { unit: 'ms', min: 0.5, max: MAX_TIMEOUT_MS, step: 5 };
 
-/** A plain number, with the same limits in flags, sweeps and forms. */
+/** Returns a value form for a number with the limits of `field`, so that flags, sweeps and forms agree. */
 function numberOf(what: string, field: NumberField): ValueForm<number> & { readonly field: NumberField } {
   const form = field.whole === true ? wholeNumbers : numbers;
   return { ...form(what, field.unit === '' ? null : field.unit, field.min, field.max), field };
@@ -68,7 +68,7 @@ const HEARTBEATS: ValueForm<Heartbeat> = {
     return ms === null ? null : { ms };
   },
   format: (value) => ('ms' in value ? String(value.ms) : inPercent(value.share)),
-  // Shares after times: they cannot be compared without the timeout.
+  // Percentages sort after absolute times, because comparing the two would need the election timeout.
   order: (value) => ('ms' in value ? value.ms : HEARTBEAT.max + value.share),
 };
 
@@ -79,7 +79,7 @@ const PLACES: ValueForm<Places> = {
   format: formatPlaces,
   shown: placesInShort,
   inWords: placesInWords,
-  // By the slowest link.
+  // Placements sort by the median delay of their slowest link.
   order: (places) => medianOf(slowestLink({ nodes: places.sites.length, latency: NO_DELAY, places })),
 };
 
@@ -125,7 +125,7 @@ export const CLUSTER_SETTINGS = {
     ...times(TIMEOUT.min, TIMEOUT.max),
     decides: ['timeoutMin'],
     of: ({ cluster }) => cluster.electionTimeoutMinMs,
-    /** The range moves as a whole: its width stays. */
+    /** Shifts the whole timeout range to the new minimum, keeping its width. */
     apply: (minMs, experiment) => {
       const { electionTimeoutMinMs, electionTimeoutMaxMs } = experiment.cluster;
       return inCluster(experiment, {

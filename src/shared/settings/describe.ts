@@ -9,14 +9,14 @@ import { SYSTEMS } from '../systems';
 import { SETTING_IDS, SETTINGS } from './settings';
 import { plainLine } from '../basics/plainLine';
 
-/** What an experiment is, setting by setting. */
+/** Describes an experiment's settings as text. */
 
 const DEFAULTS = experimentSchema.parse({});
 
 const inFile = { listed: 'unlessDefault', belongsTo: () => true, decides: [] } as const;
 const always = { ...inFile, listed: 'always', speaksForItself: false } as const;
 
-/** What no flag and no sweep can say. */
+/** Descriptions of the experiment fields that are not in `SETTINGS`, and that a sweep cannot vary. */
 const OTHERS: readonly Description[] = [
   {
     ...inFile,
@@ -103,7 +103,7 @@ const OTHERS: readonly Description[] = [
   },
 ];
 
-/** The schema has put the keys of each item in one order. */
+/** Serialises a list so that item order does not matter. Assumes that the schema has normalised key order. */
 function inAnyOrder(list: readonly unknown[]): string {
   return list
     .map((item) => JSON.stringify(item))
@@ -114,15 +114,15 @@ function inAnyOrder(list: readonly unknown[]): string {
 const ALL: readonly Description[] = [...SETTING_IDS.map((id) => SETTINGS[id]), ...OTHERS];
 
 export interface DescribedSetting extends Pick<Description, 'label' | 'about' | 'decides' | 'read'> {
-  /** With its unit; null where it is not known. */
+  /** The formatted value with its unit, or null if the value is unknown. */
   readonly value: string | null;
 }
 
 /**
- * An experiment's settings in words.
+ * Lists an experiment's settings with their labels and formatted values.
  *
- * @param which `short`: without obvious defaults · `full`: as in a report · `all`: with every default
- * @param unknownSettings see `RunInfo`
+ * @param which `short` omits obvious defaults, `full` lists the settings of a report, `all` includes every default
+ * @param unknownSettings paths of the settings whose values are unknown; see `RunInfo`
  */
 export function describeSettings(
   experiment: Experiment,
@@ -144,24 +144,24 @@ export function describeSettings(
   }));
 }
 
-/** A sentence that names the settings that a run lacks; null where it has all. */
+/** Returns a sentence that lists a run's unknown settings, or null if there are none. */
 export function unknownSettingsInWords(unknownSettings: readonly string[] = []): string | null {
   if (unknownSettings.length === 0) return null;
   const labels = unknownSettings.map((path) => inSentence(labelAt(path) ?? plainLine(path)));
   return `Unknown (not in the CSV): ${labels.join(', ')}.`;
 }
 
-/** The label of the setting at this path of an experiment; null where there is none. */
+/** Returns the label of the setting at a path in an experiment, or null if there is no such setting. */
 export function labelAt(path: string): string | null {
   return ALL.find((setting) => setting.path === path)?.label ?? null;
 }
 
-/** `Election timeout` → `election timeout`, `PreVote` stays: for the middle of a sentence. */
+/** Lowercases a label for use mid-sentence: `Election timeout` → `election timeout`. `PreVote` is unchanged. */
 export function inSentence(label: string): string {
   return /^[A-Z][a-z]+[A-Z]/.test(label) ? label : `${label.charAt(0).toLowerCase()}${label.slice(1)}`;
 }
 
-/** What of an experiment's environment and conditions is not the default, a few words each. */
+/** Returns a short phrase for each environment setting and condition that differs from its default. */
 export function nonDefaults(experiment: Experiment): string[] {
   return ALL.filter(
     ({ path, isDefault }) => /^(environment|conditions)\./.test(path) && !isDefault(experiment),
@@ -170,7 +170,7 @@ export function nonDefaults(experiment: Experiment): string[] {
   );
 }
 
-/** The same for conditions alone. @param nodes of the cluster */
+/** Returns a short phrase for each condition that differs from its default, in a cluster of `nodes` nodes. */
 export function nonDefaultConditions(conditions: Partial<Conditions>, nodes: number): string[] {
   return nonDefaults({
     ...DEFAULTS,
@@ -179,10 +179,10 @@ export function nonDefaultConditions(conditions: Partial<Conditions>, nodes: num
   });
 }
 
-/** More links than this with the same conditions are counted, not named. */
+/** Maximum number of links with equal conditions to list by name. More are shown as a count. */
 const MOST_NAMED_LINKS = 3;
 
-/** `A isolated`, `partition AB / CDE`, `B→C cut`, `8 links loss 10%`. */
+/** Summarises link conditions as phrases: `A isolated`, `partition AB / CDE`, `B→C cut`, `8 links loss 10%`. */
 function linksInWords(links: Conditions['links'], nodes: number): string[] {
   const isolated = serverIds(nodes).filter(
     (node) =>
@@ -211,7 +211,7 @@ function linksInWords(links: Conditions['links'], nodes: number): string[] {
   ];
 }
 
-/** The groups between which every link is cut both ways. */
+/** Splits nodes into the sides of a partition: groups between which every link is cut in both directions. */
 function sidesOf(links: Conditions['links'], nodes: readonly NodeId[]): NodeId[][] {
   const cuts = new Set(links.filter(({ cut }) => cut).map(({ from, to }) => `${from}>${to}`));
   const sides: NodeId[][] = [];

@@ -5,7 +5,7 @@ import { MAX_TRIAL_MS } from '../experiment/faultSchedule';
 import { setting, type ExperimentFrame } from './setting';
 import { DELAYS, inPercent, numbers, orWord, SHARES, timeIn, times, type ValueForm } from './valueForms';
 
-/** What a cluster runs on: `environment` in an experiment's file. */
+/** Definitions of the machine and network settings under `environment` in an experiment file. */
 
 const inEnvironment = (experiment: Experiment, change: Partial<Environment>): Experiment => ({
   ...experiment,
@@ -14,12 +14,12 @@ const inEnvironment = (experiment: Experiment, change: Partial<Environment>): Ex
 
 const simulated = ({ engine }: ExperimentFrame): boolean => engine === 'simulation';
 
-/** `20 ms long, 1000 ms apart, 50% lost` */
+/** Formats loss bursts, for example `20 ms long, 1000 ms apart, 50% lost`. */
 export function burstsInWords({ meanLengthMs, meanGapMs, loss }: LossBursts): string {
   return `${meanLengthMs} ms long, ${meanGapMs} ms apart, ${inPercent(loss)} lost`;
 }
 
-/** `GAP:LENGTH`, mean times in ms; `GAP:LENGTH:LOSS` where not all is lost in a burst. */
+/** Text form of loss bursts: `GAP:LENGTH` (means, ms), or `GAP:LENGTH:LOSS` if a burst loses only some packets. */
 const LOSS_BURSTS: ValueForm<LossBursts> = {
   unit: 'ms',
   allowed:
@@ -34,11 +34,11 @@ const LOSS_BURSTS: ValueForm<LossBursts> = {
   format: ({ meanGapMs, meanLengthMs, loss }) =>
     `${meanGapMs}:${meanLengthMs}${loss === 1 ? '' : `:${loss}`}`,
   inWords: burstsInWords,
-  // By how much is lost in the long run.
+  // Loss bursts sort by their long-run loss rate.
   order: ({ meanGapMs, meanLengthMs, loss }) => (loss * meanLengthMs) / (meanGapMs + meanLengthMs),
 };
 
-/** `4:3:2:1:0`, server 1 first. */
+/** Text form of the number of extra log entries per server, server 1 first: `4:3:2:1:0`. */
 const EXTRA_ENTRIES: ValueForm<Environment['extraEntries']> = {
   unit: null,
   allowed: 'extra entries per server, server 1 first, such as 4:3:2:1:0',

@@ -5,15 +5,15 @@ import { SETTINGS, type SettingId } from './settings';
 export interface OverruledSetting {
   readonly id: SettingId;
   readonly why: string;
-  /** As the user wrote it. */
+  /** The value that the user specified. */
   readonly given: string;
-  /** As the system runs. */
+  /** The value that the system actually runs with. */
   readonly taken: string;
 }
 
 /**
- * The settings that the user chose and the measured system does not follow. Flags are refused for them. Files get a
- * warning, because released versions ran such files.
+ * Returns the settings that the user chose but the measured system ignores. Callers reject such flags, but only warn
+ * about such files, because released versions accepted them.
  */
 export function overruledSettings(
   chosen: readonly SettingId[],

@@ -4,8 +4,8 @@ import { experimentSchema, type Experiment } from '../experiment/experiment';
 import { withUnit, type ValueForm } from './valueForms';
 
 /**
- * The settings that a sweep can vary, in the order in which they are applied: a kind decides what else there is, a
- * width adds to the shortest timeout, and a heartbeat's share is a share of that timeout.
+ * The settings that a sweep can vary, in the order in which they are applied. Order matters: the kind determines which
+ * other settings apply, and the width and a percentage heartbeat depend on the minimum timeout.
  */
 export const SETTING_IDS = [
   'kind',
@@ -49,89 +49,94 @@ export const SETTING_IDS = [
 ] as const;
 export type SettingId = (typeof SETTING_IDS)[number];
 
-/** What a setting decides. Two axes of a sweep may not decide the same. */
+/** A quantity that a setting determines. Two axes of a sweep must not determine the same quantity. */
 type Decides = 'timeoutMin' | 'timeoutMax' | SettingId;
 
-/** What an experiment must be for some settings to mean anything. */
+/** The experiment fields that determine which settings apply. */
 export type ExperimentFrame = Pick<Experiment, 'engine' | 'kind'>;
 
 /** A setting's flag on the command line, which is named after the setting's id. */
 export interface FlagForm {
-  /** The heading in help. */
+  /** The heading under which the help text lists the flag. */
   readonly group: 'Cluster' | 'Network' | 'Disk and timing' | 'Load' | 'Trial';
-  /** The value's placeholder in help. A `delay` may also come from a file. */
+  /** Placeholder for the flag's value in the help text. A `delay` can also be read from a file. */
   readonly takes: `<${string}>` | 'switch' | 'delay';
 }
 
-/** A form's field for a number, in the unit that people type. */
+/** Limits and step of a numeric form field, in the unit that the user types. */
 export interface NumberField {
   readonly unit: string;
   readonly min: number;
   readonly max: number;
-  /** What an arrow key adds. */
+  /** The increment per arrow key press. */
   readonly step: number;
   readonly whole?: boolean;
 }
 
-/** How a setting is described. */
+/** Metadata and accessors for displaying one setting of an experiment. */
 export interface Description {
-  /** As a field or a chart's axis is called. */
+  /** Display name for form fields and chart axes. */
   readonly label: string;
-  /** What it is, in a sentence. */
+  /** One-sentence explanation of the setting. */
   readonly about: string;
-  /** Its path in an experiment's file. */
+  /** The setting's path in an experiment file, such as `cluster.nodes`. */
   readonly path: string;
-  /** Empty for what no sweep can vary. */
+  /** The quantities that the setting determines. Empty if a sweep cannot vary the setting. */
   readonly decides: readonly Decides[];
   /**
-   * `always`; `inFull`: where there is room for all; `unlessDefault`: there, too, only where it is not the default.
-   * `never`: another setting says the same.
+   * When descriptions of an experiment list the setting. `inFull`: in full descriptions, and in short ones if it is not
+   * the default. `unlessDefault`: only if it is not the default. `never`: another setting covers it.
    */
   readonly listed: 'always' | 'inFull' | 'unlessDefault' | 'never';
-  /** Its words are clear without a label: "B→C cut". */
+  /** Whether the formatted value is clear without a label, as in "B→C cut". */
   readonly speaksForItself: boolean;
-  /** Can such experiments be given it? */
+  /** Whether the setting applies to experiments of this engine and kind. */
   readonly belongsTo: (frame: ExperimentFrame) => boolean;
   readonly isDefault: (experiment: Experiment) => boolean;
-  /** The value that an experiment has, in canonical form: equal texts mean equal values. */
+  /** Returns the setting's value in an experiment as canonical text: equal texts mean equal values. */
   readonly read: (experiment: Experiment) => string;
-  /** The value for people, with its unit: "150–300 ms". Different values can read alike. */
+  /** Formats the value for display, with its unit: "150–300 ms". Different values may produce the same text. */
   readonly valueInWords: (experiment: Experiment) => string;
 }
 
-/** A setting that people can write in a word: in a flag, a field, or as a value that a sweep takes. */
+/** A setting whose value can be written as a short string in a flag, a form field or a sweep axis. */
 export interface Setting extends Description {
   readonly id: SettingId;
-  /** Absent: only files and sweeps can give the setting. */
+  /** The command-line flag. Undefined if only files and sweeps can set the setting. */
   readonly flag?: FlagForm;
-  /** Absent: forms have no number field for the setting. */
+  /** The numeric form field. Undefined if forms have none for the setting. */
   readonly field?: NumberField;
-  /** Its column in every row of trials.csv and cells.csv. Absent: none, or one that is part of a trial's record. */
+  /** The setting's column in trials.csv and cells.csv. Undefined if it has none, or the trial record holds it. */
   readonly rowColumn?: { readonly name: string; readonly of: (experiment: Experiment) => CsvValue };
-  /** Null where a value needs none. */
+  /** The unit of the values, or null if they have none. */
   readonly unit: string | null;
-  /** Completes "takes …". */
+  /** Description of the valid values for help and error messages, such as "on or off". */
   readonly allowed: string;
-  /** Values to start from, in the form that `expandValues` reads. */
+  /** Example values for a sweep, in the syntax that `expandValues` parses. */
   readonly example: string;
-  /** What a cluster is given, and no operator chooses: a knee is looked for along something else. */
+  /**
+   * True if the setting is a circumstance, such as latency, rather than an operator's choice. A sweep prefers other
+   * axes when it searches for the knee (the point of diminishing returns).
+   */
   readonly given: boolean;
-  /** All values, where there are but a few; null otherwise. */
+  /** Every valid value if the setting is an enumeration, otherwise null. */
   readonly options: readonly string[] | null;
   /**
-   * The one way in which a value is written in results; reading it again gives the same.
-   * @throws LabError `bad-argument` with what is allowed
+   * Normalises a value to the spelling used in results. Idempotent.
+   * @throws LabError `bad-argument` if the text is invalid; the message describes the valid values
    */
   readonly canonical: (text: string) => string;
-  /** Is this one value? */
+  /** Whether the text is a single valid value. */
   readonly accepts: (text: string) => boolean;
-  /** By this a map orders the values, ascending; choices have their own order. */
+  /** Returns a value's ascending sort key for the axes of a sweep map. Enumerations keep their declared order. */
   readonly order: (text: string) => number;
-  /** A value as a chart's axis has it, its unit apart: `150–300`. */
+  /** Formats a value for a chart axis, without the unit: `150–300`. */
   readonly shown: (text: string) => string;
-  /** Its columns in every cells.csv, by field; a setting without has one where an axis varies it. */
+  /**
+   * Returns the setting's fixed cells.csv columns by field name. A setting with none gets one when a sweep varies it.
+   */
   readonly columns: (experiment: Experiment) => Readonly<Record<string, CsvValue>>;
-  /** The experiment with this value, not yet checked as a whole. */
+  /** Returns a copy of the experiment with the value applied. The result is not validated as a whole. */
   readonly apply: (text: string, experiment: Experiment) => Experiment;
 }
 
@@ -144,7 +149,7 @@ interface Definition<T>
     ValueForm<T>,
     Pick<Setting, 'label' | 'about' | 'path' | 'example' | 'flag' | 'field'>,
     Partial<Pick<Setting, Optional | 'decides' | 'given' | 'columns'>> {
-  /** The name of `Setting.rowColumn`, for a value that fits into a cell as it is. */
+  /** Name of the setting's CSV column (`Setting.rowColumn`). Allowed only if the value needs no formatting. */
   readonly column?: T extends CsvValue ? string : never;
   readonly of: (experiment: Experiment) => T;
   readonly apply: (value: T, experiment: Experiment) => Experiment;

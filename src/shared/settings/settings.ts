@@ -6,8 +6,8 @@ import { TRIAL_SETTINGS } from './trialSettings';
 export { SETTING_IDS, type SettingId } from './setting';
 
 /**
- * The settings of an experiment: what each is called, takes and means. Forms, flags, sweeps, CSV columns and reports
- * read this table. A new setting needs its definition in one of the three files, and its id in SETTING_IDS.
+ * The label, syntax and meaning of each experiment setting. Forms, flags, sweeps, CSV columns and reports read this
+ * table. To add a setting, define it in one of the three tables merged here and add its id to SETTING_IDS.
  */
 export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
   ...CLUSTER_SETTINGS,
@@ -15,7 +15,7 @@ export const SETTINGS: Readonly<Record<SettingId, Setting>> = {
   ...ENVIRONMENT_SETTINGS,
 };
 
-/** `electionTimeout` → `election-timeout`: as the terminal has it. */
+/** Converts a setting id to its flag name: `electionTimeout` → `election-timeout`. */
 export function flagOf(id: SettingId): string {
   return id.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 }

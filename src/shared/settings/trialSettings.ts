@@ -21,7 +21,7 @@ import {
   type ValueForm,
 } from './valueForms';
 
-/** What is done in a trial, and under which conditions. */
+/** Definitions of the settings for a trial's kind, disturbance and conditions. */
 
 const inConditions = (experiment: Experiment, change: Partial<Conditions>): Experiment => ({
   ...experiment,
@@ -30,7 +30,7 @@ const inConditions = (experiment: Experiment, change: Partial<Conditions>): Expe
 
 type NodeTimeout = Conditions['nodeTimeouts'][number];
 
-/** `1:100-120+2:150-300`. */
+/** Text form of per-node timeout ranges: `1:100-120+2:150-300`. */
 const NODE_TIMEOUTS: ValueForm<readonly NodeTimeout[]> = {
   unit: 'ms',
   allowed: 'per-node ranges such as 1:100-120+2:150-300',
@@ -73,7 +73,7 @@ export const TRIAL_SETTINGS = {
     inWords: (kind) => KIND_WORDS[kind].title.toLowerCase(),
     of: ({ kind }) => kind,
     columns: ({ kind }) => ({ kind }),
-    // What the new kind does not have returns to its default.
+    // Reset the outage and observation times if the new kind does not use them.
     apply: (kind, experiment) => ({
       ...experiment,
       kind,

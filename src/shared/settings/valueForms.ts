@@ -5,27 +5,27 @@ import { medianOf } from '../delays/delayTail';
 import { delayInWords } from '../delays/delayWords';
 import { formatDistribution, parseDistribution, type Distribution } from '../delays/distribution';
 
-/** How values of one type are read, written and put in order. */
+/** Defines how values of one type are parsed, formatted and sorted. */
 export interface ValueForm<T> {
-  /** Null where a value needs none. */
+  /** The unit of the values, or null if they have none. */
   readonly unit: string | null;
-  /** Completes "takes …". */
+  /** Description of the valid values for help and error messages, such as "on or off". */
   readonly allowed: string;
-  /** All values, where there are but a few. */
+  /** Every valid value, if the type is an enumeration. */
   readonly options?: readonly string[];
-  /** Null, or a LabError, for what is not allowed. */
+  /** Parses a value. Returns null or throws a LabError if the text is invalid. */
   readonly parse: (text: string) => T | null;
-  /** The one way in which results have it; `parse` reads it. */
+  /** Formats a value as the canonical text used in results, which `parse` accepts. */
   readonly format: (value: T) => string;
-  /** As a chart's axis has it, its unit apart: `150–300`, `5%`. As `format`, unless given. */
+  /** Formats a value for a chart axis, without the unit: `150–300`, `5%`. Defaults to `format`. */
   readonly shown?: (value: T) => string;
-  /** As a sentence has it. As `shown` with the unit, unless given. */
+  /** Formats a value for use in a sentence. Defaults to `shown` followed by the unit. */
   readonly inWords?: (value: T) => string;
-  /** A map puts values in this order, ascending. */
+  /** Returns a value's ascending sort key for the axes of a sweep map. */
   readonly order: (value: T) => number;
 }
 
-/** `15 ms`, `20/s`. A share has its own unit, and a word such as "none" needs none. */
+/** Appends a unit to a value: `15 ms`, `20/s`. Percentages and words such as "none" are returned unchanged. */
 export function withUnit(value: string, unit: string | null): string {
   if (unit === null || /%$|^[a-z]+$/.test(value)) return value;
   return unit.startsWith('/') ? `${value}${unit}` : `${value} ${unit}`;
@@ -34,7 +34,7 @@ export function withUnit(value: string, unit: string | null): string {
 const within = (value: number | null, min: number, max: number): number | null =>
   value !== null && value >= min && value <= max ? value : null;
 
-/** A plain decimal number within the limits; null for anything else. */
+/** Parses a plain decimal number. Returns null if it is malformed or out of range. */
 export function numberIn(text: string, min: number, max: number): number | null {
   return within(plainNumber(text), min, max);
 }
@@ -43,7 +43,7 @@ export function wholeNumberIn(text: string, min: number, max: number): number | 
   return /^\d+$/.test(text) ? numberIn(text, min, max) : null;
 }
 
-/** `150`, `150ms` or `0.15s`, in ms. */
+/** Parses a duration such as `150`, `150ms` or `0.15s` into ms. Returns null if it is malformed or out of range. */
 export function timeIn(text: string, minMs: number, maxMs: number): number | null {
   return within(durationMs(text), minMs, maxMs);
 }
@@ -52,7 +52,7 @@ export function inPercent(share: number): string {
   return `${Number((share * 100).toPrecision(12))}%`;
 }
 
-/** `what` completes "a number of …". */
+/** Returns a value form for numbers from `min` to `max`. Messages describe it as "a number of <what>". */
 export function numbers(what: string, unit: string | null, min: number, max: number): ValueForm<number> {
   return {
     unit,
@@ -105,7 +105,7 @@ export const TIMEOUT_RANGES: ValueForm<TimeoutRange> = {
   },
   format: ({ minMs, maxMs }) => `${minMs}-${maxMs}`,
   shown: ({ minMs, maxMs }) => `${minMs}–${maxMs}`,
-  // By the longest, and among equals by the shortest.
+  // Ranges sort by their maximum, then by their minimum.
   order: ({ minMs, maxMs }) => maxMs + minMs / (2 * MAX_TIMEOUT_MS),
 };
 
@@ -132,7 +132,7 @@ export const ON_OFF: ValueForm<boolean> = {
   order: Number,
 };
 
-/** A value that may be absent; a word of its own says so, and is first in order. */
+/** Makes a value form optional: `word`, such as "none", denotes the absent value and sorts first. */
 export function orWord<T>(word: string, form: ValueForm<T>): ValueForm<{ readonly is: T | null }> {
   const { unit, format, shown = format } = form;
   const { inWords = (value: T) => withUnit(shown(value), unit) } = form;
