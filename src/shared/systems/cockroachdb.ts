@@ -3,33 +3,37 @@ import { namesOfLimit } from './otherKeys';
 import { defineSystem, notValidated, type SystemDefinition } from './system';
 import { modelledSince, versionIn } from './version';
 
-/** COCKROACH_STORE_LIVENESS_SUPPORT_EXPIRY_INTERVAL, as installed: support that has ended is noticed within this. */
+/** Default COCKROACH_STORE_LIVENESS_SUPPORT_EXPIRY_INTERVAL: how often a store checks for expired support. */
 const EXPIRY_INTERVAL_MS = 100;
-/** In the time of one support; as installed. */
+/** Minimum number of heartbeats per store liveness support duration, as in CockroachDB's defaults. */
 const FEWEST_HEARTBEATS = 3;
-/** Ticks that a candidate may wait; as installed. */
+/** CockroachDB's default election jitter, in ticks. */
 const JITTER_TICKS = 4;
-/** A lease serves requests only until this long before its support ends. CockroachDB does not check that time is left. */
+/**
+ * The --max-offset flag. A lease stops serving this long before its support ends, and CockroachDB does not check that
+ * any usable time remains.
+ */
 const MAX_OFFSET = { key: 'max-offset', defaultMs: 500 };
-/** In the time that a lease serves requests, so that one heartbeat may be missed. */
+/** Minimum number of heartbeats in the time for which a lease serves requests, so that one may be missed. */
 const FEWEST_USABLE_HEARTBEATS = 2;
-/** The shortest in CockroachDB’s guide, where the offset takes at most half of the support. */
+/** The shortest support duration in CockroachDB’s guide, which limits --max-offset to half of the duration. */
 const SHORTEST_SUPPORT_MS = 1000;
 const LARGEST_OFFSET_SHARE = 0.5;
 
 interface CockroachKeys {
   /** How long a store supports its leaders after a heartbeat. */
   readonly supportMs: number;
-  /** Between the stores' heartbeats. */
+  /** Interval between store liveness heartbeats. */
   readonly heartbeatMs: number;
   readonly tickMs: number;
-  /** How many numbers of ticks are drawn from. */
+  /** Width of the random election delay, in ticks. */
   readonly jitterTicks: number;
 }
 
 /**
- * CockroachDB with leader leases (25.2 on): stores tell each other that they live, and a follower waits for as long as
- * its store supports the leader's. Only then it draws some ticks and stands; Raft's own election timeout is skipped.
+ * Model of CockroachDB with leader leases (25.2 and later). Stores exchange liveness heartbeats, and a follower waits
+ * as long as its store supports the leader's. It then campaigns after a random number of ticks, skipping Raft's own
+ * election timeout.
  */
 export const cockroachdb = defineSystem<CockroachKeys>({
   id: 'cockroachdb',
@@ -91,7 +95,12 @@ export const cockroachdb = defineSystem<CockroachKeys>({
   ],
 });
 
-/** @param shownOffsetMs undefined where the text does not show the flag, which is set apart from the variables */
+/**
+ * Returns the parts of the CockroachDB definition that depend on --max-offset.
+ *
+ * @param shownOffsetMs the flag's value, or undefined if the configuration text does not show it (the flag is set
+ * separately from the environment variables)
+ */
 function withMaxOffset(
   shownOffsetMs: number | undefined,
 ): Pick<SystemDefinition<CockroachKeys>, 'nearest' | 'parse' | 'reliesOn'> {
@@ -100,7 +109,7 @@ function withMaxOffset(
   return {
     nearest({ timeoutMs, widthMs, heartbeatMs }) {
       const supportMs = roundedUp(Math.max(shortestMs, timeoutMs - EXPIRY_INTERVAL_MS / 2));
-      // A support that is raised to the shortest keeps the wanted proportions, not ticks of a millisecond.
+      // If the support duration is raised to its minimum, scale the heartbeat and tick too, to avoid 1 ms ticks.
       const stretch = Math.max(1, (shortestMs + EXPIRY_INTERVAL_MS / 2) / timeoutMs);
       const longestHeartbeatMs = Math.min(
         supportMs / FEWEST_HEARTBEATS,
@@ -134,7 +143,7 @@ function withMaxOffset(
   };
 }
 
-/** To two significant digits, in whole milliseconds. */
+/** Rounds up to two significant digits, in whole milliseconds. */
 function roundedUp(ms: number): number {
   const step = 10 ** Math.floor(Math.log10(Math.max(10, ms)) - 1);
   return Math.ceil(ms / step) * step;

@@ -1,52 +1,55 @@
 import type { Timing } from '../cluster/settings';
 
 /**
- * How the servers of a system replace a leader that has died, as data: how they wait, who refuses votes until when, and
- * when a leader gives up. The simulation of failovers and the count of spurious elections both read this. Times in ms.
+ * A system's election behaviour as data: how long servers wait, when they refuse votes, and when a leader steps down.
+ * Used by both the failover simulation and the estimate of spurious elections. Times are in ms.
  */
 export interface ElectionRules {
   /** The leader's heartbeat interval. */
   readonly heartbeatMs: number;
-  /** Each follower has heartbeats at moments of its own, instead of all at once. */
+  /** True if each follower's heartbeats have their own phase, instead of reaching all followers simultaneously. */
   readonly heartbeatsApart?: boolean;
-  /** How long a follower waits for its silent leader before it stands for election. */
+  /** How long a follower waits without a heartbeat before it campaigns. */
   readonly follower: Wait;
-  /** A follower draws that wait once per term, not at every heartbeat. */
+  /** True if a follower picks its random election timeout once per term, not at every heartbeat. */
   readonly keepsTimeout?: boolean;
-  /** How long a server waits after it has stood, or voted, before it stands (again). */
+  /** How long a server waits after campaigning or voting before it starts the next election. */
   readonly candidate: Wait;
-  /** The wait after a vote for another server, where that differs from `candidate`. */
+  /** How long a server waits after voting for another server. Defaults to `candidate`. */
   readonly voter?: Wait;
   /**
-   * How long after the last heartbeat a follower refuses its vote to others: `until-it-stands` itself, or a wait of its
-   * own; null: it never does.
+   * How long after the last heartbeat a follower refuses to vote. `until-it-stands` means until its own election
+   * timeout expires. Null if it never refuses.
    */
   readonly refuses: Wait | 'until-it-stands' | null;
-  /** Thesis §9.6: a server asks whether it would win before it starts a term. */
+  /** Whether a server checks that it could win before it increments its term (thesis §9.6). */
   readonly preVote: boolean;
-  /** How long a leader goes on that hears no majority; null: for ever. */
+  /** How long a leader waits without hearing from a majority before it steps down. Null if it never does. */
   readonly stepsDown: Wait | null;
-  /** A leader that has stood still itself for that long steps down too: it looks at its clock before it reads answers. */
+  /**
+   * True if a leader that stalls for the `stepsDown` time steps down too: it checks its clock before reading replies.
+   */
   readonly stepsDownAfterStall?: boolean;
-  /** The leader sends no heartbeats while it waits for a log sync, so a slow sync acts as a pause. */
+  /** True if the leader sends no heartbeats while it syncs its log, so that a slow sync acts as a pause. */
   readonly diskStallsLeader?: boolean;
-  /** Messages travel over TCP: a lost one is retransmitted, and delays those behind it. */
+  /** True if messages travel over TCP: a lost message is retransmitted, and delays those behind it. */
   readonly retransmits?: boolean;
-  /** How long a leader answers reads alone after it heard a majority. Nobody else may be elected meanwhile. */
+  /** How long a leader serves reads locally after hearing from a majority. No other server may be elected meanwhile. */
   readonly readLeaseMs?: number;
   /**
-   * Servers are ranked, and the leader was the first. The k-th of n may stand, and be voted for, only by those whose
-   * target is no more than (n − k) ÷ n; the target is 1 and falls by a factor of (n − 1) ÷ n with each timeout.
+   * True if elections use priorities. The server of rank k (the old leader has rank 1) has priority (n + 1 − k) ÷ n. A
+   * server campaigns or votes only if the candidate's priority reaches its own target, which starts at 1 and is
+   * multiplied by (n − 1) ÷ n at each timeout.
    */
   readonly ranked?: boolean;
 }
 
 export type Wait =
-  /** A timer that each heartbeat starts anew, drawn evenly. */
+  /** A timer with a uniformly random duration, restarted by each heartbeat. */
   | { readonly kind: 'timer'; readonly minMs: number; readonly maxMs: number }
-  /** So many ticks of the server's own clock, drawn evenly. The first comes up to a tick after the heartbeat. */
+  /** A uniformly random number of the server's own ticks. The first tick comes up to `tickMs` after the heartbeat. */
   | { readonly kind: 'ticks'; readonly tickMs: number; readonly min: number; readonly max: number }
-  /** No timer: the server looks, at drawn intervals, whether there was a heartbeat within `silentMs`. */
+  /** Polling instead of a timer: at random intervals, the server checks for a heartbeat in the last `silentMs`. */
   | {
       readonly kind: 'looks';
       readonly silentMs: number;
@@ -56,7 +59,7 @@ export type Wait =
 
 export const exactly = (ms: number): Wait => ({ kind: 'timer', minMs: ms, maxMs: ms });
 
-/** How long a wait lasts that a share `u` (0 to 1) of all waits is shorter than, ms. */
+/** Returns the `u`-quantile (0 to 1) of a wait's duration, ms. */
 export function waitQuantile(wait: Wait, u: number): number {
   switch (wait.kind) {
     case 'timer':
@@ -68,12 +71,12 @@ export function waitQuantile(wait: Wait, u: number): number {
   }
 }
 
-/** The election timeout as it is configured. A wait of ticks can end up to one tick sooner. */
+/** Returns the configured election timeout. A tick-based wait can end up to one tick sooner. */
 export function configuredTimeoutMs({ follower }: ElectionRules): number {
   return follower.kind === 'ticks' ? follower.min * follower.tickMs : waitQuantile(follower, 0);
 }
 
-/** From any moment until the next look, when looks come every `minMs` to `maxMs`: a quantile of the residual wait. */
+/** Returns the `u`-quantile of the time from a random instant to the next poll, with polls `minMs` to `maxMs` apart. */
 function untilNextLook(minMs: number, maxMs: number, u: number): number {
   const passed = (u * (minMs + maxMs)) / 2;
   const widthMs = maxMs - minMs;
@@ -82,9 +85,9 @@ function untilNextLook(minMs: number, maxMs: number, u: number): number {
 }
 
 /**
- * When a wait is over that began at `fromMs`.
+ * Samples the end time of a wait that began at `fromMs`.
  *
- * @param phase where in a tick the server's clock stands at time 0, 0 to 1
+ * @param phase offset of the server's ticks from time 0, as a fraction of a tick
  */
 export function waitEndsMs(wait: Wait, fromMs: number, phase: number, random: () => number): number {
   if (wait.kind !== 'ticks') return fromMs + waitQuantile(wait, random());
@@ -93,10 +96,10 @@ export function waitEndsMs(wait: Wait, fromMs: number, phase: number, random: ()
   return (Math.floor(fromMs / tickMs - phase + ROUNDING) + phase + ticks) * tickMs;
 }
 
-/** A server that waits from one of its own ticks must not find that tick ahead of it. */
+/** Tolerance that keeps floating-point error from placing a time exactly on a tick just before that tick. */
 const ROUNDING = 1e-9;
 
-/** The rules of the lab's own nodes with this timing. */
+/** Returns the election rules of the built-in nodes for a timing. */
 export function labElections(timing: Timing): ElectionRules {
   const {
     electionTimeoutMinMs: minMs,
@@ -115,8 +118,8 @@ export function labElections(timing: Timing): ElectionRules {
 }
 
 /**
- * The nearest that the lab's own nodes can do: an even range from the last heartbeat. For one that looks, it is the
- * range whose density begins the same, which decides who is first and whether votes split, with nearly the same mean.
+ * Approximates a system's rules with a uniform timeout range for the built-in nodes. For a polling follower, the range
+ * has the same initial density, which determines split votes, and nearly the same mean.
  */
 export function nearestTiming(rules: ElectionRules): Timing {
   const { heartbeatMs, heartbeatsApart = false, follower, preVote, refuses } = rules;
@@ -124,7 +127,7 @@ export function nearestTiming(rules: ElectionRules): Timing {
     follower.kind === 'looks'
       ? follower.silentMs + (follower.everyMinMs + follower.everyMaxMs) / 2
       : waitQuantile(follower, 1);
-  // The lab's followers hear their leader together: what sets them apart must be in the range.
+  // Built-in followers receive heartbeats simultaneously, so model staggered heartbeats by widening the range.
   const apartMs = heartbeatsApart ? heartbeatMs / 2 : 0;
   return {
     electionTimeoutMinMs: waitQuantile(follower, 0) - apartMs,

@@ -20,11 +20,11 @@ import {
   type Version,
 } from './version';
 
-/** server/embed/config.go: an election timeout is at least so many heartbeat intervals. */
+/** Minimum election timeout that etcd accepts, in heartbeat intervals (server/embed/config.go). */
 const LEAST_TICKS = 5;
-/** server/embed/config.go, maxElectionMs. */
+/** Maximum election timeout that etcd accepts (maxElectionMs in server/embed/config.go). */
 const LONGEST_ELECTION_TIMEOUT_MS = 50_000;
-/** CHANGELOG-3.4.md and CHANGELOG-3.5.md. */
+/** The etcd versions that added --pre-vote and made it the default (CHANGELOG-3.4.md, CHANGELOG-3.5.md). */
 const PRE_VOTE_FLAG_SINCE: Version = [3, 4];
 const PRE_VOTE_DEFAULT_SINCE: Version = [3, 5];
 
@@ -38,7 +38,10 @@ interface EtcdKeys extends EtcdTiming {
 const etcdPreVote = (version: Version | null, set?: boolean): PreVote =>
   preVoteOf('etcd', PRE_VOTE_DEFAULT_SINCE, version, set);
 
-/** As in flags and files, Ansible, Helm, kOps, embed.Config and text logs; then in the environment; then in PD. */
+/**
+ * Patterns for the names of each etcd option, by precedence: first as in flags, files, Ansible, Helm, kOps,
+ * embed.Config and text logs, then as environment variables. The last three options are those of TiKV's PD.
+ */
 const NAMES = {
   'heartbeat-interval': [
     'heartbeat-interval|etcd_heartbeat_interval|heartbeatInterval|TickMs|heartbeat(?= = \\d+ms)',
@@ -55,8 +58,8 @@ const NAMES = {
 };
 
 /**
- * The heartbeat interval is the tick, and election-timeout ÷ heartbeat-interval, rounded down, the number E of ticks. A
- * server stands after E to 2E − 1 of its own ticks, and ignores requests for votes for E.
+ * Returns etcd's election rules. A tick is one heartbeat interval, and E is election-timeout in ticks, rounded down. A
+ * server campaigns after E to 2E − 1 of its own ticks, and ignores vote requests for E ticks.
  */
 function elections({ heartbeatIntervalMs, electionTimeoutMs, preVote }: EtcdKeys): ElectionRules {
   const ticks = Math.floor(electionTimeoutMs / heartbeatIntervalMs);
@@ -91,7 +94,7 @@ function nearest({ timeoutMs, heartbeatMs }: WantedTiming, profiles: readonly Et
   return { heartbeatIntervalMs, electionTimeoutMs: ticks * heartbeatIntervalMs };
 }
 
-/** @param version null: a current one */
+/** Returns the system definition for an etcd deployment. A null `version` means a current release. */
 export function etcdDefinition(
   deployment: Deployment,
   version: Version | null = null,
@@ -180,13 +183,13 @@ export function etcdVariant(given: KeysInText, deployment: Deployment): Variant<
   };
 }
 
-/** Versions after 3.5 elect as 3.5 does. */
+/** Returns the etcd version bundled with a Kubernetes release, capped at 3.5: later versions elect the same way. */
 function bundledWith(kubernetes: Version): Version {
   if (isBefore(kubernetes, [1, 17])) return [3, 3];
   return isBefore(kubernetes, [1, 22]) ? [3, 4] : [3, 5];
 }
 
-/** Takes the timing from OpenShift's hardware speed, and says so. */
+/** Infers the timing in `given` from OpenShift's hardware speed profile. Returns notes for the user. */
 function applyProfile(given: KeysInText, { profiles, note }: Deployment): string[] {
   if (profiles === undefined || given.find('election-timeout') !== undefined) return [];
   const name = /hardware ?speed\\?["']?:[ \t]*\\?["']?(\w+)/i.exec(

@@ -8,33 +8,33 @@ export interface EtcdTiming {
 type Option = 'heartbeat-interval' | 'election-timeout' | 'pre-vote';
 export type Options = readonly (readonly [name: Option, value: number | boolean])[];
 
-/** A way to run etcd: a distribution, or a syntax of etcd's own. What is absent is as in plain etcd. */
+/** A way to run etcd: a distribution, or one of etcd's configuration syntaxes. Omitted fields follow plain etcd. */
 export interface Deployment {
-  /** Of a distribution. */
+  /** The distribution's name. Undefined for plain etcd. */
   readonly name?: string;
-  /** Matches the texts that configure it, including those that `write` returns. */
+  /** Pattern that identifies this deployment's configuration text, including the output of `write`. */
   readonly sign: RegExp;
   readonly defaults?: EtcdTiming;
   readonly place: string;
   readonly rollout?: string;
   readonly optionNames?: Readonly<Partial<Record<Option, string>>>;
-  /** It has no switch for PreVote. */
+  /** True if the deployment has no option to change PreVote. */
   readonly keepsPreVote?: boolean;
-  /** The only timings that it accepts, by name, shortest first. */
+  /** The only timings that the deployment accepts, by profile name, shortest first. */
   readonly profiles?: Readonly<Record<string, EtcdTiming>>;
   readonly note?: string;
-  /** Matches a configuration with which it runs no etcd of its own. */
+  /** Matches a configuration in which the deployment uses an external datastore instead of its own etcd. */
   readonly withoutEtcd?: RegExp;
   write(options: Options, profile: string | undefined): string;
 }
 
 export const ETCD_DEFAULTS: EtcdTiming = { heartbeatIntervalMs: 100, electionTimeoutMs: 1000 };
-/** k3s-io/k3s pkg/etcd/etcd.go, which RKE2 shares; rancher/rke cluster/defaults.go. */
+/** Default etcd timing of k3s and RKE2 (k3s-io/k3s pkg/etcd/etcd.go) and RKE (rancher/rke cluster/defaults.go). */
 const RANCHER_DEFAULTS: EtcdTiming = { heartbeatIntervalMs: 500, electionTimeoutMs: 5000 };
 
 type Line = (name: Option, value: number | boolean) => string;
 
-/** One entry per option, nested in YAML under `path`. */
+/** Returns a function that formats one entry per option, nested in YAML under `path`. */
 function lines(line: Line, ...path: string[]): (options: Options) => string {
   const indented = (text: string, depth: number): string => text.replaceAll(/^/gm, '  '.repeat(depth));
   return (options) =>
@@ -82,7 +82,7 @@ const PD_NAMES = {
 };
 const pdValue = (value: number | boolean): string =>
   typeof value === 'number' ? `"${value}ms"` : String(value);
-/** tikv/pd server/config/config.go. */
+/** Deployment fields for the etcd embedded in TiKV's Placement Driver (tikv/pd server/config/config.go). */
 const PD = {
   name: 'PD',
   defaults: { heartbeatIntervalMs: 500, electionTimeoutMs: 3000 },
@@ -99,14 +99,14 @@ const KUBEADM = {
     'On one control plane node at a time, run kubeadm init phase etcd local --config FILE, and wait until etcd is healthy.',
 };
 
-/** The first match wins. */
+/** Distributions that bundle etcd, in detection order: the first whose `sign` matches is used. */
 const DISTRIBUTIONS: readonly Deployment[] = [
   RKE2,
   K3S,
   {
     name: 'OpenShift',
     sign: /operator\.openshift\.io|openshift-etcd|control ?plane ?hardware ?speed/i,
-    // openshift/cluster-etcd-operator pkg/hwspeedhelpers/hwhelper.go, pkg/etcdenvvar/etcd_env.go
+    // Source: openshift/cluster-etcd-operator pkg/hwspeedhelpers/hwhelper.go, pkg/etcdenvvar/etcd_env.go
     profiles: { Standard: ETCD_DEFAULTS, Slower: { heartbeatIntervalMs: 500, electionTimeoutMs: 2500 } },
     keepsPreVote: true,
     place: 'a shell with oc',
@@ -187,7 +187,10 @@ export const FLAGS: Deployment = {
 
 const GO_FIELDS = { 'heartbeat-interval': 'TickMs', 'election-timeout': 'ElectionMs', 'pre-vote': 'PreVote' };
 
-/** etcd rejects an option that is both a flag and a variable, and ignores both if it has a file: keep the user's form. */
+/**
+ * Configuration syntaxes of plain etcd. Output keeps the user's syntax, because etcd rejects an option set as both a
+ * flag and a variable, and ignores both if it has a configuration file.
+ */
 const SYNTAXES: readonly Deployment[] = [
   {
     sign: /^[ \t]*- ["']?--[a-z]/m,
@@ -249,7 +252,7 @@ const SYNTAXES: readonly Deployment[] = [
 
 const TIMING = /election[-_]?timeout|heartbeat[-_]?interval/i;
 
-/** Records a problem in `given` if the deployment runs no etcd. */
+/** Detects the deployment that a text configures. Records a problem in `given` if it runs no etcd of its own. */
 export function deploymentIn(given: KeysInText): Deployment {
   const deployment = matchingDeployment(given);
   if (deployment.withoutEtcd?.test(given.active) === true) {

@@ -10,11 +10,11 @@ import {
   type Version,
 } from './version';
 
-/** config.go, ValidateConfig: shorter timeouts are refused, and so are shorter leases. */
+/** The shortest timeout or lease that hashicorp/raft accepts (config.go, ValidateConfig). */
 const SHORTEST_TIMEOUT_MS = 5;
-/** replication.go: the leader's heartbeats come every one to two tenths of HeartbeatTimeout; this is their mean. */
+/** Mean heartbeat interval as a fraction of HeartbeatTimeout. Intervals range from 0.1 to 0.2 (replication.go). */
 const MEAN_HEARTBEAT_SHARE = 0.15;
-/** config.go, DefaultConfig: LeaderLeaseTimeout as a share of HeartbeatTimeout. */
+/** Default LeaderLeaseTimeout as a fraction of HeartbeatTimeout (config.go, DefaultConfig). */
 const LEASE_SHARE = 0.5;
 const NAME = 'hashicorp/raft';
 const PRE_VOTE_SINCE: Version = [1, 7];
@@ -25,7 +25,10 @@ export interface HashicorpKeys {
   readonly leaderLeaseTimeoutMs: number;
 }
 
-/** Followers look every T to 2T whether there was a heartbeat within T, and vote for nobody until they find none. */
+/**
+ * Returns hashicorp/raft's election rules. With T = HeartbeatTimeout, a follower checks every T to 2T for a heartbeat
+ * in the last T, and refuses to vote until a check fails.
+ */
 export function hashicorpElections(keys: HashicorpKeys, preVote: boolean): ElectionRules {
   const { heartbeatTimeoutMs, electionTimeoutMs, leaderLeaseTimeoutMs } = keys;
   return {
@@ -46,7 +49,7 @@ export function hashicorpElections(keys: HashicorpKeys, preVote: boolean): Elect
   };
 }
 
-/** No switch gives PreVote to a version that lacks it. */
+/** Determines whether PreVote is on. The `disabled` option is ignored for versions that predate PreVote. */
 export function hashicorpPreVote(
   product: string,
   since: Version,
@@ -72,7 +75,7 @@ export const HASHICORP_SOURCES = [
 export const HASHICORP_NOTE =
   'A heartbeat does not reset the timer: every T to 2T, a server checks whether it heard from the leader within T, and it refuses to vote until its own check fails. The timeout that completes a majority therefore decides, not the first: with five servers, the median outage is 1.85 T and p99 is 2.6 T.';
 
-/** hashicorp/raft, the library in Consul, Nomad, Vault and others: Go durations; whole milliseconds are written. */
+/** Model of hashicorp/raft, used by Consul, Nomad and Vault. Parses Go durations and writes whole milliseconds. */
 export const hashicorpRaft = defineSystem<HashicorpKeys>({
   id: 'hashicorp-raft',
   name: NAME,
@@ -88,7 +91,7 @@ export const hashicorpRaft = defineSystem<HashicorpKeys>({
   rollout:
     'Restart one server at a time, the leader last, after transferring leadership (LeadershipTransfer).',
   defaultKeys: { heartbeatTimeoutMs: 1000, electionTimeoutMs: 1000, leaderLeaseTimeoutMs: 500 },
-  // Go's durations are nanoseconds.
+  // A Go duration without a unit is in nanoseconds.
   bareMs: 1e-6,
   ...forVersion(null, hashicorpPreVote(NAME, PRE_VOTE_SINCE, null, undefined)),
   variant(given) {

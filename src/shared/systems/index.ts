@@ -31,7 +31,7 @@ export const systemIdSchema = z.enum([
 ]);
 export type SystemId = z.infer<typeof systemIdSchema>;
 
-/** Every system whose settings the lab can read and write. */
+/** Every system whose configuration the lab can parse and generate. */
 export const SYSTEMS: Readonly<Record<SystemId, RaftSystem>> = {
   etcd,
   k3s,

@@ -2,14 +2,16 @@ import { exactly } from './elections';
 import { defineSystem, notValidated } from './system';
 import { modelledSince, versionIn } from './version';
 
-/** KafkaRaftClient.java, MAX_FETCH_WAIT_MS: the leader answers an idle fetch after this; it cannot be set. */
+/**
+ * How long the leader holds an idle fetch before replying. Not configurable (KafkaRaftClient.java, MAX_FETCH_WAIT_MS).
+ */
 const FETCH_WAIT_MS = 500;
-/** KIP-1236: a fetch timeout under two such waits would depose leaders that are well. */
+/** A fetch timeout shorter than two idle fetches would depose healthy leaders (KIP-1236). */
 const SHORTEST_FETCH_TIMEOUT_MS = 2 * FETCH_WAIT_MS;
-/** LeaderState.java, CHECK_QUORUM_TIMEOUT_FACTOR: a leader resigns without fetches for so many fetch timeouts. */
+/** Number of fetch timeouts without fetches before a leader resigns (LeaderState.java, CHECK_QUORUM_TIMEOUT_FACTOR). */
 const RESIGNS_AFTER = 1.5;
 
-/** Each is set as a property or as a container's variable. */
+/** Patterns that detect ZooKeeper or KRaft mode, set either as a property or as a container's environment variable. */
 const ZOOKEEPER = /^[^#\n]*(?<![a-z])zookeeper[._]connect\s*[:=]/im;
 const KRAFT = /^[^#\n]*(?<![a-z])(?:process[._]roles|controller[._]quorum)\b/im;
 
@@ -19,8 +21,8 @@ interface KafkaKeys {
 }
 
 /**
- * Kafka's controllers (KRaft): they fetch from their leader instead of being sent heartbeats, and the timeout since the
- * last fetch that succeeded has no randomness. What sets controllers apart is the phase of their fetches.
+ * Model of Kafka's KRaft controllers. They fetch from the leader instead of receiving heartbeats. The fetch timeout is
+ * not randomised, so controllers differ only in the phase of their fetches.
  */
 export const kafka = defineSystem<KafkaKeys>({
   id: 'kafka',
@@ -53,7 +55,7 @@ export const kafka = defineSystem<KafkaKeys>({
   }),
   nearest({ timeoutMs }) {
     const fetchTimeoutMs = Math.max(SHORTEST_FETCH_TIMEOUT_MS, Math.ceil(timeoutMs));
-    // As installed: half the fetch timeout.
+    // The election timeout is half the fetch timeout, as in Kafka's defaults.
     return { fetchTimeoutMs, electionTimeoutMs: Math.round(fetchTimeoutMs / 2) };
   },
   text: ({ fetchTimeoutMs, electionTimeoutMs }) =>

@@ -4,47 +4,47 @@ import { valueAtStart } from './valueInText';
 import { withoutComments } from './withoutComments';
 
 /**
- * The number behind a key, in ms where it has a unit of time, and 1 or 0 for a switch; `otherwise` where the key is not
- * there, NaN where it has no number.
+ * Looks up a key's numeric value: in ms if it has a time unit, and 1 or 0 for a boolean. Returns `otherwise` if the key
+ * is absent, and NaN if its value is not numeric.
  */
 export type NumberAt = (key: string, otherwise: number) => number;
 
-/** No part of a longer name, nor of `${NAME}`. Dashes of a flag may stand before it. */
+/** Pattern that precedes a key: allows a flag's dashes, but not a longer name or `${NAME}` around the key. */
 const BEFORE = String.raw`(?<![\w$-]|\$\{)-{0,2}`;
-/** What stands between a key and its value: */
+/** Pattern for the separator between a key and its value. */
 const BETWEEN = [
-  // `key=5`, `"key": 5`, `key := 5`, `'key' => 5`
+  // Matches `key=5`, `"key": 5`, `key := 5` and `'key' => 5`.
   String.raw`\\?["'\x60]?\s*(?::=|=>|=(?!=)|:(?![:=]))`,
-  // `key 5 6` and the same on two lines: rpk prints the value before and the new one, and answers beneath a question
+  // Match rpk output: `key 5 6` (the old value, then the new one), or a value on the line below its key.
   String.raw`[ \t]+\d+[ \t]+(?=\d+[ \t]*$)`,
   String.raw`[ \t]*\r?\n(?=\d+[ \t]*$)`,
-  // `key is 5`
+  // Matches `key is 5` and `key to 5`.
   String.raw`["']?[ \t]+(?:is|to)[ \t]+(?=\d)`,
-  // `--key 5`, `set key 5`
+  // Matches `--key 5` and `set key 5`.
   String.raw`["']?[ \t]+(?=\\?["']?[$\d.])`,
-  // `"--key", "5"`, `{key, 5}`
+  // Matches `"--key", "5"` and `{key, 5}`.
   String.raw`["']?\s*,\s*(?=["']?\d)`,
-  // `key *= 2` and `key, other = 2, 3`, whose values are not read
+  // Matches `key *= 2` and `key, other = 2, 3`, so that their values are reported as unreadable.
   String.raw`\s*(?=[*/+-]=|,[ \t]*[\w.]+[ \t]*:?=[^=])`,
-  // `name: key` and `value: 5`, on two lines or one
+  // Matches `name: key` followed by `value: 5`, on the same line or the next.
   String.raw`["']?\s*,?\s*["']?(?:variable-)?value["']?\s*[:=]`,
 ].join('|');
 
-/** A mistyped assignment, such as `KEY==5000`, `key::5` or `key -> 5`. With blanks, `==` is a comparison in code. */
+/** Matches a mistyped assignment such as `KEY==5000`, `key::5` or `key -> 5`, but not a comparison in code. */
 const UNREADABLE = String.raw`["']?(?:==|[ \t]*(?:::|->|[~;＝：]|==(?=[ \t]*["']?\d\w*["']?[ \t]*$))[ \t]*["']?(?=\d))`;
 
 const MAX_NAME_LENGTH = 200;
 
 export interface KeySyntax {
-  /** Patterns for all names of a key, by precedence. A key without an entry has only its own name. */
+  /** Regex patterns for each key's alternative names, by precedence. A key without an entry matches its own name. */
   readonly names?: Readonly<Record<string, readonly string[]>>;
-  /** What a number without a unit counts, ms: 1 where this is left out. */
+  /** The unit of a number written without one, in ms. Defaults to 1. */
   readonly bareMs?: number;
 }
 
 /**
- * Numbers by their keys in what people have: flags, environments, files with a key a line, code, logs. Records which of
- * the requested keys were found.
+ * Extracts numeric settings by key from free-form text: flags, environment variables, configuration files, code or
+ * logs. Records which of the requested keys were found.
  */
 export class KeysInText {
   readonly text: string;
@@ -53,17 +53,17 @@ export class KeysInText {
   readonly isLog: boolean;
   readonly read = new Set<string>();
   readonly defaulted = new Set<string>();
-  /** What is wrong with a requested key; null where nothing is. */
+  /** The first error found in a requested key, or null if there is none. */
   problem: string | null = null;
   readonly #sections: readonly string[];
   readonly #syntax: KeySyntax;
   readonly #inferred = new Map<string, number>();
-  /** NaN while a name is being looked up: it may not stand for itself. */
+  /** Cache of resolved variables. An entry is NaN during its own lookup, which breaks circular references. */
   readonly #variables = new Map<string, number>();
 
   /**
-   * @param sections parts of the text that are about one thing each: in one the last of several values holds; different
-   *   values in two are a contradiction
+   * @param sections independent parts of the text, such as one per server. Within a section the last value of a key
+   * wins; different values in two sections are an error.
    */
   constructor(text: string, sections: readonly string[], syntax: KeySyntax) {
     this.text = squeezed(text);
@@ -81,7 +81,7 @@ export class KeysInText {
     return value ?? otherwise;
   };
 
-  /** As `numberAt`, for a key without a default. */
+  /** Returns a key's numeric value, or undefined if the text does not set it. */
   find(key: string): number | undefined {
     for (const names of this.#syntax.names?.[key] ?? [namesOf(key)]) {
       const found = this.#valuesOf(names);
@@ -100,7 +100,7 @@ export class KeysInText {
     return undefined;
   }
 
-  /** A flag without a value is on. */
+  /** Returns a boolean option's value, or undefined if it is absent. A flag without a value is true. */
   switchAt(key: string): boolean | undefined {
     const value = this.find(key);
     if (value !== undefined) return value !== 0;
@@ -109,12 +109,12 @@ export class KeysInText {
     return true;
   }
 
-  /** Gives `numberAt` a value that follows from something else in the text. */
+  /** Sets the value that `numberAt` returns for a key, when it is implied by something else in the text. */
   infer(key: string, value: number): void {
     this.#inferred.set(key, value);
   }
 
-  /** One for each section that has any of the names. */
+  /** Returns the last match from each section that contains one of the names. */
   #valuesOf(names: string): { readonly name: string; readonly value: number }[] {
     const pattern = new RegExp(`${BEFORE}(${names})(?:${BETWEEN})`, 'gm');
     const unreadable = new RegExp(`${BEFORE}(${names})(?:${UNREADABLE})`, 'm');
@@ -141,7 +141,7 @@ export class KeysInText {
   };
 }
 
-/** Shortens very long runs of white space, on which many patterns take quadratic time. Line starts are kept. */
+/** Shortens very long runs of white space, on which many patterns take quadratic time. Keeps line starts. */
 function squeezed(text: string): string {
   return text.replaceAll(
     /\s{201,}/g,
@@ -150,8 +150,8 @@ function squeezed(text: string): string {
 }
 
 /**
- * A key as a pattern. One with dots may be an environment variable, as containers take it:
- * `controller.quorum.fetch.timeout.ms` is KAFKA_CONTROLLER_QUORUM_FETCH_TIMEOUT_MS.
+ * Returns a regex pattern for a key. A dotted key also matches its container environment variable:
+ * `controller.quorum.fetch.timeout.ms` matches KAFKA_CONTROLLER_QUORUM_FETCH_TIMEOUT_MS.
  */
 export function namesOf(key: string): string {
   if (!key.includes('.')) return key;

@@ -1,19 +1,19 @@
 import type { ClusterSettings } from '../cluster/settings';
 
-/** How the lab runs a system's own servers. Flags, files, sweeps and the window are all checked against this. */
+/** How the lab runs a third-party system's servers. Flags, files, sweeps and the UI are validated against it. */
 export interface LabProfile {
-  /** The configuration that the lab starts from; empty: the system's current defaults. */
+  /** The configuration text that the lab starts from. Empty means the system's current defaults. */
   readonly defaults: string;
-  /** Said when the user does not choose PreVote, if those defaults differ from the current ones in it. */
+  /** Note shown if the user leaves PreVote unset and the lab's default differs from that of current releases. */
   readonly preVoteNote?: string;
-  /** The lab's settings in the system's own configuration. */
+  /** Formats the lab's cluster settings in the system's own configuration syntax. */
   readonly text: (settings: ClusterSettings) => string;
   /** Commands per second unless the user chooses a load. */
   readonly loadPerSecond: number;
-  /** It begins a write only when the one before is committed. */
+  /** True if the system starts a write only after the previous one has committed. */
   readonly writesOneByOne?: boolean;
-  /** How the names of its log's files end; absent: the lab cannot slow its disk. */
+  /** File name suffix of the system's log files. Undefined if the lab cannot slow the system's disk writes. */
   readonly logSuffix?: string;
-  /** Settings that the system decides itself, and why. */
+  /** Settings that the user cannot change for this system, each with the reason. */
   readonly fixed: Partial<Record<keyof ClusterSettings, string>>;
 }

@@ -12,13 +12,13 @@ const LOG_LINE = new RegExp(
     String.raw`^(?:[IWEC] \| )?(?:etcdserver|etcdmain|rafthttp|embed|wal|raft|consul|nomad): [a-z]+ `,
     String.raw`^[ \t]*${SOURCE}(?:TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL)[ \t]+[^\s=:]+ \S`,
     String.raw`\blevel=\w+ (?:[^\s=]+=\S+ ){0,20}msg=`,
-    // The banner of a HashiCorp agent.
+    // The startup banner of a HashiCorp agent.
     '^==> (?:Starting )?(?:Consul|Nomad|Vault) ',
-    // JSON, and Prometheus metrics.
+    // JSON log lines and Prometheus metrics.
     String.raw`"(?:msg|@message)\\?": ?\\?"`,
     String.raw`^# TYPE \w+ (?:counter|gauge|histogram|summary)`,
   ].join('|'),
 );
 
-/** A log shows only some settings, so a missing one need not have its default. */
+/** Whether a line looks like log output. Logs show only some settings, so a missing one may not have its default. */
 export const isLogLine = (line: string): boolean => LOG_LINE.test(line);

@@ -17,12 +17,12 @@ export const LAB_PROFILES: Readonly<Record<MeasuredSystem, LabProfile>> = {
   ovsdb: OVSDB_IN_LAB,
 };
 
-/** What a cluster of this system has where nothing else is said. */
+/** Returns the default cluster settings for a measured system. */
 export function usualSettings(system: MeasuredSystem): ClusterSettings {
   return settingsWith(system, required(SYSTEMS[system].read(LAB_PROFILES[system].defaults)));
 }
 
-/** What a cluster of this system has with these of its keys. */
+/** Returns a measured system's default cluster settings, with the timing taken from the given election rules. */
 export function settingsWith(
   system: MeasuredSystem,
   { elections }: Pick<SystemSetting, 'elections'>,
@@ -31,7 +31,7 @@ export function settingsWith(
   return withElections(system, settings, elections);
 }
 
-/** What these settings come to in the system's own keys, or why it does not take them. */
+/** Translates cluster settings into the system's own configuration, or returns why the system rejects them. */
 export function systemSetting(system: MeasuredSystem, settings: ClusterSettings): SystemSetting | Problem {
   const known = SYSTEMS[system];
   const { text, fixed } = LAB_PROFILES[system];
@@ -43,8 +43,8 @@ export function systemSetting(system: MeasuredSystem, settings: ClusterSettings)
 }
 
 /**
- * The same, or an error that says what the system takes.
- * @throws LabError `bad-argument`
+ * Validates cluster settings for a system, and returns them as the system would apply them.
+ * @throws LabError `bad-argument` if the system rejects the settings; the message describes what it accepts
  */
 export function requireSystemHas(system: MeasuredSystem, settings: ClusterSettings): ClusterSettings {
   required(systemSetting(system, settings));
@@ -52,8 +52,8 @@ export function requireSystemHas(system: MeasuredSystem, settings: ClusterSettin
 }
 
 /**
- * A cluster's settings as this system has them. The shortest election timeout is the system's key for it; the longest is
- * what the system makes of that, whatever the settings say. Where it has no keys, its constants are taken.
+ * Returns cluster settings as the system would apply them. The maximum election timeout is derived from the minimum,
+ * and values that the system cannot configure become its constants. Rejected settings are returned unchanged.
  */
 export function asSystemHasThem(system: MeasuredSystem, settings: ClusterSettings): ClusterSettings {
   const setting = systemSetting(system, settings);
@@ -61,7 +61,7 @@ export function asSystemHasThem(system: MeasuredSystem, settings: ClusterSetting
   const isChosen = !('electionTimeoutMinMs' in LAB_PROFILES[system].fixed);
   return {
     ...withElections(system, settings, setting.elections),
-    // etcd rounds it down to whole ticks, but the user's value is the one that it is started with.
+    // Keep the user's minimum timeout: etcd is started with that value, although it rounds it down to whole ticks.
     ...(isChosen && { electionTimeoutMinMs: settings.electionTimeoutMinMs }),
   };
 }

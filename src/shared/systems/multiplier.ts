@@ -9,13 +9,13 @@ import type { KeysInText } from './keysInText';
 import type { SystemDefinition, Variant } from './system';
 import { formatVersion, isBefore, versionIn, withoutPreVote, type PreVote, type Version } from './version';
 
-/** The largest that Consul and Nomad accept. */
+/** The largest raft_multiplier that Consul and Nomad accept. */
 const LARGEST_MULTIPLIER = 10;
-/** The library's timeouts, at a multiplier of 1. */
+/** The election timeout and leader lease of hashicorp/raft at a multiplier of 1. */
 export const TIMEOUT_MS = 1000;
 export const LEASE_MS = 500;
 const NS_PER_MS = 1e6;
-/** In the banner that an agent prints at startup, and in `vault status`. */
+/** Matches the label before the version in an agent's startup banner and in `vault status`. */
 const VERSION_LABEL = String.raw`(?:^ {6,}Version: |^Version {2,})`;
 
 interface Keys {
@@ -36,7 +36,7 @@ export interface Product extends Pick<
   readonly preVoteSince: Version;
   /** The setting that disables PreVote. */
   readonly preVoteSwitch?: string;
-  /** Matches its configuration, and no other product's. */
+  /** Pattern that matches this product's configuration and no other product's. */
   readonly sign?: RegExp;
 }
 
@@ -46,7 +46,11 @@ interface Installation {
   readonly isJson: boolean;
 }
 
-/** @param similar products whose files look like this one's, but have other defaults */
+/**
+ * Returns the system definition for a product that scales hashicorp/raft's timeouts by a multiplier.
+ *
+ * @param similar products whose files look like this product's, but have different defaults
+ */
 export function multiplierSystem(product: Product, similar: readonly Product[] = []): SystemDefinition<Keys> {
   const preVote = hashicorpPreVote(product.name, product.preVoteSince, null, undefined);
   return {
@@ -83,7 +87,7 @@ function variantOf(product: Product, given: KeysInText): Variant<Keys> {
   };
 }
 
-/** In HCL that has the key's block. A key alone is taken to be in its place. */
+/** Whether HCL text has the key's block but sets the key outside it. False if the text has no such block. */
 function isOutsideBlock({ key, block }: Product, text: string): boolean {
   const blocks = [...text.matchAll(new RegExp(String.raw`^[ \t]*${block.join(' +"')}"? *\{`, 'gm'))];
   if (blocks.length === 0 || !new RegExp(String.raw`^[ \t]*${key} *=`, 'm').test(text)) return false;
@@ -110,7 +114,7 @@ function definitionOf(product: Product, installation: Installation): SystemDefin
     slowDisk: HASHICORP_SLOW_DISK,
     needs: `a whole ${key} ${acceptsAnyMultiplier ? 'of 1 or more' : `from 1 to ${LARGEST_MULTIPLIER}`}`,
     names: {
-      // With the prefixes of Ansible roles, and in camel case.
+      // Also match the prefixed names in Ansible roles, and camel case.
       raft_multiplier: ['(?:(?:consul|nomad)_(?:performance_)?)?raft_multiplier|[rR]aftMultiplier'],
       performance_multiplier: ['(?:vault_(?:raft_)?)?performance_multiplier|performanceMultiplier'],
       raft_prevote_disabled: ['raft_prevote_disabled|RaftPreVoteDisabled'],

@@ -2,10 +2,10 @@ import type { LabProfile } from './labProfile';
 import { defineSystem } from './system';
 
 const WAIT = { kind: 'timer', minMs: 4000, maxMs: 9000 } as const;
-/** lostQuorumInterval, and how often the leader looks. */
+/** NATS's lostQuorumInterval, which is also how often the leader checks for a lost quorum. */
 const LOST_QUORUM_MS = 10_000;
 
-/** NATS JetStream: server/raft.go has constants, not settings. */
+/** Model of NATS JetStream, whose timing is hard-coded in server/raft.go. */
 export const nats = defineSystem<Record<string, never>>({
   id: 'nats',
   name: 'NATS JetStream',
@@ -54,7 +54,7 @@ export const nats = defineSystem<Record<string, never>>({
 });
 
 const NO_KEY = 'NATS has no setting for this.';
-/** Clients wait for those, not for the metadata leader that the lab measures. */
+/** The reason why NATS gets no client load: clients depend on stream leaders, not the metadata leader measured here. */
 const STREAMS = 'NATS streams have their own leaders.';
 
 export const NATS_IN_LAB: LabProfile = {

@@ -17,7 +17,7 @@ export const NOMAD: Product = {
   defaultMultiplier: 1,
   zeroIsDefault: true,
   preVoteSince: [1, 9],
-  // In Consul, `server` is a switch and not a block.
+  // A `server` block identifies Nomad: in Consul, `server` is a boolean.
   sign: /\bserver"?\s*(?:[:=]\s*)?\{\s*(?:[^{}]{0,500}\W)?(?:bootstrap_expect|raft_multiplier|enabled\s*=)|\b(?:heartbeat_grace|server_join)\b/,
   whyNot: (text) =>
     /^(?:client|job "[^"]*") \{/m.test(text) && !/\bserver"?\s*[:=]?\s*\{|raft_multiplier/.test(text)

@@ -1,11 +1,11 @@
 import type { KeysInText } from './keysInText';
 
-/** Settings that may come from somewhere else. */
+/** Matches directives that load settings from another file or source. */
 const INCLUDE = /\b(?:config-(?:file|dir)|ETCD_CONFIG_FILE|EnvironmentFile|env_file|envFrom|valueFrom)\b/;
-/** What a running server reports: `vault status`, `consul info`, `cluster/status`, `--version`, rows of `SHOW CONFIG`. */
+/** Matches a server's status output: `vault status`, `consul info`, `cluster/status`, `--version`, `SHOW CONFIG`. */
 const REPORT = /^(?:Sealed {2,}\w|raft:\n\t|Server ID: |Git SHA: |[| \t"]*(?:tikv|pd)[| \t",]+[\w.-]+:\d+)/m;
 
-/** Sentences on which of the requested settings a text has, and which it leaves to the defaults of `system`. */
+/** Returns sentences that list which requested settings the text sets, and which take the defaults of `system`. */
 export function originOf(given: KeysInText, system: string): string[] {
   if (given.text.trim() === '')
     return [`No configuration was given, so the defaults of ${system} are assumed.`];
@@ -25,7 +25,7 @@ export function originOf(given: KeysInText, system: string): string[] {
   return sentences;
 }
 
-/** The key in another spelling or an unknown syntax. */
+/** Finds a mention of the key in another spelling or an unsupported syntax, or returns undefined. */
 function similarTo(key: string, text: string): string | undefined {
   const words = key.split(/[-_.]|(?<=[a-z])(?=[A-Z])/).join('[-_. ]?');
   return new RegExp(String.raw`(?<![\w.-])[\w.-]{0,60}${words}[\w-]{0,20}`, 'i').exec(text)?.[0];

@@ -1,6 +1,6 @@
 /**
- * Keys that a system has besides those for its election timing, by the system's id. They tell whose text this is when it
- * leaves the timing as installed. Only names that no other system here has.
+ * Patterns for each system's keys unrelated to election timing, by system id. They identify a configuration that leaves
+ * the timing at its defaults, so each must be unique to one system.
  */
 const OTHER_KEYS: Readonly<Record<string, readonly string[]>> = {
   etcd: [
@@ -14,7 +14,7 @@ const OTHER_KEYS: Readonly<Record<string, readonly string[]>> = {
     'max-(?:wals|snapshots)',
     'pre-vote',
     'peer-transport-security',
-    // Not where a client, such as Patroni, names the servers that it connects to.
+    // Match `etcd`, except where a client such as Patroni lists the servers that it connects to.
     'etcd(?!:\\s+(?:hosts?|endpoints):)',
   ],
   k3s: ['(?:agent-)?token(?:-file)?', 'node-(?:name|ip|label|taint)', 'flannel-backend', 'kube[a-z-]+-arg'],
@@ -80,7 +80,7 @@ const OTHER_KEYS: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** Its program, as commands and paths end in: `/usr/bin/etcd`, `/var/lib/etcd`. */
+/** Pattern for each system's program name, as the last part of a path: `/usr/bin/etcd`, `/var/lib/etcd`. */
 const PROGRAMS: Readonly<Record<string, string>> = {
   etcd: 'etcd',
   consul: 'consul',
@@ -96,8 +96,8 @@ const PROGRAMS: Readonly<Record<string, string>> = {
 };
 
 /**
- * Is one of the system's other keys set here, be it in a comment, as files have them that are as installed? Its program
- * counts too: `etcd --name a`, `data_dir = "/opt/consul"`.
+ * Whether the text sets one of the system's non-timing keys, even in a comment, as default files often do. The program
+ * name also counts: `etcd --name a`, `data_dir = "/opt/consul"`.
  */
 export function hasOtherKeyOf(systemId: string, text: string): boolean {
   const names = OTHER_KEYS[systemId]?.join('|') ?? '(?!)';
@@ -107,7 +107,7 @@ export function hasOtherKeyOf(systemId: string, text: string): boolean {
   return new RegExp(`(?<![\\w.-])-{0,2}(?:${names})(?:${isSet}|${isVariable})|${path}`).test(text);
 }
 
-/** Patterns for an option that only limits the timing. A value without a unit, such as a variable, is passed over. */
+/** Returns name patterns for an option that only constrains the timing. They match only a value with a unit. */
 export function namesOfLimit(key: string): readonly string[] {
   return [String.raw`${key}(?=\W{1,20}\d[\d.]*[a-z])`];
 }
@@ -116,7 +116,7 @@ export function namesOfLimit(key: string): readonly string[] {
 const CONFIGURING_KIND =
   /^(?:Pod|StatefulSet|Deployment|DaemonSet|ConfigMap|Secret|Etcd|HelmRelease|Config|\w*(?:Cluster|ClusterConfig|ControlPlane)|(?:Cluster|Init|Join)Configuration|Kafka|Redpanda)(?:List)?$|^List$/;
 
-/** Is the text Kubernetes objects that only mention a system, such as its Endpoints or a webhook? */
+/** Whether the text is Kubernetes objects that cannot configure a server, such as Endpoints or a webhook. */
 export function isOtherObject(text: string): boolean {
   const kinds = [...text.matchAll(/^(?:kind| {2,4}"kind"): *["']?(\w+)/gm)].map(([, kind = '']) => kind);
   return (

@@ -2,7 +2,7 @@ import type { KeysInText } from './keysInText';
 import type { LabProfile } from './labProfile';
 import { defineSystem, type Variant } from './system';
 
-/** ovsdb/raft.c, ELECTION_RANGE_MSEC: a server waits up to this much longer than the election timer, ms. */
+/** Maximum random delay that a server adds to the election timer, ms (ovsdb/raft.c, ELECTION_RANGE_MSEC). */
 const RANGE_MS = 1000;
 /** Limits of cluster/change-election-timer, ms. */
 const SHORTEST_MS = 100;
@@ -17,7 +17,7 @@ const OVN_DATABASES = [
   { short: 'sb', name: 'OVN_Southbound' },
 ] as const;
 
-/** As ovs-appctl, ovn-ctl, ovn-kubernetes and Helm charts name the timer of one database. */
+/** Returns a pattern for one database's election timer as named by ovs-appctl, ovn-ctl, ovn-kubernetes and Helm. */
 const namesFor = ({ short, name }: (typeof OVN_DATABASES)[number]): string =>
   [
     String.raw`cluster/change-election-timer\s+${name}`,
@@ -26,7 +26,7 @@ const namesFor = ({ short, name }: (typeof OVN_DATABASES)[number]): string =>
     `${short}(?:Raft)?ElectionTimer`,
   ].join('|');
 
-/** OVSDB, the database of Open vSwitch and OVN, where it is clustered. */
+/** Model of clustered OVSDB, the database of Open vSwitch and OVN. */
 export const ovsdb = defineSystem<OvsdbKeys>({
   id: 'ovsdb',
   name: 'OVSDB',
@@ -47,7 +47,7 @@ export const ovsdb = defineSystem<OvsdbKeys>({
     'One command on the leader updates all servers. Each command can at most double the timer, so repeat it as needed.',
   maxGrowth: 2,
   names: {
-    // ovsdb-tool, ovs-appctl, cluster/status, the log, operators and charms
+    // The timer's names in ovsdb-tool, ovs-appctl, cluster/status, logs, operators and charms.
     'election-timer': [
       String.raw`(?:ovsdb-server-)?election[-_]timer|cluster/change-election-timer\s+[\w-]+|Election timer(?: changed from \d+)?|electionTimer|(?:OVN_)?(?:RAFT_)?ELECTION_TIMER`,
     ],
@@ -101,10 +101,10 @@ export const OVSDB_IN_LAB: LabProfile = {
   },
 };
 
-/** OpenShift's network operator and the ovn-central charm count seconds. */
+/** Matches the timer names that OpenShift's network operator and the ovn-central charm specify in seconds. */
 const MAY_BE_SECONDS = /OVN_[NS]B_RAFT_ELECTION_TIMER|ovsdb-server-election-timer/;
 
-/** OVN has two clusters. Of two timers the shorter is taken, as it is the first to expire. */
+/** Reads OVN-specific settings. If both of OVN's databases have a timer, uses the shorter, which expires first. */
 function variant(given: KeysInText): Variant<OvsdbKeys> {
   const [shorter, longer] = OVN_DATABASES.flatMap((database) => {
     const timer = given.find(`${database.short}-election-timer`);

@@ -2,11 +2,11 @@ import { NO_DELAY } from '../delays/distribution';
 import type { Retune } from '../cluster/settings';
 import { SYSTEMS } from '.';
 
-/** A known setting to start from. Applying one retunes the running cluster; it restarts nothing. */
+/** A named set of timing and network settings. Applying it retunes the running cluster without a restart. */
 export interface Preset {
   readonly id: string;
   readonly name: string;
-  /** One sentence: where it comes from and what it will show. */
+  /** One sentence on the preset's source and what it demonstrates. */
   readonly about: string;
   readonly change: Retune;
 }
@@ -89,7 +89,7 @@ export const PRESETS: readonly Preset[] = [
   },
 ];
 
-/** What known systems do as installed; the link delays and loss of the running cluster stay. */
+/** Presets with each known system's default timing. They leave the cluster's link delays and loss unchanged. */
 export const SYSTEM_PRESETS: readonly Preset[] = Object.values(SYSTEMS).map(
   ({ id, name, about, installed }) => ({
     id,

@@ -1,18 +1,18 @@
 import { namesOf } from './keysInText';
 import { defineSystem, notValidated } from './system';
 
-/** ra_server_proc.erl, election_timeout_action(long): this and the poll interval, drawn evenly, ms. */
+/** Maximum random time added to the poll interval, ms (ra_server_proc.erl, election_timeout_action(long)). */
 const LONG_SPREAD_MS = 1000;
-/** aten_emitter.erl: nodes tell each other that they live, ms. */
+/** Interval between the failure detector's heartbeats, ms (aten_emitter.erl). */
 const BEAT_MS = 100;
-/** The poll interval must see a beat or two. */
+/** Minimum poll interval, so that each poll sees at least one or two heartbeats. */
 const SHORTEST_POLL_MS = 2 * BEAT_MS;
 const KEY = 'raft.adaptive_failure_detector.poll_interval';
 
 /**
- * RabbitMQ's quorum queues (ra): no heartbeats of Raft's own. Erlang reports a process or connection that ends; a node
- * that falls silent is suspected by aten, which looks every poll interval; then the election timeout starts, of a poll
- * interval and up to a second.
+ * Model of RabbitMQ's quorum queues (ra), which send no Raft heartbeats. Erlang reports dead processes and closed
+ * connections, and the aten failure detector polls for silent nodes. The election timeout then lasts one poll interval
+ * plus up to a second.
  */
 export const rabbitmq = defineSystem<{ readonly pollIntervalMs: number }>({
   id: 'rabbitmq',
@@ -48,7 +48,7 @@ export const rabbitmq = defineSystem<{ readonly pollIntervalMs: number }>({
     const pollIntervalMs = numberAt(KEY, 5000);
     return pollIntervalMs > 0 ? { pollIntervalMs } : null;
   },
-  // advanced.config, which overrides rabbitmq.conf: `{aten, [{poll_interval, 1000}]}`
+  // advanced.config overrides rabbitmq.conf, so its syntax comes first: `{aten, [{poll_interval, 1000}]}`.
   names: { [KEY]: [String.raw`aten,\s*\[\s*(?:\{[^}]{0,500}\},\s*){0,50}\{poll_interval`, namesOf(KEY)] },
   inShort: ({ pollIntervalMs }, mark) => `${KEY} ${pollIntervalMs} ms${mark(KEY)}`,
   notes: [

@@ -1,7 +1,7 @@
 import { exactly } from './elections';
 import { defineSystem, notValidated } from './system';
 
-/** random/simple_time_jitter.h: the vote timer's intervals are longer than the timeout by up to this share of it. */
+/** Maximum jitter added to the vote timer, as a fraction of the election timeout (random/simple_time_jitter.h). */
 const JITTER_SHARE = 0.5;
 
 interface RedpandaKeys {
@@ -9,7 +9,7 @@ interface RedpandaKeys {
   readonly heartbeatIntervalMs: number;
 }
 
-/** Redpanda: cluster properties in whole milliseconds, changed on the running cluster. */
+/** Model of Redpanda, whose timing is set by cluster properties in whole milliseconds, without a restart. */
 export const redpanda = defineSystem<RedpandaKeys>({
   id: 'redpanda',
   name: 'Redpanda',

@@ -6,9 +6,11 @@ import { medianOf } from '../delays/delayTail';
 import { slowestLink } from '../delays/places';
 import { LAB_PROFILES } from './measured';
 
-/** Which settings, faults and kinds of experiment a system supports. `undefined` stands for the lab's own nodes. */
+/**
+ * Checks which settings, faults and experiment kinds a system supports. An undefined system means the built-in nodes.
+ */
 
-/** These need the lab's own code in a node: its timers, its clock or its configuration. */
+/** Settings and actions that only built-in nodes support, as they control a node's timers, clock or configuration. */
 const OWN_NODES = {
   paths: [
     'cluster.leaseReads',
@@ -34,14 +36,18 @@ const OWN_NODES = {
 };
 const DISK_PATHS = ['environment.persist', 'conditions.slowDisks'];
 
-/** A leader that is busy for more of its time hardly gets through what came while nobody led. */
+/** Maximum leader utilisation. Above it, a leader can hardly clear the backlog that builds up during an election. */
 const MOST_BUSY = 0.8;
 
 const unsupported = (system: MeasuredSystem): string =>
   `The lab does not support this for ${SYSTEMS[system].name}.`;
 const slowsDisk = (system: MeasuredSystem): boolean => LAB_PROFILES[system].logSuffix !== undefined;
 
-/** Why a setting cannot be chosen; null where it can. @param path in an experiment, such as `cluster.heartbeatMs` */
+/**
+ * Returns why a system does not support a setting, or null if it does.
+ *
+ * @param path the setting's path in an experiment, such as `cluster.heartbeatMs`
+ */
 export function whyNotSetAt(path: string, system: MeasuredSystem | undefined): string | null {
   if (system === undefined) return null;
   if (OWN_NODES.paths.includes(path) || (DISK_PATHS.includes(path) && !slowsDisk(system))) {
@@ -54,7 +60,7 @@ export function whyNotSet(setting: keyof ClusterSettings, system: MeasuredSystem
   return whyNotSetAt(`cluster.${setting}`, system);
 }
 
-/** Why this cannot be done to a cluster; null where it can. */
+/** Returns why a system does not support an action, or null if it does. */
 export function whyNotDone(type: Action['type'], system: MeasuredSystem | undefined): string | null {
   if (system === undefined) return null;
   return OWN_NODES.actions.has(type) || (type === 'slowDisk' && !slowsDisk(system))
@@ -62,13 +68,15 @@ export function whyNotDone(type: Action['type'], system: MeasuredSystem | undefi
     : null;
 }
 
-/** Why experiments of this kind cannot run; null where they can. */
+/** Returns why a system does not support an experiment kind, or null if it does. */
 export function whyNotKind(kind: string, system: MeasuredSystem | undefined): string | null {
   if (kind === 'leader-removal') return whyNotDone('removeLeader', system);
   return kind === 'workload' ? whyNotSet('clientLoadPerSecond', system) : null;
 }
 
-/** Why members cannot keep up with the load, so that no trial would begin; null where nothing says so. */
+/**
+ * Returns why a system cannot sustain the client load, so that no trial would start, or null if no limit is exceeded.
+ */
 export function whyOverloaded(system: MeasuredSystem | undefined, settings: ClusterSettings): string | null {
   if (system === undefined || LAB_PROFILES[system].writesOneByOne !== true) return null;
   const roundTripMs = 2 * medianOf(slowestLink(settings));

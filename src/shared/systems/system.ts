@@ -4,38 +4,39 @@ import { KeysInText, type KeySyntax, type NumberAt } from './keysInText';
 import { originOf } from './origin';
 import { hasOtherKeyOf, isOtherObject } from './otherKeys';
 
-/** What the lab knows of a system that runs Raft: its own keys for election timing, and how it elects with them. */
+/** Model of a third-party Raft system: its election timing options, and the election behaviour that they produce. */
 export interface RaftSystem {
   readonly id: string;
   readonly name: string;
-  /** How it decides that its leader is gone, in one sentence. */
+  /** One sentence on how the system detects a failed leader. */
   readonly about: string;
-  /** Where its keys, defaults and rules were looked up, with the files' paths in their repositories. */
+  /** Sources of the system's options, defaults and rules, with file paths in their repositories. */
   readonly sources: readonly string[];
-  /** Where its keys belong: "the command line", "tikv.toml". */
+  /** The place where the user sets the system's options: "the command line", "tikv.toml". */
   readonly place: string;
-  /** How its servers get new keys, without an outage. */
+  /** Instructions for applying new options to the servers without an outage. */
   readonly rollout: string;
-  /** What cannot be set, and what else there is to know. */
+  /** Caveats for the user, such as values that are not configurable. */
   readonly notes: readonly string[];
-  /** What its keys must be like, after "needs"; null where it has none. */
+  /** Constraints on the options, as a phrase that completes "<system> needs …". Null if there are no options. */
   readonly needs: string | null;
-  /** Whether its model was compared with the real system, in a sentence or two. */
+  /** A sentence or two on whether the model was compared with the real system. */
   readonly validation: string;
-  /** What a slow disk does to its leader, in a sentence. */
+  /** One sentence on how a slow disk affects the system's leader. */
   readonly slowDisk: string;
-  /** The largest factor by which one change may raise its timeout; absent: any. */
+  /** The largest factor by which one change may raise the election timeout. Undefined if there is no limit. */
   readonly maxGrowth?: number;
   readonly installed: SystemSetting;
-  /** The nearest that it takes. */
+  /** Returns the valid setting closest to the wanted timing. */
   nearest(wanted: WantedTiming): SystemSetting;
   /**
-   * What a text with its keys comes to, or why it cannot be taken. What the text leaves out is as installed.
+   * Parses a configuration text, or returns why it is invalid. Omitted options take the system's defaults.
    *
-   * @param sections the text's parts, each of which may have the keys (see `sectionsIn`); the text itself where absent
+   * @param sections independent parts of the text that may each set the options (see `sectionsIn`); defaults to the
+   * whole text
    */
   configuration(text: string, sections?: readonly string[]): Configuration | Problem;
-  /** The setting of that configuration. */
+  /** Parses a configuration text and returns only its setting, or why the text is invalid. */
   read(text: string): SystemSetting | Problem;
 }
 
@@ -44,63 +45,66 @@ export interface Problem {
 }
 
 export interface Configuration {
-  /** The system as this text runs it: with the defaults, syntax and PreVote of its distribution and version. */
+  /** The system, specialised to the defaults, syntax and PreVote of the text's distribution and version. */
   readonly system: RaftSystem;
   readonly setting: SystemSetting;
-  /** The text sets none of the timing. */
+  /** True if the text sets no timing option, so that the defaults are assumed. */
   readonly isAssumed: boolean;
-  /** Sentences on which values the text set, and which are defaults or inferred. */
+  /** Sentences that explain which values the text set, and which are defaults or inferred. */
   readonly origin: readonly string[];
 }
 
-/** One setting of a system. */
+/** One set of values for a system's timing options, with the resulting election rules. */
 export interface SystemSetting {
-  /** "election-timeout 1000 ms, heartbeat-interval 100 ms" */
+  /** One-line summary: "election-timeout 1000 ms, heartbeat-interval 100 ms". */
   readonly inShort: string;
-  /** In its own keys, ready to paste. */
+  /** The setting in the system's own configuration syntax, ready to paste. */
   readonly text: string;
   readonly elections: ElectionRules;
-  /** The nearest that the lab's own nodes can do. */
+  /** The closest equivalent timing for the built-in nodes. */
   readonly timing: Timing;
 }
 
-/** The timing that a setting should give, ms. A system without keys for all of it follows the first that it has. */
+/** Target timing for a system's options, ms. If a system cannot set every field, earlier fields take priority. */
 export interface WantedTiming {
-  /** The shortest wait for a silent leader. */
+  /** The minimum election timeout. */
   readonly timeoutMs: number;
   readonly heartbeatMs: number;
-  /** How much longer the longest wait is. */
+  /** The maximum election timeout minus the minimum. */
   readonly widthMs: number;
-  /** The longest that a leader may answer reads alone. */
+  /** Upper limit on the leader's read lease. */
   readonly readLeaseMs?: number | undefined;
 }
 
-/** " (default)" for a key that the user's text leaves out, else nothing. */
+/** Returns " (default)" for a key that the user's text omits, otherwise an empty string. */
 export type Mark = (key: string) => string;
 
 export interface SystemDefinition<Keys>
   extends KeySyntax, Omit<RaftSystem, 'installed' | 'nearest' | 'configuration' | 'read'> {
   readonly defaultKeys: Keys;
-  /** How servers with these keys elect. */
+  /** Returns the election rules that these option values produce. */
   elections(keys: Keys): ElectionRules;
-  /** The nearest keys that the system takes, at least as patient as wanted where they can be. */
+  /** Returns the valid option values closest to `wanted`, with a timeout at least as long if possible. */
   nearest(wanted: WantedTiming): Keys;
   text(keys: Keys): string;
-  /** @returns null where the system would refuse it */
+  /** Reads the option values. Returns null if the system would reject them. */
   parse(numberAt: NumberAt): Keys | null;
-  /** What these keys require of an option that the text does not show, in a sentence; null where its default will do. */
+  /**
+   * Returns a sentence on what these values require of an option missing from the text, or null if its default
+   * suffices.
+   */
   reliesOn?(keys: Keys): string | null;
   inShort(keys: Keys, mark: Mark): string;
-  /** Why servers with this text (without its comments) elect otherwise, in a sentence; null where they do not. */
+  /** Returns why the model does not apply to a configuration (given without comments), or null if it does. */
   whyNot?(text: string): string | null;
   variant?(given: KeysInText): Variant<Keys>;
 }
 
-/** What differs in the distribution and version that a text runs. */
+/** Overrides of a system definition for the distribution and version detected in a configuration text. */
 export interface Variant<Keys> extends Partial<SystemDefinition<Keys>> {
-  /** The text belongs to the system even if it sets no timing. */
+  /** True if the text is known to belong to the system, even if it sets no timing option. */
   readonly isRecognised?: boolean;
-  /** What was inferred or assumed, in sentences. */
+  /** Sentences that explain which values were inferred or assumed. */
   readonly origin: readonly string[];
 }
 
@@ -108,7 +112,7 @@ export function notValidated(name: string): string {
   return `Neither the failover model nor the stability model was compared with real ${name}. Both follow its source code.`;
 }
 
-/** A system whose keys are its own affair. */
+/** Builds a `RaftSystem` from a definition, hiding the system-specific `Keys` type. */
 export function defineSystem<Keys>(definition: SystemDefinition<Keys>): RaftSystem {
   const { id, name, about, sources, place, rollout, notes, needs, validation, slowDisk, maxGrowth } =
     definition;
@@ -136,7 +140,7 @@ export function defineSystem<Keys>(definition: SystemDefinition<Keys>): RaftSyst
   };
 }
 
-/** 1.1 × 900 must not be rounded up to another tick. */
+/** Removes floating-point error, so that a value such as 1.1 × 900 is not rounded up by a whole tick. */
 function withoutRoundingErrors(wanted: WantedTiming): WantedTiming {
   const exact = (ms: number): number => Number(ms.toPrecision(12));
   return { ...wanted, timeoutMs: exact(wanted.timeoutMs), heartbeatMs: exact(wanted.heartbeatMs) };

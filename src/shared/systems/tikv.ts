@@ -3,13 +3,16 @@ import { namesOfLimit } from './otherKeys';
 import { defineSystem, notValidated, type SystemDefinition, type Variant } from './system';
 import { formatVersion, isBefore, versionIn, type Version } from './version';
 
-/** The leader sends a heartbeat every so many ticks; as installed. */
+/** TiKV's default heartbeat interval, in ticks. */
 const HEARTBEAT_TICKS = 2;
-/** A leader's lease is this share of the election timeout, as installed (9 s of 10 s). */
+/** TiKV's default leader lease as a fraction of the election timeout (9 s of 10 s). */
 const LEASE_SHARE = 0.9;
-/** TiKV starts only if the keepalive time covers so many heartbeat intervals. TiDB has a unitless key of this name. */
+/**
+ * TiKV starts only if its keepalive time is at least `heartbeats` heartbeat intervals. TiDB has a unitless key of the
+ * same name.
+ */
 const KEEPALIVE = { key: 'grpc-keepalive-time', defaultMs: 10_000, heartbeats: 2 };
-/** TiKV starts only if the check interval covers so many election timeouts. */
+/** TiKV starts only if its stale-state check interval is at least `timeouts` election timeouts. */
 const STALE_CHECK = { key: 'peer-stale-state-check-interval', defaultMs: 300_000, timeouts: 2 };
 const DEFAULT_ELECTION_TICKS = 10;
 /** The first version with a store-io-pool-size of 1 by default. */
@@ -20,20 +23,22 @@ interface TikvKeys {
   readonly heartbeatTicks: number;
   readonly electionTicks: number;
   readonly minTicks: number;
-  /** Not drawn itself. */
+  /** Exclusive upper bound of the random election timeout, in ticks. */
   readonly maxTicks: number;
   readonly leaseMs: number;
 }
 
-/** What the advisor leaves as it is. */
+/** Properties of a TiKV installation that the advisor reads but does not change. */
 interface Installation {
   readonly preVote: boolean;
-  /** The raftstore threads sync the log themselves. */
+  /** True if the raftstore threads sync the log themselves. */
   readonly syncsInline: boolean;
-  /** A comment that names the version, where `syncsInline` follows from it. */
+  /**
+   * A configuration comment that names the TiKV version, or null unless `syncsInline` was inferred from the version.
+   */
   readonly versionLine: string | null;
   readonly isTiup: boolean;
-  /** Undefined where the text does not show the option. */
+  /** The value of grpc-keepalive-time, or undefined if the text does not show it. */
   readonly keepaliveMs?: number | undefined;
   readonly staleCheckMs?: number;
 }
@@ -42,9 +47,9 @@ const leastKeepaliveMs = ({ tickMs, heartbeatTicks }: TikvKeys): number =>
   KEEPALIVE.heartbeats * heartbeatTicks * tickMs;
 
 /**
- * TiKV: ticks of raft-base-tick-interval. A server stands after raft-min-election-timeout-ticks to
- * raft-max-election-timeout-ticks − 1 of them, and ignores requests for votes for raft-election-timeout-ticks. With a
- * minimum one tick above that, whoever stands first finds the others free to vote.
+ * Returns the TiKV model for an installation. A server campaigns after raft-min-election-timeout-ticks to
+ * raft-max-election-timeout-ticks − 1 ticks, and ignores vote requests for raft-election-timeout-ticks. If the minimum
+ * is one tick longer than that, the other servers are already free to vote for the first candidate.
  */
 const definitionOf = ({
   preVote,
@@ -107,7 +112,7 @@ const definitionOf = ({
       ),
     );
     const wantedTicks = Math.max(HEARTBEAT_TICKS + 1, Math.ceil(timeoutMs / tickMs));
-    // The shortest wait of the default 10 ticks is 9: a multiple of the defaults keeps their count.
+    // With the default of 10 ticks the shortest wait is 9. Add that tick back, so that scaled defaults keep 10.
     const addedTicks = wantedTicks === DEFAULT_ELECTION_TICKS - 1 ? 1 : 0;
     const electionTicks = Math.min(Math.floor(longestTimeoutMs / tickMs), wantedTicks + addedTicks);
     const minTicks = electionTicks + 1;
@@ -117,7 +122,7 @@ const definitionOf = ({
       heartbeatTicks: HEARTBEAT_TICKS,
       electionTicks,
       minTicks,
-      // A draw of one number of ticks is already one tick wide.
+      // No extra tick is needed: even a single tick count gives waits that vary by one tick.
       maxTicks: minTicks + Math.max(1, Math.round(widthMs / tickMs) - addedTicks),
       leaseMs: Math.floor(Math.min(longestLeaseMs, readLeaseMs)),
     };
@@ -141,7 +146,7 @@ const definitionOf = ({
   },
   parse(numberAt) {
     const electionTicks = numberAt('raft-election-timeout-ticks', 10);
-    // 0 is another way to say nothing.
+    // TiKV treats a tick count of 0 as unset.
     const given = (key: string, otherwise: number): number => {
       const ticks = numberAt(key, 0);
       return ticks === 0 ? otherwise : ticks;

@@ -1,9 +1,9 @@
 import { durationMs } from '../basics/quantity';
 
-/** What a name stands for that is used as a value, ms; NaN where the text does not say. */
+/** Resolves a variable name to its value in ms, or NaN if the text does not define it. */
 export type Resolve = (name: string) => number;
 
-/** Go's time.Second and the like, ms. */
+/** Values of Go's duration constants, such as time.Second, in ms. */
 const GO_UNITS_MS: Readonly<Record<string, number>> = {
   Nanosecond: 1e-6,
   Microsecond: 1e-3,
@@ -14,39 +14,39 @@ const GO_UNITS_MS: Readonly<Record<string, number>> = {
 };
 
 const DIGITS = String.raw`(?:\d[\d_]*(?:\.\d+)?|\.\d+)(?:e[+-]?\d+)?`;
-/** `5`, `1s500ms`, `5 seconds`; or a name such as `time.Second`, `heartbeat`, `$TIMEOUT`; or what opens a bracket. */
+/** Matches a factor: a literal (`5`, `1s500ms`, `5 seconds`), a name (`time.Second`, `$TIMEOUT`) or a `(`. */
 const FACTOR = new RegExp(
   String.raw`\s*(?:((?:${DIGITS}[a-zµμ]*)+)([ \t][a-zµμ]+)?|(\$?[A-Za-z_][\w.]*)(\s*\()?|(\())`,
   'iy',
 );
 const OPERATOR = /\s*([*/])/y;
-/** A minus has blanks around it: what follows may be a flag. */
+/** Matches a plus or minus operator. A minus needs blanks on both sides, to tell it from the start of a flag. */
 const SIGN = /[ \t]*(\+)(?!\+)|[ \t]+(-)[ \t]+(?=[\w(])/y;
 const CLOSING = /\s*\)/y;
-/** A value ends here, or the text says something else than a number, as `5,000` does. */
+/** Matches a valid end of a value. A comma before a digit, as in `5,000`, is not one. */
 const END = /\s|[;})\]"'`\\#/|]|,(?!\d)|$/y;
 
 const MAX_BRACKETS = 10;
 
 interface Quantity {
   readonly value: number;
-  /** Is it a time, and not a mere number? */
+  /** True if the value is a duration rather than a plain number. */
   readonly hasUnit: boolean;
-  /** Where in the text it ends. */
+  /** Offset in the text just after the value. */
   readonly end: number;
 }
 
 /**
- * The number or time at the beginning of a text: `5000"`, `3 * time.Second`, `${TIMEOUT:-5000}`, `true` (which is 1). In
- * ms where it has a unit; NaN where there is no number.
+ * Parses the number or duration at the start of a text: `5000"`, `3 * time.Second`, `${TIMEOUT:-5000}`, or `true` (1).
+ * Returns durations in ms, and NaN if there is no number.
  *
- * @param bareMs what a number without a unit counts, ms
+ * @param bareMs the unit of a number written without one, in ms
  */
 export function valueAtStart(text: string, bareMs: number, resolve: Resolve): number {
   const bare = text.replace(/^\s*\\?["'`]?\s*/, '');
   const word = /^(?:(true|on|yes)|false|off|no)\b/i.exec(bare);
   if (word !== null) return word[1] === undefined ? 0 : 1;
-  // `${NAME}`, `$(NAME)`, or with a default `${NAME:-5}`
+  // Match a variable reference: `${NAME}`, `$(NAME)`, or `${NAME:-5}` with a default.
   const [, name, otherwise] = /^\$[{(](\w+)(?::?-([^})]*))?[})]/.exec(bare) ?? [];
   if (name !== undefined) {
     const known = resolve(name);
@@ -63,11 +63,11 @@ export function valueAtStart(text: string, bareMs: number, resolve: Resolve): nu
 interface Reading {
   readonly bareMs: number;
   readonly resolve: Resolve;
-  /** How many are open. */
+  /** Number of brackets currently open. */
   readonly brackets: number;
 }
 
-/** `time.Second + 500*time.Millisecond` */
+/** Parses a sum or difference, such as `time.Second + 500*time.Millisecond`. Returns null if it is invalid. */
 function sum(text: string, start: number, reading: Reading): Quantity | null {
   let result = product(text, start, reading);
   while (result !== null) {
@@ -81,14 +81,14 @@ function sum(text: string, start: number, reading: Reading): Quantity | null {
   return null;
 }
 
-/** `3 * time.Second`, `time.Duration(900) * time.Millisecond`, `2 * time.Minute / 3` */
+/** Parses a product or quotient, such as `3 * time.Second` or `2 * time.Minute / 3`. Returns null if it is invalid. */
 function product(text: string, start: number, reading: Reading): Quantity | null {
   let result = factor(text, start, reading);
   while (result !== null) {
     const operator = match(OPERATOR, text, result.end);
     const next = operator && factor(text, operator.end, reading);
     if (operator === null || next === null) return result;
-    // Of two times one is a mere number in fact: `n * time.Second`, where n was looked up.
+    // If both factors are durations, one is really a count: in `n * time.Second`, the variable n was resolved to ms.
     const countMs = result.hasUnit && next.hasUnit ? reading.bareMs : 1;
     result = {
       value: operator.groups[1] === '*' ? (result.value * next.value) / countMs : result.value / next.value,

@@ -1,7 +1,9 @@
 import { multiplierSystem, type Product } from './multiplier';
 import { defineSystem } from './system';
 
-/** `backend` is the former name of the `storage` block, and still accepted. */
+/**
+ * Captures the storage type in Vault's configuration or output. `backend` is the former name of the `storage` block.
+ */
 const STORAGE = /(?:(?:storage|\bbackend)"?\s*(?::\s*\{\s*)?"|Storage(?: Type +|: ))([a-z]\w*)/g;
 
 /** Vault with integrated storage. */

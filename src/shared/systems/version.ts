@@ -7,23 +7,23 @@ export const isBefore = (version: Version | null, other: Version): boolean =>
   version !== null && compare(version, other) < 0;
 export const formatVersion = (version: Version): string => version.join('.');
 
-/** Neither an IP address nor a duration. */
+/** Matches a version number, but not an IP address or a duration. */
 const NUMBER = String.raw`["']?v?(\d{1,2})\.(\d+)(?:\.\d+)?(?![a-z\d]|\.\d)`;
 const AFTER_PRODUCT = [
-  // `etcd:3.4.13`, `etcd Version: 3.4.13`, `"etcd-version":"3.4.13"`
+  // Matches `etcd:3.4.13`, `etcd Version: 3.4.13` and `"etcd-version":"3.4.13"`.
   String.raw`(?:[-_ ]?ver(?:sion)?)?["']?[ \t]*[ :=@][ \t]*`,
-  // `etcd-v3.4.13`; without the v it is the version of a Helm chart.
+  // Matches `etcd-v3.4.13`. Without the v, the number is a Helm chart's version.
   '-(?=v)',
-  // Helm values: a repository, then its tag.
+  // Matches Helm values, where the image tag follows the repository.
   String.raw`["']?\s+tag:[ \t]*`,
 ].join('|');
 
 /**
- * The version of a product that a text names: the oldest of several, or the last one in a log. A comment counts only if it
- * holds nothing else (`# Consul 1.19`) and no other line names a version.
+ * Returns the product version named in a text, or null: the oldest of several, or the last one in a log. A comment
+ * counts only if it holds nothing else (`# Consul 1.19`) and no other line names a version.
  *
- * @param product a pattern for its name
- * @param label a pattern for anything else that precedes its version
+ * @param product regex pattern for the product's name
+ * @param label regex pattern for any other text that precedes the version
  */
 export function versionIn(given: KeysInText, product: string, label = '(?!)'): Version | null {
   const all = (text: string, pattern: string): Version[] =>
@@ -38,15 +38,15 @@ export function versionIn(given: KeysInText, product: string, label = '(?!)'): V
 
 export interface PreVote {
   readonly enabled: boolean;
-  /** Whether the text sets the switch. */
+  /** Whether the configuration sets PreVote explicitly. */
   readonly isSet: boolean;
   readonly origin: string;
 }
 
 /**
- * PreVote by switch, else by version, else as in current releases.
+ * Determines whether PreVote is on: from the explicit option if set, else from the version. Defaults to on.
  *
- * @param since the first version that enables it by default
+ * @param since the first version that enables PreVote by default
  */
 export function preVoteOf(product: string, since: Version, version: Version | null, set?: boolean): PreVote {
   const enabled = set ?? !isBefore(version, since);
@@ -60,13 +60,13 @@ export function preVoteOf(product: string, since: Version, version: Version | nu
   return { enabled, isSet: false, origin };
 }
 
-/** What a setting's summary ends with. */
+/** Returns a ", no pre-vote" suffix for a setting's summary, or an empty string if PreVote is on. */
 export function withoutPreVote({ enabled, isSet }: PreVote): string {
   if (enabled) return '';
   return isSet ? ', no pre-vote' : ', no pre-vote (by version)';
 }
 
-/** For a model that describes only newer releases. */
+/** Returns a sentence on whether `version` is covered by a model that describes only releases from `since` on. */
 export function modelledSince(product: string, since: Version, version: Version | null): string {
   const scope = `The model describes ${product} ${formatVersion(since)} and later`;
   if (version === null) return `${scope}; such a version is assumed.`;

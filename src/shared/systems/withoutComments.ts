@@ -1,7 +1,6 @@
 /**
- * Comments of all the languages in which people keep settings: `#`, `//`, a block between slashes and stars, and lines
- * that begin with `;`, `!` or `%`. Text in quotes comes first, so that what looks like a comment in it stays, as do the
- * slashes of a URL.
+ * Patterns for stripping comments from configuration text: `#`, `//`, C-style blocks, and lines that begin with `;`,
+ * `!` or `%`. Quoted strings match first, so their contents are kept, as are the slashes of a URL.
  */
 const QUOTED = String.raw`(?<!\\)(?:"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*')`;
 const BLOCK_START = String.raw`(?<![\w.*-])/\*`;
