@@ -13,14 +13,14 @@ import { TraceReader, type TraceSource } from './traceReader';
 export interface TraceOptions {
   /** All voters of the cluster. */
   readonly members?: readonly string[] | undefined;
-  /** Told of each event before it is checked. */
+  /** Called with each event before it is checked. */
   readonly onEvent?: (event: TraceEvent) => void;
 }
 
 /**
- * Checks a trace of any Raft implementation, or a Jepsen history. Each file counts up to its first bad line.
+ * Checks a trace of any Raft implementation, or a Jepsen history. Each file is read up to its first bad line.
  *
- * @throws LabError `bad-file` for a bad line, unless the other events prove a violation; or if there is nothing to check
+ * @throws LabError `bad-file` if there is nothing to check, or for a bad line unless other events prove a violation
  */
 export async function checkTrace(
   sources: readonly TraceSource[],
@@ -75,7 +75,7 @@ async function checkEvents(
 }
 
 function onlyHistoryOf(readers: readonly TraceReader[]): TraceReader | undefined {
-  // A file that fails at once may be anything: its error says more.
+  // Skip a file that fails before its first event: it may not be a history, and its own error is more useful.
   const histories = readers.filter(
     ({ isHistory, next, failure }) => isHistory && (next !== undefined || failure === null),
   );

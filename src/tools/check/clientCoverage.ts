@@ -4,7 +4,7 @@ import type { SafetyReport } from '../../shared/safety/safetyReport';
 import type { Violation } from '../../shared/safety/violation';
 import { CutLine, type BadLine } from './traceParser';
 
-/** What a file has shown of its client events' times. */
+/** Summary of the timestamps of the client events read so far from one file. */
 interface FileTimes {
   latestMs: number;
   hasUntimed: boolean;
@@ -12,22 +12,22 @@ interface FileTimes {
 }
 
 /**
- * Tracks up to which time the client events of a trace are complete. When a file breaks off, a write that is missing
- * from it may explain a read elsewhere, so only violations before that time are proven.
+ * Tracks the time up to which a trace's client events are complete. A write missing from a truncated file may explain a
+ * read in another file, so only violations before that time are proven.
  */
 export class ClientCoverage {
   readonly #files = new Map<string, FileTimes>();
   /** The files from which client events may be missing. */
   readonly #broken: string[] = [];
-  /** Events at this time and later may be missing. */
+  /** Earliest trace time at which client events may be missing. */
   #horizonMs = Infinity;
-  /** Events of any time may be missing. */
+  /** True if client events may be missing at any time, so that no part of the history is known to be complete. */
   #isUnbounded = false;
-  /** An event may be missing that belongs before others of its own file. */
+  /** True if a missing event may be earlier than events already read from the same file. */
   #hasGap = false;
   #hasSkipped = false;
 
-  /** Whether to leave this event unchecked, because it is past the point where a file broke off. */
+  /** Whether to leave the event unchecked because it is later than the point where some file was truncated. */
   skips(event: ClientEvent, file: string): boolean {
     const isPast = event.atMs === undefined ? this.#hasSkipped : event.atMs > this.#horizonMs;
     if (!isPast) return false;
@@ -47,14 +47,18 @@ export class ClientCoverage {
     else times.latestMs = atMs;
   }
 
-  /** The event is impossible, and was not checked. */
+  /** Records that a client event was left unchecked because it is inconsistent with earlier events. */
   rejected({ atMs }: ClientEvent, file: string): void {
     if (atMs === undefined || atMs >= (this.#files.get(file)?.latestMs ?? -Infinity)) return;
     this.#hasGap = true;
     this.#horizonMs = Math.min(this.#horizonMs, atMs);
   }
 
-  /** @param hasNodes the file had events of nodes */
+  /**
+   * Records that reading a file stopped at a bad or truncated line.
+   *
+   * @param hasNodes whether the file contained node events
+   */
   broke(file: string, failure: BadLine, hasNodes: boolean): void {
     const times = this.#files.get(file);
     if (times === undefined && failure instanceof CutLine && isOfNode(failure.fragment, hasNodes)) return;
@@ -64,7 +68,7 @@ export class ClientCoverage {
     else this.#horizonMs = Math.min(this.#horizonMs, times.latestMs);
   }
 
-  /** The report without what missing events may explain, and the warnings that go with it. */
+  /** Returns the report without the violations that missing client events may explain, plus warnings about the gaps. */
   limit(report: SafetyReport): { readonly report: SafetyReport; readonly warnings: readonly string[] } {
     const untimed = [...this.#files].flatMap(([file, { hasUntimed }]) => (hasUntimed ? [file] : []));
     const warnings =
@@ -73,13 +77,13 @@ export class ClientCoverage {
             `Client events come from several files, and some in ${inSeries(untimed)} have no atMs. Their order across files is unknown, so a stale read may go unnoticed.`,
           ]
         : [];
-    // The beginning of a single file that is in order is a complete history.
+    // A prefix of a single time-ordered file is itself a complete history.
     const isPrefix = new Set([...this.#files.keys(), ...this.#broken]).size === 1 && !this.#hasGap;
     if (this.#broken.length === 0 || this.#files.size === 0 || isPrefix) return { report, warnings };
 
     const horizonMs = this.#isUnbounded || untimed.length > 0 ? -Infinity : this.#horizonMs;
     const violations = report.violations.filter((violation) => isProven(violation, horizonMs));
-    // Those that are not listed cannot be placed in time.
+    // Violations that were counted but not listed have no timestamps, so they also count as unproven.
     const unproven =
       (report.occurrences.linearizability ?? 0) -
       violations.filter(({ property }) => property === 'linearizability').length;
@@ -98,7 +102,7 @@ export class ClientCoverage {
   }
 }
 
-/** A cut file without client events is taken for a node's own, unless its last line says otherwise. */
+/** Whether a truncated file without client events holds only node events, judging also by its partial last line. */
 function isOfNode(fragment: string, hasNodes: boolean): boolean {
   if (/"(?:client|call|answ|refu|gave|oper)/.test(fragment)) return false;
   return hasNodes || fragment.includes('"node"');

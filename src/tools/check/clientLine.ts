@@ -3,8 +3,8 @@ import type { ClientEvent, ClientOperation } from '../../shared/safety/clientEve
 import { isObject } from './jsonRecord';
 
 /**
- * The fast path for the client lines that make up most of a long trace. It accepts only what `traceLineSchema` accepts,
- * with the same result. Null leaves the decision, and the error message, to the schema.
+ * Fast path for parsing client events, which make up most of a long trace. Accepts only what `traceLineSchema` accepts,
+ * with the same result. Returns null otherwise, and the caller falls back to the schema.
  */
 export function quickClientEvent(written: unknown, file: string, line: number): ClientEvent | null {
   if (!isObject(written)) return null;

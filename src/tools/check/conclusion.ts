@@ -16,7 +16,11 @@ interface Reading {
   readonly report: SafetyReport;
 }
 
-/** What may be said of a trace, given how much of it could be read. @throws LabError `bad-file` */
+/**
+ * Builds the final verdicts and warnings of a trace, allowing for parts that could not be read.
+ *
+ * @throws LabError `bad-file` if nothing can be checked, or if a read error leaves no proven violation
+ */
 export function conclude(reading: Reading): CheckedTrace {
   const { readers, participants, coverage, truncatedNodes } = reading;
   const { cuts, errors } = failuresOf(readers);

@@ -4,14 +4,14 @@ import { parseLimitedJson } from '../../shared/basics/json';
 import { LimitError, MAX_DEPTH } from '../../shared/basics/limits';
 import { BadLine, CutLine } from './traceParser';
 
-/** Valid JSON of this length cannot exceed a limit. */
+/** Length up to which valid JSON cannot exceed any parsing limit, so the limit checks can be skipped. */
 const SHORT = 2 * MAX_DEPTH;
 
-/** A field that must stay a number, a string, or (captured) an integer that a double may not hold exactly. */
+/** Captures JSON integers that a double may round. Also matches strings and known numeric fields, to skip them. */
 const LONG_INTEGER =
   /"(?:atMs|term|index|fromIndex|afterIndex)"\s*:\s*-?\d+|"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\d.eE+-])(-?\d{16,})(?![\d.eE])/g;
 
-/** @throws BadLine; CutLine if an unterminated line is not JSON */
+/** @throws BadLine if the text is invalid JSON or exceeds a limit; CutLine if an unterminated line is invalid JSON */
 export function parseJsonRecord(text: string, line: number, isUnterminated = false): unknown {
   try {
     return text.length <= SHORT ? JSON.parse(text) : parseLimitedJson(text, 'it');
@@ -24,8 +24,8 @@ export function parseJsonRecord(text: string, line: number, isUnterminated = fal
 }
 
 /**
- * `JSON.parse` rounds integers beyond 2^53, which would make different ids equal. This parses valid JSON again with
- * each such integer replaced by the JSON text `exact(digits)`.
+ * Reparses valid JSON with each integer of 16 or more digits replaced by the JSON text `exact(digits)`. `JSON.parse`
+ * rounds integers beyond 2^53, which would make distinct IDs equal.
  */
 export function withExactIntegers(parsed: unknown, text: string, exact: (digits: string) => string): unknown {
   if (!/\d{16}/.test(text)) return parsed;

@@ -1,7 +1,7 @@
 import { MAX_TRACE_LINE, sizeInWords } from '../../shared/basics/limits';
 import { BadLine, type TraceParser } from './traceParser';
 
-/** @param isUnterminated it is the last line, and no line break follows it */
+/** @param isUnterminated whether this is the last line and has no trailing line break */
 type OnLine = (text: string, line: number, isUnterminated: boolean) => void;
 
 /** Splits chunks into lines. A line is a slice that keeps its whole chunk in memory, so do not store it. */
@@ -12,7 +12,9 @@ export class LineSplitter implements TraceParser {
   #line = 1;
   #overlongLine = 0;
 
-  /** @param onOverlong makes an overlong line an empty one; without it, such a line throws `BadLine` */
+  /**
+   * @param onOverlong called for an overlong line, which is then read as empty; if omitted, the line throws `BadLine`
+   */
   constructor(onLine: OnLine, onOverlong?: (line: number) => void) {
     this.#onLine = onLine;
     this.#onOverlong = onOverlong;

@@ -2,8 +2,8 @@ import type { TraceEvent } from '../../shared/safety/traceView';
 import type { TraceReader } from './traceReader';
 
 /**
- * Delivers the events of filled readers side by side, each file in its own order. The event with the earliest time goes
- * first; one without a time follows at once on the one before it.
+ * Merges the readers' events by time, preserving each file's order. An event without a time inherits that of the
+ * previous event in its file. `fill` must already have been called on each reader.
  *
  * @param onEnd called right after a file's last event, before any later event of another file
  */

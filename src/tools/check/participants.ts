@@ -1,9 +1,9 @@
 import type { TraceEvent } from '../../shared/safety/traceView';
 
-/** Counts the events of a trace, and notes who has events in which file. */
+/** Counts the events of a trace, collects its nodes and clients, and records which nodes appear in which file. */
 export class Participants {
   events = 0;
-  /** In the order in which they appear. */
+  /** Node names, in order of first appearance. */
   readonly nodes = new Set<string>();
   readonly clients = new Set<string>();
   readonly #nodesByFile = new Map<string, Set<string>>();
@@ -28,7 +28,9 @@ export class Participants {
     return this.#nodesByFile.has(file);
   }
 
-  /** The nodes whose events may be in the lost parts of these files: their own nodes, and members without any event. */
+  /**
+   * Returns the nodes that may have lost events when `files` were truncated: their nodes, and members with no events.
+   */
   nodesCutOffIn(files: readonly string[]): readonly string[] {
     if (files.length === 0) return [];
     const silent = [...this.#members].filter((member) => !this.nodes.has(member));

@@ -1,13 +1,15 @@
 import { StringDecoder } from 'node:string_decoder';
 import { decoderFor } from '../../shared/basics/decodeText';
 
-/** Enough to detect the encoding, the line breaks and the format. */
+/** Number of leading bytes used to detect a file's encoding, line breaks and format. */
 const HEAD_BYTES = 1 << 14;
 
-/** Without a piece, it returns what is left at the end. */
+/** Decodes the next bytes of a stream. Without an argument, flushes the remaining buffered text. */
 type Decode = (piece?: Uint8Array) => string;
 
-/** A file's text in chunks, without a byte-order mark. The first chunk has the whole head of the file. */
+/**
+ * Decodes a file into text chunks without a byte-order mark. The first chunk covers at least `HEAD_BYTES`, if possible.
+ */
 export async function* textChunks(
   bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
 ): AsyncGenerator<string, void> {
@@ -25,7 +27,7 @@ export async function* textChunks(
   yield decode();
 }
 
-/** Yields the text of the head, and returns the decoder for what follows. */
+/** Yields the decoded start of a file, and returns the decoder for the remaining bytes. */
 function* begin(head: Uint8Array): Generator<string, Decode> {
   const decode = decodeLike(head);
   const text = decode(head).replace(/^\uFEFF/, '');
@@ -37,7 +39,7 @@ function* begin(head: Uint8Array): Generator<string, Decode> {
 function decodeLike(head: Uint8Array): Decode {
   const decoder = decoderFor(head);
   if (decoder.encoding !== 'utf-8') return (piece) => decoder.decode(piece, { stream: piece !== undefined });
-  // Faster than a streaming TextDecoder.
+  // StringDecoder is faster than a streaming TextDecoder.
   const utf8 = new StringDecoder('utf8');
   return (piece) => (piece === undefined ? utf8.end() : utf8.write(piece));
 }

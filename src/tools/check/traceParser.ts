@@ -1,8 +1,8 @@
 import type { TraceEvent } from '../../shared/safety/traceView';
 
-/** Turns the text of one file into events. Both methods throw `BadLine`. */
+/** Streaming parser that turns the text of one file into events. Both methods throw `BadLine` on invalid input. */
 export interface TraceParser {
-  /** A chunk may end anywhere. */
+  /** Parses the next chunk of text, which may end in the middle of a line or record. */
   push(chunk: string): void;
   end(): void;
 }
@@ -11,11 +11,11 @@ export interface ParserOutput {
   /** The file's display name. */
   readonly file: string;
   event(event: TraceEvent): void;
-  /** A sentence. */
+  /** Reports a warning, given as a complete sentence. */
   warn(warning: string): void;
 }
 
-/** Nothing from this line on can be used. The message is a clause that follows "FILE, line N: ". */
+/** Error for an unusable line, which ends the reading of its file. The message follows "FILE, line N: ". */
 export class BadLine extends Error {
   constructor(
     readonly line: number,
@@ -25,7 +25,7 @@ export class BadLine extends Error {
   }
 }
 
-/** The file ends in the middle of a record, as when its writer was killed. */
+/** Error for a file that ends in the middle of a record, as when its writer was killed. */
 export class CutLine extends BadLine {
   constructor(
     line: number,
@@ -36,5 +36,5 @@ export class CutLine extends BadLine {
   }
 }
 
-/** The line shows that the history tests something else than assumed, so the lines before it prove nothing either. */
+/** Error for a line that contradicts the history's assumed data model, which invalidates the earlier lines too. */
 export class WrongModel extends BadLine {}

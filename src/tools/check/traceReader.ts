@@ -4,7 +4,7 @@ import { textChunks } from './textChunks';
 import { BadLine, type TraceParser } from './traceParser';
 
 export interface TraceSource {
-  /** Shown in messages and evidence. No two sources of a trace have the same. */
+  /** Name shown in messages and evidence, unique among the sources of a trace. */
   readonly name: string;
   readonly bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 }
@@ -13,9 +13,9 @@ export interface TraceSource {
 export class TraceReader {
   readonly name: string;
   readonly warnings: string[] = [];
-  /** Known after the first `fill`. */
+  /** Whether the file is a Jepsen history. Set by the first `fill`. */
   isHistory = false;
-  /** What stopped the reading early. The events before it are still delivered. */
+  /** The error that stopped reading early, or null. Events before the error are still delivered. */
   failure: BadLine | null = null;
 
   readonly #chunks: AsyncGenerator<string, void>;
@@ -29,7 +29,7 @@ export class TraceReader {
     this.#chunks = textChunks(bytes);
   }
 
-  /** Undefined when `fill` is needed; if it still is after that, the file has no more events. */
+  /** The next buffered event. Undefined if `fill` is needed or, right after `fill`, at the end of the file. */
   get next(): TraceEvent | undefined {
     return this.#events[this.#next];
   }
@@ -38,7 +38,11 @@ export class TraceReader {
     this.#next += 1;
   }
 
-  /** Reads on until there is an event, or the file ends. @throws LabError `bad-file` if it cannot be read */
+  /**
+   * Reads until an event is buffered or the file ends.
+   *
+   * @throws LabError `bad-file` if the file cannot be read
+   */
   async fill(): Promise<void> {
     this.#events = [];
     this.#next = 0;
@@ -56,7 +60,7 @@ export class TraceReader {
     }
   }
 
-  /** Gives up the rest of the file, because an event of it is impossible. */
+  /** Discards the rest of the file after one of its events was rejected. */
   abandon(failure: BadLine): void {
     this.failure = failure;
     this.#events = [];

@@ -9,7 +9,11 @@ import { checkTrace } from './checkTrace';
 
 const PIECE_BYTES = 1 << 16;
 
-/** Checks the files of a trace that a window handed over. @throws LabError `bad-file` */
+/**
+ * Checks trace files opened in the app, and returns the result with the events to draw.
+ *
+ * @throws LabError `bad-file` if the trace is too large or cannot be checked
+ */
 export async function viewTrace(files: readonly TraceFile[]): Promise<TraceView> {
   checkTraceSize(files.map(({ fileName, text }) => ({ name: fileName, size: text.length })));
   const names = new Set<string>();

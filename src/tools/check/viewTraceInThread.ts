@@ -3,12 +3,12 @@ import type { TraceFile, TraceView } from '../../shared/safety/traceView';
 import { builtWorkerEntry, WorkerThread } from '../../lab/threads/workerThread';
 import { viewTrace } from './viewTrace';
 
-/** The calls of worker.ts for traces. */
+/** The trace viewer's calls into the worker thread (worker.ts). */
 export interface TraceCalls {
   viewTrace: typeof viewOrRefusal;
 }
 
-/** An error loses its class between threads, so that of a bad file is returned as its message. */
+/** Runs `viewTrace`, but returns a LabError's message instead of throwing: errors lose their class across threads. */
 export async function viewOrRefusal(files: readonly TraceFile[]): Promise<TraceView | string> {
   try {
     return await viewTrace(files);
@@ -18,7 +18,11 @@ export async function viewOrRefusal(files: readonly TraceFile[]): Promise<TraceV
   }
 }
 
-/** A search can take seconds, which would stall a running cluster's clients. @throws LabError `bad-file` */
+/**
+ * Runs `viewTrace` in a worker thread, because a check can take seconds and would stall a running cluster's clients.
+ *
+ * @throws LabError `bad-file` if the trace is too large or cannot be checked
+ */
 export async function viewTraceInThread(files: readonly TraceFile[]): Promise<TraceView> {
   const entry = builtWorkerEntry();
   if (entry === null) return viewTrace(files);

@@ -34,7 +34,7 @@ export const check = command({
         'bad-argument',
         'Specify the trace or Jepsen history to check, or - for standard input. docs/traces.md describes the formats.',
       );
-    // By default V8 lets the heap grow to four times what is in use.
+    // Limit memory use: by default V8 lets the heap grow to four times the live data.
     setFlagsFromString('--heap-growing-percent=100');
     const trace = await checkTrace(sourcesOf(paths), { members: flags.members });
     print(flags.json ? JSON.stringify(traceAsJson(trace), null, 2) : traceAsText(trace));
@@ -56,7 +56,7 @@ function membersOf(text: string, name: string): readonly string[] {
   );
 }
 
-/** A file is called by its base name, or by its path where base names collide. */
+/** Opens the paths as trace sources, each named by its base name, or by its path if base names collide. */
 function sourcesOf(paths: readonly string[]): TraceSource[] {
   const places = paths.map((path) => (path === '-' ? path : resolve(path)));
   const twice = paths.find((_, at) => places.indexOf(places[at] ?? '') !== at);

@@ -6,10 +6,10 @@ import { operationRowsOf, type OperationRow } from '../../../shared/safety/opera
 import type { TraceEvent } from '../../../shared/safety/traceView';
 
 const MAX_CLIENT_WIDTH = 20;
-/** Up to this many columns, each is two characters wide. */
+/** Timelines with at most this many columns draw each column two characters wide. */
 const FEW_COLUMNS = 12;
 
-/** The operations of a linearizability violation, one on each line, with a bar from call to answer. */
+/** Renders the operations of a linearizability violation, one per line, each with a bar from call to response. */
 export function operationTimeline(events: readonly TraceEvent[]): string[] {
   const { rows, columns, omitted } = operationRowsOf(events);
   const scale = columns <= FEW_COLUMNS ? 2 : 1;

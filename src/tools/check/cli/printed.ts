@@ -11,10 +11,10 @@ import { PROPERTIES, type Violation } from '../../../shared/safety/violation';
 import { operationTimeline } from './operationTimeline';
 import { blocksAsText } from '../../../terminal/io/blockLines';
 
-/** Longer lists are cut: `--json` has all of them. */
+/** Maximum number of events printed per violation. `--json` lists all of them. */
 const MAX_EVENTS = 12;
 
-/** Each property with its verdict, then the warnings, then the violations with the events that show them. */
+/** Formats a checked trace for the terminal: verdicts per property, warnings, then violations with their events. */
 export function traceAsText(trace: CheckedTrace): string {
   const { report, isHistory } = trace;
   const clients = plural(trace.clients, 'client');
@@ -58,7 +58,7 @@ function eventLines(events: readonly TraceEvent[]): string[] {
   ];
 }
 
-/** The same for machines. The events of a violation are the lines of a trace, which shows it again. */
+/** Builds the `--json` output of a checked trace. Each violation's events form a trace that reproduces it. */
 export function traceAsJson(trace: CheckedTrace): object {
   const { undecided, violations } = trace.report;
   return {

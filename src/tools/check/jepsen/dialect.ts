@@ -1,13 +1,16 @@
 import { isPair } from './edn';
 import { isRead, type Operation } from './operation';
 
-/** The conventions of a history, which it does not declare. */
+/** The conventions for keys and values in a Jepsen history, which must be inferred from its operations. */
 export interface Dialect {
-  /** `field`: in `:key`. `tuple`: each value is `[key value]`, as in jepsen.independent. `none`: one register. */
+  /**
+   * Location of an operation's key: the `:key` field, a `[key value]` tuple (jepsen.independent), or none (one
+   * register).
+   */
   readonly keys: 'field' | 'tuple' | 'none';
-  /** The values could also be those of one register that holds pairs. */
+  /** True if the `[key value]` tuples could also be pairs stored in a single register. */
   readonly isAmbiguous: boolean;
-  /** As in Porcupine's histories, a missing key reads as "". */
+  /** True if a missing key reads as "", as in Porcupine's histories. */
   readonly emptyIsMissing: boolean;
 }
 
@@ -17,7 +20,7 @@ export function dialectOf(operations: readonly Operation[]): Dialect {
   const keys = keysOf(calls);
   return {
     keys: keys ?? 'tuple',
-    // Writes alone are linearizable either way.
+    // The ambiguity matters only with reads: a history of writes alone is linearizable under either interpretation.
     isAmbiguous: keys === null && calls.some(isRead),
     emptyIsMissing: calls.some(isKeyValueFunction),
   };
@@ -29,7 +32,7 @@ export function isKeyValueFunction({ f }: Operation): boolean {
 
 function keysOf(calls: readonly Operation[]): Dialect['keys'] | null {
   if (calls.some(({ key }) => key !== undefined)) return 'field';
-  // The read of a single register is invoked with nil, whatever the register holds.
+  // A read of a single register is invoked with nil, so a read invoked with `[key nil]` implies tuples.
   if (calls.some((call) => isRead(call) && isPair(call.value) && call.value[1] === null)) return 'tuple';
   if (!calls.every(fitsTuple)) return 'none';
   const swaps = calls.filter(({ f }) => f === 'cas');

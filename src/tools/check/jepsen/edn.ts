@@ -11,14 +11,18 @@ const OPTIONS = {
 } as const;
 
 /**
- * What edn-data misreads: it joins the tokens around a comment, takes the character `\(` for a bracket and `##Inf` for
- * a tag, rounds long integers, and makes 1.0 equal to 1. Strings are matched only to be skipped.
+ * Matches the tokens that edn-data misparses: it joins the tokens around a comment, treats the character `\(` as a
+ * bracket and `##Inf` as a tag, rounds long integers, and makes 1.0 equal to 1. Strings are matched only to skip them.
  */
 const MISREAD =
   /"[^"\\]*(?:\\.[^"\\]*)*"|;[^\n\r]*|\\.|(?<![^\s,[({])(?:##[\w-]+|[-+]?(?:\d{16,}|\d+[.eE][\d.eE+-]*M?))(?![^\s,;\])}])/gs;
 const MAY_BE_MISREAD = /[;\\]|##|\d[.eE]|\d{16}/;
 
-/** The values in a text whose brackets are balanced. Lists become arrays, as vectors do. @throws BadLine */
+/**
+ * Parses a sequence of EDN values whose brackets are balanced. Both lists and vectors become arrays.
+ *
+ * @throws BadLine if the text is not valid EDN
+ */
 export function parseEdn(text: string, line: number): readonly unknown[] {
   const plain = plainEdn(text);
   if (plain !== null) return plain;
@@ -40,7 +44,7 @@ function respelled(token: string): string {
   return /^[-+]?\d+$/.test(token) ? `${token}N` : `#exact "${token}"`;
 }
 
-/** The name of a keyword, or of the string that stands for one in JSON. */
+/** Returns the name of an EDN keyword or of its JSON equivalent, a string; null for any other value. */
 export function keywordOf(value: unknown): string | null {
   if (typeof value === 'string') return value;
   return isObject(value) && typeof value['key'] === 'string' ? value['key'] : null;
@@ -50,7 +54,11 @@ export function isPair(value: unknown): value is readonly [unknown, unknown] {
   return Array.isArray(value) && value.length === 2;
 }
 
-/** EDN text that is the same for equal values and differs for all others. @throws BadLine */
+/**
+ * Serializes a value as canonical EDN: two values yield the same text exactly if they are equal.
+ *
+ * @throws BadLine if the value is nested too deeply
+ */
 export function printEdn(value: unknown, line: number, depth = 0): string {
   if (typeof value === 'number' || typeof value === 'bigint' || typeof value === 'boolean')
     return String(value);

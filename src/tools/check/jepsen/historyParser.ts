@@ -3,13 +3,17 @@ import { dialectOf } from './dialect';
 import { isRead, operationOf, type Operation, type OperationFields } from './operation';
 import { Translator } from './translator';
 
-/** The dialect is inferred from this many records, or from more until one of them is a read. */
+/** Number of operations sampled to infer a history's dialect. Sampling continues if none of them is a read. */
 const SAMPLE = 1000;
 const MAX_SAMPLE = 100_000;
 
 export type OnRecord = (fields: OperationFields, line: number) => void;
 
-/** Parses a Jepsen history. @param syntax makes the parser that finds its records */
+/**
+ * Creates a parser for a Jepsen history.
+ *
+ * @param syntax creates the parser that extracts records from the file format (EDN, JSON or text)
+ */
 export function historyParser(
   output: ParserOutput,
   syntax: (onRecord: OnRecord) => TraceParser,
@@ -40,7 +44,7 @@ export function historyParser(
     if (sample.push(operation) >= (hasRead ? SAMPLE : MAX_SAMPLE)) translateSample();
   });
 
-  // The records before a bad line still count, and an error among them comes first.
+  // On an error, still translate the buffered records: they count, and an error among them takes precedence.
   return {
     push(chunk) {
       try {

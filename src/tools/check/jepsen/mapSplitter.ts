@@ -13,24 +13,24 @@ const CLOSERS: Readonly<Record<string, string>> = { '{': '}', '[': ']', '(': ')'
 const MAX_TAG_LENGTH = 200;
 
 /**
- * Finds the maps of a history in EDN or JSON, whether they follow each other or are in one list or vector. edn-data
- * gives no line numbers, has no limits and does not match brackets, so it gets one map at a time from here.
+ * Splits an EDN or JSON history into its maps, whether consecutive or inside one list or vector. edn-data must be given
+ * one map at a time, because it has no line numbers, size limits or bracket matching.
  */
 export class MapSplitter implements TraceParser {
-  /** Gets the text of a map with its braces, and its first line. */
+  /** Called with the text of each map, braces included, and the number of its first line. */
   readonly #onMap: (text: string, line: number) => void;
   #line = 1;
   #mode: 'code' | 'string' | 'comment' = 'code';
   #isEscaped = false;
   #endsWithLineBreak = false;
 
-  /** Between maps: the closing bracket of the list around them, and the tag that is being read. */
+  /** Closing bracket of the list that encloses the maps, or null if no list is open. */
   #listCloser: string | null = null;
   #progress: 'start' | 'begun' | 'closed' = 'start';
   #word = '';
   #discards = 0;
 
-  /** Within a map: its open brackets, and its text in earlier chunks. */
+  /** Stack of the closing brackets still expected in the current map; empty between maps. */
   readonly #closers: string[] = [];
   #text = '';
   #firstLine = 1;
@@ -58,7 +58,8 @@ export class MapSplitter implements TraceParser {
 
   end(): void {
     if (this.#closers.length > 0) {
-      // A map that lacks a brace or a quote takes in the operations after it.
+      // A map that lacks a closing brace or quote swallows later operations, so several `process` keys rule out
+      // truncation.
       const isLast = (this.#text.match(/[:"]process\b/g) ?? []).length <= 1;
       if (isLast && !this.#endsWithLineBreak) throw new CutLine(this.#firstLine);
       throw new BadLine(this.#firstLine, 'the operation that begins here is never closed');
@@ -88,7 +89,7 @@ export class MapSplitter implements TraceParser {
     } else if (')]}'.includes(character)) throw this.#unexpected(character);
   }
 
-  /** A tag such as #jepsen.history.Op adds nothing to its map. */
+  /** Ends a token between maps. Tags such as #jepsen.history.Op are ignored. */
   #endWord(): void {
     const word = this.#word;
     this.#word = '';

@@ -5,13 +5,13 @@ import type { OnRecord } from './historyParser';
 import { MapSplitter } from './mapSplitter';
 import type { OperationFields } from './operation';
 
-/** Stands for a long integer while JSON is parsed. */
+/** Object key that wraps a long integer's digits so that JSON parsing does not round them. */
 const INTEGER = '#integer';
 
-/** Finds the records of history.edn. */
+/** Creates a parser that extracts the operation records of a Jepsen history.edn. */
 export function ednSyntax(onRecord: OnRecord): TraceParser {
   return new MapSplitter((text, line) => {
-    // Parsed without its braces, because edn-data drops a key that has no value.
+    // Parse the map without its braces, because edn-data silently drops a key that has no value.
     const items = parseEdn(text.slice(1, -1), line);
     if (items.length % 2 !== 0) throw new BadLine(line, 'the map has a key without a value');
     const fields: OperationFields = {};
@@ -26,7 +26,7 @@ export function ednSyntax(onRecord: OnRecord): TraceParser {
   });
 }
 
-/** Finds the same records in JSON. */
+/** Creates a parser that extracts the operation records of a Jepsen history in JSON. */
 export function jsonSyntax(onRecord: OnRecord): TraceParser {
   return new MapSplitter((text, line) => {
     const record = withExactIntegers(

@@ -25,7 +25,11 @@ export interface Operation {
   readonly value: unknown;
 }
 
-/** Null for the nemesis, which is not a client. @throws BadLine */
+/**
+ * Validates a history record as a client operation. Returns null for the nemesis, which is not a client.
+ *
+ * @throws BadLine if the process, type or function is missing or unsupported
+ */
 export function operationOf(
   { process, type, f, key, value }: OperationFields,
   line: number,
@@ -57,7 +61,7 @@ function oneAmong<Name extends string>(
   throw what === 'function' ? new WrongModel(line, reason) : new BadLine(line, reason);
 }
 
-/** A value for a message. */
+/** Formats a value as EDN for an error message, truncated to 40 characters. */
 export function quoted(value: unknown, line: number): string {
   return inRoom(printEdn(value, line), 40);
 }

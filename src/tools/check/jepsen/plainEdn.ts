@@ -1,14 +1,14 @@
 const ATOM = String.raw`(?:nil|0|-?[1-9]\d{0,14})`;
 const PAIR = String.raw`\[${ATOM} (?:${ATOM}|\[${ATOM} ${ATOM}\])\]`;
-/** V8 copies a substring of up to 12 characters; a longer one would keep its whole chunk in memory. */
+/** Pattern for keywords of at most 12 characters. V8 copies such substrings; longer ones retain their whole chunk. */
 const KEYWORD = ':[a-z-]{1,11}';
 const STRING = String.raw`"[ !#-[\]-~]*"`;
 const PLAIN_VALUE = new RegExp(`(${KEYWORD}|${ATOM}|${STRING}|${PAIR})(?:,? |$)`, 'y');
 const MAX_LENGTH = 1000;
 
 /**
- * The fast path for the values that most operations consist of: short keywords, integers, nil, pairs and strings
- * without escapes. The result is that of edn-data, which takes several times as long. Null for any other text.
+ * Fast path for parsing common EDN values: short keywords, integers, nil, pairs and strings without escapes. Returns
+ * the same result as edn-data, several times faster, or null for any other text.
  */
 export function plainEdn(text: string): unknown[] | null {
   if (text.length > MAX_LENGTH) return null;

@@ -5,21 +5,21 @@ import { isPair, parseEdn } from './edn';
 import type { OnRecord } from './historyParser';
 import { plainEdn } from './plainEdn';
 
-/** Process, type and function, after any prefix. */
+/** Matches the process, type and function of a Jepsen operation in a log line, after any prefix. */
 const OPERATION = /(?:^|\s)(\d+|:(?!type\s)[\w-]+)\s+:(invoke|ok|fail|info)\s+:(\S+)\s*/;
 const NEMESIS = /(?:^|\s):?nemesis\s+:(?:invoke|ok|fail|info)\s/;
-/** A line that is meant as an operation, though `OPERATION` does not match it. */
+/** Matches a line that looks like a Jepsen operation, to detect malformed ones that `OPERATION` rejects. */
 const DAMAGED =
   /(?:^|jepsen\.(?:util|print)(?::|\s+-)?\s+)\d+\s+(?::|(?:invoke|ok|fail|info)\b)|:(?:invoke|ok|fail|info)\s+:(?:read|write|cas|get|put|append|delete)(?:\s|$)/;
-/** After this message, Jepsen's report may quote operations. */
+/** Matches the end of a Jepsen run. Operations after this message are only quoted by the report. */
 const END_OF_RUN = /jepsen\.core\W+(?:Run complete|Analyzing)/;
 const COLOUR = /\p{Cc}\[[\d;]*m/gu;
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[[\](){}"]|(?:\\.|[^\s,[\](){}"]){1,1000}/g;
 
-/** An error that a cut explains, if it is on the last line. */
+/** A parse error that is reported as truncation if it occurs on an unterminated last line. */
 class Incomplete extends BadLine {}
 
-/** Finds the records of history.txt or jepsen.log: "3 :ok :cas [1 2]" among other log lines. */
+/** Creates a parser that extracts records such as "3 :ok :cas [1 2]" from a history.txt or jepsen.log. */
 export function textSyntax(onRecord: OnRecord): TraceParser {
   const numbers: number[] = [];
   let hasOperations = false;
@@ -52,7 +52,7 @@ export function textSyntax(onRecord: OnRecord): TraceParser {
     if (OPERATION.test(rest) && OPERATION.test(rest.replaceAll(/"[^"]*"/g, '')))
       throw new BadLine(line, 'there are two operations on this line');
     if (isUnterminated && mayBeCut(rest, numbers)) throw new CutLine(line);
-    // Failed and unknown operations may have anything in place of their value.
+    // Skip the value of a `:fail` or `:info` record, which may hold arbitrary text instead.
     const hasValue = type === 'invoke' || type === 'ok';
     const isWithoutArgument = rest === '' && (f === 'delete' || (type === 'invoke' && isRead));
     const value = hasValue && !isWithoutArgument ? valueOf(rest, line) : undefined;
@@ -84,14 +84,14 @@ export function textSyntax(onRecord: OnRecord): TraceParser {
   };
 }
 
-/** A value without a closing bracket or quote still parses when it is cut: 1 may be the beginning of 12. */
+/** Whether an undelimited value at the end of a file may be truncated: 1 may be the beginning of 12. */
 function mayBeCut(text: string, writtenNumbers: readonly number[]): boolean {
   if (/^-?\d{1,15}$/.test(text))
     return writtenNumbers.some((number) => String(number) !== text && String(number).startsWith(text));
   return /^[^\s[({"]*$/.test(text) && !['nil', 'true', 'false', ':timed-out'].includes(text);
 }
 
-/** The value at the start of the text. An error column may follow it, which need not be EDN. */
+/** Parses the EDN value at the start of the text, ignoring a following error column, which need not be EDN. */
 function valueOf(text: string, line: number): unknown {
   const plain = plainEdn(text);
   if (plain?.length === 1) return plain[0];

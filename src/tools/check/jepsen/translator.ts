@@ -6,7 +6,7 @@ import { isPair, keywordOf } from './edn';
 import { quoted, type Operation } from './operation';
 import { ValueTexts } from './valueTexts';
 
-/** The key of a history that has only one. */
+/** Key name used for a history that has a single register and no keys. */
 const REGISTER = 'register';
 
 interface Pending {
@@ -22,7 +22,7 @@ export class Translator {
   readonly #keys = new ValueTexts('key', MAX_TRACE_KEY);
   readonly #values = new ValueTexts('value', MAX_TRACE_VALUE);
   readonly #pending = new Map<string, Pending>();
-  /** Which of nil and "" have stood for a missing value. */
+  /** The representations of a missing value (nil, "") seen so far, to warn about histories that use both. */
   readonly #missing = new Set<null | ''>();
 
   constructor(dialect: Dialect, output: ParserOutput) {
@@ -30,7 +30,11 @@ export class Translator {
     this.#output = output;
   }
 
-  /** @throws BadLine */
+  /**
+   * Translates one operation record and emits its client event.
+   *
+   * @throws BadLine if the record is invalid or inconsistent with earlier records
+   */
   take(record: Operation): void {
     const client = this.#clients.of(record.process, record.line);
     if (client === '') throw new BadLine(record.line, 'the operation has no :process');
@@ -71,7 +75,7 @@ export class Translator {
     else this.#output.event({ type: 'answered', client, value: this.#readBy(record), file, line });
   }
 
-  /** A completion need not repeat the key and the arguments, but it must not have others. */
+  /** Whether a completion matches its invocation. It may omit the key and arguments, but must not change them. */
   #agrees(record: Operation, invoked: ClientOperation): boolean {
     const hasValue = record.value !== undefined && record.value !== null;
     const hasKey = record.key !== undefined || (this.#dialect.keys === 'tuple' && hasValue);
@@ -147,7 +151,7 @@ function tupleOf({ value, line }: Operation): readonly [unknown, unknown] {
   );
 }
 
-/** It changes nothing where a missing key reads as "", but the checker would give that key a value. */
+/** Whether the operation appends "". It is a no-op in these histories, but the checker would create the key. */
 function isEmptyAppend(operation: ClientOperation): boolean {
   return operation.type === 'append' && operation.value === '';
 }

@@ -4,8 +4,8 @@ import { printEdn } from './edn';
 const MARK = '#edn ';
 
 /**
- * Gives EDN values the texts that the checker compares, so that different values, such as 1 and "1", never get the same
- * text. The kind that comes first, strings or other values, is written plainly; the other kind is quoted or marked.
+ * Maps EDN values to the strings that the checker compares, so that distinct values such as 1 and "1" never collide.
+ * The kind seen first (strings or non-strings) is written plainly; the other kind is quoted or prefixed.
  */
 export class ValueTexts {
   readonly #what: string;
@@ -17,7 +17,11 @@ export class ValueTexts {
     this.#maxLength = maxLength;
   }
 
-  /** @throws BadLine */
+  /**
+   * Returns the string that represents `value`.
+   *
+   * @throws BadLine if that string exceeds the length limit
+   */
   of(value: unknown, line: number): string {
     const text = this.#textOf(value, line);
     if (text.length <= this.#maxLength) return text;
