@@ -14,8 +14,9 @@ export function defaultRunsFolder(env: NodeJS.ProcessEnv = process.env): string 
 }
 
 /**
- * Makes a folder for results, or finds out now rather than after an hour that it cannot be written.
- * @throws LabError `bad-argument`
+ * Creates a results folder, checks before any long run that it is writable, and returns its absolute path.
+ *
+ * @throws LabError `bad-argument` if the folder cannot be created or written to
  */
 export async function writableFolder(folder: string): Promise<string> {
   const path = resolve(folder);
@@ -40,7 +41,7 @@ export async function cleanUpAfterKilledLabs(folder: string): Promise<void> {
   await removeAbandonedIn(await temporaryFolderOnDisk());
 }
 
-/** Node's own recursive `mkdir` never ends where a folder is that takes no others (/proc). */
+/** Creates a folder and its parents. Node's recursive `mkdir` hangs under folders such as /proc. */
 async function makeFolders(path: string): Promise<void> {
   try {
     await mkdir(path);
@@ -53,8 +54,7 @@ async function makeFolders(path: string): Promise<void> {
 }
 
 /**
- * A folder for the nodes' logs of one cluster, removed with the cluster. This also removes folders that killed labs
- * have left.
+ * Creates a temporary folder for the logs of one cluster's nodes, and removes folders left by killed labs.
  *
  * @throws LabError `bad-argument` if the temporary folder is missing or cannot be written to
  */
@@ -71,7 +71,7 @@ export async function makeDataFolder(chosen?: string): Promise<string> {
   }
 }
 
-/** Many Linux systems keep /tmp in memory, and /var/tmp on disk. A TMPDIR is the user's choice, and stays. */
+/** Returns the temporary folder, or /var/tmp if the default is in memory (common on Linux) and TMPDIR is not set. */
 export async function temporaryFolderOnDisk(
   env: NodeJS.ProcessEnv = process.env,
   [usual, other] = [tmpdir(), '/var/tmp'],

@@ -28,22 +28,22 @@ import { SweepJobs, type SweepStorage } from './jobs/sweepJobs';
 import type { ScenarioPlayer, ServiceParts, ToolService } from './toolService';
 import { Windows } from './windows/windows';
 
-/** What does the work behind the contract: clusters, threads and the disk. */
+/** Implements the lab service's operations on cluster processes, worker threads and the disk. */
 export interface LabBackend<C extends LiveCluster> extends ClusterBackend<C> {
   readonly hello: Hello;
   readonly preferences: PreferenceStorage;
   readonly programs: ProgramStorage;
-  /** Follows a person's command to its end. */
+  /** Sends a user's client command to the cluster and resolves with its final outcome. */
   command(cluster: C, command: ClientCommand): Promise<CommandOutcome>;
   openRun(experiment: Experiment): Promise<OpenedRun<C>>;
   predict(request: PredictRequest, running: RunningCluster | null): Promise<Prediction>;
   readonly sweeps: SweepStorage;
   readonly blockSleep: BlockSleep;
-  /** Ends its threads; what they were at has ended before. */
+  /** Stops the backend's worker threads and spare processes. Call after all jobs have ended. */
   close(): Promise<void>;
-  /** What needs no live cluster. */
+  /** API calls that need no live cluster. */
   readonly features: LabFeatures;
-  /** Files that features have offered. */
+  /** Exported files that are waiting for a window to download them. */
   readonly files: FileOffers;
 }
 
@@ -101,8 +101,8 @@ type CoreCalls = LiveCalls &
   SweepJobs['calls'];
 
 /**
- * The one implementation of the contract: one live cluster, at most one measurement on it, and any number of windows
- * that see the same. The first window finds a cluster running.
+ * Implements the lab API with one live cluster, at most one measurement, and any number of windows that share this
+ * state. A cluster is started when the first window connects.
  */
 export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   private readonly windows = new Windows(() => this.frameSource());
@@ -199,7 +199,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     });
     this.live.watch();
     if (!this.started) this.firstStart ??= this.startFirstCluster();
-    // The windows have been told of a failure.
+    // Ignore a failure here: it has already been reported to the windows.
     this.firstStart?.catch(() => undefined);
     const ownTools = this.tools.flatMap((tool) => tool.connect?.() ?? []);
     const api: Partial<LabApi> = {
@@ -258,7 +258,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
   private rememberCluster(): void {
     if (this.live.cluster === null || this.scenarioState !== null) return;
     const { settings, system, nodes } = this.live.cluster.snapshot();
-    // A node that was just added has no vote yet.
+    // `settings.nodes` counts only voters, so add the learners, which are newly added nodes.
     const learners = nodes.filter(({ isLearner }) => isLearner).length;
     void this.preferences.remember({ cluster: { ...settings, nodes: settings.nodes + learners, system } });
   }
@@ -305,7 +305,7 @@ export class LabService<C extends LiveCluster> implements HostedLab, LiveCalls {
     return this.predictions.predict(request);
   }
 
-  /** Ends all that is measured (what is done is kept), the cluster and all frames. */
+  /** Shuts down the lab: stops frames, the running job (keeping its completed trials), the cluster and the tools. */
   async close(): Promise<void> {
     this.started = true;
     this.live.startNoMore();

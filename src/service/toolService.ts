@@ -15,11 +15,11 @@ export interface ServiceParts<C extends LiveCluster> {
   readonly files: FileOffers;
 }
 
-/** What a tool adds to `LabService`. */
+/** The API calls and hooks that a tool adds to `LabService`. */
 export interface ToolService {
-  /** Calls that all windows share. */
+  /** API calls that the tool provides, shared by all windows. */
   readonly calls?: Partial<LabApi>;
-  /** Creates the calls of one window. Their `close` is called when the window disconnects. */
+  /** Creates the tool's API calls for one window. The returned `close` is called when that window disconnects. */
   readonly connect?: () => { readonly calls: Partial<LabApi>; close(): unknown };
   readonly scenario?: ScenarioPlayer;
   /** Called when the lab closes, after its jobs have ended. */
@@ -28,10 +28,10 @@ export interface ToolService {
 
 /** Plays scenarios on a cluster that replaces the live one. */
 export interface ScenarioPlayer {
-  /** Null while no scenario is open. */
+  /** State of the open scenario, or null if none is open. */
   readonly state: OpenScenarioState | null;
   /** @throws LabError `busy` while a scenario is open */
   requireNone(wish: string): void;
-  /** Called before the user acts on the scenario's cluster. @param action null: a client command */
+  /** Called before the user acts on the scenario's cluster. @param action null for a client command */
   beforeAction(action: Action | null): Promise<void>;
 }

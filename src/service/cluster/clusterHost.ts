@@ -10,21 +10,24 @@ import type { Windows } from '../windows/windows';
 
 export interface ClusterBackend<C> {
   /**
-   * Finds what a cluster takes, and answers what starts it.
-   * @throws LabError `unsupported` that says how to get the system's program, or `bad-argument` for settings it refuses
+   * Checks the settings, locates any required program, and returns a function that starts the cluster.
+   *
+   * @throws LabError `unsupported` if the system's program is missing, or `bad-argument` for unsupported settings
    */
   prepareCluster(wanted: WantedCluster): Promise<() => Promise<StartedCluster<C>>>;
-  /** Does to the cluster what a person asks for. @throws LabError for what cannot be done now */
+  /** Performs a user's action on the cluster. @throws LabError if the action is not possible in the current state */
   act(cluster: C, action: Action): Promise<void>;
 }
 
 const nothingToGiveBack = (): Promise<void> => Promise.resolve();
 
-/** Has the one live cluster. Starts and ends that are requested at once happen one after another. */
+/** Owns the single live cluster, and serialises concurrent requests to start or stop it. */
 export class ClusterHost<C extends LiveCluster> {
   readonly measured: MeasuredClusters;
   private current: WatchedCluster<C> | null = null;
-  /** While a scenario has the place of the live cluster: what the one before it was; null where none ran. */
+  /**
+   * While a scenario's cluster is live, the settings of the cluster it replaced (`wanted` is null if none); else null.
+   */
   private before: { readonly wanted: WantedCluster | null } | null = null;
   private turn: Promise<void> = Promise.resolve();
   private readonly changes = new Set<Promise<unknown>>();
@@ -38,12 +41,12 @@ export class ClusterHost<C extends LiveCluster> {
     this.measured = new MeasuredClusters(windows);
   }
 
-  /** Null when none runs. */
+  /** The live cluster, or null if none is running. */
   get cluster(): C | null {
     return this.current?.cluster ?? null;
   }
 
-  /** @throws LabError `not-running` */
+  /** Returns the live cluster. @throws LabError `not-running` if there is none */
   require(): C {
     if (this.cluster === null) {
       throw new LabError('not-running', 'No cluster is running: start one first.');
@@ -52,9 +55,9 @@ export class ClusterHost<C extends LiveCluster> {
   }
 
   /**
-   * Does something to the one that runs. Resolves once it has taken effect.
+   * Runs `work` on the live cluster and tracks it as a pending change until it settles.
    *
-   * @throws LabError `not-running`, and what `work` throws
+   * @throws LabError `not-running` if there is no live cluster, and any error from `work`
    */
   async change<T>(work: (cluster: C) => Promise<T>): Promise<T> {
     const done = work(this.require());
@@ -66,34 +69,34 @@ export class ClusterHost<C extends LiveCluster> {
     }
   }
 
-  /** Is something done to it that has not taken effect yet? */
+  /** Whether a change to the live cluster is still pending. */
   get changing(): boolean {
     return this.changes.size > 0;
   }
 
-  /** Resolves when all of that has taken effect, or has failed. */
+  /** Resolves when all currently pending changes to the live cluster have succeeded or failed. */
   async changed(): Promise<void> {
     await Promise.allSettled(this.changes);
   }
 
-  /** Ends the one that runs, if any, and starts another. What cannot be started leaves it running. */
+  /** Replaces the live cluster with a new one. If the settings are rejected, the current cluster keeps running. */
   async launch(wanted: WantedCluster): Promise<void> {
     await this.replace(await this.backend.prepareCluster(wanted), null);
   }
 
-  /** The same for a cluster that a scenario needs. */
+  /** Replaces the live cluster with a scenario's cluster, remembering the previous settings for `endScenario`. */
   async launchForScenario(start: () => Promise<StartedCluster<C>>): Promise<void> {
     await this.replace(start, { wanted: this.usual });
   }
 
-  /** Ends the scenario's cluster, and starts one like the cluster before it. */
+  /** Stops the scenario's cluster and starts a cluster with the previous settings, if there was one. */
   async endScenario(): Promise<void> {
     const { usual } = this;
     if (usual === null) await this.end();
     else await this.launch(usual);
   }
 
-  /** What the live cluster is, also while a scenario has its place; null without one. */
+  /** Settings of the user's cluster, even while a scenario has replaced it; null if there is no such cluster. */
   private get usual(): WantedCluster | null {
     if (this.before !== null) return this.before.wanted;
     return this.cluster === null ? null : { ...this.cluster.settings, system: this.cluster.system };
@@ -130,12 +133,12 @@ export class ClusterHost<C extends LiveCluster> {
     await this.inTurn(() => this.endCurrent());
   }
 
-  /** From now on none is started. The one that runs goes on until `end`. */
+  /** Prevents further clusters from starting. The current cluster keeps running until `end`. */
   startNoMore(): void {
     this.closed = true;
   }
 
-  /** To be called when a window opens, closes, hides or shows: a cluster that nobody sees traces nothing, and idles. */
+  /** Call when a window opens, closes, hides or shows: without a visible window the cluster stops tracing and idles. */
   watch(): void {
     this.current?.setWatched(this.windows.anyVisible);
   }
@@ -144,18 +147,18 @@ export class ClusterHost<C extends LiveCluster> {
   setFastMode(isRunning: boolean): void {
     this.windows.setFastMode(isRunning);
     this.measured.clear();
-    // An election that the freeze interrupts has no meaningful downtime.
+    // Discard any pending election: fast mode freezes the live cluster, so its downtime would be meaningless.
     this.elections.reset();
   }
 
   /**
-   * Timed processes need the whole machine, so the live cluster ends first.
+   * Stops the live cluster to free the machine for processes whose timing is measured.
    *
-   * @param processes which they are, in words: "the nodes of the sweep"
-   * @returns starts one like it, with the same faults
+   * @param processes description of those processes for the event log, such as "the nodes of the sweep"
+   * @returns a function that restarts the cluster with the same settings and faults
    */
   async makeRoom(processes: string): Promise<() => Promise<void>> {
-    // One that is just starting would be in the way, too.
+    // Wait for any start in progress, so that the starting cluster is stopped too.
     await this.turn;
     if (this.cluster === null) return nothingToGiveBack;
     const { usual } = this;

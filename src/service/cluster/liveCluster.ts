@@ -8,7 +8,7 @@ import type { LabEvent } from '../../shared/cluster/labEvent';
 import type { Fact, StampedFact } from '../../shared/cluster/facts';
 import type { MessageTrace } from '../../shared/cluster/control/toLab';
 
-/** What a host needs of a running cluster. */
+/** The parts of a running cluster that the lab service uses. */
 export interface LiveCluster extends Pick<
   Cluster,
   'settings' | 'system' | 'machine' | 'snapshot' | 'retune' | 'traces' | 'traceEvery'
@@ -21,9 +21,9 @@ export interface LiveCluster extends Pick<
 
 export interface StartedCluster<C> {
   readonly cluster: C;
-  /** What its user should know about its results. */
+  /** Warning for the user about the validity of this cluster's results. */
   readonly warning?: string;
-  /** Ends its processes and removes what they kept on disk. */
+  /** Stops the cluster's processes and deletes their data on disk. */
   readonly end: () => Promise<void>;
 }
 
@@ -33,7 +33,7 @@ export interface ClusterWatcher {
   readonly fact: (fact: StampedFact) => void;
 }
 
-/** What one can look at afterwards. The rest comes with every heartbeat and command. */
+/** Fact types that are sent to windows. The other types occur with every heartbeat or command. */
 const SHOWN_FACTS: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
   'roleChanged',
   'termAdvanced',
@@ -44,7 +44,7 @@ const SHOWN_FACTS: ReadonlySet<Fact['type']> = new Set<Fact['type']>([
   'snapshotInstalled',
 ]);
 
-/** @returns a function that unsubscribes */
+/** Subscribes to the facts that windows display. Returns a function that unsubscribes. */
 export function onShownFact(events: LiveCluster['events'], listener: ClusterWatcher['fact']): () => void {
   return events.onFact((stamped) => {
     if (SHOWN_FACTS.has(stamped.fact.type)) listener(stamped);
@@ -53,22 +53,22 @@ export function onShownFact(events: LiveCluster['events'], listener: ClusterWatc
 
 const SAMPLE_INTERVAL_MS = 1000;
 /**
- * More traced messages a second than this no eye can follow, and telling of each takes the processors from the nodes;
- * the window says what share it shows.
+ * Traced messages per second above which the sampling rate is halved. More cannot be followed on screen, and tracing
+ * takes CPU time from the nodes.
  */
 const MOST_PER_SECOND = 600;
 const FEWEST_PER_SECOND = 200;
 
 /**
- * A cluster under the eyes of windows: its events and messages go to the watcher, and so many messages are traced as a
- * window can show, none while nobody looks.
+ * Forwards a cluster's events, facts and messages to a watcher. Message tracing is sampled to a rate that a window can
+ * display, and is off while no window is visible.
  */
 export class WatchedCluster<C extends LiveCluster> {
   private readonly unsubscribe: (() => void)[];
   private readonly timer: NodeJS.Timeout;
   private readonly claim: TraceRequest;
   private messages = 0;
-  /** What windows ask for: one in so many messages; 0 while nobody looks. */
+  /** Sampling interval requested for windows: one in this many messages is traced; 0 while no window is visible. */
   private every = 0;
 
   readonly cluster: C;
@@ -111,7 +111,7 @@ export class WatchedCluster<C extends LiveCluster> {
   private adjustTracing(): void {
     const { messages } = this;
     this.messages = 0;
-    // A measurement may request more of them, so their number does not say what windows requested.
+    // Adjust only if our interval is in effect: a measurement may trace more messages, which skews the count.
     if (this.cluster.traceEvery === this.every) this.ask(nextTraceEvery(this.every, messages));
   }
 
@@ -121,7 +121,7 @@ export class WatchedCluster<C extends LiveCluster> {
   }
 }
 
-/** One message in how many to trace next, when `seen` were traced in the last second at one in `every`. */
+/** Returns the next sampling interval (1 in n), given `seen` messages traced in the last second at 1 in `every`. */
 export function nextTraceEvery(every: number, seen: number): number {
   if (seen > MOST_PER_SECOND) return every * 2;
   return seen < FEWEST_PER_SECOND && every > 1 ? every / 2 : every;

@@ -13,8 +13,8 @@ interface Simulations {
 }
 
 /**
- * The predictions for Live, which simulate nothing during a measurement. A window learns of a measurement only with its next
- * frame, and may ask until then.
+ * Returns the prediction calls of the Live screen, guarded so that they simulate nothing during a measurement. A window
+ * may still call them then, because it learns of a measurement only with its next frame.
  */
 export function livePredictions(
   backend: Simulations,
@@ -23,7 +23,7 @@ export function livePredictions(
 ): LivePredictions {
   function runningFor({ system, faults = DEFAULT_CONDITIONS }: PredictRequest): RunningCluster | null {
     const { cluster } = live;
-    // The delays of one system's members say nothing about another's.
+    // Use the live cluster's measured delays only for a prediction about the same system.
     if (cluster === null || cluster.system !== system) return null;
     return { ...runningCluster(cluster.settings, cluster.machine, faults), separatesMachine: true };
   }

@@ -9,16 +9,18 @@ const KEPT = 1000;
 
 /** Times the elections that a user's faults cause on the live cluster. */
 export class ManualElections {
-  /** The most recent ones, oldest first. */
+  /** The most recent manual elections, oldest first. */
   list: readonly ManualElection[] = [];
-  /** Including those that are no longer kept. */
+  /** Total number of manual elections, including those dropped from `list`. */
   count = 0;
   private pending: (NonNullable<LabEvent['failover']> & { readonly electedMs: number }) | null = null;
   private readonly recognised = new Map<NodeId, { readonly term: number; readonly atMs: number }>();
-  /** A fault up to this time was not the user's, was in slow motion, or came before a suspension. */
+  /**
+   * Faults up to this monotonic time are ignored: they were not the user's, ran in slow motion or preceded a suspend.
+   */
   private excludedUntilMs = -Infinity;
 
-  /** @param userCluster the live cluster; null while a measurement or a scenario controls it */
+  /** @param userCluster returns the live cluster's snapshot, or null while a measurement or scenario controls it */
   constructor(private readonly userCluster: () => ClusterSnapshot | null) {}
 
   event({ failover, atMs, kind, suspendedMs }: LabEvent): void {
@@ -37,7 +39,7 @@ export class ManualElections {
     this.finishIfRecovered();
   }
 
-  /** Nothing that has happened so far leads to a manual election. */
+  /** Discards the pending election and ignores all faults up to now. */
   reset(): void {
     this.excludedUntilMs = monotonicMs();
     this.pending = null;

@@ -9,14 +9,14 @@ export type MeasuredCluster = Pick<LiveCluster, 'snapshot' | 'traces' | 'events'
 /** Called with each cluster that a fast measurement or sweep has started. */
 export type OnCluster = (cluster: MeasuredCluster) => void;
 
-/** The followed cluster reports this often, so that its election timers can be drawn, ms. */
+/** Status report interval of the cluster that windows follow, short enough to draw its election timers, ms. */
 const REPORT_EVERY_MS = 50;
-/** A stopped cluster stays on screen this long. At the end of a run all stop in turn, and the charts would flicker, ms. */
+/** Time a stopped cluster stays on screen, ms. Prevents flicker when all clusters stop in turn at the end of a run. */
 const LINGER_MS = 500;
 
 interface Following {
   readonly source: MeasuredCluster;
-  /** The last state before the cluster stopped. */
+  /** Latest snapshot of the followed cluster, kept after the cluster stops. */
   shown: FollowedCluster;
   seenMs: number;
   readonly subscriptions: readonly (() => void)[];
@@ -24,7 +24,7 @@ interface Following {
 
 /** The clusters of a fast measurement or sweep. Windows follow one of them until it stops. */
 export class MeasuredClusters {
-  /** Oldest first. */
+  /** Clusters of the current measurement, oldest first. Stopped ones are dropped when a cluster is added. */
   #clusters: MeasuredCluster[] = [];
   #following: Following | null = null;
   #serial = 0;
@@ -41,7 +41,7 @@ export class MeasuredClusters {
       this.#following === null ||
       (this.#following.source.isStopped && nowMs >= this.#following.seenMs + LINGER_MS)
     ) {
-      // The newest cluster has the most trials ahead of it.
+      // Follow the newest running cluster, because it has the most trials left.
       const newest = this.#clusters.findLast(({ isStopped }) => !isStopped);
       if (newest !== undefined) this.#follow(newest, nowMs);
     } else if (!this.#following.source.isStopped) {
@@ -51,7 +51,7 @@ export class MeasuredClusters {
     return this.#following?.shown ?? null;
   }
 
-  /** Call when all clusters have stopped. */
+  /** Stops following and forgets all clusters. Call when they have all stopped. */
   clear(): void {
     this.#leave();
     this.#clusters = [];

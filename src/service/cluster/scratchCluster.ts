@@ -11,7 +11,7 @@ interface ScratchOptions {
   readonly seed?: number | undefined;
   readonly persist?: Distribution | undefined;
   readonly timersHeld?: boolean;
-  /** Writes what the nodes are to find in the folder of their logs. */
+  /** Writes initial files into the nodes' data folder before the nodes start. */
   readonly prepare?: (dataFolder: string) => Promise<void>;
 }
 

@@ -1,7 +1,7 @@
 import { LabError } from '../../shared/basics/errors';
 import type { BlockSleep } from './sleepBlocker';
 
-/** Each kind of job: why nothing else can be done, and whose processes need the machine. */
+/** Message fragments per job kind: the reason in a `busy` error, and a description of the job's processes. */
 const KINDS = {
   measurement: { busy: 'A measurement is running', processes: 'the nodes of the measurement' },
   sweep: { busy: 'A sweep is running', processes: 'the nodes of the sweep' },
@@ -10,9 +10,9 @@ const KINDS = {
 export type JobKind = keyof typeof KINDS;
 
 export interface Job {
-  /** The live cluster, the machine for new processes, or neither. */
+  /** Resource that the job uses exclusively: the live cluster, the whole machine for its own processes, or neither. */
   readonly needs: 'cluster' | 'machine' | 'nothing';
-  /** Does it until `signal` says stop; what is done is kept. Never rejects. */
+  /** Runs the job until it finishes or `signal` aborts, keeping completed work. Never rejects. */
   run(signal: AbortSignal): Promise<void>;
 }
 
@@ -20,38 +20,38 @@ interface WaitingJob {
   readonly id: string;
   readonly kind: JobKind;
   readonly open: () => Promise<Job>;
-  /** Called with the reason if it cannot begin when its turn comes. */
+  /** Called with the error if the job fails to start when its turn comes. */
   readonly onProblem: (error: unknown) => void;
 }
 
 interface CurrentJob {
   readonly kind: JobKind;
   readonly abort: AbortController;
-  /** Null until it is open. */
+  /** Resource that the job uses exclusively, or null while the job is still being prepared. */
   needs: Job['needs'] | null;
 }
 
 /**
- * Measurements, sweeps and Figure 16 on real nodes: one job at a time, since two would spoil each other. A job can wait
- * for its turn, and begins when the one before it is over, however that ended.
+ * Runs measurements, sweeps and Figure 16 one at a time, because concurrent jobs would distort each other's timing. A
+ * queued job starts when the previous one ends, whatever its outcome.
  */
 export class JobQueue {
   private current: CurrentJob | null = null;
-  /** Resolves when the last job that was started is over. */
+  /** Resolves when the most recently started job has ended. */
   private over: Promise<void> = Promise.resolve();
   private waiting: readonly WaitingJob[] = [];
-  /** Gives the machine back. Jobs that follow each other share it; null when it was not taken. */
+  /** Restarts the live cluster that was stopped to free the machine, or null. Consecutive jobs share one stop. */
   private giveBack: (() => Promise<void>) | null = null;
-  /** Null while no job runs. */
+  /** Releases the block on system sleep, or null while no job is running. */
   private allowSleep: (() => void) | null = null;
 
-  /** @param takeMachine ends what is in the way of `processes`, and returns what starts it again */
+  /** @param takeMachine frees the machine for the described `processes` and returns a function that undoes this */
   constructor(
     private readonly takeMachine: (processes: string) => Promise<() => Promise<void>>,
     private readonly blockSleep: BlockSleep,
   ) {}
 
-  /** What runs, or is about to. */
+  /** Kind of the job that is running or being prepared, or null if there is none. */
   get running(): JobKind | null {
     return this.current?.kind ?? null;
   }
@@ -61,31 +61,31 @@ export class JobQueue {
     return this.current !== null && this.current.needs !== 'nothing';
   }
 
-  /** Could a job begin at once? */
+  /** Whether a new job could start immediately: none is running or queued. */
   get isFree(): boolean {
     return this.current === null && this.waiting.length === 0;
   }
 
-  /** Ids of the jobs that wait, the next one first. */
+  /** IDs of the queued jobs, in the order in which they will start. */
   get queue(): readonly string[] {
     return this.waiting.map(({ id }) => id);
   }
 
-  /** @throws LabError `busy` while any job runs, or is about to */
+  /** @throws LabError `busy` if a job is running or being prepared; `wish` names the refused action in the message */
   requireIdle(wish: string): void {
     if (this.current !== null) throw busy(this.current.kind, wish);
   }
 
-  /** @throws LabError `busy` while a job has the live cluster or the machine */
+  /** @throws LabError `busy` if a job uses the live cluster or the machine; `wish` names the refused action */
   requireCluster(wish: string): void {
     if (this.current !== null && this.isMeasuring) throw busy(this.current.kind, wish);
   }
 
   /**
-   * Starts a job. Resolves as soon as it runs.
+   * Starts a job, and resolves as soon as it is running.
    *
-   * @param open prepares it; its signal aborts when the job is stopped meanwhile
-   * @throws what `open` throws; the next job begins then
+   * @param open prepares the job; its signal aborts if the job is stopped during preparation
+   * @throws any error from `open`, after which the next queued job starts
    */
   async start<Opened extends Job>(
     kind: JobKind,
@@ -104,7 +104,7 @@ export class JobQueue {
     return opened;
   }
 
-  /** Lines a job up, if it does not wait already. */
+  /** Queues a job unless it is already queued, and starts the next job if none is running. */
   add(job: WaitingJob): void {
     if (!this.queue.includes(job.id)) this.waiting = [...this.waiting, job];
     this.startNext();
@@ -118,14 +118,14 @@ export class JobQueue {
     this.waiting = this.waiting.toSorted((a, b) => Number(b.id === id) - Number(a.id === id));
   }
 
-  /** Ends the job that runs, if it is of this kind, and waits until it has ended. */
+  /** Aborts the running job if it is of this kind, and waits until it has ended. */
   async stop(kind: JobKind): Promise<void> {
     if (this.current?.kind !== kind) return;
     this.current.abort.abort();
     await this.over;
   }
 
-  /** Ends the job that runs. No other begins any more. */
+  /** Drops all queued jobs, aborts the running job, and waits until it has ended. */
   async close(): Promise<void> {
     this.waiting = [];
     this.current?.abort.abort();
@@ -151,7 +151,7 @@ export class JobQueue {
     await this.leaveMachine();
   }
 
-  /** @returns whether one begins */
+  /** Starts the next queued job if none is running. Returns whether a job was started. */
   private startNext(): boolean {
     const [next, ...others] = this.waiting;
     if (next === undefined || this.current !== null) return false;

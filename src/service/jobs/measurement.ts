@@ -5,7 +5,7 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import type { RunSummary } from '../../shared/results/runStatistics';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 
-/** One measurement on the live cluster, from its start to whatever ends it. */
+/** Tracks the progress, trials and outcome of one measurement of the live cluster. */
 export class Measurement {
   progress: Omit<MeasurementProgress, 'newTrials'>;
   /** All trials so far, for windows that open later. */
@@ -35,9 +35,9 @@ export class Measurement {
   }
 
   /**
-   * Resolves when it is over, however it ended.
+   * Runs the measurement and records its outcome. Resolves whether it finishes, is stopped or fails.
    *
-   * @param measure runs the experiment until it is done or `signal` says stop; keeps what is done
+   * @param measure runs the experiment until it finishes or `signal` aborts, keeping completed trials
    */
   async run(
     signal: AbortSignal,
@@ -65,7 +65,7 @@ export class Measurement {
   }
 
   private hear({ newTrials, ...progress }: MeasurementProgress): void {
-    // Over is over only once the run is on disk and the cluster is free again.
+    // The state stays `running` until the run is saved and the cluster is released, whatever progress reports.
     this.progress = { ...progress, state: 'running' };
     for (const trial of newTrials) this.trials.push(trial);
     this.onTrials(newTrials);

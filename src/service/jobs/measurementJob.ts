@@ -29,7 +29,7 @@ import { nodeLetter } from '../../shared/basics/ids';
 import { monotonicMs } from '../../shared/basics/time';
 import { withChargedWrites } from '../../shared/experiment/chargedWrites';
 
-/** A learner that takes longer to catch up is left out of the measurement, ms. */
+/** Longest wait for a learner to catch up before a measurement starts without it, ms. */
 const CATCH_UP_MS = 5000;
 const POLL_MS = 20;
 
@@ -42,15 +42,15 @@ export interface MeasureTask<C> {
   readonly onCluster: OnCluster;
 }
 
-/** A run that has its folder, and what fills it. */
+/** A run whose folder has been created, and the function that measures its trials. */
 export interface OpenedRun<C> {
   readonly runId: string;
   readonly measure: (task: MeasureTask<C>) => Promise<RunSummary>;
 }
 
-/** Measures the live cluster, or in fast mode many copies of it. Windows see the measurement that runs, or ran last. */
+/** Measures the live cluster, or many copies of it in fast mode, and shows the latest measurement in windows. */
 export class MeasurementJob<C extends LiveCluster> {
-  /** Null before the first one. */
+  /** The running or most recent measurement, or null before the first. */
   latest: Measurement | null = null;
 
   readonly calls: Pick<LabApi, 'measure' | 'stopMeasure'> = {
@@ -59,8 +59,8 @@ export class MeasurementJob<C extends LiveCluster> {
   };
 
   /**
-   * @param open gives a run its folder
-   * @param requireNoScenario throws a LabError while a scenario has the cluster
+   * @param open creates the run folder for an experiment
+   * @param requireNoScenario throws a LabError while a scenario controls the cluster
    */
   constructor(
     private readonly jobs: JobQueue,
@@ -108,9 +108,10 @@ export class MeasurementJob<C extends LiveCluster> {
   }
 
   /**
-   * What has been begun on the cluster, a restart say, takes effect first: nothing else can be begun from now on.
+   * Waits for pending cluster changes (such as a restart) and for learners, then builds the experiment and creates its
+   * run.
    *
-   * @throws LabError `not-running` without a cluster, or when `signal` says stop before the run is there
+   * @throws LabError `not-running` if there is no cluster, or if `signal` aborts while waiting
    */
   private async openRun(
     request: MeasurementRequest,
@@ -142,7 +143,7 @@ export class MeasurementJob<C extends LiveCluster> {
     }
   }
 
-  /** Windows see this measurement from now on. */
+  /** Creates a measurement and shows it in all windows in place of the previous one. */
   private show(runId: string, experiment: Experiment): Measurement {
     this.windows.each((feed) => {
       feed.forgetTrials();
@@ -160,7 +161,7 @@ function requireNotStopped(signal: AbortSignal): void {
   if (signal.aborted) throw new LabError('not-running', 'The measurement was stopped before it began.');
 }
 
-/** Is there a learner that a leader can reach? */
+/** Whether the cluster has a learner that a possible leader can reach. */
 function isCatchingUp(cluster: ClusterSnapshot): boolean {
   const connected = connectivityOf(cluster);
   const electable = connectedToMajority(votersOf(cluster), connected);
@@ -169,7 +170,7 @@ function isCatchingUp(cluster: ClusterSnapshot): boolean {
   );
 }
 
-/** How the nodes of a run differ from those of the live cluster. */
+/** Returns notes on how the run's nodes differ from the live cluster's: excluded learners and renumbered voters. */
 function membershipNotes(cluster: ClusterSnapshot, { fast }: Experiment): string[] {
   const renumbering = renumberingInWords(votersOf(cluster));
   return [
@@ -184,9 +185,9 @@ function membershipNotes(cluster: ClusterSnapshot, { fast }: Experiment): string
 }
 
 /**
- * The requested experiment with the live cluster's conditions of single nodes and links.
+ * Builds the requested experiment from the live cluster's settings and its per-node and per-link conditions.
  *
- * @throws LabError `bad-argument` when the request contradicts itself, or no node could lead
+ * @throws LabError `bad-argument` if the request is inconsistent, or no node could become leader
  */
 function experimentOn(cluster: ClusterSnapshot, { flush, ...request }: MeasurementRequest): Experiment {
   const parsed = experimentSchema.safeParse({

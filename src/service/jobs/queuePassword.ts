@@ -1,9 +1,9 @@
 import { parseQueueAddress, type QueueAddress } from '../../shared/sweep/queueAddress';
 
-/** A password that stands beside a queue's address is in nobody's list of processes. */
+/** Environment variable for the queue's password, which keeps the password out of process listings. */
 export const PASSWORD_VARIABLE = 'RAFT_LAB_QUEUE_PASSWORD';
 
-/** @throws LabError `bad-argument` */
+/** Parses a queue's address, with the password from the environment. @throws LabError `bad-argument` if invalid */
 export function queueAddressOf(text: string, env: NodeJS.ProcessEnv = process.env): QueueAddress {
   return parseQueueAddress(text, env[PASSWORD_VARIABLE] ?? null);
 }

@@ -5,7 +5,7 @@ export type BlockSleep = () => () => void;
 
 export type HolderCommand = readonly [program: string, ...words: string[]];
 
-/** ES_CONTINUOUS | ES_SYSTEM_REQUIRED: holds until the calling thread ends. */
+/** SetThreadExecutionState flags ES_CONTINUOUS | ES_SYSTEM_REQUIRED: block sleep until the calling thread ends. */
 const WINDOWS_STAY_AWAKE = 0x80000001;
 
 /**
@@ -34,7 +34,7 @@ export function holderCommands(platform: NodeJS.Platform, pid: number): readonly
   ]);
 }
 
-/** Blocks sleep with the first command that keeps running. Servers and containers have none, and do not sleep. */
+/** Returns a sleep blocker that uses the first command that keeps running. Without one (servers), it does nothing. */
 export function systemSleepBlocker(commands = holderCommands(process.platform, process.pid)): BlockSleep {
   return () => {
     const untried = [...commands];
@@ -54,7 +54,7 @@ export function systemSleepBlocker(commands = holderCommands(process.platform, p
 
 function startHolder([program, ...words]: HolderCommand, onEnd: () => void): ChildProcess | null {
   try {
-    // In its own session, so that Ctrl+C leaves it running while the lab finishes.
+    // Run the command in its own session, so that Ctrl+C leaves it running while the lab shuts down.
     const detached = process.platform !== 'win32';
     const holder = spawn(program, words, {
       stdio: ['pipe', 'ignore', 'ignore'],

@@ -6,41 +6,41 @@ import type { Sweep } from '../../shared/sweep/sweep';
 import type { OnCluster } from '../cluster/measuredClusters';
 import type { Job, JobQueue } from './jobQueue';
 
-/** What windows show of a running sweep. */
+/** The parts of a sweep's log that are needed to show the running sweep in windows. */
 export type SweepView = Pick<
   SweepLog,
   'sweepId' | 'sweep' | 'progress' | 'data' | 'cell' | 'onChange' | 'close'
 >;
 
-/** A sweep that has its folder, and can be resumed. */
+/** A sweep that exists on disk and is open for running or resuming. */
 export interface OpenedSweep {
   readonly log: SweepView;
-  /** Whether other machines do it, so that this one is free. */
+  /** Whether the sweep runs on remote workers, leaving this machine free. */
   readonly isElsewhere: boolean;
   /**
-   * Does what is left of it, until `signal` says stop; what is done is kept. `say` is told in sentences what goes on
-   * among the machines that share it.
+   * Runs the remaining trials until they finish or `signal` aborts, keeping completed trials. `say` receives messages
+   * for the user, such as repairs and the status of remote workers.
    */
   run(signal: AbortSignal, say: (text: string) => void, onCluster: OnCluster): Promise<void>;
 }
 
-/** Sweeps on disk. */
+/** Creates, opens, loads and deletes sweeps on disk. */
 export interface SweepStorage {
   create(sweep: Sweep): Promise<OpenedSweep>;
   open(sweepId: string): Promise<OpenedSweep>;
   load(sweepId: string): Promise<SweepData>;
-  /** @returns what takes it back */
+  /** Deletes a sweep and returns a token that undoes the deletion. */
   delete(sweepId: string): Promise<string>;
 }
 
 export interface SweepListener {
-  /** A sweep begins; these cells have trials already. */
+  /** Called when a sweep starts, with the indices of the cells that earlier work has already begun. */
   readonly onBegin: (cells: readonly number[]) => void;
   readonly onChange: (cell: number) => void;
-  /** A fast sweep on this machine begins or ends. */
+  /** Called when a fast-mode sweep on this machine starts or ends. */
   readonly onFastMode: (isRunning: boolean) => void;
   readonly onCluster: OnCluster;
-  /** Called with a sentence when a sweep fails, cannot begin after its wait, or lacks machines that share it. */
+  /** Called with a message for the user when a sweep fails, cannot start from the queue, or has a worker problem. */
   readonly onProblem: (problem: string) => void;
 }
 
@@ -55,14 +55,14 @@ type Calls = Pick<
   | 'deleteSweep'
 >;
 
-/** Sweeps as jobs. They are on disk from the start, also while they wait. */
+/** Runs sweeps through the job queue. A sweep is saved to disk on creation, even if it has to wait. */
 export class SweepJobs {
   readonly calls: Calls;
-  /** The one that runs or ran last. */
+  /** The running or most recent sweep, or null before the first. */
   private shown: SweepView | null = null;
-  /** The one that runs, or is opened to run. */
+  /** ID of the sweep that was last opened to run. Meaningful only while the current job is a sweep. */
   private currentId: string | null = null;
-  /** Opened to run, and locked, but not running yet. */
+  /** The sweep that has been opened and locked but is not running yet, or null. */
   private starting: SweepView | null = null;
 
   constructor(
@@ -96,7 +96,7 @@ export class SweepJobs {
         jobs.remove(sweepId);
         return Promise.resolve();
       },
-      // The running one from memory, others from disk.
+      // The running sweep is read from memory, others from disk.
       loadSweep: async (sweepId) =>
         this.shown?.sweepId === sweepId && this.runs(sweepId) ? this.shown.data : storage.load(sweepId),
       deleteSweep: async (sweepId) => {
@@ -111,7 +111,7 @@ export class SweepJobs {
     return this.shown;
   }
 
-  /** Cells of that sweep that have something to show. */
+  /** Indices of the cells of the running or most recent sweep that are no longer waiting. */
   get cells(): number[] {
     return this.shown === null ? [] : cellsBegun(this.shown);
   }

@@ -16,7 +16,7 @@ interface SweepHooks {
 /** Runs the remaining trials of a sweep. */
 export type RunSweep = (log: SweepLog, hooks: SweepHooks) => Promise<void>;
 
-/** Connects to the queue of other machines. @throws LabError when there is no such queue */
+/** Connects to the queue that distributes sweeps to workers. @throws LabError if the queue is unreachable */
 export type OpenQueue = (
   address: QueueAddress,
   caFile: string | undefined,
@@ -27,21 +27,21 @@ interface Queue {
   readonly caFile: string | undefined;
 }
 
-/** Where the window's sweeps are done: here, or on the machines that work for a queue. */
+/** Selects where the window's sweeps run: on this machine, or on the workers of a queue. */
 export class SweepMachines {
   #queue: Queue | null = null;
 
   constructor(private readonly openQueue: OpenQueue) {}
 
-  /** The queue without its password; null: sweeps are done here. */
+  /** Address of the selected queue without its password, or null if sweeps run on this machine. */
   get queue(): string | null {
     return this.#queue === null ? null : queueInWords(this.#queue.address);
   }
 
   /**
-   * Decides it for all sweeps that begin from now on.
+   * Selects the queue (null for this machine) for all sweeps that start from now on, and returns its address.
    *
-   * @throws LabError when there is no such queue; nothing changes then
+   * @throws LabError if the queue is unreachable; the selection is then unchanged
    */
   async choose(choice: QueueChoice | null): Promise<string | null> {
     const chosen = choice && {
@@ -53,7 +53,11 @@ export class SweepMachines {
     return this.queue;
   }
 
-  /** A sweep to be done where that is decided now. @param members called if it runs here */
+  /**
+   * Binds a sweep to the currently selected queue or to this machine.
+   *
+   * @param members supplies the nodes; called only if the sweep runs on this machine
+   */
   open(log: SweepLog, members: () => Promise<Members>): OpenedSweep {
     const queue = this.#queue;
     return {

@@ -7,7 +7,12 @@ import { ProgramError, type ProgramChoice, type ProgramStatus } from '../../shar
 import type { ProgramStorage } from './programsFile';
 import { absolutePathOf } from './typedPath';
 
-/** @param chosen absent: the first on the PATH @throws ProgramError */
+/**
+ * Locates a system's program.
+ *
+ * @param chosen path chosen by the user; if undefined, the PATH is searched
+ * @throws ProgramError if no usable program is found
+ */
 export async function requireProgram(system: MeasuredSystem, chosen: string | undefined): Promise<Program> {
   try {
     return await findProgram(ADAPTERS[system], chosen, 'choose its file');
@@ -23,7 +28,7 @@ export class ChosenPrograms {
     chooseProgram: (choice) => this.choose(choice),
   };
 
-  /** @param requireNoneWaiting throws while a sweep waits: it has recorded its program's version already */
+  /** @param requireNoneWaiting throws while a sweep is queued, since that has already recorded its program's version */
   constructor(
     private readonly storage: ProgramStorage,
     private readonly requireNoneWaiting: () => void,

@@ -15,17 +15,20 @@ const fileSchema = z.object({
   programs: z.partialRecord(measuredSystemSchema, z.string().min(1).optional()),
 });
 
-/** Absolute paths by system. */
+/** Absolute path of the user's chosen program for each Raft system. */
 export type Programs = z.infer<typeof fileSchema>['programs'];
 
 export interface ProgramStorage {
-  /** @throws LabError `bad-file` */
+  /** Reads the chosen program paths. @throws LabError `bad-file` if the file is damaged */
   read(): Promise<Programs>;
-  /** Systems that `change` leaves out keep their programs. */
+  /** Saves the program paths in `change`, leaving those of other systems unchanged. */
   update(change: Programs): Promise<void>;
 }
 
-/** In the user's own folder: runs folders are passed around, and opening one must not run a program that it names. */
+/**
+ * Returns the path of `programs.json` in the user's configuration folder. It is kept out of runs folders, which get
+ * shared: opening one must never execute a program that it names.
+ */
 export function programsPath(platform = process.platform, env = process.env, home = homedir()): string {
   const usual =
     platform === 'win32'

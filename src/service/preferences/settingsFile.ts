@@ -8,7 +8,7 @@ import { inSeries } from '../../shared/basics/format';
 import { preferencesSchema, type Preferences } from '../../shared/contract/preferences';
 
 export interface PreferenceStorage {
-  /** @param onDamage called with a message for the user if something had to be reset */
+  /** Reads the stored preferences. @param onDamage called with a message for the user if damaged sections were reset */
   read(onDamage: (message: string) => void): Promise<Preferences>;
   /** Replaces the sections that `change` returns, with no other lab's change between reading and writing. */
   update<T extends Preferences>(
@@ -19,10 +19,10 @@ export interface PreferenceStorage {
 
 const FORMAT = 1;
 const fileSchema = z.looseObject({ format: z.literal(FORMAT) });
-/** A configuration that was pasted into the advisor may contain secrets. */
+/** File mode of the settings file, because a configuration pasted into the advisor may contain secrets. */
 const OWNER_ONLY = 0o600;
 
-/** `settings.json` in a folder. A damaged file is renamed; its valid sections stay in use. */
+/** Stores preferences in `settings.json` in a folder. A damaged file is moved aside and its valid sections are kept. */
 export function settingsFile(folder: string): PreferenceStorage {
   const path = join(folder, 'settings.json');
   const write = ({ target, ...preferences }: Preferences) =>

@@ -9,7 +9,7 @@ import {
 } from '../../shared/contract/preferences';
 import type { PreferenceStorage } from './settingsFile';
 
-/** Each change reads the storage again, so that it keeps what another lab has saved there. */
+/** Reads and saves the user's preferences. Each change rereads the storage, to keep changes by other lab processes. */
 export class StoredPreferences {
   private turn: Promise<unknown> = Promise.resolve();
   private failing = false;
@@ -35,7 +35,7 @@ export class StoredPreferences {
     private readonly alert: (message: string) => void,
   ) {}
 
-  /** Never rejects: a failure is alerted. */
+  /** Returns the stored preferences. On failure, alerts the user and returns `{}` instead of rejecting. */
   async read(): Promise<Preferences> {
     try {
       return await this.inTurn(() => this.storage.read(this.alert));
@@ -45,7 +45,7 @@ export class StoredPreferences {
     }
   }
 
-  /** Never rejects: a failure is alerted. */
+  /** Saves the given preference sections, merging lesson progress. On failure, alerts the user instead of rejecting. */
   async remember({
     lessonsBefore,
     ...sections

@@ -3,10 +3,9 @@ import { isAbsolute, normalize } from 'node:path';
 import { LabError } from '../../shared/basics/errors';
 
 /**
- * The path that a user typed in the window, where no shell expands `~` or removes the quotes of Explorer's "Copy as
- * path".
+ * Normalises a path typed in the window, expanding `~` and removing the quotes that Explorer's "Copy as path" adds.
  *
- * @throws LabError `bad-argument` for a relative path: a window has no current folder
+ * @throws LabError `bad-argument` for a relative path, because a window has no working directory
  */
 export function absolutePathOf(typed: string): string {
   const path = typed.replace(/^(["'])(.*)\1$/, '$2').replace(/^~(?=[\\/])/, () => homedir());

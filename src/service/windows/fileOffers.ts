@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto';
 import type { OutgoingFile } from '../../lab/runs/outgoingFile';
 import { OFFER_PATH, type FileOffer } from '../../shared/results/export';
 
-/** The most files that wait. A window that is too late asks again. */
+/** Maximum number of files awaiting download. Beyond it the oldest is dropped and must be exported again. */
 const MOST_WAITING = 16;
 
-/** Files that wait for a window to fetch them, each under a path that cannot be guessed. */
+/** Files awaiting download by a window, each under an unguessable URL path. */
 export class FileOffers {
   readonly #waiting = new Map<string, OutgoingFile>();
 
@@ -18,7 +18,7 @@ export class FileOffers {
     return { fileName, mimeType, path, rows };
   }
 
-  /** The file at a path, which can be fetched once. */
+  /** Removes and returns the file offered at a URL path, or undefined if none. Each file can be fetched once. */
   take(path: string): OutgoingFile | undefined {
     const file = this.#waiting.get(path);
     this.#waiting.delete(path);
@@ -26,7 +26,7 @@ export class FileOffers {
   }
 }
 
-/** Headers under which a file is saved, whatever is in it, by its name (RFC 6266), and never shown as a page of ours. */
+/** Returns HTTP headers that make a browser save the file under its name (RFC 6266) and never render it as a page. */
 export function headersOf({ fileName, mimeType }: OutgoingFile): Readonly<Record<string, string>> {
   return {
     'Content-Type': mimeType,

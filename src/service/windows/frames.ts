@@ -12,27 +12,29 @@ import type { OpenScenarioState } from '../../shared/scenario/progress';
 import type { SweepCell, SweepProgress } from '../../shared/sweep/sweepData';
 import { WatchedLogs } from './watchedLogs';
 
-/** At most 30 frames a second. */
+/** Interval between frames sent to a visible window, ms (just under 30 per second). */
 export const FRAME_INTERVAL_MS = 34;
 const MAX_UNACKNOWLEDGED = 2;
-/** A frame stays small however long its window was away. */
+/** Maximum number of messages per frame, so that a frame stays small however far its window lags. */
 const MAX_MESSAGES = 400;
 const MAX_FACTS = 2000;
 const MAX_EVENTS = 500;
 const MAX_TRIALS = 2000;
 const MAX_CELLS = 250;
 
-/** What is the same for every window in one frame. */
+/** The part of a frame that is the same for all windows. */
 export interface FrameSource {
   readonly nowMs: number;
   readonly wallMs: number;
   readonly cluster: ClusterSnapshot | null;
   readonly followed?: FollowedCluster;
   readonly safety: SafetyCounts | null;
-  /** Reads the cluster's logs; null without a cluster. */
+  /** Reader of the live cluster's logs, or null if no cluster is running. */
   readonly logReader: Pick<LogReader, 'watch'> | null;
   readonly traceEvery: number;
-  /** Another object whenever something has changed. */
+  /**
+   * State of the open scenario, or null. Replaced by a new object on every change, so it can be compared by identity.
+   */
   readonly scenario: OpenScenarioState | null;
   readonly measure: Omit<MeasurementProgress, 'newTrials'> | null;
   readonly sweep: {
@@ -44,8 +46,8 @@ export interface FrameSource {
 }
 
 /**
- * One window's frames. What happens between two frames is gathered here; while the window has two frames that it has
- * not acknowledged, frames are folded into the next one, and counted.
+ * Buffers updates for one window and sends them as frames. While two frames are unacknowledged, further frames are
+ * coalesced into the next one that is sent, and counted.
  */
 export class FrameFeed {
   private sequence = 0;
@@ -57,10 +59,10 @@ export class FrameFeed {
   private trials: TrialRecord[];
   private readonly cells: Set<number>;
   private readonly logs = new WatchedLogs();
-  /** As the window knows it; undefined before its first frame. */
+  /** Scenario state last sent to the window; undefined before its first frame. */
   private scenario: OpenScenarioState | null | undefined;
 
-  /** `events`, `trials` and `cells` (of a sweep) are what happened before the window came. */
+  /** `events`, `trials` and the sweep's `cells` are the backlog from before the window connected. */
   constructor(
     private readonly window: WindowApi,
     events: readonly LabEvent[],
@@ -91,28 +93,28 @@ export class FrameFeed {
     for (const trial of trials) this.trials.push(trial);
   }
 
-  /** A new measurement begins: trials of the last one that were not yet sent are dropped. */
+  /** Drops the trials that have not been sent yet. Call when a new measurement starts. */
   forgetTrials(): void {
     this.trials = [];
   }
 
-  /** A cell of the sweep has new trials. */
+  /** Marks a sweep cell as changed, so that it is sent in a coming frame. */
   addCell(cell: number): void {
     this.cells.add(cell);
   }
 
-  /** A sweep begins; these cells have trials already. */
+  /** Replaces the set of sweep cells waiting to be sent. Call when a sweep starts, with its cells already begun. */
   replaceCells(cells: readonly number[]): void {
     this.cells.clear();
     for (const cell of cells) this.cells.add(cell);
   }
 
-  /** @param range null: the window does not look at logs */
+  /** Sets the range of log entries to include in frames, or null to include no logs. */
   watchLogs(range: LogRange | null): void {
     this.logs.show(range);
   }
 
-  /** Sends one frame, or counts it as folded into the next when the window is behind. */
+  /** Sends a frame, or coalesces it into the next one if the window has too many unacknowledged frames. */
   offer(source: FrameSource): void {
     if (this.unacknowledged >= MAX_UNACKNOWLEDGED) {
       this.coalesced += 1;
@@ -123,7 +125,7 @@ export class FrameFeed {
     const acknowledged = () => {
       this.unacknowledged -= 1;
     };
-    // A window that has gone acknowledges nothing; its feed ends with its connection.
+    // A rejection means that the window has disconnected; the feed is removed when its connection closes.
     this.window.frame(frame).then(acknowledged, acknowledged);
   }
 

@@ -7,9 +7,9 @@ import { LabError } from '../../shared/basics/errors';
 import { argumentIssuesInWords } from '../../shared/basics/issues';
 import type { FileOffers } from './fileOffers';
 
-/** One window's line to the lab, carrying text: a WebSocket or an Electron MessagePort. */
+/** Text message channel between one window and the lab: a WebSocket or an Electron MessagePort. */
 export interface Channel {
-  /** Never throws: what is sent to a window that has gone is lost. */
+  /** Sends a message. Never throws: a message to a disconnected window is dropped. */
   send(text: string): void;
   onMessage(listener: (data: unknown) => void): void;
   onClose(listener: () => void): void;
@@ -17,19 +17,19 @@ export interface Channel {
 
 /** A lab that windows can connect to. */
 export interface HostedLab {
-  /** Files that its answers have offered. */
+  /** Exported files that are waiting for a window to download them. */
   readonly files: FileOffers;
-  /** Frames go to `window` from now on, until the connection is closed. */
+  /** Connects a window, which then receives frames until the connection is closed. */
   connect(window: WindowApi): Connection;
 }
 
 export interface Connection {
-  /** What this window may ask. */
+  /** The lab API as this window calls it. */
   readonly api: LabApi;
   readonly close: () => void;
 }
 
-/** What birpc puts on the wire. Anything else that a channel brings is dropped. */
+/** Wire format of birpc requests (`q`) and responses (`s`). Any other message is dropped. */
 const messageSchema = z.discriminatedUnion('t', [
   z.object({ t: z.literal('q'), i: z.string().optional(), m: z.string(), a: z.array(z.unknown()) }),
   z.object({
@@ -55,7 +55,7 @@ export function serveLab(channel: Channel, lab: HostedLab): void {
     deserialize: (data: unknown) => messageSchema.parse(decodeMessage(data)),
     resolver: (name, call) => (Object.hasOwn(calls, name) ? call : undefined),
     onGeneralError: () => true,
-    // A window may be asleep or held by its debugger: its acknowledgement comes when it comes.
+    // No timeout: a window that is suspended or paused in a debugger may acknowledge a frame arbitrarily late.
     timeout: -1,
   });
   channel.onClose(() => {
@@ -66,7 +66,7 @@ export function serveLab(channel: Channel, lab: HostedLab): void {
 
 const SCHEMAS: { readonly [Name in CallName]: { readonly given: z.ZodType<Given[Name]> } } = CALLS;
 
-/** @throws LabError `bad-argument` with what is wrong, for people */
+/** Validates the arguments of an API call. @throws LabError `bad-argument` with a message for the user */
 function parsed<Name extends CallName>(name: Name, given: unknown): Given[Name] {
   const result = SCHEMAS[name].given.safeParse(given);
   if (result.success) return result.data;

@@ -18,8 +18,8 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 };
 
 /**
- * The built window's files by URL path, `/` being index.html. A path is served because it is in this list, made once
- * from the folder, so none can lead out of it.
+ * Lists the built renderer's files by URL path, with `/` for index.html. Only paths in this list are served, which
+ * rules out path traversal.
  */
 export async function listStaticFiles(folder: string): Promise<ReadonlyMap<string, StaticFile>> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });

@@ -1,20 +1,24 @@
 import type { LogReader, LogWatch } from '../../lab/cluster/logReader';
 import type { LogRange, LogsView } from '../../shared/cluster/logView';
 
-/** The logs that one window looks at, whichever cluster runs. */
+/** One window's subscription to a range of the nodes' logs. It carries over when the cluster is replaced. */
 export class WatchedLogs {
   private range: LogRange | null = null;
-  /** Null while the window does not look, or no cluster runs. */
+  /** The active log watch and its reader, or null if the window shows no logs or no cluster is running. */
   private current: { readonly reader: Pick<LogReader, 'watch'>; readonly watch: LogWatch } | null = null;
 
-  /** @param range null: the window looks no more */
+  /** Sets the range of log entries to watch, or stops watching if `range` is null. */
   show(range: LogRange | null): void {
     this.range = range;
     if (range === null) this.end();
     else this.current?.watch.show(range);
   }
 
-  /** What has changed since the last call; null when nothing has. @param reader of the cluster that runs */
+  /**
+   * Returns the watched logs if they have changed since the last call, else null.
+   *
+   * @param reader the live cluster's log reader, or null if no cluster is running
+   */
   take(reader: Pick<LogReader, 'watch'> | null): LogsView | null {
     if (this.current?.reader !== reader) this.end();
     if (this.range === null || reader === null) return null;

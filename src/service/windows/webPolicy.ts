@@ -1,6 +1,6 @@
 /**
- * The page may load what the lab itself serves, and nothing else: no inline script or style, no other origin.
- * `data:` and `blob:` images are charts on their way to a file.
+ * Allows only resources that the lab serves: no inline scripts or styles, and no other origins. `data:` and `blob:`
+ * images are allowed for exporting charts.
  */
 const CONTENT_SECURITY_POLICY = [
   "default-src 'self'",
@@ -14,7 +14,7 @@ const CONTENT_SECURITY_POLICY = [
   "frame-ancestors 'none'",
 ].join('; ');
 
-/** On every response that a window gets, whichever host it has. */
+/** HTTP headers sent with the page and its files, in both the desktop app and the browser server. */
 export const SECURITY_HEADERS: Readonly<Record<string, string>> = {
   'Content-Security-Policy': CONTENT_SECURITY_POLICY,
   'X-Content-Type-Options': 'nosniff',

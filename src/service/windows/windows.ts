@@ -9,37 +9,37 @@ import { monotonicMs } from '../../shared/basics/time';
 import { FRAME_INTERVAL_MS, FrameFeed, type FrameSource } from './frames';
 
 const KEPT_EVENTS = 500;
-/** Enough for the charts to have no gap when a hidden window is shown again. */
+/** Frame interval while all windows are hidden, ms. Short enough that charts have no gap when shown again. */
 const HIDDEN_FRAME_INTERVAL_MS = 1000;
 
-/** What a new window is shown first. */
+/** Progress of the latest measurement and sweep, sent to a window when it connects. */
 export interface UnderWay {
-  /** Of the measurement that runs or ran last. */
+  /** Trials of the running or most recent measurement. */
   readonly trials: readonly TrialRecord[];
-  /** Of the sweep that runs or ran last. */
+  /** Indices of the started cells of the running or most recent sweep. */
   readonly cells: readonly number[];
 }
 
-/** What the lab does for one window alone. */
+/** Handle for one connected window: its log subscription, visibility and disconnection. */
 export interface OpenWindow {
   watchLogs(range: LogRange | null): void;
   setVisible(isVisible: boolean): void;
   close(): void;
 }
 
-/** The windows on one lab. All show the same: each gets events in its next frame, and later windows get them, too. */
+/** Broadcasts frames to all windows connected to a lab, and keeps recent events for windows that connect later. */
 export class Windows {
   private readonly feeds = new Set<FrameFeed>();
   private readonly hidden = new Set<FrameFeed>();
   private readonly events: LabEvent[] = [];
   private eventCount = 0;
   private timer: NodeJS.Timeout | null = null;
-  /** Null without a timer. */
+  /** Current interval of the frame timer, ms, or null if the timer is stopped. */
   private intervalMs: number | null = null;
   private visibleIntervalMs = FRAME_INTERVAL_MS;
   private isStopped = false;
 
-  /** @param source what all frames of one moment have in common */
+  /** @param source returns the current frame content that all windows share */
   constructor(private readonly source: () => FrameSource) {}
 
   get anyVisible(): boolean {
@@ -68,7 +68,7 @@ export class Windows {
     };
   }
 
-  /** Visible windows get frames rarely while a fast measurement or sweep needs the processors. */
+  /** Lowers the frame rate while a fast measurement or sweep is running, to leave the CPU to its nodes. */
   setFastMode(isRunning: boolean): void {
     this.visibleIntervalMs = isRunning ? FAST_FRAME_MS : FRAME_INTERVAL_MS;
     this.schedule();
@@ -116,17 +116,17 @@ export class Windows {
     });
   }
 
-  /** Says something of the lab itself, now. */
+  /** Sends all windows an event that concerns the lab rather than a node, stamped with the current time. */
   note(text: string, kind: LabEvent['kind'] = 'info'): void {
     this.tell({ atMs: monotonicMs(), kind, node: null, text, marker: null });
   }
 
-  /** A warning that the user must not miss. */
+  /** Sends all windows a warning that is also shown as a pop-up message. */
   alert(text: string): void {
     this.tell({ atMs: monotonicMs(), kind: 'warning', node: null, text, marker: null, alert: true });
   }
 
-  /** No more frames. */
+  /** Stops sending frames permanently. */
   stop(): void {
     this.isStopped = true;
     this.schedule();
