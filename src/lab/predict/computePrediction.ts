@@ -25,25 +25,29 @@ import { SummaryBuilder } from '../trial/summary';
 import { labElections } from '../../shared/systems/elections';
 import { plainLoad } from '../../shared/cluster/load';
 
-/** Simulation stops after this time, ms, so that the window follows a slider. */
+/** Default time budget for simulation, ms. Short enough for the UI to keep up with a dragged slider. */
 const BUDGET_MS = 110;
 /**
- * The greatest client load that is simulated. Commands reset the followers' timers as heartbeats do. More of them
- * change a downtime by less than 5 ms and take long to simulate.
+ * Maximum simulated client load, commands per second. Commands reset the followers' timers as heartbeats do. A higher
+ * load changes downtime by less than 5 ms and is slow to simulate.
  */
 const MOST_LOAD = 200;
 const NO_THEORY: Prediction['theory'] = { splitProbability: null, meanDowntimeMs: null, floorMs: null };
-/** A simulated election is given up after this many timeouts, and counts as capped. */
+/** Time limit of a simulated election, in maximum election timeouts. A longer election counts as capped. */
 const LONGEST_IN_TIMEOUTS = 40;
-/** A simulation ends once this many elections, and half of all, are capped: more would take minutes and add no quantile. */
+/**
+ * A simulation stops once this many elections, and at least half of all, are capped. Continuing would take minutes and
+ * yield no further quantile.
+ */
 const MOST_CAPPED = 500;
 
 /**
- * What to expect of leader crashes with these settings: theory, simulated elections, and spurious elections. It
- * simulates as many elections as `budgetMs` allows. Where those are too few it takes longer, and in the end gives no
- * simulated result. The budget decides only how many elections there are, and results of different seeds can be pooled.
+ * Predicts the outcome of leader crashes with these settings: formulas, simulated elections and spurious elections.
+ * Simulates as many elections as `budgetMs` allows. If that is too few it overruns the budget, and eventually returns
+ * no
+ * simulated result. The budget affects only the number of elections, and results of different seeds can be pooled.
  *
- * @param running null: an ideal machine
+ * @param running the cluster whose machine delays are used, or null for an ideal machine
  */
 export function computePrediction(
   request: PredictRequest & SimulatedSettings,
@@ -55,7 +59,7 @@ export function computePrediction(
     request.persist ?? (running?.separatesMachine === true ? assumedWrite(settings) : undefined);
   if (system !== undefined) return predictSystem(system, request, running, budgetMs);
   const machine = machineModel(settings, timedCluster(running));
-  // A cluster with another number of nodes says nothing about absent nodes.
+  // The running cluster's absent nodes apply only if it has the predicted number of nodes.
   const { absent = 0, conditions, leftOut = [] } = running?.settings.nodes === settings.nodes ? running : {};
   const model = electionModel(settings, {
     ownLatencyMs: medianOf(machine.ownLatency),
@@ -100,12 +104,12 @@ export function computePrediction(
     const simulated = simulate(experiment, budgetMs);
     const tooFew = whyTooFew(simulated.summary.trials, elections);
     if (tooFew === null) return { ...calculated, assumptions, simulated };
-    // The formulas know of no loss: beside a simulation they explain it, alone they would mislead.
+    // The formulas ignore message loss. They help explain a simulation, but would mislead on their own.
     const alone = settings.loss > 0 ? NO_THEORY : theory;
     return { ...calculated, theory: alone, assumptions: [...assumptions, tooFew], simulated: null };
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
-    // No formula covers what cannot be simulated.
+    // Settings that cannot be simulated are outside the formulas' range too.
     return {
       ...calculated,
       theory: NO_THEORY,
@@ -135,7 +139,7 @@ function experimentOf(
 }
 
 function simulate(experiment: Experiment, budgetMs: number): NonNullable<Prediction['simulated']> {
-  // What it takes to find out who leads is not counted: the elections that are shown need their time.
+  // Sampling the initial leaders happens here, before the clock starts, so it does not use up the time budget.
   const trials = loadOnlyResetsTimers(experiment)
     ? loadedLeaderCrashes(experiment)
     : simulateTrials({ experiment });

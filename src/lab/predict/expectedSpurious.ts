@@ -17,10 +17,10 @@ import { heartbeatDelay, type RunningCluster } from './machineModel';
 const STALLS = `${ASSUMED_STALLS.perDay} per day per node, ${ASSUMED_STALLS.duration.meanMs} ms on average`;
 
 /**
- * The spurious elections to expect of these settings.
+ * Predicts the rate of spurious elections for these settings.
  *
- * @param running the live cluster, whose round trips and measured stalls count too; null: an ideal machine
- * @param elections by which rules servers elect; absent: those of the lab's own nodes
+ * @param running the live cluster, whose round trips and measured stalls are included, or null for an ideal machine
+ * @param elections the election rules; defaults to those of the built-in nodes
  * @param timerNoise how late heartbeats are sent on a simulated machine
  */
 export function expectedSpurious(
@@ -64,7 +64,7 @@ export function expectedSpurious(
   };
 }
 
-/** The spurious elections a day that measured stalls add for built-in nodes with these settings. */
+/** Returns the spurious elections per day that the measured stalls cause for built-in nodes with these settings. */
 export function measuredStallsPerDay(settings: ClusterSettings, stalls: MeasuredStalls): number {
   const followers = settings.nodes - 1;
   return followers === 0 ? 0 : measuredElectionsPerDay(labElections(settings), followers, stalls);
@@ -85,7 +85,10 @@ function unknownWith(leftOut: readonly string[]): ExpectedSpurious {
   };
 }
 
-/** The same for members of another system, by its own rules. They do not tell how long their heartbeats take. */
+/**
+ * Predicts spurious elections under another system's election rules. Its members report no heartbeat delays, so an
+ * ideal machine is assumed.
+ */
 export function expectedSpuriousOf(
   system: MeasuredSystem,
   settings: ClusterSettings,
@@ -98,8 +101,8 @@ export function expectedSpuriousOf(
 }
 
 /**
- * The spurious elections a day to expect of an experiment's settings. Null where servers or links differ or are
- * missing, or loss comes in bursts: that cannot be calculated. The delays of a real machine are not included.
+ * Predicts the spurious elections per day for an experiment's settings, excluding a real machine's delays. Returns null
+ * if the rate cannot be calculated, as when servers or links differ or are down, or loss is bursty.
  */
 export function expectedSpuriousPerDay({
   system,
@@ -123,8 +126,8 @@ export function expectedSpuriousPerDay({
 }
 
 /**
- * A delay that all heartbeats share makes none of them late, so only variation matters. Of several delays that vary,
- * the worst counts.
+ * Computes the spurious election rate, or null if every message is lost. Only variation in delay matters, since a
+ * constant delay makes no heartbeat late. If links differ, the worst one is used.
  */
 function spuriousRate(
   settings: ClusterSettings,

@@ -5,19 +5,19 @@ import type { ElectionRules } from '../../shared/systems/elections';
 import { retransmittedBeyond } from '../basics/retransmission';
 import { NEGLIGIBLE, quantileOf, TAIL_GRID } from './quadrature';
 
-/** An earlier heartbeat is ignored once it is less likely than this to be still under way. */
+/** An earlier heartbeat is ignored once the probability that it is still in flight falls below this value. */
 const BEYOND = 1e-5;
-/** Earlier heartbeats that may still block a TCP connection. */
+/** Maximum number of earlier heartbeats considered as possibly blocking a TCP connection. */
 const MOST_BLOCKING = 30;
-/** A message that arrives exactly at a deadline is in time, however the sums are rounded. */
+/** Rounding tolerance, so that a message arriving exactly at a deadline counts as on time. */
 const ROUNDING_MS = 1e-9;
 
-/** The way of heartbeats to a follower, or there and back. */
+/** Loss and delay of heartbeats on their way to a follower, or on the round trip. */
 export interface Path {
   readonly loss: number;
-  /** Longer delays are negligible beside losses. */
+  /** Delay beyond which a message is far more likely lost than late, so longer delays can be ignored. */
   readonly longestMs: number;
-  /** The probability that a message takes longer than `ms`, unless it is lost. */
+  /** Returns the probability that a message takes longer than `ms`, given that it is not lost. */
   readonly longerThan: (ms: number) => number;
   /** The distinct delays at the points of `TAIL_GRID`, each with its points and their total weight. */
   readonly arrivals: readonly {
@@ -37,7 +37,7 @@ export function oneWay(latency: Distribution, loss: number): Path {
 
 export function roundTrip(latency: Distribution, loss: number): Path {
   const legs = TAIL_GRID.map((point) => ({ ...point, ms: delayQuantile(point.share, latency) }));
-  // The grid stands for the shorter leg, so that the tail of the longer leg is exact.
+  // Integrate over the shorter leg on the grid, so that the tail of the longer leg is exact.
   const weightBeyond = (ms: number): number => {
     let total = 0;
     for (const leg of legs) total += leg.weight * Math.min(1 - leg.share, longerThan(ms - leg.ms, latency));
@@ -62,8 +62,8 @@ function pathOf(loss: number, tail: Path['longerThan'], quantile: (share: number
 }
 
 /**
- * The probability that the heartbeat sent at 0 arrives, and that none of those sent at ± H, ± 2H, … follows within
- * `waitMs`, given a delay of `arrivalMs`.
+ * Returns the probability that the heartbeat sent at time 0 arrives and that no other (sent at ±H, ±2H, … for interval
+ * H) arrives within `waitMs` after it, given that its delay is `arrivalMs`.
  */
 export function silenceAfter(path: Path, rules: ElectionRules, arrivalMs: number, waitMs: number): number {
   const { heartbeatMs, retransmits } = rules;
@@ -78,17 +78,17 @@ export function silenceAfter(path: Path, rules: ElectionRules, arrivalMs: number
     const notEarly = sentMs < arrivalMs ? path.longerThan(arrivalMs - sentMs) : 1;
     if (k < 0 && notEarly < BEYOND) break;
     const late = endMs - sentMs > path.longestMs ? 0 : path.longerThan(endMs - sentMs);
-    // Early and late are added, not taken from 1, to keep probabilities far below 1e-16.
+    // Sum the early and late probabilities rather than subtract from 1, to preserve values far below 1e-16.
     probability *= loss + (1 - loss) * (1 - notEarly + late);
   }
   return probability;
 }
 
-/** The probabilities that nothing arrives in the window of `silenceAfter`, by the fate of the heartbeat sent at 0. */
+/** Probabilities that no heartbeat arrives in a time window, split by what happens to the heartbeat sent at time 0. */
 export interface Silence {
-  /** The heartbeat arrives just before the window. */
+  /** Probability of a silent window if the reference heartbeat arrives just before it. */
   readonly after: number;
-  /** The heartbeat is lost, or arrives beyond the window. */
+  /** Probability of a silent window with the reference heartbeat lost or arriving after the window. */
   readonly without: number;
 }
 
@@ -108,7 +108,11 @@ export function silenceIn(path: Path, rules: ElectionRules, arrivalMs: number, w
   return { after, without };
 }
 
-/** The whole probability of the silence. @param earlyShare of all delays, those that end before the window */
+/**
+ * Returns the total probability that no heartbeat arrives in the window.
+ *
+ * @param earlyShare probability that the reference heartbeat's delay ends before the window
+ */
 export const silentAt = ({ after, without }: Silence, earlyShare: number): number =>
   Math.min(1, without + earlyShare * after);
 

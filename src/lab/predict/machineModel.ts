@@ -12,24 +12,24 @@ import { unpredicted } from '../../shared/predict/unpredicted';
 import { LOOPBACK_ONE_WAY_MS } from '../../shared/cluster/remarks';
 import { assumedWrite } from '../../shared/experiment/chargedWrites';
 
-/** A cluster on whose machine a prediction is based. It runs now, or was measured before. */
+/** A running or previously measured cluster whose machine delays a prediction uses. */
 export interface RunningCluster {
   readonly settings: ClusterSettings;
   /** Delays measured with these settings. */
   readonly measured: MachineDelays;
-  /** Its environment, as far as real nodes have one. */
+  /** The parts of the cluster's environment that also apply to real nodes. */
   readonly environment?: Pick<Environment, 'persist' | 'lossBursts' | 'extraEntries'>;
-  /** How many servers take no part in elections, not counting the leader that crashes; absent: none. */
+  /** Number of servers that take no part in elections, excluding the crashed leader. Defaults to 0. */
   readonly absent?: number;
-  /** Which ones these are, and who leads: where links differ it matters. Absent: any. */
+  /** Which nodes are down and which leads; this matters if links differ. If undefined, any nodes may be chosen. */
   readonly conditions?: Pick<Conditions, 'down' | 'leader'>;
-  /** What else a prediction leaves out, in a few words each. */
+  /** Short descriptions of the cluster's conditions that the prediction ignores. */
   readonly leftOut?: readonly string[];
-  /** Leader crashes are predicted without `measured`, and the machine's delay is reported separately. */
+  /** If true, leader crashes are predicted without `measured`, and the machine's delay is reported separately. */
   readonly separatesMachine?: boolean;
 }
 
-/** The live cluster. @param own the conditions of its single servers and links */
+/** Describes the live cluster for a prediction. @param own per-node and per-link conditions */
 export function runningCluster(
   settings: ClusterSettings,
   measured: MachineDelays,
@@ -46,7 +46,7 @@ export function runningCluster(
   };
 }
 
-/** The cluster whose delays are part of a simulated leader crash; null for an ideal machine. */
+/** Returns the cluster whose measured delays a simulated leader crash includes, or null for an ideal machine. */
 export function timedCluster(running: RunningCluster | null): RunningCluster | null {
   return running?.separatesMachine === true ? null : running;
 }
@@ -62,20 +62,22 @@ export function addedDelayMs(settings: ClusterSettings, running: RunningCluster)
 export type MachineModel = Pick<Environment, 'ownLatency' | 'reaction' | 'persist'>;
 
 /**
- * The measured delays of a machine, as a simulation needs them.
+ * Converts a machine's measured delays into simulation parameters.
  *
- * Only the time until a request or a vote has left is latency that splits votes. A node that is slow to read messages
- * is as slow to notice its own deadline, and reads first. With too few votes, half of a heartbeat's round trip without
- * the settings' latency stands in: like a request's delay, it adds latency only as far as it exceeds the link's delay.
+ * Only the time until a request or vote is sent counts as latency that splits votes: a node that is slow to read
+ * messages
+ * is equally slow to notice its own deadline, and reads first. If too few votes were timed, half a heartbeat's round
+ * trip
+ * minus the configured latency is used instead. Like a request's delay, it adds latency only beyond the link's delay.
  *
  * @param settings the settings to predict
- * @param running null: an ideal machine
+ * @param running the measured cluster, or null for an ideal machine
  */
 export function machineModel(settings: ClusterSettings, running: RunningCluster | null): MachineModel {
   return { ...messagesOf(settings, running), persist: persistOf(settings, running) };
 }
 
-/** What the delays of `machineModel` are based on, as phrases that follow "Assumes". */
+/** Describes the measurements behind `machineModel`, as phrases that follow the word "Assumes". */
 export function machineAssumptions(
   { durability }: ClusterSettings,
   running: RunningCluster | null,
@@ -87,7 +89,7 @@ export function machineAssumptions(
   ];
 }
 
-/** The same for members of another system, of which only votes are timed. */
+/** Describes the measurements behind a prediction for another system, for which only votes are timed. */
 export function systemAssumptions(running: RunningCluster | null): readonly string[] {
   const { samples, voteDelaySpreadMs = [] } = running?.measured ?? {};
   if (samples === undefined) return [];
@@ -118,14 +120,14 @@ function writeBasis({ samples, persistMs }: MachineDelays): readonly string[] {
 }
 
 /**
- * The delay that a machine adds to a heartbeat, with its tail: half of the part of a round trip that is not the link's.
- * Null while the tail is unknown.
+ * Returns the distribution of the delay that the machine adds to a heartbeat: half the round trip, minus the link's
+ * delay. Returns null until the round trip's median and p99 are known.
  */
 export function heartbeatDelay({ settings, measured }: RunningCluster): Distribution | null {
   const { roundTripMs, roundTripP99Ms = null } = measured;
   if (roundTripMs === null || roundTripP99Ms === null) return null;
   const latency = slowestLink(settings);
-  // On a slow link the machine's median is too small to be measured.
+  // On a slow link the machine's share of the median is too small to measure, so it has a lower bound.
   const medianMs = Math.max(LOOPBACK_ONE_WAY_MS, roundTripMs / 2 - medianOf(latency));
   return delayWithTail(medianMs, roundTripP99Ms / 2 - p99Of(latency));
 }
@@ -139,7 +141,7 @@ function messagesOf(
   const { roundTripMs } = measured;
   const ownMs = Math.max(0, (roundTripMs ?? 0) / 2 - medianOf(slowestLink(running.settings)));
   const { requestSpreadMs, voteDelaySpreadMs } = measured;
-  // Simulated runs and old ones record no votes at all. Their round trip is the network's.
+  // Simulated and older runs record no vote timings. Their round trip is treated as network latency.
   if (requestSpreadMs === undefined || voteDelaySpreadMs === undefined) {
     return { ownLatency: { kind: 'fixed', ms: ownMs }, reaction: NO_DELAY };
   }
@@ -161,19 +163,19 @@ function hasTimedVotes({ requestSpreadMs = [], voteDelaySpreadMs = [] }: Machine
   return requestSpreadMs.length > 0 && voteDelaySpreadMs.length > 0;
 }
 
-/** What takes less than a link's delay costs nothing there: of unequal links the fastest says what is left. */
+/** Returns the median delay of the fastest link. A machine's delay adds latency only where it exceeds this. */
 function fastestMs(settings: ClusterSettings): number {
   return medianOf(linkDelays(settings)[0]);
 }
 
-/** The part of each sample beyond a link's delay. */
+/** Returns the distribution of each sample's excess over a link delay of `ms`. */
 function beyond(ms: number, spreadMs: readonly number[]): Distribution {
   return { kind: 'empirical', samplesMs: spreadMs.map((sample) => Math.max(0, sample - ms)) };
 }
 
 /**
- * The time of a durable write on the machine's disk. The whole distribution is used, as the slowest writes decide where
- * the timeout range is narrow. Old runs have only a median.
+ * Returns the duration of a durable write on the machine's disk. The whole distribution is used, because the slowest
+ * writes dominate when the timeout range is narrow. Older runs record only a median.
  */
 function persistOf({ durability }: ClusterSettings, running: RunningCluster | null): Distribution {
   const added = running?.environment?.persist ?? NO_DELAY;

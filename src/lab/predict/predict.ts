@@ -7,7 +7,7 @@ import { computePrediction } from './computePrediction';
 import { recommendRange, type RangeQuestion } from './recommendRange';
 import { builtWorkerEntry, WorkerThread } from '../threads/workerThread';
 
-/** The calls of worker.ts for predictions. */
+/** The prediction calls that worker.ts serves. */
 export interface PredictCalls {
   predict: typeof computePrediction;
   recommend: typeof recommendRange;
@@ -18,11 +18,11 @@ const entry = builtWorkerEntry();
 const thread = entry === null ? null : new WorkerThread<PredictCalls>(entry);
 
 /**
- * Predicts leader crashes with these settings: in a thread where the lab is built, in this one where it runs from
- * source.
+ * Predicts leader crashes with these settings. Runs in a worker thread in a build, and in the current thread when run
+ * from source.
  *
- * @param running the live cluster, for its machine's delays; null for none
- * @param budgetMs see `computePrediction`
+ * @param running the live cluster, for its machine's delays, or null if there is none
+ * @param budgetMs time budget for simulation; see `computePrediction`
  */
 export async function predict(
   request: PredictRequest,
@@ -34,12 +34,12 @@ export async function predict(
     : thread.ask((calls) => calls.predict(request, running, budgetMs));
 }
 
-/** `recommendRange` in the thread of `predict`, so that the two never take more than one processor. */
+/** Runs `recommendRange` in the same thread as `predict`, so that together they use at most one processor. */
 export async function recommend(question: RangeQuestion): Promise<Recommendation> {
   return thread === null ? recommendRange(question) : thread.ask((calls) => calls.recommend(question));
 }
 
-/** `predictCurve` in the same thread, which remembers the samples of the recommendation. */
+/** Runs `predictCurve` in the same thread as `recommend`, so that it reuses that thread's cached samples. */
 export async function curve(request: CurveRequest): Promise<CurveLines> {
   return thread === null ? predictCurve(request) : thread.ask((calls) => calls.curve(request));
 }

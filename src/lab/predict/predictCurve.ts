@@ -11,15 +11,17 @@ import { FINE, ROUGH, withWidth, type Pace } from './rangeModel';
 import { RangeSample, type RangeEstimate } from './rangeSample';
 import { rangeModel, recommendRange } from './recommendRange';
 
-/** A line starts at the current range, or earlier where about this share of crashes has a split vote. */
+/** Split vote rate at which a tuning curve starts. The curve starts at the current range if that is narrower. */
 const MOST_SPLITS = 0.5;
-/** A line reaches this multiple of the recommended width, or of a system's timeout, to show what a longer one costs. */
+/**
+ * A tuning curve extends to this multiple of the recommended width, or of a system's timeout, to show the cost of more.
+ */
 const BEYOND = 2;
 const MOST_SAMPLES = 24;
 
 /**
- * The tuning curve. All samples draw the same random numbers, so the lines are smooth. For the built-in nodes they are
- * the samples from which the range is recommended.
+ * Predicts the tuning curve. All samples use the same random numbers, so the lines are smooth. For built-in nodes, the
+ * recommended range is derived from these same samples.
  */
 export function predictCurve(request: CurveRequest): CurveLines {
   return request.system === undefined ? rangeLines(request) : [systemLine(request.system, request)];
@@ -48,7 +50,7 @@ function rangeLines({ settings, target, untilMs }: CurveRequest): CurveLines {
   return (keepsPace ? [current] : [current, recommended]).map(lineOf);
 }
 
-/** Keeps about `MOST_SAMPLES`, among them the last and the recommended one. */
+/** Thins the points to about `MOST_SAMPLES`, always keeping the last and the recommended one. */
 function thinned(all: readonly Timeouts[], recommended: Timeouts): Timeouts[] {
   const every = Math.ceil(all.length / MOST_SAMPLES);
   return all.filter(({ maxMs }, i) => (all.length - 1 - i) % every === 0 || maxMs === recommended.maxMs);

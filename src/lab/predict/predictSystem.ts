@@ -13,15 +13,15 @@ import { systemAssumptions, timedCluster, type RunningCluster } from './machineM
 import { simulateFailovers, type FailoverCounts } from './simulateFailovers';
 import { isOutOfTime, whyTooFew } from './timeBudget';
 
-/** Members sleep in whole milliseconds, so their timers are up to one late: evenly spaced samples, ms. */
+/** Evenly spaced samples of timer lateness, ms. Other systems sleep in whole milliseconds, so are up to 1 ms late. */
 const OVERSLEPT_MS = [0.1, 0.3, 0.5, 0.7, 0.9];
 const theory = { splitProbability: null, meanDowntimeMs: null, floorMs: null };
 
 /**
- * What to expect of another system's members, by its own rules: its ticks, its leases, its timers. No formula covers
- * them.
+ * Predicts leader crashes of another system by simulating its own election rules: ticks, leases and timers. No formula
+ * applies to those.
  *
- * @param running members whose votes were timed; null: an ideal machine
+ * @param running a cluster of that system whose votes were timed, or null for an ideal machine
  */
 export function predictSystem(
   system: MeasuredSystem,
@@ -42,7 +42,7 @@ interface Modelled {
   readonly spurious: Prediction['spurious'];
 }
 
-/** As `predictSystem`, for one setting of any modelled system. The request's own timeouts are not used. */
+/** Like `predictSystem`, for a given setting of any modelled system. Ignores the request's own timeouts. */
 export function predictSetting(
   { system, setting, spurious }: Modelled,
   { settings, elections, seed }: PredictRequest,
@@ -51,7 +51,7 @@ export function predictSetting(
 ): Prediction {
   const { nodes, latency, places, loss } = settings;
   const { clientLoadPerSecond } = plainLoad(settings);
-  // A cluster with another number of nodes says nothing about absent nodes.
+  // The running cluster's absent nodes apply only if it has the predicted number of nodes.
   const absent = running?.settings.nodes === nodes ? (running.absent ?? 0) : 0;
   if (nodes - 1 - absent < majorityOf(nodes)) {
     const assumptions = ['no simulation: after a crash too few servers are left to elect a leader'];
@@ -65,10 +65,10 @@ export function predictSetting(
     places,
     loss,
     clientLoadPerSecond,
-    // From a member's decision until another handles the message, beyond the link's delay.
+    // Measured time from one member's decision until another handles its message, excluding the link's delay.
     persist: delayOf(votesMs),
     handling: delayOf(votesMs),
-    // A vote waits for a processor four times: its sender, the relay on its way in and out, its receiver. A timer waits once.
+    // A timer waits for a processor once, a vote four times (sender, relay in, relay out, receiver): hence ms / 4.
     reaction: delayOf(votesMs.flatMap((ms) => OVERSLEPT_MS.map((lateMs) => lateMs + ms / 4))),
   };
   const assumptions = [

@@ -1,33 +1,34 @@
 import { sumSimple as sum } from 'simple-statistics';
 import { normalTail } from '../../shared/delays/delayTail';
 
-/** Smaller probabilities are not calculated accurately: no goal is that strict. */
+/** Probabilities below this value are not calculated accurately, since no goal is that strict. */
 export const NEGLIGIBLE = 1e-30;
 /** Relative error at which `meanOfFalling` stops. */
 const TOLERANCE = 0.01;
 /**
- * Steps can make two estimates agree by chance, the more so in a steep cell. This share of the worst possible error
- * therefore counts for each factor of e by which the function falls.
+ * Fraction of a cell's worst-case error that is added to its error estimate per factor of e by which the function
+ * falls.
+ * It guards against steps, which can make two estimates agree by chance, especially in a steep cell.
  */
 const DISTRUST = 0.04;
 const MOST_CELLS = 200;
 const HALVINGS = 24;
 
-/** A part of the range 0 to 1, with the function's values at both ends. */
+/** A subinterval of [0, 1], with the integrand's values at both ends. */
 interface Cell {
   readonly from: number;
   readonly to: number;
   readonly first: number;
   readonly last: number;
-  /** The natural logarithm of the ratio between both values. */
+  /** Natural logarithm of the ratio of the function's values at the cell's two ends. */
   readonly decay: number;
   readonly area: number;
   error: number;
 }
 
 /**
- * The mean over 0 to 1 of a non-negative function that falls, within a few percent. The cell with the largest error is halved
- * repeatedly, so the result is as accurate if the function has steps or vanishes beyond the first millionth of the range.
+ * Integrates a non-negative, decreasing function over [0, 1] to within a few percent. Repeatedly bisects the cell with
+ * the largest error, so it stays accurate if the function has steps or vanishes after the first millionth of the range.
  *
  * @param allowedError an absolute error that is also acceptable
  */
@@ -58,11 +59,11 @@ export function meanOfFalling(f: (share: number) => number, allowedError = NEGLI
   return area;
 }
 
-/** The error of a cell, given by how much halving its parent changed the area. */
+/** Estimates a cell's error from the change in area caused by bisecting its parent. */
 const errorAfter = (change: number, { error, decay }: Cell): number =>
   Math.min(error, change + Math.min(1, DISTRUST * decay) * error);
 
-/** The area assumes exponential decay between the ends. The error is the worst possible. */
+/** Creates a cell. Its area assumes exponential decay between the ends, and its error is the worst case. */
 function cellOf(from: number, to: number, first: number, last: number): Cell {
   const decay = first === last ? 0 : Math.abs(Math.log(first / last));
   const fall = Math.abs(first - last);

@@ -29,17 +29,17 @@ export type RangeEnvironment = AdviceEnvironment & Omit<SimulatedSettings, 'pers
 /** A minimum timeout with its heartbeat interval: timeouts that lack only the width of the range. */
 export type Pace = Omit<Timeouts, 'maxMs'>;
 
-/** Sample sizes. Each is used only for the widths that the one before has not ruled out. */
+/** Sample sizes of the search. Each larger size is used only for widths that the previous one has not ruled out. */
 export const ROUGH = 1000;
 export const FINE = 16_000;
 const STAGES = [ROUGH, 4000, FINE];
-/** The fewest widths that get the largest sample in the search for the lowest p99. */
+/** Minimum number of range widths that get the largest sample in the search for the lowest p99 downtime. */
 const FAVOURITES = 3;
 /** The distance from the lowest p99 at which a width is ruled out, in standard errors. */
 const RULED_OUT = 1.5;
 /**
- * The margin added to a p99 before widths are compared, in standard errors. A p99 jumps by a whole timeout where 1% of the
- * crashes need another term, and a range must not be chosen because its sample fell just short of that.
+ * Margin added to a p99 downtime before widths are compared, in standard errors. The p99 jumps by a whole timeout once
+ * 1% of crashes need another term, and a range must not be chosen because its sample fell just short of that.
  */
 const CAUTION = 1;
 /** The count of simulated split votes below which the formula's rate serves as a lower bound. */
@@ -49,11 +49,11 @@ export function withWidth({ minMs, heartbeatMs }: Pace, widthMs: number): Timeou
   return { minMs, maxMs: Number((minMs + widthMs).toPrecision(12)), heartbeatMs };
 }
 
-/** Predicts any timeouts of plain Raft in one environment, and remembers what it has simulated. */
+/** Predicts the outcome of any timeouts for plain Raft in one environment, and caches its simulations. */
 export class RangeModel {
   readonly environment: RangeEnvironment;
   readonly shortestMinMs: number;
-  /** The usual time within which two candidates take votes from each other. */
+  /** Typical window within which two candidates compete for the same votes: one link delay plus one write. */
   readonly #contentionMs: number;
   readonly #spurious: SpuriousRates;
   readonly #samples = new Map<string, RangeSample>();
@@ -69,7 +69,7 @@ export class RangeModel {
     return this.#samples.size;
   }
 
-  /** The widths worth trying, ascending: those whose maximum is a round number, in steps of up to a quarter. */
+  /** Returns the range widths to try, ascending. Each gives a round maximum and is at most 25% above the previous. */
   widths({ minMs }: Pace): readonly number[] {
     const steps = roundBetween(Math.max(1, this.#contentionMs, minMs / 100) / 4, MAX_TIMEOUT_MS, [1, 2, 5]);
     return steps.flatMap((stepMs, i) => {
@@ -81,7 +81,11 @@ export class RangeModel {
     });
   }
 
-  /** The results that decide the preferred range: those of the lowest p99, and of the widest range near it. */
+  /**
+   * Returns the results from which the preferred range is chosen: the widths with the lowest p99, and any wider ones
+   * that
+   * may be as good.
+   */
   contenders(pace: Pace, size: number): readonly RangeResult[] {
     const earlier = STAGES.filter((stage) => stage < size || stage === ROUGH);
     const widths = earlier.reduce((left, stage) => this.#notRuledOut(pace, left, stage), this.widths(pace));
@@ -103,7 +107,7 @@ export class RangeModel {
     }
     addWider();
     const [lowest] = results.toSorted((a, b) => a.p99Ms - b.p99Ms);
-    // The lowest p99 is not raised by `CAUTION` if split votes are rare: too wide a range is then the only costly error.
+    // If split votes are rare, the only costly error is too wide a range, so add the lowest p99 without `CAUTION`.
     if (lowest !== undefined && (preferredRange(results)?.splitVotes ?? 1) < FLAT_FROM_SPLITS)
       add(lowest.widthMs, 0);
     addWider();
@@ -123,7 +127,7 @@ export class RangeModel {
       .filter((widthMs) => p99AtMs(widthMs, -RULED_OUT) <= boundMs);
   }
 
-  /** A lower bound without simulation: no failover ends before the first follower has timed out. */
+  /** Returns a lower bound on p99 downtime without simulating: no failover ends before the first follower times out. */
   leastP99Ms({ minMs, heartbeatMs }: Pace, widthMs: number): number {
     return minMs - heartbeatMs + (1 - 0.01 ** (1 / (this.environment.nodes - 1))) * widthMs;
   }
@@ -136,7 +140,7 @@ export class RangeModel {
     return this.estimate(timeouts, size).p99AtMs(CAUTION);
   }
 
-  /** Whether at most this share of crashes has a split vote. Stops simulating once it is clearly more. */
+  /** Whether at most `share` of crashes have a split vote. Stops simulating once the rate is clearly higher. */
   splitsAtMost(timeouts: Timeouts, share: number, size: number): boolean {
     const stages = STAGES.filter((stage) => stage < size);
     return (

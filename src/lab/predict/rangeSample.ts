@@ -5,46 +5,49 @@ import type { ElectionRules } from '../../shared/systems/elections';
 import { Failovers } from '../simulation/failover';
 import type { FailoverEnvironment } from '../simulation/failoverDelays';
 
-/** Fixed, so that a recommendation depends on its inputs alone. */
+/** Fixed seed, so that a recommendation depends only on its inputs. */
 const SEED = 1;
-/** A sample's size counts crashes of this many events, about that of five nodes, so that samples take a similar time. */
+/** Events in a typical five-node failover. Sample sizes count in this unit, so that all samples take a similar time. */
 const USUAL_EVENTS = 12;
-/** Fewer crashes give the p99 no upper bound. */
+/** Minimum crashes per sample. With fewer, the confidence interval of the p99 has no upper bound. */
 const FEWEST_CRASHES = 400;
-/** A sample ends once this many failovers, and a twentieth of all, are given up: its p99 is beyond the time cap. */
+/** A sample stops once this many failovers, and at least 5% of all, hit the time cap: its p99 is beyond the cap. */
 const HOPELESS = 10;
 
-/** The results of the first crashes of a sample. Infinity stands for a downtime beyond the time cap. */
+/** Estimates from a sample of simulated leader crashes. Infinity means a downtime beyond the time cap. */
 export interface RangeEstimate {
   readonly p50Ms: number;
   readonly p99Ms: number;
   readonly splitVotes: Proportion;
-  /** The p99 moved by so many standard errors of its rank. */
+  /** Returns the p99 downtime with its rank shifted by `errors` standard errors. */
   readonly p99AtMs: (errors: number) => number;
 }
 
 /**
- * Simulated leader crashes with one timing. The n-th crash draws the same random numbers in every sample, so that
- * differences between timings are much more precise than the results themselves.
+ * A sample of simulated leader crashes for one set of timeouts. The n-th crash uses the same random numbers in every
+ * sample, so differences between timeouts are much more precise than the results themselves.
  */
 export class RangeSample {
   readonly #failovers: Failovers;
-  /** The most that one crash counts for. Lossy clusters need their crashes; large ones rarely split and need fewer. */
+  /**
+   * Cap on one crash's weight in the sample size. It keeps enough crashes for small lossy clusters, and grows for large
+   * clusters, which rarely split votes and need fewer.
+   */
   readonly #mostWork: number;
   readonly #downtimesMs: number[] = [];
   readonly #estimates = new Map<number, RangeEstimate>();
-  /** Running totals per crash: the sample's size, and the crashes with a split vote. */
+  /** Cumulative sample size after each crash. `#splits` likewise accumulates the crashes with a split vote. */
   readonly #sizes: number[] = [];
   readonly #splits: number[] = [];
   #givenUp = 0;
 
-  /** @param rules with a heartbeat interval no longer than the minimum timeout */
+  /** @param rules must have a heartbeat interval no longer than the minimum timeout */
   constructor(rules: ElectionRules, environment: FailoverEnvironment) {
     this.#failovers = new Failovers(rules, environment, SEED);
     this.#mostWork = Math.max(3, environment.nodes - 6);
   }
 
-  /** An estimate depends only on `size`, not on earlier calls. */
+  /** Returns the estimate for a sample of this size, simulating more if needed. Earlier calls do not affect it. */
   estimate(size: number): RangeEstimate {
     const known = this.#estimates.get(size) ?? this.#summarise(this.#crashesFor(size));
     this.#estimates.set(size, known);

@@ -11,7 +11,7 @@ import {
 import { preferredRange } from '../../shared/results/rangeRule';
 import { FINE, ROUGH, withWidth, type Pace, type RangeModel } from './rangeModel';
 
-/** A setting that has to change is aimed at this share of a limit on split votes or spurious elections. */
+/** Safety margin: a changed setting aims for this fraction of the limit on split votes or spurious elections. */
 const MARGIN = 1 / 2;
 /** Shorter heartbeat intervals to try, as divisors of the minimum timeout. */
 const HEARTBEATS_IN_MINIMUM = [2, 3, 4, 5, 6, 10];
@@ -19,7 +19,7 @@ const ROUND_HEARTBEATS = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 7.5];
 const SHORTEST_HEARTBEAT_MS = 0.5;
 /** A limit on split votes costs too much if it multiplies the p99 downtime by more than this. */
 const TOO_COSTLY = 2;
-/** A rough p99 that exceeds a goal by this factor is not worth a finer sample. */
+/** A candidate whose rough p99 estimate exceeds the goal by this factor is not given a larger sample. */
 const ROUGH_ERROR = 1.15;
 
 /** The best range for one minimum timeout and heartbeat interval. */
@@ -27,13 +27,15 @@ export interface Choice {
   readonly point: AdvicePoint;
   /** The range that is best without limits on split votes and downtime. */
   readonly preferred: AdvicePoint;
-  /** The range that the limit on split votes needs, where that costs too much. */
+  /** The range needed to meet the limit on split votes, if it was rejected as too costly; otherwise null. */
   readonly forSplitLimit: AdvicePoint | null;
   /** The lowest p99 downtime of any width at this minimum and heartbeat. */
   readonly lowestP99Ms: number;
 }
 
-/** Finds the minimum timeout, heartbeat interval and width that the rule prefers, starting from the current ones. */
+/**
+ * Searches for the best minimum timeout, heartbeat interval and range width for a goal, starting from the current ones.
+ */
 export class RangeSearch {
   constructor(
     private readonly model: RangeModel,
@@ -63,7 +65,9 @@ export class RangeSearch {
     return { ...timeouts, outlook, feasible };
   }
 
-  /** A range with the fewest heartbeats that keep a leader stable, or else with the most that are allowed. */
+  /**
+   * Returns this range with the longest heartbeat interval that keeps a leader stable, or else the shortest allowed.
+   */
   withHeartbeat(minMs: number, widthMs: number): Timeouts {
     const all = this.#paces(minMs).map((pace) => withWidth(pace, widthMs));
     return (
@@ -73,7 +77,11 @@ export class RangeSearch {
     );
   }
 
-  /** The current heartbeat interval, scaled down with a lower minimum, then shorter ones that the goal allows. */
+  /**
+   * Returns the heartbeat intervals to try with this minimum timeout: the current one (scaled down for a lower
+   * minimum),
+   * then shorter ones that the goal allows.
+   */
   #paces(minMs: number): Pace[] {
     const { current, goal, model } = this;
     const baseMs = Math.min(minMs, current.minMs);
@@ -98,8 +106,9 @@ export class RangeSearch {
   }
 
   /**
-   * Spurious elections depend on the width, and the width on the heartbeat and minimum, so the two are settled in
-   * turns: with rough samples first, because most paces are discarded.
+   * Returns the choice for the first pace that keeps a leader stable, or null. Spurious elections depend on the width,
+   * and
+   * the width on the pace, so the two are iterated in turn. Rough samples come first, because most paces are discarded.
    */
   #firstStable(paces: readonly Pace[], size: number): Choice | null {
     let stage = ROUGH;
@@ -116,7 +125,7 @@ export class RangeSearch {
     return null;
   }
 
-  /** The longest lower minimum that meets all goals; without one, the choice that comes nearest. */
+  /** Lowers the minimum timeout to the largest value that meets all goals, or else returns the closest choice. */
   #lowered(usual: Choice): Choice {
     const { model, goal } = this;
     const shortfall = ({ point }: Choice): number =>
@@ -159,7 +168,10 @@ export class RangeSearch {
     return isCostly ? { ...choice, point: preferred, forSplitLimit: needed } : { ...choice, point: needed };
   }
 
-  /** The narrowest width from `fromMs` on that meets the limit, with a margin if possible; `fromMs` if none does. */
+  /**
+   * Returns the narrowest width of at least `fromMs` that meets the split vote limit, with a margin if possible, or
+   * `fromMs` if none does.
+   */
   #widthForSplitLimit(pace: Pace, fromMs: number, size: number): number {
     const { model, goal } = this;
     if (goal.splitVotes === Infinity) return fromMs;
@@ -170,7 +182,7 @@ export class RangeSearch {
       const isEnough = (widthMs: number): boolean =>
         model.splitsAtMost(withWidth(pace, widthMs), share, size);
       if (isEnough(fromMs)) return fromMs;
-      // Lost messages split some votes at any width.
+      // Check the widest range first: message loss splits some votes at any width.
       if (isEnough(widths.at(-1) ?? fromMs)) return widths.find(isEnough) ?? fromMs;
     }
     return fromMs;

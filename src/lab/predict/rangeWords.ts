@@ -54,7 +54,7 @@ function trade({ current, recommended, point, preferred }: Finding): string {
     return `${setting}: ${percent(to.splitVotes)} split votes and a p99 downtime of ${duration(to.p99DowntimeMs)}; ${rangeInWords(current)} does not reliably keep or elect a leader.`;
   }
   const ratio = (to.p99DowntimeMs ?? Infinity) / from.p99DowntimeMs;
-  // A small gain in p99 is spelled out where it is the reason for the change.
+  // Report even a small p99 gain if it, rather than fewer split votes, is the reason for the change.
   const isSame =
     ratio <= SAME_P99 && ratio >= (to.splitVotes <= FEWER_SPLITS * from.splitVotes ? 1 / SAME_P99 : 0.995);
   const p99 = isSame

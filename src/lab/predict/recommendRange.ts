@@ -19,12 +19,14 @@ export interface RangeQuestion extends Pick<AdviceRequest, 'goal' | 'statedGoals
   readonly environment: RangeEnvironment;
 }
 
-/** Bounds the memory of the remembered model to some tens of MB. */
+/** Maximum samples in the cached model, which bounds its memory to a few tens of MB. */
 const MOST_SAMPLES = 600;
 
 let remembered: { readonly key: string; readonly model: RangeModel } | null = null;
 
-/** The model of the last question is reused, because most questions only try another range in the same environment. */
+/**
+ * Returns the model for an environment. The last is cached, as most requests only try another range in the same one.
+ */
 export function rangeModel(environment: RangeEnvironment): RangeModel {
   const key = JSON.stringify(environment);
   if (remembered?.key !== key || remembered.model.samples > MOST_SAMPLES)
@@ -33,7 +35,7 @@ export function rangeModel(environment: RangeEnvironment): RangeModel {
 }
 
 /**
- * The range to use for plain Raft. Live, `predict` and the advisor all answer with this function.
+ * Recommends an election timeout range for plain Raft. Used by the Live screen, `predict` and the advisor.
  *
  * @throws LabError `bad-argument` for a loss above `MAX_LOSS`
  */

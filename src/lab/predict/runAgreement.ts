@@ -14,7 +14,7 @@ import { agreementOf } from '../statistics/agreement';
 
 export type ComparedTrial = Pick<TrialRecord, 'nodes' | 'alive' | 'downtimeMs' | 'splitTerms' | 'clean'>;
 
-/** The few fields of a trial that a comparison needs: a long run keeps only these in memory. */
+/** Returns only the trial fields that a comparison needs, to save memory in long runs. */
 export function comparedPart({ nodes, alive, downtimeMs, splitTerms, clean }: ComparedTrial): ComparedTrial {
   return { nodes, alive, downtimeMs, splitTerms, clean };
 }
@@ -34,20 +34,20 @@ export type Predict = (
 
 /** A run is compared with as many simulated elections as it has trials, within these bounds. */
 const ELECTIONS = { least: 10_000, most: 100_000 };
-/** The simulation stops after this time, ms. Big clusters get fewer elections. */
+/** Time budget for the simulation, ms. Large clusters therefore get fewer elections. */
 const BUDGET_MS = 4000;
 const SEED = 1;
-/** The most simulated downtimes that are returned, for charts. */
+/** Maximum number of simulated downtimes returned for charts. */
 const MOST_DOWNTIMES = 1000;
 
 const UNKNOWN_MACHINE: MachineDelays = { roundTripMs: null, persistMs: null };
 
 /**
- * Compares a run on real nodes with simulated elections: same core, same settings, same number of servers, and the
- * delays that were measured on its machine.
+ * Compares a run on real nodes with simulated elections that use the same core, settings and number of servers, and the
+ * delays measured on the run's machine.
  *
- * @returns null where there is nothing to compare: no trials, a simulated run, anything but leader crashes, conditions
- *   that a prediction does not know (`whyNotCompared`), or settings that cannot be simulated
+ * @returns null if there is nothing to compare: no trials, a simulated run, a kind other than leader crash, conditions
+ *   that predictions do not model (`whyNotCompared`), or settings that cannot be simulated
  */
 export async function agreementOfRun(run: ComparableRun, predict: Predict): Promise<RunAgreement | null> {
   const { experiment, trials } = run;
@@ -65,7 +65,7 @@ export async function agreementOfRun(run: ComparableRun, predict: Predict): Prom
       measured: machine,
       environment,
       absent,
-      // Imported trials say how many took no part, not which.
+      // Imported trials record only how many nodes were absent, not which.
       ...(down.length === absent && { conditions: { down: [...down], leader } }),
     },
     BUDGET_MS,
@@ -93,9 +93,9 @@ export async function agreementOfRun(run: ComparableRun, predict: Predict): Prom
 }
 
 /**
- * The same for a run on disk. Its trials are read only when there is something to compare.
+ * Compares a stored run with simulated elections, like `agreementOfRun`. Loads its trials only if it is comparable.
  *
- * @throws LabError as `loadRun`
+ * @throws LabError if the run cannot be loaded; see `loadRun`
  */
 export async function agreementOnDisk(
   runsFolder: string,
@@ -111,7 +111,7 @@ function isComparable(experiment: Experiment): boolean {
   return engine === 'processes' && kind === 'leader-crash' && whyNotCompared(experiment) === null;
 }
 
-/** How many servers took no part, not counting the leader: the same number in all trials of a run. */
+/** Returns how many servers took no part, excluding the leader. The number is the same in all trials of a run. */
 export function absentFrom(trials: readonly ComparedTrial[]): number {
   const [first] = trials;
   return first === undefined ? 0 : first.nodes - 1 - first.alive;

@@ -5,15 +5,15 @@ import { SortedSamples } from '../statistics/sortedSamples';
 
 export interface FailoverCounts {
   crashes: number;
-  /** Crashes that lost a term or more. */
+  /** Number of crashes followed by at least one term without a leader. */
   split: number;
   lostTerms: number;
-  /** Failovers that were given up. They are not in `downtimes`. */
+  /** Number of failovers that hit the time cap. They are excluded from `downtimes`. */
   capped: number;
   readonly downtimes: SortedSamples;
 }
 
-/** Leader crashes of a system by its own rules, until `isDone`. Predictions and advice both come from here. */
+/** Simulates leader crashes under a system's election rules until `isDone`. Used for both predictions and advice. */
 export function simulateFailovers(
   rules: ElectionRules,
   environment: FailoverEnvironment,

@@ -11,27 +11,27 @@ const COMMAND = new Uint8Array(16);
 interface ClientHost {
   readonly cluster: VirtualCluster;
   readonly random: Random;
-  /** Makes the next command. Absent where no node applies commands. */
+  /** Creates the next command. Undefined if no node applies commands. */
   readonly command?: () => Uint8Array<ArrayBuffer>;
 }
 
 interface Command {
-  /** When it was due; its latency counts from here. */
+  /** Time at which the command was due. Its latency is measured from this time. */
   readonly dueMs: number;
-  /** Its index in the leader's log. */
+  /** The command's index in the leader's log. */
   index: number;
 }
 
 /**
- * Simulated clients, a steady load as of the real ones in cluster/workload.ts. Commands fall due whether or not there
- * is a leader. A new leader is sent at once what the old one has not acknowledged.
+ * Simulated clients that generate a steady load, like the real ones in cluster/workload.ts. Commands become due whether
+ * or not there is a leader. Unacknowledged commands are resent immediately to a new leader.
  */
 export class VirtualClients {
   readonly #host: ClientHost;
   readonly #load: Load;
-  /** Due, and not sent to the present leader; the oldest first. */
+  /** Commands that are due but not yet sent to the current leader, oldest first. */
   #waiting: Command[] = [];
-  /** Sent to the leader, in the order of its log. */
+  /** Unacknowledged commands sent to the leader, in log order. */
   #sent: Command[] = [];
   #leader: NodeId | null = null;
   #term = -1;
@@ -47,12 +47,12 @@ export class VirtualClients {
     this.#planNext(cluster.nowMs + random() * (1000 / this.#load.clientLoadPerSecond));
   }
 
-  /** In order of time. */
+  /** Acknowledgements in chronological order. */
   get acknowledged(): readonly Acknowledgement[] {
     return this.#acknowledged;
   }
 
-  /** When the latest acknowledgement came. */
+  /** Time of the latest acknowledgement, or -Infinity if there is none. */
   get lastAcknowledgedMs(): number {
     return this.#acknowledged.at(-1)?.atMs ?? -Infinity;
   }
@@ -61,7 +61,7 @@ export class VirtualClients {
     if (fact.type === 'roleChanged' && fact.role === 'leader') this.proposeSoon();
   }
 
-  /** Sends waiting commands to the leader once the present event is over: a new leader is still taking its role. */
+  /** Proposes the waiting commands after the current event, during which a new leader may still be initialising. */
   proposeSoon(): void {
     const { cluster } = this.#host;
     cluster.plan(cluster.nowMs, () => {
@@ -69,7 +69,7 @@ export class VirtualClients {
     });
   }
 
-  /** The node has applied its log up to `index`. */
+  /** Acknowledges the commands up to log index `index`, if `node` is the leader they were sent to. */
   applied(node: NodeId, index: number): void {
     if (node !== this.#leader) return;
     const { cluster } = this.#host;

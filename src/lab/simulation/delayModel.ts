@@ -11,14 +11,14 @@ import { drawDelayMs } from '../../node/transport/delay';
 /** How long messages, writes and timers take. Each call draws a new value. */
 export interface DelayModel {
   /**
-   * One-way delay of a message sent at `sentMs`, ms; Infinity when it is lost.
+   * Draws the one-way delay of a message sent at `sentMs`, ms. Returns Infinity if the message is lost.
    *
-   * @param own the link's own conditions, if it has any
+   * @param own conditions specific to the message's link, if any
    */
   messageDelayMs(message: Message, sentMs: number, own?: LinkConditions): number;
-  /** Does a message arrive twice on a link with these conditions? Absent: never. */
+  /** Draws whether a message is duplicated on a link with these conditions. If omitted, none is duplicated. */
   arrivesTwice?(own: LinkConditions): boolean;
-  /** From a message's arrival until its server acts upon it, ms. */
+  /** Draws the time from a message's arrival until the server handles it, ms. */
   reactionMs(): number;
   persistDelayMs(node: NodeId): number;
   /** How late a timer fires, ms. */
@@ -35,22 +35,22 @@ export function drawSumMs(delay: SummedDelay, random: Random): number {
 }
 
 /**
- * The shortest delay of a message, ms. It lets all timers that are due at one moment fire before any message of theirs
- * arrives. Without it, equal timeouts would never split votes on a network without delay.
+ * Minimum message delay, ms. It ensures that simultaneous timers all fire before any message they cause arrives.
+ * Without it, equal timeouts would never split votes on a zero-latency network.
  */
 const SHORTEST_DELAY_MS = 1e-6;
 
 /** The delays of an experiment's network, disks and timers. */
 export class SimulatedDelays implements DelayModel {
-  /** Of a link without its own delay. */
+  /** Returns the default delay of a link, used unless the link's conditions override it. */
   readonly latency: (from: NodeId, to: NodeId) => SummedDelay;
-  /** By node id, in place of the environment's. */
+  /** Per-node write delays that override the environment's, indexed by node id. */
   #persist: (Distribution | undefined)[] = [];
   readonly #experiment: Experiment;
   readonly #source: { readonly random: Random };
   readonly #burstyLinks: BurstyLinks;
 
-  /** @param source has the current trial's generator */
+  /** @param source holds the current trial's random number generator */
   constructor(experiment: Experiment, source: { readonly random: Random }) {
     const { cluster, environment } = experiment;
     this.latency = linkTable(cluster, (delay) => [delay, environment.ownLatency]);
@@ -59,14 +59,14 @@ export class SimulatedDelays implements DelayModel {
     this.#burstyLinks = new BurstyLinks(() => source.random());
   }
 
-  /** Time begins anew. */
+  /** Resets the loss bursts and disk delays for a new attempt at a trial. */
   clear(): void {
     if (this.#experiment.environment.lossBursts !== null) this.#burstyLinks.clear();
     this.#persist = [];
     for (const { node, delay } of this.#experiment.conditions.slowDisks) this.#persist[node] = delay;
   }
 
-  /** Sets how long a node's durable writes take; null: as at the beginning. */
+  /** Sets the delay of a node's durable writes. Null restores the initial delay. */
   setPersist(node: NodeId, delay: Distribution | null): void {
     const { slowDisks } = this.#experiment.conditions;
     this.#persist[node] = delay ?? slowDisks.find((disk) => disk.node === node)?.delay;

@@ -16,7 +16,7 @@ export class Disk {
     this.#pending.push(persist);
   }
 
-  /** Completes all writes up to this sequence. */
+  /** Completes all pending writes up to and including this sequence number. */
   durable(sequence: number): void {
     for (let write = this.#pending[0]; write !== undefined; write = this.#pending[0]) {
       if (write.sequence > sequence) break;
@@ -30,7 +30,7 @@ export class Disk {
     }
   }
 
-  /** What a new process finds. Unfinished writes are lost. */
+  /** Discards pending writes and returns the state that a restarted server reads from disk. */
   restored(): RestoredState {
     this.#pending = [];
     return { ...this.#hardState, entries: this.#entries };

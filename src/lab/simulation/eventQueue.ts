@@ -1,6 +1,6 @@
 /**
- * Events in order of time. Events of the same time come out in the order in which they went in. It is a binary heap
- * with its keys in typed arrays, so memory depends only on the greatest number of waiting events.
+ * A priority queue of events ordered by time, FIFO for equal times. It is a binary heap with its keys in typed arrays,
+ * so memory use depends only on the peak number of queued events.
  */
 export class EventQueue<Event> {
   #times = new Float64Array(64);
@@ -12,7 +12,7 @@ export class EventQueue<Event> {
     return this.#events.length;
   }
 
-  /** When the next event is; Infinity when there is none. */
+  /** Time of the next event, or Infinity if the queue is empty. */
   get nextMs(): number {
     return this.#events.length === 0 ? Infinity : (this.#times[0] ?? Infinity);
   }
@@ -25,7 +25,7 @@ export class EventQueue<Event> {
     const times = this.#times;
     while (hole > 0) {
       const parent = (hole - 1) >>> 1;
-      // A parent of the same time went in earlier.
+      // On a tie the parent stays first, because it was pushed earlier.
       if ((times[parent] ?? 0) <= atMs) break;
       this.#move(parent, hole);
       hole = parent;

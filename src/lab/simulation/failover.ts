@@ -5,38 +5,38 @@ import { EventQueue } from './eventQueue';
 import { FailoverDelays, type FailoverEnvironment, type FailoverMessage } from './failoverDelays';
 
 export interface Failover {
-  /** From the leader's crash until all others have heard the new one, ms; Infinity: given up. */
+  /** Time from the leader's crash until all others have heard the new leader, ms. Infinity if the cap was hit. */
   readonly downtimeMs: number;
   /** Terms that had candidates and no leader. */
   readonly lostTerms: number;
   /** Whether the votes of a term were so divided that no candidate could have won, even without lost messages. */
   readonly hasSplit: boolean;
-  /** Timeouts and messages, as a measure of the work to simulate them. */
+  /** Number of timeouts and messages processed, as a measure of simulation cost. */
   readonly events: number;
 }
 
-/** A failover is given up after this many of the longest timeouts. */
+/** Time limit of a simulated failover, in multiples of the longest election timeout. */
 const LONGEST_IN_TIMEOUTS = 20;
 
 interface Server {
-  /** The dead leader's is 1. */
+  /** The server's priority rank. The crashed leader has rank 1. */
   readonly rank: number;
-  /** Its number in the cluster, which says where it is. */
+  /** The server's node id, which determines its site and link delays. */
   node: NodeId;
-  /** Where in a tick its clock stands at the crash, 0 to 1. */
+  /** Phase of the server's clock within a tick at the time of the crash, 0 to 1. */
   phase: number;
-  /** The dead leader's is 0. */
+  /** The server's current term, counted from the crashed leader's term as 0. */
   term: number;
   role: 'follower' | 'preCandidate' | 'candidate' | 'leader';
   votedFor: Server | null;
   follows: Server | null;
-  /** Its own among them. */
+  /** Votes or pre-votes received in the current campaign, including the server's own. */
   votes: number;
-  /** When its timeout ends, and when it notices that by itself. */
+  /** Time at which the election timeout expires. The server may notice it later, at `standsMs`. */
   dueMs: number;
   standsMs: number;
   refusesUntilMs: number;
-  /** See `ElectionRules.ranked`. */
+  /** Minimum priority that the server requires of a candidate. See `ElectionRules.ranked`. */
   target: number;
 }
 
@@ -44,14 +44,14 @@ interface Message {
   readonly type: FailoverMessage;
   readonly from: Server;
   readonly to: Server;
-  /** The one requested, or led. */
+  /** The term in which a vote is requested or granted, or the leader's term for a heartbeat. */
   readonly term: number;
 }
 
 /**
- * Leader crashes of a system that elects by its own rules, one after the other, in virtual time: the last heartbeat,
- * timeouts, votes, terms, and the new leader's first heartbeat. All logs are equal. (`simulateTrials` has the lab's own
- * core, with everything; by the lab's rules both agree.)
+ * Simulates consecutive leader crashes in virtual time under a given system's election rules. It models the last
+ * heartbeat, timeouts, votes, terms and the new leader's first heartbeat, and assumes equal logs. `simulateTrials` runs
+ * Raft Lab's full core instead; the two agree under Raft Lab's rules.
  */
 export class Failovers {
   readonly #rules: ElectionRules;
@@ -64,7 +64,7 @@ export class Failovers {
   readonly #anyServer: Server;
   readonly #majority: number;
   readonly #capMs: number;
-  /** Who crashes next. */
+  /** The current leader, which crashes in the next failover. */
   #leader: NodeId;
   readonly #fixedLeader: NodeId | undefined;
   readonly #queue = new EventQueue<Message>();
@@ -87,13 +87,17 @@ export class Failovers {
     this.#capMs = LONGEST_IN_TIMEOUTS * waitQuantile(rules.follower, 1);
   }
 
-  /** @param stream restarts the random numbers, so that crashes with different timeouts draw the same ones */
+  /**
+   * Simulates the next failover.
+   *
+   * @param stream selects and restarts a random stream, so that different timeouts are compared on the same draws
+   */
   next(stream?: number): Failover {
     if (stream !== undefined) this.#stream = seededRandom(this.#seed, stream);
     this.#crash();
     for (let events = 1; ; events++) {
       const first = this.#firstToStand();
-      // A message of the same time was sent before.
+      // On a tie, a message precedes a timeout, because it was sent earlier.
       const nowMs = Math.min(this.#queue.nextMs, first.standsMs);
       if (nowMs > this.#capMs) return this.#outcome(Infinity, first.term, events);
       if (nowMs < this.#queue.nextMs) {
@@ -102,7 +106,7 @@ export class Failovers {
       }
       const message = this.#queue.pop();
       if (message === undefined) continue;
-      // A message wakes its receiver, whose overdue timer then comes first.
+      // A message wakes its receiver, which handles an overdue timer first.
       if (message.to.dueMs < nowMs) this.#timeOut(message.to, nowMs);
       this.#receive(message, nowMs);
       if (message.type === 'heartbeat' && this.#allFollow(message.from)) {
@@ -131,7 +135,7 @@ export class Failovers {
     this.#ballots.push({ term: voter.term, candidate });
   }
 
-  /** The leader crashes at time 0. */
+  /** Resets all servers to their state at the leader's crash, which is time 0. */
   #crash(): void {
     this.#queue.clear();
     this.#ballots = [];
@@ -143,7 +147,7 @@ export class Failovers {
       server.votedFor = null;
       do {
         this.#hearLeader(server, null, this.#delays.lastHeardMs(this.#leader, server.node));
-        // Else it would have stood before the crash.
+        // Redraw if the server would have campaigned before the crash.
       } while (server.standsMs <= 0);
     }
   }
@@ -172,7 +176,7 @@ export class Failovers {
     else this.#startTerm(server, nowMs);
   }
 
-  /** Its own vote must be on disk before it asks for others'. */
+  /** Starts an election in a new term. The candidate persists its own vote before it requests others. */
   #startTerm(server: Server, nowMs: number): void {
     server.term += 1;
     this.#vote(server, server);
@@ -223,7 +227,7 @@ export class Failovers {
           this.#adopt(to, term);
           this.#hearLeader(to, from, nowMs);
         } else {
-          // Its answer carries the newer term.
+          // The follower's reply carries a newer term, so the leader steps down.
           this.#adopt(from, to.term);
           this.#waitAgain(from, nowMs);
         }
@@ -262,7 +266,7 @@ export class Failovers {
     this.#sendHeartbeats(server, nowMs);
   }
 
-  /** And, as a message to itself, the next ones. */
+  /** Sends heartbeats to all followers and schedules the next round as a message from the leader to itself. */
   #sendHeartbeats(leader: Server, nowMs: number): void {
     const { term } = leader;
     this.#sendToAll({ type: 'heartbeat', from: leader, term }, nowMs);
@@ -270,7 +274,7 @@ export class Failovers {
   }
 
   #sendToAll({ type, from, term }: Omit<Message, 'to'>, atMs: number): void {
-    // A spread here takes half of the simulation's time.
+    // Fields are listed explicitly: an object spread here would take half of the simulation's time.
     for (const to of this.#servers) if (to !== from) this.#send({ type, from, to, term }, atMs);
   }
 

@@ -7,45 +7,45 @@ import type { Random } from '../../node/random';
 import { drawDelayMs } from '../../node/transport/delay';
 import { drawRetransmissionsMs, retransmissionsMs } from '../basics/retransmission';
 
-/** The environment of a failover; the system's rules come on top. */
+/** The cluster, network, disks and timers of a simulated failover, independent of the system's election rules. */
 export interface FailoverEnvironment {
   readonly nodes: number;
-  /** One way, of every message; with places, of those within a site. */
+  /** One-way message delay. If `places` is set, it applies only within a site. */
   readonly latency: Distribution;
-  /** Each failover begins with the leader that the one before has left. Absent or null: all links are alike. */
+  /** Sites of the servers; each failover starts with the previous one's winner. Without sites, links are equal. */
   readonly places?: Places | null | undefined;
-  /** One durable write. */
+  /** Duration of one durable write. */
   readonly persist: Distribution;
-  /** How late a server notices its timer, unless a message wakes it; absent: at once. */
+  /** Delay until a server notices an expired timer, unless a message wakes it first. Defaults to none. */
   readonly reaction?: Distribution;
-  /** How late a timer fires, whatever arrives meanwhile; absent: on time. */
+  /** Delay added to every timer, even if a message arrives in the meantime. Defaults to none. */
   readonly timerNoise?: Distribution | undefined;
-  /** What processes add to a heartbeat or a message of PreVote, which no write delays; absent: nothing. */
+  /** Processing time added to heartbeats and PreVote messages, which involve no disk write. Defaults to none. */
   readonly handling?: Distribution;
-  /** Independent probability that a message vanishes; below 1. */
+  /** Independent probability that a message is lost; less than 1. */
   readonly loss: number;
-  /** Who leads before every crash; absent: the winner of the previous failover. */
+  /** The leader before every crash. Defaults to the winner of the previous failover. */
   readonly leader?: NodeId | undefined;
-  /** Servers that take no part, not counting the dead leader; absent: none. */
+  /** Number of servers that take no part, excluding the crashed leader. Defaults to 0. */
   readonly absent?: number;
-  /** Evenly spaced commands, which followers hear of besides heartbeats; absent: none. */
+  /** Rate of evenly spaced client commands, which reset followers' timers as heartbeats do. Defaults to 0. */
   readonly clientLoadPerSecond?: number;
 }
 
 export type FailoverMessage = 'preVoteRequest' | 'preVote' | 'voteRequest' | 'vote' | 'heartbeat';
 
-/** Messages that a leader sends again and again. */
+/** A periodic stream of messages from the leader: heartbeats or client commands. */
 interface Train {
   readonly everyMs: number;
-  /** How many can be in flight at the crash. */
+  /** Maximum number of the stream's messages in flight at the crash. */
   readonly underWay: number;
-  /** Does each follower get them at times of its own? */
+  /** Whether the leader sends to each follower on a separate schedule. */
   readonly apart: boolean;
-  /** From the last one until the crash; where they are apart, drawn for each follower. */
+  /** Time from the last message sent until the crash. Unused if `apart`, where it is drawn per follower. */
   sinceLastMs: number;
 }
 
-/** The most of them that a simulation follows. */
+/** Maximum number of in-flight messages simulated per stream of heartbeats or commands. */
 const MOST_UNDER_WAY = 20;
 
 /** How long messages, writes and timers take in failovers. Each call draws a new value. */
@@ -54,7 +54,7 @@ export class FailoverDelays {
   readonly #random: Random;
   readonly #retransmits: boolean;
   readonly #linkDelay: (from: NodeId, to: NodeId) => Distribution;
-  /** What followers hear of their leader: heartbeats, and clients' commands where there are any. */
+  /** The leader's periodic messages to followers: heartbeats, and client commands if there is load. */
   readonly #trains: readonly Train[];
 
   constructor(
@@ -81,12 +81,12 @@ export class FailoverDelays {
     ];
   }
 
-  /** A leader crashes at time 0, at any moment between two of its messages. */
+  /** Draws where the crash (time 0) falls between two of the leader's periodic messages, uniformly. */
   crash(): void {
     for (const train of this.#trains) train.sinceLastMs = train.everyMs * this.#random();
   }
 
-  /** When a follower hears the leader that has crashed for the last time; that message may be in flight at the crash. */
+  /** Draws the time at which a follower last hears from the crashed leader, which may be after the crash. */
   lastHeardMs(leader: NodeId, follower: NodeId): number {
     const latency = this.#linkDelay(leader, follower);
     let lastMs = -Infinity;
@@ -106,7 +106,7 @@ export class FailoverDelays {
     return lastMs;
   }
 
-  /** From when a message is sent until its receiver acts upon it; Infinity when it is lost. */
+  /** Draws the time from sending a message until its receiver handles it, or Infinity if it is lost. */
   messageMs(type: FailoverMessage, from: NodeId, to: NodeId): number {
     const { loss } = this.#environment;
     if (!this.#retransmits && loss > 0 && this.#random() < loss) return Infinity;
@@ -120,7 +120,7 @@ export class FailoverDelays {
     );
   }
 
-  /** Of a vote it is part of the write. */
+  /** Draws a message's processing time. It is 0 for votes and vote requests, whose write time includes it. */
   #handlingMs(type: FailoverMessage): number {
     const { handling } = this.#environment;
     const isVote = type === 'voteRequest' || type === 'vote';
@@ -136,7 +136,7 @@ export class FailoverDelays {
     return timerNoise === undefined ? 0 : drawDelayMs(timerNoise, this.#random);
   }
 
-  /** How late a timer is noticed. */
+  /** Draws the delay until a server notices an expired timer. */
   reactionMs(): number {
     const { reaction } = this.#environment;
     return reaction === undefined ? 0 : drawDelayMs(reaction, this.#random);

@@ -6,7 +6,7 @@ import { drawSumMs } from './delayModel';
 import { heartbeat, OLD_TERM } from './initialState';
 import { MAX_ATTEMPTS, type TrialSimulator } from './trialSimulator';
 
-/** Does the trial consist of heartbeats, a crash and an election, and nothing else? */
+/** Whether the trial has only heartbeats, a crash and an election: no load, fault schedule or link conditions. */
 export function isSimpleLeaderCrash({ experiment: { cluster, conditions } }: TrialSimulator): boolean {
   return (
     cluster.clientLoadPerSecond === 0 && conditions.timeline.length === 0 && conditions.links.length === 0
@@ -14,17 +14,17 @@ export function isSimpleLeaderCrash({ experiment: { cluster, conditions } }: Tri
 }
 
 /**
- * A simple leader crash. Until the crash the leader only sends heartbeats, so it needs no Raft core: that makes these
- * trials several times faster than those of kinds.ts.
+ * Simulates a trial for which `isSimpleLeaderCrash` holds. The old leader only sends heartbeats, so it needs no Raft
+ * core, which makes these trials several times faster than those of kinds.ts.
  *
- * @throws LabError `bad-argument` when no leader lasts until its crash
+ * @throws LabError `bad-argument` if no leader lasts until its crash
  */
 export function fastLeaderCrash(simulator: TrialSimulator, trial: number): FinishedTrial {
   const capMs = electAfterCrash(simulator, advanceToCrash(simulator, simulator.initial.followers));
   return finishTrial(simulator.context(trial), simulator.observer, capMs);
 }
 
-/** Runs the followers of a leader without a core until they have replaced it. @returns the trial's time cap */
+/** Records the leader's crash and runs the followers until they elect a new one. @returns the trial's time cap */
 export function electAfterCrash(simulator: TrialSimulator, crashMs: number): number {
   const { cluster, observer, experiment, leader } = simulator;
   observer.disturbed({
@@ -45,7 +45,7 @@ export function electAfterCrash(simulator: TrialSimulator, crashMs: number): num
   return capMs;
 }
 
-/** Simulates a stable cluster up to its leader's crash. It starts over when a follower times out before. */
+/** Simulates a stable cluster until the leader's crash and returns that time. Retries if a follower times out first. */
 function advanceToCrash(simulator: TrialSimulator, live: readonly NodeId[]): number {
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     simulator.clear();
@@ -56,10 +56,10 @@ function advanceToCrash(simulator: TrialSimulator, live: readonly NodeId[]): num
 }
 
 /**
- * Sends the old leader's heartbeats: regular ones, with the first of which each follower begins, then the synchronised
- * one, at any time after the last. Where one heartbeat is like any other, the first is also the synchronised one.
+ * Starts each follower with a heartbeat from the old leader, then sends the warm-up heartbeats and, at a random time
+ * after the last, the synchronised heartbeat. If no warm-up is needed, the first heartbeat is the synchronised one.
  *
- * @returns when the leader crashes; its last heartbeat was at a multiple of the interval
+ * @returns the time of the leader's crash; its last heartbeat was sent at a multiple of the interval
  */
 function sendHeartbeats(simulator: TrialSimulator, live: readonly NodeId[]): number {
   const { leader } = simulator;

@@ -8,24 +8,24 @@ import { effectOf } from '../trial/traceCollector';
 import type { TrialSimulator } from './trialSimulator';
 import { VirtualFaults } from './virtualFaults';
 
-/** Called right after a fault has taken effect. */
+/** Callbacks for the effects of simulated faults. All but `paused` run after the fault has taken effect. */
 export interface FaultListener {
   crashed(node: NodeId): void;
-  /** Called before a fault of a paused node, which may end the pause. */
+  /** Called before a fault is applied to a paused node, because the fault may end the pause. */
   paused(node: NodeId): void;
   done(): void;
 }
 
-/** The faults of one attempt at a simulated trial, with their history and their trace. */
+/** Injects the faults of one attempt at a simulated trial, and records them in its history and trace. */
 export class SimulatedFaults {
   readonly #simulator: TrialSimulator;
   readonly #listener: FaultListener;
   readonly #faults: VirtualFaults;
   readonly #targets = new ScheduleTargets();
   readonly history: FaultHistory;
-  /** The entries of `skipped_faults`. */
+  /** Scheduled faults that could not be performed, as entries of the `skipped_faults` column. */
   readonly skipped: string[] = [];
-  /** Who led when the trial began; null for nobody. */
+  /** The leader at the start of the trial, or null if there was none. */
   oldLeader: NodeId | null = null;
 
   constructor(simulator: TrialSimulator, listener: FaultListener) {
@@ -51,7 +51,7 @@ export class SimulatedFaults {
     this.history = new FaultHistory({ ...faultStateOf(this.#faults), up: new Set(simulator.present) });
   }
 
-  /** @throws ImpossibleFault */
+  /** @throws ImpossibleFault if the fault cannot be applied in the cluster's current state */
   perform(fault: ResolvedFault): void {
     if ('node' in fault && this.#simulator.cluster.isPaused(fault.node)) this.#listener.paused(fault.node);
     this.#faults.perform(fault);
@@ -74,12 +74,12 @@ export class SimulatedFaults {
     }
   }
 
-  /** False once the node is removed. */
+  /** Whether the node is a member of the cluster, that is, has not been removed. */
   has(node: NodeId): boolean {
     return this.#faults.servers.includes(node);
   }
 
-  /** Servers that run and are connected to a majority, both ways. */
+  /** Returns the running servers that are connected to a majority in both directions. */
   liveServers(): readonly NodeId[] {
     return liveServers(this.history.latest);
   }

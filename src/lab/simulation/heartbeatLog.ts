@@ -4,17 +4,17 @@ import { isCut } from '../cluster/linkFaults';
 import type { HeartbeatTraffic, SentMessage } from '../trial/spuriousCause';
 import type { TrialSimulator } from './trialSimulator';
 
-/** How many of a link's latest messages are kept: more than fit in one election timeout. */
+/** Minimum number of recent messages kept per link: more than are sent in one election timeout. */
 const KEPT = 64;
 
-/** Records the heartbeats that simulated leaders send, and the answers to them. Asked only about the present moment. */
+/** Records simulated leaders' heartbeats and their replies. Keeps only enough history for queries about the present. */
 export class HeartbeatLog implements HeartbeatTraffic {
   readonly isComplete = true;
   readonly #simulator: TrialSimulator;
-  /** By link, the latest message last. */
+  /** AppendEntries requests per link, oldest first. */
   readonly #requests = new Map<number, SentMessage[]>();
   readonly #answers = new Map<number, SentMessage[]>();
-  /** When each server was last seen paused. */
+  /** Time at which each server was last seen paused, indexed by node id. */
   readonly #pausedMs: number[] = [];
 
   constructor(simulator: TrialSimulator) {
@@ -28,7 +28,7 @@ export class HeartbeatLog implements HeartbeatTraffic {
     if (sent.length > 2 * KEPT) sent.splice(0, KEPT);
   }
 
-  /** The server is paused now, or was until now. */
+  /** Records that the server was paused up to the current time. */
   paused(node: NodeId): void {
     this.#pausedMs[node] = this.#simulator.cluster.nowMs;
   }

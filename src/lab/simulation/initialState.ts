@@ -4,7 +4,7 @@ import type { Experiment } from '../../shared/experiment/experiment';
 import type { AppendEntries, Entry, RestoredState } from '../../node/raft/types';
 import type { SummedDelay } from './delayModel';
 
-/** The stable cluster with which simulated trials begin: its term, and what is on its disks. */
+/** The term of the stable cluster with which every simulated trial begins. */
 
 export const OLD_TERM = 1;
 
@@ -14,11 +14,11 @@ const ENTRY: Entry = { term: OLD_TERM, command: null };
 
 /** What all trials of an experiment that begin with the same leader have in common. */
 export interface InitialState {
-  /** Without those that are down. */
+  /** The followers, excluding nodes that are down. */
   readonly followers: readonly NodeId[];
-  /** In the order of the servers' ids. */
+  /** Initial disk contents, in order of server id. */
   readonly disks: readonly RestoredState[];
-  /** See `heartbeatsUntilSteady`: for the links' delays alone, and with the followers' reaction time. */
+  /** Number of warm-up heartbeats (`heartbeatsUntilSteady`), without and with the followers' reaction time. */
   readonly warmUpHeartbeats: { readonly linksOnly: number; readonly withReaction: number };
 }
 
@@ -31,7 +31,7 @@ export function initialState(
   const servers = serverIds(experiment.cluster.nodes);
   const followers = servers.filter((id) => id !== leader && !experiment.conditions.down.includes(id));
   const links = followers.map((id) => latency(leader, id));
-  // The first number is the leader's.
+  // `extraEntries[0]` applies to the leader, so the leader and server 1 swap positions.
   const entriesOf = (server: NodeId): number =>
     extraEntries[(server === leader ? 1 : server === 1 ? leader : server) - 1] ?? 0;
   return {
@@ -47,7 +47,11 @@ export function initialState(
   };
 }
 
-/** A server that has voted for the old leader. @param extraEntries uncommitted ones, after the committed entry */
+/**
+ * Returns the disk state of a server that voted for the old leader.
+ *
+ * @param extraEntries number of uncommitted entries after the committed one
+ */
 function restoredState(oldLeader: NodeId, extraEntries: number): RestoredState {
   return {
     currentTerm: OLD_TERM,
@@ -72,9 +76,10 @@ export function heartbeat(from: NodeId, to: NodeId): AppendEntries {
 }
 
 /**
- * How many heartbeats after the first one to simulate, so that the moment of the crash is like any other: as many as
- * can be on their way at once, and as many as can be lost in a row before a follower times out. Where a timeout can end
- * before the next heartbeat, the cluster must have come through one interval at least.
+ * Returns how many heartbeats to simulate after the first so that the crash happens in steady state: the number that
+ * can be in flight simultaneously, plus the number that can be lost in a row before a follower times out. At least 1 if
+ * a
+ * timeout can expire before the next heartbeat, so that the cluster has survived one interval.
  */
 function heartbeatsUntilSteady(
   { cluster, environment }: Experiment,

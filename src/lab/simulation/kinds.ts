@@ -6,9 +6,9 @@ import { OLD_TERM } from './initialState';
 import { TrialAttempt } from './trialAttempt';
 import { MAX_ATTEMPTS, type TrialSimulator } from './trialSimulator';
 
-/** Trials of every kind, with a Raft core for every server. lab/processes/kinds has the same on real nodes. */
+/** Simulated trials of every kind, with a Raft core per server. lab/processes/kinds runs them on real nodes. */
 
-/** All servers start at once, but for those that are down. */
+/** Simulates a trial in which all servers start simultaneously, except those configured as down. */
 export function coldStart(simulator: TrialSimulator, trial: number): FinishedTrial {
   const attempt = new TrialAttempt(simulator);
   const live = attempt.start();
@@ -17,19 +17,19 @@ export function coldStart(simulator: TrialSimulator, trial: number): FinishedTri
   return untilRecovered(attempt, trial, 0);
 }
 
-/** The cluster is watched for `observeMs`. Nothing is done to it but the faults of the fault schedule. */
+/** Simulates a trial that observes the cluster for `observeMs`, with no faults other than the fault schedule's. */
 export function observation(simulator: TrialSimulator, trial: number): FinishedTrial {
   const attempt = new TrialAttempt(simulator, true);
   attempt.stabilise();
   return attempt.observe(trial);
 }
 
-/** What a kind does to a stable cluster. */
+/** The fault that a kind of trial applies to a stable cluster. */
 interface Disturbance {
-  /** To whom. A follower is away first, and its return is the disturbance. */
+  /** The target node. A follower is isolated beforehand, and its return counts as the disturbance. */
   readonly node: 'leader' | 'follower';
   readonly begin: 'crash' | 'remove' | 'pause' | 'isolate';
-  /** Ends the outage after `outageMs`; null: the node stays away. */
+  /** The action that ends the outage after `outageMs`, or null if the node never returns. */
   readonly end: 'resume' | 'rejoin' | null;
 }
 
@@ -40,7 +40,10 @@ export const rejoinAfterPartition = trialsOf({ node: 'follower', begin: 'isolate
 const leaderKilled = trialsOf({ node: 'leader', begin: 'crash', end: null });
 const leaderFrozen = trialsOf({ node: 'leader', begin: 'pause', end: null });
 
-/** A killed leader and a paused one are equally silent, but a fault schedule can tell them apart. */
+/**
+ * Simulates a leader crash with a Raft core per server. Killing and pausing the leader differ only if a fault schedule
+ * follows.
+ */
 export function leaderCrashWithCores(simulator: TrialSimulator, trial: number): FinishedTrial {
   const { crash, conditions } = simulator.experiment;
   return (crash === 'pause' && conditions.timeline.length > 0 ? leaderFrozen : leaderKilled)(
@@ -50,8 +53,9 @@ export function leaderCrashWithCores(simulator: TrialSimulator, trial: number): 
 }
 
 /**
- * A trial starts over when the leader does not last until the disturbance. It throws LabError when none does, or when
- * the disturbance is impossible.
+ * Returns a function that simulates one trial, retrying if the leader does not last until the disturbance. That
+ * function
+ * throws LabError if no leader lasts or the disturbance is impossible.
  */
 function trialsOf(disturbance: Disturbance): (simulator: TrialSimulator, trial: number) => FinishedTrial {
   return (simulator, trial) => {
@@ -65,7 +69,7 @@ function trialsOf(disturbance: Disturbance): (simulator: TrialSimulator, trial: 
   };
 }
 
-/** Null when the leader did not last until the disturbance. */
+/** Applies the disturbance and finishes the trial. Returns null if the leader did not last until the disturbance. */
 function disturb(
   attempt: TrialAttempt,
   { node: whom, begin, end }: Disturbance,
@@ -108,7 +112,7 @@ function disturb(
   return attempt.finish(trial, atMs, capMs, isFollower ? { termInflation, leaderDeposed } : {});
 }
 
-/** As on real nodes, one that takes part. */
+/** Picks a random follower among the participating nodes, as trials on real nodes do. */
 function drawFollower({ experiment, random }: TrialSimulator, leader: NodeId): NodeId {
   const taking = participants(experiment.cluster.nodes, experiment.conditions);
   const followers = taking.filter((id) => id !== leader);
@@ -116,10 +120,10 @@ function drawFollower({ experiment, random }: TrialSimulator, leader: NodeId): N
 }
 
 /**
- * Advances to the moment of the disturbance, with a heartbeat to all followers before it.
+ * Advances to the time of the disturbance, after a synchronised heartbeat if the experiment asks for one.
  *
- * @param waitMs how long to wait for it at least
- * @returns that moment
+ * @param waitMs minimum time until the disturbance
+ * @returns the time of the disturbance
  */
 function advanceToDisturbance(attempt: TrialAttempt, { leader }: Leadership, waitMs: number): number {
   const { cluster, random, experiment } = attempt.simulator;
@@ -145,7 +149,7 @@ function untilRecovered(attempt: TrialAttempt, trial: number, disturbedMs: numbe
 }
 
 /**
- * Waits until all follow one leader, and until any election that the return causes has begun.
+ * Runs until the node has returned, any election caused by its return has begun, and all servers follow one leader.
  *
  * @returns the trial's time cap
  */

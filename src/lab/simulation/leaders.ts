@@ -6,7 +6,10 @@ import { fastLeaderCrash, isSimpleLeaderCrash } from './fastLeaderCrash';
 import { leaderCrashWithCores } from './kinds';
 import { TrialSimulator, type Leaders } from './trialSimulator';
 
-/** Earlier crashes times servers. Of three servers chance changes no share of the leaders by more than some 0.05. */
+/**
+ * Number of crashes simulated to sample initial leaders, times the cluster size. With three servers, the sampling error
+ * of each server's share is at most about 0.05.
+ */
 const EARLIER_VOTES = 900;
 
 export function leaderCrash(simulator: TrialSimulator, trial: number): FinishedTrial {
@@ -16,11 +19,11 @@ export function leaderCrash(simulator: TrialSimulator, trial: number): FinishedT
 }
 
 /**
- * Who leads when a simulated trial begins. Where all links and disks are alike it does not matter: the first server that
- * takes part does. Otherwise some servers win more elections than others. As on real nodes, a trial's leader is whom an
- * earlier crash has left: leaders are crashed one after the other, and each that is elected is the next.
+ * Returns the sample from which each simulated trial's initial leader is drawn. If all links and disks are equal, this
+ * is just the first participating server. Otherwise some servers win more elections, so the sample is the winners of
+ * consecutive simulated crashes, as on real nodes, where a trial's leader is the winner of an earlier one.
  *
- * @throws LabError `bad-argument` when no leader lasts until its crash
+ * @throws LabError `bad-argument` if no leader lasts until its crash
  */
 export function leadersOf(experiment: Experiment): Leaders {
   const { kind, cluster, conditions } = experiment;

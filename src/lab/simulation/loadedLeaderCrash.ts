@@ -12,18 +12,22 @@ import { leadersOf } from './leaders';
 import { TrialSimulator } from './trialSimulator';
 
 /**
- * Leader crashes under client load, without replicating the commands. Where every entry reaches every follower, the
- * logs are equal when the election begins, and the load only decides when each follower's timer was last reset.
+ * Simulates leader crashes under client load without replicating the commands. If every entry reaches every follower,
+ * the logs are equal when the election begins, and the load only decides when each follower's timer was last reset.
  *
- * Downtimes and terms are distributed as in `simulateTrials`, but a seed gives other trials. So this is for
- * predictions, not for stored runs.
+ * Downtimes and terms are distributed as in `simulateTrials`, but the same seed gives different trials. Use this module
+ * for predictions, not for stored runs.
  */
 
-/** The mean error of a timer's start that is accepted, as a share of the timeout range's width. */
+/** Largest acceptable mean error in a timer's start time, as a fraction of the timeout range's width. */
 const MAX_TIMER_ERROR = 0.005;
 const JITTER_SAMPLES = 100;
 
-/** Does `loadedLeaderCrashes` hold? Checks what a prediction can vary; other conditions must be the defaults. */
+/**
+ * Whether client load only resets election timers, so that `loadedLeaderCrashes` is valid. Checks only the settings
+ * that
+ * a prediction can vary; other conditions must be the defaults.
+ */
 export function loadOnlyResetsTimers({ cluster, environment }: Experiment): boolean {
   const { clientLoadPerSecond, heartbeatMs, electionTimeoutMinMs, electionTimeoutMaxMs, loss } = cluster;
   const { ownLatency, reaction, persist, lossBursts } = environment;
@@ -36,7 +40,7 @@ export function loadOnlyResetsTimers({ cluster, environment }: Experiment): bool
   const longestMs = oneWay(longestDelayMs);
   const leaderLasts = gapMs + longestMs < electionTimeoutMinMs;
   const commitsInTime = 2 * longestMs + longestDelayMs(persist) < electionTimeoutMinMs;
-  // Earlier messages are left out. With jitter, one of them may arrive last.
+  // The model ignores all but the last message, yet with jitter an earlier message may arrive last.
   const jitterMs = oneWay(meanDeviationMs);
   const overtakenShare = Math.min(1, (4 * jitterMs) / gapMs);
   const staysInOrder =
@@ -50,7 +54,7 @@ function meanDeviationMs(delay: Distribution): number {
   return samplesMs.reduce((sum, ms) => sum + Math.abs(ms - medianMs), 0) / samplesMs.length;
 }
 
-/** @param experiment one for which `loadOnlyResetsTimers` */
+/** @param experiment must satisfy `loadOnlyResetsTimers` */
 export function loadedLeaderCrashes(experiment: Experiment): Generator<FinishedTrial, void> {
   return crashesOf(new TrialSimulator({ experiment }, leadersOf(experiment)));
 }
@@ -63,12 +67,12 @@ function* crashesOf(simulator: TrialSimulator): Generator<FinishedTrial, void> {
   }
 }
 
-/** Times count from the old leader's last heartbeat. */
+/** Times of the crash and of client commands, relative to the old leader's last heartbeat. */
 interface Timeline {
   readonly crashMs: number;
-  /** When the last command before the crash is due. */
+  /** Time at which the last command before the crash is due. */
   readonly commandMs: number;
-  /** From one command to the next. */
+  /** Interval between client commands. */
   readonly intervalMs: number;
 }
 
@@ -87,10 +91,10 @@ function crash(simulator: TrialSimulator, trial: number): FinishedTrial {
 }
 
 /**
- * Starts each follower with the last AppendEntries that it gets: the heartbeat, the last command's entry, or the notice
- * that this entry is committed.
+ * Starts each follower with the last AppendEntries it receives: the heartbeat, the last command's entry, or that
+ * entry's commit notice.
  *
- * @returns when that entry is committed, or would be without the crash
+ * @returns the time at which that entry is committed, or would be without the crash
  */
 function startFollowers(simulator: TrialSimulator, { crashMs, commandMs }: Timeline): number {
   const { leader } = simulator;
@@ -103,7 +107,7 @@ function startFollowers(simulator: TrialSimulator, { crashMs, commandMs }: Timel
   });
   const committedMs = majorityMs(simulator, storedMs);
   for (const { id, entryMs, confirmedMs } of followers) {
-    // Only a follower that has confirmed all entries is sent the notice.
+    // The leader sends the commit notice only to a follower that has acknowledged all entries.
     const noticeMs = Math.max(committedMs, confirmedMs);
     const lastMs = noticeMs < crashMs ? noticeMs + drawOneWayMs(simulator, leader, id) : entryMs;
     startFollower(simulator, id, Math.max(lastMs, drawOneWayMs(simulator, leader, id)));
@@ -112,8 +116,8 @@ function startFollowers(simulator: TrialSimulator, { crashMs, commandMs }: Timel
 }
 
 /**
- * The old leader's last acknowledgement, or the crash if it gave none. As in `TrialAttempt.stabilise`, the cluster
- * started an election (1.5 round trips) and a few heartbeats ago.
+ * Returns the time of the old leader's last acknowledgement to a client, or of the crash if there was none. As in
+ * `TrialAttempt.stabilise`, the cluster started one election (1.5 round trips) and a few heartbeats earlier.
  */
 function lastServedMs(simulator: TrialSimulator, timeline: Timeline, committedMs: number): number {
   const { crashMs, commandMs, intervalMs } = timeline;
@@ -127,9 +131,9 @@ function lastServedMs(simulator: TrialSimulator, timeline: Timeline, committedMs
 }
 
 /**
- * The new leader's first acknowledgement; Infinity without a leader.
+ * Returns the time of the new leader's first acknowledgement to a client, or Infinity if no leader was elected.
  *
- * @param dueMs when a command is first waiting
+ * @param dueMs time from which a command is pending
  */
 function firstServedMs(simulator: TrialSimulator, timeline: Timeline, dueMs: number): number {
   const { leader, electedMs = null } = simulator.observer.recovery ?? {};
@@ -142,7 +146,10 @@ function firstServedMs(simulator: TrialSimulator, timeline: Timeline, dueMs: num
   return majorityMs(simulator, storedMs);
 }
 
-/** A new leader sends a follower commands once its no-op is confirmed, or with the first command after a heartbeat. */
+/**
+ * Returns when a new leader first sends commands to a follower: once the follower has acknowledged the no-op, or with
+ * the first command after a heartbeat, whichever is earlier.
+ */
 function firstCommandsMs(
   { experiment }: TrialSimulator,
   { commandMs, intervalMs }: Timeline,
@@ -153,14 +160,14 @@ function firstCommandsMs(
   return Math.min(electedMs + roundTripMs, commandMs + commands * intervalMs);
 }
 
-/** When a majority has an entry; Infinity when too few servers take part. */
+/** Returns the time by which a majority has stored an entry, or Infinity if too few servers take part. */
 function majorityMs({ servers }: TrialSimulator, storedMs: readonly number[]): number {
   const ascendingMs: number[] = [];
   for (const ms of storedMs) insertSorted(ascendingMs, ms, Number);
   return ascendingMs[majorityOf(servers.length) - 1] ?? Infinity;
 }
 
-/** From sending an entry until the leader handles its confirmation. */
+/** Draws the time from sending an entry until the leader handles the follower's acknowledgement. */
 function drawAppendMs(simulator: TrialSimulator, leader: NodeId, follower: NodeId): number {
   return (
     drawOneWayMs(simulator, leader, follower) +
@@ -173,7 +180,7 @@ function drawWriteMs({ experiment, random }: TrialSimulator): number {
   return drawDelayMs(experiment.environment.persist, random);
 }
 
-/** From sending a message until its receiver handles it. */
+/** Draws the time from sending a message until its receiver handles it. */
 function drawOneWayMs(simulator: TrialSimulator, from: NodeId, to: NodeId): number {
   const { experiment, random } = simulator;
   return (

@@ -5,28 +5,28 @@ import type { Simulation } from './simulateTrials';
 import { SIMULATOR_POOL, type Simulator, type SimulatorPool } from './simulatorPool';
 
 export interface InParallelOptions {
-  /** At least 1. */
+  /** Number of threads, at least 1. */
   readonly threads: number;
-  /** Its abort ends the simulation early, without an error. */
+  /** Aborting this signal ends the simulation early, without an error. */
   readonly signal: AbortSignal;
-  /** Receives finished trials, some at a time, in the order of their numbers. */
+  /** Receives finished trials in batches, ordered by trial number. */
   readonly take: (finished: readonly FinishedTrial[]) => void | Promise<void>;
-  /** Where threads come from; absent: the pool of this process. */
+  /** The thread pool. Defaults to the process-wide pool. */
   readonly simulators?: SimulatorPool;
 }
 
-/** The most trials of one part, which take a few hundredths of a second. */
+/** Maximum number of trials per batch. A full batch takes a few tens of milliseconds. */
 const MOST_AT_ONCE = 500;
-/** The fewest parts for each thread, so that no thread idles long while another one ends. */
+/** Minimum number of batches per thread, so that no thread idles long while another finishes. */
 const PARTS_PER_THREAD = 8;
-/** How many parts a thread has at once, so that it never idles and memory use stays small. */
+/** Batches in flight per thread: enough that a thread never idles, and few enough to keep memory use low. */
 const LANES_PER_THREAD = 2;
 
 /**
  * Simulates all trials of an experiment on several threads. Each trial depends only on the seed and its own number, so
- * the results are the same on any number of them.
+ * the results do not depend on the number of threads.
  *
- * @throws LabError `bad-argument` when no leader lasts until its crash; and whatever `take` throws
+ * @throws LabError `bad-argument` if no leader lasts until its crash; also rethrows errors from `take`
  */
 export async function simulateInParallel(simulation: Simulation, options: InParallelOptions): Promise<void> {
   const { signal, take } = options;
@@ -43,7 +43,7 @@ export async function simulateInParallel(simulation: Simulation, options: InPara
       Math.min(from + atOnce, trials),
     );
     if (refused !== null) throw new LabError(refused.code, refused.message);
-    // A part waits packed: the garbage collector would copy every record that waits.
+    // Unpack only after the previous batch is consumed: the garbage collector would copy every waiting record.
     await before;
     if (!signal.aborted) await take(unpackTrials(packed));
   };
@@ -58,10 +58,10 @@ export async function simulateInParallel(simulation: Simulation, options: InPara
 }
 
 /**
- * Calls `work` on several threads again and again, until it resolves to false. Each thread always has another call
- * waiting.
+ * Calls `work` repeatedly for each of several threads until it resolves to false. Each thread always has a second call
+ * queued.
  *
- * @throws whatever `work` throws, but nothing after an abort
+ * @throws errors from `work`, unless the signal has been aborted
  */
 export async function onThreads(
   { threads, signal, simulators = SIMULATOR_POOL }: Omit<InParallelOptions, 'take'>,
@@ -76,13 +76,13 @@ export async function onThreads(
         if (!(await work(simulator))) return;
       } catch (error) {
         over = true;
-        // The open calls of an ended thread fail.
+        // An abort terminates the threads, so their pending calls fail. Ignore those errors.
         if (!stopped()) throw error;
       }
     }
   };
 
-  // Ending the threads ends their work at once.
+  // On abort, terminate the threads to stop their work immediately.
   let ended: Promise<unknown> = Promise.resolve();
   const stop = (): void => {
     ended = Promise.all(borrowed.map((simulator) => simulator.close()));

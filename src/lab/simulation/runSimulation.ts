@@ -10,20 +10,20 @@ import { simulateInParallel, type InParallelOptions } from './parallelThreads';
 export interface RunSimulationOptions extends Pick<InParallelOptions, 'signal' | 'simulators'> {
   readonly experiment: Experiment;
   readonly runsFolder: string;
-  /** Raft Lab's version, for the record. */
+  /** Raft Lab's version, stored with the run. */
   readonly version: string;
   readonly onProgress: (progress: MeasurementProgress) => void;
   readonly until?: EarlyEnd | undefined;
 }
 
-/** With more threads, writing the trials takes longer than simulating them. */
+/** Default thread limit. With more threads, writing the trials takes longer than simulating them. */
 const MAX_THREADS = 16;
 
 /**
- * Runs an experiment in virtual time, and keeps it in a new run folder as `runOnNewClusters` does. An abort ends the
- * run; finished trials are kept.
+ * Runs an experiment in virtual time and stores it in a new run folder, as `runOnNewClusters` does for real nodes.
+ * Aborting ends the run and keeps the finished trials.
  *
- * @throws LabError when the experiment cannot be run, or not to its end; finished trials are kept
+ * @throws LabError if the experiment cannot be started or completed; finished trials are kept
  */
 export async function runSimulation(options: RunSimulationOptions): Promise<RunSummary> {
   const { experiment, runsFolder, version, signal, simulators, onProgress, until } = options;
@@ -52,7 +52,7 @@ export async function runSimulation(options: RunSimulationOptions): Promise<RunS
   }
 }
 
-/** `auto`: one thread for each processor, up to a limit. */
+/** Returns the number of simulation threads. `auto` means one per processor, up to `MAX_THREADS`. */
 export function threadsFor(concurrency: Experiment['concurrency']): number {
   return concurrency === 'auto' ? Math.min(MAX_THREADS, availableParallelism()) : concurrency;
 }

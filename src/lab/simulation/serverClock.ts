@@ -4,9 +4,9 @@ import type { Random } from '../../node/random';
 
 /** A simulated server's own clock. */
 export interface ServerClock {
-  /** Its milliseconds for each true one. */
+  /** Clock speed: local milliseconds per true millisecond. */
   readonly rate: number;
-  /** Deadlines are seen only at multiples of this, ms, counted from `phaseMs`; 0: at once. */
+  /** Timer granularity, ms: deadlines are noticed only at `phaseMs` plus multiples of it. 0 for exact timers. */
   readonly quantumMs: number;
   readonly phaseMs: number;
 }
@@ -19,7 +19,7 @@ export function seenMs(deadlineMs: number, { rate, quantumMs, phaseMs }: ServerC
   return quantumMs === 0 ? dueMs : Math.ceil((dueMs - phaseMs) / quantumMs) * quantumMs + phaseMs;
 }
 
-/** Draws a clock for each server; none where all clocks are true. */
+/** Draws a clock for each server. Returns an empty array if there is neither drift nor timer granularity. */
 export function drawClocks(
   servers: readonly NodeId[],
   { clockDriftPpm, timerQuantumMs, timerPhase }: Environment,

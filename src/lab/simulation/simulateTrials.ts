@@ -26,11 +26,10 @@ const KINDS: Readonly<Record<ExperimentKind, (simulator: TrialSimulator, trial: 
 };
 
 /**
- * Simulates trials one by one: all of the experiment's, or those from `from` up to, not including, `to`. The same
- * simulation gives the same trials, byte for byte; each depends only on the seed and its own number. Their times are
- * on an axis of their own.
+ * Simulates the trials numbered from `from` up to but excluding `to` (by default all), one by one. Results are
+ * reproducible byte for byte: each trial depends only on the seed and its own number. Each trial has its own time axis.
  *
- * @throws LabError `bad-argument` when no leader lasts until the disturbance
+ * @throws LabError `bad-argument` if no leader lasts until the disturbance
  */
 export function simulateTrials(
   simulation: Simulation,
@@ -41,15 +40,15 @@ export function simulateTrials(
 }
 
 /**
- * Simulates a long simulation part by part, on one `TrialSimulator`. With a new one for each part, the leaders would be
- * drawn again, and V8 would discard the code that it has optimised for the previous one's closures and objects.
+ * Runs a long simulation in batches that reuse one `TrialSimulator`. A new simulator per batch would sample the leaders
+ * again, and V8 would discard the code optimised for the previous simulator's closures and objects.
  */
 export class PartSimulator {
   #last: { readonly simulation: Simulation; readonly simulator: TrialSimulator } | null = null;
 
-  /** As `simulateTrials`. @param simulation must not be changed afterwards */
+  /** Like `simulateTrials`, but reuses the simulator. @param simulation must not be mutated afterwards */
   trials(simulation: Simulation, from: number, to: number): Generator<FinishedTrial, void> {
-    // Between threads each part comes with its own copy of the simulation.
+    // Compare by value: each batch sent to a thread carries its own copy of the simulation.
     if (this.#last === null || !isDeepStrictEqual(simulation, this.#last.simulation)) {
       this.#last = { simulation, simulator: simulatorOf(simulation) };
     }
@@ -66,9 +65,9 @@ function* trialsOf(simulator: TrialSimulator, from: number, to: number): Generat
 }
 
 /**
- * Simulates one trial alone. It is the same as among all.
+ * Simulates a single trial, with the same result as in a full run.
  *
- * @param tracer sees everything as it happens, attempts that were given up included
+ * @param tracer receives every event, including those of abandoned attempts
  */
 export function simulateTrial(simulation: Simulation, trial: number, tracer?: Tracer): FinishedTrial {
   return simulate(simulatorOf(simulation, tracer), trial);

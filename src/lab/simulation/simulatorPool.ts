@@ -4,30 +4,30 @@ import { builtWorkerEntry, WorkerThread } from '../threads/workerThread';
 import { TrialPacker, type PackedTrials } from '../trial/packedTrials';
 import { PartSimulator, type Simulation } from './simulateTrials';
 
-/** Simulates trials, in a thread or in this one. */
+/** Simulates trials in a worker thread or in the current thread. */
 export interface Simulator {
-  /** See the function `simulatePacked`. */
+  /** Simulates the trials from `from` up to but excluding `to`, and returns them packed. */
   simulatePacked(simulation: Simulation, from: number, to: number): Promise<SomeTrials>;
-  /** Ends the thread. Its open calls fail. */
+  /** Terminates the worker thread. Pending calls are rejected. */
   close(): Promise<void>;
 }
 
-/** The trials up to the first that cannot be simulated. `refused` says why, and is null when all were simulated. */
+/** A batch of trials, up to the first that could not be simulated. `refused` holds that error, or null. */
 export interface SomeTrials {
   readonly packed: PackedTrials;
-  /** A LabError loses its type on the way between threads, so it travels as data. */
+  /** The error that ended the batch, or null. Plain data, because a LabError loses its class between threads. */
   readonly refused: { readonly code: LabErrorCode; readonly message: string } | null;
 }
 
-/** The calls of worker.ts for simulations. */
+/** The simulation calls that worker.ts serves. */
 export interface SimulateCalls {
   simulate: typeof simulatePacked;
 }
 
-/** Each thread has its own. */
+/** This thread's simulator, reused across batches. */
 const PARTS = new PartSimulator();
 
-/** As `simulateTrials`, with the trials packed for the way between threads. */
+/** Like `simulateTrials`, but packs the trials for transfer between threads and returns a LabError as data. */
 export function simulatePacked(simulation: Simulation, from: number, to: number): SomeTrials {
   const packer = new TrialPacker(to - from);
   try {
@@ -39,7 +39,7 @@ export function simulatePacked(simulation: Simulation, from: number, to: number)
   }
 }
 
-/** @param entry the built worker.ts */
+/** @param entry path of the compiled worker.ts */
 export function simulatorThread(entry: string): Simulator {
   const thread = new WorkerThread<SimulateCalls>(entry);
   return {
@@ -52,15 +52,15 @@ export function simulatorThread(entry: string): Simulator {
 const IDLE_MS = 60_000;
 
 /**
- * The threads that simulate. A simulation borrows some for itself and gives them back, ready for the next one. Idle
- * threads do not keep the process alive, and end after a minute.
+ * A pool of simulation threads. A simulation borrows threads for its exclusive use and returns them afterwards. Idle
+ * threads do not keep the process alive, and exit after a minute.
  */
 export class SimulatorPool {
   readonly #entry: string | null;
   #idle: Simulator[] = [];
   #idleTimer: NodeJS.Timeout | undefined;
 
-  /** @param entry the built worker.ts; null: no threads, everything is simulated in this one */
+  /** @param entry path of the compiled worker.ts, or null to simulate in the current thread */
   constructor(entry: string | null) {
     this.#entry = entry;
   }
@@ -74,7 +74,7 @@ export class SimulatorPool {
     return borrowed;
   }
 
-  /** @param simulators without open calls. A closed one restarts with its next call. */
+  /** @param simulators must have no pending calls. A closed simulator restarts on its next call. */
   giveBack(simulators: readonly Simulator[]): void {
     clearTimeout(this.#idleTimer);
     this.#idle = [...simulators, ...this.#idle];
@@ -88,7 +88,7 @@ export class SimulatorPool {
   }
 }
 
-/** Simulates in this thread, with pauses for other work. */
+/** Simulates in the current thread, yielding to the event loop before each batch. */
 const THIS_THREAD: Simulator = {
   simulatePacked: async (simulation, from, to) => {
     await nextTurn();
@@ -97,5 +97,5 @@ const THIS_THREAD: Simulator = {
   close: () => Promise.resolve(),
 };
 
-/** The pool of this process. It has threads where the lab is built, and none where it runs from source. */
+/** The process-wide pool. It uses worker threads in a build, and the current thread when run from source. */
 export const SIMULATOR_POOL = new SimulatorPool(builtWorkerEntry());

@@ -1,10 +1,10 @@
 import type { NodeId } from '../../shared/basics/ids';
 
-/** When each server's timer fires, and which fires next. */
+/** Tracks when each server's timer fires, and which fires next. */
 export class Timers {
-  /** By node id; absent or Infinity: never. */
+  /** Firing times, indexed by node id. A missing entry or Infinity means never. */
   readonly #fireMs: number[] = [];
-  /** The server whose timer fires next; 0 when it must be searched. */
+  /** Cached id of the server whose timer fires next, or 0 if it must be recomputed. */
   #next: NodeId = 0;
   #nextMs = Infinity;
 
@@ -14,7 +14,7 @@ export class Timers {
     this.#nextMs = Infinity;
   }
 
-  /** @param fireMs Infinity for never */
+  /** @param fireMs firing time, or Infinity to cancel the timer */
   set(id: NodeId, fireMs: number): void {
     while (this.#fireMs.length < id) this.#fireMs.push(Infinity);
     this.#fireMs[id] = fireMs;
@@ -30,13 +30,13 @@ export class Timers {
     return this.#fireMs[id] ?? Infinity;
   }
 
-  /** Infinity when none ever fires. */
+  /** Time at which the next timer fires, or Infinity if none is set. */
   get nextMs(): number {
     if (this.#next === 0) this.#findNext();
     return this.#nextMs;
   }
 
-  /** The server whose timer fires next, the lowest id of several at the same time; 0 when none ever fires. */
+  /** The server whose timer fires next (the lowest id on a tie), or 0 if no timer is set. */
   get next(): NodeId {
     if (this.#next === 0) this.#findNext();
     return this.#next;

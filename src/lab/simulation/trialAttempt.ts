@@ -11,12 +11,12 @@ import { SimulatedFaults } from './faults';
 import { HeartbeatLog } from './heartbeatLog';
 import type { TrialSimulator } from './trialSimulator';
 
-/** A cluster that is not stable after this many of the longest timeouts is given up. */
+/** Time limit for a cluster to become stable, in multiples of the longest election timeout. */
 const PATIENCE_TIMEOUTS = 50;
 
 /**
- * One attempt at a trial in virtual time, with a Raft core for every server: what all kinds share. A kind decides what
- * happens when, and what ends the attempt.
+ * One attempt at a trial in virtual time, with a Raft core per server. Provides the steps shared by all kinds of trial;
+ * each kind decides what happens when, and what ends the attempt.
  */
 export class TrialAttempt {
   readonly simulator: TrialSimulator;
@@ -67,7 +67,7 @@ export class TrialAttempt {
     };
   }
 
-  /** Starts the clients and all servers but those that are down. @returns the servers that take part */
+  /** Starts the clients and all servers not configured as down. @returns the live servers */
   start(): readonly NodeId[] {
     for (const id of this.simulator.present) this.simulator.start(id);
     const live = this.faults.liveServers();
@@ -77,8 +77,8 @@ export class TrialAttempt {
   }
 
   /**
-   * Starts the cluster, has its leader elected and lets some heartbeats pass, up to any moment between two of
-   * them. Null when the cluster does not become stable, or not with the leader that the experiment names.
+   * Starts the cluster, elects the trial's leader and runs for a few heartbeats, stopping at a random time between two.
+   * Returns null if the cluster does not become stable, or if its leader is not the one the experiment names.
    */
   stabilise(): Leadership | null {
     const { cluster, observer, experiment, leader, random } = this.simulator;
@@ -95,7 +95,7 @@ export class TrialAttempt {
     return stability?.leader === wanted ? stability : null;
   }
 
-  /** Lets time pass until `atMs`. */
+  /** Advances virtual time to `atMs`. */
   advanceTo(atMs: number): void {
     const { cluster } = this.simulator;
     const arrival = { reached: false };
@@ -105,13 +105,13 @@ export class TrialAttempt {
     while (!arrival.reached) cluster.advance();
   }
 
-  /** Lets time pass until `isOver`, or until `capMs`. */
+  /** Advances virtual time until `isOver` returns true or the next event is after `capMs`. */
   advanceUntil(isOver: () => boolean, capMs: number): void {
     const { cluster } = this.simulator;
     while (!isOver() && cluster.nextEventMs <= capMs) cluster.advance();
   }
 
-  /** Plans the faults of the fault schedule. @param fromMs when the disturbance is */
+  /** Schedules the experiment's faults. @param fromMs time of the disturbance, from which their offsets count */
   planFaults(fromMs: number): void {
     for (const { atMs, action } of this.simulator.experiment.conditions.timeline) {
       this.simulator.cluster.plan(fromMs + atMs, () => {
@@ -120,12 +120,12 @@ export class TrialAttempt {
     }
   }
 
-  /** Has a client been served since then? True where there are no clients. */
+  /** Whether a command has been acknowledged after `sinceMs`. Always true if there are no clients. */
   hasServedClients(sinceMs: number): boolean {
     return this.#clients === null || this.#clients.lastAcknowledgedMs > sinceMs;
   }
 
-  /** The records of a trial that has recovered, or was given up at `capMs`. */
+  /** Builds the records of a trial that has recovered or reached its time cap, `capMs`. */
   finish(trial: number, disturbedMs: number, capMs: number, columns: KindColumns = {}): FinishedTrial {
     const { observer } = this.simulator;
     const acknowledged = this.#clients?.acknowledged ?? [];
@@ -136,7 +136,7 @@ export class TrialAttempt {
     });
   }
 
-  /** Observes the cluster for as long as the experiment says, from now on. @returns the trial's records */
+  /** Observes the cluster for the experiment's `observeMs`, starting now. @returns the trial's records */
   observe(trial: number): FinishedTrial {
     const { simulator, faults } = this;
     const steadyObserver = this.#steadyObserver;

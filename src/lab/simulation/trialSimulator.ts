@@ -15,25 +15,25 @@ import { initialState, type InitialState } from './initialState';
 import { drawClocks, TRUE_CLOCK, type ServerClock } from './serverClock';
 import { VirtualCluster, type ClusterObserver } from './virtualCluster';
 
-/** Experiments in virtual time. */
+/** An experiment to run in virtual time. */
 export interface Simulation {
   readonly experiment: Experiment;
-  /** For the records; absent where they are not kept. */
+  /** Run id written into the trial records. Undefined if the records are not stored. */
   readonly runId?: string;
 }
 
-/** Who leads when a trial begins: each of these as often as any other. */
+/** A sample of initial leaders, from which each trial draws one uniformly. Nodes may repeat. */
 export type Leaders = readonly [NodeId, ...NodeId[]];
 
 const MAX_APPEND_BYTES = 1200;
-/** A trial is attempted this often before it is given up because no leader lasts until the disturbance. */
+/** Maximum attempts per trial. An attempt is abandoned if its leader does not last until the disturbance. */
 export const MAX_ATTEMPTS = 1000;
 
-/** Sees everything that happens in a trial, attempts that were given up included. */
+/** Receives every event of a simulated trial, including those of abandoned attempts. */
 export interface Tracer extends ClusterObserver {
-  /** A fault has taken effect. */
+  /** Called after a fault has taken effect. */
   fault(fault: TracedDisturbance): void;
-  /** A new attempt begins. */
+  /** Called when a new attempt at the trial begins. */
   cleared(): void;
 }
 
@@ -44,12 +44,12 @@ export class TrialSimulator {
   /** The servers that are not down when a trial begins. */
   readonly present: readonly NodeId[];
   readonly cluster: VirtualCluster;
-  /** One generator for the whole trial: in virtual time the order of draws never changes. */
+  /** The trial's only random number generator. One suffices, as the order of draws is deterministic in virtual time. */
   random: Random = seededRandom(0);
   observer = new TrialObserver();
-  /** Who leads when the trial begins. */
+  /** The leader at the start of the trial. */
   leader: NodeId;
-  /** Another observer of the current attempt. */
+  /** An additional observer for the current attempt. Reset by `clear`. */
   attemptObserver: ClusterObserver | null = null;
   readonly #runId: string;
   readonly #tracer: Tracer | null;
@@ -57,11 +57,11 @@ export class TrialSimulator {
   readonly #timings: readonly Timing[];
   readonly #delays: SimulatedDelays;
   readonly #leaders: Leaders;
-  /** By leader. */
+  /** Cached initial states, indexed by the leader's node id. */
   readonly #initialStates: (InitialState | undefined)[] = [];
   readonly #initialFaults: LinkFaults;
   #clocks: readonly ServerClock[] = [];
-  /** Attempts at the current trial, with this one. */
+  /** Number of attempts at the current trial, including the current attempt. */
   #attempts = 0;
 
   constructor({ experiment, runId = '' }: Simulation, leaders: Leaders, tracer: Tracer | null = null) {
@@ -102,7 +102,7 @@ export class TrialSimulator {
     );
   }
 
-  /** Begins a trial. Everything drawn from now on depends on its number and the seed alone. */
+  /** Begins a trial. All later random draws depend only on the trial number and the seed. */
   begin(trial: number): void {
     this.random = seededRandom(this.experiment.seed, trial);
     const leaders = this.#leaders;
@@ -116,7 +116,7 @@ export class TrialSimulator {
     return { runId: this.#runId, trial, startedOver, setup: this.#setup, originMs: 0 };
   }
 
-  /** Begins an attempt: time is 0 and nobody runs. */
+  /** Begins an attempt: resets virtual time to 0, with no server running. */
   clear(): void {
     this.#attempts += 1;
     this.#tracer?.cleared();
@@ -137,12 +137,12 @@ export class TrialSimulator {
     this.#tracer?.fault(fault);
   }
 
-  /** The delay of a link without conditions of its own. */
+  /** Returns the default delay of a link, ignoring per-link conditions. */
   latency(from: NodeId, to: NodeId): SummedDelay {
     return this.#delays.latency(from, to);
   }
 
-  /** Sets how long a server's durable writes take from now on; null: as at the beginning. */
+  /** Sets the delay of a server's durable writes from now on. Null restores the initial delay. */
   setPersist(id: NodeId, delay: Distribution | null): void {
     this.#delays.setPersist(id, delay);
   }
@@ -160,7 +160,12 @@ export class TrialSimulator {
     return this.#clocks[id - 1] ?? TRUE_CLOCK;
   }
 
-  /** Makes a server's core. @param restored what it finds on its disk @param servers who voted when its log began */
+  /**
+   * Creates a server's Raft core.
+   *
+   * @param restored the state read from the server's disk
+   * @param servers the voters at the start of its log
+   */
   core(id: NodeId, startMs: number, restored = this.#initialDisk(id), servers = this.servers): RaftCore {
     const config = {
       id,
@@ -172,7 +177,7 @@ export class TrialSimulator {
     return new RaftCore(config, restored, startMs * this.clock(id).rate);
   }
 
-  /** Starts a server now. @param restored what it finds on its disk; absent: what it has at the start of a trial */
+  /** Starts a server now. @param restored its disk contents; defaults to those at the start of a trial */
   start(id: NodeId, restored = this.#initialDisk(id), servers = this.servers): void {
     this.cluster.start(this.core(id, this.cluster.nowMs, restored, servers), this.clock(id), restored);
   }

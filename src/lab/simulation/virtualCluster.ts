@@ -12,36 +12,38 @@ import { EventQueue } from './eventQueue';
 import { seenMs, TRUE_CLOCK, type ServerClock } from './serverClock';
 import { Timers } from './timers';
 
-/** Sees what happens, as it happens. */
+/** Callbacks for the events of a virtual cluster, called synchronously as they happen. */
 export interface ClusterObserver {
   fact(stamped: StampedFact): void;
-  /** A message was sent. It arrives at `arrivesMs`; Infinity when it is lost, or cut off, or its receiver is down. */
+  /** Called when a message is sent. `arrivesMs` is Infinity if it is lost, its link is cut, or its receiver is down. */
   message?(message: Message, sentMs: number, arrivesMs: number): void;
-  /** Reads of a node's clients are confirmed. */
+  /** Called when a node has confirmed its clients' pending reads. */
   confirmed?(node: NodeId, reads: ConfirmedReads): void;
-  /** A node applies its committed entries up to `index`. */
+  /** Called when a node applies its committed entries up to `index`. */
   applied?(node: NodeId, index: number): void;
-  /** A node's core found Raft's guarantees broken, and its process has ended. Absent: the error is thrown. */
+  /**
+   * Called after a node has crashed because its core found a Raft invariant violated. If omitted, the error is thrown.
+   */
   died?(node: NodeId, why: string): void;
 }
 
-/** A node's writes up to `sequence` are durable: the messages that waited for them may be sent. */
+/** Event: a node's writes up to `sequence` are durable, so the messages that waited for them can be sent. */
 interface Persisted {
   readonly type: 'persisted';
   readonly node: Node;
-  /** Null when the write itself is reported by an earlier event, and only messages waited. */
+  /** Sequence number of the completed write, or null if the messages only waited for an earlier event's write. */
   readonly sequence: number | null;
   readonly messages: readonly Message[];
 }
 
-/** A node reads a message that has arrived. */
+/** Event: a node handles a message that arrived earlier, after its reaction time. */
 interface Reading {
   readonly type: 'reading';
   readonly node: Node;
   readonly message: Message;
 }
 
-/** An action planned with `plan`. */
+/** Event: an action scheduled with `VirtualCluster.plan` is due. */
 interface Planned {
   readonly type: 'planned';
   readonly action: () => void;
@@ -50,27 +52,27 @@ interface Planned {
 interface Node {
   readonly core: RaftCore;
   readonly clock: ServerClock;
-  /** What its timer is set to, on the node's clock. */
+  /** The deadline that the node's timer is set to, on the node's own clock. */
   deadlineMs: number;
-  /** When its latest write is durable. */
+  /** Time at which the node's latest write becomes durable. */
   durableMs: number;
-  /** When it reads the latest message that has arrived. Its timer waits until then. */
+  /** Time at which the node handles its most recently arrived message. Its timer cannot fire before then. */
   busyUntilMs: number;
-  /** The latest time that its core was given, on its clock. */
+  /** The latest time passed to the node's core, on the node's own clock. */
   coreMs: number;
-  /** What has arrived while it is paused; null while it runs. */
+  /** Events queued while the node is paused, or null if it is running. */
   inbox: (Message | Persisted)[] | null;
 }
 
 /**
- * A cluster in virtual time: the Raft core of the real nodes, driven by an event queue. Time jumps from one event to
- * the next. Messages to servers that have crashed, or were never started, vanish.
+ * A cluster in virtual time: the same Raft core as in the real nodes, driven by an event queue. Time jumps from one
+ * event to the next. Messages to servers that have crashed or were never started are dropped.
  */
 export class VirtualCluster {
   readonly #delays: DelayModel;
   readonly #observer: ClusterObserver;
   readonly #queue = new EventQueue<Message | Persisted | Reading | Planned>();
-  /** Indexed by node id, like the disks and timers. */
+  /** Running or paused nodes, indexed by node id like the disks and timers. */
   #nodes: (Node | undefined)[] = [];
   #disks: (Disk | undefined)[] = [];
   readonly #timers = new Timers();
@@ -78,7 +80,7 @@ export class VirtualCluster {
   #faults: LinkFaults = NO_FAULTS;
   #nowMs = 0;
 
-  /** @param keepsDisks whether crashed servers can be restarted with what they wrote */
+  /** @param keepsDisks whether to keep each server's durable state, so that it can restart after a crash */
   constructor(world: DelayModel, observer: ClusterObserver, keepsDisks = false) {
     this.#delays = world;
     this.#observer = observer;
@@ -89,7 +91,7 @@ export class VirtualCluster {
     return this.#nowMs;
   }
 
-  /** Starts again at time 0, without servers or messages. */
+  /** Resets the cluster to time 0, with no servers, messages or faults. */
   reset(): void {
     this.#queue.clear();
     this.#nodes = [];
@@ -114,23 +116,22 @@ export class VirtualCluster {
     this.#setTimer(node);
   }
 
-  /** Ends a server's process. */
   crash(id: NodeId): void {
     this.#nodes[id] = undefined;
     this.#timers.set(id, Infinity);
   }
 
-  /** What a crashed server left on its disk; undefined when disks are not kept, or it never ran. */
+  /** Returns a crashed server's durable state, or undefined if disks are not kept or the server never ran. */
   diskOf(id: NodeId): RestoredState | undefined {
     return this.#disks[id]?.restored();
   }
 
-  /** A server's term: of its process, or else on its disk. */
+  /** Returns a server's current term, read from its disk if it is down, or 0 if unknown. */
   termOf(id: NodeId): number {
     return (this.core(id) ?? this.diskOf(id))?.currentTerm ?? 0;
   }
 
-  /** The running leader of the highest term; null when nobody leads. */
+  /** The running, unpaused leader with the highest term, or null if there is none. */
   get leader(): NodeId | null {
     let found: RaftCore | null = null;
     for (const node of this.#nodes) {
@@ -140,7 +141,7 @@ export class VirtualCluster {
     return found?.id ?? null;
   }
 
-  /** Stops a server. Its timers and messages wait. */
+  /** Pauses a server. Its timer is suspended and incoming messages are queued. */
   pause(id: NodeId): void {
     const node = this.#nodes[id];
     if (node === undefined || node.inbox !== null) return;
@@ -148,7 +149,7 @@ export class VirtualCluster {
     this.#timers.set(id, Infinity);
   }
 
-  /** Continues a paused server. It reads what has arrived before it acts upon a deadline, as a real process does. */
+  /** Resumes a paused server. Like a real process, it handles queued messages before any expired timer. */
   resume(id: NodeId): void {
     const node = this.#nodes[id];
     const inbox = node?.inbox ?? null;
@@ -171,36 +172,36 @@ export class VirtualCluster {
     return this.#faults;
   }
 
-  /** Messages that are on their way already still arrive. */
+  /** Replaces the link faults. Messages already in flight still arrive. */
   setFaults(faults: LinkFaults): void {
     this.#faults = faults;
   }
 
-  /** Plans an action. */
+  /** Schedules an action at virtual time `atMs`. */
   plan(atMs: number, action: () => void): void {
     this.#queue.push(atMs, { type: 'planned', action });
   }
 
-  /** Sends a message of a server that has no core here. It is ignored when it arrives before `fromMs`. */
+  /** Sends a message on behalf of a server with no simulated core. It is dropped if it arrives before `fromMs`. */
   send(message: Message, sentMs: number, fromMs: number): void {
     const arrivesMs = sentMs + this.#delays.messageDelayMs(message, sentMs);
     this.#observer.message?.(message, sentMs, arrivesMs);
     if (arrivesMs !== Infinity && arrivesMs >= fromMs) this.#queue.push(arrivesMs, message);
   }
 
-  /** When the next timer fires; Infinity when there is none. */
+  /** Time at which the next timer fires, or Infinity if none is set. */
   get nextTimerMs(): number {
     return this.#timers.nextMs;
   }
 
-  /** When the next event is; Infinity when there is none. */
+  /** Time of the next event or timer, or Infinity if there is none. */
   get nextEventMs(): number {
     return Math.min(this.nextTimerMs, this.#queue.nextMs);
   }
 
-  /** Advances to the next event. */
+  /** Advances virtual time to the next event and handles it. */
   advance(): void {
-    // A message of the same time was sent earlier, so it comes first.
+    // On a tie, a message precedes a timer, because it was sent earlier.
     if (this.#queue.nextMs <= this.nextTimerMs) this.#deliver();
     else this.#tick();
   }
@@ -215,7 +216,7 @@ export class VirtualCluster {
       event.action();
     } else if (type === 'persisted' || type === 'reading') {
       const { node } = event;
-      // Its process has ended meanwhile.
+      // Drop the event if the node has crashed since it was queued.
       if (this.#nodes[node.core.id] !== node) return;
       this.#receive(node, type === 'persisted' ? event : event.message);
     } else {
@@ -258,12 +259,12 @@ export class VirtualCluster {
     this.#nowMs = this.#timers.nextMs;
     const node = this.#nodes[this.#timers.next];
     if (node === undefined) return;
-    // Rounding must not leave it just before its deadline.
+    // Floating-point rounding must not leave the core's clock just short of its deadline.
     node.coreMs = Math.max(node.coreMs, node.deadlineMs);
     this.#step(node, { type: 'tick' });
   }
 
-  /** Gives an input to a node now. One that is down or paused takes none. */
+  /** Passes an input to a node's core now. Does nothing if the node is down or paused. */
   step(id: NodeId, input: Input): void {
     const node = this.#nodes[id];
     if (node?.inbox === null) this.#step(node, input);
@@ -340,7 +341,7 @@ export class VirtualCluster {
     return this.#nowMs + this.#delays.messageDelayMs(message, this.#nowMs, own);
   }
 
-  /** The timer fires at the core's deadline or somewhat later, but not while the node is paused. */
+  /** Sets the node's timer to its core's deadline plus any simulated lateness. A paused node's timer is off. */
   #setTimer(node: Node): void {
     const { core, clock, busyUntilMs } = node;
     const deadlineMs = (node.deadlineMs = core.deadlineMs);

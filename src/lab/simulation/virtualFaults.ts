@@ -10,27 +10,28 @@ import type { ResolvedFault } from '../faults/resolveTargets';
 import { requirePossible, type RuledCluster } from '../faults/rules';
 import type { VirtualCluster } from './virtualCluster';
 
-/** While the membership changes, the leader is looked at this often, ms. */
+/** Interval at which the leader is polled during a membership change, ms. */
 const ASK_EVERY_MS = 1;
 const EMPTY_DISK: RestoredState = { currentTerm: 0, votedFor: null, entries: [] };
 
-/** Owns the processes of a virtual cluster: a simulated trial, or a scenario. */
+/** The owner of a virtual cluster's processes: a simulated trial or a scenario. */
 export interface VirtualHost {
   readonly cluster: VirtualCluster;
-  /** With whom the cluster begins. */
+  /** The cluster's initial members. */
   readonly servers: readonly NodeId[];
   readonly durability: Durability;
   /**
-   * Starts a process.
-   * @param disk absent: the node has not run yet
-   * @param servers who voted when its log began
+   * Starts a node's process.
+   *
+   * @param disk the node's durable state, or undefined if it has not run yet
+   * @param servers the voters at the start of its log
    */
   start(node: NodeId, disk: RestoredState | undefined, servers: readonly NodeId[]): void;
-  /** @param delay null: as at the beginning */
+  /** Sets the delay of a node's durable writes. @param delay null restores the initial delay */
   setPersist(node: NodeId, delay: Distribution | null): void;
   /** Called when a node's process has ended. */
   ended(node: NodeId): void;
-  /** Called when the membership has changed, some time after the fault that asked for it. */
+  /** Called when the membership has changed, some time after the fault that requested the change. */
   membershipChanged?(): void;
 }
 
@@ -63,7 +64,7 @@ export class VirtualFaults implements RuledCluster {
     return cluster.isPaused(node) ? 'paused' : 'running';
   };
 
-  /** @throws ImpossibleFault */
+  /** @throws ImpossibleFault if the fault cannot be applied in the cluster's current state */
   perform(fault: ResolvedFault): void {
     requirePossible(fault, this);
     const { cluster } = this.#host;
@@ -127,7 +128,7 @@ export class VirtualFaults implements RuledCluster {
     if (!this.#followsMembership) this.#followMembership();
   }
 
-  /** Asks the leader for the pending changes until they are committed, and every learner has its vote. */
+  /** Polls the leader, re-proposing pending membership changes, until all are committed and all learners promoted. */
   #followMembership(): void {
     const { cluster } = this.#host;
     const { membership, leader } = this;
