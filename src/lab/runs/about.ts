@@ -8,7 +8,7 @@ import { formatJson, readJson } from './jsonFile';
 import { writeWhole } from './wholeFile';
 
 const text = z.string().transform(plainLine);
-/** about.json of a run or a sweep: what people say of it, and where a run came from that was not run here. */
+/** Schema of about.json: the user's labels for a run or sweep and, for an imported run, its source. */
 const aboutSchema = z.object({
   format: z.literal(1),
   ...labelsSchema.shape,
@@ -18,14 +18,14 @@ export type About = Omit<z.infer<typeof aboutSchema>, 'format'>;
 
 const NOTHING_SAID: About = { tags: [], note: '', pinned: false, imported: null };
 
-/** Empty without about.json, or if it is damaged: the run or sweep itself is whole. */
+/** Reads about.json. Returns empty labels if the file is missing or damaged, since the results are still valid. */
 export async function readAbout(folder: string): Promise<About> {
   const about = await readJson(join(folder, RUN_FILES.about), aboutSchema);
   return typeof about === 'string' ? NOTHING_SAID : about;
 }
 
 /**
- * Absent fields stay unchanged, also when several labs change them at once.
+ * Updates the given fields of about.json and keeps the others, even if several processes write concurrently.
  *
  * @throws LabError `io`
  */

@@ -4,7 +4,7 @@ import { SPLIT_VOTE_COLUMN, splitVoteOf, type TrialField } from '../../shared/re
 import { RUN_FILES } from './folder';
 import { readTrials } from './readTrials';
 
-/** The columns of trials.csv that a plot usually needs, with the same names and values. */
+/** Identifier columns of the compact CSV, the subset of trials.csv that a plot usually needs. */
 
 const IDS = ['runId', 'trial'] as const satisfies readonly TrialField[];
 const VALUES = [
@@ -21,7 +21,7 @@ const VALUES = [
 
 export const COMPACT_HEADER = csvRows([[...IDS.map(columnOf), SPLIT_VOTE_COLUMN, ...VALUES.map(columnOf)]]);
 
-/** The rows of the run in this folder. @throws LabError `bad-file` */
+/** Yields the compact CSV rows of the run in `folder`. @throws LabError `bad-file` */
 export async function* compactRows(folder: string): AsyncGenerator<string> {
   for await (const trials of readTrials(join(folder, RUN_FILES.trials))) {
     if (trials.length === 0) continue;

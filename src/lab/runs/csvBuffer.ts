@@ -15,7 +15,7 @@ export class CsvBuffer {
   #bytes: Buffer;
   #length = 0;
 
-  /** @param capacity bytes expected; the buffer grows beyond it */
+  /** @param capacity initial buffer size in bytes; the buffer grows as needed */
   constructor(capacity: number) {
     this.#bytes = Buffer.allocUnsafe(capacity);
   }
@@ -24,14 +24,14 @@ export class CsvBuffer {
     return this.#bytes.subarray(0, this.#length);
   }
 
-  /** Bytes that are valid CSV already. */
+  /** Appends bytes that are already valid CSV. */
   raw(bytes: Uint8Array): void {
     this.#reserve(bytes.length);
     this.#bytes.set(bytes, this.#length);
     this.#length += bytes.length;
   }
 
-  /** ASCII text that needs no escaping. */
+  /** Appends ASCII text that needs no escaping. */
   ascii(text: string): void {
     this.#reserve(text.length);
     const bytes = this.#bytes;
@@ -63,7 +63,7 @@ export class CsvBuffer {
     if (value !== null) this.number(value);
   }
 
-  /** Rounded to the microsecond, without trailing zeros. */
+  /** Appends a comma and a time in ms, rounded to the microsecond and without trailing zeros. */
   timeField(ms: number | null): void {
     this.#byte(COMMA);
     if (ms !== null) this.#time(ms);
@@ -74,7 +74,7 @@ export class CsvBuffer {
     if (value !== null) this.ascii(value ? 'true' : 'false');
   }
 
-  /** @param word as for `ascii` */
+  /** Appends a comma and `word`, which must be ASCII that needs no escaping. */
   wordField(word: string): void {
     this.#byte(COMMA);
     this.ascii(word);

@@ -7,11 +7,9 @@ import { LabError } from '../../shared/basics/errors';
 import { issueInWords } from '../../shared/basics/issues';
 import { plainLine } from '../../shared/basics/plainLine';
 
-/** Lines, fields and times of trials.csv and terms.csv. */
-
 const rowsSchema = z.array(z.array(z.string()));
 
-/** One line of a text without quotes, without its line break. */
+/** A CSV line without quotes, as the range [`from`, `end`) of `text`. The range excludes the line break. */
 export interface Line {
   readonly text: string;
   readonly from: number;
@@ -22,7 +20,7 @@ export function fieldsOf({ text, from, end }: Line): string[] {
   return withinColumns(text.slice(from, end).split(',', MAX_TABLE_COLUMNS + 1));
 }
 
-/** Has it no field with anything in it? */
+/** Returns true if every field of the CSV line is blank. */
 export function isEmpty({ text, from, end }: Line): boolean {
   let at = from;
   while (at < end && ', \t'.includes(text.charAt(at))) at += 1;
@@ -33,19 +31,22 @@ export function isFieldEnd({ text, end }: Line, at: number): boolean {
   return at === end || (at < end && text[at] === ',');
 }
 
-/** The columns that a header names, whatever their case and the blanks around them. */
+/** Normalises a header's column names by trimming and lower-casing them. */
 export function columnNames(header: readonly string[]): string[] {
   return header.map((name) => name.trim().toLowerCase());
 }
 
-/** Lines up to the last quote, usually in the first row, are split into fields. The others need not be. */
+/**
+ * Yields the rows of CSV text. Rows up to the last quote, which is usually in the first row, are parsed into fields.
+ * Later rows are yielded as unsplit lines, for speed.
+ */
 export function* rowsIn(text: string): Generator<string[] | Line> {
   const end = text.includes('"') ? endOfLineAt(text, text.lastIndexOf('"')) : 0;
   if (end > 0) yield* quotedRows(text.slice(0, end));
   yield* linesOf(text.slice(end));
 }
 
-/** The position after the line that `at` is in. */
+/** Returns the index just past the end of the line that contains index `at`. */
 export function endOfLineAt(text: string, at: number): number {
   return text.indexOf('\n', at) + 1 || text.length;
 }
@@ -59,7 +60,7 @@ function* linesOf(text: string): Generator<Line> {
   }
 }
 
-/** The fields of every line of a text with quotes; an empty line has none. */
+/** Parses CSV text that may contain quotes into rows of fields. An empty line gives an empty row. */
 export function quotedRows(text: string): string[][] {
   return parsedRows(text).map(withinColumns);
 }
@@ -78,9 +79,11 @@ function parsedRows(text: string): string[][] {
 }
 
 /**
- * @param cells what the row has, by field
- * @param field absent where the whole row was checked
- * @throws LabError `bad-file`, naming line, column and value, for what a schema did not take
+ * Returns the data of a successful schema check of a CSV row or field.
+ *
+ * @param cells the row's values by field name, for the error message
+ * @param field the field that was checked; omit it if the whole row was checked
+ * @throws LabError `bad-file` with the line, column and value if the check failed
  */
 export function checked<T>(
   result: z.ZodSafeParseResult<T>,
@@ -105,12 +108,12 @@ function foundIn(cell: unknown): string {
     : `, but the cell has ${plainLine(JSON.stringify(cell)).slice(0, 60)}`;
 }
 
-/** Times are written to the microsecond. */
+/** Rounds a time in ms to the microsecond, the precision of the CSV files. */
 export function toMicroseconds(ms: number): number {
   return Math.round(ms * 1000) / 1000;
 }
 
-/** Text in pieces, with a line feed in place of each carriage return that stands alone. */
+/** Replaces each lone carriage return in a stream of text chunks with a line feed. */
 export async function* withLineFeeds(
   pieces: AsyncIterable<string> | Iterable<string>,
 ): AsyncGenerator<string> {
@@ -125,7 +128,11 @@ export async function* withLineFeeds(
   if (held !== '') yield '\n';
 }
 
-/** Text in pieces, as whole lines; at the end, what follows the last line break. @throws LimitError */
+/**
+ * Regroups text chunks into blocks of whole lines. Text after the last line break comes last, with `isTorn` set.
+ *
+ * @throws LimitError if a line is longer than `maxLine`
+ */
 export async function* wholeLines(
   pieces: AsyncIterable<string> | Iterable<string>,
   maxLine = MAX_CSV_LINE,
@@ -137,7 +144,7 @@ export async function* wholeLines(
     if (rest.length - end + (piece.indexOf('\n') + 1 || piece.length) > maxLine)
       throw tooMany('The file', maxLine, 'characters in one line');
     if (piece.includes('\n')) end = rest.length + piece.lastIndexOf('\n') + 1;
-    // A header is not separated from a very long first row: only together do they show how the file was saved.
+    // Keep the header in one block with a very long first row: detecting the CSV dialect needs both.
     const isMostlyWhole = end > text.length / 2;
     rest = isMostlyWhole ? text.slice(end) : text;
     if (!isMostlyWhole) continue;

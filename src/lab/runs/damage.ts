@@ -12,12 +12,12 @@ import { isBeingWritten } from './resultLock';
 import { readSummary, type StoredSummary } from './summaryFile';
 
 export interface RunState {
-  /** From the trials that are left; if all are lost, from summary.json. Null before the first trial. */
+  /** Summary of the surviving trials, or summary.json if all trials are lost. Null before the first trial. */
   readonly summary: RunSummary | null;
   readonly damage: Damage | null;
 }
 
-/** Holds the files of a run against each other. What one of them has lost is taken from the others, where they have it. */
+/** Cross-checks a run's files for damage. Data lost from one file is recovered from the others where possible. */
 export async function stateOfRun(run: OpenRun): Promise<RunState> {
   const { folder, file, settings } = run;
   const { kind, trials: requested, precision } = file.experiment;
@@ -28,11 +28,11 @@ export async function stateOfRun(run: OpenRun): Promise<RunState> {
     return { summary, damage: damageOf(settings, summary.trials, null) };
   }
   const { summary, problem } = await summaryOfTrials(folder);
-  // A new run gets its files one after another.
+  // A new run's files are created one by one, so a missing file is not damage yet.
   if (summary === null && stored === 'missing' && (await isBeingWritten(folder)))
     return { summary, damage: null };
   const left = summary?.trials ?? 0;
-  // Without summary.json the run still goes on, or its lab was killed: the number of trials is unknown.
+  // Without summary.json the run is in progress or its process was killed, so the expected trial count is unknown.
   const were = known?.summary.trials ?? (stored === 'damaged' && precision === null ? requested : left);
   const lost = left < were ? `${problem ?? 'trials.csv is truncated'}: ${leftOf(left, were)}` : problem;
   const surplus =
@@ -72,10 +72,10 @@ async function hasAllTrials(folder: string, { summary, trialsBytes }: StoredSumm
   return bytes === trialsBytes || summary.trials === (await rowsIn(path, bytes).catch(() => null));
 }
 
-/** Of long runs from before summary.json had the length of trials.csv, for as long as this lab runs. */
+/** In-memory cache of row counts by path, for older runs whose summary.json lacks the size of trials.csv. */
 const counted = new Map<string, { readonly bytes: number; readonly rows: number }>();
 
-/** Whole rows, the header apart. Those of a trials CSV have no line breaks in them. */
+/** Counts the complete rows of a trials CSV, excluding the header. Its fields never contain line breaks. */
 async function rowsIn(path: string, bytes: number): Promise<number> {
   const before = counted.get(path);
   if (before?.bytes === bytes) return before.rows;

@@ -11,18 +11,18 @@ import { proportionSchema, runSummarySchema } from '../../shared/results/runStat
 import { writeWhole } from './wholeFile';
 
 /**
- * A long run's digest is kept beside its trials.csv, so that a million trials need not be read again to be drawn. The
- * CSV stays the source of truth: a digest of another version of the file is ignored and made again.
+ * A long run's digest is cached beside its trials.csv, so that plotting need not reread a million trials. The CSV is
+ * the source of truth: a digest of another version of the CSV is ignored and rebuilt.
  *
- * `digest.bin` is one line of JSON and then the downtimes of all trials and of the clean ones, as 64-bit little-endian
- * floats.
+ * `digest.bin` holds one line of JSON, then the downtimes of all trials and of the clean trials, as 64-bit
+ * little-endian floats.
  */
 
-/** Shorter runs are read from their CSV as fast as from anything else. */
+/** Minimum number of trials for caching a digest. Shorter runs load just as fast from their CSV. */
 const LONG_RUN = 10_000;
 const BYTES_A_NUMBER = Float64Array.BYTES_PER_ELEMENT;
 
-/** Which state of the CSV a digest was made from. */
+/** Size and modification time that identify the version of trials.csv from which a digest was built. */
 const stampSchema = z.object({ bytes: z.int(), modifiedMs: z.number() });
 type Stamp = z.infer<typeof stampSchema>;
 
@@ -37,10 +37,10 @@ const headSchema = z.object({
 });
 
 /**
- * The digest of the run in this folder, from `digest.bin` or else from its trials, of which a million take seconds.
+ * Loads a run's digest from `digest.bin`, or builds it from trials.csv, which takes seconds per million trials.
  *
- * @param onRead called with the share of the trials read so far, 0 to 1
- * @throws LabError `bad-file` with the line of trials.csv that cannot be read
+ * @param onRead called with the fraction of trials.csv read so far, 0 to 1
+ * @throws LabError `bad-file` with the line of trials.csv that cannot be parsed
  */
 export async function digestOfRun(
   folder: string,
@@ -55,12 +55,12 @@ export async function digestOfRun(
   });
   for await (const trials of read) for (const trial of trials) builder.add(trial);
   const digest = builder.digest(folder);
-  // A folder that cannot be written to is no reason not to show the run.
+  // Ignore a failure to cache the digest: a run in a read-only folder must still load.
   await keepDigestOf(folder, csv, digest).catch(() => undefined);
   return digest;
 }
 
-/** Keeps the digest of a run whose trials.csv is closed. A short run needs none. */
+/** Caches the digest of a run whose trials.csv is closed. Does nothing for a short run. */
 export async function keepDigest(folder: string, digest: RunDigest): Promise<void> {
   await keepDigestOf(folder, await stampOf(folder), digest);
 }
@@ -84,10 +84,10 @@ async function keepDigestOf(folder: string, csv: Stamp, digest: RunDigest): Prom
   ]);
 }
 
-/** Null when there is none, or none of this state of the CSV. */
+/** Reads the cached digest. Returns null if it is missing, damaged or built from another version of the CSV. */
 async function keptDigest(folder: string, csv: Stamp): Promise<RunDigest | null> {
   const path = join(folder, RUN_FILES.digest);
-  // A digest is much smaller than its CSV.
+  // A valid digest is much smaller than its CSV, so a larger file is not read.
   const bytes = await storedSize(path)
     .then((size) => (size < csv.bytes ? readFile(path) : null))
     .catch(() => null);
@@ -100,7 +100,7 @@ async function keptDigest(folder: string, csv: Stamp): Promise<RunDigest | null>
   if (of.bytes !== csv.bytes || of.modifiedMs !== csv.modifiedMs) return null;
   if (numbers.length !== (downtimes + cleanDowntimes) * BYTES_A_NUMBER) return null;
   return {
-    // The folder may have moved since.
+    // The run's folder may have moved since the digest was cached.
     summary: { ...summary, runFolder: folder },
     rates,
     trials,
@@ -122,6 +122,6 @@ function bytesOf(numbers: Float64Array): Buffer {
 
 function numbersIn(bytes: Buffer, first: number, size: number): Float64Array {
   const from = bytes.byteOffset + first * BYTES_A_NUMBER;
-  // A copy: the file's header moves the numbers off their 8-byte boundary.
+  // Copy the bytes: after the file's JSON header, the numbers are not 8-byte aligned.
   return new Float64Array(bytes.buffer.slice(from, from + size * BYTES_A_NUMBER));
 }

@@ -5,11 +5,14 @@ import { removePath } from '../../node/storage/busyFiles';
 import { lockFolder, unlock } from '../basics/folderLock';
 import { cannotWrite } from './folder';
 
-/** An edit takes milliseconds. A lock that lasts this long belongs to a suspended process or an unreachable machine. */
+/**
+ * Wait after which an edit lock counts as abandoned, ms. Edits take milliseconds, so the lock's owner must be suspended
+ * or on an unreachable machine.
+ */
 const ABANDONED_MS = 10_000;
 const MAX_RETRY_MS = 20;
 
-/** The last edit of each file in this process, which keeps its edits in order. */
+/** The last queued edit per file path, used to run this process's edits in order. */
 const lastEdits = new Map<string, Promise<unknown>>();
 
 /**

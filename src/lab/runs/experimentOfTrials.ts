@@ -16,7 +16,7 @@ import { experimentSetup } from '../trial/trialContext';
 import { DEFAULT_CONDITIONS_LABEL, SUMMARISED_SETTINGS, VALUE_COLUMNS } from './settingColumns';
 import { asWritten, plainValue, type SettingFields } from './trialsCsv';
 
-/** Spreadsheets round numbers to about ten digits. */
+/** Tolerance for comparing imported numbers, which spreadsheets round to about ten digits. */
 const RELATIVE_TOLERANCE = 1e-6;
 const DEFAULTS = experimentSchema.parse({});
 
@@ -24,21 +24,22 @@ export interface TrialsFile {
   readonly first: TrialRecord;
   readonly fields: SettingFields;
   readonly name: string;
-  /** How many were requested, at the least: rows may be missing. */
+  /** Lower bound on the number of trials requested, since the file may lack rows. */
   readonly trials: number;
   readonly summary: RunSummary;
 }
 
 export interface RecoveredExperiment {
   readonly experiment: Experiment;
-  /** See `RunInfo`. */
+  /** Paths of the settings that the CSV did not record. */
   readonly unknownSettings: readonly string[];
 }
 
 /**
- * The experiment of a trials CSV: from its column `experiment`, or else as far as the other columns tell.
+ * Recovers the experiment of a trials CSV from its `experiment` column, or else as far as possible from the other
+ * columns.
  *
- * @throws LabError `bad-file` when there is no such experiment, or the columns contradict each other
+ * @throws LabError `bad-file` if the experiment is invalid or the columns contradict each other
  */
 export function experimentOfTrials(file: TrialsFile): RecoveredExperiment {
   const { fields, name, trials } = file;
@@ -64,7 +65,7 @@ export function experimentOfTrials(file: TrialsFile): RecoveredExperiment {
   return { experiment: { ...parsed.data, name, trials: requested }, unknownSettings: [] };
 }
 
-/** The first column that has another value than the experiment, in words; null where all agree. */
+/** Describes the first column whose value differs from the experiment, or returns null if all match. */
 function contradictionOf(experiment: Experiment, { first, fields }: TrialsFile): string | null {
   const { cluster, seed, engine, kind } = experiment;
   const crashMode = crashOf(experiment);
@@ -136,14 +137,14 @@ function missingSettings(experiment: Experiment, fields: SettingFields): string[
   return [...missing.map(({ path }) => path), ...(hasDefaults ? [] : SUMMARISED_SETTINGS)];
 }
 
-/** Null where a trial ends with recovery, or its row does not tell. */
+/** Returns a trial's observation period, or null if its kind ends at recovery or the row lacks the value. */
 function observeMsOf({ kind, observedMs }: TrialRecord): number | null {
   return KIND_TRAITS[kind].observes && observedMs !== null ? Math.round(observedMs) : null;
 }
 
 /**
- * Commands a second. Rows say whether there were clients, and some how many commands were acknowledged, but not how
- * many were sent. So this is the acknowledged rate, and at least 1.
+ * Estimates the client load in commands per second, or 0 without clients. Rows do not record how many commands were
+ * sent, so the estimate is the acknowledged rate, and at least 1.
  */
 function clientLoadOf({ kind }: TrialRecord, { clients }: RunSummary): number {
   if (clients === undefined && kind !== 'workload') return 0;
@@ -151,7 +152,9 @@ function clientLoadOf({ kind }: TrialRecord, { clients }: RunSummary): number {
   return Math.min(MAX_CLIENT_LOAD, Math.max(1, acknowledged));
 }
 
-/** For a list of measured delays a row only has their number (`distributionLabel`). */
+/**
+ * Parses the `latency` column. Throws for measured distributions, whose label (`distributionLabel`) omits the values.
+ */
 function latencyOf(text: string): Pick<ClusterSettings, 'latency' | 'places'> {
   if (/(empirical|histogram)\(/.test(text)) {
     throw new LabError(

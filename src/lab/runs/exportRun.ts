@@ -19,14 +19,13 @@ const CSV = 'text/csv;charset=utf-8';
 const JSON_TYPE = 'application/json';
 const LINE_FEED = 0x0a;
 
-/** Makes the page for people of one run. */
+/** Renders the HTML report of a run. */
 export type MakeReport = (runsFolder: string, runId: string) => Promise<string>;
 
 /**
- * A file of a run, to hand to a person: its CSVs, its summary, the experiment that repeats it, all
- * of it as JSON, or a report.
+ * Exports a run as a file: one of its CSVs, its summary, its experiment, the whole run as JSON, or an HTML report.
  *
- * @throws LabError `no-such-run`, or `bad-file` when the run's files cannot be read
+ * @throws LabError `no-such-run`, or `bad-file` if the run's files cannot be read
  */
 export async function exportRun(
   runsFolder: string,
@@ -61,10 +60,10 @@ export async function exportRun(
 }
 
 /**
- * One file with the trials of several runs, in their order.
+ * Exports the trials of several runs, in the given order, as one CSV or one pooled summary.
  *
- * @param name begins the file's name
- * @throws LabError `bad-file` when a run's trials cannot be read
+ * @param name prefix of the file name
+ * @throws LabError `bad-file` if a run's trials cannot be read
  */
 export async function exportTogether(
   runs: readonly OpenRun[],
@@ -86,7 +85,7 @@ export async function exportTogether(
   };
 }
 
-/** The whole lines of a CSV file, without a row that is half written. */
+/** Prepares a CSV file for export, omitting a partly written last row. */
 async function csvFile(fileName: string, path: string): Promise<OutgoingFile> {
   await storedSize(path);
   let lines = 0;

@@ -1,7 +1,7 @@
-/** Folders that are read at once: there may be more of them than files that the system lets us open. */
+/** Maximum number of folders read concurrently, to stay below the system's limit on open files. */
 const AT_ONCE = 32;
 
-/** Works on a few items at once, and returns the results in the items' order. */
+/** Maps `work` over the items with limited concurrency, and returns the results in input order. */
 export async function fewAtOnce<T, R>(all: readonly T[], work: (one: T) => Promise<R>): Promise<R[]> {
   const done: R[] = [];
   for (let from = 0; from < all.length; from += AT_ONCE) {

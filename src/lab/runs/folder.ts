@@ -21,15 +21,15 @@ export function slugOf(name: string): string {
   return slug(name, LONGEST_SLUG, 'run');
 }
 
-/** `2026-11-21T07-56-12Z-leader-crash`: sorts by time, and is a file name everywhere. */
+/** Builds a run id that sorts by time and is a portable file name: `2026-11-21T07-56-12Z-leader-crash`. */
 export function runIdOf(startedAt: Date, name: string): string {
   return `${startedAt.toISOString().slice(0, 19).replaceAll(':', '-')}Z-${slugOf(name)}`;
 }
 
 /**
- * The folder of a run. A run id is a plain folder name: one that could lead elsewhere names no run.
+ * Returns the path of a run's folder. The id must be a plain folder name, which prevents path traversal.
  *
- * @throws LabError `no-such-run`
+ * @throws LabError `no-such-run` for any other id
  */
 export function runFolderOf(runsFolder: string, runId: string): string {
   if (!/^[A-Za-z0-9][A-Za-z0-9._-]*$/.test(runId)) throw noSuchRun(runsFolder, runId);
@@ -43,21 +43,21 @@ export function noSuchRun(runsFolder: string, runId: string): LabError {
   );
 }
 
-/** For a run whose trials.csv is not there. */
+/** Creates the error for a run whose trials.csv is missing. */
 export function withoutTrials(folder: string): LabError {
   return new LabError('bad-file', `trials.csv of run ${basename(folder)} is missing.`);
 }
 
-/** A folder that has just been made for a run, or a sweep. */
+/** A newly created folder for a run or sweep. */
 export interface NewRunFolder {
   readonly runId: string;
   readonly folder: string;
 }
 
 /**
- * Makes the folder for a new run. Runs of one name that start within one second get different numbers.
+ * Creates the folder for a new run. A numeric suffix separates runs with the same name and start second.
  *
- * @throws LabError `io` when the folder cannot be written to
+ * @throws LabError `io` if the runs folder is not writable
  */
 export async function makeRunFolder(
   runsFolder: string,
@@ -78,8 +78,8 @@ export async function makeRunFolder(
 }
 
 /**
- * Makes the folder for a new run, and its first files. If these cannot be written, the folder is removed: no list would
- * show it, so nobody could delete it.
+ * Creates the folder for a new run and calls `begin` to write its first files. If `begin` fails, the folder is removed,
+ * because the run list would not show it and the user could not delete it.
  *
  * @throws LabError `io`
  */
@@ -98,12 +98,12 @@ export async function beginRunFolder<T>(
   }
 }
 
-/** Files that cannot be removed stay: the error that led here matters more. */
+/** Removes a run's folder. Failures are ignored, so that they do not hide the error that caused the cleanup. */
 export async function removeRunFolder(folder: string): Promise<void> {
   await removePath(folder).catch(() => undefined);
 }
 
-/** @returns false when it was there already */
+/** Creates a folder. Returns false if it already exists. */
 export async function madeFresh(folder: string): Promise<boolean> {
   try {
     await mkdir(folder);

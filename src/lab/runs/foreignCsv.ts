@@ -3,21 +3,21 @@ import { numberFormatOf } from '../../shared/basics/numberFormat';
 import { delimiterOf, rowsOf, withinColumns } from '../../shared/basics/table';
 import { endOfLineAt } from './csvLines';
 
-/** How much of a file is read to see whether another program saved it, characters. */
+/** Number of leading characters examined to detect a CSV file's dialect. */
 const HEAD = 20_000;
 const NOTHING = /^(?:na|nan|null|none|#n\/a|<na>)$/i;
-/** Spreadsheets write them in their own language. */
+/** Matches "true" in the languages in which spreadsheets write booleans. */
 const TRUE = /^(?:true|wahr|vrai|verdadero|vero|verdadeiro|waar|prawda|sant|истина)$/i;
 const FALSE = /^(?:false|falsch|faux|falso|onwaar|fałsz|falskt|ложь)$/i;
 const OTHERS_WORDS = /(?<=^|[,;\t"])(?:TRUE|FALSE|True|False|NA|NaN|nan|NULL|None)(?=[,;\t"\r\n]|$)/m;
 const PADDED_HEADER = /^\s*\w+ *, /;
 
 /**
- * How to rewrite a CSV that a spreadsheet, pandas or R has saved as the lab writes its own: commas between the fields,
- * decimal points, `true` and `false`, nothing where nothing is known. Null where it is like that already.
+ * Returns a converter from a CSV saved by a spreadsheet, pandas or R to Raft Lab's format: comma delimiters, decimal
+ * points, `true` and `false`, and empty fields for missing values. Returns null if no conversion is needed.
  *
  * @param head the beginning of the file
- * @returns takes whole lines, as many as there are, and keeps their number
+ * @returns a function that converts any number of whole lines and preserves the line count
  */
 export function foreignCsv(head: string): ((lines: string) => string) | null {
   const start = head.slice(0, endOfLineAt(head, HEAD));
@@ -32,12 +32,12 @@ export function foreignCsv(head: string): ((lines: string) => string) | null {
     .split(/\r\n|\n|\r/)
     .map(cellsOf);
   const [header = [], row = []] = rows;
-  // Counts are whole in either format, so only numbers with a mark decide.
+  // Integers look the same in every locale, so only cells with a period or comma determine the number format.
   const plain = numberFormatOf(
     rows.flat().filter((cell) => /[.,]/.test(cell)),
     { delimiter },
   );
-  // R's names of rows, which have no header.
+  // Detect R's row names: an extra first column that has no header.
   const named = row.length === header.length + 1 && /^\s*"?\d/.test(row[0] ?? '') ? row.length : null;
   return (lines) =>
     lines

@@ -28,30 +28,30 @@ import { WITHOUT_SETTINGS } from './settingColumns';
 import { TrialWriter } from './trialWriter';
 import { upgradeTrialsFile } from './upgradeTrials';
 
-/** Some hundred rows are read, checked and written at a time: a million are never held at once. */
+/** Import chunk size in characters: a few hundred rows, so that a large file is never processed in one piece. */
 const PIECE = 1 << 16;
 
-/** Where a CSV comes from, and its text, a piece at a time. */
+/** A CSV file to import: its name and its text in chunks. */
 interface Source {
   readonly fileName: string;
   readonly pieces: AsyncIterable<string> | Iterable<string>;
 }
 
 /**
- * Makes a run of a trials CSV that was exported earlier, as we wrote it or as a spreadsheet, pandas or R saved it. It
- * keeps all or nothing. The run is marked as imported, and settings that the file lacks as unknown.
+ * Imports an exported trials CSV as a new run, even if a spreadsheet, pandas or R saved it since. The import is atomic.
+ * The run is marked as imported, and settings missing from the file are marked as unknown.
  *
- * @returns the run's id
- * @throws LabError `bad-file` with line and column, `io`
+ * @returns the new run's id
+ * @throws LabError `bad-file` with the line and column, or `io`
  */
 export function importRun(runsFolder: string, request: ImportRequest, by: RecordedBy): Promise<string> {
   return importFrom(runsFolder, { fileName: request.fileName, pieces: piecesOf(request.text) }, by);
 }
 
 /**
- * The same of a file of any length.
+ * Imports a trials CSV of any size from disk as a new run, and returns the run's id.
  *
- * @param signal ends the import, which then keeps nothing
+ * @param signal aborts the import and discards the partial run
  */
 export function importFile(
   runsFolder: string,
@@ -75,7 +75,7 @@ async function importFrom(
   const reader = new TrialReader((trial, line) => {
     run.add(trial, line);
   });
-  // The settings are added at the end: in a sorted file any row may be the one that has them.
+  // Setting columns are added after all rows are read: in a re-sorted file, any row may hold the settings.
   const writer = new TrialWriter(WITHOUT_SETTINGS);
   let unfinished: UnfinishedRun | null = null;
   try {
@@ -129,7 +129,7 @@ async function writeTo(folder: string, file: keyof typeof RUN_FILES, text: strin
   });
 }
 
-/** Holds each row against those above it: one file is one run, and has each trial once. */
+/** Checks that imported rows all belong to the same run and that no trial appears twice. */
 class OneRun {
   readonly #seen = new Set<number>();
   #first: TrialRecord | null = null;
@@ -139,12 +139,12 @@ class OneRun {
     return this.#first;
   }
 
-  /** At least this many trials were requested: rows may have been left out. */
+  /** Lower bound on the number of trials requested, since the file may lack rows. */
   get requestedTrials(): number {
     return this.#requestedTrials;
   }
 
-  /** @throws LabError `bad-file` */
+  /** @throws LabError `bad-file` if the trial is a duplicate or belongs to another run */
   add(trial: TrialRecord, line: number): void {
     const first = (this.#first ??= trial);
     const other = SAME_IN_A_RUN.find((field) => trial[field] !== first[field]);
@@ -180,8 +180,8 @@ async function* trialsIn(pieces: Source['pieces'], reader: TrialReader): AsyncGe
 }
 
 /**
- * Without byte-order marks: each program that saved the file may have added one. Lines above the header, such as a
- * title or a spreadsheet's `sep=;`, become empty.
+ * Strips byte-order marks, of which each program that saved the file may have added one. Also blanks the lines above
+ * the CSV header, such as a title or a spreadsheet's `sep=;`.
  */
 function withoutTitle(written: string): string {
   const lines = written.replace(/^\uFEFF+/, '');
@@ -218,7 +218,7 @@ async function* textOf(path: string): AsyncGenerator<string> {
   }
 }
 
-/** The file's name without its folder and ending, as the run's. */
+/** Derives a run's name from a file name by removing the folder and the extension. */
 function nameOf(fileName: string): string {
   const bare = fileName.replace(/^.*[\\/]/, '').replace(/(-trials)?\.csv$/i, '');
   return nameSchema.catch('imported').parse(bare.slice(0, 80));

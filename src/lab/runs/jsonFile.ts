@@ -3,28 +3,29 @@ import { LabError } from '../../shared/basics/errors';
 import { parseLimitedJson } from '../../shared/basics/json';
 import { readStoredText, systemCodeOf } from '../basics/inputFile';
 
-/** As people read it, with a line break at its end. */
+/** Formats a value as indented JSON with a trailing newline. */
 export function formatJson(value: unknown): string {
   return `${JSON.stringify(value, null, 2)}\n`;
 }
 
 /**
- * What a JSON file holds; `damaged` where it is empty, cut off, past a limit, of another form or not ours to read.
+ * Reads and validates a JSON file. Returns `damaged` if the file is empty, truncated, over a size limit, rejected by
+ * the schema or lacks read permission.
  *
- * @throws LabError `bad-file` where the file is there and cannot be read
+ * @throws LabError `bad-file` on any other system error
  */
 export async function readJson<T>(path: string, schema: z.ZodType<T>): Promise<T | 'missing' | 'damaged'> {
   try {
     const text = await readStoredText(path);
     return text === null ? 'missing' : (parseJson(text, schema) ?? 'damaged');
   } catch (error) {
-    // A failure of the system, such as too many open files, says nothing about the file.
+    // A system failure, such as too many open files, does not mean that the file is damaged.
     if (error instanceof LabError && ['', 'EACCES'].includes(systemCodeOf(error.cause))) return 'damaged';
     throw error;
   }
 }
 
-/** Null where the text is no JSON, or not what the schema takes. */
+/** Parses JSON text, or returns null if the text is invalid or does not match the schema. */
 export function parseJson<T>(text: string, schema: z.ZodType<T>): T | null {
   try {
     return schema.safeParse(parseLimitedJson(text, 'The file')).data ?? null;

@@ -14,7 +14,7 @@ import { openRun, type OpenRun } from './openRun';
 import { originOf } from './runFiles';
 import { readTrials } from './readTrials';
 
-/** All runs in the folder, the newest first. Other folders are skipped; no folder means no runs. */
+/** Lists the runs in `runsFolder`, newest first. Skips other folders, and returns [] if `runsFolder` is missing. */
 export async function listRuns(runsFolder: string): Promise<RunInfo[]> {
   const names = await readdir(runsFolder).catch((error: unknown) => {
     if (isSystemError(error, 'ENOENT')) return [];
@@ -36,10 +36,10 @@ async function infoOrNull(runsFolder: string, name: string): Promise<RunInfo | n
 }
 
 /**
- * One run as a screen shows it. All of it comes from its trials, so a run that never finished can be shown too.
+ * Loads a run for display. Statistics are computed from the trials, so an unfinished run can be loaded too.
  *
- * @param onRead as in `digestOfRun`
- * @throws LabError `no-such-run`, or `bad-file` when its trials or its settings are lost
+ * @param onRead called with the fraction of trials.csv read so far, 0 to 1
+ * @throws LabError `no-such-run`, or `bad-file` if the run's trials or settings are lost
  */
 export async function loadRun(
   runsFolder: string,
@@ -50,7 +50,7 @@ export async function loadRun(
   const { summary: counted, downtimesMs, rates, trials } = await digestOfRun(run.folder, onRead);
   const state = await stateOfRun(run);
   if (run.settings === 'lost') throw new LabError('bad-file', `${runId}: ${state.damage?.words ?? ''}`);
-  // The machine's delays are in no trial.
+  // The machine's measured delays are stored only in summary.json, not in the trials.
   const machine = state.summary?.machine;
   const summary = machine === undefined ? counted : { ...counted, machine };
   return {
@@ -63,9 +63,9 @@ export async function loadRun(
 }
 
 /**
- * Every trial of a run.
+ * Loads every trial of a run.
  *
- * @throws LabError as `loadRun`
+ * @throws LabError `no-such-run`, or `bad-file` if trials.csv cannot be read
  */
 export async function loadTrials(runsFolder: string, runId: string): Promise<TrialRecord[]> {
   const { folder } = await openRun(runsFolder, runId);
@@ -74,18 +74,18 @@ export async function loadTrials(runsFolder: string, runId: string): Promise<Tri
   return trials;
 }
 
-/** A run as a screen shows it, with all of its trials. */
+/** A run's display data together with the full record of every trial. */
 export type WholeRun = Omit<RunData, 'trials'> & { readonly trials: readonly TrialRecord[] };
 
-/** @throws LabError as `loadRun` */
+/** @throws LabError `no-such-run`, or `bad-file` if the run's trials or settings are lost */
 export async function loadWholeRun(runsFolder: string, runId: string): Promise<WholeRun> {
   return { ...(await loadRun(runsFolder, runId)), trials: await loadTrials(runsFolder, runId) };
 }
 
 /**
- * One run as the list has it.
+ * Returns a run's entry for the run list. Damaged files are reported in the entry's `damage` field.
  *
- * @throws LabError as `loadRun`
+ * @throws LabError `no-such-run`
  */
 export async function runInfo(runsFolder: string, runId: string): Promise<RunInfo> {
   const run = await openRun(runsFolder, runId);
@@ -93,7 +93,7 @@ export async function runInfo(runsFolder: string, runId: string): Promise<RunInf
 }
 
 /**
- * Changes what people say of a run.
+ * Updates a run's labels: its name, tags, note and pinned flag.
  *
  * @throws LabError `no-such-run`, `io`
  */

@@ -5,20 +5,20 @@ import { fewAtOnce } from './fewAtOnce';
 import { cannotWrite } from './folder';
 
 const RESULT_ID = /^\d{4}-\d\d-\d\dT\d\d-\d\d-\d\dZ-/;
-/** `reproduce` keeps its runs one level down. */
+/** Matches folders made by the `reproduce` command, which hold their runs in subfolders. */
 const REPRODUCTION = /Z-reproduce-/;
-/** Version 0.1.0 recorded no owner: its clusters count as abandoned after this time without a write. */
+/** Matches cluster data folders of version 0.1.0, which record no owner and so count as abandoned once idle. */
 const UNOWNED_CLUSTER = /^cluster-[\d-]+$/;
 const UNOWNED_KEPT_MS = 24 * 3_600_000;
 
-/** Makes a data folder in the folder of a run or sweep. @throws LabError `io` */
+/** Creates a folder for node data inside the folder of a run or sweep. @throws LabError `io` */
 export async function makeNodeData(resultFolder: string): Promise<string> {
   return makeDataFolderIn(join(resultFolder, NODES_FOLDER)).catch((error: unknown) => {
     throw cannotWrite(resultFolder, error);
   });
 }
 
-/** Deletes the node data that killed labs left in the runs or sweeps of a folder. What cannot be deleted stays. */
+/** Deletes node data that killed Raft Lab processes left in the runs or sweeps of a folder. Ignores failures. */
 export async function removeAbandonedData(resultsFolder: string): Promise<void> {
   const names = await readdir(resultsFolder).catch(() => []);
   await fewAtOnce(names, (name) =>

@@ -12,19 +12,19 @@ import { readAbout } from './about';
 import { SETTINGS_NOT_IN_RECORDS } from './settingColumns';
 import { TrialReader } from './trialsCsv';
 
-/** A run on disk: where it is, and what was run. */
+/** A run on disk: its location and its experiment. */
 export interface OpenRun {
   readonly runId: string;
   readonly folder: string;
   readonly file: ExperimentFile;
   /**
-   * `whole`: as experiment.json has them. Where that is missing or damaged `rebuilt`, as far as the trials tell, or
-   * `lost`: those in `file` are defaults.
+   * Source of the run's settings: `whole` if read from experiment.json, `rebuilt` if recovered from trials.csv because
+   * that file is missing or damaged, or `lost` if defaults had to be used.
    */
   readonly settings: 'whole' | 'rebuilt' | 'lost';
 }
 
-/** @throws LabError `no-such-run` when the folder has no file of a run */
+/** @throws LabError `no-such-run` if the run's folder contains no run files */
 export async function openRun(runsFolder: string, runId: string): Promise<OpenRun> {
   const folder = runFolderOf(runsFolder, runId);
   const file = await readJson(join(folder, RUN_FILES.experiment), experimentFileSchema);
@@ -42,14 +42,14 @@ export async function openRun(runsFolder: string, runId: string): Promise<OpenRu
   };
 }
 
-/** An import that does not list its unknown settings came from a CSV without setting columns. */
+/** Fills in `unknownSettings` for an imported run without that field, whose CSV had no setting columns. */
 async function withUnknownSettings(folder: string, file: ExperimentFile): Promise<ExperimentFile> {
   if (file.unknownSettings !== undefined) return file;
   const { imported } = await readAbout(folder);
   return imported === null ? file : { ...file, unknownSettings: SETTINGS_NOT_IN_RECORDS };
 }
 
-/** The machine that recorded it is unknown. */
+/** Placeholder versions and host for a run whose experiment.json is lost. */
 const UNKNOWN_RECORD = {
   format: 1,
   versions: { raftLab: 'unknown', node: 'unknown' },
@@ -60,7 +60,7 @@ function fieldsOf(experiment: Experiment): Pick<ExperimentFile, 'name' | 'seed' 
   return { name: experiment.name, seed: experiment.seed, experiment };
 }
 
-/** From the run's id, else from its files' dates; null without files. */
+/** Returns a run's start time from its id, or else from a file's modification time. Null if the run has no files. */
 async function startOf(folder: string, runId: string): Promise<string | null> {
   const files = [RUN_FILES.experiment, RUN_FILES.trials, RUN_FILES.summary];
   const dates = await Promise.all(
@@ -78,7 +78,7 @@ async function startOf(folder: string, runId: string): Promise<string | null> {
     : `${day}T${hours ?? ''}:${minutes ?? ''}:${seconds ?? ''}Z`;
 }
 
-/** Null where no trial can be read. */
+/** Recovers a run's experiment from trials.csv, or returns null if that is impossible. */
 async function experimentLeft(folder: string, runId: string): Promise<RecoveredExperiment | null> {
   try {
     const reader = new TrialReader();
@@ -103,7 +103,7 @@ function lostExperiment(runId: string): RecoveredExperiment {
   };
 }
 
-/** The folder of a run is called by its start and its name. */
+/** Extracts the name from a run id, which consists of the start time and the name. */
 function nameIn(runId: string): string {
   return runId.replace(/^.*?Z-/, '').slice(0, 80);
 }

@@ -1,12 +1,12 @@
 import { Readable } from 'node:stream';
 
-/** A file for a person. Its content is made, or read, when it is fetched. */
+/** A file to export. Its content is generated or read only when `open` is called. */
 export interface OutgoingFile {
   readonly fileName: string;
   readonly mimeType: string;
-  /** Rows of data, header apart; null where it is no table. */
+  /** Number of data rows, excluding the header. Null if the file is not a table. */
   readonly rows: number | null;
-  /** The content, a piece at a time; text goes out as UTF-8. */
+  /** Streams the file's content in chunks. Strings are to be encoded as UTF-8. */
   open(): AsyncIterable<string | Uint8Array>;
 }
 

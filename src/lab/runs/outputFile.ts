@@ -4,14 +4,14 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { cannotWrite, isSystemError } from './folder';
 import { writeWhole } from './wholeFile';
 
-/** Where /dev/stdout and its like lead. The shell has such a file open, so it must not be replaced. */
+/** Matches the targets of /dev/stdout and similar links. The shell holds them open, so they must not be replaced. */
 const DESCRIPTOR = /^\/(dev|proc\/\d+)\/fd\//;
 
 /**
- * Writes to a path that the user chose. A regular file is written whole or not at all, and keeps its permissions and
- * the symbolic links to it. Pipes, devices and files in a read-only folder cannot be replaced, and are written in place.
+ * Writes to a path that the user chose. A regular file is replaced atomically, and keeps its permissions and the
+ * symbolic links to it. Pipes, devices and files in a read-only folder cannot be replaced, and are written in place.
  *
- * @throws LabError `io`, with the system's error as its cause
+ * @throws LabError `io`, with the system error as its cause
  */
 export async function writeOutput(path: string, text: string): Promise<void> {
   const refused = (error: unknown): never => {
@@ -30,7 +30,7 @@ export async function writeOutput(path: string, text: string): Promise<void> {
   await (isReplaceable ? writeWhole(target, text, found.mode & 0o777) : writeFile(path, text).catch(refused));
 }
 
-/** Unlike `realpath`, this follows a link to a file that does not exist yet. */
+/** Resolves symbolic links. Unlike `realpath`, it also follows a link whose target does not exist yet. */
 async function followLinks(path: string): Promise<string> {
   const real = join(await realpath(dirname(path)), basename(path));
   const link = DESCRIPTOR.test(real) ? null : await readlink(real).catch(() => null);

@@ -5,26 +5,26 @@ interface Mark {
 
 const MAX_WINDOW_MS = 20_000;
 const MARK_INTERVAL_MS = 100;
-/** Processes start and warm up for about this long, with plateaus that look like a steady rate. */
+/** Warm-up time of new processes, ms. During warm-up, plateaus can be mistaken for a steady trial rate. */
 const MIN_RAMP_MS = 8000;
 /** A rate that grows by less than this factor between the halves of the window is steady. */
 const STEADY_GROWTH = 1.15;
 
-/** The rate of trials over the later half of the time so far, and at most 20 s. A slow start soon leaves that window. */
+/** Estimates the trial rate over the latest half of the elapsed time, at most 20 s, so a slow start soon drops out. */
 export class Pace {
   readonly #startMs: number;
   readonly #marks: Mark[];
   #latest: Mark;
   #isSteady = false;
 
-  /** @param trials the number finished at `atMs` */
+  /** @param trials number of trials finished at time `atMs` */
   constructor(atMs: number, trials = 0) {
     this.#startMs = atMs;
     this.#latest = { atMs, trials };
     this.#marks = [this.#latest];
   }
 
-  /** @param trials the number finished at `atMs` */
+  /** Records that a total of `trials` trials had finished at time `atMs`. */
   mark(atMs: number, trials: number): void {
     const previous = this.#latest;
     if (previous.atMs - (this.#marks.at(-1)?.atMs ?? 0) >= MARK_INTERVAL_MS) this.#marks.push(previous);
@@ -33,7 +33,7 @@ export class Pace {
     this.#isSteady ||= atMs - this.#startMs >= MIN_RAMP_MS && !this.#isGrowing;
   }
 
-  /** Null before the first mark. */
+  /** Current rate in trials per second, or null before the first call of `mark`. */
   get perSecond(): number | null {
     const windowMs = this.#windowMs;
     return windowMs === 0 ? null : (this.#trialsInLast(windowMs) * 1000) / windowMs;
@@ -44,7 +44,7 @@ export class Pace {
     return this.#isSteady;
   }
 
-  /** The time for so many more trials at the present rate; null without a rate. */
+  /** Estimates the time for `trials` more trials at the current rate, ms. Null if the rate is unknown or zero. */
   msFor(trials: number): number | null {
     const { perSecond } = this;
     return perSecond === null || perSecond === 0 ? null : (trials * 1000) / perSecond;
@@ -59,7 +59,9 @@ export class Pace {
     return later >= STEADY_GROWTH * (this.#trialsInLast(this.#windowMs) - later);
   }
 
-  /** Interpolates between marks, which can be minutes apart. */
+  /**
+   * Returns the number of trials finished in the last `ms`, interpolating between samples that can be minutes apart.
+   */
   #trialsInLast(ms: number): number {
     const fromMs = this.#latest.atMs - ms;
     const before = this.#marks.findLast(({ atMs }) => atMs <= fromMs) ?? this.#latest;

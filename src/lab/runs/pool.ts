@@ -6,13 +6,13 @@ import { RUN_FILES } from './folder';
 import type { OpenRun } from './openRun';
 import { readTrials } from './readTrials';
 
-/** The statistics of several runs' trials as one sample. @throws LabError `bad-file` */
+/** Computes statistics over the trials of several runs as one sample. @throws LabError `bad-file` */
 export async function poolTrials(runs: readonly OpenRun[]): Promise<PooledTrials> {
   const { summary, downtimesMs } = await pooledDigest(runs.map(({ folder }) => folder));
   return { summary, spread: spreadOf(downtimesMs, summary.trials) };
 }
 
-/** @throws LabError `bad-file` */
+/** Builds one digest from the trials of all the given run folders. @throws LabError `bad-file` */
 export async function pooledDigest(
   folders: readonly string[],
 ): Promise<ReturnType<SummaryBuilder['digest']>> {

@@ -8,15 +8,14 @@ import { wholeLines } from './csvLines';
 import { isSystemError, RUN_FILES } from './folder';
 import { parseTrials, TrialReader } from './trialsCsv';
 
-/** Some hundred rows: between two reads others have their turn after a few milliseconds. */
+/** Read buffer size: a few hundred rows, so that parsing blocks the event loop for only a few milliseconds. */
 const READ_BYTES = 1 << 16;
 
 /**
- * The trials in a trials.csv, some hundred at a time: a million are never held at once. A last line without its line
- * break is left out.
+ * Streams the trials of a trials.csv in batches of a few hundred. Skips a last line that has no line break.
  *
  * @param onRead called with the number of bytes read so far
- * @throws LabError `bad-file` with the line that cannot be read
+ * @throws LabError `bad-file` with the line that cannot be parsed
  */
 export async function* readTrials(
   path: string,
@@ -27,10 +26,10 @@ export async function* readTrials(
 }
 
 /**
- * One trial of the run in this folder; null where there is none of that number. Rows are found by their second field,
- * and only one is parsed: a million would take seconds.
+ * Returns the trial with the given number from a run's folder, or null if there is none. Only the row whose second
+ * field matches is parsed, because parsing a million rows takes seconds.
  *
- * @throws LabError `bad-file` when it cannot be read
+ * @throws LabError `bad-file` if the row cannot be read
  */
 export async function findTrial(folder: string, trial: number): Promise<TrialRecord | null> {
   const row = new RegExp(`^[^,\n]*,${trial},.*\r?\n`, 'm');
@@ -43,7 +42,7 @@ export async function findTrial(folder: string, trial: number): Promise<TrialRec
   return null;
 }
 
-/** The whole lines of a trials.csv, some hundred at a time. */
+/** Streams the complete lines of a trials.csv in blocks of a few hundred. */
 export async function* readLines(
   path: string,
   onRead: (bytes: number) => void = () => undefined,
@@ -53,7 +52,7 @@ export async function* readLines(
   let asOurs: ReturnType<typeof foreignCsv> | undefined;
   try {
     for await (const { lines, isTorn } of wholeLines(stream as AsyncIterable<string>)) {
-      // Someone may have opened it in a spreadsheet, and saved it there.
+      // The user may have re-saved the file from a spreadsheet, in another CSV dialect.
       if (asOurs === undefined) asOurs = foreignCsv(lines);
       if (!isTorn) yield asOurs?.(lines) ?? lines;
       onRead(stream.bytesRead);

@@ -16,17 +16,17 @@ import { writeWhole } from './wholeFile';
 import { rowSettings } from './settingColumns';
 import { TrialWriter } from './trialWriter';
 
-/** What the run's record says of the program that made it. */
+/** Software versions to store with a run. */
 export interface RecordedBy {
-  /** Raft Lab's own. */
+  /** Raft Lab's version. */
   readonly version: string;
-  /** Of another system whose members were measured: "etcd 3.4.23". */
+  /** Name and version of the external system measured, such as "etcd 3.4.23". Undefined for built-in nodes. */
   readonly system?: string | undefined;
 }
 
 /**
- * Writes a run to disk as it goes on. Each trial is written as it finishes, so a crash of the lab loses at most the
- * current one. Trials that finish during a write are written together. The run is locked until `finish`, `close` or
+ * Writes a run to disk while it is in progress. Each trial is written as it finishes, so a crash of Raft Lab loses at
+ * most the current trial. Trials that finish during a write are batched. The run is locked until `finish`, `close` or
  * `discard`.
  */
 export class RunRecorder {
@@ -38,7 +38,7 @@ export class RunRecorder {
   readonly #writer: TrialWriter;
   #waitingTrials: TrialRecord[] = [];
   #waitingTerms: TermRecord[] = [];
-  /** The write that takes along what is waiting; null when nothing waits. */
+  /** The queued write that will flush the buffered trials, or null if none are buffered. */
   #nextWrite: Promise<void> | null = null;
   #lastWrite: Promise<void> = Promise.resolve();
   #closed = false;
@@ -59,9 +59,9 @@ export class RunRecorder {
   }
 
   /**
-   * Makes the run's folder with experiment.json and the headers of its CSV files; all of it, or nothing.
+   * Creates the run's folder with experiment.json and the CSV headers. Leaves nothing behind on failure.
    *
-   * @throws LabError `io` when the folder cannot be written to
+   * @throws LabError `io` if the folder is not writable
    */
   static async create(runsFolder: string, experiment: Experiment, by: RecordedBy): Promise<RunRecorder> {
     const startedAt = new Date();
@@ -81,9 +81,9 @@ export class RunRecorder {
   }
 
   /**
-   * Adds a finished trial. Resolves when the system has it.
+   * Appends a finished trial and its terms. Resolves once they are written, without fsync.
    *
-   * @throws LabError `io`, for instance when the disk is full
+   * @throws LabError `io`, for instance if the disk is full
    */
   append(trial: TrialRecord, terms: readonly TermRecord[]): Promise<void> {
     this.#waitingTrials.push(trial);
@@ -106,7 +106,7 @@ export class RunRecorder {
     }
   }
 
-  /** Writes what is waiting and closes the files; without a summary the run is still readable. */
+  /** Flushes buffered trials, closes the files and unlocks the run. Writes no summary, but the run stays readable. */
   async close(): Promise<void> {
     await this.#closeFiles().finally(() => unlock(this.#lock));
   }
@@ -121,7 +121,7 @@ export class RunRecorder {
     }
   }
 
-  /** Closes the run and removes it: what has come of it so far is of no use to anybody. */
+  /** Closes the run's files and deletes its folder. */
   async discard(): Promise<void> {
     await this.#closeFiles().catch(() => undefined);
     await removeRunFolder(this.folder);
@@ -135,7 +135,7 @@ export class RunRecorder {
     this.#waitingTrials = [];
     this.#waitingTerms = [];
     try {
-      // Terms first: a trial that has its row has its terms, too.
+      // Write terms first, so that every trial on disk also has its terms on disk.
       if (terms.length > 0) await this.#terms.appendFile(encodeTerms(terms));
       await this.#trials.appendFile(this.#writer.encode(trials));
     } catch (error) {

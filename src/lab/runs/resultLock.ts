@@ -8,9 +8,9 @@ import { cannotWrite, isSystemError } from './folder';
 export type ResultKind = 'run' | 'sweep';
 
 /**
- * Keeps others from recording into a run or sweep, or deleting it. Reading and labelling need no lock.
+ * Locks a run or sweep against recording or deletion by others. Reading and labelling need no lock.
  *
- * @returns what `unlock` takes
+ * @returns the lock to pass to `unlock`
  * @throws LabError `busy` if the folder is locked, `no-such-run` if the folder is gone, `io`
  */
 export async function lockResult(folder: string, kind: ResultKind): Promise<string> {
@@ -29,7 +29,10 @@ export async function lockResult(folder: string, kind: ResultKind): Promise<stri
   );
 }
 
-/** A lock from another machine or container does not count, because its owner may have ended long ago. */
+/**
+ * Returns true if a running local process has locked the folder. Locks from another machine or container are ignored,
+ * because their owner may have exited long ago.
+ */
 export async function isBeingWritten(folder: string): Promise<boolean> {
   return (await locksIn(folder).catch(() => [])).some(({ owner }) => owner === 'running');
 }

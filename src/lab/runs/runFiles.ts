@@ -5,12 +5,12 @@ import type { Origin } from '../../shared/results/runs/run';
 import { plural } from '../../shared/basics/format';
 import { experimentSchema, type Experiment } from '../../shared/experiment/experiment';
 
-/** On what something was recorded. */
+/** Schema fields for the software versions and the machine on which a run or sweep was recorded. */
 export const recordedOnShape = {
   versions: z.object({
     raftLab: z.string(),
     node: z.string(),
-    /** Another system whose members were measured, with its version; absent: the lab's own nodes. */
+    /** Name and version of the external system measured. Undefined for built-in nodes. */
     system: z.string().transform(plainLine).optional(),
   }),
   host: z.object({
@@ -24,24 +24,24 @@ export const recordedOnShape = {
 };
 type RecordedOn = Pick<z.infer<z.ZodObject<typeof recordedOnShape>>, 'versions' | 'host'>;
 
-/** experiment.json: what was run, on what. `experiment` is resolved: every default is written out. */
+/** Schema of experiment.json: a run's experiment, with all defaults filled in, and the machine that ran it. */
 export const experimentFileSchema = z.object({
   format: z.literal(1),
   runId: z.string(),
   name: z.string().transform(plainLine),
-  /** UTC, ISO 8601. */
+  /** The run's start time in UTC, ISO 8601. */
   startedAt: z.iso.datetime(),
   seed: z.int(),
   experiment: experimentSchema,
-  /** Of an imported run: see `RunInfo`. */
+  /** Paths of the settings that an imported run's CSV did not record. */
   unknownSettings: z.array(z.string()).readonly().optional(),
   ...recordedOnShape,
 });
 export type ExperimentFile = z.infer<typeof experimentFileSchema>;
 
 /**
- * @param version of Raft Lab
- * @param system see `versions` in the file
+ * @param version Raft Lab's version
+ * @param system name and version of the external system measured, if any
  */
 export function experimentFileOf(
   runId: string,
@@ -61,7 +61,7 @@ export function experimentFileOf(
   };
 }
 
-/** Both as in `experimentFileOf`. */
+/** Describes this machine and the versions of Raft Lab, Node.js and the external `system` measured, if any. */
 export function recordedHere(version: string, system?: string): RecordedOn {
   const processors = cpus();
   return {

@@ -3,18 +3,18 @@ import { readTrials } from './readTrials';
 import type { ExperimentFile } from './runFiles';
 
 /**
- * A run as one JSON file: experiment.json with the summary (null before the first trial) and all trials. It comes in
- * pieces, so that a million trials are never in memory at once.
+ * Streams a run as one JSON document: experiment.json, the summary (null before the first trial) and all trials. The
+ * trials are never all in memory.
  *
- * @param trialsPath its trials.csv
- * @throws LabError `bad-file` when that cannot be read
+ * @param trialsPath path of the run's trials.csv
+ * @throws LabError `bad-file` if trials.csv cannot be read
  */
 export async function* runAsJson(
   file: ExperimentFile,
   summary: RunSummary | null,
   trialsPath: string,
 ): AsyncGenerator<string> {
-  // Its folder on this disk is private.
+  // Omit `runFolder` from the export: the local path is private.
   const head = JSON.stringify({ ...file, summary: summary && { ...summary, runFolder: null } }, null, 2);
   yield `${head.slice(0, head.lastIndexOf('\n'))},\n  "trials": [`;
   let separator = '\n    ';

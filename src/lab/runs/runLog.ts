@@ -11,12 +11,12 @@ import type { FinishedTrial } from '../trial/finishedTrial';
 import { expectedTrials, isEnough, stopRuleOf } from '../../shared/results/stopRule';
 import { SummaryBuilder } from '../trial/summary';
 
-/** The part of a run's recorder that is needed here. */
+/** The subset of `RunRecorder` that `RunLog` uses. */
 export type Recorder = Pick<RunRecorder, 'runId' | 'folder' | 'append' | 'finish' | 'discard'>;
 
-/** Takes a run's finished trials: writes them to disk, adds them to the summary and reports progress. */
+/** Collects a run's finished trials: writes them to disk, adds them to the summary and reports progress. */
 export class RunLog {
-  /** The run's start, monotonic ms. Times in records count from here. */
+  /** The run's start time, monotonic ms. Times in trial records are relative to it. */
   readonly originMs = monotonicMs();
   readonly #experiment: Experiment;
   readonly #recorder: Recorder;
@@ -25,7 +25,7 @@ export class RunLog {
   readonly #timeLimitMs: number;
   readonly #target: EarlyEnd['target'];
   #done = 0;
-  /** Starts with the first trial, so that starting the nodes does not count. */
+  /** Trial rate estimator. Null until the first trial finishes, so that node startup is not counted. */
   #pace: Pace | null = null;
 
   constructor(
@@ -54,8 +54,8 @@ export class RunLog {
   }
 
   /**
-   * Whether the run can end. A run with both a target and a precision needs both. Trials that were under way can make
-   * this false again.
+   * Whether the run has enough trials to end. A run with both a split-vote target and a precision must satisfy both.
+   * Trials still in flight can make the result false again.
    */
   get isEnough(): boolean {
     const { counted } = this.#builder;
@@ -81,10 +81,10 @@ export class RunLog {
   }
 
   /**
-   * Adds finished trials.
+   * Records finished trials and reports progress.
    *
-   * @param which `untilEnough` leaves out the trials that are not needed any more
-   * @throws LabError `io` when they cannot be written
+   * @param which `untilEnough` drops the remaining trials once the run has enough
+   * @throws LabError `io` if the trials cannot be written
    */
   async add(finished: readonly FinishedTrial[], which: 'all' | 'untilEnough' = 'all'): Promise<void> {
     let written: Promise<void> | undefined;
@@ -103,9 +103,9 @@ export class RunLog {
   }
 
   /**
-   * Ends the run. One that was stopped before its first trial leaves no folder.
+   * Ends the run and returns its summary. A run stopped before its first trial is deleted.
    *
-   * @param measured what is known of real nodes besides their trials; absent for a simulated run
+   * @param measured machine delays and safety check results of real nodes; omitted for a simulated run
    */
   async end(
     state: 'done' | 'stopped' | 'failed',
@@ -159,7 +159,7 @@ export class RunLog {
     });
   }
 
-  /** The run's number of trials: an estimate if a precision or a target ends the run. */
+  /** The run's expected total number of trials. Only an estimate if a stopping rule can end the run early. */
   get #total(): number {
     if (this.isEnough) return this.#done;
     const expected = this.#expectedTrials;
@@ -178,7 +178,7 @@ export class RunLog {
     return Math.min(trials, Math.max(inAll - target.trials, precision === null ? 0 : withoutTarget));
   }
 
-  /** Null while the rate is unknown, or a fast run is still adding clusters. */
+  /** Estimates the time for `trials` more trials. Null if the rate is unknown or a fast run is still ramping up. */
   #msFor(trials: number): number | null {
     if (this.#pace === null || (this.#experiment.fast === true && !this.#pace.isSteady)) return null;
     return this.#pace.msFor(trials);

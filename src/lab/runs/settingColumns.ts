@@ -4,24 +4,24 @@ import { nonDefaults } from '../../shared/settings/describe';
 import { SETTING_IDS, SETTINGS, type SettingId } from '../../shared/settings/settings';
 import type { ExperimentFile } from './runFiles';
 
-/** The columns of trials.csv that hold the run's settings and are no part of a trial's record. */
+/** The columns of trials.csv that hold run settings rather than fields of a trial record. */
 
-/** In the column `system`: the lab's own nodes. */
+/** Value of the `system` column for built-in nodes. */
 const OWN_SYSTEM = 'raft-lab';
-/** In the column `conditions`: neither conditions nor environment differ from their defaults. */
+/** Value of the `conditions` column when the conditions and the environment are the defaults. */
 export const DEFAULT_CONDITIONS_LABEL = 'default';
-/** Every row repeats the label, so it is shortened to this. */
+/** Maximum length of the `conditions` label, which is repeated in every CSV row. */
 const MAX_LABEL_LENGTH = 60;
 
 export interface SettingColumn {
   readonly name: string;
-  /** In an experiment file. */
+  /** Path of the setting in an experiment file, such as `cluster.durability`. */
   readonly path: string;
-  /** Null where the setting does not apply. */
+  /** Returns the column's value for an experiment, or null if the setting does not apply. */
   readonly of: (experiment: Experiment) => CsvValue;
 }
 
-/** Released files have durability before the other settings. */
+/** CSV columns for cluster settings. Durability comes first, to keep the column order of released versions. */
 const CLUSTER_COLUMNS = [...new Set<SettingId>(['durability', ...SETTING_IDS])].flatMap((id) => {
   const { rowColumn, path } = SETTINGS[id];
   return rowColumn === undefined ? [] : [{ ...rowColumn, path }];
@@ -50,19 +50,19 @@ export const SETTING_COLUMN_NAMES = [
 /** The settings that the column `conditions` summarises, by path. */
 export const SUMMARISED_SETTINGS = ['conditions', 'environment'];
 
-/** The settings that a trials CSV without these columns lacks, by path. */
+/** Paths of the settings that are unknown when a trials CSV has no setting columns. */
 export const SETTINGS_NOT_IN_RECORDS = [...VALUE_COLUMNS.map(({ path }) => path), ...SUMMARISED_SETTINGS];
 
-/** Without commas: rows without quotes are read several times faster. */
+/** Summarises the non-default conditions. Avoids commas, because unquoted CSV rows parse several times faster. */
 function conditionsLabel(experiment: Experiment): string {
   const label = nonDefaults(experiment).join(', ').replaceAll(', ', ' / ');
   if (label === '') return DEFAULT_CONDITIONS_LABEL;
   return label.length > MAX_LABEL_LENGTH ? `${label.slice(0, MAX_LABEL_LENGTH - 1)}…` : label;
 }
 
-/** The setting columns of a row, each after a comma. */
+/** The setting columns of a trials.csv row as CSV text, with a comma before each field. */
 export interface RowSettings {
-  /** Of the first row, which alone has the whole experiment: with measured delays that is tens of kilobytes. */
+  /** Setting fields of the first CSV row. Only this row holds the experiment's JSON, which can be tens of kilobytes. */
   readonly first: string;
   readonly later: string;
 }
@@ -71,7 +71,7 @@ export const WITHOUT_SETTINGS: RowSettings = { first: '', later: '' };
 
 export type RunSettings = Pick<ExperimentFile, 'experiment' | 'versions' | 'unknownSettings'>;
 
-/** Unknown settings are empty fields. */
+/** Encodes a run's setting columns for trials.csv. Unknown settings become empty fields. */
 export function rowSettings({ experiment, versions, unknownSettings = [] }: RunSettings): RowSettings {
   const values = REPEATED_COLUMNS.map(({ path, of }) =>
     unknownSettings.includes(path) ? null : of(experiment),
@@ -85,8 +85,8 @@ export function rowSettings({ experiment, versions, unknownSettings = [] }: RunS
 }
 
 /**
- * ASCII survives every encoding that a spreadsheet saves in. The name is left out, as an import has its file's; so are
- * the threads of a simulation, which writes the same bytes on any number of them.
+ * Serialises an experiment as ASCII-only JSON, which survives any encoding that a spreadsheet saves in. Omits the name,
+ * which an import takes from the file name, and a simulation's thread count, which must not change the output.
  */
 function asAsciiJson(experiment: Experiment): string {
   const concurrency = experiment.engine === 'simulation' ? undefined : experiment.concurrency;

@@ -8,23 +8,23 @@ import { RUN_FILES } from './folder';
 import { formatJson, readJson } from './jsonFile';
 import { writeWhole } from './wholeFile';
 
-/** summary.json: the statistics of a run that has ended, and how long its trials.csv was then. */
+/** Schema of summary.json: a finished run's statistics and the final size of its trials.csv. */
 const summaryFileSchema = z.object({
   ...runSummarySchema.shape,
-  /** Absent in runs from before it was written down. */
+  /** Final size of trials.csv in bytes. Undefined in runs recorded by older versions. */
   trialsBytes: z.int().optional(),
 });
 
 export interface StoredSummary {
   readonly summary: RunSummary;
-  /** Of trials.csv when it was whole; null where that is not known. */
+  /** Size of trials.csv in bytes when the run ended, or null if unknown. */
   readonly trialsBytes: number | null;
 }
 
 /**
  * Writes the summary of a run whose trials.csv is closed.
  *
- * @param runFolder where the run is once it is finished
+ * @param runFolder the run's final location, if it will be moved from `folder`
  * @throws LabError `io`
  */
 export async function writeSummary(
@@ -36,7 +36,7 @@ export async function writeSummary(
   await writeWhole(join(folder, RUN_FILES.summary), formatJson({ ...summary, runFolder, trialsBytes: size }));
 }
 
-/** `missing` for a run that has not ended, or whose lab was killed; `damaged` where the file cannot be read. */
+/** Reads summary.json. Returns `missing` if the run is unfinished or was killed, and `damaged` if unreadable. */
 export async function readSummary(
   folder: string,
   kind: ExperimentKind,
@@ -44,21 +44,27 @@ export async function readSummary(
   const stored = await readJson(join(folder, RUN_FILES.summary), summaryFileSchema);
   if (typeof stored === 'string') return stored;
   const { trialsBytes = null, ...summary } = stored;
-  // The folder may have moved since.
+  // The run's folder may have moved since the summary was written.
   return { summary: { ...asCountedToday(summary, kind), runFolder: folder }, trialsBytes };
 }
 
-/** Of trials that need no election. */
+/** Empty split-vote rates, for experiment kinds whose trials need no election. */
 const NO_SPLIT_RATES = { splitVoteRate: wilson(0, 0), firstTermSplitRate: wilson(0, 0) };
 
-/** Earlier versions counted split votes of trials that need no election, and measured commit latencies differently. */
+/**
+ * Upgrades a summary from an older version, which counted split votes in trials that need no election and computed
+ * commit latencies differently.
+ */
 function asCountedToday(summary: RunSummary, kind: ExperimentKind): RunSummary {
   const pooled = withPooledLatency(summary);
   if (KIND_TRAITS[kind].elects) return pooled;
   return { ...pooled, ...NO_SPLIT_RATES, cleanOnly: { ...pooled.cleanOnly, ...NO_SPLIT_RATES } };
 }
 
-/** Earlier versions wrote the median of the trials' own quantiles, which is another number; `startedOver` came with this one. */
+/**
+ * Clears the commit latencies of an old summary, recognised by its lack of `startedOver`. Old versions stored the
+ * median of per-trial quantiles, which is not comparable with pooled quantiles.
+ */
 function withPooledLatency(summary: RunSummary): RunSummary {
   if (summary.startedOver !== undefined || summary.clients === undefined) return summary;
   const forget = (clients: ClientStatistics): ClientStatistics => ({

@@ -2,7 +2,7 @@ import { csvRows, csvText } from '../../shared/basics/csv';
 import type { TermRecord } from '../../shared/results/trialRecord';
 import { CsvBuffer } from './csvBuffer';
 
-/** terms.csv: a row for each term of each trial, in the form of trials.csv. The lab never reads it; people do. */
+/** Columns of terms.csv, which has one row per term of each trial. The file is for users; Raft Lab never parses it. */
 
 const TERM_COLUMNS = [
   'run_id',
@@ -20,7 +20,7 @@ export const TERMS_HEADER = csvRows([TERM_COLUMNS]);
 
 const TYPICAL_ROW_BYTES = 100;
 
-/** Rows of one run. Candidates read `2 4`, votes `2>2 3>2 4>4` (voter>candidate). */
+/** Encodes terms of one run as CSV rows. Candidates are written as `2 4`, votes as `2>2 3>2 4>4` (voter>candidate). */
 export function encodeTerms(terms: readonly TermRecord[]): Buffer {
   const csv = new CsvBuffer(terms.length * TYPICAL_ROW_BYTES);
   const runId = Buffer.from(csvText(terms[0]?.runId ?? ''));

@@ -14,9 +14,9 @@ import type { TrialTrace } from '../../shared/results/trace';
 import { cannotWrite, isSystemError, runFolderOf } from './folder';
 import { writeWhole } from './wholeFile';
 
-/** The traces of a run on real nodes, one line of JSON a trial. */
+/** File that holds the traces of a run on real nodes, one JSON line per trial. */
 const TRACES_FILE = 'traces.jsonl';
-/** What may be written of one run: some 200 bytes a message, and a trial has a few hundred. */
+/** Size limit for one run's traces. A trial has a few hundred messages of about 200 bytes each. */
 const MOST_BYTES = 64 * 2 ** 20;
 const LINE_START = /^\{"trial":(\d+),/;
 
@@ -50,7 +50,7 @@ const traceSchema = z.object({
   ),
 }) satisfies z.ZodType<TrialTrace>;
 
-/** Writes a run's traces beside its trials, until they take too much room. No file stays open between them. */
+/** Appends traces to a file in the run's folder, up to a size limit. The file is closed between writes. */
 export class TraceRecorder {
   readonly #folder: string;
   readonly #mostBytes: number;
@@ -64,10 +64,10 @@ export class TraceRecorder {
   }
 
   /**
-   * Goes on behind the traces that are there.
+   * Creates a recorder that appends to any existing traces.
    *
-   * @param folder the run's, which need not be there before the first trace
-   * @throws LabError `io` when it cannot be read
+   * @param folder the run's folder, which is created on the first write if missing
+   * @throws LabError `io` if the folder cannot be read
    */
   static async open(folder: string, mostBytes = MOST_BYTES): Promise<TraceRecorder> {
     try {
@@ -77,12 +77,12 @@ export class TraceRecorder {
     }
   }
 
-  /** False when no more may be written. */
+  /** Whether the trace file is still below its size limit. */
   get hasRoom(): boolean {
     return this.#bytes < this.#mostBytes;
   }
 
-  /** Resolves when the system has it. @throws LabError `io` */
+  /** Appends a trace unless the size limit is reached. Resolves once it is written. @throws LabError `io` */
   append(trace: TrialTrace): Promise<void> {
     if (!this.hasRoom) return this.#lastWrite;
     const line = `${JSON.stringify({ trial: trace.record.trial, ...trace })}\n`;
@@ -98,13 +98,13 @@ export class TraceRecorder {
     return this.#lastWrite;
   }
 
-  /** Resolves when all is written. @throws LabError `io` */
+  /** Waits for all pending writes. @throws LabError `io` */
   async close(): Promise<void> {
     await this.#lastWrite;
   }
 }
 
-/** 0 where there is none. */
+/** Returns a file's size in bytes, or 0 if it does not exist. */
 async function sizeOf(path: string): Promise<number> {
   return stat(path).then(
     ({ size }) => size,
@@ -116,8 +116,8 @@ async function sizeOf(path: string): Promise<number> {
 }
 
 /**
- * Leaves of a run's traces those of trials below `trials`: what was written of later ones is of trials that will be
- * run again, and the last line may be half a line.
+ * Keeps only the traces of trials numbered below `trials`, because later trials will be rerun. Also drops a partly
+ * written last line.
  *
  * @throws LabError `io`
  */
@@ -139,9 +139,9 @@ export async function cutTraces(folder: string, trials: number): Promise<void> {
 }
 
 /**
- * The trace of one trial that real nodes ran.
+ * Loads the saved trace of a trial that ran on real nodes.
  *
- * @throws LabError `no-such-run` when none of that trial was kept, `bad-file` when the file is damaged
+ * @throws LabError `no-such-run` if the trial has no saved trace, `bad-file` if the file is damaged
  */
 export async function loadTrace(runsFolder: string, runId: string, trial: number): Promise<TrialTrace> {
   const path = join(runFolderOf(runsFolder, runId), TRACES_FILE);

@@ -7,16 +7,16 @@ import { cannotWrite, isSystemError, isThere } from './folder';
 import { openRun } from './openRun';
 import { isBeingWritten, lockResult, type ResultKind } from './resultLock';
 
-/** Beside the runs, or the sweeps. */
+/** Name of the trash folder inside the runs folder or the sweeps folder. */
 export const TRASH = '.trash';
-/** What was deleted can be taken back for so long. */
+/** How long a deleted run or sweep can be restored from the trash, ms. */
 const KEPT_MS = 7 * 24 * 3_600_000;
 const TOKEN = /^(?<name>[A-Za-z0-9][A-Za-z0-9._-]*)~(?<deletedMs>\d+)$/;
 
 /**
- * Moves a run to the trash, a folder beside the runs that is emptied of what was deleted more than a week ago.
+ * Moves a run to the trash, where it is kept for a week.
  *
- * @returns what `restoreRun` takes
+ * @returns the undo token for `restoreRun`
  * @throws LabError `no-such-run`, `busy` while the run is being measured, `io`
  */
 export async function deleteRun(runsFolder: string, runId: string, nowMs = Date.now()): Promise<string> {
@@ -25,27 +25,27 @@ export async function deleteRun(runsFolder: string, runId: string, nowMs = Date.
 }
 
 /**
- * Takes a run back from the trash.
+ * Restores a deleted run from the trash.
  *
- * @throws LabError `no-such-run` when it is not there any more, `io`
+ * @throws LabError `no-such-run` if the run is no longer in the trash, `io`
  */
 export async function restoreRun(runsFolder: string, undoToken: string): Promise<void> {
   await takeFromTrash(runsFolder, undoToken, 'run');
 }
 
-/** Moves take turns, so that a repeated deletion finds the folder gone instead of locked. */
+/** Serialises moves to the trash, so that a repeated deletion finds the folder gone instead of locked. */
 let lastMove: Promise<unknown> = Promise.resolve();
 
-/** What a folder is called in the trash. */
+/** Returns a deleted folder's name in the trash, which is also its undo token. */
 export function trashTokenOf(name: string, deletedMs: number): string {
   return `${name}~${deletedMs}`;
 }
 
 /**
- * Moves a folder into the trash of the one that it is in.
+ * Moves the folder `name` from `parent` into the trash inside `parent`.
  *
- * @returns what `takeFromTrash` takes
- * @throws LabError `no-such-run` when another process was faster, `busy` if the folder is locked, `io`
+ * @returns the undo token for `takeFromTrash`
+ * @throws LabError `no-such-run` if another process deleted the folder first, `busy` if it is locked, `io`
  */
 export async function moveToTrash(
   parent: string,
@@ -66,18 +66,18 @@ export async function moveToTrash(
   });
   lastMove = move.catch(() => undefined);
   const undoToken = await move;
-  // The lock has moved with the folder, as has the file of any lab that tried to lock at that moment.
+  // Remove the lock files that moved with the folder: ours, and those of processes that were trying to lock it.
   for (const { path } of await locksIn(join(trash, undoToken)).catch(() => [])) await unlock(path);
-  // What cannot be removed for good now is tried again with the next deletion.
+  // Ignore failures to empty the trash: the next deletion retries.
   await emptyTrash(parent, nowMs).catch(() => undefined);
   return undoToken;
 }
 
-/** Of two of one name that are deleted in the same millisecond, the second counts as deleted in the next. */
+/** Moves a folder into the trash and returns its undo token. On a name collision, adds 1 ms to the token's time. */
 async function renamedInto(trash: string, folder: string, name: string, nowMs: number): Promise<string> {
   for (let deletedMs = nowMs; ; deletedMs += 1) {
     const undoToken = trashTokenOf(name, deletedMs);
-    // Windows reports a name that is taken as it does a folder that is in use.
+    // Check first, because Windows gives the same error for an existing name as for a folder in use.
     if (await isThere(join(trash, undoToken))) continue;
     try {
       await renameFile(folder, join(trash, undoToken));
@@ -103,7 +103,7 @@ export async function takeFromTrash(parent: string, undoToken: string, kind: Res
   }
 }
 
-/** Removes for good what was deleted more than a week ago. An import that was suspended for that long is kept. */
+/** Permanently removes trash older than a week. Keeps locked folders, such as that of a suspended import. */
 export async function emptyTrash(runsFolder: string, nowMs = Date.now()): Promise<void> {
   const names = await readdir(join(runsFolder, TRASH)).catch(() => []);
   const old = names.filter((name) => {

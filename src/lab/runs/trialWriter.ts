@@ -6,7 +6,7 @@ import type { RowSettings } from './settingColumns';
 
 const TYPICAL_ROW_BYTES = 320;
 
-/** The fields that all trials of a run share, encoded. */
+/** Pre-encoded CSV fields that are the same in all trials of a run. */
 interface SharedFields {
   readonly runId: Buffer;
   readonly cluster: Buffer;
@@ -27,7 +27,7 @@ export class TrialWriter {
     this.#laterSettings = Buffer.from(later);
   }
 
-  /** The next rows of the file. */
+  /** Encodes trials as the next rows of trials.csv. */
   encode(trials: readonly TrialRecord[]): Buffer {
     const csv = new CsvBuffer(trials.length * TYPICAL_ROW_BYTES);
     for (const trial of trials) {

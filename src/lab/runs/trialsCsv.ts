@@ -24,9 +24,9 @@ import {
 import { SETTING_COLUMN_NAMES } from './settingColumns';
 
 /**
- * trials.csv: RFC 4180 with one header line, units in the names, an empty field for what does not
- * apply, and times to the microsecond. It opens in a spreadsheet and in pandas without help.
- * Its columns are in shared/results/trialColumns.ts and settingColumns.ts.
+ * trials.csv follows RFC 4180, with one header line, units in the column names, empty fields for values that do not
+ * apply, and times rounded to the microsecond. Spreadsheets and pandas open it with default options. Its columns are
+ * defined in shared/results/trialColumns.ts and settingColumns.ts.
  */
 
 type TimeField = Extract<TrialField, `${string}Ms`>;
@@ -37,7 +37,7 @@ function isTimeField(field: TrialField): field is TimeField {
 
 const TIME_FIELDS = TRIAL_COLUMNS.map(({ field }) => field).filter(isTimeField);
 
-/** The trial as readers of trials.csv will have it: its times to the microsecond. */
+/** Returns a copy of the trial with its times rounded to the microsecond, as in trials.csv. */
 export function asWritten(trial: TrialRecord): TrialRecord {
   const written = { ...trial };
   for (const field of TIME_FIELDS) {
@@ -49,7 +49,7 @@ export function asWritten(trial: TrialRecord): TrialRecord {
 
 const RECORD_COLUMN_NAMES = TRIAL_COLUMNS.map(({ name }) => name);
 
-/** Columns that were added after the settings had been released follow them, so that no column changes its place. */
+/** Index of the first setting column in trials.csv. Newer trial columns follow the settings, so no column moves. */
 export const SETTINGS_FROM_COLUMN = RECORD_COLUMN_NAMES.indexOf(columnOf('addedDelayMs'));
 export const TRIALS_COLUMN_NAMES = [
   ...RECORD_COLUMN_NAMES.toSpliced(SETTINGS_FROM_COLUMN, 0, ...SETTING_COLUMN_NAMES),
@@ -57,54 +57,54 @@ export const TRIALS_COLUMN_NAMES = [
 ];
 
 export const TRIALS_HEADER = csvRows([TRIALS_COLUMN_NAMES]);
-/** The header of rows that are written `WITHOUT_SETTINGS`. */
+/** CSV header for trial rows written without the setting columns. */
 export const RECORDS_HEADER = csvRows([[...RECORD_COLUMN_NAMES, SPLIT_VOTE_COLUMN]]);
 
-/** The fields of the setting columns that are not empty, by column, each with the first line that has it. */
+/** Non-empty values of a CSV's setting columns by column name, each with the line where it first appears. */
 export type SettingFields = ReadonlyMap<string, { readonly text: string; readonly line: number }>;
 
 /**
- * Reads trials.csv. Columns are found by their names; further ones are ignored. A last line without a line break is
- * half a row that a crash left, and is dropped.
+ * Parses the text of a trials.csv. Columns are matched by name, and unknown columns are ignored. A last line without a
+ * line break is a partial row left by a crash, and is dropped.
  *
- * @throws LabError `bad-file` with the line and the column that cannot be read
+ * @throws LabError `bad-file` with the line and column that cannot be parsed
  */
 export function parseTrials(text: string): TrialRecord[] {
   const reader = new TrialReader();
   return reader.read(text.slice(0, text.lastIndexOf('\n') + 1));
 }
 
-/** The columns without which a file is no trials CSV, as far as its header line lacks them. */
+/** Returns the required trials.csv columns that are missing from a header line. */
 export function missingColumns(headerLine: string): string[] {
   const header = columnNames(quotedRows(headerLine)[0] ?? []);
   const lacks = trialRecordSchema.safeParse({}).error?.issues ?? [];
   return lacks.map(({ path }) => columnOf(String(path[0]))).filter((column) => !header.includes(column));
 }
 
-/** Reads the lines of one trials.csv as they come, the header first. */
+/** Incremental parser for the lines of one trials.csv, starting with the header. */
 export class TrialReader {
-  /** What each column is; undefined where it is none of ours. Null before the header. */
+  /** Trial column at each CSV position, or undefined for other columns. Null until the header is read. */
   #places: readonly (TrialColumn | undefined)[] | null = null;
   #header: readonly string[] = [];
   readonly #settings = new Map<string, { text: string; line: number }>();
   #conflict: LabError | null = null;
   readonly #check: (trial: TrialRecord, line: number) => void;
-  /** Of the line that is read next, from 1. */
+  /** Number of the next line to read, starting at 1. */
   #line = 1;
-  /** The row before, field by field, and its trial: most of a row is the same again, and is not read again. */
+  /** Field texts of the previous row. Most fields repeat from row to row and are not parsed again. */
   readonly #texts: string[] = [];
   #last: TrialRecord | null = null;
-  /** Of the row that is being read, the fields that are not as before. */
+  /** Parsed values of the current row's fields that differ from the previous row. */
   readonly #changed = new Map<TrialField, unknown>();
 
-  /** @param check called with each trial and its line, from 1 */
+  /** @param check called with each parsed trial and its 1-based line number */
   constructor(check: (trial: TrialRecord, line: number) => void = () => undefined) {
     this.#check = check;
   }
 
   /**
-   * Of the rows read so far.
-   * @throws LabError `bad-file` when they have different settings
+   * Returns the setting values in the rows read so far.
+   * @throws LabError `bad-file` if the rows have conflicting settings
    */
   settingFields(): SettingFields {
     if (this.#conflict !== null) throw this.#conflict;
@@ -112,8 +112,10 @@ export class TrialReader {
   }
 
   /**
-   * @param text whole lines
-   * @throws LabError `bad-file` as `parseTrials`
+   * Parses the next lines of the CSV file into trials.
+   *
+   * @param text complete lines only
+   * @throws LabError `bad-file` with the line and column that cannot be parsed
    */
   read(text: string): TrialRecord[] {
     const trials: TrialRecord[] = [];
@@ -199,7 +201,7 @@ export class TrialReader {
   }
 }
 
-/** The trial with other values in some of its fields, each checked as the schema has it. */
+/** Returns a copy of `last` with the changed fields applied, each validated against the trial schema. */
 function withChanges(
   last: TrialRecord,
   changed: ReadonlyMap<TrialField, unknown>,
@@ -208,7 +210,7 @@ function withChanges(
   const trial = { ...last };
   const others: Partial<Record<TrialField, TrialValue>> = {};
   for (const [field, value] of changed) {
-    // Most of what changes is a time, and any number is one.
+    // Fast path: most changed fields are times, and any finite number is a valid time.
     if (isTimeField(field) && typeof value === 'number' && Number.isFinite(value)) trial[field] = value;
     else {
       const schema: z.ZodType<TrialValue> = trialRecordSchema.shape[field];
@@ -225,7 +227,7 @@ function placesIn(header: readonly string[]): (TrialColumn | undefined)[] {
   );
 }
 
-/** What a field says; null where it is empty. What cannot be read stays text, and the column's schema refuses it. */
+/** Parses a CSV field by its column's type. Invalid input is returned as text, for the schema to reject. */
 function valueIn({ holds, mayBeEmpty }: TrialColumn, text: string): unknown {
   if (holds === 'text' || holds === 'word') {
     const written = holds === 'word' ? text.trim() : text;
@@ -234,9 +236,9 @@ function valueIn({ holds, mayBeEmpty }: TrialColumn, text: string): unknown {
   return plainValue(text);
 }
 
-/** A field as a number or a boolean where it is one; null where it is blank. */
+/** Parses a CSV field as a number or boolean if possible, and otherwise returns the text. Null if blank. */
 export function plainValue(text: string): CsvValue {
-  // `Number` makes 0 of blanks: a downtime that is not known would be none.
+  // `Number` converts blank text to 0, which would turn an unknown downtime into zero downtime.
   if (text.trim() === '') return null;
   if (text === 'true' || text === 'false') return text === 'true';
   const number = Number(text);

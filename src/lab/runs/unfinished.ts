@@ -7,17 +7,17 @@ import { cannotWrite, isThere, madeFresh, removeRunFolder, runIdOf, type NewRunF
 import { lockResult } from './resultLock';
 import { trashTokenOf, TRASH } from './trash';
 
-/** A run's folder that no list shows until it is finished. */
+/** A run folder that is hidden from the run list until `finish` is called. */
 export interface UnfinishedRun extends NewRunFolder {
-  /** Puts it among the runs. @throws LabError `io` */
+  /** Moves the finished run into the runs folder. @throws LabError `io` */
   finish(): Promise<void>;
-  /** Removes it. */
+  /** Deletes the unfinished run's folder. */
   discard(): Promise<void>;
 }
 
 /**
- * Makes the folder of a run that is worth nothing until it is whole. It grows in the trash: what a killed lab leaves
- * there is thrown away with the rest.
+ * Creates the folder for a run that must not be listed until it is complete. The folder starts in the trash, so that
+ * the leftovers of a killed process are removed when the trash is emptied.
  *
  * @throws LabError `io`
  */
@@ -28,7 +28,8 @@ export async function beginUnfinished(
 ): Promise<UnfinishedRun> {
   const trash = join(runsFolder, TRASH);
   const wanted = runIdOf(startedAt, name);
-  // Run ids know no milliseconds: two of one second must not get the same.
+  // Truncate to the second, as run ids do, so that two runs with the same id collide in the trash and one is
+  // renumbered.
   const second = new Date(startedAt).setMilliseconds(0);
   try {
     await mkdir(trash, { recursive: true });

@@ -6,11 +6,11 @@ import { SETTINGS_FROM_COLUMN, TrialReader, TRIALS_COLUMN_NAMES, TRIALS_HEADER }
 import { TrialWriter } from './trialWriter';
 import { writeWhole } from './wholeFile';
 
-/** Takes the next whole rows of a file. */
+/** Converts the next complete rows of a trials.csv to the current columns. */
 type Upgrade = (rows: string) => string | Uint8Array;
 
 /**
- * The whole rows of a stored trials.csv of any version, with the columns of `TRIALS_HEADER` and without a header.
+ * Streams the complete rows of a trials.csv of any version, converted to the current columns. Omits the header.
  *
  * @throws LabError `bad-file`
  */
@@ -23,7 +23,7 @@ export async function* upgradedRows(path: string, run: RunSettings): AsyncGenera
   }
 }
 
-/** As `upgradedRows`, with the header. */
+/** Streams a trials.csv of any version, converted to the current columns and including the header. */
 export async function* upgradedTrials(path: string, run: RunSettings): AsyncGenerator<string | Uint8Array> {
   yield TRIALS_HEADER;
   yield* upgradedRows(path, run);
@@ -34,7 +34,7 @@ export async function needsUpgrade(path: string): Promise<boolean> {
   return false;
 }
 
-/** Replaces the file atomically. @throws LabError `io` */
+/** Atomically rewrites a trials.csv with the current columns. @throws LabError `io` */
 export async function upgradeTrialsFile(path: string, run: RunSettings): Promise<void> {
   await writeWhole(path, upgradedTrials(path, run));
 }
@@ -49,7 +49,7 @@ function upgradeFrom(header: string, settings: RowSettings): Upgrade {
   return (rows) => writer.encode(reader.read(rows));
 }
 
-/** The fields between the end of an older row and `split_vote`; null if the row must be written again. */
+/** Returns the CSV fields to append to an old-format row before `split_vote`, or null if rows must be re-encoded. */
 function missingFields(names: readonly string[], settings: RowSettings): RowSettings | null {
   if (
     names.length >= TRIALS_COLUMN_NAMES.length ||

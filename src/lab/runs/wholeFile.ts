@@ -5,7 +5,7 @@ import { removePath, renameFile } from '../../node/storage/busyFiles';
 import { cannotWrite } from './folder';
 
 /**
- * Writes a file whole or not at all: a reader never sees half of it, and what was there before stays when it fails.
+ * Writes a file atomically: readers never see a partial file, and the old content survives a failure.
  *
  * @throws LabError `io`
  */
@@ -14,13 +14,13 @@ export async function writeWhole(
   content: string | readonly (string | Uint8Array)[] | AsyncIterable<string | Uint8Array>,
   mode = 0o666,
 ): Promise<void> {
-  // A name of its own: a window and a terminal may write at once.
+  // Use a unique temporary name: the app and the CLI may write the same file concurrently.
   const part = join(dirname(path), `${randomUUID()}.part`);
   try {
     await writeFile(part, content, { mode });
     await renameFile(part, path);
   } catch (error) {
-    // Half a file on a full disk takes the room that the rest needs.
+    // Remove the partial file, which wastes space on a disk that may be full.
     await removePath(part).catch(() => undefined);
     throw cannotWrite(path, error);
   }
