@@ -111,7 +111,7 @@ export async function perform(cluster: Cluster, action: Action): Promise<void> {
   }
 }
 
-/** The cluster as the rules see it now. */
+/** Returns a view of the cluster's current state for checking whether a fault is possible. */
 export function ruledCluster({ servers, members, membership, network }: Cluster): RuledCluster {
   return {
     servers,
@@ -128,7 +128,7 @@ function requireLeader({ members: { leader } }: Cluster): NodeId {
   return leader;
 }
 
-/** Attributes the next election to a request, unless the leader outlasts it by an election timeout. */
+/** Attributes the next election to the request `what`, unless the leader still leads an election timeout later. */
 function expectElection(cluster: Cluster, what: string): void {
   const { leader } = cluster.members;
   if (leader === null || !cluster.reachesMajority(leader)) return;

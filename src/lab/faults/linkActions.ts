@@ -12,8 +12,8 @@ import {
 } from '../cluster/linkFaults';
 
 /**
- * Faults of links. Each takes effect on all nodes at the same moment: at `atMs`, which must be `LEAD_MS` ahead, or as
- * soon as possible.
+ * Cuts all links of a node. The change takes effect on all nodes simultaneously: at `atMs`, which must be at least
+ * `LEAD_MS` in the future, or by default as soon as possible.
  */
 
 export async function isolate(cluster: Cluster, node: NodeId, atMs?: number): Promise<void> {
@@ -117,7 +117,7 @@ interface LinkChange {
   readonly text: string;
   readonly marker: string;
   readonly action?: 'isolate' | 'rejoin';
-  /** What costs a leader its majority, in words: "the partition"; null when nothing does. */
+  /** Label for the change if it cuts the leader off from a majority, such as "the partition". Null if it cannot. */
   readonly cause: string | null;
   readonly atMs?: number | undefined;
 }

@@ -5,12 +5,12 @@ import type { MembershipChange } from '../cluster/clusterMembership';
 import { titleOf } from './processActions';
 
 /**
- * A leader may have a change in its log although no majority confirms it, and may commit it at any later time. So a
- * change is never given up: it is pending until it is committed. Each function here resolves when its change is
- * complete, or when a warning has said that it is still pending.
+ * A leader may hold an unconfirmed membership change in its log and commit it at any later time, so a change is never
+ * abandoned: it stays pending until committed. Adding or removing a node resolves when the change completes, or after a
+ * warning that it is still pending.
  */
 
-/** The leader is asked again this often, ms: it may have changed, or another change may be in flight. */
+/** Retry interval for a membership request, ms. The leader may have changed, or another change may be in flight. */
 const ASK_EVERY_MS = 50;
 const WARN_AFTER_MS = 10_000;
 
@@ -32,7 +32,7 @@ export async function addNode(cluster: Cluster, id: NodeId): Promise<void> {
   });
 }
 
-/** Has the leader remove a node, also one that has crashed, and ends its process. A leader hands over first. */
+/** Removes a node, even a crashed one, from the cluster and stops its process. A leader transfers leadership first. */
 export async function removeNode(cluster: Cluster, id: NodeId): Promise<void> {
   const node = cluster.members.require(id);
   report(cluster, id, `${titleOf(cluster, id)} is being removed from the cluster`, 'remove');
@@ -80,7 +80,7 @@ async function whilePending(
   });
 }
 
-/** @throws LabError `not-running` when the cluster stops before */
+/** @throws LabError `not-running` if the cluster stops before the membership change is committed */
 async function untilCommitted(cluster: Cluster, server: NodeId, change: MembershipChange): Promise<void> {
   const isCommitted = (): boolean => cluster.membership.isCommitted(server, change);
   while (!isCommitted()) {
@@ -91,7 +91,7 @@ async function untilCommitted(cluster: Cluster, server: NodeId, change: Membersh
   }
 }
 
-/** Resolves as soon as that holds after a node's report, or when the time is over. */
+/** Waits until `holds` returns true, checking on every cluster state change, or until `withinMs` has elapsed. */
 async function until(cluster: Cluster, holds: () => boolean, withinMs: number): Promise<void> {
   if (holds()) return;
   await new Promise<void>((resolve) => {

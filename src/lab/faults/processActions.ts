@@ -9,11 +9,11 @@ import { asClause, inSeries } from '../../shared/basics/format';
 import type { Dropped, DropPlan } from '../../shared/cluster/control/hosted';
 
 /**
- * Faults of processes. Each takes effect before the function returns; the promise resolves when its consequences are
- * over. rules.ts says when they are possible.
+ * Process faults. Each fault takes effect before its function returns, and the promise resolves when the fault is
+ * complete. rules.ts decides when a fault is possible.
  */
 
-/** SIGKILL, or the drop of a hosted node's instance. Resolves when the node has ended. */
+/** Crashes a node with SIGKILL, or by dropping its instance if it shares a host process. Resolves when it has ended. */
 export async function crash(cluster: Cluster, id: NodeId): Promise<void> {
   const node = cluster.members.require(id);
   const title = titleOf(cluster, id);
@@ -24,7 +24,7 @@ export async function crash(cluster: Cluster, id: NodeId): Promise<void> {
   await gone;
 }
 
-/** Crashes the hosted leader. @returns null when the node ended for another reason */
+/** Crashes a leader that runs in a shared host process. Returns null if the node ended for another reason. */
 export async function dropLeader(cluster: Cluster, id: NodeId, plan: DropPlan): Promise<Dropped | null> {
   const title = titleOf(cluster, id);
   const dropped = await cluster.members.require(id).drop(plan);
@@ -49,13 +49,13 @@ function reportCrash(
   });
 }
 
-/** Starts a new process with the node's log and port. Resolves when the node takes part. */
+/** Restarts a crashed node with its existing log and port. Resolves when the node has rejoined the cluster. */
 export async function restart(cluster: Cluster, id: NodeId): Promise<void> {
   const who = nodeLetter(id);
   const { currentTerm, lastLogIndex, tornBytes } = await cluster.startNode(id);
   const entries = lastLogIndex === 1 ? '1 entry' : `${lastLogIndex} entries`;
   const torn = tornBytes > 0 ? `; a torn write of ${tornBytes} bytes was truncated` : '';
-  // Members of other systems do not tell of their entries.
+  // Only built-in nodes report their log length; external systems do not.
   const found = cluster.system === undefined ? `, ${entries}${torn}` : '';
   cluster.events.report({
     kind: 'fault',
@@ -67,10 +67,10 @@ export async function restart(cluster: Cluster, id: NodeId): Promise<void> {
 }
 
 /**
- * Crashes the node if it runs, and starts it with an empty disk. It forgets its term, its vote and its log, so it may
- * vote twice in a term (§5.1), and committed entries may be lost. Resolves when the node takes part.
+ * Crashes the node if it is running, and restarts it with an empty disk. The node loses its term, vote and log, so it
+ * may vote twice in a term (§5.1), and committed entries may be lost. Resolves when the node is running again.
  *
- * @throws LabError `bad-argument` when nodes have no disks, or when the node is started by another request meanwhile
+ * @throws LabError `bad-argument` if durability is `memory`, or if another request restarts the node meanwhile
  */
 export async function wipe(cluster: Cluster, id: NodeId): Promise<void> {
   const who = nodeLetter(id);
@@ -109,17 +109,21 @@ export async function crashTogether(cluster: Cluster, ids: readonly NodeId[]): P
   await Promise.all(gone);
 }
 
-/** Crashed nodes that have a new process, have read their logs and wait for their start. */
+/** Restarted nodes that have read their logs and are waiting for a signal to start simultaneously. */
 export interface RecoveredNodes {
-  /** The highest term on their disks. */
+  /** The highest term that any of the recovered nodes read from disk. */
   readonly term: number;
-  /** All of them take part from now on. */
+  /** Starts all the recovered nodes simultaneously and reports the event. */
   start(): void;
-  /** Lets nodes that still wait take part. Call it in any case: `start` may not have happened. */
+  /** Starts any recovered nodes that are still waiting. Always call it for cleanup, in case `start` was not called. */
   release(): void;
 }
 
-/** @throws LabError `node-failed` when a node cannot recover; the others take part then */
+/**
+ * Restarts crashed nodes and holds them after they have read their logs.
+ *
+ * @throws LabError `node-failed` if a node cannot recover; the other nodes are then started
+ */
 export async function recoverTogether(cluster: Cluster, ids: readonly NodeId[]): Promise<RecoveredNodes> {
   const release = (): void => {
     for (const id of ids) if (cluster.members.require(id).process === 'starting') cluster.joinNode(id);
@@ -147,7 +151,7 @@ export async function recoverTogether(cluster: Cluster, ids: readonly NodeId[]):
   };
 }
 
-/** @throws LabError `node-failed`. It is also reported, as only one of several errors can be thrown. */
+/** @throws LabError `node-failed`, also reported as a warning because only one of several nodes' errors is rethrown */
 async function recover(cluster: Cluster, id: NodeId): Promise<Recovered> {
   try {
     return await cluster.recoverNode(id);
@@ -164,8 +168,8 @@ export async function restartAll(cluster: Cluster): Promise<void> {
 }
 
 /**
- * The node neither receives nor sends anything until it resumes.
- * @throws LabError `unsupported` as `requirePausable`
+ * Pauses a node, which then neither receives nor sends anything until it resumes.
+ * @throws LabError `unsupported` if the cluster's nodes cannot be paused
  */
 export function pause(cluster: Cluster, id: NodeId): void {
   requirePausable(cluster.system);
@@ -203,7 +207,7 @@ function hasCrashed(cluster: Cluster, id: NodeId): boolean {
   return cluster.members.require(id).process === 'crashed';
 }
 
-/** "A, the leader of term 41," or just "A". */
+/** Names a node for an event message: "A, the leader of term 41," for a leader, otherwise "A". */
 export function titleOf(cluster: Cluster, id: NodeId): string {
   const { leads, status } = cluster.members.require(id);
   return leads ? `${nodeLetter(id)}, the leader of term ${status.currentTerm},` : nodeLetter(id);

@@ -10,14 +10,14 @@ import type { Cluster } from '../cluster/cluster';
 import { LEAD_MS } from '../cluster/network';
 import type { Change } from '../cluster/settingsChange';
 
-/** Changes of a running cluster that its settings do not cover. */
+/** Runtime changes to a cluster that the cluster settings do not cover. */
 
-/** Sets one node's own timeout range; null: the cluster's. Resolves once it has taken effect. */
+/** Overrides one node's election timeout range, or clears the override if null. Resolves once it has taken effect. */
 export async function setOwnRange(cluster: Cluster, id: NodeId, range: TimeoutRange | null): Promise<void> {
   await sendTiming(cluster, [id], id, cluster.tuning.setOwnRange(id, range));
 }
 
-/** Sets the range from which candidates draw their timeouts; null: the same range as followers. */
+/** Sets the election timeout range for candidates. With null, candidates use the same range as followers. */
 export async function setCandidateRange(cluster: Cluster, range: TimeoutRange | null): Promise<void> {
   await sendTiming(cluster, cluster.servers, null, cluster.tuning.setCandidateRange(range));
 }
@@ -35,7 +35,7 @@ async function sendTiming(
   await sleepUntil(applyAtMs);
 }
 
-/** Sets bursts of loss on every link; null: none. Resolves once they have taken effect. */
+/** Sets burst loss on every link, or disables it if null. Resolves once the change has taken effect. */
 export async function setLossBursts(cluster: Cluster, bursts: LossBursts | null): Promise<void> {
   const applyAtMs = cluster.network.setLossBursts(bursts);
   const change =
@@ -46,7 +46,7 @@ export async function setLossBursts(cluster: Cluster, bursts: LossBursts | null)
   await sleepUntil(applyAtMs);
 }
 
-/** Sets how long a durable write takes at least, on every node without a delay of its own. */
+/** Sets the minimum duration of a durable write on every node that has no per-node override. */
 export function setPersist(cluster: Cluster, delay: Distribution): void {
   requireSlowDisks(cluster);
   const change = cluster.disks.setDelay(delay);
@@ -54,7 +54,7 @@ export function setPersist(cluster: Cluster, delay: Distribution): void {
   cluster.events.report({ kind: 'retune', node: null, ...change });
 }
 
-/** Sets one node's own delay, which survives restarts; null: the others' delay. */
+/** Overrides one node's disk write delay, or clears the override if null. The override survives restarts. */
 export function setOwnPersist(cluster: Cluster, id: NodeId, delay: Distribution | null): void {
   requireSlowDisks(cluster);
   const change = cluster.disks.setOwnDelay(id, delay);

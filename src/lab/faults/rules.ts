@@ -12,14 +12,14 @@ import { NOBODY_LEADS } from '../cluster/sendCommand';
 
 /** Decides whether a fault is possible. Real nodes, simulated trials and scenarios all follow these rules. */
 
-/** What the rules know of a cluster, real or virtual. */
+/** The state of a real or simulated cluster that determines whether a fault is possible. */
 export interface RuledCluster {
-  /** Ascending, without those that were removed. */
+  /** Ids of the cluster's servers in ascending order, excluding removed servers. */
   readonly servers: readonly NodeId[];
-  /** The highest id so far, also of a node that was removed. */
+  /** The highest node id used so far, including removed nodes. */
   readonly lastId: NodeId;
   readonly processOf: (node: NodeId) => ProcessState;
-  /** The running leader of the highest term. */
+  /** The running leader with the highest term, or null if there is none. */
   readonly leader: NodeId | null;
   readonly membership: Pick<ClusterMembership, 'voters' | 'pending'>;
   readonly links: LinkFaults;
@@ -33,7 +33,7 @@ const CODES: Partial<Record<SkipReason, LabErrorCode>> = {
   noMajority: 'not-leader',
 };
 
-/** Why a fault is impossible. Nothing was done to the cluster. */
+/** Error for a fault that is impossible in the cluster's current state. The cluster is left unchanged. */
 export class ImpossibleFault extends LabError {
   constructor(
     readonly reason: SkipReason,
@@ -45,7 +45,7 @@ export class ImpossibleFault extends LabError {
 
 type Verdict = ImpossibleFault | null;
 
-/** Null where the fault is possible now. */
+/** Returns the reason why the action is impossible in the cluster's current state, or null if it is possible. */
 export function whyImpossible(action: RuledAction, cluster: RuledCluster): Verdict {
   const absent = nodesOf(action).find((node) => !cluster.servers.includes(node));
   if (absent !== undefined) return new ImpossibleFault('absent', noSuchNode(absent, cluster.servers));
@@ -125,7 +125,7 @@ export function whyImpossible(action: RuledAction, cluster: RuledCluster): Verdi
   }
 }
 
-/** @throws ImpossibleFault */
+/** @throws ImpossibleFault if the action is impossible in the cluster's current state */
 export function requirePossible(action: RuledAction, cluster: RuledCluster): void {
   const impossible = whyImpossible(action, cluster);
   if (impossible !== null) throw impossible;
@@ -135,13 +135,13 @@ export function noLeader(): ImpossibleFault {
   return new ImpossibleFault('noLeader', NOBODY_LEADS);
 }
 
-/** The id of a node that is added without one: the first that was removed, or a new one. */
+/** Returns the lowest node id not in use, which is the default id for an added node. */
 export function firstFreeId({ servers }: Pick<RuledCluster, 'servers'>): NodeId {
   const gap = servers.findIndex((node, at) => node !== at + 1);
   return (gap < 0 ? servers.length : gap) + 1;
 }
 
-/** The nodes that an action needs to be in the cluster. */
+/** Returns the nodes that must be cluster members for the action to apply. */
 export function nodesOf(action: RuledAction): NodeId[] {
   if (action.type === 'add') return [];
   if ('groups' in action) return action.groups.flat();
@@ -213,7 +213,10 @@ function whyNotAdded(node: NodeId, cluster: RuledCluster): Verdict {
   );
 }
 
-/** The remaining voters confirm a removal (thesis §4.1). Those that are about to leave cannot be counted on. */
+/**
+ * Returns why a node cannot be removed, or null. A majority of the remaining voters must confirm the removal (thesis
+ * §4.1), and voters whose own removal is pending do not count.
+ */
 function whyNotRemoved(node: NodeId, cluster: RuledCluster): Verdict {
   const { voters, pending } = cluster.membership;
   const remaining = voters.filter((voter) => voter !== node && pending.get(voter) !== 'remove');
@@ -234,7 +237,7 @@ function whyStillChanging(node: NodeId, { membership }: RuledCluster): Verdict {
   );
 }
 
-/** A change cannot be withdrawn once it is in a log, so one that no majority could confirm is never proposed. */
+/** Rejects a membership change that no majority of `voters` could confirm, since a logged change cannot be undone. */
 function whyNoMajority(what: string, voters: readonly NodeId[], cluster: RuledCluster): Verdict {
   const { leader, links, processOf, membership } = cluster;
   if (leader === null) return noLeader();

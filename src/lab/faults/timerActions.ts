@@ -8,7 +8,7 @@ import { LEAD_MS } from '../cluster/network';
 import { inSeries } from '../../shared/basics/format';
 import { alignment, heldRules, spreadDeadlines } from './timerAlignment';
 
-/** Running nodes that do not lead. @throws LabError when there are fewer than two, as no vote can be split then */
+/** Returns the running non-leaders. @throws LabError if there are fewer than two, too few to split a vote */
 function runningFollowers(cluster: Cluster): NodeId[] {
   const followers = cluster.servers.filter(
     (node) => node !== cluster.members.leader && cluster.members.require(node).process === 'running',

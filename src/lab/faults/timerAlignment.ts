@@ -5,39 +5,39 @@ import type { NodeId } from '../../shared/basics/ids';
 import type { ClusterSettings } from '../../shared/cluster/settings';
 import { LEAD_MS } from '../cluster/network';
 
-/** A process acts upon a message within this time, ms. */
+/** Time allowed for a node's process to handle a message, ms. */
 const SETTLE_MS = 2;
-/** A request for votes is on its way for this share of the shortest election timeout, within limits in ms. */
+/** Vote request delay during a forced split vote, as a fraction of the minimum election timeout. */
 const HELD_SHARE = 0.2;
 const HELD_DELAY_MS = { least: 15, most: 60 };
 /**
- * The network is held for this much longer, ms: the candidates' own votes are on disk then, and their requests are
- * sent.
+ * Extra time for which a forced split vote delays the network, ms, so that candidates can persist their own votes and
+ * send their requests.
  */
 const HELD_LONGER_MS = 25;
 
 /** The settings on which a forced split vote depends. */
 type Timeouts = Pick<ClusterSettings, 'electionTimeoutMinMs' | 'preVote'>;
 
-/** The moments of a forced split vote, monotonic ms. */
+/** The schedule of a forced split vote. Times are monotonic ms. */
 export interface Alignment {
-  /** From now on the network is held (`heldRules`). */
+  /** Time at which the leader is cut off and all other links are delayed (`heldRules`). */
   readonly holdFromMs: number;
-  /** From now on no heartbeat can reset a timer, so the timers may be set. */
+  /** Time after which no heartbeat is in flight, so election timers can be set without being reset. */
   readonly quietFromMs: number;
-  /** When all timers fire. */
+  /** Time at which all followers' election timers fire. */
   readonly deadlineMs: number;
-  /** How long a request for votes is on its way at least. */
+  /** Minimum network delay of a vote request, ms. */
   readonly delayMs: number;
   readonly releaseMs: number;
 }
 
 /**
- * When to hold the network, set all timers and release the network again, so that votes are certain to be split. While
- * it is held, the leader is cut off: its vote could decide, and its heartbeats would reset the timers. Requests for
- * votes take so long that every follower has voted for itself before one arrives.
+ * Computes the schedule of a forced split vote: when to hold the network, set all election timers and release the
+ * network. During the hold the leader is cut off, because its vote could decide the election and its heartbeats would
+ * reset the timers. Vote requests are delayed so that every follower votes for itself before any request arrives.
  *
- * @param roundTripMs the usual round trip of a heartbeat on the slowest link
+ * @param roundTripMs typical round-trip time of a heartbeat on the slowest link
  */
 export function alignment(nowMs: number, settings: Timeouts, roundTripMs: number): Alignment {
   const delayMs = heldDelayMs(settings);
@@ -51,15 +51,17 @@ export function alignment(nowMs: number, settings: Timeouts, roundTripMs: number
 }
 
 /**
- * Long enough for all processes to get a processor: otherwise the first one's request would reach the others before
- * their own timers fire. Short enough that nobody times out again meanwhile.
+ * Returns the message delay for a forced split vote. The delay is long enough for every process to be scheduled and
+ * time out before the first vote request arrives, and short enough that no node times out twice.
  */
 function heldDelayMs({ electionTimeoutMinMs }: Timeouts): number {
   const { least, most } = HELD_DELAY_MS;
   return Math.min(most, Math.max(least, HELD_SHARE * electionTimeoutMinMs));
 }
 
-/** A node's rules while the network is held. @param delayMs of the alignment */
+/**
+ * Returns a node's link rules during a forced split vote: leader links are cut, others delayed by at least `delayMs`.
+ */
 export function heldRules(
   node: NodeId,
   rules: readonly LinkRule[],
@@ -72,7 +74,7 @@ export function heldRules(
   });
 }
 
-/** Election deadlines evenly over the range, each in the middle of its share, monotonic ms. */
+/** Spaces the followers' election deadlines evenly over the timeout range. Deadlines are monotonic ms. */
 export function spreadDeadlines(
   nowMs: number,
   followers: readonly NodeId[],

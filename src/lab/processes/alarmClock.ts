@@ -9,10 +9,10 @@ interface Alarm {
   readonly action: () => void;
 }
 
-/** The clock is watched without a pause for this long, ms: Node's timers have whole ms and are up to two late. */
+/** Time spent busy-waiting before an alarm, ms. Node's timers have 1 ms resolution and fire up to 2 ms late. */
 const WATCH_MS = 2.5;
 
-/** Alarms that are about 1 ms late and cost no processor time, for a lab that runs many clusters. */
+/** Sets an alarm without busy-waiting, so it fires about 1 ms late. Used when many clusters run concurrently. */
 export const setPlainAlarm: SetAlarm = (atMs, action) => {
   const ring = (): void => {
     const leftMs = atMs - monotonicMs();
@@ -26,11 +26,11 @@ export const setPlainAlarm: SetAlarm = (atMs, action) => {
 };
 
 /**
- * Alarms that are accurate to a few microseconds. The process does nothing else for the last 2.5 ms before an alarm, so
- * they are for rare events. All clusters share one clock, so that no alarm makes another one late.
+ * Alarms that are accurate to a few microseconds. The process busy-waits for the last 2.5 ms before each alarm, so use
+ * them only for rare events. All clusters share one clock, so that no alarm delays another.
  */
 export class AlarmClock {
-  /** Soonest first. */
+  /** Pending alarms, earliest first. */
   readonly #alarms: Alarm[] = [];
   #cancelSleep: (() => void) | null = null;
 

@@ -27,7 +27,7 @@ import {
 } from '../faults/retuneActions';
 import { faultStateOf, liveServers, type FaultState } from '../trial/faultHistory';
 
-/** What an experiment changes in addition to settings, links and processes. */
+/** The timeout, disk and packet loss overrides that an experiment applies to a cluster. */
 interface Adjustments {
   readonly ownRanges: readonly (readonly [NodeId, TimeoutRange | null])[];
   readonly candidateRange: TimeoutRange | null;
@@ -36,27 +36,28 @@ interface Adjustments {
   readonly lossBursts: LossBursts | null;
 }
 
-/** Gives a cluster the conditions and the environment of an experiment, and takes them back afterwards. */
+/** Applies an experiment's conditions and environment to a cluster, and reverts them afterwards. */
 export class ClusterConditions {
-  /** The nodes that take part: they run, are not to be down, and are connected to a majority. */
+  /** Nodes that take part in trials: running, not listed as `down`, and connected to a majority. */
   readonly participants: readonly NodeId[];
-  /** When the run begins. */
+  /** The voting members at the start of the run. */
   readonly voters: readonly NodeId[];
-  /** Nodes without a vote when the run begins. They are isolated until it ends, so that none gets one meanwhile. */
+  /** Non-voting members at the start of the run. They are isolated until the run ends, so that none is promoted. */
   readonly learners: readonly NodeId[];
   readonly #cluster: Cluster;
   readonly #experiment: Experiment;
   readonly #linksBefore: LinkFaults;
   readonly #before: Pick<FaultState, 'up' | 'paused'>;
   readonly #adjustmentsBefore: Adjustments;
-  /** The links with which each trial begins. */
+  /** The link faults in effect at the start of each trial. */
   readonly #links: LinkFaults;
   #applied = false;
 
   constructor(cluster: Cluster, experiment: Experiment) {
     const { servers, network, tuning, disks } = cluster;
     const { links, down } = experiment.conditions;
-    // No user can crash a hosted node. One that is down has lost its host, and the first trial restarts it.
+    // Treat all hosted nodes as up: users cannot crash them, so one that is down lost its host process, and the first
+    // trial restarts it.
     const faultState = {
       ...faultStateOf(ruledCluster(cluster)),
       ...(cluster.hosting && { up: new Set(servers) }),
@@ -77,7 +78,7 @@ export class ClusterConditions {
     this.learners = servers.filter((id) => !voters.includes(id));
     const withoutLearners = this.learners.reduce(isolateNode, network.faults);
     const wanted = withLinks(withoutLearners, links);
-    // Links that are right already keep their kind of fault, so that an isolation can still be undone as one.
+    // Keep the existing link faults if they are equivalent, so that an isolation can still be undone as an isolation.
     this.#links = areEqual(wanted, withoutLearners, servers) ? withoutLearners : wanted;
     this.participants = liveServers({
       ...faultState,
@@ -87,7 +88,7 @@ export class ClusterConditions {
     });
   }
 
-  /** Applies what stays for the whole run. Does nothing the second time. */
+  /** Applies the conditions that last for the whole run. Later calls do nothing. */
   async apply(): Promise<void> {
     if (this.#applied) return;
     this.#applied = true;
@@ -102,19 +103,19 @@ export class ClusterConditions {
     });
   }
 
-  /** Brings the links to where each trial begins. */
+  /** Resets the links to the state in which each trial begins. */
   async resetLinks(): Promise<void> {
     await this.#setLinks(this.#links);
   }
 
-  /** Connects all voters, whatever the conditions say. */
+  /** Connects all voters to each other, ignoring the experiment's link conditions. Learners stay isolated. */
   async connectVoters(): Promise<void> {
     await this.#setLinks(this.learners.reduce(isolateNode, NO_FAULTS));
   }
 
   /**
-   * Gives back their disks to nodes that the fault schedule had given slow ones. A write of such a node may never end,
-   * so the node is crashed.
+   * Reverts the slow disks set by the fault schedule. Affected nodes are also crashed, because a write in progress
+   * might never finish.
    */
   async resetDisks(): Promise<void> {
     const { slowDisks, timeline } = this.#experiment.conditions;
@@ -128,7 +129,7 @@ export class ClusterConditions {
     }
   }
 
-  /** Crashes the nodes that are `down` in the conditions. One that was paused before the run stays so. */
+  /** Crashes the nodes listed as `down` in the conditions. A node that was paused before the run stays paused. */
   async takeDown(): Promise<void> {
     const up = this.#experiment.conditions.down.filter((id) => {
       const { process } = this.#cluster.members.require(id);
@@ -141,7 +142,7 @@ export class ClusterConditions {
     await this.#setLinks(this.#linksBefore);
   }
 
-  /** Takes back what `apply` and `takeDown` did. */
+  /** Reverts the timeout, disk and loss overrides, and restores the nodes that the conditions took down. */
   async restore(): Promise<void> {
     if (!this.#applied) return;
     await this.#adjust(this.#adjustmentsBefore);
@@ -156,7 +157,7 @@ export class ClusterConditions {
 
   async #setLinks(faults: LinkFaults): Promise<void> {
     const { network, members } = this.#cluster;
-    // A node that was removed finds its cuts again when it comes back.
+    // Compare the links of removed nodes too: their cuts apply again if they are re-added.
     const all = members.all.map(({ id }) => id);
     if (!areEqual(network.faults, faults, all)) await putBackLinks(this.#cluster, faults);
   }

@@ -3,12 +3,12 @@ import type { ClusterSettings } from '../../shared/cluster/settings';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 
-/** How many clusters of five nodes run on one processor without disturbing each other. */
+/** Number of five-node clusters that can share one core without disturbing each other. */
 const CLUSTERS_PER_CORE = 1;
 const MOST_CLUSTERS = 4;
 const TYPICAL_NODES = 5;
 
-/** How many clusters `auto` starts with. */
+/** Returns the initial number of parallel clusters when concurrency is `auto`. */
 export function startingClusters(
   cores: number,
   { nodes, clientLoadPerSecond }: Pick<ClusterSettings, 'nodes' | 'clientLoadPerSecond'>,
@@ -18,18 +18,18 @@ export function startingClusters(
   return Math.max(1, Math.min(MOST_CLUSTERS, Math.floor(cores * CLUSTERS_PER_CORE * share)));
 }
 
-/** Decides how many clusters run side by side. */
+/** Decides how many clusters run in parallel. */
 export interface Governor {
   readonly clusters: number;
-  /** Call after each trial. @returns what the user should be told, or null */
+  /** Records a finished trial. Returns a notice for the user, or null. */
   observe(trial: TrialRecord, experiment: Experiment): string | null;
 }
 
-/** Too many trials are contaminated when 4 of the last 40 are (10%). */
+/** Number of recent trials examined for contamination when deciding whether to run fewer clusters. */
 const WINDOW = 40;
 const TOO_MANY = 4;
 
-/** Lowers the number of clusters by one each time that too many recent trials are contaminated. */
+/** Reduces the number of parallel clusters by one whenever too many recent trials are contaminated. */
 export class ConcurrencyGovernor implements Governor {
   #clusters: number;
   readonly #recent: boolean[] = [];

@@ -3,11 +3,11 @@ import { seededRandom } from '../../node/random';
 import { derivedSeed } from '../basics/seeds';
 import { hasClients } from '../../shared/cluster/load';
 
-/** Parts of a run's seed: its clusters and its schedule have generators of their own. */
+/** Stream id for deriving cluster seeds from a run's seed, independently of the crash schedule. */
 const CLUSTERS = 1;
 const SCHEDULE = 2;
 
-/** The seed of one of a run's clusters. @param cluster counted from 0 */
+/** Derives the seed of one of a run's clusters. @param cluster 0-based index */
 export function clusterSeed(seed: number, cluster: number): number {
   return derivedSeed(seed, CLUSTERS, cluster);
 }
@@ -20,7 +20,7 @@ export function crashOffsetMs(seed: number, trial: number, heartbeatMs: number):
   return seededRandom(derivedSeed(seed, SCHEDULE), trial)() * heartbeatMs;
 }
 
-/** How long after a heartbeat a trial's disturbance comes, ms. */
+/** Returns the delay from a heartbeat to the trial's disturbance, ms. */
 export function disturbanceOffsetMs({ seed, cluster, conditions }: Experiment, trial: number): number {
   const { crashOffset } = conditions;
   return crashOffset === 'uniform'
@@ -30,14 +30,14 @@ export function disturbanceOffsetMs({ seed, cluster, conditions }: Experiment, t
 
 /** When a disturbance is to happen, monotonic ms. */
 export interface Schedule {
-  /** When the leader sends its last heartbeat before. The followers' timers run from there. */
+  /** Time of the leader's last heartbeat before the disturbance, which resets the followers' election timers. */
   readonly heartbeatMs: number;
   readonly scheduledMs: number;
 }
 
 /**
- * How late a crash was, as far as that can change the result, ms. A leader is silent between two heartbeats anyway, so
- * lateness matters only when a heartbeat was sent meanwhile, or when there are clients.
+ * Returns how late a crash was in ms, or 0 if the lateness cannot affect the result. A leader is silent between
+ * heartbeats, so lateness matters only if it could have sent another heartbeat or served clients meanwhile.
  */
 export function harmfulLateMs(
   { conditions, cluster, system }: Experiment,

@@ -8,41 +8,47 @@ import { rateWithDelay } from '../../shared/predict/addedDelay';
 import type { TrialRecord } from '../../shared/results/trialRecord';
 import type { Governor } from './concurrency';
 
-/** Hosts that have just started are slow, because their code is not optimised yet. */
+/** Initial number of parallel clusters. Kept low because new host processes are slow until the JIT warms up. */
 const FIRST_CLUSTERS = 12;
 const FIRST_NODES = 60;
-/** Small clusters without flushes start in this number if their links absorb the cold code's lateness. */
+/**
+ * Larger initial cluster count, and its conditions: small clusters without fsync whose configured delays are long
+ * enough to hide timer lateness during JIT warm-up.
+ */
 const QUICK_START = { clusters: 24, mostNodes: 5, leastAbsorbedMs: 10, leastHeartbeatMs: 50 };
-/** The first clusters together get at most this many commands per second. */
+/** Limit on the total client load of the initial clusters, in commands per second. */
 const FIRST_LOAD_PER_SECOND = 200;
-/** Each cluster takes a file in every host. */
+/** Maximum number of parallel clusters. Each cluster uses a file descriptor in every host process. */
 const MOST_CLUSTERS = 256;
-/** A decision rests on a round of one trial per cluster, and on at least this many. */
+/** Minimum number of trials between adjustments of the cluster count. */
 const FEWEST_TRIALS = 10;
-/** The most that one trial's delay counts for. A longer stall spoils one trial, not the mean of all. */
+/** Cap on one trial's added delay when averaging, ms, so that a single long stall does not dominate the mean. */
 const MOST_EXCESS_MS = 4;
-/** Nine trials in ten may use this share of the lateness that clocks absorb, so that nearly all stay within it. */
+/** Target for the 90th percentile of timer lateness, as a fraction of the lateness that node clocks compensate for. */
 const LATENESS_SHARE = 0.7;
 const LATENESS_QUANTILE = 0.9;
 /**
- * The number of clusters stops growing, and falls, at these shares of the lab's time. A saturated lab restarts nodes in
- * bursts, and timers give no warning of that until many trials are late at once.
+ * Event loop utilisation at which the cluster count stops growing (`holds`) and shrinks (`falls`). A saturated event
+ * loop restarts nodes in bursts, and timer lateness gives no warning until many trials are late together.
  */
 const LAB_BUSY = { holds: 0.62, falls: 0.8 };
-/** The lab's share varies by a third between rounds, so only this many calm rounds in a row allow more clusters. */
+/** Consecutive rounds of low event loop utilisation required before adding clusters, as it varies by a third. */
 const BUSY_ROUNDS = 3;
-/** The user is told once that the run is slow when so many decisions in a row have allowed fewer than so many clusters. */
+/** The user is warned once that the run is slow if the cluster count stays below this for several rounds. */
 const SLOW_CLUSTERS = 4;
 const SLOW_AFTER = 3;
 
-/** What sharing the machine may add to the split-vote rate: 8% of the rate, within these bounds. */
+/** Allowed increase in the split-vote rate from sharing the machine: 8% of the rate, clamped to `least`..`most`. */
 const RATE_ALLOWANCE = { relative: 0.08, least: 0.0002, most: 0.005 };
-/** Four messages in a row each add the delay to a downtime, which may grow by 2% of the shortest timeout. */
+/**
+ * Allowed added delay per message, as a fraction of the minimum election timeout. An election takes four sequential
+ * messages, so downtime grows by at most 2% of that timeout.
+ */
 const TIMEOUT_SHARE = 0.005;
-/** No process wakes more punctually, ms. */
+/** Lower bound on the allowed added delay, ms. No process wakes up more precisely than this. */
 const LEAST_ALLOWANCE_MS = 0.1;
 
-/** How much later than from a node with a process of its own a vote request may leave on average, ms. */
+/** Returns the allowed mean extra delay of a vote request, relative to a node with a dedicated process, ms. */
 export function allowanceMs(experiment: Experiment): number {
   const { relative, least, most } = RATE_ALLOWANCE;
   const idealRate = rateWithDelay(experiment, 0);
@@ -52,18 +58,21 @@ export function allowanceMs(experiment: Experiment): number {
   return Math.max(LEAST_ALLOWANCE_MS, ms);
 }
 
-/** Runs as many hosted clusters as keep the mean added delay within its allowance, and timers within what clocks absorb. */
+/**
+ * Adjusts the number of clusters that share host processes, to keep the mean added message delay within its allowance
+ * and timer lateness within the amount that node clocks compensate for.
+ */
 export class DelayGovernor implements Governor {
   readonly #mostClusters: number;
   #clusters: number;
-  /** For each trial of this round, the shares of the allowed delay and of the allowed lateness that it used. */
+  /** Per trial of the current round, the fractions of the allowed delay and allowed timer lateness that it used. */
   #round: { readonly delay: number; readonly lateness: number }[] = [];
   readonly #allowancesMs = new WeakMap<Experiment, number>();
   #busyShares: number[] = [];
   #slowRounds = 0;
   #hasToldSlow = false;
 
-  /** @param absorbedMs see `Hosting` */
+  /** @param absorbedMs the timer lateness that the hosted nodes' clocks compensate for, ms */
   constructor(
     experiments: readonly Experiment[],
     private readonly absorbedMs: number,
@@ -101,9 +110,9 @@ export class DelayGovernor implements Governor {
     const allowedMs = this.#allowancesMs.get(experiment) ?? allowanceMs(experiment);
     this.#allowancesMs.set(experiment, allowedMs);
     const ownMs = cluster.durability === 'fsync' ? COUNTED_ACTION_MS : 0;
-    // A quick write in one trial does not make up for a wait in another.
+    // Clamp at zero, so that a fast write in one trial does not offset a delay in another.
     const excessMs = Math.max(0, (trial.addedDelayMs ?? 0) - ownMs);
-    // The allowance stops growing with the width: longer stalls would cause most of a wide range's few split votes.
+    // Cap the tolerated stall: with a wide timeout range, longer stalls would cause most of the few split votes.
     const mostMs = Math.max(cluster.electionTimeoutMinMs / 20, contaminationThresholdMs(cluster));
     const harmlessMs = Math.min(slowWriteMs(cluster), mostMs);
     this.#round.push({
@@ -125,7 +134,7 @@ export class DelayGovernor implements Governor {
     this.#busyShares = [busy, ...this.#busyShares].slice(0, BUSY_ROUNDS);
     const spare = Math.max(1, LAB_BUSY.holds / Math.max(...this.#busyShares));
     const headroom = Math.sqrt(Math.min(LAB_BUSY.falls / busy, spare));
-    // Lateness has a floor, the hosts' slack. Its square is closer to proportional to the number of clusters.
+    // Square the lateness: it has a floor (the hosts' timer slack), and its square tracks the cluster count better.
     const factor = Math.min(headroom, growth(Math.max(delay, lateness ** 2)));
     this.#clusters = Math.min(this.#mostClusters, Math.max(1, this.#clusters * factor));
     this.#slowRounds = this.#clusters < SLOW_CLUSTERS ? this.#slowRounds + 1 : 0;
@@ -138,12 +147,15 @@ export class DelayGovernor implements Governor {
   }
 }
 
-/** The factor for the number of clusters. Near the allowance the steps are small, because a round's mean is noisy. */
+/**
+ * Returns the factor by which to scale the cluster count, given the fraction of the delay allowance used. Steps are
+ * small near the limit, because a round's mean is noisy.
+ */
 function growth(usedAllowance: number): number {
   return Math.min(1.5, Math.max(0.7, Math.max(0.01, usedAllowance) ** -0.2));
 }
 
-/** Each call returns the share of the time since the previous call in which the lab's event loop was not idle. */
+/** Returns a function that reports this process's event loop utilisation, 0 to 1, since its previous call. */
 function busyShareOfLab(): () => number {
   let last = performance.eventLoopUtilization();
   return () => {

@@ -17,31 +17,31 @@ import { untilFound } from './waiting';
 
 type Scheduled = FaultSchedule[number];
 
-/** When a fault was due and when it began, monotonic ms. */
+/** A scheduled fault's due time and actual start time, monotonic ms. `beganMs` is null until it starts. */
 interface FaultTime {
   readonly dueMs: number;
   beganMs: number | null;
 }
 
-/** A process that has not started by then does not hold up its later faults any longer, ms. */
+/** Maximum time that a node's scheduled faults wait for its process to start, ms. */
 const START_PATIENCE_MS = 60_000;
 
-/** Carries out the faults of a trial's fault schedule, each at its time. */
+/** Injects the faults of a trial's fault schedule at their scheduled times. */
 export class FaultScheduler {
-  /** The entries of `skipped_faults`. */
+  /** Descriptions of the faults that could not be injected, for the `skipped_faults` CSV column. */
   readonly skipped: string[] = [];
   readonly #cluster: Cluster;
   readonly #conditions: Conditions;
   readonly #setAlarm: SetAlarm;
   readonly #onChange: (fromMs: number) => void;
   readonly #cancels: (() => void)[] = [];
-  /** By node: the last of the faults that wait for its process to start. */
+  /** Per node, the last of the queued faults that are waiting for the node's process to start. */
   readonly #waiting = new Map<NodeId, Promise<unknown>>();
   readonly #times: FaultTime[] = [];
   readonly #targets = new ScheduleTargets();
   readonly #stop = new AbortController();
 
-  /** @param onChange called when a fault has changed processes or links, with the time from which it holds */
+  /** @param onChange called after a fault changes processes or links, with the time at which the change takes effect */
   constructor(
     cluster: Cluster,
     conditions: Conditions,
@@ -68,7 +68,7 @@ export class FaultScheduler {
     }
   }
 
-  /** Records the lateness of a fault that is due at that time. @returns a function to call when the fault begins */
+  /** Tracks the lateness of a fault due at `dueMs`. Returns a function to call when the fault begins. */
   expect(dueMs: number): () => void {
     const time: FaultTime = { dueMs, beganMs: null };
     this.#times.push(time);
@@ -77,15 +77,15 @@ export class FaultScheduler {
     };
   }
 
-  /** The greatest lateness of a fault that was due by `untilMs`, including one that has not begun yet, ms. */
+  /** Returns the maximum lateness of the faults due by `untilMs`, including faults not yet begun, ms. */
   readonly lateMs = (untilMs: number): number => {
     const due = this.#times.filter(({ dueMs }) => dueMs <= untilMs);
     return Math.max(0, ...due.map(({ dueMs, beganMs }) => (beganMs ?? monotonicMs()) - dueMs));
   };
 
-  /** Cancels the faults that are still to come. */
+  /** Cancels all pending faults. */
   stop(): void {
-    // Without a reason, each trial would pay for an exception's stack.
+    // Pass a reason: the default AbortError would capture a stack trace in every trial.
     this.#stop.abort('stopped');
     for (const cancel of this.#cancels) cancel();
   }
@@ -97,7 +97,7 @@ export class FaultScheduler {
       await this.#apply(fault);
       return;
     }
-    // A simulated process starts at once. A real one takes a moment, for which its next faults wait in order.
+    // A real process takes time to start, unlike a simulated one. Queue the node's faults in order until it is up.
     const turn: Promise<{ done: Promise<void> }> = this.#started(node, this.#waiting.get(node)).then(() => {
       if (this.#waiting.get(node) === turn) this.#waiting.delete(node);
       return { done: this.#apply(fault) };
@@ -125,7 +125,7 @@ export class FaultScheduler {
     if (!this.#stop.signal.aborted && fault.type === 'restart') this.#onChange(monotonicMs());
   }
 
-  /** In a schedule, no delay means the one that the node had when the trial began. */
+  /** Resolves a null `slowDisk` delay to the delay that the node had at the start of the trial. */
   #withOwnDisk(fault: ResolvedFault): ResolvedFault {
     if (fault.type !== 'slowDisk' || fault.delay !== null) return fault;
     const own = this.#conditions.slowDisks.find(({ node }) => node === fault.node);
@@ -145,10 +145,10 @@ export class FaultScheduler {
 }
 
 /**
- * Nodes learn of a link change `LEAD_MS` ahead, but it never overtakes a fault whose outcome depends on the order: an
- * earlier link change, a membership change, or, if it names `leader` or `sameLeader`, any earlier fault.
+ * Computes when to start each scheduled fault. Link changes start `LEAD_MS` early, but never before an earlier fault
+ * whose order matters: a link change, a membership change or, if they target `leader` or `sameLeader`, any fault.
  *
- * @returns the faults in order, each with the time at which to begin it, ms after the disturbance
+ * @returns the faults in order, each with its start time in ms after the disturbance
  */
 function withStartTimes(schedule: FaultSchedule): (readonly [Scheduled, number])[] {
   let [latestMs, barrierMs] = [-Infinity, -Infinity];

@@ -5,13 +5,13 @@ import type { HeartbeatTraffic, SentMessage } from '../trial/spuriousCause';
 import type { TrialAttempt } from './trialAttempt';
 import { mostPerSecond } from '../../shared/cluster/load';
 
-/** Messages are not recorded under more commands a second than this: tracing each of them would cost too much. */
+/** Client load above which messages are not recorded because tracing would be too costly, commands per second. */
 const MAX_RECORDED_PER_SECOND = 200;
 
 const REQUESTS: ReadonlySet<MessageKind> = new Set(['heartbeat', 'append']);
 const ANSWERS: ReadonlySet<MessageKind> = new Set(['appendOk', 'appendRefused']);
 
-/** Records the heartbeats that real leaders send, and the answers to them. */
+/** Records the AppendEntries requests, including heartbeats, that real leaders send, and their responses. */
 export class HeartbeatLog implements HeartbeatTraffic {
   readonly isComplete: boolean;
   readonly #attempt: Pick<TrialAttempt, 'experiment' | 'faultHistory'>;
@@ -23,7 +23,7 @@ export class HeartbeatLog implements HeartbeatTraffic {
   constructor(attempt: Pick<TrialAttempt, 'cluster' | 'experiment' | 'faultHistory'>) {
     const { cluster, experiment } = attempt;
     this.#attempt = attempt;
-    // Members of other systems do not report their messages.
+    // External systems do not report their messages, and heavy loads are not traced.
     this.isComplete =
       experiment.system === undefined && mostPerSecond(experiment.cluster) <= MAX_RECORDED_PER_SECOND;
     this.#traceRequest = this.isComplete ? cluster.traces.request(1) : null;
@@ -51,7 +51,7 @@ export class HeartbeatLog implements HeartbeatTraffic {
   }
 
   wasPaused(nodes: readonly NodeId[], sinceMs: number, untilMs: number): boolean {
-    // Without a recorded message, nothing was heard for the shortest timeout at least.
+    // If no message was recorded, assume that the silence lasted for the minimum election timeout.
     const { electionTimeoutMinMs } = this.#attempt.experiment.cluster;
     const fromMs = Number.isFinite(sinceMs) ? sinceMs : untilMs - electionTimeoutMinMs;
     const meanwhile = this.#attempt.faultHistory.during(fromMs, untilMs);

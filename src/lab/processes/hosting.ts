@@ -5,21 +5,21 @@ import { linkDelays } from '../../shared/delays/places';
 import type { Experiment } from '../../shared/experiment/experiment';
 import { mostPerSecond } from '../../shared/cluster/load';
 
-/** A link or a write counts as no faster than this quantile of its delay. */
+/** Quantile of a link or disk delay distribution that is treated as its minimum. */
 const FASTEST_SHARE = 0.01;
-/** Clients and fault schedules keep real time, so a node's clock stays this close to it, ms. */
+/** Maximum lag of a hosted node's clock behind real time, ms. Clients and fault schedules run on real time. */
 const MOST_ABSORBED_MS = 20;
-/** More slack saves little, ms. */
+/** Upper bound on a host process's timer slack, ms. More slack saves little CPU time. */
 const MOST_SLACK_MS = 5;
-/** Less slack saves nothing, ms. */
+/** Timer slack below this value saves no CPU time and is rounded down to zero, ms. */
 const LEAST_SLACK_MS = 0.5;
-/** The share of the absorbed lateness that slack may use. The rest is for a busy processor. */
+/** Fraction of a node's tolerated lateness that timer slack may use. The rest is reserved for CPU contention. */
 const SLACK_SHARE = 0.3;
 
-/** A longer wait for reports costs more heartbeats per trial than it saves sends, ms. */
+/** Time for which a host batches its nodes' reports, ms. Longer batching lengthens trials by more than it saves. */
 const BATCH_MS = 50;
 
-/** What the most demanding of these experiments allows the hosts that they share. */
+/** Returns timing tolerances for shared host processes that satisfy the strictest of the experiments. */
 export function hostingFor(experiments: readonly Experiment[]): Hosting {
   const absorbedMs = Math.min(MOST_ABSORBED_MS, ...experiments.map(absorbableMs));
   const slackMs = Math.min(MOST_SLACK_MS, SLACK_SHARE * absorbedMs);
@@ -30,14 +30,18 @@ export function hostingFor(experiments: readonly Experiment[]): Hosting {
   };
 }
 
-/** Closed-loop clients wait for each answer, and a fault schedule starts with the report of the crash. */
+/**
+ * Returns true if node reports must not be batched: closed-loop clients wait for each response, and a fault schedule
+ * starts when the crash is reported.
+ */
 function awaitsReports({ cluster, conditions }: Experiment): boolean {
   return mostPerSecond(cluster) === Infinity || conditions.timeline.length > 0;
 }
 
 /**
- * The time from a node's deadline until its vote request or vote must arrive: the write of term and vote, and the link. A
- * pre-vote needs no write. The write counts for no more than the link, because heartbeats have only the link's delay.
+ * Returns the minimum time from a node's deadline until its vote request or vote is due at a peer: the write of term
+ * and vote plus the link delay. A pre-vote needs no write. The write time is capped at the link delay, because
+ * heartbeats incur only the link delay.
  */
 function absorbableMs({ cluster, conditions, environment }: Experiment): number {
   const linkMs = fastestMs([...linkDelays(cluster), ...conditions.links.flatMap(({ delay }) => delay ?? [])]);

@@ -9,14 +9,14 @@ import { narrowRangesWarning } from '../../shared/predict/addedDelay';
 import { hostingFor } from './hosting';
 
 const PROBES = 5;
-/** A candidate writes after a silence, when a disk is slower than in a row of writes, ms. */
+/** Pause before each probe write, ms. Candidates write after idle time, which is slower than back-to-back writes. */
 const PAUSE_MS = 10;
-/** About the size of a record with a term and a vote. */
+/** Payload for probing disk latency, about the size of a log record with a term and a vote. */
 const RECORD = new Uint8Array(32);
 
 /**
- * A warning, before the first trial, for ranges that are too narrow for this machine; null when there are none.
- * @param folder on the disk that the nodes write to
+ * Returns a warning if any election timeout range is too narrow for this machine's delays, or null.
+ * @param folder a folder on the nodes' disk, used to measure write latency
  */
 export async function warningBeforeTrials(
   experiments: readonly Experiment[],
@@ -24,7 +24,7 @@ export async function warningBeforeTrials(
 ): Promise<string | null> {
   const own = experiments.filter(({ system }) => system === undefined);
   const syncs = ({ cluster }: Experiment): boolean => cluster.durability === 'fsync';
-  // A disk that cannot be written to fails the run with a better message.
+  // Ignore a failed probe: an unwritable disk fails the run later with a better message.
   const writeMs = own.some(syncs) ? await durableWriteMs(folder).catch(() => 0) : 0;
   return narrowRangesWarning(
     own.map((experiment) => ({
@@ -39,13 +39,13 @@ export async function warningBeforeTrials(
   );
 }
 
-/** The part of a write that delays a vote request. */
+/** Returns how much of a disk write's duration `writeMs` delays a vote request, ms. */
 function countedMs(experiment: Experiment, writeMs: number): number {
   if (experiment.fast !== true) return writeMs;
   return Math.max(Math.min(writeMs, COUNTED_ACTION_MS), writeMs - hostingFor([experiment]).absorbedMs);
 }
 
-/** The median of a few. */
+/** Measures the median duration of a few small fsynced writes in `folder`, ms. */
 async function durableWriteMs(folder: string): Promise<number> {
   const path = join(folder, 'probe');
   const file = await open(path, 'w');

@@ -11,30 +11,30 @@ import { warningBeforeTrials } from './narrowRanges';
 import { placementOf, type PlacementOptions } from './placement';
 
 export interface ParallelClustersOptions extends PlacementOptions {
-  /** Decides when disturbances happen; absent: one alarm clock for all clusters. */
+  /** Timer used to schedule disturbances. By default, all clusters share one. */
   readonly setAlarm?: SetAlarm;
 }
 
-/** Does a share of the work, on one cluster at a time. */
+/** A worker that runs a share of the trials, on one cluster at a time. */
 export interface ClusterWorker {
-  /** Counted from 0. */
+  /** The worker's 0-based index. */
   readonly number: number;
   readonly signal: AbortSignal;
   readonly setAlarm: SetAlarm;
-  /** Starts a cluster. @param generation counts a worker's clusters, for the names of their folders */
+  /** Starts a cluster. @param generation sequence number among this worker's clusters, used as the folder name */
   start(settings: ClusterSettings, seed: number, generation?: number): Promise<Cluster>;
-  /** Call after each trial, whose delays decide how many clusters run. */
+  /** Reports a finished trial, whose delays are used to adjust the number of parallel clusters. */
   observe(trial: TrialRecord, experiment: Experiment): void;
-  /** Must this worker end now? There are too many clusters then, or another worker takes over. */
+  /** Returns true if this worker must exit, because there are too many clusters or it is due for replacement. */
   shouldEnd(): boolean;
 }
 
 /**
- * Runs several clusters side by side. Resolves when all workers are done, or were stopped. When one fails, the others
- * stop.
+ * Runs several clusters in parallel. Resolves when all workers have finished or been stopped. If one worker fails, the
+ * others are stopped.
  *
- * @param work does one worker's share, and stops the clusters that it has started. It is also called when no work is left.
- * @throws whatever `work` throws, unless it was stopped
+ * @param work runs one worker's share and must stop the clusters that it starts. May be called when no work is left.
+ * @throws the first error of `work`, unless the signal was already aborted
  */
 export async function onParallelClusters(
   options: ParallelClustersOptions,
@@ -49,7 +49,7 @@ export async function onParallelClusters(
   const signal = AbortSignal.any([options.signal, stop.signal]);
   setMaxListeners(0, signal);
   const running = new Set<Promise<void>>();
-  /** The workers that have not been told to end. */
+  /** Numbers of the workers that have not been asked to exit. */
   const staying = new Set<number>();
   const failures: unknown[] = [];
   let started = 0;
@@ -67,7 +67,7 @@ export async function onParallelClusters(
         trials += 1;
         const text = governor.observe(trial, experiment);
         if (text !== null) options.onEvent?.({ kind: 'measure', text });
-        // One at a time: clusters that start together would delay the others' timers.
+        // Add one worker at a time: clusters that start simultaneously would delay the other clusters' timers.
         if (staying.size < wanted()) addWorker();
       },
       shouldEnd: () => {

@@ -14,42 +14,42 @@ import { ConcurrencyGovernor, startingClusters, type Governor } from './concurre
 import { DelayGovernor } from './delayGovernor';
 import { hostingFor } from './hosting';
 
-/** Nodes report quickly, as a trial ends with a report. No window shows their timers. */
+/** Node reporting during trials: frequent, since a trial ends on a report, and without the UI's timer deadlines. */
 const TRIAL_REPORTING: Reporting = { intervalMs: 4, deadlines: false };
-/** Reports are much of a trial's cost, so hosted nodes report this rarely unless a trial waits for them. */
+/** Reporting for nodes in shared host processes: infrequent by default, as reports are much of a trial's cost. */
 const HOSTED_REPORTING: Reporting = { intervalMs: 1000, deadlines: false };
-/** A hosted cluster is replaced after this many trials, so that the lab's memory of it does not grow. */
+/** Number of trials after which a hosted cluster is replaced, to bound the memory used for tracking it. */
 const HOSTED_TRIALS = 50;
 
 /** The least time between the starts of two hosted clusters, per node, ms. */
 const START_GAP_MS = 5;
 
-/** Something that the user should know while trials run. */
+/** A notice or warning for the user, emitted while trials run. */
 export type RunEvent = Pick<LabEvent, 'kind' | 'text'>;
 
 export interface PlacementOptions {
   readonly spawner: Spawner;
-  /** Aborting this signal ends the work. */
+  /** Aborting this signal stops all clusters' trials. */
   readonly signal: AbortSignal;
-  /** Has a folder for each cluster's logs. */
+  /** Parent folder of the clusters' log folders. */
   readonly dataFolder: string;
-  /** All whose trials there may be. They agree in `fast` and `concurrency`. */
+  /** All experiments whose trials may be run. They must have the same `fast` and `concurrency` settings. */
   readonly experiments: readonly Experiment[];
-  /** There is no work for more clusters than this. */
+  /** Upper bound on the number of parallel clusters, given the amount of work available. */
   readonly maxClusters: number;
-  /** Reports what went wrong: trials that start over, nodes that died, a cluster that was given up. */
+  /** Called with problems such as retried trials, dead nodes and abandoned clusters. */
   readonly onEvent?: (event: RunEvent) => void;
-  /** Called with each hosted cluster that has started. */
+  /** Called with each newly started cluster whose nodes run in shared host processes. */
   readonly onCluster?: (cluster: Cluster) => void;
 }
 
-/** Where the nodes of a run's clusters live, and how many clusters there are. */
+/** Strategy for running a run's nodes, in dedicated or shared processes, and for choosing the number of clusters. */
 export interface Placement {
   readonly governor: Governor;
   readonly trialsPerWorker: number;
   readonly setAlarm: SetAlarm;
   start(settings: ClusterSettings, seed: number, dataFolder: string): Promise<Cluster>;
-  /** Call when all clusters have stopped. */
+  /** Releases any shared host processes. Call it after all clusters have stopped. */
   close(): Promise<void>;
 }
 
@@ -72,7 +72,7 @@ function inOwnProcesses(options: PlacementOptions): Placement {
     trialsPerWorker: Infinity,
     setAlarm: new AlarmClock().set,
     start: starter(options, { spawner, reporting: TRIAL_REPORTING }, (event) => {
-      // Each trial that a suspension interrupts reports it.
+      // Skip suspension events: each trial that a suspension interrupts already reports it.
       if (event.suspendedMs === undefined) onEvent?.(event);
     }),
     close: () => Promise.resolve(),
@@ -89,7 +89,7 @@ function inHosts(options: PlacementOptions): Placement {
     governor,
     trialsPerWorker: HOSTED_TRIALS,
     setAlarm: setPlainAlarm,
-    // Retries and skipped faults would flood the terminal. The summary counts them.
+    // Forward only warnings: retries and skipped faults would flood the terminal, and the summary counts them.
     start: staggered(
       starter(options, { spawner: hosts, reporting: HOSTED_REPORTING }, ({ kind, text }) => {
         if (kind === 'warning') warn(text);
@@ -100,7 +100,7 @@ function inHosts(options: PlacementOptions): Placement {
   };
 }
 
-/** Clusters that start together run their trials in step, and delay each other's timers. */
+/** Staggers cluster starts. Clusters started together run their trials in lockstep and delay each other's timers. */
 function staggered(start: Placement['start'], signal: AbortSignal): Placement['start'] {
   let turn: Promise<unknown> | null = null;
   return (settings, ...rest) => {
@@ -109,7 +109,8 @@ function staggered(start: Placement['start'], signal: AbortSignal): Placement['s
       signal.throwIfAborted();
       return start(settings, ...rest);
     });
-    // The first cluster waits for the hosts, and a flush blocks them for an unknown time.
+    // Wait for this start to finish if its duration is unknown: the first cluster spawns the hosts, and fsync blocks
+    // them.
     const isAwaited = previous === null || settings.durability === 'fsync';
     turn = isAwaited
       ? started.catch(() => undefined)
@@ -136,7 +137,7 @@ function starter(
   };
 }
 
-/** Many clusters give the same warning. */
+/** Returns a function that emits each distinct warning only once, since many clusters raise the same warning. */
 function onceEach({ onEvent }: PlacementOptions): (warning: string) => void {
   const told = new Set<string>();
   return (text) => {

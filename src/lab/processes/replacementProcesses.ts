@@ -4,14 +4,14 @@ import { setFineTimeout } from '../../node/fineTimeout';
 import { sleepUntil } from '../basics/wait';
 import type { Cluster } from '../cluster/cluster';
 
-/** All followers have received a heartbeat this long after it was due, not counting the links' latency, ms. */
+/** Time allowed for all followers to receive a heartbeat after it is due, excluding link latency, ms. */
 const HEARD_MS = 3;
-/** The slowest of this many recent forks is the estimate for the next one. */
+/** Number of recent forks whose maximum duration is the estimate for the next fork. */
 const RECENT_FORKS = 8;
 
 /**
- * Forks the process with which a crashed node will be restarted. That keeps a processor busy, so it must happen while no
- * election timer can be due: between the last heartbeat before the crash and the shortest election timeout.
+ * Pre-forks the process that will restart a crashed node. Forking is CPU-heavy, so it is timed for when no election
+ * timer can fire: within the minimum election timeout after the last heartbeat before the crash.
  */
 export class ReplacementProcesses {
   readonly #cluster: Cluster;
@@ -21,7 +21,7 @@ export class ReplacementProcesses {
     this.#cluster = cluster;
   }
 
-  /** Call before the last heartbeat. Where forking takes longer than the shortest timeout, it begins now. */
+  /** Starts the fork now if it would outlast the minimum election timeout. Call before the leader's last heartbeat. */
   async forkEarly(node: NodeId, shortestTimeoutMs: number): Promise<void> {
     const expectedMs = Math.max(0, ...this.#recentForksMs);
     if (HEARD_MS + expectedMs <= shortestTimeoutMs) return;
@@ -29,12 +29,12 @@ export class ReplacementProcesses {
     await Promise.race([this.#fork(node), sleepUntil(latestHeartbeatMs)]);
   }
 
-  /** Forks as soon as all followers have received the last heartbeat. @returns a function that cancels it */
+  /** Schedules the fork for just after the followers receive the last heartbeat. Returns a cancel function. */
   forkAfterHeartbeat(node: NodeId, heartbeatMs: number): () => void {
     return setFineTimeout(() => void this.#fork(node), heartbeatMs + HEARD_MS - monotonicMs());
   }
 
-  /** Resolves when the process is ready. Does nothing where there is one already. */
+  /** Forks a node's replacement process and waits until it is ready. Does nothing if one already exists. */
   async #fork(node: NodeId): Promise<void> {
     const fromMs = monotonicMs();
     const ready = this.#cluster.members.require(node).prepare();

@@ -3,16 +3,16 @@ import type { MachineDelays } from '../../shared/delays/machineDelays';
 import type { Cluster } from '../cluster/cluster';
 import { MachineDelayLog, type DelaySamples } from '../cluster/machineDelayLog';
 
-/** Collects the delays of one cluster's nodes. */
+/** Collects the delay samples that one cluster's nodes report, trial by trial. */
 export interface ClusterDelays {
-  /** Assigns everything since the last call to the trial that has just ended. */
+  /** Assigns all delay samples since the previous call to the trial that has just ended. */
   trialEnded(clean: boolean): void;
   close(): void;
 }
 
 /**
- * The delays that the machine added during a run. They are those of its clean trials, with which a prediction is
- * compared, or of all trials while there are too few clean ones.
+ * Collects the delays that the machine adds during a run. The result covers only clean trials, because predictions are
+ * compared with those, or all trials if too few are clean.
  */
 export class RunDelays {
   readonly #all = new MachineDelayLog(Infinity);

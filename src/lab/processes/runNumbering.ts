@@ -8,24 +8,24 @@ import type { TrialRecord } from '../../shared/results/trialRecord';
 import type { FinishedTrial } from '../trial/finishedTrial';
 
 /**
- * Translates between the ids of a live cluster, which may have gaps and learners, and those of a run: its voters, from 1
- * on. A stored run is thus that of a new cluster, and either engine can repeat it.
+ * Maps between a live cluster's node ids, which may have gaps and include learners, and a run's ids, which number the
+ * voters from 1. A stored run then looks like a run on a new cluster, so either engine can repeat it.
  */
 export class RunNumbering {
   readonly #voters: readonly NodeId[];
 
-  /** @param voters ascending */
+  /** @param voters the live cluster's voter ids in ascending order */
   constructor(voters: readonly NodeId[]) {
     this.#voters = voters;
   }
 
-  /** With live ids in the conditions that were read from the cluster. */
+  /** Returns the experiment with the node ids in its conditions translated to the live cluster's ids. */
   liveExperiment(experiment: Experiment): Experiment {
     const { conditions } = experiment;
     return { ...experiment, conditions: { ...conditions, ...withLiveIds(conditions, this.#voters) } };
   }
 
-  /** @throws LabError `busy` when a learner's promotion was under way as the run began */
+  /** @throws LabError `busy` if the voters have changed, as when a learner was being promoted as the run began */
   requireKnown(voters: readonly NodeId[], { cluster }: Experiment): void {
     if (this.#voters.length === cluster.nodes && voters.every((id) => this.#has(id))) return;
     throw new LabError('busy', 'The voters of the cluster changed as the measurement began: measure again.');

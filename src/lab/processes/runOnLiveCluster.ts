@@ -14,21 +14,21 @@ import { RunNumbering } from './runNumbering';
 
 export interface RunOnLiveClusterOptions {
   readonly recorder: Recorder;
-  /** Its abort ends the run. Finished trials are kept. */
+  /** Aborting this signal ends the run and keeps the finished trials. */
   readonly signal: AbortSignal;
   readonly onProgress: (progress: MeasurementProgress) => void;
-  /** Records each trial's trace; absent: no traces. The run closes it. */
+  /** Recorder for each trial's trace, closed when the run ends. If omitted, no traces are recorded. */
   readonly traces?: TraceRecorder;
   readonly until?: EarlyEnd | undefined;
-  /** Decides when disturbances happen; absent: an alarm clock of its own. */
+  /** Timer used to schedule disturbances. Defaults to a new `AlarmClock`. */
   readonly setAlarm?: SetAlarm;
 }
 
 /**
- * Runs an experiment on the live cluster, and leaves the cluster as it was. Its settings must be the experiment's, and
- * must not change meanwhile.
+ * Runs an experiment on the live cluster, then restores the cluster's previous state. The cluster's settings must match
+ * the experiment's and must not change during the run.
  *
- * @throws LabError when the cluster does not become stable; finished trials are kept
+ * @throws LabError if the cluster does not stabilise; finished trials are kept
  */
 export async function runOnLiveCluster(
   cluster: Cluster,
@@ -68,7 +68,7 @@ export async function runOnLiveCluster(
     await runner.restore();
     return await log.end('done', null, measured());
   } catch (error) {
-    // The error that ended the run matters more than a node that cannot be restarted: that one is shown as crashed.
+    // Ignore cleanup errors in favour of the original error. A node that fails to restart is shown as crashed.
     await runner?.restore().catch(() => undefined);
     await tracing?.end().catch(() => undefined);
     if (signal.aborted) return await log.end('stopped', null, measured());

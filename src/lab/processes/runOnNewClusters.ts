@@ -20,28 +20,28 @@ import { TrialNumbers } from './trialNumbers';
 export interface FillRunOptions extends Pick<PlacementOptions, 'onCluster'> {
   readonly experiment: Experiment;
   readonly spawner: Spawner;
-  /** Its abort ends the run. Finished trials are kept. */
+  /** Aborting this signal ends the run and keeps the finished trials. */
   readonly signal: AbortSignal;
   readonly onProgress: (progress: MeasurementProgress) => void;
-  /** Reports what went wrong: trials that start over, nodes that died, a cluster that was given up. */
+  /** Called with problems such as retried trials, dead nodes and abandoned clusters. */
   readonly onEvent?: (event: RunEvent) => void;
-  /** Records the traces of `TracedClusters`; absent: no traces. */
+  /** Recorder for the trial traces of a sample of the clusters. If omitted, no traces are recorded. */
   readonly traces?: TraceRecorder;
   readonly until?: EarlyEnd | undefined;
 }
 
 export interface RunOnNewClustersOptions extends FillRunOptions {
   readonly runsFolder: string;
-  /** Raft Lab's version, for the record. */
+  /** Raft Lab's version, which is stored with the run. */
   readonly version: string;
-  /** Of the system whose members the spawner starts: "etcd 3.4.23"; absent: the lab's own nodes. */
+  /** Name and version of the external system measured, such as "etcd 3.4.23". Omitted for built-in nodes. */
   readonly systemVersion?: string;
 }
 
 /**
- * Runs an experiment on clusters of its own, side by side, and keeps it in a new run folder.
+ * Runs an experiment on newly started parallel clusters, and stores the results in a new run folder.
  *
- * @throws LabError when the experiment cannot be run, or not to its end; finished trials are kept
+ * @throws LabError if the experiment cannot start or complete; finished trials are kept
  */
 export async function runOnNewClusters(options: RunOnNewClustersOptions): Promise<RunSummary> {
   const { experiment, runsFolder, version, systemVersion: system } = options;
@@ -49,7 +49,7 @@ export async function runOnNewClusters(options: RunOnNewClustersOptions): Promis
   return await fillRun(await RunRecorder.create(runsFolder, experiment, { version, system }), options);
 }
 
-/** As `runOnNewClusters`, for a run that has its folder. */
+/** Runs an experiment on newly started parallel clusters, and stores the results through an existing recorder. */
 export async function fillRun(recorder: RunRecorder, options: FillRunOptions): Promise<RunSummary> {
   const { experiment, onProgress, signal, traces, until } = options;
   const dataFolder = await makeNodeData(recorder.folder).catch(async (error: unknown) => {

@@ -12,12 +12,12 @@ interface Checked {
   readonly report: SafetyReport;
 }
 
-/** What is checked of the clusters of a run while they take part in it. */
+/** Aggregates the safety check results of all clusters in a run, counting only checks made during the run. */
 export class SafetyOfRun {
   readonly #running = new Set<() => RunSafety>();
   #ended: RunSafety = sumOf([]);
 
-  /** Counts from now on. @returns a function to call when the cluster has stopped, which frees its checker */
+  /** Starts counting a cluster's safety checks. Call the returned function once it stops, to release its checker. */
   add({ safety }: { readonly safety: Checked }): () => void {
     const before = safety.report;
     const sinceThen = (): RunSafety => between(before, safety.report);
@@ -54,7 +54,10 @@ function perProperty(count: (property: StandardProperty) => number): Record<Stan
   return Object.fromEntries(counts) as Record<StandardProperty, number>;
 }
 
-/** A property whose new violations are all repetitions, or beyond the list's cap, is shown by its last listed one. */
+/**
+ * Returns the safety violations that occurred between two reports. If a property's new violations were not listed,
+ * being duplicates or over the list's limit, its last listed violation represents them.
+ */
 function violationsBetween(before: SafetyReport, now: SafetyReport): RunSafety['violations'] {
   const listed = now.violations.slice(before.violations.length);
   return SAFETY_PROPERTIES.flatMap((property) => {

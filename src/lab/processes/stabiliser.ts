@@ -11,10 +11,10 @@ import type { Leadership } from '../trial/leadershipTracker';
 import { StabilityCheck } from './stabilityCheck';
 import { untilFound } from './waiting';
 
-/** Without a leader for this many of the longest timeouts, and this many ms, a node is made to stand for election. */
+/** Number of maximum election timeouts to wait for a leader, plus `PATIENCE_MS`, before forcing a node to campaign. */
 const PATIENCE_TIMEOUTS = 4;
 const PATIENCE_MS = 1_000;
-/** How often that is tried before all nodes are restarted, and again before the cluster is given up. */
+/** Attempts to force an election before restarting all nodes, and again before giving up on the cluster. */
 const ROUNDS = 5;
 
 /** Makes a cluster stable, so that a trial can begin. */
@@ -24,8 +24,8 @@ export class Stabiliser {
   readonly #leader: NodeId | null;
 
   /**
-   * @param nodes the nodes that take part
-   * @param leader who is to lead; null: whom they elect
+   * @param nodes the nodes that take part in the trials
+   * @param leader the node that must lead, or null to accept any elected leader
    */
   constructor(cluster: Cluster, nodes: readonly NodeId[], leader: NodeId | null = null) {
     this.#cluster = cluster;
@@ -34,11 +34,11 @@ export class Stabiliser {
   }
 
   /**
-   * Resolves when the cluster is stable. A cluster that does not become stable by itself gets help: the node with the
-   * longest log is made to stand for election, and in the end all nodes are restarted.
+   * Waits until the cluster is stable. If it does not stabilise by itself, forces the node with the longest log to
+   * campaign and, as a last resort, restarts all nodes.
    *
-   * @throws LabError `node-failed` when nothing helps
-   * @throws the signal's reason when it aborts
+   * @throws LabError `node-failed` if the cluster still does not stabilise
+   * @throws the signal's reason if it aborts
    */
   async stabilise(signal: AbortSignal): Promise<Leadership> {
     await this.restore(signal);
@@ -50,7 +50,7 @@ export class Stabiliser {
     );
   }
 
-  /** As `revive`, and a leader tells the nodes at once that it leads. */
+  /** Brings back crashed, paused and removed nodes, then has the leader send an immediate heartbeat. */
   async restore(signal = new AbortController().signal): Promise<void> {
     await this.revive(signal);
     const { leader } = this.#cluster.members;
@@ -58,8 +58,8 @@ export class Stabiliser {
   }
 
   /**
-   * Restarts, resumes and adds again the nodes that take part.
-   * @throws LabError `not-leader` when no leader can complete the membership changes
+   * Restarts, resumes or re-adds the participating nodes as needed.
+   * @throws LabError `not-leader` if no leader can complete the membership changes
    */
   async revive(signal: AbortSignal): Promise<void> {
     const { servers } = this.#cluster;
@@ -74,7 +74,7 @@ export class Stabiliser {
     await this.#addRemoved(signal);
   }
 
-  /** A removal that is still pending may yet take a node away, so it is waited for. */
+  /** Re-adds removed nodes. Waits for pending membership changes first, since they may remove another node. */
   async #addRemoved(signal: AbortSignal): Promise<void> {
     const cluster = this.#cluster;
     const next = (): NodeId | 'none' | null => {
@@ -98,7 +98,7 @@ export class Stabiliser {
     );
   }
 
-  /** Gives nodes that `restore` has added again the time to get their votes back. */
+  /** Waits, for a limited time, until all re-added nodes have been promoted to voters. */
   async untilAllVote(): Promise<void> {
     const { membership } = this.#cluster;
     await untilFound(
@@ -132,14 +132,14 @@ export class Stabiliser {
     return null;
   }
 
-  /** Null while another node is to lead: its leader is asked to hand over. */
+  /** Returns `leadership`, unless a different node must lead: then requests a leadership transfer and returns null. */
   #unlessHandedOver(leadership: Leadership | null): Leadership | null {
     if (leadership === null || this.#leader === null || leadership.leader === this.#leader) return leadership;
     this.#cluster.members.send(leadership.leader, { type: 'transfer', target: this.#leader });
     return null;
   }
 
-  /** Asks the node with the longest log to stand: all others can vote for it. */
+  /** Asks the leader for a heartbeat or, without a leader, asks the node with the longest log to campaign. */
   #help(): void {
     const { leader } = this.#cluster.members;
     if (leader !== null && this.#nodes.includes(leader)) {

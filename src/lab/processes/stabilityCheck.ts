@@ -9,16 +9,16 @@ import type { Leadership } from '../trial/leadershipTracker';
 export class StabilityCheck {
   readonly #cluster: Cluster;
   readonly #nodes: readonly NodeId[];
-  /** The leader that all nodes follow, since when, and how long its log was then. */
+  /** The leader that all nodes follow, with the time and its last log index when that began. Null if there is none. */
   #followed: (Leadership & { readonly logIndex: number; readonly sinceMs: number }) | null = null;
 
-  /** @param nodes the nodes that take part */
+  /** @param nodes the nodes that take part in the trials */
   constructor(cluster: Cluster, nodes: readonly NodeId[]) {
     this.#cluster = cluster;
     this.#nodes = nodes;
   }
 
-  /** The stable cluster's leader, by the nodes' latest reports; null while the cluster is not stable. */
+  /** Returns the leader and term if the nodes' latest reports show a stable cluster, or null otherwise. */
   leadership(nowMs: number): Leadership | null {
     const { leader } = this.#cluster.members;
     if (leader === null || !this.#nodes.includes(leader)) return this.#notFollowed();
@@ -28,7 +28,7 @@ export class StabilityCheck {
       this.#followed = { leader, term, logIndex: lastLogIndex, sinceMs: nowMs };
     }
     const { logIndex, sinceMs } = this.#followed;
-    // Committed entries are the same everywhere. Logs of the same length may still differ.
+    // Compare commit indexes: committed entries are identical everywhere, but logs of equal length may differ.
     const caughtUp = this.#nodes.every(
       (id) => this.#cluster.members.require(id).status.commitIndex >= logIndex,
     );

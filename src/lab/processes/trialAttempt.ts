@@ -18,22 +18,22 @@ import type { ReplacementProcesses } from './replacementProcesses';
 import { runAt, untilFound } from './waiting';
 import { hasClients } from '../../shared/cluster/load';
 
-/** The leader learns this long ahead when to send its heartbeat, ms. */
+/** Advance notice given to the leader for a scheduled heartbeat, ms. */
 const NOTICE_MS = 2;
 
-/** At the time cap, a node that does not report within this time has stalled, ms. */
+/** Time to wait for a node's report at the trial's time cap before treating the node as stalled, ms. */
 const REPORT_PATIENCE_MS = 1000;
-/** After this many attempts, a trial with a stalled host counts as contaminated instead of starting over. */
+/** Maximum retries of a trial after a host process stalls. After that, the trial is kept as contaminated. */
 const STALL_RETRIES = 3;
 
-/** The attempt does not count, and the trial starts over. The message is part of a sentence. */
+/** Thrown to discard a trial attempt and retry it. The message is a clause, such as "the leader died". */
 export class SpoiledTrial extends Error {}
 
 export interface TrialAttemptOptions {
   readonly cluster: Cluster;
-  /** The nodes that take part. */
+  /** The nodes that take part in the trial. */
   readonly nodes: readonly NodeId[];
-  /** The nodes that are left out of the run. */
+  /** Non-voting nodes, which are excluded from the run. */
   readonly learners: readonly NodeId[];
   readonly leadership: Leadership;
   readonly context: Omit<TrialContext, 'faults' | 'skipped'>;
@@ -43,32 +43,32 @@ export interface TrialAttemptOptions {
 }
 
 /**
- * One attempt at a trial on a stable cluster of real nodes: what all kinds share. A kind decides what happens when, and
- * what ends the attempt. The attempt records what nodes report, carries out the fault schedule, and notices what spoils
- * the trial.
+ * One attempt at a trial on a stable cluster of real nodes, with the logic common to all trial kinds. It records node
+ * reports, runs the fault schedule and detects events that invalidate the trial. Each kind supplies the disturbance and
+ * the end condition.
  */
 export class TrialAttempt {
   readonly cluster: Cluster;
   readonly nodes: readonly NodeId[];
-  /** Who leads when the attempt begins. */
+  /** The leader and term at the start of the attempt. */
   readonly leadership: Leadership;
   readonly experiment: Experiment;
   readonly trial: number;
   readonly signal: AbortSignal;
-  /** All facts since the attempt began; those of each node in order. */
+  /** Raft events reported by the nodes since the attempt began, in order per node. */
   facts: StampedFact[] = [];
   observer = new TrialObserver();
   faultHistory: FaultHistory;
-  /** Acknowledgements since the attempt began, and the last one before it. */
+  /** Client acknowledgements since the attempt began, preceded by the last one before the attempt. */
   readonly acknowledged: Acknowledgement[] = [];
   readonly #options: TrialAttemptOptions;
   readonly #faultScheduler: FaultScheduler;
   readonly #cleanups: (() => void)[];
-  /** The node whose elections before the disturbance do not spoil the trial. */
+  /** The node that may campaign before the disturbance without invalidating the trial, or null. */
   #mayElect: NodeId | null = null;
-  /** Of the membership, as the fault history has it. */
+  /** The cluster membership revision last recorded in the fault history. */
   #revision: number;
-  /** Earlier facts are ignored. */
+  /** Node events before this time are ignored, monotonic ms. */
   #fromMs = -Infinity;
   readonly #beganMs = monotonicMs();
   #hasSilentNode = false;
@@ -106,18 +106,18 @@ export class TrialAttempt {
     ];
   }
 
-  /** Call when the attempt is over, however it ended. */
+  /** Cancels pending faults and removes listeners. Always call it when the attempt ends. */
   close(): void {
     this.#faultScheduler.stop();
     for (const cleanUp of this.#cleanups) cleanUp();
   }
 
   /**
-   * Schedules the disturbance, and asks the leader for a heartbeat before it. Its offset in the heartbeat interval is
-   * drawn beforehand.
+   * Chooses the disturbance time, at the trial's predetermined offset after a heartbeat. With `synchronisedHeartbeat`,
+   * also asks the leader to send that heartbeat.
    *
-   * @param waitMs how long to wait for the disturbance at least
-   * @param noticeMs how long before the disturbance this must return
+   * @param waitMs minimum delay until the disturbance
+   * @param noticeMs extra lead time that the caller needs before the disturbance
    */
   schedule({ waitMs = 0, noticeMs = 0 } = {}): Schedule {
     const { experiment, trial, leadership, cluster } = this;
@@ -129,7 +129,7 @@ export class TrialAttempt {
     return { heartbeatMs, scheduledMs: heartbeatMs + offsetMs };
   }
 
-  /** As `schedule`, for a crash: it also forks the process with which the node will be restarted. */
+  /** Schedules a crash of `node`, and pre-forks the process that will restart it. */
   async scheduleCrash(node: NodeId): Promise<Schedule> {
     const { replacements } = this.#options;
     await replacements.forkEarly(node, this.experiment.cluster.electionTimeoutMinMs);
@@ -138,9 +138,9 @@ export class TrialAttempt {
     return schedule;
   }
 
-  /** Runs an action at a time (monotonic ms). @throws the signal's reason when it aborts before */
+  /** Runs `action` at `atMs` (monotonic ms). @throws the signal's reason if it aborts first */
   async at<T>(atMs: number, action: () => T): Promise<T> {
-    // After the disturbance, an action ends an outage, and its lateness counts as that of a fault.
+    // An action after the disturbance ends an outage, so track its lateness like that of a scheduled fault.
     const began = this.observer.disturbance && this.#faultScheduler.expect(atMs);
     const timed = (): T => {
       began?.();
@@ -150,8 +150,8 @@ export class TrialAttempt {
   }
 
   /**
-   * Calls `find` after each report of a node until it finds something. Null when it has found nothing by `untilMs`.
-   * @throws SpoiledTrial when a node dies
+   * Calls `find` after each node report and returns its first non-null result, or null at `untilMs`.
+   * @throws SpoiledTrial if a node dies
    */
   async waitFor<T>(find: () => T | null, untilMs: number): Promise<T | null> {
     const found = await untilFound(
@@ -171,7 +171,7 @@ export class TrialAttempt {
     await this.waitFor(() => null, untilMs);
   }
 
-  /** @throws SpoiledTrial when one of these nodes has died */
+  /** @throws SpoiledTrial if any of the given nodes has died unexpectedly */
   requireAlive(nodes: Iterable<NodeId>): void {
     for (const node of nodes) {
       if (this.cluster.members.hasDied(node)) {
@@ -180,12 +180,12 @@ export class TrialAttempt {
     }
   }
 
-  /** This node's elections before the disturbance do not spoil the trial. */
+  /** Allows `node` to campaign before the disturbance without invalidating the trial. */
   allowElectionsOf(node: NodeId): void {
     this.#mayElect = node;
   }
 
-  /** Forgets what happened before `fromMs`, when nobody leads. */
+  /** Discards all observations before `fromMs`, for a trial that starts without a leader. */
   beginAt(fromMs: number): void {
     this.#fromMs = fromMs;
     this.facts = [];
@@ -194,7 +194,12 @@ export class TrialAttempt {
     this.faultHistory = new FaultHistory(faultStateOf(ruledCluster(this.cluster)));
   }
 
-  /** @param what the disturbance in words: "crash". @throws SpoiledTrial when the leader no longer leads its term */
+  /**
+   * Checks that the original leader still leads its term and that no election has begun.
+   *
+   * @param what name of the disturbance for the error message, such as "crash"
+   * @throws SpoiledTrial if the check fails
+   */
   requireLeader(what: string): void {
     const { leader, term } = this.leadership;
     const node = this.cluster.members.require(leader);
@@ -202,14 +207,14 @@ export class TrialAttempt {
       throw tooEarly(what);
   }
 
-  /** Call when the disturbance has happened. The fault schedule counts from here. */
+  /** Records that the disturbance has happened, and starts the fault schedule. */
   disturbed(disturbance: Omit<Disturbance, 'live'>): void {
     this.faultsChanged(disturbance.happenedMs);
     this.observer.disturbed({ ...disturbance, live: liveServers(this.faultHistory.latest) });
     this.#faultScheduler.start(disturbance);
   }
 
-  /** As `disturbed`, for a leader that was killed or paused, or is being removed. */
+  /** Records a disturbance that killed, paused or began removing the leader, and starts the fault schedule. */
   leaderFellSilent(schedule: Schedule, happenedMs: number): void {
     const { leader, term } = this.leadership;
     this.disturbed({
@@ -221,7 +226,7 @@ export class TrialAttempt {
     });
   }
 
-  /** Call when processes, links or the membership have changed. @param fromMs since when */
+  /** Records a change of processes, links or membership in the fault history. @param fromMs when it takes effect */
   faultsChanged(fromMs = monotonicMs()): void {
     const before = this.faultHistory.latest;
     const now = { fromMs, ...faultStateOf(ruledCluster(this.cluster)) };
@@ -231,7 +236,7 @@ export class TrialAttempt {
     this.observer.setLive(liveServers(now));
   }
 
-  /** Has a client been served since then? True where there are no clients. */
+  /** Returns true if a client command was acknowledged after `sinceMs`, or if the experiment has no clients. */
   hasServedClients(sinceMs: number): boolean {
     if (!hasClients(this.experiment.cluster)) return true;
     return (this.acknowledged.findLast(({ forChecks }) => !forChecks)?.atMs ?? -Infinity) > sinceMs;
@@ -245,7 +250,10 @@ export class TrialAttempt {
     }, capMs);
   }
 
-  /** As `waitFor`. At the trial's time cap every running node must report, so that a stall cannot pass for an outage. */
+  /**
+   * Waits until `find` returns non-null or the trial's time cap is reached. At the cap, asks every running node to
+   * report, so that a stalled process is not mistaken for an outage.
+   */
   async untilCap(find: () => object | null, capMs: number): Promise<void> {
     const { members, system } = this.cluster;
     this.observer.capMs = capMs;
@@ -273,9 +281,9 @@ export class TrialAttempt {
     return { faults: this.faultHistory, skipped, faultLateMs, ...this.#options.context };
   }
 
-  /** The records of a trial that has recovered, or has reached its time cap. @throws SpoiledTrial after a host's stall */
+  /** Builds the records of a trial that recovered or reached its time cap. @throws SpoiledTrial if a host stalled */
   finish(columns: KindColumns = {}): FinishedTrial {
-    // One stall hits a trial of every cluster, which would decide the p99 of all trials.
+    // Retry after a host stall: it hits one trial in every cluster, enough to dominate the run's p99.
     const hasStalled = this.#hasSilentNode || this.cluster.stalledUntilMs > this.#beganMs;
     if (this.cluster.hosting && hasStalled && (this.#options.context.startedOver ?? 0) < STALL_RETRIES)
       throw new SpoiledTrial('a host stalled');
@@ -291,7 +299,10 @@ export class TrialAttempt {
     return clientDowntimeMs(this.acknowledged, disturbance.scheduledMs, recovery?.sinceMs ?? null);
   }
 
-  /** Does a fact show that an election began before then? Nodes that are cut off stand all the time, unheard. */
+  /**
+   * Returns true if a participating node began an election before `beforeMs`. Isolated nodes are ignored, because they
+   * campaign continually without effect.
+   */
   #electionBegan(beforeMs: number): boolean {
     return this.facts.some(({ fact, node, atMs }) => {
       if (atMs >= beforeMs || node === this.#mayElect || !this.nodes.includes(node)) return false;
@@ -305,7 +316,7 @@ function tooEarly(what: string): SpoiledTrial {
   return new SpoiledTrial(`an election began before the ${what}`);
 }
 
-/** The facts of a stable cluster: all nodes follow the leader. The real ones came before the attempt began. */
+/** Synthesises the events by which all nodes came to follow the leader, since the real ones predate the trial. */
 export function initialFacts({ leader, term }: Leadership, nodes: readonly NodeId[]): StampedFact[] {
   const atMs = -Infinity;
   return [

@@ -1,9 +1,9 @@
-/** Hands the trials of a run to its clusters, until the run has enough. */
+/** Assigns trial numbers to a run's clusters until the run has enough trials. */
 export class TrialNumbers {
   readonly #underWay = new Set<Promise<void>>();
   #next = 0;
 
-  /** @param isEnough by the trials that have finished */
+  /** @param isEnough returns true if the trials finished so far are enough to end the run */
   constructor(
     private readonly most: number,
     private readonly isEnough: () => boolean,
@@ -14,10 +14,10 @@ export class TrialNumbers {
   }
 
   /**
-   * Runs the next trial. Resolves to false when none is wanted.
+   * Runs the next trial, or resolves to false if no more are needed.
    *
-   * A split vote takes longer, so the trials under way have more than their share of them. They all count, and can make a
-   * run less precise than it seemed: a cluster waits for them before it gives up.
+   * Before returning false, waits for the trials in flight. Split votes take longer and so are over-represented among
+   * those trials, whose results can make the run less precise than it seemed.
    */
   async withNext(run: (trial: number) => Promise<void>): Promise<boolean> {
     while (!this.areWanted) {

@@ -31,15 +31,15 @@ const KINDS: Readonly<Record<ExperimentKind, (attempt: TrialAttempt) => Promise<
   workload: observation,
 };
 
-/** A run is given up when one trial has started over this often, suspensions apart. */
+/** Number of retries of one trial after which the run fails. Retries caused by a system suspension do not count. */
 const MAX_SPOILED = 25;
 
-/** A node compacts its log between two trials once it has applied this many entries, so restarts do not get slower. */
+/** Applied entries after which a node compacts its log between trials, so that restarts do not slow down. */
 const LONG_LOG_ENTRIES = 200;
-/** A compaction replaces two files, which delays every node of a host. */
+/** Compaction threshold for nodes in a shared host process, where each compaction delays all the host's nodes. */
 const LONG_HOSTED_LOG_ENTRIES = 400;
 
-/** Its times include a time in which the lab did not run. */
+/** Invalidates a trial whose timings include a period in which the Raft Lab process was suspended. */
 class SuspendedTrial extends SpoiledTrial {}
 
 export interface TrialRunnerOptions {
@@ -48,7 +48,7 @@ export interface TrialRunnerOptions {
   readonly runId: string;
   /** The run's start, monotonic ms. */
   readonly originMs: number;
-  /** Decides when a trial's disturbance comes. */
+  /** Timer used to schedule each trial's disturbance. */
   readonly setAlarm: SetAlarm;
 }
 
@@ -60,7 +60,10 @@ export class TrialRunner {
   readonly #stabiliser: Stabiliser;
   readonly #replacements: ReplacementProcesses;
 
-  /** @throws LabError `bad-argument` when too few nodes take part for this kind of trial, or the load is too much */
+  /**
+   * @throws LabError `bad-argument` if the trial kind needs more nodes or the client load is too high, `busy` during a
+   * membership change
+   */
   constructor(options: TrialRunnerOptions) {
     const { cluster, experiment } = options;
     this.#options = options;
@@ -81,11 +84,11 @@ export class TrialRunner {
   }
 
   /**
-   * Runs one trial, from a stable cluster to whatever ends it. A spoiled trial starts over, and is reported: an
-   * election began before the disturbance, a node died, or the lab was suspended.
+   * Stabilises the cluster and runs one trial. The trial is retried, with a notice, if an election began before the
+   * disturbance, a node died, or Raft Lab was suspended.
    *
-   * @throws the signal's reason when it aborts; the present trial does not count then
-   * @throws LabError when the cluster does not become stable
+   * @throws the signal's reason if it aborts; the current trial is then discarded
+   * @throws LabError if the cluster does not stabilise or the trial is retried too often
    */
   async run(trial: number, signal: AbortSignal): Promise<FinishedTrial> {
     const { cluster } = this.#options;
@@ -113,7 +116,7 @@ export class TrialRunner {
     );
   }
 
-  /** Undoes everything that was done to the cluster. It may not be stable yet. */
+  /** Reverts all changes that the trials made to the cluster. The cluster may not be stable yet on return. */
   async restore(): Promise<void> {
     await this.#conditions.resetDisks();
     await this.#undoRemovals(new AbortController().signal);
@@ -123,7 +126,10 @@ export class TrialRunner {
     await this.#stabiliser.untilAllVote();
   }
 
-  /** A fault schedule can remove any voter, also one that is down or cut off. Adding it again may need all of them. */
+  /**
+   * Re-adds the voters that the fault schedule removed. All voters are first reconnected and restarted, even those that
+   * the conditions take down or cut off, since a majority may require them.
+   */
   async #undoRemovals(signal: AbortSignal): Promise<void> {
     const { cluster, experiment } = this.#options;
     const { voters, pending } = cluster.membership;
@@ -142,7 +148,7 @@ export class TrialRunner {
     }
   }
 
-  /** @throws SuspendedTrial in place of any result or error of work during which the lab was suspended */
+  /** Runs `work`. @throws SuspendedTrial instead of its result or error if the process was suspended meanwhile */
   async #whileAwake<T>(signal: AbortSignal, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
     const { events, suspension } = this.#options.cluster;
     const awake = new AbortController();
@@ -190,9 +196,7 @@ export class TrialRunner {
   }
 }
 
-/**
- * Did a run end because of its own settings, with which no leader lasts or none is elected? Other settings may work.
- */
+/** Returns true if a run failed because its settings allow no stable leader, so other settings may still work. */
 export function isCausedBySettings(error: unknown): error is LabError {
   return error instanceof LabError && (error.code === 'not-leader' || error.code === 'node-failed');
 }

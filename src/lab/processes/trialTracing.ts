@@ -6,15 +6,18 @@ import type { TraceRecorder } from '../runs/traces';
 import { TraceCollector } from '../trial/traceCollector';
 import type { RunNumbering } from './runNumbering';
 
-/** Hosted clusters that stay traced. */
+/** Number of hosted clusters that remain traced even after enough split votes have been captured. */
 const ALWAYS_TRACED = 2;
 
-/** The number of traced split votes at which the n-th hosted cluster's tracing ends. Over half search for the first one. */
+/**
+ * Returns how many split votes must be traced before the `nth` hosted cluster stops tracing. Over half of the clusters
+ * are traced until the first split vote is captured.
+ */
 function splitsWanted(nth: number): number {
   return nth % 5 === 0 ? 10 : Number(nth % 2 === 0);
 }
 
-/** Chooses the traced clusters of a run or a sweep's cell. Tracing all hosted clusters would cost a third of their trials. */
+/** Selects which clusters of a run or sweep cell are traced. Tracing all hosted clusters cuts throughput by a third. */
 export class TracedClusters {
   #offered = 0;
   #followed = 0;
@@ -26,7 +29,7 @@ export class TracedClusters {
     private readonly originMs: number,
   ) {}
 
-  /** Null for a cluster that is not traced. */
+  /** Starts tracing a cluster, or returns null if it is not selected or the trace file is full. */
   follow(cluster: Cluster): Tracing | null {
     const isSpare = (others: number): boolean => cluster.hosting !== undefined && others >= ALWAYS_TRACED;
     const wanted = splitsWanted(this.#offered++);
@@ -56,8 +59,8 @@ export class TracedClusters {
 export type Tracing = Pick<TrialTracing, 'add' | 'end'>;
 
 /**
- * Records the trace of each trial of a run while there is room. Where a window is open, it decides how many messages
- * are traced.
+ * Records the trace of each trial on a cluster until the trace file is full. If an app window is also tracing, its
+ * message sampling rate applies.
  */
 export class TrialTracing {
   readonly #recorder: TraceRecorder;
@@ -68,7 +71,7 @@ export class TrialTracing {
 
   /**
    * @param originMs the run's start, monotonic ms
-   * @param numbering null for a cluster that was started for the run
+   * @param numbering maps a live cluster's node ids to the run's; null for a cluster started for the run
    */
   constructor(
     cluster: Cluster,
@@ -89,7 +92,7 @@ export class TrialTracing {
     if (!this.#recorder.hasRoom) this.stopListening();
   }
 
-  /** @throws LabError `io` when the traces cannot be written down */
+  /** Stops tracing and waits for pending writes. @throws LabError `io` if the traces cannot be written */
   async end(): Promise<void> {
     this.stopListening();
     await this.#recorder.close();
@@ -102,7 +105,7 @@ export class TrialTracing {
   }
 
   #append(trace: TrialTrace | null): void {
-    // `close` throws when a trace could not be written.
+    // Ignore write errors here: the recorder's `close` rethrows them.
     if (trace !== null) this.#recorder.append(this.#numbering?.trace(trace) ?? trace).catch(() => undefined);
   }
 }

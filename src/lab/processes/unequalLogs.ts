@@ -9,17 +9,17 @@ import { LEAD_MS } from '../cluster/network';
 import { inSeries } from '../../shared/basics/format';
 import { SpoiledTrial, type TrialAttempt } from './trialAttempt';
 
-/** Nodes get this long to report that they have their entries, ms. */
+/** Time allowed for nodes to report that they have received their extra log entries, ms. */
 const PATIENCE_MS = 1000;
-/** Nobody waits for the answer. */
+/** Placeholder request id for commands whose responses are ignored. */
 const REQUEST_ID = 0;
-/** Not a client of the cluster's own load. */
+/** Client id for the filler commands, chosen not to collide with the workload's clients. */
 const CLIENT_ID = 1_000_000;
 
-/** How many uncommitted entries each node is to have. The leader has the most. */
+/** Target number of uncommitted log entries per node. The leader has the most. */
 type ExtraEntries = ReadonlyMap<NodeId, number>;
 
-/** @param wanted the leader's number first, then those of the other nodes in the order of their ids */
+/** @param wanted extra log entries per node: the leader's count first, then the other nodes' in id order */
 export function extraEntriesOf(
   wanted: readonly number[],
   leader: NodeId,
@@ -29,13 +29,13 @@ export function extraEntriesOf(
   return new Map(order.map((node, i) => [node, wanted[i] ?? 0]));
 }
 
-/** Entries that go to the same followers. */
+/** A number of log entries to replicate to one set of followers. */
 export interface Batch {
   readonly entries: number;
   readonly to: ReadonlySet<NodeId>;
 }
 
-/** The entries that the leader is to take, in order, and the followers that it may reach meanwhile. */
+/** Splits the extra log entries into ordered batches for the leader, each with the followers that should receive it. */
 export function batchesOf(extra: ExtraEntries, leader: NodeId): Batch[] {
   const followers = [...extra].filter(([node]) => node !== leader);
   const lengths = [...new Set(extra.values())].filter((length) => length > 0).sort((a, b) => a - b);
@@ -46,12 +46,12 @@ export function batchesOf(extra: ExtraEntries, leader: NodeId): Batch[] {
 }
 
 /**
- * Gives the nodes logs of different lengths, using only events that can happen to any leader. It takes commands while
- * some of its links are cut. No answer reaches it, so it neither repairs the logs nor commits entries. Its heartbeats
- * reach all followers. Does nothing where all logs should be equal.
+ * Gives the nodes logs of different lengths, using only events that can happen to any leader. The leader accepts
+ * commands while some of its links are cut. It receives no responses, so it neither repairs the logs nor commits
+ * entries, but its heartbeats reach all followers. Does nothing if the experiment has no extra entries.
  *
- * @returns a function that mends the links. Call it however the trial ends; it may be called again.
- * @throws SpoiledTrial when the logs did not become as long as they should
+ * @returns an idempotent function that restores the links, which must be called however the trial ends
+ * @throws SpoiledTrial if the logs do not reach the intended lengths
  */
 export async function makeLogsUnequal(attempt: TrialAttempt): Promise<() => void> {
   const { cluster, nodes, leadership, experiment } = attempt;
@@ -62,13 +62,13 @@ export async function makeLogsUnequal(attempt: TrialAttempt): Promise<() => void
   if (batches.length === 0) return () => undefined;
 
   const writtenMs = longestDelayMs(environment.persist);
-  // Before it is cut off from answers, the leader needs those of nodes that have just come back: otherwise it sends
-  // them nothing new.
+  // Wait one response time before cutting responses to the leader: it sends no new entries to a node that has just
+  // returned until that node has responded.
   const answerMs = writtenMs + Math.max(...cluster.network.delays.map(longestDelayMs));
   const deafMs = monotonicMs() + LEAD_MS + answerMs;
   let mended = false;
   const mend = (): void => {
-    // Not before the cut, which would then come later and stay.
+    // Never restore the links before the cut takes effect at `deafMs`, or the cut would remain.
     if (!mended) cluster.network.refresh(Math.max(deafMs, monotonicMs()));
     mended = true;
   };
@@ -90,7 +90,7 @@ export async function makeLogsUnequal(attempt: TrialAttempt): Promise<() => void
       const whose = inSeries(wrong().map(nodeLetter));
       throw new SpoiledTrial(`the logs did not become unequal (${whose})`);
     }
-    // A node that is still writing would be late with its candidacy or vote.
+    // Wait for disk writes to finish: a node that is still writing would campaign or vote late.
     await attempt.waitUntil(monotonicMs() + writtenMs);
     return mend;
   } catch (error) {
@@ -99,13 +99,13 @@ export async function makeLogsUnequal(attempt: TrialAttempt): Promise<() => void
   }
 }
 
-/** Sends everything at once: the leader handles it in order, without missing a heartbeat. */
+/** Sends all entry batches to the leader without waiting. It handles them in order and misses no heartbeat. */
 function sendBatches({ cluster, leadership: { leader } }: TrialAttempt, batches: readonly Batch[]): void {
   const rules = cluster.network.rules(leader);
   const command = encodeCommand({ type: 'noop', clientId: CLIENT_ID, sequence: 1 });
   const applyAtMs = monotonicMs();
   for (const { entries, to } of batches) {
-    // Without loss or delay: entries that overtake each other, or get lost, would be refused.
+    // Disable loss and delay: followers would reject entries that arrive out of order or after a lost one.
     const links = rules.map((rule) =>
       cutIf({ ...rule, loss: 0, lossBursts: null, duplicate: 0, delay: NO_DELAY }, !to.has(rule.to)),
     );

@@ -3,11 +3,11 @@ import type { Cluster } from '../cluster/cluster';
 import type { SetAlarm } from './alarmClock';
 
 /**
- * Calls `find` now and after each report of a node, until it finds something.
+ * Calls `find` immediately and after each node report, until it returns a non-null value.
  *
- * @param untilMs monotonic ms
- * @returns null when nothing was found by then
- * @throws the signal's reason when it aborts
+ * @param untilMs deadline, monotonic ms
+ * @returns the value found, or null at the deadline
+ * @throws the signal's reason if it aborts
  */
 export function untilFound<T>(
   cluster: Cluster,
@@ -57,10 +57,9 @@ export function untilFound<T>(
 }
 
 /**
- * Runs an action at a time (monotonic ms).
+ * Runs `action` at `atMs` (monotonic ms) and resolves with its result.
  *
- * @returns what the action returns
- * @throws the signal's reason when it aborts before
+ * @throws the signal's reason if it aborts first
  */
 export function runAt<T>(setAlarm: SetAlarm, atMs: number, action: () => T, signal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
@@ -81,7 +80,7 @@ export function runAt<T>(setAlarm: SetAlarm, atMs: number, action: () => T, sign
   });
 }
 
-/** @throws the signal's reason when it aborts first; the work goes on then */
+/** Awaits `work`, or rejects with the signal's reason if it aborts first. The work itself is not cancelled. */
 export function unlessAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
     const aborted = (): void => {

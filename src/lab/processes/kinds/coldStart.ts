@@ -3,12 +3,12 @@ import { crashTogether, recoverTogether } from '../../faults/processActions';
 import type { FinishedTrial } from '../../trial/finishedTrial';
 import type { TrialAttempt } from '../trialAttempt';
 
-/** The machine gets this long to calm down after all processes have read their logs, ms. */
+/** Pause that lets the machine go idle after all processes have read their logs, ms. */
 const REST_MS = 20;
 
 /**
- * All servers are killed, and start at once with what is on their disks. Downtime counts from the moment at which they
- * learn of each other: making processes and reading logs is not part of an election.
+ * Runs a cold-start trial: kills all servers and restarts them simultaneously from their disks. Downtime is measured
+ * from when they are connected to each other, since spawning processes and reading logs is not part of an election.
  */
 export async function coldStart(attempt: TrialAttempt): Promise<FinishedTrial> {
   const { cluster, nodes, experiment } = attempt;

@@ -6,7 +6,7 @@ import { unlessAborted } from '../waiting';
 import { makeLogsUnequal } from '../unequalLogs';
 import { disturbanceOffsetMs } from '../crashSchedule';
 
-/** The leader is killed, paused or dropped. The trial ends when all others follow another leader. */
+/** Runs a leader-crash trial: kills, pauses or drops the leader, and waits until the others follow a new leader. */
 export async function leaderCrash(attempt: TrialAttempt): Promise<FinishedTrial> {
   const mendLinks = await makeLogsUnequal(attempt);
   const scheduledMs = await (attempt.cluster.hosting ? drop(attempt) : killOrPause(attempt)).finally(
@@ -17,7 +17,7 @@ export async function leaderCrash(attempt: TrialAttempt): Promise<FinishedTrial>
   return attempt.finish();
 }
 
-/** @returns when the crash was scheduled, monotonic ms */
+/** Kills or pauses the leader, and returns the scheduled time of the crash, monotonic ms. */
 async function killOrPause(attempt: TrialAttempt): Promise<number> {
   const { cluster, experiment, leadership } = attempt;
   const { leader } = leadership;
@@ -32,7 +32,7 @@ async function killOrPause(attempt: TrialAttempt): Promise<number> {
   return schedule.scheduledMs;
 }
 
-/** @returns as `killOrPause` */
+/** Drops the leader's instance from its host process, and returns the scheduled time of the crash, monotonic ms. */
 async function drop(attempt: TrialAttempt): Promise<number> {
   const { cluster, experiment, trial, leadership, signal } = attempt;
   attempt.requireLeader('crash');

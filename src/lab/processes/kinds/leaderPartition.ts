@@ -4,7 +4,7 @@ import type { FinishedTrial } from '../../trial/finishedTrial';
 import type { TrialAttempt } from '../trialAttempt';
 import { linksChangeAtMs, untilReturned } from './untilReturned';
 
-/** The leader is cut off from all others for `outageMs`. When it comes back, it may believe that it still leads. */
+/** Runs a trial that isolates the leader for `outageMs`. On reconnection it may still consider itself leader. */
 export async function leaderPartition(attempt: TrialAttempt): Promise<FinishedTrial> {
   const { cluster, experiment, leadership } = attempt;
   const { leader, term } = leadership;

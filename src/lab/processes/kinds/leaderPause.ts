@@ -4,7 +4,7 @@ import type { FinishedTrial } from '../../trial/finishedTrial';
 import type { TrialAttempt } from '../trialAttempt';
 import { untilReturned } from './untilReturned';
 
-/** The leader's process is stopped for `outageMs`. When it continues, it believes that it still leads. */
+/** Runs a trial that pauses the leader's process for `outageMs`. On resuming it still considers itself leader. */
 export async function leaderPause(attempt: TrialAttempt): Promise<FinishedTrial> {
   const { cluster, experiment, leadership } = attempt;
   const { leader } = leadership;

@@ -3,7 +3,7 @@ import { perform } from '../../faults/actions';
 import type { FinishedTrial } from '../../trial/finishedTrial';
 import type { TrialAttempt } from '../trialAttempt';
 
-/** The leader is removed from the cluster. The trial ends when all others follow another leader. */
+/** Runs a trial that removes the leader from the cluster, and waits until the others follow a new leader. */
 export async function leaderRemoval(attempt: TrialAttempt): Promise<FinishedTrial> {
   const { cluster, experiment, leadership } = attempt;
   const schedule = attempt.schedule();

@@ -8,10 +8,10 @@ import { HeartbeatLog } from '../heartbeatLog';
 import { initialFacts, type TrialAttempt } from '../trialAttempt';
 import { hasClients } from '../../../shared/cluster/load';
 
-/** Nodes report with a delay: this long after its end, everything that happened in an observation is known, ms. */
+/** Time to wait after an observation period for the nodes' delayed reports to arrive, ms. */
 const REPORTED_AFTER_MS = 100;
 
-/** The cluster is watched for `observeMs`. Nothing is done to it but the faults of the fault schedule. */
+/** Runs a trial that observes the cluster for `observeMs`, with no disturbance except the fault schedule. */
 export async function observation(attempt: TrialAttempt): Promise<FinishedTrial> {
   const { experiment, leadership } = attempt;
   const { leader, term } = leadership;

@@ -9,10 +9,10 @@ import { rejoinColumns } from '../../trial/rejoinMetrics';
 import type { TrialAttempt } from '../trialAttempt';
 import { linksChangeAtMs, untilReturned } from './untilReturned';
 
-/** The part of a run's seed that decides which followers are isolated. */
+/** Stream id for deriving, from the run's seed, which follower each trial isolates. */
 const ISOLATED = 3;
 
-/** A follower is cut off for `outageMs`, in which it may stand for election unheard. Then it comes back. */
+/** Runs a trial that isolates a follower for `outageMs`, during which it may campaign, and then reconnects it. */
 export async function rejoinAfterPartition(attempt: TrialAttempt): Promise<FinishedTrial> {
   const { cluster, experiment, leadership } = attempt;
   const { leader, term } = leadership;

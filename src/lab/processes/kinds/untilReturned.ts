@@ -2,23 +2,23 @@ import { monotonicMs } from '../../../shared/basics/time';
 import type { FinishedTrial, KindColumns } from '../../trial/finishedTrial';
 import type { TrialAttempt } from '../trialAttempt';
 
-/** A message of the lab reaches a node within this time, ms. */
+/** Time allowed for a control message to reach a node, ms. */
 const DELIVERY_MS = 3;
 
 /** The return of a node that was paused or cut off. Times are monotonic ms. */
 export interface Return {
-  /** When the disturbance was scheduled. The trial's time cap counts from here. */
+  /** Scheduled time of the disturbance, from which the trial's time cap is measured. */
   readonly scheduledMs: number;
   readonly returnedMs: number;
-  /** The disturbance in words: "pause". */
+  /** Name of the disturbance for messages, such as "pause". */
   readonly what: string;
 }
 
 /**
- * Ends a trial in which a node was away for a while. Waits until all follow one leader, and until any election
- * that the return causes has begun.
+ * Finishes a trial in which a node was temporarily paused or isolated. Waits until any election caused by the node's
+ * return has begun, and until all nodes follow one leader.
  *
- * @param columns called at the end
+ * @param columns called at the end to compute the result columns specific to the trial's kind
  */
 export async function untilReturned(
   attempt: TrialAttempt,
@@ -47,7 +47,7 @@ function longestTimeoutMs({ experiment }: TrialAttempt): number {
   );
 }
 
-/** When a change of links takes effect that is wanted at `wantedMs` but sent to the nodes only now; monotonic ms. */
+/** Returns when a link change sent now can take effect: at `wantedMs`, or on delivery if later. Monotonic ms. */
 export function linksChangeAtMs(wantedMs: number): number {
   return Math.max(wantedMs, monotonicMs() + DELIVERY_MS);
 }
