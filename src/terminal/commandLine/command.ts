@@ -3,13 +3,13 @@ import type { CliContext } from '../io/output';
 import type { Flags, Values } from './flag';
 import { readWords } from './words';
 
-/** What a command takes in addition to its flags. */
+/** The positional arguments of a command: their usage text and parser. */
 export interface Operands<Value> {
-  /** As help shows it: `<file>`, `[file]`, `[...runs]`; empty for nothing. */
+  /** Usage text shown in help, such as `<file>`, `[file]` or `[...runs]`. Empty if the command takes no operands. */
   readonly usage: string;
-  /** All there are, where they can be listed. */
+  /** The allowed values, if they can be listed. */
   readonly choices?: readonly string[];
-  /** Undefined for too few or too many. */
+  /** Parses the operands. Returns undefined if there are too few or too many. */
   readonly read: (words: readonly string[]) => Value | undefined;
 }
 
@@ -18,7 +18,7 @@ export const nothing: Operands<null> = {
   read: (words) => (words.length === 0 ? null : undefined),
 };
 
-/** Exactly one word. */
+/** Declares exactly one required operand. */
 export function one(name: string, choices?: readonly string[]): Operands<string> {
   return {
     usage: `<${name}>`,
@@ -27,7 +27,7 @@ export function one(name: string, choices?: readonly string[]): Operands<string>
   };
 }
 
-/** One word or none: null. */
+/** Declares one optional operand, which parses to null if it is omitted. */
 export function atMostOne(name: string): Operands<string | null> {
   return { usage: `[${name}]`, read: ([word = null, ...more]) => (more.length === 0 ? word : undefined) };
 }
@@ -39,9 +39,9 @@ export function several(names: string): Operands<readonly string[]> {
 interface Definition<Of extends Flags, Given> {
   readonly takes: Operands<Given>;
   readonly flags: Of;
-  /** Command lines without `raft-lab`. */
+  /** Example command lines for help, without the leading `raft-lab`. */
   readonly examples: readonly string[];
-  /** Resolves to the exit code. `typed` has the keys of the flags that the command line names. */
+  /** Runs the command and returns its exit code. `typed` lists the keys of the flags given on the command line. */
   readonly run: (
     flags: Values<Of>,
     given: Given,
@@ -50,26 +50,26 @@ interface Definition<Of extends Flags, Given> {
   ) => number | Promise<number>;
 }
 
-/** A command, whatever its flags are. */
+/** A CLI command with the types of its flags and operands erased. */
 export interface Command {
   readonly takes: Operands<unknown>;
   readonly flags: Flags;
   readonly examples: readonly string[];
-  /** Reads the words after the command's name and does what they say. @throws LabError */
+  /** Parses the arguments after the command's name, runs the command and returns its exit code. @throws LabError */
   readonly start: (name: string, words: readonly string[], context: CliContext) => Promise<number>;
 }
 
-/** A command as the list of all commands has it. */
+/** An entry in the table of CLI commands, with a loader for the command's code. */
 export interface ListedCommand {
-  /** Shown in the list of all commands, and at the top of the command's own help. */
+  /** One-line description, shown in the command list and at the top of the command's own help. */
   readonly about: string;
   /** Whether the computer is kept from sleeping while the command runs. */
   readonly blocksSleep?: true;
-  /** Loads the command's flags and code, which takes longer than most commands run. */
+  /** Imports the command's flags and code on demand, because importing takes longer than most commands run. */
   readonly load: () => Promise<Command>;
 }
 
-/** Joins a command's flags and operands to the work that needs them. */
+/** Builds a command that parses its flags and operands and passes them to `definition.run`. */
 export function command<Of extends Flags, Given>(definition: Definition<Of, Given>): Command {
   const { takes, flags, examples, run } = definition;
   return {

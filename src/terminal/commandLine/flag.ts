@@ -2,7 +2,7 @@ import { durationMs, plainNumber, shareIn } from '../../shared/basics/quantity';
 import { LabError } from '../../shared/basics/errors';
 import { oneOf } from '../../shared/basics/issues';
 
-/** The headings of a long list of flags, in the order of help. */
+/** The headings that help groups flags under, in display order. */
 export const FLAG_GROUPS = [
   'Sweep',
   'System',
@@ -20,31 +20,31 @@ export const FLAG_GROUPS = [
 ] as const;
 export type FlagGroup = (typeof FLAG_GROUPS)[number];
 
-/** A flag of a command: its help, and how its value is read. */
+/** A command-line flag: its help text, default value and parser. */
 export interface Flag<Value> {
-  /** The placeholder of its value in help, such as `<ms>`; null for a switch. */
+  /** Placeholder for the flag's value in help, such as `<ms>`. Null for a boolean switch. */
   readonly placeholder: string | null;
   readonly about: string;
-  /** The heading that help lists it under; see `grouped`. */
+  /** The heading that help lists the flag under; see `grouped`. */
   readonly group?: FlagGroup;
-  /** What holds without the flag, in words. */
+  /** The flag's default as shown in help. */
   readonly defaultInWords?: string;
-  /** What holds without the flag. */
+  /** The value used when the flag is not given. */
   readonly absent: Value;
-  /** All values there are, where they can be listed. A switch with choices also takes a value after `=`. */
+  /** The allowed values, if they can be listed. A switch with choices also accepts a value after `=`. */
   readonly choices?: readonly string[];
   /**
-   * The value of one or more uses of the flag.
-   * @param name with its dashes, for errors
+   * Parses the flag's value. `texts` has one element per occurrence on the command line.
+   * @param name the flag's name with its dashes, for error messages
    * @throws LabError `bad-argument`
    */
   readonly read: (texts: readonly string[], name: string) => Value;
 }
 
-/** The flags of a command by name, in the order of its help: `electionTimeout` is typed as `--election-timeout`. */
+/** A command's flags by camelCase key, in help order. The key `electionTimeout` defines `--election-timeout`. */
 export type Flags = Readonly<Record<string, Flag<unknown>>>;
 
-/** What the flags of a command line say. */
+/** The parsed values of a command's flags, by key. */
 export type Values<Of extends Flags> = {
   readonly [Name in keyof Of]: Of[Name] extends Flag<infer Value> ? Value : never;
 };
@@ -54,7 +54,7 @@ interface Limits {
   readonly max: number;
 }
 
-/** A flag that may be given once, and is undefined where it is not. */
+/** Defines a flag that may be given at most once. Its value is undefined if it is omitted. */
 export function flag<Value>(
   placeholder: string,
   about: string,
@@ -73,7 +73,7 @@ export function flag<Value>(
   };
 }
 
-/** The same flag, with the value that holds without it. `inWords` where help is to say more than the value. */
+/** Returns a copy of the flag that defaults to `absent`. Help shows `inWords` as the default. */
 export function withDefault<Value>(
   given: Flag<Value | undefined>,
   absent: Value,
@@ -87,27 +87,27 @@ export function withDefault<Value>(
   };
 }
 
-/** The same flag, with what help says of its default, where that depends on other things. */
+/** Returns a copy of the flag whose help shows `inWords` as the default. The parsed value is unaffected. */
 export function describeDefault<Value>(inWords: string, given: Flag<Value>): Flag<Value> {
   return { ...given, defaultInWords: inWords };
 }
 
-/** The same flags, which help and the man page list under one heading. */
+/** Returns copies of the flags that help and the man page list under the heading `group`. */
 export function grouped<Of extends Flags>(group: FlagGroup, flags: Of): Of {
   return Object.fromEntries(Object.entries(flags).map(([key, each]) => [key, { ...each, group }])) as Of;
 }
 
-/** A switch. One that is on without being there is turned off by `--no-…`. */
+/** Defines a boolean switch that defaults to `absent`. The `--no-…` form turns it off. */
 export function onOff(about: string, absent = false): Flag<boolean> {
   return { placeholder: null, about, absent, read: (texts) => texts.at(-1) === 'true' };
 }
 
-/** Any text, unchanged. */
+/** Defines a flag that accepts any text. */
 export function text(placeholder: string, about: string): Flag<string | undefined> {
   return flag(placeholder, about, (given) => given);
 }
 
-/** Any number of texts: the flag may be repeated. */
+/** Defines a repeatable flag that collects the text of every occurrence. */
 export function texts(placeholder: string, about: string): Flag<readonly string[]> {
   return { placeholder, about, absent: [], read: (given) => given };
 }
@@ -130,7 +130,7 @@ export function integer(limits: Limits, about: string): Flag<number | undefined>
   });
 }
 
-/** @param unit completes "a number of …" */
+/** Defines a numeric flag. @param unit plural noun that completes "a number of …" in error messages */
 export function number(unit: string, limits: Limits, about: string): Flag<number | undefined> {
   const allowed = `a number of ${unit} from ${limits.min} to ${limits.max}`;
   return flag('<n>', about, (given, name) => {
@@ -139,7 +139,7 @@ export function number(unit: string, limits: Limits, about: string): Flag<number
   });
 }
 
-/** A duration in ms: `15`, `15ms` or `0.15s`. */
+/** Defines a duration flag that accepts `15`, `15ms` or `0.15s` and parses to ms. */
 export function milliseconds(limits: Limits, about: string): Flag<number | undefined> {
   const allowed = `a number of milliseconds from ${limits.min} to ${limits.max}, or a duration such as 0.15s`;
   return flag('<ms>', about, (given, name) => {
@@ -148,7 +148,7 @@ export function milliseconds(limits: Limits, about: string): Flag<number | undef
   });
 }
 
-/** A probability or a share: `0.05` or `5%`. */
+/** Defines a flag for a probability or fraction, written as `0.05` or `5%`. */
 export function share(limits: Limits, about: string): Flag<number | undefined> {
   const allowed = `a probability from ${limits.min} to ${limits.max}, or a percentage such as 5%`;
   return flag('<p>', `${about}, ${limits.min} to ${limits.max} or a percentage`, (given, name) => {

@@ -6,7 +6,7 @@ import { typedName } from './words';
 type Row = readonly [term: string, meaning: string];
 type Section = readonly [title: string, rows: readonly Row[]];
 
-/** Narrower than this, columns are no help. */
+/** Minimum terminal width at which help text is wrapped, in characters. */
 const FEWEST_COLUMNS = 60;
 
 export const EXIT_CODES: readonly Row[] = [
@@ -25,7 +25,7 @@ export const ENVIRONMENT: readonly Row[] = [
   ['ETCDCTL_*', 'Connection flags for watch, as in etcdctl: ETCDCTL_ENDPOINTS, ETCDCTL_PASSWORD, …'],
 ];
 
-/** `raft-lab help`: all commands, and what they share. */
+/** Renders the output of `raft-lab help`: the command list, environment variables and exit codes. */
 export function helpOfAll(commands: readonly Row[], columns: number): string {
   return [
     'Usage:\n  $ raft-lab <command> [flags]',
@@ -44,7 +44,7 @@ export function helpOfAll(commands: readonly Row[], columns: number): string {
   ].join('\n\n');
 }
 
-/** `raft-lab help measure`. */
+/** Renders the help of one command, as printed by `raft-lab help <command>`. */
 export function helpOf(name: string, about: string, command: Command, columns: number): string {
   const sections = flagSections(command, [['--help', 'Show this help']]);
   const width = termWidth(sections.flatMap(([, rows]) => rows));
@@ -60,7 +60,7 @@ export function usageOf(name: string, { takes }: Command): string {
   return ['raft-lab', name, takes.usage, '[flags]'].filter((part) => part !== '').join(' ');
 }
 
-/** The flags of a command under their headings. Those without a group come last, followed by `more`. */
+/** Groups a command's flags by help heading. Ungrouped flags come last, followed by the rows in `more`. */
 export function flagSections({ flags }: Command, more: readonly Row[] = []): Section[] {
   const rowsOf = (group: string | undefined): Row[] =>
     Object.entries(flags)
@@ -72,7 +72,7 @@ export function flagSections({ flags }: Command, more: readonly Row[] = []): Sec
   return [...groups, others].filter(hasRows);
 }
 
-/** `--nodes <n>`; what is on by default is shown by the word that turns it off. */
+/** Formats a flag for help, such as `--nodes <n>`. A switch that is on by default is shown as `--no-…`. */
 function flagTerm(key: string, { placeholder, absent }: Flag<unknown>): string {
   const name = typedName(key);
   if (placeholder !== null) return `${name} ${placeholder}`;

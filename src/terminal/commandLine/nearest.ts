@@ -1,6 +1,6 @@
 import { distance } from 'fastest-levenshtein';
 
-/** ` Did you mean measure?`, or nothing where no candidate is near what was typed. */
+/** Returns a suggestion such as ` Did you mean measure?`, or '' if no candidate is close to the typed text. */
 export function didYouMean(typed: string, candidates: readonly string[]): string {
   const [nearest] = candidates
     .map((candidate) => ({ candidate, edits: distance(typed.toLowerCase(), candidate) }))

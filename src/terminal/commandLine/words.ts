@@ -2,14 +2,14 @@ import { LabError } from '../../shared/basics/errors';
 import type { Flag, Flags, Values } from './flag';
 import { didYouMean } from './nearest';
 
-/** `electionTimeout` is typed as `--election-timeout`. */
+/** Converts a flag's key to its command-line form: `electionTimeout` becomes `--election-timeout`. */
 export function typedName(key: string): string {
   return `--${key.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }
 
 /**
- * Reads the words after a command's name. The word after a flag is its value even if it begins with dashes, unless it
- * is a flag of the same command.
+ * Parses the arguments after a command's name into flag values and operands. The argument after a flag is its value
+ * even if it begins with dashes, unless it is another flag of the same command.
  *
  * @throws LabError `bad-argument`
  */
@@ -43,16 +43,16 @@ export function readWords<Of extends Flags>(
 }
 
 interface FoundFlag {
-  /** As in the command's table. */
+  /** The flag's camelCase key in the command's `Flags`. */
   readonly key: string;
   /** The flag as typed, with its dashes. */
   readonly name: string;
   readonly flag: Flag<unknown>;
-  /** What is behind its `=`. */
+  /** The text after `=` in `--flag=value`. Undefined if the argument has no `=`. */
   readonly value: string | undefined;
 }
 
-/** The flag that a word names: `--nodes`, `--nodes=3`, `--pre-vote` or `--no-pre-vote`. */
+/** Finds the flag named by an argument such as `--nodes`, `--nodes=3` or `--no-pre-vote`. Null if unknown. */
 export function findFlag(flags: Flags, word: string): FoundFlag | null {
   const [name = ''] = word.split('=', 1);
   const value = word.includes('=') ? word.slice(name.length + 1) : undefined;
@@ -69,7 +69,7 @@ function isSwitch({ placeholder }: Flag<unknown>): boolean {
   return placeholder === null;
 }
 
-/** As the readers of switches take it. */
+/** Returns the text for a switch's parser: 'true', 'false' for the `--no-…` form, or the value after `=`. */
 function switchValue({ key, name, flag, value }: FoundFlag): string {
   if (value === undefined) return String(name === typedName(key));
   if (flag.choices !== undefined && name === typedName(key)) return value;
@@ -82,7 +82,7 @@ function missingValue(command: string, { name, flag }: FoundFlag): LabError {
 }
 
 function unknownFlag(command: string, flags: Flags, word: string): LabError {
-  // What follows the name may be a password.
+  // Echo only the flag's name in the error: the rest of the argument may contain a password.
   const [name = ''] = word.split(/[=:\s]/, 1);
   const meant = didYouMean(name, Object.keys(flags).map(typedName));
   return new LabError(

@@ -4,14 +4,15 @@ import { comparisonRequestSchema, type ComparisonRequest } from '../../shared/re
 import { onOff, text, describeDefault, type Flags, type Values } from '../commandLine/flag';
 import { checked } from './checked';
 
-/** How runs are compared. */
+/** The flags of commands that compare runs. */
 export const COMPARISON_FLAGS = {
   baseline: describeDefault('the first run', text('<run>', 'Run to compare the others with')),
   clean: onOff('Exclude contaminated trials'),
 } satisfies Flags;
 
 /**
- * @param runIds the baseline is one of them, named by id or folder
+ * Builds a comparison request from the flags. `--baseline` names one of `runIds` by id or folder.
+ *
  * @throws LabError `bad-argument`
  */
 export function comparisonOf(
@@ -26,7 +27,7 @@ export function comparisonOf(
   });
 }
 
-/** @throws LabError `bad-argument` */
+/** @throws LabError `bad-argument` if there are fewer than two runs */
 export function requireSeveral(runs: readonly string[]): void {
   if (runs.length >= 2) return;
   throw new LabError('bad-argument', 'A comparison needs at least two runs, by folder or id.');

@@ -8,18 +8,18 @@ import { note } from '../io/output';
 import { readFlagFile } from './flagFile';
 
 const FROM_FILE = /^empirical:(?<path>.+)$/;
-/** `FILE#COLUMN` */
+/** Matches `FILE#COLUMN`, which selects one column of a delay file. */
 const WITH_COLUMN = /^(?<path>.+)#(?<column>[^#/]+)$/;
 
 /**
- * A delay in its short form. `empirical:FILE` takes the delays in a file, and `empirical:FILE#COLUMN` those of one
- * column. How the file was understood goes to standard error.
+ * Defines a flag for a delay distribution in its text form. `empirical:FILE` reads samples from a file, and
+ * `empirical:FILE#COLUMN` from one of its columns. A note on how the file was interpreted goes to standard error.
  */
 export function delay(about: string): Flag<Distribution | undefined> {
   return flag('<delay>', about, (text, name) => delayIn(text, name, 'write').delay);
 }
 
-/** The same for a message's way between servers: the round trips in a file are halved. */
+/** Defines a flag for a one-way network delay. Round-trip times read from a file are halved. */
 export function oneWayDelay(about: string): Flag<Distribution | undefined> {
   return flag('<delay>', about, (text, name) => {
     const { delay: read, facts } = delayIn(text, name, 'latency');
@@ -32,11 +32,11 @@ export function oneWayDelay(about: string): Flag<Distribution | undefined> {
 
 export interface GivenDelay {
   readonly delay: Distribution;
-  /** Null where the delay was typed. */
+  /** Statistics of the file that the delay was read from. Null if the delay was given inline. */
   readonly facts: DelayFacts | null;
 }
 
-/** A delay together with what its file says about it. */
+/** Defines a delay flag whose value also carries the statistics of the file it was read from, if any. */
 export function delayWithFacts(role: DelayRole, about: string): Flag<GivenDelay | undefined> {
   return flag('<delay>', about, (text, name) => delayIn(text, name, role));
 }

@@ -56,7 +56,7 @@ export const concurrency: Flag<'auto' | number | undefined> = describeDefault(
   }),
 );
 
-/** A range; with `--system` also one number, which is the system's own key. */
+/** `--election-timeout`: accepts a range, or with `--system` a single number for that system's timeout option. */
 const timeoutOrKey: SettingFlag = {
   ...CLUSTER_FLAGS.electionTimeout,
   placeholder: '<min-max>',
@@ -68,7 +68,11 @@ const timeoutOrKey: SettingFlag = {
   },
 };
 
-/** @throws LabError `bad-argument` for one number where the lab's own nodes need a range */
+/**
+ * Moves a single-number `--election-timeout` to `electionTimeoutMin` when `--system` is given.
+ *
+ * @throws LabError `bad-argument` for a single number without `--system`: built-in nodes need a range
+ */
 function withTimeout<Given extends Partial<Values<typeof CELL_FLAGS>>>(flags: Given): Given {
   const { system, electionTimeout } = flags;
   if (electionTimeout === undefined || durationMs(electionTimeout) === null) return flags;
@@ -84,7 +88,7 @@ export const engine = describeDefault(
   choice(engineSchema.options, 'processes (real nodes) or simulation (virtual time)'),
 );
 
-/** What describes an experiment, but for when it ends. */
+/** The flags that define an experiment, except for its stopping rule (`--trials`, `--precision`). */
 export const CELL_FLAGS = {
   ...settingFlags(() => true),
   places: CLUSTER_FLAGS.places,
@@ -120,7 +124,7 @@ export const EXPERIMENT_FLAGS = {
   }),
 } satisfies Flags;
 
-/** @throws LabError `bad-argument` where flags do not go together */
+/** Builds an experiment from the flags. @throws LabError `bad-argument` if the flags conflict */
 export function experimentOf(
   flags: Partial<Values<typeof EXPERIMENT_FLAGS>>,
   isDurabilityVaried = false,
@@ -143,7 +147,7 @@ export function experimentOf(
   return withChargedWrites(parsed.data, flags.persist !== undefined);
 }
 
-/** A file's experiment with the settings that flags override. @throws LabError `bad-argument` */
+/** Applies flags as overrides to an experiment loaded from a file. @throws LabError `bad-argument` */
 export function overridden(
   base: Experiment,
   flags: Partial<Values<typeof CELL_FLAGS>>,
@@ -163,7 +167,7 @@ export function overridden(
   return parsed.data;
 }
 
-/** Says where the lab's default for a system differs from that of its current release. */
+/** Prints a note if Raft Lab's PreVote default for a system differs from that of the system's current release. */
 export function noteDefaults({
   system,
   preVote,
@@ -172,7 +176,7 @@ export function noteDefaults({
   if (text !== undefined && preVote === undefined) note(text);
 }
 
-/** @throws LabError `bad-argument` for a flag that the measured system would not follow */
+/** @throws LabError `bad-argument` if the measured system would override the value of a given flag */
 function requireTaken(flags: SettingTexts, given: Experiment, taken: Experiment): void {
   const chosen = SETTING_IDS.filter((id) => flags[id] !== undefined);
   const [first] = overruledSettings(chosen, given, taken);
@@ -181,7 +185,7 @@ function requireTaken(flags: SettingTexts, given: Experiment, taken: Experiment)
   throw new LabError('bad-argument', `${name}: ${first.why} It would be ${first.taken}, not ${first.given}.`);
 }
 
-/** @throws LabError `bad-argument` where flags do not go together */
+/** Builds cluster settings from the flags. @throws LabError `bad-argument` if the flags conflict */
 export function clusterOf(
   flags: Partial<Values<typeof CLUSTER_FLAGS>> & Pick<Experiment, 'system'>,
 ): ClusterSettings {
@@ -193,7 +197,10 @@ export function clusterOf(
   throw refusal(issues, given);
 }
 
-/** Schemas name the fields of files: `outageMs` becomes `--outage`, and `engine: simulation` `--engine simulation`. */
+/**
+ * Replaces field names in a validation message with flag names: `outageMs` becomes `--outage`, and `engine: simulation`
+ * becomes `--engine simulation`.
+ */
 export function withFlagNames(message: string): string {
   const flagOfField = (field: string): string => {
     const id = SETTING_IDS.find(
@@ -211,13 +218,13 @@ function refusal(issues: readonly z.core.$ZodIssue[], frame: ExperimentFrame): L
   );
 }
 
-/** `--outage: nothing lasts in steady: …`. */
+/** Formats a validation issue, prefixed with the flag that caused it if there is one: `--outage: …`. */
 function issueOfFlag(issue: z.core.$ZodIssue, frame: ExperimentFrame): string {
   const place = issue.path.map(String).join('.');
   const flags = SETTING_IDS.filter((id) => id in EXPERIMENT_FLAGS);
   const name =
     flags.find((id) => `${place}.`.startsWith(`${SETTINGS[id].path}.`)) ??
-    // All of a group was refused for the one that such an experiment cannot have.
+    // The issue names a whole group of settings: blame the one that this experiment does not support.
     flags.find((id) => SETTINGS[id].path.startsWith(`${place}.`) && !SETTINGS[id].belongsTo(frame)) ??
     place.split('.')[0] ??
     '';

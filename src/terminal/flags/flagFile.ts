@@ -6,9 +6,9 @@ import { plainLine } from '../../shared/basics/plainLine';
 import { note } from '../io/output';
 
 /**
- * Reads a file that a flag names, and says on standard error how it was understood.
+ * Reads and parses a file named by a flag, and reports on standard error how the file was interpreted.
  *
- * @throws LabError `bad-file` with the path
+ * @throws LabError `bad-file`, with the path in the message
  */
 export function readFlagFile<Read extends { readonly readAs: string }>(
   path: string,

@@ -10,27 +10,27 @@ import {
 import { targetSchema } from '../../shared/results/target';
 import { TARGET_RANGE } from './target';
 
-/** A limit that a run's result must keep: `downtime p99 > 2000` fails a run whose p99 is above 2000 ms. */
+/** A `--fail-if` threshold. For example, `downtime p99 > 2000` fails a run whose p99 is above 2000 ms. */
 export interface Limit {
-  /** As it was typed. */
+  /** The threshold expression as the user typed it. */
   readonly text: string;
-  /** So many trials it takes to know the number at all. */
+  /** Minimum number of trials needed to estimate the statistic that the threshold tests. */
   readonly fewestTrials: number;
-  /** Whether it speaks of clients. */
+  /** Whether the threshold applies to client downtime. */
   readonly ofClients: boolean;
-  /** @param target the run's `--target`, which an undecided check need not suggest */
+  /** Checks a run against the threshold. @param target the run's `--target`, so the advice does not repeat it */
   check(summary: RunSummary, target?: number): LimitCheck;
 }
 
 export interface LimitCheck {
   readonly failed: boolean;
-  /** The number that was compared, ms or a share; null where it is not known, which fails as well. */
+  /** The measured value, in ms or as a fraction. Null if unknown, which also fails the check. */
   readonly value: number | null;
-  /** "downtime p99 is 2310 ms" */
+  /** The measured value as a phrase, such as "downtime p99 is 2310.0 ms". */
   readonly inWords: string;
-  /** Whether the number's 95% interval reaches both sides of the limit; null where it has no interval. */
+  /** Whether the value's 95% confidence interval straddles the threshold. Null if the value has no interval. */
   readonly undecided: boolean | null;
-  /** The interval and what to do, if the check is undecided. */
+  /** A message giving the confidence interval and how to narrow it. Null unless the check is undecided. */
   readonly advice: string | null;
 }
 
@@ -44,7 +44,7 @@ const HELP =
   'a threshold such as "downtime p99 > 2000", "clients p90 > 1.5s" or "split votes > 10%"; downtime and clients accept ' +
   DOWNTIME_QUANTILES.join(', ');
 
-/** @throws LabError `bad-argument` that says what a limit looks like */
+/** Parses a threshold such as `downtime p99 > 2000`. @throws LabError `bad-argument` with the expected syntax */
 export function parseLimit(text: string): Limit {
   const [, what = '', quantile, comparison, amount = ''] = FORM.exec(text.trim()) ?? [];
   const isSplit = what.toLowerCase().startsWith('split');
@@ -102,7 +102,7 @@ export function parseLimit(text: string): Limit {
   };
 }
 
-/** Of fewer trials, a quantile would be the shortest or the longest. */
+/** Minimum trials per statistic. With fewer, a quantile would just be the sample's minimum or maximum. */
 const FEWEST_TRIALS: Readonly<Record<keyof DowntimeQuantiles, number>> = {
   min: 1,
   p50: 2,

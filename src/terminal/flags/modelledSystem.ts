@@ -10,16 +10,17 @@ import { note } from '../io/output';
 import { CLUSTER_FLAGS } from './cluster';
 import { clusterOf } from './experiment';
 
-/** The cluster flags for a system that the lab models but cannot run, such as Vault. */
+/** Cluster flags for a system that Raft Lab models but cannot run, such as Vault. */
 
 const NETWORK_FLAGS = ['nodes', 'latency', 'places', 'loss'];
 const TIMING_FLAGS = ['electionTimeout', 'heartbeat'];
 const DEFAULT_NODES = '3';
 
 /**
- * The system's defaults, or its nearest setting to `--election-timeout` and `--heartbeat`.
+ * Returns the cluster settings of a modelled system: its defaults, or the supported setting closest to
+ * `--election-timeout` and `--heartbeat`.
  *
- * @throws LabError `bad-argument` for a flag that the system's model does not have
+ * @throws LabError `bad-argument` for a flag that the system's model does not support
  */
 export function modelledCluster(
   system: SystemId,

@@ -5,9 +5,9 @@ import { resolve } from 'node:path';
 import { defaultRunsFolder } from '../../service/folders';
 import { onOff, text, describeDefault, type Flag } from '../commandLine/flag';
 
-/** Flags that many commands share: what is printed, and where runs are. */
+/** Flags shared by many commands, mostly for the output format and the location of runs. */
 
-/** As `defaultRunsFolder` has it. */
+/** Help text for the default runs folder. Must match `defaultRunsFolder`. */
 const RUNS_FOLDER = 'RAFT_LAB_RUNS, else runs';
 
 export const json: Flag<boolean> = onOff('Print only the result, as JSON');
@@ -17,18 +17,18 @@ export const binary: Flag<string | undefined> = describeDefault(
   text('<file>', 'Executable of the measured system (--system)'),
 );
 
-/** Where a result gets its folder. */
+/** Defines `--out`, the parent folder of the result. `usual` is the default shown in help. */
 export const out = (usual = RUNS_FOLDER): Flag<string | undefined> =>
   describeDefault(usual, text('<dir>', 'Parent folder; the result is saved in a new subfolder'));
 
 export const runs: Flag<string | undefined> = describeDefault(RUNS_FOLDER, text('<dir>', 'Runs folder'));
 
-/** The folder that `--runs` names. */
+/** Returns the absolute path of `--runs`, or of the default runs folder. */
 export function runsFolderOf(flags: { readonly runs: string | undefined }): string {
   return resolve(flags.runs ?? defaultRunsFolder());
 }
 
-/** Exit code 1 where one of them is broken: a check in a build. */
+/** `--fail-if`: thresholds that make the command exit with code 1 when exceeded, for use in CI. */
 export const failIf: Flag<readonly Limit[]> = {
   placeholder: '<limit>',
   about:
@@ -37,7 +37,7 @@ export const failIf: Flag<readonly Limit[]> = {
   read: (given) => given.map(parseLimit),
 };
 
-/** @throws LabError `bad-argument` for `--binary` where the built-in nodes run */
+/** @throws LabError `bad-argument` if `--binary` is given without `--system` */
 export function requireSystemFor(program: string | undefined, { system }: Pick<Experiment, 'system'>): void {
   if (program !== undefined && system === undefined)
     throw new LabError(

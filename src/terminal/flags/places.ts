@@ -6,11 +6,11 @@ import { readFlagFile } from './flagFile';
 import { settingFlags, type SettingFlag } from './settings';
 
 const TYPED = settingFlags(({ id }) => id === 'places').places;
-/** `a+a+b@FILE` */
+/** Matches `a+a+b@FILE`: the site of each node, then a file with a matrix of round-trip times. */
 const WITH_SITES = /^(?<sites>[^@]+[+,][^@]+)@(?<path>.+)$/;
 const TABLE_FILE = /\.(?:csv|tsv|txt|md)$/i;
 
-/** Places as they are typed, or from a file with a matrix of round trips. */
+/** `--places`: the nodes' sites, given inline or as a file with a matrix of round-trip times. */
 export const PLACES_FLAG: SettingFlag = {
   ...TYPED,
   about: `${TYPED.about}; or a CSV matrix of round trips: FILE, or a+a+b@FILE`,

@@ -8,7 +8,10 @@ import {
 } from '../../shared/experiment/precision';
 import { flag, type Flag } from '../commandLine/flag';
 
-/** `0.01` or `1%`: the split-vote rate; `p50:5`: a quantile of downtime, in ms. */
+/**
+ * Defines a flag for a target CI half-width: `0.01` or `1%` for the split-vote rate, `p50:5` for a downtime quantile in
+ * ms.
+ */
 export function precision(about: string): Flag<Precision | undefined> {
   return flag('<p>', about, (text, name) => {
     const { downtime, halfWidth = '' } = /^(?:(?<downtime>p\d+):)?(?<halfWidth>.+)$/.exec(text)?.groups ?? {};
@@ -25,7 +28,7 @@ export function precision(about: string): Flag<Precision | undefined> {
   });
 }
 
-/** The same precision, asking for no more trials than there can be. */
+/** Returns the precision with `minTrials` set to its default, capped at `mostTrials`. */
 export function within(mostTrials: number, wanted: Precision): Precision {
   return { ...wanted, minTrials: Math.min(DEFAULT_MIN_TRIALS, mostTrials) };
 }

@@ -10,14 +10,14 @@ import { usualSettings } from '../../shared/systems/measured';
 import { flag, describeDefault, type Flag } from '../commandLine/flag';
 import { delay, oneWayDelay } from './delay';
 
-/** Settings as flags: the table of settings has their words, limits and defaults. Each value is the setting's text. */
+/** A flag derived from an entry in `SETTINGS`. Its value is the setting as text, or undefined if not given. */
 export type SettingFlag = Flag<string | undefined>;
 export type SettingTexts = Partial<Readonly<Record<SettingId, string | undefined>>>;
 
 const DEFAULTS = experimentSchema.parse({});
 const HALF = '50%';
 
-/** The flags of the settings that have one and that `isWanted` selects. */
+/** Builds the flags for the settings that `isWanted` selects. Settings that define no flag are skipped. */
 export function settingFlags(
   isWanted: (setting: Setting) => boolean,
 ): Readonly<Record<SettingId, SettingFlag>> {
@@ -29,11 +29,11 @@ export function settingFlags(
       takes === 'switch' ? settingSwitch(id) : takes === 'delay' ? settingDelay(id) : settingFlag(id, takes);
     return [[id, { ...made, group }]];
   });
-  // A setting without a flag has the value `undefined`, like a flag that is not given.
+  // The cast is safe: a setting without a flag reads as `undefined`, like a flag that is not given.
   return Object.fromEntries(entries) as Record<SettingId, SettingFlag>;
 }
 
-/** @param placeholder of the value in help, such as `<ms>` */
+/** Builds the flag for a setting. @param placeholder shown for the value in help, such as `<ms>` */
 function settingFlag(id: SettingId, placeholder: string): SettingFlag {
   const { accepts, canonical, allowed, options } = SETTINGS[id];
   const read = (text: string, name: string): string => {
@@ -43,7 +43,7 @@ function settingFlag(id: SettingId, placeholder: string): SettingFlag {
   return describeDefault(usualOf(id), flag(placeholder, meaningOf(id), read, options ?? undefined));
 }
 
-/** A setting that is on or off, as a switch. */
+/** Builds the switch for an on/off setting. */
 function settingSwitch(id: SettingId): SettingFlag {
   return {
     placeholder: null,
@@ -53,7 +53,7 @@ function settingSwitch(id: SettingId): SettingFlag {
   };
 }
 
-/** A setting that is a delay, which may also come from a file. */
+/** Builds the flag for a delay setting, which also accepts `empirical:FILE`. */
 function settingDelay(id: SettingId): SettingFlag {
   const kind = id === 'latency' ? oneWayDelay : delay;
   const { read, ...rest } = kind(`${meaningOf(id)}, or empirical:FILE`);
@@ -65,11 +65,11 @@ function settingDelay(id: SettingId): SettingFlag {
 }
 
 /**
- * The default experiment with what flags say, not yet checked as a whole.
+ * Applies the flags to the default experiment. The result is not yet validated as a whole.
  *
- * @param system whose defaults hold; absent: those of the lab's own nodes
- * @param base a file's experiment, in place of the default one
- * @throws LabError `bad-argument` for two kinds of load
+ * @param system the system whose defaults apply; undefined for the built-in nodes
+ * @param base an experiment from a file, used instead of the default experiment
+ * @throws LabError `bad-argument` if both `--load` and `--clients` are positive
  */
 export function withSettings(flags: SettingTexts, system?: MeasuredSystem, base?: Experiment): Experiment {
   if (Number(flags.load ?? 0) > 0 && Number(flags.clients ?? 0) > 0)
@@ -89,7 +89,7 @@ export function withSettings(flags: SettingTexts, system?: MeasuredSystem, base?
   );
 }
 
-/** Without a number of nodes there are as many as sites. */
+/** Returns the node count implied by `--places`, which is the default for `--nodes`. */
 function sitesIn(places: string | undefined): string | undefined {
   const count = parsePlaces(places ?? '')?.sites.length;
   return count === undefined ? undefined : String(count);
@@ -99,7 +99,7 @@ function usualOf(id: SettingId): string {
   return id === 'heartbeat' ? HALF : SETTINGS[id].read(DEFAULTS);
 }
 
-/** What it is, and what it takes where that does not say so. */
+/** Returns a setting's help text, followed by its allowed values unless the text already lists them. */
 function meaningOf(id: SettingId): string {
   const { about, allowed, options } = SETTINGS[id];
   const sentence = asClause(about);

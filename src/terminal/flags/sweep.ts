@@ -35,7 +35,7 @@ export const SWEEP_FLAGS = {
 type SweepValues = Values<typeof SWEEP_FLAGS>;
 
 /**
- * The sweep that the flags describe: `--vary` for each axis, and the settings that all cells share.
+ * Builds a sweep from the flags: one axis per `--vary`, and the settings shared by all cells.
  * @throws LabError `bad-argument`
  */
 export function sweepOf(flags: SweepValues): Sweep {
@@ -60,9 +60,10 @@ export function sweepOf(flags: SweepValues): Sweep {
 }
 
 /**
- * A file's sweep with what flags override. `--engine` and `--system` apply while the file is parsed.
+ * Applies flags as overrides to a sweep loaded from a file. `--engine` and `--system` are applied earlier, when the
+ * file is parsed.
  *
- * @param flags only those that were typed
+ * @param flags only the flags given on the command line
  * @throws LabError `bad-argument`
  */
 export function withFlags(sweep: Sweep, flags: Partial<SweepValues>): Sweep {
@@ -87,7 +88,12 @@ export function withFlags(sweep: Sweep, flags: Partial<SweepValues>): Sweep {
   return checked({ ...sweep, name, base, stop, heartbeat: keepsShare ? 'proportional' : 'fixed' });
 }
 
-/** @param flags only those that were typed @throws LabError `bad-argument` for a flag that would change the sweep */
+/**
+ * Checks that the flags leave a resumed sweep unchanged.
+ *
+ * @param flags only the flags given on the command line
+ * @throws LabError `bad-argument` for a flag that would change the sweep
+ */
 export function requireUnchanged(sweep: Sweep, flags: Partial<SweepValues>): void {
   for (const [key, value] of Object.entries(flags)) {
     const isSame =
@@ -103,7 +109,7 @@ export function requireUnchanged(sweep: Sweep, flags: Partial<SweepValues>): voi
   }
 }
 
-/** @throws LabError `bad-argument` for a flag whose setting every cell replaces */
+/** @throws LabError `bad-argument` if a flag sets a value that the sweep's axes override in every cell */
 function refuseVaried(flags: Partial<SweepValues>, axes: readonly Pick<GivenAxis, 'parameter'>[]): void {
   const varied = new Set(axes.flatMap(({ parameter }) => SETTINGS[parameter].decides));
   const isKey = durationMs(flags.electionTimeout ?? '') !== null;
@@ -122,7 +128,7 @@ function refuseVaried(flags: Partial<SweepValues>, axes: readonly Pick<GivenAxis
 function checked(given: SweepInput): Sweep {
   const parsed = sweepSchema.safeParse(given);
   if (parsed.success) return parsed.data;
-  // The place in the sweep's data says nothing to who wrote flags.
+  // Omit the issues' field paths, which mean nothing to a user who passed flags.
   throw new LabError(
     'bad-argument',
     withFlagNames(parsed.error.issues.map(({ message }) => `${message}.`).join(' ')),

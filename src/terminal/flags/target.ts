@@ -19,7 +19,7 @@ export const target: Flag<number | undefined> = flag(
         `${name} must be a split-vote rate from ${TARGET_RANGE}, such as 1%; got "${text}".`,
       );
     }
-    // A gate that read 0.5 as 50% where 0.5% was meant would pass almost anything.
+    // Reject ambiguous numbers: reading 0.5 as 50% when 0.5% was meant would let almost any run pass.
     if (plainNumber(text) !== null && targetSchema.safeParse(shareIn(`${text}%`)).success) {
       throw new LabError(
         'bad-argument',
@@ -30,7 +30,7 @@ export const target: Flag<number | undefined> = flag(
   },
 );
 
-/** @throws LabError `bad-argument` for a target that this experiment could never meet */
+/** @throws LabError `bad-argument` if the experiment has no elections, or too few trials to meet the target rate */
 export function requireMeetable(rate: number, { kind, trials }: Experiment): void {
   if (!KIND_TRAITS[kind].elects) {
     throw new LabError(

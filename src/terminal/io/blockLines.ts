@@ -9,11 +9,11 @@ import {
   type Value,
 } from '../../shared/blocks/blocks';
 
-/** Draws blocks for the terminal. */
+/** Renders report blocks as terminal text. */
 
 const NAME_WIDTH = 23;
 const VALUE_WIDTH = 8;
-/** A terminal narrower than this gets lines of any length. */
+/** Minimum terminal width at which text is wrapped, in characters. */
 const NARROWEST = 40;
 const STYLES: Readonly<Record<Tone, (text: string) => string>> = {
   strong: colors.bold,
@@ -24,7 +24,11 @@ const STYLES: Readonly<Record<Tone, (text: string) => string>> = {
 };
 const SIGNS: Partial<Record<Tone, string>> = { good: '✓ ', bad: '✕ ' };
 
-/** The text begins with an empty line. @param columns where to wrap paragraphs; defaults to the terminal's width */
+/**
+ * Renders report blocks as terminal text, beginning with an empty line.
+ *
+ * @param columns width at which paragraphs wrap; defaults to the terminal's width
+ */
 export function blocksAsText(
   parts: Parts<Block>,
   columns = process.stdout.isTTY ? process.stdout.columns : Infinity,
@@ -32,7 +36,7 @@ export function blocksAsText(
   return ['', ...linesOf(blocksOf(parts), columns < NARROWEST ? Infinity : columns - 1, true), ''].join('\n');
 }
 
-/** Breaks a text into lines at its spaces. */
+/** Wraps text at spaces into lines of at most `width` characters. Longer words are not split. */
 export function wrap(text: string, width: number): string[] {
   const lines = [''];
   for (const word of text.split(' ')) {
@@ -44,7 +48,7 @@ export function wrap(text: string, width: number): string[] {
   return lines;
 }
 
-/** Empty lines set sections and tables apart, and at the top level also facts. */
+/** Renders blocks as lines, with blank lines around sections, tables and top-level lists of facts. */
 function linesOf(blocks: readonly Block[], width: number, isTop: boolean): string[] {
   const isGrid = (block?: Block) => block?.kind === 'table' || (isTop && block?.kind === 'facts');
   const standsApart = (block?: Block) => block?.kind === 'section' || isGrid(block);
@@ -100,7 +104,10 @@ function factLine({ name, value: { text, tone, verdict, detail } }: Fact): strin
     .trimEnd();
 }
 
-/** Details stand beneath their values. A table that is too wide becomes a list of facts per row. */
+/**
+ * Renders a table with each cell's detail below its value. A table wider than `width` becomes one name-value list per
+ * row.
+ */
 function tableLines({ caption, head, rows, isNumeric }: Table, width: number): string[] {
   const soft = (text = ''): Value => ({ text, tone: 'soft' });
   const grid = [

@@ -1,12 +1,12 @@
-/** What a shell says of a program that Ctrl+C ended. */
+/** The conventional shell exit code after Ctrl+C (128 + SIGINT). */
 export const EXIT_INTERRUPTED = 130;
 
-/** A second Ctrl+C this soon is the first one again: npm passes on what the terminal has sent already. */
+/** A second signal within this many ms is a duplicate: npm forwards the Ctrl+C that the terminal already sent. */
 const ECHO_MS = 500;
 
 /**
- * Calls `end` at the first Ctrl+C, SIGTERM or SIGHUP, so that what is running can end well. A second signal ends the
- * process at once, and the nodes with it. Returns a function that removes the handlers.
+ * Calls `end` on the first Ctrl+C, SIGTERM or SIGHUP, for a graceful shutdown. A second signal exits the process
+ * immediately, which also ends the nodes. Returns a function that removes the handlers.
  */
 export function onInterrupt(end: () => void): () => void {
   let firstAtMs: number | null = null;
@@ -26,7 +26,7 @@ export function onInterrupt(end: () => void): () => void {
   };
 }
 
-/** Resolves at the first interrupt or with `orWhen`, and keeps the process alive until then. */
+/** Keeps the process alive and resolves on the first interrupt signal, or when `orWhen` resolves. */
 export async function untilInterrupted(orWhen?: Promise<unknown>): Promise<void> {
   const keepAlive = setInterval(() => undefined, 2 ** 30);
   await new Promise<void>((resolve) => {

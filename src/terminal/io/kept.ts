@@ -12,9 +12,9 @@ export interface Kept {
 }
 
 /**
- * The folder that runs are kept in together, and their ids there.
+ * Returns the common parent folder of the runs to compare, and their ids.
  *
- * @throws LabError `bad-argument`: only runs of one folder can be compared
+ * @throws LabError `bad-argument` if the runs are in different folders or `found` includes a sweep
  */
 export function runsTogether(found: readonly Kept[]): { runsFolder: string; runIds: string[] } {
   const runsFolder = dirname(found[0]?.folder ?? '');
@@ -28,9 +28,9 @@ export function runsTogether(found: readonly Kept[]): { runsFolder: string; runI
 }
 
 /**
- * Finds a run or a sweep by its folder, anywhere, or by its id in the lab's folder.
+ * Finds a run or sweep by its folder path, or by its id in the runs or sweeps folder.
  *
- * @throws LabError `bad-argument`
+ * @throws LabError `bad-argument` if there is no match
  */
 export async function findKept(name: string, runs = defaultRunsFolder()): Promise<Kept> {
   const sweeps = sweepsFolderFor(runs);
@@ -39,7 +39,7 @@ export async function findKept(name: string, runs = defaultRunsFolder()): Promis
     { kind: 'sweep', folder },
   ]);
   for (const place of places) {
-    // A run without its experiment.json is damaged, and there.
+    // Either file identifies a run: a run without experiment.json is damaged, but still exists.
     const files = place.kind === 'run' ? [RUN_FILES.experiment, RUN_FILES.trials] : [SWEEP_FILES.sweep];
     const found = files.map((file) => access(join(place.folder, file)));
     const isThere = await Promise.any(found).then(

@@ -1,7 +1,7 @@
 /**
- * Under npm, Ctrl+\ would end npm itself and leave us running without a terminal. There, the two keys are read from the
- * terminal instead and turned into their signals. Elsewhere the terminal sends the signals itself. Returns a function
- * that restores the terminal.
+ * Under npm, reads Ctrl+C and Ctrl+\ from the terminal in raw mode and sends their signals to this process only.
+ * Otherwise Ctrl+\ would kill npm and leave this process running without a terminal. Does nothing outside npm. Returns
+ * a function that restores the terminal.
  */
 export function takeKeysFromNpm(
   input: NodeJS.ReadStream = process.stdin,

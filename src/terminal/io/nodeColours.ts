@@ -18,7 +18,7 @@ const NODE_COLOURS: readonly Paint[] = [
   colors.redBright,
 ];
 
-/** Text in a node's colour; from the 13th node on, colours repeat. */
+/** Applies a node's colour to the text. Colours repeat from the 13th node on. */
 export function inNodeColour(node: NodeId, text: string): string {
   const paint = NODE_COLOURS[(node - 1) % NODE_COLOURS.length];
   return paint ? paint(text) : text;

@@ -1,6 +1,6 @@
 import open from 'open';
 
-/** Shows an address or a file. It is on the terminal, too: whether a browser comes up is no reason to stop. */
+/** Opens a URL or file in the browser. Failures are ignored, because callers also print the target. */
 export async function openBrowser(target: string): Promise<void> {
   const browser = await open(target).catch(() => null);
   browser?.on('error', () => undefined);

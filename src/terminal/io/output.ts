@@ -2,22 +2,25 @@ import colors from 'picocolors';
 
 export const EXIT_FAILED = 1;
 
-/** What the commands have to work with. */
+/** Paths of the installed resources that CLI commands need. */
 export interface CliContext {
-  /** The built node entry, out/main/node.cjs. */
+  /** Path of the built node entry script, out/main/node.cjs. */
   readonly nodeEntry: string;
-  /** The built window, out/renderer. */
+  /** Folder of the built web UI, out/renderer. */
   readonly rendererFolder: string;
-  /** The scenarios that are shipped. */
+  /** Folder of the bundled scenarios. */
   readonly scenariosFolder: string;
 }
 
-/** Bold, dim, underline and the text colours, or a character that a terminal may obey. */
+/**
+ * Matches an ANSI style sequence (bold, dim, underline, text colour), or a control or bidi character other than newline
+ * and tab.
+ */
 const STYLE_OR_CONTROL = /(\p{Cc})\[(?:1|2|4|22|24|3[1-69]|9[0-6])m|(?![\n\t])[\p{Cc}\p{Bidi_Control}]/gu;
 
 /**
- * Escapes control characters, which any input may bring into a message. The escapes are those of JSON, so `--json`
- * output keeps its value. The lab's own styles stay where colours are on.
+ * Escapes control characters, which untrusted input can bring into a message. The escapes are valid JSON, so `--json`
+ * output parses to the same value. ANSI style sequences are kept if `hasColours` is true.
  */
 export function printable(text: string, hasColours = colors.isColorSupported): string {
   return text.replaceAll(STYLE_OR_CONTROL, (found, start: string | undefined) => {
@@ -27,12 +30,12 @@ export function printable(text: string, hasColours = colors.isColorSupported): s
   });
 }
 
-/** Prints a command's result. A reader that has gone (`| head`) is no error. */
+/** Prints a command's result to standard output. A closed pipe (`| head`) is not an error. */
 export function print(text: string): void {
   process.stdout.write(`${printable(text)}\n`);
 }
 
-/** Prints what is not the result. */
+/** Prints a diagnostic message to standard error. */
 export function note(text: string): void {
   process.stderr.write(`${printable(text)}\n`);
 }

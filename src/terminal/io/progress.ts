@@ -4,17 +4,17 @@ import type { TrialStatistics } from '../../shared/results/runStatistics';
 import { printable } from './output';
 
 const BAR_WIDTH = 24;
-/** In a pipe: how many lines the whole work has. */
+/** Number of progress lines printed over the whole job when the stream is not a terminal. */
 const PIPE_LINES = 10;
 
-/** Where progress goes: standard error, as standard output is for the result. */
+/** The stream for progress output. Normally standard error, because standard output carries the result. */
 export interface ProgressStream {
   readonly isTTY?: boolean;
   readonly columns?: number;
   write(text: string): unknown;
 }
 
-/** Shows how far a measurement is: one line that redraws itself on a terminal, a few plain lines in a pipe. */
+/** Displays progress: a single updating line on a terminal, or a few plain lines in a pipe. */
 export class ProgressDisplay {
   private linesPrinted = 0;
 
@@ -24,7 +24,7 @@ export class ProgressDisplay {
     this.showShare(progress, () => inWords(progress));
   }
 
-  /** Progress of any work. `words` is called only when there is something to write. */
+  /** Displays the progress of any task. `words` builds the status text and is called only when a line is written. */
   showShare({ done, total }: { readonly done: number; readonly total: number }, words: () => string): void {
     // An estimated total can rise again after it was reached.
     if (done < total) this.linesPrinted = Math.min(this.linesPrinted, PIPE_LINES - 1);
@@ -37,19 +37,19 @@ export class ProgressDisplay {
     }
   }
 
-  /** Some terminals do not say how wide they are, or say 0. */
+  /** Terminal width in characters. Defaults to 80, because some terminals report no width or 0. */
   private get columns(): number {
     const { columns = 0 } = this.stream;
     return columns > 0 ? columns : 80;
   }
 
-  /** A line of its own, above the progress. */
+  /** Prints a message on its own line, above the progress bar. */
   say(text: string): void {
     this.end();
     this.stream.write(`${printable(text)}\n`);
   }
 
-  /** Leaves the terminal's line empty for what comes next. */
+  /** Erases the progress line on a terminal. */
   end(): void {
     if (this.stream.isTTY === true) this.stream.write('\r\x1b[2K');
   }
@@ -66,7 +66,7 @@ function inWords({ done, total, elapsedMs, remainingMs, summary }: MeasurementPr
   return [`${done}/${total}`, rate, left, rateInShort(summary)].filter((part) => part !== '').join(' · ');
 }
 
-/** The rate so far, in a few words. */
+/** Formats the headline result so far: spurious elections, deposed leaders or the split-vote rate. */
 function rateInShort(summary: TrialStatistics): string {
   const { value } = summary.splitVoteRate;
   const { spurious, rejoin } = summary;

@@ -1,11 +1,11 @@
 import { fstatSync, writeFileSync } from 'node:fs';
 
-/** The reader has stopped reading (`| head`), which is no error. */
+/** Error codes for a pipe closed by its reader (`| head`), which is not treated as a failure. */
 const READER_GONE = ['EPIPE', 'ECONNRESET', 'EOF'];
 
 /**
- * Keeps a command running when its output cannot be written, so that its results still reach the disk. If standard
- * output is lost, this says so and turns exit code 0 into 1.
+ * Keeps a command running when its output cannot be written, so that its results still reach the disk. A failed write
+ * to standard output is reported on standard error and turns exit code 0 into 1.
  */
 export function setupStreams(): void {
   const { stdout, stderr } = process;
@@ -20,7 +20,7 @@ export function setupStreams(): void {
     if (isLost && code === 0) process.exitCode = 1;
   });
   if (!fstatSync(stdout.fd).isFile()) return;
-  // Node ignores a short write to a file, which is what a disk that fills up gives first.
+  // Node ignores short writes to a file, the first symptom of a full disk. writeFileSync retries and throws.
   stdout._write = (chunk: Uint8Array, _encoding, done) => {
     let failure: Error | null = null;
     try {
