@@ -6,26 +6,26 @@ import { readCaFile } from '../../lab/basics/caFile';
 import { isFull, MAKE_ROOM, QUEUE_IS_FULL } from './queueMemory';
 
 const CONNECT_MS = 10_000;
-/** Something is asked every second: a connection that is silent for so long is dead, ms. */
+/** Socket timeout, ms. Commands are sent every second, so a connection silent for this long is dead. */
 const SILENT_MS = 20_000;
-/** A connection that is lost is tried again after 0.1 s, then ever later, up to this, ms. */
+/** Maximum delay between reconnection attempts, ms. The delay grows by 100 ms per attempt. */
 const LONGEST_PAUSE_MS = 2000;
-/** The first whose blocking reads take a list's end, and that BullMQ asks for. */
+/** Minimum Redis version as [major, minor]: the oldest that BullMQ recommends. */
 const OLDEST_REDIS = [6, 2] as const;
 
-/** A queue that was there. */
+/** A connection to the Redis server that distributes sweeps to workers. */
 export interface SweepQueue {
   readonly address: QueueAddress;
   readonly redis: Redis;
 }
 
 /**
- * Connects to a queue's Redis. Once it was there, a connection that is lost is made anew, however long that takes, and
- * what was asked meanwhile is asked again.
+ * Connects to a queue's Redis server. After the first success, the client reconnects indefinitely and resends the
+ * commands that were pending.
  *
  * @param caFile PEM certificates to trust instead of the default ones
- * @throws LabError `io` with what is wrong: nobody there, a wrong password, another kind of server, a full one; `bad-file` or
- * `bad-argument` for a CA file that cannot be used
+ * @throws LabError `io` if the server is unreachable, rejects the password, is not Redis or is out of memory;
+ * `bad-file` or `bad-argument` for an unusable CA file
  */
 export async function connectQueue(address: QueueAddress, caFile?: string): Promise<SweepQueue> {
   if (caFile !== undefined && !address.tls) {
@@ -39,16 +39,16 @@ export async function connectQueue(address: QueueAddress, caFile?: string): Prom
     socketTimeout: SILENT_MS,
     retryStrategy: (attempt) => Math.min(attempt * 100, LONGEST_PAUSE_MS),
   });
-  // What is lost comes back; an 'error' without a listener would end the process.
+  // The client reconnects by itself, but an 'error' event without a listener would crash the process.
   redis.on('error', () => undefined);
   return { address, redis };
 }
 
 /**
- * Says when a queue is lost, and when it is there again.
+ * Reports through `say` when the connection to the queue is lost and when it is restored.
  *
- * @param signal its abort ends the connection on purpose
- * @returns whether it is lost now
+ * @param signal aborted on a deliberate disconnect, which is not reported
+ * @returns a function that returns true while the connection is down
  */
 export function sayWhenAway(redis: Redis, signal: AbortSignal, say: (text: string) => void): () => boolean {
   let isAway = false;
@@ -127,7 +127,7 @@ function noQueue(address: QueueAddress, reason: string): LabError {
   );
 }
 
-/** @throws LabError `unsupported` */
+/** @throws LabError `unsupported` if the server's INFO output shows an unknown or too old Redis version */
 function requireVersion(info: string): void {
   const version = /^(?:valkey|redis)_version:(\d+)\.(\d+)/m.exec(info);
   const [major, minor] = [Number(version?.[1]), Number(version?.[2])];

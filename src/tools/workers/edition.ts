@@ -7,18 +7,18 @@ import { TrialWriter } from '../../lab/runs/trialWriter';
 import { simulateTrials } from '../../lab/simulation/simulateTrials';
 
 /**
- * Which Raft Lab this is. Machines work together when theirs are the same: then each would simulate the same trials,
- * byte for byte.
+ * Identifies a Raft Lab build. Machines can share a sweep only if their editions match, which means that they simulate
+ * byte-identical trials.
  */
 export interface Edition {
   readonly version: string;
-  /** Of some trials, as they are simulated here. A changed Raft core has another one, and so has other arithmetic. */
+  /** Hash of a few sample trials simulated on this machine. Changes with the Raft core or floating-point behaviour. */
   readonly fingerprint: string;
 }
 
 const TRIALS_OF_A_KIND = 3;
 
-/** Takes some hundredths of a second. @param version of Raft Lab */
+/** Computes this machine's edition by simulating sample trials. Takes tens of ms. @param version Raft Lab's version */
 export function editionHere(version: string): Edition {
   const hash = createHash('sha256');
   for (const kind of EXPERIMENT_KINDS) {
@@ -40,12 +40,16 @@ export function editionHere(version: string): Edition {
   return { version, fingerprint: hash.digest('hex').slice(0, 12) };
 }
 
-/** As part of a queue's name: machines of other editions have other queues. */
+/** Formats an edition for use in a queue name, so that incompatible builds use separate queues. */
 export function editionId({ version, fingerprint }: Edition): string {
   return `${version}-${fingerprint}`;
 }
 
-/** Why two editions do not work together, or null. @param who the other one, such as `the worker on rack-3` */
+/**
+ * Returns a message explaining why two editions are incompatible, or null if they match.
+ *
+ * @param who names the other machine in the message, such as `the worker on rack-3`
+ */
 export function mismatch(own: Edition, other: Edition, who: string): string | null {
   if (own.version !== other.version) {
     return `${who} has Raft Lab ${other.version}, but this machine has ${own.version}: install the same version on both.`;

@@ -1,15 +1,15 @@
-/** A job that fails is tried at least this often, and on as many machines, or on all that there are. */
+/** Minimum attempts at a failing job, and the minimum number of distinct machines to try it, if there are that many. */
 const FEWEST_TRIES = 3;
 
-/** On which machines jobs have failed. One may lack something that others have, so they are to try, too. */
+/** Records the machines on which each job failed. A failure may be specific to one machine, so others must try too. */
 export class Failures {
-  /** By the job's id, a name for each time. */
+  /** Machine names by job id, one element per failed attempt. */
   readonly #machines = new Map<string, string[]>();
 
   /**
-   * A job has failed once more. Was it tried enough?
+   * Records a failed attempt and returns true if the job has been tried often enough to give up.
    *
-   * @param able the names of all machines that could try it
+   * @param able the names of all machines that could run the job
    */
   isEnough(job: string, machine: string, able: ReadonlySet<string>): boolean {
     const machines = [...(this.#machines.get(job) ?? []), machine];

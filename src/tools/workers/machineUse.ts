@@ -1,6 +1,6 @@
 /**
- * What a machine does at once: any number of simulations, or one measurement alone, whose timers would be late beside
- * others.
+ * A shared/exclusive lock on the machine. Simulations run concurrently, but a measurement on real nodes runs alone,
+ * because other work would delay its timers.
  */
 export class MachineUse {
   readonly #simulations = new Set<Promise<unknown>>();

@@ -2,11 +2,11 @@ import type { SweepMachine } from '../../shared/sweep/machines';
 import type { WorkerState } from './messages';
 
 /**
- * Who works on a sweep, or has.
+ * Lists the machines that are working on a sweep or have contributed trials to it.
  *
- * @param run the start of the sweep
- * @param problems why each worker cannot work on it, or null
- * @param done trials that each machine has done, by its name
+ * @param run id of the current execution of the sweep
+ * @param problems for each worker, the reason it cannot work on the sweep, or null
+ * @param done number of finished trials by machine name
  */
 export function machinesOf(
   run: string,

@@ -13,28 +13,28 @@ import type { SharedWork } from './sharedWork';
 
 export interface MeasureJobOptions {
   readonly spawner: Spawner;
-  /** Program of the system that is measured; absent: the first on the PATH. */
+  /** Executable of the measured system. Defaults to the first match on the PATH. */
   readonly binary?: string;
-  /** For the nodes' logs. */
+  /** Folder for the nodes' Raft logs. */
   readonly dataFolder: string;
-  /** Absent: an alarm clock. */
+  /** Timer that schedules each trial's disturbance. Defaults to the timer of the cluster's placement. */
   readonly setAlarm?: SetAlarm;
-  /** Reports trials that start over, nodes that died, and logs on a tmpfs. */
+  /** Callback for warnings: restarted trials, nodes that died, and logs on a tmpfs. */
   readonly onEvent: (event: { readonly text: string }) => void;
-  /** What an earlier machine had done of this job, as it left it. */
+  /** The job's progress as saved by an earlier attempt, not yet validated. */
   readonly progress: unknown;
-  /** Leaves what is done, for a later machine. */
+  /** Saves the indices of the job's finished parts, so that another machine can resume the job. */
   readonly onProgress: (done: readonly number[]) => Promise<void>;
 }
 
-/** The places of parts that are done. A job that nobody began has 0. */
+/** A job's saved progress: the indices of its finished parts. BullMQ's initial value, 0, parses to []. */
 const progressSchema = z.array(z.int()).catch([]);
 
 /**
- * Measures what a job asks for, on clusters of real processes. Each trial is answered at once, so that a machine that
- * is killed loses only those under way.
+ * Runs a job's trials on clusters of real processes. Each trial is reported as soon as it finishes, so a killed machine
+ * loses only the trials in flight.
  *
- * @throws LabError when clusters cannot be started
+ * @throws LabError if clusters cannot be started
  */
 export async function measureJob(work: SharedWork, options: MeasureJobOptions): Promise<void> {
   const { job, machine, sweep, parts, signal, answer } = work;

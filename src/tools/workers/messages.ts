@@ -7,14 +7,14 @@ import { sweepSchema } from '../../shared/sweep/sweep';
 import { unpackForeignTrials, type PackedTrials } from '../../lab/trial/packedTrials';
 import type { FinishedTrial } from '../../lab/trial/finishedTrial';
 
-/** What goes through the queue. Whatever comes out of it is parsed here. */
+/** Schemas and encoding of the messages sent through the queue. Everything read from the queue is validated here. */
 
-/** What a machine is called, also in trials.csv. */
+/** A worker machine's name, which also appears in trials.csv. */
 export const machineNameSchema = z
   .string()
   .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/, 'up to 63 letters, digits, dots, dashes and underscores');
 
-/** A host's name as a machine's: what does not suit it is a dash. */
+/** Converts a hostname to a valid machine name, replacing disallowed characters with dashes. */
 export function machineNameFrom(hostname: string): string {
   const name = hostname.replaceAll(/[^A-Za-z0-9._-]+/g, '-').replace(/^[^A-Za-z0-9]+/, '');
   return name === '' ? 'machine' : name.slice(0, 63);
@@ -22,36 +22,36 @@ export function machineNameFrom(hostname: string): string {
 
 const editionShape = { version: z.string().max(60), fingerprint: z.string().max(60) };
 
-/** A sweep that is shared out. It is there as long as its trials are wanted. */
+/** The announcement of a distributed sweep in Redis. It exists for as long as the sweep needs trials. */
 export const sharedSweepSchema = z.object({
   ...editionShape,
-  /** Of the machine that has its folder. */
+  /** Name of the coordinating machine, which stores the sweep's folder. */
   host: machineNameSchema,
   sweep: sweepSchema,
 });
 export type SharedSweep = z.infer<typeof sharedSweepSchema>;
 
-/** The same of whatever edition, for who only needs to know that it is another. */
+/** The fields of a sweep announcement that every edition can parse, enough to detect a version mismatch. */
 export const sharedSweepHeadSchema = z.object({ ...editionShape, host: machineNameSchema });
 
 const trialNumber = z.int().min(0).max(MAX_TRIALS);
-/** Trials of one cell: from the first up to, not including, the last. */
+/** A range of trials in one cell: `from` inclusive, `to` exclusive. */
 const partSchema = z.object({ cell: z.int().min(0), from: trialNumber, to: trialNumber });
 export type Part = z.infer<typeof partSchema>;
 
-/** The id of one start of a sweep. */
+/** The id of one execution of a sweep. Resuming the sweep creates a new id. */
 export const runSchema = z.string().regex(/^[A-Za-z0-9._-]{1,120}$/);
 
-/** A job of the queue. */
+/** The payload of a queued job: the sweep execution's id and the trial ranges to run. */
 export const jobSchema = z.object({ run: runSchema, parts: z.array(partSchema).min(1).max(10_000) });
 
-/** What a worker tells of itself again and again. It is gone when it is not renewed. */
+/** The status that a worker publishes periodically. It expires unless it is renewed. */
 export const workerSchema = z.object({
   ...editionShape,
   name: machineNameSchema,
-  /** So many simulations it takes at once. */
+  /** Number of simulation jobs that the worker accepts concurrently. */
   simulations: z.int().min(1).max(4096),
-  /** What it works on now; of many cells some. */
+  /** The cells that the worker is running now, truncated to 64. */
   work: z.array(z.object({ run: runSchema, cell: z.int().min(0) })).max(64),
 });
 export type WorkerState = z.infer<typeof workerSchema>;
@@ -62,19 +62,19 @@ const headSchema = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('trials'),
     ...answerShape,
-    /** The first of these trials. */
+    /** Number of the first trial in this response. */
     from: trialNumber,
-    /** How long simulating all of them took; null for real ones. */
+    /** Time taken to simulate all trials in this response, ms. Null for trials on real nodes. */
     tookMs: z.number().min(0).nullable(),
-    /** Why there can be no trial after these; null: there can. */
+    /** The reason the cell can run no further trials, or null if it can continue. */
     problem: z.string().max(2000).nullable(),
-    /** How many numbers are in the columns; the others are the terms'. */
+    /** Number of floats in the binary payload that hold trial columns. The remaining floats hold term records. */
     columns: z.int().min(0),
-    /** Null where there are none. */
+    /** The first trial's full record, or null if the response has no trials. */
     first: trialRecordSchema.nullable(),
     texts: z.array(z.array(z.string().max(100_000).nullable())),
   }),
-  /** There can be no trials of this cell. */
+  /** A response reporting that the cell cannot run trials. */
   z.object({ kind: z.literal('problem'), ...answerShape, problem: z.string().max(2000) }),
 ]);
 type Head = z.infer<typeof headSchema>;
@@ -91,10 +91,10 @@ export type Answer = TrialsAnswer | Problem;
 
 const LENGTH_BYTES = 4;
 const NUMBER_BYTES = Float64Array.BYTES_PER_ELEMENT;
-/** Some 100,000 trials. */
+/** Maximum size of a worker response, bytes. Enough for about 100,000 trials. */
 const MOST_BYTES = 64 * 2 ** 20;
 
-/** Bytes: the length of the head, the head as JSON, then the numbers of the columns and of the terms. */
+/** Encodes trials as a worker response: header length, JSON header, then the columns and terms as float64s. */
 export function writeTrials(
   answer: Omit<TrialsAnswer, 'kind' | 'finished'>,
   { first, texts, columns, terms }: PackedTrials,
@@ -117,7 +117,7 @@ function framed(head: object, numbers: readonly Float64Array[]): Buffer {
   return Buffer.concat([length, json, ...parts]);
 }
 
-/** @throws LabError `bad-file` when this is no answer of a worker */
+/** Decodes a worker response. @throws LabError `bad-file` if the bytes are not a valid response */
 export function readAnswer(bytes: Buffer): Answer {
   if (bytes.length > MOST_BYTES) throw notOne('it is too long');
   const headEnd = bytes.length < LENGTH_BYTES ? Infinity : LENGTH_BYTES + bytes.readUInt32LE();
@@ -142,7 +142,7 @@ function jsonIn(text: string): unknown {
 
 function numbersIn(bytes: Buffer): Float64Array {
   if (bytes.length % NUMBER_BYTES !== 0) throw notOne('it is truncated');
-  // A copy: numbers must begin at a multiple of their size.
+  // Copy the bytes, because a Float64Array must start at an 8-byte-aligned offset.
   return new Float64Array(Uint8Array.from(bytes).buffer);
 }
 

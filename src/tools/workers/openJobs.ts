@@ -2,7 +2,7 @@ import { monotonicMs } from '../../shared/basics/time';
 import type { Part } from './messages';
 
 interface OpenPart extends Part {
-  /** Its first trial that is not answered yet. */
+  /** Number of the first trial in this range that has no result yet. */
   next: number;
 }
 
@@ -11,7 +11,7 @@ interface OpenJob {
   readonly parts: readonly OpenPart[];
 }
 
-/** Which trials were given to the queue and have not come back. */
+/** Tracks the jobs that were submitted to the queue and still have trials without results. */
 export class OpenJobs {
   readonly #jobs = new Map<string, OpenJob>();
   #made = 0;
@@ -24,20 +24,20 @@ export class OpenJobs {
     return [...this.#jobs.keys()];
   }
 
-  /** Trials that are not answered yet. */
+  /** Number of submitted trials that have no result yet. */
   get trials(): number {
     let sum = 0;
     for (const { parts } of this.#jobs.values()) for (const { next, to } of parts) sum += to - next;
     return sum;
   }
 
-  /** The ids of those that were opened so long ago, ms. */
+  /** Returns the ids of the jobs opened at least `ageMs` ago. */
   olderThan(ageMs: number): string[] {
     const latestMs = monotonicMs() - ageMs;
     return [...this.#jobs].filter(([, { openedMs }]) => openedMs <= latestMs).map(([id]) => id);
   }
 
-  /** @returns the id of a new job */
+  /** Registers a new job and returns its id. */
   open(run: string, parts: readonly Part[]): string {
     this.#made += 1;
     const id = `${run}-${this.#made}`;
@@ -49,9 +49,10 @@ export class OpenJobs {
   }
 
   /**
-   * Some trials came back, from one up to, not including, another one; `Infinity`: there can be no more.
+   * Records that a cell's trials `from` (inclusive) to `to` (exclusive) have results. `to` is `Infinity` if the cell
+   * can run no further trials.
    *
-   * @returns false when they had come before, or nobody asked for them
+   * @returns false if the results are duplicates or were never requested
    */
   answered(cell: number, from: number, to: number): boolean {
     for (const [id, { parts }] of this.#jobs) {
@@ -66,12 +67,12 @@ export class OpenJobs {
     return false;
   }
 
-  /** Nothing more will come of these cells. */
+  /** Stops tracking the pending trials of the cells for which `isOver` returns true. */
   forget(isOver: (cell: number) => boolean): void {
     for (const id of this.ids) this.#keep(id, ({ cell }) => !isOver(cell));
   }
 
-  /** Takes a job back. @returns what is left of it */
+  /** Stops tracking a job and returns its trial ranges that have no results yet. */
   close(id: string): Part[] {
     const parts = this.#jobs.get(id)?.parts ?? [];
     this.#jobs.delete(id);

@@ -5,20 +5,20 @@ import { VISIT_TRIALS } from '../../lab/sweep/visits';
 import { mostTrials } from '../../shared/results/stopRule';
 import type { Part } from './messages';
 
-/** What the machines can take now. */
+/** The combined capacity of the workers that are available now. */
 export interface Capacity {
   readonly machines: number;
-  /** So many simulations run at once, on all of them together. */
+  /** Number of simulation jobs that all workers together accept concurrently. */
   readonly simulations: number;
 }
 
-/** Cuts what a sweep wants into jobs. */
+/** Splits a sweep's remaining trials into jobs for the queue. */
 export interface Portions {
-  /** So many jobs keep all machines busy, some of them waiting. */
+  /** Returns the number of outstanding jobs, running or queued, needed to keep all workers busy. */
   wanted(capacity: Capacity): number;
-  /** The next job; empty when nothing is wanted now. */
+  /** Returns the trial ranges of the next job, or [] if no trials should be assigned now. */
   next(capacity: Capacity): Part[];
-  /** Simulating so many trials of a cell took so long. */
+  /** Records how long a batch of a cell's trials took to simulate, to size later jobs. */
   learn(cell: number, trials: number, tookMs: number): void;
 }
 
@@ -26,17 +26,17 @@ export function portionsOf(log: SweepLog): Portions {
   return log.sweep.base.engine === 'simulation' ? new SimulatedPortions(log) : new MeasuredPortions(log);
 }
 
-/** A simulation should take about so long, ms: the queue costs it a few, and few trials are lost with a machine. */
+/** Target duration of a simulation job, ms: well above the queue's few ms of overhead, yet cheap to redo if lost. */
 const JOB_MS = 1000;
-/** The last ones are shorter, but the queue should not cost more than the trials. */
+/** Minimum duration of a job near the end of a sweep, ms, so that queue overhead does not dominate. */
 const SHORTEST_JOB_MS = 20;
-/** Of each cell, until it is known how long they take. */
+/** Trials per job until a cell's time per trial is known. */
 const FIRST_TRIALS = 10;
 const MOST_TRIALS = 5000;
-/** Finished trials wait in memory for those of lower numbers, which a lost machine may have had. */
+/** Limit on trials buffered in memory while lower-numbered trials are outstanding, such as those of a lost worker. */
 const MOST_EARLY = 200_000;
 
-/** A few trials of one cell each. */
+/** Splits a simulated sweep into jobs that each hold a batch of trials from one cell. */
 class SimulatedPortions implements Portions {
   readonly #log: SweepLog;
   readonly #turns: Turns;
@@ -64,7 +64,7 @@ class SimulatedPortions implements Portions {
     const ms = this.#msPerTrial.get(cell);
     if (ms === undefined) return FIRST_TRIALS;
     const { trialsTotal, trialsDone } = this.#log.progress;
-    // Smaller towards the end, so that no machine waits long for the last one.
+    // Shrink jobs towards the end of the sweep, so that workers do not idle while the last job finishes.
     const share = (trialsTotal - trialsDone) / this.wanted({ machines: 1, simulations }) / 2;
     const suitable = Math.min(JOB_MS / ms, Math.max(share, SHORTEST_JOB_MS / ms), MOST_TRIALS);
     return Math.max(1, Math.floor(suitable));
@@ -75,14 +75,17 @@ class SimulatedPortions implements Portions {
   }
 }
 
-/** Fewer visits than this would leave clusters of a machine without work. */
+/** Minimum number of trial batches (visits) per job. With fewer, some of a worker's clusters would be idle. */
 const FEWEST_VISITS = 8;
-/** A fast job starts its hosts and needs some seconds to find its number of clusters, so it must be much longer. */
+/**
+ * Minimum number of trial batches per job with `--fast`. Such a job takes seconds to start its host processes and tune
+ * its number of clusters, so it must run much longer than that.
+ */
 const FEWEST_FAST_VISITS = 400;
 
 /**
- * A job has some trials of every cell: whichever machine takes it works on all of them. So a slow machine is slow for
- * all cells alike, and does not look like an effect of settings.
+ * Splits a sweep on real nodes into jobs that each hold trials of every cell. A slow machine then affects all cells
+ * equally, and is not mistaken for an effect of the settings.
  */
 class MeasuredPortions implements Portions {
   readonly #log: SweepLog;
@@ -101,7 +104,7 @@ class MeasuredPortions implements Portions {
     const log = this.#log;
     const rounds = Math.ceil((log.sweep.base.fast === true ? FEWEST_FAST_VISITS : FEWEST_VISITS) / log.size);
     const most = mostTrials(log.sweep.stop);
-    // There is a job for every machine.
+    // Cap the trials per cell, so that there are enough jobs for every machine.
     const ofACell = Math.max(1, Math.min(rounds * VISIT_TRIALS, Math.floor(most / Math.max(1, machines))));
     const parts: Part[] = [];
     for (let left = ofACell; left > 0; left -= VISIT_TRIALS) {
@@ -113,6 +116,6 @@ class MeasuredPortions implements Portions {
   }
 
   learn(): void {
-    // However long a trial takes, a machine does one job after another.
+    // Jobs on real nodes are not sized by duration: each machine runs one job at a time.
   }
 }

@@ -3,29 +3,32 @@ import type { z } from 'zod';
 import type { Engine } from '../../shared/experiment/experiment';
 import { editionId, type Edition } from './edition';
 
-/** Where things are in Redis. BullMQ's own keys begin the same. */
+/** Prefix of all Redis keys, including BullMQ's. */
 export const PREFIX = 'raft-lab';
 
-/** Each engine has a queue of its own, as a machine simulates much at once and measures alone. */
+/**
+ * Returns the name of an engine's queue. Queues are separate because a worker runs many simulations concurrently, but
+ * only one measurement on real nodes.
+ */
 export function queueName(engine: Engine, edition: Edition): string {
   return `${engine}-${editionId(edition)}`;
 }
 
-/** What workers have done of a sweep, a list. */
+/** Returns the key of the Redis list to which workers append a sweep's results. */
 export function answersKey(run: string): string {
   return `${PREFIX}:answers:${run}`;
 }
 
-/** Answers that nobody takes any more go after this time, s. */
+/** Time to live of a sweep's unread results in Redis, s. */
 export const ANSWERS_KEPT_S = 3600;
 
-/** Things that are renewed again and again, and are gone when they are not. */
+/** A set of JSON records in Redis that expire unless they are renewed periodically. */
 export class NoticeBoard {
   readonly #redis: Redis;
   readonly #kind: string;
   readonly #keptS: number;
 
-  /** @param keptS a notice is gone so long after it was renewed last, s */
+  /** @param keptS time to live of a record after its last `put`, s */
   constructor(redis: Redis, kind: 'sweeps' | 'workers', keptS: number) {
     this.#redis = redis;
     this.#kind = kind;
@@ -46,12 +49,12 @@ export class NoticeBoard {
     return (await this.#redis.exists(this.#key(id))) === 1;
   }
 
-  /** Null when it is gone, or is nothing that the schema takes. */
+  /** Returns the record with this id, or null if it has expired or does not match the schema. */
   async read<T>(id: string, schema: z.ZodType<T>): Promise<T | null> {
     return parsed(await this.#redis.get(this.#key(id)), schema);
   }
 
-  /** All that are there and that the schema takes, by id. */
+  /** Returns all unexpired records that match the schema, by id. */
   async all<T>(schema: z.ZodType<T>): Promise<Map<string, T>> {
     const ids = (await this.#redis.smembers(this.#ids)).sort();
     if (ids.length === 0) return new Map();

@@ -5,13 +5,15 @@ import { PREFIX } from './queueKeys';
 import { repeat } from './repeat';
 
 const CHECK_MS = 1000;
-/** A queue at its limit takes some writes and refuses others: it has room after this many checks without a refusal. */
+/**
+ * Consecutive checks without an OOM error before Redis counts as having room. Near its limit, only some writes fail.
+ */
 const CLEAN_CHECKS = 5;
 
 export const QUEUE_IS_FULL = 'The queue is full (Redis has reached maxmemory)';
 export const MAKE_ROOM = 'raise maxmemory, or free memory in Redis';
 
-/** Did Redis refuse a command, a script or a transaction for lack of memory? */
+/** Returns true if Redis rejected a command, script or transaction for lack of memory. */
 export function isOutOfMemory(error: unknown): boolean {
   const causes: unknown = error instanceof Error && 'previousErrors' in error ? error.previousErrors : [];
   return (
@@ -25,8 +27,8 @@ export async function isFull(redis: Redis): Promise<boolean> {
 }
 
 /**
- * Warns of an eviction policy, and says when the queue is full and when it has room again, until the returned function
- * is called.
+ * Polls Redis and reports through `say` an unsafe eviction policy, running out of memory, and recovering from it.
+ * Returns a function that stops polling.
  */
 export function watchMemory(redis: Redis, say: (text: string) => void): () => void {
   let policy = 'noeviction';
@@ -41,7 +43,7 @@ export function watchMemory(redis: Redis, say: (text: string) => void): () => vo
       );
     }
     policy = policyNow;
-    // The probe is small, and may fit where the results of another machine do not.
+    // Also check Redis's OOM error count: the small probe may succeed while a worker's larger write fails.
     const refusalsNow = Number(/^errorstat_OOM:count=(\d+)/m.exec(info)?.[1] ?? 0);
     if (isRefused || refusalsNow > (refusals ?? refusalsNow)) {
       if (checksLeft === 0) say(`${QUEUE_IS_FULL}: ${MAKE_ROOM}. Work continues when there is room.`);

@@ -1,7 +1,4 @@
-/**
- * Does something now, and again so long after each time, until the returned function is called. What failed is tried
- * again the next time.
- */
+/** Runs `work` now and again `pauseMs` after each run ends, ignoring errors. Returns a function that stops the loop. */
 export function repeat(pauseMs: number, work: () => Promise<void>): () => void {
   let timer: NodeJS.Timeout | null = null;
   let over = false;

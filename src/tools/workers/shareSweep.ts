@@ -30,41 +30,41 @@ import { SWEEP_KEPT_S } from './wantedSweeps';
 import { WORKER_KEPT_S } from './worker';
 
 export interface ShareSweepOptions {
-  /** Is closed at the end. */
+  /** The queue connection, which is closed when the sweep ends. */
   readonly queue: SweepQueue;
   /** Raft Lab's version. */
   readonly version: string;
-  /** Its abort ends the sweep; what is done is kept. */
+  /** Aborting this signal stops the sweep and keeps the finished trials. */
   readonly signal: AbortSignal;
-  /** Told in sentences what goes on. */
+  /** Callback for status messages to the user. */
   readonly say?: (text: string) => void;
 }
 
-/** How often a look is taken at the machines and at what became of jobs, ms. */
+/** Interval between polls of worker and job status, ms. */
 const LOOK_MS = 1000;
-/** Most jobs are answered sooner, ms: what became of the others is asked. */
+/** Age after which an unanswered job's state is polled, ms. Most jobs finish sooner. */
 const OLD_JOB_MS = 3000;
-/** Some seconds' work for this machine, and as many trials as Redis may have to keep for it: some 400 bytes each. */
+/** Limit on outstanding trials. Their results take about 400 bytes each in Redis, and a few seconds to record here. */
 const MOST_OPEN_TRIALS = 500_000;
-/** A wait for answers ends after this time, s, and the next one begins. */
+/** Timeout of each blocking read (BLPOP) for worker results, s. */
 const WAIT_S = 2;
-/** Of the events that BullMQ keeps, nobody reads any. */
+/** Maximum length of BullMQ's event stream, which Raft Lab never reads. */
 const EVENTS_KEPT = 100;
 
 /**
- * Does what is left of a sweep as `runSweep` does, on the machines that work for a queue.
+ * Runs the remaining trials of a sweep like `runSweep`, but on the workers connected to a queue.
  *
- * @throws LabError when it cannot be brought to its end; what is done until then is kept
+ * @throws LabError if the sweep cannot be completed; the finished trials are kept
  */
 export async function runSharedSweep(log: SweepLog, options: ShareSweepOptions): Promise<void> {
   await toItsEnd(log, () => shareSweep(log, options));
 }
 
 /**
- * Shares out what the cells of a sweep still want: workers take it from a queue. What counts is the log here: whatever
- * a machine, the network or the queue itself loses is handed out again, and what comes twice counts once.
+ * Distributes a sweep's remaining trials to workers through a queue. The local `log` is the source of truth: work lost
+ * by a worker, the network or the queue is resubmitted, and duplicate results count once.
  *
- * @throws LabError when trials cannot be written down
+ * @throws LabError if trials cannot be saved
  */
 async function shareSweep(log: SweepLog, options: ShareSweepOptions): Promise<void> {
   const shared = new SharedOutSweep(log, options);
@@ -81,11 +81,11 @@ async function shareSweep(log: SweepLog, options: ShareSweepOptions): Promise<vo
 class SharedOutSweep {
   readonly #log: SweepLog;
   readonly #redis: Redis;
-  /** Waits for answers, and could do nothing else meanwhile. */
+  /** A separate connection for blocking reads of results, which would stall other commands. */
   readonly #reader: Redis;
   readonly #options: ShareSweepOptions;
   readonly #edition: Edition;
-  /** This start of the sweep. */
+  /** Unique id of this execution of the sweep. */
   readonly #run: string;
   readonly #queue: Queue;
   readonly #sweeps: NoticeBoard;
@@ -93,12 +93,12 @@ class SharedOutSweep {
   readonly #open = new OpenJobs();
   readonly #portions: Portions;
   #capacity: Capacity = { machines: 0, simulations: 0 };
-  /** Trials that each machine has done, by its name. */
+  /** Number of finished trials by machine name. */
   readonly #done = new Map<string, number>();
-  /** Jobs of which the queue knew nothing at the last look. */
+  /** Ids of the jobs that the queue did not know at the last poll. */
   #missing: ReadonlySet<string> = new Set();
   readonly #failures = new Failures();
-  /** Names of the machines that can work on it. */
+  /** Names of the workers whose edition is compatible with this sweep. */
   #able: ReadonlySet<string> = new Set();
   readonly #said = new Set<string>();
   readonly #over = new AbortController();
@@ -150,7 +150,7 @@ class SharedOutSweep {
     }
   }
 
-  /** Nobody is to work on it any more. */
+  /** Withdraws the sweep and its jobs from the queue, so that workers stop running it. */
   async close(): Promise<void> {
     this.#over.abort();
     this.#reader.disconnect();
@@ -163,7 +163,7 @@ class SharedOutSweep {
     await this.#queue.close();
   }
 
-  /** Null when none came for a while. */
+  /** Waits for the next worker response. Returns null on timeout or abort. */
   async #nextAnswer(): Promise<Buffer | null> {
     try {
       const [, answer = null] = (await this.#reader.blpopBuffer(answersKey(this.#run), WAIT_S)) ?? [];
@@ -174,7 +174,7 @@ class SharedOutSweep {
     }
   }
 
-  /** Null for what no worker of this sweep would say. */
+  /** Decodes a worker response. Warns and returns null if it is invalid or belongs to another sweep. */
   #read(bytes: Buffer): Answer | null {
     try {
       const answer = readAnswer(bytes);
@@ -224,7 +224,7 @@ class SharedOutSweep {
       data: { run, parts },
       opts: { jobId: this.#open.open(run, parts) },
     }));
-    // What the queue does not take is missing there, and handed out again.
+    // Jobs that the queue rejects are later detected as missing and resubmitted.
     await this.#queue.addBulk(entries).catch((error: unknown) => {
       if (this.#options.signal.aborted || isOutOfMemory(error)) return;
       this.#sayOnce(`The queue is not accepting work: ${messageOf(error)}`);
@@ -257,19 +257,22 @@ class SharedOutSweep {
     this.#log.machines = machinesOf(this.#run, workers, problems, this.#done);
   }
 
-  /** Finds out what became of jobs that are not answered. */
+  /** Polls the state of overdue jobs, and resubmits those that are missing or failed. */
   async #lookAtJobs(): Promise<void> {
     const ids = this.#open.olderThan(OLD_JOB_MS);
     const states = await Promise.all(ids.map((id) => this.#queue.getJobState(id)));
     const missing = ids.filter((_, i) => states[i] === 'unknown');
-    // Twice in a row: what a worker has just finished may be on its way here.
+    // Resubmit only after two consecutive misses: the result of a job that just finished may still be in flight.
     for (const id of missing)
       if (this.#missing.has(id)) await this.#add([this.#open.close(id)].filter(isSome));
     this.#missing = new Set(missing);
     for (const id of ids.filter((_, i) => states[i] === 'failed')) await this.#tryAgain(id);
   }
 
-  /** A machine may fail because of what it lacks, and others not: they are to have a try before a job is given up. */
+  /**
+   * Retries a failed job, or gives up after enough attempts. A failure may be specific to one machine, so other
+   * machines get to try first.
+   */
   async #tryAgain(id: string): Promise<void> {
     const job = await this.#queue.getJob(id);
     if (job === undefined) return;
@@ -283,7 +286,10 @@ class SharedOutSweep {
     await job.retry();
   }
 
-  /** Which of a job's cells is to blame shows when each is tried alone. */
+  /**
+   * Handles a job that keeps failing: splits it into one job per part to isolate the faulty cell, or marks the cell as
+   * failed if only one part is left.
+   */
   async #giveUp(id: string, reason: string): Promise<void> {
     await this.#queue.remove(id);
     this.#failures.forget(id);
@@ -301,7 +307,7 @@ class SharedOutSweep {
   }
 }
 
-/** BullMQ says `stalled` of a job whose machines were not heard of any more. */
+/** Returns true if BullMQ failed a job as `stalled`, meaning that its workers stopped renewing the lock. */
 function isLost(reason: string): boolean {
   return /\bstalled\b/.test(reason);
 }
@@ -310,7 +316,7 @@ function reasonInWords(reason: string): string {
   return isLost(reason) ? 'every machine that started them was lost' : plainLine(reason);
 }
 
-/** Simulated trials are the same on every machine, and do not say where they were made. */
+/** Tags trials with the machine that ran them. Used only for real nodes: simulated trials are the same everywhere. */
 function ranOn(host: string, finished: readonly FinishedTrial[]): FinishedTrial[] {
   return finished.map(({ trial, terms }) => ({ trial: { ...trial, host }, terms }));
 }
@@ -319,7 +325,7 @@ function isSome(parts: readonly Part[]): boolean {
   return parts.length > 0;
 }
 
-/** @throws LabError `bad-file` when these are no trials of the sweep */
+/** @throws LabError `bad-file` if the worker response does not belong to this sweep */
 function requireOfSweep(log: SweepLog, answer: Answer): void {
   const { cell } = answer;
   if (cell < log.size && (answer.kind === 'problem' || isOfCell(log, answer))) return;

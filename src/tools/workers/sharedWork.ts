@@ -1,18 +1,18 @@
 import type { Part } from './messages';
 import type { WantedSweep } from './wantedSweeps';
 
-/** A job of the queue, for who does it. */
+/** A job from the queue, with the context that a worker needs to run it. */
 export interface SharedWork {
-  /** Its id. */
+  /** The job's id in the queue. */
   readonly job: string;
   /** The name of this machine. */
   readonly machine: string;
   readonly sweep: WantedSweep;
   readonly parts: readonly Part[];
-  /** Aborts when nobody wants the sweep any more, or when this worker ends. */
+  /** Aborted when the sweep is withdrawn or this worker shuts down. */
   readonly signal: AbortSignal;
-  /** Resolves when the queue has it. */
+  /** Sends an encoded result to the queue. Resolves once Redis has stored it. */
   readonly answer: (bytes: Buffer) => Promise<void>;
-  /** A cell is worked on, until the returned function is called. */
+  /** Marks a cell as in progress in the worker's status. Returns a function that clears the mark. */
   readonly begin: (cell: number) => () => void;
 }

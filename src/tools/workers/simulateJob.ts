@@ -4,7 +4,7 @@ import { cellRunId } from '../../lab/sweep/sweepFiles';
 import { writeTrials, type Part } from './messages';
 import type { SharedWork } from './sharedWork';
 
-/** Simulates what a job asks for. @throws when a thread ends meanwhile */
+/** Simulates a job's trials and sends the results. @throws if a simulator thread exits during the job */
 export async function simulateJob(work: SharedWork, threads: SimulatorThreads): Promise<void> {
   for (const part of work.parts) {
     const end = work.begin(part.cell);
@@ -30,7 +30,7 @@ async function simulatePart(
   });
 }
 
-/** Some threads, of which the one with the least to do is taken. */
+/** A set of simulator threads that assigns each task to the least busy thread. */
 export class SimulatorThreads {
   readonly #pool: SimulatorPool;
   readonly #threads: readonly { readonly simulator: Simulator; open: number }[];
@@ -50,7 +50,7 @@ export class SimulatorThreads {
     }
   }
 
-  /** Ends the threads; what they do fails. */
+  /** Terminates the threads. Tasks in progress are rejected. */
   async close(): Promise<void> {
     const simulators = this.#threads.map(({ simulator }) => simulator);
     await Promise.all(simulators.map((simulator) => simulator.close()));

@@ -9,39 +9,39 @@ import { sharedSweepSchema } from './messages';
 import { NoticeBoard } from './queueKeys';
 import { repeat } from './repeat';
 
-/** A sweep is wanted for so long after its machine was last heard of, s; what is done of it is kept by then. */
+/** Time to live of a sweep's announcement in Redis, s. Workers drop the sweep if its coordinator stops renewing it. */
 export const SWEEP_KEPT_S = 30;
-/** A stop is noticed after this time, ms. */
+/** Interval at which a worker checks whether its sweeps were stopped, ms. */
 const LOOK_MS = 1000;
 
-/** A sweep that a worker works on. */
+/** An active distributed sweep, as seen by a worker. */
 export interface WantedSweep {
   readonly sweep: Sweep;
-  /** The machine that has its folder. */
+  /** Name of the coordinating machine, which stores the sweep's folder. */
   readonly host: string;
-  /** @throws LabError `bad-argument` when it has no such cell */
+  /** Returns a cell's experiment. @throws LabError `bad-argument` if the sweep has no such cell */
   readonly experimentOf: (cell: number) => Experiment;
-  /** When this machine first had work on it, monotonic ms: 0 on its records' axis. */
+  /** Monotonic time at which this worker first received a job of the sweep, ms. Trial timestamps are relative to it. */
   readonly originMs: number;
-  /** Aborts when its trials are not wanted any more: it was stopped, or its machine is gone. */
+  /** Aborted when the sweep finishes or is stopped, or when its coordinator disappears. */
   readonly signal: AbortSignal;
 }
 
-/** The sweeps of which a worker has jobs. */
+/** Tracks the sweeps for which a worker has received jobs, and aborts each when it is withdrawn. */
 export class WantedSweeps {
   readonly #board: NoticeBoard;
   readonly #known = new Map<string, WantedSweep & { readonly stop: AbortController }>();
   readonly #say: (text: string) => void;
   readonly #stopLooking: () => void;
 
-  /** @param say told of each sweep when its first job comes, and when it is over */
+  /** @param say called with a status message when a sweep's first job arrives and when the sweep ends */
   constructor(redis: Redis, say: (text: string) => void) {
     this.#say = say;
     this.#board = new NoticeBoard(redis, 'sweeps', SWEEP_KEPT_S);
     this.#stopLooking = repeat(LOOK_MS, () => this.#look());
   }
 
-  /** Null when it is not wanted any more. */
+  /** Returns the sweep with this execution id, or null if it has been withdrawn. */
   async find(run: string): Promise<WantedSweep | null> {
     const known = this.#known.get(run);
     if (known !== undefined) return known;
@@ -56,7 +56,7 @@ export class WantedSweeps {
       return planned.experiment;
     };
     const found = { sweep, host, experimentOf, originMs: monotonicMs(), stop, signal: stop.signal };
-    // Another job may have asked for it meanwhile.
+    // A concurrent job may have registered the same sweep during the await.
     const first = this.#known.get(run);
     if (first !== undefined) return first;
     this.#known.set(run, found);

@@ -21,52 +21,52 @@ import type { SharedWork } from './sharedWork';
 import { simulateJob, SimulatorThreads } from './simulateJob';
 import { SWEEP_KEPT_S, WantedSweeps } from './wantedSweeps';
 
-/** Each thread has another simulation waiting, so that it never idles. */
+/** Concurrent jobs per thread: one running and one waiting, so that the thread never idles. */
 const SIMULATIONS_PER_THREAD = 2;
-/** How often a worker tells of itself, ms, and after how long it counts as gone, s. */
+/** Interval at which a worker publishes its status, ms. */
 const TELL_MS = 1000;
 export const WORKER_KEPT_S = 10;
-/** How often it looks for sweeps of other editions, which would wait for it in vain, ms. */
+/** Interval at which a worker checks for sweeps from incompatible builds in order to warn about them, ms. */
 const COMPARE_MS = 5000;
 /**
- * After this time without a sign of its machine a job is done by another one, ms. A measurement takes minutes, and a
- * network may be away for some seconds.
+ * Job lock duration per engine, ms. A job whose worker is silent for this long is reassigned. Jobs on real nodes take
+ * minutes, so their lock must survive a network outage of some seconds.
  */
 const LOCK_MS: Readonly<Record<Engine, number>> = { simulation: 10_000, processes: 30_000 };
 const LOOK_FOR_STALLED_MS = 5000;
-/** A job that its machines did not survive is given up after this often. Machines come and go: a few prove nothing. */
+/** Number of times a job may lose its worker before it fails. Workers come and go, so a few losses are normal. */
 const MOST_STALLS = 5;
-/** After an error of its own a machine rests, so that another one tries the job, ms. */
+/** Time for which a worker pauses after a job fails on it, ms, so that another worker gets the retry. */
 const REST_MS = 3000;
 const RETRY_MS = 1000;
-/** Of what it works on, a worker tells so much. */
+/** Maximum number of in-progress cells listed in a worker's status. */
 const MOST_TOLD = 64;
 
 export interface WorkerOptions {
-  /** Is closed at the end. */
+  /** The queue connection, which is closed when the worker stops. */
   readonly queue: SweepQueue;
-  /** What this machine is called. */
+  /** This machine's name. */
   readonly name: string;
   /** Raft Lab's version. */
   readonly version: string;
-  /** So many simulations run side by side. */
+  /** Number of simulator threads. */
   readonly threads: number;
   readonly spawner: Spawner;
-  /** Program of other systems that are measured; absent: the first on the PATH. */
+  /** Executable of the measured system, such as etcd. Defaults to the first match on the PATH. */
   readonly binary?: string;
-  /** For the nodes' logs. */
+  /** Folder for the nodes' Raft logs. */
   readonly dataFolder: string;
-  /** Its abort ends the work: jobs under way go back to the queue. */
+  /** Aborting this signal stops the worker and returns its running jobs to the queue. */
   readonly signal: AbortSignal;
-  /** Told in sentences what goes on. */
+  /** Callback for status messages to the user. */
   readonly say: (text: string) => void;
-  /** Absent: the threads of this process. */
+  /** The pool of simulator threads. Defaults to the process-wide pool. */
   readonly simulators?: SimulatorPool;
-  /** When leaders crash; absent: an alarm clock. */
+  /** Timer that schedules each trial's disturbance. Defaults to the timer of the cluster's placement. */
   readonly setAlarm?: SetAlarm;
 }
 
-/** Works on the sweeps that are shared out at a queue, until it is stopped. */
+/** Runs sweep jobs from a queue until `options.signal` is aborted. */
 export async function runWorker(options: WorkerOptions): Promise<void> {
   const { signal, say, name } = options;
   const { address, redis } = options.queue;
@@ -92,7 +92,7 @@ function aborted(signal: AbortSignal): Promise<void> {
   });
 }
 
-/** Retries a write for as long as the queue is full: that is no fault of the trials. */
+/** Retries a write for as long as Redis is out of memory, so that a full queue does not fail the job. */
 async function whenThereIsRoom(write: () => Promise<void>, signal: AbortSignal): Promise<void> {
   for (;;) {
     try {
@@ -108,7 +108,7 @@ async function whenThereIsRoom(write: () => Promise<void>, signal: AbortSignal):
 class SweepWorker {
   readonly #redis: Redis;
   readonly #options: WorkerOptions;
-  /** Each job may warn of the same. */
+  /** The last warning printed, kept to suppress repeats from later jobs. */
   #lastWarning = '';
   readonly #edition: Edition;
   readonly #id: string;
@@ -120,9 +120,9 @@ class SweepWorker {
   readonly #measurements: Worker;
   readonly #stopRepeating: readonly (() => void)[];
   readonly #work = new Set<WorkerState['work'][number]>();
-  /** Why a job failed last. */
+  /** The error message of the last failed job. */
   #failure = '';
-  /** Sweeps of other editions that were spoken of. */
+  /** Ids of the sweeps from incompatible builds that were already reported. */
   readonly #foreign = new Set<string>();
 
   constructor(options: WorkerOptions) {
@@ -148,7 +148,7 @@ class SweepWorker {
     ];
   }
 
-  /** Gives back what is under way, and leaves. */
+  /** Shuts the worker down: returns running jobs to the queue and removes the worker's status record. */
   async close(isConnected: boolean): Promise<void> {
     for (const stop of this.#stopRepeating) stop();
     await this.#threads.close();
@@ -181,7 +181,7 @@ class SweepWorker {
         skipVersionCheck: true,
       },
     );
-    // A connection that is lost comes back, and a job that was lost is done elsewhere.
+    // Errors are safe to ignore: the client reconnects, and lost jobs are reassigned.
     worker.on('error', () => undefined);
     return worker;
   }
@@ -194,7 +194,7 @@ class SweepWorker {
     const leaving = this.#options.signal;
     const { run, parts } = jobSchema.parse(job.data);
     const sweep = await this.#sweeps.find(run);
-    // Nobody wants it any more. A machine that comes back hands out anew what is missing.
+    // The sweep was withdrawn, so drop the job. If the coordinator returns, it resubmits the missing trials.
     if (sweep === null) return;
     const signal = AbortSignal.any([leaving, sweep.signal]);
     const shared: SharedWork = {
@@ -251,7 +251,7 @@ class SweepWorker {
     await this.#redis.multi().rpush(key, bytes).expire(key, ANSWERS_KEPT_S).exec();
   }
 
-  /** Once, and not for each job that fails for the same reason. */
+  /** Reports a job failure, unless the previous failure had the same message. */
   #sayWhy(failure: string): void {
     if (failure === this.#failure) return;
     this.#failure = failure;
@@ -262,7 +262,7 @@ class SweepWorker {
     for (const queue of [this.#simulations, this.#measurements]) setTimeout(this.#pause(queue), REST_MS);
   }
 
-  /** Takes no further job, until the returned function is called. */
+  /** Stops taking jobs from the queue until the returned function is called. */
   #pause(queue: Worker): () => void {
     void queue.pause(true);
     return () => {
@@ -270,7 +270,7 @@ class SweepWorker {
     };
   }
 
-  /** Says once of each sweep of another edition that it cannot be worked on here. */
+  /** Warns once about each sweep that comes from an incompatible build and cannot run on this worker. */
   async #compare(): Promise<void> {
     const sweeps = await new NoticeBoard(this.#redis, 'sweeps', SWEEP_KEPT_S).all(sharedSweepHeadSchema);
     for (const [run, { host, ...edition }] of sweeps) {
