@@ -1,20 +1,22 @@
 import { cellAt } from './grid';
 
-/** How the axes of a sweep lie on the screen, by their places in the sweep's list of axes. */
+/** The layout of a sweep's axes in a heat map. Each axis is given by its index in the sweep's list of axes. */
 export interface Arrangement {
-  /** Left to right. */
+  /** Index of the horizontal axis. */
   readonly columns: number;
-  /** Bottom to top; null when there is but one axis, which is drawn as a line. */
+  /** Index of the vertical axis. Null for a sweep with one axis, which is drawn as a line chart. */
   readonly rows: number | null;
-  /** One small map for each of its values; null when there are two axes or fewer. */
+  /** Index of the axis that gets one small heat map per value. Null for a sweep with at most two axes. */
   readonly panels: number | null;
-  /** For a fourth axis, the place of the value that is shown. */
+  /** The fourth axis, which is fixed at one value: the indices of the axis and the value. Null with fewer axes. */
   readonly held: { readonly axis: number; readonly value: number } | null;
 }
 
 type AxisValues = Parameters<typeof cellAt>[0][number];
 
-/** The longest axis lies across, the next longest upright, and those left over follow in their order. */
+/**
+ * Returns the default layout: the longest axis is horizontal, the next longest vertical, and the rest keep their order.
+ */
 export function arrange(axes: readonly AxisValues[]): Arrangement {
   const byLength = axes.map((axis, i) => ({ i, length: axis.values.length }));
   byLength.sort((a, b) => b.length - a.length || b.i - a.i);
@@ -30,7 +32,7 @@ export function arrange(axes: readonly AxisValues[]): Arrangement {
 
 export type Place = 'columns' | 'rows' | 'panels' | 'held';
 
-/** The arrangement with an axis put in a place; the one that was there takes the place it came from. */
+/** Returns the arrangement with `axis` moved to `place`, swapping it with the axis that was there. */
 export function putAxis(arrangement: Arrangement, place: Place, axis: number): Arrangement {
   const moved = axisIn(arrangement, place);
   if (moved === null || moved === axis) return arrangement;
@@ -57,15 +59,15 @@ export function axisIn({ columns, rows, panels, held }: Arrangement, place: Plac
         : (held?.axis ?? null);
 }
 
-/** One map: the cells by row and column. */
+/** One heat map of a sweep, with its cells by row and column. */
 export interface Panel {
-  /** The place of its value on the panels' axis; null when there is but one panel. */
+  /** Index of this panel's value on the panel axis. Null if the sweep has no panel axis. */
   readonly value: number | null;
-  /** Places of cells in the sweep's order: `cells[row][column]`, rows from the bottom. */
+  /** Cell numbers as `cells[row][column]`, with row 0 at the bottom. */
   readonly cells: readonly (readonly number[])[];
 }
 
-/** The panels of an arrangement. Cells are numbered with the last axis running fastest. */
+/** Returns the heat map panels of an arrangement. Cells are numbered with the last axis varying fastest. */
 export function panelsOf(axes: readonly AxisValues[], arrangement: Arrangement): readonly Panel[] {
   const { columns, rows, panels, held } = arrangement;
   const lengthOf = (axis: number | null) => (axis === null ? 1 : (axes[axis]?.values.length ?? 1));

@@ -7,7 +7,7 @@ import { expandValues } from './values';
 const sweepParameterIdSchema = z.enum(SETTING_IDS);
 const valueSchema = z.union([z.string(), z.number(), z.boolean()]);
 
-/** Values come as a list or as text, with ranges written short; they leave as a list in their canonical form. */
+/** A sweep axis. Accepts values as a list or as text with range shorthand, and outputs a list in canonical form. */
 export const sweepAxisSchema = z
   .strictObject({
     parameter: sweepParameterIdSchema,

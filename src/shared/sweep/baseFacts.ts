@@ -6,14 +6,14 @@ import type { Sweep } from './sweep';
 
 type Fact = readonly [name: string, value: string];
 
-/** What a sweep leaves at one value, name and value. Defaults that go without saying are left out. */
+/** Lists the settings that a sweep holds constant, as name-value pairs. Unremarkable defaults are omitted. */
 export function baseFacts({ base, axes, stop, heartbeat }: Sweep): readonly Fact[] {
   const varied = new Set(axes.flatMap(({ parameter }) => SETTINGS[parameter].decides));
   const keepsShare = varied.has('timeoutMin') && heartbeat === 'proportional';
   const shared = describeSettings(base, 'short').flatMap(({ label, value, decides }): Fact[] => {
     const left = decides.filter((what) => !varied.has(what));
     if (left.length < decides.length) {
-      // Of the timeout range one end may be varied, and the other not.
+      // If the sweep varies only one end of the timeout range, show the other end.
       const { label: end, valueInWords } =
         SETTINGS[left[0] === 'timeoutMin' ? 'electionTimeoutMin' : 'electionTimeoutMax'];
       return left.length === 0 ? [] : [[inSentence(end), valueInWords(base)]];

@@ -14,7 +14,7 @@ import { sweepSchema, type Sweep } from './sweep';
 import { parseFile, type FileForm, type Ignored, type Warn } from '../files/parseFile';
 import { withChargedWrites } from '../experiment/chargedWrites';
 
-/** Experiments and sweeps in YAML or JSON. Errors begin with `name`, line and column. */
+/** Parsers for experiment and sweep files in YAML or JSON. Errors begin with the file's name, line and column. */
 
 const EMPTY = 'write the settings that differ from the defaults, or {} for none.';
 
@@ -43,8 +43,10 @@ const SWEEP: FileForm<Sweep> = {
 };
 
 /**
- * @param trials applies if the file states no number of trials
- * @throws LabError `bad-file`: one line for each thing wrong, with its line and column and what is allowed
+ * Parses an experiment file in YAML or JSON.
+ *
+ * @param trials number of trials to use if the file states none
+ * @throws LabError `bad-file` with one line per problem, giving its line, its column and the allowed values
  */
 export function parseExperiment(text: string, name: string, warn?: Warn, trials?: number): Experiment {
   let written: unknown;
@@ -58,11 +60,11 @@ export function parseExperiment(text: string, name: string, warn?: Warn, trials?
 }
 
 /**
- * A sweep; its `base` is as an experiment's file.
+ * Parses a sweep file in YAML or JSON. Its `base` has the format of an experiment file.
  *
- * @param instead replaces fields of `base` before the defaults that depend on them are filled in
- * @param later flags that the caller applies to the result, and that decide the default disk
- * @throws LabError `bad-file`, as `parseExperiment`
+ * @param instead overrides for fields of `base`, applied before the defaults that depend on them
+ * @param later flags that the caller will apply to the result; needed here to choose the default disk settings
+ * @throws LabError `bad-file`, as `parseExperiment` does
  */
 export function parseSweep(
   text: string,
@@ -86,7 +88,7 @@ export function parseSweep(
   return { ...sweep, base: { ...sweep.base, cluster, environment } };
 }
 
-/** @param written the experiment's fields as the file has them */
+/** Applies the default disk settings unless the file sets `cluster.durability`. @param written the file's raw fields */
 function withDefaultDisk(experiment: Experiment, written: unknown): Experiment {
   const states = (group: string, key: string): boolean =>
     isRecord(written) && isRecord(written[group]) && key in written[group];
@@ -111,7 +113,7 @@ export type Described =
   | { readonly type: 'experiment'; readonly experiment: Experiment }
   | { readonly type: 'sweep'; readonly sweep: Sweep };
 
-/** Either of the two: a sweep is what has axes. @throws LabError `bad-file`, as `parseExperiment` */
+/** Parses a file as a sweep if it has `axes`, otherwise as an experiment. @throws LabError `bad-file` */
 export function parseEither(text: string, name: string, warn?: Warn): Described {
   const { given } = readYaml(text, { name, empty: EMPTY, prepare });
   return isRecord(given) && 'axes' in given
@@ -119,7 +121,7 @@ export function parseEither(text: string, name: string, warn?: Warn): Described 
     : { type: 'experiment', experiment: parseExperiment(text, name, warn) };
 }
 
-/** The seed, and fields that are left out of `cluster`, have their defaults. */
+/** Fills in defaults for the seed and for the fields missing from `cluster`. */
 function withDefaults(given: unknown): unknown {
   const fields = withFieldsRead(given ?? {});
   if (!isRecord(fields)) return fields;
@@ -133,7 +135,7 @@ function withDefaults(given: unknown): unknown {
   return isRecord(read['cluster']) ? { ...read, cluster: wholeCluster(read['cluster']) } : read;
 }
 
-/** The settings in a file's `cluster` that the measured system decides itself. */
+/** Returns a warning for each setting in a file's `cluster` that the measured system overrides. */
 function overruledIn(given: unknown, taken: Experiment): Ignored[] {
   const read = withFieldsRead(given);
   if (taken.system === undefined || !isRecord(read) || !isRecord(read['cluster'])) return [];

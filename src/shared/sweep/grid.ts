@@ -8,9 +8,9 @@ import { SETTING_IDS, SETTINGS } from '../settings/settings';
 import { withUnit } from '../settings/valueForms';
 import { mostPerSecond } from '../cluster/load';
 
-/** The cells of a sweep are numbered from 0, the last axis counting fastest. */
+/** The cells of a sweep are numbered from 0, with the last axis varying fastest. */
 
-/** The part of a sweep that decides its cells. */
+/** The fields of a sweep that determine its cells. */
 interface Grid {
   readonly base: Experiment;
   readonly axes: readonly SweepAxis[];
@@ -24,7 +24,7 @@ export function gridSize(axes: Axes): number {
   return axes.reduce((cells, { values }) => cells * values.length, 1);
 }
 
-/** Where the cell lies on each axis, counted from 0. */
+/** Returns a cell's 0-based value index on each axis. */
 export function placesOf(axes: Axes, cell: number): number[] {
   let rest = cell;
   return axes
@@ -37,7 +37,7 @@ export function placesOf(axes: Axes, cell: number): number[] {
     .reverse();
 }
 
-/** The cell at a place on each axis. */
+/** Returns the number of the cell with the given value index on each axis. Inverse of `placesOf`. */
 export function cellAt(axes: Axes, places: readonly number[]): number {
   return axes.reduce((cell, { values }, axis) => cell * values.length + (places[axis] ?? 0), 0);
 }
@@ -53,14 +53,14 @@ export function kindsOf({ base, axes }: Pick<Grid, 'base' | 'axes'>): readonly E
   return varied === undefined ? [base.kind] : EXPERIMENT_KINDS.filter((kind) => varied.includes(kind));
 }
 
-/** Of all cells, commands a second; Infinity with a closed load. */
+/** Returns the highest client load of any cell, in commands per second. Infinity for a closed-loop load. */
 export function mostClientLoad({ base, axes }: Pick<Grid, 'base' | 'axes'>): number {
   if (axes.some(({ parameter }) => parameter === 'clients')) return Infinity;
   const varied = axes.find(({ parameter }) => parameter === 'load')?.values;
   return varied === undefined ? mostPerSecond(base.cluster) : Math.max(...varied.map(Number));
 }
 
-/** `election timeout 150-300 ms, latency 15 ms`. */
+/** Describes a cell by its axis values, such as `Election timeout 150-300 ms, Latency 15 ms`. */
 export function cellInWords(axes: readonly SweepAxis[], cell: number): string {
   const values = valuesOf(axes, cell);
   return axes
@@ -72,8 +72,8 @@ export function cellInWords(axes: readonly SweepAxis[], cell: number): string {
 }
 
 /**
- * The experiment of one cell, or in words why there cannot be one. Its seed is the base's; the lab gives each cell its
- * own.
+ * Returns a cell's experiment, or a message explaining why its settings are invalid. The experiment has the base's
+ * seed; a per-cell seed is derived later.
  */
 export function cellOf(
   sweep: Grid,
@@ -101,7 +101,9 @@ export function cellOf(
   return { illegal: `The cell with ${where} is invalid: ${why}` };
 }
 
-/** "Election timeout takes at most 60000 ms". Settings that conflict have whole sentences. */
+/**
+ * Formats a cell's validation issue, naming the setting and its unit. Conflicts between settings keep their message.
+ */
 function whyNot(issue: z.core.$ZodIssue): string {
   const words = issueInWords({ ...issue, path: [] });
   const place = issue.path.join('.');
@@ -121,7 +123,7 @@ export function withProportionalHeartbeat(experiment: Experiment, { cluster }: E
   };
 }
 
-/** As `cellOf`; null for a cell that cannot have an experiment. */
+/** Returns a cell's experiment, or null if the cell's settings are invalid. */
 export function experimentOfCell(...where: Parameters<typeof cellOf>): Experiment | null {
   const resolved = cellOf(...where);
   return 'experiment' in resolved ? resolved.experiment : null;

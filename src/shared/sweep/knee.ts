@@ -4,48 +4,48 @@ import { cellAt, gridSize, placesOf } from './grid';
 import { SETTINGS } from '../settings/settings';
 import type { SweepAxis } from './axis';
 
-/** A rate with the upper bound of its 95% interval: a share of trials, or events per hour. */
+/** A rate (a fraction of trials, or events per hour or day) with the upper bound of its 95% confidence interval. */
 interface BoundedRate {
   readonly value: number | null;
   readonly high: number;
 }
 
-/** What makes a setting good enough. */
+/** The criterion for choosing a value on a sweep axis: keep a rate within a threshold, or minimize a metric. */
 export type KneeCriterion =
   | {
       readonly kind: 'rateAtMost';
-      /** The rate to hold down; null where a cell does not know it. */
+      /** Extracts the rate to limit from a cell's summary. Returns null if the rate is unavailable. */
       readonly rateOf: (summary: RunSummary) => BoundedRate | null;
-      /** In the rate's own unit. */
+      /** The highest acceptable rate, in the unit that `rateOf` returns. */
       readonly threshold: number;
     }
   | {
       readonly kind: 'least';
-      /** The number to make small, such as p99 downtime; null where a cell does not know it. */
+      /** Extracts the metric to minimize, such as p99 downtime. Returns null if the metric is unavailable. */
       readonly valueOf: (summary: RunSummary) => number | null;
     };
 
-/** Where along one axis settings become good enough, the values on all other axes being given. */
+/** The point along one sweep axis at which a `KneeCriterion` is met, with all other axes fixed. */
 export interface Knee {
-  /** A place on each axis; that of the axis in question is null when no setting on it is good enough. */
+  /** The value index on each axis. The index for the searched axis is null if no value meets the criterion. */
   readonly places: readonly (number | null)[];
-  /** The cell there; null with no place. */
+  /** Number of the cell at the knee, or null if no value meets the criterion. */
   readonly cell: number | null;
   /**
-   * For a rate: from there on, each cell's whole 95% interval is below the threshold. Always false for a least value,
-   * which has no interval.
+   * True if the rate's whole 95% confidence interval is within the threshold in every cell from the knee on. Always
+   * false for the `least` criterion, which has no interval.
    */
   readonly certain: boolean;
 }
 
-/** At most one spurious election an hour, where trials are watched for them. */
+/** Criterion: at most one observed spurious election per hour. */
 export const FEW_SPURIOUS_ELECTIONS: KneeCriterion = {
   kind: 'rateAtMost',
   rateOf: (summary) => summary.spurious?.perHour ?? null,
   threshold: 1,
 };
 
-/** One a day at most, where it can be calculated. */
+/** Criterion: at most one calculated spurious election per day. */
 export const FEW_CALCULATED_SPURIOUS: KneeCriterion = {
   kind: 'rateAtMost',
   rateOf: ({ calculatedSpuriousPerDay: value = null }) => (value === null ? null : { value, high: value }),
@@ -53,13 +53,14 @@ export const FEW_CALCULATED_SPURIOUS: KneeCriterion = {
 };
 
 /**
- * The knee for every combination of the other axes' values, in the order of their cells. With `rateAtMost` it is the
- * smallest value on the axis from which on the rate stays at or below the threshold, at that value and at all greater
- * ones: a low rate that rises again further on is chance, and no knee. With `least` it is the value at which the number
- * is least, the smallest such. A cell without trials, or that does not know its number, is never good enough.
+ * Finds the knee along one axis for every combination of the other axes' values, in cell order.
  *
- * @param cells all of the grid, in the order of their numbers
- * @param along the axis, counted from 0
+ * With `rateAtMost`, the knee is the smallest value such that the rate is within the threshold there and at all greater
+ * values; a low rate that rises again later is treated as noise. With `least`, the knee is the smallest value that
+ * minimizes the metric. Cells without trials or without the metric never qualify.
+ *
+ * @param cells all cells of the grid, indexed by cell number
+ * @param along 0-based index of the axis to search
  */
 export function kneesOf(
   axes: readonly SweepAxis[],

@@ -13,20 +13,23 @@ import type { Sweep } from './sweep';
 import { axisLook } from './readings';
 import { thresholdUnit, thresholdWords, type Thresholds } from './thresholds';
 
-/** The cells to frame on a map, and the sentence that says why. */
+/** The cells to outline on a sweep's heat map, with a legend label and a caption. */
 export interface KneeLook {
-  /** By its number, whether it is beyond chance: the whole interval lies within, from there on. */
+  /** The outlined cells by number. False marks a cell that more trials could change, which is drawn dashed. */
   readonly cells: ReadonlyMap<number, boolean>;
   /** The outline's label in the legend. */
   readonly name: string;
-  /** Empty where there is nothing to say. */
+  /** The caption that explains the outlines. Empty if there is nothing to explain. */
   readonly sentence: string;
 }
 
 const DASHED = '; dashed where more trials could change the result';
 const NOTHING: KneeLook = { cells: new Map(), name: '', sentence: '' };
 
-/** The recommended range, unless a threshold applies: then where the chosen setting becomes good enough. */
+/**
+ * Chooses the cells to outline on a heat map: the recommended timeout ranges if the sweep varies the range and no
+ * threshold applies, otherwise the knees of the metric.
+ */
 export function kneeLook(
   sweep: Sweep,
   cells: readonly (SweepCell | null)[],
@@ -90,7 +93,10 @@ function outlined(axes: readonly SweepAxis[], along: number): string {
   return others.length === 0 ? 'Outlined' : `Outlined for each ${others.join(' and ')}`;
 }
 
-/** The upright axis if it is something one chooses, else the one across, else any such. */
+/**
+ * Picks the axis along which to find knees: the first of rows, columns and panels that is a tunable setting rather than
+ * a property of the environment. Falls back to rows, then columns.
+ */
 export function kneeAxis(axes: readonly SweepAxis[], { rows, columns, panels }: Arrangement): number {
   const chosen = (axis: number | null): axis is number => {
     const parameter = axis === null ? undefined : axes[axis]?.parameter;
@@ -100,8 +106,8 @@ export function kneeAxis(axes: readonly SweepAxis[], { rows, columns, panels }: 
 }
 
 /**
- * Null where neither little nor rare is what one wants. The least downtime by itself would always be that of the
- * shortest timeouts, so what they cost has a limit.
+ * Returns the knee criterion for a metric, or null unless lower is better. Minimizing downtime alone would always pick
+ * the shortest timeouts, so cells with too many spurious elections are excluded.
  */
 function criterionOf(metric: Metric, thresholds: Thresholds): KneeCriterion | null {
   if (metric.better !== 'less') return null;
@@ -113,14 +119,14 @@ function criterionOf(metric: Metric, thresholds: Thresholds): KneeCriterion | nu
   }
   const rateOf = (summary: RunSummary) => {
     const reading = metric.read(summary);
-    // What is calculated has no interval, and nothing to do with chance.
+    // A calculated rate has no sampling error, so its value serves as its upper bound.
     return reading && { value: reading.value, high: reading.high ?? reading.value };
   };
   const threshold = thresholds[unit];
   return threshold === null ? null : { kind: 'rateAtMost', rateOf, threshold };
 }
 
-/** Are there more spurious elections than the threshold allows? */
+/** Returns true if the calculated spurious elections per day exceed the threshold. */
 function isCostly({ calculatedSpuriousPerDay }: RunSummary, { perDay }: Thresholds): boolean {
   return (calculatedSpuriousPerDay ?? 0) > perDay;
 }

@@ -2,31 +2,34 @@ import { z } from 'zod';
 import { count, inSeries, percent, plural } from '../basics/format';
 import { plainLine } from '../basics/plainLine';
 
-/** How a machine's real trials compare with those of all machines in the same cells. */
+/** A comparison of one machine's trials on real nodes with the trials of all machines in the same cells. */
 const machineTrialsSchema = z.object({
-  /** Its downtimes ÷ the median of their cell, the median of that. */
+  /** Median over the machine's trials of (downtime ÷ the median downtime of the trial's cell). */
   downtimeRatio: z.number(),
-  /** Whether they are shorter or longer than chance allows. */
+  /** The direction in which the machine's downtimes differ significantly from the others', or null if they do not. */
   differs: z.enum(['shorter', 'longer']).nullable(),
-  /** The share of its trials that are clean. */
+  /** The fraction of the machine's trials that are clean (not contaminated by late timers or I/O). */
   clean: z.number().min(0).max(1),
 });
 
-/** A machine that works on a sweep which is shared out, or has done so. */
+/** A machine that is working on a distributed sweep, or has contributed to it. */
 export const sweepMachineSchema = z.object({
   name: z.string().transform(plainLine),
-  /** So many trials it has done: since this start of the sweep, or where that is over, of all that there are. */
+  /** Trials finished by the machine: since the last start or resume while the sweep runs, and in total afterwards. */
   trials: z.int().min(0),
-  /** Cells that it works on now; of many some. */
+  /** The cells that the machine is running now. A long list is truncated. */
   cells: z.array(z.int().min(0)).readonly(),
-  /** Why it does nothing for the sweep, or null. */
+  /** The reason the machine is not working on the sweep, or null if there is no problem. */
   problem: z.string().nullable(),
-  /** Null while the sweep goes on, in virtual time, and without trials that have a downtime. */
+  /** Comparison with the other machines. Null while the sweep runs, for simulations, and if no trial has a downtime. */
   compared: machineTrialsSchema.nullable(),
 });
 export type SweepMachine = z.infer<typeof sweepMachineSchema>;
 
-/** Whether machines differ, in a sentence for each that does; empty where nothing was compared. */
+/**
+ * Returns one sentence per machine whose downtimes differ, or one stating that all agree. Empty if fewer than two
+ * machines were compared.
+ */
 export function machinesInWords(machines: readonly SweepMachine[]): string[] {
   const compared = machines.flatMap((machine) =>
     machine.compared === null ? [] : [{ ...machine, ...machine.compared }],

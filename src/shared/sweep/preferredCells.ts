@@ -7,19 +7,19 @@ import type { Sweep } from './sweep';
 import type { SweepCell } from './sweepData';
 import { DEFAULT_THRESHOLDS } from './thresholds';
 
-/** The settings that vary the width of the range. */
+/** The sweep parameters that vary the width of the election timeout range. */
 const RANGE_AXES: readonly SettingId[] = ['electionTimeout', 'timeoutWidth', 'electionTimeoutMax'];
 
-/** The range that the rule prefers among the cells that differ in their range alone. */
+/** The recommended cell among sweep cells that differ only in their election timeout range. */
 export interface PreferredCell {
   readonly cell: number;
   readonly minMs: number;
   readonly maxMs: number;
-  /** Whether the confidence intervals of p99 downtime leave no clearly better cell possible. */
+  /** Whether the confidence intervals of p99 downtime rule out a clearly better cell. */
   readonly isCertain: boolean;
-  /** Whether no wider range was tried. */
+  /** Whether no wider timeout range with the same minimum was tried. */
   readonly isWidest: boolean;
-  /** False if every minimum was too short for a vote, or had too many spurious elections. */
+  /** False if the minimum timeout is shorter than a vote's round trip, or causes too many spurious elections. */
   readonly isStable: boolean;
 }
 
@@ -28,7 +28,9 @@ interface Tried extends RangeResult, Omit<PreferredCell, 'isCertain' | 'isWidest
   readonly highMs: number;
 }
 
-/** The axis along which a sweep compares the downtime of ranges; null if it does not. */
+/**
+ * Returns the index of the axis that varies the timeout range. Null if there is none, or no p99 downtime to compare.
+ */
 export function rangeAxis(sweep: Sweep): number | null {
   const along = sweep.axes.findIndex(
     ({ parameter, values }) => RANGE_AXES.includes(parameter) && values.length > 1,
@@ -52,7 +54,10 @@ export function preferredCells(sweep: Sweep, cells: readonly (SweepCell | null)[
   }).flat();
 }
 
-/** A shorter minimum always fails over sooner, so the base's minimum is kept if it was tried. */
+/**
+ * Picks the recommended cell among those along the range axis. A lower minimum timeout always fails over sooner, so
+ * minimums below the base's are excluded if the base's was tried.
+ */
 function preferredAmong(line: readonly Tried[], baseMinMs: number): PreferredCell | null {
   const minimums = [...new Set(line.map(({ minMs }) => minMs))];
   const floorMs = minimums.includes(baseMinMs) ? baseMinMs : 0;
@@ -95,7 +100,10 @@ function tried({ cell, summary }: SweepCell, { cluster, environment }: Experimen
   };
 }
 
-/** A running sweep is judged again with every frame, and validating its experiments would take most of that time. */
+/**
+ * Caches each sweep's cell experiments. A running sweep is re-evaluated on every update, and validating the experiments
+ * would take most of that time.
+ */
 const experiments = new WeakMap<Sweep, readonly (Experiment | null)[]>();
 
 function experimentOf(sweep: Sweep, cell: number): Experiment | null {

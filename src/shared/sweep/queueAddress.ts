@@ -1,14 +1,14 @@
 import { LabError } from '../basics/errors';
 
-/** The Redis that shares a sweep out among machines. */
+/** The address and credentials of the Redis server that distributes sweeps to workers. */
 export interface QueueAddress {
   readonly host: string;
   readonly port: number;
-  /** Whether it is spoken to over TLS. */
+  /** Whether the connection uses TLS. */
   readonly tls: boolean;
   readonly username: string | null;
   readonly password: string | null;
-  /** The number of its database. */
+  /** Redis database number. */
   readonly database: number;
 }
 
@@ -17,10 +17,10 @@ const MOST_CHARACTERS = 500;
 const FORM = 'redis://HOST:PORT, or rediss://:PASSWORD@HOST:PORT for another machine';
 
 /**
- * Reads `redis://127.0.0.1`, `rediss://:secret@queue.example:6380/2`. Whoever can write to the queue decides what its
- * workers do, so one that other machines reach needs TLS and a password.
+ * Parses a queue URL such as `redis://127.0.0.1` or `rediss://:secret@queue.example:6380/2`. Anyone who can write to
+ * the queue controls its workers, so a non-loopback address requires TLS and a password.
  *
- * @param passwordBeside for an address that has none, so that it need not stand in a command line
+ * @param passwordBeside used if the URL has no password, which keeps the password off the command line
  * @throws LabError `bad-argument`
  */
 export function parseQueueAddress(text: string, passwordBeside: string | null = null): QueueAddress {
@@ -43,7 +43,7 @@ export function parseQueueAddress(text: string, passwordBeside: string | null = 
   return address;
 }
 
-/** Without its password: to be shown and kept. */
+/** Formats a queue address as a URL without credentials, safe to display and store. */
 export function queueInWords({ host, port, tls }: QueueAddress): string {
   return `${tls ? 'rediss' : 'redis'}://${host.includes(':') ? `[${host}]` : host}:${port}`;
 }
@@ -53,7 +53,7 @@ function urlOf(text: string): URL {
   try {
     if (isUrl) return new URL(text);
   } catch {
-    // Said below.
+    // An invalid URL is reported by the throw below.
   }
   throw notOne();
 }
@@ -66,7 +66,7 @@ function decoded(part: string): string {
   }
 }
 
-/** Does not repeat what was typed: a password may be in it. */
+/** Creates the error for a malformed queue address. The input is not echoed, because it may contain a password. */
 function notOne(): LabError {
   return new LabError('bad-argument', `A queue address must have the form ${FORM}.`);
 }

@@ -13,37 +13,37 @@ export function metricsOf(sweep: Pick<Sweep, 'base' | 'axes'>): readonly Metric[
   return metricsOfKinds(kindsOf(sweep), mostClientLoad(sweep) > 0);
 }
 
-/** What to show of a sweep first, and where there is room for little. */
+/** Returns a sweep's headline metrics, which are shown first and in compact views. */
 export function headlinesOf(sweep: Pick<Sweep, 'base' | 'axes'>): readonly Metric[] {
   const [kind = sweep.base.kind] = kindsOf(sweep);
   return headlinesOfKind(kind, metricsOf(sweep));
 }
 
-/** What a cell that failed before its first trial shows. */
+/** The label of a cell that failed before its first trial. */
 const FAILED = 'fail';
 
-/** Such a cell has nothing to show but that. */
+/** Returns true if the cell failed before finishing any trial. */
 export function failedUntried({ state, summary }: SweepCell): boolean {
   return state === 'failed' && summary.trials === 0;
 }
 
-/** An axis as it is shown. */
+/** A sweep axis formatted for display. */
 export interface AxisLook {
   readonly label: string;
-  /** Null where the values carry their own or need none. */
+  /** The unit of the axis values. Null if they include their unit or have none. */
   readonly unit: string | null;
   readonly values: readonly string[];
 }
 
-/** What one cell shows. */
+/** The value and labels displayed in one heat map cell. */
 export interface CellReading {
-  /** Null where it is not known. */
+  /** The metric's value, or null if it is unknown. */
   readonly value: number | null;
-  /** It will never have a value: its settings allow no trial. */
+  /** Whether the cell failed before its first trial, and so will never have a value. */
   readonly failed: boolean;
-  /** As it is written into the cell. */
+  /** The short label drawn inside the cell. */
   readonly short: string;
-  /** All of it in a sentence, for a screen reader. */
+  /** A full description of the cell's settings and value, for screen readers. */
   readonly words: string;
 }
 
@@ -53,12 +53,12 @@ export function axisLook({ parameter, values }: Pick<SweepAxis, 'parameter' | 'v
   return { label, unit: written.some((value) => value.endsWith('%')) ? null : unit, values: written };
 }
 
-/** "Latency, ms". */
+/** Formats an axis title, such as "Latency, ms". */
 export function axisTitle({ label, unit }: AxisLook): string {
   return unit === null ? label : `${label}, ${unit}`;
 }
 
-/** The cell's place on each axis: "Latency 15 ms". */
+/** Returns a cell's label and formatted value for each axis, such as ["Latency", "15 ms"]. */
 export function settingsOf(axes: readonly AxisLook[], cell: number): readonly (readonly [string, string])[] {
   return valuesOf(axes, cell).map((value, i) => {
     const { label = '', unit = null } = axes[i] ?? {};
@@ -66,7 +66,7 @@ export function settingsOf(axes: readonly AxisLook[], cell: number): readonly (r
   });
 }
 
-/** What each cell shows of a metric, by its number. */
+/** Returns the displayed value of a metric for every cell, indexed by cell number. */
 export function readingsOf(
   axes: readonly AxisLook[],
   cells: readonly (SweepCell | null)[],

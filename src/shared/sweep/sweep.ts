@@ -12,7 +12,7 @@ import { SETTINGS } from '../settings/settings';
 import { cellOf, gridSize, kindsOf } from './grid';
 import { MAX_CELLS } from './values';
 
-/** A grid of experiments: every combination of the axes' values, each a cell with trials of its own. */
+/** A sweep is a grid of experiments: each combination of the axes' values is a cell with its own trials. */
 
 export const MAX_AXES = 4;
 
@@ -35,9 +35,9 @@ export type SweepStop = z.infer<typeof stopSchema>;
 
 export const sweepSchema = z
   .strictObject({
-    /** What people call it; part of the folder's name. */
+    /** The sweep's display name, also used in its folder name. */
     name: z.string().trim().min(1).max(80).default('sweep'),
-    /** What all cells share, the seed included. Its own name and number of trials do not matter. */
+    /** The settings shared by all cells, including the seed. The base's name and number of trials are ignored. */
     base: experimentSchema,
     axes: z
       .array(sweepAxisSchema)
@@ -45,8 +45,8 @@ export const sweepSchema = z
       .max(MAX_AXES, { error: `a sweep can vary at most ${MAX_AXES} settings`, abort: true }),
     stop: stopSchema.default({ trials: 1000 }),
     /**
-     * The heartbeat where no axis varies it: `proportional` keeps the base's share of the shortest timeout in every
-     * cell, `fixed` keeps its milliseconds.
+     * Heartbeat interval rule when no axis varies the heartbeat: `proportional` keeps the base's ratio to the minimum
+     * election timeout in every cell, and `fixed` keeps the base's value in ms.
      */
     heartbeat: z.enum(['proportional', 'fixed']).default('proportional'),
   })
@@ -70,7 +70,7 @@ export const sweepSchema = z
     }
   });
 export type Sweep = z.infer<typeof sweepSchema>;
-/** As people may write it: defaults left out, values and ranges in short form. */
+/** A sweep before parsing: defaults may be omitted, and values may use range shorthand. */
 export type SweepInput = z.input<typeof sweepSchema>;
 
 function conflictOf(axes: readonly SweepAxis[]): string | null {

@@ -5,53 +5,53 @@ import type { Origin } from '../results/runs/run';
 import type { SweepMachine } from './machines';
 import type { Sweep } from './sweep';
 
-/** What windows receive about sweeps, and the arguments of calls about them. */
+/** Sweep data sent to the UI, and the argument schemas of the sweep API calls. */
 
-/** `failed`: its settings allow no trial, see `problem`; the other cells go on. */
+/** The state of a sweep cell. `failed` means that it cannot run trials (see `problem`); other cells continue. */
 export type SweepCellState = 'waiting' | 'running' | 'done' | 'failed';
 
-/** One cell of the grid with what its trials have shown so far. */
+/** One cell of a sweep's grid, with a summary of its trials so far. */
 export interface SweepCell {
-  /** Its number: see `placesOf`, `cellAt`. */
+  /** The cell's 0-based number in the grid; see `placesOf` and `cellAt`. */
   readonly cell: number;
-  /** Its value on each axis, in canonical form. */
+  /** The cell's value on each axis, in canonical form. */
   readonly values: readonly string[];
   readonly state: SweepCellState;
   readonly summary: RunSummary;
-  /** Why it failed, when it did. */
+  /** The reason the cell failed, or null if it has not. */
   readonly problem: string | null;
 }
 
-/** A sweep, and how far it is. */
+/** A sweep's definition and progress. */
 interface SweepExtent {
   readonly sweepId: string;
-  /** UTC, ISO 8601. */
+  /** Start time in UTC, ISO 8601. */
   readonly startedAt: string;
   readonly sweep: Sweep;
-  /** All cells are done (or failed); else it can be resumed. */
+  /** Whether every cell is done or failed. An incomplete sweep can be resumed. */
   readonly complete: boolean;
   readonly cellsDone: number;
   readonly trialsDone: number;
 }
 
 export interface SweepInfo extends SweepExtent, Labelled {
-  /** The origin of the lab that started the sweep. Absent: unknown. */
+  /** The machine and system version that started the sweep. Undefined if unknown. */
   readonly origin?: Origin;
   readonly cells: number;
-  /** Of those that are done: what cannot have trials. */
+  /** Number of failed cells. They are included in `cellsDone`. */
   readonly cellsFailed: number;
-  /** What it has lost of its files and what is left, for people; null where all are whole. */
+  /** A message describing which of the sweep's files are damaged and what remains. Null if all are intact. */
   readonly damage: string | null;
 }
 
 export interface SweepData extends SweepExtent {
-  /** All of the grid, in the order of their numbers. */
+  /** All cells of the grid, in cell number order. */
   readonly cells: readonly SweepCell[];
-  /** Where machines have shared it. */
+  /** The machines that ran trials. Present only for a distributed sweep. */
   readonly machines?: readonly SweepMachine[];
 }
 
-/** Progress of the sweep that runs, or ran last. */
+/** Progress of the current or most recent sweep. */
 export interface SweepProgress {
   readonly sweepId: string;
   readonly state: 'running' | 'done' | 'stopped' | 'failed';
@@ -59,31 +59,34 @@ export interface SweepProgress {
   readonly cells: number;
   readonly cellsDone: number;
   readonly trialsDone: number;
-  /** Where cells end by precision, an estimate from their rates so far. */
+  /** Total number of trials. An estimate from the results so far if cells stop at a target precision. */
   readonly trialsTotal: number;
-  /** Of this start; a sweep that was resumed has older trials. */
+  /** Time elapsed since the sweep was last started or resumed. */
   readonly elapsedMs: number;
-  /** Since this start, over the last seconds; null until it is known. */
+  /** Throughput over the last few seconds. Null until it can be estimated. */
   readonly trialsPerSecond: number | null;
   readonly remainingMs: number | null;
-  /** Where it is shared out among machines. */
+  /** The worker machines. Present only for a distributed sweep. */
   readonly machines?: readonly SweepMachine[];
-  /** Cells with new trials since the last frame; in a window's first frame, all cells with trials. */
+  /** Cells with new trials since the previous progress update. A window's first update lists all cells with trials. */
   readonly changed: readonly SweepCell[];
-  /** Why it failed, when it did. */
+  /** The reason the sweep failed, or null if it has not. */
   readonly problem: string | null;
 }
 
 export const sweepIdSchema = z.string().min(1).max(200);
 
-/** Absent fields stay unchanged. */
+/** A request to update a sweep's name, tags or note. Omitted fields stay unchanged. */
 export const relabelSweepSchema = z.strictObject({ sweepId: sweepIdSchema, ...labelChangeSchema.shape });
 export type RelabelSweep = z.infer<typeof relabelSweepSchema>;
 
 export const sweepCellRequestSchema = z.strictObject({ sweepId: sweepIdSchema, cell: z.int().min(0) });
 export type SweepCellRequest = z.infer<typeof sweepCellRequestSchema>;
 
-/** `cells`: one CSV row a cell · `trials`: all cells' trials in one CSV · `sweep`: the file that repeats it · `report`: a page. */
+/**
+ * Export formats of a sweep: `cells` (CSV, one row per cell), `trials` (CSV of all trials), `sweep` (the definition
+ * file, to repeat it) and `report` (an HTML page).
+ */
 export const sweepExportKindSchema = z.enum(['cells', 'trials', 'sweep', 'report']);
 export type SweepExportKind = z.infer<typeof sweepExportKindSchema>;
 

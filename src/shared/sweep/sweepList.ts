@@ -6,7 +6,7 @@ import { flagOf, SETTINGS } from '../settings/settings';
 import type { SweepInfo } from './sweepData';
 import { kindsOf } from './grid';
 
-/** The sweeps in which every word is found: in name, tags, note, id, kind, engine or what is varied. */
+/** Returns the sweeps that match every query word in their name, tags, note, id, kind, engine or varied settings. */
 export function searchSweeps(sweeps: readonly SweepInfo[], query: string): SweepInfo[] {
   return withAllWords(sweeps, query, textsOf);
 }
@@ -18,7 +18,7 @@ function textsOf(info: SweepInfo): string[] {
   return [...labelWords(info), sweepId, sweep.base.engine, ...kinds, ...varied];
 }
 
-/** How far a sweep that does not run has come: "complete", "3 of 6 cells done", and how many of them failed. */
+/** Formats a stopped sweep's progress, such as "complete" or "3 of 6 cells done, 1 failed". */
 export function progressInWords({
   complete,
   cells,

@@ -1,8 +1,8 @@
 import type { Metric } from '../results/metrics';
 
-/** At most how much of a rate is good enough. */
+/** The highest acceptable value for each kind of rate. */
 export interface Thresholds {
-  /** The threshold for a share of trials; null until the user chooses one. */
+  /** The threshold for a fraction of trials. Null until the user chooses one. */
   readonly share: number | null;
   readonly perHour: number;
   readonly perDay: number;
@@ -12,7 +12,7 @@ export const DEFAULT_THRESHOLDS: Thresholds = { share: null, perHour: 1, perDay:
 
 interface Threshold {
   readonly value: number;
-  /** Completes "stays at most …". */
+  /** The threshold as text, such as "1%" or "one per day". */
   readonly words: string;
 }
 

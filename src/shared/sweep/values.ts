@@ -1,6 +1,6 @@
 import { LabError } from '../basics/errors';
 
-/** A range of values may not be longer; nor may a grid. */
+/** Maximum number of cells in a sweep, and of values on one axis. */
 export const MAX_CELLS = 2500;
 
 const VALUES_HELP =
@@ -8,16 +8,16 @@ const VALUES_HELP =
 
 const MAX_RANGE_LENGTH = 500;
 const NUMBER = /\d+(?:\.\d+)?/g;
-/** `from..to/step`, `from..toxfactor`; a step may have the unit of what it is added to. */
+/** Matches a range with a step (`0..30/5`) or a factor (`1..64x2`). The step may repeat the values' unit. */
 const RANGE = /^(.+?)\.\.(.+?)\s*([/x])\s*(\d+(?:\.\d+)?)\s*(%|[a-zµμ]*)$/;
 
 /**
- * Expands a short form into its values: a list with commas, each a value or a range with its step. A range may be of
- * any text with numbers in it; the numbers that differ move together: `0..30/5`, `10%..50%/10`, `150-200..150-300/25`,
- * `uniform:1:2..uniform:4:5/1`, `1..64x2`. The end is included if a step reaches it.
+ * Expands a comma-separated list of values and ranges. The ends of a range can be any text that contains numbers, and
+ * the numbers that differ advance together: `0..30/5`, `10%..50%/10`, `150-200..150-300/25`,
+ * `uniform:1:2..uniform:4:5/1`, `1..64x2`. The end is included if a step lands on it.
  *
- * @param isValue tells what is one value though it looks like a range: `150..300` of election timeouts
- * @throws LabError `bad-argument` with what is allowed
+ * @param isValue returns true for a single value that looks like a range, such as the election timeout `150..300`
+ * @throws LabError `bad-argument` with the allowed syntax
  */
 export function expandValues(text: string, isValue: (part: string) => boolean = () => false): string[] {
   const values: string[] = [];
@@ -66,7 +66,7 @@ function expandRange(text: string, isValue: (part: string) => boolean): string[]
   });
 }
 
-/** How many steps fit; null when the numbers that move do not move upwards by the same. */
+/** Counts the whole steps from `start` to `end`. Null unless all numbers that differ increase by the same amount. */
 function stepsBetween(start: readonly number[], end: readonly number[], step: number): number | null {
   const distances = start.map((first, i) => tidy((end[i] ?? 0) - first)).filter((distance) => distance !== 0);
   return whole(distances, (distance) => distance / step);
@@ -89,7 +89,7 @@ function numbersOf(text: string): number[] {
   return Array.from(text.matchAll(NUMBER), ([digits]) => Number(digits));
 }
 
-/** Without what adding up tenths leaves behind. */
+/** Rounds away floating-point error, as in 0.1 + 0.2. */
 function tidy(value: number): number {
   return Number(value.toPrecision(12));
 }
