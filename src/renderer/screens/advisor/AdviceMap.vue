@@ -5,7 +5,7 @@ import type { MappedAdvice } from '../../../shared/predict/advice';
 import ChartMenu from '../../widgets/charts/ChartMenu.vue';
 import MapView from '../../widgets/charts/MapView.vue';
 
-/** The settings around the recommended one. The pointer or the arrow keys read one. */
+/** Heatmap of the settings around the recommended one. Hovering or the arrow keys show a cell's predictions. */
 const props = defineProps<{ advice: MappedAdvice }>();
 
 const chart = computed(() => adviceFigure(props.advice));

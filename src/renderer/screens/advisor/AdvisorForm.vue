@@ -7,7 +7,7 @@ import EnvironmentFields from './EnvironmentFields.vue';
 import GoalFields from './GoalFields.vue';
 import SystemFields from './SystemFields.vue';
 
-/** The goals and the environment. Every change asks for new advice. */
+/** Form for the advisor's goals and environment. Every change requests new advice. */
 const advisor = useAdvisorStore();
 </script>
 

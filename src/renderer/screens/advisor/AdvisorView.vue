@@ -9,7 +9,7 @@ import SystemChooser from './SystemChooser.vue';
 import SystemVerdict from './SystemVerdict.vue';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 
-/** A verdict for the user's system, or a range and a heartbeat for their own implementation. */
+/** Advisor screen: judges a known system's configuration, or recommends timeouts for a custom implementation. */
 const advisor = useAdvisorStore();
 const measure = useMeasurementStore();
 onMounted(() => {

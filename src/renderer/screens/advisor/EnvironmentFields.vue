@@ -21,7 +21,7 @@ import {
 } from '../../state/advisor/environment';
 import MeasurementFiles from './MeasurementFiles.vue';
 
-/** Where the timeouts are to hold: known environments, the live cluster's, or one's own. */
+/** Form fields for the deployment environment, filled from a preset, from the live cluster or by hand. */
 const form = defineModel<EnvironmentForm>({ required: true });
 defineProps<{ hasSystem: boolean }>();
 const lab = useLabStore();
@@ -45,7 +45,7 @@ const places = field('places');
 const used = computed(() => inputsOf(form.value).environment);
 const files = computed(() => form.value.files ?? {});
 
-/** Shows the value in force, which may come from a file. A change marks the input as entered. */
+/** Returns a model that reads the effective value, possibly from a file, and marks writes as user-entered. */
 function input(key: keyof EnvironmentForm, name: InputName, get: () => number) {
   return computed({
     get,
@@ -75,7 +75,7 @@ const checkQuorum = field('checkQuorum');
 
 const noCluster = computed(() => (lab.running === null ? 'No cluster is running.' : ''));
 
-/** The form as the cluster filled it in, with what was not measured. */
+/** The form as last copied from the live cluster, with remarks on unmeasured values. Null before the first copy. */
 const taken = shallowRef<{ readonly form: EnvironmentForm; readonly remarks: readonly string[] } | null>(
   null,
 );

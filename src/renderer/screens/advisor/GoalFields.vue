@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import type { AdviceGoal, FailoverGoal } from '../../../shared/predict/advice';
 import NumberField from '../../widgets/ui/NumberField.vue';
 
-/** What the timeouts are for. */
+/** Form fields for the goals that the recommended timeouts must meet. */
 const goal = defineModel<AdviceGoal>({ required: true });
 const stated = defineModel<FailoverGoal[]>('stated', { required: true });
 
@@ -36,7 +36,7 @@ const splitPercent = computed({
     goal.value = { ...goal.value, splitVotes: value / 100 };
   },
 });
-/** 0 means no limit. */
+/** Maximum heartbeats per second. 0 means no limit. */
 const heartbeats = computed({
   get: () => goal.value.heartbeatsPerSecond ?? 0,
   set: (value) => {

@@ -5,7 +5,7 @@ import type { Timing } from '../../../shared/cluster/settings';
 import UiButton from '../../widgets/ui/UiButton.vue';
 import { useAdvisorStore } from '../../state/advisor/advisorStore';
 
-/** Gives a timing to the live cluster, and measures it there. */
+/** Buttons that apply a timing to the live cluster and measure leader crashes with it. */
 const props = defineProps<{ timing: Timing; small?: boolean }>();
 const advisor = useAdvisorStore();
 const trials = computed(() => advisor.nextTrials(props.timing));

@@ -8,7 +8,7 @@ import BlockList from '../../widgets/blocks/BlockList.vue';
 import UiTip from '../../widgets/ui/UiTip.vue';
 import { checkedGoals, crashesInWords } from '../../state/advisor/liveCheck';
 
-/** What real crashes say of the goals, as soon as there are some. */
+/** Compares leader crashes measured on real nodes with the advisor's goals. Hidden until a trial has finished. */
 const props = defineProps<{ of: Measurement | null; request: AdviceRequest }>();
 const view = useViewStore();
 

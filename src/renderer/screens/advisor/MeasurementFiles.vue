@@ -7,7 +7,7 @@ import { readDelayFile, type DelayRole } from '../../../shared/delays/delayFile'
 import { checkMeasuredLoss } from '../../../shared/predict/adviceInputs';
 import { withFile, type EnvironmentForm } from '../../state/advisor/environment';
 
-/** Files with measurements. Each replaces the fields of its role, and keeps the whole tail. */
+/** File pickers for measured delays. A file replaces the matching form fields and preserves the distribution's tail. */
 const form = defineModel<EnvironmentForm>({ required: true });
 const problem = ref('');
 
@@ -29,7 +29,7 @@ async function load(role: DelayRole, { target }: Event): Promise<void> {
   } catch (error) {
     problem.value = `${file.name}: ${messageOf(error)}`;
   }
-  // The same file can be chosen again once it is corrected.
+  // Reset the input so that the same file can be chosen again after it is corrected.
   target.value = '';
 }
 </script>

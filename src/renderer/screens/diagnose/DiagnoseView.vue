@@ -11,7 +11,7 @@ import LogsResult from './LogsResult.vue';
 import WatchForm from './WatchForm.vue';
 import WatchResult from './WatchResult.vue';
 
-/** Why a real cluster elected new leaders: from its logs, or by watching it. */
+/** Diagnose screen: explains a real cluster's elections from its logs or by watching the cluster. */
 const store = useDiagnosisStore();
 const SOURCES = [
   { value: 'logs', name: 'Logs' },

@@ -17,7 +17,7 @@ import SelectField from '../../widgets/ui/SelectField.vue';
 import ElectionDetail from './ElectionDetail.vue';
 import PagedTable from './PagedTable.vue';
 
-/** Every election in order of terms; one is open with its evidence. */
+/** Table of the diagnosed elections in term order. One row at a time expands to show its evidence. */
 const props = defineProps<{ diagnosis: Diagnosis }>();
 
 const id = useId();
@@ -35,7 +35,7 @@ const causes = computed(() => [
 ]);
 const prevented = computed(() => new Set(props.diagnosis.remedy.change?.prevented));
 
-/** A place in all elections. The first that needs an explanation is open from the start. */
+/** Index of the expanded election in the unfiltered list, or null. Initially the first not caused by startup. */
 const openPlace = ref(all.value.find(({ election }) => election.cause !== 'startup')?.place ?? null);
 const position = ref(0);
 const isEnlarged = ref(false);
@@ -63,7 +63,7 @@ function leaf(step: 1 | -1): void {
   if (row !== undefined) [position.value, openPlace.value] = [next, row.place];
 }
 
-/** The button that opened the dialog is gone if another election is open by now. */
+/** Closes the dialog and focuses the expanded row, since the button that opened the dialog may no longer exist. */
 async function closeDialog(): Promise<void> {
   isEnlarged.value = false;
   await nextTick();

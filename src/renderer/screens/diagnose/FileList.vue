@@ -10,7 +10,7 @@ import { chosenFiles } from '../../state/diagnosis/logFiles';
 import PasteDialog from './PasteDialog.vue';
 import UiButton from '../../widgets/ui/UiButton.vue';
 
-/** The files of the diagnosis, what became of each, and the ways to add more. */
+/** List of the files being diagnosed, with how each was used, and buttons to add more. */
 const store = useDiagnosisStore();
 const filePicker = useTemplateRef<HTMLInputElement>('filePicker');
 const folderPicker = useTemplateRef<HTMLInputElement>('folderPicker');
@@ -30,12 +30,12 @@ const rows = computed(() => {
 function picked({ target }: Event): void {
   if (!(target instanceof HTMLInputElement)) return;
   const files = chosenFiles(target.files ?? []);
-  // The same file can be chosen again after it was removed.
+  // Reset the input so that a removed file can be chosen again.
   target.value = '';
   void store.add(files);
 }
 
-/** The button that had the focus disappears. @param name null: all */
+/** Removes the named file, or all files if `name` is null. Moves focus first, since the clicked button disappears. */
 function remove(name: string | null): void {
   addButton.value?.focus();
   if (name === null) store.clear();

@@ -3,14 +3,14 @@ import { ChevronLeft, ChevronRight, ChevronsLeft, ChevronsRight } from '@lucide/
 import { computed } from 'vue';
 import { count } from '../../basics/format';
 
-/** A card with a table of any length, a page at a time. The default slot renders the `tr` elements of a row. */
+/** Card with a paginated table. The default slot renders the `tr` elements of a row. */
 const props = defineProps<{
   title: string;
   columns: readonly string[];
   rows: readonly Row[];
   empty: string;
 }>();
-/** The page that has this row is shown. From 0. */
+/** Zero-based index of a row; the table shows the page that contains this row. */
 const position = defineModel<number>('position', { default: 0 });
 defineSlots<{ default(props: { row: Row }): unknown; tools?(): unknown }>();
 

@@ -11,7 +11,7 @@ import BlockTable from '../../widgets/blocks/BlockTable.vue';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
 import SweepProgressBar from '../experiments/SweepProgressBar.vue';
 
-/** Replays the stalls, and compares the elections with each setting. */
+/** Replays the diagnosed stalls and compares the election counts under the current and the advised settings. */
 const props = defineProps<{ replay: Replay }>();
 const store = useReplayStore();
 
@@ -24,7 +24,7 @@ const rows = computed(() => {
   return (store.result?.cells ?? []).map((cell, number, { length }) => {
     const elections = cell?.summary.spurious?.elections;
     const stalls = (cell?.summary.trials ?? 0) * props.replay.stallsMs.length;
-    // The file lists the current value of each axis first.
+    // The replay's sweep file lists the current value of each axis first, so cell 0 is the current setting.
     const name = number === 0 ? 'Current' : number === length - 1 ? 'Advised' : 'Mixed';
     const settings = settingsOf(axes, number).map((pair) => pair.join(' '));
     const counted = elections === undefined || stalls === 0 ? UNKNOWN : count(elections);

@@ -5,7 +5,7 @@ import { useWatchStore } from '../../state/diagnosis/watchStore';
 import PathField from '../../widgets/ui/PathField.vue';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
 
-/** Where the cluster is. Fields name their flags, because the lab's errors do. */
+/** Connection form for the cluster to watch. Labels include the CLI flags because error messages refer to them. */
 const store = useWatchStore();
 const { form } = store;
 const password = ref('');

@@ -14,7 +14,7 @@ import SwitchRow from '../../widgets/ui/SwitchRow.vue';
 import { withRange } from '../../state/cluster/draft';
 import { supports } from '../../state/experiments/systemSupport';
 
-/** The settings that all cells share. Those that an axis varies, or that the system lacks, have no field here. */
+/** Fields for the settings shared by all cells of a sweep. Omits varied settings and those the system lacks. */
 const props = defineProps<{
   base: Experiment;
   varied: ReadonlySet<string>;
@@ -23,7 +23,7 @@ const props = defineProps<{
 const emit = defineEmits<{
   cluster: [part: Partial<ClusterSettings>];
   base: [part: Partial<Experiment>];
-  /** Null: the field was cleared. */
+  /** Emits the entered seed, or null if the field was cleared. */
   seed: [seed: number | null];
 }>();
 

@@ -13,14 +13,14 @@ import { settingsOf, type AxisLook } from '../../../shared/sweep/readings';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import type { SweepView } from '../../state/experiments/sweepView';
 
-/** The results of the cell under the pointer, or of the one that the keyboard is on. */
+/** Panel with the results of the hovered or selected sweep cell. */
 const props = defineProps<{
   view: SweepView;
   axes: readonly AxisLook[];
   metrics: readonly Metric[];
   shown: Metric;
   cell: number | null;
-  /** The cell that the buttons are for. */
+  /** Index of the sweep cell that the action buttons apply to, or null to hide the buttons. */
   chosen: number | null;
 }>();
 
@@ -58,7 +58,7 @@ const blocks = computed(() => {
   ];
 });
 
-/** A width alone does not say which timeouts to configure. */
+/** Returns the cell's election timeout range if the sweep varies its width, since a width cannot be configured. */
 function rangeOf(cell: number): readonly (readonly [string, string])[] {
   const { sweep } = props.view;
   if (!sweep.axes.some(({ parameter }) => parameter === 'timeoutWidth')) return [];

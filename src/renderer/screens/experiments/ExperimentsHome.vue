@@ -6,7 +6,7 @@ import SweepList from './SweepList.vue';
 import SweepQueue from './SweepQueue.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 
-/** Where sweeps begin: questions that one click answers, the form for one's own, and those from before. */
+/** Start page of the Experiments screen: preset sweeps, the custom sweep form and saved sweeps. */
 const sweeps = useSweepStore();
 </script>
 

@@ -6,7 +6,7 @@ import SweepCellView from './SweepCellView.vue';
 import SweepResult from './SweepResult.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 
-/** Sweeps: presets, the form and what there is on disk; one that is open; one of its cells. */
+/** Experiments screen: shows the start page, an open sweep, or one cell of that sweep. */
 const sweeps = useSweepStore();
 
 const lab = useLabStore();

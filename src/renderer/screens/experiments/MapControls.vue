@@ -10,7 +10,7 @@ import type { Metric, MetricId } from '../../../shared/results/metrics';
 import type { AxisLook } from '../../../shared/sweep/readings';
 import { THRESHOLDS, thresholdUnit, type Thresholds } from '../../../shared/sweep/thresholds';
 
-/** Which number the map shows, which axes lie where, and from when on a rate is good enough. */
+/** Controls of a sweep's heatmap: the metric shown, the axis arrangement and the acceptable-rate threshold. */
 const props = defineProps<{
   axes: readonly AxisLook[];
   metrics: readonly Metric[];

@@ -7,7 +7,7 @@ import SelectField from '../../widgets/ui/SelectField.vue';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
 import TextField from '../../widgets/ui/TextField.vue';
 
-/** One thing that an experiment has, in the short form in which a sweep would vary it. */
+/** Field for one experiment setting, in the text syntax used for the values of a sweep axis. */
 const props = defineProps<{ id: SettingId; experiment: Experiment }>();
 const emit = defineEmits<{ change: [experiment: Experiment] }>();
 

@@ -4,10 +4,10 @@ import type { Experiment } from '../../../shared/experiment/experiment';
 import type { SettingId } from '../../../shared/settings/settings';
 import ParameterField from './ParameterField.vue';
 
-/** Fields for some of what an experiment has, but for what it cannot have and what an axis varies. */
+/** Fields for a list of experiment settings, omitting those that do not apply or that a sweep axis varies. */
 const props = defineProps<{
   ids: readonly SettingId[];
-  /** What is free to be given. */
+  /** Settings that the user may edit: applicable to the experiment and not varied by a sweep axis. */
   free: ReadonlySet<SettingId>;
   experiment: Experiment;
 }>();

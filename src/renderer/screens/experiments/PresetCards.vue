@@ -10,7 +10,7 @@ import { SWEEP_PRESETS } from '../../state/experiments/sweepPresets';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import { useViewStore } from '../../state/view/viewStore';
 
-/** Questions with the sweep that answers each: a click runs it. */
+/** Cards for the preset sweeps, each titled with the question it answers. Clicking a card runs its sweep. */
 const sweeps = useSweepStore();
 const view = useViewStore();
 const form = useDraftStore();

@@ -6,7 +6,7 @@ import SweepProgressBar from './SweepProgressBar.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import type { SweepView } from '../../state/experiments/sweepView';
 
-/** The sweep that runs while something else is looked at. */
+/** Card with the name, progress and Stop button of a sweep that is running in the background. */
 defineProps<{ view: SweepView }>();
 const sweeps = useSweepStore();
 const actions = useActions();

@@ -8,10 +8,10 @@ import SelectField from '../../widgets/ui/SelectField.vue';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
 import type { StopDraft } from '../../state/experiments/draft';
 
-/** When a cell has trials enough. */
+/** Fields for a sweep's stopping rule: a fixed number of trials per cell, or a target precision. */
 const props = defineProps<{
   stop: StopDraft;
-  /** Why there is nothing to be precise about, or null. */
+  /** Reason why a target precision cannot be chosen, or null if it can. */
   imprecise: string | null;
 }>();
 const emit = defineEmits<{ change: [part: Partial<StopDraft>] }>();

@@ -8,7 +8,7 @@ import SweepHeader from './SweepHeader.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import type { SweepView } from '../../state/experiments/sweepView';
 
-/** The trials of one cell, as those of any run. */
+/** Shows the trials of one sweep cell in the same detail view as a run. */
 const props = defineProps<{ view: SweepView; number: number; run: RunData }>();
 
 const sweeps = useSweepStore();

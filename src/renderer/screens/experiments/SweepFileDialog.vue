@@ -7,7 +7,7 @@ import { useToastStore } from '../../state/view/toastStore';
 import UiDialog from '../../widgets/ui/UiDialog.vue';
 import { fileNameOf, sweepFile } from './sweepFile';
 
-/** A sweep as the file that repeats it, here or in a terminal. */
+/** Dialog that shows a sweep as a YAML file, which can be loaded again or run from the command line. */
 const props = defineProps<{ sweep: SweepInput }>();
 const open = defineModel<boolean>('open', { required: true });
 

@@ -31,7 +31,7 @@ import {
   withFlushes,
 } from '../../../shared/experiment/chargedWrites';
 
-/** The form of a sweep: it edits the sweep's file. */
+/** Form that edits and starts a custom sweep. */
 const form = useDraftStore();
 const sweeps = useSweepStore();
 const lab = useLabStore();
@@ -47,7 +47,7 @@ const engines = computed(() => {
 });
 const MACHINE = ['ownLatency', 'lossBursts', 'timerQuantum', 'timerPhase', 'clockDrift'] as const;
 const varied = computed(() => variedBy(form.draft));
-/** Where processes cannot be paused, a crash is a kill. */
+/** Editable settings. Omits the crash mode of external systems if processes cannot be paused, only killed. */
 const free = computed(() => {
   const ids = new Set(freeParameters(form.draft));
   if (form.draft.base.system !== undefined && lab.hello?.pauseUnavailable != null) ids.delete('crash');
@@ -58,7 +58,7 @@ const imprecise = computed(() =>
     ? null
     : 'A target precision requires a trial type with elections.',
 );
-/** Only a file says how many clusters are side by side. */
+/** Warning that parallel clusters under load compete for CPU, or null. Only a loaded file can set `concurrency`. */
 const crowded = computed(() => {
   const { base } = form.draft;
   const load = form.reading.sweep === null ? mostPerSecond(base.cluster) : mostClientLoad(form.reading.sweep);

@@ -11,11 +11,11 @@ import LoadFile from './LoadFile.vue';
 import SweepFileDialog from './SweepFileDialog.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 
-/** How large the sweep in the form is and how long it may take; its file, and its start. The form is submitted here. */
+/** Footer of the sweep form: size, estimated duration, file buttons and the submit button. */
 const form = useDraftStore();
 const sweeps = useSweepStore();
 defineProps<{
-  /** Why it cannot be started, or null. */
+  /** Reason why the sweep cannot be started, or null if it can. */
   blocked: string | null;
 }>();
 const fileOpen = ref(false);
@@ -72,7 +72,7 @@ footer {
   border-top: 1px solid var(--line);
 }
 
-/* On a line of its own, it takes the full width. */
+/* The submit button takes the full width when it wraps onto its own line. */
 .primary {
   flex: 1 0 auto;
   justify-content: center;

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ArrowLeft } from '@lucide/vue';
 
-/** The head of what is open of a sweep: the way back, its name, and in the slot how it is and what can be done. */
+/** Header of an open sweep or cell: a back button, the sweep's name, and slots for status and actions. */
 defineProps<{ back: string; name: string }>();
 const emit = defineEmits<{ back: [] }>();
 </script>

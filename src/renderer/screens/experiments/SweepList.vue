@@ -8,7 +8,7 @@ import KeepTools from '../../widgets/labels/KeepTools.vue';
 import LabelMarks from '../../widgets/labels/LabelMarks.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 
-/** Every sweep kept on disk: pinned ones first, then the newest. */
+/** Table of the saved sweeps: pinned ones first, then newest first. */
 const sweeps = useSweepStore();
 
 function stateOf(info: SweepInfo): string {
@@ -144,7 +144,7 @@ td.last {
   text-align: right;
 }
 
-/* Words share what the numbers leave, so that a sweep's state and tools are always in view. */
+/* Text columns share the remaining width and truncate, so that a sweep's state and buttons stay visible. */
 tbody th,
 .axes {
   width: 60%;
@@ -157,7 +157,7 @@ tbody th,
   width: 40%;
 }
 
-/* The map says it, too. */
+/* Hide the engine column in a narrow list. */
 @container sweeps (width < 640px) {
   .engine {
     display: none;

@@ -4,7 +4,7 @@ import { machinesInWords } from '../../../shared/sweep/machines';
 import { count, plural } from '../../basics/format';
 import type { SweepView } from '../../state/experiments/sweepView';
 
-/** The machines that share a sweep: who works on what, who cannot, and afterwards whether they differ. */
+/** Lists the machines running a distributed sweep: their current cells, problems, and differences in results. */
 const props = defineProps<{ view: SweepView }>();
 
 const machines = computed(() => props.view.machines ?? []);
@@ -21,7 +21,7 @@ const rows = computed(() =>
 );
 const sentences = computed(() => machinesInWords(machines.value));
 
-/** Cells as the map numbers them, from 1. */
+/** Formats cell indexes as a comma-separated list of 1-based cell numbers. */
 function placesOf(cells: readonly number[]): string {
   return cells.map((cell) => count(cell + 1)).join(', ');
 }

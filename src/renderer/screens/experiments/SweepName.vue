@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useSweepStore } from '../../state/experiments/sweepStore';
 
-/** The name of a sweep that runs or waits; a click opens it. */
+/** Button with the name of a running or queued sweep. Clicking the button opens the sweep. */
 defineProps<{ sweepId: string; name: string }>();
 const sweeps = useSweepStore();
 </script>

@@ -8,7 +8,7 @@ import { estimateInWords, trialsLeft } from './estimate';
 import SweepName from './SweepName.vue';
 import { useSweepStore } from '../../state/experiments/sweepStore';
 
-/** The sweeps that wait for their turn, in their order. */
+/** List of the queued sweeps, in the order they will run. */
 const sweeps = useSweepStore();
 const measuring = useMeasurementStore();
 

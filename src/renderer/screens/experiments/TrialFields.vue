@@ -9,14 +9,14 @@ import SelectField from '../../widgets/ui/SelectField.vue';
 import ParameterFields from './ParameterFields.vue';
 import { supportedKinds } from '../../state/experiments/systemSupport';
 
-/** What is done in a trial, and under which conditions (§9.3). */
+/** Fields for a sweep's trial type and trial conditions (Raft paper §9.3). */
 const props = defineProps<{ base: Experiment; free: ReadonlySet<SettingId> }>();
 const emit = defineEmits<{ kind: [kind: ExperimentKind]; change: [experiment: Experiment] }>();
 
 const kinds = computed(() =>
   supportedKinds(props.base.system).map((value) => ({ value, name: KIND_WORDS[value].title })),
 );
-/** What no field here can say. */
+/** Descriptions of the faults that only a sweep file can set, because the form has no fields for them. */
 const faults = computed(() => {
   const { slowDisks, links, down, timeline } = props.base.conditions;
   return nonDefaultConditions({ slowDisks, links, down, timeline }, props.base.cluster.nodes);

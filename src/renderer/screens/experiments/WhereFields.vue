@@ -5,7 +5,7 @@ import PathField from '../../widgets/ui/PathField.vue';
 import SegmentedField from '../../widgets/ui/SegmentedField.vue';
 import { useMachinesStore } from '../../state/experiments/machinesStore';
 
-/** Whether this machine does all sweeps, or several do. */
+/** Fields that choose whether sweeps run on this machine or on several machines through a Redis queue. */
 const machines = useMachinesStore();
 const lab = useLabStore();
 const id = useId();
@@ -19,7 +19,7 @@ const address = ref('redis://127.0.0.1');
 const usesTls = computed(() => address.value.trim().startsWith('rediss:'));
 const caFile = computed(() => (usesTls.value ? machines.caFile.trim() : ''));
 const connected = computed(() => machines.queue !== null);
-/** The queue's address is asked for. */
+/** Whether the user chose "several machines", which reveals the queue address field. */
 const asking = ref(false);
 const where = computed<Where>(() => (connected.value || asking.value ? 'machines' : 'here'));
 
@@ -38,7 +38,7 @@ watch(
   { immediate: true },
 );
 
-/** What is said here would come below the edge of a small window. */
+/** The form section, scrolled into view when its content changes because a small window would hide new messages. */
 const section = useTemplateRef<HTMLElement>('section');
 watch(
   [where, connected, () => machines.problem],
@@ -53,7 +53,7 @@ function choose(chosen: Where): void {
   if (chosen === 'here' && connected.value) void machines.use(null);
 }
 
-/** The form around it would start its sweep at Enter. */
+/** Connects to the queue. Also handles Enter, which would otherwise submit the enclosing sweep form. */
 function connect(): void {
   void machines.use({ address: address.value.trim(), caFile: caFile.value || undefined });
 }

@@ -4,12 +4,15 @@ import type { Sweep } from '../../../shared/sweep/sweep';
 import { timeLeft } from '../../basics/format';
 import type { SweepView } from '../../state/experiments/sweepView';
 
-/** An election with its recovery, ms, where nothing better is known: of real nodes, in fast mode, and of five simulated ones. */
+/**
+ * Fallback duration of one trial (election and recovery), ms: on real nodes, in fast mode, and with five simulated
+ * nodes.
+ */
 const TYPICAL_TRIAL_MS = { processes: 900, fast: 12, simulation: 0.06 } as const;
 
 /**
- * An estimate of how long the trials take, ms: at the pace of this window's last sweep with that engine, else at a
- * typical one. An election among n servers sends n² messages. Null when it is not known.
+ * Estimates the duration of `trials` trials, ms, or returns null if unknown. Uses the rate of the `last` sweep if it
+ * had the same engine, otherwise a typical rate. Scales with the n² messages of an election among n servers.
  */
 export function estimateMs(sweep: Sweep, trials: number, last: SweepView | null): number | null {
   const { engine, fast = false, outageMs, observeMs, cluster } = sweep.base;
@@ -27,21 +30,21 @@ export function estimateMs(sweep: Sweep, trials: number, last: SweepView | null)
   return Number.isFinite(ms) ? ms : null;
 }
 
-/** The same in words, empty when it is not known. Of cells that end by precision the most trials are counted. */
+/** Formats the estimated duration of a sweep, or returns '' if unknown. An upper bound with a precision target. */
 export function estimateInWords(sweep: Sweep, trials: number, last: SweepView | null): string {
   const ms = estimateMs(sweep, trials, last);
   if (ms === null) return '';
   return `${'trials' in sweep.stop ? 'about' : 'up to about'} ${timeLeft(ms)}`;
 }
 
-/** Trials that are left of a sweep that does not run: at the most, where cells end by precision. */
+/** Returns the number of trials left in a sweep that is not running. An upper bound with a precision target. */
 export function trialsLeft({ sweep, trialsDone }: Pick<SweepInfo, 'sweep' | 'trialsDone'>): number {
   const { axes, stop } = sweep;
   const ofCell = 'trials' in stop ? stop.trials : stop.maxTrials;
   return Math.max(0, gridSize(axes) * ofCell - trialsDone);
 }
 
-/** Messages of an election, as a measure of work: the square of the number of servers, over all cells. */
+/** Estimates the work per trial as messages per election: the squared node count, averaged over the cells. */
 function workOf({ base, axes }: Sweep): number {
   const varied = axes.find(({ parameter }) => parameter === 'nodes')?.values.map(Number) ?? [
     base.cluster.nodes,

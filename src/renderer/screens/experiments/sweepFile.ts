@@ -8,20 +8,20 @@ import { same } from '../../basics/same';
 
 const LONGEST_NAME = 80;
 
-/** The sweep as YAML, delays in their short form. The base's defaults are left out. */
+/** Serialises a sweep as YAML, with delays in their short text form and default base settings omitted. */
 export async function sweepFile(sweep: SweepInput): Promise<string> {
-  // Only this dialog needs it.
+  // Load `yaml` lazily: only the sweep file dialog needs it.
   const { stringify } = await import('yaml');
   const base = experimentSchema.parse(sweep.base);
   return stringify({ ...sweep, base: { ...readable(base), seed: sweep.base.seed } }, { lineWidth: 0 });
 }
 
-/** `How wide must the range be?` → `how-wide-must-the-range-be.yaml`. */
+/** Derives a file name from the sweep's name: `How wide must the range be?` → `how-wide-must-the-range-be.yaml`. */
 export function fileNameOf({ name = 'sweep' }: SweepInput): string {
   return `${slug(name, LONGEST_NAME, 'sweep')}.yaml`;
 }
 
-/** The settings of the base that are not defaults, and the whole cluster, which is what people look for. */
+/** Returns the base experiment's non-default settings, plus the engine and all cluster settings for easy reference. */
 function readable(base: Experiment): object {
   const usual: Readonly<Partial<Record<string, unknown>>> = experimentSchema.parse({
     kind: base.kind,
@@ -44,7 +44,10 @@ function readable(base: Experiment): object {
   };
 }
 
-/** Each cell has its own name and trials, and the sweep says when it ends. The seed is written last. */
+/**
+ * Base experiment keys that are not copied to a sweep file. The sweep determines each cell's name, trial count and
+ * precision; the seed is written separately, last.
+ */
 const NOT_OF_CELLS: ReadonlySet<string> = new Set(['name', 'trials', 'precision', 'seed']);
 
 function withShortDelays(environment: Environment): object {

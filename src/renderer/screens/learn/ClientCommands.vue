@@ -2,7 +2,7 @@
 import type { ClientStatus } from '../../../shared/scenario/expectation';
 import type { ScenarioProgress } from '../../../shared/scenario/progress';
 
-/** What the clients of a scenario have heard of their latest commands. */
+/** Shows the status of a scenario's latest client commands, as seen by the clients. */
 defineProps<{ commands: ScenarioProgress['commands'] }>();
 
 const SHOWN = 3;

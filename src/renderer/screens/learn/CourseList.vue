@@ -9,7 +9,7 @@ import { useToastStore } from '../../state/view/toastStore';
 import { useViewStore } from '../../state/view/viewStore';
 import ScenarioCard from './ScenarioCard.vue';
 
-/** The course, then all other scenarios. */
+/** Lists the lessons of the course, followed by all other scenarios. */
 const course = useCourseStore();
 const scenarios = useScenarioStore();
 const view = useViewStore();

@@ -8,7 +8,7 @@ import LessonView from './LessonView.vue';
 const lab = useLabStore();
 const course = useCourseStore();
 
-// Files may have been added or edited since the list was last shown.
+// Reload the course: scenario files may have been added or edited since the list was last shown.
 watch(
   [() => lab.connection.kind === 'connected', () => lab.scenario === null],
   ([connected]) => connected && course.load(),

@@ -13,7 +13,7 @@ import StepText from './StepText.vue';
 import StepTrack from './StepTrack.vue';
 import TakenOver from './TakenOver.vue';
 
-/** What the open scenario says at its current step, and the way to other steps. */
+/** Panel with the text of the open scenario's current step and the controls for moving between steps. */
 const props = defineProps<{ scenario: OpenScenarioState }>();
 const scenarios = useScenarioStore();
 const course = useCourseStore();
@@ -21,7 +21,7 @@ const actions = useActions();
 const body = useTemplateRef<HTMLElement>('body');
 const heading = useTemplateRef<HTMLElement>('heading');
 
-/** During a replay, the step that it leads to. */
+/** Index of the step to show: the latest step started or, during a replay, the replay's target step. */
 const at = computed(() =>
   props.scenario.replaying === null ? scenarios.latest : props.scenario.replaying - 1,
 );
@@ -35,13 +35,13 @@ watch(
   async ([stage, now], [, before]) => {
     await nextTick();
     if (now !== before || stage === 'asking') body.value?.scrollTo({ top: 0 });
-    // The button that had the focus may be gone, such as an answer. From the heading, Enter goes on.
+    // The focused button, such as an answer, may have been removed. With the heading focused, Enter advances.
     if (document.activeElement === document.body) heading.value?.focus();
   },
   { immediate: true },
 );
 
-/** Enter would press a clicked button or step number again, although the panel offers it for the next step. */
+/** Moves focus from a clicked button to the heading, so that Enter advances instead of pressing the button again. */
 function releaseButton({ target, detail }: MouseEvent): void {
   const pressed = target instanceof Element ? target.closest(detail > 0 ? 'button' : 'nav button') : null;
   if (pressed !== null && pressed === document.activeElement && scenarios.stage !== 'asking')

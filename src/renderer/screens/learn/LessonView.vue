@@ -7,11 +7,11 @@ import LogsCard from '../../widgets/logs/LogsCard.vue';
 import ClusterRing from '../../widgets/ring/ClusterRing.vue';
 import LessonPanel from './LessonPanel.vue';
 
-/** The open scenario: its cluster, its steps, and a row of full height for every log. */
+/** Layout of an open scenario: the cluster, the step panel and a full-height row for each node's log. */
 defineProps<{ scenario: OpenScenarioState }>();
 const lab = useLabStore();
 
-/** Kept while the cluster is replaced, so that the layout does not jump. */
+/** Node count, retained while the cluster is being replaced so that the layout does not jump. */
 const nodes = ref(5);
 watch(
   () => lab.cluster?.nodes.length,
@@ -45,9 +45,9 @@ watch(
 <style scoped>
 .lesson {
   --log-row: clamp(38px, 15vh - 76px, 90px);
-  /* The entry numbers, the legend and the card's padding. */
+  /* Height of the logs card without its rows: entry numbers, legend and padding. */
   --log-frame: 56px;
-  /* The rest is for the longest question. */
+  /* Maximum height of the logs card, which leaves room for the longest question. */
   --log-most: 47%;
 
   display: grid;

@@ -4,12 +4,12 @@ import type { Question } from '../../../shared/scenario/scenario';
 
 /** Asks for a prediction before a step runs. */
 const props = defineProps<{ question: Question }>();
-/** The number of the choice; null for a skipped question. */
+/** `answer` carries the 1-based number of the choice, or null if the question was skipped. */
 const emit = defineEmits<{ answer: [choice: number | null] }>();
 const id = useId();
 const root = useTemplateRef<HTMLElement>('root');
 
-// Not the first choice: one Enter too many would answer.
+// Focus the group, not the first choice, so that an extra Enter does not answer the question.
 onMounted(() => root.value?.focus());
 
 function press(event: KeyboardEvent): void {

@@ -3,17 +3,17 @@ import { Check, LoaderCircle, X } from '@lucide/vue';
 import { computed } from 'vue';
 import type { StepProgress } from '../../../shared/scenario/progress';
 
-/** One step: the verdict on the user's prediction, the explanation, and what was checked on the nodes. */
+/** Text of a scenario step: feedback on the user's prediction, the explanation, and the checks made on the nodes. */
 const props = defineProps<{
   step: StepProgress;
-  /** The number of the chosen answer. */
+  /** 1-based number of the answer that the user chose, or null if none was chosen. */
   guess: number | null;
-  /** The user has changed this cluster. */
+  /** Whether the user has changed the scenario's cluster. */
   modified: boolean;
 }>();
 
 const choice = (number: number): string => props.step.predict?.choices[number - 1] ?? '';
-/** The file's answer counts only once the cluster that the file describes has behaved as it says. */
+/** Number of the correct answer, or null unless the step's checks passed on a cluster the user has not changed. */
 const answer = computed(() =>
   props.step.state === 'held' && !props.modified ? (props.step.predict?.answer ?? null) : null,
 );

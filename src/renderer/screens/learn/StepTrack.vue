@@ -3,7 +3,7 @@ import { RotateCcw } from '@lucide/vue';
 import type { StepProgress } from '../../../shared/scenario/progress';
 import { useScenarioStore } from '../../state/scenario/scenarioStore';
 
-/** A button per step, which leads to the state after it. */
+/** Row of step buttons. Each replays the scenario up to the end of that step. */
 defineProps<{ steps: readonly StepProgress[]; current: number }>();
 const scenarios = useScenarioStore();
 

@@ -4,7 +4,7 @@ import { useLabStore } from '../../state/cluster/labStore';
 import { useScenarioStore } from '../../state/scenario/scenarioStore';
 import SwitchRow from '../../widgets/ui/SwitchRow.vue';
 
-/** What the user can do with a scenario's cluster. */
+/** Instructions and the election timer switch, shown while the user controls a scenario's cluster. */
 const lab = useLabStore();
 const scenarios = useScenarioStore();
 

@@ -13,7 +13,7 @@ import DowntimeChart from '../../widgets/charts/DowntimeChart.vue';
 import { useLiveTerms } from '../../widgets/charts/liveTerms';
 import TermsChart from '../../widgets/charts/TermsChart.vue';
 
-/** Terms and commits of the running cluster; downtime of the run on screen. */
+/** Charts of the Live screen: terms and commits of the running cluster, and downtime of the displayed run. */
 const lab = useLabStore();
 const measurement = useMeasurementStore();
 const pins = usePinStore();
@@ -24,7 +24,7 @@ const terms = useLiveTerms();
 
 const kind = computed(() => measurement.options.kind);
 const pinned = computed(() => pins.pinned.filter(({ experiment }) => experiment.kind === kind.value));
-/** In place of a measured picture: why there is none, or how to come by one. */
+/** Placeholder text for an empty downtime chart: why there is no data, or how to start a measurement. */
 const invitation = computed(() => {
   const { current, options } = measurement;
   if (subject.result !== null) return subject.absence ?? '';

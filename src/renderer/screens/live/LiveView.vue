@@ -20,7 +20,7 @@ import PanelResizer from './PanelResizer.vue';
 import ScenarioNotice from './ScenarioNotice.vue';
 import SubjectLine from './SubjectLine.vue';
 
-/** The answer and the settings, the ranges and the tuning curve, the ring, and charts or logs. */
+/** Live screen: result summary, settings, timeout ranges, tuning curve, cluster ring, and charts or logs. */
 const lab = useLabStore();
 const view = useViewStore();
 const measurement = useMeasurementStore();
@@ -28,7 +28,7 @@ const subject = useSubjectStore();
 
 const MIN_LOWER_PX = 176;
 const MIN_UPPER_PX = 280;
-/** From this size on, three columns fit, and the first one has room for the settings. */
+/** Minimum size at which three columns fit and the first column has room for the settings. */
 const ROOMY_PX = { width: 1088, height: 670 };
 const size = useSize(useTemplateRef<HTMLElement>('root'));
 const lowerSize = useSize(useTemplateRef<HTMLElement>('lower'));
@@ -101,7 +101,7 @@ const style = computed(() =>
   padding: var(--gap);
 }
 
-/* A legible row for every log, as far as the cluster above can spare the height. */
+/* Give each log a legible row, as far as the cluster view above can spare the height. */
 .with-logs {
   --lower: max(var(--usual), min(var(--nodes, 0) * 25px + 106px, 46%));
 }
@@ -174,7 +174,7 @@ const style = computed(() =>
   grid-area: 3 / 1;
 }
 
-/* In a low window the ring needs the height more. */
+/* In a short window, shrink the lower panel to leave more height for the cluster ring. */
 @media (max-height: 760px) {
   .live {
     --usual: 180px;

@@ -2,7 +2,7 @@
 import { useActions } from '../../actions/useActions';
 import { useViewStore } from '../../state/view/viewStore';
 
-/** Switches between charts and logs. The button is upright, so that it takes no height from either. */
+/** Button that switches between charts and logs. Its label is vertical, so that it takes no height from either. */
 const view = useViewStore();
 const { toggleLogs } = useActions();
 </script>

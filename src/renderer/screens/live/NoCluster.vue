@@ -10,8 +10,8 @@ import { useTuningStore } from '../../state/tuning/tuningStore';
 import { useLabStore } from '../../state/cluster/labStore';
 
 /**
- * Stands in the ring's place while there is no cluster: it is on its way, others have the machine for themselves, or
- * there is none and this starts one.
+ * Placeholder for the cluster ring while no cluster is running. Shows a spinner, the measurement that occupies the
+ * machine, or a start button.
  */
 const lab = useLabStore();
 const tuning = useTuningStore();
@@ -35,7 +35,7 @@ const words = computed(() =>
         ? 'Starting the nodes…'
         : `Starting ${plural(tuning.settings.nodes, 'node process', 'node processes')}…`,
 );
-/** What real nodes are measured for meanwhile, and how to see it; null when it is nothing. */
+/** The real-node job that has displaced the live cluster, with a callback to open it, or null if there is none. */
 const instead = computed(() => {
   if (measured.running)
     return {

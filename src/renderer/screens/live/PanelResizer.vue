@@ -4,7 +4,7 @@ const props = defineProps<{ px: number; minPx: number; maxPx: number }>();
 const emit = defineEmits<{ resize: [px: number | null] }>();
 
 const STEP_PX = 24;
-/** The pointer's y plus the panel's height, which is constant during a drag. */
+/** During a drag, the pointer's y plus the panel's height (a constant sum); otherwise null. */
 let anchorPx: number | null = null;
 
 function resize(px: number): void {

@@ -2,7 +2,7 @@
 import { useScenarioStore } from '../../state/scenario/scenarioStore';
 import { useViewStore } from '../../state/view/viewStore';
 
-/** Stands in the place of the settings while a scenario has the cluster. */
+/** Notice that replaces the settings while a scenario is using the cluster. */
 defineProps<{ name: string }>();
 const scenarios = useScenarioStore();
 const view = useViewStore();

@@ -18,7 +18,7 @@ const NAMES = FIGURE_16_LINES.map(lineName);
 const SWATCHES = FIGURE_16_LINES.map((line, i) => ({ ...SWATCH, body: swatchOf(figure16Layers(line, i)) }));
 
 const hovered = ref<string | null>(null);
-/** Chosen by keyboard or click; stays when the pointer has gone. */
+/** Name of the line selected by keyboard or click, which stays highlighted after the pointer leaves. */
 const pinned = ref<string | null>(null);
 const highlighted = computed(() => hovered.value ?? pinned.value);
 

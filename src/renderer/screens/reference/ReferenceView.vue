@@ -25,7 +25,7 @@ import { useReferenceStore, type ReferenceName } from '../../state/reference/ref
 import { useViewStore } from '../../state/view/viewStore';
 import { overall, progressInWords } from './words';
 
-/** Published experiments beside ours, on demand: simulated, or on real nodes. */
+/** Screen that reproduces published experiments, simulated or on real nodes, and compares the results. */
 const reference = useReferenceStore();
 const view = useViewStore();
 const measured = useMeasuredStore();
@@ -62,7 +62,7 @@ const verdict = computed(() => {
   const lines =
     reference.open === 'figure-16'
       ? reference.figure16
-          // Lines that real nodes do not run are not missing.
+          // On real nodes, skip the figure's lines that were not requested, so that they do not count as missing.
           .filter((_, i) => !reference.real || measured.measurement?.request.lines.includes(i) === true)
           .map((line) => (line === null ? null : figure16Verdict(line.comparison)))
       : reference.thesisWan.map((setting) => (setting === null ? null : thesisWanVerdict(setting)));
@@ -73,7 +73,7 @@ const action = computed(() => (reference.trialsALine === null ? 'Reproduce' : 'R
 const progress = computed(() =>
   measured.running && measured.measurement?.progress ? progressInWords(measured.measurement.progress) : null,
 );
-/** The other experiment runs: this one waits for it. */
+/** Message shown while the other published experiment is running and blocks this one; otherwise null. */
 const elsewhere = computed(() => {
   const other = WHICH.find(({ value }) => value === reference.running);
   return other === undefined
@@ -187,7 +187,7 @@ header > :deep(*) {
   flex: none;
 }
 
-/* The progress takes the room that the controls leave; in a narrow window it has a line of its own. */
+/* The progress text fills the space that the controls leave; in a narrow window it gets its own line. */
 header > .stand {
   display: flex;
   flex: 1;

@@ -4,10 +4,10 @@ import { lineName } from '../../../shared/reference/figure16';
 import { count, plural, timeLeft } from '../../basics/format';
 
 /**
- * The verdict on the whole figure.
+ * Combines the verdicts on the lines of a published figure into one verdict on whether it was reproduced.
  *
- * @param lines all lines; null where not yet simulated
- * @param trials requested on each line
+ * @param lines verdict per line, or null for a line that has no result yet
+ * @param trials number of trials requested per line
  */
 export function overall(lines: readonly (Value | null)[], trials: number): Value {
   const judged = lines.filter((line) => line !== null);
@@ -20,7 +20,7 @@ export function overall(lines: readonly (Value | null)[], trials: number): Value
     : { tone: 'warn', text: `Not reproduced: ${plural(outside, 'line')} out of tolerance${few}` };
 }
 
-/** "150–155 ms, 340 of 1000; 12 contaminated; 18 min left". */
+/** Formats Figure 16 progress, e.g. "150–155 ms, 340 of 1000; 12 contaminated; 18 min left". */
 export function progressInWords(progress: Figure16Progress): string {
   const { line, done, total, contaminated, remainingMs } = progress;
   const left = timeLeft(remainingMs);

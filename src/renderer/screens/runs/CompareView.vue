@@ -11,7 +11,7 @@ import BlockList from '../../widgets/blocks/BlockList.vue';
 import ChartCard from '../../widgets/charts/ChartCard.vue';
 import RangeTable from '../../widgets/tuning/RangeTable.vue';
 
-/** Runs compared: the table, curves, rates, the differences in words, and the settings that differ. */
+/** Comparison of several runs: a table, charts, a written summary and the settings that differ. */
 const { baseline, trials, comparison, problem, rows } = storeToRefs(useComparisonStore());
 
 const WHICH = [

@@ -2,10 +2,10 @@
 import type { RunInfo } from '../../../shared/results/runs/run';
 import { plural } from '../../basics/format';
 
-/** A run whose trials are being read for the first time. */
+/** Progress card shown while a run's trials are read for the first time. */
 defineProps<{
   info: RunInfo;
-  /** 0 to 1. */
+  /** Fraction of the run that has been read, 0 to 1. */
   share: number;
 }>();
 </script>

@@ -13,7 +13,7 @@ import UiTip from '../../widgets/ui/UiTip.vue';
 import { useRunsStore } from '../../state/runs/runsStore';
 import type { SortKey } from '../../state/runs/sorting';
 
-/** The runs that were found, pinned ones first; a row opens its run. */
+/** Table of the runs that match the search, pinned ones first. Clicking a row opens its run. */
 const emit = defineEmits<{ open: [run: RunInfo] }>();
 const store = useRunsStore();
 const measurement = useMeasurementStore();
@@ -29,7 +29,7 @@ const HEAD: readonly { readonly title: string; readonly sort?: SortKey; readonly
   { title: 'p99', sort: 'p99', tip: 'n/a with fewer than 100 trials, where it would equal the maximum.' },
 ];
 
-/** The current run has no summary on disk yet; its numbers come with the frames. */
+/** The running measurement, or null. Its summary comes from live updates because none is on disk yet. */
 const underWay = computed(() => (measurement.running ? measurement.current : null));
 
 function summaryOf(run: RunInfo): RunSummary | null {
@@ -44,11 +44,11 @@ function trialsOf(run: RunInfo): string {
   if (now?.runId === run.runId) return `${count(now.done)} of ${count(now.total)}`;
   if (run.summary === null) return UNKNOWN;
   const done = count(run.summary.trials);
-  // One that is precise enough has all that it needs.
+  // A run with a precision target may stop early, so its trial limit is not shown.
   return run.summary.trials === trials || precision !== null ? done : `${done} of ${count(trials)}`;
 }
 
-/** Which of a row's cells is in words, and which may have no meaning. */
+/** Indexes of the latency and split-vote cells in a table row, which get special rendering. */
 const LATENCY = 2;
 const SPLITS = 4;
 
@@ -177,7 +177,7 @@ td:first-child {
   cursor: pointer;
 }
 
-/* What a run is called has what the numbers leave. */
+/* The name column takes the width that the numeric columns leave. */
 tbody th {
   width: 100%;
   max-width: 0;

@@ -14,7 +14,7 @@ import RunsTable from './RunsTable.vue';
 import TagsMenu from './TagsMenu.vue';
 import { useRunsStore } from '../../state/runs/runsStore';
 
-/** Every run kept on disk: search, order, labels, trash; one opened, or several beside each other. */
+/** Runs screen: searches, sorts, labels and deletes saved runs, and opens one run or compares several. */
 const lab = useLabStore();
 const store = useRunsStore();
 const measurement = useMeasurementStore();
@@ -28,7 +28,7 @@ function picked(event: Event): void {
   event.target.value = '';
 }
 
-/** Not from one part of the screen to another. */
+/** Clears the drop highlight when a drag leaves the screen, but not when it moves between child elements. */
 function left({ currentTarget, relatedTarget }: DragEvent): void {
   const within =
     currentTarget instanceof Node && relatedTarget instanceof Node && currentTarget.contains(relatedTarget);
@@ -48,7 +48,7 @@ function compare(): void {
   if (compareBlocked.value === '') store.compared = store.chosen;
 }
 
-// The list is read again when a run begins or ends, and when the lab is back.
+// Reload the run list when a measurement starts or ends, and when the connection state changes.
 watch([() => measurement.running, () => lab.connection.kind], store.list);
 onMounted(store.list);
 onBeforeUnmount(store.close);
