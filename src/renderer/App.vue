@@ -99,7 +99,7 @@ onBeforeUnmount(() => {
   grid-template: 52px minmax(0, 1fr) minmax(28px, auto) / 72px minmax(0, 1fr);
   grid-template-areas: 'rail top' 'rail main' 'rail status';
   height: 100%;
-  /* What is smaller, or magnified that far, scrolls. */
+  /* Minimum layout size. A smaller or heavily zoomed window scrolls. */
   min-width: 900px;
   min-height: 640px;
 }

@@ -11,7 +11,7 @@ import type { Connect } from './state/cluster/connection';
 import { useLabStore } from './state/cluster/labStore';
 import { reportVisibility } from './state/cluster/visibility';
 
-/** The window, talking to the lab that `connect` reaches. */
+/** Creates the UI's Vue app and connects it to the lab server through `connect`. */
 export function createLabWindow(connect: Connect): VueApp {
   const pinia = createPinia();
   const app = createApp(App);

@@ -1,5 +1,5 @@
 import { z } from 'zod';
 
-// zod compiles schemas with `new Function` where it may, and tries so when the first schema is made. The page's
-// security policy forbids that: this module is imported before any that makes schemas.
+// zod tries to compile schemas with `new Function` as soon as the first schema is created, which the page's Content
+// Security Policy forbids. Import this module before any module that creates schemas.
 z.config({ jitless: true });

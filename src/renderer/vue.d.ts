@@ -1,4 +1,4 @@
-/** What tools that do not read Vue files take one for; vue-tsc knows better. */
+/** Fallback type of `.vue` imports for tools that cannot parse them. vue-tsc uses the real types. */
 declare module '*.vue' {
   import type { DefineComponent } from 'vue';
 

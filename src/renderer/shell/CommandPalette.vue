@@ -16,7 +16,7 @@ import { matching } from './matching';
 import { useViewStore } from '../state/view/viewStore';
 import DialogFrame from '../widgets/ui/DialogFrame.vue';
 
-/** Every action by its name. */
+/** Command palette: finds any action by name and runs it. */
 const view = useViewStore();
 const actions = Object.values(useActions()).filter((action) => action.id !== 'commandPalette');
 const wanted = ref('');

@@ -2,7 +2,7 @@
 import { CloudOff } from '@lucide/vue';
 import { useLabStore } from '../state/cluster/labStore';
 
-/** Says that the lab is gone, and what to do when it does not come back by itself. */
+/** Banner shown while the connection to the lab server is lost, with advice after repeated reconnect failures. */
 const lab = useLabStore();
 </script>
 

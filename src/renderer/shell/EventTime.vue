@@ -2,7 +2,7 @@
 import { timeOfDay, UNKNOWN } from '../basics/format';
 import { useLabStore } from '../state/cluster/labStore';
 
-/** When something happened, by the clock on the wall. */
+/** Shows an event's timestamp as the wall-clock time of day. */
 const props = defineProps<{ atMs: number }>();
 
 const wall = useLabStore().buffers.clock.wallTime(props.atMs);

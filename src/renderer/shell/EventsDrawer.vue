@@ -10,7 +10,7 @@ import EventTime from './EventTime.vue';
 import { useViewStore } from '../state/view/viewStore';
 import UiButton from '../widgets/ui/UiButton.vue';
 
-/** All events, oldest first. */
+/** Drawer with the most recent lab events, oldest first. */
 const lab = useLabStore();
 const view = useViewStore();
 const list = useTemplateRef<HTMLOListElement>('list');
@@ -25,7 +25,7 @@ const KINDS: Readonly<Record<LabEventKind, string>> = {
   info: '',
 };
 const events = computed(() => lab.events.slice(-SHOWN));
-/** A person who scrolled up is reading: the list stays where it is. */
+/** Scrolls to the newest event, unless the user has scrolled up to read. */
 watch([() => events.value.at(-1)?.sequence, () => view.eventsOpen], async ([, open], [, wasOpen]) => {
   const element = list.value;
   const atEnd = element === null || element.scrollHeight - element.scrollTop - element.clientHeight < 40;

@@ -4,7 +4,7 @@ import { useActions } from '../actions/useActions';
 import ActionItem from '../widgets/ui/ActionItem.vue';
 import UiMenu from '../widgets/ui/UiMenu.vue';
 
-/** The faults that apply to the whole cluster. */
+/** Menu of the fault actions that apply to the whole cluster. */
 const faults = Object.values(useActions()).filter((action) => action.group === 'Faults');
 </script>
 

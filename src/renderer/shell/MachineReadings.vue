@@ -9,12 +9,12 @@ import { useLabStore } from '../state/cluster/labStore';
 import { useSubjectStore } from '../state/subject/subjectStore';
 import UiTip from '../widgets/ui/UiTip.vue';
 
-/** How much this machine disturbs the live cluster and the run on screen. */
+/** Shows how much this machine distorts measurements: timer lateness, added delay and contaminated trials. */
 const lab = useLabStore();
 const subject = useSubjectStore();
 
 const lateness = computed(() => duration(lab.running?.timerLateP99Ms ?? null));
-/** How late is too late, ms; null while timers are not. */
+/** The contamination threshold, ms, if the p99 timer lateness exceeds it; otherwise null. */
 const lateFromMs = computed(() => {
   if (lab.running === null) return null;
   const fromMs = contaminationThresholdMs(lab.running.settings);

@@ -8,7 +8,7 @@ import ProgramRow from './ProgramRow.vue';
 
 const lab = useLabStore();
 const view = useViewStore();
-/** Null until the lab has checked them. */
+/** Status of each external system's binary, or null until the lab has checked the binaries. */
 const programs = shallowRef<readonly ProgramStatus[] | null>(null);
 
 watch(

@@ -30,7 +30,7 @@ const store = useToastStore();
 <style scoped>
 .toasts {
   position: fixed;
-  /* A short message covers only the status bar. */
+  /* Position toasts so that a short message covers only the status bar. */
   right: 40px;
   bottom: 1px;
   z-index: 70;

@@ -14,7 +14,7 @@ import FaultsMenu from './FaultsMenu.vue';
 import LeaderChip from './LeaderChip.vue';
 import { SCREENS } from './screens';
 
-/** The live cluster and its main actions; on a screen without it, the screen's name and Export. */
+/** Top bar: the live cluster's status and main actions or, on other screens, the screen's name and Export. */
 const lab = useLabStore();
 const view = useViewStore();
 const measurement = useMeasurementStore();
@@ -116,7 +116,7 @@ h1 {
   color: var(--accent);
 }
 
-/* The bar below the ring says the same. */
+/* In a narrow window, hide the subtitle and the "view paused" chip. The bar below the ring also shows the pause. */
 @media (max-width: 1120px) {
   .about,
   .held {

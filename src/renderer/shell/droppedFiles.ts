@@ -4,10 +4,10 @@ import { useDiagnosisStore } from '../state/diagnosis/diagnosisStore';
 import { droppedFiles } from '../state/diagnosis/logFiles';
 
 /**
- * Files that are dropped where nothing else takes them are diagnosed; over a dialog they are ignored. Left to the
- * browser, they would replace the window.
+ * Sends files dropped on the window to Diagnose, unless another handler takes them or a dialog is open. Prevents the
+ * browser's default of navigating to the file.
  *
- * @returns whether files that would be diagnosed are over the window
+ * @returns whether files that Diagnose would accept are being dragged over the window
  */
 export function useDroppedFiles(): Readonly<Ref<boolean>> {
   const diagnosis = useDiagnosisStore();

@@ -4,12 +4,12 @@ import { connectivityOf } from '../../shared/cluster/reachability';
 
 export type LeaderStatus =
   | { readonly kind: 'leading'; readonly leader: NodeId; readonly term: number }
-  /** `cutOff`: a node that still acts as leader, and cannot commit. */
+  /** An election is possible or under way. `cutOff` is a node that still acts as leader but cannot commit. */
   | { readonly kind: 'electing'; readonly term: number; readonly cutOff: NodeId | null }
-  /** `reachable`: the most voters that any voter exchanges messages with, itself included. */
+  /** No majority is connected. `reachable` is the most voters that any voter can reach, including itself. */
   | { readonly kind: 'noMajority'; readonly reachable: number; readonly needed: number };
 
-/** Whether the cluster can commit. A leader counts only while it reaches a majority. */
+/** Classifies a cluster as led, electing or without a majority. A leader counts only while it reaches a majority. */
 export function leaderStatus(
   cluster: Pick<ClusterSnapshot, 'nodes' | 'links' | 'settings' | 'leader'>,
 ): LeaderStatus {

@@ -1,6 +1,6 @@
 /**
- * Entries whose title contains every word of the query, in any order; failing that, those whose explanation does.
- * Titles that begin with the query come first; otherwise the order stays.
+ * Returns the entries whose title contains every word of the query, in any order; titles that begin with the first word
+ * come first. If no title matches, also searches the `about` text.
  */
 export function matching<T extends { readonly title: string; readonly about: string }>(
   query: string,

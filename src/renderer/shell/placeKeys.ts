@@ -1,4 +1,4 @@
-/** Keys that mean something only in one place of the window, for the list of all keys. */
+/** Keyboard shortcuts that apply only in one part of the UI, for display in the shortcuts dialog. */
 export const PLACE_KEYS: readonly {
   readonly place: string;
   readonly keys: readonly { readonly caps: readonly string[]; readonly does: string }[];

@@ -10,11 +10,11 @@ import RunsView from '../screens/runs/RunsView.vue';
 import type { Screen } from '../state/view/viewStore';
 
 export interface ScreenEntry {
-  /** As the rail says it: one short word. */
+  /** Short name of the screen, shown in the navigation rail or the top bar. */
   readonly name: string;
   readonly icon: Component;
   readonly view: Component;
-  /** The screen that leads to this one, which has no place in the rail. */
+  /** Parent screen. If set, this screen is reached from the parent and is not listed in the navigation rail. */
   readonly partOf?: Screen;
 }
 

@@ -6,10 +6,7 @@ import { useRunsStore } from '../state/runs/runsStore';
 import { hashOf, placeOf, type Place } from './address';
 import { useViewStore } from '../state/view/viewStore';
 
-/**
- * Keeps the window's address in step with what is open, so that Back and Forward lead through screens, runs and sweeps,
- * and a reload comes back to where it was.
- */
+/** Syncs the URL hash with the open screen, run or sweep, so that Back, Forward and reload work. */
 export function useHistory(): void {
   const lab = useLabStore();
   const view = useViewStore();
@@ -26,7 +23,7 @@ export function useHistory(): void {
     return screen === 'experiments' ? sweeps.shown : [];
   }
 
-  /** Counts journeys: a screen opened on the way to another is no entry of its own. */
+  /** Navigation counter, used to detect superseded navigations so that they add no history entries. */
   let journey = 0;
   let arrived = true;
 
@@ -36,13 +33,13 @@ export function useHistory(): void {
     view.screen = screen;
     if (screen === 'live') view.lowerRow = open[0] === 'logs' ? 'logs' : 'charts';
     if (screen === 'diagnose') diagnosis.source = open[0] === 'watch' ? 'watch' : 'logs';
-    // By then a screen that is left has closed its parts.
+    // Wait for the previous screen to unmount and close its open items.
     await nextTick();
     if (screen === 'runs') await runs.show(open);
     if (screen === 'experiments') await sweeps.show(open);
     if (mine !== journey) return;
     arrived = true;
-    // What the address names may be gone.
+    // The run or sweep named in the URL may no longer exist; if so, correct the URL.
     if (here.value !== location.hash) history.replaceState(null, '', addressOf(here.value));
   }
 
@@ -53,7 +50,7 @@ export function useHistory(): void {
   const first = placeOf(location.hash);
   view.screen = first.screen;
   if (first.screen === 'live') {
-    // An address without a word on it leaves the choice that was made before.
+    // A URL that does not specify the lower panel keeps the user's saved choice.
     if (first.open[0] === 'logs') view.lowerRow = 'logs';
     if (here.value !== location.hash) history.replaceState(null, '', addressOf(here.value));
   } else if (first.open.length > 0) {
@@ -63,7 +60,7 @@ export function useHistory(): void {
       (connected) => {
         if (!connected) return;
         stop();
-        // Who has gone elsewhere meanwhile stays there.
+        // Do not navigate if the user has switched to another screen while waiting for the connection.
         if (view.screen === first.screen) void go(first);
         else arrived = true;
       },
@@ -79,7 +76,7 @@ export function useHistory(): void {
   });
 }
 
-/** Without its hash, the page's own address. */
+/** Returns the URL for a history entry: the hash, or the page's path if the hash is empty. */
 function addressOf(hash: string): string {
   return hash === '' ? location.pathname : hash;
 }
