@@ -5,12 +5,12 @@ import CopyableText from '../ui/CopyableText.vue';
 import BlockTable from './BlockTable.vue';
 import BlockValue from './BlockValue.vue';
 
-/** Draws blocks for the window. */
+/** Renders report blocks (text, lists, facts, tables, code and sections) as HTML. */
 const props = defineProps<{
   blocks: Parts<Block>;
-  /** For a narrow card: details stand beneath their values, and tables are transposed. */
+  /** Whether to use the narrow layout, with details below their values and tables transposed. */
   narrow?: boolean;
-  /** The result is out of date, so its code must not be copied. */
+  /** Whether the result is out of date, which disables copying its code blocks. */
   stale?: boolean;
 }>();
 const shown = computed(() => blocksOf(props.blocks));

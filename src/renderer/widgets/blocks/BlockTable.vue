@@ -3,12 +3,12 @@ import { computed } from 'vue';
 import type { Table, Value } from '../../../shared/blocks/blocks';
 import BlockValue from './BlockValue.vue';
 
-/** A table. The slot replaces the heading of a row. */
+/** Renders a table block. The default slot replaces each row's heading. */
 const props = defineProps<{
   table: Table;
   /** Swaps rows and columns, for a narrow card. */
   transposed?: boolean;
-  /** The index of a row. */
+  /** Index of the row to highlight. */
   highlighted?: number | null;
 }>();
 const emit = defineEmits<{ point: [row: number | null] }>();

@@ -4,7 +4,9 @@ import { computed } from 'vue';
 import type { Tone, Value } from '../../../shared/blocks/blocks';
 import UiTip from '../ui/UiTip.vue';
 
-/** A value with its verdict and detail. A tone has a sign of its own shape, so that colour is not the only difference. */
+/**
+ * Renders a value with its verdict and detail. Good, warn and bad have distinct icons, so colour is not the only cue.
+ */
 const props = defineProps<{ value: Value }>();
 
 const SIGNS: Partial<Record<Tone, typeof CircleCheck>> = {

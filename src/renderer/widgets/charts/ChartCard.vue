@@ -8,17 +8,17 @@ import ChartMenu from './ChartMenu.vue';
 import PlotCanvas from './PlotCanvas.vue';
 import PlotKey from './PlotKey.vue';
 
-/** A chart with its title, legend, table and menu. Slots replace the parts that derive from the chart. */
+/** Card with a chart, its title, legend, data table and menu. Slots override the parts derived from the chart. */
 const props = defineProps<{
-  /** A chart that moves with the time is a function, and brings its own title, label and slots. */
+  /** The chart, or a function that returns a live chart. With a function, also pass the title, label and slots. */
   chart: Chart | (() => Chart);
   fileName: string;
   title?: string;
-  /** The picture in one sentence, for a screen reader. */
+  /** One-sentence description of the chart, for screen readers. */
   label?: string;
-  /** Why there is nothing to see. */
+  /** Message shown over the plot when there is no data. */
   empty?: string;
-  /** Where `empty` does not cover what is drawn. */
+  /** Position of the no-data message, chosen so that it does not cover the plotted lines. */
   emptyAt?: 'top' | 'middle' | 'bottom' | 'corner';
 }>();
 
@@ -123,8 +123,8 @@ h2 {
 }
 
 /*
- * Without room beside the title, what can be chosen goes below it, the first number stays, and what is read at the
- * pointer lies over the key: the plot keeps its height.
+ * In a narrow card, wrap the controls below the title, show only the first number, and overlay the hover readout on the
+ * legend, so that the plot keeps its height.
  */
 @container chart (width < 262px) {
   header {

@@ -8,17 +8,17 @@ import { useSaving } from '../../state/export/saving';
 import MenuItem from '../ui/MenuItem.vue';
 import UiMenu from '../ui/UiMenu.vue';
 
-/** Enlarges a chart, or saves it as a picture or as numbers. The slot adds items. */
+/** Menu that enlarges a chart or saves it as PNG, SVG or CSV. The slot adds menu items. */
 const props = defineProps<{ title: string; chart: Chart<Figure> | (() => Chart); fileName: string }>();
 
-/** The chart's card has the class `enlarged` meanwhile. */
+/** Whether the chart is enlarged. The parent must set the class `enlarged` on the card accordingly. */
 const enlarged = defineModel<boolean>('enlarged', { required: true });
 watch(enlarged, (isEnlarged, _, onCleanup) => {
   if (!isEnlarged) return;
   const onKey = (event: KeyboardEvent) => {
     if (event.key === 'Escape' && !pressOf(event).covered) enlarged.value = false;
   };
-  // Before a menu or a dialog closes on the same key.
+  // Listen in the capture phase, before an open menu or dialog closes on the same Escape press.
   window.addEventListener('keydown', onKey, true);
   onCleanup(() => {
     window.removeEventListener('keydown', onKey, true);

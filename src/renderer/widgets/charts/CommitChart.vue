@@ -13,10 +13,10 @@ import { LAST_MINUTE, marksOf, timeData, timeFigure, valuesAt } from './timeFigu
 import { timeCursor } from './timePlot';
 import TimePlot from './TimePlot.vue';
 
-/** Clients' commands: the commit index, the rate, and the latency. */
+/** Live chart of client commands: commit index, commit rate, commit lag or commit latency. */
 const lab = useLabStore();
 const view = useViewStore();
-/** Why commit indexes cannot be shown: null where they can. */
+/** Reason why commit indexes cannot be shown, or null if they can. */
 const blocked = computed(() => {
   const system = lab.cluster?.system;
   return system === undefined ? null : `${SYSTEMS[system].name} does not report its members’ commit indexes.`;

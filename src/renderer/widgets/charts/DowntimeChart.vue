@@ -19,26 +19,26 @@ import { trialsAt } from '../../state/measurement/downtime';
 import PlotCanvas from './PlotCanvas.vue';
 import PlotKey from './PlotKey.vue';
 
-/** How long crashes left the cluster without a leader: bins, and the share at or below each duration. */
+/** Histogram and cumulative distribution of the downtime in a run's trials. */
 const props = defineProps<{
   current: Measurement | null;
   before: Measurement | null;
-  /** Runs from the library, laid under it by name. */
+  /** Saved runs drawn in the background for comparison, each with its name in the legend. */
   pinned?: readonly PinnedRun[];
-  /** Marked along the axis, and not counted in the bars. */
+  /** Elections triggered manually by the user. They are marked on the axis but not counted in the histogram. */
   manual?: readonly ManualElection[];
-  /** Ascending. */
+  /** Predicted downtimes, ms, in ascending order. */
   predictedMs: readonly number[];
-  /** Of the current measurement with the model, once they have been compared. */
+  /** Agreement between the current measurement and the prediction, or null until they have been compared. */
   agreement: RunAgreement | null;
   empty: string;
-  /** Where its trials' timelines are, if not with a run of its id; null: there are none. */
+  /** Source of the trials' timelines. Defaults to the run with the measurement's id; null if there are no timelines. */
   timelines?: TrialsOf | null;
 }>();
 
 const emit = defineEmits<{ unpin: [runId: string] }>();
 const timeline = useTimelineStore();
-// Compared by identity: progress comes often, new trials only now and then.
+// A separate computed avoids redraws: progress updates are frequent, but `spread` changes only with new trials.
 const spread = computed(() => props.current?.spread ?? NO_SPREAD);
 const spreadBefore = computed(() => props.before?.spread ?? NO_SPREAD);
 const predicted = computed(() => ecdf(props.predictedMs, Infinity));
@@ -55,7 +55,7 @@ const chart = computed(() =>
 );
 const hoverMs = ref<number | null>(null);
 
-/** Words in place of a picture; empty if there is one. */
+/** Placeholder text for a chart without data, or '' if there is data to draw. */
 const nothing = computed(() => {
   const { current, empty } = props;
   if (current === null || current.done === 0) return empty;
@@ -90,7 +90,7 @@ const reading = computed(() => {
   return `≤ ${duration(at)}: ${known.join(', ')}`;
 });
 
-/** A bar opens its trials. */
+/** Opens the timelines of the trials in the histogram bar at `atMs`. */
 function openTrials(atMs: number): void {
   const { current } = props;
   const { bins } = spread.value;

@@ -9,14 +9,14 @@ import type { ElectionHistory } from '../../state/diagnosis/electionHistory';
 import ChartCard from './ChartCard.vue';
 import PlotCanvas from './PlotCanvas.vue';
 
-/** How long the elections of logs or of a watch took. */
+/** Chart of the election durations found in logs or while watching a cluster. */
 const props = defineProps<{ title: string; history: ElectionHistory; empty: string }>();
 
 const BINS = 20;
 const SHORTEST_AXIS_MS = 20;
 
 const hoverMs = ref<number | null>(null);
-/** From 0: logs often have one or two elections, whose own range would be a hairline. */
+/** Distribution of election durations. Bins start at 0, since the range of just one or two elections is too narrow. */
 const spread = computed(() => {
   const { gapsMs } = props.history;
   const bins = histogram([0, ...gapsMs, Math.max(SHORTEST_AXIS_MS, gapsMs.at(-1) ?? 0)], BINS);

@@ -6,15 +6,15 @@ import { useSize } from '../ui/useSize';
 import { moveWithin } from './mapKeys';
 import { SvgView } from './svgView';
 
-/** A map that fills its box. The arrow keys move between cells, and Enter or a click opens one. */
+/** Heatmap that fills its container. The arrow keys move between cells, and Enter or a click opens a cell. */
 const props = defineProps<{ map: MapPlot }>();
 const emit = defineEmits<{ look: [cell: number | null]; open: [cell: number] }>();
-/** The cell that the keyboard is on. */
+/** Id of the selected heatmap cell, or null if none is selected. */
 const selected = defineModel<number | null>('selected', { required: true });
 
 const box = useTemplateRef<HTMLElement>('box');
 const size = useSize(box);
-/** Tab reaches the selected cell, otherwise the marked one, otherwise the upper left one. */
+/** Id of the cell that Tab focuses: the selected cell, else the marked cell, else the top left cell. */
 const tabStop = computed(() => {
   const { cells = [], marker = { x: 0, y: -1 } } = props.map.panels[0] ?? {};
   return selected.value ?? cells.at(Math.round(marker.y))?.[Math.round(marker.x)]?.id ?? 0;

@@ -11,7 +11,7 @@ const props = defineProps<{
   plot: Plot;
   /** Shows the labels of the axes, or only of the x axis. */
   titled?: boolean | 'x';
-  /** The name of the layers that stand out. */
+  /** Name of the layers to highlight. Other layers are faded. */
   highlighted?: string | null;
 }>();
 const emit = defineEmits<{

@@ -4,7 +4,7 @@ import { keyOf, SWATCH } from '../../../shared/figures/key';
 import type { Plot } from '../../../shared/figures/plot';
 import { SvgView } from './svgView';
 
-/** The legend of a plot. The slot follows each name. */
+/** Legend of a plot. The slot is rendered after each entry's name. */
 const props = defineProps<{ plot: Plot }>();
 defineSlots<{ default?(props: { entry: string }): unknown }>();
 const entries = computed(() => keyOf(props.plot));

@@ -6,11 +6,11 @@ import { madeWord, type Measurement } from '../../state/measurement/measurement'
 import ChartCard from './ChartCard.vue';
 import PlotCanvas from './PlotCanvas.vue';
 
-/** The split-vote rate as trials come in, beside the prediction. */
+/** Chart of the measured split-vote rate against the number of trials, with the predicted rate. */
 const props = defineProps<{
   current: Measurement | null;
   before: Measurement | null;
-  /** 0 to 1, or null when it is not predicted. */
+  /** Predicted split-vote rate, 0 to 1, or null if there is no prediction. */
   predicted: number | null;
   empty: string;
 }>();

@@ -6,10 +6,10 @@ import { useColours } from '../ui/colours';
 import { useSize } from '../ui/useSize';
 import { drawTimePlot, timeCursor, type Area } from './timePlot';
 
-/** Lines over time, with the cursor that all such charts share. A function is drawn continually. */
+/** Time-series canvas with a cursor shared by all such charts. If `plot` is a function, it is redrawn continuously. */
 const props = defineProps<{ plot: Plot | (() => Plot) }>();
 
-/** A minute over 250 px moves a pixel every 240 ms, so a shorter interval would show nothing more. */
+/** Redraw interval. A minute drawn across 250 px moves one pixel per 240 ms, so faster redraws would add nothing. */
 const INTERVAL_MS = 100;
 
 const colours = useColours();

@@ -2,9 +2,9 @@ import type { Point } from '../../../shared/figures/svg';
 import type { Series } from '../../state/cluster/series';
 
 /**
- * The part of a series in [fromMs, toMs] thinned for drawing: of each of `buckets` equal slices of time only the
- * lowest and the highest sample stay, in their order. `x` is seconds before `toMs` (≤ 0), `y` is `scale(value)`.
- * The value that held when the part begins is carried to its edge. Gaps stay gaps.
+ * Downsamples a series in [fromMs, toMs] for drawing, keeping the minimum and maximum of each of `buckets` equal time
+ * slices, in time order. `x` is seconds relative to `toMs` (≤ 0), and `y` is `scale(value)`. The last value before
+ * `fromMs` is carried to the left edge, and gaps (NaN) are preserved.
  */
 export function minMaxBuckets(
   series: Series,
@@ -42,7 +42,7 @@ export function minMaxBuckets(
   return points;
 }
 
-/** The parts of a line between its gaps. */
+/** Splits a line into contiguous segments at its gaps (points whose y is NaN). */
 export function partsOf<P extends { readonly y: number }>(points: readonly P[]): readonly (readonly P[])[] {
   const parts: P[][] = [[]];
   for (const point of points)
@@ -51,7 +51,7 @@ export function partsOf<P extends { readonly y: number }>(points: readonly P[]):
   return parts.filter((part) => part.length > 0);
 }
 
-/** The least and the greatest value of lines with gaps; null without values. */
+/** Returns the minimum and maximum y of the lines, ignoring gaps, or null if there are no values. */
 export function rangeOf(
   lines: readonly { readonly points: readonly Point[] }[],
 ): { readonly low: number; readonly high: number } | null {

@@ -17,7 +17,7 @@ import { LINE_PX, OPACITY, type Layer, type Plot } from '../../../shared/figures
 import type { Point } from '../../../shared/figures/svg';
 import { paint, type Colours } from '../ui/colours';
 
-/** Translates a `Plot` for Chart.js. */
+/** Registers the Chart.js components needed to draw a `Plot`. */
 
 Chart.register(Filler, LinearScale, LineController, LineElement, LogarithmicScale, PointElement);
 
@@ -25,7 +25,7 @@ export { Chart };
 
 type Dataset = ChartDataset<'line', Point[]>;
 
-/** The least room for a tick, px. */
+/** Minimum space per tick on each axis, px. */
 const TICK_PX = { bottom: 42, left: 24, right: 24 } as const;
 /** The gap on each side of a bar, as a fraction of its width. */
 const BAR_GAP = 0.025;
@@ -40,7 +40,7 @@ const POINT_STYLES: Readonly<Record<DotShape, PointStyle>> = {
   star: 'star',
 };
 
-/** @param titled whether the axes, or only the x axis, show their labels */
+/** Builds the Chart.js options for a plot. `titled` shows the labels of all axes, or with 'x' only the x axis. */
 export function optionsOf(
   { x, y, right }: Plot,
   colours: Colours,
@@ -86,9 +86,9 @@ export function optionsOf(
   };
 }
 
-/** @param highlighted the name of the layers that stand out */
+/** Builds the Chart.js datasets for a plot. If `highlighted` is set, layers with another name are faded. */
 export function datasetsOf(plot: Plot, colours: Colours, highlighted: string | null): Dataset[] {
-  // Chart.js draws the first dataset last.
+  // Reverse the layers, because Chart.js draws the first dataset last.
   return plot.layers.toReversed().flatMap((layer) => {
     if (layer.points.length === 0) return [];
     const strength = highlighted === null || highlighted === layer.name ? 1 : FADED;
@@ -102,7 +102,7 @@ export function datasetsOf(plot: Plot, colours: Colours, highlighted: string | n
   });
 }
 
-/** Without parsing, Chart.js requires the points of a dataset to ascend in x. */
+/** Converts a plot layer to Chart.js datasets. With parsing disabled, Chart.js requires points in ascending x. */
 function partsOf(layer: Layer, y: Axis, colour: (opacity?: number) => string, paper: string): Dataset[] {
   const upright = (x: number, low: number, high: number) => [low, high].map((end) => ({ x, y: end }));
   switch (layer.kind) {

@@ -7,7 +7,7 @@ import type { CommitMode } from '../../state/view/viewStore';
 import { minMaxBuckets } from './bucket';
 import type { TimeLine } from './timeFigure';
 
-/** `ofNodes` has a line per node, `label` is for the axis and `column` for the CSV. */
+/** Modes of the commit chart. `ofNodes` modes draw a line per node; `label` names the axis, `column` the CSV column. */
 export const COMMIT_MODES = {
   index: { ofNodes: true, label: 'commit index', column: 'commit_index', leastSpan: 2 },
   rate: { ofNodes: false, label: 'commits per second', column: 'commits_per_second', leastSpan: 1 },
@@ -40,7 +40,10 @@ export function commitLines(
   }));
 }
 
-/** How many entries each node's commit index was behind the foremost, at `points` moments of [fromMs, toMs]; a gap where unknown. */
+/**
+ * Returns each node's lag behind the highest commit index, in entries, sampled at `points` equal intervals over
+ * [fromMs, toMs]. Unknown values are NaN.
+ */
 export function lagOf(
   nodes: ReadonlyMap<NodeId, NodeSeries>,
   fromMs: number,

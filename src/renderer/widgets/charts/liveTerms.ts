@@ -18,7 +18,7 @@ import {
 import { TERM_AXIS, type TermsSource } from './wonTerms';
 
 const BUCKETS = 120;
-/** The total distance between lines that coincide, px. */
+/** Total vertical offset over which overlapping lines are spread to keep them visible, px. */
 const SPREAD_PX = 9;
 const STEPS = { kind: 'line', stepped: true } as const;
 
@@ -58,7 +58,7 @@ export function useLiveTerms(): ComputedRef<TermsSource> {
   const reading = (seconds: number): string =>
     `${secondsAgo(seconds)}  ${valuesAt(lab.buffers.nodes, 'term', nowOnAxis() + seconds * 1000)}`;
 
-  // The term and the size change far less often than the snapshot, which would render the screen on every frame.
+  // Separate computeds for the term and node count avoid re-rendering on every cluster snapshot.
   const term = computed(() => lab.cluster?.term ?? 0);
   const nodeCount = computed(() => lab.cluster?.nodes.length ?? null);
   const explanation = computed(() =>

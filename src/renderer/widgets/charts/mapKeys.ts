@@ -1,8 +1,8 @@
 import type { Panel } from '../../../shared/sweep/arrangement';
 
 /**
- * The cell that a key leads to from another: arrows to the neighbour (over the edge of a panel into the next one),
- * Home and End along the row. Null when the key leads nowhere.
+ * Returns the heatmap cell that `key` moves to from cell `from`, or null if there is none. Arrows move to the
+ * neighbour, crossing horizontally into the adjacent panel; Home and End move to the ends of the row.
  */
 export function moveWithin(
   panels: readonly Pick<Panel, 'cells'>[],

@@ -8,7 +8,7 @@ const STEPS_MS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200,
   (seconds) => seconds * 1000,
 );
 
-/** An axis of seconds before `toMs`. Its ticks are round times, without the parts that they have in common. */
+/** Builds a time axis in seconds relative to `toMs`, with ticks at round clock times and common parts omitted. */
 export function clockAxis(fromMs: number, toMs: number): Axis {
   const wantedMs = (toMs - fromMs) / MOST_TICKS;
   const stepMs =

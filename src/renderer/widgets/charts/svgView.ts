@@ -3,7 +3,7 @@ import { inBothThemes } from '../../../shared/figures/look';
 import type { Drawing } from '../../../shared/figures/plotSvg';
 import type { SvgElement } from '../../../shared/figures/svg';
 
-/** A drawing in the colours of the window's theme. */
+/** Renders a drawing as inline SVG in the colours of the current theme. */
 export const SvgView: FunctionalComponent<{ drawing: Drawing }> = ({ drawing: { width, height, body } }) =>
   h('svg', { width, height }, body.map(nodeOf));
 SvgView.props = ['drawing'];

@@ -2,21 +2,21 @@ import type { NodeId } from '../../../shared/basics/ids';
 import type { Point } from '../../../shared/figures/svg';
 import type { NodeSeries } from '../../state/cluster/liveBuffers';
 
-/** Of more nodes than this, lines that are set apart where they coincide look like one band. */
+/** Maximum number of nodes drawn with a line each. With more, the offset lines would merge into one band. */
 export const MOST_APART = 9;
 
-/** Moments are so far apart, and stay where they are while time goes on. */
+/** Sampling interval. Samples fall on multiples of it, so that they do not shift as the chart scrolls. */
 const STEP_MS = 250;
 
 export interface GroupLine {
-  /** Who is alone with this term; null: a line of two nodes or more. */
+  /** The only node with this term, or null if the line represents two or more nodes. */
   readonly node: NodeId | null;
   readonly points: readonly Point[];
 }
 
 /**
- * The terms of many nodes in few lines: one for all that have the same term, and one for each node while it is alone
- * with its own. `x` is seconds before `toMs`.
+ * Merges the term histories of many nodes into few lines: one per term shared by several nodes, and one per node while
+ * no other node has its term. `x` is seconds relative to `toMs`.
  */
 export function termGroups(
   nodes: ReadonlyMap<NodeId, NodeSeries>,
@@ -43,7 +43,9 @@ export function termGroups(
   ];
 }
 
-/** Terms that two nodes or more have, the highest first, and those of nodes that are alone with theirs. */
+/**
+ * Groups the nodes' terms at `timeMs` into those shared by several nodes (highest first) and those of a single node.
+ */
 function groupsAt(
   nodes: ReadonlyMap<NodeId, NodeSeries>,
   timeMs: number,

@@ -5,11 +5,11 @@ import type { ChartData, Layer, LineLayer, Mark, Plot } from '../../../shared/fi
 import { SHOWN_MS, type NodeSeries } from '../../state/cluster/liveBuffers';
 import { rangeOf } from './bucket';
 
-/** The parts of charts over time. Their x values are seconds before the end of the axis, ≤ 0. */
+/** A line in a time-series chart. Its x values are seconds relative to the end of the axis (≤ 0). */
 
 export type TimeLine = Layer & LineLayer;
 
-/** The y axis of lines, whose ends follow from their values. */
+/** A y axis whose range is derived from the plotted values. */
 export interface ValueAxis extends Pick<Axis, 'label' | 'tick' | 'whole'> {
   readonly leastSpan: number;
   readonly fromZero?: boolean;
@@ -17,7 +17,7 @@ export interface ValueAxis extends Pick<Axis, 'label' | 'tick' | 'whole'> {
 
 export const LAST_MINUTE: Axis = { label: 'time', min: -SHOWN_MS / 1000, max: 0, tick: secondsAgo };
 
-/** A measurement makes several marks per second. */
+/** Maximum number of event marks on a chart. A measurement produces several marks per second. */
 const MOST_MARKS = 240;
 const PADDING = 0.08;
 
@@ -38,7 +38,7 @@ export function timeFigure(
   };
 }
 
-/** Events with a marker in the last `shownMs`, oldest first. */
+/** Returns chart marks for the events of the last `shownMs` that have a marker, oldest first. */
 export function marksOf(events: readonly LabEvent[], nowMs: number, shownMs = SHOWN_MS): readonly Mark[] {
   const marks: Mark[] = [];
   for (let i = events.length - 1; i >= 0 && marks.length < MOST_MARKS; i--) {
@@ -50,7 +50,7 @@ export function marksOf(events: readonly LabEvent[], nowMs: number, shownMs = SH
   return marks.reverse();
 }
 
-/** "42: A B C · 41: D": who had which value at a time, highest first; empty before the first sample. */
+/** Formats the nodes' values at `timeMs`, highest first, e.g. "42: A B C · 41: D". Empty before the first sample. */
 export function valuesAt(
   nodes: ReadonlyMap<NodeId, NodeSeries>,
   which: keyof NodeSeries,
@@ -73,12 +73,12 @@ export function valuesAt(
   return words.join(' · ') + (groups.length > most ? ' …' : '');
 }
 
-/** "−23.4 s", "−30 s" or "now". */
+/** Formats a relative time in seconds as "−23.4 s", "−30 s" or "now". */
 export function secondsAgo(x: number): string {
   return x === 0 ? 'now' : `−${Number(Math.abs(x).toFixed(1))} s`;
 }
 
-/** A gap in a line has no value. */
+/** Converts time-series lines to table rows. Gaps in a line become null values. */
 export function timeData(column: string, lines: readonly TimeLine[]): ChartData {
   return {
     columns: { line: String, relative_time_s: secondsAgo, [column]: String },

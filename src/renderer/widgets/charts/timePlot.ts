@@ -6,10 +6,10 @@ import type { Size } from '../ui/useSize';
 import { partsOf } from './bucket';
 import type { TimeLine } from './timeFigure';
 
-/** The pointer's place on the shared time axis, in seconds before its end (≤ 0); null when it is on no chart. */
+/** Pointer position on the shared time axis, in seconds relative to its end (≤ 0), or null if no chart is hovered. */
 export const timeCursor = ref<number | null>(null);
 
-/** Where the lines are on the canvas, px. */
+/** Bounds of the plot area on the canvas, px. */
 export interface Area {
   readonly left: number;
   readonly right: number;
@@ -20,20 +20,20 @@ export interface Area {
 const MARGIN_PX = 4;
 const LABEL_GAP_PX = 5;
 const FONT_PX = 10;
-/** Beneath the lines, for the seconds. */
+/** Height reserved below the plot for the time labels. */
 const SECONDS_PX = 18;
-/** The least room for a label of the x axis. */
+/** Minimum width per x-axis label. */
 const TICK_PX = 50;
-/** Above the lines, for what marks are called. */
+/** Height reserved above the plot for the labels of event marks. */
 const MARKS_PX = 12;
-/** From this many on, marks without a label are short strokes at the bottom. */
+/** Number of event marks at or above which unlabelled marks are drawn as short strokes at the bottom. */
 const CROWD = 14;
 const STROKE_PX = 5;
 const LINE_PX = 1.6;
 
 /**
- * Draws the lines and marks of a plot over time, and returns their area. The live cluster is drawn ten times per second,
- * and Chart.js spends most of that time on laying out unchanged axes.
+ * Draws the lines and marks of a time-series plot, and returns the plot area. Bypasses Chart.js, which at ten redraws
+ * per second spends most of its time laying out unchanged axes.
  */
 export function drawTimePlot(
   context: CanvasRenderingContext2D,
@@ -89,7 +89,7 @@ export function drawTimePlot(
   return area;
 }
 
-/** A point without a value ends its part of the line. */
+/** Draws one line of a time-series plot, leaving a gap at each NaN point. */
 function drawLine(
   context: CanvasRenderingContext2D,
   { points, colour, dash = [], filled = false, stepped = false }: TimeLine,
@@ -124,7 +124,7 @@ function drawLine(
   }
 }
 
-/** From the newest label back. A label at an edge moves inward, and one that would touch the next is left out. */
+/** Draws the time labels, newest first. Labels at an edge are shifted inward, and overlapping labels are skipped. */
 function drawTimes(
   context: CanvasRenderingContext2D,
   area: Area,
@@ -144,8 +144,8 @@ function drawTimes(
 }
 
 /**
- * Which labels have room: from the newest back, none closer than its own width to the next. In a crowd only lone marks
- * have one: with a crash a second, each new label would move all the others.
+ * Selects the marks whose labels fit without overlap, newest first. On a crowded chart, only isolated marks are
+ * labelled: at one crash per second, each new label would otherwise change all the others.
  */
 export function labelled(
   marks: readonly Mark[],
@@ -166,7 +166,7 @@ export function labelled(
   return chosen;
 }
 
-/** Draws marks, and the shared cursor where there is one, over the whole height of a chart over time. */
+/** Draws the event marks and, if set, the shared cursor as vertical lines on a time-series chart. */
 function drawMarks(
   context: CanvasRenderingContext2D,
   area: Area,

@@ -7,27 +7,27 @@ import type { ElectionHistory } from '../../state/diagnosis/electionHistory';
 import { clockAxis } from './period';
 import { timeFigure, type TimeLine, type ValueAxis } from './timeFigure';
 
-/** What the terms chart shows. */
+/** Data and text for the chart of Raft terms over time. */
 export interface TermsSource {
-  /** A function for a chart that moves with the time. */
+  /** The chart, or a function that returns its current state if it scrolls with time. */
   readonly chart: Chart | (() => Chart);
-  /** The picture in a sentence. */
+  /** One-sentence description of the chart, for screen readers. */
   readonly label: string;
   readonly explanation: string;
-  /** Shown in place of the picture, unless empty. */
+  /** Placeholder text shown instead of the chart, or '' if there is data. */
   readonly empty: string;
   readonly hasKey: boolean;
-  /** @param seconds before the end of the axis, ≤ 0 */
+  /** Returns the hover text for a time given in seconds relative to the end of the axis (≤ 0). */
   reading(seconds: number): string;
 }
 
 export const TERM_AXIS: ValueAxis = { label: 'term', tick: count, whole: true, leastSpan: 1 };
 
 const SHORTEST_MS = 2000;
-/** A longer legend would leave no room for the plot. Pointing at a term still names its winner. */
+/** Length above which the legend is hidden to leave room for the plot. Hovering still names a term's winner. */
 const MAX_LEGEND_CHARACTERS = 150;
 
-/** Each term that was won, in its winner's colour, until the next one was won. */
+/** Builds the terms chart of an election history: each won term, in its leader's colour, until the next is won. */
 export function wonTerms(history: ElectionHistory): TermsSource {
   const { members, won, withoutTerms, toMs } = history;
   const fromMs = Math.min(history.fromMs, toMs - SHORTEST_MS);

@@ -13,7 +13,7 @@ import ActionItem from '../ui/ActionItem.vue';
 import ProgressLine from '../ui/ProgressLine.vue';
 import { curveFigure } from './curveFigure';
 
-/** How the split-vote rate and p99 downtime change with the timeout range: predicted, and wherever it was measured. */
+/** Chart of the predicted and measured split-vote rate and p99 downtime against the election timeout range. */
 const curve = useCurveStore();
 const subject = useSubjectStore();
 const measurement = useMeasurementStore();
@@ -94,7 +94,7 @@ const progress = computed(() => {
   white-space: nowrap;
 }
 
-/* The legend fits one row: only a line's swatch needs its whole width. */
+/* Narrow the swatches after the first so that the legend fits one row; only a line swatch needs the full width. */
 .chart :deep(li + li svg) {
   margin: 0 -3px;
 }

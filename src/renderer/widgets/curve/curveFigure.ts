@@ -15,21 +15,21 @@ interface Curve {
   readonly points: readonly Pick<Pool, 'experiment' | 'summary'>[];
   readonly current: Timeouts;
   readonly recommended: Timeouts | null;
-  /** The highest acceptable rate; null for none. */
+  /** Highest acceptable split-vote rate, or null if there is no target. */
   readonly target: number | null;
-  /** The other settings. */
+  /** Description of the settings that the curve holds constant, shown as the chart's subtitle. */
   readonly about: string;
 }
 
-/** A measured value with its 95% confidence interval. */
+/** Extracts a measured value and its 95% confidence interval from a run summary, or null if unavailable. */
 type Reading = (summary: Pool['summary']) => { y: number; low: number; high: number } | null;
 
-/** The downtime axis reaches this multiple of the lowest p99, and further only for the marked and measured ranges. */
+/** The downtime axis extends to this multiple of the lowest p99, or further to include marked and measured points. */
 const P99_HEADROOM = 1.5;
 /** An axis whose ends differ by more than this factor is logarithmic. */
 const LOGARITHMIC_FROM = 8;
 
-/** The split-vote rate and the p99 downtime by the timeout range: predicted, and wherever they were measured. */
+/** Builds the chart of predicted and measured split-vote rate and p99 downtime against the timeout range. */
 export function curveFigure(curve: Curve): Chart<Plot & { readonly beneath: Plot }> {
   const { axis, lines, points, about } = curve;
   return {
@@ -77,7 +77,7 @@ const sourceOf = (experiment: Pool['experiment']): string =>
 function ratePanel(curve: Curve): Plot {
   const { target } = curve;
   const min = 10 ** Math.floor(Math.log10(target ?? 0.01) - 1 + 1e-9);
-  // A logarithmic axis has no 0, so lower values lie on its lower end.
+  // A logarithmic axis has no 0, so clamp lower values to the axis minimum.
   const reading: Reading = ({ splitVoteRate: { value, low, high } }) => ({
     y: Math.max(min, value ?? 0),
     low: Math.max(min, low),
@@ -93,7 +93,7 @@ function ratePanel(curve: Curve): Plot {
     colour: 'bad',
     width: 1.2,
   };
-  // The legend is that of this panel, so it names the mark of the other one, too.
+  // The legend is built from the rate panel, so add the p99 panel's "lowest p99" marker here too.
   const lowest = lowestOf(curve, (sample) => Math.max(min, sample.splitVotes.value));
   return { ...panel, layers: [limit, ...panel.layers, lowest] };
 }
@@ -111,7 +111,7 @@ function p99Panel(curve: Curve): Plot {
   const values =
     lowestMs < Infinity ? [lowestMs, P99_HEADROOM * lowestMs, ...measured, ...known(marked)] : [0, 1000];
   const y = axisOver('downtime p99, ms', 0.93 * Math.min(...values), 1.03 * Math.max(...values));
-  // An interval without a bound runs off the plot.
+  // A confidence interval without a bound extends to the edge of the plot.
   const reading: Reading = ({ downtimeMs: { p99 }, downtimeIntervals }) =>
     p99 === null
       ? null
@@ -120,7 +120,10 @@ function p99Panel(curve: Curve): Plot {
   return { ...panel, layers: [...panel.layers, lowestOf(curve, ({ p99Ms }) => p99Ms ?? 0)] };
 }
 
-/** Marks the lowest p99 at the recommended minimum. For a single timeout it would merely be the shortest one. */
+/**
+ * Builds the marker for the lowest predicted p99 at the recommended minimum timeout. Empty for systems with a single
+ * timeout setting, where the shortest timeout always has the lowest p99.
+ */
 function lowestOf({ axis, lines }: Curve, yOf: (sample: CurveSample) => number): Layer {
   const name = lines.length > 1 ? 'lowest usable p99' : 'lowest p99';
   const points = (axis.hasOwnMaximum ? (lines.at(-1) ?? []) : [])

@@ -3,11 +3,11 @@ import { Pin, Trash2 } from '@lucide/vue';
 import UiButton from '../ui/UiButton.vue';
 import UiTip from '../ui/UiTip.vue';
 
-/** Pin and delete, at the end of a run's or a sweep's row. */
+/** Pin and delete buttons for a row in the list of runs or sweeps. */
 defineProps<{ name: string; pinned: boolean; undeletable?: boolean }>();
 const emit = defineEmits<{ pin: [on: boolean]; delete: [] }>();
 
-/** By the second click of a double click, the next row has moved up to where this one was. */
+/** Emits `delete`, ignoring the second click of a double click, which would hit the row that has moved up. */
 function remove(event: MouseEvent): void {
   if (event.detail < 2) emit('delete');
 }

@@ -5,8 +5,8 @@ import { capitalised } from '../../../shared/basics/format';
 import { labelChangeSchema, type LabelChange, type Labelled } from '../../../shared/results/labels';
 
 /**
- * Name, tags and note of a run or a sweep, each saved when its field is left. An invalid text stays with its error;
- * Escape gives up.
+ * Editable name, tags and note of a run or sweep, each saved on blur. Invalid text stays in the field with an error;
+ * Escape reverts the edit.
  */
 const props = defineProps<{ labels: Labelled; what: 'run' | 'sweep' }>();
 const emit = defineEmits<{ change: [change: LabelChange] }>();
@@ -39,7 +39,7 @@ const wantedTags = computed(() =>
     .filter((tag) => tag !== ''),
 );
 
-/** What is wrong with the typed tags; empty when nothing is. */
+/** Validation error for the typed tags, or '' if they are valid. */
 const tagsProblem = computed(() => {
   const parsed = labelChangeSchema.safeParse({ tags: wantedTags.value });
   const issue = parsed.error?.issues[0];
@@ -127,7 +127,7 @@ label {
   align-items: baseline;
 }
 
-/* As high as what is in them, to a limit. */
+/* Text areas grow with their content, up to a maximum height. */
 textarea {
   width: 100%;
   max-height: 132px;

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { plural } from '../../basics/format';
 
-/** What a row says behind a name: what is particular about it, and its tags; of more than a few, how many. */
+/** Status badges and tags shown after the name of a run or sweep. More than two tags are shown as a count. */
 defineProps<{ marks?: readonly string[]; tags: readonly string[] }>();
 
 const MOST_SHOWN = 2;
@@ -40,7 +40,7 @@ const MOST_SHOWN = 2;
   color: var(--accent-strong);
 }
 
-/* A tag gives way before the name does. */
+/* Tags shrink before the name does. */
 .one {
   flex: 0 4 auto;
   min-width: 28px;
@@ -54,7 +54,7 @@ const MOST_SHOWN = 2;
   display: none;
 }
 
-/* Where there is no room to read them they are counted. */
+/* In a narrow window, show the number of tags instead of the tags. */
 @media (max-width: 1120px) {
   .one {
     display: none;

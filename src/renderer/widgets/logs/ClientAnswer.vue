@@ -7,7 +7,7 @@ import { useLogsStore } from '../../state/logs/logsStore';
 import { outcomeInWords } from '../../../shared/cluster/outcomeWords';
 import UiButton from '../ui/UiButton.vue';
 
-/** What became of a command: one word that counts, then its parts. */
+/** Shows the outcome of a client command: a status word followed by details. */
 const props = defineProps<{ sent: SentCommand }>();
 const logs = useLogsStore();
 
@@ -25,7 +25,7 @@ const asked = computed(() => {
 });
 const index = computed(() => {
   const { command, outcome } = props.sent;
-  // Reads have no entry.
+  // Reads create no log entry.
   if (outcome === null || typeof outcome === 'string' || command.operation.type === 'get') return null;
   return outcome.status === 'committed' ? outcome.index : null;
 });

@@ -11,7 +11,7 @@ import { useClientStore, type OperationType } from '../../state/logs/clientStore
 import { commandInWords } from '../../../shared/cluster/commandWords';
 import { useFocus } from './useFocus';
 
-/** Sends a command to the cluster, and says what became of it and of those before. */
+/** Form that sends a command to the cluster and shows its outcome and the command history. */
 const lab = useLabStore();
 const client = useClientStore();
 const id = useId();
@@ -34,7 +34,7 @@ const through = computed({
 });
 const last = computed(() => client.sent[0]);
 
-/** In a list of choices the arrow keys choose. */
+/** Steps through the command history from a text input. In a dropdown, the arrow keys keep selecting options. */
 function recall(event: KeyboardEvent, direction: 1 | -1): void {
   if (!(event.target instanceof HTMLInputElement)) return;
   event.preventDefault();

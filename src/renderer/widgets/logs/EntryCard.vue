@@ -13,7 +13,9 @@ import { entryAt, holdersOf, type Holder } from './entryHolders';
 import { useLogsStore } from '../../state/logs/logsStore';
 import type { EntryPlace } from '../../state/logs/logWindow';
 
-/** The selected entry: its whole command, who has it on disk and since when, and who has committed it. */
+/**
+ * Popover for the selected log entry: its full command, and which nodes have stored it (since when) and committed it.
+ */
 const props = defineProps<{ boxOf: (place: EntryPlace) => DOMRect }>();
 const emit = defineEmits<{ closed: [] }>();
 const lab = useLabStore();
@@ -30,7 +32,7 @@ const holders = computed(() =>
     ? []
     : holdersOf(store.logs, place.value.index, entry.value, told.value),
 );
-/** Another answer is due when this is another. */
+/** Cache key of the selected entry and its replication state. A change triggers a new request for holder details. */
 const known = computed(() => {
   if (place.value === null) return '';
   return [place.value.index, ...holders.value.map(({ has, committed }) => `${has} ${committed}`)].join();

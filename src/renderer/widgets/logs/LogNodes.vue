@@ -4,7 +4,7 @@ import { colourToken } from '../ui/colours';
 import { UNKNOWN } from '../../basics/format';
 import type { LogRow } from './logRows';
 
-/** Whose log is in which row, and the values that each node has applied. */
+/** Table with a row per node that labels the node's log and lists its applied values. */
 defineProps<{ rows: readonly LogRow[] }>();
 </script>
 

@@ -18,14 +18,14 @@ import type { EntryPlace } from '../../state/logs/logWindow';
 import { TermColours } from './termColours';
 import { useEntriesHands } from './useEntriesHands';
 
-/** All logs below each other: who it is in words, the entries drawn, the applied values in words. */
+/** Shows all nodes' logs as rows: the node's label, its entries on a canvas, and its applied values. */
 const props = defineProps<{ whole: boolean }>();
 const lab = useLabStore();
 const store = useLogsStore();
 const client = useClientStore();
 const colours = useColours();
 
-/** Nobody reads faster, ms. */
+/** Text refresh interval, ms. Faster updates would be unreadable. */
 const WORDS_INTERVAL_MS = 200;
 const ENTRIES_INTERVAL_MS = 66;
 
@@ -53,7 +53,7 @@ const told = computed(() =>
   store.selected === null || store.logs === null ? '' : entryInWords(store.logs, store.selected),
 );
 
-/** What the last picture was drawn from: the same again is not drawn. */
+/** Inputs of the last draw, used to skip redrawing when nothing has changed. */
 let drawn: readonly unknown[] = [];
 
 function draw(): void {
@@ -115,7 +115,7 @@ onBeforeUnmount(() => {
   for (const end of endings) end();
 });
 
-/** Where an entry is on the screen. */
+/** Returns the bounding box of a log entry in viewport coordinates. */
 function boxOf({ node, index }: EntryPlace): DOMRect {
   const { left, top } = entries.value?.getBoundingClientRect() ?? { left: 0, top: 0 };
   const { columnPx, rowPx } = layout.value;
@@ -187,7 +187,7 @@ function boxOf({ node, index }: EntryPlace): DOMRect {
   text-align: right;
 }
 
-/* Its scrollbar stands in the card's padding. */
+/* The negative margin places the scrollbar in the card's padding. */
 .scroller {
   grid-area: 2 / 1 / auto / -1;
   min-height: 0;

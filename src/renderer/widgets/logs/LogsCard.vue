@@ -6,7 +6,7 @@ import LogRows from './LogRows.vue';
 import LogsFoot from './LogsFoot.vue';
 import { useLogWatch } from './useLogWatch';
 
-/** The nodes' logs side by side, and a client that adds to them. */
+/** Card with the logs of all nodes and a client form for sending commands. */
 defineProps<{
   /** Sizes the entries so that whole logs are in view, as far as possible. */
   whole?: boolean;

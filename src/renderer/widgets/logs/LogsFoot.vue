@@ -7,15 +7,15 @@ import UiButton from '../ui/UiButton.vue';
 import { useLogsStore } from '../../state/logs/logsStore';
 import { useFocus } from './useFocus';
 
-/** What the signs in the logs mean, which entries are in view, and the way to others. */
+/** Footer of the logs card: the legend, the visible range of entries and navigation controls. */
 const props = defineProps<{ whole: boolean }>();
 const lab = useLabStore();
 const store = useLogsStore();
 const id = useId();
 
-/** Nobody reads faster, ms. */
+/** Text refresh interval, ms. Faster updates would be unreadable. */
 const INTERVAL_MS = 200;
-/** From so many a second on, it is said that the window shows only some. */
+/** Commit rate at or above which the footer also shows the number of new entries per second. */
 const MANY_PER_SECOND = 1;
 
 const SIGNS = [
@@ -31,7 +31,7 @@ const SIGNS = [
   { sign: 'mine', name: 'yours', about: 'sent from this window' },
 ] as const;
 
-/** Where whole logs are in view, there is nowhere to go. */
+/** Whether to show the navigation controls, which are not needed while the whole logs fit in view. */
 const scrolls = computed(() => !props.whole || (store.logs?.lastIndex ?? 0) > store.columns);
 
 const where = ref('');
@@ -118,7 +118,7 @@ function goTo(): void {
   white-space: nowrap;
 }
 
-/* A sign without room goes to a second line, which is not seen. */
+/* Legend items that do not fit wrap onto a hidden second line. */
 ul {
   display: flex;
   flex: 1;

@@ -9,21 +9,21 @@ import type { TermColours } from './termColours';
 
 export interface LogsPicture {
   readonly logs: LogsView;
-  /** The entry in the first column. */
+  /** Log index of the entry in the first visible column. */
   readonly first: LogIndex;
-  /** Those whose process has ended or stands still: their logs are as they were. */
+  /** Nodes whose process is not running. Their logs show the last known state and are drawn faded. */
   readonly still: ReadonlySet<NodeId>;
-  /** What the leader knows of its followers' logs; empty without a leader. */
+  /** The leader's matchIndex and nextIndex for each follower. Empty if there is no leader. */
   readonly progress: readonly FollowerProgress[];
   readonly leaderColour: string;
-  /** Whether it came from this window's client. */
+  /** Returns whether an entry was submitted from this UI's client form. */
   readonly isMine: (index: LogIndex, entry: EntryView) => boolean;
   readonly selected: EntryPlace | null;
-  /** Entries that change nothing are labelled as the client load's. */
+  /** Whether to label entries without a key-value command as client load. */
   readonly namesLoad: boolean;
 }
 
-/** The entries' numbers, as many as have room. */
+/** Draws the log index above each column, skipping indexes if the labels would overlap. */
 export function drawNumbers(
   context: CanvasRenderingContext2D,
   { columns, columnPx, scale }: LogsLayout,
@@ -43,7 +43,7 @@ export function drawNumbers(
       context.fillText(count(index), (index - first + 0.5) * columnPx - GAP_PX.x / 2, heightPx / 2);
 }
 
-/** All logs below each other. */
+/** Draws the logs of all nodes, one row per node. */
 export function drawLogs(
   context: CanvasRenderingContext2D,
   layout: LogsLayout,
@@ -87,7 +87,7 @@ function drawRow(
   if (log.lastIndex > 0 && log.lastIndex < first) pen.tellEnd(log, top);
 }
 
-/** An upright line behind the last entry that the node knows to be committed. */
+/** Draws a vertical line after the entry at a node's commit index. */
 function drawCommit(
   context: CanvasRenderingContext2D,
   { columns, columnPx, rowPx }: LogsLayout,
@@ -102,7 +102,7 @@ function drawCommit(
   context.fillRect(Math.max(0, behind * columnPx - GAP_PX.x / 2 - 1), top, 2, rowPx - 1);
 }
 
-/** Beneath a follower's entries: a line under those that the leader knows to be there, a dot under the next it sends. */
+/** Draws the leader's view of a follower below its entries: a line up to matchIndex and a dot at nextIndex. */
 function drawProgress(
   context: CanvasRenderingContext2D,
   { columns, columnPx, rowPx }: LogsLayout,

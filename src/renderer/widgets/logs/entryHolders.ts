@@ -3,26 +3,28 @@ import type { EntryHolders, EntryView, LogsView } from '../../../shared/cluster/
 import { shortCommand } from '../../../shared/cluster/commandWords';
 import { cellAt, type EntryPlace } from '../../state/logs/logWindow';
 
-/** What one node has of an entry. */
+/** The state of one log entry on one node. */
 export interface Holder {
   readonly node: NodeId;
-  /** `other`: another entry has its place · `snapshot`: the entry is gone, and the node's snapshot has what it did. */
+  /**
+   * Where the node holds the entry. `other`: a conflicting entry is at that index. `snapshot`: the index is compacted.
+   */
   readonly has: 'onDisk' | 'inMemory' | 'snapshot' | 'other' | 'nothing';
-  /** In place of the entry: "x←8 of term 3", "the no-op of term 3". */
+  /** Description of the conflicting entry, e.g. "x←8 of term 3" or "the no-op of term 3"; null if there is none. */
   readonly instead: string | null;
-  /** Monotonic ms; null where it is not known. */
+  /** Time at which the node stored the entry on disk, monotonic ms, or null if unknown. */
   readonly sinceMs: number | null;
   readonly committed: boolean;
 }
 
-/** The entry at a place, where the window has it. */
+/** Returns a node's entry at an index, or null if the node has none or the UI has not loaded it. */
 export function entryAt(logs: LogsView, { node, index }: EntryPlace): EntryView | null {
   const log = logs.nodes.find(({ id }) => id === node);
   const cell = log === undefined ? null : cellAt(logs, log, index);
   return cell === null || cell === 'unknown' ? null : cell.entry;
 }
 
-/** Who has an entry, as the nodes knew it in these logs; `told` adds since when. */
+/** Returns each node's state for a log entry according to `logs`. `told` supplies the times the entry was stored. */
 export function holdersOf(
   logs: LogsView,
   index: LogIndex,
@@ -46,7 +48,7 @@ export function holdersOf(
     return {
       ...nothing,
       has: 'onDisk',
-      // A held view knows nothing of what came later.
+      // Omit times later than the displayed log, which is in the past when the view is paused.
       sinceMs: since !== null && since <= log.atMs ? since : null,
       committed: log.commitIndex >= index,
     };

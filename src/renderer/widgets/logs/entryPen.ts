@@ -9,20 +9,20 @@ import type { Cell } from '../../state/logs/logWindow';
 import type { TermColours } from './termColours';
 import { Tiles } from './tiles';
 
-/** From this height on, an entry has its term below its command. */
+/** Minimum entry height at which the term is drawn on a second line, below the command. */
 const TWO_LINES_PX = 21;
 const PAD_PX = 3;
 const CORNER_PX = 3;
 const HATCH_PX = 6;
 const COMMAND_PX = 10;
 const TERM_PX = 8.5;
-/** Of an entry that shows only its term. */
+/** Font size of an entry that shows only its term. */
 const LONE_TERM_PX = 12;
 export const NUMBER_PX = 10;
 
 const tiles = new Tiles();
 
-/** Draws single entries; what is the same for all of them is found out once. */
+/** Draws individual log entries on a canvas, computing the fonts and text metrics once for all entries. */
 export class EntryPen {
   readonly #hatch: CanvasPattern | null;
   readonly #commandFont: string;
@@ -35,7 +35,7 @@ export class EntryPen {
     readonly layout: LogsLayout,
     private readonly terms: TermColours,
     private readonly colours: Colours,
-    /** Without a client load, entries without a command are those that a scenario begins with. */
+    /** Whether to label `load` entries. False in a scenario without client load, where they are its initial entries. */
     private readonly namesLoad: boolean,
   ) {
     this.#hatch = hatching(context, colours);
@@ -56,7 +56,7 @@ export class EntryPen {
     const { context, layout, terms, colours } = this;
     const { term, command } = cell.entry;
     const [x, width, height] = this.#box(column);
-    // A character's width changes when the font has loaded.
+    // The cache key includes the character width, which changes when the font finishes loading.
     const style = [colours.terms[terms.of(term)], colours.text, this.#characterPx, this.namesLoad];
     const look = [...style, cell.state, term, command.type, shortCommand(command)].join();
     tiles.copy(context, [x, top, width, height], look, (tile) => {
@@ -82,7 +82,7 @@ export class EntryPen {
     this.#write(cell, x, top, width, height);
   }
 
-  /** In place of the oldest entries in view, which are gone. */
+  /** Draws a snapshot bar over the first `columns` visible columns, whose entries have been compacted. */
   drawSnapshot(columns: number, compactedIndex: LogIndex, top: number): void {
     const { context, colours, layout } = this;
     const [x, , height] = this.#box(0);
@@ -101,7 +101,7 @@ export class EntryPen {
     context.fillText(text, x + width - 2 * PAD_PX, top + height / 2 + 0.5);
   }
 
-  /** A corner in the accent's colour: it came from this window. */
+  /** Draws an accent-coloured corner on an entry to show that it was submitted from this UI. */
   mark(column: number, top: number): void {
     const [x, width] = this.#box(column);
     const { context } = this;
@@ -123,7 +123,7 @@ export class EntryPen {
     context.stroke();
   }
 
-  /** In a log that ends before the entries in view. */
+  /** Draws "← ends at N" in the row of a log that ends before the visible range. */
   tellEnd({ lastIndex, replacedFrom }: NodeLog, top: number): void {
     const { context, colours } = this;
     context.font = `${NUMBER_PX}px ${colours.font}`;
@@ -196,7 +196,7 @@ export class EntryPen {
 
 const hatchings = new Map<string, CanvasPattern | null>();
 
-/** Slanting lines, made once for each theme. */
+/** Returns a diagonal hatch pattern, cached per theme. */
 function hatching(context: CanvasRenderingContext2D, { soft }: Colours): CanvasPattern | null {
   const known = hatchings.get(soft);
   if (known !== undefined) return known;

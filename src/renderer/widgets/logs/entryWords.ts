@@ -10,7 +10,7 @@ const STATES = {
   doomed: 'will be replaced',
 } as const;
 
-/** One entry in a sentence, for a screen reader: "Entry 96 on B: set x to 5, term 3, committed". */
+/** Describes a log entry for screen readers, e.g. "Entry 96 on B: set x to 5, term 3, committed". */
 export function entryInWords(logs: LogsView, { node, index }: EntryPlace): string {
   const where = `Entry ${count(index)} on ${nodeLetter(node)}`;
   const log = logs.nodes.find(({ id }) => id === node);

@@ -8,29 +8,29 @@ import type { ShownLogs } from '../../state/logs/pastLogs';
 import { nodeState, stateWord, type NodeState } from '../ring/nodeLook';
 import { plainLine } from '../../../shared/basics/plainLine';
 
-/** Longer keys and values are cut. */
+/** Maximum displayed length of a key or value, in characters. */
 const VALUE_LENGTH = 10;
 
-/** A node's log in words, beside its entries. */
+/** The text shown beside the entries of one node's log. */
 export interface LogRow {
   readonly id: NodeId;
   readonly state: NodeState;
   readonly word: string;
   /**
-   * "x=5", those that changed last, by key, then how many more there are; null: unknown, such as after its
-   * process has ended.
+   * The node's most recently changed values ("x=5"), sorted by key, then a count of the rest. Null if unknown, such as
+   * after a crash.
    */
   readonly values: readonly string[] | null;
-  /** For a screen reader, and where a pointer rests. */
+  /** Description of the node's log, used for screen readers and as a tooltip. */
   readonly about: string;
 }
 
-/** What the leader knows of its followers' logs; empty without one. */
+/** Returns the leader's matchIndex and nextIndex for each follower, or an empty list if there is no leader. */
 export function leadersView(logs: LogsView, cluster: ClusterSnapshot | null): readonly FollowerProgress[] {
   return logs.nodes.find(({ id }) => id === cluster?.leader)?.followers ?? [];
 }
 
-/** Nodes whose process does not run: their logs are as they were. */
+/** Whether a node's process is not running, in which case its log shows the last known state. */
 export function isStill({ process }: NodeSnapshot): boolean {
   return process !== 'running';
 }
@@ -56,7 +56,7 @@ export function rowsOf(logs: ShownLogs, cluster: ClusterSnapshot): readonly LogR
   });
 }
 
-/** People's keys first: those of the steady load always change. */
+/** Formats a node's applied values. User keys come first, because the load generator's keys change constantly. */
 function valuesOf({ values, keys }: NodeLog): readonly string[] {
   const loads = values.filter(({ key }) => isLoadKey(key));
   const others = values.filter(({ key }) => !isLoadKey(key));

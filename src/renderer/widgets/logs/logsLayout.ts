@@ -2,26 +2,30 @@ import type { LogIndex } from '../../../shared/basics/ids';
 import type { LogsView } from '../../../shared/cluster/logView';
 import type { EntryPlace } from '../../state/logs/logWindow';
 
-/** Where the entries are on the canvas, px. */
+/** Grid dimensions of the log entries on the canvas, px. */
 export interface LogsLayout {
   readonly columns: number;
   readonly columnPx: number;
   readonly rowPx: number;
-  /** Of the text in entries; 1 in entries of the usual size. */
+  /** Text scale factor: 1 for entries of the default size, larger for bigger entries. */
   readonly scale: number;
 }
 
-/** The usual width of a column, and the limits where whole logs are fitted. */
+/** Default column width, and the limits that apply when fitting whole logs into view. */
 const COLUMN_PX = { usual: 42, least: 26, most: 140 };
-/** The height from which text grows, and the limits. */
+/** Row heights: `usual` is the height above which text is scaled up; the others are limits. */
 const ROW_PX = { usual: 28, least: 15, most: 48, mostFitted: 90 };
 const MOST_SCALE = 2.5;
-/** A fitted log has at least this many columns, so that its first entries do not change size. */
+/** Minimum column count when fitting whole logs into view, so that the first few entries keep their size. */
 const LEAST_COLUMNS = 5;
-/** Between two entries, and between two rows. */
+/** Gap between adjacent log entries (x) and between rows (y). */
 export const GAP_PX = { x: 3, y: 4 };
 
-/** @param entries the length of the longest log, to fit it whole if possible; null: columns follow the rows' height */
+/**
+ * Computes the grid for drawing logs in a canvas of the given size.
+ *
+ * @param entries length of the longest log, to fit it whole if possible; null sizes columns from the row height
+ */
 export function layoutOf(
   width: number,
   height: number,
@@ -40,7 +44,7 @@ export function layoutOf(
   return { columns, columnPx, rowPx, scale };
 }
 
-/** The entry at a point of the canvas, whether a log reaches there or not. */
+/** Returns the node and log index at a canvas point, even past the end of the log. Null if outside all rows. */
 export function placeAt(
   layout: LogsLayout,
   logs: LogsView,

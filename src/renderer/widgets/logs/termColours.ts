@@ -1,16 +1,16 @@
 import type { Term } from '../../../shared/basics/ids';
 import { TERM_COLOURS } from '../ui/colours';
 
-/** A term's colour differs from those of so many known terms before it, and after it. */
+/** Number of known terms on each side of a term whose colours must differ from that term's colour. */
 const APART = 2;
 
-/** One colour for each term, in all logs alike and for as long as the window lasts; neighbours differ. */
+/** Assigns each term a stable colour, the same in all logs and different from those of neighbouring terms. */
 export class TermColours {
   readonly #colours = new Map<Term, number>();
-  /** Ascending. */
+  /** Terms that have been assigned a colour, in ascending order. */
   readonly #terms: Term[] = [];
 
-  /** Counted from 0. */
+  /** Returns the zero-based palette index for a term, assigning an index on first use. */
   of(term: Term): number {
     const known = this.#colours.get(term);
     if (known !== undefined) return known;

@@ -1,13 +1,14 @@
-/** More than a screen has of different entries. */
+/** Cache size limit, larger than the number of distinct entries that fit on a screen. */
 const MOST_TILES = 500;
 
-/** Small pictures that are painted once and then copied: dashes, hatching and text cost far more than a copy. */
+/** Cache of small pre-rendered canvases. Copying a tile is far cheaper than drawing dashes, hatching and text. */
 export class Tiles {
   readonly #tiles = new Map<string, HTMLCanvasElement>();
 
   /**
-   * Sizes and places are in CSS pixels.
-   * @param look all that the picture depends on but its size
+   * Copies a tile onto a canvas, calling `paint` first if the tile is not cached. Coordinates are CSS pixels.
+   *
+   * @param look cache key that covers everything the tile depends on except its size
    */
   copy(
     onto: CanvasRenderingContext2D,
@@ -29,7 +30,7 @@ export class Tiles {
       if (this.#tiles.size >= MOST_TILES) this.#tiles.clear();
       this.#tiles.set(key, tile);
     }
-    // On whole pixels of the screen, or it would be blurred.
+    // Snap to whole device pixels to avoid blurring.
     const snapped = (px: number): number => Math.round(px * ratio) / ratio;
     onto.drawImage(tile, snapped(x), snapped(y), tile.width / ratio, tile.height / ratio);
   }

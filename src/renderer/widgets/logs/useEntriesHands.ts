@@ -2,12 +2,12 @@ import type { ComputedRef, ShallowRef } from 'vue';
 import { useLogsStore } from '../../state/logs/logsStore';
 import { placeAt, type LogsLayout } from './logsLayout';
 
-/** A pointer that moves less than this clicks, px. */
+/** Pointer movement below this distance counts as a click rather than a drag, px. */
 const CLICK_PX = 4;
 
 type Element<E extends HTMLElement> = Readonly<ShallowRef<E | null>>;
 
-/** How pointer, wheel and keys go through the entries, and open them. */
+/** Returns the pointer, wheel and keyboard handlers that scroll, select and open log entries. */
 export function useEntriesHands(
   entries: Element<HTMLElement>,
   scroller: Element<HTMLElement>,
@@ -15,7 +15,7 @@ export function useEntriesHands(
 ) {
   const store = useLogsStore();
 
-  /** While a pointer is down: where it began, and the entry that was first in view then. */
+  /** Drag state: the pointer's starting x and the first visible log index at that time. Null unless pressed. */
   let held: { readonly x: number; readonly first: number; moved: boolean } | null = null;
 
   function grasp(event: PointerEvent): void {
@@ -44,14 +44,14 @@ export function useEntriesHands(
     held = null;
   }
 
-  /** Parts of an entry that the wheel has turned and that were not scrolled yet. */
+  /** Wheel movement not yet applied to the scroll position, as a fraction of an entry. */
   let turned = 0;
 
   function turn(event: WheelEvent): void {
     const element = scroller.value;
     const sideways = event.deltaX !== 0 || event.shiftKey;
     const overflows = element !== null && element.scrollHeight > element.clientHeight + 1;
-    // Where there are more logs than fit, the wheel scrolls through those.
+    // If the rows overflow vertically, leave vertical wheel events to native scrolling.
     if (overflows && !sideways) return;
     event.preventDefault();
     turned += (event.deltaX || event.deltaY) / layout.value.columnPx;
@@ -66,7 +66,7 @@ export function useEntriesHands(
     event.stopPropagation();
   }
 
-  /** Whether the key means something here. */
+  /** Handles a key press in the log view, and returns whether the key was handled. */
   function pressed(key: string): boolean {
     const page = Math.max(1, layout.value.columns - 1);
     const steps: Readonly<Record<string, readonly [entries: number, logs: number]>> = {
@@ -92,7 +92,7 @@ export function useEntriesHands(
     return true;
   }
 
-  /** Scrolls to the selected log, where there are more than fit. */
+  /** Scrolls vertically so that the selected node's row is visible. */
   function reveal(): void {
     const row = store.logs?.nodes.findIndex(({ id }) => id === store.selected?.node) ?? -1;
     const element = scroller.value;

@@ -1,7 +1,7 @@
 import { nextTick, watch, type ShallowRef } from 'vue';
 import { useLogsStore, type FocusedField } from '../../state/logs/logsStore';
 
-/** Gives a field the focus when an action asks for it, be it before the field is there. */
+/** Focuses an input when an action requests it by name, even if the request was made before the input mounted. */
 export function useFocus(name: FocusedField, field: Readonly<ShallowRef<HTMLInputElement | null>>): void {
   const logs = useLogsStore();
   watch(

@@ -5,7 +5,7 @@ import { same } from '../../basics/same';
 import { useLogsStore } from '../../state/logs/logsStore';
 import { rangeFor } from '../../state/logs/logWindow';
 
-/** Has the lab send the entries that are in view, for as long as the component is there. */
+/** Subscribes to the visible range of log entries from the lab server while the component is mounted. */
 export function useLogWatch(): void {
   const lab = useLabStore();
   const logs = useLogsStore();
@@ -13,7 +13,7 @@ export function useLogWatch(): void {
   let asking = false;
   let wanted: LogRange | null = null;
 
-  /** One question at a time: while somebody scrolls, only the last range counts. */
+  /** Sends the wanted log range with at most one request in flight, skipping intermediate ranges during scrolling. */
   async function ask(): Promise<void> {
     if (asking) return;
     asking = true;
@@ -30,7 +30,7 @@ export function useLogWatch(): void {
         ? rangeFor(logs.watchedFrom, logs.columns, lab.running?.nodes.length ?? 0)
         : null,
     (range) => {
-      // A lab that was gone has forgotten what it was asked for.
+      // The server forgets the subscription on disconnect, so the range must be requested again.
       if (range === null) asked = null;
       wanted = range;
       lab.keepLogs(range !== null);

@@ -9,7 +9,7 @@ import ManualPage from './ManualPage.vue';
 import { GROUPS, PAGES } from './pages';
 import { search } from './search';
 
-/** The manual over the current screen, which stays as it is. */
+/** Dialog that shows the user manual over the current screen. */
 const props = defineProps<{ start: string }>();
 const emit = defineEmits<{ close: [] }>();
 const reader = useTemplateRef<HTMLElement>('reader');
@@ -39,7 +39,7 @@ function back(): void {
   if (visit !== undefined) void show(visit);
 }
 
-/** @param to without a scroll position, its anchor decides */
+/** Shows a manual page or search. If `to.scrollTop` is null, scrolls to the anchor in `to.place`. */
 async function show(to: Omit<Visit, 'scrollTop'> & { readonly scrollTop: number | null }): Promise<void> {
   place.value = to.place;
   query.value = to.query;

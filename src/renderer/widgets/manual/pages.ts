@@ -2,12 +2,12 @@ import GithubSlugger from 'github-slugger';
 import { lexer, type MarkedToken, type Token } from 'marked';
 import contents from '../../../../docs/contents.json';
 
-/** The manual: the README and the pages in docs/, bundled with the window. */
+/** A section of a manual page. The manual consists of the README and docs/*.md, bundled with the UI. */
 
 export interface Section {
   readonly anchor: string;
   readonly title: string;
-  /** The heading first. */
+  /** Markdown tokens of the section, starting with its heading. */
   readonly tokens: readonly MarkedToken[];
 }
 
@@ -46,7 +46,7 @@ export const GROUPS: readonly { readonly group: string; readonly pages: readonly
   }),
 );
 
-/** Without extensions, the lexer makes no other tokens. */
+/** Narrows tokens to marked's built-in types, which is safe because the lexer runs without extensions. */
 export function standard(tokens: readonly Token[] = []): readonly MarkedToken[] {
   return tokens as MarkedToken[];
 }
@@ -79,7 +79,7 @@ export function plainText(tokens: readonly Token[]): string {
     .join('');
 }
 
-/** The place, `page` or `page#anchor`, that a relative link on a page leads to; null where that is not in the manual. */
+/** Resolves a relative link on page `from` to `page` or `page#anchor`, or null if the target is not in the manual. */
 export function placeOf(href: string, from: string): string | null {
   const { pathname, hash } = new URL(href, `file:///${from === HOME ? '' : 'docs/'}${from}.md`);
   const name = pathname === `/${HOME}.md` ? HOME : /^\/docs\/([^/]+)\.md$/.exec(pathname)?.[1];

@@ -3,8 +3,9 @@ import { h, type VNode, type VNodeChild } from 'vue';
 import { pictureOf, placeOf, standard, type Page } from './pages';
 
 /**
- * A page as elements. No HTML is parsed, so text stays text.
- * @param go follows a link to another place in the manual
+ * Renders a manual page as Vue nodes. Raw HTML is shown as text, never parsed.
+ *
+ * @param go called with the target when the user follows a link within the manual
  */
 export function renderPage(page: Page, go: (place: string) => void): VNode[] {
   const all = (tokens: readonly Token[] | undefined): VNodeChild[] => standard(tokens).map(one);
@@ -38,7 +39,7 @@ export function renderPage(page: Page, go: (place: string) => void): VNode[] {
   function one(token: MarkedToken): VNodeChild {
     switch (token.type) {
       case 'heading':
-        // The dialog's own title is the h2.
+        // Shift headings down two levels, because the dialog's title is the h2.
         return h(`h${Math.min(6, token.depth + 2)}`, all(token.tokens));
       case 'paragraph':
         return h('p', all(token.tokens));

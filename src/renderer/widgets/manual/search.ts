@@ -1,7 +1,7 @@
 import { GROUPS, plainText } from './pages';
 
 export interface Hit {
-  /** `page#anchor`. */
+  /** Location of the matching section, as `page#anchor`. */
   readonly place: string;
   readonly title: string;
   readonly excerpt: string;
@@ -18,7 +18,7 @@ const SECTIONS = GROUPS.flatMap(({ pages }) => pages).flatMap((page) =>
   })),
 );
 
-/** The sections that contain every word. Matches in the title come first, then those of the whole phrase. */
+/** Returns the manual sections that contain every query word. Title matches rank first, then whole-phrase matches. */
 export function search(query: string): readonly Hit[] {
   const words = query.toLowerCase().split(/\s+/).filter(Boolean);
   const phrase = words.join(' ');

@@ -4,10 +4,10 @@ import type { Experiment } from '../../../shared/experiment/experiment';
 import { useApplying } from '../../state/tuning/useApplying';
 import UiButton from '../ui/UiButton.vue';
 
-/** Gives the live cluster the settings of a run or a cell. */
+/** Button that applies the settings of a run or sweep cell to the live cluster. */
 const props = defineProps<{
   experiment: Experiment;
-  /** "this run". */
+  /** Phrase that names the origin of the settings in messages, e.g. "this run". */
   source: string;
 }>();
 const emit = defineEmits<{ applied: [] }>();

@@ -8,7 +8,7 @@ import { plural } from '../../basics/format';
 import type { Measurement } from '../../state/measurement/measurement';
 import BlockList from '../blocks/BlockList.vue';
 
-/** The metrics of a kind without elections, as its trials come in. */
+/** Card with the metrics of a run whose trial type has no elections, updated as trials finish. */
 const props = defineProps<{ run: Measurement }>();
 
 const title = computed(() => KIND_WORDS[props.run.experiment.kind].title);

@@ -31,13 +31,13 @@ import {
 import { participationOf } from './participation';
 import FlushSwitch from './FlushSwitch.vue';
 
-/** Measure: the button, its options, and its progress while it runs. */
+/** The Measure button with its options popover, replaced by a progress bar during a measurement. */
 const measurement = useMeasurementStore();
 const tuning = useTuningStore();
 const lab = useLabStore();
 const actions = useActions();
 const open = ref(false);
-/** What lasts must be over before a trial is capped. */
+/** Maximum outage duration: the outage must end before the trial reaches its time cap. */
 const MAX_OUTAGE_MS = DEFAULT_TRIAL_CAP_MS - 1;
 const UNTIL = [
   { value: 'quick', name: QUICK_IN_WORDS },
@@ -49,7 +49,7 @@ const UNTIL = [
 const kinds = EXPERIMENT_KINDS.map((value) => ({ value, name: KIND_WORDS[value].title }));
 const kind = computed(() => KIND_WORDS[measurement.options.kind]);
 const traits = computed(() => KIND_TRAITS[measurement.options.kind]);
-/** The answer card has the primary button, but only kinds with elections have that card. */
+/** Style of the Measure button. Plain for trial types with elections, where the result card has the primary button. */
 const look = computed(() => (traits.value.elects ? 'plain' : 'primary'));
 
 const share = computed(() => {
@@ -99,7 +99,7 @@ const participation = computed(() =>
         votersOf(lab.running),
       ),
 );
-/** Conditions of single nodes and links, which a measurement keeps. */
+/** Descriptions of the per-node and per-link conditions that stay in effect during a measurement. */
 const inForce = computed(() => nonDefaultConditions(tuning.setup.own, tuning.settings.nodes));
 
 function start(): void {
@@ -244,7 +244,7 @@ function start(): void {
   text-align: right;
 }
 
-/* A bar that is always in transition would keep the compositor busy. */
+/* Disable the transition in fast mode: constant updates would keep the compositor busy. */
 .progress.fast {
   --calm: 0s;
 }

@@ -20,17 +20,17 @@ import { slowestTrials, useTimelineStore } from '../../state/timeline/timelineSt
 import { useSweepStore } from '../../state/experiments/sweepStore';
 import { useRunsStore } from '../../state/runs/runsStore';
 
-/** A saved run: its labels, settings and results. */
+/** Detail view of a saved run: its labels, settings and results. */
 const props = defineProps<{
   info: RunInfo;
   run: Measurement;
-  /** A cell of a sweep: it is not in the library, which could label and compare it. */
+  /** Set if the run is a sweep cell. Cells are not in the run library, so they cannot be labelled or compared. */
   cell?: { readonly sweepId: string; readonly cell: number };
 }>();
 
 const sweeps = useSweepStore();
 const runs = useRunsStore();
-/** The present labels: the list has every change. */
+/** The run's current labels, taken from the run list because `info` does not reflect later edits. */
 const labels = computed(() => runs.all?.find(({ runId }) => runId === props.info.runId) ?? props.info);
 const measurement = useMeasurementStore();
 const agreement = computed(() => measurement.agreementOf(props.run.runId));

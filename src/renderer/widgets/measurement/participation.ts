@@ -3,13 +3,17 @@ import { nodeLetter, serverIds, type NodeId } from '../../../shared/basics/ids';
 import type { OwnConditions } from '../../../shared/experiment/ownConditions';
 import { participants } from '../../../shared/experiment/participants';
 
-/** How many take part in a measurement, in short and in full. */
+/** Short and full descriptions of how many nodes take part in a measurement. */
 export interface Participation {
   readonly inShort: string;
   readonly inFull: string;
 }
 
-/** Null where all nodes take part. @param liveIds of the voters, where removals have left gaps */
+/**
+ * Describes which nodes are left out of a measurement, or returns null if all take part.
+ *
+ * @param liveIds ids of the live voters, which may have gaps after nodes were removed
+ */
 export function participationOf(
   kind: ExperimentKind,
   own: OwnConditions,

@@ -32,7 +32,7 @@ import TimeBar from './TimeBar.vue';
 import { useLinkDrag } from './useLinkDrag';
 import { useRingMenu } from './useRingMenu';
 
-/** The cluster as a ring: who leads, whose time runs out, what is said, and what is broken. */
+/** Draws the cluster as a ring, showing roles, election timers, messages in flight and faults. */
 const props = defineProps<{ cluster: ClusterSnapshot }>();
 
 const lab = useLabStore();
@@ -40,19 +40,19 @@ const view = useViewStore();
 const measurement = useMeasurementStore();
 const moment = useMomentStore();
 const actions = useActions();
-/** In a paused view, too, menus and drags act on the cluster as it is now. */
+/** The cluster's current state. Menus and drags act on this state even while the view is paused. */
 const running = computed(() => lab.running ?? props.cluster);
 const stage = useTemplateRef<HTMLDivElement>('stage');
 const size = useSize(stage);
 
-/** As one string, which frames do not change while nodes neither come nor go. */
+/** Node ids joined into a string, so that dependants recompute only when membership changes, not on every frame. */
 const ids = computed(() => props.cluster.nodes.map((node) => node.id).join());
 const crowded = computed(() => isCrowded(props.cluster.nodes.length));
 const wholeRing = computed(() =>
   ringLayout(ids.value.split(',').map(Number), size.value.width, size.value.height),
 );
 const place = computed(() => inspectorPlace(wholeRing.value.places, view.selectedNode));
-/** As a number, which frames do not change either: the ring is laid out anew only where there is cause. */
+/** Number of extra inspector rows, or null if no node is selected. A primitive, to avoid a relayout on every frame. */
 const inspectorRows = computed(() => {
   const node = props.cluster.nodes.find(({ id }) => id === view.selectedNode);
   return node === undefined ? null : ownRows(node);
@@ -84,7 +84,7 @@ const { drag, press, move, release, cancel, swallowClick } = useLinkDrag({
   },
 });
 const inspectorInMiddle = computed(() => crowded.value && view.selectedNode !== null);
-/** One in this many messages is drawn. The lab samples them, and so does this window when there are many. */
+/** One in this many messages is drawn. The server samples messages, and the UI samples again under heavy traffic. */
 const drawnEvery = computed(() => {
   // A past moment shows every recorded message; the time bar says if some were not recorded.
   if (moment.step !== null) return 1;
@@ -231,7 +231,9 @@ header {
   touch-action: none;
 }
 
-/* Transitions would repaint the ring at the display's rate, with the trials' processors. */
+/*
+ * Disable transitions while showing a measured cluster: repainting at the display rate would take CPU from the trials.
+ */
 .followed {
   --calm: 0s;
   --quick: 0s;

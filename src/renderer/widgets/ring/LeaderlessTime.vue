@@ -4,7 +4,7 @@ import { drawLoop } from '../../basics/drawLoop';
 import { useLabStore } from '../../state/cluster/labStore';
 import { tallyOf } from './nodeLook';
 
-/** How long there has been no leader, counting up in the middle of the ring. */
+/** Counter in the middle of the ring that shows how long the cluster has been without a leader. */
 const lab = useLabStore();
 const time = useTemplateRef<HTMLElement>('time');
 const slowdown = computed(() => lab.cluster?.slowdown ?? 1);
@@ -28,7 +28,7 @@ onBeforeUnmount(() => {
 
 <template>
   <div class="leaderless" :class="{ clear: slowdown > 1 || lab.viewPaused }">
-    <!-- In a scenario the time would include that spent reading. -->
+    <!-- Scenarios omit the elapsed time, which would include the time the user spends reading. -->
     <template v-if="lab.scenario !== null">
       <span>no leader</span>
       <span v-if="tally" class="tally">votes: {{ tally }}</span>
@@ -56,7 +56,7 @@ onBeforeUnmount(() => {
   pointer-events: none;
 }
 
-/* Where single messages are followed, those behind it are to be seen, too. */
+/* In slow motion or a paused view, make the box translucent so that messages behind it stay visible. */
 .clear {
   background: color-mix(in srgb, var(--warn-soft) 45%, transparent);
 }

@@ -16,7 +16,7 @@ import {
 } from './linkOwn';
 import OwnConditionsDialog from './OwnConditionsDialog.vue';
 
-/** Own conditions of one link, in place of the cluster's: as they are, and as they shall be. */
+/** Dialog that overrides the cluster-wide loss, latency and duplication for one link. */
 const props = defineProps<{ link: { readonly from: NodeId; readonly to: NodeId } | null }>();
 const emit = defineEmits<{ close: [] }>();
 
@@ -58,7 +58,7 @@ function show(wanted: Direction): void {
   Object.assign(values, shown);
 }
 
-/** What was typed is kept: it is meant for the direction that is chosen now. */
+/** Switches the link direction being edited. Keeps any edited values; otherwise loads that direction's values. */
 function turn(wanted: Direction): void {
   if (shown === null || sameValues(values, shown)) show(wanted);
   else direction.value = wanted;

@@ -11,7 +11,7 @@ import type { InspectorPlace } from './inspectorPlace';
 import { hasLostElection, learnt, nodeState, percent, stateName, votesOf } from './nodeLook';
 import UiButton from '../ui/UiButton.vue';
 
-/** Everything that is known of the selected node. */
+/** Panel with the details of the selected node. */
 const props = defineProps<{
   cluster: ClusterSnapshot;
   node: NodeId;
@@ -42,7 +42,7 @@ const rows = computed<readonly (readonly [string, string])[]>(() => {
             'votes',
             `${votes.granted.map(nodeLetter).join(' ')} (${votes.granted.length} of ${votes.needed})`,
           ],
-    // Members of other systems tell neither their logs nor their memory.
+    // Members of other systems report neither their log indexes nor their memory use.
     ...(isOwn
       ? ([
           [

@@ -6,7 +6,7 @@ import NumberField from '../ui/NumberField.vue';
 import { numberLimits } from '../ui/settingField';
 import OwnConditionsDialog from './OwnConditionsDialog.vue';
 
-/** One node's own timeout range: a shorter one makes it the likely next leader. */
+/** Dialog that overrides one node's election timeout range. A shorter range makes it the likely next leader. */
 const props = defineProps<{ node: NodeId | null }>();
 const emit = defineEmits<{ close: [] }>();
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import UiDialog from '../ui/UiDialog.vue';
 
-/** Fields for conditions of its own, of a node or a link, or back to those of the cluster. */
+/** Dialog frame for overriding the cluster's settings on one node or link, with a button to remove the override. */
 defineProps<{ open: boolean; title: string; about: string }>();
 const emit = defineEmits<{ close: []; own: []; usual: [] }>();
 </script>

@@ -19,7 +19,7 @@ import {
   type Sides,
 } from './partition';
 
-/** Parts the cluster: nodes are dragged, or sent with the arrow keys, to one of three sides. */
+/** Dialog that partitions the cluster. Nodes are moved among three sides by dragging or with the arrow keys. */
 const lab = useLabStore();
 const view = useViewStore();
 

@@ -2,7 +2,7 @@
 import { computed, type Component } from 'vue';
 import { isLarge } from './layout';
 
-/** A small sign on the upper edge of a node's disc, in the colour of its class. */
+/** Small icon on the upper edge of a node's disc. The parent sets its colour with a CSS class. */
 const props = defineProps<{ icon: Component; radius: number; left?: boolean }>();
 
 const SIZES = { large: { circle: 10, icon: 13 }, small: { circle: 7, icon: 9 } };

@@ -10,12 +10,12 @@ import { drawRing } from './drawRing';
 import { isCrowded } from './inspectorPlace';
 import type { RingLayout } from './layout';
 
-/** All of the ring that moves with time: deadlines that drain and messages on their way. */
+/** Canvas for the animated parts of the cluster ring: election timer arcs and messages in flight. */
 const props = defineProps<{ layout: RingLayout }>();
 
-/** With reduced motion the arcs are drawn this often, and messages are not, ms. */
+/** Redraw interval with reduced motion, ms. Only the timer arcs are animated, not the messages. */
 const CALM_INTERVAL_MS = 250;
-/** Of many nodes a frame costs more, and their processes want the processors: every second one is drawn, ms. */
+/** Redraw interval for large clusters, ms. Skips every other frame: frames cost more, and the nodes need the CPU. */
 const CROWDED_INTERVAL_MS = 30;
 
 const lab = useLabStore();
@@ -26,7 +26,7 @@ const canvas = useTemplateRef<HTMLCanvasElement>('canvas');
 function draw(localMs: number): void {
   const element = canvas.value;
   const context = element?.getContext('2d') ?? null;
-  // A followed cluster's snapshot is about a frame old. At the present time, its timers would all look expired.
+  // A measured cluster's snapshot is about one update old. Draw at that time, or its timers would all look expired.
   const nowMs = lab.buffers.clock.at(localMs - (lab.following ? FAST_FRAME_MS : 0));
   const cluster = lab.view.latest;
   if (element === null || context === null || nowMs === null || cluster === null) return;
@@ -36,7 +36,7 @@ function draw(localMs: number): void {
     element.width = width;
     element.height = height;
   }
-  // In a paused view they stand still.
+  // In a paused view, messages do not move, so they are drawn even with reduced motion.
   const still = lab.viewPaused && !moment.playing;
   const messages = prefersReducedMotion() && !still ? [] : lab.buffers.messages.at(nowMs);
   drawRing(context, props.layout, cluster, messages, nowMs, colours.value);

@@ -5,11 +5,11 @@ import { nodeLetter } from '../../../shared/basics/ids';
 import { dragAction } from './ringMenu';
 import type { LinkDrag } from './useLinkDrag';
 
-/** One line below the ring: what letting go would do while a link is dragged. */
+/** Hint shown while dragging from one node to another, describing what the drop will do to their link. */
 const props = defineProps<{
   cluster: ClusterSnapshot;
   drag: LinkDrag | null;
-  /** Why nothing may be cut now, or null. */
+  /** Reason why links cannot be cut now, or null if they can. */
   blocked: string | null;
 }>();
 

@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import type { LinkLine } from './linkLines';
 
-/** What is wrong with a link, in words on its middle, above the messages. */
+/** Labels that describe link faults, drawn at the midpoint of each link, above the messages. */
 const props = defineProps<{ lines: readonly LinkLine[] }>();
 
 const LETTER_PX = 6.2;

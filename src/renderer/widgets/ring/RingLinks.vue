@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../shared/basics/ids';
 import type { LinkLine } from './linkLines';
 
-/** Links as lines between the nodes' edges: thin while whole, broken where cut, dashed where they have conditions. */
+/** Draws the links between nodes: solid if healthy, dotted if cut, dashed if their conditions are overridden. */
 defineProps<{ lines: readonly LinkLine[]; leader: NodeId | null; crowded: boolean }>();
 const emit = defineEmits<{ open: [a: NodeId, b: NodeId, event: MouseEvent] }>();
 
@@ -28,7 +28,7 @@ const middle = (from: number, to: number): number => (from + to) / 2;
         @contextmenu.prevent="emit('open', line.a, line.b, $event)"
       />
       <template v-if="line.state === 'cutAtoB' || line.state === 'cutBtoA'">
-        <!-- The sender's half of a one-way cut is broken; the way that still works is whole. -->
+        <!-- For a one-way cut, the half at the blocked sender is dotted and the other half is solid. -->
         <line
           class="drawn broken"
           :x1="line.state === 'cutAtoB' ? line.x1 : line.x2"
@@ -67,7 +67,7 @@ const middle = (from: number, to: number): number => (from + to) / 2;
   transition: stroke var(--quick);
 }
 
-/* Hundreds of lines do not fade: a new theme takes 0.65 instead of 0.8 s to be there (25 nodes, without a GPU). */
+/* No transition for hundreds of lines: a theme switch takes 0.65 s instead of 0.8 s (25 nodes, without a GPU). */
 .crowded .drawn {
   stroke-opacity: 0.4;
   transition: none;

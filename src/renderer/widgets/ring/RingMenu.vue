@@ -16,7 +16,7 @@ import { nodeLetter } from '../../../shared/basics/ids';
 import MenuItem from '../ui/MenuItem.vue';
 import { linkMenu, nodeLinksMenu, nodeMenu, type MenuChoice, type MenuSubject } from './ringMenu';
 
-/** The menu of a node or a link, where it was opened (`x`, `y`: window pixels). */
+/** Context menu of a node or link, positioned at the subject's `x` and `y` (viewport pixels). */
 const props = defineProps<{
   subject: MenuSubject | null;
   cluster: ClusterSnapshot;

@@ -11,7 +11,7 @@ import type { MenuChoice, MenuSubject } from './ringMenu';
 import SlowDiskDialog from './SlowDiskDialog.vue';
 import WipeDiskDialog from './WipeDiskDialog.vue';
 
-/** The menu of what was clicked in the ring, and the dialogs that its choices open. */
+/** Hosts the context menu of the clicked node or link, and the dialogs that its items open. */
 defineProps<{ cluster: ClusterSnapshot; subject: MenuSubject | null; blocked: string | null }>();
 const emit = defineEmits<{ close: [] }>();
 
@@ -22,10 +22,10 @@ const diskOf = shallowRef<NodeId | null>(null);
 const wiped = shallowRef<NodeId | null>(null);
 const conditionsOf = shallowRef<{ readonly from: NodeId; readonly to: NodeId } | null>(null);
 
-/** Its disk stays, so it can come back. */
+/** Removes a node from the cluster and offers Undo. The node's disk is kept, so it can be added again. */
 async function remove(node: NodeId): Promise<void> {
   if (!(await lab.act({ type: 'remove', node }))) return;
-  // Without a majority the removal is still pending.
+  // Without a majority the removal stays pending, so wait until the node has left before reporting it.
   const isGone = (): boolean => lab.running?.nodes.every(({ id }) => id !== node) ?? false;
   if (!isGone()) await new Promise((resolve) => watch(isGone, resolve, { once: true }));
   toasts.undoable(`${nodeLetter(node)} was removed from the cluster.`, () => {

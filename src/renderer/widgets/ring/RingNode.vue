@@ -9,7 +9,7 @@ import RingBadge from './RingBadge.vue';
 import RingNodeWords from './RingNodeWords.vue';
 import RingVotes from './RingVotes.vue';
 
-/** One node of the ring. Everything is a plain value, so that only what changed is drawn again. */
+/** One node of the cluster ring. All props are primitives, so that only changed nodes re-render. */
 const props = defineProps<{
   id: NodeId;
   x: number;
@@ -21,22 +21,22 @@ const props = defineProps<{
   state: NodeState;
   lostElection: boolean;
   isolated: boolean;
-  /** Its writes are slower than the others'. */
+  /** Whether the node has a slow-disk fault. */
   slowDisk: boolean;
   selected: boolean;
   target: boolean;
   term: number;
   commitIndex: number;
-  /** Where it is; empty where all nodes are in one site. */
+  /** Name of the node's site, or '' if the cluster has no sites configured. */
   site: string;
-  /** Ids of the voters so far, joined by commas; null for who is no candidate. */
+  /** Comma-separated ids of the nodes that have granted their vote, or null if this node is not a candidate. */
   votes: string | null;
   votesNeeded: number;
   clusterSize: number;
   description: string;
 }>();
 
-/** Without room beside it, a node large enough has its term inside. */
+/** Whether to draw the term inside the disc, because the disc is large and there is no room for labels beside it. */
 const inside = computed(() => !props.words && props.radius >= 34 && props.state !== 'starting');
 const large = computed(() => isLarge(props.radius));
 const roleSize = computed(() => Math.min(12.5, Math.max(10.5, props.radius * 0.23)));

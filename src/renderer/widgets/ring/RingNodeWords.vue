@@ -6,11 +6,11 @@ import { useLabStore } from '../../state/cluster/labStore';
 import { TOP_WORDS_UP_PX, WORDS_GAP_PX } from './layout';
 import { stateName, type NodeState } from './nodeLook';
 
-/** What is known of a node, beside it on the outer side of the ring. */
+/** Text labels beside a node, on the outer side of the ring: status or site, term and commit index. */
 const props = defineProps<{
   side: 'left' | 'right';
   top: boolean;
-  /** Of the node's disc. */
+  /** Radius of the node's disc, px. */
   radius: number;
   state: NodeState;
   candidate: boolean;
@@ -18,7 +18,7 @@ const props = defineProps<{
   isolated: boolean;
   term: number;
   commitIndex: number;
-  /** Where it is; empty where all nodes are in one site. */
+  /** Name of the node's site, or '' if the cluster has no sites configured. */
   site: string;
 }>();
 
@@ -41,11 +41,11 @@ const gone = computed(() => props.state === 'crashed' || props.state === 'starti
       <tspan v-else-if="state === 'crashed'" class="strong bad">{{
         lab.following ? 'dropped' : 'SIGKILL'
       }}</tspan>
-      <!-- There is room for one of them; the inspector has both. -->
+      <!-- There is room for either the status or the site; the node inspector shows both. -->
       <tspan v-else>{{ inRoom(site, MOST_SITE_CHARACTERS) }}</tspan>
     </text>
     <text y="3">term <tspan class="strong">{{ term }}</tspan></text>
-    <!-- Members of other systems do not tell it. -->
+    <!-- Hide a commit index of 0: members of other systems do not report theirs. -->
     <text v-if="commitIndex > 0" y="18">commit <tspan class="strong">{{ count(commitIndex) }}</tspan></text>
   </g>
 </template>

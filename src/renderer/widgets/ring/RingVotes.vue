@@ -3,12 +3,12 @@ import { computed } from 'vue';
 import type { NodeId } from '../../../shared/basics/ids';
 import { colourToken } from '../ui/colours';
 
-/** A candidate's votes beneath its letter: one dot a server, or how many of how many where there are too many dots. */
+/** Shows a candidate's votes as one dot per voter, or as "granted/needed" if there would be too many dots. */
 const props = defineProps<{
   voters: readonly NodeId[];
   needed: number;
   clusterSize: number;
-  /** Of the node's disc. */
+  /** Radius of the node's disc, px. */
   radius: number;
   fontSize: number;
 }>();

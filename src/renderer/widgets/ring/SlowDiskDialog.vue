@@ -6,11 +6,11 @@ import { useLabStore } from '../../state/cluster/labStore';
 import DistributionField from '../ui/DistributionField.vue';
 import OwnConditionsDialog from './OwnConditionsDialog.vue';
 
-/** What one node's durable writes take at least: votes, candidacies and entries wait for them. */
+/** Dialog that sets a minimum durable write time for one node, which delays its votes, campaigns and appends. */
 const props = defineProps<{ node: NodeId | null }>();
 const emit = defineEmits<{ close: [] }>();
 
-/** Slow enough that a candidate with such a disk rarely wins against others. */
+/** Default write delay, slow enough that a candidate with such a disk rarely wins against other candidates. */
 const SUGGESTED: Distribution = { kind: 'fixed', ms: 20 };
 
 const lab = useLabStore();

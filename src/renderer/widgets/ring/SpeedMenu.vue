@@ -8,7 +8,7 @@ import ActionItem from '../ui/ActionItem.vue';
 import MenuChoices from '../ui/MenuChoices.vue';
 import UiMenu from '../ui/UiMenu.vue';
 
-/** The cluster's speed, and the other aids to following its messages. */
+/** Menu for slow motion, election replay and the message legend. */
 const lab = useLabStore();
 const actions = useActions();
 
@@ -18,7 +18,7 @@ const speeds = computed(() =>
     .map(nameOf)
     .map((name) => ({ value: name, name, blocked: actions.slowMotion.blocked() })),
 );
-/** Long timeouts can limit the slowdown, which is then shown as the next option above. */
+/** Selected speed option. If long timeouts limit the slowdown factor, it is rounded up to the next option. */
 const speed = computed({
   get: () => {
     const slowdown = lab.running?.slowdown ?? 1;

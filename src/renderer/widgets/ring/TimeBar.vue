@@ -7,7 +7,7 @@ import { useLabStore } from '../../state/cluster/labStore';
 import { useMomentStore } from '../../state/cluster/momentStore';
 import ActionButton from '../ui/ActionButton.vue';
 
-/** Pauses the view, and selects the moment of the last minute that a paused view shows. */
+/** Controls that pause the view and step through the last minute of cluster history. */
 const lab = useLabStore();
 const moment = useMomentStore();
 const actions = useActions();
@@ -25,7 +25,7 @@ function slide(event: Event): void {
     moment.goTo(moment.walk.toMs + Number(event.target.value));
 }
 
-/** The slider's arrows go from message to message. */
+/** Makes the slider's arrow keys step to the previous or next message. */
 function step(event: KeyboardEvent): void {
   const by = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1 } as const;
   const wanted = Object.entries(by).find(([key]) => key === event.key)?.[1];

@@ -4,7 +4,7 @@ import { nodeLetter, type NodeId } from '../../../shared/basics/ids';
 import { useLabStore } from '../../state/cluster/labStore';
 import UiDialog from '../ui/UiDialog.vue';
 
-/** Asks once more: what a wiped disk held does not come back. */
+/** Confirmation dialog for wiping a node's disk, which cannot be undone. */
 const props = defineProps<{ node: NodeId | null }>();
 const emit = defineEmits<{ close: [] }>();
 

@@ -7,7 +7,7 @@ import type { DrawnMessage } from '../../state/cluster/messagesInFlight';
 import { learnt, nodeState } from './nodeLook';
 import { ARC_GAP_PX, type Place, type RingLayout } from './layout';
 
-/** Each type of message has a shape; the colour is the sender's. */
+/** Shape that identifies a message's type in the cluster ring. The colour identifies the sender. */
 export type MessageShape =
   | 'dot'
   | 'square'
@@ -44,8 +44,10 @@ export function shapeOf(kind: MessageKind): MessageShape {
 }
 
 /**
- * How much of a node's election timeout is left, 0 to 1; null when no timeout runs (leaders, dead processes).
- * @param timersHeld only a timer that a scenario's step lets expire runs
+ * Returns the remaining fraction of a node's election timeout, 0 to 1, or null if no timer is running (leaders, dead
+ * processes).
+ *
+ * @param timersHeld whether a scenario has suspended the timers, except any that its current step lets expire
  */
 export function timeoutLeft(node: NodeSnapshot, nowMs: number, timersHeld = false): number | null {
   const { electionFromMs: from, electionDeadlineMs: deadline } = node;
@@ -56,7 +58,7 @@ export function timeoutLeft(node: NodeSnapshot, nowMs: number, timersHeld = fals
   return Math.min(1, Math.max(0, (deadline - nowMs) / (deadline - from)));
 }
 
-/** Draws what moves: deadlines that drain and messages on their way. Called once a frame, outside of Vue. */
+/** Draws the election timer arcs and the messages in flight. Called once per frame, outside Vue's rendering. */
 export function drawRing(
   context: CanvasRenderingContext2D,
   layout: RingLayout,
@@ -128,7 +130,7 @@ function drawMessage(
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   const edge = (radius + ARC_GAP_PX + 4) / length;
   const part = edge + (1 - 2 * edge) * message.progress;
-  // Each direction keeps to its right, so that a message and its reply do not hide each other.
+  // Offset each message to the right of its path, so that a message and its reply do not overlap.
   const aside = 4 / length;
   const x = from.x + (to.x - from.x) * part - (to.y - from.y) * aside;
   const y = from.y + (to.y - from.y) * part + (to.x - from.x) * aside;
@@ -144,7 +146,7 @@ function drawMessage(
   context.stroke();
 }
 
-/** The message that is looked at is drawn this much larger. */
+/** Scale factor for drawing the selected message. */
 const CHOSEN = 1.35;
 
 function path(context: CanvasRenderingContext2D, shape: MessageShape, x: number, y: number, r: number): void {

@@ -4,54 +4,54 @@ export interface Place {
   readonly id: NodeId;
   readonly x: number;
   readonly y: number;
-  /** Where the node's words stand: beside it, on the outer side of the ring. */
+  /** Side of the node on which its labels are drawn, facing away from the ring's centre. */
   readonly side: 'left' | 'right';
-  /** It stands at the top, its links all below it. */
+  /** Whether the node is at the top of the ring, with all its links below it. */
   readonly top: boolean;
 }
 
 export interface RingLayout {
   readonly width: number;
   readonly height: number;
-  /** The middle of the ring, which may stand beside something. */
+  /** X coordinate of the ring's centre, which shifts when the ring makes room for the node inspector. */
   readonly middleX: number;
   readonly places: readonly Place[];
-  /** Radius of a node's disc, px; its deadline arc runs `ARC_GAP_PX` outside. */
+  /** Radius of a node's disc, px. The election timer arc is drawn `ARC_GAP_PX` outside the disc. */
   readonly radius: number;
-  /** Words beside each node; without room there are none (the inspector has them). */
+  /** Whether there is room for text labels beside the nodes. If not, the details appear in the node inspector. */
   readonly words: boolean;
 }
 
-/** Between a node's disc and the middle of its arc, px. */
+/** Distance from a node's disc to the centre line of its election timer arc, px. */
 export const ARC_GAP_PX = 6;
-/** From the disc's edge to the words, and the words' own size, px. */
+/** Distance from the edge of a node's disc to its labels, px. */
 export const WORDS_GAP_PX = 18;
 const WORDS_WIDTH_PX = 88;
 const WORDS_ABOVE_PX = 22;
 const WORDS_BELOW_PX = 22;
-/** Beside the top node the words stand this much higher, clear of its links. */
+/** Upward shift of the top node's labels, which keeps them clear of its links. */
 export const TOP_WORDS_UP_PX = 16;
 
-/** Of a disc: a share of the box's height, within these, px. */
+/** Preferred radius of a node's disc, as a fraction of the container's height. */
 const RADIUS_OF_HEIGHT = 0.11;
 const LARGEST_RADIUS = 60;
 const LARGEST_IN_A_LOW_BOX = 46;
-/** Below this a node's words are worth less than a larger disc. */
+/** Smallest disc radius at which node labels are kept, px. Below that, labels are dropped in favour of larger discs. */
 const SMALLEST_RADIUS_WITH_WORDS = 32;
 const SMALLEST_RADIUS = 13;
-/** The ring may be this much wider than high. */
+/** Maximum ratio of the ring's width to its height. */
 const WIDEST = 2.1;
-/** A ring of up to so many nodes may be this much higher than wide. */
+/** Largest node count for which the ring's height is limited to `TALLEST` times its width. */
 const ROUND_UP_TO = 9;
 const TALLEST = 1.35;
 const MARGIN_PX = 12;
 
-/** Whether a disc has room for its role beneath its letter. */
+/** Whether a node's disc has room for the role name below the node's letter. */
 export function isLarge(radius: number): boolean {
   return radius >= 30;
 }
 
-/** Nodes evenly spaced along an ellipse that fits the box, the first at the top, clockwise. */
+/** Spaces nodes evenly on an ellipse that fits the given size, clockwise from the top. */
 export function ringLayout(ids: readonly NodeId[], width: number, height: number): RingLayout {
   const largest = Math.round(
     Math.min(LARGEST_RADIUS, Math.max(LARGEST_IN_A_LOW_BOX, height * RADIUS_OF_HEIGHT)),
@@ -70,14 +70,14 @@ export function ringLayout(ids: readonly NodeId[], width: number, height: number
   return { width, height, middleX: width / 2, places, radius, words: false };
 }
 
-/** What stands in a lower corner of the box, its margin included, px. */
+/** An occupied area in a lower corner of the ring's container, including its margin, px. */
 export interface Corner {
   readonly side: 'left' | 'right';
   readonly width: number;
   readonly height: number;
 }
 
-/** The ring as it is; where a node would be covered, beside what stands in the corner. */
+/** Returns the layout unchanged, or recomputed to fit beside `corner` if that area would cover a node. */
 export function ringBeside(whole: RingLayout, corner: Corner | null): RingLayout {
   if (corner === null || isClear(whole, corner)) return whole;
   const { places, width, height } = whole;
@@ -105,7 +105,7 @@ function isClear({ width, height, places, radius }: RingLayout, corner: Corner):
   return places.every((place) => distanceTo(box, place) >= reachOf(radius));
 }
 
-/** Outer edge of everything that is drawn of a node itself, px from its centre. */
+/** Returns the distance from a node's centre to the outer edge of its timer arc, px. */
 function reachOf(radius: number): number {
   return radius + ARC_GAP_PX + 4;
 }
@@ -121,7 +121,7 @@ function placed(
   const reach = reachOf(radius);
   const roomY = n === 1 ? 0 : Math.max(0, height / 2 - MARGIN_PX - reach);
   const rx = Math.min(Math.max(0, width / 2 - MARGIN_PX - reach - besidePx), roomY * wideness(n));
-  // Two nodes stand one above the other, and many need all the room there is.
+  // Limit the height only for mid-sized rings: two nodes are stacked vertically, and many need all the space.
   const ry = n > 2 && n <= ROUND_UP_TO ? Math.min(roomY, rx * TALLEST) : roomY;
   return evenlyOnEllipse(n, rx, ry).map(([dx, dy], i) => ({
     id: ids[i] ?? i + 1,
@@ -132,12 +132,12 @@ function placed(
   }));
 }
 
-/** Few nodes stand on nearly a circle; many use the box's width. */
+/** Returns the ring's maximum width-to-height ratio: nearly circular for few nodes, wider for many. */
 function wideness(n: number): number {
   return Math.min(WIDEST, 1.25 + Math.max(0, n - 3) * 0.09);
 }
 
-/** Whether all nodes keep their distance: generous for few, a little for many. */
+/** Whether all nodes are far enough apart. The required gap shrinks as the node count grows. */
 function fits(places: readonly Place[], radius: number): boolean {
   const n = places.length;
   const gap = n <= 5 ? 34 : n <= 9 ? 20 : 6;
@@ -146,7 +146,7 @@ function fits(places: readonly Place[], radius: number): boolean {
   );
 }
 
-/** Whether every node's words stand clear of all other nodes and their words. */
+/** Whether every node's labels are clear of all other nodes and their labels. */
 function wordsFit(places: readonly Place[], radius: number): boolean {
   const boxes = places.map((place) => wordsBox(place, radius));
   return boxes.every(
@@ -163,7 +163,7 @@ interface Box {
   readonly bottom: number;
 }
 
-/** The room that a node's words take. */
+/** Returns the bounding box of a node's labels. */
 export function wordsBox(place: Place, radius: number): Box {
   const near = radius + WORDS_GAP_PX;
   const y = place.y - (place.top ? TOP_WORDS_UP_PX : 0);
@@ -183,7 +183,7 @@ function overlap(a: Box, b: Box): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
 
-/** Offsets from the centre, equally far apart along the curve. */
+/** Returns `n` points at equal arc lengths along an ellipse, as offsets from its centre. */
 function evenlyOnEllipse(n: number, rx: number, ry: number): readonly (readonly [number, number])[] {
   const steps = 720;
   const lengths = [0];

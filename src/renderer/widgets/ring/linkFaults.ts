@@ -11,7 +11,7 @@ export function cutKeys(links: readonly LinkSnapshot[]): ReadonlySet<string> {
   return new Set(links.filter((link) => link.cut).map((link) => linkKey(link.from, link.to)));
 }
 
-/** Nodes that can neither reach nor be reached by anyone. */
+/** Returns the nodes whose links to all other nodes are cut in both directions. */
 export function isolatedNodes(
   nodes: readonly Pick<NodeSnapshot, 'id'>[],
   links: readonly LinkSnapshot[],
@@ -28,8 +28,8 @@ export function isolatedNodes(
 }
 
 /**
- * Nodes that still reach each other both ways, directly or through others, in order of their first member. One group
- * means that nothing is parted.
+ * Returns the groups of nodes connected, directly or indirectly, by two-way links, ordered by first member. A single
+ * group means that there is no partition.
  */
 export function groupsOf(
   nodes: readonly Pick<NodeSnapshot, 'id'>[],
@@ -52,12 +52,12 @@ export function groupsOf(
   return groups;
 }
 
-/** What is wrong with the link between two nodes, `a` < `b`. */
+/** Fault state of the link between nodes `a` and `b`, where `a` < `b`. */
 export interface DrawnLink {
   readonly a: NodeId;
   readonly b: NodeId;
   readonly state: 'whole' | 'cut' | 'cutAtoB' | 'cutBtoA';
-  /** Own conditions of either direction in short words, or null. */
+  /** Short description of the link's overridden conditions in either direction, or null if there are none. */
   readonly conditions: string | null;
 }
 

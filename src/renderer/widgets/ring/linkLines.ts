@@ -9,13 +9,13 @@ export interface LinkLine extends DrawnLink {
   readonly y1: number;
   readonly x2: number;
   readonly y2: number;
-  /** What is wrong with it in a few words; null when nothing is, or when there is no room for words. */
+  /** Short description of the link's fault, or null if there is no fault or the label is suppressed. */
   readonly label: string | null;
 }
 
-/** More labels than this would cover the ring; its summary tells the rest. */
+/** Maximum number of link labels. More would cover the ring, so only the summary of cuts is shown then. */
 const MOST_LABELS = 4;
-/** Between a node's arc and the end of a line. */
+/** Gap between a node's timer arc and the end of a link line. */
 const GAP_PX = 4;
 
 export function linkLines(
@@ -25,7 +25,7 @@ export function linkLines(
 ): readonly LinkLine[] {
   const places = new Map(layout.places.map((place) => [place.id, place]));
   const drawn = drawnLinks(layout.places, links);
-  // An isolated node says so itself; its links need not each say it again.
+  // An isolated node has its own badge, so its links need no labels.
   const speaks = (link: DrawnLink) =>
     !isolated.has(link.a) && !isolated.has(link.b) && labelOf(link) !== null;
   const roomForAll = drawn.filter(speaks).length <= MOST_LABELS;
@@ -41,7 +41,7 @@ export function linkLines(
 
 function ends(a: Place, b: Place, radius: number): Pick<LinkLine, 'x1' | 'y1' | 'x2' | 'y2'> {
   const length = Math.hypot(b.x - a.x, b.y - a.y);
-  // Discs that overlap, in a box too small for them, have no line between them.
+  // The 0.5 cap gives a zero-length line if the discs overlap in a container that is too small.
   const edge = Math.min(0.5, (radius + ARC_GAP_PX + GAP_PX) / Math.max(length, 1));
   return {
     x1: a.x + (b.x - a.x) * edge,
@@ -64,7 +64,7 @@ function labelOf({ a, b, state, conditions }: DrawnLink): string | null {
   }
 }
 
-/** What is cut, in one line: the parts that no longer reach each other, else how many links; null when nothing is. */
+/** Summarises link cuts in one line: the partitions if any, otherwise the number of cut links. Null if none is cut. */
 export function cutSummary(
   groups: readonly (readonly NodeId[])[],
   links: readonly Pick<DrawnLink, 'state'>[],

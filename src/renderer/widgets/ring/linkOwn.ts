@@ -5,20 +5,20 @@ import { linkDelay } from '../../../shared/delays/places';
 import type { NodeId } from '../../../shared/basics/ids';
 import { linkKey } from './linkFaults';
 
-/** What the dialog of a link shows, and what is typed into it. */
+/** Form values of the link conditions dialog. */
 export interface LinkValues {
   readonly lossPercent: number;
   readonly delay: Distribution;
   readonly duplicatePercent: number;
 }
 
-/** Which directions of the link between `a` and `b` are meant. */
+/** Direction of the link between nodes a and b: `forth` is a → b, `back` is b → a. */
 export type Direction = 'forth' | 'back' | 'both';
 
 type Cluster = Pick<ClusterSnapshot, 'settings' | 'placesById' | 'links'>;
 type Condition = Extract<Action, { type: 'condition' }>;
 
-/** A directed link as it is: its own conditions, and the cluster's for the rest. */
+/** Returns the effective conditions of a directed link: its overrides, with the cluster's settings as defaults. */
 export function linkValues(cluster: Cluster, from: NodeId, to: NodeId): LinkValues {
   const settings = settingsById(cluster);
   const own = cluster.links.find((link) => link.from === from && link.to === to)?.conditions;
@@ -37,7 +37,7 @@ export function sameValues(a: LinkValues, b: LinkValues): boolean {
   );
 }
 
-/** The directions that a link's dialog opens with: both where they are alike, else the one with conditions of its own. */
+/** Returns the link dialog's initial direction: `both` if the two directions match, else one that has overrides. */
 export function directionOf(cluster: Cluster, a: NodeId, b: NodeId): Direction {
   if (sameValues(linkValues(cluster, a, b), linkValues(cluster, b, a))) return 'both';
   const own = new Set(
@@ -46,7 +46,7 @@ export function directionOf(cluster: Cluster, a: NodeId, b: NodeId): Direction {
   return own.has(linkKey(a, b)) ? 'forth' : 'back';
 }
 
-/** Conditions equal to the cluster's are not the link's own: they follow when the cluster is retuned. */
+/** Converts form values to link overrides. Values equal to the cluster's become null, so they follow later changes. */
 export function ownCondition(
   cluster: Omit<Cluster, 'links'>,
   { from, to }: Pick<Condition, 'from' | 'to'>,
@@ -64,7 +64,7 @@ function isSameDelay(a: Distribution, b: Distribution): boolean {
   return formatDistribution(a) === formatDistribution(b);
 }
 
-/** Without what binary fractions add. */
+/** Converts a fraction to a percentage, rounding away floating-point error. */
 function percentOf(share: number): number {
   return Number((share * 100).toPrecision(12));
 }

@@ -20,7 +20,7 @@ export type NodeState =
   | 'preCandidate'
   | 'follower';
 
-/** How a node is drawn: the process's state first, then its role. */
+/** Returns a node's display state: its process state if it is not running, otherwise its role. */
 export function nodeState(node: NodeSnapshot, leader: NodeId | null): NodeState {
   if (node.process !== 'running') return node.process;
   if (node.role === 'leader' && leader !== null && leader !== node.id) return 'oldLeader';
@@ -40,7 +40,7 @@ const WORDS: Readonly<Record<NodeState, string>> = {
   follower: 'follower',
 };
 
-/** Short enough for a node's disc and the head of its log. */
+/** Returns a state label short enough for a node's disc and its log row's header. */
 export function stateWord(state: NodeState): string {
   return WORDS[state];
 }
@@ -49,12 +49,12 @@ export function stateName(state: NodeState): string {
   return state === 'preCandidate' ? 'pre-candidate' : stateWord(state);
 }
 
-/** A follower that a majority refused as a candidate, until it sees a new term or a leader. */
+/** Whether a running node was rejected by a majority as a candidate and has not yet seen a new term or a leader. */
 export function hasLostElection(node: NodeSnapshot): boolean {
   return node.process === 'running' && node.lostElection;
 }
 
-/** "64%". */
+/** Formats a fraction as a whole percentage, rounded down, e.g. "64%". Null gives "100%". */
 export function percent(share: number | null): string {
   return `${Math.floor((share ?? 1) * 100)}%`;
 }
@@ -65,21 +65,21 @@ export interface Votes {
   readonly of: number;
 }
 
-/** A candidate's votes so far; null for all others. */
+/** Returns the votes that a running candidate or pre-candidate has collected, or null for any other node. */
 export function votesOf(node: NodeSnapshot, cluster: Pick<ClusterSnapshot, 'nodes'>): Votes | null {
   if (node.process !== 'running' || (node.role !== 'candidate' && node.role !== 'preCandidate')) return null;
   const of = votersOf(cluster).length;
   return { granted: node.votesGranted, needed: majorityOf(of), of };
 }
 
-/** How much of the log a learner has, 0 to 1; null for who has a vote. */
+/** Returns the fraction of the committed log that a learner has, 0 to 1, or null if the node is a voter. */
 export function learnt(node: NodeSnapshot, nodes: readonly NodeSnapshot[]): number | null {
   if (node.isLearner !== true) return null;
   const longest = Math.max(1, ...nodes.map(({ commitIndex }) => commitIndex));
   return Math.min(1, node.lastLogIndex / longest);
 }
 
-/** A node in one sentence, for a screen reader. */
+/** Describes a node in one sentence, for screen readers. */
 export function describeNode(node: NodeSnapshot, cluster: ClusterSnapshot, isolated: boolean): string {
   const state = nodeState(node, cluster.leader);
   const votes = votesOf(node, cluster);
@@ -100,7 +100,9 @@ export function describeNode(node: NodeSnapshot, cluster: ClusterSnapshot, isola
   return parts.filter((part) => part !== null).join(', ');
 }
 
-/** The votes cast in the highest term, "A 1 · B 1 · C 2", while its election is undecided; else null. */
+/**
+ * Formats the votes per candidate in the highest term, e.g. "A 1 · B 1 · C 2". Null unless an election is undecided.
+ */
 export function tallyOf({ nodes, term }: Pick<ClusterSnapshot, 'nodes' | 'term'>): string | null {
   const inTerm = nodes.filter(({ currentTerm }) => currentTerm === term);
   const isUndecided = inTerm.some(

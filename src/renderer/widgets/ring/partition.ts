@@ -1,13 +1,13 @@
 import { majorityOf, nodeLetter, type NodeId } from '../../../shared/basics/ids';
 
-/** The most sides that a partition may have here. */
+/** Indexes of the sides in the partition dialog, which allows at most three. */
 export const SIDES = [0, 1, 2] as const;
 export type Side = (typeof SIDES)[number];
 
-/** The side of each node. */
+/** Maps each node to its side of a partition. */
 export type Sides = ReadonlyMap<NodeId, Side>;
 
-/** As the cluster is parted now: its groups in order of their first member; what is beyond three joins the third. */
+/** Assigns each group of connected nodes to a side, in order. Groups beyond the third join the third side. */
 export function sidesOf(groups: readonly (readonly NodeId[])[]): Sides {
   return new Map(groups.flatMap((group, i) => group.map((id) => [id, SIDES[i] ?? 2] as const)));
 }
@@ -23,12 +23,14 @@ export function moved(sides: Sides, node: NodeId, side: Side): Sides {
   return new Map(sides).set(node, side);
 }
 
-/** The side to the right or the left, or the same at either end. */
+/** Returns the side to the right (1) or left (-1), or the same side if there is none in that direction. */
 export function neighbour(side: Side, step: 1 | -1): Side {
   return SIDES[side + step] ?? side;
 }
 
-/** What a side can do alone: "elects a leader: 3 of 5". Empty for an empty side. */
+/**
+ * Describes whether one side of a partition has a majority, e.g. "can elect a leader: 3 of 5". '' for an empty side.
+ */
 export function prospects(members: readonly NodeId[], servers: number): string {
   if (members.length === 0) return '';
   return members.length >= majorityOf(servers)
@@ -36,12 +38,12 @@ export function prospects(members: readonly NodeId[], servers: number): string {
     : `no majority: ${members.length} of ${servers}`;
 }
 
-/** The groups as the contract wants them; a single one ends every partition. */
+/** Converts sides to the node groups of a `partition` action. A single group heals any partition. */
 export function groupsFrom(sides: Sides): NodeId[][] {
   return SIDES.map((side) => [...membersOf(sides, side)]).filter((group) => group.length > 0);
 }
 
-/** The partition in a few words: "A C | B D E". */
+/** Formats a partition, e.g. "A C | B D E". */
 export function inWords(sides: Sides): string {
   return groupsFrom(sides)
     .map((group) => group.map(nodeLetter).join(' '))

@@ -29,21 +29,21 @@ export type MenuChoice =
   | { readonly kind: 'nodeTimeout' | 'slowDisk' | 'wipeDisk' | 'remove'; readonly node: NodeId }
   | { readonly kind: 'linkConditions'; readonly from: NodeId; readonly to: NodeId };
 
-/** What a menu is for, and where it opens: `x` and `y` are window pixels. */
+/** The node or link that a context menu belongs to, and the menu's position in viewport pixels. */
 export type MenuSubject =
   | { readonly kind: 'node'; readonly node: NodeId; readonly x: number; readonly y: number }
   | { readonly kind: 'link'; readonly a: NodeId; readonly b: NodeId; readonly x: number; readonly y: number };
 
 export interface MenuItem {
   readonly title: string;
-  /** A few words on what it is, at the right edge. */
+  /** Short explanation shown at the right edge of the menu item. */
   readonly hint: string;
   readonly icon: Component;
   readonly danger: boolean;
-  /** Why it cannot be done now, or null. */
+  /** Reason why the menu item is disabled, or null if it is enabled. */
   readonly blocked: string | null;
   readonly choice: MenuChoice;
-  /** A line stands above it. */
+  /** Whether a separator is drawn above the menu item. */
   readonly apart: boolean;
 }
 
@@ -57,8 +57,9 @@ const item = (
 const act = (action: Action): MenuChoice => ({ kind: 'act', action });
 
 /**
- * What can be done to one node, as it stands.
- * @param pauseUnavailable why this platform cannot pause another system's members, or null
+ * Returns the context menu items for a node in its current state.
+ *
+ * @param pauseUnavailable reason why this platform cannot pause another system's members, or null if it can
  */
 export function nodeMenu(
   cluster: ClusterSnapshot,
@@ -171,7 +172,7 @@ function actionOf(choice: MenuChoice): Action['type'] {
   }
 }
 
-/** The links of one node, for its submenu: each cut or mended both ways. */
+/** Returns the submenu items that cut or restore each of a node's links in both directions. */
 export function nodeLinksMenu(cluster: ClusterSnapshot, node: NodeId): readonly MenuItem[] {
   const cut = cutKeys(cluster.links);
   return cluster.nodes
@@ -188,7 +189,7 @@ export function nodeLinksMenu(cluster: ClusterSnapshot, node: NodeId): readonly 
     });
 }
 
-/** What can be done to the link between two nodes. */
+/** Returns the context menu items for the link between two nodes. */
 export function linkMenu(cluster: ClusterSnapshot, a: NodeId, b: NodeId): readonly MenuItem[] {
   const cut = cutKeys(cluster.links);
   const oneWay = (from: NodeId, to: NodeId, apart: boolean): MenuItem => {
@@ -219,7 +220,7 @@ export function linkMenu(cluster: ClusterSnapshot, a: NodeId, b: NodeId): readon
   ];
 }
 
-/** What dropping one node on another does: mends what is cut, else cuts. */
+/** Returns the action for dragging one node onto another: restore their link if it is cut, otherwise cut it. */
 export function dragAction(cluster: ClusterSnapshot, from: NodeId, to: NodeId, oneWay: boolean): Action {
   const cut = cutKeys(cluster.links);
   const isCut = cut.has(linkKey(from, to)) || (!oneWay && cut.has(linkKey(to, from)));

@@ -4,18 +4,18 @@ import type { NodeId } from '../../../shared/basics/ids';
 import type { Place } from './layout';
 import { describeNode, hasLostElection, nodeState, votesOf, type NodeState } from './nodeLook';
 
-/** A node at its place, in plain values: only what changed is drawn again. */
+/** A node's position and display state. All fields are primitives, so that only changed nodes re-render. */
 export interface DrawnNode extends Place {
   readonly state: NodeState;
   readonly lostElection: boolean;
   readonly isolated: boolean;
-  /** Its writes are slower than the others'. */
+  /** Whether the node has a slow-disk fault. */
   readonly slowDisk: boolean;
   readonly term: number;
   readonly commitIndex: number;
-  /** Where it is; empty where all nodes are in one site. */
+  /** Name of the node's site, or '' if the cluster has no sites configured. */
   readonly site: string;
-  /** Ids of the voters so far, joined by commas; null for who is no candidate. */
+  /** Comma-separated ids of the nodes that have granted their vote, or null if this node is not a candidate. */
   readonly votes: string | null;
   readonly description: string;
 }

@@ -7,17 +7,14 @@ export interface LinkDrag {
   readonly x: number;
   readonly y: number;
   readonly over: NodeId | null;
-  /** Shift is held: only the direction of the drag. */
+  /** Whether Shift is held, which limits the link change to the direction of the drag. */
   readonly oneWay: boolean;
 }
 
-/** A hand that trembles while it clicks is not dragging, px. */
+/** Minimum pointer movement that starts a drag, px, so that an unsteady click remains a click. */
 const THRESHOLD_PX = 6;
 
-/**
- * Dragging from one node to another. `drop` is called with the two nodes; a press that does not move is a click and
- * left alone.
- */
+/** Tracks a drag from one node to another and calls `drop` with both nodes. A press without movement stays a click. */
 export function useLinkDrag(options: {
   readonly places: () => readonly Place[];
   readonly reachPx: () => number;
@@ -59,7 +56,7 @@ export function useLinkDrag(options: {
     drag.value = null;
   }
 
-  /** Whether the click that follows belongs to a drag. */
+  /** Returns whether the current click event ended a drag and should be ignored, and resets that flag. */
   function swallowClick(): boolean {
     const swallowed = justDragged;
     justDragged = false;

@@ -4,7 +4,7 @@ import { useViewStore } from '../../state/view/viewStore';
 import type { RingLayout } from './layout';
 import type { MenuSubject } from './ringMenu';
 
-/** What the ring's menu is for, and where it opens: at the pointer, or beside the node that has the focus. */
+/** Manages the ring's context menu: its node or link, and its position at the pointer or beside the focused node. */
 export function useRingMenu(stage: Readonly<ShallowRef<HTMLElement | null>>, layout: () => RingLayout) {
   const view = useViewStore();
   const subject = shallowRef<MenuSubject | null>(null);
@@ -27,7 +27,7 @@ export function useRingMenu(stage: Readonly<ShallowRef<HTMLElement | null>>, lay
     subject.value = { kind: 'link', a, b, x, y };
   }
 
-  /** The focus goes back to the node. */
+  /** Closes the menu and, if it belonged to a node, returns focus to that node. */
   function close(): void {
     const closed = subject.value;
     subject.value = null;

@@ -8,17 +8,17 @@ import { useSize } from '../ui/useSize';
 import { lanesOf, placeInWords } from './eventLanes';
 
 /**
- * Events in their order, each with a column of its own, so that what happened within a microsecond can be told apart.
- * Arrow keys go from event to event.
+ * Diagram of trace events with one column per event, so that events microseconds apart remain distinct. The arrow keys
+ * move between events.
  */
 const props = defineProps<{
   events: readonly TraceEvent[];
-  /** All there are, in order: a node has the same colour in each diagram of them. */
+  /** Names of all nodes, in a fixed order, so that a node has the same colour in every diagram. */
   nodes: readonly string[];
-  /** Those that show a violation. */
+  /** Events to highlight as evidence of a violation. */
   marked?: ReadonlySet<TraceEvent>;
 }>();
-/** The place of the event that is told in words. */
+/** Index of the selected event, which the caption describes. */
 const chosen = defineModel<number>('chosen', { required: true });
 
 const LEFT_PX = 74;
@@ -26,7 +26,7 @@ const LANE_PX = 34;
 const TOP_PX = 14;
 const NARROWEST_PX = 54;
 const WIDEST_PX = 150;
-/** Columns beyond both edges that are drawn, so that scrolling shows no gaps. */
+/** Number of extra columns rendered beyond each visible edge, so that scrolling shows no gaps. */
 const BESIDE = 8;
 
 const box = useTemplateRef<HTMLDivElement>('box');

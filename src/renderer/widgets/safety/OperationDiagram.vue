@@ -4,10 +4,10 @@ import { operationRowsOf } from '../../../shared/safety/operationRows';
 import type { TraceEvent } from '../../../shared/safety/traceView';
 import { plural } from '../../basics/format';
 
-/** The operations of a linearizability violation, one in each row, with a bar from call to answer. */
+/** Table of the operations in a linearizability violation, one per row, with a bar from call to response. */
 const props = defineProps<{ events: readonly TraceEvent[] }>();
 
-/** Between the bars of operations that do not overlap, in columns. */
+/** Gap between the bars of consecutive operations, as a fraction of a column. */
 const GAP = 0.3;
 
 const layout = computed(() => operationRowsOf(props.events));

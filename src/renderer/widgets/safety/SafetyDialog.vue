@@ -18,7 +18,7 @@ import ViolationCard from './ViolationCard.vue';
 import DialogFrame from '../ui/DialogFrame.vue';
 import DialogHeader from '../ui/DialogHeader.vue';
 
-/** What was checked: of the running cluster, or of a trace that was written elsewhere. */
+/** Dialog with the safety check results for the running cluster or for a trace loaded from files. */
 const safety = useSafetyStore();
 const picker = useTemplateRef<HTMLInputElement>('picker');
 const chosen = ref(0);
@@ -61,11 +61,11 @@ const warnings = computed(() => {
   const undecided = safety.report?.undecided ?? 0;
   return [...(undecided === 0 ? [] : [undecidedInWords(undecided)]), ...(safety.trace?.warnings ?? [])];
 });
-/** All that a cluster may have: a violation stays when its nodes have been removed. */
+/** Letters of all possible nodes, because a violation may mention nodes that have since been removed. */
 const LETTERS = serverIds(MAX_NODES).map(nodeLetter);
 const nodes = computed(() => (safety.trace === null ? LETTERS : nodesIn(safety.trace.drawn)));
 
-/** An event of a violation may be cut to what matters of it, so it is found by its file and line. */
+/** Identifies an event by file and line, because a violation may hold a trimmed copy of the event. */
 const placeOf = ({ file, line }: TraceEvent): string => `${line ?? ''} ${file ?? ''}`;
 const marked = computed(() => {
   const places = new Set(safety.trace?.report.violations.flatMap(({ events }) => events.map(placeOf)));

@@ -7,17 +7,17 @@ import EventDiagram from './EventDiagram.vue';
 import OperationDiagram from './OperationDiagram.vue';
 import { useSafetyStore } from '../../state/safety/safetyStore';
 
-/** A violation with the few events that show it. */
+/** Card with one safety violation and a diagram of the events that demonstrate it. */
 const props = defineProps<{
   violation: Violation;
-  /** All there are, in order. */
+  /** Names of all nodes, in the order that determines their colours. */
   nodes: readonly string[];
-  /** Can the window go to its moment? */
+  /** Whether the violation comes from the running cluster, so that the view can jump to when it occurred. */
   isLive: boolean;
 }>();
 
 const safety = useSafetyStore();
-/** The last event is what makes it one. */
+/** Index of the selected event. Starts at the last event, which completes the violation. */
 const chosen = ref(props.violation.events.length - 1);
 </script>
 

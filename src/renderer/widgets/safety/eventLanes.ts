@@ -8,16 +8,14 @@ import {
 import type { RaftEvent } from '../../../shared/safety/raftEvent';
 import type { TraceEvent } from '../../../shared/safety/traceView';
 
-/** The events of a trace as lanes: one for each node, and below them what clients did, side by side where it overlaps. */
-
-/** More operations at once than this are not drawn. */
+/** Maximum number of concurrent client operations drawn, one per lane. Further operations are hidden. */
 const MAX_CLIENT_LANES = 8;
 
-/** From one event's place to another's; the places count from 0. */
+/** A bar in one lane of the event diagram, between two zero-based event indexes. */
 export interface LaneSpan {
   readonly lane: number;
   readonly from: number;
-  /** Where the next one begins, or all events end. */
+  /** Exclusive end of the span, as an event index. At most the number of events. */
   readonly to: number;
   readonly look: 'follower' | 'leader' | 'down' | 'operation' | 'unanswered';
   readonly label: string;
@@ -36,11 +34,11 @@ export interface EventLanes {
   readonly clientLanes: number;
   readonly spans: readonly LaneSpan[];
   readonly marks: readonly LaneMark[];
-  /** Operations that found no lane. */
+  /** Number of client operations not drawn because all client lanes were in use. */
   readonly hidden: number;
 }
 
-/** Those that something is told of, by name. */
+/** Returns the names of the nodes that appear in the events, in natural sort order. */
 export function nodesIn(events: readonly TraceEvent[]): readonly string[] {
   return [...new Set(events.flatMap((event) => ('node' in event ? [event.node] : [])))].sort((a, b) =>
     a.localeCompare(b, 'en', { numeric: true }),
@@ -129,7 +127,7 @@ function markOf(event: RaftEvent): Pick<LaneMark, 'look' | 'label'> | null {
   }
 }
 
-/** Each operation gets the first lane that is free when it is called. */
+/** Lays out client operations as spans, assigning each to the first lane that is free when it is called. */
 function clientSpans(
   placed: readonly Placed[],
   firstLane: number,
@@ -188,7 +186,7 @@ function endingOf(event: Exclude<ClientEvent, { type: 'called' }>): string | nul
   }
 }
 
-/** Where and when, and what: "n1.jsonl, line 12 · n1 votes for n2 in term 3". */
+/** Describes an event with its source and time, e.g. "n1.jsonl, line 12 · n1 votes for n2 in term 3". */
 export function placeInWords(event: TraceEvent, fromMs: number | null): string {
   const place = [
     ...(event.line === undefined ? [] : [originInWords(event)]),

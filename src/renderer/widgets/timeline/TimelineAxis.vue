@@ -5,27 +5,27 @@ import { phasesOf } from './lanes';
 import { zeroMsOf, type Timeline } from './timeline';
 import { tickWords, ticksOf, type Viewport } from './viewport';
 
-/** Behind the lanes: a trial's phases, and the time from its disturbance on. Lengths are px. */
+/** Background of a timeline: the trial's phases and a time axis measured from the disturbance. Lengths are px. */
 const props = defineProps<{
   trace: Timeline;
   view: Viewport;
   left: number;
-  /** Between the two edges. */
+  /** Width of the plot area, px. */
   inner: number;
-  /** Of the lines that go through all lanes. */
+  /** Y coordinate at which the vertical grid lines start, px. */
   top: number;
   bottom: number;
 }>();
 
 const TICK_EVERY_PX = 90;
-/** So near to the edge a tick's words would be cut off in their middle. */
+/** Tick labels this close to an edge are aligned inward instead of centred, so that they are not clipped. */
 const EDGE_PX = 20;
 const LETTER_PX = 6.1;
 
 const xOf = (ms: number): number =>
   props.left + ((ms - props.view.fromMs) / (props.view.toMs - props.view.fromMs)) * props.inner;
 
-/** What of them is in sight. */
+/** The timeline's phases, clipped to the visible range. */
 const phases = computed(() =>
   phasesOf(props.trace).map(({ name, fromMs, toMs, isLowerBound }) => {
     const x = Math.max(props.left, xOf(fromMs));

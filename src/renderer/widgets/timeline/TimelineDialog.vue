@@ -12,18 +12,18 @@ import type { Timeline } from './timeline';
 import { useEvents } from './useEvents';
 import { panned, zoomed, type Viewport } from './viewport';
 
-/** One of several timelines, event by event. */
+/** Dialog that shows one timeline from a list and steps through its events. */
 const props = defineProps<{
   of: 'trial' | 'election';
   title: string;
   story: string;
-  /** What the timelines have in common: "slowest first". */
+  /** Caption that describes the order or selection of the timelines, e.g. "slowest first". */
   order: string;
-  /** From 0. */
+  /** Zero-based index of the displayed timeline in the list. */
   position: number;
   total: number;
   trace: Timeline | null;
-  /** Shown while there is no trace. */
+  /** Message shown while `trace` is null. */
   absence: string;
 }>();
 const emit = defineEmits<{ leaf: [step: 1 | -1]; close: [] }>();
@@ -31,7 +31,7 @@ const view = shallowRef<Viewport>({ fromMs: 0, toMs: 1 });
 
 const { event, failed, failedTerms, words, whole, nextFailed, move } = useEvents(() => props.trace, view);
 
-/** Keys act from the start, and no button shows its tip. */
+/** Focuses the dialog itself, so that shortcuts work immediately and no button opens its tooltip. */
 function focusAll(event: Event): void {
   event.preventDefault();
   if (event.target instanceof HTMLElement) event.target.focus();

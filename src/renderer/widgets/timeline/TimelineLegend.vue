@@ -1,6 +1,6 @@
 <script setup lang="ts">
 defineProps<{
-  /** Logs have no messages. */
+  /** Kind of timeline. An `election` read from logs has no messages, so the legend omits their symbols. */
   of: 'trial' | 'election';
   withKeys?: boolean;
 }>();

@@ -16,9 +16,9 @@ import type { Viewport } from './viewport';
 /** A space–time diagram: time runs to the right, each node has its lane, messages cross between them. */
 const props = defineProps<{
   trace: Timeline;
-  /** The one that is looked at. */
+  /** The selected event, which is highlighted, or null if none is selected. */
   event: TimelineEvent | null;
-  /** No panning or zooming: the wheel scrolls the page. */
+  /** Disables panning and zooming, so that the wheel scrolls the page. */
   still?: boolean;
 }>();
 const view = defineModel<Viewport>('view', { required: true });
@@ -92,12 +92,12 @@ const arrows = computed(() =>
     const y1 = yOf(message.from) + (down * BAR_PX) / 2;
     const lost = arrivedMs === null;
     const x2 = arrivedMs === null ? x1 : xOf(arrivedMs);
-    // A lost one gets not even halfway.
+    // A lost message's arrow stops short of halfway.
     const y2 = y1 + (yOf(message.to) - down * (BAR_PX / 2 + 4) - y1) * (lost ? 0.4 : 1);
     return { message, lost, x1, y1, x2, y2, look: lookOf(message.kind) };
   }),
 );
-/** Where the event is, and at which node; a message is between two. */
+/** The selected event's x position and its node or message, or null if no event is selected. */
 const chosen = computed(() => {
   const { event } = props;
   if (event === null) return null;

@@ -4,7 +4,7 @@ import { messageInWords } from '../../state/cluster/steps';
 import type { TracedMessage } from '../../../shared/results/trace';
 import type { Viewport } from './viewport';
 
-/** How a message is drawn: its weight says how much it matters to an election. */
+/** Drawing style of a message arrow in a timeline. Messages that matter more to an election are drawn heavier. */
 export type ArrowLook = 'request' | 'granted' | 'refused' | 'append' | 'snapshot' | 'reply' | 'transfer';
 
 export function lookOf(kind: MessageKind): ArrowLook {
@@ -31,7 +31,11 @@ export function lookOf(kind: MessageKind): ArrowLook {
   }
 }
 
-/** What it says, with the answer or the reason, and how long it was under way. @param facts in order of time */
+/**
+ * Describes a message, including its answer or refusal reason and its time in flight.
+ *
+ * @param facts the events reported by the nodes, in time order
+ */
 export function messageWords(message: TracedMessage, facts: readonly StampedFact[]): string {
   const { sentMs, arrivedMs } = message;
   const words = messageInWords(message, facts);
@@ -40,13 +44,13 @@ export function messageWords(message: TracedMessage, facts: readonly StampedFact
 
 export interface ShownMessages {
   readonly messages: readonly TracedMessage[];
-  /** One in so many heartbeats, entries, parts of snapshots and their replies is drawn; what elections are made of always is. */
+  /** One in this many heartbeats, appends, snapshot chunks and replies is drawn. Election messages are always drawn. */
   readonly every: number;
 }
 
 const MOST = 1500;
 
-/** The messages that touch the time shown, thinned when there are too many. */
+/** Returns the messages that overlap the visible time range, sampling routine messages if there are too many. */
 export function shownMessages(all: readonly TracedMessage[], view: Viewport): ShownMessages {
   const touching = all.filter(
     ({ sentMs, arrivedMs }) => sentMs <= view.toMs && (arrivedMs ?? sentMs) >= view.fromMs,

@@ -4,10 +4,10 @@ import { capitalised } from '../../basics/format';
 import { STATE_NAMES } from './spanWords';
 import { namesOf, type Timeline } from './timeline';
 
-/** What one goes through in a trial, one after another: votes, new roles, and what was done to the cluster. */
+/** An event that the user can step to in a timeline: a vote, a role change or a disturbance. */
 export type TimelineEvent = Step | { readonly atMs: number; readonly disturbance: TracedDisturbance };
 
-/** In order of time. */
+/** Returns a timeline's notable events and disturbances, in time order. */
 export function eventsOf({ messages, facts, disturbances }: Timeline): readonly TimelineEvent[] {
   const steps = stepsOf(messages, facts).filter(isNotable);
   const done = disturbances.map((disturbance) => ({ atMs: disturbance.atMs, disturbance }));

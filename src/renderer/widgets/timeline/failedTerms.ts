@@ -6,16 +6,16 @@ import { inSeries } from '../../basics/format';
 import { missingVotes, type Candidacy } from './missingVotes';
 import type { LoggedTrace, Timeline } from './timeline';
 
-/** A term that had a candidate and no leader, from its first candidate to the next term's. */
+/** A term with a candidate but no leader. It lasts from its first candidacy to the next term's first candidacy. */
 export interface FailedTerm {
   readonly term: number;
   readonly fromMs: number;
   readonly toMs: number;
-  /** Why nobody won it. */
+  /** Explanation of why no candidate won the term. */
   readonly words: string;
 }
 
-/** In order of terms. */
+/** Returns the terms of a timeline that had a candidate but no leader, in ascending order. */
 export function failedTermsOf(trace: Timeline): readonly FailedTerm[] {
   const candidacies = candidaciesOf(trace.facts);
   const led = new Set(
@@ -34,7 +34,10 @@ export function failedTermsOf(trace: Timeline): readonly FailedTerm[] {
   });
 }
 
-/** Logs lack too many votes for `whyFailed`, and the term may have been won outside the timeline. */
+/**
+ * Explains a failed term using the log diagnosis, or returns null if the diagnosis does not list it as failed. Logs
+ * omit too many votes for `whyFailed`, and the term may have been won outside the timeline.
+ */
 function loggedFailure({ election }: LoggedTrace, term: number): string | null {
   const failed = election.failedTerms.find((one) => one.term === term);
   return failed === undefined ? null : failedTermInWords(failed);
@@ -45,7 +48,7 @@ export function failedTermInWords({ candidates, isSplitVote }: Election['failedT
   return `${candidates.length === 0 ? 'no winner' : `${inSeries(candidates)} did not win`}.`;
 }
 
-/** By term, those of one term in order of time. */
+/** Groups the candidacies by term, in time order within each term. */
 function candidaciesOf(facts: readonly StampedFact[]): ReadonlyMap<number, readonly Candidacy[]> {
   const byTerm = new Map<number, Candidacy[]>();
   for (const { atMs, node, fact } of facts) {
@@ -78,7 +81,7 @@ function whyFailed(trace: TrialTrace, stood: readonly Candidacy[]): string {
     : `${whoStood(stood)}; no candidate got ${needed} votes. ${nodeLetter(best.node)} had ${votes}: ${why}.`;
 }
 
-/** A fault's text begins with the action's name. */
+/** Whether the node was removed from the cluster as of `byMs`. Relies on fault texts starting with the action name. */
 function wasRemoved({ disturbances }: TrialTrace, id: NodeId, byMs: number): boolean {
   const changes = disturbances.filter(
     ({ node, atMs, text }) => node === id && atMs <= byMs && /^(add|remove) /.test(text),
@@ -86,7 +89,7 @@ function wasRemoved({ disturbances }: TrialTrace, id: NodeId, byMs: number): boo
   return changes.at(-1)?.effect === 'down';
 }
 
-/** "B, C and D timed out within 5 ms". */
+/** Describes who campaigned in a term, e.g. "B, C and D timed out within 5 ms". */
 function whoStood(stood: readonly Candidacy[]): string {
   const [first, last] = [stood[0], stood.at(-1)];
   if (first === undefined || last === undefined) return '';

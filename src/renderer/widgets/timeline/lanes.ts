@@ -4,23 +4,23 @@ import type { TracedDisturbance } from '../../../shared/results/trace';
 import type { LoggedTrace, Timeline } from './timeline';
 
 /**
- * A follower is `refused` from when a majority refused it its votes until another election or leader. `unknown`: the
- * logs do not say.
+ * A node's role in a timeline. `refused`: a majority denied the node's vote request, and it has not yet seen a new
+ * election or leader. `unknown`: the logs do not show the role.
  */
 type Standing = Role | 'refused' | 'unknown';
 
-/** A time in which a node was one thing. */
+/** A period during which a node's state, term and connectivity did not change. */
 export interface Span {
   readonly node: NodeId;
   readonly fromMs: number;
   readonly toMs: number;
   readonly state: Standing | 'down' | 'paused';
-  /** Null where the logs do not say. */
+  /** The node's term, or null if the logs do not show it. */
   readonly term: number | null;
   readonly cutOff: boolean;
 }
 
-/** Something that happened at a node at one moment. */
+/** A point event on a node's lane in a timeline: an election timeout or a disturbance. */
 export interface Mark {
   readonly node: NodeId;
   readonly atMs: number;
@@ -39,7 +39,7 @@ type LaneEvent =
   | { readonly atMs: number; readonly fact: Fact }
   | { readonly atMs: number; readonly disturbance: TracedDisturbance };
 
-/** Every node's spans, node by node, each lane without a gap from the trace's start to its end. */
+/** Returns the state spans of all nodes, grouped by node. Each node's spans cover the whole trace without gaps. */
 export function spansOf(trace: Timeline): readonly Span[] {
   return serverIds(trace.nodes).flatMap((node) => laneOf(trace, node));
 }
@@ -62,7 +62,7 @@ function laneOf(trace: Timeline, node: NodeId): Span[] {
       fromMs,
       toMs,
       state: process === 'up' ? role : process,
-      // A log's timeline has 0 for a term that is not known.
+      // Timelines built from logs use 0 for an unknown term.
       term: term === 0 && 'election' in trace ? null : term,
       cutOff,
     });
@@ -107,7 +107,7 @@ function firstState(trace: Timeline, node: NodeId): LaneState {
     : UNKNOWN;
 }
 
-/** The same object when nothing changes that is drawn. */
+/** Applies an event to a lane's state. Returns the same object if the event does not affect what is drawn. */
 function after(state: LaneState, event: LaneEvent): LaneState {
   if ('disturbance' in event) {
     switch (event.disturbance.effect) {
@@ -143,7 +143,7 @@ function standing(state: LaneState, role: Standing, term: number): LaneState {
   return role === state.role && term === state.term ? state : { ...state, role, term };
 }
 
-/** Timeouts and disturbances, in order of time. */
+/** Returns the marks for election timeouts and disturbances, in time order. */
 export function marksOf(trace: Timeline, letter: (node: NodeId) => string): readonly Mark[] {
   const marks = trace.facts.flatMap(({ node, atMs, fact }): Mark[] => {
     if (fact.type === 'timerFired' && fact.timer === 'election') {
@@ -158,7 +158,7 @@ export function marksOf(trace: Timeline, letter: (node: NodeId) => string): read
   return [...marks, ...done].sort((a, b) => a.atMs - b.atMs);
 }
 
-/** One part of a trial between two of its stamps, or a logged time without a leader. */
+/** A phase of a trial (detection, election or recovery), or a leaderless period found in logs. */
 export interface Phase {
   readonly name: 'detection' | 'election' | 'recovery' | 'no leader';
   readonly fromMs: number;
@@ -166,7 +166,7 @@ export interface Phase {
   readonly isLowerBound?: boolean;
 }
 
-/** Crash to detected, to elected, to recovered: as far as the trial came. */
+/** Returns the phases that a trial completed after the crash, or the leaderless period of a logged election. */
 export function phasesOf(trace: Timeline): readonly Phase[] {
   if ('election' in trace) {
     const { leaderless } = trace.election;

@@ -9,11 +9,11 @@ export interface Candidacy {
   readonly term: number;
   readonly atMs: number;
   readonly reason: FactOf<'roleChanged'>['reason'];
-  /** Who voted for it, itself included, as far as it had heard. */
+  /** Nodes whose votes the candidate has counted, including its own. */
   readonly voters: readonly NodeId[];
 }
 
-/** Why a candidate did not have these servers' votes: "C and D voted for themselves; A had crashed". */
+/** Explains why a candidate lacked these servers' votes, e.g. "C and D voted for themselves; A had crashed". */
 export function missingVotes(trace: TrialTrace, candidacy: Candidacy, missing: readonly NodeId[]): string {
   const byReason = new Map<string, NodeId[]>();
   for (const voter of missing) {
@@ -28,7 +28,7 @@ export function missingVotes(trace: TrialTrace, candidacy: Candidacy, missing: r
     .join('; ');
 }
 
-/** What that voter did instead, in the past tense. */
+/** Returns why a candidate did not get one voter's vote, as a past-tense phrase such as "had crashed". */
 function reasonOf(trace: TrialTrace, { node: candidate, term, atMs }: Candidacy, voter: NodeId): string {
   const { facts, disturbances } = trace;
   const answer = facts.find(

@@ -12,7 +12,7 @@ export const STATE_NAMES: Readonly<Record<Span['state'], string>> = {
   unknown: 'not in the logs',
 };
 
-/** What fits on a bar that wide: its state and term, the term alone, or nothing. */
+/** Returns the longest label that fits a span's bar: state and term, the term alone, or ''. */
 export function labelOf({ state, term }: Span, widthPx: number): string {
   if (term === null) return widthPx > STATE_NAMES[state].length * 6.2 + 8 ? STATE_NAMES[state] : '';
   const long =

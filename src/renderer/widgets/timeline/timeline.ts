@@ -3,7 +3,7 @@ import { plainLine } from '../../../shared/basics/plainLine';
 import type { Election, LoggedMember } from '../../../shared/diagnosis/findings';
 import type { TrialTrace } from '../../../shared/results/trace';
 
-/** An election as logs show it: no messages, and nothing of a member that has no log. */
+/** Timeline of an election reconstructed from logs. It has no messages, and no events from members without a log. */
 export interface LoggedTrace extends Omit<TrialTrace, 'runId' | 'record'> {
   readonly election: Election;
   readonly members: readonly LoggedMember[];
@@ -15,7 +15,7 @@ export function loggedTraceOf(election: Election, members: readonly LoggedMember
   const { timeline } = election;
   if (timeline === null) return null;
   const winner = members.findIndex(({ name, hasLog }) => name === election.leader && !hasLog) + 1;
-  // A winner without a log has no fact of its own: its peers name it.
+  // Synthesise the role change of a winner whose log is missing; only its peers' logs name it as leader.
   const fact = {
     type: 'roleChanged',
     role: 'leader',
@@ -29,7 +29,7 @@ export function loggedTraceOf(election: Election, members: readonly LoggedMember
   return { ...timeline, facts, election, members, nodes: members.length, messages: [], traceEvery: 1 };
 }
 
-/** The origin of the axis: the crash of a trial, or the end of a logged election. */
+/** Returns the origin of the time axis: the crash of a trial, or the end of a logged election. */
 export function zeroMsOf(trace: Timeline): number {
   return 'record' in trace ? trace.record.scheduledCrashMs : 0;
 }

@@ -5,12 +5,12 @@ import { failedTermsOf, type FailedTerm } from './failedTerms';
 import { zeroMsOf, type Timeline } from './timeline';
 import { within, type Viewport } from './viewport';
 
-/** A failed term is shown with so much before and after it, as a share of its length. */
+/** Margin shown before and after a failed term, as a fraction of the term's duration. */
 const MARGIN = 0.15;
-/** It takes at least this share of what is shown of the whole trial. */
+/** Minimum duration shown when zooming to a failed term, as a fraction of the whole timeline. */
 const LEAST_SHARE = 0.05;
 
-/** Goes through a trial's failed terms and single events, and moves what is shown with them. */
+/** Steps through a timeline's failed terms and events, moving the viewport to follow the selection. */
 export function useEvents(trace: () => Timeline | null, view: ShallowRef<Viewport>) {
   const event = shallowRef<TimelineEvent | null>(null);
   const failed = shallowRef<FailedTerm | null>(null);
@@ -36,7 +36,7 @@ export function useEvents(trace: () => Timeline | null, view: ShallowRef<Viewpor
 
   watch(trace, fit, { flush: 'sync', immediate: true });
 
-  /** The first failed term of a trial. Otherwise everything: the cause of a logged election precedes its terms. */
+  /** Zooms to a trial's first failed term, if any. A logged election is shown whole: its cause precedes its terms. */
   function fit(): void {
     whole();
     failed.value = null;
@@ -50,7 +50,7 @@ export function useEvents(trace: () => Timeline | null, view: ShallowRef<Viewpor
     if (shown !== null) view.value = { fromMs: shown.fromMs, toMs: shown.toMs };
   }
 
-  /** The next failed term; after the last the first. */
+  /** Selects and zooms to the next failed term, wrapping around after the last. */
   function nextFailed(): void {
     const shown = trace();
     const terms = failedTerms.value;
@@ -65,7 +65,7 @@ export function useEvents(trace: () => Timeline | null, view: ShallowRef<Viewpor
     );
   }
 
-  /** The next event or the one before; the first time, the first or the last that is in sight. */
+  /** Selects the next (1) or previous (-1) event. With no event selected, starts at the first or last visible event. */
   function move(by: 1 | -1): void {
     const shown = trace();
     const all = events.value;

@@ -3,13 +3,13 @@ import { panned, zoomed, type Viewport } from './viewport';
 
 interface Axis {
   readonly all: () => Viewport;
-  /** Pixels in a millisecond. */
+  /** Returns the current scale in pixels per millisecond. */
   readonly scale: () => number;
   /** The time at a pointer's `clientX`, ms. */
   readonly msAt: (clientX: number) => number;
 }
 
-/** Moves the time that is shown by drag and by wheel; the wheel zooms, too. */
+/** Returns handlers that pan a timeline by dragging or horizontal scrolling, and zoom it with the wheel. */
 export function usePanning(view: Ref<Viewport>, { all, scale, msAt }: Axis) {
   const start = shallowRef<{ readonly x: number; readonly view: Viewport } | null>(null);
   const dragging = computed(() => start.value !== null);

@@ -6,10 +6,10 @@ export interface Viewport {
   readonly toMs: number;
 }
 
-/** No closer than this, ms: below it the stamps themselves are not that exact. */
+/** Shortest visible range when zoomed in, ms. Timestamps are not precise enough for more. */
 const CLOSEST_MS = 0.05;
 
-/** Closer (factor below 1) or further away, with `aroundMs` staying where it is. */
+/** Scales the viewport's length by `factor` (below 1 zooms in), keeping `aroundMs` at the same screen position. */
 export function zoomed(view: Viewport, factor: number, aroundMs: number, all: Viewport): Viewport {
   const length = view.toMs - view.fromMs;
   const wanted = Math.min(all.toMs - all.fromMs, Math.max(CLOSEST_MS, length * factor));
@@ -21,19 +21,19 @@ export function panned(view: Viewport, byMs: number, all: Viewport): Viewport {
   return within({ fromMs: view.fromMs + byMs, toMs: view.toMs + byMs }, all);
 }
 
-/** The same length, moved inside; no longer than all. */
+/** Shifts `view` to lie inside `all`, shortening it only if it is longer than `all`. */
 export function within(view: Viewport, all: Viewport): Viewport {
   const length = Math.min(view.toMs - view.fromMs, all.toMs - all.fromMs);
   const fromMs = Math.min(Math.max(view.fromMs, all.fromMs), all.toMs - length);
   return { fromMs, toMs: fromMs + length };
 }
 
-/** Round times for an axis's ticks, about `wanted` of them. */
+/** Returns about `wanted` round tick times within the viewport. */
 export function ticksOf({ fromMs, toMs }: Viewport, wanted: number): readonly number[] {
   return multiplesOf(niceStep((toMs - fromMs) / Math.max(1, wanted)), fromMs, toMs);
 }
 
-/** A tick in ms with the decimals that its neighbours need. */
+/** Formats a tick value in ms with enough decimals to distinguish it from the adjacent ticks. */
 export function tickWords(ms: number, ticks: readonly number[]): string {
   const step = (ticks[1] ?? 1) - (ticks[0] ?? 0);
   const decimals = Math.max(0, Math.ceil(-Math.log10(step) - 1e-9));

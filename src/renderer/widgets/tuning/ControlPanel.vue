@@ -24,7 +24,7 @@ import SettingsRemark from './SettingsRemark.vue';
 import TimeoutRange from './TimeoutRange.vue';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
-/** Everything about the cluster that can be set. All but its size and durability change it while it runs. */
+/** Form for the live cluster's settings. Size, durability and system need a restart; the rest apply immediately. */
 const tuning = useTuningStore();
 const measurement = useMeasurementStore();
 const lab = useLabStore();
@@ -59,7 +59,7 @@ const nodes = computed({
   },
 });
 const system = computed({ get: () => tuning.system, set: tuning.planSystem });
-/** Why a setting cannot be changed: these members do not take it. */
+/** Returns the reason why the selected system does not support a setting, or null if it does. */
 const fixed = computed(() => (setting: keyof ClusterSettings) => whyNotSet(setting, tuning.system));
 const DURABILITY =
   'How a node persists its state before it replies. fsync flushes to disk, as Raft requires; OS writes to the page cache only; memory persists nothing. Changing this requires a new cluster.';
@@ -75,7 +75,7 @@ const durability = computed({
   },
 });
 
-/** A fixed latency leaves room for the number of nodes in its row. */
+/** Whether the latency field is short enough to share its row with the node count. */
 const isSimple = computed(() => latency.value.kind === 'fixed' && !view.moreSettingsOpen && !places.value);
 
 function onToggle({ target }: Event): void {
@@ -182,7 +182,7 @@ function onToggle({ target }: Event): void {
         </div>
       </div>
     </details>
-    <!-- Outside the fold, so that another system or sites stay in view when the fold is closed. -->
+    <!-- Outside the collapsible section, so that a non-default system or sites stay visible when it is closed. -->
     <div v-if="view.moreSettingsOpen || system !== undefined || places !== null" class="grid links">
       <SystemField
         v-model="system"
@@ -250,7 +250,7 @@ header :deep(.button:not(:disabled)) {
     height: 26px;
   }
 
-  /* The fields below the slider say what its scale does. */
+  /* Hide the slider's scale in a short window; the fields below it show the exact values. */
   .rows :deep(.scale) {
     display: none;
   }

@@ -10,7 +10,7 @@ import { useTuningStore } from '../../state/tuning/tuningStore';
 import ActionButton from '../ui/ActionButton.vue';
 import { whileInWords } from './answerWords';
 
-/** The figures with the current faults, and the way back to the healthy cluster. */
+/** Shows the split-vote rate and downtime under the current faults, with a button to clear the faults. */
 const props = defineProps<{ faults: string }>();
 const tuning = useTuningStore();
 const measurement = useMeasurementStore();
@@ -26,7 +26,10 @@ function figures({ source, splitVotes, p99Ms }: Answer): string {
   const p99 = p99Ms === null ? '' : `, p99 ${duration(p99Ms)}`;
   return `${source === 'predicted' ? '' : ` (${interval(splitVotes)})`}${p99}, ${source}`;
 }
-/** A pause, a slow disk and a node's own timeouts are undone in the node's menu. */
+/**
+ * Main action: restart nodes, heal links, or else measure. Pauses, slow disks and per-node timeouts are undone in the
+ * node's menu instead.
+ */
 const main = computed(() => [restartAll, heal].find((action) => action.blocked() === null) ?? measure);
 </script>
 

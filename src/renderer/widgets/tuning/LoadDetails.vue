@@ -6,13 +6,13 @@ import LoadFields from '../ui/LoadFields.vue';
 import PopoverButton from '../ui/PopoverButton.vue';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
-/** What the clients of the cluster do, besides their rate. */
+/** Popover with the client load options other than the request rate. */
 defineProps<{ disabled: boolean }>();
 const tuning = useTuningStore();
-/** Other systems read in their own ways. */
+/** Load settings to hide. Other systems implement reads themselves, so lease reads cannot be chosen. */
 const notTaken = computed(() => new Set(tuning.system === undefined ? [] : ['leaseReads']));
 
-/** The load in words; null when its rate says all. */
+/** Description of the client load, or null if only the request rate is set. */
 const details = computed(() => {
   const { settings } = tuning;
   const { clientLoadPerSecond } = settings;

@@ -10,7 +10,7 @@ import { useTuningStore } from '../../state/tuning/tuningStore';
 import BlockList from '../blocks/BlockList.vue';
 import { occasion, predictionRows, spuriousRow } from './predictionRows';
 
-/** What these settings should do, beside what was measured with them. */
+/** Table of the predicted and the measured results for the current settings. */
 const tuning = useTuningStore();
 const subject = useSubjectStore();
 const prediction = usePredictionStore();

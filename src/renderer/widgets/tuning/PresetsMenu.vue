@@ -18,7 +18,7 @@ import { retuneBetween } from '../../state/cluster/draft';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 import { hasClients, loadInWords } from '../../../shared/cluster/load';
 
-/** The user's presets, and known settings to start from, each with the sentence that says why. */
+/** Menu of the user's saved presets and the built-in presets, each built-in one with a short rationale. */
 defineProps<{ disabled: boolean }>();
 
 const GROUPS = [
@@ -39,7 +39,7 @@ const applySaved = ({ name, cluster }: SavedPreset) =>
 const holds = (preset: Preset): boolean =>
   retuneBetween(tuning.settings, { ...tuning.settings, ...preset.change }) === null;
 
-/** What a preset says nothing of, where the cluster has some of it. */
+/** Describes the current latency, sites, loss and load that applying a preset leaves unchanged, if they are set. */
 function leftBy({ change }: Preset): readonly string[] {
   const { latency, places, loss } = tuning.settings;
   return [

@@ -2,7 +2,7 @@
 import { count, duration, interval, percent } from '../../basics/format';
 import type { RangeRow } from '../../state/subject/rangeRows';
 
-/** Ranges, or compared runs, side by side. With `onSelect`, each measured row is a button. */
+/** Table with a row per timeout range or compared run. With `onSelect`, each measured row is a button. */
 defineProps<{
   rows: readonly RangeRow[];
   heading: string;
@@ -140,7 +140,7 @@ button[aria-pressed='true'] {
   font-weight: 620;
 }
 
-/* The whole row is the button's target. */
+/* Stretch the button's click target over the whole row. */
 button::after {
   content: '';
   position: absolute;

@@ -13,7 +13,7 @@ import UiTip from '../ui/UiTip.vue';
 import { confirmationInWords } from './answerWords';
 import DegradedAnswer from './DegradedAnswer.vue';
 
-/** The recommended range as a trade, the next step, and the verdict on a target. */
+/** Shows the recommended timeout range with its trade-off, the next action, and whether the target rate is met. */
 const measurement = useMeasurementStore();
 const recommendation = useRecommendationStore();
 const tuning = useTuningStore();
@@ -48,7 +48,7 @@ const remark = computed(() => {
     ? null
     : 'Real nodes split more votes than predicted: widen the range.';
 });
-/** A second way to measure, besides the recommended range. */
+/** A secondary measurement to offer besides the recommended range, or null if there is none. */
 const alternative = computed(() => {
   if (shown.value === null || answers.blocked !== null) return null;
   const { forTarget } = shown.value;
@@ -60,7 +60,7 @@ const alternative = computed(() => {
     : null;
 });
 
-/** The slider is below this text, and must not move while it is dragged. */
+/** Root element. Its height is held during a drag of the timeout slider below, so that the slider does not move. */
 const root = useTemplateRef<HTMLElement>('root');
 const heldHeight = ref<string>();
 watch(

@@ -7,7 +7,7 @@ import { useLabStore } from '../../state/cluster/labStore';
 import { useMeasurementStore } from '../../state/measurement/measurementStore';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
-/** What the chosen settings cause: a new cluster, a wait, or a warning, the most harmful first. */
+/** Notice below the settings: a required restart, a lock during measurement, or warnings (most severe first). */
 const tuning = useTuningStore();
 const measurement = useMeasurementStore();
 const lab = useLabStore();

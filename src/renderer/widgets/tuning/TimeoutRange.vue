@@ -8,18 +8,18 @@ import { numberLimits } from '../ui/settingField';
 import { sliderEnd, sliderStep, withRange } from '../../state/cluster/draft';
 import { useTuningStore } from '../../state/tuning/tuningStore';
 
-/** The election timeout's range: two thumbs and two exact fields, live on the running cluster. */
+/** Two-thumb slider and number fields for the election timeout range. Changes apply to the running cluster. */
 const props = defineProps<{ disabled: boolean }>();
 
 const tuning = useTuningStore();
 const moving = ref(false);
 const minMs = computed(() => tuning.settings.electionTimeoutMinMs);
 const maxMs = computed(() => tuning.settings.electionTimeoutMaxMs);
-/** Why the bounds cannot be changed: these members do not take them. */
+/** Reason why the selected system does not support setting the minimum timeout, or null if it does. */
 const fixedMin = computed(() => whyNotSet('electionTimeoutMinMs', tuning.system));
 const fixedMax = computed(() => whyNotSet('electionTimeoutMaxMs', tuning.system));
 
-/** The scale does not change while the slider is dragged. */
+/** Upper end of the slider's scale, ms. It is not rescaled during a drag. */
 const end = ref(sliderEnd(maxMs.value));
 watch([maxMs, moving], () => {
   if (moving.value) return;
@@ -28,7 +28,7 @@ watch([maxMs, moving], () => {
 });
 const step = computed(() => sliderStep(end.value));
 
-/** The settings with the slider's two values; null when it has none, or none that differ. */
+/** Returns the settings with the slider's two values as timeout range, or null if they are missing or unchanged. */
 function withValues(values: number[] | undefined): ClusterSettings | null {
   const [low, high] = values ?? [];
   if (low === undefined || high === undefined) return null;
@@ -40,7 +40,7 @@ function withValues(values: number[] | undefined): ClusterSettings | null {
 
 function moved(values: number[] | undefined): void {
   const next = withValues(values);
-  // A key's step comes here after it was committed: it is no drag.
+  // A keyboard step arrives here already committed, so its values are unchanged and must not start a drag.
   if (next === null) return;
   moving.value = true;
   tuning.drag(next);
@@ -51,7 +51,7 @@ function released(values: number[]): void {
   void tuning.commit(withValues(values) ?? tuning.settings);
 }
 
-/** The slider has no event for a drag that ends where it began, or that the system cancels. */
+/** Ends a drag that returned to its start or was cancelled, since the slider emits no commit event for either. */
 function letGo(): void {
   if (moving.value) released([minMs.value, maxMs.value]);
 }

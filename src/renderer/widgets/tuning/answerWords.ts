@@ -8,11 +8,15 @@ import type { LiveRecommendation } from '../../state/subject/recommendation';
 import type { Pool } from '../../state/subject/pool';
 import { predictedRate, type Predicted } from '../../state/subject/predicted';
 
-/** With more than this share of contaminated trials, a rate may describe the machine. */
+/** Fraction of contaminated trials above which the split-vote rate may reflect the machine, not the settings. */
 const TOO_CONTAMINATED = 0.25;
 const FEWEST_TRIALS = 20;
 
-/** The two parts of a rate. @param predicted null where the headline already is the prediction */
+/**
+ * Describes how much of the split-vote rate is due to the settings and how much this machine adds.
+ *
+ * @param predicted prediction for the settings alone, or null if the headline already shows the prediction
+ */
 export function machineInWords(predicted: Predicted | null, added: AddedDelay | null): string {
   const share = added?.splitVoteRate ?? null;
   const settings =
@@ -26,7 +30,7 @@ export function machineInWords(predicted: Predicted | null, added: AddedDelay | 
     : `${settings}This machine adds ${points} points.`;
 }
 
-/** What makes the figures on screen misleading, and what to do about it. */
+/** Returns warnings about conditions that make the displayed results misleading, each with a remedy. */
 export function answerWarnings(result: Pool | null, spurious: ExpectedSpurious | null): string[] {
   const perDay = spurious?.rate?.perDay ?? 0;
   const deposed =
@@ -43,9 +47,9 @@ function contamination({ summary: { trials, clean } }: Pool): string | null {
   return `Late timers, writes or messages affected ${count(trials - clean)} of ${count(trials)} trials, which can raise the rate. Close other programs, delete the run under Runs and measure again.`;
 }
 
-/** Whether real nodes failed over as fast as the recommendation predicts. */
+/** Returns a sentence that states whether real nodes failed over as fast as the recommendation predicted. */
 export function confirmationInWords({ summary }: Pool, { settings, outlook }: LiveRecommendation): string {
-  // Commands reset the followers' timers, which the recommendation leaves out.
+  // Allow for client commands resetting the followers' timers, which the recommendation does not model.
   const loadMs = hasClients(settings) ? settings.heartbeatMs / 2 : 0;
   const isSlower =
     (summary.downtimeIntervals?.p99.low ?? 0) > WORSE_P99 * (outlook.p99DowntimeMs ?? Infinity) + loadMs;
@@ -54,7 +58,11 @@ export function confirmationInWords({ summary }: Pool, { settings, outlook }: Li
     : 'Confirmed on real nodes.';
 }
 
-/** "while E is down and A is isolated", "with partition AB / CDE". @param faults from `faultsInWords` */
+/**
+ * Rephrases a fault list as a clause, e.g. "while E is down and A is isolated" or "with partition AB / CDE".
+ *
+ * @param faults the output of `faultsInWords`
+ */
 export function whileInWords(faults: string): string {
   const states = [...faults.matchAll(/\b([A-Z](?:, [A-Z])*) (down|isolated)(?:, |$)/g)];
   if (states.map(([whole]) => whole).join('') !== faults) return `with ${faults}`;

@@ -6,7 +6,7 @@ import { participants } from '../../../shared/experiment/participants';
 import { duration, interval, percent, predictedPerDay, timeLeft, UNKNOWN } from '../../basics/format';
 import { predictedRate, type Predicted } from '../../state/subject/predicted';
 
-/** One line of the table that holds prediction against measurement. */
+/** A row of the table that compares predicted and measured values. */
 export interface PredictionRow {
   readonly name: string;
   readonly about: string;
@@ -14,17 +14,17 @@ export interface PredictionRow {
   readonly measured: string;
 }
 
-/** What the same settings cost while no leader crashes. */
+/** Table row for the predicted rate of spurious elections, which occur without a leader crash. */
 export interface SpuriousRow extends Pick<PredictionRow, 'name' | 'about' | 'predicted'> {
-  /** What it rests on, for its tooltip. */
+  /** Tooltip text that states the basis of the prediction. */
   readonly source: string;
-  /** Whether stalls were measured, in a few words. */
+  /** Short note on whether the stalls behind the prediction were measured or only assumed. */
   readonly stalls: string;
-  /** More than the usual limit. */
+  /** Whether the predicted spurious election rate exceeds the default threshold. */
   readonly often: boolean;
 }
 
-/** The price of short timeouts, beside what they gain. */
+/** Builds the table row for the predicted rate of spurious elections, the main cost of short timeouts. */
 export function spuriousRow(spurious: ExpectedSpurious | null): SpuriousRow {
   const expected = spurious?.rate ?? null;
   const often = expected !== null && expected.perDay > DEFAULT_THRESHOLDS.perDay;
@@ -41,7 +41,7 @@ export function spuriousRow(spurious: ExpectedSpurious | null): SpuriousRow {
   };
 }
 
-/** The prediction beside the measurement. */
+/** Builds the rows that compare the predicted and measured split-vote rate and downtime. */
 export function predictionRows(predicted: Predicted, measured: RunSummary | null): readonly PredictionRow[] {
   return [
     {
@@ -72,7 +72,7 @@ export function predictionRows(predicted: Predicted, measured: RunSummary | null
   ];
 }
 
-/** After what the rows are, and for how many where some nodes take no part. */
+/** Returns the prediction table's heading: "after a leader crash", or the voter count if some nodes take no part. */
 export function occasion(own: OwnConditions, nodes: number): string {
   const taking = participants(nodes, own).length;
   return taking === nodes ? 'after a leader crash' : `${Math.max(0, taking - 1)} of ${nodes} left to vote`;

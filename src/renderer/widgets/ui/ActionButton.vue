@@ -2,7 +2,7 @@
 import { keyCap, perform, type LabAction } from '../../actions/action';
 import UiButton from './UiButton.vue';
 
-/** A button for one action: its icon, name and key; blocked, it says why instead of what it does. */
+/** Button for an action, with its icon, name and shortcut. If the action is blocked, the tooltip gives the reason. */
 defineProps<{
   action: LabAction;
   label?: string;

@@ -3,7 +3,7 @@ import { Check, Copy } from '@lucide/vue';
 import { ref } from 'vue';
 import { useToastStore } from '../../state/view/toastStore';
 
-/** A command or a configuration to paste elsewhere. The slot precedes it. */
+/** Preformatted text, such as a command or configuration, with a Copy button. The slot is rendered before the text. */
 const props = defineProps<{ text: string; disabled?: boolean }>();
 const toasts = useToastStore();
 const copied = ref<string | null>(null);

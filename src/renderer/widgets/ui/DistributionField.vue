@@ -13,13 +13,13 @@ import {
 import { messageOf } from '../../../shared/basics/errors';
 import TextField from './TextField.vue';
 
-/** A delay in the short form that the terminal takes too, or from a CSV file. */
+/** Field for a delay distribution, typed in the command line's syntax or loaded from a file of measurements. */
 const props = defineProps<{
   label: string;
-  /** Without the list of forms, which every field for a delay has. */
+  /** Tooltip text. The field appends examples of the distribution syntax. */
   tip: string;
   disabled?: boolean;
-  /** Is it of a message on its way? Then round trips in a file are halved. */
+  /** Whether the delay is a one-way message latency. If so, round-trip times loaded from a file are halved. */
   oneWay?: boolean;
   hideFile?: boolean;
 }>();
@@ -27,14 +27,15 @@ const model = defineModel<Distribution>({ required: true });
 
 const FORMS =
   '15, uniform:30:40, normal:5:1, lognormal:5:0.5 or exponential:5; with spikes 15+1%:exponential:200';
-/** The most characters that the narrowest field shows whole. */
+/** Maximum number of characters that fit in the narrowest field. */
 const FITTING_LENGTH = 13;
 const text = ref('');
 const fileProblem = ref('');
-/** How the file was understood that the delay is from. */
+/** Description of how the loaded delay file was interpreted, or '' if the delay did not come from a file. */
 const readAs = ref('');
 const chooser = useTemplateRef<HTMLInputElement>('chooser');
-// An equal delay arrives as a new object when the lab confirms any edit, and must not replace the text being typed.
+// Watch the formatted value: any confirmed edit delivers an equal delay as a new object, which must not replace the
+// text being typed.
 watch(
   () => formatDistribution(model.value),
   () => {
@@ -48,7 +49,7 @@ watch(text, () => {
 });
 
 const read = computed<Distribution | string>(() => {
-  // A long list of samples is shown by a label that cannot be read back.
+  // A long list of samples is displayed as a label that cannot be parsed, so keep the model's value.
   if (text.value === distributionLabel(model.value)) return model.value;
   try {
     return parseDistribution(text.value);
@@ -56,7 +57,7 @@ const read = computed<Distribution | string>(() => {
     return messageOf(error);
   }
 });
-/** Shown in place of a long text until the field is focused; empty for a text that fits. */
+/** Short form of a long delay text, shown until the field is focused. Empty if the text fits. */
 const summary = computed(() =>
   text.value.length > FITTING_LENGTH && typeof read.value !== 'string' ? delayInShort(read.value) : '',
 );
@@ -86,7 +87,7 @@ async function takeFile(): Promise<void> {
   } catch (error) {
     fileProblem.value = `${file.name}: ${messageOf(error)}`;
   }
-  // The same file can be chosen again once it is put right.
+  // Reset the input so that the same file can be chosen again after it is corrected.
   chooser.value.value = '';
 }
 </script>

@@ -3,15 +3,15 @@ import type { PrecisionOf } from '../../../shared/experiment/precision';
 import { MAX_TIMEOUT_MS } from '../../../shared/cluster/settings';
 import NumberField from './NumberField.vue';
 
-/** The precision to reach: half the width of a 95% interval, as a share or in ms. */
+/** Field for a target precision: the half-width of a 95% confidence interval, as a percentage or in ms. */
 defineProps<{
   of: PrecisionOf;
-  /** What ends at that precision, as the beginning of a sentence: "A cell". */
+  /** Subject of the tooltip's sentence, naming what stops at the target precision, e.g. "A cell". */
   ends: string;
 }>();
-/** Of the split-vote rate, as a share. */
+/** Target half-width of the split-vote rate's confidence interval, as a fraction. */
 const halfWidth = defineModel<number>('halfWidth', { required: true });
-/** Of a quantile of downtime. */
+/** Target half-width of a downtime quantile's confidence interval, ms. */
 const halfWidthMs = defineModel<number>('halfWidthMs', { required: true });
 </script>
 

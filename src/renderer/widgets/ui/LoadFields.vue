@@ -4,10 +4,10 @@ import NumberField from './NumberField.vue';
 import { settingField, settingNumberField } from './settingField';
 import SwitchRow from './SwitchRow.vue';
 
-/** What clients do besides their rate. */
+/** Form fields for the client load options other than the request rate. */
 defineProps<{
   load: Load;
-  /** Settings that have no field here. */
+  /** Ids of the settings whose fields are hidden. */
   without?: ReadonlySet<string>;
   disabled?: boolean;
 }>();

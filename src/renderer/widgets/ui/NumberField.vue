@@ -3,7 +3,7 @@ import { computed, ref, watch } from 'vue';
 import { numberInField } from '../../../shared/basics/quantity';
 import TextField from './TextField.vue';
 
-/** A number with its unit; the arrow keys step it (Shift: ten steps at once). */
+/** Number input with a unit. The arrow keys change the value by one step, or by ten with Shift. */
 const props = defineProps<{
   label: string;
   unit: string;
@@ -11,17 +11,17 @@ const props = defineProps<{
   max: number;
   step: number;
   tip: string;
-  /** Fractions are refused. */
+  /** Whether only whole numbers are accepted. */
   whole?: boolean;
-  /** Lets the field be cleared, and names what that means: "no limit". */
+  /** If set, the field may be left empty and shows this text as its placeholder, e.g. "no limit". */
   optional?: string | undefined;
-  /** An optional field has no value; the arrow keys start from the model. */
+  /** Whether an optional field currently has no value. The arrow keys then step from the model's value. */
   empty?: boolean;
   disabled?: boolean;
   hideLabel?: boolean;
 }>();
 const model = defineModel<number>({ required: true });
-/** Also fires when an optional field is cleared, or filled with the model's value. */
+/** `enter` fires for every entered value, even one equal to the model, and with null when the field is cleared. */
 const emit = defineEmits<{ enter: [value: number | null] }>();
 
 const text = ref('');
@@ -40,7 +40,7 @@ const problem = computed(() => {
 });
 
 function take(): void {
-  // The text is rounded: leaving a field unedited must change nothing.
+  // The displayed text is rounded, so leaving the field unedited must not write it back to the model.
   if (problem.value !== '' || text.value === resting.value) return;
   if (isCleared.value) {
     emit('enter', null);

@@ -6,7 +6,7 @@ import { placesInWords } from '../../../shared/delays/placesText';
 import PlacesDialog from './PlacesDialog.vue';
 import UiButton from './UiButton.vue';
 
-/** Opens the dialog that says in which site each node is. */
+/** Button that opens the dialog for assigning nodes to sites. */
 defineProps<{ nodes: number; disabled?: boolean }>();
 const model = defineModel<Places | null>({ required: true });
 const open = ref(false);

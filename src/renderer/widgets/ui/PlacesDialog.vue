@@ -9,12 +9,12 @@ import { knownRoundTripMs, REGIONS } from '../../../shared/delays/regions';
 import DistributionField from './DistributionField.vue';
 import UiDialog from './UiDialog.vue';
 
-/** The site of each node, and the round trips between sites. */
+/** Dialog for editing the site of each node and the round-trip times between sites. */
 const props = defineProps<{ nodes: number }>();
 const model = defineModel<Places | null>({ required: true });
 const open = defineModel<boolean>('open', { required: true });
 
-/** Sites that nobody knows are zones of a region, until their round trip is typed. */
+/** Default round-trip time between unrecognised sites, which are assumed to be zones of one region. */
 const UNKNOWN: Distribution = { kind: 'fixed', ms: 1 };
 const EXAMPLES = [
   { name: 'Three zones', places: 'zone-a+zone-b+zone-c@1' },
@@ -57,7 +57,7 @@ function setSite(i: number, event: Event): void {
 }
 
 const placed = computed(() => {
-  // Those without a field stay as they are: within a site, and back where that takes another time.
+  // Preserve round-trip times that have no form field: those within a site, and reverse directions that differ.
   const table = pairs.value.reduce<Places['roundTrips']>(
     (all, [a, b]) => ({ ...all, [a]: { [b]: roundTrip(a, b), ...all[a] } }),
     roundTrips.value,
@@ -71,7 +71,7 @@ const problem = computed(() => {
 
 function apply(): void {
   if (!placed.value.success) return;
-  // In one site all links are alike.
+  // With a single site all links are equal, so store null.
   model.value = pairs.value.length === 0 ? null : placed.value.data;
   open.value = false;
 }

@@ -3,14 +3,14 @@ import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka
 import type { Component } from 'vue';
 import UiTip from './UiTip.vue';
 
-/** An icon that opens what is in the slot beside it. */
+/** Icon button that opens a popover with the slot's content. */
 defineProps<{
   label: string;
   icon: Component;
   tip: string;
   side: 'top' | 'left';
   disabled?: boolean;
-  /** Something is set there. */
+  /** Whether to highlight the button because the popover contains non-default settings. */
   marked?: boolean;
 }>();
 </script>

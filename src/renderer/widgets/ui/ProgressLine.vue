@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { ProgressIndicator, ProgressRoot } from 'reka-ui';
 
-/** How far something is: in words, and beneath them as a bar. */
+/** Progress bar with a line of status text above it. */
 defineProps<{
-  /** What is going on, for a screen reader. */
+  /** Name of the operation in progress, for screen readers. */
   label: string;
-  /** 0 to 1. */
+  /** Fraction completed, 0 to 1. */
   share: number;
   words: string;
 }>();

@@ -3,7 +3,7 @@ import { ChevronDown } from '@lucide/vue';
 import { useId } from 'vue';
 import UiTip from './UiTip.vue';
 
-/** One of many words, by the system's own list. */
+/** Labelled native `<select>` for choosing one of many options. */
 const props = defineProps<{
   label: string;
   options: readonly { readonly value: T; readonly name: string }[];

@@ -3,7 +3,7 @@ import { measuredSystemSchema, type MeasuredSystem } from '../../../shared/clust
 import { SYSTEMS } from '../../../shared/systems';
 import SelectField from './SelectField.vue';
 
-/** Which Raft implementation runs; `undefined`: the lab's own. */
+/** Dropdown for the Raft implementation to run. A model value of `undefined` means the built-in one. */
 defineProps<{ tip: string; disabled?: boolean }>();
 const model = defineModel<MeasuredSystem | undefined>({ required: true });
 

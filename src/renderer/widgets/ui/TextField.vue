@@ -3,15 +3,15 @@ import { computed, ref, useId, useTemplateRef } from 'vue';
 import UiTip from './UiTip.vue';
 
 /**
- * A value as a line of text. Enter or leaving the field applies it. Errors are shown while typing; Escape or leaving
- * drops an invalid text.
+ * Single-line text input. Enter or blur applies the value. Errors are shown while typing, and Escape or blur discards
+ * invalid text.
  */
 const props = defineProps<{
   label: string;
-  /** Behind the text; empty for none. */
+  /** Unit shown after the input, or '' for none. */
   unit: string;
   tip: string;
-  /** What is wrong with the text, and what is allowed; empty when nothing is. */
+  /** Validation error that states what is wrong and what is allowed, or '' if the text is valid. */
   problem: string;
   inputmode?: 'decimal' | 'text';
   placeholder?: string | undefined;
@@ -45,7 +45,7 @@ function cancel(): void {
   release();
 }
 
-/** The next key is a shortcut again. Browsers continue the tab order from the field. */
+/** Blurs the input so that shortcuts work again. Browsers continue the tab order from the blurred field. */
 function release(): void {
   releasing = true;
   input.value?.blur();

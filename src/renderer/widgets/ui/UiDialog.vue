@@ -3,13 +3,13 @@ import { DialogContent } from 'reka-ui';
 import DialogFrame from './DialogFrame.vue';
 import DialogHeader from './DialogHeader.vue';
 
-/** A dialog with a title and a sentence. Escape, the cross and a click outside close it. */
+/** Dialog with a title and a description. Escape, the Close button or a click outside closes it. */
 defineProps<{ title: string; about: string; wide?: boolean }>();
 const open = defineModel<boolean>('open', { required: true });
 
 const FOCUSABLE = 'input, select, textarea, button, a[href], [tabindex="0"]';
 
-/** A dialog begins with what it asks for, not with the cross that leaves it. */
+/** Gives the initial focus to the first enabled control in the dialog's body instead of the Close button. */
 function focusFirst(event: Event): void {
   if (!(event.target instanceof HTMLElement)) return;
   const first = [...event.target.querySelectorAll<HTMLElement>(FOCUSABLE)].find(

@@ -4,11 +4,11 @@ import { nextTick, ref, useId, useTemplateRef } from 'vue';
 import TipContent from './TipContent.vue';
 
 /**
- * A tooltip on the one element in the slot. Reka UI's components are mounted at first use: with `TooltipTrigger` around
- * each element, closed tooltips would be 40% of the components of the Live screen.
+ * Tooltip for the single element in the slot. Reka UI's components are mounted on first use: with a `TooltipTrigger`
+ * around each element, closed tooltips would be 40% of the Live screen's components.
  */
 defineProps<{
-  /** Empty: no tooltip. */
+  /** Tooltip text, or '' for no tooltip. */
   text: string;
   side?: 'top' | 'right' | 'bottom' | 'left';
   keys?: string;
@@ -49,7 +49,7 @@ const listeners = {
   },
   pointerdown() {
     isPressed = true;
-    // A tap moves the focus only after its `pointerup`.
+    // Clear the flag after a timeout, because a tap moves the focus only after its `pointerup`.
     document.addEventListener('pointerup', () => setTimeout(() => (isPressed = false), 1), { once: true });
     close();
   },

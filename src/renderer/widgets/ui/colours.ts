@@ -3,12 +3,12 @@ import { ink, type ColourName } from '../../../shared/figures/look';
 import type { NodeId } from '../../../shared/basics/ids';
 import { useViewStore } from '../../state/view/viewStore';
 
-/** Node colours there are; from the ninth node on they come again, with another dash. */
+/** Number of distinct node colours. From the ninth node on, colours repeat with a different dash pattern. */
 export const NODE_COLOURS = 8;
-/** Colours that terms have in logs. */
+/** Number of distinct term colours in the log view. */
 export const TERM_COLOURS = 6;
 
-/** The theme's colours as a canvas needs them: resolved to `rgb(…)`. */
+/** The theme's colours, resolved to `rgb(…)` strings for drawing on a canvas. */
 export interface Colours {
   readonly isDark: boolean;
   readonly surface: string;
@@ -22,13 +22,13 @@ export interface Colours {
   readonly warn: string;
   readonly bad: string;
   readonly nodes: readonly string[];
-  /** Grounds of entries in logs. */
+  /** Background colours of log entries, assigned by term. */
   readonly terms: readonly string[];
   readonly font: string;
   readonly mono: string;
 }
 
-/** A colour of a figure in the current theme. */
+/** Resolves a named chart colour for the current theme, as a hex string with the given opacity. */
 export function paint({ isDark }: Colours, name: ColourName, opacity = 1): string {
   const alpha = Math.round(opacity * 255)
     .toString(16)
@@ -36,7 +36,7 @@ export function paint({ isDark }: Colours, name: ColourName, opacity = 1): strin
   return `${ink(name, isDark)}${alpha}`;
 }
 
-/** The token of a node's colour, for styles. */
+/** Returns the CSS `var(…)` expression for a node's colour. */
 export function colourToken(id: NodeId): string {
   return `var(--node-${((id - 1) % NODE_COLOURS) + 1})`;
 }
@@ -45,11 +45,11 @@ export function colourOf(colours: Colours, id: NodeId): string {
   return colours.nodes[(id - 1) % NODE_COLOURS] ?? colours.text;
 }
 
-/** Resolves every token for the theme that holds now. */
+/** Resolves the CSS colour variables of the current theme. */
 function readColours(): Colours {
   const probe = document.createElement('span');
   probe.hidden = true;
-  // Where the system decides on colours, what is drawn keeps its own: they tell nodes apart.
+  // Keep the theme's colours in forced-colours mode, because drawings rely on them to distinguish nodes.
   probe.style.setProperty('forced-color-adjust', 'none');
   document.body.append(probe);
   const resolve = (token: string): string => {
@@ -95,7 +95,7 @@ export function useColours(): Readonly<ShallowRef<Colours>> {
   return colours;
 }
 
-/** A resolved colour (`rgb(1, 2, 3)`) with an opacity, 0 to 1. */
+/** Applies an opacity, 0 to 1, to a resolved colour such as `rgb(1, 2, 3)`. */
 export function faded(colour: string, opacity: number): string {
   const channels = colour.match(/[\d.]+/g)?.slice(0, 3) ?? ['0', '0', '0'];
   return `rgb(${channels.join(' ')} / ${opacity})`;

@@ -14,7 +14,7 @@ export function numberLimits(id: SettingId): NumberField {
   return field;
 }
 
-/** The label, tip, unit and limits together. */
+/** Returns the label, tooltip, unit and limits of a setting's number field, for `v-bind`. */
 export function settingNumberField(id: SettingId) {
   return { ...numberLimits(id), ...settingField(id) };
 }
