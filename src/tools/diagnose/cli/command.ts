@@ -119,7 +119,7 @@ async function withProgress<Result>(
       if (!process.stderr.isTTY || performance.now() - drawnAtMs < REDRAW_MS) return;
       drawnAtMs = performance.now();
       const words = () => `${megabytes(done)}${bytes === null ? ' read' : ` of ${megabytes(bytes)}`}`;
-      // A log that is still being written outgrows its size.
+      // A log that is still being written can grow past its initial size.
       display.showShare({ done, total: Math.max(done, bytes ?? Infinity, 1) }, words);
     });
   } finally {
@@ -127,7 +127,7 @@ async function withProgress<Result>(
   }
 }
 
-/** The exit code is 1 if there is nothing to replay. */
+/** Writes the requested CSV, report and replay files. Returns the exit code: 1 if a requested replay is impossible. */
 async function writeFiles(
   diagnosis: Diagnosis,
   { csv, report, replay, replayOn = 'simulation' }: Given,

@@ -2,7 +2,7 @@ import type { Diagnosis, RatedSetting } from '../../../shared/diagnosis/diagnosi
 import { headlineOf } from '../../../shared/diagnosis/words';
 import { systemKeys } from '../../advisor/cli/adviceJson';
 
-/** Without the timelines and the election rules, which are internal. */
+/** Formats a diagnosis as JSON, omitting the timelines and election rules, which are internal. */
 export function diagnosisAsJson(diagnosis: Diagnosis): string {
   const { elections, remedy } = diagnosis;
   const { current, change, advice } = remedy;

@@ -9,18 +9,19 @@ import { MAX_LOG_FILES, tooMany } from '../../../shared/basics/limits';
 
 export interface FoundLogs {
   readonly sources: LogSources;
-  /** Null if a pipe is among them. */
+  /** Total size of the log files, or null if one of them is a pipe. */
   readonly bytes: number | null;
-  /** Sockets, pipes and devices in folders, which could block forever. */
+  /** Paths of sockets, pipes and devices found in folders, skipped because reading them could block forever. */
   readonly skipped: readonly string[];
 }
 
 /**
- * The files that operands name: files, folders with everything below them, and `-` for standard input. A file that is
- * reached twice, as through the links in /var/log/containers, is read once.
+ * Resolves operands to log files: files, folders (recursively), and `-` for standard input. A file that is reached
+ * twice, as through the links in /var/log/containers, is read once.
  *
- * @param outputs files that the command will write. Earlier versions of them in folders are left out.
- * @throws LabError `bad-file`; `bad-argument` if an output would overwrite an input
+ * @param outputs files that the command will write; earlier versions of them found in folders are skipped
+ * @throws LabError `bad-file` for an unreadable path or empty folder; `bad-argument` if an output would overwrite an
+ * input
  */
 export async function findLogs(paths: readonly string[], outputs: readonly string[]): Promise<FoundLogs> {
   const existing = await Promise.all(outputs.map((path) => stat(path, { bigint: true }).catch(() => null)));
@@ -28,7 +29,10 @@ export async function findLogs(paths: readonly string[], outputs: readonly strin
   const files = new Map<string, { path: string; bytes: number | null }>();
   const skipped: string[] = [];
 
-  /** @returns how many files are at or below the path */
+  /**
+   * Collects the files at or below `path` and returns their number. `folders` identifies its ancestors, to detect
+   * loops.
+   */
   async function visit(path: string, folders: readonly string[]): Promise<number> {
     const found = await statOf(path);
     const identity = identityOf(found);

@@ -16,13 +16,13 @@ export const ELECTIONS_SHOWN = 20;
 const FILES_SHOWN = 10;
 
 interface Layout {
-  /** Print every election and file. */
+  /** Whether to print every election and file instead of truncating the lists. */
   readonly all: boolean;
   readonly columns: number;
   readonly offersReplay: boolean;
 }
 
-/** The answer and what to do, then the elections and what was read. */
+/** Formats a diagnosis for the terminal: the headline, what to do, the elections, then the input files. */
 export function diagnosisAsText(diagnosis: Diagnosis, { all, columns, offersReplay }: Layout): string {
   const { elections, remedy, notes, files } = diagnosis;
   const shown = all ? elections : elections.slice(-ELECTIONS_SHOWN);
@@ -30,7 +30,7 @@ export function diagnosisAsText(diagnosis: Diagnosis, { all, columns, offersRepl
   const engines = remedy.replay?.engines.includes('etcd')
     ? ' Add --replay-on etcd to run it on real etcd.'
     : '';
-  // A log is named only if it is one of several, and most of it was not read.
+  // List files that were not read as logs and, if there are several files, logs that were mostly unrecognized.
   const uses = fileUses(diagnosis).filter(({ share }) => share === null || (files.length > 1 && share < 0.5));
   const unlisted = all ? 0 : uses.length - FILES_SHOWN;
   const blocks = [

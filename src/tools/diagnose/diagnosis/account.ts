@@ -10,10 +10,12 @@ import { isWithoutLeaderSince } from './outage';
 import type { Verdict } from './verdict';
 
 export const AFTER_START = 'the start of a member';
-/** The member that starts first reports these causes, until its peers run. */
+/** Causes that the first member of a cluster to start reports harmlessly until its peers are running. */
 const ABSENT_PEER = ['name-resolution', 'no-route'];
 
-/** A stated cause outranks an inferred one, and leaves nothing for a timeout to outlast. */
+/**
+ * Explains a leader loss, preferring a cause stated in the logs. A stated cause has no pause for a timeout to outlast.
+ */
 export function accountOf(loss: Loss | null, stated: Stated | null): Account | null {
   if (stated !== null) {
     const { cause, members, remedy } = stated;
@@ -34,7 +36,7 @@ export function openPeriodOf(troubles: readonly Trouble[]): Period {
 const isLasting = (troubles: readonly Trouble[]): boolean =>
   troubles.some(({ timeouts }) => timeouts.length > 2);
 
-/** The time without a leader before an election. */
+/** Returns the leaderless period that ends with the episode's election. */
 export function periodBefore(episode: Episode, lostAtMs = Infinity): Period {
   return {
     fromMs: Math.min(lostAtMs, episode.firstTimeout?.atMs ?? Infinity, episode.atMs),
@@ -43,8 +45,8 @@ export function periodBefore(episode: Episode, lostAtMs = Infinity): Period {
 }
 
 /**
- * For an election whose cause is unknown or only inferred. The loss is judged as if the logs ended before the winner, so
- * that more log never gives less help.
+ * Explains an election whose cause is unknown or only inferred. The leader loss is analyzed as if the logs ended before
+ * the win, so that a longer log never yields a less helpful answer.
  */
 export function accountBefore(episode: Episode, verdict: Verdict, complaints: Complaints): Account | null {
   const { cause, member, stall, lostAtMs, candidates = [] } = verdict;
@@ -93,7 +95,7 @@ export function accountBefore(episode: Episode, verdict: Verdict, complaints: Co
 function troublesIn(episode: Episode): Trouble[] {
   const exit = exitOf(episode);
   const lostMs = Math.min(episode.atMs, exit?.event?.atMs ?? Infinity);
-  // An earlier exit ended another term, whose successor the logs leave out.
+  // Ignore an earlier exit of the leader: it ended a different term, whose successor is missing from the logs.
   const ended = exit?.isOfThisTerm === true && isWithoutLeaderSince(episode, lostMs) ? exit.event : undefined;
   return episode.cluster.members
     .map((member) => ({

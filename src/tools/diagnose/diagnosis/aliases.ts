@@ -1,13 +1,13 @@
 import { groupBy } from './groupBy';
 
-/** Masked in a paste, or the same on every host. */
+/** Matches aliases that identify no member: redacted values and wildcard addresses. */
 const NOT_UNIQUE = /xx|x\.x|\*|<|0\.0\.0\.0|\[::\]|redacted/i;
 const ADDRESS = /^(?:\w+:\/\/|tcp:|ssl:)?(.*?)(?::(\d+))?$/;
 
 const hostOf = (alias: string): string => ADDRESS.exec(alias)?.[1] ?? alias;
 const shortHostOf = (alias: string): string => hostOf(alias).replace(/(?<=^[a-z][^.]*)\..*/i, '');
 
-/** The IDs, names and addresses that stand for one member. */
+/** The IDs, names and addresses that refer to the same member. */
 export interface AliasGroup {
   readonly aliases: string[];
   name: string | null;
@@ -20,14 +20,14 @@ export class Aliases {
     return this.#groups.get(alias);
   }
 
-  /** The group of an alias, which is new if the alias is. */
+  /** Returns the alias's group, creating one if the alias is new. */
   of(alias: string): AliasGroup {
     const group = this.#groups.get(alias) ?? { aliases: [alias], name: null };
     this.#groups.set(alias, group);
     return group;
   }
 
-  /** The group of an alias, or else that of the only member on the host with this name. */
+  /** Finds the group with this alias, or else the group of the only member on the host of that name. */
   findOnHost(name: string): AliasGroup | undefined {
     const same = [...this.#groups.keys()].filter((alias) => shortHostOf(alias) === shortHostOf(name));
     return this.find(name) ?? (isOneEndpoint([name, ...same]) ? this.find(same[0] ?? name) : undefined);
@@ -40,7 +40,7 @@ export class Aliases {
         if (isOneEndpoint(same)) this.join(same);
   }
 
-  /** Members with different names stay apart, because addresses are reused. */
+  /** Merges the aliases into one group. Groups with different names stay separate, because addresses are reused. */
   join(aliases: readonly string[], name?: string): AliasGroup | undefined {
     let joined: AliasGroup | undefined;
     for (const alias of name === undefined ? aliases : [name, ...aliases]) {

@@ -7,7 +7,7 @@ import type { Part } from './writers';
 
 const ROTATION = /(?:[.-]\d[\d-]*)?(?:\.gz)?$/;
 
-/** Connects logs that do not say who wrote them with the members that other logs name. */
+/** Matches logs that do not identify their writer to the members that other logs name. */
 export function nameAnonymous(all: readonly Part[], aliases: Aliases): void {
   const leaders = new Map(
     all
@@ -45,7 +45,7 @@ export function nameAnonymous(all: readonly Part[], aliases: Aliases): void {
   );
   const losses = unmatched.length === 0 ? [] : all.flatMap((part) => signsIn(part, 'leaderLost'));
   for (const part of unmatched) {
-    // A leader that steps down is the one that its followers lose at that time.
+    // Identify a leader that steps down as the peer whose loss the followers log at about the same time.
     const [exit] = signsIn(part, 'quorumLost', 'deposed');
     const lost = losses.filter(({ atMs }) => exit !== undefined && Math.abs(atMs - exit.atMs) < NEARBY_MS);
     const [leader, other] = new Set(lost.flatMap(({ peer }) => (peer === undefined ? [] : aliases.of(peer))));
@@ -62,7 +62,7 @@ function signsIn<T extends Sign['type']>(
   return lines.flatMap(({ signs, atMs }) => signs.filter(isWanted).map((sign) => ({ ...sign, atMs })));
 }
 
-/** The same for rotated files, and for excerpts of one pod. */
+/** Returns a key shared by the rotated files of one log, or by excerpts of one pod's log. */
 function originOf({ stream }: Part): string {
   return stream.source === '' ? stream.file.replace(ROTATION, '') : stream.source;
 }

@@ -15,7 +15,7 @@ import { ANY_FAULT, hostMetricsOf, logOf, unknown, type Verdict } from './verdic
 const NOTABLE_STALL_MS = 500;
 const ANY_CAUSE: readonly Cause[] = [...ANY_FAULT, 'transfer', 'startup'];
 
-/** Each rule needs lines that rule out the other causes. Where none applies, the cause is `unknown`. */
+/** Determines an election's cause. A rule applies only if log lines exclude other causes; otherwise it is `unknown`. */
 export function verdictOn(episode: Episode): Verdict {
   if (timeOf(episode.won.first.event) === null) {
     const explanation = 'These lines have no timestamps, so the causes cannot be determined.';
@@ -28,7 +28,9 @@ export function verdictOn(episode: Episode): Verdict {
   return afterOmission(episode, exit) ?? withStall(widened(verdict, episode, exit), episode);
 }
 
-/** For a winner many terms and a long time after the last known leader was lost; null for any other. */
+/**
+ * Returns an `unknown` verdict if the logs omit several terms between the last known leader and the winner, else null.
+ */
 function afterOmission(episode: Episode, exit: Exit | null): Verdict | null {
   const { won, previous, firstTimeout, atMs } = episode;
   const skipped = (won.term ?? 0) - (previous?.term ?? Infinity) - 1;
@@ -39,7 +41,7 @@ function afterOmission(episode: Episode, exit: Exit | null): Verdict | null {
   ]);
 }
 
-/** Mentions the longest stall that ended as the leader changed. */
+/** Adds to the verdict the longest notable stall that ended around the leader change, if any. */
 function withStall(verdict: Verdict, { cluster, atMs, firstTimeout }: Episode): Verdict {
   const fromMs = (firstTimeout?.atMs ?? atMs) - 2 * SLACK_MS;
   const [stall] = [...cluster.stalls.values()]
@@ -54,7 +56,7 @@ function withStall(verdict: Verdict, { cluster, atMs, firstTimeout }: Episode): 
   };
 }
 
-/** A cause stays a candidate if the lines that would show it may have been left out. */
+/** Adds candidate causes to an `unknown` verdict when the lines that would show them may be missing from the logs. */
 function widened(verdict: Verdict, episode: Episode, exit: Exit | null): Verdict {
   const { oldLeader, won } = episode;
   if (exit?.handingOver !== undefined || handoverIn(episode) !== undefined) return verdict;
@@ -68,7 +70,7 @@ function widened(verdict: Verdict, episode: Episode, exit: Exit | null): Verdict
   if (partial !== null) {
     const more = `The unfiltered log of ${partial.name} would show more.`;
     const type = exit?.event?.sign.type;
-    // A leader that wins again may have lost its majority, because followers ended.
+    // A re-elected leader may have lost its majority because followers crashed or shut down.
     const mayLackFollowers = won.leader === oldLeader && type !== 'higherTerm';
     const hidden: Cause[] = ['leader-stall'];
     if (type !== 'quorumLost') hidden.push('transfer');
@@ -107,7 +109,7 @@ function byOldLeader(episode: Episode, exit: Exit): Verdict {
   );
 }
 
-/** Without the old leader's log, or with one that ends too early. */
+/** Determines an election's cause from the followers' logs, when the old leader's log is missing or ends too early. */
 function byFollowers(episode: Episode): Verdict {
   const { oldLeader, firstTimeout, won } = episode;
   const wanted = oldLeader === null ? 'The log of the previous leader' : logOf(oldLeader);

@@ -4,7 +4,7 @@ import { STATED_CAUSES } from '../logs/statedCauses';
 import { howToGetPreVote, offersPreVote } from '../systemTraits';
 import type { Cluster } from './episode';
 
-/** What to check for each kind of fault, as sentences. */
+/** Returns advice for members with slow fsyncs. */
 
 export function diskRemedy(members: string, syncsMs: readonly number[]): string {
   return `Fix the disk of ${members}: writes wait for an fsync of ${rangeInWords(syncsMs)} at any timeout. Put the Raft log on a faster or dedicated disk, and look for backups and other heavy I/O.`;
@@ -18,7 +18,11 @@ export function crashRemedy(members: string): string {
   return `Find out why ${members} ended: check the end of the log, the service manager's log, the kernel log for the OOM killer (journalctl -k), and failed liveness probes.`;
 }
 
-/** For members that refused connections. @param isOver a later election shows that the cluster recovered */
+/**
+ * Returns advice for peers that refused connections.
+ *
+ * @param isOver whether a later election shows that the cluster recovered
+ */
 export function downRemedy(system: LoggedSystem, peers: string, isOver: boolean): string {
   const refused = STATED_CAUSES.find(({ id }) => id === 'refused');
   return (
@@ -27,12 +31,12 @@ export function downRemedy(system: LoggedSystem, peers: string, isOver: boolean)
   );
 }
 
-/** For a member that came back with a newer term. */
+/** Returns advice for a member that lost contact and returned with a higher term. */
 export function awayRemedy(cluster: Cluster, member: string, atMs: number): string {
   return `Find out from the log of ${member} why it lost contact: a restart, a stall or the network.${preVoteCheck(cluster, atMs)}`;
 }
 
-/** A sentence after a space; empty where PreVote is known to be on, or cannot be had. */
+/** Returns advice to enable PreVote, with a leading space; empty if PreVote is known to be on or is unsupported. */
 export function preVoteCheck({ system, timing }: Cluster, atMs: number): string {
   if (!offersPreVote(system) || timing.at(atMs).preVote === true) return '';
   return ` PreVote keeps a returning follower from deposing the leader: ${howToGetPreVote(system)}.`;

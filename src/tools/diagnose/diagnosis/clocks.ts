@@ -1,14 +1,14 @@
 import { leaderIn, type Member, type Span } from './member';
 import type { Sighting } from './sightings';
 
-/** Differences up to this are delays and rounding. */
+/** Clock differences up to this size are attributed to message delay and timestamp rounding. */
 const AGREEMENT_MS = 1100;
-/** A new member can take this long to connect, and hears of the leader only then. */
+/** Time that a new member may need to connect and learn of the leader. */
 const CONNECTING_MS = 10_000;
 const ZONE_STEP_MS = 1_800_000;
-/** Within this of a whole number of half hours, a difference is one of time zones. */
+/** A clock difference within this margin of a multiple of 30 minutes is attributed to time zones. */
 const ZONE_SLACK_MS = 60_000;
-/** Without terms, each sighting is compared with all others of its leader. */
+/** Limit on the leader sightings compared per log. Without terms, all sightings of a leader are compared pairwise. */
 const MAX_COMPARED = 100;
 
 export interface ClockOffset {
@@ -17,7 +17,7 @@ export interface ClockOffset {
   readonly aheadMs: number;
 }
 
-/** Moves each log to the clock of the first, by the elections that both have seen. */
+/** Shifts each log's timestamps to the first log's clock, using elections that both recorded. Returns the offsets. */
 export function alignClocks(sightings: ReadonlyMap<Member, readonly Sighting[]>): ClockOffset[] {
   const waiting = [...sightings].filter(([{ log }]) => log !== null && log.span !== null);
   const [first] = waiting.splice(0, 1);
@@ -26,7 +26,7 @@ export function alignClocks(sightings: ReadonlyMap<Member, readonly Sighting[]>)
   let aligned = first[1];
   const offsets: ClockOffset[] = [];
   for (;;) {
-    // Bounds are used only when no log is left that can be aligned exactly.
+    // Use late sightings, which only bound the offset, once no remaining log can be aligned exactly.
     const exact = waiting.map(([, own]) => aheadOf(own.filter(isPrompt), aligned.filter(isPrompt)));
     const estimates = exact.some((ms) => ms !== null)
       ? exact
@@ -51,7 +51,7 @@ function isPrompt(sighting: Sighting): boolean {
   return sighting.isPrompt;
 }
 
-/** The difference that most pairs of sightings agree on. Null if they say nothing about it. */
+/** Returns the clock offset of `own`, in ms, that most pairs of sightings agree on, or null if none is credible. */
 function aheadOf(own: readonly Sighting[], others: readonly Sighting[]): number | null {
   const differences = own.slice(0, MAX_COMPARED).flatMap((mine) =>
     others
@@ -75,7 +75,7 @@ function aheadOf(own: readonly Sighting[], others: readonly Sighting[]): number 
     const agreeing = differences.slice(start, end);
     const ms = agreeing[agreeing.length >>> 1]?.ms ?? lowest;
     const score = new Set(agreeing.map(({ mine }) => mine)).size;
-    // Without terms, one match may be of two elections that the same member won.
+    // Without terms, a single match may pair two different elections won by the same member.
     const isCredible = score > 1 || agreeing.some(({ isCertain }) => isCertain) || differences.length <= 2;
     if (!isCredible) continue;
     if (best === null || score > best.score || (score === best.score && Math.abs(ms) < Math.abs(best.ms)))
@@ -84,7 +84,9 @@ function aheadOf(own: readonly Sighting[], others: readonly Sighting[]): number 
   return best?.mayBeDelay === true ? 0 : (best?.ms ?? null);
 }
 
-/** How far the clock of the first is ahead. Null where one of them may simply have learned of the leader late. */
+/**
+ * Returns how far the clock of `mine` is ahead, in ms, or null if one member may just have learned of the leader late.
+ */
 function differenceOf(mine: Sighting, theirs: Sighting): number | null {
   const ms = mine.event.atMs - theirs.event.atMs;
   const isSameTerm = mine.term !== null && theirs.term !== null;
@@ -96,7 +98,7 @@ function differenceOf(mine: Sighting, theirs: Sighting): number | null {
   return later.isPrompt && (isSameTerm || later.isFirstWin) ? ms : null;
 }
 
-/** The first election of a new cluster, as far as one log shows. */
+/** Whether the sighting is of a new cluster's first election, as far as its own log shows. */
 function isEarliest({ isFirst, isFirstWin, event, place }: Sighting): boolean {
   const before = event.member.log?.events.slice(0, place) ?? [];
   return isFirst || (isFirstWin && !before.some((earlier) => leaderIn(earlier) !== null));

@@ -8,25 +8,25 @@ import type { Member } from './member';
 import { inYearNear } from './streamLines';
 import { namesOfStream } from './streamNames';
 
-/** A complaint that began longer before the trouble has not stopped the cluster from working. */
+/** A warning that began more than this long before a leader loss is considered chronic, not its cause. */
 const LEAD_MS = 120_000;
-/** Members retry a peer more often than this, so a fault that is not reported for longer has ended. */
+/** Upper bound on the interval between a member's retries of a peer. A fault unreported for longer has ended. */
 export const RETRY_MS = 15_000;
-/** Complaints about a fault can go on for this long after an election has shown it to be over. */
+/** Time for which warnings about a fault may continue after a successful election shows that it is over. */
 const NEARBY_WIN_MS = 3000;
 const MOST_LISTED = 5;
-/** A message dominates with this share of the warnings and errors, and at least `FEWEST_REPEATS` lines. */
+/** Fraction of all warnings and errors at which a message is dominant, given at least `FEWEST_REPEATS` lines. */
 const DOMINANT_SHARE = 0.3;
 const FEWEST_REPEATS = 3;
 const FEWEST_SYMPTOMS = 25;
 const FAILED_CALL = /^failed to (?!contact)|rror|could not connect/i;
 const ROLES: readonly Complaint['role'][] = ['explains', 'lasts', 'precedes', 'frequent'];
 
-/** From the first sign that a leader was lost until the next one won. */
+/** A leaderless period, from the first sign that a leader was lost until the next leader won. */
 export interface Period {
   readonly fromMs: number;
   readonly toMs: number;
-  /** Several elections in a row failed, which an old fault can explain too. */
+  /** True if several consecutive elections failed, in which case a fault that began long before may be the cause. */
   readonly isLasting?: boolean;
 }
 
@@ -48,12 +48,12 @@ export interface Stated {
   readonly remedy: string;
 }
 
-/** The warnings and errors of all members, by stated cause or else by pattern, on the cluster's clock. */
+/** Groups all members' logged warnings and errors by known cause, or else by message pattern, with clocks aligned. */
 export class Complaints {
   readonly #system: LoggedSystem;
   readonly #groups = new Map<string, Group>();
   readonly #names = new Map<string, string>();
-  /** When each member's log ends. */
+  /** End time of each member's log, by member name. */
   readonly #endsMs = new Map<string, number>();
 
   constructor(
@@ -86,11 +86,11 @@ export class Complaints {
   }
 
   /**
-   * The fault that a log states for a lost leader. Refused connections show only that a member is down, so they do not
-   * count.
+   * Returns the fault that the logs report as the cause of a leader loss, or null. Refused connections do not count,
+   * because they show only that a member is down.
    *
-   * @param latestMs a fault that was first logged later is taken for a consequence
-   * @param member only this member's own complaints count
+   * @param latestMs faults first logged after this time are treated as consequences
+   * @param member if given, only this member's messages count
    */
   statedFor(period: Period, latestMs: number, member?: string): Stated | null {
     return this.#during(
@@ -120,7 +120,7 @@ export class Complaints {
       ({ cause, bursts }) => isWanted(cause) && bursts.some(isTimely),
     );
     const most = Math.max(...timely.map(countOf));
-    // One fault can have a specific and a general wording, and the table has the specific one first.
+    // Prefer the earlier entry of `STATED_CAUSES`, which lists a fault's specific wording before its general one.
     const [best] = timely
       .filter((group) => 10 * countOf(group) >= most)
       .sort((a, b) => placeOf(a) - placeOf(b));
@@ -128,9 +128,11 @@ export class Complaints {
   }
 
   /**
-   * @param troubles the losses of a leader that no stall and no plan explains
-   * @param explaining the IDs of the stated causes that explain a loss
-   * @param lastWinMs a fault that ended before the last election has been cured
+   * Returns the warnings and errors worth showing, most relevant first.
+   *
+   * @param troubles leader losses that no stall or planned action explains
+   * @param explaining IDs of the stated causes that explain a loss
+   * @param lastWinMs time of the last election; a fault that ended before it counts as resolved
    */
   listed(troubles: readonly Period[], explaining: readonly string[], lastWinMs: number): Complaint[] {
     const groups = [...this.#groups.values()];
@@ -159,11 +161,11 @@ export class Complaints {
         cause === undefined
           ? dominates(unusual)
           : cause.harms === 'elections' || countOf(group) >= Math.min(FEWEST_REPEATS, DOMINANT_SHARE * total);
-      // The cluster kept its leader despite a message that began long before any loss.
+      // A message is chronic if it began long before every leader loss: the cluster kept its leader despite it.
       const isChronic =
         troubles.length > 0 &&
         troubles.every(({ fromMs, isLasting }) => isLasting !== true && beganMs < fromMs - LEAD_MS);
-      // A member says only once that it is leaving.
+      // A member logs only once that it is leaving, so that message stays current until the next election.
       const goesOn = bursts.some(
         (burst) => isCurrent(burst) || (cause?.id === 'leaving' && burst.toMs > lastWinMs),
       );
@@ -196,7 +198,7 @@ export class Complaints {
 
   #add(counted: PatternCount, member: string, file: string, msOf: (ms: number) => number): void {
     const { cause, pattern, example, bursts, isModelled } = counted;
-    // A rule knows that a call failed, but not every error that it can fail with.
+    // A line that a log rule already handles is skipped, unless it reports a failed call with an unknown error.
     const isAccountedFor =
       isModelled && (cause === undefined ? !FAILED_CALL.test(pattern) : cause.remedy === undefined);
     if (isAccountedFor || cause?.id === 'routine') return;
@@ -217,7 +219,7 @@ export class Complaints {
   #stated(cause: StatedCause, bursts: readonly MemberBurst[]): Stated {
     const members = [...new Set(bursts.map(({ member }) => member))].sort();
     const mentions = bursts.flatMap((burst) => burst.peers);
-    // Members that start together refuse each other for a moment, so only the last refusals count.
+    // Members that start together briefly refuse each other's connections, so only the last refusals count.
     const sinceMs =
       cause.id === 'refused'
         ? mentions.reduce((last, [, ms]) => Math.max(last, ms), 0) - RETRY_MS / 3

@@ -98,7 +98,7 @@ function failedTermsIn(episode: Episode, { member: affected }: Verdict): FailedT
     }));
 }
 
-/** A member that is cut off uses the same terms as the others, but at other times. */
+/** Whether a term's candidacies may have overlapped. An isolated member uses the same terms, but at other times. */
 function areSimultaneous({ candidacies }: TermEntry): boolean {
   const logged = candidacies.filter(({ startedMs }) => startedMs < Infinity);
   const overlap = (a: Candidacy, b: Candidacy): boolean =>
@@ -138,7 +138,7 @@ function eventsOfSighting({ won, cluster }: Episode, node: number): LogEvent[] {
   return sighting === undefined ? [] : [sighting.event];
 }
 
-/** Logs without terms name the leader in messages of their own. */
+/** Converts a system-specific message that names the leader, from a log without terms, into a Raft fact. */
 function asFact(event: LogEvent, term: number): LogEvent {
   const leader = leaderIn(event);
   if (leader === null || event.sign.type === 'fact') return event;

@@ -16,40 +16,40 @@ import type { ReportedStall } from './stalls';
 import type { TimingHistory, Waits } from './timing';
 import type { WonTerm } from './wonTerms';
 
-/** What members log this long before the first timeout or after the win can still be about an election. */
+/** Margin before the first timeout and after the win within which log lines may still relate to an election. */
 export const NEARBY_MS = 15_000;
-/** Clocks may differ by this much unnoticed. */
+/** Clock skew between members that may go undetected. */
 export const SLACK_MS = 1500;
-/** Clocks that agreed this recently still do. */
+/** Time for which two clocks are assumed to stay aligned after they were seen to agree. */
 const CLOCK_CHECK_MS = 3_600_000;
-/** Timeouts further apart are of different incidents. */
+/** Election timeouts further apart than this belong to different incidents. */
 export const CAMPAIGN_GAP_MS = 60_000;
 
-/** What the logs say, for all elections. */
+/** Cluster-wide information extracted from the logs, shared by the analysis of all elections. */
 export interface Cluster {
   readonly system: LoggedSystem;
   readonly members: readonly Member[];
   readonly timing: TimingHistory;
-  /** In order of time. */
+  /** The stalls that each member logged, in time order. */
   readonly stalls: ReadonlyMap<Member, readonly ReportedStall[]>;
-  /** Statements of the number of voters, in order of time. */
+  /** Log events that state the number of voters, in time order. */
   readonly sizes: readonly EventOf<'voters'>[];
 }
 
-/** What the logs say from one leader to the next. */
+/** The logged events of one leader change, from the previous leader's election to the new leader's. */
 export class Episode {
   readonly cluster: Cluster;
   readonly won: WonTerm;
   readonly previous: WonTerm | undefined;
   readonly atMs: number;
-  /** The leader that was lost. */
+  /** The leader that was lost, or null if the logs do not identify it. */
   readonly oldLeader: Member | null;
   readonly waits: Waits | null;
-  /** Null where the logs do not state the number of voters. */
+  /** Number of voters at the time of the election, or null if the logs do not state it. */
   readonly voters: number | null;
   readonly #before = new Map<Member, readonly LogEvent[]>();
   readonly #campaigns = new Map<Member, readonly LogEvent[]>();
-  /** When the next election was won. */
+  /** Time when the next election was won, or Infinity if there is none. */
   readonly untilMs: number;
 
   constructor(cluster: Cluster, won: WonTerm, previous: WonTerm | undefined, next: WonTerm | undefined) {
@@ -70,7 +70,7 @@ export class Episode {
       )
       .map(([member]) => member);
     witnesses.unshift(won.leader);
-    // Lines that are found only by their time are less certain.
+    // Without the winner's own record, fall back to all members, whose lines match only by time and are less certain.
     if (!won.sightings.has(won.leader)) witnesses.push(...cluster.members);
     const lost = witnesses.map(
       (member) =>
@@ -83,7 +83,7 @@ export class Episode {
       previous?.leader ??
       cluster.members.find((member) => this.before(member).some(showsLeading)) ??
       null;
-    // OVSDB does not log its timer. It is at most as long as a member has waited.
+    // OVSDB does not log its election timer, so use the winner's logged wait as an upper bound.
     const waitedMs = this.campaign(won.leader).find(is('waited'))?.sign.ms;
     const atMost = waitedMs === undefined ? null : cluster.timing.waitsWith({ electionTimeoutMs: waitedMs });
     this.waits = cluster.timing.waitsAt(this.atMs) ?? (atMost === null ? null : { ...atMost, shortestMs: 0 });
@@ -91,7 +91,7 @@ export class Episode {
     this.voters = (sizes[placeAfter(sizes, this.atMs) - 1] ?? sizes[0])?.sign.count ?? null;
   }
 
-  /** Of the stated voters, else of at least three. */
+  /** Quorum size, from the logged number of voters, or else from the known members (at least three). */
   get majority(): number {
     return majorityOf(this.voters ?? Math.max(3, this.cluster.members.length));
   }
@@ -101,45 +101,48 @@ export class Episode {
     return this.cluster.members.filter((member) => member !== this.oldLeader);
   }
 
-  /** A member's events from when it learned of the previous leader until it learned of this one. */
+  /** Returns a member's events between learning of the previous leader and learning of the new one. */
   before(member: Member): readonly LogEvent[] {
     return this.#before.get(member) ?? [];
   }
 
-  /** The end of `before`: since the member last knew a leader. */
+  /** Returns a member's events from when it last knew a leader until it learned of the new one. */
   campaign(member: Member): readonly LogEvent[] {
     return this.#campaigns.get(member) ?? [];
   }
 
-  /** Up to the win. A member that hears of it late may time out later for other reasons. */
+  /** Returns a member's election timeouts up to the win. Later ones may have other causes. */
   timeouts(member: Member): LogEvent[] {
     return this.campaign(member).filter((event) => isTimeout(event) && event.atMs <= this.atMs + SLACK_MS);
   }
 
-  /** The first timeout of the winner, or the earliest of any follower. */
+  /** The earliest follower timeout that led to this election, or else the winner's first timeout. */
   get firstTimeout(): LogEvent | undefined {
     const firsts = this.followers
       .flatMap((member) => this.timeouts(member).slice(0, 1))
       .filter(({ atMs }) => atMs <= this.atMs)
       .sort((a, b) => a.atMs - b.atMs);
-    // A member that had been cut off long before says nothing about the leader.
+    // Ignore a member that timed out long before the winner: it was cut off, which shows nothing about the leader.
     const [own] = this.timeouts(this.won.leader);
     const latestMs = own?.atMs ?? this.atMs;
     return firsts.find(({ atMs }) => latestMs - atMs <= (this.waits?.longestMs ?? NEARBY_MS)) ?? own;
   }
 
-  /** The old leader's last heartbeat was no earlier than this. */
+  /** Earliest possible time of the old leader's last heartbeat. */
   get earliestLossMs(): number {
     return (this.firstTimeout?.atMs ?? this.atMs) - (this.waits?.longestMs ?? SLACK_MS);
   }
 
-  /** From shortly before the trouble began until shortly after the win, within the neighboring elections. */
+  /**
+   * Returns a member's events from shortly before the first timeout to shortly after the win, between adjacent
+   * elections.
+   */
   around(member: Member): readonly LogEvent[] {
     const fromMs = Math.max(this.troubleMs - NEARBY_MS, this.previous?.first.event.atMs ?? -Infinity);
     return eventsBetween(member, fromMs, Math.min(this.atMs + NEARBY_MS, this.untilMs));
   }
 
-  /** What the others log about failing to reach a member. */
+  /** Returns the other members' reports of failing to reach `member` around this election, in time order. */
   reportsOf(member: Member): EventOf<'peerLost'>[] {
     return this.cluster.members
       .filter((other) => other !== member)
@@ -148,7 +151,7 @@ export class Episode {
       .sort((a, b) => a.atMs - b.atMs);
   }
 
-  /** How far the old leader's clock may be from the winner's, judged by the previous election. */
+  /** Maximum skew between the old leader's clock and the winner's, estimated from the previous election. */
   get clockErrorMs(): number {
     const [a, b] = [this.oldLeader, this.won.leader].map((member) =>
       member === null ? undefined : this.previous?.sightings.get(member),
@@ -163,7 +166,7 @@ export class Episode {
     return Math.min(this.firstTimeout?.atMs ?? Infinity, this.atMs);
   }
 
-  /** Does the member's log begin before the trouble did, and have no gap until the win? */
+  /** Whether the member's log begins before the first timeout and has no gap from then until the win. */
   hasLogOf({ log }: Member): boolean {
     const { troubleMs, atMs } = this;
     const hasGap = log?.gaps.some(({ fromMs, toMs }) => fromMs < atMs && toMs > troubleMs);
@@ -177,7 +180,7 @@ export class Episode {
     const from =
       seen === undefined ? placeAfter(events, previous?.first.event.atMs ?? -Infinity) : seen.place + 1;
     const sighting = won.sightings.get(member);
-    // Lines before a gap may belong to an election that the gap hides.
+    // Skip lines before a gap in the log: they may belong to an election that the gap hides.
     const resumedMs = stretchAt(member, sighting?.event.atMs ?? this.atMs)?.fromMs ?? -Infinity;
     const start = Math.max(from, placeAfter(events, resumedMs - 1));
     return events.slice(start, sighting?.place ?? placeAfter(events, this.atMs));
@@ -192,7 +195,8 @@ function campaignIn(events: readonly LogEvent[], endMs: number): readonly LogEve
   let laterMs = endMs;
   const last = events.findLastIndex((event) => {
     if (isTimeout(event) && laterMs - event.atMs <= CAMPAIGN_GAP_MS) laterMs = event.atMs;
-    // The same line can name the leader and end the candidacy.
+    // The campaign starts after the last long pause or the last line that names a leader, even if it also ends a
+    // candidacy.
     return laterMs - event.atMs > CAMPAIGN_GAP_MS || leaderIn(event) !== null;
   });
   return events.slice(last + 1);

@@ -25,15 +25,18 @@ import { cutOffIn, unreachableIn } from './unreachable';
 import { unresolvedIn } from './unresolved';
 import { wonTermsOf, type WonTerm } from './wonTerms';
 
-/** Shorter ones fill the logs of busy clusters, and are thinned out when those are read. */
+/** Shortest stall that is listed. Shorter ones flood the logs of busy clusters and are thinned during reading. */
 const MIN_LISTED_STALL_MS = 500;
 
-/** Causes that make the logs of one cluster look like those of several. */
+/** IDs of the stated causes that make the logs of one cluster look like those of several. */
 const CONFUSING = ['cluster-id', 'member-id', 'duplicate'];
 
 /**
- * @param streams at least one, all of this system
- * @throws LabError `bad-file` for the logs of several clusters, unless they complain of just that
+ * Analyzes parsed logs to find the elections, their causes, stalls and warnings.
+ *
+ * @param streams at least one log, all from `system`
+ * @throws LabError `bad-file` for logs of several clusters, unless the logs themselves report mismatched or duplicate
+ * IDs
  */
 export function findingsIn(system: LoggedSystem, streams: readonly LogStream[]): Omit<Findings, 'files'> {
   const dated = streams.flatMap(({ lastTime }) => (lastTime?.hasYear === true ? [lastTime.ms] : []));
@@ -144,7 +147,7 @@ function findingsOf(
   };
 }
 
-/** A member that starts replays its configuration one change at a time. */
+/** Whether a voter count is final. A starting member replays its configuration changes and logs each interim count. */
 function isSettled({ member, atMs, line }: LogEvent): boolean {
   const events = member.log?.events ?? [];
   const soon = events.slice(placeAfter(events, atMs - 1), placeAfter(events, atMs + 1000));

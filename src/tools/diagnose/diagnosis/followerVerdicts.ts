@@ -17,7 +17,7 @@ import { asLogged } from './stalls';
 import { stallAt } from './stallVerdicts';
 import { ANY_FAULT, hostMetricsOf, logOf, unknown, type Verdict } from './verdict';
 
-/** For an old leader that stepped down because it heard no majority; null for any other. */
+/** Returns the verdict if the old leader stepped down because no majority responded, otherwise null. */
 export function quorumVerdict(episode: Episode, { leader, event, before, after }: Exit): Verdict | null {
   if (event === undefined) return null;
   if (
@@ -45,7 +45,7 @@ export function quorumVerdict(episode: Episode, { leader, event, before, after }
   }
   const lost = [...before, ...after].filter(is('peerLost'));
   const evidence = [lost[0], event, stood[0], episode.firstTimeout];
-  // A slow disk also keeps a leader from hearing answers, but does not keep it from hearing the new leader.
+  // Require a sign of a partition: a slow disk also delays responses, but the leader would still hear its successor.
   const wasCutOff = stood.length > 0 || lost.some(({ atMs }) => atMs <= event.atMs + SLACK_MS);
   if (wasCutOff && running.length >= episode.majority - 1) {
     const again =
@@ -79,7 +79,10 @@ export function quorumVerdict(episode: Episode, { leader, event, before, after }
       );
 }
 
-/** Did the follower act while the leader still reached nobody? One that wakes up times out too, but then all are in touch. */
+/**
+ * Whether the follower was active while the leader was cut off. A single timeout is no proof: a follower that resumes
+ * from a stall also times out once.
+ */
 function wasRunning(episode: Episode, member: Member, leadersTimeouts: readonly LogEvent[]): boolean {
   const first = episode.timeouts(member)[0] ?? episode.won.sightings.get(member)?.event;
   if (first === undefined) return false;
@@ -94,7 +97,7 @@ function wasRunning(episode: Episode, member: Member, leadersTimeouts: readonly 
   );
 }
 
-/** What a follower's own log shows of it being down or stalled at about `atMs`. */
+/** Returns a verdict if the follower's own log shows it down or stalled at about `atMs`, otherwise null. */
 function faultOf(episode: Episode, member: Member, atMs: number): Verdict | null {
   const { name, log } = member;
   const events = eventsBetween(member, episode.previous?.first.event.atMs ?? -Infinity, episode.atMs);
@@ -128,13 +131,13 @@ function faultOf(episode: Episode, member: Member, atMs: number): Verdict | null
   };
 }
 
-/** For an old leader that a single follower deposed with a higher term; null for any other. */
+/** Returns the verdict if a single follower deposed the old leader with a higher term, otherwise null. */
 export function disruptionVerdict(episode: Episode, exit: Exit): Verdict | null {
   const { leader, event } = exit;
   if (event === undefined || !is('higherTerm')(event) || event.peer === null) return null;
   const { peer, sign } = event;
   if (sign.isLeader === true || event.atMs > episode.atMs + SLACK_MS) return null;
-  // Others that timed out before the leader stepped down had lost it too.
+  // If another follower timed out before the leader stepped down, the fault was not limited to one follower.
   const others = episode.followers.filter((member) => member !== peer);
   if (others.some((member) => (episode.timeouts(member)[0]?.atMs ?? Infinity) < event.atMs - 100))
     return null;
@@ -197,7 +200,7 @@ function disruptorVerdict(
     } as const;
     return { cause: 'follower-stall', member, explanation, evidence: [missed, first], stall };
   }
-  // A member that ends closes its connections.
+  // A process that exits closes its connections, so reports of silence alone rule out a crash or shutdown.
   const reports = exit.before.filter(is('peerLost')).filter(({ peer }) => peer === member);
   const wasOnlySilent =
     start === undefined && reports.length > 0 && reports.every(({ sign }) => sign.how === 'silent');
@@ -214,7 +217,7 @@ function disruptorVerdict(
   );
 }
 
-/** Another follower's second refusal of a candidate because it still heard the leader. */
+/** Finds a follower's second refusal to vote for `candidate` because the leader was still alive. */
 function stayedWithLeader(episode: Episode, candidate: Member): LogEvent | undefined {
   return episode.followers
     .map((member) =>
@@ -231,7 +234,7 @@ function stayedWithLeader(episode: Episode, candidate: Member): LogEvent | undef
     .find((refusals) => refusals.length > 1)?.[1];
 }
 
-/** For a follower that was cut off while the others stayed with the leader, by the followers' logs alone. */
+/** Returns the verdict if the followers' logs show that one was cut off while the others kept the leader, else null. */
 export function isolationVerdict(episode: Episode): Verdict | null {
   const { oldLeader, followers } = episode;
   if (
@@ -248,7 +251,7 @@ export function isolationVerdict(episode: Episode): Verdict | null {
     const report = episode.reportsOf(member)[0] ?? stayedWithLeader(episode, member);
     if (third === undefined || report === undefined || witnesses.length === 0 || !witnesses.every(hasStayed))
       continue;
-    // With PreVote, its return deposes nobody.
+    // With PreVote, a returning follower cannot depose the leader.
     if (episode.cluster.timing.at(episode.atMs).preVote === true || episode.won.leader !== oldLeader)
       continue;
     const explanation = `${member.name} kept running, but could not reach the leader, and started an election ${plural(timeouts.length, 'time')}, while the others stayed with the leader. Its higher term then forced an election.`;

@@ -1,10 +1,10 @@
 import type { Gap } from './member';
 import type { Part } from './writers';
 
-/** `etcd.log.2.gz`, `etcd.2.log`, and the kubelet's `2.log`. */
+/** Matches the rotation number in a log file name: `etcd.log.2.gz`, `etcd.2.log`, or the kubelet's `2.log`. */
 const FILE_NUMBER = /\.(\d{1,3})(?:\.gz)?$|(?:\.|(?<=^|[/\\]))(\d{1,3})(?=\.log(?:\.gz)?$)|\.gz$/;
 
-/** The periods between one member's files and excerpts. Only their names can show that two files are consecutive. */
+/** Returns the gaps between one member's files and excerpts. Files count as consecutive only if their names show it. */
 export function gapsIn(parts: readonly Part[]): Gap[] {
   const timed = parts
     .flatMap(({ stream, span }) => (span === null ? [] : { file: stream.file, ...span }))
@@ -22,7 +22,7 @@ export function gapsIn(parts: readonly Part[]): Gap[] {
   return gaps.sort((a, b) => a.fromMs - b.fromMs);
 }
 
-/** Null for files that are not of one numbered series. */
+/** Returns how many rotations apart two log files are, or null if they are not in the same series. */
 function stepsBetween(earlier: string, later: string): number | null {
   if (/prev(?:ious)?(?![a-z])[^/\\]*$/i.test(earlier)) return 1;
   if (earlier.replace(FILE_NUMBER, '') !== later.replace(FILE_NUMBER, '')) return null;

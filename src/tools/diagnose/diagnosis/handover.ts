@@ -1,13 +1,13 @@
 import type { Episode } from './episode';
 import { is, isTimeout, type LogEvent } from './member';
 
-/** The winner's line that shows it was asked to take over. */
+/** Finds the event in the winner's log that shows a leadership transfer to it, if any. */
 export function handoverIn(episode: Episode): LogEvent | undefined {
   const { leader } = episode.won;
   const events = episode.campaign(leader);
   const explicit = events.findLast(is('handedOver'));
   if (explicit !== undefined) return explicit;
-  // hashicorp/raft shows a handover only by a candidacy without a timeout.
+  // In hashicorp/raft logs, the only sign of a leadership transfer is a candidacy without a preceding timeout.
   const last = events.findLast((event) => isTimeout(event) || isTransferCandidacy(event));
   return last !== undefined && !isTimeout(last) && leader.log?.isPartial === false ? last : undefined;
 }

@@ -10,25 +10,25 @@ import {
   type Member,
 } from './member';
 
-/** How the old leader's own log shows the end of its term. */
+/** The end of the old leader's term, as its own log shows it. */
 export interface Exit {
   readonly leader: Member;
-  /** Undefined if its log ends first. */
+  /** The event that ended the leader's term, or undefined if its log ends first. */
   readonly event: LogEvent | undefined;
-  /** Its events of the last seconds before. */
+  /** The leader's events in the `NEARBY_MS` before its term ended. */
   readonly before: readonly LogEvent[];
-  /** From the exit until it knows the next leader, restarts, or its log ends. */
+  /** The old leader's events from the end of its term until it learns of the next leader, restarts, or its log ends. */
   readonly after: readonly LogEvent[];
   readonly handingOver: LogEvent | undefined;
-  /** False if the log begins so late that `event` may belong to a later term. */
+  /** False if the log begins so late that the logged end of leadership may belong to a later term. */
   readonly isOfThisTerm: boolean;
-  /** Its own lines show that it led until `event`, so it was running. */
+  /** True if the member's own log shows that it was still running as leader when its term ended. */
   readonly wasLeading: boolean;
-  /** Its log begins before its last heartbeat, so a gap in the log is silence. */
+  /** True if the old leader's log begins before its last heartbeat, so that the absence of lines is evidence. */
   readonly coversLoss: boolean;
 }
 
-/** Null without a log of the old leader that begins in time. */
+/** Finds the end of the old leader's term in its own log. Returns null if that log is missing or does not cover it. */
 export function exitOf(episode: Episode): Exit | null {
   const { oldLeader: leader, previous } = episode;
   if (leader === null) return null;
@@ -43,11 +43,11 @@ export function exitOf(episode: Episode): Exit | null {
   )
     place += 1;
   const event = events[place];
-  // The term may have ended in a gap, so the log counts as beginning after it.
+  // The term may have ended during a gap in the log, so use only the stretch after the gap.
   const span = stretchAt(leader, event?.atMs ?? episode.atMs);
   if (span === null) return null;
   const win = (won?.event.atMs ?? -Infinity) >= span.fromMs ? won : undefined;
-  // A log that begins after the trouble can still begin with the report of a stall, but not with a restart.
+  // A log that begins after the leader was lost is still useful if it opens with a stall report, but not a restart.
   const hasBegunInTime = win !== undefined || span.fromMs <= episode.troubleMs;
   if (
     !hasBegunInTime &&
@@ -69,7 +69,7 @@ export function exitOf(episode: Episode): Exit | null {
     (ledTerm ?? 0) >= (episode.won.term ?? Infinity) ||
     (!hasBegunInTime && endMs > episode.atMs + 2 * NEARBY_MS);
   const wasLeading = !isLaterTerm && atExit.some(showsLeading);
-  // A log that ends before the member is known to have led says nothing about this term.
+  // A log that ends before the member is known to have led holds no evidence about this term.
   if (win === undefined && event !== undefined && !wasLeading && span.toMs < episode.earliestLossMs)
     return null;
   return {
@@ -84,7 +84,7 @@ export function exitOf(episode: Episode): Exit | null {
   };
 }
 
-/** @param term the one that it led */
+/** Whether the event ends its member's leadership. `term` is the term that the member led, or null if unknown. */
 export function endsTerm(event: LogEvent | undefined, term: number | null): boolean {
   if (event === undefined) return true;
   const { sign, member } = event;
@@ -98,6 +98,6 @@ export function endsTerm(event: LogEvent | undefined, term: number | null): bool
 
 function endsSearch(event: LogEvent | undefined): boolean {
   if (event === undefined || event.sign.type === 'started' || leaderIn(event) !== null) return true;
-  // Vault's followers name their leader only when they lose it, which is another election's trouble.
+  // Vault's followers name their leader only when they lose it, so such a line belongs to the next election.
   return event.sign.type === 'leaderLost' && event.peer !== null && event.peer !== event.member;
 }

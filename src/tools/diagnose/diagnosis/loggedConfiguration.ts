@@ -6,14 +6,14 @@ import { TIMEOUT_MS } from '../../../shared/systems/multiplier';
 import type { SystemSetting } from '../../../shared/systems/system';
 import { offersPreVote, TRAITS } from '../systemTraits';
 
-/** Turns the settings in logs into the system's own configuration, which is what the advisor reads. */
+/** The system and the settings found in its logs, from which a configuration for the advisor is built. */
 
 interface Logged {
   readonly system: Findings['system'];
   readonly settings: Omit<Findings['settings'], 'evidence'>;
 }
 
-/** A comment that names the version, from which the readers infer PreVote. Empty where there is none to name. */
+/** Returns a configuration comment with the system's version, from which the parsers infer PreVote; "" if unneeded. */
 export function versionComment({ system, version, isPd }: Findings): string {
   if (isPd === true) return '# pd-server';
   const release = /^v?(\d{1,2}\.\d+)/.exec(version ?? '')?.[1];
@@ -59,7 +59,11 @@ export function loggedTimeoutMs({ settings: { multiplier, electionTimeoutMs } }:
   return multiplier === undefined ? electionTimeoutMs : multiplier * TIMEOUT_MS;
 }
 
-/** Does the setting have the timeout and the heartbeat interval that the logs state? @param logged the setting of `loggedConfiguration` */
+/**
+ * Whether `setting` has the election timeout and heartbeat interval that the logs state.
+ *
+ * @param logged the setting parsed from `loggedConfiguration`
+ */
 export function agreesWithLogs(setting: SystemSetting, logged: SystemSetting, findings: Findings): boolean {
   const { elections } = setting;
   return (
@@ -70,15 +74,15 @@ export function agreesWithLogs(setting: SystemSetting, logged: SystemSetting, fi
   );
 }
 
-/** etcd's defaults, and those of most distributions, have a timeout of so many heartbeat intervals. */
+/** Election timeout in heartbeat intervals, in the defaults of etcd and most of its distributions. */
 const USUAL_TICKS = 10;
-/** A tick, or a late line, can make a wait look this much longer. */
+/** Factor by which tick rounding or a delayed log line can overstate a measured wait. */
 const WAIT_ERROR = 1.1;
 const LONGEST_ASSUMED_MS = 50_000;
 
 /**
- * The timing to assume where the logs state no timeout but contradict the defaults; null where the defaults fit. Of the
- * timeouts that are possible it is a long one, so that advice based on it is no cut.
+ * Returns the timing to assume if the logs state no timeout but contradict the defaults, otherwise null. Picks a long
+ * timeout from the possible range, so that advice based on it does not shorten the real one.
  */
 export function impliedTiming(
   findings: Findings,
@@ -114,7 +118,7 @@ export function impliedTiming(
   return { settings: { ...settings, electionTimeoutMs, ...heartbeat }, why };
 }
 
-/** The limit in the logs that a setting's timeout violates, in words; null if there is none. */
+/** Describes the bound from the logs that the setting's election timeout violates, or returns null if there is none. */
 export function contradiction({ elections }: SystemSetting, settings: Logged['settings']): string | null {
   const { timeoutAtLeastMs = 0, timeoutAtMostMs = Infinity } = settings;
   const timeoutMs = configuredTimeoutMs(elections);

@@ -9,46 +9,46 @@ import { unbrokenMs } from './outage';
 import { byPeer, isRefused } from './unreachable';
 import { ANY_FAULT } from './verdict';
 
-/** What a member logged after it last knew a leader. */
+/** The events that a member logged after it last knew a leader. */
 export interface Trouble {
   readonly member: Member;
-  /** The end of its own term. */
+  /** The event that ended the member's own leadership, if it was the leader. */
   readonly exit: LogEvent | undefined;
   readonly timeouts: readonly LogEvent[];
-  /** Any other sign of an election. */
+  /** An event other than a step-down or timeout that indicates an election, if any. */
   readonly other: LogEvent | undefined;
-  /** Everything since. */
+  /** All of the member's events since it last knew a leader. */
   readonly events: readonly LogEvent[];
 }
 
-/** Why a leader was lost, by the lines before the next leader. */
+/** The explanation of a leader loss, based on the log lines before the next leader won. */
 export interface Loss {
-  /** A clause that does not begin with a name. */
+  /** One-clause description of the loss. Never starts with a member name, so it can be capitalized. */
   readonly summary: string;
-  /** Completes "3 elections followed …". Null if the lines show only that a leader was lost. */
+  /** Noun phrase that completes "3 elections followed …", or null if the logs show only that a leader was lost. */
   readonly what: string | null;
   readonly candidates: readonly Cause[];
   readonly wouldDecide: string;
-  /** The member's own log names the reason, so no complaint of another member outranks the reason. */
+  /** The member whose own log gives the reason for the loss. Other members' errors cannot override that reason. */
   readonly reportedBy?: Member;
-  /** A stall or a gap in contact that a longer timeout might have outlasted. */
+  /** Duration of a stall or loss of contact that a longer election timeout might have outlasted. */
   readonly pauseMs?: number;
   readonly evidence?: readonly (LogEvent | undefined)[];
 }
 
-/** Terms that rise by this many are repeated elections. */
+/** Increase in the term number that counts as repeated elections. */
 const CHURN_TERMS = 3;
-/** Shorter stalls depose no leader with any default timeout. */
+/** Shortest stall that can depose a leader under any system's default timeout. */
 const LEAST_STALL_MS = 800;
-/** A leader stops reporting a gap in contact when it steps down, so the gap was longer than logged. */
+/** Assumed ratio of a real loss of contact to the logged one: a leader stops reporting it when it steps down. */
 const ASSUMED_GAP_FACTOR = 2;
 const NETWORK_OR_STALL: readonly Cause[] = ['partition', 'leader-stall', 'follower-stall'];
 
 /**
- * The most specific account that the lines support.
+ * Returns the most specific explanation of a leader loss that the logs support.
  *
- * @param troubles at least one
- * @param untilMs when the next leader won; infinite if the logs name none
+ * @param troubles each affected member's events since the loss; must not be empty
+ * @param untilMs time when the next leader won, or Infinity if the logs show none
  */
 export function lossIn(cluster: Cluster, troubles: readonly Trouble[], untilMs: number): Loss {
   const leader = troubles.find(({ exit }) => exit !== undefined);
@@ -64,7 +64,7 @@ export function lossIn(cluster: Cluster, troubles: readonly Trouble[], untilMs: 
   };
 }
 
-/** For peers that stay unreachable, so that no majority is left; null otherwise. */
+/** Returns a loss of quorum if so many peers stayed unreachable that no majority remained, otherwise null. */
 function lostQuorum(
   { members, sizes, system }: Cluster,
   troubles: readonly Trouble[],
@@ -84,7 +84,7 @@ function lostQuorum(
   );
   const voters = sizes.at(-1)?.sign.count ?? Math.max(3, members.length, reports.length + 1);
   const areDown = reports.every(([, own]) => isRefused(own));
-  // The first election after a gap in contact may well succeed.
+  // One timeout does not show a lasting loss of quorum: the first election after a brief outage may succeed.
   const isLasting =
     witness.timeouts.filter((one) => one === first || one.atMs > first.atMs).length > 1 ||
     (areDown && untilMs === Infinity);
@@ -142,7 +142,7 @@ function byExit(cluster: Cluster, trouble: Trouble, exit: LogEvent, untilMs: num
   );
 }
 
-/** For a member that logged a stall as it lost its term or its leader; null otherwise. */
+/** Attributes the loss to a stall if the member logged one as it stepped down or timed out, otherwise returns null. */
 function afterStall(
   { stalls }: Cluster,
   { member, atMs }: LogEvent,
@@ -280,7 +280,7 @@ export function isRefusalForLeader({ sign }: LogEvent): boolean {
   return sign.fact.type === 'voteAnswered' && sign.fact.reason === 'leaderAlive';
 }
 
-/** How many terms one message moved its receiver ahead. */
+/** Returns the number of terms by which a higher-term message advanced its receiver, or 0 if unknown. */
 function jumpIn({ sign, line }: LogEvent): number {
   const own = /\[term: (\d+)\] received /.exec(line.text)?.[1];
   return sign.type === 'higherTerm' && sign.term !== undefined && own !== undefined
@@ -290,7 +290,10 @@ function jumpIn({ sign, line }: LogEvent): number {
 
 const isJump = (event: LogEvent): boolean => jumpIn(event) >= CHURN_TERMS;
 
-/** "terms rose by 13 in 2 min, from 410 to 423". Terms that passed elsewhere took an unknown time, and do not count. */
+/**
+ * Describes repeated elections ("terms rose by 13 in 2 min, from 410 to 423"), or returns null if there were few. Term
+ * jumps caused by other members' messages do not count, because they span an unknown time.
+ */
 function churnIn(troubles: readonly Trouble[]): string | null {
   const termed = troubles
     .flatMap(({ events }) => events)

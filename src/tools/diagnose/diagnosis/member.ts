@@ -6,13 +6,13 @@ import type { KeptLine } from '../logs/logStream';
 const MAX_QUOTE = 400;
 
 export interface Member {
-  /** Its place among the members, from 1. */
+  /** 1-based index of the member among all members. */
   readonly node: NodeId;
   name: string;
-  /** The logs state its name. */
+  /** True if the member's name comes from the logs rather than from a file name, ID or address. */
   isNamed: boolean;
   log: MemberLog | null;
-  /** A log reports that it has left the cluster. */
+  /** True if a log reports that the member was removed from the cluster. */
   isRemoved?: boolean;
 }
 
@@ -23,18 +23,18 @@ export interface Span {
 
 /** A period whose lines may be missing from a log. */
 export interface Gap extends Span {
-  /** The files on both sides, if their numbers show that a rotated file is missing. */
+  /** The file names on either side of the gap, if their numbers show that a rotated file is missing. */
   readonly missingBetween?: readonly string[];
 }
 
 export interface MemberLog {
-  /** In order of time. */
+  /** The member's log events, in time order. */
   readonly events: readonly LogEvent[];
-  /** Null without timestamps: only the order of its events is known then. */
+  /** Time range that the log covers, or null if it has no timestamps and only the event order is known. */
   span: Span | null;
-  /** In order of time. */
+  /** Periods whose lines may be missing from the log, in time order. */
   gaps: readonly Gap[];
-  /** Lines may have been left out, so the absence of a message proves nothing. */
+  /** True if lines may have been filtered out, so that the absence of a message proves nothing. */
   readonly isPartial: boolean;
   readonly isMixed: boolean;
 }
@@ -42,7 +42,7 @@ export interface MemberLog {
 export interface LogEvent<S extends Sign = Sign> {
   readonly member: Member;
   readonly sign: S;
-  /** The other member that the sign names, if it is a known one. */
+  /** The other member that the log line refers to, or null if there is none or it is unknown. */
   readonly peer: Member | null;
   readonly line: KeptLine;
   atMs: number;
@@ -58,13 +58,13 @@ export function isTimeout({ sign }: LogEvent): boolean {
   return sign.type === 'fact' && sign.fact.type === 'timerFired';
 }
 
-/** The term that an event is about. */
+/** Returns the Raft term that an event refers to, or null if it has none. */
 export function termOf({ sign }: LogEvent): number | null {
   if (sign.type === 'fact') return 'term' in sign.fact ? sign.fact.term : null;
   return 'term' in sign ? (sign.term ?? null) : null;
 }
 
-/** The leader that an event names as the current one. */
+/** Returns the member that an event names as the current leader, or null. */
 export function leaderIn(event: LogEvent): Member | null {
   const { sign, member, peer } = event;
   if (sign.type === 'won') return member;
@@ -75,14 +75,14 @@ export function leaderIn(event: LogEvent): Member | null {
   return fact.type === 'roleChanged' && fact.role === 'leader' ? member : null;
 }
 
-/** Only a leader, or one that just was, logs these. */
+/** Whether the event is one that only a current or just-deposed leader logs. */
 export function showsLeading({ sign, member, peer }: LogEvent): boolean {
   if (sign.type === 'higherTerm') return sign.term === undefined;
   if (sign.type === 'leaderLost') return peer === member;
   return sign.type === 'quorumLost' || sign.type === 'handingOver' || sign.type === 'deposed';
 }
 
-/** The place of the first event after `ms`. */
+/** Returns the index of the first event after `ms`, by binary search. `events` must be in time order. */
 export function placeAfter(events: readonly { readonly atMs: number }[], ms: number): number {
   let [low, high] = [0, events.length];
   while (low < high) {
@@ -93,7 +93,7 @@ export function placeAfter(events: readonly { readonly atMs: number }[], ms: num
   return low;
 }
 
-/** After `fromMs`, up to `toMs`. */
+/** Returns the member's events in the interval (`fromMs`, `toMs`]. */
 export function eventsBetween({ log }: Member, fromMs: number, toMs: number): readonly LogEvent[] {
   return log?.events.slice(placeAfter(log.events, fromMs), placeAfter(log.events, toMs)) ?? [];
 }
@@ -108,7 +108,7 @@ export function stretchAt({ log }: Member, ms: number): Span | null {
   };
 }
 
-/** Is the log unfiltered and without gaps from `fromMs` up to the event? Only then is its silence evidence. */
+/** Whether the log is unfiltered and gap-free from `fromMs` to the event, so that a missing line is evidence. */
 export function isCompleteSince({ member, atMs }: LogEvent, fromMs: number): boolean {
   return member.log?.isPartial === false && (stretchAt(member, atMs)?.fromMs ?? Infinity) <= fromMs;
 }
@@ -117,7 +117,7 @@ export function timeOf({ member, atMs }: LogEvent): number | null {
   return member.log?.span === null ? null : atMs;
 }
 
-/** Each line once, in order of time. */
+/** Converts events to quoted log lines, deduplicated and in time order. */
 export function quoted(events: readonly (LogEvent | undefined)[]): QuotedLine[] {
   const byLine = new Map(events.filter((event) => event !== undefined).map((event) => [event.line, event]));
   return [...byLine.values()]

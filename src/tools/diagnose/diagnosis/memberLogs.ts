@@ -13,7 +13,7 @@ import { refuseSeveralDatabases } from './ovnDatabases';
 import { DISORDER_MS, linesOf, type ReadLine } from './streamLines';
 import { partsOf, type Part } from './writers';
 
-/** The members that streams of one dialect tell of, each with the events of its own log. */
+/** Identifies the cluster members that appear in the log streams, each with the events of its own log. */
 export function membersIn(streams: readonly LogStream[], dialect: Dialect, nearMs: number): Member[] {
   if (dialect.system === 'ovsdb') refuseSeveralDatabases(streams);
   const aliases = new Aliases();
@@ -49,7 +49,7 @@ export function membersIn(streams: readonly LogStream[], dialect: Dialect, nearM
       return byGroup.has(group) || group.name !== null || group.aliases.length > 1 ? memberOf(group) : null;
     },
   };
-  // A peer may be reported as unreachable before another line shows that it is a member.
+  // Register all members first: a peer may be reported as unreachable before another line shows that it is a member.
   for (const sign of parts.flatMap(({ lines }) => lines.flatMap(({ signs }) => signs))) peerOf(sign, lookup);
   for (const [group, own] of partsByGroup) memberOf(group).log = logOf(memberOf(group), own, dialect, lookup);
   const names = namesOf(new Map([...byGroup.keys()].map((group) => [group, partsByGroup.get(group) ?? []])));
@@ -60,7 +60,7 @@ export function membersIn(streams: readonly LogStream[], dialect: Dialect, nearM
   return all;
 }
 
-/** Consul names a new leader twice: by its address, and just afterwards by its name. */
+/** Merges a leader's address and name: Consul announces a new leader by address and then at once by name. */
 function joinAnnounced(lines: readonly ReadLine[], aliases: Aliases): void {
   let followed: { readonly peer: string; readonly atMs: number } | undefined;
   for (const { signs, atMs, message } of lines) {
@@ -75,7 +75,11 @@ function joinAnnounced(lines: readonly ReadLine[], aliases: Aliases): void {
   }
 }
 
-/** A member cannot run with two IDs or addresses at once. @throws LabError `bad-file` */
+/**
+ * Rejects logs in which members with the same name ran simultaneously under different IDs or addresses.
+ *
+ * @throws LabError `bad-file`, because such logs come from different clusters
+ */
 function refuseNamesakes({ name }: AliasGroup, parts: readonly Part[]): void {
   const selves = parts.map((part) => ({
     part,
@@ -103,9 +107,9 @@ function refuseNamesakes({ name }: AliasGroup, parts: readonly Part[]): void {
 
 interface Lookup {
   readonly all: readonly Member[];
-  /** For leaders, candidates and voters, which are members for certain. */
+  /** Resolves the alias of a leader, candidate or voter, creating the member if it is new. */
   readonly required: (alias: string) => Member;
-  /** For the other end of a connection, which may be a client or a known member under another address. */
+  /** Resolves the remote end of a connection, or returns null if it may be a client or an unrecognized address. */
   readonly known: (alias: string) => Member | null;
 }
 
@@ -146,7 +150,7 @@ function logOf(member: Member, parts: readonly Part[], dialect: Dialect, lookup:
   };
 }
 
-/** In order of time. Excerpts of one log may overlap. */
+/** Merges the parts' lines in time order, dropping the duplicates from overlapping excerpts. */
 function withoutCopies(parts: readonly Part[]): ReadLine[] {
   const firstSeen = new Map<string, Part>();
   const isOriginal = (part: Part, { kept }: ReadLine): boolean => {

@@ -7,8 +7,8 @@ const ADDRESS = /:\d+$/;
 const GENERATED_ID = /^(?:[\da-f]{4}|[\da-f]{14,16})$/;
 
 /**
- * What to call each member: the name in the logs, else its host or pod, else its file if no other member's is called
- * the same, else its ID or address.
+ * Chooses a display name for each member: its logged name, else its host or pod, else its file name, else its ID or
+ * address. A name that several members share is skipped.
  */
 export function namesOf(partsByGroup: ReadonlyMap<AliasGroup, readonly Part[]>): Map<AliasGroup, string> {
   const choices = [...partsByGroup].map(([group, parts]) => {

@@ -20,7 +20,7 @@ interface Reading {
   readonly elections: readonly Election[];
 }
 
-/** What limits the answer. */
+/** Returns notes for the user on what limits the diagnosis, such as missing, filtered or untimed logs. */
 export function notesOn(reading: Reading): string[] {
   const { system, members, streams, offsets, elections } = reading;
   const names = (isWanted: (member: Member) => boolean): string =>
@@ -125,7 +125,8 @@ function offsetNote({ member, reference, aheadMs }: ClockOffset): string {
 }
 
 /**
- * Where every member logs every leader, two that ran at the same time and name none in common are in different clusters.
+ * Rejects logs of several clusters. In a system where every member logs every leader, groups of logs that mention no
+ * member in common come from different clusters.
  *
  * @throws LabError `bad-file`
  */
@@ -144,7 +145,7 @@ export function refuseSeveralClusters(
     }
     groups.push({ members, writer });
   }
-  // A few lines of each member may not mention the others.
+  // Require at least two logs per group: a short excerpt may simply not mention the other members.
   const [a, b] = groups.filter(({ members }) => [...members].filter(({ log }) => log !== null).length > 1);
   if (a === undefined || b === undefined) return;
   const names = (members: Set<Member>): string => plainLine(inSeries([...members].map(({ name }) => name)));

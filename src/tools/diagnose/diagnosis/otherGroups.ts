@@ -2,10 +2,10 @@ import type { GroupElections } from '../../../shared/diagnosis/findings';
 import { NEARBY_MS, type Cluster } from './episode';
 import { is, placeAfter } from './member';
 
-/** Every group elects a leader when its servers start. */
+/** Time after a server's start in which a Raft group's first election counts as startup and is not reported. */
 const STARTING_MS = 60_000;
 
-/** Counts the elections of streams and consumers. Their logs name only the winner, so no cause is given. */
+/** Counts the elections of NATS streams and consumers. Their logs name only the winner, so no cause is given. */
 export function otherGroupsIn({ members, stalls }: Cluster): GroupElections[] {
   const events = members.flatMap(({ log }) => log?.events ?? []).sort((a, b) => a.atMs - b.atMs);
   const starts = events.filter(is('started'));

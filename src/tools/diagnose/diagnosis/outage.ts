@@ -5,16 +5,16 @@ import { CAMPAIGN_GAP_MS, NEARBY_MS, SLACK_MS, type Episode } from './episode';
 import { eventsBetween, is, isTimeout, leaderIn, type LogEvent, type Member } from './member';
 import { isRefused } from './unreachable';
 
-/** A time in which too many members were down for any election to succeed. */
+/** A period in which too many members were down for any election to succeed. */
 export interface Outage {
-  /** The first timeout of a member that kept running. */
+  /** The event that marks the outage's start: the first timeout of a member that kept running. */
   readonly since: LogEvent;
   readonly sentence: string;
 }
 
 const FEWEST_TIMEOUTS = 3;
 
-/** The loss of quorum that this election ended; null if there was none, or the logs do not show it. */
+/** Returns the loss of quorum that this election ended, or null if the logs show none. */
 export function outageBefore(episode: Episode): Outage | null {
   const { members } = episode.cluster;
   for (const witness of members) {
@@ -40,7 +40,7 @@ export function outageBefore(episode: Episode): Outage | null {
   return null;
 }
 
-/** Do the logs rule out another leader from `ms` until the win, by consecutive terms or by timeouts throughout? */
+/** Whether consecutive terms or continuous timeouts rule out another leader between `ms` and the win. */
 export function isWithoutLeaderSince(episode: Episode, ms: number | undefined): ms is number {
   const { won, previous, cluster, atMs, waits } = episode;
   if (ms === undefined || ms > atMs) return false;
@@ -51,7 +51,7 @@ export function isWithoutLeaderSince(episode: Episode, ms: number | undefined): 
   return Math.min(atMs, ...startsMs) - ms <= (waits === null ? CAMPAIGN_GAP_MS : waits.longestMs + NEARBY_MS);
 }
 
-/** How long the events went on at their end without a long silence. */
+/** Returns the duration of the last run of events that has no long silence in it. */
 export function unbrokenMs(events: readonly LogEvent[]): number {
   const sorted = events.toSorted((a, b) => a.atMs - b.atMs);
   const endMs = sorted.at(-1)?.atMs ?? 0;
@@ -59,16 +59,16 @@ export function unbrokenMs(events: readonly LogEvent[]): number {
 }
 
 /**
- * The events that lead up to `endMs` without a long silence. Members without a leader keep timing out, so such a silence
- * lies between two excerpts or two incidents.
+ * Returns the events that lead up to `endMs` without a long silence. Members without a leader keep timing out, so a
+ * long silence separates two excerpts or two incidents.
  *
- * @param events in order of time
+ * @param events in time order
  */
 function lastRunOf(events: readonly LogEvent[], endMs: number): readonly LogEvent[] {
   const before = events.findLastIndex(({ atMs, line }, place) => {
     const next = events[place + 1];
     const silences = ((next?.atMs ?? endMs) - atMs) / CAMPAIGN_GAP_MS;
-    // The reader drops the middle of a long series of timeouts, which leaves a jump in the line numbers.
+    // The log reader drops the middle of a long series of timeouts, which leaves a jump in the line numbers.
     const isThinned =
       place >= KEPT_OF_CAMPAIGNS / 2 && Math.abs((next?.line ?? line).line - line.line) > silences;
     return silences > 1 && !isThinned;

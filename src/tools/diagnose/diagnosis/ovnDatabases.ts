@@ -7,7 +7,11 @@ import { groupBy } from './groupBy';
 const DATABASE = /(?<![a-z\d])(?:ovn)?(ic[-_]?)?(?:([ns])b(?:db)?|(north|south)bound)(?![a-z])/i;
 const MOST_NAMED = 3;
 
-/** Each of OVN's databases is a Raft cluster of its own, on the same hosts. @throws LabError `bad-file` */
+/**
+ * Rejects logs of several OVN databases, each of which is a separate Raft cluster on the same hosts.
+ *
+ * @throws LabError `bad-file`
+ */
 export function refuseSeveralDatabases(streams: readonly LogStream[]): void {
   const found = streams.flatMap((stream) =>
     databasesOf(stream).map((database) => ({ database, where: stream.source || stream.file })),
@@ -23,7 +27,7 @@ export function refuseSeveralDatabases(streams: readonly LogStream[]): void {
   );
 }
 
-/** By the log file that the server opened, else by the name of its container, file or folder. */
+/** Infers a stream's OVN databases from the log files that the server opened, or else its container name or path. */
 function databasesOf({ kept, source, file }: LogStream): string[] {
   const opened = kept.flatMap(({ text }) => databaseIn(/\|opened log file .*?([^/]+)$/.exec(text)?.[1]));
   return opened.length > 0

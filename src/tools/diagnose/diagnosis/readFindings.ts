@@ -12,15 +12,15 @@ import { unknownFormat } from './unknownFormat';
 export type { LogSource };
 
 export interface ReadOptions {
-  /** The bytes read so far, as they are stored. */
+  /** Called with the total number of bytes read so far, before decompression. */
   readonly onProgress?: (bytesRead: number) => void;
   readonly signal?: AbortSignal;
 }
 
 /**
- * Reads logs one after another, and finds their elections and the causes.
+ * Reads the logs sequentially and finds their elections and causes.
  *
- * @throws LabError `bad-file` if none is in a known format, or past a limit
+ * @throws LabError `bad-file` if no log has a known format, or the input exceeds a limit
  */
 export async function readFindings(
   sources: Iterable<LogSource> | AsyncIterable<LogSource>,
@@ -86,12 +86,12 @@ export async function readFindings(
   };
 }
 
-/** The system with the most lines about elections comes first. */
+/** Groups the streams by system. The system with the most election-related lines comes first. */
 function bySystem(streams: readonly LogStream[]): [LoggedSystem, LogStream[]][] {
   const groups = new Map<LoggedSystem, LogStream[]>();
   for (const stream of streams) {
     const { dialect, system: own } = stream;
-    // A member whose lines do not name the product belongs with those that do.
+    // If a stream does not name its product, use the product named by another stream with the same log format.
     const product = streams.find(
       (other) => other.dialect === dialect && (other.system ?? dialect.system) !== dialect.system,
     );

@@ -1,26 +1,26 @@
 import { isTimeout, leaderIn, showsLeading, termOf, type LogEvent, type Member } from './member';
 
-/** A win is logged twice, with and without its term. */
+/** Window in which two log lines describe the same win. A win can be logged both with and without its term. */
 const SAME_WIN_MS = 1500;
-/** A member that follows a leader this soon after its own start has found one that was elected before. */
+/** A member that follows a leader within this time of its own start has joined an already elected leader. */
 const JOINING_MS = 700;
 
 /** The first line of a log that names a leader for a term. */
 export interface Sighting {
   readonly event: LogEvent;
-  /** Of the event in its log. */
+  /** Index of the event in its member's log. */
   readonly place: number;
   readonly leader: Member;
   term: number | null;
-  /** The member saw the election happen, and did not only find its winner in office. */
+  /** True if the member saw the election happen, rather than finding an already elected leader. */
   readonly isWitnessed: boolean;
-  /** It was logged within about a round trip of the win. */
+  /** True if the sighting was logged within about a round trip of the win. */
   readonly isPrompt: boolean;
-  /** Of a new member, which may have taken some seconds to connect. */
+  /** True if this is the first leader that the member saw after starting; connecting may have delayed it by seconds. */
   readonly isFirst: boolean;
-  /** After a short partition, the member has found the leader that it had lost. */
+  /** True if the member rediscovered the leader that it had lost, as after a short partition. */
   readonly isFoundAgain: boolean;
-  /** The member's first win since its log began with a start, so nobody followed it earlier. */
+  /** True if this is the member's first win in a log that begins at its startup, so it cannot have led earlier. */
   readonly isFirstWin: boolean;
 }
 
@@ -32,7 +32,7 @@ export function sightingsOf(member: Member): Sighting[] {
   for (const [place, event] of events.entries()) {
     const leader = leaderIn(event);
     if (leader === null) continue;
-    // A reader that has not seen the candidacy has term 0.
+    // Term 0 means unknown: the log reader reports it when it has not seen the candidacy.
     const term = termOf(event) === 0 ? null : termOf(event);
     const since = events.slice(from, place);
     const last = sightings.at(-1);
@@ -47,7 +47,7 @@ export function sightingsOf(member: Member): Sighting[] {
   return sightings;
 }
 
-/** The same leader again, with no sign of another election. */
+/** Whether the event repeats the last sighting of the same leader, with no sign of an election in between. */
 function isRepeated(
   last: Sighting,
   event: LogEvent,
@@ -65,7 +65,7 @@ function isAnnouncement({ sign }: LogEvent): boolean {
   return sign.type === 'follows' && sign.isNews === true;
 }
 
-/** A paste can end within the number. */
+/** Whether the term number looks truncated, as when a pasted log ends in the middle of it. */
 function isCutShort(term: number | null, last: Sighting | undefined, isLastEvent: boolean): boolean {
   return isLastEvent && term !== null && term < (last?.term ?? 0);
 }

@@ -7,12 +7,14 @@ import { is, isCompleteSince, isTimeout, placeAfter, type LogEvent, type Member 
 import { asLogged, type ReportedStall } from './stalls';
 import type { Verdict } from './verdict';
 
-/** Stands for the timeout where the logs do not show it: shorter stalls are common, and rarely the cause. */
+/** Election timeout to assume if the logs do not show it. Shorter stalls are common and rarely cause an election. */
 const LIKELY_TIMEOUT_MS = 800;
-/** How many later reports are examined for one that began in time. */
+/** Maximum number of consecutive stall reports searched for one that began before the leader was lost. */
 const REPORTS_AHEAD = 20;
 
-/** The member's longest stall that had lasted long enough to matter at `atMs` of its own log, or had just ended. */
+/**
+ * Finds a stall long enough to cause an election that was ongoing or just over at `atMs`. Prefers disk, then longest.
+ */
 export function stallAt(episode: Episode, member: Member, atMs: number): ReportedStall | undefined {
   const stalls = episode.cluster.stalls.get(member) ?? [];
   const shortestMs =
@@ -21,14 +23,14 @@ export function stallAt(episode: Episode, member: Member, atMs: number): Reporte
   return stalls
     .slice(from, from + REPORTS_AHEAD)
     .filter(({ atMs: endMs, ms, event }) => {
-      // The line that ends the term may have whole seconds.
+      // Allow for rounding: timestamps in non-JSON logs may be in whole seconds.
       const roundingMs = event.line.text.startsWith('{') ? 0 : 1000;
       return ms >= 0.8 * shortestMs && endMs - ms <= atMs + roundingMs - shortestMs / 2;
     })
     .sort((a, b) => Number(b.kind === 'disk') - Number(a.kind === 'disk') || b.ms - a.ms)[0];
 }
 
-/** For an old leader that logged a stall when it lost its term; null for any other. */
+/** Returns a `leader-stall` verdict if the old leader's log shows a stall as it lost its term, otherwise null. */
 export function reportedStallVerdict(episode: Episode, { leader, event, before }: Exit): Verdict | null {
   const atMs = event?.atMs ?? episode.firstTimeout?.atMs ?? episode.atMs;
   const stall = stallAt(episode, leader, atMs);
@@ -48,13 +50,13 @@ export function reportedStallVerdict(episode: Episode, { leader, event, before }
   };
 }
 
-/** hashicorp/raft looks for silent followers once per lease. A first report that is much later means that it did not run. */
+/** Infers a leader stall from a late report of silent followers, which hashicorp/raft checks for once per lease. */
 function lateLeaseCheck(episode: Episode, exit: LogEvent, before: readonly LogEvent[]): Verdict | null {
   const { member } = exit;
   const { multiplier = 10 } = episode.cluster.timing.at(exit.atMs);
   const reports = before.filter(is('peerLost')).filter(({ sign }) => sign.forMs !== undefined);
   const ms = Math.min(...reports.map(({ sign }) => sign.forMs ?? Infinity));
-  // The earlier reports of a running leader may have been cut off.
+  // Require a complete log, because a running leader's earlier reports could otherwise be missing.
   if (ms < multiplier * LEASE_MS + LEASE_MS || !isCompleteSince(exit, exit.atMs - ms)) return null;
   return {
     cause: 'leader-stall',
@@ -67,8 +69,8 @@ function lateLeaseCheck(episode: Episode, exit: LogEvent, before: readonly LogEv
 }
 
 /**
- * A running leader of hashicorp/raft warns of each silent follower, and steps down before a successor can win. For one
- * that did neither; null for any other.
+ * Returns a `leader-stall` verdict if a hashicorp/raft leader neither warned of silent followers nor stepped down
+ * before its successor won, as a running leader would have. Otherwise returns null.
  */
 export function lateStepDown(episode: Episode, { leader, event, before, coversLoss }: Exit): Verdict | null {
   const { won, cluster, firstTimeout, waits } = episode;
@@ -91,8 +93,8 @@ export function lateStepDown(episode: Episode, { leader, event, before, coversLo
 }
 
 /**
- * For an old leader that was replaced and did not notice: one that runs steps down when it hears no majority. Null for
- * any other.
+ * Returns a `leader-stall` verdict if the old leader was replaced without noticing, otherwise null. A running leader
+ * would have stepped down when no majority responded.
  */
 export function silentStallVerdict(
   episode: Episode,
@@ -101,16 +103,16 @@ export function silentStallVerdict(
   const { won, waits, firstTimeout } = episode;
   if (event === undefined || won.leader === leader || leader.log?.isPartial !== false) return null;
   const { hasLease, runsEtcd } = TRAITS[episode.cluster.system];
-  // etcd and hashicorp/raft log the end of their own leadership. Without that line, the silence may be a cut in the log.
+  // etcd and hashicorp/raft log the end of their leadership. Without that line, the silence may be a gap in the log.
   if (!wasLeading && (runsEtcd || hasLease || !coversLoss || event.atMs - episode.atMs > 4 * NEARBY_MS))
     return null;
   if (event.sign.type === 'quorumLost' || isTimeout(event)) return null;
   const overlapMs = hasLease ? 0 : (waits?.overlapMs ?? Infinity);
   const lateMs = event.atMs - episode.atMs;
   const missed = [...before, ...after].find(is('missed'));
-  // Only the winner's own line says when it won.
+  // Compare times only if the win was logged promptly; a later sighting does not show when it happened.
   const isLate = won.first.isPrompt && lateMs > overlapMs + (hasLease ? 0 : episode.clockErrorMs);
-  // Without a lease, trouble with a peer before the election is no sign that it ran afterwards.
+  // Without a leader lease, a peer error before the election does not show that the leader was running afterwards.
   const sinceMs = hasLease ? -Infinity : episode.atMs;
   const hasRunMeanwhile = before.some(
     ({ sign, atMs }) => sign.type === 'peerLost' && atMs > sinceMs && atMs < event.atMs - LEASE_MS,

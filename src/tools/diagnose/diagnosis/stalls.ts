@@ -7,13 +7,13 @@ import { leaderIn, timeOf, type LogEvent, type Member } from './member';
 /** A stall that a member has logged. */
 export interface ReportedStall {
   readonly event: LogEvent;
-  /** When it ended. */
+  /** Time when the stall ended. */
   readonly atMs: number;
   readonly ms: number;
   readonly kind: 'disk' | 'process';
-  /** Only a leader logs it. */
+  /** True if the stall was reported by a message that only a leader logs. */
   readonly isOfLeader: boolean;
-  /** "a WAL sync" */
+  /** Name of the kind of stall, for use in explanations, such as "slow sync" or "GC pause". */
   readonly what: string;
 }
 
@@ -24,7 +24,7 @@ export function stallsOf(member: Member): ReportedStall[] {
     const stall = event.sign.type === 'stall' ? stallIn(event) : undefined;
     if (stall === undefined) return [];
     const atMs = timeOf(event);
-    // A member that leads again measures its first heartbeat from the last one of its previous term.
+    // Ignore a false stall: a re-elected leader measures its first heartbeat from the last one of its previous term.
     const isSinceLastTerm = stall.message === LATE_HEARTBEAT && atMs !== null && atMs - wonMs < stall.ms / 2;
     return isSinceLastTerm ? [] : [{ ...stall, index: event.line.line, atMs, server: '', event }];
   });
@@ -42,7 +42,7 @@ export function asLogged({ event, ms, kind }: ReportedStall, wasLeader: boolean 
   return { member: event.member.name, atMs: timeOf(event), ms, kind, wasLeader };
 }
 
-/** Undefined for a line that was cut before its duration. */
+/** Parses the stall in an event's log line. Returns undefined if the line is truncated before the duration. */
 function stallIn({ line }: LogEvent): StallLine | undefined {
   try {
     return stallLinesIn([line.text])[0];

@@ -3,10 +3,12 @@ import { SLACK_MS, type Episode } from './episode';
 import { is, isTimeout, type LogEvent, type Member } from './member';
 import { unknown, type Verdict } from './verdict';
 
-/** Vault's followers never name their leader, so only a recent start shows that one has none. */
+/**
+ * Time for which a start counts as recent. Vault followers never log their leader, so only a recent start implies none.
+ */
 const RECENT_MS = 60_000;
 
-/** For an election among members that have just started; null for any other. */
+/** Returns the verdict for an election among members that have just started, otherwise null. */
 export function startupVerdict(episode: Episode): Verdict | null {
   const { cluster, won, oldLeader } = episode;
   const logged = cluster.members.filter((member) => episode.hasLogOf(member) || won.sightings.has(member));
@@ -61,7 +63,7 @@ function isInitializingVault(episode: Episode): boolean {
   return TRAITS[cluster.system].startsSealed && voters === 1 && isSoon && isSameProcess;
 }
 
-/** The member's last start, if the member has known no leader since. */
+/** Returns the member's last start event, or undefined if it has known a leader since then. */
 function startOf(episode: Episode, member: Member): LogEvent | undefined {
   const events = episode.before(member);
   const place = events.findLastIndex(({ sign }) => sign.type === 'started' || sign.type === 'bootstrapping');
@@ -70,7 +72,7 @@ function startOf(episode: Episode, member: Member): LogEvent | undefined {
   const { system, timing } = episode.cluster;
   if (TRAITS[system].leaderLoggedBy !== 'winner') return start;
   const timeout = events.slice(place + 1).find(isTimeout);
-  // Such followers do not log that they have a leader. One that outwaits its timeout had one.
+  // In this system, followers do not log their leader. A follower that ran past its timeout must have had one.
   const longestMs = (episode.waits ?? timing.defaultWaits).longestMs + SLACK_MS;
   const patienceMs = isFirstStart(episode, start)
     ? timeout === undefined

@@ -5,10 +5,10 @@ import type { Exit } from './leaderExit';
 import { is, isCompleteSince, type EventOf, type LogEvent, type Member } from './member';
 import { logOf, unknown, wholeLogOf, type Verdict } from './verdict';
 
-/** A leader that hands over to stop closes its connections within this time. */
+/** Time within which a leader that transfers leadership in order to shut down closes its connections. */
 const STOPPING_MS = 5000;
 
-/** For an old leader that handed over, was stopped or died, by its own log; null for any other. */
+/** Returns the verdict if the old leader's log shows a leadership transfer, shutdown or crash, otherwise null. */
 export function stopVerdict(episode: Episode, exit: Exit): Verdict | null {
   const { leader, event, handingOver } = exit;
   const handover = handoverIn(episode);
@@ -63,7 +63,7 @@ function transfer(
   };
 }
 
-/** A handover whose reason the old leader's log does not show. */
+/** Returns the `unknown` verdict for a leadership transfer whose reason the old leader's log does not show. */
 export function handedOverUnseen(
   episode: Episode,
   leader: Member | null,
@@ -109,9 +109,9 @@ function died(episode: Episode, event: LogEvent): Verdict {
   };
 }
 
-/** What peers log about connections that a member closed or refused, in order of time. */
+/** Returns the peers' reports of connections that `member` closed or refused, in time order. */
 function closingsOf(episode: Episode, member: Member): EventOf<'peerLost'>[] {
-  // Some logs call a peer by an address that none of them connects with its name.
+  // Include reports about unidentified peers: some logs use an address that no line links to a member's name.
   const unnamed = episode.followers
     .flatMap((follower) => episode.around(follower).filter(is('peerLost')))
     .filter(({ peer }) => peer === null);
@@ -120,9 +120,9 @@ function closingsOf(episode: Episode, member: Member): EventOf<'peerLost'>[] {
     .sort((a, b) => a.atMs - b.atMs);
 }
 
-/** A process that dies closes its connections at once. One that hangs keeps them open. */
+/** Whether the member's connections closed before the election, as in a crash. A hung process keeps them open. */
 function wasGoneInTime(episode: Episode, member: Member): boolean {
-  // A member that heard of the winner late does not show when the election was.
+  // Require a promptly logged win: a late sighting of the winner does not show when the election happened.
   return (
     episode.won.first.isPrompt &&
     (closingsOf(episode, member)[0]?.atMs ?? Infinity) <= episode.atMs + SLACK_MS
@@ -138,7 +138,9 @@ function silentEnd({ name }: Member, evidence: Verdict['evidence']): Verdict {
   );
 }
 
-/** Its log ends while it leads. */
+/**
+ * Returns the verdict for a leader whose log ends during its term and that then refuses connections, otherwise null.
+ */
 function vanished(episode: Episode, leader: Member): Verdict | null {
   const reports = closingsOf(episode, leader);
   const refused = reports.find(({ sign }) => sign.how === 'refused');
@@ -149,7 +151,7 @@ function vanished(episode: Episode, leader: Member): Verdict | null {
   const explanation = `The log of the leader ${leader.name} ends without a signal, and connections to it are refused.`;
   if (leader.log?.isPartial !== false || !TRAITS[episode.cluster.system].logsSignals)
     return unknown(['crash', 'shutdown'], explanation, wholeLogOf(leader), evidence);
-  // The log may have been cut before a signal. Only a handover that did not happen rules that out.
+  // The log may be truncated before a stop signal, unless the system's usual transfer on shutdown did not happen.
   const mayBeCut =
     !TRAITS[episode.cluster.system].transfersOnStop || episode.timeouts(episode.won.leader).length === 0;
   if (!wasGoneInTime(episode, leader)) {
@@ -166,7 +168,7 @@ function vanished(episode: Episode, leader: Member): Verdict | null {
   return { cause: 'crash', member: leader, explanation, evidence, ...lossAt(episode, closed) };
 }
 
-/** For an old leader whose peers cannot connect, where its log is missing; null for any other. */
+/** Returns the verdict if peers report refused connections to an old leader whose log is missing, otherwise null. */
 export function goneVerdict(episode: Episode, leader: Member): Verdict | null {
   const reports = episode.reportsOf(leader);
   const refused = reports.find(({ sign }) => sign.how === 'refused');

@@ -4,28 +4,32 @@ import { messageAt } from '../logs/lineFormats';
 import type { KeptLine, LogStream } from '../logs/logStream';
 import type { Span } from './member';
 
-/** Threads write their lines slightly out of order, and some lines have whole seconds. */
+/** Tolerance for out-of-order timestamps: threads interleave their lines, and some lines have only whole seconds. */
 export const DISORDER_MS = 1500;
 
 export interface ReadLine {
   readonly kept: KeptLine;
   readonly message: string;
   readonly signs: readonly Sign[];
-  /** 0 in a stream without timestamps. */
+  /** Time of the line, or 0 in a stream without timestamps. */
   readonly atMs: number;
 }
 
 export interface StreamLines {
   readonly stream: LogStream;
-  /** The oldest first. */
+  /** The stream's lines, oldest first. */
   readonly lines: readonly ReadLine[];
-  /** Null without timestamps. */
+  /** Time range that the lines cover, or null if they have no timestamps. */
   readonly span: Span | null;
-  /** The places where the author of a paste left lines out. */
+  /** Time ranges in which the author of a pasted log marked lines as omitted. */
   readonly cuts: readonly Span[];
 }
 
-/** @param nearMs times without a year get the one that brings them closest to this, at most a day after it */
+/**
+ * Parses a stream's kept lines and puts them oldest first.
+ *
+ * @param nearMs reference time: a timestamp without a year gets the latest year that puts it at most a day after this
+ */
 export function linesOf(stream: LogStream, nearMs: number): StreamLines {
   const msOf = (time: LogTime | null): number | null =>
     time === null ? null : time.hasYear ? time.ms : inYearNear(time.ms, nearMs);
@@ -57,7 +61,7 @@ function signsOf({ dialect }: LogStream, { text, messageStart }: KeptLine, messa
   return alias === undefined ? signs : [...signs, { type: 'self', kind: 'id', alias }];
 }
 
-/** Small steps count less: lines with whole seconds seem older than those before them. */
+/** Whether the timestamps run backwards. Small steps weigh less, because whole-second timestamps can look older. */
 function isNewestFirst(times: readonly number[]): boolean {
   let forward = 0;
   for (const [at, ms] of times.entries()) {

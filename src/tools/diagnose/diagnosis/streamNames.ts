@@ -1,17 +1,17 @@
 import type { LogStream } from '../logs/logStream';
 
-/** What a stream's writer may be called, the likeliest first. */
+/** Returns candidate names for the member that wrote a stream, most likely first. */
 export function namesOfStream({ source, file }: LogStream): string[] {
   return source === '' ? namesInPath(file) : namesInSource(source);
 }
 
-/** `pod/container`, `pod container`, or the path that grep or tail prints. */
+/** Returns candidate member names from a line prefix: `pod/container`, `pod container`, or a path from grep or tail. */
 export function namesInSource(source: string): string[] {
   if (/\.(?:log|txt)\b/.test(source)) return namesInPath(source);
   return [source.split(/[/ ]/)[0] ?? source, source];
 }
 
-/** The file without its extensions, then its folders from the innermost. */
+/** Returns candidate member names from a path: the file name without extensions, then its folders, innermost first. */
 export function namesInPath(path: string): string[] {
   const [file = '', ...folders] = path.split(/[/\\]/).reverse();
   return [file.replace(/(?:\.(?:log|txt|jsonl?|out|gz)|(?<!\.\d+)\.\d\d?)+$/, ''), ...folders]

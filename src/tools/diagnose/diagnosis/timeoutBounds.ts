@@ -4,18 +4,18 @@ import { TRAITS } from '../systemTraits';
 import type { Cluster } from './episode';
 import { is, isCompleteSince, isTimeout, leaderIn, type LogEvent, type Member } from './member';
 
-/** Timeouts that are further apart belong to different incidents. */
+/** Longest plausible election wait. Timeouts further apart belong to different incidents. */
 const LONGEST_WAIT_MS = 60_000;
-/** Timeouts that are closer together are buffered lines, or lines of several members. */
+/** Shortest plausible election wait. Timeouts logged closer together come from buffering or from several members. */
 const LEAST_WAIT_MS = 100;
-/** A line can be this much later than its event. */
+/** Maximum assumed delay between an event and its log timestamp. */
 const LINE_DELAY_MS = 50;
-/** hashicorp/raft warns of a silent follower for this many leases, and then logs at debug level. */
+/** Number of lease periods for which hashicorp/raft warns of a silent follower before it switches to debug level. */
 const WARNED_LEASES = 3;
 
 type Bounds = Pick<Findings['settings'], 'shortestWaitMs' | 'timeoutAtLeastMs' | 'timeoutAtMostMs'>;
 
-/** The bounds on the timeout that each member's last process shows, where the logs do not state it. */
+/** Infers bounds on the election timeout from each member's latest process. Empty if the logs state the timeout. */
 export function timeoutBoundsIn({ system, members, timing }: Cluster): Bounds {
   if (timing.waitsAt(Infinity) !== null) return {};
   const processes = members.map(
@@ -29,7 +29,7 @@ export function timeoutBoundsIn({ system, members, timing }: Cluster): Bounds {
         : [],
     );
   const waits = processes.flatMap(waitsOf);
-  // A stall can only lengthen a wait, so the shortest one says the most.
+  // A stall can only lengthen a wait, so the shortest wait is the best estimate.
   const shortestWaitMs = least(waits.flatMap(({ ms, isWhole }) => (isWhole ? ms : [])));
   const floorMs = TRAITS[system].hasLease ? TIMEOUT_MS : LEAST_WAIT_MS;
   const timeoutAtMostMs = least(
@@ -50,13 +50,16 @@ const least = (values: readonly number[]): number => values.reduce((a, b) => Mat
 
 interface Wait {
   readonly ms: number;
-  /** No missing line can have restarted the timer. */
+  /** True if no missing log line can have reset the election timer during the wait. */
   readonly isWhole: boolean;
-  /** The longest timeout that can have expired in this time. */
+  /** Upper bound on the election timeout that this wait implies, or Infinity if it implies none. */
   readonly atMostMs: number;
 }
 
-/** The waits that a process states, or else those from a closed connection or a timeout to the next timeout. */
+/**
+ * Returns the election waits that a process logged, or else the times from a leader disconnect or timeout to the next
+ * timeout.
+ */
 function waitsOf(events: readonly LogEvent[]): Wait[] {
   const waits = events.filter(is('waited')).map(({ sign: { ms } }) => ({ ms, isWhole: true, atMostMs: ms }));
   if (waits.length > 0 || events[0]?.member.log?.span === null) return waits;
@@ -82,7 +85,7 @@ function waitBetween(since: LogEvent, timeout: LogEvent): Wait {
   const isRounded = [since, timeout].some(({ line }) => line.time?.isWholeSecond !== false);
   return {
     ms,
-    // A candidate of hashicorp/raft logs another message than a follower, so it has not heard from a leader since.
+    // hashicorp/raft logs "election timeout reached" only as a candidate, so no heartbeat has reset the timer.
     isWhole:
       isCompleteSince(timeout, since.atMs) ||
       (ms < LONGEST_WAIT_MS / 3 && /election timeout reached/i.test(timeout.line.text)),

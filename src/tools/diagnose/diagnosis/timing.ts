@@ -16,23 +16,23 @@ import {
   type Member,
 } from './member';
 
-/** A leader checks its lease at most this late, unless it stalls. */
+/** Maximum lateness of a leader's lease check, unless the leader stalls. */
 const LEASE_SLACK_MS = 100;
 const KEYS = ['electionTimeoutMs', 'heartbeatMs', 'preVote', 'multiplier'] as const;
 
-/** What the settings imply, in ms. */
+/** Election timing that follows from a system's settings. */
 export interface Waits {
-  /** From the last heartbeat until a follower times out. */
+  /** Minimum time from the last heartbeat until a follower times out. */
   readonly shortestMs: number;
   readonly longestMs: number;
-  /** How long a leader that runs and hears no majority can go on after its successor has won. */
+  /** Maximum time for which a running leader without a majority can keep leading after its successor has won. */
   readonly overlapMs: number;
 }
 
 interface Statement {
   readonly event: LogEvent;
   readonly atMs: number;
-  /** With everything that was stated before. */
+  /** The timing settings in effect after this log event, including those stated earlier. */
   readonly timing: LoggedTiming;
 }
 
@@ -55,7 +55,7 @@ export class TimingHistory {
       if (changed.length === 0) continue;
       if (changed.some((key) => timing[key] !== undefined)) this.#changedAtMs = timeOf(event);
       for (const key of changed) this.#evidence.set(key, event);
-      // A new heartbeat interval comes with a restart, after which an earlier timeout is no longer known.
+      // A new heartbeat interval implies a restart, after which the earlier election timeout may no longer apply.
       const isRetimed = changed.includes('heartbeatMs') && timing.heartbeatMs !== undefined;
       if (isRetimed && next.electionTimeoutMs === undefined) {
         timing = withoutTimeout(timing);
@@ -74,7 +74,9 @@ export class TimingHistory {
     };
   }
 
-  /** What was first stated later is taken to have held before, unless the logs show a change. */
+  /**
+   * Returns the settings at time `ms`. Unless the logs show a change, settings stated later apply to earlier times too.
+   */
   at(ms: number): LoggedTiming {
     const statements = this.#statements;
     return this.#changedAtMs === null
@@ -86,7 +88,7 @@ export class TimingHistory {
     return waitsOf(SYSTEMS[this.#system].installed.elections);
   }
 
-  /** Null where the logs do not show the timeout. */
+  /** Returns the election waits implied by the settings at time `ms`, or null if the logs do not show the timeout. */
   waitsAt(ms: number): Waits | null {
     return this.waitsWith(this.at(ms));
   }
@@ -127,7 +129,7 @@ type Stated = readonly [LogEvent, LoggedTiming];
 function statedIn(event: LogEvent, place: number, events: readonly LogEvent[]): Stated[] {
   const { sign } = event;
   if (sign.type === 'timing') return [[event, sign.timing]];
-  // In etcd's text log, only the way it campaigns shows that PreVote is off.
+  // In etcd's text log, the only sign that PreVote is off is a member that becomes a candidate right after a timeout.
   const before = events[place - 1];
   const isDirect =
     event.line.text.includes(' became candidate at term ') &&
@@ -138,19 +140,20 @@ function statedIn(event: LogEvent, place: number, events: readonly LogEvent[]): 
   return isDirect && sign.type === 'fact' ? [[event, { preVote: false }]] : [];
 }
 
-/** A log that has these has all lines of a campaign. */
+/** Whether the event is a counted vote. A log that includes those is assumed to include every line of a campaign. */
 function isVoteCount({ sign }: LogEvent): boolean {
   return sign.type === 'fact' && sign.fact.type === 'voteCounted';
 }
 
-/** A leader first reports a silent follower when its lease has passed, and then once per lease. */
+/** Infers hashicorp/raft's timing multiplier from reports of silent followers, which a leader logs once per lease. */
 function multiplierIn(members: readonly Member[]): Stated[] {
   const reports = members
     .flatMap(({ log }) => log?.events.filter(is('peerLost')) ?? [])
     .flatMap((event) => {
       const { forMs } = event.sign;
       if (forMs === undefined) return [];
-      // No lease but the shortest has passed before 1 s.
+      // A silence under 1 s can only mean the shortest lease. A longer one may not be the first report if lines are
+      // missing.
       return forMs < 2 * LEASE_MS || isCompleteSince(event, event.atMs - forMs) ? [{ event, forMs }] : [];
     });
   const statementOf = (some: typeof reports): Stated[] => {
@@ -160,7 +163,7 @@ function multiplierIn(members: readonly Member[]): Stated[] {
     if (multiplier > 1 && shortest.forMs % LEASE_MS > LEASE_SLACK_MS) return [];
     return multiplier >= 1 && multiplier <= 10 ? [[shortest.event, { multiplier }]] : [];
   };
-  // The process that reported last may have a longer lease. Its second report, a lease later, rules out a stall.
+  // The latest process may have a longer lease. Require its second report, one lease later, to rule out a stall.
   const last = reports.toSorted((a, b) => a.event.atMs - b.event.atMs).at(-1)?.event;
   const startMs = last?.member.log?.events.findLast(
     (event) => is('started')(event) && event.atMs <= last.atMs,

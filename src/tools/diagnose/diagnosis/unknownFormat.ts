@@ -11,7 +11,7 @@ const DAMAGED_NAMED = 10;
 const adviseFor = (system: SystemId): string =>
   `This looks like ${SYSTEMS[system].name}, whose logs are not diagnosed. To check its timeouts, run: raft-lab advise --for ${system} --elections-per-day N.`;
 
-/** What does work for input that is no supported log. The first match counts. */
+/** Patterns for input that is not a supported log, each with a hint on what to do instead. The first match wins. */
 const POINTERS: readonly (readonly [Pick<RegExp, 'test'>, string])[] = [
   [
     { test: isMetricsPage },
@@ -38,7 +38,7 @@ const POINTERS: readonly (readonly [Pick<RegExp, 'test'>, string])[] = [
   ],
 ];
 
-/** The error for input without a log of a supported system. */
+/** Builds the error for input that contains no log of a supported system. */
 export function unknownFormat(files: readonly LogFile[]): LabError {
   const [first] = files;
   const lines = files.reduce((sum, file) => sum + file.lines, 0);

@@ -4,11 +4,13 @@ import { is, isTimeout, leaderIn, quoted, termOf, type EventOf, type LogEvent, t
 
 type Report = EventOf<'peerLost'>;
 
-/** Members that start together cannot reach each other for a moment. */
+/**
+ * Grace period after a member's start in which connection failures are ignored, since its peers may be starting too.
+ */
 const STARTING_MS = 30_000;
 const ADDRESS = /dial tcp (?:\S+->)?(\S+:\d+)/;
 
-/** The reports for each peer, by the peer's name or else by what the log calls it. */
+/** Groups the `peerLost` events by the peer's member name or, if that is unknown, by its alias in the log. */
 export function byPeer(events: readonly LogEvent[]): Map<string, Report[]> {
   const reports = new Map<string, Report[]>();
   for (const event of events.filter(is('peerLost'))) {
@@ -35,7 +37,7 @@ export function unreachableIn(members: readonly Member[]): UnreachableMember[] {
     const { peer, sign, line } = last;
     const isBack =
       (peer?.log?.span?.toMs ?? -Infinity) >= last.atMs ||
-      // A leader that won again would have reported the peer again.
+      // The peer is back if the reporting leader won again later without reporting it again.
       (sign.forMs !== undefined &&
         recent.some((event) => event.atMs > last.atMs && leaderIn(event) === last.member)) ||
       recent.some(
@@ -44,7 +46,7 @@ export function unreachableIn(members: readonly Member[]): UnreachableMember[] {
           !is('peerLost')(event) &&
           (event.peer?.name ?? (is('peerBack')(event) ? event.sign.peer : null)) === name,
       );
-    // A connection that closes once, or a silent client, does not show that a member is missing.
+    // A single closed connection or a failed inactivity probe does not show that a member is down.
     const isLasting =
       isRefused(reports) || (sign.how === 'silent' && !line.text.includes('inactivity probe'));
     if (isBack || !isLasting || peer?.isRemoved === true) return [];
@@ -54,7 +56,7 @@ export function unreachableIn(members: readonly Member[]): UnreachableMember[] {
   });
 }
 
-/** The members that timed out repeatedly, and then followed the same leader in the same term. */
+/** Returns the names of members that timed out repeatedly and then rejoined their previous leader in the same term. */
 export function cutOffIn(members: readonly Member[]): string[] {
   const foundAgain = ({ log }: Member): boolean => {
     let [known, timeouts]: [LogEvent | undefined, number] = [undefined, 0];

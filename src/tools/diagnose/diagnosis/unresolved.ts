@@ -17,7 +17,7 @@ const EXITS: Partial<Record<Sign['type'], string>> = {
   handingOver: 'began a leadership transfer',
 };
 
-/** Signs that the last known leader was lost, and since when. */
+/** Describes a loss of the last known leader that no later election resolves, or returns null if there is none. */
 export function unresolvedIn(
   cluster: Cluster,
   complaints: Complaints,
@@ -35,7 +35,7 @@ export function unresolvedIn(
   const refusal = calm
     .flatMap(({ log }) => log?.events.findLast(isRefusalForLeader) ?? [])
     .find(({ atMs }) => isAfterStanding(atMs));
-  // Without a leader, these members would have timed out too.
+  // Find members that still had a leader: their complete logs continue without a timeout.
   const witnesses = calm.filter(
     ({ log }) => log?.isPartial === false && isAfterStanding(log.span?.toMs ?? 0),
   );
@@ -85,17 +85,18 @@ function troubleOf(member: Member, last: WonTerm | undefined, isPartial: boolean
   const events = member.log?.events ?? [];
   const known = events.findLastIndex((event) => leaderIn(event) !== null);
   const since = events.slice(known + 1).filter(({ atMs }) => atMs >= (last?.first.event.atMs ?? -Infinity));
-  // A leader that a known election replaced may hear of that late.
+  // Only the last leader's exit counts: an earlier leader may learn late that it was replaced.
   const exit =
     last === undefined
       ? since.find(showsLeading)
       : since.find((event) => member === last.leader && endsTerm(event, null));
-  // hashicorp/raft does not name the leader that ends a candidacy. With all logs, no new one was elected.
+  // hashicorp/raft does not name the leader that ends a candidacy, so in partial logs a return to follower ends the
+  // loss.
   const ended = isPartial
     ? -1
     : since.findLastIndex(({ line }) => /entering follower state/i.test(line.text));
   const open = since.slice(ended + 1);
-  // A member that starts logs its stored term in the same words.
+  // Ignore term changes after a restart: a starting member logs its stored term with the same message.
   const running = since.some(is('started')) ? [] : open;
   const isLater = (event: LogEvent): boolean =>
     (termOf(event) ?? 0) > (last === undefined ? 0 : (last.term ?? Infinity));

@@ -1,14 +1,14 @@
 import type { Cause, LoggedStall } from '../../../shared/diagnosis/findings';
 import type { LogEvent, Member } from './member';
 
-/** Why an election happened. */
+/** The diagnosed cause of an election, with its explanation and evidence. */
 export interface Verdict {
   readonly cause: Cause;
   readonly member: Member | null;
   readonly explanation: string;
   readonly evidence: readonly (LogEvent | undefined)[];
   readonly stall?: LoggedStall;
-  /** When the cluster lost its leader, where a line shows it. */
+  /** Time when the cluster lost its leader, if a log line shows it. */
   readonly lostAtMs?: number;
   readonly candidates?: readonly Cause[];
   readonly wouldDecide?: string;

@@ -3,9 +3,9 @@ import { plainLine } from '../../../shared/basics/plainLine';
 import { timeOf, type Member } from './member';
 import type { Sighting } from './sightings';
 
-/** Without terms, followers that name a leader within this time of each other saw the same election. */
+/** In logs without terms, followers that name a leader within this time of each other saw the same election. */
 const SAME_ELECTION_MS = 3000;
-/** Without terms, an error of a clock can go unnoticed. */
+/** Maximum clock skew that is assumed to go undetected in logs without terms. */
 const MAX_SKEW_MS = 120_000;
 
 export interface WonTerm {
@@ -17,9 +17,9 @@ export interface WonTerm {
 }
 
 /**
- * The leaders in order. The first may have been elected before the logs begin.
+ * Merges all members' sightings into the sequence of won terms. The first may have been won before the logs begin.
  *
- * @throws LabError `bad-file` for logs of several clusters
+ * @throws LabError `bad-file` if a term has two leaders, which indicates logs of several clusters
  */
 export function wonTermsOf(byMember: ReadonlyMap<Member, readonly Sighting[]>): WonTerm[] {
   const all = [...byMember.values()].flat().sort((a, b) => a.event.atMs - b.event.atMs);
@@ -39,7 +39,7 @@ export function wonTermsOf(byMember: ReadonlyMap<Member, readonly Sighting[]>): 
     .sort((a, b) => a.epoch - b.epoch || (a.won.term ?? 0) - (b.won.term ?? 0))
     .map(({ won }) => won);
   const termless = all.filter(({ term }) => term === null);
-  // Wins first: they say which election a follower has seen.
+  // Place the winners' own sightings first, so that followers' sightings can be matched to them.
   for (const sighting of termless.filter(isOwnWin)) place(terms, sighting);
   for (const sighting of termless.filter((one) => !isOwnWin(one))) place(terms, sighting);
   return terms;
@@ -68,7 +68,11 @@ function place(terms: WonTerm[], sighting: Sighting): void {
   else if (!sighting.isFoundAgain || after < 0) terms.splice(after + 1, 0, newTerm(sighting));
 }
 
-/** The known election that a follower's line without a term is about. @param after the last one before that line */
+/**
+ * Finds the known election that a follower's sighting without a term refers to.
+ *
+ * @param after index in `terms` of the last election before the sighting
+ */
 function electionSeenIn(
   { leader, event }: Sighting,
   terms: readonly WonTerm[],
@@ -76,7 +80,7 @@ function electionSeenIn(
 ): WonTerm | undefined {
   const [current, next] = [terms[after], terms[after + 1]];
   const distanceTo = ({ first }: WonTerm): number => Math.abs(first.event.atMs - event.atMs);
-  // A winner's own log may not say what the others call it.
+  // An unnamed winner may be the same member that the followers know under another alias.
   const mayBeLeader = (won: WonTerm): boolean =>
     won.leader === leader || (leader.log === null && isOwnWin(won.first) && !won.leader.isNamed);
   const same = [current, next]
@@ -85,10 +89,10 @@ function electionSeenIn(
     .sort((a, b) => distanceTo(a) - distanceTo(b))[0];
   if (same !== undefined) return same;
   const span = leader.log?.span ?? null;
-  // A log that begins in the middle of a process may lack an earlier win.
+  // Allow for clock skew before the log only if it begins at startup; otherwise it may lack an earlier win.
   const earlyMs = leader.log?.events[0]?.sign.type === 'started' ? MAX_SKEW_MS : 0;
   if (span !== null && span.fromMs - earlyMs < event.atMs && event.atMs < span.toMs + MAX_SKEW_MS) {
-    // The leader's own log has its wins, so this one was heard of late, or by a wrong clock.
+    // The leader's own log records all its wins, so this sighting is of one of them, seen late or on a skewed clock.
     const isWin = (won: WonTerm): boolean => won.leader === leader && isOwnWin(won.first);
     const wins = [
       terms.findLast((won, at) => at <= after && isWin(won)),
@@ -102,7 +106,7 @@ function electionSeenIn(
   return current?.leader === leader && !current.sightings.has(event.member) ? current : undefined;
 }
 
-/** When terms began again, as after a restore from a snapshot. */
+/** Returns the times when term numbers restarted, as after a restore from a snapshot. */
 function resetsIn(byMember: ReadonlyMap<Member, readonly Sighting[]>): number[] {
   const perMember = [...byMember.values()].map((sightings) => {
     const numbered = sightings.filter(({ term, event }) => term !== null && timeOf(event) !== null);

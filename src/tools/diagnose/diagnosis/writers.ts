@@ -3,20 +3,20 @@ import type { AliasGroup, Aliases } from './aliases';
 import { groupBy } from './groupBy';
 import { DISORDER_MS, type ReadLine, type StreamLines } from './streamLines';
 
-/** Lines of one stream that one member wrote. */
+/** The lines of one log stream that a single member wrote. */
 export interface Part extends StreamLines {
-  /** Its ID, name or address; for a log that has none, the name of the stream. */
+  /** The writing member's ID, name or address; if the log has none, the stream's name prefixed with NUL. */
   readonly writer: string;
   readonly isAnonymous: boolean;
-  /** The stream has lines of other members too. */
+  /** True if the stream also contains lines of other members. */
   readonly isShared: boolean;
-  /** Lines that name no writer were left out, because members' lines alternate. */
+  /** True if several members' lines were interleaved, so that lines naming no writer were dropped. */
   readonly isMixed: boolean;
 }
 
 type Self = Extract<Sign, { type: 'self' }>;
 
-/** Tells apart the members in a stream, such as logs that were pasted one after another. */
+/** Splits a stream by the member that wrote each line, as for logs that were pasted one after another. */
 export function partsOf(whole: StreamLines, aliases: Aliases): Part[] {
   const { stream, lines } = whole;
   const streamName = `\0${stream.source} in ${stream.file}`.replace('\0 in ', '\0');
@@ -68,7 +68,7 @@ function joinWriters(lines: readonly ReadLine[], aliases: Aliases): string | und
   return aliases.join([...selves.values()], selves.get('name'))?.aliases[0];
 }
 
-/** Cuts where time jumps back, and where a process starts. */
+/** Splits the lines into runs wherever time jumps backwards or a process starts. */
 function runsOf(lines: readonly ReadLine[]): ReadLine[][] {
   const runs: ReadLine[][] = [];
   let run: ReadLine[] = [];
@@ -77,7 +77,7 @@ function runsOf(lines: readonly ReadLine[]): ReadLine[][] {
     const isStart = line.signs.some(({ type }) => type === 'started');
     const jumpsBack = line.atMs < (run.at(-1)?.atMs ?? Infinity) - DISORDER_MS;
     if (jumpsBack || (isStart && !isStarting)) runs.push((run = []));
-    // One start has several messages, and ends with the first about a role.
+    // A startup logs several start messages, and lasts until the first message about a Raft role.
     isStarting =
       isStart ||
       (isStarting && !/ became |entering \w+ state|leader for|metadata leader/i.test(line.message));
