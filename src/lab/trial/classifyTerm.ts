@@ -2,42 +2,42 @@ import type { FailedTermClass } from '../../shared/results/trialRecord';
 import { majorityOf, type NodeId } from '../../shared/basics/ids';
 import type { Candidacy, TermEntry, TermLedger } from './termLedger';
 
-/** Who could vote in a term, and who could communicate. */
+/** The voters of a term and their connectivity, used to classify a failed election. */
 export interface Electorate {
   /** The number of voters, crashed ones included. */
   readonly servers: number;
-  /** Voters that may have run, candidates included. */
+  /** Voters that may have been running, including the candidates. */
   readonly live: readonly NodeId[];
-  /** Do messages pass between the two, both ways? Absent: between all live servers. */
+  /** Returns true if two servers can exchange messages both ways. By default, all live servers can. */
   readonly connected?: (a: NodeId, b: NodeId) => boolean;
-  /** When observation ended. A candidate that still stood then has not failed yet. */
+  /** End of the observation, ms. A candidate still campaigning at this time has not failed yet. */
   readonly untilMs: number;
 }
 
-/** What became of one voter's vote for one candidate. */
+/** The outcome of one candidate's request for one voter's vote. */
 type VoteFate =
-  /** The candidate counted it. */
+  /** The candidate received and counted the vote. */
   | 'counted'
-  /** Request or vote was on its way when the candidacy ended, or the voter was already in a later term. */
+  /** The request or vote was still in flight when the candidacy ended, or the voter was already in a later term. */
   | 'underWay'
-  /** Request or vote was lost on the network. */
+  /** The request or the vote was lost on the network. */
   | 'lost'
-  /** The voter gave its vote to another candidate, such as itself. */
+  /** The voter voted for another candidate, possibly itself. */
   | 'elsewhere'
-  /** The voter's log is more up to date. */
+  /** The voter refused because its log is more up to date than the candidate's. */
   | 'behind'
   /** The voter could not be reached, or ignored the request because it had a live leader (CheckQuorum). */
   | 'unreachable';
 
 /**
- * The classes in the order in which they are tried. A class applies when some candidate would have had a majority with
- * the votes of this fate and of all fates above it. So a term gets the mildest class that explains its failure:
+ * Classes of failed terms, in the order in which they are tried. A class applies if some candidate would have had a
+ * majority with the votes of that fate and all earlier fates, so a term gets the mildest class that explains it:
  *
- * 1. `preempted`: votes on their way would have won it, but a higher term or the candidate's crash came first. It comes
- *    before `split`: while one of several candidates could still win, the votes had not decided anything.
- * 2. `lost`: without lost messages it would have been won.
+ * 1. `preempted`: votes in flight would have won the term, but a higher term or the candidate's crash came first.
+ *    This precedes `split`, because the votes are not split while any candidate can still win.
+ * 2. `lost`: the term would have been won without message loss.
  * 3. `split`: there were enough votes, but they went to two or more candidates.
- * 4. `refused`: there were enough voters, but too many of their logs were more up to date.
+ * 4. `refused`: there were enough voters, but too many had more up-to-date logs.
  * 5. `noQuorum`: there were too few voters.
  */
 const CLASSES: readonly { readonly fate: VoteFate; readonly outcome: FailedTermClass }[] = [
@@ -48,8 +48,8 @@ const CLASSES: readonly { readonly fate: VoteFate; readonly outcome: FailedTermC
 ];
 
 /**
- * Why a term that had a candidate got no leader (docs/measuring.md). Null when that is undecided: observation ended
- * while a candidate could still win.
+ * Classifies why a term with a candidate elected no leader (docs/measuring.md). Returns null if observation ended while
+ * a candidate could still win.
  */
 export function classifyFailedTerm(
   entry: TermEntry,
@@ -66,7 +66,7 @@ export function classifyFailedTerm(
   return CLASSES[mildest]?.outcome ?? 'noQuorum';
 }
 
-/** The first of `CLASSES` that gives the candidate a majority; `CLASSES.length` when none does. */
+/** Returns the index of the first failure class whose votes give the candidate a majority, or `CLASSES.length`. */
 function rankOf(fates: readonly VoteFate[], majority: number): number {
   let votes = count(fates, 'counted');
   let rank = 0;
@@ -88,7 +88,7 @@ function fatesOf(
   ledger: TermLedger,
   electorate: Electorate,
 ): readonly VoteFate[] {
-  // A server that has crashed since may have voted before.
+  // Include counted voters that are no longer live: a server may have voted before it crashed.
   const voters = new Set([...electorate.live, candidacy.candidate, ...candidacy.counted]);
   return [...voters].map((voter) => fateOf(voter, candidacy, entry, ledger, electorate));
 }
@@ -110,7 +110,7 @@ function fateOf(
 
   const answer = candidacy.answers.find((given) => given.voter === voter);
   if (answer?.reason === 'granted') return missing;
-  // An answer of any term counts: logs do not change between failed terms.
+  // A refusal for an outdated log counts from any term, because logs do not change between failed terms.
   if (ledger.refusedAsBehind(candidate, voter)) return 'behind';
   if (answer?.reason === 'alreadyVoted' || votedForAnother(voter, candidate, entry, endedMs))
     return 'elsewhere';
@@ -118,7 +118,7 @@ function fateOf(
   return missing;
 }
 
-/** Had the voter voted for another candidate of this term by `byMs`? A candidate votes for itself. */
+/** Returns true if the voter had voted for another candidate in this term by `byMs`, counting a vote for itself. */
 function votedForAnother(voter: NodeId, candidate: NodeId, entry: TermEntry, byMs: number): boolean {
   return entry.candidacies.some(
     (other) =>

@@ -4,8 +4,8 @@ import { ascending, quantile } from '../../shared/basics/quantile';
 import { commitMsCounts } from './commitLatencies';
 
 /**
- * The longest time without an acknowledgement in a span, ms. The time before the first and after the last one counts.
- * @param acknowledged in order of time
+ * Returns the longest gap without a client acknowledgement in a time range, including the gaps at both ends, ms.
+ * @param acknowledged sorted by time
  */
 export function longestGapMs(
   acknowledged: readonly Acknowledgement[],
@@ -23,12 +23,12 @@ export function longestGapMs(
 }
 
 /**
- * The longest gap between acknowledgements around a disturbance, ms. It begins with the last acknowledgement before the
- * disturbance, or with the disturbance where there was none.
+ * Returns the longest gap between client acknowledgements around a disturbance, ms. Gaps are measured from the last
+ * acknowledgement before the disturbance, or from the disturbance if there was none.
  *
- * @param acknowledged in order of time
- * @param recoveredMs null when the cluster did not recover
- * @returns null when clients have not been served since the recovery
+ * @param acknowledged sorted by time
+ * @param recoveredMs time of recovery, or null if the cluster did not recover
+ * @returns null if no command was acknowledged after the recovery
  */
 export function clientDowntimeMs(
   acknowledged: readonly Acknowledgement[],
@@ -47,7 +47,7 @@ type ClientColumns = Pick<
   'clientDowntimeMs' | 'acknowledgedCommands' | 'commitMsCounts' | 'commitP50Ms' | 'commitP99Ms'
 >;
 
-/** The clients' columns for a span of observation. @param acknowledged in order of time */
+/** Computes a trial's client downtime and commit latencies for a time range. @param acknowledged sorted by time */
 export function clientColumns(
   acknowledged: readonly Acknowledgement[],
   fromMs: number,

@@ -1,14 +1,14 @@
 import { niceStep } from '../../shared/basics/histogram';
 import type { Ascending } from '../../shared/basics/quantile';
 
-/** Latencies are rounded to this share of themselves, but not finer than `FINEST_MS`. */
+/** Relative precision to which commit latencies are rounded, down to a minimum step of `FINEST_MS`. */
 const SHARE = 0.01;
 const FINEST_MS = 0.01;
 
 /**
- * Counts of latencies as text: `480x10 15x10.2` says that 480 commands took 10 ms and 15 took 10.2. Null without
- * commands.
- * @param sortedMs ascending
+ * Encodes a latency histogram as text: `480x10 15x10.2` means 480 commands at 10 ms and 15 at 10.2 ms. Returns null if
+ * there are no commands.
+ * @param sortedMs commit latencies in ascending order
  */
 export function commitMsCounts(sortedMs: Float64Array): string | null {
   const counts = new Map<number, number>();
@@ -33,7 +33,7 @@ export class CommitLatencies implements Ascending {
     return this.#size;
   }
 
-  /** @param counts as `commitMsCounts` writes them */
+  /** @param counts a latency histogram as text, such as `480x10 15x10.2` (count x ms) */
   add(counts: string): void {
     for (const part of counts.split(' ')) {
       const [count = 0, ms = 0] = part.split('x').map(Number);

@@ -3,7 +3,7 @@ import type { DowntimeIntervals, QuantileInterval } from '../../shared/basics/es
 import { innerQuantile, quantile, quantileInterval } from '../../shared/basics/quantile';
 import type { SortedSamples } from '../statistics/sortedSamples';
 
-/** @param capped trials that reached their time cap: their downtimes are longer than all of these */
+/** @param capped number of trials that hit their time cap; they rank above all `samples` */
 export function downtimeQuantiles(samples: SortedSamples, capped: number): DowntimeQuantiles {
   return {
     min: quantile(samples, 0, capped),
@@ -12,12 +12,12 @@ export function downtimeQuantiles(samples: SortedSamples, capped: number): Downt
     p95: innerQuantile(samples, 0.95, capped),
     p99: innerQuantile(samples, 0.99, capped),
     max: quantile(samples, 1, capped),
-    // Without the capped trials the mean would be too small.
+    // The mean is unknown if any trial hit its time cap: omitting those trials would bias it low.
     mean: capped > 0 ? null : samples.mean,
   };
 }
 
-/** @param capped as in `downtimeQuantiles` */
+/** @param capped number of trials that hit their time cap; they rank above all `samples` */
 export function downtimeIntervals(samples: SortedSamples, capped: number): DowntimeIntervals {
   return {
     p50: downtimeInterval(samples, 'p50', capped),
@@ -27,7 +27,7 @@ export function downtimeIntervals(samples: SortedSamples, capped: number): Downt
 
 const SHARES = { p50: 0.5, p99: 0.99 } as const satisfies Record<keyof DowntimeIntervals, number>;
 
-/** @param capped as in `downtimeQuantiles` */
+/** @param capped number of trials that hit their time cap; they rank above all `samples` */
 export function downtimeInterval(
   samples: SortedSamples,
   which: keyof DowntimeIntervals,

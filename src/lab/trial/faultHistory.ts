@@ -3,35 +3,35 @@ import { connectedToMajority } from '../../shared/experiment/participants';
 import { isCut } from '../cluster/linkFaults';
 import type { RuledCluster } from '../faults/rules';
 
-/** Which processes and links have faults, from one moment on. */
+/** The state of a cluster's processes, links and membership from a given time until the next change. */
 export interface FaultState {
-  /** On the facts' axis. */
+  /** Time at which this fault state began, in ms on the same clock as node events. */
   readonly fromMs: number;
   /** Servers that have a process, paused ones included. */
   readonly up: ReadonlySet<NodeId>;
   readonly paused: ReadonlySet<NodeId>;
-  /** Majorities are counted among these. */
+  /** The voting members, among which majorities are counted. */
   readonly voters: readonly NodeId[];
   /** Voters whose removal is pending. */
   readonly leaving: readonly NodeId[];
   readonly isCut: (from: NodeId, to: NodeId) => boolean;
 }
 
-/** The fault states of a trial, one after another. */
+/** The chronological sequence of a cluster's fault states during a trial. */
 export class FaultHistory {
   readonly #states: [FaultState, ...FaultState[]];
 
-  /** @param first holds until the first change */
+  /** @param first the initial fault state, which holds until the first change */
   constructor(first: Omit<FaultState, 'fromMs'>) {
     this.#states = [{ ...first, fromMs: -Infinity }];
   }
 
-  /** States are added in order of time. One that claims to be earlier than the last begins with it. */
+  /** Appends a fault state. A `fromMs` earlier than the previous state's is raised to that state's start. */
   add(state: FaultState): void {
     this.#states.push({ ...state, fromMs: Math.max(state.fromMs, this.latest.fromMs) });
   }
 
-  /** In order of time. The first begins at −Infinity. */
+  /** All fault states in chronological order. The first begins at −Infinity. */
   get states(): readonly FaultState[] {
     return this.#states;
   }
@@ -44,14 +44,14 @@ export class FaultHistory {
     return this.#states.findLast(({ fromMs }) => fromMs <= atMs) ?? this.#states[0];
   }
 
-  /** All states that held at some time of the span, both ends included. */
+  /** Returns the fault states in effect at any time from `fromMs` to `untilMs`, inclusive. */
   during(fromMs: number, untilMs: number): readonly FaultState[] {
     const first = this.#states.indexOf(this.at(fromMs));
     return this.#states.filter((state, i) => i >= first && state.fromMs <= untilMs);
   }
 }
 
-/** The present faults of a cluster. */
+/** Captures the current state of a cluster's processes, links and membership. */
 export function faultStateOf(cluster: RuledCluster): Omit<FaultState, 'fromMs'> {
   const { servers, processOf, links } = cluster;
   const { voters, pending } = cluster.membership;
@@ -66,17 +66,17 @@ export function faultStateOf(cluster: RuledCluster): Omit<FaultState, 'fromMs'> 
   };
 }
 
-/** Do messages pass between the two, both ways? */
+/** Returns true if neither direction of the link between two nodes is cut. */
 export function connected({ isCut }: Pick<FaultState, 'isCut'>, a: NodeId, b: NodeId): boolean {
   return a === b || (!isCut(a, b) && !isCut(b, a));
 }
 
-/** Do both run, with messages passing between them both ways? */
+/** Returns true if both nodes are running and the link between them works in both directions. */
 export function canCommunicate(state: FaultState, a: NodeId, b: NodeId): boolean {
   return runs(state, a) && runs(state, b) && connected(state, a, b);
 }
 
-/** The servers for which recovery waits: the voters that run, are connected to a majority, and are to stay. */
+/** Returns the voters that recovery waits for: running, connected to a majority, and not being removed. */
 export function liveServers(state: FaultState): readonly NodeId[] {
   const reaching = connectedToMajority(state.voters, (a, b) => canCommunicate(state, a, b));
   return reaching.filter((node) => !state.leaving.includes(node));

@@ -17,11 +17,11 @@ export interface FinishedTrial {
 export type KindColumns = Partial<Pick<TrialRecord, keyof typeof NOT_MEASURED>>;
 
 /**
- * The records of a trial that has recovered, or has reached its time cap. They are complete as soon as the observer has
- * seen the recovery, as the facts of each node come in order.
+ * Builds the records of a trial that recovered or reached its time cap. The records are complete as soon as the
+ * observer has seen the recovery, because each node's events arrive in order.
  *
- * @param endMs when observation ended, on the facts' axis; only capped trials need it
- * @throws Error when the observer has seen no disturbance
+ * @param endMs end of observation, on the same clock as node events; used only for capped trials
+ * @throws Error if the observer has seen no disturbance
  */
 export function finishTrial(
   context: TrialContext,
@@ -44,10 +44,11 @@ export function finishTrial(
 }
 
 /**
- * The records of a trial that was observed for a set time. Its disturbance is the moment at which observation began.
+ * Builds the records of a trial that observed the cluster for a fixed time. The start of the observation is recorded as
+ * the trial's disturbance.
  *
- * @param ledBy who leads at the end, and the highest term
- * @throws Error when the observer has seen no disturbance
+ * @param ledBy the leader at the end, and the highest term
+ * @throws Error if the observer has seen no disturbance
  */
 export function finishObservation(
   context: TrialContext,
@@ -83,15 +84,15 @@ function disturbanceOf({ disturbance }: TrialObserver): Disturbance {
   return disturbance;
 }
 
-/** How a trial ended. Times are on the facts' axis. */
+/** The outcome of a trial. Timestamps use the same clock as node events. */
 interface TrialEnd {
-  /** Later facts do not count. */
+  /** End of the trial. Later node events are ignored. */
   readonly untilMs: number;
   readonly outcome: TrialRecord['outcome'];
   readonly electedMs: number | null;
   readonly recoveredMs: number | null;
   readonly downtimeMs: number | null;
-  /** Who leads at the end. */
+  /** The leader at the end of the trial, or null if there is none. */
   readonly leader: NodeId | null;
   readonly term: number | null;
 }
@@ -119,7 +120,7 @@ function recordsOf(
   const outcomes = countOutcomes(terms);
   const timerLateMs = observer.maxTimerLateMs(untilMs);
   const faultLateMs = context.faultLateMs?.(untilMs) ?? 0;
-  // An observation counts stalls as a cause of elections.
+  // In observation trials a stall is a measured cause of elections, so it does not count as contamination.
   const stallMs = setup.measuresDelay && ending.outcome !== 'observed' ? observer.maxStallMs(untilMs) : 0;
   const hasWaited =
     setup.measuresDelay && Math.max(stallMs, observer.maxWriteMs(untilMs)) > setup.slowWriteMs;
@@ -162,7 +163,7 @@ function recordsOf(
       firstTermSplit: terms[0]?.outcome === 'split',
       engine: experiment.engine,
       kind: experiment.kind,
-      // Each by name: spreading them into this literal takes a fifth of the time of a simulated election.
+      // Copy each field by name: an object spread here would cost a fifth of a simulated election's run time.
       observedMs: columns.observedMs ?? null,
       spuriousElections: columns.spuriousElections ?? null,
       spuriousLateHeartbeat: columns.spuriousLateHeartbeat ?? null,

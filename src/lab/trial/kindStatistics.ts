@@ -12,7 +12,7 @@ import { SortedSamples } from '../statistics/sortedSamples';
 import { CommitLatencies } from './commitLatencies';
 import { downtimeQuantiles } from './downtimeQuantiles';
 
-/** Running statistics of what only some kinds of experiment measure. Without such trials they are left out. */
+/** Running statistics for metrics that only some experiment kinds measure. Runs without those metrics omit them. */
 
 const HOUR_MS = 3_600_000;
 
@@ -89,9 +89,9 @@ export class RejoinTally {
 export class ClientTally {
   readonly #downtimesMs = new SortedSamples();
   readonly #latenciesMs = new CommitLatencies();
-  /** False when a trial has quantiles only, as in old runs: those cannot be combined. */
+  /** False if any trial recorded only latency quantiles, as old runs did. Quantiles cannot be pooled. */
   #knowsLatencies = true;
-  /** Trials that ended before a client was served again; all trials where there are no clients. */
+  /** Number of trials with no client downtime value, because clients were not served again or there were none. */
   #unserved = 0;
   #acknowledged: number | null = null;
   #observedMs = 0;

@@ -1,7 +1,7 @@
 import type { Role, StampedFact } from '../../shared/cluster/facts';
 import { majorityOf, type NodeId } from '../../shared/basics/ids';
 
-/** Who leads, and in which term. */
+/** A leader and its term. */
 export interface Leadership {
   readonly leader: NodeId;
   readonly term: number;
@@ -9,30 +9,30 @@ export interface Leadership {
 
 /** A stable cluster: it has one leader, and every live follower has accepted a heartbeat of its term. */
 export interface Stability extends Leadership {
-  /** When the leader was elected, on the facts' axis (ms). */
+  /** Time at which the leader was elected, in ms on the same clock as node events. */
   readonly electedMs: number;
   /** When the last live follower accepted the leader's first heartbeat (ms). */
   readonly sinceMs: number;
 }
 
-/** What is known of one node. */
+/** A node's role, term and known leader, as derived from its reported events. */
 interface NodeView {
   role: Role;
   term: number;
-  /** Since when it has this role. */
+  /** Time at which the node entered its current role, ms. */
   roleSinceMs: number;
-  /** The leader that it last accepted a heartbeat of; 0 for none. */
+  /** The leader whose heartbeat the node last accepted, or 0 if none. */
   leader: NodeId;
   leaderTerm: number;
   recognisedMs: number;
 }
 
 /**
- * Works out from the nodes' facts who leads, in which term, and whether the cluster is stable. The facts of one node
- * must come in order. Those of different nodes may come in any order, as nodes report in batches.
+ * Derives the leader, the term and the cluster's stability from node events. Each node's events must arrive in order.
+ * Events of different nodes may be interleaved in any order, since nodes report in batches.
  */
 export class LeadershipTracker {
-  /** Indexed by node id. */
+  /** The last known state of each node, indexed by node id. */
   readonly #views: (NodeView | undefined)[] = [];
 
   observe({ atMs, node, fact }: StampedFact): void {
@@ -53,12 +53,12 @@ export class LeadershipTracker {
     }
   }
 
-  /** The node has crashed: its facts no longer hold. */
+  /** Discards the tracked state of a crashed node. */
   forget(node: NodeId): void {
     this.#views[node] = undefined;
   }
 
-  /** The highest term that any node has reported, 0 at first. */
+  /** The highest term reported by any node that has not crashed since, or 0 if there is none. */
   get term(): number {
     return this.#views.reduce((highest, view) => Math.max(highest, view?.term ?? 0), 0);
   }
@@ -75,8 +75,8 @@ export class LeadershipTracker {
   }
 
   /**
-   * The leader of the highest term, if a majority of the voters follows it; else null.
-   * @param servers who may lead. A leader whose removal is committed is no voter.
+   * Returns the leader of the highest term if a majority of the voters follows it, or null.
+   * @param servers nodes that may be leader, which can include a non-voter whose own removal has been committed
    */
   followedBy(voters: readonly NodeId[], servers: readonly NodeId[]): Leadership | null {
     const led = this.leaderAmong(servers);
@@ -90,7 +90,7 @@ export class LeadershipTracker {
     return following.length >= majorityOf(voters.length) ? led : null;
   }
 
-  /** The stability of the cluster that consists of these nodes; null while it is not stable. */
+  /** Returns the leader and the time since which all `live` nodes have followed it, or null if they do not. */
   stability(live: readonly NodeId[]): Stability | null {
     const led = this.leaderAmong(live);
     if (led === null) return null;

@@ -1,4 +1,4 @@
-/** A row of numbers of any length, written and read one by one. */
+/** A growable sequence of numbers that is written and read one number at a time. */
 
 const FIRST_CAPACITY = 1024;
 
@@ -11,7 +11,7 @@ export class RowWriter {
     this.#numbers[this.#length++] = number;
   }
 
-  /** A copy without the spare capacity, which would travel between threads with a view. */
+  /** Returns a copy of the numbers written. A view would carry the unused capacity along to another thread. */
   numbers(): Float64Array {
     return this.#numbers.slice(0, this.#length);
   }
@@ -31,7 +31,7 @@ export class RowReader {
     this.#numbers = numbers;
   }
 
-  /** @throws Error when there is none left */
+  /** Returns the next number. @throws Error if all numbers have been read */
   next(): number {
     const number = this.#numbers[this.#at++];
     if (number === undefined) throw new Error('packed trials end in the middle of one');

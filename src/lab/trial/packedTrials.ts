@@ -10,49 +10,49 @@ import type { FinishedTrial } from './finishedTrial';
 import { RowReader, RowWriter } from './numberRow';
 
 /**
- * Trials in a compact form, for passing them between threads. Copying them as objects takes half as long as simulating
- * them. Values that differ between trials are numbers in arrays; the others are there once.
+ * Trials in a compact form for transfer between threads, since cloning them as objects takes half as long as simulating
+ * them. Per-trial values are stored in arrays, and values common to all trials are stored once.
  */
 export interface PackedTrials {
-  /** The first trial, for the columns that are equal in all trials of a run; null without trials. */
+  /** The first trial, which supplies the columns common to all trials of a run. Null if there are no trials. */
   readonly first: TrialRecord | null;
-  /** The other columns, one after another. NaN stands for null, here and in the terms. */
+  /** The per-trial non-text columns, encoded as numbers in column-major order. NaN represents null. */
   readonly columns: Float64Array;
-  /** Those of text, each whole; an empty one where no trial has any. */
+  /** The per-trial text columns, one array per column. An array is empty if no trial has a value in that column. */
   readonly texts: readonly (readonly TrialValue[])[];
-  /** For each trial, the number of its terms and their fields. */
+  /** For each trial, its term count followed by each term's fields. NaN represents null. */
   readonly terms: Float64Array;
 }
 
 const TERM_OUTCOMES: readonly TermRecord['outcome'][] = ['won', ...failedTermClassSchema.options];
 
-/** What differs from trial to trial. */
+/** The columns whose values can differ between the trials of a run. */
 const OWN_COLUMNS = TRIAL_COLUMNS.filter(({ sameInARun }) => !sameInARun);
 const NUMBERS = OWN_COLUMNS.filter(({ holds }) => holds !== 'text');
 const NUMBER_FIELDS: readonly string[] = NUMBERS.map(({ field }) => field);
 const TEXTS = OWN_COLUMNS.filter(({ holds }) => holds === 'text');
 
-/** @param finished of one run; no number in them is NaN */
+/** Packs trials for transfer between threads. @param finished trials of a single run, containing no NaN */
 export function packTrials(finished: readonly FinishedTrial[]): PackedTrials {
   const packer = new TrialPacker(finished.length);
   for (const one of finished) packer.add(one);
   return packer.finish();
 }
 
-/** The fields of the trial packed last, in its own order, each with its index in `NUMBERS`, or -1. */
+/** Cached property order of the last packed trial: each field with its index in `NUMBERS`, or -1. */
 const layout: { readonly field: string; readonly index: number }[] = [];
 
-/** Packs trials as they finish, so that their records never outlive a garbage collection. */
+/** Packs trials as they finish, so that their record objects are short-lived and cheap to garbage-collect. */
 export class TrialPacker {
   readonly #capacity: number;
   readonly #columns: Float64Array;
-  /** Each stays empty until a trial has text in its column. */
+  /** Values per text column. A column's array stays empty until some trial has a value for it. */
   readonly #texts = TEXTS.map(({ field }) => ({ field, values: new Array<TrialValue>() }));
   readonly #terms = new RowWriter();
   #first: TrialRecord | null = null;
   #size = 0;
 
-  /** @param capacity the most trials that will be added */
+  /** @param capacity maximum number of trials that will be added */
   constructor(capacity: number) {
     this.#capacity = capacity;
     this.#columns = new Float64Array(NUMBERS.length * capacity);
@@ -82,7 +82,7 @@ export class TrialPacker {
     };
   }
 
-  /** V8 reads the fields of a for-in loop by position, which is much faster than a lookup by name. */
+  /** Packs a trial's non-text fields. Uses for-in, where V8 reads fields by position, much faster than by name. */
   #addNumbers(trial: Readonly<Record<string, TrialValue>>): void {
     let nth = 0;
     for (const field in trial) {
@@ -96,7 +96,7 @@ export class TrialPacker {
   }
 }
 
-/** The packed trials, equal to the last bit of every number. */
+/** Restores packed trials. Every number is reproduced exactly. */
 export function unpackTrials({ first, columns, texts, terms }: PackedTrials): FinishedTrial[] {
   if (first === null) return [];
   const trials = Array.from({ length: columns.length / NUMBERS.length }, () => ({ ...first }));
@@ -114,7 +114,7 @@ export function unpackTrials({ first, columns, texts, terms }: PackedTrials): Fi
   return trials.map((trial) => ({ terms: row.times(row.next(), () => unpackTerm(row, trial)), trial }));
 }
 
-/** @param trials copies of the first one, so that only the values that differ from it need be set */
+/** @param trials copies of the first trial, so only values that differ from that trial's need to be set */
 function unpackColumn(
   column: TrialColumn,
   numbers: Float64Array,
@@ -129,10 +129,10 @@ function unpackColumn(
 }
 
 /**
- * The packed trials of another machine.
+ * Validates and unpacks trials received from another machine.
  *
- * @param packed its `first` and `texts` as the schemas of their columns have them
- * @throws LabError `bad-file` where they are not whole, or a column does not take what is in it
+ * @param packed trials whose `first` and `texts` have already been validated
+ * @throws LabError `bad-file` if the data is incomplete or contains an invalid value
  */
 export function unpackForeignTrials(packed: PackedTrials): FinishedTrial[] {
   const { columns } = packed;
@@ -157,7 +157,10 @@ export function unpackForeignTrials(packed: PackedTrials): FinishedTrial[] {
   throw new LabError('bad-file', 'These trials have invalid terms.');
 }
 
-/** Whether a column may have all of these: what is between two numbers that it takes, it takes, too. */
+/**
+ * Returns true if all values are valid for the column. Valid numbers form a range, so it is enough to check the
+ * minimum, the maximum and one non-integer.
+ */
 function takes({ field, holds, words }: TrialColumn, values: Float64Array): boolean {
   let least = Infinity;
   let greatest = -Infinity;

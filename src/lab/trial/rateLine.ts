@@ -1,12 +1,12 @@
 import type { Proportion } from '../../shared/basics/estimates';
 import { wilson } from '../../shared/basics/proportion';
 
-/** Between this many points and half as many are kept, however many trials there are. */
+/** Maximum number of points in a rate curve. On reaching it, every second point is dropped. */
 const MOST_POINTS = 400;
 
 /**
- * A proportion after the first n trials, for growing n: every trial at first, then every second, every fourth. Each
- * point is exact.
+ * Tracks a running proportion as trials are added. Records a point per trial at first, then per 2 trials, per 4 and so
+ * on. Each point is exact, not interpolated.
  */
 export class RateLine {
   #points: Proportion[] = [];
@@ -24,7 +24,7 @@ export class RateLine {
     this.#points = this.#points.filter(({ n }) => n % this.#every === 0);
   }
 
-  /** By n, ascending; the last point is for all trials. */
+  /** The running proportion by ascending trial count. The last point covers all trials. */
   get points(): readonly Proportion[] {
     return this.#n % this.#every === 0
       ? [...this.#points]

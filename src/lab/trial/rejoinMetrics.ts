@@ -2,7 +2,7 @@ import type { TrialRecord } from '../../shared/results/trialRecord';
 import type { StampedFact } from '../../shared/cluster/facts';
 import type { NodeId } from '../../shared/basics/ids';
 
-/** A follower that was isolated and comes back. Times are on the facts' axis. */
+/** An isolated follower's return to the cluster. `backMs` uses the same clock as node events. */
 export interface Rejoining {
   readonly isolated: NodeId;
   readonly leader: NodeId;
@@ -11,7 +11,11 @@ export interface Rejoining {
   readonly backMs: number;
 }
 
-/** The columns of a rejoin. @param facts all since the isolation began, those of each node in order */
+/**
+ * Computes how far an isolated follower's term rose, and whether its return deposed the leader.
+ *
+ * @param facts all node events since the isolation began, in order per node
+ */
 export function rejoinColumns(
   facts: readonly StampedFact[],
   { isolated, leader, term, backMs }: Rejoining,

@@ -5,7 +5,7 @@ import { majorityOf } from '../../shared/basics/ids';
 import { participants, whyNoLeader } from '../../shared/experiment/participants';
 import { whyOverloaded } from '../../shared/systems/support';
 
-/** What a kind does to one node, and why the others need a majority. Null: all nodes stay. */
+/** Error message parts for each experiment kind that takes one node out of the cluster. Null for the other kinds. */
 const TAKEN: Readonly<Record<ExperimentKind, { readonly what: string; readonly why: string } | null>> = {
   'leader-crash': { what: 'Crashing the leader', why: 'to elect a new one' },
   'leader-pause': { what: 'Pausing the leader', why: 'to elect a new one' },
@@ -18,9 +18,11 @@ const TAKEN: Readonly<Record<ExperimentKind, { readonly what: string; readonly w
 };
 
 /**
- * @param servers of the cluster
- * @param running how many servers take part
- * @throws LabError `bad-argument` when nobody could lead
+ * Checks that enough nodes take part for an experiment of this kind to keep a majority.
+ *
+ * @param servers total number of voters
+ * @param running number of voters that take part
+ * @throws LabError `bad-argument` if there are too few
  */
 export function requireEnoughNodes(kind: ExperimentKind, servers: number, running: number): void {
   const taken = TAKEN[kind];
@@ -39,14 +41,15 @@ export function requireEnoughNodes(kind: ExperimentKind, servers: number, runnin
   );
 }
 
-/** The same for an experiment on a new cluster. @throws LabError `bad-argument` when nobody could lead */
+/** Checks that an experiment on a new cluster leaves a majority running. @throws LabError `bad-argument` if not */
 export function requireQuorum({ kind, cluster, conditions }: Experiment): void {
   requireEnoughNodes(kind, cluster.nodes, participants(cluster.nodes, conditions).length);
 }
 
 /**
- * As `requireQuorum`, and messages must be able to arrive. A run needs this; a sweep may have cells without it.
- * @throws LabError `bad-argument` when nobody could lead, or keep up
+ * Checks that a leader can be elected and can keep up: enough nodes, deliverable messages and a bearable load. Runs
+ * require this check, but a sweep may include cells that fail it.
+ * @throws LabError `bad-argument` if the check fails
  */
 export function requireLeader(experiment: Experiment): void {
   requireQuorum(experiment);
@@ -55,7 +58,7 @@ export function requireLeader(experiment: Experiment): void {
   if (why !== null) throw new LabError('bad-argument', why);
 }
 
-/** @throws LabError `bad-argument` when another system's leader could not keep up with its clients */
+/** @throws LabError `bad-argument` if the client load is too high for the external system under test */
 export function requireBearableLoad({ system, cluster }: Experiment): void {
   const why = whyOverloaded(system, cluster);
   if (why !== null) throw new LabError('bad-argument', why);

@@ -1,27 +1,27 @@
 import { majorityOf, type NodeId } from '../../shared/basics/ids';
 import type { SpuriousCause } from '../../shared/results/trialRecord';
 
-/** One AppendEntries, with or without entries, or the answer to one. */
+/** Send and arrival times of an AppendEntries request (including a heartbeat) or response. */
 export interface SentMessage {
   readonly atMs: number;
-  /** Infinity when it was lost or cut off. */
+  /** Arrival time in ms, or Infinity if the message was lost or the link was cut. */
   readonly arrivesMs: number;
 }
 
-/** What leaders and followers sent each other. Each engine records it in a `HeartbeatLog` of its own. */
+/** A record of the AppendEntries traffic between leaders and followers. Each engine has its own implementation. */
 export interface HeartbeatTraffic {
-  /** False where messages are not recorded: then only pauses and cuts are known. */
+  /** Whether messages are recorded. If false, only pauses and link cuts are known. */
   readonly isComplete: boolean;
-  /** AppendEntries sent until then, in order of sending. */
+  /** Returns the AppendEntries requests from `leader` to `follower` up to `untilMs`, in send order. */
   requests(leader: NodeId, follower: NodeId, untilMs: number): readonly SentMessage[];
-  /** Answers sent until then, in order of sending. */
+  /** Returns the AppendEntries responses from `follower` to `leader` up to `untilMs`, in send order. */
   answers(follower: NodeId, leader: NodeId, untilMs: number): readonly SentMessage[];
   isCut(from: NodeId, to: NodeId, atMs: number): boolean;
-  /** Was one of these nodes paused at some time between the two? */
+  /** Returns true if any of the nodes was paused at some time from `sinceMs` to `untilMs`. */
   wasPaused(nodes: readonly NodeId[], sinceMs: number, untilMs: number): boolean;
 }
 
-/** Finds out why an election began although the leader was alive. */
+/** Determines why an election began although the leader was alive. */
 export class SpuriousCauses {
   readonly #votersAt: (atMs: number) => readonly NodeId[];
   readonly #heartbeatMs: number;
@@ -33,7 +33,7 @@ export class SpuriousCauses {
     this.#traffic = traffic;
   }
 
-  /** Why `candidate` did not hear `leader` in time; null when unknown. */
+  /** Returns why `candidate` received no heartbeat from `leader` in time, or null if unknown. */
   readonly ofMissedHeartbeat = (candidate: NodeId, leader: NodeId, stoodMs: number): SpuriousCause | null => {
     const traffic = this.#traffic;
     const cutFromLeader = traffic.isCut(leader, candidate, stoodMs);
@@ -48,7 +48,7 @@ export class SpuriousCauses {
     return traffic.isComplete || cause === 'paused' || cutFromLeader ? cause : null;
   };
 
-  /** Why `leader` did not hear a majority in time (CheckQuorum); null when unknown. */
+  /** Returns why `leader` got no responses from a majority in time (CheckQuorum), or null if unknown. */
   readonly ofQuorumLoss = (leader: NodeId, steppedDownMs: number): SpuriousCause | null => {
     const exchanges = this.#votersAt(steppedDownMs)
       .filter((server) => server !== leader)
@@ -67,30 +67,30 @@ export class SpuriousCauses {
       const answers = traffic.answers(follower, leader, untilMs);
       return { requests, answers, pausedSince, cutTo, cutFrom };
     }
-    // A follower that was neither paused nor cut off is taken to have answered all along.
+    // Without recorded messages, assume that a follower kept responding unless it was paused or cut off.
     const answered = !cutTo && !cutFrom && !pausedSince(-Infinity);
     const answers = answered ? [{ atMs: untilMs, arrivesMs: untilMs }] : [];
     return { requests, answers, pausedSince, cutTo, cutFrom };
   }
 }
 
-/** The time in which a server did not hear its leader, until it stood for election. */
+/** The evidence for why a follower missed its leader's heartbeats and campaigned at `stoodMs`. */
 export interface MissedHeartbeat {
-  /** AppendEntries from the leader, in order of sending. */
+  /** AppendEntries requests from the leader to the follower, in send order. */
   readonly sent: readonly SentMessage[];
   readonly stoodMs: number;
   readonly heartbeatMs: number;
-  /** Was the server, or its leader, paused at some time since then? */
+  /** Returns true if the follower or its leader was paused at any time since `atMs`. */
   readonly pausedSince: (atMs: number) => boolean;
-  /** Is the link from the leader cut, and the link to it? */
+  /** Whether the link from the leader to the follower is cut. */
   readonly cutFromLeader: boolean;
   readonly cutToLeader: boolean;
 }
 
-/** A heartbeat sent later than this was held up by a stall, ms. */
+/** Heartbeat lateness above which the leader is considered to have stalled, ms. */
 const HARMLESS_LATENESS_MS = 0.25;
 
-/** Why a server did not hear its leader in time. */
+/** Determines why a follower received no heartbeat before its election timeout. */
 export function causeOfMissedHeartbeat(missed: MissedHeartbeat): SpuriousCause {
   const { sent, stoodMs, heartbeatMs, pausedSince, cutFromLeader, cutToLeader } = missed;
   const heard = sent.findLast(({ arrivesMs }) => arrivesMs <= stoodMs);
@@ -102,24 +102,24 @@ export function causeOfMissedHeartbeat(missed: MissedHeartbeat): SpuriousCause {
   return overdueMs > HARMLESS_LATENESS_MS ? 'stall' : 'lateHeartbeat';
 }
 
-/** What a leader and one follower sent each other until the leader stepped down. */
+/** The messages between a leader and one follower until the leader stepped down. */
 export interface Exchange {
-  /** AppendEntries, in order of sending. */
+  /** The leader's AppendEntries requests, in send order. */
   readonly requests: readonly SentMessage[];
-  /** Answers to them, in order of sending. */
+  /** The follower's AppendEntries responses, in send order. */
   readonly answers: readonly SentMessage[];
-  /** Was the leader, or the follower, paused at some time since then? */
+  /** Returns true if the leader or the follower was paused at any time since `atMs`. */
   readonly pausedSince: (atMs: number) => boolean;
-  /** Is the link to the follower cut, and the link from it? */
+  /** Whether the link from the leader to the follower is cut. */
   readonly cutTo: boolean;
   readonly cutFrom: boolean;
 }
 
 /**
- * Why a leader with CheckQuorum did not hear a majority in time (thesis §6.2). One answer more would have been enough:
- * that of the follower whose last answer is the oldest within a majority. The cause is why that answer is so old.
+ * Determines why a leader stepped down under CheckQuorum (thesis §6.2). Among the majority that responded most
+ * recently, takes the follower with the oldest response and returns the cause of its silence.
  *
- * @param exchanges one for each other voter
+ * @param exchanges the leader's traffic with each other voter
  */
 export function causeOfQuorumLoss(
   exchanges: readonly Exchange[],
@@ -129,7 +129,7 @@ export function causeOfQuorumLoss(
   const byLastAnswer = exchanges
     .map((exchange) => ({ exchange, heard: lastHeard(exchange.answers, steppedDownMs) }))
     .sort((a, b) => (b.heard?.arrivesMs ?? -Infinity) - (a.heard?.arrivesMs ?? -Infinity));
-  // The leader itself is one of the majority.
+  // Subtract 2: one for the 0-based index, and one because the leader counts towards the majority.
   const decisive = byLastAnswer[majorityOf(exchanges.length + 1) - 2];
   return decisive === undefined
     ? null
@@ -144,7 +144,7 @@ function lastHeard(answers: readonly SentMessage[], byMs: number): SentMessage |
   );
 }
 
-/** Why a leader heard nothing more of one follower. @param heard the follower's last answer that arrived */
+/** Determines why a follower's responses stopped reaching the leader. @param heard the last response that arrived */
 function causeOfSilence(
   { requests, answers, pausedSince, cutTo, cutFrom }: Exchange,
   heard: SentMessage | undefined,
@@ -156,14 +156,14 @@ function causeOfSilence(
 
   const answeredAtMs = heard?.atMs ?? -Infinity;
   const lastAnswered = requests.findLast(({ arrivesMs }) => arrivesMs <= answeredAtMs);
-  // A leader that wakes up late sends heartbeats before it notices that nobody has answered: those do not count.
+  // Exclude heartbeats sent at the step-down itself: a leader that wakes late sends them before checking its quorum.
   const unanswered = requests.filter(
     ({ atMs }) => atMs > (lastAnswered?.atMs ?? -Infinity) && atMs < steppedDownMs,
   );
   const unheard = answers.filter(({ atMs }) => atMs > answeredAtMs && atMs <= steppedDownMs);
   if ([...unanswered, ...unheard].some(({ arrivesMs }) => arrivesMs === Infinity)) return 'lostDatagrams';
 
-  // Half an interval is more than a timer's usual lateness, and less than costs a leader its answers.
+  // Stall threshold: half a heartbeat interval is above normal timer lateness, yet too short to lose the quorum.
   const harmlessMs = heartbeatMs / 2;
   const sendingMs = [...(lastAnswered === undefined ? [] : [lastAnswered]), ...unanswered].map(
     ({ atMs }) => atMs,

@@ -3,20 +3,20 @@ import type { StampedFact } from '../../shared/cluster/facts';
 import { majorityOf, type NodeId } from '../../shared/basics/ids';
 import { LeadershipTracker, type Leadership } from './leadershipTracker';
 
-/** What the nodes' facts do not tell. The answers are as of the fact that is being observed. */
+/** Cluster state that node events do not reveal. Each function answers as of the event being processed. */
 export interface ObservedCluster {
   readonly voters: () => readonly NodeId[];
-  /** Does the node have a process, paused or not? */
+  /** Returns true if the node has a process, even a paused one. */
   readonly lives: (node: NodeId) => boolean;
-  /** Do messages pass between the two, both ways? */
+  /** Returns true if two nodes can exchange messages in both directions. */
   readonly connected: (a: NodeId, b: NodeId) => boolean;
-  /** Why the candidate did not hear the leader in time; null when unknown. */
+  /** Returns why the candidate received no heartbeat from the leader in time, or null if unknown. */
   readonly causeOfMissedHeartbeat: (candidate: NodeId, leader: NodeId, atMs: number) => SpuriousCause | null;
-  /** Why the leader did not hear a majority in time (CheckQuorum); null when unknown. */
+  /** Returns why the leader got no responses from a majority in time (CheckQuorum), or null if unknown. */
   readonly causeOfQuorumLoss: (leader: NodeId, atMs: number) => SpuriousCause | null;
 }
 
-/** The result of observing a cluster that nothing disturbs. */
+/** The result of observing an undisturbed cluster. */
 export interface SteadyObservation {
   readonly observedMs: number;
   /** Time in which no majority followed one leader, ms. */
@@ -30,11 +30,11 @@ interface QuorumLoss extends Leadership {
 }
 
 /**
- * Counts spurious elections (docs/measuring.md) and the time without a leader, in a cluster that nothing disturbs. It
- * needs all facts from the cluster's start on, in order of time.
+ * Counts spurious elections (docs/measuring.md) and leaderless time in an undisturbed cluster. Requires all node events
+ * since the cluster started, in chronological order.
  *
- * Each leader counts once: further terms against it are a consequence of the first. A leader that stepped down because
- * it did not hear a majority (CheckQuorum) still counts as the leader until another one is elected.
+ * At most one election is counted per leader, because further terms are a consequence of the first. A leader that
+ * stepped down under CheckQuorum still counts as the leader until another is elected.
  */
 export class SteadyObserver {
   readonly #servers: readonly NodeId[];
@@ -43,12 +43,12 @@ export class SteadyObserver {
   readonly #causes: Record<SpuriousCause, number>;
   #fromMs = Infinity;
   #leaderlessMs = 0;
-  /** Since when no majority has followed one leader; null while one does. */
+  /** Start of the current period in which no majority follows one leader. Null while there is such a leader. */
   #leaderlessSinceMs: number | null = -Infinity;
   #spurious = 0;
-  /** The term of the last leader against which an election was counted. */
+  /** Term of the last leader against which a spurious election was counted. */
   #countedTerm = -1;
-  /** Who last stepped down because it did not hear a majority (CheckQuorum); null once it is replaced or has died. */
+  /** The last leader that stepped down under CheckQuorum. Null once it has been replaced or has crashed. */
   #quorumLoss: QuorumLoss | null = null;
 
   constructor(servers: readonly NodeId[], surroundings: ObservedCluster) {
@@ -57,17 +57,17 @@ export class SteadyObserver {
     this.#causes = { lateHeartbeat: 0, lostDatagrams: 0, stall: 0, paused: 0, asymmetricLink: 0 };
   }
 
-  /** The leader that a majority follows. */
+  /** The leader that a majority follows, or null if there is none. */
   get followed(): Leadership | null {
     return this.#tracker.followedBy(this.#surroundings.voters(), this.#servers);
   }
 
-  /** The highest term that any server has reported. */
+  /** The highest term reported by any server that has not crashed since. */
   get term(): number {
     return this.#tracker.term;
   }
 
-  /** Begins the observation. Earlier facts only tell the state of the cluster. */
+  /** Starts the measured period at `atMs`. Earlier node events only establish the cluster's state. */
   begin(atMs: number): void {
     this.#fromMs = atMs;
   }
@@ -91,14 +91,14 @@ export class SteadyObserver {
     }
   }
 
-  /** The node's process has ended. */
+  /** Records that a node's process ended at `atMs`. */
   crashed(node: NodeId, atMs: number): void {
     this.#tracker.forget(node);
     if (this.#quorumLoss?.leader === node) this.#quorumLoss = null;
     this.#noteLeadership(atMs);
   }
 
-  /** The voters may have changed. */
+  /** Re-evaluates whether a majority follows a leader, after a possible membership change. */
   votersChanged(atMs: number): void {
     this.#noteLeadership(atMs);
   }
@@ -142,7 +142,7 @@ export class SteadyObserver {
     }
   }
 
-  /** How much of the present time without a leader lies within the observation, ms. */
+  /** Returns how much of the current leaderless period, up to `atMs`, falls within the observation, ms. */
   #leaderlessUntil(atMs: number): number {
     if (this.#leaderlessSinceMs === null) return 0;
     return Math.max(0, atMs - Math.max(this.#leaderlessSinceMs, this.#fromMs));

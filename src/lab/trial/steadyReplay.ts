@@ -3,23 +3,23 @@ import type { NodeId } from '../../shared/basics/ids';
 import { connected, type FaultHistory } from './faultHistory';
 import { SteadyObserver, type SteadyObservation, type ObservedCluster } from './steadyObserver';
 
-/** What real nodes reported while their cluster was observed. Times are on the facts' axis. */
+/** Events and faults recorded while observing a cluster of real nodes. All times use the node events' clock. */
 export interface RecordedObservation extends Pick<
   ObservedCluster,
   'causeOfMissedHeartbeat' | 'causeOfQuorumLoss'
 > {
   readonly servers: readonly NodeId[];
-  /** In any order, from a time on when the state of the cluster is known. */
+  /** Node events in any order, starting from a known cluster state. */
   readonly facts: readonly StampedFact[];
   readonly faultHistory: FaultHistory;
   readonly fromMs: number;
   readonly untilMs: number;
 }
 
-/** Gives facts that came in any order to a `SteadyObserver` in order of time. */
+/** Sorts recorded node events by time and replays them through a `SteadyObserver`. */
 export function replayObservation(observed: RecordedObservation): {
   readonly observation: SteadyObservation;
-  /** Who leads at the end, null without a majority, and the highest term. */
+  /** The final leader (null unless a majority follows it) and the highest term. */
   readonly ledBy: { readonly leader: NodeId | null; readonly term: number };
 } {
   const { servers, facts, faultHistory, fromMs, untilMs, causeOfMissedHeartbeat, causeOfQuorumLoss } =

@@ -12,16 +12,16 @@ import { TrialSample } from './trialSample';
 import { ClientTally, RejoinTally, SpuriousTally } from './kindStatistics';
 import { BoundedMean } from '../statistics/boundedMean';
 
-/** What screens, summary and comparisons need of a run. It stays small, however many trials there are. */
+/** A condensed form of a run for display and comparison: its summary, sorted downtimes and a sample of its trials. */
 export interface RunDigest {
   readonly summary: RunSummary;
-  /** Downtimes of the trials that ended, ms, ascending. */
+  /** Downtimes of the trials that did not hit their time cap, in ascending order, ms. */
   readonly downtimesMs: Float64Array;
-  /** The same of the clean trials alone. */
+  /** Downtimes of the clean trials that did not hit their time cap, in ascending order, ms. */
   readonly cleanDowntimesMs: Float64Array;
-  /** The split-vote rate after each part of the run. */
+  /** The cumulative split-vote rate at increasing trial counts. */
   readonly rates: readonly Proportion[];
-  /** All trials of a short run; of a long one some, the slowest among them. */
+  /** All trials of a short run, or a sample of a long run that includes its slowest trials. */
   readonly trials: readonly TrialPoint[];
 }
 
@@ -36,7 +36,7 @@ class TrialTally {
     lost: 0,
   };
   #trials = 0;
-  /** Trials that need an election. The others have no split-vote rate. */
+  /** Number of trials whose kind requires an election: the denominator of the split-vote rate. */
   #electing = 0;
   #capped = 0;
   #withSplit = 0;
@@ -71,7 +71,7 @@ class TrialTally {
     this.#clients.add(trial);
   }
 
-  /** Downtimes of the trials that ended, ms, ascending. */
+  /** Returns the downtimes of the trials that did not hit their time cap, in ascending order, ms. */
   downtimesMs(): Float64Array {
     return this.#downtimesMs.toArray();
   }
@@ -116,7 +116,7 @@ export class SummaryBuilder {
   readonly #clean = new TrialTally();
   readonly #rates = new RateLine();
   readonly #sample = new TrialSample();
-  /** Undefined while no trial has this column, as in old runs. */
+  /** Total number of trial retries. Undefined if no trial records retries, as in old runs. */
   #startedOver: number | undefined;
   readonly #addedDelay = new BoundedMean();
   readonly #skipped = new SkippedFaultTally();
@@ -131,12 +131,12 @@ export class SummaryBuilder {
     if (trial.clean) this.#clean.add(trial);
   }
 
-  /** What decides whether there are enough trials. */
+  /** The trial counts and confidence intervals from which the stopping rule decides whether to end the run. */
   get counted(): TrialCounts {
     return this.#all.counts;
   }
 
-  /** @param runFolder where the run is kept; null when it is not kept */
+  /** @param runFolder the run's folder, or null if the run is not stored */
   summary(runFolder: string | null): RunSummary {
     const cleanOnly = this.#clean.statistics();
     const { skipped } = this.#skipped;
@@ -153,7 +153,7 @@ export class SummaryBuilder {
     };
   }
 
-  /** @param runFolder as in `summary` */
+  /** @param runFolder the run's folder, or null if the run is not stored */
   digest(runFolder: string | null): RunDigest {
     return {
       summary: this.summary(runFolder),

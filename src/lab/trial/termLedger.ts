@@ -14,17 +14,17 @@ export interface LostVote {
   readonly atMs: number;
 }
 
-/** One server's attempt at one term. */
+/** One server's campaign for leadership in one term. */
 export interface Candidacy {
   readonly candidate: NodeId;
-  /** When it became a candidate; Infinity while only answers to its requests are known. */
+  /** Time at which the server became a candidate. Infinity until its own report of that arrives. */
   startedMs: number;
-  /** When it took another role, stood in a later term, or crashed; Infinity while it is a candidate. */
+  /** Time at which the candidate changed role, began a later term or crashed. Infinity while still campaigning. */
   endedMs: number;
-  /** One for each voter, without the candidate itself. */
+  /** The responses to the candidate's vote requests, at most one per voter and none from the candidate itself. */
   readonly answers: VoteAnswer[];
   readonly lost: LostVote[];
-  /** The servers whose votes it has counted, itself included. */
+  /** The servers whose votes the candidate has counted, including its own. */
   readonly counted: NodeId[];
 }
 
@@ -33,17 +33,17 @@ export interface TermEntry {
   readonly term: number;
   readonly candidacies: Candidacy[];
   leader: NodeId | null;
-  /** When it got its leader. */
+  /** Time at which the term's leader was elected, or Infinity if there is none. */
   ledFromMs: number;
 }
 
 /**
- * Records for each term who stood, who voted for whom, who was refused and why, and who led. Pre-votes are not votes.
- * The facts of different nodes may come in any order.
+ * Records each term's candidates, votes, refusals with their reasons, and leader. Pre-votes are ignored. Events of
+ * different nodes may arrive in any order.
  */
 export class TermLedger {
   readonly #terms: TermEntry[] = [];
-  /** The present candidacy of each node, by node id. */
+  /** The current candidacy of each node, indexed by node id. */
   readonly #standing: (Candidacy | undefined)[] = [];
   /** When each node last crashed, by node id. */
   readonly #crashedMs: (number | undefined)[] = [];
@@ -63,7 +63,7 @@ export class TermLedger {
     }
   }
 
-  /** The node's process has ended, and its candidacy with it. Earlier facts of it may still come. */
+  /** Records a node's crash and ends its candidacy. The node's earlier events may still arrive afterwards. */
   crashed(node: NodeId, atMs: number): void {
     this.#crashedMs[node] = atMs;
     this.#standing[node] = undefined;
@@ -79,7 +79,7 @@ export class TermLedger {
     return this.#terms;
   }
 
-  /** Has `voter` ever refused `candidate` because its own log is more up to date? */
+  /** Returns true if `voter` has ever refused `candidate` because the voter's log was more up to date. */
   refusedAsBehind(candidate: NodeId, voter: NodeId): boolean {
     return this.#behind.size > 0 && this.#behind.has(pair(candidate, voter));
   }
@@ -106,14 +106,14 @@ export class TermLedger {
     const { answers } = this.#candidacy(term, candidate);
     const known = answers.findIndex(({ voter }) => voter === answer.voter);
     if (known === -1) answers.push(answer);
-    // A request that arrives twice is answered twice. The first answer holds, unless only the second is a vote.
+    // A duplicated request is answered twice. Keep the first answer, unless only the second grants the vote.
     else if (answer.reason === 'granted' && answers[known]?.reason !== 'granted') answers[known] = answer;
   }
 
   #candidacy(term: number, candidate: NodeId): Candidacy {
     const { candidacies } = this.#term(term);
     for (const candidacy of candidacies) if (candidacy.candidate === candidate) return candidacy;
-    // A node that crashed before it reported its candidacy stopped with the crash, at the latest.
+    // If the node crashed before it reported this candidacy, the candidacy ended with the crash at the latest.
     const endedMs = this.#crashedMs[candidate] ?? Infinity;
     const fresh = { candidate, startedMs: Infinity, endedMs, answers: [], lost: [], counted: [] };
     candidacies.push(fresh);

@@ -10,8 +10,8 @@ import type { Disturbance, TrialObserver } from './trialObserver';
 type Vote = TermRecord['votes'][number];
 
 /**
- * The records of the trial's terms: those above the old leader's that ended after the disturbance and began before the
- * end of the trial. An undecided term is left out.
+ * Builds a record for each term above the old leader's that ended after the disturbance and began before the trial
+ * ended. Terms whose outcome is still undecided are omitted.
  */
 export function termRecords(
   context: TrialContext,
@@ -34,7 +34,7 @@ export function termRecords(
   const records: TermRecord[] = [];
   for (const entry of observer.ledger.terms) {
     if (entry.term <= disturbance.oldTerm) continue;
-    // Candidacies of an isolated server ended before its return. A term known only by its leader has no candidacy.
+    // Skip terms that ended before the disturbance, such as an isolated server's, and terms with no known candidacy.
     if (entry.candidacies.every(({ endedMs }) => endedMs <= disturbance.happenedMs)) continue;
     const startedMs = startOf(entry);
     if (startedMs > untilMs) continue;
@@ -57,7 +57,7 @@ export function termRecords(
   return records;
 }
 
-/** When its first candidate stood, or when the first request for votes was answered. */
+/** Returns a term's start time: its earliest known candidacy or vote response. */
 function startOf(entry: TermEntry): number {
   return entry.candidacies.reduce(
     (first, { startedMs, answers }) => Math.min(first, startedMs, answers[0]?.atMs ?? Infinity),
@@ -71,7 +71,7 @@ function candidatesOf({ candidacies }: TermEntry): TermRecord['candidates'] {
   return candidates;
 }
 
-/** All votes given, those of the candidates for themselves included, by voter. */
+/** Returns all votes granted in a term, including candidates' votes for themselves, sorted by voter. */
 function votesOf({ candidacies }: TermEntry): TermRecord['votes'] {
   const votes: Vote[] = [];
   for (const { candidate, answers } of candidacies) {

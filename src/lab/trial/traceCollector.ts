@@ -6,12 +6,12 @@ import type { TracedDisturbance, TrialTrace } from '../../shared/results/trace';
 import type { Cluster } from '../cluster/cluster';
 import type { ClusterEvents } from '../cluster/clusterEvents';
 
-/** The part of a cluster that is traced. */
+/** The subset of `Cluster` that trace collection needs. */
 export interface TracedCluster extends Pick<Cluster, 'traceEvery'> {
   readonly events: Pick<ClusterEvents, 'onFact' | 'onTrace' | 'onEvent'>;
 }
 
-/** A trace begins this many heartbeat intervals before the disturbance, and ends this long after the recovery, ms. */
+/** Number of heartbeat intervals before the disturbance at which a trial's trace begins. */
 const HEARTBEATS_BEFORE = 1.5;
 const AFTER_MS = 20;
 
@@ -22,10 +22,10 @@ interface Pending {
 }
 
 /**
- * Collects the trace of each trial on real nodes: facts, messages and faults. Nodes report in batches, some of them
- * after the trial is over, so a trial's trace is complete only when the next trial ends. What a killed node had not yet
- * reported, the last 33 ms at most, is lost. Messages are shown with their link's delay alone: the machine's own, some
- * hundredths of a millisecond, is unknown for single messages.
+ * Collects each trial's trace on real nodes: node events, messages and faults. Nodes report in batches, sometimes after
+ * the trial ends, so a trace is complete only when the next trial ends. A killed node's unreported events, at most its
+ * last 33 ms, are lost. Message arrival times include only the link delay: the machine's own delay, a few hundredths of
+ * a millisecond, is not measured per message.
  */
 export class TraceCollector {
   #facts: StampedFact[] = [];
@@ -47,10 +47,10 @@ export class TraceCollector {
   }
 
   /**
-   * Ends a trial.
+   * Registers a finished trial, whose trace is completed by the next call.
    *
    * @param originMs the run's start, monotonic ms
-   * @returns the trace of the trial before it, if there was one
+   * @returns the previous trial's trace, or null for the first trial
    */
   next(record: TrialRecord, originMs: number): TrialTrace | null {
     const ready = this.#flush();
@@ -58,7 +58,7 @@ export class TraceCollector {
     return ready;
   }
 
-  /** Stops listening. @returns the last trial's trace, if there was one */
+  /** Unsubscribes from the cluster. Returns the last trial's trace, or null if there is none. */
   end(): TrialTrace | null {
     for (const stop of this.#unsubscribe) stop();
     return this.#flush();

@@ -5,25 +5,25 @@ import { formatPlaces } from '../../shared/delays/placesText';
 import type { Experiment } from '../../shared/experiment/experiment';
 import type { FaultHistory } from './faultHistory';
 
-/** A trial's run and number, and what its records need. */
+/** A trial's identity, and the run-level information needed to build its records. */
 export interface TrialContext {
   readonly runId: string;
-  /** Counted from 0. */
+  /** The trial's 0-based number within its run. */
   readonly trial: number;
-  /** Attempts at this trial that were given up; absent: none. */
+  /** Number of earlier attempts at this trial that were discarded. Defaults to 0. */
   readonly startedOver?: number;
   readonly setup: ExperimentSetup;
-  /** The run's start on the facts' axis. Times in records count from here. */
+  /** The run's start time, on the same clock as node events. Times in trial records are relative to it. */
   readonly originMs: number;
-  /** Absent: the trial has no fault but its leader's crash. */
+  /** The trial's fault history. Undefined if the only fault is the leader's crash. */
   readonly faults?: FaultHistory;
-  /** The entries of `skipped_faults`; absent: none. */
+  /** Descriptions of the scheduled faults that were skipped, for the `skipped_faults` CSV column. */
   readonly skipped?: readonly string[];
-  /** The greatest lateness of a scheduled fault that was due by `untilMs`; absent: all were on time. */
+  /** Returns the maximum lateness of the scheduled faults due by `untilMs`. If omitted, all faults were on time. */
   readonly faultLateMs?: (untilMs: number) => number;
 }
 
-/** What the records of all trials of an experiment share, calculated once. */
+/** Values derived once from an experiment and shared by the records of all its trials. */
 export interface ExperimentSetup {
   readonly experiment: Experiment;
   readonly latencyLabel: string;
@@ -35,19 +35,19 @@ export interface ExperimentSetup {
   readonly measuresDelay: boolean;
 }
 
-/** `15`; with places `0.2 a+a+b@a:b=70`. */
+/** Formats the latency setting for the CSV: `15`, or `0.2 a+a+b@a:b=70` for a cluster with sites. */
 function latencyLabel({ latency, places }: ClusterSettings): string {
   return [distributionLabel(latency), ...(places ? [formatPlaces(places)] : [])].join(' ');
 }
 
-/** @param absorbedMs of hosted nodes: see `Hosting` */
+/** @param absorbedMs timer lateness that the clocks of nodes in shared host processes compensate for, ms */
 export function experimentSetup(experiment: Experiment, absorbedMs = 0): ExperimentSetup {
   const { cluster, engine, system } = experiment;
   return {
     experiment,
     latencyLabel: latencyLabel(cluster),
-    // Members of other systems do not tell how late their timers are. The lab's own are no measure: a second election
-    // gives them more chances to be late, and the trials left would have too few.
+    // External systems do not report timer lateness, so they get no threshold. Using Raft Lab's own timers instead
+    // would bias the clean trials, since a trial with a second election has more chances of a late timer.
     contaminationThresholdMs:
       system === undefined ? absorbedMs + contaminationThresholdMs(cluster) : Infinity,
     slowWriteMs: slowWriteMs(cluster),

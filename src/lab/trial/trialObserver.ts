@@ -4,24 +4,24 @@ import type { NodeWait } from '../cluster/clusterEvents';
 import { TermLedger } from './termLedger';
 import { LeadershipTracker, type Leadership, type Stability } from './leadershipTracker';
 
-/** What a trial did to the cluster. Times are on the facts' axis (monotonic ms, or virtual). */
+/** The fault that a trial applied to the cluster. Times are ms on the node events' clock, monotonic or virtual. */
 export interface Disturbance {
-  /** When it was scheduled: drawn beforehand, independently of earlier trials. */
+  /** Scheduled time of the disturbance, chosen independently of earlier trials. */
   readonly scheduledMs: number;
-  /** When it happened. */
+  /** Actual time of the disturbance. */
   readonly happenedMs: number;
-  /** How late it was, as far as that can change the result, ms. Absent: all of its lateness counts. */
+  /** The part of the disturbance's lateness that can affect the result, ms. Defaults to all of its lateness. */
   readonly harmfulLateMs?: number;
-  /** Null when nobody led. */
+  /** The leader before the disturbance, or null if there was none. */
   readonly oldLeader: NodeId | null;
   readonly oldTerm: number;
-  /** The servers that are left: running, and not the old leader. */
+  /** The servers still running and connected to a majority just after the disturbance. */
   readonly live: readonly NodeId[];
 }
 
-/** What ended the disturbance: all live servers follow one leader again. */
+/** A cluster's recovery from a disturbance: all live servers follow one leader again. */
 export interface Recovery extends Omit<Stability, 'electedMs'> {
-  /** Null where nobody had to be elected. */
+  /** Time at which the new leader was elected, or null if no election was needed. */
   readonly electedMs: number | null;
 }
 
@@ -33,22 +33,22 @@ interface FiredTimer {
 }
 
 /**
- * Observes one trial: its disturbance, its terms and its recovery. It needs every fact from a time on when the cluster
- * was stable. The facts of one node must come in order, those of different nodes may come in any order.
+ * Observes one trial's disturbance, terms and recovery. Requires all node events since a time when the cluster was
+ * stable. Each node's events must arrive in order, but events of different nodes may be interleaved in any order.
  */
 export class TrialObserver {
   readonly ledger = new TermLedger();
   readonly #tracker = new LeadershipTracker();
   readonly #timeouts: FiredTimer[] = [];
-  /** Heartbeats before the disturbance. The followers' election timers run from the last of them. */
+  /** Heartbeat timers that fired before the disturbance. The last one resets the followers' election timers. */
   readonly #heartbeats: FiredTimer[] = [];
-  /** Null until a real node reports one. */
+  /** Delays reported by real nodes, such as disk writes and stalls. Null until the first report. */
   #waits: NodeWait[] | null = null;
   #disturbance: Disturbance | null = null;
-  /** The servers for which recovery waits. */
+  /** The servers that must all follow one leader for the trial to count as recovered. */
   #live: readonly NodeId[] = [];
   #recovery: Recovery | null = null;
-  /** A later recovery does not count, however soon it is reported. */
+  /** The time at which the trial is capped, ms. A recovery after this time is ignored. */
   capMs = Infinity;
 
   observe(stamped: StampedFact): void {
@@ -76,22 +76,22 @@ export class TrialObserver {
     this.setLive(disturbance.live);
   }
 
-  /** Sets the servers for which recovery waits: those that run and are connected to a majority. */
+  /** Sets the servers that recovery waits for: those that are running and connected to a majority. */
   setLive(live: readonly NodeId[]): void {
     this.#live = live;
     this.#checkRecovery();
   }
 
-  /** The node's process has ended: its facts no longer hold. */
+  /** Records a node's crash: discards its tracked state and ends its candidacy. */
   crashed(node: NodeId, atMs: number): void {
     this.#tracker.forget(node);
     this.ledger.crashed(node, atMs);
   }
 
   /**
-   * Ends the disturbance without an election where the old leader still leads.
+   * Records a recovery without an election, if all live servers still follow the old leader in its term.
    *
-   * @param sinceMs when the disturbance was over
+   * @param sinceMs time at which the disturbance ended
    */
   recoverWithOldLeader({ leader, term }: Leadership, sinceMs: number): void {
     const { stability } = this;
@@ -99,7 +99,7 @@ export class TrialObserver {
     this.#recovery ??= { leader, term, sinceMs, electedMs: null };
   }
 
-  /** The stability of the live servers; null while they are not stable. */
+  /** The leader that all live servers follow and since when, or null if they do not all follow one leader. */
   get stability(): Stability | null {
     return this.#tracker.stability(this.#live);
   }
@@ -108,7 +108,7 @@ export class TrialObserver {
     return this.#disturbance;
   }
 
-  /** The first stability of a later term, or the return of the old leader; null until then. */
+  /** The trial's recovery, under a new or the old leader. Null if there has been none before the time cap. */
   get recovery(): Recovery | null {
     return this.#recovery !== null && this.#recovery.sinceMs <= this.capMs ? this.#recovery : null;
   }
@@ -122,8 +122,8 @@ export class TrialObserver {
   }
 
   /**
-   * The greatest lateness of a timer on which the trial depends, ms: the election timers of live nodes, whether
-   * they fired or were cancelled when overdue, the old leader's last heartbeat, and the disturbance itself as far as its lateness matters.
+   * Returns the maximum lateness of any timer that affects the trial, ms. Covers live nodes' election timers (fired, or
+   * cancelled while overdue), the old leader's last heartbeat, and the harmful lateness of the disturbance itself.
    */
   maxTimerLateMs(untilMs: number): number {
     if (this.#disturbance === null) return 0;
@@ -135,7 +135,7 @@ export class TrialObserver {
     return Math.max(most, ...this.#waitsOfTrial('cancelledTimer', untilMs).map(({ forMs }) => forMs));
   }
 
-  /** The slowest write of term and vote in the trial, together with the lateness of the timer that caused it, ms. */
+  /** Returns the trial's slowest write of term and vote, including the lateness of the timer that caused it, ms. */
   maxWriteMs(untilMs: number): number {
     const delays = this.#waitsOfTrial('write', untilMs).map(({ node, fromMs, forMs }) => {
       const cause = this.#timeouts.find((timeout) => timeout.node === node && timeout.atMs === fromMs);
@@ -144,7 +144,7 @@ export class TrialObserver {
     return Math.max(0, ...delays);
   }
 
-  /** The longest stall of a node or of the clients that reaches into the trial, ms. */
+  /** Returns the longest stall of a node or of the clients that overlaps the trial, ms. */
   maxStallMs(untilMs: number): number {
     const sinceMs = this.#lastHeartbeat()?.atMs ?? this.#disturbance?.scheduledMs ?? Infinity;
     let mostMs = 0;
@@ -156,9 +156,9 @@ export class TrialObserver {
   }
 
   /**
-   * The lateness of the trial's first election timeout plus that node's next write, ms; null without a timeout. Only the
-   * first counts, so that the figure does not depend on whether the vote was split. Lateness that a hosted node's clock
-   * absorbs delays nothing, and is left out.
+   * Returns the lateness of the trial's first election timeout plus that node's next disk write, ms, or null if no
+   * timeout fired. Only the first timeout counts, so the value does not depend on whether the vote was split. Lateness
+   * that a hosted node's clock compensates for is excluded.
    */
   addedDelayMs(untilMs: number): number | null {
     const [first] = this.#timeouts
