@@ -25,16 +25,16 @@ const ODD_SPACE = /[\u00A0\u2028\u2029]/g;
 export interface DelayFile {
   readonly facts: DelayFacts;
   readonly delay: Distribution;
-  /** How the file was understood, in a sentence. */
+  /** A description of how the file was interpreted, shown to the user. */
   readonly readAs: string;
 }
 
 /**
- * Reads the delays in a table, a page of Prometheus metrics, a log, or the output of ping, ioping or fio.
+ * Parses delays from a table, Prometheus metrics, a log, or the output of ping, ioping or fio.
  *
- * @param role for `latency`, round trips are halved.
- * @param wanted the column, the histogram or the fio job, where there are several
- * @throws LabError `bad-file` naming the line, or what to choose from
+ * @param role the purpose of the delays; for `latency`, round-trip times are halved
+ * @param wanted the column, histogram or fio job to read, if the file has several
+ * @throws LabError `bad-file` with the offending line or the available choices
  */
 export function readDelayFile(saved: string, role: DelayRole, wanted?: string): DelayFile {
   checkLines(saved);
@@ -63,7 +63,7 @@ function checkLines(text: string): void {
   const lineEnd = text.includes('\n') ? '\n' : '\r';
   if (['\n', '\r'].some((end) => hasMoreThan(MAX_DELAY_LINES, [end], text)))
     throw tooMany('The file', MAX_DELAY_LINES, 'lines');
-  // JSON is often written on one line.
+  // Skip the line length limit for JSON, which is often written on one line.
   if (/^\s*[[{]/.test(text)) return;
   for (let from = 0; from < text.length;) {
     const end = text.indexOf(lineEnd, from) + 1 || text.length;

@@ -16,22 +16,22 @@ import { asOneColumn, isOneColumn, oneOrTwo, refuseCutNumbers, wholePairIn } fro
 import { isSummaryRow, refuseUnlabeledSummary } from './summaryRows';
 import { timeHeaderOf, type TimeHeader } from './timeColumn';
 
-/** Written in place of the delay of a lost message. */
+/** Matches cells that mark a missing value, such as the delay of a lost message. */
 const NO_VALUE = /^(?:|-|\*|na|n\/a|nan|null|none|timeout|lost)$/i;
 
-/** `ms`, `[s]`, or nothing for what has no unit. */
+/** Matches a cell in a table's row of units, such as `ms` or `[s]`. An empty cell or `-` means no unit. */
 const UNIT = /^[[(]?(?:-|#|n|[nuµμm]?s|m?secs?|(?:milli|micro|nano)?seconds)?[\])]?$/i;
 
 export interface DelayColumn {
   readonly valuesMs: number[];
-  /** As its header says, or its number; null for the only column of a file without headers. */
+  /** The column's header, or its 1-based number. Null for the only column of a file without a header. */
   readonly name: string | null;
   readonly isRoundTrip: boolean;
-  /** Did neither the header nor the values name a unit? */
+  /** True if neither the header nor the values state a unit. */
   readonly isBare: boolean;
-  /** Of the totals and averages that were left out. */
+  /** Line numbers of the summary rows (totals, averages) that were skipped. */
   readonly summaryLines: readonly number[];
-  /** How many rows have no value, such as those of lost messages. */
+  /** Number of rows without a value, such as rows for lost messages. */
   readonly missing: number;
 }
 
@@ -42,10 +42,10 @@ interface Column {
 }
 
 /**
- * The delays in a table: the column whose header names a time, or the only one whose values can be delays.
+ * Extracts the delays from a table: the column whose header names a time, or the only column with plausible values.
  *
- * @param wanted a column's header, or its number from 1
- * @throws LabError `bad-file` with the line, or with the columns to choose from
+ * @param wanted the column to read, by header or 1-based number
+ * @throws LabError `bad-file` with the offending line or the available columns
  */
 export function delayColumnIn(text: string, wanted?: string): DelayColumn {
   const { header, rows: body, delimiter } = tableIn(text);
@@ -119,7 +119,10 @@ function chosen(columns: readonly Column[], rows: readonly TableRow[], wanted?: 
   );
 }
 
-/** Numbers of a delay's size, and no counter. A few bad cells must not hand the choice to another column. */
+/**
+ * Returns true if a column holds mostly numbers in the range of delays and is not a counter. A few bad cells are
+ * tolerated, so that they do not cause another column to be chosen.
+ */
 function canBeDelays(rows: readonly TableRow[], at: number): boolean {
   const values = rows.map(({ cells }) => cells[at] ?? '').filter((cell) => !NO_VALUE.test(cell));
   const numbers = values.filter(isNumeric).map((value) => delayIn(value, 1));
@@ -152,11 +155,11 @@ function numberIn(cell: string): number | null {
 interface DelayTable {
   readonly header: TableRow | null;
   readonly rows: readonly TableRow[];
-  /** Null for JSON. */
+  /** The column delimiter. Null for a JSON table. */
   readonly delimiter: string | null;
 }
 
-/** The line above the first numbers is the header; a title above it is skipped. */
+/** Splits text into a header and data rows. The header precedes the first numbers; a title above it is skipped. */
 function tableIn(text: string): DelayTable {
   const json = jsonRows(text);
   const delimiter = json === null ? delimiterOf(text) : null;
@@ -179,7 +182,7 @@ function tableIn(text: string): DelayTable {
   return { header: besideRowNames(header, body), rows: body, delimiter };
 }
 
-/** Between columns that blanks separate, a comma is part of a number. */
+/** Splits text into rows of cells. If whitespace separates the columns, commas are treated as part of the numbers. */
 function rowsIn(text: string, delimiter: string): readonly TableRow[] {
   const rows = rowsOf(text, delimiter);
   if (delimiter !== ',' || /\D,|,\D/.test(text) || !text.includes(',')) return inColumns(rows);
@@ -191,10 +194,10 @@ function rowsIn(text: string, delimiter: string): readonly TableRow[] {
   return columns !== lines && fits ? columns : inColumns(rows);
 }
 
-/** R's: `"1",1200` */
+/** Matches the quoted row numbers that R writes at the start of CSV rows: `"1",1200`. */
 const HAS_ROW_NAMES = /^"\d+",\d/m;
 
-/** R leaves out the header of the rows' names. */
+/** Prepends an empty header cell if every row is one cell longer, because R writes no header for its row names. */
 function besideRowNames(header: TableRow | null, body: readonly TableRow[]): TableRow | null {
   if (header === null) return null;
   const { line, cells } = header;
@@ -203,10 +206,10 @@ function besideRowNames(header: TableRow | null, body: readonly TableRow[]): Tab
 }
 
 /**
- * With the row of units that some programs write beneath the names. Between it and the first number may be losses and
- * bad values.
+ * Finds the header above the first numeric row, and merges in a row of units if one follows the names. Rows with
+ * missing or invalid values may lie between the header and the first number.
  *
- * @returns also the index of the first row after it
+ * @returns the header, and the index of the first row after it
  */
 function headerAbove(rows: readonly TableRow[], first: number): { header: TableRow | null; end: number } {
   const above = rows.slice(0, first);
@@ -230,11 +233,11 @@ function mayBeTitle(row: TableRow | undefined, below: TableRow): boolean {
   return text.includes(' ') && (timeHeaderOf(text).unitMs ?? 1) === 1;
 }
 
-/** Where only blanks stand between the columns. */
+/** Splits single-cell rows at whitespace if that gives consistent columns. Otherwise returns the rows unchanged. */
 function inColumns(rows: readonly TableRow[]): readonly TableRow[] {
   const split: TableRow[] = [];
   for (const { line, cells } of rows) {
-    // A unit stays with its number.
+    // Do not split between a number and its unit.
     const blanks = /\s+(?!(?:[nuµμm]?s|[mu]?secs?)(?:\s|$))/;
     const columns = cells.length === 1 ? (cells[0] ?? '').split(blanks, MAX_TABLE_COLUMNS + 1) : [];
     if (columns.length < 2 || columns.length !== (split[0]?.cells ?? columns).length) return rows;

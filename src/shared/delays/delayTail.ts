@@ -5,8 +5,8 @@ import { firstIndex, histogramQuantile, histogramTail } from './histogram';
 const HALVINGS = 60;
 
 /**
- * The probability that a delay is longer than `ms`. It is accurate far into the tail, where
- * rare elections come from: a probability of 1e-30 does not become 0.
+ * Returns the probability that a delay exceeds `ms`. Accurate far into the tail, which causes rare elections: a
+ * probability of 1e-30 is not rounded to 0.
  */
 export function longerThan(ms: number, d: Distribution): number {
   if (ms < 0) return 1;
@@ -35,7 +35,7 @@ export function longerThan(ms: number, d: Distribution): number {
   }
 }
 
-/** The delay that a share `p` of draws stays below, ms. @param p strictly between 0 and 1 */
+/** Returns the `p`-quantile of a delay distribution, ms. @param p strictly between 0 and 1 */
 export function delayQuantile(p: number, d: Distribution): number {
   switch (d.kind) {
     case 'fixed':
@@ -59,7 +59,7 @@ export function delayQuantile(p: number, d: Distribution): number {
   }
 }
 
-/** By halving between the quantiles of the two parts. */
+/** Finds a mixture's quantile by bisection between the quantiles of its two components. */
 function mixedQuantile(p: number, d: Distribution, between: readonly [number, number]): number {
   let low = Math.min(...between);
   let high = Math.max(...between);
@@ -71,7 +71,7 @@ function mixedQuantile(p: number, d: Distribution, between: readonly [number, nu
   return high;
 }
 
-/** How many of the ascending samples are no longer than `ms`. */
+/** Counts the samples that are at most `ms`. `samplesMs` must be sorted in ascending order. */
 function countUpTo(ms: number, samplesMs: readonly number[]): number {
   return firstIndex(samplesMs.length, (i) => (samplesMs[i] ?? Infinity) > ms);
 }
@@ -84,14 +84,14 @@ export function p99Of(d: Distribution): number {
   return delayQuantile(0.99, d);
 }
 
-/** The longest delay, ms; the 99.99th percentile where there is no longest. */
+/** Returns the maximum of a uniform delay, or the 99.99th percentile of any other distribution, ms. */
 export function longestDelayMs(d: Distribution): number {
   return d.kind === 'uniform' ? d.maxMs : delayQuantile(0.9999, d);
 }
 
 /**
- * A delay with this median and this 99th percentile, ms: lognormal, as delays of networks and disks mostly are; fixed
- * where the two are the same.
+ * Returns a lognormal delay, the usual shape for networks and disks, with the given median and 99th percentile. Returns
+ * a fixed delay if `p99Ms` does not exceed the median.
  */
 export function delayWithTail(medianMs: number, p99Ms: number): Distribution {
   if (medianMs <= 0 || p99Ms <= medianMs) return { kind: 'fixed', ms: medianMs };
@@ -99,13 +99,16 @@ export function delayWithTail(medianMs: number, p99Ms: number): Distribution {
   return { kind: 'lognormal', medianMs, sigma: Math.min(10, Number(sigma.toFixed(4))) };
 }
 
-/** One delay for each of several equally likely parts of the distribution, ms, ascending. */
+/** Returns `count` evenly spaced quantiles of a delay, in ms and ascending. A fixed delay gives one value. */
 export function typicalDelays(count: number, d: Distribution): readonly number[] {
   if (d.kind === 'fixed') return [d.ms];
   return Array.from({ length: count }, (_, i) => delayQuantile((i + 0.5) / count, d));
 }
 
-/** 1 − Φ(z), by its series below 3 and by Laplace's continued fraction above, both to about 1e-9 of its value. */
+/**
+ * Returns the standard normal tail 1 − Φ(z), with a relative error of about 1e-9. Uses a power series below z = 3 and
+ * Laplace's continued fraction above.
+ */
 export function normalTail(z: number): number {
   if (z < 0) return 1 - normalTail(-z);
   const density = Math.exp((-z * z) / 2) / Math.sqrt(2 * Math.PI);
@@ -116,13 +119,13 @@ export function normalTail(z: number): number {
     for (let k = 3; term > 1e-17 * sum; k += 2) sum += term *= (z * z) / k;
     return 0.5 - density * sum;
   }
-  // φ(z) ÷ (z + 1/(z + 2/(z + 3/…)))
+  // Continued fraction: 1 − Φ(z) = φ(z) ÷ (z + 1/(z + 2/(z + 3/…)))
   let fraction = z;
   for (let k = z > 8 ? 12 : 50; k >= 1; k--) fraction = z + k / fraction;
   return density / fraction;
 }
 
-/** The z with Φ(z) = p, by halving. @param p strictly between 0 and 1 */
+/** Returns the standard normal quantile Φ⁻¹(p), found by bisection. @param p strictly between 0 and 1 */
 function normalQuantile(p: number): number {
   if (p === 0.5) return 0;
   let low = -40;

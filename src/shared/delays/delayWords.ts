@@ -2,7 +2,7 @@ import { medianOf } from './delayTail';
 import { sampleCount, type Distribution } from './distribution';
 import { percentTick } from '../basics/format';
 
-/** A delay as a narrow column has it: "15 ms", "30–40 ms", "median 0.75 ms". */
+/** Formats a delay for a narrow column: "15 ms", "30–40 ms", "median 0.75 ms". */
 export function delayInShort(d: Distribution): string {
   switch (d.kind) {
     case 'fixed':
@@ -26,7 +26,7 @@ function roundedMedian(d: Distribution): number {
   return Number(medianOf(d).toPrecision(3));
 }
 
-/** A delay as a sentence has it: "15 ms", "uniform 30–40 ms", "50 samples of median 14.8 ms". */
+/** Formats a delay for use in a sentence: "15 ms", "uniform 30–40 ms", "50 samples with median 14.8 ms". */
 export function delayInWords(d: Distribution): string {
   switch (d.kind) {
     case 'fixed':

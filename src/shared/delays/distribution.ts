@@ -5,9 +5,9 @@ import { bucketsOfSamples, histogramCount, histogramQuantile, type Bucket } from
 
 export const LONGEST_DELAY_MS = 60_000;
 const MOST_SAMPLES = 2000;
-/** So that a share written in percent reads back as the same. */
+/** Significant digits kept of a spike probability, so that it survives a round trip through a percentage. */
 const SHARE_DIGITS = 9;
-/** More samples than this are described by their number and median. */
+/** Maximum number of samples listed in a label. Larger sets are summarized by their count and median. */
 const READABLE_SAMPLES = 8;
 const READABLE_BUCKETS = 3;
 
@@ -59,7 +59,7 @@ const plainKinds = [
 
 const plainDelaySchema = z.discriminatedUnion('kind', plainKinds);
 
-/** A delay in milliseconds, drawn anew for each datagram or write. Draws below 0 count as 0. */
+/** A delay distribution in ms, sampled independently for each datagram or write. Negative samples count as 0. */
 export const distributionSchema = z.discriminatedUnion('kind', [
   ...plainKinds,
   z.strictObject({
@@ -75,27 +75,31 @@ export const distributionSchema = z.discriminatedUnion('kind', [
 ]);
 
 /**
- * `lognormal`: median and the standard deviation of the logarithm, so `lognormal:5:0.5` has p84 ≈ 8.2 ms ·
- * `empirical`: one of the samples (ascending), each as likely as any other ·
- * `histogram`: a bucket in proportion to its count, then uniform within it ·
- * `spikes`: mostly the usual delay, and a share of the draws from another one.
+ * A delay distribution in ms.
+ * - `lognormal`: `sigma` is the standard deviation of the logarithm, so `lognormal:5:0.5` has p84 ≈ 8.2 ms.
+ * - `empirical`: picks uniformly from the samples, which are sorted in ascending order.
+ * - `histogram`: picks a bucket in proportion to its count, then a uniform value within it.
+ * - `spikes`: samples `spike` with probability `share`, and `usual` otherwise.
  */
 export type Distribution = z.infer<typeof distributionSchema>;
 
 export const NO_DELAY: Distribution = { kind: 'fixed', ms: 0 };
 
-/** Is there never a delay? */
+/** Returns true if the delay is fixed at 0. */
 export function isNone(d: Distribution): boolean {
   return d.kind === 'fixed' && d.ms === 0;
 }
 
-/** How many measurements a distribution holds; null for a parametric one, including any with spikes. */
+/**
+ * Returns the number of measurements in an empirical or histogram distribution. Null for other kinds, including
+ * `spikes`.
+ */
 export function sampleCount(d: Distribution): number | null {
   if (d.kind === 'histogram') return histogramCount(d.buckets);
   return d.kind === 'empirical' ? d.samplesMs.length : null;
 }
 
-/** The values themselves, or a histogram if there are more than 2000. Values over the longest delay count as that. */
+/** Builds an empirical distribution, or a histogram for more than 2000 values. Caps values at `LONGEST_DELAY_MS`. */
 export function delayOfSamples(valuesMs: readonly number[]): Distribution {
   const samplesMs = valuesMs.map((value) => Math.min(LONGEST_DELAY_MS, value)).sort((a, b) => a - b);
   return samplesMs.length > MOST_SAMPLES
@@ -108,9 +112,9 @@ export const DISTRIBUTION_HELP =
   'exponential:MEAN, empirical:MS/MS/… or histogram:FROM-TO:COUNT/…; with spikes in 1% of cases: 15+1%:exponential:200';
 
 /**
- * Reads the short form that people type: `15`, `15ms`, `0.015s`, `uniform:30:40`, `normal:5:1`, `lognormal:5:0.5`, `exponential:5`,
- * `empirical:0.2/0.3/1.7`, `histogram:0-2:990/2-4:9/2500:1`, and with spikes `15+1%:uniform:100:200`.
- * @throws LabError `bad-argument`, with what is allowed.
+ * Parses the text form of a delay: `15`, `15ms`, `0.015s`, `uniform:30:40`, `normal:5:1`, `lognormal:5:0.5`,
+ * `exponential:5`, `empirical:0.2/0.3/1.7`, `histogram:0-2:990/2-4:9/2500:1`, or with spikes `15+1%:uniform:100:200`.
+ * @throws LabError `bad-argument` with the allowed syntax
  */
 export function parseDistribution(text: string): Distribution {
   const spiked = /^(?<usual>.+)\+(?<percent>[^+%]+)%:(?<spike>.+)$/s.exec(text.trim())?.groups;
@@ -129,7 +133,7 @@ export function parseDistribution(text: string): Distribution {
   return parsed.data;
 }
 
-/** The fields in the order of the short form. */
+/** The parameters of each distribution, in the order they appear in text such as `uniform:30:40`. */
 const SHORT_FIELDS = {
   uniform: ['minMs', 'maxMs'],
   normal: ['meanMs', 'sdMs'],
@@ -137,7 +141,7 @@ const SHORT_FIELDS = {
   exponential: ['meanMs'],
 } as const;
 
-/** The fields of a short form, not yet checked. */
+/** Parses the text form of a delay without spikes into an object that is not yet validated. */
 function plainCandidate(text: string): unknown {
   const [word = '', ...rest] = text.split(':');
   if (rest.length === 0) return { kind: 'fixed', ms: durationMs(word) };
@@ -179,7 +183,7 @@ function shortened(text: string): string {
   return text.length > 60 ? `${text.slice(0, 57)}…` : text;
 }
 
-/** The short form again; `parseDistribution(formatDistribution(d))` equals `d`. */
+/** Formats a delay in its text form, such that `parseDistribution(formatDistribution(d))` equals `d`. */
 export function formatDistribution(d: Distribution): string {
   switch (d.kind) {
     case 'fixed':
@@ -201,7 +205,7 @@ export function formatDistribution(d: Distribution): string {
   }
 }
 
-/** The short form; of many samples only their number and median. */
+/** Formats a delay in its text form, but abbreviates long sample lists and histograms to their count and median. */
 export function distributionLabel(d: Distribution): string {
   if (d.kind === 'spikes') {
     return `${distributionLabel(d.usual)}+${percentOf(d.share)}%:${distributionLabel(d.spike)}`;

@@ -9,22 +9,24 @@ const ACTIVE_PEERS = 'etcd_network_active_peers';
 /** Two probers each record a healthy peer's round trip every 30 s (rafthttp/probing_status.go). */
 const MS_PER_PROBE = 15_000;
 const MIN_PROBES = 8;
-/** Go collects garbage at least every two minutes, which is a small error in an uptime of this length. */
+/** Minimum uptime to estimate from the last GC time. Go collects at least every two minutes, which bounds the error. */
 const MIN_GC_UPTIME_MS = 600_000;
 
-/** Since the member started. etcd counts the first leader as a change; this does not. */
+/**
+ * Returns the leader changes since an etcd member started, excluding the first leader, which etcd counts as a change.
+ */
 export function leaderChangesIn(metrics: Metrics): number | null {
   const seen = metricValue(metrics, LEADER_CHANGES);
   return seen === null ? null : Math.max(0, seen - 1);
 }
 
-/** Unix time. Null on platforms where etcd does not report it. */
+/** Returns the process start time in Unix ms, or null on platforms where etcd does not report it. */
 export function startTimeMsIn(metrics: Metrics): number | null {
   const seconds = metricValue(metrics, PROCESS_START);
   return seconds === null ? null : seconds * 1000;
 }
 
-/** The number of connected peers or, without that gauge, of all that were probed since startup. */
+/** Counts an etcd member's connected peers or, if that gauge is missing, all peers probed since startup. */
 export function peerCountIn(metrics: Metrics): number {
   const peers = metrics.has(ACTIVE_PEERS)
     ? labelValues(metrics, ACTIVE_PEERS, 'Remote')
@@ -32,7 +34,7 @@ export function peerCountIn(metrics: Metrics): number {
   return new Set(peers).size;
 }
 
-/** How long a process had run when its metrics were saved. Null if they do not show it, or are of several processes. */
+/** Estimates the process's uptime when its metrics were scraped. Null if unknown or if they cover several processes. */
 export function uptimeIn(metrics: Metrics): { readonly ms: number; readonly source: string } | null {
   const oncePerProcess = [PROCESS_START, LEADER_CHANGES, `${WAL_FSYNC}_count`];
   if (oncePerProcess.some((name) => (metrics.get(name)?.length ?? 0) > 1)) return null;
@@ -46,7 +48,7 @@ export function uptimeIn(metrics: Metrics): { readonly ms: number; readonly sour
   }
   const probes = (metrics.get(`${PEER_ROUND_TRIP}_count`) ?? []).map(({ value }) => value);
   const fewest = probes.reduce((least, count) => Math.min(least, count), Infinity);
-  // Counts differ if a peer joined later, or was down and probed more often.
+  // Require similar probe counts: they differ if a peer joined later, or was down and probed more often.
   const isUsable = probes.length > 0 && fewest >= MIN_PROBES && Math.max(...probes) <= 1.5 * fewest;
   return isUsable ? { ms: fewest * MS_PER_PROBE, source: 'the number of peer probes' } : null;
 }

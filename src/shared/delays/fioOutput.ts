@@ -6,17 +6,17 @@ import { histogramCount, mergedBuckets, type Bucket } from './histogram';
 import type { DelayRole, Measured } from './measured';
 
 const COMMAND = 'fio --name=wal --rw=write --ioengine=sync --fdatasync=1 --bs=2300 --size=22m';
-/** `FILE#write` selects the latency of writes. */
+/** The selector in `FILE#write`, which reads fio's write latencies instead of its sync latencies. */
 const WRITES = 'write';
-/** The weight of a job whose number of syncs is not in the file. */
+/** Sample count assumed for a fio job whose output does not state its number of syncs. */
 const NOMINAL_COUNT = 100;
-/** Without this percentile, too many values would be spread up to the maximum. */
+/** fio's output must include at least this percentile. Otherwise too many values would be spread up to the maximum. */
 const TAIL_PERCENT = 99;
 
 /**
- * The sync latencies that fio measured, of all jobs together. Null if the text is not from fio.
+ * Parses fio output into one histogram of the sync latencies of all jobs. Returns null if the text is not from fio.
  *
- * @param wanted a job's name, or `write`
+ * @param wanted the name of one job, or `write` to read write latencies
  * @throws LabError `bad-file`
  */
 export function readFioOutput(text: string, role: DelayRole, wanted?: string): Measured | null {

@@ -3,34 +3,34 @@ import { LabError } from '../basics/errors';
 import { isRecord } from '../basics/isRecord';
 import { parsedJson } from './jsonRows';
 
-/** One latency statistic of a job. */
+/** One latency distribution reported for a fio job. */
 export interface FioLatency {
   readonly minMs: number | null;
   readonly maxMs: number | null;
   readonly count: number | null;
   readonly percentiles: readonly (readonly [percent: number, ms: number])[];
-  /** Only json+ has them. */
+  /** The full latency histogram. Empty unless fio's output format is json+. */
   readonly bins: readonly (readonly [ms: number, count: number])[];
 }
 
 export interface FioJob {
   readonly name: string;
-  /** Of fsync and fdatasync, which fio reports since 3.5. */
+  /** Latency of fsync and fdatasync calls, which fio reports since version 3.5. Null if not reported. */
   readonly sync: FioLatency | null;
-  /** Completion latency, which includes a sync only if the file was opened with O_SYNC or O_DSYNC. */
+  /** Write completion latency, which includes a sync only if the file was opened with O_SYNC or O_DSYNC. */
   readonly write: FioLatency | null;
-  /** False where the output does not tell: only JSON has the options. */
+  /** Whether the job ran with fio's `--sync` option. Always false for text output, which omits the options. */
   readonly hasSyncedWrites: boolean;
 }
 
 const SIGN =
   /"fio version"|"jobname"\s*:|\(groupid=\d+, jobs=\d+\)|\b(?:sync|clat) percentiles \([num]sec\)|^(?:\d;)?fio-\d+\.\d+/m;
-/** In client/server mode, the sum of the other jobs. */
+/** Name of the pseudo-job that sums all other jobs in fio's client/server mode. */
 const AGGREGATE = 'All clients';
 const PER_MS: Readonly<Record<string, number>> = { nsec: 1e6, usec: 1e3, msec: 1 };
 const MULTIPLES: Readonly<Record<string, number>> = { k: 1e3, m: 1e6, g: 1e9 };
 
-/** The jobs in fio's normal, json or json+ output. Null for any other text. @throws LabError `bad-file` */
+/** Parses the jobs in fio's normal, json or json+ output. Null for any other text. @throws LabError `bad-file` */
 export function fioJobsIn(text: string): FioJob[] | null {
   if (!SIGN.test(text)) return null;
   const jobs = text.includes('"jobname"') ? jobsInJson(text) : jobsInText(text);
@@ -44,7 +44,7 @@ function jobsInText(text: string): FioJob[] {
     blocks.flatMap((block, at) => {
       const [, name, pid] = /(?<!\S)(\S+|All clients): \(groupid=(?:.{0,200}?pid=(\d+))?/.exec(block) ?? [];
       const [reads, writes, , fsyncs] = numbersAfter(/issued rwts?: total=([\d,]+)/, block);
-      // fio adds fdatasync calls to the counter after that of fsync, which it prints as short reads.
+      // fio counts fdatasync calls in the slot after fsync's counter, which it prints as short reads.
       const [fdatasyncs] = reads === 0 ? numbersAfter(/issued rwts?:.{0,200} short=([\d,]+)/, block) : [];
       const [oldWrites] = numbersAfter(/issued *: total=r=\d+\/w=(\d+)/, block);
       const sync = latencyInText(block, 'sync', firstPositive(fsyncs, fdatasyncs, writes));
@@ -61,7 +61,7 @@ function checkReports(count: number): void {
   if (count > MAX_FIO_REPORTS) throw tooMany('The file', MAX_FIO_REPORTS, 'fio job reports');
 }
 
-/** With --status-interval, a job is reported repeatedly, each time with all its values so far. */
+/** Keeps each job's last report. With --status-interval, fio reports a job repeatedly with cumulative values. */
 function latest(reports: readonly (readonly [key: string, job: FioJob])[]): FioJob[] {
   return [...new Map(reports).values()];
 }
@@ -95,7 +95,7 @@ function latencyInText(block: string, name: string, count: number | null): FioLa
   };
 }
 
-/** Long numbers are abbreviated: `2500.1k`. */
+/** Converts a fio amount and unit to ms. The amount may have a suffix, as in `2500.1k`. */
 function inMs(amount: string, unit: string): number {
   const perMs = Object.hasOwn(PER_MS, unit) ? PER_MS[unit] : undefined;
   if (perMs === undefined) throw new LabError('bad-file', `Unknown fio unit "${unit}".`);
@@ -117,14 +117,14 @@ function jobsInJson(text: string): FioJob[] {
     throw new LabError('bad-file', 'The fio JSON is incomplete. Save all of it with fio --output=FILE.');
   }
   checkReports(reports.length);
-  // Both times are whole seconds, so the reports of one run differ by up to one.
+  // Group reports into runs by start time. fio gives whole seconds, so one run's start times may differ by 1 s.
   const runOf = ({ id, startedAt, reportAt }: (typeof reports)[number]): number =>
     reports.find((other) => other.id === id && Math.abs((other.startedAt ?? NaN) - (startedAt ?? NaN)) <= 1)
       ?.reportAt ?? reportAt;
   return latest(reports.map((report) => [`${report.id} ${runOf(report)}`, report.job]));
 }
 
-/** The JSON objects between other output, such as fio's warnings. */
+/** Extracts the top-level JSON objects from text that may also contain other output, such as fio's warnings. */
 function objectsIn(text: string): Record<string, unknown>[] {
   const objects: Record<string, unknown>[] = [];
   const start = /\{\s*"/g;

@@ -1,14 +1,14 @@
-/** `count` values spread evenly over a range, or all equal if its bounds are. */
+/** A histogram bucket: `count` values spread evenly from `fromMs` to `toMs`. The bounds may be equal. */
 export interface Bucket {
   readonly fromMs: number;
   readonly toMs: number;
   readonly count: number;
 }
 
-/** Ascending, with no overlap and no empty bucket. */
+/** Histogram buckets in ascending order. They do not overlap, and none is empty. */
 type Buckets = readonly Bucket[];
 
-/** Limits of a bucket made from samples: its share of the values above it, and its width. */
+/** Maximum size of a bucket built from samples, as a fraction of the number of samples above it. */
 const TAIL_RESOLUTION = 0.02;
 const RELATIVE_WIDTH = 0.05;
 const MIN_WIDTH_MS = 0.001;
@@ -16,7 +16,10 @@ const MAX_MERGED_BUCKETS = 1000;
 
 const tailCountCache = new WeakMap<Buckets, Float64Array>();
 
-/** Entry i counts the values in bucket i and above. Cached, because simulations draw millions of times. */
+/**
+ * Returns an array whose entry i counts the values in bucket i and above. Cached, because simulations sample millions
+ * of times.
+ */
 function tailCounts(buckets: Buckets): Float64Array {
   const cached = tailCountCache.get(buckets);
   if (cached !== undefined) return cached;
@@ -26,12 +29,12 @@ function tailCounts(buckets: Buckets): Float64Array {
   return counts;
 }
 
-/** Rounded: buckets made from percentiles have fractional counts. */
+/** Returns a histogram's total count, rounded because buckets built from percentiles have fractional counts. */
 export function histogramCount(buckets: Buckets): number {
   return Math.max(1, Math.round(tailCounts(buckets)[0] ?? 0));
 }
 
-/** The share of values longer than `ms`. */
+/** Returns the fraction of a histogram's values that exceed `ms`. */
 export function histogramTail(ms: number, buckets: Buckets): number {
   const at = firstIndex(buckets.length, (i) => (buckets[i]?.toMs ?? 0) > ms);
   const bucket = buckets[at];
@@ -42,7 +45,7 @@ export function histogramTail(ms: number, buckets: Buckets): number {
   return ((counts[at + 1] ?? 0) + within * count) / (counts[0] ?? 1);
 }
 
-/** Interpolates linearly within a bucket, like Prometheus's `histogram_quantile`. @param p from 0 to 1 */
+/** Returns the `p`-quantile (0 to 1), interpolating linearly within a bucket like Prometheus's `histogram_quantile`. */
 export function histogramQuantile(p: number, buckets: Buckets): number {
   const counts = tailCounts(buckets);
   const total = counts[0] ?? 0;
@@ -53,8 +56,8 @@ export function histogramQuantile(p: number, buckets: Buckets): number {
 }
 
 /**
- * Groups ascending samples into a few hundred buckets. The longest 99 stay exact, and the share of values above any
- * threshold is correct to within 2% of that share.
+ * Groups sorted samples into a few hundred buckets. The 99 largest samples stay exact, and the fraction of values above
+ * any threshold has a relative error of at most 2%.
  */
 export function bucketsOfSamples(sortedMs: readonly number[]): Bucket[] {
   const buckets: Bucket[] = [];
@@ -71,7 +74,7 @@ export function bucketsOfSamples(sortedMs: readonly number[]): Bucket[] {
   return buckets.reverse();
 }
 
-/** One histogram of buckets that may overlap, in any order. */
+/** Merges buckets, which may overlap and be in any order, into one sorted histogram. */
 export function mergedBuckets(parts: readonly Bucket[]): Bucket[] {
   const bounds = [...new Set(parts.flatMap(({ fromMs, toMs }) => [fromMs, toMs]))].sort((a, b) => a - b);
   // Slot 2i holds the values equal to bound i, and slot 2i + 1 those between it and the next.
@@ -90,7 +93,7 @@ export function mergedBuckets(parts: readonly Bucket[]): Bucket[] {
   }));
 }
 
-/** Joins the shortest buckets in pairs until there are few enough. The tail keeps its resolution. */
+/** Merges the lowest buckets in pairs until at most `MAX_MERGED_BUCKETS` remain. The tail keeps its resolution. */
 function coarsened(buckets: Buckets): Buckets {
   if (buckets.length <= MAX_MERGED_BUCKETS) return buckets;
   const pairs = Math.floor(buckets.length / 3);
@@ -100,7 +103,7 @@ function coarsened(buckets: Buckets): Buckets {
   return coarsened([...joined, ...buckets.slice(2 * pairs)]);
 }
 
-/** Binary search for the index from which `holds` is true; `length` if there is none. */
+/** Binary-searches for the first index at which `holds` is true. Returns `length` if there is none. */
 export function firstIndex(length: number, holds: (index: number) => boolean): number {
   let low = 0;
   let high = length;

@@ -4,8 +4,8 @@ import { isRecord } from '../basics/isRecord';
 import { withinColumns, type TableRow } from '../basics/table';
 
 /**
- * The rows of a table that is JSON: an array of numbers, of arrays, or of objects, whose keys are the header; one object
- * a line is taken too. Null for what is something else.
+ * Parses a JSON table: an array of numbers, arrays or objects, or JSON Lines. Object keys become the header row.
+ * Returns null for any other text.
  */
 export function jsonRows(text: string): readonly TableRow[] | null {
   if (!/^\s*[[{]/.test(text)) return null;
@@ -25,7 +25,7 @@ export function jsonRows(text: string): readonly TableRow[] | null {
   }));
 }
 
-/** Null for invalid JSON. @throws LimitError */
+/** Parses JSON, or returns null if it is invalid. @throws LimitError if the text exceeds the size limits */
 export function parsedJson(text: string): unknown {
   return jsonOrNull(text, 'The file', MAX_TABLE_CELLS);
 }

@@ -3,15 +3,15 @@ import { MS_PER_DAY } from '../basics/quantity';
 const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 const CLOCK = String.raw`(?<hour>\d\d):(?<minute>\d\d):(?<second>\d\d(?:[.,]\d+)?)`;
 const FORMATS = [
-  // ISO 8601 and Go.
+  // Timestamps of ISO 8601 and Go's log package.
   String.raw`(?<year>\d{4})[-/](?<month>\d\d)[-/](?<day>\d\d?)[T ]${CLOCK}(?: ?(?<zone>[+-]\d\d):?(?<zoneMinute>\d\d))?`,
-  // Kibana.
+  // Kibana timestamps.
   String.raw`\b(?<month>${MONTHS.join('|')})[a-z]* (?<day>\d\d?)(?:st|nd|rd|th)?,? (?<year>\d{4})(?:,| @) ${CLOCK}`,
-  // syslog and journald.
+  // syslog and journald timestamps.
   String.raw`\b(?<month>${MONTHS.join('|')}) +(?<day>\d\d?) ${CLOCK}`,
-  // klog, and CockroachDB with a year.
+  // klog timestamps, and CockroachDB's variant with a two-digit year.
   String.raw`\b[IWEF](?<year>\d\d)?(?<month>\d\d)(?<day>\d\d) ${CLOCK}`,
-  // zap's default encoder.
+  // Unix seconds, as written by zap's default JSON encoder.
   String.raw`"ts": ?(?<epoch>\d{10}(?:\.\d+)?)[,}]`,
 ].map((pattern) => new RegExp(pattern, 'i'));
 const ANY_FORMAT = new RegExp(
@@ -19,7 +19,7 @@ const ANY_FORMAT = new RegExp(
   'gi',
 );
 const YEAR_MS = 365 * MS_PER_DAY;
-/** For timestamps without a year. Not a leap year. */
+/** The year assumed for timestamps that have none. Not a leap year. */
 const ANY_YEAR = 2001;
 
 export function hasTimestamp(line: string): boolean {
@@ -27,14 +27,14 @@ export function hasTimestamp(line: string): boolean {
 }
 
 export interface LogTime {
-  /** Since 1970. A time without a zone is taken for UTC. */
+  /** Unix time in ms. A timestamp without a zone is read as UTC. */
   readonly ms: number;
-  /** If not, `ms` is in an arbitrary year. */
+  /** Whether the timestamp includes a full year. If false, `ms` lies in an arbitrary year. */
   readonly hasYear: boolean;
   readonly isWholeSecond: boolean;
 }
 
-/** The timestamp in a text, one with a year if there is one. */
+/** Finds a timestamp in the text, preferring formats that include a year. Returns null if there is none. */
 export function timeIn(text: string): LogTime | null {
   for (const format of FORMATS) {
     const fields = format.exec(text)?.groups;
@@ -47,14 +47,14 @@ export function timeIn(text: string): LogTime | null {
   return null;
 }
 
-/** The text with a space for each timestamp. */
+/** Replaces each timestamp in the text with a space. */
 export function withoutTimestamps(text: string): string {
   return text.replace(ANY_FORMAT, ' ');
 }
 
 /**
- * The time of each line in ms, from an arbitrary origin. Null unless a line has its timestamp in the same format and
- * place as `model`: journald's header and dates within messages are not times of the log.
+ * Returns each log line's time in ms from an arbitrary origin. The time is null unless the line's timestamp has the
+ * same format and position as in the line `model`, which excludes journald's header and dates inside messages.
  */
 export function timesOfLines(lines: readonly string[], model: string): (number | null)[] {
   const [format] = FORMATS.filter((one) => one.test(model)).sort((a, b) => model.search(a) - model.search(b));
@@ -94,7 +94,9 @@ function timeOf(fields: Readonly<Partial<Record<string, string>>>): number {
   return minuteMs + Math.round(Number(second.replace(',', '.')) * 1000);
 }
 
-/** A gap of more than half a year means that the dates before it are of the following year. */
+/**
+ * Corrects timestamps without a year that span New Year: dates before a gap of over six months move to the next year.
+ */
 function acrossNewYear(times: (number | null)[]): (number | null)[] {
   const sorted = times.filter((ms) => ms !== null).sort((a, b) => a - b);
   const startMs = sorted.find((ms, at) => ms - (sorted[at - 1] ?? ms) > YEAR_MS / 2) ?? -Infinity;

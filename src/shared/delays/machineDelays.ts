@@ -2,28 +2,28 @@ import type { MeasuredStalls } from './measuredStalls';
 
 /** The delays that a machine added during a run: medians in ms, null where unknown, and distributions. */
 export interface MachineDelays {
-  /** AppendEntries to reply as the leader sees it, the latency in the settings included. */
+  /** Median time from a leader's AppendEntries to the reply, including the configured latency. Null if unknown. */
   readonly roundTripMs: number | null;
-  /** Of the live cluster only; null with too few round trips. */
+  /** 99th percentile of the round-trip time. Set only for the live cluster; null with too few samples. */
   readonly roundTripP99Ms?: number | null;
   readonly persistMs: number | null;
-  /** Durable writes at evenly spaced ranks, ascending, ms; absent in old runs. */
+  /** Evenly spaced quantiles of durable write times, ms, ascending. Undefined in old runs. */
   readonly persistSpreadMs?: readonly number[] | undefined;
-  /** From the core's decision until a request for votes was with the operating system, as `persistSpreadMs`. */
+  /** Evenly spaced quantiles of the time from the Raft core's decision to send RequestVote until the OS has it, ms. */
   readonly requestSpreadMs?: readonly number[] | undefined;
   /**
-   * From the end of the link's delay until a request for votes, or a vote, was handled, as `persistSpreadMs`. Processes
-   * are awake during an election, so this is shorter than half of a heartbeat's round trip. Empty with too few votes;
-   * absent in old runs.
+   * Evenly spaced quantiles of the time from the end of the link delay until a RequestVote or its reply is handled, ms.
+   * Processes are awake during an election, so this is less than half a heartbeat's round trip. Empty with too few
+   * votes; undefined in old runs.
    */
   readonly voteDelaySpreadMs?: readonly number[] | undefined;
-  /** Of the live cluster's built-in nodes only; absent until a heartbeat has been timed. */
+  /** Measured leader stalls. Set only for the live cluster's built-in nodes, once a heartbeat has been timed. */
   readonly stalls?: MeasuredStalls | undefined;
-  /** How many values were measured, those during start-up not counted. Of the live cluster only. */
+  /** Number of samples of each kind, excluding start-up. Set only for the live cluster. */
   readonly samples?: { readonly roundTrips: number; readonly writes: number; readonly votes: number };
 }
 
-/** The medians that a prediction uses: the name of each, and ms. */
+/** Lists the measured median delays that a prediction uses, as [label, ms] pairs. */
 export function machineFacts(machine: MachineDelays): readonly (readonly [what: string, ms: number])[] {
   const { roundTripMs, persistMs, requestSpreadMs = [], voteDelaySpreadMs = [] } = machine;
   const requestMs = middleOf(requestSpreadMs);

@@ -1,35 +1,35 @@
 import { plural } from '../basics/format';
 import { delayOfSamples, LONGEST_DELAY_MS, type Distribution } from './distribution';
 
-/** What the delays are wanted for: one way of a message, a log sync, or a pause of a node. */
+/** The purpose of a delay: one-way message latency, a log sync, or a node's pause. */
 export type DelayRole = 'latency' | 'write' | 'stall';
 
-/** What a file says besides its delays. A field is absent where the file does not say. */
+/** Information in a measurement file besides its delays. A field is undefined if the file does not provide it. */
 export interface DelayFacts {
-  /** How many values were measured. */
+  /** Number of measured values. */
   readonly count?: number;
-  /** Of stalls: how many of them were slow disk syncs. */
+  /** Number of the stalls that were slow disk syncs. Set only for stall logs. */
   readonly syncs?: number;
-  /** The time over which a running cluster produced them. Absent for benchmarks such as fio and ping. */
+  /** The period over which a running cluster produced the values. Undefined for benchmarks such as fio and ping. */
   readonly spanMs?: number;
   /** Probability that a message is lost, one way. */
   readonly loss?: number;
-  /** Within `spanMs`, not counting the first leader. */
+  /** Number of leader changes during `spanMs`, excluding the first leader. */
   readonly leaderChanges?: number;
 }
 
-/** What the reader of one file format returns. */
+/** The result of parsing a delay file in any supported format. */
 export interface Measured {
   readonly delay: Distribution;
   readonly facts: DelayFacts;
   readonly isRoundTrip: boolean;
-  /** "4 values of column rtt_ms" */
+  /** A description of the data read, such as "4 values of column rtt_ms". */
   readonly what: string;
   /** Assumptions and warnings, each a clause without a final period. */
   readonly notes: readonly string[];
 }
 
-/** The part of a reader's result that follows from a list of values. */
+/** Builds the distribution, count and notes of a `Measured` from a list of samples. */
 export function listed(valuesMs: readonly number[]): Pick<Measured, 'delay' | 'facts' | 'notes'> {
   const capped = valuesMs.filter((ms) => ms > LONGEST_DELAY_MS).length;
   return {
@@ -39,7 +39,7 @@ export function listed(valuesMs: readonly number[]): Pick<Measured, 'delay' | 'f
   };
 }
 
-/** "45 seconds", "3 minutes", "2.5 days" */
+/** Formats a time span, such as "45 seconds", "3 minutes" or "2.5 days". */
 export function spanInWords(ms: number): string {
   const units = [
     ['day', 86_400_000],

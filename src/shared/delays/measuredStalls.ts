@@ -1,20 +1,20 @@
 import { z } from 'zod';
 
-/** A heartbeat that is less late than this shows no stall, ms. */
+/** Minimum lateness of a heartbeat timer that counts as a stall, ms. */
 export const STALL_FROM_MS = 2;
 
-/** The stalls of leaders, as the lateness of their heartbeat timers showed them. */
+/** Leader stalls, measured as the lateness of heartbeat timers. */
 export const measuredStallsSchema = z.object({
-  /** How long heartbeats were timed, the punctual ones included. */
+  /** Total time during which heartbeats were timed, including the punctual ones. */
   observedMs: z.number().positive(),
-  /** `count` heartbeats were `lateMs` late, in whole ms, while one was due every `intervalMs`. */
+  /** Histogram of late heartbeats: `count` of them were `lateMs` late at a heartbeat interval of `intervalMs`. */
   lateHeartbeats: z.array(
     z.object({ lateMs: z.int().positive(), intervalMs: z.number().positive(), count: z.int().positive() }),
   ),
 });
 export type MeasuredStalls = z.infer<typeof measuredStallsSchema>;
 
-/** Adds up measured stalls. Equal ones share an entry, so the size hardly grows with time. */
+/** Accumulates measured stalls. Equal stalls share an entry, so memory use barely grows over time. */
 export class StallTally {
   #observedMs = 0;
   readonly #late = new Map<string, MeasuredStalls['lateHeartbeats'][number]>();
@@ -27,7 +27,7 @@ export class StallTally {
     }
   }
 
-  /** Undefined until a heartbeat has been timed. */
+  /** The accumulated stalls. Undefined until a heartbeat has been timed. */
   get total(): MeasuredStalls | undefined {
     if (this.#observedMs === 0) return undefined;
     return { observedMs: this.#observedMs, lateHeartbeats: [...this.#late.values()] };

@@ -12,7 +12,7 @@ import {
 } from './prometheus';
 import { timeHeaderOf } from './timeColumn';
 
-/** The histograms that measure each role, best first. */
+/** The Prometheus histograms to use for each kind of delay, in order of preference. */
 const PREFERRED: Readonly<Record<DelayRole, readonly string[]>> = {
   latency: [PEER_ROUND_TRIP],
   write: [WAL_FSYNC, 'raft_engine_sync_log_duration_seconds', 'tikv_raftstore_append_log_duration_seconds'],
@@ -30,7 +30,7 @@ const ROLE_NAMES: Readonly<Record<DelayRole, string>> = {
 };
 const MAX_LISTED = 12;
 
-/** Null if the text is not a page of Prometheus metrics. @throws LabError `bad-file` */
+/** Reads delays from a Prometheus histogram. Null if the text is not Prometheus metrics. @throws LabError `bad-file` */
 export function readMetricsPage(text: string, role: DelayRole, wanted?: string): Measured | null {
   if (!isMetricsPage(text)) return null;
   const metrics = parseMetrics(text);
@@ -60,7 +60,7 @@ export function readMetricsPage(text: string, role: DelayRole, wanted?: string):
   };
 }
 
-/** What was assumed about the +Inf bucket, if it has values. */
+/** Returns a note on the value assumed for samples in the +Inf bucket, or [] if that bucket is empty. */
 export function overflowNotes({ overflow }: DurationHistogram): string[] {
   if (overflow === null) return [];
   const { count, boundMs, assumedMs } = overflow;

@@ -4,19 +4,19 @@ import { hasTimestamp } from './logTime';
 import { timeHeaderOf } from './timeColumn';
 
 const LINES_EXAMINED = 500;
-/** Fewer may be the title of a table. */
+/** Number of message-like lines that mark a file as a log. Fewer could be a table's title. */
 const MIN_LOG_LINES = 3;
 const MESSAGE_FIELD = /"(?:msg|@?message|log)\\?": ?\\?"|\bmsg=/i;
 const LEVEL = /\b(?:TRACE|DEBUG|DBG|INFO?|NOTICE|WARN(?:ING)?|WRN|ERR(?:OR)?|FATAL)\b|\blevel=|\w\[\d+\]:/;
 const WORD = /(?<=^|[ |])[a-z]{2,}:?(?= |$)/gi;
-/** A level and a timestamp count as two each. */
+/** Minimum word count for a line to look like a log message. A log level and a timestamp count as two words each. */
 const MIN_WORDS = 4;
 
 /**
- * Keeps logs from being read as tables, where their line numbers, pids and ports would pass for delays. A table whose
- * header names the column of delays may have any text in its other columns.
+ * Rejects logs, whose line numbers, pids and ports could otherwise be misread as a table of delays. A table whose
+ * header names a delay column is accepted, whatever text its other columns hold.
  *
- * @throws LabError `bad-file` for a log
+ * @throws LabError `bad-file` if the text looks like a log
  */
 export function refuseLog(text: string, wanted?: string): void {
   const lines = text.split(/\r\n|\n|\r/, LINES_EXAMINED);

@@ -1,8 +1,8 @@
-/** How many pings were sent and lost, and what shows it. */
+/** The numbers of pings sent and lost, and whether they come from ping's own summary. */
 export interface PingLoss {
   readonly sent: number;
   readonly lost: number;
-  /** False if any part was counted from sequence numbers or timeout lines. */
+  /** True if all counts come from summary lines; false if any were inferred from sequence numbers or timeouts. */
   readonly isFromSummary: boolean;
 }
 
@@ -11,7 +11,7 @@ export interface PingLine {
   readonly isAnswer: boolean;
 }
 
-/** Each captures the numbers sent and received. The words are left open, because ping is translated. */
+/** Captures the packets sent and received in a ping summary. Matches any wording, because ping is localized. */
 const UNIX_SUMMARY = /(?:^|\s)(\d+) [^\d,]+, (\d+) [^\d,]+,.{0,200}\d ?%/;
 const WINDOWS_SUMMARY = /= (\d+)[,，][^=]+= (\d+)[,，][^=]+= \d+/;
 const FPING_SUMMARY = /xmt\/rcv\/%(?:loss|return) = (\d+)\/(\d+)/;
@@ -21,12 +21,12 @@ const SEQUENCE = /(?:\bicmp_[sr]eq[= ]|\bseq=| : \[)(\d+)/;
 const HOST = /(?<!\S)(\S+)\s+: \[\d+\]|(?:\bfrom |\bip=)(\S+)/;
 const TIMEOUT =
   /timed out|general failure|transmit failed|no response|is unreachable|Zeitüberschreitung|d.attente de la demande|espera agotado|richiesta scaduta|esgotado o tempo|请求超时/i;
-/** `Reply from 10.0.0.1: Destination host unreachable.`, which Windows counts as received. */
+/** Matches replies like `Reply from 10.0.0.1: Destination host unreachable.`, which Windows counts as received. */
 const ERROR_REPLY = /^\D+ \d+(?:\.\d+){3} ?: \D+$/;
-/** Sequence numbers have 16 bits. A step back of this size is a wrap, not a reordered answer. */
+/** Sequence numbers have 16 bits. A larger decrease than this is a wraparound, not a reordered reply. */
 const WRAP = 32_768;
 
-/** Of all runs in a file together. Null if the lines cannot show a loss. */
+/** Totals the packet loss over all ping runs in a file. Returns null if the lines give no information on loss. */
 export function lossInPing(lines: readonly PingLine[]): PingLoss | null {
   const runs: (PingLoss | null)[] = [];
   let run: PingLine[] = [];

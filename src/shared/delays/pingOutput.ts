@@ -7,28 +7,34 @@ import { listed, type DelayRole, type Measured } from './measured';
 import { lossInPing, type PingLoss } from './pingLoss';
 
 /**
- * One answer to a ping: `64 bytes from 10.0.0.2: icmp_seq=1 ttl=64 time=15.2 ms`, `Antwort von …: Bytes=32 Zeit<1ms
- * TTL=57` on Windows, `… ttl=64 … rtt=7.8 ms` of hping, `10.0.0.2 : [0], 84 bytes, 0.32 ms (…)` of fping.
+ * Captures the time and unit of one ping reply. Supported forms:
+ * - Unix: `64 bytes from 10.0.0.2: icmp_seq=1 ttl=64 time=15.2 ms`
+ * - Windows: `Antwort von …: Bytes=32 Zeit<1ms TTL=57`
+ * - hping: `… ttl=64 … rtt=7.8 ms`
+ * - fping: `10.0.0.2 : [0], 84 bytes, 0.32 ms (…)`
  */
 const ANSWER =
   /(?:^(?=.*[sr]eq=\d).*?\b(?:ttl|hlim)=\d+\s.*?[=<]|[=<](?=[\d.,]+\s*ms\s+ttl=)|\[\d+\],.*?\bbytes, |\bis alive \()([\d.,]+)\s*(ms|us|µs|s)\b/i;
-/** `Reply from 2001:db8::1: time<1ms` on Windows, `Probing 10.0.0.2:80/tcp - Port is open - time=15.2ms` of tcping. */
+/**
+ * Matches replies without a TTL: `Reply from 2001:db8::1: time<1ms` (Windows IPv6) and `Probing 10.0.0.2:80/tcp - Port
+ * is open - time=15.2ms` (tcping).
+ */
 const ANSWER_FROM =
   /(?:(?::[\da-f]{0,4}){3}: \S+?|^Probing (?!.*No response).* time)[=<]([\d.,]+)\s*(ms)\s*$/i;
-/** `10.0.0.2 : 15.2 16.0 - 15.5`: one host's answers in ms, from `fping -C`. */
+/** Matches one host's round-trip times in ms as printed by `fping -C`: `10.0.0.2 : 15.2 16.0 - 15.5`. */
 const ANSWERS_IN_ROW = /^\S+\s+:(?!\s+\d+\s*$)(\s[\s\d.-]+)$/;
-/** Spares long tables the patterns above. */
+/** A cheap pre-check for ping output, which avoids running the slower patterns on large tables. */
 const MAY_BE_PING = /ping|ttl=|hlim=|\s:\s|is alive|[=<][\d.,]+\s*ms|min\/avg|Loss%/i;
-/** A longer line is no answer, and the patterns above would take quadratic time on it. */
+/** Maximum length of a ping reply line. Longer lines are skipped, because matching them takes quadratic time. */
 const MAX_ANSWER_LENGTH = 1000;
 const DUPLICATE = /\(DUP!\)|^DUP!|: duplicate for \[/;
 
-/** `4 KiB <<< . (ext4 /dev/sda1): request=2 time=417.5 us` */
+/** Matches one ioping request: `4 KiB <<< . (ext4 /dev/sda1): request=2 time=417.5 us`. */
 const DISK_REQUEST = /\brequest=\d+ time=([\d.]+ (?:ns|us|ms|s))\s*$/;
-/** The end of what `ping -q` prints, and the head of a table of mtr. */
+/** Matches output that has only averages: the last line of `ping -q`, or the header of an mtr table. */
 const SUMMARY = /\bmin\/avg\/max\b|\bLoss%.{0,100}\bAvg\b.{0,100}\bBest\b/;
 
-/** The round trips that ping, hping, fping or tcping printed. Null for any other text. @throws LabError `bad-file` */
+/** Parses round-trip times from ping, hping, fping or tcping. Null for any other text. @throws LabError `bad-file` */
 export function readPingOutput(text: string, role: DelayRole): Measured | null {
   if (!MAY_BE_PING.test(text)) return null;
   const all = text.split(/\r\n|\n|\r/);
@@ -58,7 +64,7 @@ interface Answers {
   readonly loss: PingLoss | null;
 }
 
-/** Without -q, `fping -C` prints each answer on a line of its own as well. */
+/** Parses the per-host rows of `fping -C`, or returns null. Without -q, the same replies also appear one per line. */
 function answersInRows(lines: readonly string[]): Answers | null {
   let total = 0;
   const cells = lines.flatMap((line) => {
@@ -87,7 +93,7 @@ function answersInLines(lines: readonly string[]): Answers {
   };
 }
 
-/** A ping is answered only if neither of its two packets is lost. */
+/** Converts round-trip loss to one-way loss: a ping succeeds only if both of its packets arrive. */
 function oneWayLoss({ sent, lost }: PingLoss): number {
   return 1 - Math.sqrt(1 - lost / sent);
 }
@@ -107,7 +113,7 @@ function noAnswers(loss: PingLoss | null): LabError {
   );
 }
 
-/** How long a disk took for each request of ioping. Null for any other text. */
+/** Parses disk request latencies from ioping output. Returns null for any other text. */
 export function readIopingOutput(text: string): Measured | null {
   if (!text.includes('request=')) return null;
   const valuesMs = text

@@ -6,9 +6,9 @@ import { distributionSchema, formatDistribution, type Distribution } from './dis
 import { REGIONS } from './regions';
 import { scaledDelay } from './scaledDelay';
 
-/** Servers in several sites, with a table of round trips: each link's delay follows from it. */
+/** Multi-site clusters: each link's delay is derived from a table of round-trip times between sites. */
 
-/** Without the characters that separate sites in text. */
+/** A site name. It may not contain the separators used in the text form of `places`. */
 const siteSchema = z.string().check(
   z.regex(/^[^\s+@:=,][^+@:=,]{0,39}$/, {
     error: 'a site name must have 1 to 40 letters, digits and hyphens',
@@ -20,11 +20,11 @@ export function isSite(name: string): boolean {
 }
 
 const placesFields = z.strictObject({
-  /** The site of each node, node 1 first. With more nodes than sites the list begins anew. */
+  /** The site of each node, starting with node 1. The list repeats if there are more nodes than entries. */
   sites: z.array(siteSchema).check(z.minLength(2), z.maxLength(MAX_NODES)),
   /**
-   * Round trips by the names of two sites: `{ london: { paris: … } }`. One direction is enough; where both are there,
-   * each is of its own. Servers of one site have the cluster's latency, unless their site is here with itself.
+   * Round-trip times by pair of sites: `{ london: { paris: … } }`. One direction is enough; if both are given, each
+   * applies to its own direction. Links within a site use the cluster's latency, unless the site is paired with itself.
    */
   roundTrips: z.record(siteSchema, z.record(siteSchema, distributionSchema)),
 });
@@ -42,12 +42,12 @@ export const placesSchema = placesFields.check((context) => {
   });
 });
 
-/** The first two sites that no round trip connects. */
+/** Returns the first pair of distinct sites that has no round-trip time, or null if the table is complete. */
 function missingRoundTrip(places: Places): readonly [string, string] | null {
   return pairsOf(places.sites).find(([a, b]) => a !== b && roundTripOf(places, a, b) === null) ?? null;
 }
 
-/** Every two of the sites, and every site with itself, once each. */
+/** Returns every unordered pair of sites, including each site paired with itself. */
 export function pairsOf(sites: readonly string[]): (readonly [string, string])[] {
   const distinct = [...new Set(sites)];
   return distinct.flatMap((a, i) => distinct.slice(i).map((b) => [a, b] as const));
@@ -55,7 +55,7 @@ export function pairsOf(sites: readonly string[]): (readonly [string, string])[]
 
 export type RoundTrip = readonly [a: string, b: string, delay: Distribution];
 
-/** Sites may have any name, such as `constructor`: only own fields count, here and below. */
+/** Builds the nested round-trip table from a list. Uses a Map, because a site may have a name such as `constructor`. */
 export function tableOf(roundTrips: readonly RoundTrip[]): Places['roundTrips'] {
   const rows = new Map<string, [string, Distribution][]>();
   for (const [a, b, delay] of roundTrips) {
@@ -66,7 +66,7 @@ export function tableOf(roundTrips: readonly RoundTrip[]): Places['roundTrips'] 
   return Object.fromEntries(Array.from(rows, ([a, row]) => [a, Object.fromEntries(row)]));
 }
 
-/** From `a` to `b` and back; null where the table has none. */
+/** Returns the round-trip time from site `a` to `b`, falling back to the reverse entry. Null if neither exists. */
 export function roundTripOf(
   { roundTrips }: Pick<Places, 'roundTrips'>,
   a: string,
@@ -79,31 +79,31 @@ function ownValue<T>(record: Readonly<Record<string, T>> | undefined, name: stri
   return record !== undefined && Object.hasOwn(record, name) ? record[name] : undefined;
 }
 
-/** Where a node is. */
+/** Returns the name of a node's site. */
 export function siteOf({ sites }: Pick<Places, 'sites'>, node: NodeId): string {
   return sites[(node - 1) % sites.length] ?? '';
 }
 
-/** What decides the delays of a cluster's links. */
+/** The settings that determine the delays of a cluster's links. */
 export interface LinkedServers {
   readonly nodes: number;
-  /** One way, of links within a site; without places, of every link. */
+  /** One-way delay of links within a site, or of every link if `places` is not set. */
   readonly latency: Distribution;
   readonly places?: Places | null | undefined;
 }
 
-/** For so many nodes: sites that would have none are left out. Null for a single node, which has no links. */
+/** Trims the site list to at most `nodes` entries. Returns null for a single node, which has no links. */
 export function placesFor(places: Places, nodes: number): Places | null {
   return nodes < 2 ? null : { ...places, sites: places.sites.slice(0, nodes) };
 }
 
-/** The places of a cluster of only these nodes, numbered from 1 in their order. */
+/** Returns the site assignment for a cluster of only the given nodes, renumbered from 1 in order. */
 export function placesAmong(places: Places, nodes: readonly NodeId[]): Places | null {
   const sites = hasGaps(nodes) ? nodes.map((node) => siteOf(places, node)) : places.sites;
   return placesFor({ ...places, sites }, nodes.length);
 }
 
-/** The inverse of `placesAmong`: the n-th of these nodes gets the n-th site. */
+/** The inverse of `placesAmong`: assigns the n-th site to the n-th element of `nodes`. */
 export function placesAssignedTo(places: Places, nodes: readonly NodeId[]): Places {
   if (!hasGaps(nodes)) return places;
   const sites = serverIds(Math.max(...nodes)).map((id) =>
@@ -125,7 +125,7 @@ export function hasNodeForEachSite({ nodes, places }: Pick<LinkedServers, 'nodes
   return !places || places.sites.length <= nodes;
 }
 
-/** The one-way delay of a directed link: half of the sites' round trip. */
+/** Returns the one-way delay of a directed link: half the round trip between its sites, or else `latency`. */
 export function linkDelay(
   { latency, places }: Pick<LinkedServers, 'latency' | 'places'>,
   from: NodeId,
@@ -135,7 +135,7 @@ export function linkDelay(
   return roundTrip === null ? latency : scaledDelay(roundTrip, 0.5);
 }
 
-/** What follows from each link's delay, for clusters whose links are looked up for every message. */
+/** Precomputes `valueOf` for every link's delay and returns a lookup function fast enough to call per message. */
 export function linkTable<T>(
   servers: LinkedServers,
   valueOf: (delay: Distribution) => T,
@@ -148,7 +148,7 @@ export function linkTable<T>(
   return (from, to) => rows[from - 1]?.[to - 1] ?? usual;
 }
 
-/** The delays of all directed links, the shortest median first; without places, the one that all have. */
+/** Returns the delays of all directed links by ascending median, or just `[latency]` if `places` is not set. */
 export function linkDelays(servers: LinkedServers): readonly [Distribution, ...Distribution[]] {
   const { nodes, latency, places } = servers;
   if (!places) return [latency];
@@ -159,7 +159,7 @@ export function linkDelays(servers: LinkedServers): readonly [Distribution, ...D
   return [first, ...others];
 }
 
-/** Each delay of a link that varies from message to message, once; of those that do not, the longest. */
+/** Returns the distinct random link delays, and only the longest of the fixed ones. */
 export function distinctLinkDelays(servers: LinkedServers): readonly Distribution[] {
   const byKind = linkDelays(servers).map((delay) => {
     const key = delay.kind === 'fixed' ? delay.kind : formatDistribution(delay);
@@ -168,7 +168,7 @@ export function distinctLinkDelays(servers: LinkedServers): readonly Distributio
   return [...new Map(byKind).values()];
 }
 
-/** The delay of the link in the middle, by their medians. */
+/** Returns the delay of the middle link when links are sorted by median delay. */
 export function typicalLink(servers: LinkedServers): Distribution {
   const delays = linkDelays(servers);
   return delays[Math.floor(delays.length / 2)] ?? delays[0];
@@ -179,7 +179,7 @@ export function slowestLink(servers: LinkedServers): Distribution {
   return delays.at(-1) ?? delays[0];
 }
 
-/** Do all links have the same delay? */
+/** Returns true if all links have the same median delay. */
 export function hasEqualLinks(servers: LinkedServers): boolean {
   return medianOf(linkDelays(servers)[0]) === medianOf(slowestLink(servers));
 }

@@ -12,20 +12,20 @@ import { isSummaryLabel } from './summaryRows';
 import { timeHeaderOf } from './timeColumn';
 
 const EMPTY = /^(?:[-–—x*]?|n\/?a|nan|null)$/i;
-/** `london (ms)` */
+/** Matches a bracketed unit after a site name, as in `london (ms)`. */
 const UNIT_SUFFIX = /[[(][^\])]{0,20}[\])]$/;
 const SHAPE = 'The first row and the first column name the sites, and each other cell is a round trip.';
 
 export interface PlacesFile {
   readonly places: Places;
-  /** How the file was understood, in a sentence. */
+  /** A description of how the file was interpreted, shown to the user. */
   readonly readAs: string;
 }
 
 /**
- * Reads a matrix of round trips. One triangle is enough; an empty cell or 0 gives no value.
+ * Parses a matrix of round-trip times between sites. One triangle is enough; an empty cell or 0 means no value.
  *
- * @param nodeSites the site of each node; by default one node in each site of the matrix
+ * @param nodeSites the site of each node; defaults to one node per site in the matrix
  * @throws LabError `bad-file`
  */
 export function readPlacesMatrix(text: string, nodeSites?: readonly string[]): PlacesFile {
@@ -65,7 +65,7 @@ export function readPlacesMatrix(text: string, nodeSites?: readonly string[]): P
       return ms === 0 ? [] : [[a, b, { kind: 'fixed', ms: Math.min(LONGEST_DELAY_MS, ms) }]];
     }),
   );
-  // The rows of a lower triangle may leave out the first site, and so may the columns of an upper one.
+  // Combine both lists of sites: a triangular matrix may omit the first site from its rows or from its columns.
   const all = [...new Set(to.includes(from[0] ?? '') ? [...to, ...from] : [...from, ...to])];
   const sites = nodeSites?.map((site) => known.get(site.toLowerCase()) ?? unknownSite(site, all)) ?? all;
   const roundTrips = tableOf(given);
@@ -86,10 +86,10 @@ export function readPlacesMatrix(text: string, nodeSites?: readonly string[]): P
 }
 
 interface Matrix {
-  /** Without the corner. */
+  /** The header row, without its corner cell. */
   readonly columns: TableRow;
   readonly rows: readonly TableRow[];
-  /** The title and the corner, which may name the unit. */
+  /** The text of the title rows and the corner cell, which may state the unit. */
   readonly caption: string;
   readonly delimiter: string;
 }
@@ -100,7 +100,7 @@ function matrixIn(text: string): Matrix {
   if (written.length > MAX_MATRIX_ROWS) throw tooMany('The file', MAX_MATRIX_ROWS, 'rows');
   if (written.some(({ cells }) => cells.findLastIndex((cell) => cell !== '') >= MAX_MATRIX_ROWS))
     throw tooMany('The file', MAX_MATRIX_ROWS, 'columns');
-  // The header is the first row with a site that begins a later row.
+  // The header is the first row that contains a name with which a later row begins.
   const firstNames = written.map(({ cells }) => comparable(cells.find((cell) => cell !== '') ?? ''));
   const begins = (name: string, below: number): boolean => firstNames.includes(comparable(name), below + 1);
   const at = Math.max(

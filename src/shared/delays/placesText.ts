@@ -14,18 +14,18 @@ import {
 } from './places';
 import { knownRoundTripMs } from './regions';
 
-/** Places as people write them, in flags and files. */
+/** Parsing and formatting of site assignments (`places`) in flags and files. */
 
 export const PLACES_HELP =
   'the site of each node, such as us-east+us-east+london, plus any round trips that are not built in, in ms: a+a+b@a:b=70, or a+b+c@1 for all';
 
-/** Round trips as they are given: one for all pairs of sites, or those of some pairs. */
+/** Round-trip times supplied by the user: one delay for all pairs of sites, or a table for some pairs. */
 type Given = Distribution | Places['roundTrips'];
 
 /**
- * Reads `us-east+us-east+london`, `a+a+b@a:b=70`, `a+b+c@1`.
- * @returns null for what has no such form. A round trip that is neither given nor known is missing in the result.
- * @throws LabError `bad-argument` for a round trip that is not a delay
+ * Parses a site assignment such as `us-east+us-east+london`, `a+a+b@a:b=70` or `a+b+c@1`.
+ * @returns null if the syntax is wrong. Round trips that are neither given nor built in are left out of the result.
+ * @throws LabError `bad-argument` for a round trip that is not a valid delay
  */
 export function parsePlaces(text: string): Places | null {
   const [names = '', ...pairs] = text.split('@').map((part) => part.trim());
@@ -42,17 +42,17 @@ export function parsePlaces(text: string): Places | null {
   return completedPlaces(sites, tableOf(given));
 }
 
-/** The one way in which results have them; `parsePlaces` reads it. */
+/** Formats places in the canonical form stored in results, which `parsePlaces` accepts. */
 export function formatPlaces(places: Places): string {
   return written(places, everyRoundTrip(places));
 }
 
-/** As a chart's axis has them: known round trips go without saying. */
+/** Formats places for a chart axis, omitting the built-in round-trip times. */
 export function placesInShort(places: Places): string {
   return written(places, unknownRoundTrips(places));
 }
 
-/** "us-east, us-east, london (80 ms apart)". */
+/** Formats places for a sentence: "us-east, us-east, london (80 ms apart)". */
 export function placesInWords(places: Places): string {
   const pairs = everyRoundTrip(places).filter(([a, b]) => a !== b);
   const [first] = pairs;
@@ -65,14 +65,14 @@ export function placesInWords(places: Places): string {
   return `${sites} (${apart})`;
 }
 
-/** The delays of a cluster's links: "15 ms", or its places in words. */
+/** Describes a cluster's link delays: its sites if it has any, otherwise its latency, such as "15 ms". */
 export function linksInWords({ latency, places }: Pick<LinkedServers, 'latency' | 'places'>): string {
   return places ? placesInWords(places) : delayInWords(latency);
 }
 
 /**
- * The fields `sites` and `roundTrips` of a file in the schema's form. Round trips may be one delay for all pairs, or a
- * table. What has no meaning stays, and the schema refuses it.
+ * Normalizes a file's `sites` and `roundTrips` fields for the schema. `roundTrips` may be one delay for all pairs or a
+ * table. Invalid values are passed through, so that the schema reports them.
  */
 export function placesGiven(given: unknown): unknown {
   if (!isRecord(given)) return given;
@@ -83,7 +83,7 @@ export function placesGiven(given: unknown): unknown {
   return { ...completedPlaces(names, table), ...others };
 }
 
-/** Null for what is no table of delays. */
+/** Parses a file's `roundTrips` field as a single delay or a table of delays. Returns null if it is neither. */
 function tableGiven(given: unknown): Given | null {
   const delay = delayGiven(given);
   if (delay !== null) return delay;
@@ -111,13 +111,13 @@ function delayGiven(given: unknown): Distribution | null {
   }
 }
 
-/** Sites with the round trips that they need: those given, one for all or a table, else those that are known. */
+/** Builds places for the given sites, taking each round trip from `given` or else from the built-in regions. */
 export function completedPlaces(sites: readonly string[], given: Given): Places {
   const roundTrips: RoundTrip[] = [];
   const add = (a: string, b: string, delay: Distribution | null): void => {
     if (delay !== null) roundTrips.push([a, b, delay]);
   };
-  // The schema refuses more sites, whose pairs could fill the memory.
+  // Cap the number of sites, because all their pairs could exhaust memory. The schema rejects the excess later.
   for (const [a, b] of pairsOf(sites.slice(0, MAX_NODES + 1))) {
     if (isDelay(given)) {
       if (a !== b) add(a, b, given);

@@ -7,22 +7,22 @@ import { timeHeaderOf } from './timeColumn';
 const SAMPLE =
   /^\s*([a-zA-Z_:][\w:]*)(?:\s*\{(.*)\}\s*|\s+)([+-]?(?:[\d.]+(?:[eE][+-]?\d+)?|Inf)|NaN)(?:\s+([\d.]+))?\s*(?:#.*)?$/s;
 const LABEL = /\b(\w+)\s*=\s*"((?:[^"\\]|\\.)*)"/g;
-/** A longer line is no sample. */
+/** Maximum length of a Prometheus sample line, in characters. Longer lines are skipped. */
 const MAX_SAMPLE_LENGTH = 100_000;
-/** Timestamps below this are in seconds (OpenMetrics), others in ms. */
+/** Timestamps below this value are read as seconds (OpenMetrics), and all others as ms. */
 const FIRST_TIMESTAMP_MS = 1e11;
 
 export interface MetricSample {
   readonly labels: Readonly<Record<string, string>>;
   readonly value: number;
-  /** Unix time of the scrape, if the line has it. */
+  /** Unix time of the scrape, or null if the line has no timestamp. */
   readonly atMs: number | null;
 }
 
 /** Samples by metric name. */
 export type Metrics = ReadonlyMap<string, readonly MetricSample[]>;
 
-/** Does the text have a line such as `# TYPE …` or `name{label="…"} 5`? */
+/** Returns true if the text has a Prometheus line such as `# TYPE …` or `name{label="…"} 5`. */
 export function isMetricsPage(text: string): boolean {
   return /^[^\S\r\n]*(?:# (?:TYPE|HELP) |[a-zA-Z_:][\w:]* ?\{\w+="[^"\r\n]*".*\}\s*[\d.N])/m.test(text);
 }
@@ -48,18 +48,18 @@ export function parseMetrics(text: string): Metrics {
   return metrics;
 }
 
-/** Null unless the metric has exactly one sample, with a finite value. */
+/** Returns a metric's value, or null unless the metric has exactly one sample and that sample is finite. */
 export function metricValue(metrics: Metrics, name: string): number | null {
   const [only, ...others] = metrics.get(name) ?? [];
   return only !== undefined && others.length === 0 && Number.isFinite(only.value) ? only.value : null;
 }
 
-/** The values of a label, in the samples of a metric that are not 0. */
+/** Returns the values of `label` in the metric's non-zero samples. */
 export function labelValues(metrics: Metrics, name: string, label: string): string[] {
   return (metrics.get(name) ?? []).flatMap(({ labels, value }) => (value === 0 ? [] : (labels[label] ?? [])));
 }
 
-/** The pages of several processes as one. */
+/** Merges the metrics of several processes by concatenating their samples. */
 export function mergeMetrics(pages: readonly Metrics[]): Metrics {
   const merged = new Map<string, readonly MetricSample[]>();
   for (const [name, samples] of pages.flatMap((page) => [...page]))
@@ -67,25 +67,25 @@ export function mergeMetrics(pages: readonly Metrics[]): Metrics {
   return merged;
 }
 
-/** Without the `_bucket` suffix. */
+/** Returns the names of all histograms, without the `_bucket` suffix. */
 export function histogramNames(metrics: Metrics): string[] {
   return [...metrics.keys()].flatMap((name) => /^(.+)_bucket$/.exec(name)?.[1] ?? []);
 }
 
 export interface DurationHistogram {
   readonly buckets: Bucket[];
-  /** The values in the +Inf bucket, and the duration that `buckets` gives them. */
+  /** The +Inf bucket's count, the last finite bound, and the duration assumed for its values. Null if it is empty. */
   readonly overflow: { readonly count: number; readonly boundMs: number; readonly assumedMs: number } | null;
 }
 
 /**
- * A histogram of durations, summed over its labels; null if it is absent or empty. Values beyond the last bound count
- * as twice that bound, or longer if `_sum` shows that they were.
+ * Returns a duration histogram summed over its labels, or null if it is missing or empty. Values above the last bound
+ * are assumed to be twice that bound, or longer if `_sum` requires it.
  *
  * @throws LabError `bad-file` if buckets are missing or not cumulative
  */
 export function durationHistogram(metrics: Metrics, name: string): DurationHistogram | null {
-  // Prometheus's base unit is the second.
+  // Default to seconds, the base unit of Prometheus.
   const unitMs = timeHeaderOf(name).unitMs ?? 1000;
   const capped = (ms: number): number => Math.min(LONGEST_DELAY_MS, Number(ms.toPrecision(12)));
   const buckets: Bucket[] = [];
@@ -109,7 +109,7 @@ export function durationHistogram(metrics: Metrics, name: string): DurationHisto
   return buckets.length === 0 ? null : { buckets, overflow };
 }
 
-/** Ascending, and ending with Infinity. */
+/** Returns a histogram's upper bounds with their cumulative counts, in ascending order and ending with Infinity. */
 function cumulativeCounts(metrics: Metrics, name: string): (readonly [bound: number, count: number])[] {
   const byBound = new Map<number, MetricSample[]>();
   for (const sample of metrics.get(`${name}_bucket`) ?? []) {

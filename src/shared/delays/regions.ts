@@ -25,16 +25,16 @@ const ROUND_TRIPS_MS: readonly (readonly [site: string, region: string, toThoseA
   ];
 
 export interface Region {
-  /** As people write it: `us-east`. */
+  /** The site name used in flags and files, such as `us-east`. */
   readonly site: string;
-  /** As its operator calls it. */
+  /** Azure's name for the region, such as "East US". */
   readonly region: string;
 }
 
-/** The sites whose round trips are known. */
+/** The sites that have built-in round-trip times. */
 export const REGIONS: readonly Region[] = ROUND_TRIPS_MS.map(([site, region]) => ({ site, region }));
 
-/** The round trip between two regions, ms, however their names are written: `US East` is `us-east`. Null: not known. */
+/** Returns the built-in round trip between two regions in ms, or null if unknown. `US East` matches `us-east`. */
 export function knownRoundTripMs(a: string, b: string): number | null {
   const [low = -1, high = -1] = [numberOf(a), numberOf(b)].toSorted((x, y) => x - y);
   return low === -1 ? null : (ROUND_TRIPS_MS[high]?.[2][low] ?? null);

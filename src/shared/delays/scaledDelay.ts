@@ -1,7 +1,7 @@
 import { unreachable } from '../basics/errors';
 import { LONGEST_DELAY_MS, type Distribution } from './distribution';
 
-/** The same distribution, `times` as long; nothing takes longer than is allowed. */
+/** Scales a delay distribution by the factor `times`, capping its parameters at `LONGEST_DELAY_MS`. */
 export function scaledDelay(delay: Distribution, times: number): Distribution {
   return delay.kind === 'spikes'
     ? { ...delay, usual: scaledPlain(delay.usual, times), spike: scaledPlain(delay.spike, times) }

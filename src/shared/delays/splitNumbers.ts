@@ -3,22 +3,22 @@ import { isFormattedNumber } from '../basics/numberFormat';
 import type { TableRow } from '../basics/table';
 import { isSummaryRow } from './summaryRows';
 
-/** Numbers such as `0,41` and `2,500` that were cut in two because commas also separate the file's columns. */
+/** Detection of numbers such as `0,41` and `2,500` that were split because commas also separate the columns. */
 
 const filled = ({ cells }: TableRow): readonly string[] =>
   cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1);
 const isDigits = (cell: string): boolean => /^\d+$/.test(cell);
 
-/** Each row as one cell. */
+/** Rejoins each row's cells with commas into a single cell. Summary rows are left unchanged. */
 export function asOneColumn(rows: readonly TableRow[]): TableRow[] {
   return rows.map((row) => (isSummaryRow(row) ? row : { line: row.line, cells: [filled(row).join(',')] }));
 }
 
-/** Whether the commas of a table stand inside the numbers of its only column. */
+/** Returns true if the table really has one column, and its commas are decimal or thousands separators. */
 export function isOneColumn(header: TableRow | null, body: readonly TableRow[]): boolean {
   const rows = body.filter((row) => !isSummaryRow(row));
   const cut = rows.filter((row) => filled(row).length > 1);
-  // One mistyped number must not turn the others into two columns.
+  // Decide by majority, so that one mistyped number does not turn the table into two columns.
   const numbers = cut.filter((row) => isFormattedNumber(filled(row).join(',')));
   if (numbers.length <= cut.length / 2) return false;
   const isNumbered = rows.every(({ cells }, at) => Number(cells[0]) === Number(rows[0]?.cells[0]) + at);
@@ -29,7 +29,7 @@ export function isOneColumn(header: TableRow | null, body: readonly TableRow[]):
   return belowOne.length > rows.length / 2 || cut.some(({ cells }) => /^0\d/.test(cells[1] ?? ''));
 }
 
-/** The first row that is two whole numbers, if all rows are. */
+/** Returns the first row if every row consists of exactly two integers, otherwise undefined. */
 export function wholePairIn(rows: readonly TableRow[]): TableRow | undefined {
   return rows.every(({ cells }) => cells.length === 2 && cells.every(isDigits)) ? rows[0] : undefined;
 }

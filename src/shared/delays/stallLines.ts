@@ -3,21 +3,23 @@ import { plainLine } from '../basics/plainLine';
 import { numberFormatOf, withDecimalPoint } from '../basics/numberFormat';
 import { durationMs, plainNumber } from '../basics/quantity';
 
-/** A log message that reports how long a server stood still. */
+/** A kind of log message that reports how long a server stalled. */
 export interface StallMessage {
-  /** Singular, with a plural in -s. */
+  /** Singular noun for the event, such as "slow sync". Its plural is formed by appending "s". */
   readonly name: string;
   readonly sign: RegExp;
-  /** Each captures a duration with its unit; the stall is their sum. */
+  /** Patterns that each capture a duration with its unit. The stall's length is the sum of the durations. */
   readonly terms: readonly RegExp[];
-  /** One stall can cause several of these, or one of these and another message. */
+  /** Set if one stall can log this message several times, or together with another message. */
   readonly repeats?: true;
   readonly note?: string;
-  /** The program writes the decimal mark of its locale, and never groups digits. */
+  /** Set if the program writes its locale's decimal mark and never groups digits. */
   readonly isLocalized?: true;
 }
 
-/** A field in JSON, also escaped within JSON, in zap's console format, in logfmt or in PD's brackets. */
+/**
+ * Builds a pattern that captures a field's value in JSON, escaped JSON, zap's console format, logfmt or PD's brackets.
+ */
 const field = (name: string): string => String.raw`\b${name}[\\"]*[:=] ?[\\"]*([^\s\\",\]}]+)`;
 const anyOf = (...patterns: string[]): RegExp => new RegExp(patterns.join('|'));
 
@@ -28,7 +30,10 @@ export const SLOW_SYNC: StallMessage = {
   note: 'etcd logs only syncs longer than 1 s',
 };
 
-/** etcd reports the time beyond two intervals since the last heartbeat. One interval would have passed anyway. */
+/**
+ * etcd's late-heartbeat warning. It reports the time beyond two heartbeat intervals, and one interval is normal, so the
+ * stall is the reported time plus one interval.
+ */
 export const LATE_HEARTBEAT: StallMessage = {
   name: 'late heartbeat',
   sign: /failed to send out heartbeat on time/,
@@ -79,23 +84,23 @@ const MESSAGES: readonly StallMessage[] = [
   },
 ];
 
-/** Faster than reading each line of a long table. */
+/** Returns true if the text contains a known stall message. A quick pre-check that avoids parsing every line. */
 export function mayReportStalls(text: string): boolean {
   return MESSAGES.some(({ sign }) => new RegExp(sign, 'm').test(text));
 }
 
 export interface StallLine {
   readonly message: StallMessage;
-  /** Of the line, from 0. */
+  /** 0-based line number in the log. */
   readonly index: number;
   readonly ms: number;
 }
 
-/** @throws LabError `bad-file` for a message whose duration is missing or has no unit */
+/** Finds the stall reports in a log. @throws LabError `bad-file` if a report's duration is missing or has no unit */
 export function stallLinesIn(lines: readonly string[]): StallLine[] {
   const reports = lines.flatMap((line, index) => {
     const message = MESSAGES.find(({ sign }) => sign.test(line));
-    // A pasted command quotes the message that it searches for.
+    // Skip pasted grep or jq commands, which quote the message that they search for.
     if (message === undefined || /\b(?:[ez]?grep|rg|jq) |--grep/.test(line)) return [];
     return [
       { message, index, durations: message.terms.map((term) => term.exec(line)?.slice(1).join('') ?? '') },

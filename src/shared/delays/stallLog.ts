@@ -5,16 +5,19 @@ import { timesOfLines } from './logTime';
 import { listed, spanInWords, type DelayRole, type Measured } from './measured';
 import { LATE_HEARTBEAT, mayReportStalls, SLOW_SYNC, stallLinesIn, type StallLine } from './stallLines';
 
-/** A shorter log is one incident, and says nothing about a day. */
+/** Minimum time span of a log for estimating a daily rate. A shorter log may cover just one incident. */
 export const MIN_SPAN_MS = 600_000;
 /** etcd's threshold for a slow sync. */
 const SLOW_SYNC_MS = 1000;
-/** How many reports before and after one can be of the same stall; without timestamps, how many lines. */
+/** Number of reports before and after a report that are searched for duplicates of the same stall. */
 const NEARBY_REPORTS = 12;
 const NEARBY_LINES = 3;
-/** Reports of one stall differ by this share at most, as they measure it differently. */
+/** Minimum ratio between two reported lengths of the same stall. Different messages measure a stall differently. */
 const SAME_LENGTH = 0.8;
-/** The prefix of `kubectl logs --prefix`, of `docker compose logs`, or the host name in syslog. */
+/**
+ * Captures the server name in a log line: the prefix from `kubectl logs --prefix` or `docker compose logs`, or the
+ * syslog host.
+ */
 const SERVER = /^\[pod\/([^/\]]+)|^([\w.-]+) +\| |\d:\d\d\S{0,30} (\S+) [\w.-]+\[\d+\]: /;
 
 export interface Stall extends StallLine {
@@ -22,7 +25,7 @@ export interface Stall extends StallLine {
   readonly server: string;
 }
 
-/** The stalls that a log reports. Null if it reports none. @throws LabError `bad-file` */
+/** Parses the stall durations in a log. Returns null if the log reports none. @throws LabError `bad-file` */
 export function readStallLog(text: string, role: DelayRole): Measured | null {
   if (!mayReportStalls(text)) return null;
   const lines = text.split(/\r\n|\n|\r/);
@@ -32,7 +35,7 @@ export function readStallLog(text: string, role: DelayRole): Measured | null {
   if (role !== 'stall') throw notAllDelays(first, role);
   const times = timesOfLines(lines, lines[first.index] ?? '');
   const hasSyncs = reports.some(({ message }) => message === SLOW_SYNC);
-  // Beside slow syncs, late heartbeats count from the same threshold.
+  // If the log also has slow syncs, apply their 1 s threshold to late heartbeats too.
   const isMinor = ({ message, ms }: StallLine): boolean =>
     hasSyncs && message === LATE_HEARTBEAT && ms < SLOW_SYNC_MS;
   const stalls = distinctStalls(
@@ -81,7 +84,7 @@ function notAllDelays({ message, index }: StallLine, role: 'latency' | 'write'):
   );
 }
 
-/** One report per stall. */
+/** Removes duplicate reports of the same stall. */
 export function distinctStalls<Report extends Stall>(reports: readonly Report[]): Report[] {
   return reports.filter((report, at) => {
     const nearby = reports.slice(Math.max(0, at - NEARBY_REPORTS), at + NEARBY_REPORTS + 1);
@@ -89,7 +92,7 @@ export function distinctStalls<Report extends Stall>(reports: readonly Report[])
   });
 }
 
-/** Is `other` the better report of the same stall? */
+/** Returns true if `other` describes the same stall as `report` and should be kept instead. */
 function covers(other: Stall, report: Stall): boolean {
   if (other === report || other.server !== report.server) return false;
   const isSimultaneous =
@@ -100,7 +103,9 @@ function covers(other: Stall, report: Stall): boolean {
   return isSimultaneous && (other.ms > report.ms || (other.ms === report.ms && other.index < report.index));
 }
 
-/** The span is summed over the servers, because the rate is that of one. */
+/**
+ * Returns the log's time span and a note on the stall rate. The span is summed over servers to give a per-server rate.
+ */
 function rateOf(
   stalls: readonly Stall[],
   times: readonly (number | null)[],

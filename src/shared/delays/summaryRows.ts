@@ -7,11 +7,11 @@ const STATISTICS = [
   'summe|gesamt(?:ergebnis|summe)?|mittelwert|durchschnitt|somme|moyenne|suma|promedio|totale|totaal|gemiddelde',
   'итого|среднее|合计|总计|合計|平均值?',
 ].join('|');
-/** `Total`, `Average:`, `Mean RTT (ms)`, and a subtotal such as `london Total`. */
+/** Matches labels of summary rows: `Total`, `Average:`, `Mean RTT (ms)`, or a subtotal such as `london Total`. */
 const LABEL = new RegExp(String.raw`^(?:(?:${STATISTICS})(?:[ :(].*|\.)?|.+ (?:total|average))$`, 'i');
-/** After the first cell, only words that are unlikely to be a remark on a measurement. */
+/** Summary labels recognized beyond a row's first cell. Limited to words unlikely to be a remark on a measurement. */
 const LATER_LABEL = /^(?:total|sum|average|avg|mean|median):?$/i;
-/** With fewer values above it, a row equals their sum too easily by chance. */
+/** Minimum number of preceding values for detecting an unlabeled total. With fewer, chance matches are too likely. */
 const MIN_SUMMED = 4;
 const RELATIVE_ROUNDING = 1e-4;
 
@@ -19,9 +19,9 @@ export function isSummaryLabel(cell: string): boolean {
   return LABEL.test(cell);
 }
 
-/** Is it labeled as a total, an average or another statistic of the other rows? */
+/** Returns true if the row is labeled as a total, an average or another statistic of the other rows. */
 export function isSummaryRow({ cells }: TableRow): boolean {
-  // A label alone may have its value in the next row, which must not pass for a delay.
+  // Do not skip a lone label as a summary: its value may be in the next row and would then be read as a delay.
   if (cells.length === 1 && !/\d/.test(cells[0] ?? '')) return false;
   return (
     isSummaryLabel(cells.find((cell) => cell !== '') ?? '') || cells.some((cell) => LATER_LABEL.test(cell))
@@ -29,8 +29,10 @@ export function isSummaryRow({ cells }: TableRow): boolean {
 }
 
 /**
- * @param rows one for each value
- * @param at the column of the values
+ * Rejects a table whose last row is an unlabeled total or average.
+ *
+ * @param rows the row of each value
+ * @param at index of the column that holds the values
  * @throws LabError `bad-file` if the last value is the sum of the others, or is their mean and alone in its row
  */
 export function refuseUnlabeledSummary(

@@ -1,13 +1,13 @@
-/** What a column's header says of its values. */
+/** The properties of a table column that can be inferred from its header. */
 export interface TimeHeader {
-  /** How clearly a header names a duration: 0 is not at all, 3 has a word for it and a unit. */
+  /** How strongly the header indicates a duration, from 0 (not at all) to 3 (a duration word and a unit). */
   readonly rank: number;
-  /** In ms; null where the header names none. */
+  /** The header's time unit in ms, or null if it names no unit. */
   readonly unitMs: number | null;
   readonly isRoundTrip: boolean;
-  /** May it be when something was, not how long it took? */
+  /** Whether the column may hold points in time instead of durations, as with the header "time". */
   readonly mayBeMoment: boolean;
-  /** It names numbers that are never delays, such as ports. */
+  /** Whether the header names numbers that are never delays, such as ports. */
   readonly isOtherNumber: boolean;
 }
 
@@ -33,12 +33,12 @@ const UNITS_MS: Readonly<Record<string, number>> = {
 const DURATIONS =
   /\b(?:rtts?|latency|latencies|delays?|pings?|durations?|elapsed|round ?trips?|one ?way|fsyncs?|took|response ?times?)\b/;
 const ROUND_TRIPS = /\b(?:rtts?|pings?|round ?trips?)\b/;
-/** Moments and limits, which have units too. */
+/** Matches headers of timestamps and limits, which have time units but are not measured durations. */
 const NOT_TAKEN = /\b(?:timestamps?|epoch|dates?|clock|start(?:ed)?|end(?:ed)?|at|timeout|interval|uptime)\b/;
 const OTHER_NUMBERS =
   /\b(?:pid|port|line|lineno|seq|id|index|term|ttl|bytes|size|count|status|code|timestamp|epoch|year)$/;
 
-/** Of a header such as `rtt_us`, `latency (ms)`, `roundTripSeconds`. */
+/** Analyzes a column header such as `rtt_us`, `latency (ms)` or `roundTripSeconds`. */
 export function timeHeaderOf(header: string): TimeHeader {
   const words = header
     .replaceAll(/([a-zµμ])([A-Z])|['’]s\b/g, '$1 $2')
