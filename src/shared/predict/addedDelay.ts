@@ -10,15 +10,17 @@ import type { RunSummary } from '../results/runStatistics';
 import { unpredicted } from './unpredicted';
 import { ASSUMED_WRITE } from '../experiment/chargedWrites';
 
-/** What a machine adds between an election timeout and its vote request acts as latency, and splits more votes. */
+/** A machine's delay between an election timeout and the vote request acts as extra latency and causes split votes. */
 
-/** A delay distorts a rate when it adds at least one point, and at least half of the rate. */
+/** A delay distorts a split-vote rate if it adds at least one percentage point and at least half of the ideal rate. */
 const DISTORTING = { absolute: 0.01, relative: 0.5 };
 
-/** An idle machine with a fast disk adds less, ms. */
+/** Added delay above which a busy machine or slow disk is suspected, ms. An idle machine with a fast disk adds less. */
 const BUSY_FROM_MS = 2;
 
-/** The formula's split-vote rate, 0 to 1, where the machine adds so many ms. It takes all links and nodes for alike. */
+/**
+ * Returns the theoretical split-vote rate (0 to 1) with `addedMs` of extra latency, assuming identical links and nodes.
+ */
 export function rateWithDelay(
   { kind, cluster, conditions, environment }: Experiment,
   addedMs: number,
@@ -35,20 +37,20 @@ export function rateWithDelay(
 
 export interface AddedDelay {
   readonly meanMs: number;
-  /** The part of the split-vote rate that the delay causes, 0 to 1; null where the formula does not hold. */
+  /** The part of the split-vote rate caused by the added delay, 0 to 1. Null if the formula does not apply. */
   readonly splitVoteRate: number | null;
-  /** Whether the result describes the machine more than the range. */
+  /** Whether the timeout range is so narrow that the result reflects the machine's delay more than the range. */
   readonly tooNarrow: boolean;
 }
 
-/** Without `trials`, the delay comes from a probe of the machine. */
+/** A machine's mean added delay, from a run's summary or, if `trials` is undefined, from a probe of the machine. */
 type MeanDelay = Pick<RunSummary, 'addedDelayMs'> &
   Partial<Pick<RunSummary, 'trials' | 'splitVoteRate' | 'machine'>>;
 
-/** In a shorter run, one stall decides the mean, which then says nothing about the range. */
+/** Minimum trials before a range is reported as too narrow. In a shorter run, one stall can dominate the mean delay. */
 const FEWEST_TRIALS = 20;
 
-/** Null where no delay was recorded, or no split-vote rate is measured. */
+/** Estimates the effect of the machine's delay on a run. Null if no delay was recorded or the run has no elections. */
 export function addedDelayOf(
   experiment: Experiment,
   { addedDelayMs: meanMs, trials = Infinity, splitVoteRate: measured }: MeanDelay,
@@ -56,13 +58,13 @@ export function addedDelayOf(
   const { kind, cluster, conditions } = experiment;
   if (meanMs === undefined || !KIND_TRAITS[kind].elects) return null;
   const idealRate = rateWithDelay(experiment, 0);
-  // Sending and waking take time too, which no trial records.
+  // Apply a lower bound: sending and process wake-up also take time, which trials do not record.
   const leastMs = Math.max(meanMs, HARMLESS_LATENESS_MS);
   const distorts =
     rateWithDelay(experiment, leastMs) - idealRate >=
     Math.max(DISTORTING.absolute, DISTORTING.relative * idealRate);
   const addedRate = rateWithDelay(experiment, meanMs) - idealRate;
-  // A few long stalls raise the mean delay more than the rate, and a part cannot exceed the whole.
+  // Discard an estimate above the measured rate: a few long stalls raise the mean delay more than they raise the rate.
   const isCovered = unpredicted(conditions, cluster.nodes).length === 0 && addedRate <= (measured?.high ?? 1);
   return {
     meanMs,
@@ -71,7 +73,7 @@ export function addedDelayOf(
   };
 }
 
-/** "0.42 ms per vote request, about 0.3 points of the rate" */
+/** Formats an added delay: "0.42 ms per vote request, about 0.3 points of the rate". */
 export function addedDelayInWords({ meanMs, splitVoteRate }: AddedDelay): string {
   const delay = `${meanMs.toFixed(2)} ms per vote request`;
   if (splitVoteRate === null) return delay;
@@ -84,14 +86,14 @@ export interface DelayedExperiment {
   readonly summary: MeanDelay;
 }
 
-/** The median write of a run that flushes, if it explains a quarter or more of the added delay; else 0. */
+/** Returns the median write time of a run with fsync if it explains at least a quarter of the added delay, else 0. */
 function flushMsOf({ experiment: { cluster, environment }, summary }: DelayedExperiment): number {
   const writeMs = summary.machine?.persistMs ?? 0;
   const isCause = writeMs - medianOf(environment.persist) >= (summary.addedDelayMs ?? 0) / 4;
   return cluster.durability === 'fsync' && isCause ? writeMs : 0;
 }
 
-/** A warning that names the ranges which the machine's own delay distorts; null when there are none. */
+/** Returns a warning that lists the timeout ranges distorted by the machine's own delay, or null if there are none. */
 export function narrowRangesWarning(all: readonly DelayedExperiment[]): string | null {
   const narrow = all.filter(
     ({ experiment, summary }) => addedDelayOf(experiment, summary)?.tooNarrow === true,

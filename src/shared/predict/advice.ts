@@ -10,20 +10,20 @@ import { DEFAULT_SETTINGS, MAX_TIMEOUT_MS, type Timing } from '../cluster/settin
 import { systemIdSchema } from '../systems';
 import { evidenceSchema } from './evidence';
 
-/** What the timeouts are for. Each limit is the largest value that is still good. */
+/** The goals that recommended timeouts must meet. Each limit is the highest acceptable value. */
 export const adviceGoalSchema = z.strictObject({
-  /** One leader crash in a hundred may leave the cluster without a leader for longer than this. */
+  /** Limit on the 99th percentile of the time without a leader after a leader crash. */
   p99DowntimeMs: z.number().min(5).max(120_000),
-  /** Elections against a leader that is alive and connected. */
+  /** Limit on elections per day against a leader that is alive and connected. */
   spuriousPerDay: z.number().min(1e-9).max(100_000),
-  /** Share of leader crashes after which votes split. */
+  /** Limit on the fraction of leader crashes that lead to a split vote. */
   splitVotes: z.number().min(1e-6).max(1),
-  /** Heartbeats that the leader sends to all followers together; null for no limit. */
+  /** Limit on the leader's heartbeat rate, summed over all followers. Null for no limit. */
   heartbeatsPerSecond: z.number().min(0.1).max(100_000).nullable(),
 });
 export type AdviceGoal = z.infer<typeof adviceGoalSchema>;
 
-/** The values of `FAILOVER_GOALS` here are only where their fields start: see `goalsInForce`. */
+/** The default goals. The downtime and split-vote limits apply only if the user states them; see `goalsInForce`. */
 export const DEFAULT_GOAL = {
   p99DowntimeMs: 500,
   spuriousPerDay: 1,
@@ -39,23 +39,23 @@ export const MAX_WRITES_PER_SECOND = 1_000_000;
 export const MAX_STALLS_PER_DAY = 1_000_000;
 export const MAX_LOSS = 0.5;
 
-/** Where the cluster is to run. */
+/** The network, disk and stall conditions under which the cluster will run. */
 export const adviceEnvironmentSchema = z
   .strictObject({
     nodes: z.int().min(3).max(MAX_NODES),
-    /** One way, of every message, tail and all; with places, of those within a site. */
+    /** One-way message delay, including its tail. If `places` is set, it applies only within a site. */
     latency: distributionSchema,
-    /** In which site each node is; absent or null: all links are alike. */
+    /** The site of each node. If undefined or null, all links have the same latency. */
     places: z.optional(z.nullable(placesSchema)),
-    /** One durable write. */
+    /** Duration of one durable write. */
     persist: distributionSchema,
-    /** Log syncs per second on each server; absent: assumed. */
+    /** Log syncs per second on each server. Defaults to `ASSUMED_WRITES_PER_SECOND`. */
     writesPerSecond: z.number().min(0).max(MAX_WRITES_PER_SECOND).optional(),
-    /** Independent probability that a message vanishes. */
+    /** Probability that a message is lost, independently for each message. */
     loss: z.number().min(0).max(MAX_LOSS),
-    /** What stops a whole node for a while: garbage collection, a full disk queue, a stolen processor. */
+    /** Pauses of a whole node, such as garbage collection, a full disk queue or CPU steal. */
     stalls: z.strictObject({
-      /** Of each node. */
+      /** Stalls per node per day. */
       perDay: z.number().min(0).max(MAX_STALLS_PER_DAY),
       duration: distributionSchema,
     }),
@@ -65,7 +65,7 @@ export const adviceEnvironmentSchema = z
   .refine(hasNodeForEachSite, MORE_SITES_THAN_NODES);
 export type AdviceEnvironment = z.infer<typeof adviceEnvironmentSchema>;
 
-/** The stalls that each node is assumed to have where none are given. */
+/** The stalls assumed for each node if the user supplies none. */
 export const ASSUMED_STALLS = {
   perDay: 24,
   duration: { kind: 'exponential', meanMs: 20 },
@@ -95,23 +95,23 @@ export const DEFAULT_TIMEOUTS = timeoutsOf(DEFAULT_SETTINGS);
 export const adviceRequestSchema = z.strictObject({
   goal: adviceGoalSchema,
   environment: adviceEnvironmentSchema,
-  /** Those that the user stated; the others are defaults. */
+  /** The failover goals that the user stated explicitly. The others are not enforced. */
   statedGoals: z.array(z.enum(FAILOVER_GOALS)).optional(),
-  /** Absent: every input is assumed. */
+  /** The source of each input. If undefined, every input counts as assumed. */
   evidence: evidenceSchema.optional(),
-  /** Absent: an implementation that takes any range. */
+  /** The Raft system to advise on. Undefined for a generic implementation that accepts any timeout range. */
   system: systemIdSchema.optional(),
-  /** The timeouts in use, for a request without a system; absent: `DEFAULT_TIMEOUTS`. */
+  /** The timeouts currently in use, for a request without a system. Defaults to `DEFAULT_TIMEOUTS`. */
   current: timeoutsSchema.optional(),
-  /** The system's configuration, as text; absent: its defaults. */
+  /** The text of the system's current configuration. If undefined, the system's defaults are assumed. */
   present: z.string().max(FILE_LIMITS.configuration.bytes).optional(),
-  /** With a system: a pause of the leader that the setting must survive, however rare it is, ms. */
+  /** A leader pause that the setting must survive, however rare it is, ms. Used only with `system`. */
   pauseMs: z.number().min(0).optional(),
   seed: seedSchema,
 });
 export type AdviceRequest = z.infer<typeof adviceRequestSchema>;
 
-/** A failover goal that the user did not state is no limit: Infinity. */
+/** Returns the effective goals: a failover goal that the user did not state becomes Infinity (no limit). */
 export function goalsInForce({
   goal,
   statedGoals = [],
@@ -123,24 +123,24 @@ export function goalsInForce({
   };
 }
 
-/** Elections against a healthy leader, expected a day, by cause. */
+/** Expected elections per day against a healthy leader, in total and by cause. */
 export interface SpuriousRate {
   readonly perDay: number;
-  /** Heartbeats that were lost or late. */
+  /** Spurious elections per day caused by lost or late heartbeats. */
   readonly network: number;
-  /** Nodes that stood still. */
+  /** Spurious elections per day caused by node stalls. */
   readonly stalls: number;
-  /** Slow log syncs, in systems where they stall the leader. */
+  /** Spurious elections per day caused by slow log syncs, in systems where a sync stalls the leader. */
   readonly disk: number;
-  /** Observed elections beyond these causes. */
+  /** Observed elections per day that the modelled causes do not explain. */
   readonly unexplained?: number;
 }
 
-/** What to expect of one setting. */
+/** The predicted behaviour of one timeout setting. */
 export interface Outlook {
   readonly p50DowntimeMs: number | null;
   readonly p99DowntimeMs: number | null;
-  /** Share of crashes. */
+  /** Fraction of leader crashes that lead to a split vote. */
   readonly splitVotes: number;
   readonly spurious: SpuriousRate;
   /** The longest pause of the leader that never causes an election. */
@@ -148,14 +148,14 @@ export interface Outlook {
   readonly heartbeatsPerSecond: number;
 }
 
-/** A setting, and what to expect of it. */
+/** A timeout setting with its predicted behaviour. */
 export interface AdvicePoint extends Timeouts {
   readonly outlook: Outlook;
-  /** Are all goals met? */
+  /** Whether the setting meets all goals. */
   readonly feasible: boolean;
 }
 
-/** The point's setting, as the nodes of such an environment take it. */
+/** Converts timeouts to a node `Timing`, taking PreVote and CheckQuorum from the environment. */
 export function timingAt(
   { minMs, maxMs, heartbeatMs }: Timeouts,
   { preVote, checkQuorum }: Pick<AdviceEnvironment, 'preVote' | 'checkQuorum'>,
@@ -166,18 +166,18 @@ export function timingAt(
 export const GOAL_NAMES = ['p99DowntimeMs', 'spuriousPerDay', 'splitVotes', 'heartbeatsPerSecond'] as const;
 export type GoalName = (typeof GOAL_NAMES)[number];
 
-/** The settings around a recommendation: minimum timeouts across, widths of the range up. */
+/** A grid of settings around a recommendation, by minimum timeout (columns) and range width (rows). */
 export interface AdviceMap {
   readonly minsMs: readonly number[];
   readonly widthsMs: readonly number[];
-  /** One row for each width, one cell for each minimum in it; each with its best heartbeat. */
+  /** The settings as `cells[width][minimum]`, each with its best heartbeat interval. */
   readonly cells: readonly (readonly AdvicePoint[])[];
 }
 
-/** Whether the counted result meets a goal; `unclear`: the limit lies within the interval. */
+/** Whether a simulated result meets a goal. `unclear` means that the limit lies within the confidence interval. */
 export type GoalVerdict = 'holds' | 'fails' | 'unclear';
 
-/** The recommended setting crashed many times in virtual time. */
+/** The results of checking a setting by simulating many leader crashes. */
 export interface Verification {
   readonly elections: number;
   readonly p50DowntimeMs: number | null;
@@ -190,55 +190,57 @@ export interface Verification {
   readonly verdicts: Readonly<Record<'p99DowntimeMs' | 'splitVotes', GoalVerdict>>;
 }
 
-/** What another goal would lead to. */
+/** The recommendation that would result from a different goal. */
 export interface Alternative {
-  /** "p99 downtime up to 1000 ms". */
+  /** A description of the alternative goal, such as "p99 downtime up to 1000 ms". */
   readonly instead: string;
-  /** Null where even that cannot be met. */
+  /** The best setting for the alternative goal, or null if that goal cannot be met either. */
   readonly point: AdvicePoint | null;
 }
 
-/** What to expect while a node of this site leads, with the recommended timing. */
+/** The predicted performance with the recommended timing while the leader is in a given site. */
 export interface LeaderOutlook {
   readonly site: string;
   readonly nodes: readonly NodeId[];
-  /** Median, from a command's arrival at the leader until it is committed. */
+  /** Median time from a command's arrival at the leader until it is committed. */
   readonly commitMs: number | null;
-  /** After a crash of this leader. */
+  /** Median downtime after a leader in this site crashes. */
   readonly p50DowntimeMs: number | null;
   readonly p99DowntimeMs: number | null;
-  /** Share of its crashes. */
+  /** Fraction of leader crashes in this site that lead to a split vote. */
   readonly splitVotes: number;
 }
 
-/** What advice has with and without a system. */
+/** The fields shared by advice for generic Raft and advice for a specific system. */
 export interface AdviceBase {
   readonly request: AdviceRequest;
-  /** The goal that holds it back. */
+  /** The binding goal: the one that constrains the recommendation most. */
   readonly binds: GoalName;
-  /** The reasons, in sentences. */
+  /** Sentences that explain the recommendation. */
   readonly why: readonly string[];
-  /** Who should lead: the best site first. Empty where all links are alike. */
+  /** The predicted performance for each site as leader, best first. Empty if all links have the same delay. */
   readonly leaders: readonly LeaderOutlook[];
   readonly assumptions: readonly string[];
 }
 
-/** The answer to "which range should I use?" for plain Raft. */
+/** The recommended election timeout range for generic Raft, compared with the current one. */
 export interface Recommendation {
   readonly current: AdvicePoint;
-  /** Equal to `current` if that is as good. Where it is not feasible, the nearest trade-off. */
+  /** The recommended setting. Equals `current` if that is as good; the closest trade-off if the goals cannot be met. */
   readonly recommended: AdvicePoint;
-  /** The range that the limit on split votes needs, where it costs too much downtime to be recommended. */
+  /**
+   * The setting needed to meet the split-vote limit, if it costs too much downtime to be recommended. Otherwise null.
+   */
   readonly forSplitLimit: AdvicePoint | null;
-  /** The recommended range with what it gains and costs, in a sentence. */
+  /** A sentence stating the recommended range with its benefits and costs. */
   readonly trade: string;
-  /** Sentences on the goals that are missed or costly, to be read before the trade. */
+  /** Warnings about goals that are missed or costly to meet, shown before `trade`. */
   readonly warnings: readonly string[];
-  /** Sentences on why the minimum, the heartbeat and the width are what they are. */
+  /** Sentences that explain the choice of minimum timeout, heartbeat interval and range width. */
   readonly why: readonly string[];
 }
 
-/** A recommendation with its evidence. `recommended.feasible` is false also if the check contradicts it. */
+/** A recommendation with its simulation check. `recommended.feasible` is also false if that check misses a goal. */
 export interface Advice extends AdviceBase, Recommendation {
   readonly timing: Timing;
   readonly alternatives: readonly Alternative[];
@@ -249,7 +251,7 @@ export interface MappedAdvice extends Advice {
   readonly map: AdviceMap;
 }
 
-/** @param interval an end is null if it is beyond all that was counted */
+/** Compares a confidence interval with a goal's limit. A null bound lies above all simulated values. */
 export function goalVerdict(
   { low, high }: { readonly low: number | null; readonly high: number | null },
   limit: number,
@@ -258,19 +260,19 @@ export function goalVerdict(
   return low === null || low > limit ? 'fails' : 'unclear';
 }
 
-/** Does the outlook meet this goal? A goal without a limit is met; a value that is not known is not. */
+/** Returns true if the outlook meets the named goal or the goal's limit is null. An unknown value misses the goal. */
 export function meets(goal: AdviceGoal, name: GoalName, outlook: Outlook): boolean {
   const limit = goal[name];
   const value = valueOf(outlook, name);
   return limit === null || (value !== null && value <= limit);
 }
 
-/** What the outlook says about this goal, in the goal's unit. */
+/** Returns the outlook's predicted value for the named goal, in the goal's unit. */
 export function valueOf(outlook: Outlook, name: GoalName): number | null {
   return name === 'spuriousPerDay' ? outlook.spurious.perDay : outlook[name];
 }
 
-/** The logarithm of limit ÷ value: above 0 the goal is met with room, below it is missed. */
+/** Returns the margin to a goal as ln(limit ÷ value): positive if the goal is met, negative if it is missed. */
 export function room(goal: AdviceGoal, name: GoalName, outlook: Outlook): number {
   const limit = goal[name];
   if (limit === null) return Infinity;

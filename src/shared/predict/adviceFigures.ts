@@ -13,14 +13,14 @@ import {
 import { basisOf, FAILOVER_INPUTS, INPUT_NAMES, STABILITY_INPUTS, type Observation } from './evidence';
 import type { JudgedSetting, SystemAdvice } from './systemAdvice';
 
-/** One figure of a setting, as the terminal and the window show it. */
+/** One predicted metric of a setting, formatted for the terminal and the UI. */
 export interface AdviceFigure {
   readonly name: GoalName | 'pause';
   readonly label: string;
   readonly value: string;
-  /** Null where no goal limits it. */
+  /** The formatted limit and whether it is met. Null if no goal applies to this metric. */
   readonly goal: { readonly limit: string; readonly met: boolean } | null;
-  /** Which of its inputs were measured, entered or assumed. */
+  /** Text stating which of the metric's inputs were measured, entered or assumed. */
   readonly basis: string;
 }
 
@@ -32,7 +32,7 @@ const LABELS: Readonly<Record<GoalName, string>> = {
 };
 const FROM_SETTINGS = 'from the settings';
 
-/** "250–450 ms". */
+/** Formats a timeout range, such as "250–450 ms". */
 export function rangeInWords({ minMs, maxMs }: Pick<Timeouts, 'minMs' | 'maxMs'>): string {
   return `${minMs}–${maxMs} ms`;
 }
@@ -41,7 +41,7 @@ export function settingInWords(point: Timeouts): string {
   return `${rangeInWords(point)}, heartbeat ${point.heartbeatMs} ms`;
 }
 
-/** A goal as people say it: "p99 downtime up to 500 ms". */
+/** Formats a goal, such as "p99 downtime up to 500 ms". */
 export function goalInWords(name: GoalName, goal: AdviceGoal): string {
   switch (name) {
     case 'p99DowntimeMs':
@@ -55,7 +55,7 @@ export function goalInWords(name: GoalName, goal: AdviceGoal): string {
   }
 }
 
-/** A predicted value in the unit of its goal. */
+/** Formats a predicted value in the unit of the named goal. */
 export function inUnit(name: GoalName, value: number | null): string {
   if (value === null) return UNKNOWN;
   switch (name) {
@@ -100,7 +100,7 @@ export function adviceFigures(request: AdviceRequest, outlook: Outlook): readonl
   ];
 }
 
-/** The same for a system, whose stability also depends on the disk and on the elections observed. */
+/** Like `adviceFigures`, for a specific system, whose stability also depends on the disk and on observed elections. */
 export function systemFigures(
   { request, present }: Pick<SystemAdvice, 'request' | 'present'>,
   { setting, point: { outlook }, verified }: JudgedSetting,
@@ -121,7 +121,7 @@ export function systemFigures(
   });
 }
 
-/** " over 10 min"; empty where the period is not known. */
+/** Formats an observation's period as " over 10 min", or returns '' if the period is unknown. */
 export function periodOf({ forMs }: Observation): string {
   return forMs === undefined ? '' : ` over ${timeLeft(forMs)}`;
 }

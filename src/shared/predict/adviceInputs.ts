@@ -20,11 +20,11 @@ import { ASSUMED_WRITE } from '../experiment/chargedWrites';
 
 export interface DelayInput {
   readonly delay: Distribution;
-  /** Of the file that it was read from. */
+  /** Statistics of the file that the delay was read from, if any. */
   readonly facts?: DelayFacts | null | undefined;
 }
 
-/** What the user gave. */
+/** The advisor inputs that the user supplied. Missing inputs are assumed. */
 export interface AdviceInputs {
   readonly latency?: DelayInput | undefined;
   readonly persist?: DelayInput | undefined;
@@ -38,7 +38,7 @@ export interface AdviceInputs {
 type Assumed = Pick<AdviceEnvironment, 'latency' | 'persist' | 'loss' | 'stalls'>;
 
 export const ASSUMED_ROUND_TRIP_MS = 1;
-/** Where only the median round trip is given: slow ones take twice as long. */
+/** Assumed ratio of the p99 round trip to the median, used if only the median is given. */
 const TAIL_IN_MEDIANS = 2;
 
 export function oneWay(
@@ -48,7 +48,7 @@ export function oneWay(
   return delayWithTail(roundTripMs / 2, p99Ms / 2);
 }
 
-/** One data center with fast disks. */
+/** The default conditions for advice: one data center with fast disks. */
 export const ASSUMED_CONDITIONS: Assumed = {
   latency: oneWay(),
   persist: { kind: 'lognormal', medianMs: 1, sigma: 0.7 },
@@ -57,9 +57,9 @@ export const ASSUMED_CONDITIONS: Assumed = {
 };
 
 /**
- * A cluster's settings as a question about its range. The client load is left out: it delays every range alike.
+ * Builds an advice request from a cluster's settings. Client load is ignored, because it affects all ranges equally.
  *
- * @param target the highest acceptable split-vote rate; null for none
+ * @param target the highest acceptable split-vote rate; null for no limit
  */
 export function clusterQuestion(
   settings: ClusterSettings,
@@ -84,7 +84,10 @@ export function clusterQuestion(
   };
 }
 
-/** Each value is the one entered, else what a file implies, else the assumed one. The evidence records which. */
+/**
+ * Resolves each advisor input: the entered value, else the value implied by a file, else the assumed one. The returned
+ * evidence records each input's source.
+ */
 export function resolveInputs(
   given: AdviceInputs,
   assumed: Assumed,
@@ -145,7 +148,7 @@ function delaySource(input: DelayInput | undefined): Source {
   return input.facts || sampleCount(input.delay) !== null ? 'measured' : 'entered';
 }
 
-/** Undefined where the file does not tell, or where its time span is too short for a plausible rate. */
+/** Returns a file's event rate per `perMs` ms. Undefined if the file lacks the data or the rate exceeds `most`. */
 function rateIn(
   input: DelayInput | undefined,
   of: 'count' | 'leaderChanges',

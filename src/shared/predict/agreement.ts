@@ -3,11 +3,11 @@ import type { Prediction } from './prediction';
 import type { DowntimeQuantiles } from '../results/runStatistics';
 import type { Proportion } from '../basics/estimates';
 
-/** How a measured run compares with what is predicted for its settings on its machine. */
+/** Comparison of a measured run with the prediction for its settings and machine. */
 
 /**
- * The share of split votes that is predicted, 0 to 1: simulated where the simulation saw any (of one in a million, a
- * few thousand elections see none), else the formula's; null when neither is known.
+ * Returns the predicted split-vote rate, 0 to 1, or null if unknown. Uses the simulated rate if the simulation saw a
+ * split vote, and otherwise the formula, because a few thousand elections cannot resolve very low rates.
  */
 export function predictedSplitShare(prediction: Prediction | null): number | null {
   return likelySplitShare(
@@ -16,7 +16,7 @@ export function predictedSplitShare(prediction: Prediction | null): number | nul
   );
 }
 
-/** The same from a simulated rate and the formula's. */
+/** Returns the simulated split-vote rate if the simulation saw a split vote, otherwise the theoretical rate. */
 export function likelySplitShare(simulated: Proportion | undefined, theory: number | null): number | null {
   return simulated !== undefined && simulated.successes > 0 ? simulated.value : theory;
 }
@@ -26,45 +26,47 @@ export function likelySplitShare(simulated: Proportion | undefined, theory: numb
  * tenths of a point of split votes, which any run of some thousand trials would otherwise report.
  */
 export const TOLERANCE = {
-  /** A share of the predicted downtime, and the least tolerance in ms. */
+  /** Downtime tolerance: a fraction of the predicted downtime, but at least `leastMs`. */
   downtime: { share: 0.05, leastMs: 2 },
-  /** A share of the predicted rate or of its complement, whichever is smaller, and the least tolerance. */
+  /** Split-vote tolerance: a fraction of min(p, 1 − p) for the predicted rate p, but at least `least`. */
   splitVotes: { share: 0.1, least: 0.01 },
 } as const;
 
-/** One quantile of downtime, measured and predicted. Null where it is not known, as in a censored tail. */
+/** One downtime quantile, measured and predicted. A value is null if unknown, such as among capped trials. */
 export interface QuantileComparison {
   readonly measuredMs: number | null;
   readonly predictedMs: number | null;
-  /** Measured − predicted: above 0 the cluster is slower than the model. */
+  /** Measured − predicted downtime. Positive if the cluster is slower than the model. */
   readonly differenceMs: number | null;
-  /** The difference's 95% interval; a bound is null where too few trials lie beyond the quantile to know it. */
+  /** Lower bound of the difference's 95% confidence interval. Null if too few trials lie beyond the quantile. */
   readonly lowMs: number | null;
   readonly highMs: number | null;
 }
 
 /**
- * `differs`: a difference exceeds the tolerance by more than the sampling error of measurement and prediction.
- * `agrees`: none does. `too-few`: none does, but so few trials would show only a huge one.
+ * The result of comparing a measurement with a prediction.
+ * - `differs`: a difference exceeds the tolerance by more than the combined sampling error.
+ * - `agrees`: no difference does.
+ * - `too-few`: no difference does, but there are too few trials to detect any but a very large one.
  */
 export type Verdict = 'agrees' | 'differs' | 'too-few';
 
-/** Downtimes and split votes of one set of trials against a prediction. */
+/** A comparison of the downtimes and split votes of a set of trials with a prediction. */
 export interface Agreement {
-  /** The verdict on downtimes. */
+  /** Whether the measured downtimes agree with the prediction. */
   readonly verdict: Verdict;
   /** Whether the cluster is slower or faster than the model; null unless downtimes differ. */
   readonly direction: 'slower' | 'faster' | null;
-  /** The tolerance at the predicted median, ms; null where that median is unknown. */
+  /** The downtime tolerance at the predicted median. Null if that median is unknown. */
   readonly toleranceMs: number | null;
-  /** Capped ones included: they count as longer than everything. */
+  /** Number of trials, including capped trials, which rank as longer than all others. */
   readonly trials: number;
-  /** Two-sample Kolmogorov–Smirnov, which has no tolerance and does not decide the verdict; null without trials. */
+  /** Two-sample Kolmogorov–Smirnov test of the downtimes. It does not affect the verdict. Null without trials. */
   readonly ks: {
     readonly distance: number;
-    /** Exceeded by chance one time in twenty. */
+    /** Critical value of the Kolmogorov–Smirnov distance at the 5% significance level. */
     readonly limit: number;
-    /** The downtime at which the distance is greatest, and the shares at or below it. */
+    /** The downtime at which the measured and predicted CDFs differ most. */
     readonly atMs: number;
     readonly measuredShare: number;
     readonly predictedShare: number;
@@ -72,18 +74,18 @@ export interface Agreement {
   readonly p50: QuantileComparison;
   readonly p99: QuantileComparison;
   readonly splitVoteRate: RateComparison;
-  /** The verdict on downtimes in words: "agrees: p50 −2.1 ms (95% CI −4.6 to +0.4, tolerance ±11 ms)". */
+  /** The downtime verdict as text: "agrees: p50 −2.1 ms (95% CI −4.6 to +0.4, tolerance ±11 ms)". */
   readonly downtimeInWords: string;
-  /** The verdict on split votes in words. */
+  /** The split-vote verdict, formatted for display. */
   readonly splitVotesInWords: string;
 }
 
-/** The split-vote rate, measured and predicted. All numbers are shares, not percentage points. */
+/** The split-vote rate, measured and predicted. All rates are fractions from 0 to 1, not percentages. */
 export interface RateComparison {
   readonly verdict: Verdict;
   readonly measured: Proportion;
   readonly predicted: number | null;
-  /** Measured − predicted, with its 95% interval; null without trials or without a prediction. */
+  /** Measured − predicted rate, with its 95% confidence interval. Null without trials or without a prediction. */
   readonly difference: {
     readonly value: number;
     readonly low: number;
@@ -92,24 +94,27 @@ export interface RateComparison {
   } | null;
 }
 
-/** A run beside what is predicted for it. */
+/** A run compared with its prediction, both for all trials and for clean trials only. */
 export interface RunAgreement {
   readonly all: Agreement;
   readonly clean: Agreement;
-  /** What the machine was taken to add. */
+  /** The machine's own delays, as included in the prediction. */
   readonly machine: MachineDelays;
   readonly predicted: {
     readonly elections: number;
-    /** Share of elections with a split term, 0 to 1: simulated where the simulation saw any, else the formula's. */
+    /**
+     * Predicted fraction of elections with a split vote: simulated if the simulation saw any, otherwise from the
+     * formula.
+     */
     readonly splitVoteRate: number | null;
     readonly downtimeMs: DowntimeQuantiles;
-    /** Ascending; at most a thousand evenly spaced ranks of the simulated ones, ms. */
+    /** Up to 1000 evenly spaced quantiles of the simulated downtimes, in ascending order. */
     readonly downtimesMs: readonly number[];
     readonly assumptions: readonly string[];
   };
 }
 
-/** What to do about a difference, in sentences; null where nothing differs. */
+/** Returns advice for a run that differs from its prediction, or null if nothing differs. */
 export function adviceOnDifference({ all, clean }: Pick<RunAgreement, 'all' | 'clean'>): string | null {
   if (!differs(all) && !differs(clean)) return null;
   if (clean.verdict === 'agrees' && !differs(clean))

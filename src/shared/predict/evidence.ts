@@ -4,7 +4,7 @@ import { inSeries } from '../basics/format';
 export const INPUT_NAMES = ['latency', 'loss', 'persist', 'writeRate', 'stalls', 'stallRate'] as const;
 export type InputName = (typeof INPUT_NAMES)[number];
 
-/** `measured`: read from samples or a histogram. `entered`: a number or formula from the user. */
+/** Sources of an advisor input: `measured` from samples or a histogram, `entered` by the user, or `assumed`. */
 export const SOURCES = ['measured', 'entered', 'assumed'] as const;
 export type Source = (typeof SOURCES)[number];
 
@@ -13,18 +13,18 @@ export const MAX_ELECTIONS_PER_DAY = 1_000_000;
 /** Unplanned elections that the user counted with the current settings. */
 const observationSchema = z.strictObject({
   perDay: z.number().min(0).max(MAX_ELECTIONS_PER_DAY),
-  /** Absent: long enough for the rate to be taken as it is. */
+  /** Length of the observation period. If undefined, the rate is treated as exact. */
   forMs: z.number().positive().optional(),
 });
 export type Observation = z.infer<typeof observationSchema>;
 
-/** Where the advisor's inputs come from. */
+/** The provenance of the advisor's inputs. */
 export const evidenceSchema = z.strictObject({
-  /** An input that is not listed is assumed. */
+  /** The source of each input. An input that is not listed counts as assumed. */
   sources: z.partialRecord(z.enum(INPUT_NAMES), z.enum(SOURCES)),
-  /** How many log syncs were measured. */
+  /** Number of log syncs that were measured. */
   syncs: z.number().positive().optional(),
-  /** Most of the measured stalls were slow disk syncs. */
+  /** Set if most of the measured stalls were slow disk syncs. */
   stallsAreSyncs: z.literal(true).optional(),
   observed: observationSchema.optional(),
 });
@@ -34,9 +34,9 @@ export function sourceOf(evidence: Evidence | undefined, input: InputName): Sour
   return evidence?.sources[input] ?? 'assumed';
 }
 
-/** The inputs of downtime and split votes. */
+/** The advisor inputs on which downtime and split votes depend. */
 export const FAILOVER_INPUTS: readonly InputName[] = ['latency', 'loss', 'persist'];
-/** The inputs of spurious elections where a slow disk does not stall the leader. */
+/** The advisor inputs on which spurious elections depend, in systems where a slow disk does not stall the leader. */
 export const STABILITY_INPUTS: readonly InputName[] = ['latency', 'loss', 'stalls', 'stallRate'];
 
 const LABELS: Readonly<Record<InputName, string>> = {
@@ -48,7 +48,7 @@ const LABELS: Readonly<Record<InputName, string>> = {
   stallRate: 'stall rate',
 };
 
-/** "measured disk; assumed latency and loss" */
+/** Summarizes the sources of the given inputs, such as "measured disk; assumed latency and loss". */
 export function basisOf(evidence: Evidence | undefined, inputs: readonly InputName[]): string {
   return SOURCES.flatMap((source) => {
     const labels = inputs

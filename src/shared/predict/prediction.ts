@@ -9,20 +9,20 @@ import type { Distribution } from '../delays/distribution';
 import { clusterSettingsSchema, type TimeoutRange } from '../cluster/settings';
 import { measuredSystemSchema } from '../cluster/wantedCluster';
 
-/** What to predict for: settings in a form, applied or not. */
+/** A request to predict failover for cluster settings, which need not be applied to the live cluster. */
 export const predictRequestSchema = z.strictObject({
   settings: clusterSettingsSchema,
-  /** By whose rules members elect; absent: the lab's own nodes'. */
+  /** The system whose election rules apply. Defaults to the built-in nodes. */
   system: z.optional(measuredSystemSchema),
-  /** Conditions of single nodes and links of the live cluster; absent: none. */
+  /** Per-node and per-link conditions of the live cluster. Defaults to none. */
   faults: z.optional(conditionsSchema.pick({ nodeTimeouts: true, slowDisks: true, links: true, down: true })),
-  /** Simulated elections; 0 asks for theory alone. */
+  /** Number of elections to simulate. With 0, only the formulas are evaluated. */
   elections: z.int().min(0).max(100_000),
   seed: seedSchema,
 });
 export type PredictRequest = z.infer<typeof predictRequestSchema>;
 
-/** The settings of a simulated experiment that a cluster's settings lack. Absent: the experiment's default. */
+/** Simulation settings that are not part of `ClusterSettings`. Each defaults to the experiment's default. */
 export interface SimulatedSettings {
   readonly persist?: Distribution | undefined;
   readonly timerNoise?: Distribution | undefined;
@@ -36,32 +36,34 @@ export const recommendRequestSchema = z.strictObject({
   target: targetSchema.nullable(),
 });
 
-/** Elections against a healthy leader, calculated: most settings have too few to be counted. */
+/** The rate of elections against a healthy leader. It is calculated, because most settings cause too few to count. */
 export interface ExpectedSpurious {
-  /** Null where too little is known. */
+  /** The spurious election rate, or null if there is too little information to calculate it. */
   readonly rate: SpuriousRate | null;
-  /** What the rate rests on, part by part; where there is none, why. Sentences. */
+  /** Sentences that explain each component of the rate, or why there is no rate. */
   readonly basis: readonly string[];
-  /** How long the stalls that the rate includes were measured, ms; absent where stalls are only assumed. */
+  /** Length of the period over which stalls were measured. Undefined if the stalls are only assumed. */
   readonly stallsObservedMs?: number;
 }
 
 export interface Prediction {
-  /** Formulas of docs/prediction.md. Null where they do not hold (see `assumptions`). */
+  /**
+   * Results of the formulas in docs/prediction.md. A value is null if its formula does not apply; see `assumptions`.
+   */
   readonly theory: {
     readonly splitProbability: number | null;
     readonly meanDowntimeMs: number | null;
     readonly floorMs: number | null;
   };
   readonly assumptions: readonly string[];
-  /** The price of short timeouts. */
+  /** The expected rate of elections against a healthy leader, which rises as timeouts get shorter. */
   readonly spurious: ExpectedSpurious;
-  /** What this machine adds to a vote request, ms. Present only where the other figures leave it out. */
+  /** The delay that this machine adds to a vote request. Present only if the other predicted values exclude it. */
   readonly addedDelayMs?: number;
-  /** The same core in virtual time; null when it was not requested or is not available. */
+  /** Results of running the Raft core in virtual time. Null if no simulation was requested or available. */
   readonly simulated: {
     readonly summary: RunSummary;
-    /** Sorted downtimes, ms (capped trials left out; see summary.capped). */
+    /** Sorted downtimes, excluding capped trials, which `summary.capped` counts. */
     readonly downtimesMs: readonly number[];
     /** How long the simulation took, ms. */
     readonly tookMs: number;

@@ -3,7 +3,10 @@ import type { SystemId } from '../systems';
 import type { RaftSystem, SystemSetting } from '../systems/system';
 import type { AdviceBase, AdvicePoint, Verification } from './advice';
 
-/** `adjust`: another option changes, such as PreVote, and the election timeout stays. */
+/**
+ * The action advised for a system. `adjust` means keeping the election timeout and changing another option, such as
+ * PreVote.
+ */
 export type Verdict =
   | 'keep'
   | 'raise'
@@ -15,14 +18,14 @@ export type Verdict =
   | 'find-cause'
   | 'relax-goals';
 
-/** A setting, and what to expect of it under the system's own election rules. */
+/** A system's setting with its predicted behaviour under that system's election rules. */
 export interface JudgedSetting {
   readonly setting: SystemSetting;
   readonly point: AdvicePoint;
   readonly verified: Verification;
 }
 
-/** A setting that all servers get, one after the other. */
+/** One step of a rollout: a setting that is applied to all servers, one server at a time. */
 export interface ChangeStep {
   readonly setting: SystemSetting;
   /** Spurious elections per hour while some servers have this setting and others the previous one. */
@@ -31,23 +34,23 @@ export interface ChangeStep {
 
 export interface SystemAdvice extends AdviceBase {
   readonly system: SystemId;
-  /** Of the distribution that the configuration belongs to, such as k3s for etcd. */
+  /** The name and documentation of the system, or of the distribution that embeds it, such as k3s for etcd. */
   readonly description: Pick<RaftSystem, 'name' | 'place' | 'rollout' | 'notes' | 'validation'>;
   readonly verdict: Verdict;
-  /** The verdict as a sentence. */
+  /** The verdict as a one-sentence summary for the user. */
   readonly headline: string;
-  /** What the evidence does not show, and risks that no goal covers. */
+  /** Warnings about gaps in the evidence, and about risks that no goal covers. */
   readonly warnings: readonly string[];
   readonly present: JudgedSetting;
-  /** Which of the present values were read, and which are defaults. */
+  /** Text stating which current values were read from the configuration and which are defaults. */
   readonly origin: readonly string[];
-  /** If it is not feasible, it is only the nearest setting, and never shorter than the present one. */
+  /** The recommended setting. If none meets the goals, the closest one whose timeout is not below the current one. */
   readonly advised: JudgedSetting;
-  /** Empty if the present setting is kept, or if no setting meets the goals. */
+  /** The rollout steps to the advised setting. Empty if the current setting is kept or no setting meets the goals. */
   readonly change: readonly ChangeStep[];
 }
 
-/** The rate of spurious elections at the worst step of a rollout: "0.2 a day". */
+/** Formats the daily rate of spurious elections during the worst step of a rollout. */
 export function spuriousWhileChanging(change: readonly ChangeStep[]): string {
   return predictedPerDay(24 * Math.max(...change.map(({ spuriousPerHour }) => spuriousPerHour)));
 }

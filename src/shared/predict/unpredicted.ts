@@ -4,16 +4,19 @@ import { conditionsOfParticipants } from '../experiment/participants';
 import { nonDefaultConditions } from '../settings/describe';
 
 /**
- * What of the conditions a prediction of leader crashes leaves out, a few words each. It knows how many servers take
- * part, and takes them and their links for alike.
+ * Lists the conditions that a leader-crash prediction ignores, as short phrases. The model accounts for the number of
+ * participating servers, but treats all servers and links as identical.
  *
- * @param nodes of the cluster
+ * @param nodes the cluster size
  */
 export function unpredicted(conditions: Conditions, nodes: number): readonly string[] {
   return nonDefaultConditions({ ...conditionsOfParticipants(nodes, conditions), leader: undefined }, nodes);
 }
 
-/** Why leader crashes on real nodes are not compared with a prediction; null where they are, and for all else. */
+/**
+ * Explains why a leader-crash run on real nodes is not compared with a prediction. Returns null if it is compared, and
+ * for all other experiments.
+ */
 export function whyNotCompared({ engine, kind, cluster, conditions }: Experiment): string | null {
   if (engine !== 'processes' || kind !== 'leader-crash') return null;
   const leftOut = unpredicted(conditions, cluster.nodes);
