@@ -7,26 +7,26 @@ import { zipEntries } from './zipEntries';
 
 export interface LogSource {
   readonly name: string;
-  /** A log, a tar or zip archive, or one of these compressed with gzip. */
+  /** The file's bytes: a log or a tar or zip archive, optionally compressed with gzip. */
   readonly chunks: AsyncIterable<Uint8Array>;
-  /** Of a regular file. A zip archive without a path is read into memory, because its index is at its end. */
+  /** Path of the file, if it is a regular file. Without it, a zip archive is read into memory to reach its index. */
   readonly path?: string | undefined;
 }
 
-/** A file without its packaging. */
+/** A file after decompression and extraction from any archive. */
 export interface PlainFile {
   readonly name: string;
-  /** At least `HEAD_BYTES`, unless the file is shorter. */
+  /** The first bytes of the file: at least `HEAD_BYTES`, unless the file is shorter. */
   readonly head: Buffer;
-  /** Includes the head. Throws `UnreadableFile` where the rest cannot be read. */
+  /** The whole content, including the first bytes. Iteration throws `UnreadableFile` on reaching unreadable data. */
   readonly chunks: AsyncIterable<Uint8Array>;
 }
 
 const HEAD_BYTES = 2048;
-/** Enough for a compressed log in a compressed archive in an archive. */
+/** Maximum nesting of archives and compression: enough for a compressed log in a compressed archive in an archive. */
 const MOST_LAYERS = 6;
 const TAR_MAGIC_AT = 257;
-/** By the first bytes, in hexadecimal. */
+/** Unsupported compression formats, each with its magic bytes in hexadecimal. */
 const OTHER_COMPRESSIONS = Object.entries({
   xz: 'fd377a585a00',
   bzip2: '425a68',
@@ -35,10 +35,10 @@ const OTHER_COMPRESSIONS = Object.entries({
   '7z': '377abcaf271c',
   rar: '526172211a07',
 });
-/** What macOS adds to an archive. */
+/** Matches the metadata entries that macOS adds to archives. */
 const RESOURCE_FORK = /(?:^|\/)(?:__MACOSX\/|\._)/;
 
-/** The files in a source. Each must be read, or left, before the next is requested. */
+/** Yields the unpacked files in a source. Each file must be consumed or abandoned before the next is requested. */
 export async function* plainFiles(
   { name, chunks, path }: LogSource,
   layers = 0,
@@ -63,7 +63,7 @@ export async function* plainFiles(
     }
   } catch (error) {
     if (!(error instanceof UnreadableFile)) throw error;
-    // A tar has one checksum, at the end of its packaging, so its files have been used by now.
+    // A compressed tar's only checksum is at the end, after its files have been used, so fail instead of skipping it.
     if (isTar) {
       throw new LabError(
         'bad-file',
@@ -76,7 +76,9 @@ export async function* plainFiles(
   }
 }
 
-/** An error within the head is thrown when `whole` reaches it. */
+/**
+ * Returns a stream's first bytes and the whole stream. An `UnreadableFile` error is deferred until `whole` reaches it.
+ */
 async function peek(chunks: Chunks): Promise<{ head: Buffer; whole: AsyncGenerator<Uint8Array, void> }> {
   const iterator = chunks[Symbol.asyncIterator]();
   let head = Buffer.alloc(0);
@@ -93,7 +95,7 @@ async function peek(chunks: Chunks): Promise<{ head: Buffer; whole: AsyncGenerat
   }
   async function* all(): AsyncGenerator<Uint8Array, void> {
     try {
-      // A generator that has not started skips its `finally` when it is closed.
+      // Yield an empty chunk to start the generator: one that has not started skips its `finally` when it is closed.
       yield Buffer.alloc(0);
       yield head;
       if (damage !== null) throw damage;

@@ -1,4 +1,4 @@
-/** Lines with which people, and `tail`, say whose log follows. The group is the caption. */
+/** Patterns for the headings that users or `tail` put before a member's log. Group 1 is the caption. */
 const CAPTIONS = [
   /^\s*==> (.+) <==$/,
   /^#{1,6} ?([^#=]+)$/,
@@ -13,13 +13,13 @@ const CAPTIONS = [
 const MAX_CAPTION = 300;
 const FILLER = /\b(?:the|logs?|of|from|on|for)\b|\(.*\)|[`:]/gi;
 
-/** The member that a line in no log format introduces; null for any other line. */
+/** Returns the member name in a heading line between pasted logs, or null if the line is not a heading. */
 export function captionIn(line: string): string | null {
   if (line.length > MAX_CAPTION || isOmission(line)) return null;
   for (const [place, pattern] of CAPTIONS.entries()) {
     const caption = pattern.exec(line)?.[1];
     if (caption === undefined) continue;
-    // The first form has a path.
+    // The first pattern (from `tail`) captures a file path, which is kept unchanged.
     return place === 0
       ? caption
       : caption
@@ -31,7 +31,7 @@ export function captionIn(line: string): string | null {
   return null;
 }
 
-/** Does a line in no log format say that lines were left out, as "[...]", "<snip>" or "4 hours later" do? */
+/** Whether a non-log line marks omitted lines, like "[...]", "<snip>" or "4 hours later". */
 export function isOmission(line: string): boolean {
   return line.length < 80 && /^\W*(?:\.\.\.|…)|^```|\b(?:snip(?:ped)?|omitted|later)\W*$/i.test(line);
 }

@@ -4,14 +4,16 @@ import { timeOfLine } from './lineTime';
 import { patternOf, testFor, type PatternTest } from './messagePattern';
 import { STATED_CAUSES, type StatedCause } from './statedCauses';
 
-/** Past this many patterns in a stream, the rarer half of those without a stated cause is forgotten. */
+/**
+ * Maximum number of message patterns per stream. At the limit, the rarer half is dropped, sparing known causes first.
+ */
 const MAX_PATTERNS = 200;
-/** Past this many bursts of a pattern, the oldest are merged. */
+/** Maximum number of bursts kept per message pattern. Beyond it, the oldest are merged. */
 const MAX_BURSTS = 200;
 const BURST_GAP_MS = 60_000;
-/** Parsing a time costs as much as reading a line, so a dense batch is dated by its last line. */
+/** Lines per batch. Parsing a timestamp costs as much as reading a line, so a dense batch is dated by its last line. */
 const BATCH = 32;
-/** Each time a pattern has been worked out for this many lines, it gets a test, which replaces the least used one. */
+/** After this many slow-path matches, a message pattern gets a fast test, which may evict the least used one. */
 const LINES_PER_TEST = 200;
 const MAX_TESTS = 12;
 const MAX_PEERS = 6;
@@ -19,12 +21,14 @@ const MAX_EXAMPLE = 400;
 
 const LEVEL =
   /"(?:warn|error|fatal|panic)"| [WEC] \| |[[|\s](?:WARN|WRN|ERR|FTL|FATAL|EMER|warn\s|error\s|fatal\s|panic\s)/;
-/** journald and collectors leave the level out of the line, and then only its words show a complaint. */
+/**
+ * Matches any log level. journald and log collectors omit the level, and then only the wording identifies a warning.
+ */
 const ANY_LEVEL = /level"|[A-Z]{3}| [A-Z] \| |\s(?:info|debug)\s/;
 const COMPLAINING =
   /fail|error|panic|corrupt|cannot|could not|unable|mismatch|reject(?:ing|ed) (?!Msg)|too (?:long|high)|exceed|removed/i;
 const NOTICE = new RegExp(STATED_CAUSES.flatMap(({ notice }) => notice ?? []).join('|'), 'iy');
-/** The other end that a line names. The first match counts. */
+/** Patterns that capture the remote peer named in a log line. The first match wins. */
 const PEERS = [
   /(?:remote-peer-id(?:-from)?|remote-member-id|removed-\w+-id|[",]peer-id)": ?"(\w+)"/,
   /\b(?:peer|member|dial|read|write|remote) ([0-9a-f]{14,16})\b/,
@@ -35,11 +39,11 @@ const PEERS = [
   /^((?:tcp|ssl):\S+): /,
 ];
 
-/** Lines of one pattern that are at most a minute apart. */
+/** A run of log lines with the same pattern, each at most a minute from the previous one. */
 export interface Burst {
   fromMs: number;
   toMs: number;
-  /** For a stated cause: when each peer was last named. */
+  /** Time when each peer was last mentioned, or null if the pattern has no known cause with a remedy. */
   readonly peers: Map<string, number> | null;
 }
 
@@ -47,13 +51,13 @@ export interface Burst {
 export interface PatternCount {
   readonly pattern: string;
   readonly cause: StatedCause | undefined;
-  /** The dialect has a rule for the message, so the findings account for it. */
+  /** True if the log dialect has a rule for this message, so the election analysis already accounts for it. */
   isModelled: boolean;
   readonly example: { readonly line: number; readonly text: string; readonly time: LogTime | null };
   count: number;
-  /** The lines that no test recognized. */
+  /** Number of lines that no fast test matched, so that their pattern had to be computed. */
   misses: number;
-  /** Lines without a time make one burst at time 0. */
+  /** Periods in which the pattern occurred. Lines without a timestamp form one burst at time 0. */
   readonly bursts: Burst[];
   readonly undated: LogLine[];
 }
@@ -61,18 +65,20 @@ export interface PatternCount {
 /** Counts a stream's warnings and errors by pattern, in bounded memory. */
 export class ComplaintTally {
   readonly #byPattern = new Map<string, PatternCount>();
-  /** The most used first. */
+  /** Fast tests for frequent message patterns, most frequent first. */
   #tests: { readonly has: PatternTest; readonly counted: PatternCount }[] = [];
   readonly #unsettled = new Set<PatternCount>();
 
-  /** Complete after `settle`. */
+  /** The counts per message pattern. Their bursts are complete only after `settle`. */
   get patterns(): PatternCount[] {
     return [...this.#byPattern.values()];
   }
 
   /**
-   * @param dated the line whose time stands for that of `parsed`
-   * @returns the line's pattern, if the line is a warning or an error
+   * Counts a line if it is a warning or an error.
+   *
+   * @param dated the line that supplies the timestamp for `parsed`
+   * @returns the count for the line's pattern, or undefined if the line is not a warning or error
    */
   add(parsed: LogLine, line: number, dated = parsed): PatternCount | undefined {
     if (!isComplaint(parsed)) return undefined;
@@ -84,7 +90,7 @@ export class ComplaintTally {
     return counted;
   }
 
-  /** Lets go of the lines read so far, each of which keeps its chunk of the file in memory. */
+  /** Dates and releases the buffered lines, each of which keeps its whole chunk of the file in memory. */
   settle(): void {
     for (const counted of this.#unsettled) date(counted);
     this.#unsettled.clear();
@@ -169,7 +175,9 @@ function date(counted: PatternCount): void {
   }
 }
 
-/** False if the line does not belong to the latest burst. */
+/**
+ * Adds the line to the pattern's latest burst. Returns false if there is none or the line is too far from it in time.
+ */
 function extendBurst({ bursts }: PatternCount, parsed: LogLine): boolean {
   const burst = bursts.at(-1);
   if (burst === undefined) return false;

@@ -10,35 +10,37 @@ export interface LoggedTiming {
   readonly multiplier?: number;
 }
 
-/** What a message says, in terms common to all systems. Peers are called as the log calls them. */
+/** The meaning of a log message, in terms common to all systems. Peers are identified by their alias in the log. */
 export type Sign =
-  /** Who wrote the log. */
+  /** Identifies the member that wrote the log. */
   | { readonly type: 'self'; readonly kind: 'id' | 'name' | 'address'; readonly alias: string }
-  /** Different ways to call one member. */
+  /** Several aliases refer to the same member. */
   | { readonly type: 'aliases'; readonly aliases: readonly string[]; readonly name?: string }
-  /** Who leads a term, the writer if no alias is given. It names a winner whose own log does not. */
+  /**
+   * Names a term's leader (the log's writer if `alias` is absent). Used to identify a winner whose log is anonymous.
+   */
   | { readonly type: 'leads'; readonly term: number; readonly alias?: string }
   | { readonly type: 'version'; readonly version: string }
   | { readonly type: 'timing'; readonly timing: LoggedTiming }
   | { readonly type: 'voters'; readonly count: number }
   /** A member has left the cluster. */
   | { readonly type: 'removed'; readonly peer: string }
-  /** The writer now leads another Raft group of its process, such as a stream of NATS. */
+  /** The log's writer now leads another Raft group in its process, such as a NATS stream. */
   | { readonly type: 'leadsGroup'; readonly group: string }
   | { readonly type: 'started' }
-  /** It started without stored state. */
+  /** The member started without stored state. */
   | { readonly type: 'bootstrapping' }
   | { readonly type: 'stopping' }
-  /** A fatal signal, or the service manager's report. */
+  /** The process died, according to a fatal signal or the service manager. */
   | { readonly type: 'died' }
   | { readonly type: 'handingOver' }
   | { readonly type: 'handedOver' }
   | { readonly type: 'quorumLost' }
-  /** It led until some time ago. */
+  /** The member reports that it recently lost leadership. */
   | { readonly type: 'deposed' }
-  /** It refused a vote because it still hears a leader. */
+  /** The member refused a vote because it still has a live leader. */
   | { readonly type: 'hasLeader' }
-  /** `isLeader`: the peer leads that term. */
+  /** The member learned of a higher term from `peer`. `isLeader` is true if that peer leads the term. */
   | {
       readonly type: 'higherTerm';
       readonly peer: string;
@@ -46,7 +48,7 @@ export type Sign =
       readonly isLeader?: boolean;
     }
   | { readonly type: 'leaderLost'; readonly peer?: string }
-  /** `forMs`: how long the peer has been silent. */
+  /** The member cannot reach a peer. `forMs` is how long the peer has been silent. */
   | {
       readonly type: 'peerLost';
       readonly peer?: string;
@@ -54,14 +56,14 @@ export type Sign =
       readonly forMs?: number;
     }
   | { readonly type: 'peerBack'; readonly peer: string }
-  /** It learns that its peers had missed it. */
+  /** The member learned that its peers had been unable to reach it. */
   | { readonly type: 'missed' }
-  /** It refused a vote because it had given it to another candidate. */
+  /** The member refused a vote because it had already voted for another candidate. */
   | { readonly type: 'rival'; readonly term: number }
-  /** How long it waited for the leader before it stood for election. */
+  /** The member waited `ms` for the leader before starting an election. */
   | { readonly type: 'waited'; readonly ms: number }
   | { readonly type: 'stall' }
-  /** For logs without terms. `isNews`: each election is announced once. */
+  /** In logs without terms: the member won an election, or follows `peer` (`isNews` if logged once per election). */
   | { readonly type: 'won' }
   | { readonly type: 'follows'; readonly peer: string; readonly isNews?: boolean }
   | { readonly type: 'fact'; readonly fact: Fact };
@@ -69,35 +71,41 @@ export type Sign =
 export const KEPT_OF_CAMPAIGNS = 40;
 export const KEPT_OF_ERRORS = 10;
 
-/** A kind of message. */
+/** A rule that recognizes and interprets one kind of log message. */
 export interface Message {
-  /** Matches from the start of the message, whatever the case. */
+  /** Regular expression source, matched case-insensitively at the start of the message. */
   readonly words: string;
-  /** For a message that can fill a log: how many are kept at each end of a stretch that has only such messages. */
+  /** For a message that can flood a log: the number of lines kept at each end of a run of such messages. */
   readonly kept?: number;
-  /** Absent for messages that only the dialect's reader translates. */
+  /** Converts the match to signs. Omitted for messages that only the dialect's `readerFor` interprets. */
   readonly read?: (found: readonly (string | undefined)[], line: string) => readonly Sign[];
 }
 
-/** How a family of systems writes its logs. */
+/** The log format and messages of a family of systems. */
 export interface Dialect {
-  /** For error messages. */
+  /** Display name of the log format, used in error messages. */
   readonly name: string;
   readonly system: LoggedSystem;
-  /** Regular expressions without groups. Each matches a line from its own start to the start of the message. */
+  /**
+   * Regular expression sources without capture groups. Each matches a line's header, up to the start of its message.
+   */
   readonly headers: readonly string[];
-  /** A simpler expression that matches every line with one of the headers. It saves searching the others. */
+  /** A cheap regular expression that matches every line with a header of this dialect, used as a prefilter. */
   readonly hint: string;
-  /** Other programs use the same log format. A log is of the first system that one of its lines matches. */
+  /** Patterns that identify the system, since other programs share the log format. The first matching entry wins. */
   readonly marks: readonly (readonly [LoggedSystem, RegExp])[];
   readonly messages: readonly Message[];
-  /** The ID of the member that wrote a line, where many lines have it. */
+  /** Extracts the writing member's ID from a message, for dialects in which many lines include it. */
   readonly writerOf?: (message: string) => string | undefined;
-  /** Makes a reader for each process of one member. @param messages all of that member's */
+  /**
+   * Returns a factory of message readers, to be called once per process of a member.
+   *
+   * @param messages all of that member's log messages
+   */
   readerFor(self: NodeId, nodeOf: NodeLookup, messages: readonly string[]): () => MessageReader;
 }
 
-/** A field in JSON, logfmt or PD's brackets. Undefined if it is absent, empty or cut off. */
+/** Extracts a field from a JSON, logfmt or PD-style line. Returns undefined if it is absent, empty or truncated. */
 export function fieldOf(line: string, name: string): string | undefined {
   let pattern = FIELDS.get(name);
   if (pattern === undefined) {
@@ -112,13 +120,13 @@ export function fieldOf(line: string, name: string): string | undefined {
 
 const FIELDS = new Map<string, RegExp>();
 
-/** How a connection failed, by the error of Go or the C library. */
+/** Classifies a connection failure by its error text from Go or the C library. */
 export function failureIn(error: string): 'closed' | 'refused' | 'silent' {
   if (/connection refused/i.test(error)) return 'refused';
   return /\bEOF\b|reset by peer|broken pipe|closed/i.test(error) ? 'closed' : 'silent';
 }
 
-/** The sign that `make` gives for a value; none without one. */
+/** Returns `[make(value)]`, or an empty array if the value is null or undefined. */
 export function ifKnown<T>(value: T | null | undefined, make: (value: T) => Sign): Sign[] {
   return value === null || value === undefined ? [] : [make(value)];
 }

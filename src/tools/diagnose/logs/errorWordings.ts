@@ -1,29 +1,33 @@
-/** The parts that the wordings of several stated causes share. */
+/** Combines patterns into one case-insensitive pattern that matches any of them. */
 
 export const anyOf = (...wordings: RegExp[]): RegExp =>
   new RegExp(wordings.map(({ source }) => source).join('|'), 'i');
-/** The gap is bounded, so that the time for a line is linear in its length. */
+/**
+ * Matches `message` followed by `error`. The gap between them is bounded to keep matching linear in the line length.
+ */
 export const within = (message: RegExp, error: RegExp): RegExp =>
   new RegExp(`(?:${message.source}).{0,500}?(?:${error.source})`, 'i');
 export const outside = (message: RegExp, error: RegExp): RegExp =>
   new RegExp(`(?:${error.source})(?<!(?:${message.source}).{0,500})`, 'i');
 
-/** Failures of a connection that a member made to another member. OVSDB's clients use ports 6640 to 6642. */
+/** Matches failures of a member's outgoing connection to a peer. Excludes OVSDB's client ports 6640 to 6642. */
 export const TO_PEER = anyOf(
   /remote-(?:peer|member)-id|health check for peer|reach the peer ?URL|get the version of member|get cluster response/,
   /failed to (?:dial|read|write) [0-9a-f]{1,16} on |failed to (?:heartbeat|appendEntries|send snapshot) to/,
   /make requestVote RPC|pipeline (?:appendEntries|replication)|error getting server health|trying to connect to route/,
   /(?:tcp|ssl):\S{1,260}(?<!:664[0-2]): connection attempt failed|SSL_(?:connect|read): /,
 );
-/** A scanner can reach the peer port too, so only errors about a certificate count for an incoming connection. */
+/**
+ * Matches peer connections that may fail on TLS. Use only with certificate errors, as scanners reach the peer port too.
+ */
 export const PEER_TLS = anyOf(TO_PEER, /rejected connection on peer endpoint|TLS route handshake error/);
-/** Failures to write the Raft log, the vote or the database, after which a member stops or steps down. */
+/** Matches failures to write the Raft log, the vote or the database, after which a member stops or steps down. */
 export const STORAGE = anyOf(
   /failed to (?:commit logs|append to logs|persist vote|save current term|start Raft|commit tx)|cannot commit tx/,
   /(?:save|sync) (?:Raft )?(?:hard state|state and entries)|(?:save|sync) Raft snapshot|\bwal\b|raft\.db|member\/snap/,
   /Critical write error|term and vote|entering failure mode|cannot access data directory/,
 );
-/** Requests for the leader and gossip, which fail whenever a member is down. */
+/** Matches failures of gossip and of requests forwarded to the leader, which occur whenever any member is down. */
 export const RELAYED = anyOf(
   /failed to dequeue evaluation|forward(?:ed|ing)? (?:RPC )?request|RPC failed to server|rpc error (?:making call|getting client)/,
   /Push\/Pull with|fallback (?:TCP )?ping|failed to send (?:gossip|ack|(?:UDP |indirect ){0,2}ping)|failed to get conn/,

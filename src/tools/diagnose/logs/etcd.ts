@@ -109,7 +109,7 @@ const TROUBLE: readonly Message[] = [
   },
   { words: 'slow fdatasync|sync duration of ', read: () => [{ type: 'stall' }] },
   {
-    // Less than 400 ms late.
+    // Heartbeats less than 400 ms late are common, so only some of these lines are kept.
     words: String.raw`(?:leader )?failed to send out heartbeat on time.*(?:duration": ?"|timeout for )(?:[0-3]?\d?\d(?:\.\d+)?ms|[\d.]+[µun]s)`,
     kept: KEPT_OF_ERRORS,
     read: (_, line) => lateHeartbeat(line),
@@ -154,11 +154,11 @@ export const etcd: Dialect = {
     String.raw`\{"level": ?"\w+",(?: ?"ts": ?[^,]+,)?(?: ?"(?:logger|caller)": ?"[^"]*",)* ?"msg": ?"`,
     String.raw`${DATE_TIME}\.\d+ [IWECND] \| (?:[\w/]+: )?`,
     String.raw`raft${DATE_TIME} [A-Z]+: `,
-    // Before etcd 2.2, without a level.
+    // Header of etcd before 2.2, which has no log level.
     String.raw`${DATE_TIME} (?:rafthttp|etcdserver): `,
     // zap's console format.
     String.raw`${DATE_TIME}\S*\s+(?:debug|info|warn|error|fatal|panic)\s+(?:\S+\s+)?\S+\.go:\d+\s+`,
-    // PD, which embeds etcd.
+    // Header of TiDB's Placement Driver (PD), which embeds etcd.
     String.raw`\[${DATE_TIME}\S* [+-]\d\d:\d\d\] \[[A-Z]+\] \[\w+\.go:\d+\] \["?`,
   ],
   hint: String.raw`\{"level"|[-/]\d\d[-/]\d\d?[T ]`,
@@ -194,7 +194,7 @@ function startOf(line: string): Sign[] {
   ];
 }
 
-/** All members that were given no name have the same. */
+/** Returns the sign for the writer's name, ignoring "default", which all unnamed etcd members share. */
 function named(name: string | undefined): Sign[] {
   return name === undefined || name === 'default' ? [] : [{ type: 'self', kind: 'name', alias: name }];
 }
@@ -214,7 +214,7 @@ function lateHeartbeat(line: string): Sign[] {
   ];
 }
 
-/** A member that stops cancels its own connections. */
+/** Returns a `peerLost` sign, except for "context canceled": a stopping member cancels its own connections. */
 function peerLost(peer: string | undefined, error = ''): Sign[] {
   if (peer === undefined || error.includes('context canceled')) return [];
   return [{ type: 'peerLost', peer, how: failureIn(error) }];

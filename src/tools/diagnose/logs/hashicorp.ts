@@ -15,7 +15,7 @@ import {
 
 const LEVEL = String.raw`\[(?:TRACE|DEBUG|INFO|WARN|ERR|ERROR)\] +`;
 const MODULES = String.raw`(?:[a-z][\w./-]*(?::\d+)?: )*`;
-/** Before structured logging, a message about the role began with the node. */
+/** Optional "Node at ADDRESS [State]" prefix of hashicorp/raft's role messages before structured logging. */
 const NODE = String.raw`(?:Node at \S+ \[\w+\] )?`;
 const ADDRESS = String.raw`[\w.:[\]-]+:\d+`;
 
@@ -26,7 +26,7 @@ const RAFT: readonly Message[] = [
     read: (_, line) => [
       { type: 'started' },
       ...(/index(?:=|":)0\b/.test(line) ? [{ type: 'bootstrapping' } as const] : []),
-      // A server that joins is made a voter later, and does not log that.
+      // Skip a configuration with non-voters: a joining server is promoted later without logging it.
       ...(line.includes('Nonvoter') ? [] : voters(line)),
     ],
   },
@@ -85,7 +85,7 @@ const RAFT: readonly Message[] = [
     read: ([server, time], line) => {
       const peer = server ?? fieldOf(line, 'server-id');
       const forMs = durationMs(time ?? fieldOf(line, 'time') ?? '');
-      // JSON has nanoseconds.
+      // JSON logs give durations in nanoseconds.
       const scale = /"time":\d/.test(line) ? 1e-6 : 1;
       return peer === undefined || forMs === null
         ? []
@@ -106,14 +106,14 @@ const RAFT: readonly Message[] = [
     kept: KEPT_OF_ERRORS,
     read: (_, line) => ifKnown(peerIn(line), (peer) => ({ type: 'peerBack', peer })),
   },
-  // Kept for the ID and address of the peer that they name.
+  // These lines are kept only because they link a peer's ID to its address.
   {
     words: 'aborting pipeline replication|appendEntries |failed to (?:\\w+ )?(?:snapshot|pipeline)',
     kept: KEPT_OF_ERRORS,
   },
 ];
 
-/** Messages of Consul, Vault and Nomad around it. */
+/** Messages that Consul, Vault and Nomad log outside the Raft library. */
 const PRODUCTS: readonly Message[] = [
   {
     words: '(?:==> )?Starting (?:Consul|Nomad) agent|==> Vault server configuration',
@@ -122,7 +122,7 @@ const PRODUCTS: readonly Message[] = [
   { words: "Node name: '([^']+)'", read: ([alias = '']) => [{ type: 'self', kind: 'name', alias }] },
   {
     words: String.raw`Node ID: '?([\da-f-]{36})`,
-    // Nomad's "Node Id" changes at each start.
+    // Accept only "Node ID": Nomad's "Node Id" changes at each start.
     read: ([alias = ''], line) => (line.includes('Node ID') ? [{ type: 'self', kind: 'id', alias }] : []),
   },
   {
@@ -192,10 +192,10 @@ export const hashicorp: Dialect = {
   headers: [
     String.raw`\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d\S* ${LEVEL}${MODULES}`,
     String.raw`\{(?:"@caller":"[^"]*",)?"@level": ?"\w+", ?"@message": ?"(?:memberlist: )?`,
-    // Banners, and syslog, which leaves out the time.
+    // Headers without a timestamp: startup banners and syslog lines.
     String.raw`(?===> (?:Starting|Vault|Consul|Nomad|Caught) |Node (?:name|I[Dd]): |(?<=  )(?:Version|Advertise Addrs): )`,
     String.raw`${LEVEL}(?=(?:agent|consul|nomad|core|storage|raft)[.:])${MODULES}`,
-    // Collectors that keep the level in a field of its own.
+    // Lines from log collectors that store the level in a separate field.
     String.raw`(?=(?:agent\.server|storage|nomad)\.raft: |(?<=(?:consul|nomad|vault)\[\d+\]: )[a-z][\w.]*: )${MODULES}`,
   ],
   hint: String.raw`\[[A-Z]{3,5}\] |\{"@|==> |Node [nI]|Version: |Addrs: |\.raft: |(?:consul|nomad|vault)\[`,
@@ -226,7 +226,7 @@ function writer(line: string): Sign[] {
   }));
 }
 
-/** Nomad appends the region to a server's name. */
+/** Strips the region suffix that Nomad appends to a server's name. */
 const withoutRegion = (name: string): string => name.replace(/\.[^.]+$/, '');
 
 const serverCalled = (name: string, address: string): Sign => ({
@@ -246,7 +246,7 @@ function nomadServer(line: string): Sign[] {
 const SERVER = /\{(?:Suffrage:)?(Voter|Nonvoter|Staging) (?:ID:)?(\S+) (?:Address:)?([^\s}]+)\}/g;
 const PEER = new RegExp(String.raw`(?:"Address":"|"peer":"|peer=|\{\w+ \S+ |(?:to|peer) )(${ADDRESS})`);
 
-/** A server's ID and address, in any message that has both. */
+/** Extracts pairs of server ID and address from any message that contains both. */
 function aliasesIn(line: string): Sign[] {
   return [
     ...[...line.matchAll(SERVER)].map((found) => found.slice(2)),
@@ -257,7 +257,7 @@ function aliasesIn(line: string): Sign[] {
   ].flatMap((aliases) => (aliases.length === 2 ? { type: 'aliases', aliases } : []));
 }
 
-/** For a line that lists the whole configuration. */
+/** Returns the voter count from a line that lists the whole Raft configuration; nothing for other lines. */
 function voters(line: string): Sign[] {
   const count = [...line.matchAll(SERVER)].filter(([, suffrage]) => suffrage === 'Voter').length;
   return count > 0 && line.includes('}]') ? [{ type: 'voters', count }] : [];
@@ -270,11 +270,14 @@ function peerIn(line: string): string | undefined {
 const ROLE = new RegExp(`^${NODE}entering (follower|candidate|leader) state`, 'i');
 const TIMEOUT = /^(?:heartbeat|election) timeout /i;
 
-/** With PreVote, "entering candidate state" is logged for the pre-vote, with the term that would follow. */
+/**
+ * Creates a reader that turns hashicorp/raft messages into timeout and role facts. With PreVote, "entering candidate
+ * state" is logged at the pre-vote stage, with the prospective term.
+ */
 function roleReader(hasPreVote: boolean): MessageReader {
   let role: Role = 'follower';
   let term = 0;
-  /** Null before the first message about roles: the log may begin just after a timeout. */
+  /** Whether a timeout preceded the next role change. Null at first, because the log may begin just after one. */
   let hasTimedOut: boolean | null = null;
   const become = (next: Role, reason: Extract<Fact, { type: 'roleChanged' }>['reason']): Fact[] => {
     role = next;

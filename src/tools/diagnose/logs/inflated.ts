@@ -2,16 +2,20 @@ import { pipeline } from 'node:stream';
 import { createGunzip, createInflateRaw } from 'node:zlib';
 import { UnreadableFile, WRONG_CHECKSUM, type Chunks } from './unreadableFile';
 
-/** Writes are not queued, because zlib discards the output of a truncated last chunk that is queued with the end. */
+/** zlib options that avoid queued writes: zlib discards the output of a truncated last chunk queued with the end. */
 const OPTIONS = { chunkSize: 1 << 16, writableHighWaterMark: 1 };
 
-/** Decompresses a stream, up to its last byte if it is truncated. @throws UnreadableFile */
+/**
+ * Decompresses a stream. A truncated stream yields all of its decodable output before the error.
+ *
+ * @throws UnreadableFile if the stream is truncated or corrupt
+ */
 export async function* inflated(chunks: Chunks, format: 'gzip' | 'deflate'): Chunks {
   const inflater = (format === 'gzip' ? createGunzip : createInflateRaw)(OPTIONS);
   try {
     yield* pipeline(chunks, inflater, () => undefined) as Chunks;
   } catch (error) {
-    // A failed stream stops iterating, but keeps its buffered output.
+    // A failed stream stops iterating but keeps its buffered output, so drain that first.
     const rest = inflater.read() as Buffer | null;
     if (rest !== null) yield rest;
     const code = error instanceof Error && 'code' in error ? String(error.code) : '';

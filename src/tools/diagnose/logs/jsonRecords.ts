@@ -1,15 +1,15 @@
 import { MAX_TRACE_LINE } from '../../../shared/basics/limits';
 
-/** A JSON array of objects, or objects that `jq` has spread over several lines. */
+/** Whether the text starts with a JSON array of objects, or with an object pretty-printed over several lines. */
 export function hasSpreadRecords(head: string): boolean {
   return /^\s*(?:\[\s*\{\s*"|\{\r?\n\s*")/.test(head);
 }
 
 const MARKS = /["\\{}\n]/g;
 
-/** Splits such text into its outermost objects, and gives each as one line. An overlong object is skipped. */
+/** Splits JSON text into its outermost objects and emits each as one line. Overlong objects are skipped. */
 export class RecordSplitter {
-  /** Null once the record is too long. */
+  /** Text of the current record from earlier chunks, or null once the record is too long. */
   #record: string | null = '';
   #depth = 0;
   #isInString = false;
@@ -29,7 +29,7 @@ export class RecordSplitter {
       const mark = chunk[at];
       if (mark === '\n') {
         this.#line += 1;
-        // No string spans lines, so a cut line spoils only its own record.
+        // JSON strings never span lines. Resetting here confines a truncated line's damage to its own record.
         this.#isInString = false;
       } else if (mark === '"') this.#isInString = !this.#isInString;
       else if (mark === '\\') {

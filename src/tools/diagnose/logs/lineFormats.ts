@@ -9,25 +9,25 @@ import { ovsdb } from './ovsdb';
 
 export const DIALECTS: readonly Dialect[] = [etcd, hashicorp, nats, ovsdb];
 
-/** A line in a known log format, with whatever a log collector or a person put before it. */
+/** A line in a known log format, including any prefix added by a log collector or a user. */
 export interface LogLine {
   readonly dialect: Dialect;
   readonly text: string;
-  /** Where the system's own line begins. */
+  /** Offset at which the system's own output begins, after any collector prefix. */
   readonly start: number;
   readonly messageStart: number;
-  /** The host, pod or container that the wrappers name; empty if they name none. */
+  /** The host, pod or container named by the log collector, or "" if there is none. */
   readonly source: string;
 }
 
 const HEADERS = new RegExp(DIALECTS.map(({ headers }) => `(${headers.join('|')})`).join('|'));
 const HEADER_HERE = new RegExp(HEADERS, 'y');
 const HINTS = new RegExp([...new Set(DIALECTS.map(({ hint }) => hint))].join('|'));
-/** Under journald, etcd up to 3.4 leaves out its own time, level and package. */
+/** Matches etcd lines under journald, where versions up to 3.4 omit the time, level and package. */
 const BARE_ETCD =
   /\betcd2?(?:\[\d+\])?: |(?<=^|\s)(?=(?:raft\.node: )?[0-9a-f]{14,16} (?:became|elected|changed|lost|is starting) )/;
 const BARE_HINT = /etcd2?[[:]| (?:became|elected|changed|lost|is starting) /;
-/** Messages that only one system writes, pasted without time and level. Each matches up to the start of the message. */
+/** Patterns for system-specific messages pasted without time and level. Each matches up to the start of the message. */
 const BARE_MESSAGES: readonly (readonly [Dialect, string])[] = [
   [
     etcd,
@@ -46,17 +46,17 @@ const BARE_MESSAGES: readonly (readonly [Dialect, string])[] = [
     String.raw`(?:raft\|[A-Z]+\|)?(?=term \d+: (?:\d+ ms timeout expired|elected leader by)|server \w{4} is leader for term)`,
   ],
 ];
-/** Quotation marks, list bullets and timestamps. */
+/** Characters allowed before a pasted message: quotation marks, list bullets and timestamps. */
 const BARE_PREFIX = String.raw`[\s>*"\x60\dTZ:.+/-]`;
 const BARE_MESSAGE = new RegExp(
   String.raw`^${BARE_PREFIX}*(?!${BARE_PREFIX})(?:${BARE_MESSAGES.map(([, words]) => `(${words})`).join('|')})`,
 );
-/** Docker Swarm logs the messages of etcd's Raft library too. */
+/** Matches lines of Docker Swarm, which also logs the messages of etcd's Raft library. */
 const OTHER_USERS = /\bdockerd\b|\blevel=\w+ msg="(?:raft\.node: )?[0-9a-f]{14,16} /;
-/** Wrappers are short. A header further on is quoted in another message. */
+/** Maximum length of a collector prefix. A header found later in the line is only quoted in another message. */
 const MAX_PREFIX = 300;
 
-/** Null for a line in no known format. */
+/** Detects a line's log format and locates its message. Returns null if the format is unknown. */
 export function parseLine(written: string): LogLine | null {
   const plain = written.includes('\x1b') ? written.replaceAll(COLOR_CODE, '') : written;
   const text = plain.includes('\u00A0') ? plain.replaceAll('\u00A0', ' ') : plain;
@@ -70,7 +70,7 @@ function headerAt(text: string, start: number): RegExpExecArray | null {
   return HEADER_HERE.exec(text);
 }
 
-/** Wrappers mostly have the same length in consecutive lines, and trying there first saves the search. */
+/** Finds the log header in a line, trying the previous line's offset first: prefixes usually have the same length. */
 function headerIn(text: string): RegExpExecArray | null {
   const found = headerAt(text, lastStart) ?? (HINTS.test(text) ? HEADERS.exec(text) : null);
   lastStart = found?.index ?? lastStart;
@@ -108,7 +108,7 @@ function bareMessage(text: string): LogLine | null {
 const AFTER_SECONDS = /(?<=:\d\d:\d\d)[\d.+-]*\S?[\d.:+-]*Z?(?=\s)/g;
 const BEFORE_SYSLOG_HOST = /^(?:\S+ +){1,3}(?=\S+ [\w.@-]+\[\d+\]: )/;
 
-/** The prefix without timestamps, also those that are cut, mistyped or in another language. */
+/** Removes timestamps from a line prefix, including truncated, mistyped and localized ones. */
 function withoutDates(prefix: string): string {
   const rest = withoutTimestamps(prefix.replaceAll(AFTER_SECONDS, ''));
   return (hasTimestamp(prefix) ? rest : rest.replace(BEFORE_SYSLOG_HOST, '')).replaceAll(/\S+/g, (word) => {
@@ -120,15 +120,17 @@ function withoutDates(prefix: string): string {
   });
 }
 
-/** Process names, the streams of CRI, line numbers, times of day and punctuation. */
+/**
+ * Matches the parts of a line prefix that name no host: process names, CRI streams, line numbers, times, punctuation.
+ */
 const NOISE =
   /[\w.@-]+\[\d+\]:|(?<=^|\s)[IWECND] \| (?:\w+: )?|\b(?:etcd2?|k3s|rke2|consul|vault|nomad|raft): |(?<![\w.-])(?:INFO|WARN(?:ING)?|ERROR|DEBUG|info|warn|raft(?=\s))(?![\w.-])|\bstd(?:err|out)(?: [FP])?\b|\bLine \d+:|(?<=\.log):\d+:?|\d\d:\d\d:\d\d\S*|(?<=^|[\s:])\d+[:-]?(?=\s|$)|(?<=\[)pod\/|[|>[\]"'`]|:(?=\s|$)/g;
-/** The end of another line, where a paste begins in its middle or has lost a line break. */
+/** Matches a prefix that is really the tail of another line, as when a paste starts mid-line or lost a line break. */
 const CUT_LINE = /^[^{]*\}\s*$|^[^(]*\)|"\}$/;
-/** In a table copied from Kibana, the host follows the message. */
+/** Captures the host in the last cell of a table row copied from Kibana. */
 const LAST_CELL = /\t([\w.-]+)\s*$/;
 
-/** The host, pod or container in the wrappers around `text` from `start`. */
+/** Extracts the host, pod or container from the text that a log collector added; `start` is where its prefix ends. */
 export function sourceOf(text: string, start: number): string {
   const prefix = text.slice(0, start);
   const rest = withoutTimestamps(prefix);
@@ -146,7 +148,7 @@ export function sourceOf(text: string, start: number): string {
 const sources = new Map<string, string>();
 const MAX_CACHED_SOURCES = 1000;
 
-/** A slice would keep the whole chunk of the file in memory. */
+/** Copies a string, because a V8 slice would keep the whole chunk of the file in memory. */
 export function copyOf(text: string): string {
   return Buffer.from(text).toString();
 }
@@ -159,7 +161,7 @@ const LINE_KEYS = ['log', 'MESSAGE', 'message', 'line'];
 const SOURCE_KEYS = ['pod_name', 'pod', 'container_name', '_HOSTNAME', 'hostname', 'host', 'instance'];
 const TIME_KEYS = ['time', '@timestamp', 'timestamp'];
 
-/** A collector's record with the line in a field, or a line of JSON whose keys a tool has reordered. */
+/** Parses a collector's JSON record with the log line in a field, or a JSON log line whose keys were reordered. */
 function fromJson(text: string): LogLine | null {
   const record = recordIn(text);
   if (record === null) return null;
@@ -220,7 +222,7 @@ const MATCHERS = new Map<Dialect, Matcher>(
   ]),
 );
 
-/** The kind of the message at `start`, and what its pattern captures. Null if it does not concern elections. */
+/** Returns the dialect's rule that matches the message at `start`, with its capture groups, or null if none matches. */
 export function messageAt(
   dialect: Dialect,
   text: string,

@@ -22,20 +22,20 @@ import { UnreadableFile, type Chunks, type DamageKind } from './unreadableFile';
 
 export interface LogFile {
   readonly name: string;
-  /** Not counting empty ones. */
+  /** Number of non-empty lines. */
   readonly lines: number;
-  /** Those of known systems. */
+  /** The file's log streams from supported systems. */
   readonly streams: readonly LogStream[];
-  /** Of lines in a known format that do not show which program wrote them. */
+  /** The dialect of lines that have a known format but do not identify the program that wrote them, if any. */
   readonly lookalike: Dialect | undefined;
-  /** Of a file without them, if it is text and not too long. */
+  /** The file's content if it is intact text, not a log, and not too long; otherwise null. */
   readonly text: string | null;
-  /** What was not read of it, as the rest of a sentence that begins with its name. */
+  /** Description of any unread part, phrased to follow the file name ("was only partly read: …"), or null. */
   readonly damage: string | null;
   readonly damageKind: DamageKind | undefined;
 }
 
-/** What is left of the limits for all files together. */
+/** The remaining budget of events, streams and non-log text, shared by all input files. */
 export class Allowance {
   events = MAX_LOG_EVENTS;
   streams = MAX_LOG_STREAMS;
@@ -47,7 +47,11 @@ const SYSTEMD =
 
 const LAST_WORDS = /^(?:panic: |fatal error: |ovsdb-server: |==> Error|Error (?:initializing|starting) )/;
 
-/** @throws LabError `bad-file` past a limit */
+/**
+ * Reads a file into log streams, charging them to `allowance`.
+ *
+ * @throws LabError `bad-file` if a limit is exceeded
+ */
 export async function readLogFile({ name, chunks }: PlainFile, allowance: Allowance): Promise<LogFile> {
   const streams = new Streams(name, allowance);
   const add = (text: string, line: number): void => {
@@ -71,7 +75,7 @@ export async function readLogFile({ name, chunks }: PlainFile, allowance: Allowa
   const damageKind = failure?.kind;
   const lines = (): number => (damageKind === 'corrupt' ? 0 : streams.lines);
   let damage: string | null = null;
-  // The last line of a truncated file is left out, because it may end within a number.
+  // Do not flush the last line of a truncated file, because it may end in the middle of a number.
   if (failure === undefined) splitter?.end();
   else if (damageKind === 'archive') damage = failure.message;
   else damage = `${lines() === 0 ? 'was not read' : 'was only partly read'}: ${failure.message}`;
@@ -83,7 +87,7 @@ export async function readLogFile({ name, chunks }: PlainFile, allowance: Allowa
   return { name, lines: lines(), streams: known, lookalike: streams.lookalike, text, damage, damageKind };
 }
 
-/** Ends instead of throwing `UnreadableFile`, so that the decoder gives up the text that it holds. */
+/** Ends the stream and records the error instead of throwing `UnreadableFile`, so that the decoder is still flushed. */
 async function* untilFailure(chunks: Chunks, failures: UnreadableFile[]): Chunks {
   try {
     yield* chunks;
@@ -93,7 +97,7 @@ async function* untilFailure(chunks: Chunks, failures: UnreadableFile[]): Chunks
   }
 }
 
-/** After `copytruncate`, a log begins with NUL bytes, which would pass for UTF-16. */
+/** Skips the leading NUL bytes that logrotate's `copytruncate` leaves, which would be misdetected as UTF-16. */
 async function* withoutHole(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void> {
   let isInHole: boolean | undefined;
   for await (const chunk of chunks) {
@@ -153,7 +157,7 @@ class Streams {
   end(): LogStream[] {
     for (const stream of this.#all) stream.end();
     this.#allowance.events -= this.#events;
-    // A few lines of a member may lack the marks that those of its peers have.
+    // Keep an unidentified stream if another of its dialect was identified: a short excerpt may lack identifying lines.
     const dialects = new Set(this.#all.flatMap(({ system, dialect }) => (system === null ? [] : [dialect])));
     return this.#all.filter(
       ({ system, dialect, kept }) => system !== null || (kept.length > 0 && dialects.has(dialect)),
@@ -184,7 +188,7 @@ class Streams {
     return stream;
   }
 
-  /** It is about the member on that host, unless the host runs several. */
+  /** Attributes a systemd stop or crash message to the member on that host, unless the host has several log streams. */
   #addSystemd(text: string, line: number): void {
     const found = SYSTEMD.exec(text);
     if (found === null) return;

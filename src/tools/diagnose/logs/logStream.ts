@@ -8,22 +8,22 @@ import { timeOfLine } from './lineTime';
 
 const MAX_BANNER_LINES = 40;
 const MAX_KEPT_LENGTH = 4000;
-/** A log of which every line matches one of these was probably searched for it. */
+/** Typical grep patterns. A log in which every line matches the same one is assumed to be filtered. */
 const SEARCHES = [
   /raft|lead|elect|term|vote|candidate|heartbeat|state|sync|became|entering/i,
   /warn|\bWRN\b|\bERR|error| [WE] \| /i,
 ];
 
-/** A line that concerns elections. */
+/** A log line that is relevant to elections and is kept for analysis. */
 export interface KeptLine {
   readonly file: string;
   readonly line: number;
-  /** Without wrappers. */
+  /** The line's text, without any prefix or suffix added by a log collector. */
   readonly text: string;
   readonly messageStart: number;
-  /** A banner has the time of the next line. */
+  /** The line's timestamp, or null. A startup banner line takes the time of the next timestamped line. */
   time: LogTime | null;
-  /** For lines of the service manager, whose messages are not the dialect's. */
+  /** Precomputed meaning of a service manager's line, which the dialect's rules do not cover. */
   readonly signs?: readonly Sign[];
 }
 
@@ -37,17 +37,17 @@ export class LogStream {
   readonly file: string;
   readonly source: string;
   readonly dialect: Dialect;
-  /** In the order of the file, after `end`. */
+  /** The election-related lines. Complete and in file order only after `end`. */
   readonly kept: KeptLine[] = [];
-  /** The times before and after each place where lines were left out. */
+  /** Pairs of timestamps before and after each place where lines were omitted. */
   readonly cuts: (LogTime | null)[][] = [];
-  /** Lines were left out after the last one. */
+  /** True if an omission marker or a caption has followed the last line added. */
   isCut = false;
   readonly complaints = new ComplaintTally();
   understood = 0;
   firstTime: LogTime | null = null;
   lastTime: LogTime | null = null;
-  /** The place of the best mark so far among the dialect's. */
+  /** Index in `dialect.marks` of the best match so far, or the list's length if none has matched. */
   #mark: number;
   #searches = SEARCHES;
   #last: LogLine | null = null;
@@ -62,12 +62,12 @@ export class LogStream {
     this.#identify(basename(file));
   }
 
-  /** Null while it may be the log of another program. */
+  /** The system that wrote the log, or null if no line has identified it yet. */
   get system(): LoggedSystem | null {
     return this.dialect.marks[this.#mark]?.[0] ?? null;
   }
 
-  /** It seems to be the output of grep, so the absence of a message proves nothing. */
+  /** Whether the log looks like grep output, so that the absence of a message proves nothing. */
   get isFiltered(): boolean {
     return this.#searches.length > 0;
   }
@@ -82,11 +82,11 @@ export class LogStream {
     if (this.isFiltered)
       this.#searches = this.#searches.filter((search) => search.test(text.slice(parsed.start)));
     if (this.firstTime === null || this.#undated.length > 0) this.#date(timeOfLine(parsed));
-    // Skipping the dialect's rules for a known pattern pays for counting it.
+    // Skip rule matching for a warning pattern known to have no rule, which offsets the cost of counting it.
     const hasNoRule = this.complaints.add(parsed, line)?.isModelled === false;
     const message = hasNoRule ? undefined : messageAt(this.dialect, text, messageStart)?.message;
     if (message === undefined) {
-      // A log with only warnings needs one line that tells whose it is.
+      // Keep one line that identifies the writer, in case the log contains only warnings.
       const isWanted = this.kept.length === 0 && this.understood <= 1000;
       if (isWanted && this.dialect.writerOf?.(text.slice(messageStart)) !== undefined)
         this.#keep(parsed, line);
@@ -98,13 +98,13 @@ export class LogStream {
     if (kept.time === null && this.#undated.length < MAX_BANNER_LINES) this.#undated.push(kept);
   }
 
-  /** A process that dies or cannot start writes its last words without a header. */
+  /** Counts a panic or fatal startup error, which has no log header, at the time of the previous line. */
   addLastWords(text: string, line: number): void {
     const last = this.#last;
     if (last !== null) this.complaints.add({ ...last, text, start: 0, messageStart: 0 }, line, last);
   }
 
-  /** A line of the service manager about this member. */
+  /** Keeps a service manager's line about this member, with its meaning. */
   addSign(text: string, line: number, sign: Sign): void {
     this.#flush();
     const { file } = this;
@@ -160,7 +160,7 @@ export class LogStream {
   }
 }
 
-/** A pager marks where it cut a line, and a cut number would pass for a smaller one. A table may end with the host. */
+/** Strips a trailing host column, or a pager's truncation mark with the cut word, which may be a partial number. */
 function withoutSuffix(text: string): string {
   if (text.endsWith('>') || text.endsWith('…')) return text.replace(/[\w.]{0,40}.$/, '');
   return text.includes('\t') ? text.replace(/\t[\w.-]+$/, '') : text;

@@ -1,4 +1,4 @@
-/** The pattern of a message: its words without addresses, IDs, numbers and quoted values. */
+/** Number of leading characters of a log message that its pattern is computed from. */
 
 const MAX_LENGTH = 400;
 const STRING = String.raw`[^"\\]*(?:\\.[^"\\]*)*`;
@@ -15,7 +15,11 @@ const MASKS = new RegExp(
 /** Whether a line's message, which begins at `start`, has a certain pattern. */
 export type PatternTest = (line: string, start: number) => boolean;
 
-/** @param start of the message in the line */
+/**
+ * Returns a message's pattern: its text with addresses, IDs, numbers and quoted values masked.
+ *
+ * @param start offset of the message in the line
+ */
 export function patternOf(line: string, start: number): string {
   const error = errorStart(line, start);
   const parts = [textAt(line, start), ...(error < 0 ? [] : [textAt(line, error)])];
@@ -24,7 +28,7 @@ export function patternOf(line: string, start: number): string {
     .join(': ');
 }
 
-/** Several times faster than `patternOf`, for a pattern that fills a log. */
+/** Builds a test for lines with the same pattern as `model`. The test is several times faster than `patternOf`. */
 export function testFor(model: string, modelStart: number): PatternTest {
   const modelError = errorStart(model, modelStart);
   const [message, error] = [modelStart, modelError].map((start) => {
@@ -63,7 +67,7 @@ function isInString(line: string, start: number): boolean {
   return line[start - 1] === '"' || line.startsWith('"memberlist: ', start - 13);
 }
 
-/** The start of the value of an error field in JSON or in PD's brackets; -1 without one. */
+/** Returns the offset of the error field's value in a JSON or PD-style line, or -1 if there is none. */
 function errorStart(line: string, start: number): number {
   if (!isInString(line, start) && !line.endsWith('}')) return -1;
   ERROR_FIELD.lastIndex = start;

@@ -3,7 +3,7 @@ import { ifKnown, KEPT_OF_CAMPAIGNS, KEPT_OF_ERRORS, type Dialect } from './dial
 
 const CONNECTION = String.raw`(?:\S+ - )?[a-z]id:\d+ - (?:"[^"]*" - )*`;
 
-/** JetStream's metadata group. Only a debug log (`-D`) has terms and votes. */
+/** Log dialect of NATS JetStream's metadata group. Only debug logs (`-D`) include terms and votes. */
 export const nats: Dialect = {
   name: 'NATS JetStream',
   system: 'nats',

@@ -35,7 +35,7 @@ const MESSAGES: readonly Message[] = [
     words: String.raw`term (\d+): elected leader by \S+ of (\d+) servers`,
     read: ([term, count]) => [
       { type: 'leads', term: Number(term) },
-      // A cluster is created with one server, and the others join.
+      // Term 1 means a new cluster: it is created with one server, so its voter count is not yet the real one.
       term === '1' ? { type: 'bootstrapping' } : { type: 'voters', count: Number(count) },
     ],
   },
@@ -73,7 +73,7 @@ export const ovsdb: Dialect = {
     String.raw`(?:\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\S{0,10}|ovs)\|\d+\|[^|]+\|(?:DBG|INFO|WARN|ERR|EMER)\|`,
   ],
   hint: String.raw`\|\d+\|`,
-  // OVN's other daemons have the same format.
+  // OVN's other daemons use the same log format, so look for lines that only ovsdb-server writes.
   marks: [
     [
       'ovsdb',
@@ -87,7 +87,10 @@ export const ovsdb: Dialect = {
   readerFor: (self, nodeOf) => () => ovsdbMessageReader(self, nodeOf),
 };
 
-/** A process numbers its messages from 1, and so do its threads and its clients. Its banner comes only after its first election. */
+/**
+ * Extends a rule to report a process start at message number 00001 of the vlog, raft or ovsdb_server module. Threads
+ * and clients also count from 1, and the startup banner appears only after the first election.
+ */
 function withStart(message: Message): Message {
   return {
     ...message,

@@ -4,8 +4,8 @@ import { REPLAY_HEADING } from '../../../shared/diagnosis/replayFile';
 const HEAD_BYTES = 2000;
 
 /**
- * Is this the start of a CSV file, report or replay that Raft Lab wrote? They are often saved beside the logs, and the
- * lines and settings that they quote must not be read again.
+ * Whether the chunk starts a CSV file, report or replay written by Raft Lab. These are often saved beside the logs, and
+ * the lines and settings that they quote must not be read again.
  */
 export function isOwnExport(firstChunk: Uint8Array): boolean {
   const head = new TextDecoder().decode(firstChunk.subarray(0, HEAD_BYTES));

@@ -15,28 +15,31 @@ import {
   within,
 } from './errorWordings';
 
-/** The parties to a complaint, as a remedy names them. */
+/** The system and the member names to insert into the remedy for a logged fault. */
 export interface Parties {
   readonly system: LoggedSystem;
-  /** The members that logged the complaint, such as "m1 and m2". */
+  /** The members that logged the fault, such as "m1 and m2". */
   readonly members: string;
-  /** The other ends that the lines name, or words for unnamed ones. */
+  /** The remote peers named in the log lines, or a generic phrase if none is named. */
   readonly peers: string;
-  /** Members and peers in one list. */
+  /** The reporting members and their peers, as one formatted list. */
   readonly all: string;
 }
 
-/** A fault that a log states outright. No timeout cures one. */
+/** A fault that a log reports explicitly and that no timeout change can fix. */
 export interface StatedCause {
   readonly id: string;
-  /** Completes "m1 reports …" and "the election followed …". */
+  /** Noun phrase that completes "m1 reports …" and "the election followed …". */
   readonly what: string;
   readonly harms: Harm;
-  /** Searched for in a warning or an error, from the start of its message. */
+  /** Pattern searched for in the message text of warnings and errors. */
   readonly words: RegExp;
-  /** A regular expression without groups for the start of such a message at level info. `words` must match too. */
+  /**
+   * Regular expression source, without groups, for the start of the message when logged at info level. `words` must
+   * match too.
+   */
   readonly notice?: string;
-  /** One or two sentences that begin with the step to take. Absent if `harms` is `none`. */
+  /** Returns one or two sentences of advice, starting with the step to take. Omitted for harmless symptoms. */
   readonly remedy?: (parties: Parties) => string;
 }
 
@@ -70,7 +73,7 @@ function entries(harms: Harm): Entry {
 }
 const [fault, serviceFault, symptom] = [entries('elections'), entries('service'), entries('none')];
 
-/** The first match counts. */
+/** Known faults and symptoms, recognized by their log messages. The first match wins. */
 export const STATED_CAUSES: readonly StatedCause[] = [
   fault('cluster-id', 'a cluster ID mismatch', {
     words: /cluster ID mismatch|RPC failed: wrong cluster /i,

@@ -1,6 +1,6 @@
 import { unreadable, UnreadableFile, type ArchiveEntry, type Chunks } from './unreadableFile';
 
-// The tar-stream package cannot replace this reader: it loses its place at a GNU sparse file with over four regions.
+// Tar is parsed by hand because the tar-stream package misreads GNU sparse files with more than four regions.
 
 const BLOCK = 512;
 const ZEROS = Buffer.alloc(BLOCK);
@@ -8,8 +8,8 @@ const MAX_EXTENDED_HEADER = 1 << 22;
 const PAX_RECORD = /^\d+ (path|linkpath|size|GNU\.sparse\.(?:name|major))=(.*)$/gm;
 
 /**
- * The entries of a ustar, GNU or PAX archive. A sparse file comes without its holes. The input is read to its end, so
- * that an enclosing checksum is verified.
+ * Yields the entries of a ustar, GNU or PAX archive. Sparse files are yielded without their holes. The input is read to
+ * its end, so that an enclosing checksum (such as gzip's) is verified.
  *
  * @throws UnreadableFile `corrupt` if that checksum is wrong
  */
@@ -71,7 +71,7 @@ export async function* tarEntries(chunks: Chunks): AsyncGenerator<ArchiveEntry, 
   }
 }
 
-/** The map is the number of regions, then the offset and size of each, a number per line. */
+/** Skips a PAX sparse map: the number of regions, then each region's offset and size, one number per line. */
 async function skipPaxSparseMap(input: Input, end: number): Promise<void> {
   let linesLeft: number | undefined;
   while ((linesLeft ?? 1) > 0 && input.position < end) {
@@ -93,20 +93,20 @@ function nameIn(header: Buffer): string {
   return `${prefix === '' ? '' : `${prefix}/`}${textIn(header, 0, 100)}`;
 }
 
-/** GNU tar writes sizes from 8 GiB in binary. */
+/** Reads the entry size from a tar header. Sizes are octal, but GNU tar writes those of 8 GiB or more in binary. */
 function sizeIn(header: Buffer): number {
   return header[124] === 0x80
     ? header.readUIntBE(130, 6)
     : Number.parseInt(`0${textIn(header, 124, 12).trim()}`, 8);
 }
 
-/** The checksum field itself counts as spaces. */
+/** Verifies a tar header's checksum, in which the checksum field itself counts as spaces. */
 function hasValidChecksum(header: Buffer): boolean {
   const sum = header.reduce((total, byte, at) => total + (at >= 148 && at < 156 ? 0x20 : byte), 0);
   return sum === Number.parseInt(textIn(header, 148, 8), 8);
 }
 
-/** Reads a stream by position. After a failure, every read throws the same error. */
+/** Sequential byte reader that tracks its position in a stream. After a failure, every read throws the same error. */
 class Input {
   /** Thrown by a read past the last byte. */
   readonly end = new UnreadableFile('it is cut short');

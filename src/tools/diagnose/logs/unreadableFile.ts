@@ -1,6 +1,6 @@
 export type Chunks = AsyncIterable<Uint8Array>;
 
-/** A file in an archive. An empty name stands for the archive itself. */
+/** A file in an archive. An empty name refers to the archive itself. */
 export interface ArchiveEntry {
   readonly name: string;
   readonly chunks: Chunks;
@@ -14,7 +14,10 @@ export interface ArchiveEntry {
  */
 export type DamageKind = 'partial' | 'corrupt' | 'special' | 'archive';
 
-/** The message completes "NAME was not read:", or just "NAME" for the kind `archive`. */
+/**
+ * Error for a file that cannot be read in full. The message completes "NAME was not read:", or "NAME" for kind
+ * `archive`.
+ */
 export class UnreadableFile extends Error {
   readonly kind: DamageKind;
 
@@ -26,7 +29,7 @@ export class UnreadableFile extends Error {
 
 export const WRONG_CHECKSUM = 'it is damaged and fails its checksum';
 
-/** An entry whose content throws `UnreadableFile`. */
+/** Creates an archive entry that throws `UnreadableFile` when its content is read. */
 export function unreadable(name: string, why: string, kind?: DamageKind): ArchiveEntry {
   const next = () => Promise.reject(new UnreadableFile(why, kind));
   return { name, chunks: { [Symbol.asyncIterator]: () => ({ next }) } };

@@ -6,7 +6,10 @@ import { checkSize } from '../../../shared/basics/limits';
 import { inflated } from './inflated';
 import { unreadable, UnreadableFile, WRONG_CHECKSUM, type ArchiveEntry, type Chunks } from './unreadableFile';
 
-/** The name and size checks of yauzl reject a whole archive for one entry. Nothing is unpacked, and the CRC covers the size. */
+/**
+ * Disables yauzl's name and size checks, which would reject a whole archive for one bad entry. This is safe because
+ * nothing is written to disk and the CRC check detects a wrong size.
+ */
 const OPTIONS = { decodeStrings: false, validateEntrySizes: false };
 const METHODS: Readonly<Record<number, string>> = {
   9: 'Deflate64',
@@ -19,7 +22,9 @@ const ENCRYPTED = 'it is encrypted, so unpack it with its password first';
 /** The file type of a symbolic link, in the top four bits of the Unix mode. */
 const SYMBOLIC_LINK = 0o12;
 
-/** @param path without one, the archive is read into memory, because its index is at its end */
+/**
+ * Yields the files in a zip archive. Without `path`, the archive is read into memory, because its index is at its end.
+ */
 export async function* zipEntries(
   name: string,
   chunks: Chunks,
