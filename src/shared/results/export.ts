@@ -1,15 +1,15 @@
 import { z } from 'zod';
 import { runIdSchema } from './runs/run';
 
-/** The two forms of a trials CSV: all columns, or those that a plot needs. */
+/** The two forms of a trials CSV: `trials` has all columns, `compact` only those that a plot needs. */
 export const trialsCsvSchema = z.enum(['trials', 'compact']);
 export type TrialsCsv = z.infer<typeof trialsCsvSchema>;
 
-/** The exports that several runs can share. */
+/** Export kinds that can combine the trials of several runs. */
 export const poolExportKindSchema = z.enum([...trialsCsvSchema.options, 'summary']);
 export type PoolExportKind = z.infer<typeof poolExportKindSchema>;
 
-/** The exports of a run. `json` has everything in one file, and `report` is an HTML page. */
+/** Export kinds for a single run. `json` has everything in one file, and `report` is an HTML page. */
 export const exportKindSchema = z.enum([
   ...poolExportKindSchema.options,
   'terms',
@@ -25,26 +25,26 @@ export const exportRequestSchema = z.strictObject({
 });
 export type ExportRequest = z.infer<typeof exportRequestSchema>;
 
-/** Where the host keeps files that wait to be fetched; one more part names the file. */
+/** URL path prefix of pending downloads. The next path segment identifies the file. */
 export const OFFER_PATH = '/files/';
 
 /**
- * A file that waits at the host, on the window's own origin. It is fetched there, and does not travel in the answer
- * itself: the trials of a long run are hundreds of megabytes, which no window should hold as one text.
+ * A pending download, served on the window's own origin. The file is fetched separately from the RPC response because a
+ * long run's trials can be hundreds of megabytes, too much to hold as one string.
  */
 export interface FileOffer {
   readonly fileName: string;
   readonly mimeType: string;
-  /** Begins with OFFER_PATH. Good for one of the next few downloads, then gone. */
+  /** The download's URL path, starting with OFFER_PATH. Valid for one fetch, unless newer offers evict it first. */
   readonly path: string;
-  /** Rows of data, header apart; null where it is no table. */
+  /** Number of data rows, excluding the header. Null if the file is not a table. */
   readonly rows: number | null;
 }
 
-/** What became of a file that the window saved: `interrupted` by a full disk, for instance. */
+/** The result of saving a file from the window. A full disk, for example, gives `interrupted`. */
 export const savedFileSchema = z.object({
   fileName: z.string(),
-  /** Where to; empty when nowhere was chosen. */
+  /** The destination path. Empty if the user chose none. */
   path: z.string(),
   state: z.enum(['completed', 'cancelled', 'interrupted']),
 });

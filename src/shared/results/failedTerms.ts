@@ -1,6 +1,6 @@
 import type { FailedTermClass } from './trialRecord';
 
-/** Why a term that had a candidate got no leader: in a word, and what that means. */
+/** Display name and explanation of each reason why a term with a candidate elected no leader. */
 export const FAILED_TERM_IN_WORDS: Readonly<
   Record<FailedTermClass, { readonly name: string; readonly meaning: string }>
 > = {

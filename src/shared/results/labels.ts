@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { plainLine } from '../basics/plainLine';
 
-/** What people say of a run or a sweep that is kept. */
+/** User-editable labels of a stored run or sweep: name, tags, note and pin. */
 
-/** Text that a person gives. */
+/** User-supplied text, sanitised to one printable line. */
 const plainText = z.string().transform(plainLine);
 
 export const nameSchema = plainText.pipe(
@@ -14,18 +14,18 @@ const tagSchema = plainText
   .pipe(z.string().min(1, 'a tag must not be empty').max(24, 'a tag must have at most 24 characters'));
 
 export const labelsSchema = z.strictObject({
-  /** Absent: the name it began with. */
+  /** Defaults to the original name of the run or sweep. */
   name: nameSchema.optional(),
   tags: z
     .array(tagSchema)
     .max(12, 'at most 12 tags are allowed')
     .transform((tags) => [...new Set(tags)]),
   note: z.string().max(2000, 'a note must have at most 2000 characters'),
-  /** Kept in sight: at the top of the list. */
+  /** Whether the run or sweep is pinned to the top of the list. */
   pinned: z.boolean(),
 });
 
-/** Absent fields stay unchanged. */
+/** A partial update of the labels of a run or sweep. Omitted fields are unchanged. */
 export const labelChangeSchema = labelsSchema.partial();
 export type LabelChange = z.infer<typeof labelChangeSchema>;
 
@@ -37,7 +37,7 @@ export interface Labelled {
   readonly pinned: boolean;
 }
 
-/** What a search finds it by. */
+/** Returns the search keywords in the labels of a run or sweep. */
 export function labelWords({ name, tags, note, pinned }: Labelled): string[] {
   return [name, ...tags, note, ...(pinned ? ['pinned'] : [])];
 }

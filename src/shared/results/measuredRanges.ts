@@ -11,19 +11,19 @@ export interface MeasuredRange {
 }
 
 export interface RangesVerdict {
-  /** Null if no range is clearly better than another. */
+  /** The best timeout range, or null if no range is clearly better than another. */
   readonly best: { readonly id: string; readonly name: string } | null;
-  /** The findings on the other ranges, in sentences. */
+  /** Sentences that explain how the other ranges compare with the best. */
   readonly why: string;
 }
 
-/** With more ranges than this beside the best, those with the same finding are counted, not named. */
+/** Maximum number of ranges besides the best to list by name. With more, ranges that share a finding are counted. */
 const MOST_NAMED = 3;
 
 /**
- * The best of several measured ranges, and why: the fewest split votes among those whose p99 downtime is practically the
- * lowest. The recommended range loses only to a difference beyond the 95% confidence intervals. Null with
- * fewer than two ranges that have a p99.
+ * Picks the best measured timeout range and explains why: it has the fewest split votes among ranges with nearly the
+ * lowest p99 downtime. The recommended range loses only to a difference beyond the 95% confidence intervals. Returns
+ * null if fewer than two ranges have a p99.
  *
  * @param currentMinMs the minimum timeout in use, which the recommendation does not lower
  */
@@ -40,7 +40,7 @@ export function bestMeasured(measured: readonly MeasuredRange[], currentMinMs: n
   const isSlower = (a: Range, b: Range) => a.p99.low > SAME_P99 * b.p99.value && a.p99.low > b.p99.high;
   const splitsMore = (a: Range, b: Range) => a.splits.low > b.splits.high;
   const fast = ranges.filter((range) => !ranges.some((other) => isSlower(range, other)));
-  // Upper bounds keep a range with few trials from winning, or from setting the standard, by luck.
+  // Sort by upper confidence bounds, so that a range with few trials cannot win or set the baseline by luck.
   const [quickest] = fast.toSorted((a, b) => a.p99.high - b.p99.high || a.p99.value - b.p99.value);
   const [fewest] = fast
     .filter(({ p99 }) => p99.value <= KEPT_P99 * (quickest?.p99.value ?? 0))

@@ -12,11 +12,11 @@ import {
 import type { Metric, Reading } from './metrics';
 import type { RunSummary } from './runStatistics';
 
-/** Readings of metrics, as people read them. */
+/** Formats metric values for display. */
 
 type Unit = Pick<Metric, 'unit'>;
 
-/** A value of a metric on an axis or in the legend: "5%", "200 ms", "3". */
+/** Formats a metric's value for an axis tick or legend: "5%", "200 ms", "3". */
 export function tickWords({ unit }: Unit, value: number): string {
   if (unit === 'share') return percentTick(value);
   if (unit !== 'ms') {
@@ -37,19 +37,19 @@ const UNIT_IN_TITLE = {
   count: '',
 } as const satisfies Record<Metric['unit'], string>;
 
-/** Over numbers without their unit: "Split-vote rate", "P99 downtime, ms". */
+/** Returns a metric's heading with its unit, for values shown without one: "Split-vote rate", "P99 downtime, ms". */
 export function metricTitle({ name, unit }: Metric, title = capitalised(name)): string {
   return `${title}${UNIT_IN_TITLE[unit]}`;
 }
 
-/** A reading as short as a cell wants it. Nothing seen is the upper bound, never 0 alone. */
+/** Formats a reading for a table or map cell. A zero is shown as its upper confidence bound, if it has one. */
 export function cellWords(metric: Unit, reading: Reading | null): string {
   if (reading === null) return UNKNOWN;
   const { value, high } = reading;
   return value === 0 && high !== null ? `<${shortWords(metric, high)}` : shortWords(metric, value);
 }
 
-/** Without the unit, which the title or the legend has; a share with its own. */
+/** Formats a value compactly, leaving the unit to the title or legend. Percentages and seconds keep their unit. */
 export function shortWords({ unit }: Unit, value: number | null): string {
   if (value === null) return UNKNOWN;
   switch (unit) {
@@ -84,7 +84,7 @@ function numberWords(metric: Unit, value: number | null, stallsObservedMs?: numb
   }
 }
 
-/** A reading in two parts: "312 ms" and "298–330 ms", "0%" and "at most 3.7%"; null where no interval is known. */
+/** A formatted value and its confidence interval (null if unknown): "312 ms" and "298–330 ms". */
 export interface ReadingWords {
   readonly value: string;
   readonly interval: string | null;
@@ -97,19 +97,19 @@ export function readingParts(metric: Unit, reading: Reading | null): ReadingWord
   return { value, interval: boundsInWords(bounds, (bound) => boundWords(metric, bound)) };
 }
 
-/** The value with its interval: "312 ms (298–330 ms)", "0% (at most 3.7%)". */
+/** Formats a reading with its confidence interval: "312 ms (298–330 ms)", "0% (at most 3.7%)". */
 export function readingWords(metric: Unit, reading: Reading | null): string {
   const { value, interval } = readingParts(metric, reading);
   return interval === null ? value : `${value} (${interval})`;
 }
 
-/** The end of an interval. "Per hour" is not repeated after the value. */
+/** Formats one bound of a confidence interval, without repeating "per hour" or "per second". */
 function boundWords(metric: Unit, bound: number): string {
   const unitIsClear = metric.unit === 'perHour' || metric.unit === 'perSecond';
   return unitIsClear ? shortWords(metric, bound) : numberWords(metric, bound);
 }
 
-/** What a summary says of a metric, with its interval. */
+/** Formats a metric's value in a run summary, with its confidence interval. */
 export function summaryWords(metric: Metric, summary: RunSummary): string {
   return readingWords(metric, metric.read(summary));
 }

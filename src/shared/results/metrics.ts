@@ -7,23 +7,23 @@ import { SPURIOUS_CAUSE_IN_WORDS, SPURIOUS_CAUSES } from './trialRecord';
 import { hasClients, loadInWords } from '../cluster/load';
 
 /**
- * The numbers that trials add up to. The terminal, the window, reports, and maps and cells.csv of sweeps read this
- * table: a metric needs its entry here, and no other.
+ * The metrics computed from trials. The terminal, the window, reports, sweep maps and cells.csv all read this table, so
+ * a new metric needs only an entry here.
  */
 
-/** What trials say about a metric. */
+/** A metric's measured value with its confidence interval. */
 export interface Reading {
   readonly value: number;
-  /** Ends of the 95% interval; null where one is not known. */
+  /** Bounds of the 95% confidence interval. A bound is null if it is unknown. */
   readonly low: number | null;
   readonly high: number | null;
-  /** Of a share: the same with its counts. */
+  /** The underlying counts, if the metric is a proportion. */
   readonly proportion?: Proportion;
-  /** Of calculated spurious elections: how long stalls were measured, ms; absent where they are only assumed. */
+  /** For calculated spurious elections, how long stalls were measured, ms. Undefined if stalls are only assumed. */
   readonly stallsObservedMs?: number;
 }
 
-/** What the trials are of. */
+/** The properties of an experiment that determine which metrics apply. */
 interface Subject {
   readonly kind: ExperimentKind;
   readonly clients: boolean;
@@ -31,20 +31,20 @@ interface Subject {
 
 interface Definition {
   readonly id: string;
-  /** As a switch or a column has it. */
+  /** Short label for toggles and column headings. */
   readonly short: string;
   readonly name: string;
   readonly about: string;
   readonly unit: 'share' | 'ms' | 'count' | 'perHour' | 'perDay' | 'perSecond';
-  /** Its columns in cells.csv: the value, then the ends of its interval where they have columns. */
+  /** The metric's column names in cells.csv: the value, then optionally its confidence bounds. */
   readonly columns: readonly [value: string, low?: string, high?: string];
-  /** What of it is good; null where that depends. */
+  /** Whether lower or higher values are better. Null if neither is always better. */
   readonly better: 'less' | 'more' | null;
-  /** Is it measured there? */
+  /** Whether the metric applies to such an experiment. */
   readonly isOf: (subject: Subject) => boolean;
-  /** Null where it is not known. */
+  /** Extracts the metric from a run summary. Returns null if it is unknown. */
   readonly read: (summary: RunSummary) => Reading | null;
-  /** Further facts, shown where `read` has a value. */
+  /** Returns extra name and value rows, shown if `read` returns a value. */
   readonly details?: (summary: RunSummary, experiment: Experiment) => readonly Detail[];
 }
 
@@ -264,7 +264,7 @@ function spuriousDetails({ spurious }: RunSummary): Detail[] {
   ];
 }
 
-/** "8 in 50.0 s". */
+/** Formats the number of spurious elections and the observation time: "8 in 50.0 s". */
 export function countedElections({ elections, observedMs }: SpuriousStatistics): string {
   return `${count(elections)} in ${duration(observedMs)}`;
 }
@@ -286,7 +286,7 @@ function throughputDetails({ clients }: RunSummary, { cluster }: Experiment): De
   ];
 }
 
-/** Those that such trials have; at least one. */
+/** Returns the metrics that apply to any of the experiment kinds. Every kind has at least one. */
 export function metricsOfKinds(kinds: readonly ExperimentKind[], clients: boolean): readonly Metric[] {
   return METRICS.filter(({ isOf }) => kinds.some((kind) => isOf({ kind, clients })));
 }
@@ -295,7 +295,10 @@ export function metricsOfRun({ kind, cluster }: Experiment): readonly Metric[] {
   return metricsOfKinds([kind], hasClients(cluster));
 }
 
-/** Every summary has rows for elections and downtime; `calculatedSpurious` belongs to the cells of sweeps. */
+/**
+ * Metrics that need no extra summary row: every summary shows elections and downtime, and `calculatedSpurious` applies
+ * only to sweep cells.
+ */
 const IN_EVERY_SUMMARY: ReadonlySet<MetricId> = new Set([
   'split',
   'firstSplit',
@@ -306,7 +309,7 @@ const IN_EVERY_SUMMARY: ReadonlySet<MetricId> = new Set([
   'calculatedSpurious',
 ]);
 
-/** What a run's kind and its clients add to elections and downtime. */
+/** Returns an experiment's metrics other than the standard election and downtime metrics. */
 export function furtherMetricsOf(experiment: Experiment): readonly Metric[] {
   return metricsOfRun(experiment).filter(({ id }) => !IN_EVERY_SUMMARY.has(id));
 }
@@ -323,12 +326,12 @@ const HEADLINES: Readonly<Record<ExperimentKind, readonly [MetricId, ...MetricId
   workload: ['commitP99', 'commitP50', 'clientP99', 'throughput'],
 };
 
-/** What to show first, and where there is room for little. */
+/** Returns the most important metrics for an experiment kind, in order, limited to those in `among`. */
 export function headlinesOfKind(kind: ExperimentKind, among: readonly Metric[]): readonly Metric[] {
   return HEADLINES[kind].flatMap((id) => among.filter((metric) => metric.id === id));
 }
 
-/** The metric of that name among some; the first of them when it is not. */
+/** Returns the metric with this id from `among`, or the first metric if there is no match. */
 export function metricOf(id: MetricId, among: readonly Metric[]): Metric {
   const found = among.find((metric) => metric.id === id) ?? among[0];
   if (found === undefined) throw new RangeError('there are no metrics');

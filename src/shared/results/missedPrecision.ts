@@ -4,11 +4,11 @@ import type { Precision } from '../experiment/precision';
 import type { RunSummary } from './runStatistics';
 import { countsOf, halfWidthOf, trialsForPrecision, wantedHalfWidth } from './stopRule';
 
-/** How far a result is from the precision that was asked for, and what to do; null if it is precise enough. */
+/** Returns a message on how far a run fell short of the requested precision and what to do, or null if it did not. */
 export function missedPrecisionInWords(precision: Precision | null, summary: RunSummary): string | null {
   if (precision === null || summary.trials === 0) return null;
   const isRate = 'halfWidth' in precision;
-  // Older summaries have no intervals of downtime.
+  // Older summaries have no confidence intervals for downtime.
   if (!isRate && summary.downtimeIntervals === undefined) return null;
   const counted = countsOf(summary);
   const reached = halfWidthOf(precision, counted);

@@ -3,37 +3,40 @@ import type { Distribution } from '../delays/distribution';
 import { slowestLink, type LinkedServers } from '../delays/places';
 
 /**
- * Which timeout range is best (docs/advisor.md). Split votes matter only through downtime, and a wider range detects a
- * crash later, so p99 downtime has a shallow minimum over the width. Recommendations and sweeps both choose by this file.
+ * The rule for choosing the best timeout range (docs/advisor.md), shared by recommendations and sweeps. Split votes
+ * matter only through downtime, and a wider range detects a crash later, so p99 downtime has a shallow minimum over the
+ * width.
  */
 
-/** A p99 downtime up to this multiple of the lowest counts as the same. */
+/** A p99 downtime up to this multiple of the lowest counts as equal to the lowest. */
 export const SAME_P99 = 1.05;
 /** A p99 downtime beyond this multiple of the lowest is clearly worse. */
 export const WORSE_P99 = 1.1;
-/** The current range is kept if its p99 is within this multiple of the lowest. The rest of `WORSE_P99` is left for error. */
+/**
+ * The current range is kept if its p99 is within this multiple of the lowest. The gap to `WORSE_P99` allows for error.
+ */
 export const KEPT_P99 = 1.07;
-/** Below this rate, fewer split votes are no reason to change a range. */
+/** Split-vote rate below which a further reduction does not justify changing the timeout range. */
 export const NEGLIGIBLE_SPLITS = 0.001;
-/** A range with at most this share of the current split votes is worth the change. */
+/** A new range justifies a change if its split-vote rate is at most this fraction of the current rate. */
 export const FEWER_SPLITS = 2 / 3;
 
 /**
- * From this split-vote rate on, repeated elections make p99 flat and noisy over many widths. A range with half the split
- * votes is then preferred if its p99 is within sampling error of the other's, so that chance does not exclude it.
+ * Split-vote rate above which repeated elections make p99 downtime flat and noisy across widths. A range with half the
+ * split votes is then preferred if its p99 is within sampling error, so that chance does not exclude it.
  */
 export const FLAT_FROM_SPLITS = 0.02;
 const SAMPLING_ERROR = 1.04;
 
 export interface RangeResult {
   readonly widthMs: number;
-  /** Infinity where more than 1% of the crashes elect no leader. */
+  /** The p99 downtime. Infinity if more than 1% of crashes elect no leader. */
   readonly p99Ms: number;
-  /** Share of crashes. */
+  /** Fraction of leader crashes with a split vote. */
   readonly splitVotes: number;
 }
 
-/** The widest range whose p99 is practically the lowest: the fewest split votes that cost no downtime. */
+/** Returns the widest range with nearly the lowest p99 downtime, which minimises split votes at no cost in downtime. */
 export function preferredRange<Range extends RangeResult>(ranges: readonly Range[]): Range | undefined {
   const lowestMs = Math.min(...ranges.map(({ p99Ms }) => p99Ms));
   const widestFirst = ranges
@@ -47,8 +50,8 @@ export function preferredRange<Range extends RangeResult>(ranges: readonly Range
 }
 
 /**
- * A request and its vote on the slowest link, each after a durable write and one of them slow, ms. A minimum timeout
- * must not be shorter.
+ * Returns a pessimistic vote round trip on the slowest link, ms: two messages and two durable writes, one of each at
+ * its p99. The minimum election timeout must be at least this long.
  */
 export function voteRoundTripMs(servers: LinkedServers, persist: Distribution): number {
   const link = slowestLink(servers);

@@ -14,9 +14,9 @@ export const proportionSchema = z.object({
   n: z.int(),
 });
 const ms = z.number().nullable();
-/** Values at evenly spaced ranks, ascending, ms. */
+/** A distribution summarised by its values at evenly spaced ranks, ascending, ms. */
 const spread = z.array(z.number()).readonly().optional();
-/** Null where a quantile is not known: no trials, or a censored tail. */
+/** Quantiles and mean in ms. A value is null if there are no trials, or if it falls among the capped trials. */
 const quantilesSchema = z.object({ min: ms, p50: ms, p90: ms, p95: ms, p99: ms, max: ms, mean: ms });
 const quantileIntervalSchema = z.object({ low: ms, high: ms });
 const statisticsShape = {
@@ -26,21 +26,21 @@ const statisticsShape = {
   downtimeMs: quantilesSchema,
   termsUsed: z.object({ mean: z.number().nullable(), max: z.int().nullable() }),
   failedTerms: z.record(failedTermClassSchema, z.int()),
-  /** Trials that hit the time cap. */
+  /** Number of trials that hit the time cap. */
   capped: z.int(),
-  /** Only for kinds whose trials are watched for spurious elections. */
+  /** Spurious-election statistics. Present only for experiment kinds that observe the cluster for a fixed time. */
   spurious: z
     .object({
       elections: z.int(),
       observedMs: z.number(),
-      /** Null when nothing was observed. */
+      /** Elections per hour with a 95% confidence interval. Null if no time was observed. */
       perHour: z.object({ value: z.number(), low: z.number(), high: z.number() }).nullable(),
       causes: z.record(z.enum([...SPURIOUS_CAUSES, 'unknown']), z.int()),
     })
     .optional(),
   rejoin: z
     .object({
-      /** Trials whose isolated server came back with a higher term than the leader's. */
+      /** Proportion of trials in which the isolated server rejoined with a higher term than the leader's. */
       inflated: proportionSchema,
       termInflation: z.object({ mean: z.number().nullable(), max: z.int().nullable() }),
       leaderDeposed: proportionSchema,
@@ -49,10 +49,10 @@ const statisticsShape = {
   clients: z
     .object({
       downtimeMs: quantilesSchema,
-      /** Null where only downtime is measured. */
+      /** Number of acknowledged commands. Null if only client downtime was measured. */
       acknowledged: z.int().nullable(),
       commandsPerSecond: z.number().nullable(),
-      /** Over the commands of all trials, to about 1%; null where some trial's latencies are not known. */
+      /** Commit latency over the commands of all trials, accurate to about 1%. Null if any trial lacks latencies. */
       commitP50Ms: ms,
       commitP99Ms: ms,
     })
@@ -67,24 +67,26 @@ const runSafetySchema = z.object({
   violations: z.array(z.object({ property: propertySchema, text: z.string(), trace: z.string() })).readonly(),
 });
 
-/** summary.json: all trials, and the clean ones on their own. Older files lack the optional keys. */
+/**
+ * Schema of summary.json: statistics of all trials, and of the clean trials alone. Older files lack the optional keys.
+ */
 export const runSummarySchema = z.object({
   ...statisticsShape,
   clean: z.int(),
   cleanOnly: statisticsSchema,
-  /** Attempts at trials that were given up before they counted. */
+  /** Number of trial attempts that were invalidated and retried. */
   startedOver: z.int().optional(),
-  /** Absent where every scheduled fault was possible. */
+  /** Scheduled faults that could not be applied. Undefined if there were none. */
   skippedFaults: z
     .array(z.object({ type: z.string(), atMs: z.number(), reason: z.string(), trials: z.int() }))
     .readonly()
     .optional(),
-  /** The mean of the trials' `addedDelayMs`, with outliers bounded; absent where none has one. */
+  /** Mean of the trials' `addedDelayMs`, with outliers clamped. Undefined if no trial has a value. */
   addedDelayMs: z.number().optional(),
   downtimeIntervals: z.object({ p50: quantileIntervalSchema, p99: quantileIntervalSchema }).optional(),
-  /** Null until the run has a folder. */
+  /** Path of the run's folder, or null until it has one. */
   runFolder: z.string().nullable(),
-  /** Real nodes have `machine` and `safety` once the run has ended. */
+  /** Delays measured on the machine. Like `safety`, present only after a run on real nodes has ended. */
   machine: z
     .object({
       roundTripMs: ms,
@@ -115,15 +117,15 @@ export const DOWNTIME_QUANTILES = [
 
 export interface RunSummary extends Readonly<z.infer<typeof runSummarySchema>> {
   /**
-   * Of a sweep's cells, and not from their trials: elections a day against a healthy leader, calculated for the
-   * settings. Null where they cannot be; absent without trials.
+   * Spurious elections per day for a sweep cell, calculated from its settings rather than counted in trials. Null if
+   * the rate cannot be calculated; undefined if the cell has no trials.
    */
   readonly calculatedSpuriousPerDay?: number | null;
-  /** How long the stalls in `calculatedSpuriousPerDay` were measured, ms; absent where they are only assumed. */
+  /** How long the stalls behind `calculatedSpuriousPerDay` were measured, ms. Undefined if they are only assumed. */
   readonly stallsObservedMs?: number;
 }
 
-/** How many attempts at trials did not count; null for none. */
+/** Returns a sentence on how many trial attempts were invalidated and retried, or null if none were. */
 export function startedOverInWords({ startedOver = 0 }: Pick<RunSummary, 'startedOver'>): string | null {
   if (startedOver === 0) return null;
   const were = startedOver === 1 ? 'was' : 'were';

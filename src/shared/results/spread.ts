@@ -1,12 +1,12 @@
 import { ecdf, histogram, type Histogram, type Step } from '../basics/histogram';
 
-/** How the downtimes of any number of trials are spread, as far as a screen can show it. Milliseconds. */
+/** The distribution of downtimes in ms, reduced to a bounded size for charts. */
 export interface DowntimeSpread {
-  /** Trials altogether, those that hit the time cap included. */
+  /** Total number of trials, including those that hit the time cap. */
   readonly trials: number;
-  /** Null when no trial ended. */
+  /** Histogram of the downtimes, or null if no trial finished before the time cap. */
   readonly bins: Histogram | null;
-  /** Steps of the distribution function, each exact, the least and the greatest downtime among them. */
+  /** Exact points of the empirical distribution function, including the minimum and maximum downtime. */
   readonly steps: readonly Step[];
 }
 
@@ -16,8 +16,10 @@ const STEPS = 600;
 export const NO_SPREAD: DowntimeSpread = { trials: 0, bins: null, steps: [] };
 
 /**
- * @param sortedMs downtimes of the trials that ended, ascending
- * @param trials all trials: capped ones keep the distribution function below 1
+ * Computes the histogram and distribution function of downtimes.
+ *
+ * @param sortedMs downtimes of the uncapped trials, ascending
+ * @param trials total number of trials; capped trials keep the distribution function below 1
  */
 export function spreadOf(sortedMs: ArrayLike<number>, trials: number): DowntimeSpread {
   return { trials, bins: histogram(sortedMs, BINS), steps: ecdf(sortedMs, STEPS, trials) };

@@ -5,22 +5,22 @@ import { fewestTrials } from '../basics/proportion';
 import { MAX_TRIALS } from '../experiment/experiment';
 import { DEFAULT_MAX_TRIALS, DEFAULT_MIN_TRIALS } from '../experiment/precision';
 
-/** The highest split-vote rate that the user accepts, 0 to 1. */
+/** Allowed range of the target: the highest split-vote rate that the user accepts, as a fraction. */
 export const TARGET_LIMITS = { min: 0.0005, max: 0.5 } as const;
 export const targetSchema = z.number().min(TARGET_LIMITS.min).max(TARGET_LIMITS.max);
 
 export type TargetVerdict = 'met' | 'missed' | 'undecided';
 
-/** The probability that a run never gives a wrong verdict is at least this, however often the verdict is checked. */
+/** Minimum probability that a run never gives a wrong verdict on its target, however often the verdict is checked. */
 export const TARGET_CONFIDENCE = 0.95;
 
 /**
- * The length of a run that decides a target. The minimum gives every quantile of downtime a value. The run gives up at
- * the maximum, unless the user sets another.
+ * Minimum and default maximum number of trials for a run that tests a split-vote target. The minimum is enough to
+ * estimate every downtime quantile.
  */
 export const TRIALS_TO_DECIDE = { min: DEFAULT_MIN_TRIALS, max: DEFAULT_MAX_TRIALS } as const;
 
-/** Trials with a split vote, out of `n`. */
+/** The number of trials with a split vote (`successes`) out of `n`. */
 type Counts = Pick<Proportion, 'successes' | 'n'>;
 
 const LOG_DECISIVE_RATIO = -Math.log(1 - TARGET_CONFIDENCE);
@@ -39,12 +39,12 @@ export function verdictOn({ successes, n }: Counts, target: number): TargetVerdi
   return successes < n * target ? 'met' : 'missed';
 }
 
-/** The number of trials that meet a target if none has a split vote. */
+/** Returns how many trials without a split vote are needed to meet a target rate. */
 export function fewestTrialsToMeet(target: number): number {
   return fewestTrials((n) => verdictOn({ successes: 0, n }, target) === 'met');
 }
 
-/** An estimate of the trials, in all, that decide a target; Infinity if no run can have that many. */
+/** Estimates the total trials needed for a verdict on a target. Infinity if that exceeds `MAX_TRIALS`. */
 export function trialsToSettle({ successes, n }: Counts, target: number): number {
   // A few trials without a split vote do not mean a rate of 0, so the estimate starts from a third of the target.
   const rate = Math.max(successes / Math.max(1, n), (successes + 1) / (n + 3 / target));

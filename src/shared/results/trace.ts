@@ -3,7 +3,7 @@ import type { TrialRecord } from './trialRecord';
 import type { StampedFact } from '../cluster/facts';
 import type { NodeId } from '../basics/ids';
 
-/** What happened in one trial, for people to look at. All times are on the axis of the trial's record. */
+/** Types for a trial's timeline of messages and events. All times use the same axis as the trial's record. */
 
 export interface TracedMessage {
   readonly kind: MessageKind;
@@ -11,18 +11,18 @@ export interface TracedMessage {
   readonly to: NodeId;
   readonly term: number;
   readonly sentMs: number;
-  /** Null when it was lost, or its receiver was dead, cut off or stood still until the end. */
+  /** Arrival time. Null if the message was lost, or its receiver was down, cut off or paused until the trace ended. */
   readonly arrivedMs: number | null;
 }
 
-/** What the experiment itself did to the cluster. */
+/** A fault or repair that the experiment applied to the cluster. */
 export interface TracedDisturbance {
   readonly atMs: number;
-  /** Null for what befell no single node. */
+  /** The affected node, or null if the disturbance is not specific to one node. */
   readonly node: NodeId | null;
-  /** A few words, as a marker says them: "crash A", "heal". */
+  /** Short label for the chart marker: "crash A", "heal". */
   readonly text: string;
-  /** What became of that node's process or links; `other` where neither. */
+  /** The effect on the node's process or links, or `other` if neither changed. */
   readonly effect: 'down' | 'up' | 'paused' | 'resumed' | 'cutOff' | 'rejoined' | 'other';
 }
 
@@ -30,16 +30,16 @@ export interface TrialTrace {
   readonly runId: string;
   readonly record: TrialRecord;
   readonly nodes: number;
-  /** The span that the trace covers. */
+  /** Start and end of the time span that the trace covers. */
   readonly fromMs: number;
   readonly toMs: number;
-  /** The leader when the trace begins, and its term; null without one. */
+  /** The leader and its term at the start of the trace, or null if there was no leader. */
   readonly startsWith: { readonly leader: NodeId; readonly term: number } | null;
-  /** In order of time. */
+  /** The nodes' Raft events in chronological order. */
   readonly facts: readonly StampedFact[];
-  /** In order of sending. */
+  /** The traced messages, sorted by send time. */
   readonly messages: readonly TracedMessage[];
-  /** One in this many messages is in `messages`. */
+  /** Sampling interval: `messages` holds one in this many messages. */
   readonly traceEvery: number;
   readonly disturbances: readonly TracedDisturbance[];
 }

@@ -6,45 +6,48 @@ import { experimentKindSchema, KIND_TRAITS } from '../experiment/experimentKinds
 import { SKIPPED_FAULTS_COLUMN } from '../experiment/skippedFaults';
 
 /**
- * The columns of trials.csv that a trial's record has; `lab/runs/settingColumns.ts` has the others. A new one
- * needs a default for runs that do not have it, its value in `lab/trial/finishedTrial.ts` and its place in
- * `lab/runs/trialWriter.ts`. docs/files.md describes each column.
+ * The trials.csv columns that come from a trial's record; `lab/runs/settingColumns.ts` defines the rest. A new column
+ * needs a default for older runs, a value in `lab/trial/finishedTrial.ts` and a position in `lab/runs/trialWriter.ts`.
+ * docs/files.md describes each column.
  */
 
 const ms = z.number();
-/** Of what only some kinds of experiment measure: null in the others, and in runs from before the column was there. */
+/** A count that only some experiment kinds measure. Null for other kinds, and in runs older than the column. */
 const countIfMeasured = z.int().nullable().default(null);
 const msIfMeasured = ms.nullable().default(null);
 
-/** `observed`: watched for the set time, by kinds that do not wait for a recovery. */
+/** How a trial ended. `observed` means that it ran for a fixed time instead of waiting for recovery. */
 export const outcomeKindSchema = z.enum(['recovered', 'capped', 'observed']);
 
 const measuredByKind = {
-  /** How long it was watched, by kinds that are. */
+  /** How long the cluster was observed. Null for kinds that wait for recovery. */
   observedMs: msIfMeasured,
-  /** Terms above the leader's that began while it lived and was connected to a majority, and their causes if known. */
+  /**
+   * Number of higher terms started while the leader was alive and connected to a majority. The fields after it count
+   * them by cause.
+   */
   spuriousElections: countIfMeasured,
   spuriousLateHeartbeat: countIfMeasured,
   spuriousLostDatagrams: countIfMeasured,
   spuriousStall: countIfMeasured,
   spuriousPaused: countIfMeasured,
   spuriousAsymmetricLink: countIfMeasured,
-  /** After a rejoin: by how much the isolated server's term was above the leader's. */
+  /** Number of terms by which the isolated server was ahead of the leader when it rejoined. */
   termInflation: countIfMeasured,
-  /** After a rejoin: did the leader have to step down for it? */
+  /** Whether the isolated server's rejoin forced the leader to step down. */
   leaderDeposed: z.boolean().nullable().default(null),
   /**
-   * The longest gap between acknowledgements, from the last one before the disturbance on; where there are clients and
-   * they were served again. Of an observation: in that time.
+   * The longest gap between acknowledged commands, from the last one before the disturbance or within the observation.
+   * Null if there were no clients or they were not served again.
    */
   clientDowntimeMs: msIfMeasured,
-  /** Commands acknowledged while watched. */
+  /** Number of commands acknowledged during the observation. */
   acknowledgedCommands: countIfMeasured,
-  /** From a client's command, with or without a leader, until its acknowledgement. */
+  /** Commit latency: the time from a client's command to its acknowledgement, including any wait for a leader. */
   commitP50Ms: msIfMeasured,
   commitP99Ms: msIfMeasured,
   /**
-   * How many commands took how many ms, to about 1%: `480x10 15x10.2`. So latencies of several trials can be pooled.
+   * Commit latency histogram as COUNTxMS pairs, accurate to about 1%: `480x10 15x10.2`. Allows pooling across trials.
    */
   commitMsCounts: z
     .string()
@@ -54,8 +57,8 @@ const measuredByKind = {
 };
 
 /**
- * One row, in the order of its columns, whose names are the snake_case of these. Times are ms on the run's own axis (0
- * = the run's start, monotonic), unless said otherwise.
+ * One row of trials.csv, in column order. Column names are these keys in snake_case. Unless noted, times are monotonic
+ * ms since the start of the run.
  */
 export const trialRecordSchema = z.object({
   runId: z.string(),
@@ -76,9 +79,9 @@ export const trialRecordSchema = z.object({
   detectedMs: ms.nullable(),
   electedMs: ms.nullable(),
   recoveredMs: ms.nullable(),
-  /** recovered − scheduled crash; null when capped (censored). */
+  /** `recoveredMs` − `scheduledCrashMs`. Null if the trial was capped (censored). */
   downtimeMs: ms.nullable(),
-  /** Null where nobody led before: a cold start. */
+  /** The leader before the disturbance. Null for a cold start. */
   oldLeader: z.nullable(nodeIdSchema),
   newLeader: z.nullable(nodeIdSchema),
   oldTerm: z.int(),
@@ -92,25 +95,27 @@ export const trialRecordSchema = z.object({
   maxTimerLateMs: ms,
   clean: z.boolean(),
   outcome: outcomeKindSchema,
-  /** Was the trial's first term that had a candidate split? (first-term split rate) */
+  /** Whether the trial's first term with a candidate ended in a split vote. */
   firstTermSplit: z.boolean(),
-  /** Runs recorded before there was a choice are of real processes. */
+  /** Runs recorded before this column existed used real processes. */
   engine: engineSchema.default('processes'),
   kind: experimentKindSchema.default('leader-crash'),
   ...measuredByKind,
-  /** Attempts at it that were given up before this one: an election had begun too early, or a node had died. */
+  /**
+   * Number of earlier attempts at this trial that were abandoned, such as after an early election or a node's death.
+   */
   startedOver: countIfMeasured,
-  /** Of real processes in a sweep that several machines shared: the one that it ran on. */
+  /** The machine that ran the trial, if it used real processes in a sweep shared by several machines. */
   host: z.string().nullable().default(null),
-  /** Faults of the fault schedule that were impossible at their time, with the reason. */
+  /** Scheduled faults that could not be applied, each with its time and reason. */
   skippedFaults: z
     .string()
     .regex(SKIPPED_FAULTS_COLUMN, 'faults with their times and reasons, such as remove@350:noLeader')
     .nullable()
     .default(null),
   /**
-   * Of the built-in nodes: what the machine added between the trial's first election timeout and its vote request, which
-   * is the timer's lateness plus the write of term and vote. In the file, this column follows the settings.
+   * Delay that the machine added between the trial's first election timeout and the vote request: timer lateness plus
+   * the write of term and vote. Built-in nodes only. In the file, this column follows the settings.
    */
   addedDelayMs: msIfMeasured,
 });
@@ -118,18 +123,20 @@ type Row = z.infer<typeof trialRecordSchema>;
 export type TrialField = keyof Row;
 export type TrialValue = Row[TrialField];
 
-/** The last column. It derives from the others, so readers ignore it. */
+/** Name of the last column of trials.csv. It is derived from other columns, so parsers ignore it. */
 export const SPLIT_VOTE_COLUMN = 'split_vote';
 
-/** 1 or 0, so that the column's mean is the split-vote rate; null for a kind without elections. */
+/**
+ * Returns 1 if a trial had a split vote and 0 if not, so that the mean is the rate. Null for a kind without elections.
+ */
 export function splitVoteOf({ kind, splitTerms }: Pick<Row, 'kind' | 'splitTerms'>): number | null {
   return KIND_TRAITS[kind].elects ? Math.sign(splitTerms) : null;
 }
 
-/** What only some kinds measure, where nothing of it is measured. */
+/** Null values for all the trial fields that only some experiment kinds measure. */
 export const NOT_MEASURED = z.object(measuredByKind).parse({});
 
-/** What all trials of a run have alike: the run, and its settings. */
+/** Fields that have the same value in every trial of a run: its id and settings. */
 export const SAME_IN_A_RUN = [
   'runId',
   'seed',
@@ -148,13 +155,13 @@ export const SAME_IN_A_RUN = [
 
 export interface TrialColumn {
   readonly field: TrialField;
-  /** As the header has it. */
+  /** The column's name in the CSV header. */
   readonly name: string;
-  /** What its fields hold, where they are not empty. */
+  /** The type of the column's non-empty values. `word` is an enumeration. */
   readonly holds: 'number' | 'boolean' | 'text' | 'word';
-  /** Of `word`: those that there are. */
+  /** The allowed values if `holds` is `word`, otherwise empty. */
   readonly words: readonly string[];
-  /** Empty where it is not known or does not apply. */
+  /** Whether a field may be empty, meaning unknown or not applicable. */
   readonly mayBeEmpty: boolean;
   readonly sameInARun: boolean;
 }

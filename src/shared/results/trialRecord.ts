@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { trialRecordSchema } from './trialColumns';
 
-/** What an experiment records. Words are those of docs/measuring.md. */
+/** Types for the records of an experiment. docs/measuring.md defines the terms. */
 
 /** One row of trials.csv. */
 export type TrialRecord = z.infer<typeof trialRecordSchema>;
@@ -18,16 +18,16 @@ export const SPURIOUS_CAUSES = [
   'asymmetricLink',
 ] as const;
 /**
- * Why a server stood for election although its leader lived and reached a majority. The heartbeat was late or lost; the
- * leader stalled when it was due; one of the two was paused; or only the link from the leader is cut. If the leader had
- * stepped down (CheckQuorum), the same for a follower's answers.
+ * Why a server campaigned although its leader was alive and connected to a majority: the heartbeat was late or lost,
+ * the leader stalled when it was due, either node was paused, or only the link from the leader was cut. If the leader
+ * had stepped down (CheckQuorum), the causes refer to a follower's replies instead.
  */
 export type SpuriousCause = (typeof SPURIOUS_CAUSES)[number];
 
-/** One trial in a chart of many. */
+/** One trial as a point in a chart. */
 export type TrialPoint = Pick<TrialRecord, 'trial' | 'downtimeMs'>;
 
-/** `unknown`: none of the others could be established. */
+/** Display names of the causes of spurious elections. `unknown` means that no cause could be established. */
 export const SPURIOUS_CAUSE_IN_WORDS: Readonly<Record<SpuriousCause | 'unknown', string>> = {
   lateHeartbeat: 'late heartbeat',
   lostDatagrams: 'lost messages',
@@ -37,7 +37,7 @@ export const SPURIOUS_CAUSE_IN_WORDS: Readonly<Record<SpuriousCause | 'unknown',
   unknown: 'unknown',
 };
 
-/** The column that counts each cause. */
+/** The trial record field that counts each cause of spurious elections. */
 export const SPURIOUS_COLUMN = {
   lateHeartbeat: 'spuriousLateHeartbeat',
   lostDatagrams: 'spuriousLostDatagrams',
@@ -54,7 +54,7 @@ export interface TermRecord {
   readonly candidates: readonly number[];
   readonly votes: readonly { readonly voter: number; readonly candidate: number }[];
   readonly leader: number | null;
-  /** `won`, or why it failed. */
+  /** `won` if the term elected a leader, otherwise the reason why it did not. */
   readonly outcome: 'won' | FailedTermClass;
   readonly startedMs: number;
   readonly endedMs: number | null;

@@ -1,17 +1,17 @@
 import { hasUnknownSettings, type RunInfo } from './run';
 import { titleParts } from './title';
 
-/** A run that differs in more settings than this is called by its name. */
+/** Maximum number of differing settings in a run's label. A run with more is labelled by its name. */
 const MOST_PARTS = 3;
 
 /**
- * Distinct labels for compared runs, made of the settings in which they differ: "150–200 ms", "3 nodes, PreVote". A run that
- * its settings do not set apart gets a letter and its name.
+ * Returns distinct labels for compared runs from the settings in which they differ: "150–200 ms", "3 nodes, PreVote". A
+ * run that its settings do not distinguish gets a letter and its name.
  */
 export function comparedLabels(
   runs: readonly Pick<RunInfo, 'name' | 'experiment' | 'unknownSettings'>[],
 ): string[] {
-  // A title states the heartbeat interval unless it is half the minimum timeout, even if all runs share it.
+  // Omit a heartbeat interval that all runs share: titles include it whenever it is not half the minimum timeout.
   const hasOneHeartbeat = new Set(runs.map(({ experiment }) => experiment.cluster.heartbeatMs)).size === 1;
   const all = runs.map(({ experiment }) =>
     [...titleParts(experiment), ...(experiment.engine === 'simulation' ? ['simulated'] : [])].filter(

@@ -6,7 +6,7 @@ import type { Proportion } from '../../basics/estimates';
 import type { Step } from '../../basics/histogram';
 import type { DifferingSetting } from './differingSettings';
 
-/** Runs beside each other. */
+/** Maximum number of runs in one comparison. */
 
 export const MOST_COMPARED = 12;
 export const comparisonRequestSchema = z
@@ -17,9 +17,12 @@ export const comparisonRequestSchema = z
       .max(MOST_COMPARED, `at most ${MOST_COMPARED} runs can be compared at once`),
     /** The run that the others are compared with. */
     baseline: runIdSchema,
-    /** `clean`: without trials that had a timer too late. */
+    /** The trials to compare. `clean` excludes trials with a late timer, write, message or fault. */
     trials: z.enum(['all', 'clean']),
-    /** Groups of equal runs. All trials of a group count for its first run, which is one of `runIds`. */
+    /**
+     * Groups of runs with equal settings. Each group's trials are pooled under its first run, which must be in
+     * `runIds`.
+     */
     pooled: z.array(z.array(runIdSchema).max(MOST_COMPARED)).max(MOST_COMPARED).optional(),
   })
   .refine(({ runIds }) => new Set(runIds).size === runIds.length, { error: 'each run may appear only once' })
@@ -28,7 +31,7 @@ export const comparisonRequestSchema = z
   });
 export type ComparisonRequest = z.infer<typeof comparisonRequestSchema>;
 
-/** An estimate with its 95% interval; a bound is null with too few trials. */
+/** An estimate with its 95% confidence interval. A bound is null if there are too few trials. */
 export interface Estimate {
   readonly value: number | null;
   readonly low: number | null;
@@ -43,57 +46,57 @@ export interface ComparedRun {
   readonly name: string;
   /** The settings in which the run differs from the others, such as "150–200 ms". */
   readonly label: string;
-  /** The run itself, then the runs that are pooled with it. */
+  /** Ids of this run and then of the runs pooled with it. */
   readonly runIds: readonly string[];
   readonly kind: ExperimentKind;
   readonly damage: Damage | null;
   readonly trials: number;
   readonly clean: number;
-  /** Of them, how many hit the time cap: known to be longer than it, and counted as longer than everything. */
+  /** Number of trials that hit the time cap. They rank as longer than all other trials. */
   readonly capped: number;
-  /** Of a kind that needs no election both rates are of no trials, and not known. */
+  /** The split-vote rate. For a kind without elections, this and the first-term rate have n = 0 and a null value. */
   readonly splitVoteRate: Proportion;
   readonly firstTermSplitRate: Proportion;
-  /** Null where trials are not watched for them. */
+  /** Spurious-election statistics, or null if the run's kind does not measure them. */
   readonly spurious: SpuriousStatistics | null;
-  /** Downtime, ms, each with its order-statistic interval. */
+  /** Downtime quantiles in ms, each with a confidence interval from order statistics. */
   readonly downtimeMs: Readonly<Record<ComparedQuantile, Estimate>>;
-  /** The distribution function of downtime, ms. */
+  /** The empirical distribution function of downtime, ms. */
   readonly steps: readonly Step[];
-  /** Half the height of its 95% band (Dvoretzky–Kiefer–Wolfowitz). */
+  /** Half-width of the 95% confidence band around the downtime distribution function (Dvoretzky–Kiefer–Wolfowitz). */
   readonly bandHalfWidth: number;
 }
 
-/** A sentence for each run that is damaged. */
+/** Returns one warning sentence per run with damaged files. */
 export function damageInWords(runs: readonly Pick<ComparedRun, 'runId' | 'damage'>[]): string[] {
   return runs.flatMap(({ runId, damage }) =>
     damage === null ? [] : [`Run ${runId} is damaged: ${damage.words}`],
   );
 }
 
-/** One run against the baseline: its own value less the baseline's, or divided by it. */
+/** A run compared with the baseline, as differences (run − baseline) or ratios (run ÷ baseline). */
 export interface RunDifference {
   readonly runId: string;
-  /** Difference of the medians, ms, with a bootstrap interval; null where only one of them is of outages. */
+  /**
+   * Difference in median downtime, ms, with a bootstrap interval. All null if the runs' downtimes are not comparable.
+   */
   readonly medianMs: Estimate;
   /** Difference of the split-vote rates, −1 to 1, with Newcombe's interval. */
   readonly splitVoteRate: Estimate;
-  /**
-   * Ratio of the rates of spurious elections, this run's ÷ the baseline's; all null where one is not watched for them.
-   */
+  /** This run's spurious-election rate divided by the baseline's. All null unless both runs measure that rate. */
   readonly spuriousRatio: Estimate;
-  /** Kolmogorov–Smirnov; null without trials, and as above. */
+  /** Kolmogorov–Smirnov test of the two downtime distributions. Null without trials, or if they are not comparable. */
   readonly ks: { readonly distance: number; readonly limit: number } | null;
-  /** The same for people, one sentence each. */
+  /** The differences from the baseline as sentences for display. */
   readonly words: readonly string[];
-  /** The sentence of `words` that reports `ks`; null without one. */
+  /** The sentence in `words` that reports the Kolmogorov–Smirnov test, or null if there is none. */
   readonly ksWords: string | null;
 }
 
 export interface Comparison {
   readonly baseline: string;
   readonly runs: readonly ComparedRun[];
-  /** Only those that differ, in the order of `runs`. */
+  /** The settings in which the runs differ, with values in the order of `runs`. */
   readonly settings: readonly DifferingSetting[];
   readonly differences: readonly RunDifference[];
 }

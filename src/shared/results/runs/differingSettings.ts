@@ -3,22 +3,22 @@ import { describeSettings, inSentence } from '../../settings/describe';
 
 export interface DifferingSetting {
   readonly name: string;
-  /** One for each experiment; null where it is not known, as of an imported run. */
+  /** The setting's formatted value in each run. Null if it is unknown, as it may be for an imported run. */
   readonly values: readonly (string | null)[];
 }
 
 interface Value {
-  /** Canonical: see `Description.read`. */
+  /** The value in canonical form, for comparison; see `Description.read`. */
   readonly exact: string;
   readonly words: string;
 }
 
-/** Of a setting that does not apply to a run. */
+/** Placeholder value for a setting that does not apply to a run. */
 const ABSENT: Value = { exact: 'none', words: 'none' };
 
 type Run = Pick<RunInfo, 'experiment' | 'unknownSettings'>;
 
-/** The known settings in which runs differ, with their units. */
+/** Returns the known settings in which runs differ, with formatted values. */
 export function differingSettings(runs: readonly Run[]): DifferingSetting[] {
   const all = runs.map(valuesByLabel);
   return [...new Set(all.flatMap((settings) => [...settings.keys()]))].flatMap((label) => {
@@ -29,7 +29,7 @@ export function differingSettings(runs: readonly Run[]): DifferingSetting[] {
   });
 }
 
-/** Null for a setting that is not known. */
+/** Returns a run's setting values by label. An unknown value is null. */
 function valuesByLabel({ experiment, unknownSettings }: Run): Map<string, Value | null> {
   return new Map(
     describeSettings(experiment, 'all', unknownSettings).map(({ label, value, read }) => [
@@ -39,7 +39,7 @@ function valuesByLabel({ experiment, unknownSettings }: Run): Map<string, Value 
   );
 }
 
-/** Different values that read alike are numbered: "2 faults at fixed times (variant 1)". */
+/** Returns a value's text, numbered if a different value has the same text: "2 faults at fixed times (variant 1)". */
 function wordsAmong({ exact, words }: Value, all: readonly Value[]): string {
   const variants = distinctOf(all.filter((other) => other.words === words));
   return variants.length > 1 ? `${words} (variant ${variants.indexOf(exact) + 1})` : words;

@@ -8,39 +8,44 @@ import type { TrialPoint } from '../trialRecord';
 
 export const runIdSchema = z.string().min(1).max(200);
 
-/** What a run has lost of its files, and what is left. */
+/** Describes a run whose files are partly lost or corrupt. */
 export interface Damage {
-  /** For people: `trials.csv is cut off: 22 of 300 trials are left.` */
+  /** Message for the user, such as `trials.csv is cut off: 22 of 300 trials are left.` */
   readonly words: string;
   readonly trialsLeft: number;
-  /** `rebuilt`: from the trials, as far as possible; `lost`: the experiment shown is not the run's. */
+  /**
+   * State of the run's settings: intact, `rebuilt` from the trials as far as possible, or `lost` (a placeholder is
+   * shown).
+   */
   readonly settings: 'whole' | 'rebuilt' | 'lost';
 }
 
 /** The machine and system version that recorded a run or sweep. */
 export interface Origin {
-  /** The processor model, core count and platform. No file has a host name, so machines of one model are alike. */
+  /**
+   * The processor model, core count and platform. Host names are not stored, so machines of one model look the same.
+   */
   readonly machine: string;
-  /** "etcd 3.4.23"; absent: the built-in nodes. */
+  /** The measured system and version, such as "etcd 3.4.23". Undefined for the built-in nodes. */
   readonly system?: string | undefined;
 }
 
 export interface RunInfo extends Labelled {
   readonly runId: string;
-  /** UTC, ISO 8601. */
+  /** Start time in UTC, ISO 8601. */
   readonly startedAt: string;
   readonly experiment: Experiment;
   /**
-   * Paths in `experiment`, such as `cluster.durability` or `conditions`, that hold placeholders: the run was imported or
-   * rebuilt from a CSV that lacks them. Absent: none.
+   * Paths in `experiment`, such as `cluster.durability` or `conditions`, that hold placeholders because the run was
+   * imported or rebuilt from a CSV that lacks them. Undefined if all settings are known.
    */
   readonly unknownSettings?: readonly string[] | undefined;
   readonly summary: RunSummary | null;
-  /** Absent: unknown, as for an imported run. */
+  /** The machine that recorded the run. Undefined if unknown, as for an imported run. */
   readonly origin?: Origin | undefined;
-  /** From which file it came, and as which run that was exported; null for a run of this lab. */
+  /** The source file and original run id of an imported run. Null for a run recorded by this lab. */
   readonly imported: { readonly fileName: string; readonly runId: string } | null;
-  /** Null where all of its files are whole. */
+  /** Damage to the run's files, or null if they are intact. */
   readonly damage: Damage | null;
 }
 
@@ -48,23 +53,23 @@ export function hasUnknownSettings({ unknownSettings = [] }: Pick<RunInfo, 'unkn
   return unknownSettings.length > 0;
 }
 
-/** A run as a screen shows it: of a size that does not depend on how many trials it has. */
+/** A run's data for display. Its size is bounded regardless of the number of trials. */
 export interface RunData extends RunInfo {
   readonly summary: RunSummary;
   readonly spread: DowntimeSpread;
-  /** The split-vote rate as the run filled, by n. */
+  /** The cumulative split-vote rate at increasing trial counts. */
   readonly rates: readonly Proportion[];
-  /** All trials of a short run; of a long one some, the slowest among them. */
+  /** Every trial of a short run, or a sample of a long run that includes the slowest trials. */
   readonly trials: readonly TrialPoint[];
 }
 
-/** Several runs with the same settings, as one sample. */
+/** The trials of several runs with the same settings, pooled into one sample. */
 export type PooledTrials = Pick<RunData, 'summary' | 'spread'>;
 
-/** Absent fields stay unchanged. */
+/** Request to update a run's labels. Omitted fields are unchanged. */
 export const relabelSchema = z.strictObject({ runId: runIdSchema, ...labelChangeSchema.shape });
 export type Relabel = z.infer<typeof relabelSchema>;
 
-/** A trials CSV that becomes a run. */
+/** Request to import a trials CSV as a run. */
 export const importSchema = z.strictObject({ fileName: z.string().max(300), text: z.string() });
 export type ImportRequest = z.infer<typeof importSchema>;

@@ -4,8 +4,8 @@ import { withAllWords } from '../../basics/search';
 import { describeSettings } from '../../settings/describe';
 
 /**
- * The runs in which every word is found: in name, tags, note, id, kind, engine or settings. `150-300`, `pre-vote`,
- * `simulation`, `pinned`.
+ * Returns the runs that match every word of the query in their name, tags, note, id, kind, engine or settings. Example
+ * queries: `150-300`, `pre-vote`, `simulation`, `pinned`.
  */
 export function searchRuns(runs: readonly RunInfo[], query: string): RunInfo[] {
   return withAllWords(runs, query, textsOf);
@@ -13,7 +13,7 @@ export function searchRuns(runs: readonly RunInfo[], query: string): RunInfo[] {
 
 function textsOf(run: RunInfo): string[] {
   const { runId, imported, experiment } = run;
-  // A switch that is off is not there; of the others the value alone can be found, or its name before it.
+  // Index a switch by its label only if it is on, and any other setting as "label value".
   const settings = describeSettings(experiment, 'full', run.unknownSettings)
     .filter(({ value }) => value !== null && value !== 'off')
     .map(({ label, value }) => (value === 'on' ? label : `${label} ${value ?? ''}`));

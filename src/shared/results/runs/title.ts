@@ -15,7 +15,7 @@ const DEFAULTS = experimentSchema.parse({});
 
 type Titled = Pick<Experiment, 'name' | 'kind' | 'cluster' | 'system'> & Partial<Experiment>;
 
-/** A run's title: its name, or else its kind, its system, and the settings and conditions that are not the defaults. */
+/** Returns a run's name or, if it is unnamed, a title made of its kind, system and non-default settings. */
 export function titleOfRun(run: Titled): string {
   return run.name === run.kind ? titleParts(run).join(', ') : run.name;
 }
@@ -55,7 +55,9 @@ function clusterDetails({ system, cluster }: Experiment): string[] {
   ];
 }
 
-/** A run as `--json` prints it. Scripts may match the title of an unnamed run, which was released with "delay". */
+/**
+ * Returns a run for `--json` output. Generated titles keep the older word "delay" for latency, as scripts may match it.
+ */
 export function runForJson<Run extends { readonly name: string; readonly experiment: Experiment }>(
   run: Run,
 ): Run {
