@@ -2,20 +2,20 @@ import { isNone, NO_DELAY, type Distribution } from '../delays/distribution';
 import type { Experiment } from './experiment';
 
 /**
- * A dropped instance loses no page cache, so a flush in fast mode only adds the noise of one disk that all clusters share.
- * Flags, files and the window therefore replace the flush with a write time, unless the user states a durability. The
- * stored experiment has what was really done.
+ * In fast mode a crash loses no page cache, so flushing only adds noise from the disk that all clusters share. Flags,
+ * files and the window therefore replace the flush with an artificial write time ("charged writes"), unless the user
+ * sets a durability. The stored experiment records what actually ran.
  */
 
-/** The time of a durable write where the user states none. A recommendation without it would accept any range on loopback. */
+/** Default duration of a durable write. Without it, a recommendation on loopback would accept any timeout range. */
 export const ASSUMED_WRITE = { kind: 'fixed', ms: 1 } as const satisfies Distribution;
 
-/** The write time with which predictions stand in for a flush, as fast mode does. Undefined for nodes that do not flush. */
+/** Returns the write time that predictions use in place of a flush, or undefined if the nodes do not flush. */
 export function assumedWrite({ durability }: Experiment['cluster']): Distribution | undefined {
   return durability === 'fsync' ? ASSUMED_WRITE : undefined;
 }
 
-/** Replaces the flushes of a fast experiment with its stated write time, or else `ASSUMED_WRITE`. */
+/** Replaces a fast experiment's disk flushes with its configured write time, or `ASSUMED_WRITE` if it has none. */
 export function withChargedWrites(
   experiment: Experiment,
   isWriteStated = !isNone(experiment.environment.persist),
@@ -33,7 +33,7 @@ export function hasChargedWrites({ fast, cluster, environment }: Experiment): bo
   return fast === true && cluster.durability === 'os' && !isNone(environment.persist);
 }
 
-/** The inverse of `withChargedWrites`: the experiment that charged writes stand for. */
+/** Reverses `withChargedWrites`: restores disk flushes in a fast experiment that replaced them with a write time. */
 export function withFlushes(experiment: Experiment): Experiment {
   if (!hasChargedWrites(experiment)) return experiment;
   const { cluster, environment } = experiment;
@@ -45,7 +45,7 @@ export function withFlushes(experiment: Experiment): Experiment {
   };
 }
 
-/** Switches fast mode on or off, together with its default disk. */
+/** Turns fast mode on or off, and switches between an artificial write time and real flushes accordingly. */
 export function withFast(experiment: Experiment, fast: boolean): Experiment {
   return fast ? withChargedWrites({ ...experiment, fast }) : { ...withFlushes(experiment), fast: undefined };
 }

@@ -1,11 +1,11 @@
 import type { Experiment } from './experiment';
 
-/** Above this load, clusters side by side wait for each other's processors. */
+/** Commands per second above which clusters that run in parallel compete for CPU. */
 export const LIGHT_LOAD_PER_SECOND = 20;
 
 /**
- * A warning for clusters with clients that run side by side; null when they do not disturb each other.
- * @param clientLoadPerSecond Infinity for a closed load
+ * Returns a warning if parallel clusters under this client load would compete for CPU, otherwise null.
+ * @param clientLoadPerSecond commands per second per cluster; Infinity for a closed-loop load
  */
 export function crowdedRemark(
   { engine, concurrency }: Pick<Experiment, 'engine' | 'concurrency'>,

@@ -6,16 +6,16 @@ import { timeoutRangeSchema } from '../cluster/settings';
 import { faultScheduleSchema } from './faultSchedule';
 
 /**
- * The conditions of all trials, besides the cluster's settings: switches from the Raft paper's §9.3, settings of single
- * servers and links, and the fault schedule. Single disks and links need real nodes.
+ * Conditions that apply in every trial, besides the cluster's settings: options from the Raft paper's §9.3, per-node
+ * and per-link settings, and the fault schedule. Per-node disks and per-link settings need real nodes.
  */
 
-/** When in the heartbeat interval the disturbance comes. */
+/** Position of the disturbance within the heartbeat interval: a fraction, or `uniform` for a random one. */
 const offsetSchema = z.union([z.literal('uniform'), z.number().min(0).max(1)], {
   error: '"uniform", or a fraction of the heartbeat interval from 0 to 1',
 });
 
-/** A directed link that differs from the cluster's settings. Absent fields are the cluster's. */
+/** Overrides for one directed link. Omitted fields use the cluster's settings. */
 const linkSchema = z
   .strictObject({
     from: nodeIdSchema,
@@ -29,29 +29,27 @@ const linkSchema = z
 
 export const conditionsSchema = z.strictObject({
   /**
-   * The leader sends a heartbeat to everyone just before the disturbance, so all followers' timers start together
-   * (§9.3). Another system's leader cannot be asked to: the disturbance comes at any time between two heartbeats.
+   * Whether the leader broadcasts a heartbeat just before the disturbance, so that all followers' timers start together
+   * (§9.3). Third-party systems cannot do this: their disturbance comes at any time between heartbeats.
    */
   synchronisedHeartbeat: z.boolean().default(true),
-  /**
-   * When the disturbance comes: `uniform` in the heartbeat interval (§9.3), or always at the same share of it, 0 to 1.
-   */
+  /** Position of the disturbance in the heartbeat interval: `uniform` for random (§9.3), or a fraction from 0 to 1. */
   crashOffset: offsetSchema.default('uniform'),
-  /** The range of candidates' timeouts (Howard et al.); null: the same range as followers. */
+  /** Election timeout range for candidates (Howard et al.). Null uses the followers' range. */
   candidateTimeout: z.nullable(timeoutRangeSchema).default(null),
-  /** Who leads when a trial begins; absent: whom elections have made leader. */
+  /** The node that leads at the start of each trial. Defaults to whichever node was elected. */
   leader: z.optional(nodeIdSchema),
-  /** Timeout ranges of single servers. */
+  /** Per-node overrides of the election timeout range. */
   nodeTimeouts: z
     .array(z.strictObject({ node: nodeIdSchema, range: timeoutRangeSchema }))
     .refine((own) => areDistinct(own.map(({ node }) => node)), { error: 'at most one range per node' })
     .default([]),
-  /** How long durable writes of single servers take at least, in place of `environment.persist`. */
+  /** Per-node minimum duration of durable writes, overriding `environment.persist`. */
   slowDisks: z
     .array(z.strictObject({ node: nodeIdSchema, delay: distributionSchema }))
     .refine((own) => areDistinct(own.map(({ node }) => node)), { error: 'at most one delay per node' })
     .default([]),
-  /** Links when a trial begins. */
+  /** Per-link conditions at the start of each trial. */
   links: z
     .array(linkSchema)
     .refine((own) => areDistinct(own.map(({ from, to }) => `${from}>${to}`)), {
@@ -60,12 +58,12 @@ export const conditionsSchema = z.strictObject({
     .default([]),
   /** Servers that are down when a trial begins. */
   down: z.array(nodeIdSchema).refine(areDistinct, { error: 'each node may appear only once' }).default([]),
-  /** The fault schedule. */
+  /** The fault schedule: faults applied at fixed times in each trial. */
   timeline: faultScheduleSchema.default([]),
 });
 export type Conditions = z.infer<typeof conditionsSchema>;
 
-/** The defaults: those of the paper, one timeout range for all, and no faults but the disturbance. */
+/** The default conditions, as in the Raft paper: one timeout range for all nodes, and no faults but the disturbance. */
 export const DEFAULT_CONDITIONS: Conditions = conditionsSchema.parse({});
 
 function areDistinct(values: readonly (NodeId | string)[]): boolean {

@@ -4,15 +4,15 @@ import { MAX_NODES } from '../basics/ids';
 import { lossBurstsSchema } from '../cluster/lossBursts';
 
 /**
- * What machine and network add to a simulated cluster. Real nodes run on a real machine, which can be made worse by
- * slower writes (`persist`), bursts of loss (`lossBursts`) and unequal logs (`extraEntries`).
+ * Delays and imperfections of the simulated machine and network. Real nodes support only slower writes (`persist`),
+ * loss bursts (`lossBursts`) and unequal logs (`extraEntries`).
  */
 export const environmentSchema = z.strictObject({
-  /** The network's own one-way delay, on top of the latency in the settings. */
+  /** The network's base one-way delay, added to the cluster's `latency` setting. */
   ownLatency: z._default(distributionSchema, NO_DELAY),
   /**
-   * From a message's arrival until its server acts upon it, as its process has to wake up. Its timers wait, too: a
-   * message that arrives before a deadline is handled first.
+   * Process wake-up delay between a message's arrival and its handling. Timers wait too, so a message that arrives
+   * before a deadline is handled first.
    */
   reaction: z._default(distributionSchema, NO_DELAY),
   /**
@@ -22,28 +22,31 @@ export const environmentSchema = z.strictObject({
   persist: z._default(distributionSchema, NO_DELAY),
   /** How late a timer fires. */
   timerNoise: z._default(distributionSchema, NO_DELAY),
-  /** Timers fire only at multiples of this, ms; 0: on time. Coarse ticks cause split votes. */
+  /** Timer granularity in ms: timers fire only at multiples of it. 0 means exact. Coarse ticks cause split votes. */
   timerQuantumMs: z.number().min(0).max(1000).default(0),
-  /** Whether all servers share their ticks. A number: they do, and the ticks count from this time of each trial, ms. */
+  /**
+   * Whether timer ticks coincide on all servers (`shared`) or not (`own`). A number means shared ticks that start this
+   * many ms into each trial.
+   */
   timerPhase: z.union([z.enum(['shared', 'own']), z.number().min(0).max(1000)]).default('shared'),
-  /** Each server's clock is fast or slow by its own share, uniform on ± this, in millionths. */
+  /** Maximum clock drift in parts per million. Each server's drift is drawn uniformly from ± this value. */
   clockDriftPpm: z.number().min(0).max(100_000).default(0),
-  /** In addition to the loss in the settings. */
+  /** Bursts of packet loss in addition to the cluster's constant loss. Null for none. */
   lossBursts: z.nullable(lossBurstsSchema).default(null),
   /**
-   * For each server, the number of uncommitted entries in its log beyond the others': server 1, the old leader, first.
-   * Missing numbers are 0. Only for leader crashes without clients or a fault schedule, and for simulated cold starts.
-   * On real nodes the first number is that of the old leader, whichever node that is. It must be the largest, as
-   * followers get their entries from the leader.
+   * Number of extra uncommitted entries in each server's log, starting with server 1, the old leader. Missing numbers
+   * are 0. Applies only to leader crashes without clients or a fault schedule, and to simulated cold starts. On real
+   * nodes the first number is the old leader's, whichever node that is, and must be the largest because followers get
+   * their entries from the leader.
    */
   extraEntries: z.array(z.int().min(0).max(1000)).max(MAX_NODES).default([]),
 });
 export type Environment = z.infer<typeof environmentSchema>;
 
-/** The defaults: no added delay, instant writes, punctual timers, equal logs. */
+/** The default environment: no added delay, instant writes, exact timers and equal logs. */
 export const IDEAL: Environment = environmentSchema.parse({});
 
-/** Can real nodes have this environment? */
+/** Whether real nodes support this environment, which means that it uses no simulation-only setting. */
 export function suitsProcesses({
   ownLatency,
   reaction,

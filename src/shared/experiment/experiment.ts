@@ -16,7 +16,7 @@ import { MAX_TRIAL_MS, nodesNamed } from './faultSchedule';
 import { SIMULATION_SEED } from './seed';
 import { hasClients } from '../cluster/load';
 
-/** An experiment: what is done to which cluster, and how often (docs/measuring.md). */
+/** Defines an experiment: a cluster, the disturbance to apply, and the number of trials (docs/measuring.md). */
 
 export const MAX_TRIALS = 1_000_000;
 export const MAX_SEED = 0xffff_ffff;
@@ -26,7 +26,7 @@ export const seedSchema = z.int().min(0).max(MAX_SEED);
 export const crashModeSchema = z.enum(['kill', 'pause']);
 export type CrashMode = z.infer<typeof crashModeSchema>;
 
-/** How a trial's leader crashed: `drop` in a fast experiment, else the experiment's `crash`. */
+/** The crash mode recorded for a trial: `drop` in fast mode, otherwise the experiment's `crash`. */
 export const recordedCrashSchema = z.enum([...crashModeSchema.options, 'drop']);
 export type RecordedCrash = z.infer<typeof recordedCrashSchema>;
 
@@ -37,7 +37,7 @@ export function crashOf({ crash, fast }: Pick<Experiment, 'crash' | 'fast'>): Re
 const concurrencySchema = z.union([z.literal('auto'), z.int().min(1).max(16)]);
 
 export const engineSchema = z.enum(['processes', 'simulation']);
-/** `processes`: real nodes on this machine · `simulation`: the same core in virtual time. */
+/** How an experiment runs: as real nodes on this machine (`processes`), or in virtual time (`simulation`). */
 export type Engine = z.infer<typeof engineSchema>;
 
 const DEFAULT_TRIALS = 100;
@@ -47,39 +47,39 @@ export const DEFAULT_TRIAL_CAP_MS = 30_000;
 
 const experimentFields = z.strictObject({
   kind: experimentKindSchema.default('leader-crash'),
-  /** A name for people, and part of the run folder's name; absent: the kind. */
+  /** Display name, also used in the run folder's name. Defaults to the kind. */
   name: z.string().trim().min(1).max(80).optional(),
   engine: engineSchema.default('processes'),
-  /** Whose members are measured; absent: the lab's own nodes. */
+  /** The third-party system to measure. Defaults to the built-in nodes. */
   system: z.optional(measuredSystemSchema),
   cluster: z._default(clusterSettingsSchema, DEFAULT_SETTINGS),
   environment: environmentSchema.default(IDEAL),
   conditions: conditionsSchema.default(DEFAULT_CONDITIONS),
-  /** How `leader-crash` silences the leader. */
+  /** How a `leader-crash` trial stops the leader: by killing or pausing its process. */
   crash: crashModeSchema.default('kill'),
-  /** Many clusters share one process per node, and a crash drops the node's instance. Absent: false. */
+  /** Whether many clusters share one process per node, so that a crash only drops an instance. Defaults to false. */
   fast: z.boolean().optional(),
   /** How long a cut, a pause or an isolation lasts, ms; null for kinds without one. */
   outageMs: z.number().min(1).max(MAX_TRIAL_MS).nullable().default(null),
   /** How long a trial observes the cluster, ms; null for kinds that end with recovery. */
   observeMs: z.number().min(100).max(MAX_TRIAL_MS).nullable().default(null),
-  /** Absent: 100, or at most 20 000 where a run ends by precision. */
+  /** Number of trials, or the maximum if `precision` is set. Defaults to 100, or 20 000 with `precision`. */
   trials: z.int().min(1).max(MAX_TRIALS).optional(),
-  /** The run ends as soon as it is this precise, at the latest after `trials`; null: after `trials`. */
+  /** The precision at which the run stops early. If null, all `trials` run. */
   precision: precisionSchema.nullable().default(null),
   /**
-   * How many clusters run side by side; `auto`: as many as the machine can run without late timers. In a simulation:
-   * how many threads, which does not change the trials.
+   * Number of clusters to run in parallel; `auto` uses as many as the machine can run without late timers. In a
+   * simulation this is the thread count, which does not affect the results.
    */
   concurrency: concurrencySchema.default('auto'),
-  /** Flags, files and the window fill in `defaultSeed`. */
+  /** The random seed. If the user gives none, flags, files and the window use `defaultSeed` instead of this default. */
   seed: seedSchema.default(SIMULATION_SEED),
   /** A trial ends after this time even if the cluster has not recovered. */
   trialCapMs: z.number().min(100).max(MAX_TRIAL_MS).default(DEFAULT_TRIAL_CAP_MS),
 });
 type Fields = z.infer<typeof experimentFields>;
 
-/** Parsing fills in the defaults of the kind. Parsing the result again changes nothing. */
+/** Validates an experiment and fills in the defaults for its kind. Parsing is idempotent. */
 export const experimentSchema = experimentFields
   .superRefine((fields, context) => {
     for (const { path, message } of contradictionsIn(fields)) {
@@ -105,7 +105,7 @@ interface Contradiction {
   readonly message: string;
 }
 
-/** Fields that are valid by themselves but contradict each other. */
+/** Yields errors for fields that are valid individually but contradict each other. */
 function* contradictionsIn(fields: Fields): Generator<Contradiction> {
   const { engine, environment } = fields;
   if (engine !== 'simulation' && !suitsProcesses(environment)) {
@@ -126,7 +126,7 @@ function* contradictionsIn(fields: Fields): Generator<Contradiction> {
   yield* unknownNodesIn(fields);
 }
 
-/** Why an experiment cannot run with `fast`, as part of a sentence; null when it can. */
+/** Returns a clause that explains why an experiment cannot run in fast mode, or null if it can. */
 export function whyNotFast(
   experiment: Pick<Fields, 'engine' | 'system' | 'kind' | 'crash' | 'concurrency'>,
 ): string | null {
@@ -141,7 +141,7 @@ export function whyNotFast(
   return null;
 }
 
-/** What shows how fast a machine is: virtual time knows of none. */
+/** Yields errors for load settings that depend on CPU speed, which a simulation does not model. */
 function* realLoadIn({ engine, cluster }: Fields): Generator<Contradiction> {
   if (engine !== 'simulation') return;
   for (const field of ['clients', 'valueBytes', 'reads', 'leaseReads', 'keySkew'] as const) {
@@ -167,7 +167,10 @@ function* impossibleLeaderIn({ kind, cluster, conditions }: Fields): Generator<C
   }
 }
 
-/** What the measured system does not support. Its constants are no error here: stored runs have others. */
+/**
+ * Yields errors for settings that the measured system does not support. Values that differ from its fixed timing are
+ * accepted, because stored runs contain them.
+ */
 function* unsuitedToSystemIn(fields: Fields): Generator<Contradiction> {
   const { system, engine, kind, cluster, conditions, environment } = fields;
   if (system === undefined) return;
@@ -248,7 +251,7 @@ function* unequalLogsIn(fields: Fields): Generator<Contradiction> {
   }
 }
 
-/** Fields that belong to other kinds. */
+/** Yields errors for fields that do not apply to the experiment's kind or conflict with its timing. */
 function* foreignFieldsIn(fields: Fields): Generator<Contradiction> {
   const { kind, crash, cluster, conditions, outageMs, observeMs, trialCapMs } = fields;
   const { outage, observes, struck } = KIND_TRAITS[kind];
@@ -302,7 +305,7 @@ function* foreignFieldsIn(fields: Fields): Generator<Contradiction> {
   }
 }
 
-/** Nodes that the cluster does not have, and times after a trial's end. */
+/** Yields errors for references to nonexistent nodes, and for faults scheduled after a trial ends. */
 function* unknownNodesIn({ kind, cluster, conditions, observeMs }: Fields): Generator<Contradiction> {
   const message = `the cluster has nodes 1 to ${cluster.nodes}`;
   const { leader, nodeTimeouts, slowDisks, links, down, timeline } = conditions;
@@ -329,7 +332,7 @@ function* unknownNodesIn({ kind, cluster, conditions, observeMs }: Fields): Gene
   }
 }
 
-/** Do unequal logs stay unequal? A working leader makes them equal. */
+/** Whether unequal logs stay unequal in this experiment. A working leader would make them equal. */
 function keepsUnequalLogs({ kind, cluster, conditions }: Fields): boolean {
   if (kind === 'cold-start') return true;
   return kind === 'leader-crash' && !hasClients(cluster) && conditions.timeline.length === 0;

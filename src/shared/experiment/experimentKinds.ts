@@ -14,27 +14,29 @@ export const EXPERIMENT_KINDS = [
 
 /**
  * What a trial does to the cluster:
- * - `leader-crash`: the leader is killed, or paused (see `crash`), until all follow another one.
- * - `cold-start`: all servers start at once with what is on their disks.
+ * - `leader-crash`: the leader is killed, or paused (see `crash`), until all nodes follow a new one.
+ * - `cold-start`: all servers start simultaneously from the state on their disks.
  * - `leader-partition`: the leader is cut off from all others for `outageMs`.
  * - `leader-pause`: the leader's process is stopped for `outageMs`.
- * - `leader-removal`: the leader is removed from the cluster, and hands over. It is added again before the next trial.
- * - `rejoin-after-partition`: a follower is cut off for `outageMs` and comes back.
- * - `steady`: nothing, for `observeMs`. Elections that begin anyway are spurious.
- * - `workload`: the same with clients, whose commands are measured.
+ * - `leader-removal`: the leader is removed and transfers leadership. It is added again before the next trial.
+ * - `rejoin-after-partition`: a follower is cut off for `outageMs` and then reconnected.
+ * - `steady`: the cluster runs undisturbed for `observeMs`. Any election is spurious.
+ * - `workload`: like `steady`, with clients whose commands are measured.
  */
 export const experimentKindSchema = z.enum(EXPERIMENT_KINDS);
 export type ExperimentKind = z.infer<typeof experimentKindSchema>;
 
-/** What the trials of a kind have in common. */
+/** Properties of an experiment kind that determine which settings and metrics apply. */
 export interface KindTraits {
-  /** A node is away for `outageMs`. */
+  /** True if a node is cut off or paused for `outageMs`. */
   readonly outage: boolean;
-  /** A trial observes the cluster for `observeMs`, instead of until recovery. */
+  /** True if a trial observes the cluster for `observeMs`, instead of until recovery. */
   readonly observes: boolean;
-  /** The disturbance has a moment in the heartbeat interval, so a synchronised heartbeat and an offset apply. */
+  /**
+   * True if the disturbance is timed within the heartbeat interval, so a synchronised heartbeat and an offset apply.
+   */
   readonly struck: boolean;
-  /** Every trial needs an election, so there is a split-vote rate. */
+  /** True if every trial needs an election, so that the kind has a split-vote rate. */
   readonly elects: boolean;
 }
 
@@ -51,9 +53,9 @@ export const KIND_TRAITS: Readonly<Record<ExperimentKind, KindTraits>> = {
 
 export interface KindWords {
   readonly title: string;
-  /** What a trial does and what is measured, in one line. */
+  /** One-line description of what a trial does and what is measured. */
   readonly about: string;
-  /** What one trial is called, and many. */
+  /** The singular and plural name of a trial of this kind. */
   readonly trial: readonly [one: string, many: string];
 }
 
@@ -104,20 +106,20 @@ export const KIND_WORDS: Readonly<Record<ExperimentKind, KindWords>> = {
   },
 };
 
-/** "1 leader crash", "1000 leader crashes". */
+/** Formats a trial count for a kind: "1 leader crash", "1000 leader crashes". */
 export function trialsInWords(kind: ExperimentKind, trials: number): string {
   const [one, many] = KIND_WORDS[kind].trial;
   return plural(trials, one, many);
 }
 
-/** Why trials of a kind have no split-vote rate; null where they have one. */
+/** Returns a sentence on why a kind has no split-vote rate, or null if it has one. */
 export function whyNoSplitRate(kind: ExperimentKind): string | null {
   if (KIND_TRAITS[kind].elects) return null;
   const many = KIND_WORDS[kind].trial[1];
   return `There is no split-vote rate: ${many} involve no election.`;
 }
 
-/** The kinds with a trait, as a list in words: "leader-pause and leader-partition". */
+/** Lists the kinds that have a trait as a phrase: "steady and workload". */
 export function kindsWith(trait: keyof KindTraits): string {
   return inSeries(EXPERIMENT_KINDS.filter((kind) => KIND_TRAITS[kind][trait]));
 }

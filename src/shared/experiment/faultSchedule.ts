@@ -4,12 +4,12 @@ import { distributionSchema } from '../delays/distribution';
 
 /** The fault schedule: faults at given times after the disturbance of each trial. */
 
-/** The longest time in an experiment, ms: an hour. */
+/** Upper limit on any duration in a trial, ms (one hour). */
 export const MAX_TRIAL_MS = 3_600_000;
 
 /**
- * A node's number, `leader` (who leads at that time), `oldLeader` (who led when the trial began) or `sameLeader` (who
- * `leader` was in the latest earlier fault that named it).
+ * The node that a fault targets: a node number, `leader` (the current leader), `oldLeader` (the leader at the start of
+ * the trial) or `sameLeader` (the node that `leader` resolved to in the last fault that used it).
  */
 export const faultTargetSchema = z.union([nodeIdSchema, z.enum(['leader', 'oldLeader', 'sameLeader'])], {
   error: 'a node must be a number from 1, leader, oldLeader or sameLeader',
@@ -17,10 +17,10 @@ export const faultTargetSchema = z.union([nodeIdSchema, z.enum(['leader', 'oldLe
 export type FaultTarget = z.infer<typeof faultTargetSchema>;
 
 /**
- * The same as the actions in cluster/action.ts. `both` includes the opposite direction.
+ * Builds the schema of fault actions, which match those in cluster/action.ts. `both` includes the reverse link.
  *
- * @param node how a node is named
- * @param member how a node of a group is named
+ * @param node schema for a reference to a node
+ * @param member schema for a node in a partition group
  */
 export function faultActionSchemaOf(node: z.ZodType<FaultTarget>, member: z.core.$ZodType<NodeId>) {
   return z.discriminatedUnion('type', [
@@ -29,9 +29,9 @@ export function faultActionSchemaOf(node: z.ZodType<FaultTarget>, member: z.core
     z.strictObject({ type: z.literal('pause'), node }),
     z.strictObject({ type: z.literal('resume'), node }),
     z.strictObject({ type: z.literal('isolate'), node }),
-    /** Undoes `isolate`. For a node that is not isolated, mends all its links. */
+    /** Undoes `isolate`. For a node that is not isolated, restores all its links. */
     z.strictObject({ type: z.literal('rejoin'), node }),
-    /** Only nodes of the same group reach each other. Nodes without a group form one more. */
+    /** Partitions the cluster so that only nodes in the same group communicate. Unlisted nodes form another group. */
     z.strictObject({ type: z.literal('partition'), groups: z.array(z.array(member)) }),
     z.strictObject({ type: z.literal('cut'), from: node, to: node, both: z.boolean().default(true) }),
     z.strictObject({ type: z.literal('mend'), from: node, to: node, both: z.boolean().default(true) }),
@@ -44,11 +44,11 @@ export function faultActionSchemaOf(node: z.ZodType<FaultTarget>, member: z.core
 
 export const faultActionSchema = z.discriminatedUnion('type', [
   ...faultActionSchemaOf(faultTargetSchema, nodeIdSchema).options,
-  /** It leaves the cluster. A leader hands over first. */
+  /** Removes a node from the cluster. A leader transfers leadership first. */
   z.strictObject({ type: z.literal('remove'), node: faultTargetSchema }),
-  /** It was removed, and comes back: first as a learner, then with a vote. */
+  /** Adds a removed node back, first as a learner and then as a voter. */
   z.strictObject({ type: z.literal('add'), node: faultTargetSchema }),
-  /** How long its durable writes take at least from now on; null: as before the trial. Its network still works. */
+  /** Sets a node's minimum durable write time, without affecting its network. Null restores the pre-trial value. */
   z.strictObject({
     type: z.literal('slowDisk'),
     node: faultTargetSchema,
@@ -60,7 +60,7 @@ export type FaultAction = z.infer<typeof faultActionSchema>;
 export const faultScheduleSchema = z
   .array(
     z.strictObject({
-      /** After the disturbance, or after the beginning of the observation, ms. */
+      /** Time of the fault in ms after the disturbance, or after the start of the observation. */
       atMs: z.number().min(0).max(MAX_TRIAL_MS),
       action: faultActionSchema,
     }),
@@ -68,7 +68,7 @@ export const faultScheduleSchema = z
   .max(1000);
 export type FaultSchedule = z.infer<typeof faultScheduleSchema>;
 
-/** The nodes that an action names by number. */
+/** Returns the nodes that an action refers to by number. */
 export function nodesNamed(action: FaultAction): NodeId[] {
   const named: FaultTarget[] =
     'node' in action

@@ -2,10 +2,10 @@ import { nodeLetter, type NodeId } from '../basics/ids';
 import { votersOf, type ClusterSnapshot } from '../cluster/clusterSnapshot';
 import type { Conditions } from './conditions';
 
-/** Conditions of single servers and links. */
+/** The per-node and per-link part of an experiment's conditions. */
 export type OwnConditions = Pick<Conditions, 'nodeTimeouts' | 'slowDisks' | 'links' | 'down'>;
 
-/** The present conditions of the live cluster, as an experiment has them: of its voters, numbered from 1 without gaps. */
+/** Converts the live cluster's current conditions to an experiment's: voters only, renumbered from 1 without gaps. */
 export function ownConditionsOf({ nodes, links }: Pick<ClusterSnapshot, 'nodes' | 'links'>): OwnConditions {
   const voters = votersOf({ nodes });
   const live: OwnConditions = {
@@ -21,12 +21,12 @@ export function ownConditionsOf({ nodes, links }: Pick<ClusterSnapshot, 'nodes' 
   return renumbered(live, (id) => (voters.includes(id) ? voters.indexOf(id) + 1 : undefined));
 }
 
-/** The inverse of the numbering in `ownConditionsOf`. */
+/** Maps an experiment's node numbers back to the live cluster's ids, reversing `ownConditionsOf`. */
 export function withLiveIds(own: OwnConditions, voters: readonly NodeId[]): OwnConditions {
   return renumbered(own, (node) => voters[node - 1]);
 }
 
-/** `C, D are recorded as B, C`; null where a run has the letters of the live cluster. */
+/** Describes how a run renumbers the live voters: `C, D are recorded as B, C`. Null if no node is renumbered. */
 export function renumberingInWords(voters: readonly NodeId[]): string | null {
   const moved = voters.filter((id, at) => id !== at + 1);
   if (moved.length === 0) return null;
@@ -34,7 +34,7 @@ export function renumberingInWords(voters: readonly NodeId[]): string | null {
   return `${moved.map(nodeLetter).join(', ')} ${moved.length === 1 ? 'is' : 'are'} recorded as ${recorded.join(', ')}`;
 }
 
-/** Nodes that get no number are left out. */
+/** Renumbers the nodes in conditions, dropping entries for which `numberOf` returns undefined. */
 function renumbered(own: OwnConditions, numberOf: (id: NodeId) => NodeId | undefined): OwnConditions {
   const ofNode = <T extends { node: NodeId }>(entry: T): T[] => {
     const node = numberOf(entry.node);
@@ -51,7 +51,7 @@ function renumbered(own: OwnConditions, numberOf: (id: NodeId) => NodeId | undef
   };
 }
 
-/** Picks them from an experiment's conditions. */
+/** Extracts the per-node and per-link conditions from an experiment's conditions. */
 export function ownAmong({ nodeTimeouts, slowDisks, links, down }: Conditions): OwnConditions {
   return { nodeTimeouts, slowDisks, links, down };
 }

@@ -4,10 +4,10 @@ import { majorityOf, serverIds, type NodeId } from '../basics/ids';
 import type { ClusterSettings } from '../cluster/settings';
 
 /**
- * The servers that can communicate with a majority of the cluster, themselves included.
+ * Returns the servers that can communicate with a majority of the cluster, counting themselves.
  *
- * @param canCommunicate do both run, with messages passing between them both ways? For a server and itself: does it
- *   run?
+ * @param canCommunicate whether both servers are running and messages pass both ways; for a server and itself, whether
+ * it is running
  */
 export function connectedToMajority(
   servers: readonly NodeId[],
@@ -17,7 +17,7 @@ export function connectedToMajority(
   return servers.filter((node) => servers.filter((other) => canCommunicate(node, other)).length >= majority);
 }
 
-/** The servers that take part in a trial: they can communicate with a majority. @param nodes in the cluster */
+/** Returns the servers that take part in a trial: those of the `nodes` servers that can reach a majority. */
 export function participants(
   nodes: number,
   { down, links }: Pick<Conditions, 'down' | 'links'>,
@@ -29,7 +29,7 @@ export function participants(
   );
 }
 
-/** The servers that take no part in a trial. @param nodes in the cluster */
+/** Returns the servers that take no part in a trial: those of the `nodes` servers that cannot reach a majority. */
 export function nonParticipants(
   nodes: number,
   conditions: Pick<Conditions, 'down' | 'links'>,
@@ -38,7 +38,7 @@ export function nonParticipants(
   return serverIds(nodes).filter((id) => !taking.includes(id));
 }
 
-/** Why such a cluster can have no leader, and so no trial; null where it can. */
+/** Returns why the cluster cannot elect the leader that a trial needs, or null if it can. */
 export function whyNoLeader(
   kind: ExperimentKind,
   { nodes, loss }: Pick<ClusterSettings, 'nodes' | 'loss'>,
@@ -48,7 +48,7 @@ export function whyNoLeader(
     : 'At 100% loss no message arrives, so no leader can be elected: set a lower loss.';
 }
 
-/** Leaves out conditions of servers that no participant can hear. */
+/** Drops the conditions of servers whose messages reach no server that takes part in the trial. */
 export function conditionsOfParticipants(nodes: number, conditions: Conditions): Conditions {
   const { nodeTimeouts, slowDisks, links, down } = conditions;
   const taking = participants(nodes, conditions);

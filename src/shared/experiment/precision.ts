@@ -5,22 +5,22 @@ import { percent } from '../basics/format';
 
 /** A run can end as soon as a metric is precise enough. */
 
-/** The quantiles of downtime that can decide. */
+/** The downtime quantiles whose precision can end a run. */
 export const PRECISE_QUANTILES = ['p50', 'p99'] as const satisfies readonly (keyof DowntimeIntervals)[];
 
-/** The metric that decides: the split-vote rate, or a quantile of downtime. */
+/** The metric whose precision ends a run: the split-vote rate, or a downtime quantile. */
 export type PrecisionOf = 'split' | (typeof PRECISE_QUANTILES)[number];
 
-/** The default for the greatest number of trials. */
+/** Default maximum number of trials for a run that stops at a precision. */
 export const DEFAULT_MAX_TRIALS = 20_000;
 
-/** The default for the smallest number of trials: a few trials may seem precise by luck. */
+/** Default minimum number of trials for a run that stops at a precision: a few trials can look precise by luck. */
 export const DEFAULT_MIN_TRIALS = 100;
 const minTrials = z.int().min(1).default(DEFAULT_MIN_TRIALS);
 
-/** Half the width of the split-vote rate's 95% Wilson interval, e.g. 0.01 for ± 1%. */
+/** Precision target for the split-vote rate: the half-width of its 95% Wilson interval, e.g. 0.01 for ± 1%. */
 export const precisionShape = { halfWidth: z.number().min(0.0001).max(0.5), minTrials };
-/** Half the width of the 95% interval, between order statistics, of a quantile of downtime. */
+/** Precision target for a downtime quantile: the half-width of its 95% order-statistic confidence interval. */
 export const downtimePrecisionShape = {
   downtime: z.enum(PRECISE_QUANTILES),
   halfWidthMs: z.number().min(0.01).max(MAX_TIMEOUT_MS),
@@ -36,12 +36,12 @@ export type Precision = z.infer<typeof precisionSchema>;
 /** A run ends after a number of trials, or as soon as it is precise enough. */
 export type StopRule = { readonly trials: number } | (Precision & { readonly maxTrials: number });
 
-/** "± 1.0%", "± 5 ms". */
+/** Formats a precision's half-width: "± 1.0%", "± 5 ms". */
 export function halfWidthInWords(precision: Precision): string {
   return 'halfWidth' in precision ? `± ${percent(precision.halfWidth)}` : `± ${precision.halfWidthMs} ms`;
 }
 
-/** "± 1.0% of its split-vote rate", "± 5 ms of its median downtime". */
+/** Formats a precision with its metric: "± 1.0% of its split-vote rate", "± 5 ms of its median downtime". */
 export function precisionInWords(precision: Precision): string {
   const of =
     'halfWidth' in precision
@@ -50,7 +50,7 @@ export function precisionInWords(precision: Precision): string {
   return `${halfWidthInWords(precision)} of its ${of}`;
 }
 
-/** As `--precision` takes it: `0.01`, `p50:5`. */
+/** Formats a precision as an argument for `--precision`: `0.01`, `p50:5`. */
 export function precisionWord(precision: Precision): string {
   return 'halfWidth' in precision
     ? String(precision.halfWidth)

@@ -1,9 +1,9 @@
-/** The same simulation gives the same trials. */
+/** Default seed for simulations, fixed so that repeating a simulation gives the same trials. */
 export const SIMULATION_SEED = 1;
 
 /**
- * The seed of an experiment that names none. Real nodes get a random one: with a fixed seed, a second run would neither
- * reproduce the first nor be a new sample.
+ * Returns the seed for an experiment that specifies none. Real nodes get a random seed: with a fixed one, a second run
+ * would neither reproduce the first nor be an independent sample.
  */
 export function defaultSeed(engine: 'processes' | 'simulation'): number {
   const [random = 0] = crypto.getRandomValues(new Uint32Array(1));

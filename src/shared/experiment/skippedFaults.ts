@@ -1,7 +1,7 @@
 import { count, plural } from '../basics/format';
 import type { FaultAction } from './faultSchedule';
 
-/** Scheduled faults that were impossible at their time, as trials record them. */
+/** Reasons why a scheduled fault could not be applied: the code that a trial records, and its explanation. */
 
 const REASONS = {
   absent: 'the node was not in the cluster',
@@ -20,7 +20,7 @@ const REASONS = {
 } as const;
 export type SkipReason = keyof typeof REASONS;
 
-/** In how many trials of a run one fault was skipped, for one reason. */
+/** A scheduled fault that was skipped for one reason, with the number of trials affected. */
 export interface SkippedFault {
   readonly type: string;
   readonly atMs: number;
@@ -31,12 +31,12 @@ export interface SkippedFault {
 const ENTRY = /[a-zA-Z]+@\d+(?:\.\d+)?(?:e-\d+)?:[a-zA-Z]+/;
 export const SKIPPED_FAULTS_COLUMN = new RegExp(`^${ENTRY.source}( ${ENTRY.source})*$`);
 
-/** One entry of the column `skipped_faults`: `remove@350:noLeader`. */
+/** Formats one entry of the `skipped_faults` column: `remove@350:noLeader`. */
 export function skippedEntry({ type }: FaultAction, atMs: number, reason: SkipReason): string {
   return `${type}@${atMs}:${reason}`;
 }
 
-/** Counts the column `skipped_faults` over trials. */
+/** Counts the trials per skipped fault from the values of the `skipped_faults` column. */
 export class SkippedFaultTally {
   readonly #byEntry = new Map<string, SkippedFault>();
 
@@ -52,7 +52,7 @@ export class SkippedFaultTally {
     this.#byEntry.set(key, { ...skipped, trials: skipped.trials + (this.#byEntry.get(key)?.trials ?? 0) });
   }
 
-  /** In order of time. */
+  /** The skipped faults, sorted by their scheduled time. */
   get skipped(): SkippedFault[] {
     return [...this.#byEntry.values()].sort((a, b) => a.atMs - b.atMs);
   }
@@ -63,7 +63,7 @@ interface Trials {
   readonly skippedFaults?: readonly SkippedFault[] | undefined;
 }
 
-/** As `skippedFaultsInWords`, for all cells of a sweep together. */
+/** Returns one sentence per skipped fault, totalled over all cells of a sweep. */
 export function skippedInSweep(cells: readonly { readonly summary: Trials }[]): string[] {
   const tally = new SkippedFaultTally();
   for (const { summary } of cells) for (const skipped of summary.skippedFaults ?? []) tally.count(skipped);
@@ -71,7 +71,7 @@ export function skippedInSweep(cells: readonly { readonly summary: Trials }[]): 
   return skippedFaultsInWords({ trials, skippedFaults: tally.skipped });
 }
 
-/** One sentence per skipped fault. */
+/** Returns one sentence per skipped fault, with its reason and the number of trials affected. */
 export function skippedFaultsInWords(summary: Trials): string[] {
   return (summary.skippedFaults ?? []).map(({ type, atMs, reason, trials }) => {
     const why = Object.entries(REASONS).find(([known]) => known === reason)?.[1] ?? reason;
