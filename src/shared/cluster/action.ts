@@ -4,20 +4,20 @@ import { distributionSchema } from '../delays/distribution';
 import { nodeIdSchema } from '../basics/ids';
 import { SLOW_MOTIONS } from './slowMotion';
 
-/** What can be done to the live cluster. `both` includes a link's opposite direction. */
+/** Actions that can be applied to the live cluster. `both` includes a link's reverse direction. */
 export const actionSchema = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('crash'), node: nodeIdSchema }),
   z.strictObject({ type: z.literal('crashLeader') }),
   z.strictObject({ type: z.literal('restart'), node: nodeIdSchema }),
   z.strictObject({ type: z.literal('restartAll') }),
-  /** Crash and restart with an empty disk. This cannot be undone, and Raft's guarantees no longer hold (§5.1). */
+  /** Crashes a node and restarts it with an empty disk. Irreversible, and Raft's guarantees no longer hold (§5.1). */
   z.strictObject({ type: z.literal('wipe'), node: nodeIdSchema }),
-  /** A new node joins, or one that was removed; null: the next free letter. It learns first, then votes. */
+  /** Adds a new or previously removed node, first as a learner and then as a voter. Null picks the next free id. */
   z.strictObject({ type: z.literal('add'), node: z.nullable(nodeIdSchema) }),
-  /** A node leaves the cluster, whether it runs or not, and its process ends. */
+  /** Removes a node from the cluster, whether or not it is running, and ends its process. */
   z.strictObject({ type: z.literal('remove'), node: nodeIdSchema }),
   z.strictObject({ type: z.literal('removeLeader') }),
-  /** How long one node's durable writes take at least, restarts included; null: the others' delay. */
+  /** Sets a node's minimum durable write time, which persists across restarts. Null restores the cluster's value. */
   z.strictObject({
     type: z.literal('slowDisk'),
     node: nodeIdSchema,
@@ -26,14 +26,14 @@ export const actionSchema = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('pause'), node: nodeIdSchema }),
   z.strictObject({ type: z.literal('resume'), node: nodeIdSchema }),
   z.strictObject({ type: z.literal('isolate'), node: nodeIdSchema }),
-  /** Undoes `isolate`. For a node that is not isolated, mends all its links. */
+  /** Undoes `isolate`. For a node that is not isolated, restores all its links. */
   z.strictObject({ type: z.literal('rejoin'), node: nodeIdSchema }),
   z.strictObject({ type: z.literal('partitionLeader') }),
-  /** Only nodes of the same group reach each other. Nodes without a group form one more. */
+  /** Partitions the cluster so that only nodes in the same group communicate. Unlisted nodes form another group. */
   z.strictObject({ type: z.literal('partition'), groups: z.array(z.array(nodeIdSchema)) }),
   z.strictObject({ type: z.literal('cut'), from: nodeIdSchema, to: nodeIdSchema, both: z.boolean() }),
   z.strictObject({ type: z.literal('mend'), from: nodeIdSchema, to: nodeIdSchema, both: z.boolean() }),
-  /** One directed link's own loss, delay and duplication; null: the cluster's setting. */
+  /** Overrides one directed link's loss, delay and duplication. A null field uses the cluster's setting. */
   z.strictObject({
     type: z.literal('condition'),
     from: nodeIdSchema,
@@ -46,23 +46,23 @@ export const actionSchema = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('heal') }),
   z.strictObject({ type: z.literal('campaign'), node: nodeIdSchema }),
   z.strictObject({ type: z.literal('transfer'), to: nodeIdSchema }),
-  /** All followers' timers fire together: forces a split vote. */
+  /** Makes all followers' election timers fire together, to force a split vote. */
   z.strictObject({ type: z.literal('alignTimers') }),
-  /** Followers' timers are spread evenly over the range. */
+  /** Spreads the followers' election timers evenly over the timeout range. */
   z.strictObject({ type: z.literal('spreadTimers') }),
-  /** One client command through the leader. */
+  /** Submits one client write to the leader. */
   z.strictObject({
     type: z.literal('propose'),
     key: z.string().min(1).max(200),
     value: z.string().max(2000),
   }),
-  /** One node's own timeout range; null: the cluster's range. */
+  /** Overrides one node's election timeout range. Null restores the cluster's range. */
   z.strictObject({
     type: z.literal('nodeTimeout'),
     node: nodeIdSchema,
     range: z.strictObject({ minMs: z.number().min(1), maxMs: z.number().min(1) }).nullable(),
   }),
-  /** Lets everything run so many times slower than the settings say; null: at full speed. */
+  /** Slows the whole cluster by the factor `times`. Null restores full speed. */
   z.strictObject({ type: z.literal('slowMotion'), times: z.literal(SLOW_MOTIONS).nullable() }),
 ]);
 export type Action = z.infer<typeof actionSchema>;

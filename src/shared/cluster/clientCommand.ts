@@ -3,7 +3,7 @@ import { nodeIdSchema, type LogIndex, type NodeId, type Term } from '../basics/i
 
 const key = z.string().min(1).max(200);
 
-/** What a person asks of the replicated key–value store. */
+/** A user's operation on the replicated key–value store. */
 export const operationSchema = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('set'), key, value: z.string().max(2000) }),
   z.strictObject({ type: z.literal('get'), key }),
@@ -13,35 +13,38 @@ export type Operation = z.infer<typeof operationSchema>;
 
 export const clientCommandSchema = z.strictObject({
   operation: operationSchema,
-  /** The node that is asked first; null: the leader. A follower redirects to its leader. */
+  /** The node to contact first, or null for the leader. A follower redirects to its leader. */
   through: z.nullable(nodeIdSchema),
 });
 export type ClientCommand = z.infer<typeof clientCommandSchema>;
 
-/** A node that was asked and did not carry the command out. */
+/** A node that received a client command but did not execute it. */
 export interface Detour {
   readonly node: NodeId;
-  /** `redirected`: it named its leader · `gone`: it crashed, or lost its leadership, before it answered. */
+  /**
+   * `redirected` if the node referred the client to its leader; `gone` if it crashed or lost leadership before
+   * replying.
+   */
   readonly why: 'redirected' | 'gone';
 }
 
-/** What became of a command. */
+/** The result of a client command, with its duration and the nodes tried on the way. */
 export type CommandOutcome = { readonly detours: readonly Detour[]; readonly tookMs: number } & (
   | {
-      /** Of `get`, which needs no entry: what was committed up to `index` was read. */
+      /** The command succeeded. A `get` appends no entry: it read the state committed up to `index`. */
       readonly status: 'committed';
       readonly index: LogIndex;
       readonly term: Term;
       readonly answeredBy: NodeId;
-      /** Who had the entry on disk when the answer came, as far as the lab knew. */
+      /** The nodes known to have the entry on disk when the reply arrived. */
       readonly onDisk: readonly NodeId[];
-      /** What `get` read; null where the key has no value, and for other operations. */
+      /** The value that `get` read. Null if the key has no value, and for other operations. */
       readonly value: string | null;
-      /** `delete` found nothing to delete. */
+      /** True if `delete` found no such key. */
       readonly missing: boolean;
     }
-  /** Certainly not applied: nobody leads, too large. `why` is a sentence. */
+  /** The command was definitely not applied, e.g. for lack of a leader or its size. `why` is a full sentence. */
   | { readonly status: 'refused'; readonly why: string }
-  /** It may or may not be in the log. `why` is a sentence. */
+  /** The command may or may not be in the log. `why` is a full sentence. */
   | { readonly status: 'unknown'; readonly why: string }
 );

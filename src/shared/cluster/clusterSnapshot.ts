@@ -13,11 +13,11 @@ export interface NodeSnapshot extends NodeStatus {
   readonly pid: number | null;
   readonly port: number | null;
   readonly process: ProcessState;
-  /** It gets entries and has no vote yet. */
+  /** Set if the node receives log entries but cannot vote yet. */
   readonly isLearner?: true;
-  /** Its own timeout range, where it differs from the cluster's. */
+  /** The node's own election timeout range, or null if it uses the cluster's. */
   readonly ownRange: { readonly minMs: number; readonly maxMs: number } | null;
-  /** How long its durable writes take at least, where that differs from the cluster's. */
+  /** The node's own minimum durable write time, or null if it uses the cluster's. */
   readonly ownPersist: Distribution | null;
   readonly rssBytes: number | null;
 }
@@ -27,43 +27,46 @@ export interface LinkSnapshot {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly cut: boolean;
-  /** Its own, in place of the cluster's; null when it has none. */
+  /** The link's overrides of the cluster's settings, or null if it has none. */
   readonly conditions: LinkConditions | null;
 }
 
 export interface ClusterSnapshot {
-  /** Of a new cluster like this one: `nodes` counts the voters, and `places` has their sites in the order of their ids. */
+  /**
+   * Settings that would start an equivalent cluster: `nodes` counts the voters, and `places` lists their sites in id
+   * order.
+   */
   readonly settings: ClusterSettings;
-  /** The sites by node id, where removals make that differ from `settings.places`. */
+  /** The sites by node id. Set only if removals have made this differ from `settings.places`. */
   readonly placesById?: ClusterSettings['places'];
-  /** Whose members it has; absent: the lab's own nodes. */
+  /** The third-party system that the cluster runs. Undefined for the built-in nodes. */
   readonly system?: MeasuredSystem | undefined;
-  /** Everything runs this many times slower than the settings say; 1: as they say. */
+  /** The slow-motion factor. 1 means full speed. */
   readonly slowdown: number;
-  /** No election timer expires by itself: a scenario starts the elections. */
+  /** Set if election timers are suspended, so that only a scenario's steps start elections. */
   readonly timersHeld?: true;
   readonly nodes: readonly NodeSnapshot[];
   readonly links: readonly LinkSnapshot[];
   readonly leader: NodeId | null;
   readonly term: number;
   readonly commitsPerSecond: number;
-  /** Client load: acknowledged commands and their latency over the last seconds; null when there are none. */
+  /** Commit latency of the client load over the last few seconds, or null if no command was acknowledged. */
   readonly commitLatencyMs: { readonly p50: number; readonly p99: number } | null;
-  /** Over the last minute; null before any timer fired. */
+  /** The p99 lateness of timers over the last minute, or null before any timer has fired. */
   readonly timerLateP99Ms: number | null;
   readonly measured: MeasuredDelays;
 }
 
 /** Medians and 99th percentiles as measured on the running cluster, ms; null when not yet known. */
 export interface MeasuredDelays extends Pick<MachineDelays, 'roundTripMs' | 'persistMs'> {
-  /** Null also with too few values. */
+  /** The p99 round trip and durable write time. Null until there are enough samples. */
   readonly roundTripP99Ms: number | null;
   readonly persistP99Ms: number | null;
-  /** How long stalls have been measured, in steps of 5 s. With each step, spurious elections are calculated again. */
+  /** How long stalls have been measured, in steps of 5 s. Each step triggers a new estimate of spurious elections. */
   readonly stallsObservedMs?: number;
 }
 
-/** The nodes that have a vote, ascending. A run numbers them from 1 in this order. */
+/** Returns the voters' ids in ascending order. A run numbers them from 1 in this order. */
 export function votersOf({ nodes }: Pick<ClusterSnapshot, 'nodes'>): NodeId[] {
   return nodes
     .filter(({ isLearner }) => !isLearner)
@@ -71,7 +74,7 @@ export function votersOf({ nodes }: Pick<ClusterSnapshot, 'nodes'>): NodeId[] {
     .sort((a, b) => a - b);
 }
 
-/** The settings in which to look up the site of a live node, or the delay of a live link. */
+/** Returns the settings with sites indexed by live node id, for looking up a node's site or a link's delay. */
 export function settingsById({
   settings,
   placesById,

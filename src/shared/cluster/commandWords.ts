@@ -7,7 +7,7 @@ import type { EntryView } from './logView';
 
 type Command = EntryView['command'];
 
-/** Entries without a key: in a cell, and in words. */
+/** Short label and description for each type of log entry that has no key. */
 const OTHERS: Readonly<Record<string, { readonly short: string; readonly words: string }>> = {
   load: { short: 'load', words: 'a background load command, which changes nothing' },
   leader: { short: '·', words: 'the no-op that a new leader appends first (§8)' },
@@ -18,12 +18,12 @@ const OTHERS: Readonly<Record<string, { readonly short: string; readonly words: 
   },
 };
 
-/** Whether it came from the steady load, which sets keys of its own at times. */
+/** Whether a command came from the background load, including the load's operations on its own keys. */
 export function isOfLoad(command: Command): boolean {
   return 'key' in command ? isLoadKey(command.key) : command.type === 'load';
 }
 
-/** As short as it can be told, for a cell: "x←5", "x?", "x←∅", a dot for a leader's no-op, "ABC+D" for who is in the cluster. */
+/** Abbreviates a command for a log cell: "x←5", "x?", "x←∅", a dot for a no-op, "ABC+D" for voters and learners. */
 export function shortCommand(command: Command): string {
   if (command.type === 'servers') return serversInShort(command);
   if (!('key' in command)) return OTHERS[command.type]?.short ?? '';
@@ -38,7 +38,7 @@ export function shortCommand(command: Command): string {
   }
 }
 
-/** In words: "set x to 5". */
+/** Describes a command as a phrase: "set x to 5". */
 export function commandInWords(command: Command): string {
   if (command.type === 'servers') return serversInWords(command);
   if (!('key' in command)) return OTHERS[command.type]?.words ?? '';
@@ -51,13 +51,13 @@ export function commandInWords(command: Command): string {
   }
 }
 
-/** Whether an entry has this operation; values may be cut there. */
+/** Whether a log entry's command matches an operation, allowing for a truncated value. */
 export function isOperation(command: Command, operation: Operation): boolean {
   if (command.type !== operation.type || !('key' in command) || command.key !== operation.key) return false;
   return command.type !== 'set' || operation.type !== 'set' || isCutOf(command.value, operation.value);
 }
 
-/** A long value is cut at an ellipsis. */
+/** Whether `shown` equals `value`, or is `value` truncated with an ellipsis. */
 function isCutOf(shown: string, value: string): boolean {
   return shown === value || (shown.endsWith('…') && value.startsWith(shown.slice(0, -1)));
 }
@@ -69,7 +69,7 @@ function serversInShort({ voters, learners }: Servers): string {
   return `${voters.map(nodeLetter).join('')}${learning}`;
 }
 
-/** "A, B and C vote from here on, and D learns". */
+/** Describes a membership entry: "A, B and C vote from this entry on, and D is a learner". */
 function serversInWords({ voters, learners }: Servers): string {
   const vote = `${inSeries(voters.map(nodeLetter))} ${voters.length === 1 ? 'votes' : 'vote'} from this entry on`;
   if (learners.length === 0) return vote;

@@ -2,12 +2,12 @@ import { medianOf } from '../delays/delayTail';
 import { typicalLink } from '../delays/places';
 import type { ClusterSettings } from './settings';
 
-/** A timer may be this late without harm, whatever the network (ms). */
+/** Timer lateness that is always tolerated, whatever the network latency, ms. */
 export const HARMLESS_LATENESS_MS = 0.25;
 
 /**
- * How late a timer may fire in a clean trial, ms: the smaller of the median one-way latency and a twentieth of the
- * range's width, but at least 0.25 ms. Later ones could make, or hide, a split vote.
+ * Returns how late a timer may fire in a clean trial, ms: the smaller of the median one-way latency and a twentieth of
+ * the timeout range's width, but at least 0.25 ms. A later timer could cause or hide a split vote.
  */
 export function contaminationThresholdMs(
   settings: Pick<
@@ -19,9 +19,9 @@ export function contaminationThresholdMs(
 }
 
 /**
- * How long a write of term and vote may take in a clean trial, together with the lateness of the timer that caused it,
- * ms: a twentieth of the range's width, but at least 0.25 ms. The latency sets no limit here, because every real disk is
- * slower than loopback.
+ * Returns the limit on a write of term and vote in a clean trial, including the lateness of the timer that caused it,
+ * ms: a twentieth of the timeout range's width, but at least 0.25 ms. Latency sets no limit here, because every real
+ * disk is slower than loopback.
  */
 export function slowWriteMs(
   settings: Pick<ClusterSettings, 'electionTimeoutMinMs' | 'electionTimeoutMaxMs'>,

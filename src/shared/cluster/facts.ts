@@ -4,7 +4,7 @@ import { nodeIdSchema } from '../basics/ids';
 export const roleSchema = z.enum(['follower', 'preCandidate', 'candidate', 'leader']);
 export type Role = z.infer<typeof roleSchema>;
 
-/** Why a node took its role. */
+/** The reason for a node's role change. */
 const roleReasonSchema = z.enum([
   'electionTimeout',
   'campaignRequested',
@@ -30,11 +30,11 @@ const term = z.int().min(0);
 const index = z.int().min(0);
 
 /**
- * What a Raft core reports: only what measuring needs. The driver adds the time (monotonic ms) at which the core
- * received the input that caused the fact.
+ * Events that a Raft core reports, limited to what measurement needs. The driver stamps each with the time (monotonic
+ * ms) at which the core received the input that caused it.
  */
 export const factSchema = z.discriminatedUnion('type', [
-  /** `lateMs` is how long after its deadline the timer was acted upon. */
+  /** A timer fired, `lateMs` after its deadline. */
   z.object({
     type: z.literal('timerFired'),
     timer: timerNameSchema,
@@ -46,7 +46,7 @@ export const factSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('termAdvanced'), term }),
   /** A follower accepted its first AppendEntries of this leader's term. */
   z.object({ type: z.literal('leaderRecognised'), leader: nodeIdSchema, term }),
-  /** As a voter: the answer to a RequestVote. `term` is the request's. */
+  /** The node answered a RequestVote. `term` is the request's term. */
   z.object({
     type: z.literal('voteAnswered'),
     candidate: nodeIdSchema,
@@ -55,7 +55,7 @@ export const factSchema = z.discriminatedUnion('type', [
     granted: z.boolean(),
     reason: voteReasonSchema,
   }),
-  /** As a candidate: an answer that was counted (its own vote included). */
+  /** A candidate counted a vote reply, or its own vote. */
   z.object({
     type: z.literal('voteCounted'),
     voter: nodeIdSchema,
@@ -63,12 +63,12 @@ export const factSchema = z.discriminatedUnion('type', [
     preVote: z.boolean(),
     granted: z.boolean(),
   }),
-  /** The request for a vote, or the vote itself, was lost on its link: its sender's transport says so. */
+  /** A vote request or reply was dropped on its link, as reported by the sender's transport. */
   z.object({ type: z.literal('voteLost'), candidate: nodeIdSchema, voter: nodeIdSchema, term }),
   z.object({ type: z.literal('commitAdvanced'), commitIndex: index, term }),
-  /** As a follower: AppendEntries refused for a missing or conflicting entry (§5.3). */
+  /** A follower rejected AppendEntries because of a missing or conflicting entry (§5.3). */
   z.object({ type: z.literal('appendRefused'), leader: nodeIdSchema, prevLogIndex: index }),
-  /** As a follower: the leader's snapshot took the place of the log, up to this entry. */
+  /** A follower replaced its log up to `index` with the leader's snapshot. */
   z.object({ type: z.literal('snapshotInstalled'), index, term }),
   z.object({ type: z.literal('transferStarted'), target: nodeIdSchema, term }),
   z.object({ type: z.literal('transferEnded'), target: nodeIdSchema, term }),

@@ -3,26 +3,26 @@ import type { Action } from './action';
 
 export type LabEventKind = 'fault' | 'election' | 'retune' | 'measure' | 'warning' | 'info';
 
-/** Something that happened, in words. The terminal prints the same lines. */
+/** A human-readable event-log entry, shown in both the window and the terminal. */
 export interface LabEvent {
   readonly sequence: number;
-  /** Monotonic ms, the axis of all charts. */
+  /** Time of the event in monotonic ms, the time axis of all charts. */
   readonly atMs: number;
   readonly kind: LabEventKind;
   readonly node: NodeId | null;
   readonly text: string;
   /** Short label for a marker on the charts ("crash B"); null for none. */
   readonly marker: string | null;
-  /** On a fault that stops, starts, isolates or reconnects nodes: what was done. Timelines are drawn from it. */
+  /** The action type, for a fault that stops, starts, isolates or reconnects nodes. Used to draw timelines. */
   readonly action?: Action['type'];
-  /** The user must see it: a window also shows it as a message. */
+  /** Set if the window must also show the event as a notification. */
   readonly alert?: true;
-  /** On the end of a suspension of the lab itself: how long it lasted, ms. */
+  /** How long the lab itself was suspended, ms. Set only on the event that reports the end of a suspension. */
   readonly suspendedMs?: number;
-  /** On the election of a leader that a fault caused. */
+  /** Details of the failover, if the event is a leader election caused by a fault. */
   readonly failover?: {
     readonly cause: string;
-    /** On the axis of `atMs`. */
+    /** Time of the fault, monotonic ms. */
     readonly faultMs: number;
     readonly leader: NodeId;
     readonly term: number;

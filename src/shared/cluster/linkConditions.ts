@@ -2,16 +2,20 @@ import { delayInWords } from '../delays/delayWords';
 import type { Distribution } from '../delays/distribution';
 import { percentTick } from '../basics/format';
 
-/** The conditions of one directed link. Absent fields are the cluster's. */
+/** Overrides for one directed link. Omitted fields use the cluster's settings. */
 export interface LinkConditions {
-  /** 0 to 1. */
+  /** Probability that a message is lost, 0 to 1. */
   readonly loss?: number;
   readonly delay?: Distribution;
-  /** The share that arrives twice, 0 to 1. */
+  /** Probability that a message arrives twice, 0 to 1. */
   readonly duplicate?: number;
 }
 
-/** "loss 10%, latency 40 ms, duplicates 5%". @param delayWord "delay" in CSV and JSON, which were released with it */
+/**
+ * Formats link conditions: "loss 10%, latency 40 ms, duplicates 5%".
+ *
+ * @param delayWord label for the delay; CSV and JSON output keep "delay" for compatibility
+ */
 export function conditionsInWords(own: LinkConditions, delayWord = 'latency'): string {
   const parts: string[] = [];
   if (own.loss !== undefined) parts.push(`loss ${percentTick(own.loss)}`);

@@ -1,34 +1,31 @@
 import * as z from 'zod/mini';
 import { percentTick, plural } from '../basics/format';
 
-/** Commands per second. */
+/** Maximum open-loop load, in commands per second. */
 export const MAX_CLIENT_LOAD = 20_000;
-/** Clients that have a command under way each. */
+/** Maximum number of closed-loop clients, each with one command in flight. */
 export const MAX_CLIENTS = 1000;
-/** So that a command fits into one datagram between nodes. */
+/** Maximum value size, chosen so that a command fits into one datagram between nodes. */
 export const MAX_VALUE_BYTES = 8000;
 export const MAX_KEY_SKEW = 5;
 
 export const arrivalsSchema = z.enum(['even', 'poisson']);
 
-/** What clients ask of a cluster: at a rate of their own (an open load), or one command after the other (a closed load). */
+/** Client load settings: either a fixed rate (open loop), or clients that each wait for a reply (closed loop). */
 export const loadShape = {
-  /** Open load, in commands per second; 0 is none. */
+  /** Open-loop load in commands per second. 0 disables it. */
   clientLoadPerSecond: z.number().check(z.minimum(0), z.maximum(MAX_CLIENT_LOAD)),
-  /** When the commands of an open load are due: all equally far apart (absent), or independently of each other. */
+  /** Arrival process of an open-loop load: evenly spaced (the default) or Poisson. */
   arrivals: z.optional(z.nullable(arrivalsSchema)),
-  /** Closed load: so many clients, which each send the next command as soon as the last is answered; absent: none. */
+  /** Number of closed-loop clients, each of which sends a command as soon as its last is answered. Defaults to none. */
   clients: z.optional(z.nullable(z.int().check(z.minimum(0), z.maximum(MAX_CLIENTS)))),
-  /** Each command writes a value of this size; absent or 0: most commands change nothing. */
+  /** Size of the value that each write stores. If omitted or 0, most commands change nothing. */
   valueBytes: z.optional(z.nullable(z.int().check(z.minimum(0), z.maximum(MAX_VALUE_BYTES)))),
-  /** The share of commands that read; absent: as few as are needed to check what clients see. */
+  /** Fraction of commands that are reads. Defaults to the few reads needed to check what clients observe. */
   reads: z.optional(z.nullable(z.number().check(z.minimum(0), z.maximum(1)))),
-  /** The leader answers reads by itself while it has a lease; absent: it asks a majority each time. */
+  /** Whether the leader serves reads locally while it holds a lease. By default it contacts a majority each time. */
   leaseReads: z.optional(z.nullable(z.boolean())),
-  /**
-   * How much some keys are preferred: the n-th is used in proportion to 1 / n ** keySkew (Zipf's law); absent or 0: all
-   * alike.
-   */
+  /** Zipf exponent: the n-th key is used in proportion to 1 / n ** keySkew. If omitted or 0, keys are uniform. */
   keySkew: z.optional(z.nullable(z.number().check(z.minimum(0), z.maximum(MAX_KEY_SKEW)))),
 };
 export type Load = z.output<z.ZodMiniObject<typeof loadShape>>;
@@ -42,12 +39,12 @@ export function isOpenOrClosed({ clientLoadPerSecond, clients }: Load): boolean 
   return clientLoadPerSecond === 0 || !clients;
 }
 
-/** The change to a closed load, which takes the place of an open one. */
+/** Returns the settings change that sets a closed-loop load, replacing any open-loop load if `clients` > 0. */
 export function closedLoad(clients: number): Partial<Load> {
   return clients > 0 ? { clients, clientLoadPerSecond: 0 } : { clients: null };
 }
 
-/** The change to an open load, which takes the place of a closed one. */
+/** Returns the settings change that sets an open-loop load, replacing any closed-loop load if the rate is above 0. */
 export function openLoad(clientLoadPerSecond: number): Partial<Load> {
   return clientLoadPerSecond > 0 ? { clientLoadPerSecond, clients: null } : { clientLoadPerSecond };
 }
@@ -56,17 +53,17 @@ export function hasClients({ clientLoadPerSecond, clients }: Load): boolean {
   return clientLoadPerSecond > 0 || Boolean(clients);
 }
 
-/** Commands a second, at most; Infinity with a closed load, which is as fast as its cluster. */
+/** Returns the maximum command rate per second: Infinity for a closed-loop load, which only the cluster limits. */
 export function mostPerSecond({ clientLoadPerSecond, clients }: Load): number {
   return clients ? Infinity : clientLoadPerSecond;
 }
 
-/** Do all commands write or read keys? */
+/** Whether every command of the load reads or writes a key. */
 export function usesKeys({ valueBytes, reads, keySkew }: Load): boolean {
   return [valueBytes, reads, keySkew].some(Boolean);
 }
 
-/** The part of a cluster's settings that is its load. */
+/** Extracts the load fields from a cluster's settings, with null for those that are unset. */
 export function loadOf(settings: Load): Load {
   const { clientLoadPerSecond, arrivals, clients, valueBytes, reads, leaseReads, keySkew } = settings;
   return {
@@ -80,7 +77,7 @@ export function loadOf(settings: Load): Load {
   };
 }
 
-/** Compares values. An absent part equals its default: null, 0, false or even arrivals. */
+/** Whether two loads are equal, treating an omitted field like its default (null, 0, false or even arrivals). */
 export function isSameLoad(a: Load, b: Load): boolean {
   const others = partsOf(b);
   return partsOf(a).every((part, i) => part === others[i]);
@@ -90,18 +87,18 @@ function partsOf(load: Load): unknown[] {
   return Object.values(loadOf(load)).map((part) => (part && part !== 'even' ? part : null));
 }
 
-/** A load that followers cannot tell from this one: an open load of commands that change nothing. */
+/** Returns an open-loop load of no-op commands at the same rate, which affects followers' timers in the same way. */
 export function plainLoad(load: Load): Load {
   return loadOf({ clientLoadPerSecond: Math.min(MAX_CLIENT_LOAD, mostPerSecond(load)) });
 }
 
-/** `20/s`, `500 clients`; `none`. */
+/** Formats a load's rate or client count: `20/s`, `500 clients`, `none`. */
 export function loadInWords({ clientLoadPerSecond, clients }: Load): string {
   if (clients) return plural(clients, 'client');
   return clientLoadPerSecond > 0 ? `${clientLoadPerSecond}/s` : 'none';
 }
 
-/** `500 clients, 1024-byte values, 50% reads`. */
+/** Formats a load with all its options: `500 clients, 1024-byte values, 50% reads`. */
 export function loadInFull(load: Load): string {
   const { arrivals, valueBytes, reads, leaseReads, keySkew } = load;
   return [

@@ -1,13 +1,13 @@
 /**
- * The keys that a load reads and writes so that there is something to check. Few, so that people's own keys are not
- * pushed out of sight; more than one, so that few commands overlap on each.
+ * The keys that the background load reads and writes for consistency checks. There are few, so that the user's keys
+ * stay visible, but more than one, so that few commands overlap on each.
  */
 export const LOAD_KEYS: readonly [string, ...string[]] = ['load a', 'load b', 'load c'];
 
-/** How many keys a load has whose commands all use one. */
+/** Number of distinct keys in a load where every command reads or writes a key. */
 export const BULK_KEYS = 1000;
 
-/** @param number from 1 */
+/** Returns the name of the load key with this 1-based number. */
 export function bulkKey(number: number): string {
   return `load ${number}`;
 }

@@ -1,40 +1,41 @@
 import { z } from 'zod';
 import type { NodeId } from '../basics/ids';
 
-/** A typed array costs more to send than a short list, and a check of each number more than a long one. */
+/**
+ * An unvalidated number array: typed arrays cost more to send than short lists, and long lists are slow to validate.
+ */
 const numbers = z.custom<readonly number[]>(Array.isArray);
 
-/** Entries that a node has on its disk. They replace its log from `fromIndex` on, as one write. */
+/** One durable log write by a node. Its entries replace the log from `fromIndex` on. */
 export const logWriteSchema = z.object({
   fromIndex: z.int().min(1),
-  /** A snapshot has taken the place of all entries before `fromIndex`, whatever they were. */
+  /** True if a snapshot has replaced all entries before `fromIndex`. */
   afterSnapshot: z.boolean(),
   /** The term of each entry. */
   terms: numbers,
   /** CRC-32 of each entry's command; 0 for a new leader's no-op. */
   digests: numbers,
-  /** When it was durable, monotonic ms; null for what a node found on its disk when it started. */
+  /** Time at which the write became durable, monotonic ms. Null for entries recovered from disk at startup. */
   durableMs: z.number().nullable(),
 });
 export type LogWrite = Readonly<z.infer<typeof logWriteSchema>>;
 
 export const logNewsSchema = z.object({
-  /** Oldest first. */
+  /** The log writes, oldest first. */
   writes: z.array(logWriteSchema),
-  /** Entries up to here are applied; never beyond those that the node has reported. */
+  /** Index of the last applied entry, never beyond the entries that the node has reported. */
   appliedIndex: z.int(),
-  /** Entries up to here are gone, and a snapshot has what they did; 0 while all are there. */
+  /** Index of the last entry compacted into a snapshot, or 0 if there is none. */
   compactedIndex: z.int(),
 });
 export type LogNews = Readonly<z.infer<typeof logNewsSchema>>;
 
 /**
- * What a node has written and applied since its last report. Reports of one node come in order, and always, whether
- * anybody looks or not. Two entries with the same term at the same index are the same (Log Matching, §5.3), and then have
- * the same digest.
+ * The entries that a node has written and applied since its last report. A node's reports are always sent, and arrive
+ * in order. Entries with the same index and term are identical (Log Matching, §5.3), so their digests match.
  */
 export interface LogReport extends LogNews {
   readonly node: NodeId;
-  /** The node has a new process. The one write is its whole log, and only what its snapshot did is applied. */
+  /** True if the node has just started. The single write is then its whole log, and only its snapshot is applied. */
   readonly started: boolean;
 }

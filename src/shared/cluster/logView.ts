@@ -4,19 +4,19 @@ import { MAX_SHOWN_ENTRIES } from './control/toNode';
 
 /** The part of the logs that a window shows. */
 export const logRangeSchema = z.strictObject({
-  /** The first entry; null follows the newest ones. */
+  /** Index of the first entry to show, or null to follow the newest entries. */
   fromIndex: z.int().min(1).nullable(),
   count: z.int().min(1).max(MAX_SHOWN_ENTRIES),
 });
 export type LogRange = z.infer<typeof logRangeSchema>;
 
 export const entryViewSchema = z.object({
-  /** 0 where nobody knows it any more: of some entries that are in a snapshot. */
+  /** The entry's term. 0 if unknown, as for some compacted entries. */
   term: z.int(),
   /**
-   * Long keys and values are cut. `load`: a command of the steady load that changes nothing. `leader`: a new leader's
-   * no-op (§8). `servers`: who is in the cluster from here on. `snapshot`: the entry is gone, and a snapshot has what it did. `unknown`: the node crashed before anybody
-   * looked, and no other node has this entry.
+   * The entry's command, with long keys and values truncated. `load`: a no-op from the background load. `leader`: a new
+   * leader's no-op (§8). `servers`: a membership change. `snapshot`: compacted into a snapshot. `unknown`: the node
+   * crashed before the entry was read, and no other node has it.
    */
   command: z.discriminatedUnion('type', [
     z.object({ type: z.literal('set'), key: z.string(), value: z.string() }),
@@ -31,7 +31,7 @@ export const entryViewSchema = z.object({
 });
 export type EntryView = Readonly<z.infer<typeof entryViewSchema>>;
 
-/** What a leader knows of a follower's log (Figure 2). */
+/** A leader's replication progress for one follower (Figure 2). */
 export const followerProgressSchema = z.object({
   id: nodeIdSchema,
   matchIndex: z.int(),
@@ -42,28 +42,28 @@ export type FollowerProgress = Readonly<z.infer<typeof followerProgressSchema>>;
 /** One node's log, as the node itself knew it at `atMs`. */
 export interface NodeLog {
   readonly id: NodeId;
-  /** Monotonic ms. A crashed or paused node's log stays as it was. */
+  /** Time at which the log was read, monotonic ms. The log of a crashed or paused node is not updated. */
   readonly atMs: number;
-  /** Those from `LogsView.fromIndex` on; fewer than the range where the log ends. */
+  /** The entries from `LogsView.fromIndex` on. Fewer than requested if the log ends sooner. */
   readonly entries: readonly EntryView[];
   readonly lastIndex: LogIndex;
-  /** Up to here it is on the node's disk. */
+  /** Index of the last entry on the node's disk. */
   readonly durableIndex: LogIndex;
   readonly commitIndex: LogIndex;
   readonly appliedIndex: LogIndex;
-  /** Entries up to here are gone, and a snapshot has what they did; 0 while the log begins with entry 1. */
+  /** Index of the last entry compacted into a snapshot, or 0 if there is none. */
   readonly compactedIndex: LogIndex;
-  /** From here on entries are certain to be replaced: another entry is committed in their place. Null: none. */
+  /** First index that will be overwritten because a different entry is committed there, or null if there is none. */
   readonly replacedFrom: LogIndex | null;
-  /** A leader's view of the others; null for followers. */
+  /** The replication progress of each follower, or null if this node is not a leader. */
   readonly followers: readonly FollowerProgress[] | null;
   /** The keys that changed last, newest first, at most 8, with their applied values. */
   readonly values: readonly { readonly key: string; readonly value: string }[];
-  /** How many keys have a value. */
+  /** Number of keys in the node's key–value store. */
   readonly keys: number;
 }
 
-/** The logs side by side, in frames while a window asks for them. */
+/** One index range of all nodes' logs, sent in frames while a window is subscribed. */
 export interface LogsView {
   readonly fromIndex: LogIndex;
   /** The highest index in any node's log. */
@@ -71,15 +71,15 @@ export interface LogsView {
   readonly nodes: readonly NodeLog[];
 }
 
-/** Who has an entry on disk, and since when. Those in whose snapshot it is are left out, as are those with nothing there. */
+/** The nodes that have an entry at `index` on disk, and since when. Excludes nodes that have compacted it. */
 export interface EntryHolders {
   readonly index: LogIndex;
   readonly holders: readonly {
     readonly node: NodeId;
     readonly term: Term;
-    /** When it was durable there, monotonic ms; null where that was before the lab kept track. */
+    /** Time at which the entry became durable on this node, monotonic ms. Null if that was before tracking began. */
     readonly sinceMs: number | null;
-    /** As far as this node knows. */
+    /** Whether this node knows the entry to be committed. */
     readonly committed: boolean;
   }[];
 }

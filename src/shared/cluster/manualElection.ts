@@ -3,15 +3,15 @@ import type { WantedCluster } from './wantedCluster';
 
 /** An election that followed a user's action on the live cluster. It is not a trial of any run. */
 export interface ManualElection {
-  /** When the cluster had recovered; UTC, ISO 8601. */
+  /** Time at which the cluster recovered, in UTC, ISO 8601. */
   readonly at: string;
-  /** "crash", "partition". */
+  /** The fault that caused the election, such as "crash" or "partition". */
   readonly cause: string;
   readonly cluster: WantedCluster;
-  /** The new leader and the followers that it reaches. */
+  /** Number of nodes that the new leader can reach, including itself. */
   readonly reachable: number;
   readonly leader: NodeId;
   readonly term: number;
-  /** As in a trial: from the fault until the last of these followers has heard the new leader. */
+  /** Time from the fault until every reachable follower has heard from the new leader, as in a trial. */
   readonly downtimeMs: number;
 }

@@ -4,12 +4,12 @@ import { plainLine } from '../basics/plainLine';
 import type { ClientCommand, CommandOutcome, Detour } from './clientCommand';
 
 export interface OutcomeWords {
-  /** The one word that counts. */
+  /** The outcome as a single headline word. */
   readonly word: 'committed' | 'read' | 'refused' | 'unknown';
   readonly rest: string;
 }
 
-/** "committed" and "as entry 96 · E answered in 31 ms · 3 of 5 had it on disk". */
+/** Formats an outcome as a headline and details: "committed" and "as entry 96 · E answered in 31 ms · …". */
 export function outcomeInWords(
   { operation }: ClientCommand,
   outcome: CommandOutcome,

@@ -1,7 +1,7 @@
 import type { NodeId } from '../basics/ids';
 import type { ClusterSnapshot } from './clusterSnapshot';
 
-/** Tells whether two nodes run, with messages passing both ways; for a node and itself, whether it runs. */
+/** Returns a predicate for whether two nodes are running and connected both ways (for a node and itself, running). */
 export function connectivityOf({
   nodes,
   links,

@@ -3,25 +3,25 @@ import { slowestLink } from '../delays/places';
 import { majorityOf } from '../basics/ids';
 import type { ClusterSettings } from './settings';
 
-/** One line about legal settings: what will happen with them. */
+/** A one-line note or warning about the consequences of valid settings. */
 export interface Remark {
-  /** `warning`: unwise; `note`: good to know. */
+  /** `warning` marks harmful settings; `note` is informational. */
   readonly level: 'warning' | 'note';
   readonly text: string;
 }
 
-/** Loopback's own one-way delay where none has been measured, ms (docs/prediction.md). */
+/** Assumed one-way delay of loopback if none has been measured, ms (docs/prediction.md). */
 export const LOOPBACK_ONE_WAY_MS = 0.05;
-/** The thesis (§9.3) advises a range of about ten times the one-way latency. */
+/** A range narrower than this many one-way delays gets a warning. The thesis (§9.3) advises about ten. */
 const RANGE_TOO_NARROW_IN_DELAYS = 8;
-/** A range this many delays wide splits votes so rarely that a hundred crashes show none. */
+/** Range width, in one-way delays, above which split votes are too rare to appear in a hundred crashes. */
 const RANGE_SHOWS_NO_SPLITS_IN_DELAYS = 200;
 
 const ms = (value: number): string => `${Number(value.toPrecision(3))} ms`;
 
 /**
- * What to know about these settings, the most harmful first; empty when there is nothing to say.
- * @param roundTripMs measured on the running cluster (added delays included), or null when unknown
+ * Returns warnings and notes about cluster settings, most harmful first.
+ * @param roundTripMs round trip measured on the running cluster, including added delays, or null if unknown
  */
 export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null): Remark[] {
   const remarks: Remark[] = [];
@@ -78,10 +78,12 @@ export function remarksOn(s: ClusterSettings, roundTripMs: number | null = null)
   return remarks;
 }
 
-/** Timers later than this share of the shortest timeout depose leaders that live. */
+/** Timer lateness, as a fraction of the minimum election timeout, at which healthy leaders get deposed. */
 const TOO_LATE = 0.2;
 
-/** What to know where the machine cannot keep up with the cluster; null while it can, or where that is not known. */
+/**
+ * Returns a warning if timers are so late that the machine cannot keep up. Null otherwise, or if lateness is unknown.
+ */
 export function latenessRemark(s: ClusterSettings, timerLateP99Ms: number | null): Remark | null {
   if (timerLateP99Ms === null || timerLateP99Ms < TOO_LATE * s.electionTimeoutMinMs) return null;
   const load = s.clientLoadPerSecond > 0 ? ' or less load' : '';

@@ -18,16 +18,18 @@ export const timeoutRangeSchema = z.strictObject({ minMs: timeoutMs, maxMs: time
 );
 export type TimeoutRange = z.infer<typeof timeoutRangeSchema>;
 
-/** What one node needs to know of time and votes, and what may be changed while it runs. */
+/** A node's election and heartbeat settings, all of which can change while it runs. */
 const timingShape = {
   /** Each reset of the election timer draws uniformly from [min, max] (§5.2). */
   electionTimeoutMinMs: timeoutMs,
   electionTimeoutMaxMs: timeoutMs,
   /** The leader's heartbeat interval. */
   heartbeatMs: z.number().check(z.minimum(0.5), z.maximum(MAX_TIMEOUT_MS)),
-  /** Thesis §9.6: ask whether an election could be won before starting one. */
+  /** Whether a node checks that it could win an election before it starts one (thesis §9.6). */
   preVote: z.boolean(),
-  /** A leader steps down without a majority heard; followers with a live leader ignore RequestVote. */
+  /**
+   * Whether a leader steps down if it loses contact with a majority, and followers of a live leader ignore RequestVote.
+   */
   checkQuorum: z.boolean(),
 };
 
@@ -43,28 +45,27 @@ export const timingSchema = z
   .strictObject({
     ...timingShape,
     /**
-     * What a candidate draws from when it starts an election, where that differs from a follower's range (Howard et
-     * al., "Raft Refloated", 2015).
+     * Election timeout range for candidates, if it differs from the followers' (Howard et al., "Raft Refloated", 2015).
      */
     candidateTimeout: z.optional(timeoutRangeSchema),
-    /** How long a heartbeat lets its leader read without asking. Absent: no leases. */
+    /** How long after a heartbeat the leader may serve reads locally. Undefined disables lease reads. */
     leaseMs: z.optional(timeoutMs),
   })
   .check(rangeInOrder);
 export type Timing = z.infer<typeof timingSchema>;
 
 export const durabilitySchema = z.enum(['fsync', 'os', 'memory']);
-/** `fsync`: fdatasync before replies · `os`: written, left to the page cache · `memory`: no file at all. */
+/** How a node stores its log: `fsync` syncs before replying, `os` writes to the page cache, `memory` uses no file. */
 export type Durability = z.infer<typeof durabilitySchema>;
 
 const clusterShape = {
   ...timingShape,
   nodes: z.int().check(z.minimum(1), z.maximum(MAX_NODES)),
-  /** One-way delay added to every datagram on every link; with places, on links within a site. */
+  /** One-way delay added to every datagram. If `places` is set, it applies only to links within a site. */
   latency: distributionSchema,
-  /** In which site each node is; absent or null: all links are alike. */
+  /** The site of each node. If omitted or null, all links have the same latency. */
   places: z.optional(z.nullable(placesSchema)),
-  /** Independent probability that a datagram vanishes, 0 to 1. */
+  /** Probability that each datagram is lost, independently, 0 to 1. */
   loss: z.number().check(z.minimum(0), z.maximum(1)),
   durability: durabilitySchema,
   ...loadShape,
@@ -80,18 +81,18 @@ export const clusterSettingsSchema = z
 /** A whole cluster's settings: everything needed to start it. */
 export type ClusterSettings = z.infer<typeof clusterSettingsSchema>;
 
-/** What may be changed on a running cluster. Checked against the range's order after merging. */
+/** Settings changes for a running cluster. The timeout range's min ≤ max check happens after merging. */
 export const retuneSchema = z.partial(
   z.strictObject({ ...clusterShape, nodes: z.never(), durability: z.never() }),
 );
 export type Retune = z.infer<typeof retuneSchema>;
 
-/** The settings that a running cluster takes without a restart. */
+/** Names of the settings that can change on a running cluster without a restart. */
 export const TUNABLE = Object.keys(clusterShape).filter(
   (key): key is keyof Retune => key !== 'nodes' && key !== 'durability',
 );
 
-/** Five servers at the paper's range, no added latency: what the terminal starts with. */
+/** The command line's default cluster: five servers, the paper's timeout range, and no added latency. */
 export const DEFAULT_SETTINGS: ClusterSettings = {
   nodes: 5,
   electionTimeoutMinMs: 150,
@@ -109,26 +110,26 @@ export const DEFAULT_SETTINGS: ClusterSettings = {
 export const FIRST_SETTINGS: ClusterSettings = {
   ...DEFAULT_SETTINGS,
   latency: { kind: 'fixed', ms: 15 },
-  // Enough to show commits. Each command slows a measurement.
+  // A small load is enough to show commits, and each command slows a measurement.
   clientLoadPerSecond: 2,
 };
 
-/** Only the timing part of a cluster's settings; candidates draw from the same range. */
+/** Extracts the basic timing fields from settings, omitting `candidateTimeout` and `leaseMs`. */
 export function timingOf(s: Timing): Timing {
   const { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, preVote, checkQuorum } = s;
   return { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, preVote, checkQuorum };
 }
 
-/** The same with the longest election timeout that is allowed. */
+/** Returns the timing with the longest allowed election timeout, which effectively suspends elections. */
 export function withTimersHeld<T extends Timing>(timing: T): T {
   return { ...timing, electionTimeoutMinMs: MAX_TIMEOUT_MS, electionTimeoutMaxMs: MAX_TIMEOUT_MS };
 }
 
 /**
- * One node's timing.
+ * Returns one node's timing from the cluster's settings and its overrides.
  *
- * @param candidateTimeout what candidates draw from; null: the same range as followers
- * @param ownRange this node's own timeout range; null: the cluster's
+ * @param candidateTimeout timeout range for candidates, or null to use the followers' range
+ * @param ownRange the node's own timeout range, or null to use the cluster's
  */
 export function nodeTiming(
   settings: ClusterSettings,

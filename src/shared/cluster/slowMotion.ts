@@ -1,19 +1,19 @@
 import type { ClusterSettings } from './settings';
 
-/** How many times slower a cluster may run, so that a person can follow single messages. */
+/** The available slow-motion factors, which let a user follow individual messages. */
 export const SLOW_MOTIONS = [10, 30] as const;
 export type SlowMotion = (typeof SLOW_MOTIONS)[number];
 
-/** Why nothing is measured meanwhile. */
+/** Error message for an attempt to measure in slow motion. */
 export const NOT_IN_SLOW_MOTION = 'Measuring is not possible in slow motion: return to full speed first.';
 
-/** A message on its way for less than this share of an election timeout, and than so many ms, is too quick to see. */
+/** A message is too fast to see if its delay is below both this fraction of the election timeout and `SEEN_MS`. */
 const SEEN_SHARE = 1 / 15;
 const SEEN_MS = 15;
 
 /**
- * How long a message takes at least while the cluster runs in slow motion, before it is slowed, ms. Without a delay of
- * their own, links would be as quick as ever.
+ * Returns the minimum link delay in slow motion, before scaling, ms. Without it, links with no configured delay would
+ * still be instantaneous.
  */
 export function leastSlowLinkMs({
   electionTimeoutMinMs,

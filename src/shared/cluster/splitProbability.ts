@@ -1,20 +1,20 @@
 import { majorityOf } from '../basics/ids';
 
 export interface SplitModel {
-  /** All servers, dead ones included. */
+  /** Cluster size, including servers that are down. */
   readonly servers: number;
   readonly alive: number;
-  /** From a server's timeout until the others have its request. */
+  /** Time from a server's election timeout until the others receive its vote request. */
   readonly latencyMs: number;
-  /** Of the timeout range. */
+  /** Width of the election timeout range. */
   readonly widthMs: number;
 }
 
 /**
- * The probability that one term splits its votes: that `c = alive − ⌊n/2⌋ + 1` or more servers time out within one
- * latency of the first, so that too few votes are left for it.
+ * Returns the probability of a split vote in one term: that `c = alive − ⌊n/2⌋ + 1` or more servers time out within one
+ * latency of the first, leaving it too few votes.
  *
- * @returns null when the live servers are no majority
+ * @returns null if the live servers are not a majority
  */
 export function splitProbability(model: SplitModel): number | null {
   const { servers, alive, latencyMs, widthMs } = model;

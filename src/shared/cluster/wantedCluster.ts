@@ -1,16 +1,16 @@
 import * as z from 'zod/mini';
 import { clusterSettingsSchema } from './settings';
 
-/** The systems whose own members the lab can start and measure. */
+/** The third-party systems that the lab can start and measure. */
 export const measuredSystemSchema = z.enum(['etcd', 'nats', 'ovsdb']);
 export type MeasuredSystem = z.infer<typeof measuredSystemSchema>;
 
-/** Can the lab start members of this system? */
+/** Whether the lab can start and measure servers of this system. */
 export function isMeasured(system: string): system is MeasuredSystem {
   return measuredSystemSchema.safeParse(system).success;
 }
 
-/** A cluster to start: its settings, and whose members it has; absent: the lab's own nodes. */
+/** A cluster to start: its settings, and the system to run (by default the built-in nodes). */
 export const wantedClusterSchema = z.safeExtend(clusterSettingsSchema, {
   system: z.optional(measuredSystemSchema),
 });

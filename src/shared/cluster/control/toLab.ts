@@ -7,10 +7,10 @@ import { portSchema } from './toNode';
 
 /** The messages from a node process to the lab. Times are monotonic ms. */
 
-/** Who is in the cluster, as a node has it in its log. */
+/** The cluster membership according to a node's log. */
 export const membershipSchema = z.object({
   voters: z.array(nodeIdSchema),
-  /** They get entries and have no vote yet. */
+  /** Nodes that receive log entries but cannot vote yet. */
   learners: z.array(nodeIdSchema),
   committed: z.boolean(),
 });
@@ -23,28 +23,28 @@ export const nodeStatusSchema = z.object({
   leader: z.nullable(nodeIdSchema),
   commitIndex: z.int(),
   lastLogIndex: z.int(),
-  /** When the election timer was last reset, and when it fires; null for a leader. */
+  /** The times of the election timer's last reset and of its deadline. Null for a leader or learner. */
   electionFromMs: z.number().nullable(),
   electionDeadlineMs: z.number().nullable(),
-  /** Who has granted this candidate its (pre-)vote, itself included. */
+  /** The nodes that have granted this candidate a vote or pre-vote, including itself. */
   votesGranted: z.array(nodeIdSchema),
-  /** A majority refused it in this term, and it has heard of no leader since: it waits for its next timeout. */
+  /** True if a majority refused the node in this term and it knows no leader, so it awaits its next timeout. */
   lostElection: z.boolean(),
-  /** Absent where another system's members do not tell it. */
+  /** The cluster membership. Undefined if a third-party system does not report it. */
   membership: membershipSchema.optional(),
 });
 export type NodeStatus = z.infer<typeof nodeStatusSchema>;
 
-/** Datagrams that were dropped on arrival, by reason. */
+/** Reasons for dropping a datagram on arrival. */
 export const dropReasonSchema = z.enum([
   'short',
   'long',
   'version',
   'cluster',
   'unauthenticated',
-  /** Its source port is not the one of the server it claims to come from. */
+  /** The datagram's source port does not belong to its claimed sender. */
   'port',
-  /** Addressed to another server: a datagram cannot be replayed elsewhere. */
+  /** The datagram is addressed to another server. This check prevents replay to a different node. */
   'recipient',
   'malformed',
 ]);
@@ -73,16 +73,16 @@ export const messageTraceSchema = z.object({
   to: nodeIdSchema,
   kind: messageKindSchema,
   term: z.int(),
-  /** Delay added by the conditioner; null when the conditioner dropped it (cut or loss). */
+  /** Delay added by the emulated link, or null if the link dropped the datagram (cut or loss). */
   delayMs: z.number().nullable(),
 });
 export type MessageTrace = z.infer<typeof messageTraceSchema>;
 
-/** A wait that the machine imposed on an election, and that no fact shows. */
+/** A delay that the machine imposed on an election, and that the Raft core's facts do not show. */
 const waitSchema = z.object({
   /**
-   * `write`: of term and vote. `cancelledTimer`: an election timer was due, and a message reset it before it fired.
-   * `stall`: a message was handled long after its link had delivered it.
+   * The cause of the delay. `write`: persisting term and vote. `cancelledTimer`: a message reset an overdue election
+   * timer before it fired. `stall`: a message was handled long after its link delivered it.
    */
   kind: z.enum(['write', 'cancelledTimer', 'stall']),
   fromMs: z.number(),
@@ -93,33 +93,33 @@ export type Wait = z.infer<typeof waitSchema>;
 export const telemetrySchema = z.object({
   type: z.literal('telemetry'),
   atMs: z.number(),
-  /** Absent when nothing has changed since the last batch. */
+  /** The node's status. Omitted if unchanged since the last batch. */
   status: nodeStatusSchema.optional(),
   facts: z.array(z.object({ atMs: z.number(), fact: factSchema })),
   traces: z.array(messageTraceSchema),
-  /** Absent when the log is as it was. */
+  /** Changes to the node's log. Omitted if there are none. */
   log: logNewsSchema.optional(),
-  /** Absent when there were none. */
+  /** Delays that the machine imposed on elections. Omitted if there were none. */
   waits: z.array(waitSchema).optional(),
-  /** Since the last batch. */
+  /** Timing samples collected since the last batch. */
   samples: z.object({
-    /** AppendEntries to reply as the leader sees them. */
+    /** Times from sending AppendEntries to receiving the reply, measured by the leader. */
     roundTripMs: z.array(z.number()),
     persistMs: z.array(z.number()),
-    /** From the core's decision, or the end of its write, until a request for votes was with the operating system. */
+    /** Times from the core's decision to campaign, or the end of its write, until the vote request reached the OS. */
     requestMs: z.array(z.number()),
-    /** Requests for votes and their answers: when the link let them arrive, and when the node handled them. */
+    /** For each vote request and reply received: when the link delivered it, and when the node handled it. */
     votes: z.array(z.object({ dueMs: z.number(), handledMs: z.number() })),
   }),
-  /** Since the start. Hosted nodes report none. */
+  /** Datagram totals since the node started, and its memory use. Omitted by hosted nodes. */
   counters: z
     .object({
       sent: z.int(),
       received: z.int(),
-      /** By the link conditioner: cut or loss. */
+      /** Number of datagrams dropped by the emulated link (cut or loss). */
       conditioned: z.int(),
       dropped: z.record(dropReasonSchema, z.int()),
-      /** Resident set, bytes. */
+      /** Resident set size in bytes. */
       rssBytes: z.int(),
     })
     .optional(),
@@ -128,12 +128,14 @@ export type Telemetry = z.infer<typeof telemetrySchema>;
 
 export type Counters = Omit<NonNullable<Telemetry['counters']>, 'rssBytes'>;
 
-/** What became of a client's command. */
+/** The result of a client command, as reported by a node. */
 export type Outcome =
   | { readonly ok: true; readonly index: LogIndex; readonly term: Term; readonly result: Uint8Array }
   | {
       readonly ok: false;
-      /** `lost`: leadership was lost before the entry committed; it may or may not have been applied. */
+      /**
+       * Why the command failed. `lost` means that leadership was lost before commit, so it may or may not be applied.
+       */
       readonly reason: 'notLeader' | 'transferring' | 'lost' | 'tooLarge' | 'badCommand';
       readonly leader: NodeId | null;
     };
@@ -162,9 +164,9 @@ const logAnswerSchema = z.object({
 export type LogAnswer = z.infer<typeof logAnswerSchema>;
 
 const timerResolutionSchema = z.object({
-  /** A timeout ends at the next of these ticks, ms; 0 where it is accurate to about 1 ms. */
+  /** Granularity of the OS timers, ms: a timeout ends at the next tick. 0 if timers are accurate to about 1 ms. */
   tickMs: z.number(),
-  /** Can a process block for less than 1 ms? */
+  /** Whether a process can sleep for less than 1 ms. */
   canNap: z.boolean(),
 });
 export type TimerResolution = z.infer<typeof timerResolutionSchema>;
@@ -175,12 +177,12 @@ export const toLabSchema = z.discriminatedUnion('type', [
     type: z.literal('listening'),
     port: portSchema,
     recovered: z.object({ currentTerm: z.int(), lastLogIndex: z.int(), tornBytes: z.int() }),
-    /** All that is in its log; absent where another system's log cannot be read. */
+    /** The node's whole log at startup. Omitted if a third-party system's log cannot be read. */
     log: logNewsSchema.optional(),
   }),
   telemetrySchema,
   logAnswerSchema,
-  /** Many `Answer`s, packed (node/clientMessages.ts). A hosted node adds `atMs`, because its answers wait for a batch. */
+  /** A packed batch of `Answer`s (node/clientMessages.ts). A hosted node adds `atMs`, because batching delays them. */
   z.object({ type: z.literal('answers'), answers: z.instanceof(Uint8Array), atMs: z.number().optional() }),
   /** The node cannot continue, and exits after this message. */
   z.object({ type: z.literal('failed'), code: z.string(), message: z.string() }),
